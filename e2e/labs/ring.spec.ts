@@ -256,10 +256,7 @@ test('a cut shows a quorum on one side only, and the copies agree after the heal
   await expect(page.locator('[data-row="tina"] [data-kind="fresh"]')).toHaveCount(3)
 })
 
-test('a stale read shows one key, its copies and the blocked write, until a click on the ring', async ({
-  lab,
-  page,
-}) => {
+test('a stale read shows one key and its copies, until a click on the ring', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   await lab.open('?lab=ring&sandbox=market')
   await lab.dispatch({ type: 'configure', config: { n: 3 } })
@@ -274,9 +271,9 @@ test('a stale read shows one key, its copies and the blocked write, until a clic
   await lab.advance(200)
   await expect(page.locator('.ring-key')).toHaveCount(1)
   await expect(page.locator('.ring-row:not([data-muted])')).toHaveAttribute('data-row', 'mango')
-  await expect(page.locator('[data-cards]')).toHaveText(['old: 1kg', 'old: 1kg', '2kg'])
-  await expect(page.locator('[data-blocked]')).toHaveCount(3)
-  await expect(page.locator('.ring-route')).toContainText('missed write')
+  await expect(page.locator('[data-cards]')).toHaveText(['old: 1kg', 'old: 1kg', /^2kg/])
+  await expect(page.locator('[data-blocked]')).toHaveCount(1)
+  await expect(lab.server('n4').locator('.ring-hint')).toBeVisible()
   await expect(page.locator('.ring-picture').getByText(/^[AB]$/)).toHaveCount(0)
   await page.locator('.ring-disc').click({ position: { x: 90, y: 160 } })
   await expect(page.locator('.ring-key')).toHaveCount(10)
@@ -303,7 +300,9 @@ test('answers say how long they took, and a lost write shows the timestamps', as
   await ask('c2', '3kg')
   await expect(picture.locator('.ring-middle')).toContainText(/3kg, t=\d+.*2kg, t=\d+/)
   await ask('c2')
-  await expect(picture.locator('[data-cards="n3"]')).toContainText(/✕ 3kg t=\d+kg t=\d+/)
+  await expect(picture.locator('[data-cards="n3"]')).toHaveText(/^✕ 3kg t=\d+$/)
+  await lab.server('n3').hover()
+  await expect(picture.locator('[data-cards="n3"]').last()).toContainText(/2kg t=\d+/)
   await after({ type: 'crash', process: 'n2' })
   await expect(ada).toBeHidden()
   // A label waits until the messages have passed.

@@ -14,8 +14,8 @@ import {
 import type { Note } from '../protocol/notes.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import type { Ring } from '../types.ts'
-import { diskOf, keyOfLast, serverState } from '../view-model/cluster.ts'
-import { viewKeys } from '../view-model/key-view.ts'
+import { commonView, diskOf, keyOfLast, serverState } from '../view-model/cluster.ts'
+import { viewKey, viewKeys } from '../view-model/key-view.ts'
 import { factOf } from './facts.ts'
 import { operationText, values } from './labels.ts'
 import { type Missed, missedBy, standsFor } from './stand-ins.ts'
@@ -86,10 +86,24 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
         'good',
       )
     case 'failed':
-      return say(`${who(id)} is refused: ${nameIds(outcome.why)}`, [id], 'bad')
+      return say(`${who(id)} is refused: ${nameIds(outcome.why)}${absentOwners(id, key, world)}`, [id], 'bad')
     case 'unknown':
-      return say(`${who(id)} does not know the outcome: ${nameIds(outcome.why)}`, [id], 'bad')
+      return say(
+        `${who(id)} does not know the outcome: ${nameIds(outcome.why)}${absentOwners(id, key, world)}`,
+        [id],
+        'bad',
+      )
   }
+}
+
+/** A client knows only the server that it asked, which may be healthy. */
+function absentOwners(client: string, key: string | null, world: World<Ring>): string {
+  const owners = key === null ? [] : viewKey(world, commonView(world), key, []).owners
+  const states = owners.map((id) =>
+    world.status(id) === 'up' && world.isCut(client, id) ? 'cut off' : world.status(id),
+  )
+  if (owners.length === 0 || states.includes('up')) return ''
+  return `; ${key} belongs on ${serversText(owners)}, which ${owners[1] ? 'are' : 'is'} ${[...new Set(states)].join(' or ')}`
 }
 
 /** Describes a read, and mentions any version it missed because only stand-ins have it. */
@@ -106,9 +120,9 @@ function tellRead(id: string, { values: read, from }: Read, missed: Missed | nul
   )
 }
 
-/** ` (for n2)` behind the name of a server that keeps a hint. */
 const serversText = (ids: readonly string[]): string => list(whoAll(ids))
 
+/** ` (for n2)` behind the name of a server that keeps a hint. */
 const inPlaceOf = (owners: readonly string[]): string => (owners.length === 0 ? '' : ` (for ${serversText(owners)})`)
 
 function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {

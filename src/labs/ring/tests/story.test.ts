@@ -26,3 +26,12 @@ it('names the stand-in that gets a write in place of an owner', () => {
   for (const value of ['1', '2']) run.write('x', value, first)
   expect(run.told).toContain(`${first} writes x = 2 and sends it to ${second} and ${other} (for ${third})`)
 })
+
+it('names the owner that is down, though the client asked another server', () => {
+  const run = quietRing(3, { n: 1, r: 1, w: 1 })
+  const [owner] = run.owners('x')
+  const other = run.servers().find((id) => id !== owner)
+  run.world.apply({ type: 'crash', process: owner })
+  run.write('x', '1', other ?? '')
+  expect(run.told.join()).toContain(`no answer from ${other} in time; x belongs on ${owner}, which is down`)
+})

@@ -1,11 +1,12 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
 import type { Deliveries } from '../checks/monitors/deliveries.ts'
-import { afterMove, comingCircle, isRemoved, type Member, mergeViews, type RingView } from '../protocol/store/view.ts'
+import type { RingChange } from '../protocol/state.ts'
+import { afterMove, comingCircle, isRemoved, mergeViews, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { viewCircle } from './circle-view.ts'
 import { clientStates } from './client-view.ts'
 import { serverState } from './cluster.ts'
-import { copiesToRestore, moduloTransfers, transfersBetween, withSender } from './table/transfers.ts'
+import { copiesToRestore, moduloTransfers, transfersBetween } from './table/transfers.ts'
 import type { Activity, ChangeView, KeyView } from './view-types.ts'
 
 /** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
@@ -23,7 +24,7 @@ export function viewChange(
   onCircle: boolean,
   keys: readonly KeyView[],
   { copiesSetAt, workloadSetAt }: Activity,
-  deliveries: Deliveries | null = null,
+  deliveries: Deliveries,
 ): ChangeView | null {
   const ids = world.ids('server')
   const [change] = ids
@@ -39,12 +40,12 @@ export function viewChange(
   const endsIt = (at: number) => at > change.at || (at === change.at && change.type === 'move')
   const isOwn = (at: number) => world.workload === null && at >= workloadSetAt
   if (clientStates(world).some(({ sentAt }) => isOwn(sentAt) && endsIt(sentAt))) return null
-  const { type, server, tokens = member.tokens } = change
-  const former: Member = { ...afterMove(member), tokens, status: type === 'join' ? 'left' : 'normal' }
-  const rings = [{ ...view, [server]: former }, view] as const
+  const { type, server } = change
+  const parts = [...deliveries.changes.filter((one) => one.server !== server && !isRemoved(view, one.server)), change]
+  const rings = [parts.reduce(undone, view), view] as const
   const [before, after] = [comingCircle(rings[0]), comingCircle(view)]
   const members = [before, after].map(({ servers }) => ids.filter((id) => servers.some(({ name }) => name === id)))
-  const held = type === 'leave' ? (deliveries?.held ?? null) : null
+  const held = type === 'leave' ? deliveries.held : null
   const transfers = held ? copiesToRestore(world, view, keys, held) : transfersBetween(world, rings, ids, keys)
   const isDead = (id: ProcessId) => view[id]?.status === 'normal' && world.status(id) === 'down'
   const isReplacement =
@@ -53,10 +54,20 @@ export function viewChange(
     isRemoval: held !== null,
     type,
     server,
+    parts: parts.map((one) => ({ type: one.type, server: one.server })),
     before: before.servers.map(({ name }) => name),
     after: after.servers.map(({ name }) => name),
     circle: onCircle ? viewCircle(before, ids) : null,
-    transfers: transfers.map((one) => (held || isDead(one.from ?? '') ? withSender(one, deliveries) : one)),
-    byModulo: type === 'move' || held || isReplacement ? null : moduloTransfers(world.config, members, keys),
+    transfers,
+    total: keys.length * Math.min(change.n, after.servers.length),
+    byModulo:
+      parts.some((one) => one.type === 'move') || held || isReplacement
+        ? null
+        : moduloTransfers(world.config, members, keys),
   }
+}
+
+function undone(view: RingView, { type, server, tokens }: RingChange): RingView {
+  const [member, status] = [view[server], type === 'join' ? 'left' : 'normal'] as const
+  return member ? { ...view, [server]: { ...afterMove(member), tokens: tokens ?? member.tokens, status } } : view
 }

@@ -1,4 +1,4 @@
-import type { OperationId, ProcessId, World } from '../../../kit/index.ts'
+import { canonical, type OperationId, type ProcessId, type World } from '../../../kit/index.ts'
 import { keyPlace } from '../protocol/placement.ts'
 import type { Durable, ServerState } from '../protocol/state.ts'
 import { lookUp } from '../protocol/store/shelf.ts'
@@ -51,9 +51,18 @@ export const hasDeparted = (view: RingView, id: ProcessId, disk: Durable): boole
 
 /** Whether all servers that are up know the same ring. */
 export function allKnowOneRing(world: World<Ring>): boolean {
-  const digest = viewDigest(commonView(world))
+  const common = commonView(world)
   return world.ids('server').every((id) => {
     const disk = world.status(id) === 'down' ? null : diskOf(world, id)
-    return disk === null || viewDigest(disk.view) === digest
+    return disk === null || disk.view === common || ringText(disk.view) === ringText(common)
   })
+}
+
+const ringTexts = new WeakMap<RingView, string>()
+
+/** Unlike the digest that servers gossip, it covers the tokens. */
+function ringText(view: RingView): string {
+  const text = ringTexts.get(view) ?? canonical(view)
+  ringTexts.set(view, text)
+  return text
 }

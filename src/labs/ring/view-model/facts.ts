@@ -1,4 +1,3 @@
-import { who } from '../../../kit/index.ts'
 import type { Versions } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
 
@@ -24,7 +23,7 @@ export function facts(message: Ring['message']): Facts | undefined {
       versions: message.versions,
       isRepair: message.repair,
       keys: [message.key],
-      errand: message.hintFor ? `hint for ${who(message.hintFor)}` : undefined,
+      errand: message.hintFor ? `hint for ${message.hintFor}` : undefined,
     }
   if (message.type === 'ReplicaValue' || message.type === 'GetReply') return { versions: message.versions }
   if (message.type === 'FindSuccessor' || message.type === 'FoundSuccessor') return { lookup: message.query.id }

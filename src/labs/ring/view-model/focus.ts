@@ -1,4 +1,4 @@
-import type { ProcessId, WorldView } from '../../../kit/index.ts'
+import { type Inputs, type Micros, type ProcessId, type WorldView } from '../../../kit/index.ts'
 import { covers, sameDot, type Version } from '../protocol/store/versions.ts'
 import type { Dropped, Receipt } from '../protocol/state.ts'
 import type { KeyView, RequestView, RingLabView } from './view-types.ts'
@@ -35,9 +35,34 @@ export function focusOf(view: RingLabView, world: WorldView, chosen: string | nu
   return { key, request: request ?? null }
 }
 
+/** Identifies the latest request or change. A click on a key stores it as the input `dismissed`. */
+export const actionOf = ({ activity, coming }: RingLabView): string =>
+  `${activity.about} ${activity.at} ${coming?.digest}`
+
+/** The key of the latest request, whoever sent it, unless the user has picked one since. A first batch only stocks the ring. */
+export function followedOf(
+  { lastRoute: asked, activity }: RingLabView,
+  { followed, dismissed }: Inputs,
+): string | null {
+  const pickedAt = Math.max(Number(dismissed?.split(' ')[1] ?? 0), activity.workloadSetAt)
+  const isStock = asked?.operation === null && asked.at === activity.firstAskedAt
+  return asked && !isStock && asked.at > pickedAt ? asked.key : (followed ?? null)
+}
+
+/** Whether free play is about the latest change of the ring. A request that outlasts it or a later action takes over. */
+export function isChangeNews(view: RingLabView, world: WorldView, actedAt: Micros): boolean {
+  const { change, activity, clients, servers } = view
+  const at = Math.max(activity.changedAt, activity.settledAt)
+  const isAsked =
+    world.workload === null && clients.some(({ asking, receipt }) => asking ?? (receipt && receipt.at > at))
+  if (change === null || isAsked) return false
+  if (change.isRemoval && view.lost.some((key) => copyOf(key, change.server))) return false
+  return at >= actedAt || servers.some(({ moving }) => moving !== null)
+}
+
 /** The key that free play follows. It may be one that a read did not find. */
 export const keyOnStage = (view: RingLabView, world: WorldView, chosen: string | null): KeyView | null =>
-  view.unstored.find(({ key }) => key === chosen) ?? focusOf(view, world, chosen)?.key ?? null
+  [...view.unstored, ...view.lost].find(({ key }) => key === chosen) ?? focusOf(view, world, chosen)?.key ?? null
 
 /** The servers that confirmed the key's latest write, and those that answered a read after it. */
 export interface Sets {

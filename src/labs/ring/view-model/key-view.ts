@@ -1,7 +1,7 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
 import { items } from '../protocol/store/shelf.ts'
-import type { Versions } from '../protocol/store/versions.ts'
+import { valuesOf, type Versions } from '../protocol/store/versions.ts'
 import { isRemoved, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { commonView, diskOf } from './cluster.ts'
@@ -38,6 +38,15 @@ export function allKeys(world: World<Ring>): string[] {
     for (const hint of Object.values(disk.hints)) for (const { key } of items(hint)) keys.add(key)
   }
   return [...keys].toSorted()
+}
+
+export function lostKeys(world: World<Ring>, view: RingView, stored: readonly KeyView[], wiped: readonly string[]) {
+  const isTaken = ({ server, versions }: Copy) => isRemoved(view, server) && valuesOf(versions).length > 0
+  const names = new Set(wiped[0] === undefined ? [] : stored.map(({ key }) => key))
+  return [
+    ...stored.filter(({ copies }) => copies.every(isTaken)),
+    ...wiped.toSorted().flatMap((key) => (names.has(key) ? [] : viewKey(world, view, key, []))),
+  ]
 }
 
 /** Whether every key's running owners have the same versions, and no hints remain. A removed server's do not count. */
@@ -83,6 +92,8 @@ function copiesByKey(world: World<Ring>): Map<string, Copy[]> {
   return copies
 }
 
-/** Equal for copies that hold the same versions. */
+/** Equal for copies that hold the same versions. After a lying disk, a server may use one dot for two values. */
 const stateText = (versions: Versions | undefined): string =>
-  versions === undefined ? '' : versions.siblings.map(({ dot }) => `${dot.by}:${dot.n}`).join()
+  versions === undefined
+    ? ''
+    : versions.siblings.map(({ dot, value }) => `${dot.by}:${dot.n}=${JSON.stringify(value)}`).join()

@@ -16,13 +16,14 @@ import { newestView, viewChange } from './change-view.ts'
 import { sentByLetter, viewClient } from './client-view.ts'
 import { sharesOf, viewCircle, viewRanges } from './circle-view.ts'
 import { allKnowOneRing, commonView, diskOf, serverState } from './cluster.ts'
-import { behind, viewKey, viewKeys } from './key-view.ts'
+import { behind, lostKeys, viewKey, viewKeys } from './key-view.ts'
 import { recentRequests } from './shards/load.ts'
 import { latestKey, latestSearch, unstoredKeys, viewRequests } from './request-view.ts'
 import { viewTrees } from './trees-view.ts'
 import type { CircleView, KeyView, RingLabView, ServerView } from './view-types.ts'
 import { withWrites } from './writes-view.ts'
 import { NO_ACTIVITY } from '../checks/monitors/activity.ts'
+import { NO_DELIVERIES } from '../checks/monitors/deliveries.ts'
 import { siblingsAreConcurrent } from '../checks/monitors/versions.ts'
 import { givenRing, ringSize } from '../protocol/store/positions.ts'
 
@@ -43,7 +44,9 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
   const selected = newest[ids[window['server'] ?? -1] ?? '']
   const customers = config.sampleData === 'customers' ? CUSTOMERS : []
   const made = shownBy(past, siblingsAreConcurrent)
-  const { route = null, lastRoute = null, writeRoute = null, activity = NO_ACTIVITY } = made ?? {}
+  const { route = null, lastRoute = null, activity = NO_ACTIVITY, deliveries = NO_DELIVERIES } = made ?? {}
+  const lost = lostKeys(world, newest, views, deliveries.wiped)
+  const kept = shown.filter((key) => !lost.includes(key))
   return {
     layout,
     size: ringSize(config),
@@ -58,12 +61,13 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     servers,
     circle,
     coming: onCircle ? viewCircle(comingCircle(newest), ids) : null,
-    change: layout === 'ring' ? viewChange(world, newest, onCircle, shown, activity, made?.deliveries) : null,
+    change: layout === 'ring' ? viewChange(world, newest, onCircle, kept, activity, deliveries) : null,
     removed: ids.filter((id) => isRemoved(newest, id)),
     ranges: viewRanges(config, ids.length),
     agreed: allKnowOneRing(world),
     keys: shown.map((key) => (isLastWrite(config) ? key : withWrites(key, made?.writes, config))),
     unstored: unstoredKeys(world, view, views),
+    lost,
     keyCount: views.length,
     firstKey,
     disputed: views.filter(({ agreed }) => !agreed).length,
@@ -71,7 +75,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     requests: viewRequests(world, view, views),
     route,
     lastRoute,
-    writeRoute,
+    repairs: deliveries.repairs,
     activity,
     customers,
     customerOwners: layout === 'ring' ? customers.map((key) => viewKey(world, view, key, []).owners[0]) : [],

@@ -1,5 +1,5 @@
 import { obstacle, type ProcessId, type WorldView } from '../../../kit/index.ts'
-import type { KeyView, RingLabView } from './view-types.ts'
+import type { KeyView, Leg, RequestRoute, RingLabView } from './view-types.ts'
 
 /** What the running servers of one side of a cut can do with a key. */
 export function quorumOn(side: readonly ProcessId[], key: KeyView, { servers, sloppy, needs, layout }: RingLabView) {
@@ -17,3 +17,11 @@ export const unreachableShards = ({ servers, clients, layout, n }: RingLabView, 
     : servers
         .slice(0, layout === 'single' ? 1 : undefined)
         .flatMap(({ id, member }) => (member !== 'left' && obstacle(world, clients[0]?.id ?? id, id) ? id : []))
+
+/** A blocked message leaves the stage with the fault that blocked it. */
+export const legsOnStage = ({ legs }: RequestRoute, { cuts, processes }: WorldView): Leg[] =>
+  legs.filter(({ from, to, blocker }) =>
+    blocker === 'cut'
+      ? cuts.some((cut) => cut.from === from && cut.to === to)
+      : blocker === null || processes.some(({ id, status }) => id === to && status === 'down'),
+  )

@@ -16,6 +16,8 @@ export type Order = Pick<RingLabView, 'lastWrite' | 'rules'>
 export const copyOf = (key: KeyView, server: ProcessId): Versions | null =>
   key.copies.find((copy) => copy.server === server && copy.hintFor === null)?.versions ?? null
 
+export const isLost = ({ key }: KeyView, { lost }: RingLabView): boolean => lost.some((one) => one.key === key)
+
 /** Compares with all other copies, including hints. Under last write wins, copies are never concurrent. */
 export function standingOf(key: KeyView, server: ProcessId, order: Order): Standing {
   const own = copyOf(key, server)

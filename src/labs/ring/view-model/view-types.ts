@@ -37,6 +37,8 @@ export interface RingLabView {
   keys: readonly KeyView[]
   /** The keys of the clients' latest requests that no server stores. */
   unstored: readonly KeyView[]
+  /** The keys whose every copy was wiped, or is on a removed server. */
+  lost: readonly KeyView[]
   /** How many keys there are; `keys` shows a window of them. */
   keyCount: number
   firstKey: number
@@ -49,8 +51,8 @@ export interface RingLabView {
   route: RequestRoute | null
   /** The same, kept after later commands. */
   lastRoute: RequestRoute | null
-  /** That of the latest write or delete. */
-  writeRoute: RequestRoute | null
+  /** The latest ones since the last command or request. */
+  repairs: readonly Repair[]
   activity: Activity
   /** The keys that the shop's workload draws from; empty for other workloads. */
   customers: readonly string[]
@@ -75,8 +77,10 @@ export interface Activity {
   /** One request, the ring's shape, or all keys, as after a crash. */
   about: 'request' | 'ring' | 'keys'
   at: Micros
-  /** When the latest join, leave or move began. */
+  /** When the latest join, leave or move began, and when one last ended. */
   changedAt: Micros
+  settledAt: Micros
+  firstAskedAt: Micros | null
   /** When N was set, if that came after the latest join, leave or move. */
   copiesSetAt: Micros | null
   /** When a workload last started or stopped. */
@@ -103,6 +107,8 @@ export interface ClientView {
   seen: VersionVector | null
 }
 export interface ChangeView extends Pick<RingChange, 'type' | 'server'> {
+  /** It and the changes that it overlaps, oldest first. The fields below cover them all. */
+  parts: readonly Pick<RingChange, 'type' | 'server'>[]
   /** Whether the server was removed, so that the others restore its copies. */
   isRemoval: boolean
   /** The members before and after it, in the order of their remainders. */
@@ -112,16 +118,23 @@ export interface ChangeView extends Pick<RingChange, 'type' | 'server'> {
   circle: CircleView | null
   /** The copies of `keys` that get a new server. */
   transfers: readonly Transfer[]
-  /** Those that would, if modulo divided the hashes that the table shows. Null for a token's move and for a repair. */
+  /** The number of copies that `keys` then need. Lost keys are in no count. */
+  total: number
+  /** The transfers if modulo divided the hashes that the table shows. Null for a token's move and for a repair. */
   byModulo: readonly Transfer[] | null
 }
 export interface Transfer {
   key: string
   /** The owner that gives its copy up. There is none while the servers are fewer than N, or after a removal. */
   from: ProcessId | undefined
-  /** The server that sent the copy in place of one that is down or removed. */
-  sender?: ProcessId
   to: ProcessId
+}
+/** Keys that a hint or anti-entropy has brought to a server. */
+export interface Repair {
+  from: ProcessId
+  to: ProcessId
+  keys: readonly string[]
+  isHint: boolean
 }
 export interface RequestView {
   type: 'read' | 'write'

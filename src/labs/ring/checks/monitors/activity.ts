@@ -2,13 +2,24 @@ import type { Command, Event } from '../../../../kit/index.ts'
 import type { Ring } from '../../types.ts'
 import type { Activity, RequestRoute } from '../../view-model/view-types.ts'
 
-export const NO_ACTIVITY: Activity = { about: 'ring', at: 0, changedAt: 0, copiesSetAt: null, workloadSetAt: 0 }
+export const NO_ACTIVITY: Activity = {
+  about: 'ring',
+  at: 0,
+  changedAt: 0,
+  settledAt: 0,
+  firstAskedAt: null,
+  copiesSetAt: null,
+  workloadSetAt: 0,
+}
+
+const ENDS = new Set(['joined', 'left', 'moved'])
 
 /** `route` already includes the event. Requests that begin together only stock the ring. */
 export function activityAfter(last: Activity, event: Event<Ring>, route: RequestRoute | null): Activity {
   const { at } = event
   if (event.type === 'invoked' && route !== null)
-    return { ...last, about: route.operation === null ? 'ring' : 'request', at }
+    return { ...last, about: route.operation === null ? 'ring' : 'request', at, firstAskedAt: last.firstAskedAt ?? at }
+  if (event.type === 'noted' && ENDS.has(event.note.type)) return { ...last, settledAt: at }
   if (event.type !== 'commanded') return last
   const { command } = event
   if (changesRing(command)) return { ...last, about: 'ring', at, changedAt: at, copiesSetAt: null }

@@ -7,6 +7,7 @@ import {
   type ToldEvent,
   who,
 } from '../../../../kit/index.ts'
+import type { Operation } from '../../protocol/operations.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { type Line, linesOf, receiversOf } from '../facts.ts'
@@ -21,10 +22,12 @@ export const differingOwners = ({ world }: StoreContext, key: KeyView): ProcessI
 
 const unique = (ids: readonly ProcessId[]): ProcessId[] => [...new Set(ids)]
 
-/** The hints, transfers and repairs of a key since the user's last action, and the repair that is still due. */
-export function repairPhases(now: StoreContext, key: KeyView): PhaseDraft {
+/** The hints, transfers and repairs of a key since the user's last action, and the repair that is still due. Under a request, only its own hints. */
+export function repairPhases(now: StoreContext, key: KeyView, what?: Operation): PhaseDraft {
   const lines = now.events.filter(({ at, keys }) => at >= now.actedAt && keys?.includes(key.key))
-  const [kept, sent] = [linesOf(lines, 'keepsHint'), linesOf(lines, 'repaired')]
+  const isOwn = ({ details }: Line) =>
+    !what || (what.type !== 'get' && details.values?.includes('value' in what ? what.value : null))
+  const [kept, sent] = [linesOf(lines, 'keepsHint').filter(isOwn), linesOf(lines, 'repaired')]
   const keepers = unique(kept.flatMap(({ about }) => about.slice(0, 1)))
   const repairs = key.owners.flatMap((id) => repairOf(lines, key, id) ?? []).toSorted((a, b) => a.seq - b.seq)
   const isSending = now.world.flights.some(({ facts }: { facts?: Facts | undefined }) => facts?.isRepair)
@@ -32,7 +35,8 @@ export function repairPhases(now: StoreContext, key: KeyView): PhaseDraft {
     summary(
       'hint',
       kept,
-      (ids) => `${list(keepers)} kept the write for ${list(ids)} (${verb(ids, 'a hint', 'hints')})`,
+      (ids) =>
+        `${list(keepers)} kept the ${what?.type === 'delete' ? 'delete' : 'write'} for ${list(ids)} (${verb(ids, 'a hint', 'hints')})`,
     ),
     summary('readRepair', sent, (ids) => `read repair sent to ${list(ids)}`),
     summary('copy', linesOf(lines, 'streamed'), (ids) => `${clip(key.key)} copied to ${list(ids)}`),

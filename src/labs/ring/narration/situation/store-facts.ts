@@ -6,7 +6,7 @@ import { holdingOf, isBusy } from '../../view-model/focus.ts'
 import { pictureOf } from '../../view-model/pictures.ts'
 import { busiestOf } from '../../view-model/shards/load.ts'
 import { quorumOn, unreachableShards } from '../../view-model/sides.ts'
-import { valuesText } from '../../view-model/standing.ts'
+import { isLost, valuesText } from '../../view-model/standing.ts'
 import type { KeyView, Omission, ServerView } from '../../view-model/view-types.ts'
 import { silentOn } from '../../checks/monitors/route.ts'
 import { linesOf, receiversOf } from '../facts.ts'
@@ -161,7 +161,7 @@ function changeFacts({ view: { change, servers }, world, last, done, events, act
     const silent = others.filter((one) => (needsAny || moving.waitsFor.includes(one)) && obstacle(world, id, one))
     const blockers = needsAny && silent.length < others.length ? [] : silent
     const causes = isEmpty ? ['no full member is left'] : blockers.flatMap((one) => obstacle(world, id, one) ?? [])
-    return { ...moving, server, id, blockers, causes }
+    return { ...moving, id, blockers, causes }
   })
   const action = actionOf(done.findLast(({ type }) => !REPAIRS.has(type)))
   const server = servers.find(({ id }) => id === change?.server)
@@ -169,7 +169,7 @@ function changeFacts({ view: { change, servers }, world, last, done, events, act
   const isNews = last === undefined || last.type === 'join' || actionOf(last)?.type === 'moveToken' || hasJustEnded
   return {
     movers,
-    changed: change && !change.isRemoval && server?.status === 'up' && isNews && { ...change, subject: server },
+    changed: change && !change.isRemoval && server?.status === 'up' && isNews && change,
     removed: action?.type === 'remove' ? action.server : undefined,
   }
 }
@@ -209,6 +209,9 @@ function outageFacts({ view, world }: StoreContext, key: KeyView, members: reado
     client,
     isCut: sides.length > 1,
     able: sides.filter(({ canRead, canWrite }) => canRead && canWrite),
-    outOfReach: view.keys.length === view.keyCount ? view.keys.filter(({ owners }) => owners.some(isOutOfReach)) : [],
+    outOfReach:
+      view.keys.length === view.keyCount
+        ? view.keys.filter((one) => !isLost(one, view) && one.owners.some(isOutOfReach))
+        : [],
   }
 }

@@ -1,7 +1,10 @@
 import {
   actionPhase,
   chooseHeadline,
+  type Headline,
+  joinSentences,
   type Phase,
+  plural,
   repairs,
   type Situate,
   whatHappened,
@@ -9,12 +12,14 @@ import {
 } from '../../../../kit/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import type { Operation } from '../../protocol/operations.ts'
-import { keyOnStage } from '../../view-model/focus.ts'
+import { followedOf, keyOnStage } from '../../view-model/focus.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
+import { linesOf } from '../facts.ts'
 import { arrangedPhases } from './phases.ts'
 import { repairPhases } from './repair-phases.ts'
 import { requestPhases } from './request-phases.ts'
 import { COPY_RULES, PREPARED_VALUE_REPLACED } from './rules/copies.ts'
+import { DISK_WIPED, KEY_LOST, LAST_COPY_REMOVED } from './rules/losses.ts'
 import { MEMBERSHIP_RULES } from './rules/membership.ts'
 import { NO_SERVER, OUTAGE_RULES } from './rules/outages.ts'
 import { ANSWER_RULES, FAILURE_RULES, OPEN_REQUEST_RULES } from './rules/requests.ts'
@@ -22,17 +27,20 @@ import { EARLIER_WRITE, REPLAY_RULES, replayCauses, RESTING_RULES } from './rule
 import { LOAD_RULES, SHARD_OUTAGE_RULES } from './rules/shards.ts'
 import { isAnswerShown, storeFacts } from './store-facts.ts'
 import { EXPERIMENTS, forRing, forShards } from './suggestions.ts'
-import type { StoreContext } from './words.ts'
+import { deedsText, type StoreContext } from './words.ts'
 
 /** The first rule that applies gives the headline: what the user has begun, and then how the store stands. */
 export const STORE_RULES = [
+  DISK_WIPED,
   NO_SERVER,
   ...OPEN_REQUEST_RULES,
   ...REPLAY_RULES,
   ...FAILURE_RULES,
   PREPARED_VALUE_REPLACED,
   ...ANSWER_RULES,
+  LAST_COPY_REMOVED,
   ...MEMBERSHIP_RULES,
+  KEY_LOST,
   ...SHARD_OUTAGE_RULES,
   EARLIER_WRITE,
   ...COPY_RULES,
@@ -42,7 +50,7 @@ export const STORE_RULES = [
 ]
 
 export const situateStore: Situate<RingLabView> = (view, given) => {
-  const key = keyOnStage(view, given.world, given.inputs['followed'] ?? null)
+  const key = keyOnStage(view, given.world, followedOf(view, given.inputs))
   const now: StoreContext = { ...given, view, key, config: given.world.config as RingConfig }
   const facts = storeFacts(now)
   const ruled = chooseHeadline(STORE_RULES, facts, now)
@@ -51,10 +59,21 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
   const ways = ruled?.state === 'calm' || ruled?.state === 'busy' ? [] : repairs(now.world, told.about)
   const tour = facts.shards ? forShards(now) : forRing(now)
   return {
-    ...withSiteNews(told, now),
+    ...withSiteNews(withOtherNews(told, now), now),
     ...(causes ? { causes } : { phases: phasesOf(told.phases, now) }),
     suggestions: [...(told.suggestions ?? []), ...ways, ...tour, ...EXPERIMENTS],
   }
+}
+
+const STATES = new Set([...COPY_RULES, ...OUTAGE_RULES, ...RESTING_RULES].map(({ id }) => id))
+
+/** Lost keys come before how the store stands, and a join that has ended meanwhile comes after any headline. */
+function withOtherNews(told: Headline, { view: { lost }, events, actedAt }: StoreContext): Headline {
+  const ends = told.phases ? [] : linesOf(events, 'joined', 'left').filter(({ at }) => at > actedAt)
+  const deeds = deedsText(ends.map(({ about, details }) => ({ server: about[0] ?? '', did: details.type })))
+  const loss = lost[0] && STATES.has(told.id ?? '') && `${plural(lost.length, 'key is', 'keys are')} lost.`
+  const own = loss ? [told.text, told.text.replace(/\. [^.]*\.$/, '.'), ''] : told.text
+  return { ...told, text: joinSentences(loss, own, ends[0] && [`${deeds}.`, '']), ...(loss && { tone: 'allowed' }) }
 }
 
 /** An earlier result may be that of a write which the page has prepared, and the present faults did not cause it. */
@@ -74,11 +93,11 @@ function phasesOf(phases: readonly Phase[] | undefined, now: StoreContext): read
 function lastActionPhases(now: StoreContext) {
   const { request, last, key, world, view } = now
   if (last === undefined) return []
-  const mending = key === null || world.workload !== null ? [] : repairPhases(now, key)
+  const mending = (what?: Operation) => (key === null || world.workload !== null ? [] : repairPhases(now, key, what))
   const isOpen =
     request?.verdict === 'waiting' && view.clients.some(({ id, open }) => id === request.client && open > 0)
-  if (request === undefined || !(isOpen || isAnswerShown(now))) return [actionPhase(now), ...mending]
+  if (request === undefined || !(isOpen || isAnswerShown(now))) return [actionPhase(now), ...mending()]
   const what = request.operation as Operation
   const isMended = !isOpen && what.type !== 'find' && what.key === key?.key
-  return [...requestPhases(now, request), ...(isMended ? mending : [])]
+  return [...requestPhases(now, request), ...(isMended ? mending(what) : [])]
 }

@@ -2,13 +2,11 @@ import {
   asks,
   crashOf,
   hasSites,
-  isSiteDown,
   obstacle,
   type ProcessId,
   repairs,
   sidesOf,
   siteFaults,
-  siteOf,
   who,
 } from '../../../../kit/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
@@ -17,7 +15,7 @@ import { homeOf } from '../../view-model/controls.ts'
 import { draftOf } from '../../view-model/draft.ts'
 import { busiestOf, newRanges } from '../../view-model/shards/load.ts'
 import type { KeyView, Tally } from '../../view-model/view-types.ts'
-import { letAsk, type StoreContext, type Suggestions } from './words.ts'
+import { isAtLiveSite, letAsk, type StoreContext, type Suggestions } from './words.ts'
 
 /** These need settings and faults of their own, so each opens a short story that ends in free play. */
 export const EXPERIMENTS = [
@@ -85,9 +83,7 @@ export function forRing(now: StoreContext): Suggestions {
 export function requestsAcross(now: StoreContext, { key, agreed }: KeyView, served: readonly ProcessId[]): Suggestions {
   const { view, world, inputs } = now
   const { newValue: value, badValue } = draftOf(view, world, inputs)
-  const onStage = hasSites(world)
-    ? view.clients.filter(({ id }) => !isSiteDown(world, siteOf(world, id) ?? 0))
-    : view.clients.slice(0, 2)
+  const onStage = hasSites(world) ? view.clients.filter(({ id }) => isAtLiveSite(world, id)) : view.clients.slice(0, 2)
   const clients = onStage.map(({ id }) => ({ id, home: homeOf(world, id) ?? '' }))
   const isServed = ({ id, home }: (typeof clients)[number]) =>
     served.includes(home) && obstacle(world, id, home) === null

@@ -1,8 +1,12 @@
 import {
+  hasSites,
   type Headline,
+  isSiteDown,
   listOf,
   namesBySite,
+  plural,
   type ProcessId,
+  siteOf,
   type SuggestionContext,
   who,
   whoAll,
@@ -41,6 +45,19 @@ export const areNamed = (keys: readonly { key: string }[]): boolean => keys.leng
 export const keysText = (keys: readonly { key: string }[]): string =>
   areNamed(keys) ? namesOf(keys) : `${keys.length} keys`
 
+/** With one copy of each key, copies are called keys. */
+export const copiesText = (count: number, { n }: RingLabView): string =>
+  n === 1 ? plural(count, 'key') : plural(count, 'copy', 'copies')
+
+/** `n5 and n6 have joined, and n1 has left` */
+export function deedsText(deeds: readonly { server: ProcessId; did: string }[]): string {
+  const clauses = [...new Set(deeds.map(({ did }) => did))].map((did) => {
+    const ids = [...new Set(deeds.flatMap((one) => (one.did === did ? one.server : [])))]
+    return `${list(ids)} ${did.endsWith('ing') ? verb(ids, 'is', 'are') : verb(ids, 'has', 'have')} ${did}`
+  })
+  return clauses.join(', and ')
+}
+
 /** `n1 and n2 are down` */
 export function stoppedText(servers: readonly ServerView[], world?: WorldView): string {
   const ids = servers.map(({ id }) => id)
@@ -53,8 +70,12 @@ export const ONE_COPY = 'With one copy, no other server can answer for a key. A 
 
 export const twoQuorums = (w: number): string => `a write needs W = ${w} of the old owners and W = ${w} of the new ones`
 
-/** A suggestion that a client makes this request. */
+export const isAtLiveSite = (world: WorldView, client: ProcessId): boolean =>
+  !hasSites(world) || !isSiteDown(world, siteOf(world, client) ?? 0)
+
+/** A suggestion that a client makes this request, unless its site is down. */
 export function letAsk({ world }: StoreContext, client: ProcessId, operation: KeyOperation, label?: string) {
+  if (!isAtLiveSite(world, client)) return false
   const wish = operation.type === 'put' ? `write ${clip(operation.value)}` : `read ${clip(operation.key)}`
   return { label: label ?? `Let ${who(client)} ${wish}`, ...requestBy(world, client, operation) }
 }

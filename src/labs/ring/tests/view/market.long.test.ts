@@ -188,7 +188,7 @@ it('shortens a value between its characters', async () => {
 it('tells a departure that leaves fewer servers than copies', async () => {
   const { play, player } = await market()
   for (const move of ['n=4', 'remove-server=n1']) play(move, ms(3000))
-  expect(player.look().situation.phases?.at(-1)?.text).toBe('n1 drops 10 copies')
+  expect(player.look().situation.phases?.at(-1)?.text).toBe('old copies dropped')
   expect(play('w=1')).toBe('N = 4 needs 4 servers, and the ring has 3.')
 })
 
@@ -277,7 +277,7 @@ it('credits Ada with none of the first keys', async () => {
   const { player, play } = await market()
   for (const move of [order('crash', 'n1'), 'remove-server=n1']) play(move)
   expect(play({ ...asks('c1', { type: 'get', key: 'lime' }), inputs: { followed: 'lime' } })).toMatch(
-    /^Ada found no lime: n\d answered, without the newest value that was stored\.$/,
+    /^Ada found no lime: it is lost\.$/,
   )
   expect(player.look().situation.tells?.verdict).toBe('stale')
 })
@@ -285,7 +285,7 @@ it('credits Ada with none of the first keys', async () => {
 it('does not call a first key confirmed when its disk is wiped', async () => {
   const { player, play } = await market()
   play(order('crash', 'n4'))
-  expect(play({ commands: [{ type: 'wipe', process: 'n4' }] })).toMatch(/^A stored value is lost: n4’s wiped disk/)
+  expect(play({ commands: [{ type: 'wipe', process: 'n4' }] })).toMatch(/^n4’s disk was wiped/)
   const lost = player.look().context.answers.filter(({ verdict }) => verdict === 'lost')
   expect(lost.map(({ note }) => note)).toEqual(Array(3).fill('No server has it'))
 })
@@ -393,7 +393,7 @@ it('credits the survivors with a removed server’s copies, and compares no repa
   expect(play('remove-server=n2', 0)).toBe('n2 was removed. The other servers must restore 9 copies.')
   expect(play({}, ms(2000))).toBe('n2 was removed. The other servers have restored 9 copies from their own.')
   const { view } = player.look<RingLabView>()
-  expect(view.change?.transfers.filter(({ from, sender = 'n2' }) => from || sender === 'n2')).toEqual([])
+  expect(view.change?.transfers.filter(({ from }) => from)).toEqual([])
   expect(view.change?.byModulo).toBeNull()
   expect(storingServers(view).map(({ id }) => id)).toEqual(['n1', 'n3', 'n4'])
   expect(player.look().offers.map(({ label }) => label)).not.toContain('Restart n2')
@@ -412,18 +412,18 @@ it('suggests removing the server that blocks a join, and counts only the copies 
   for (const move of ['n=3', order('crash', 'n2'), 'add-server']) play(move)
   const [before, [offer]] = [view(), player.look().offers]
   expect([offer?.label, before.change?.byModulo]).toEqual(['Remove n2', null])
-  expect(play(offer ?? {}, ms(2000))).toMatch(/^n2 was removed, and n5 has joined\. .* restored 4 copies/)
+  expect(play(offer ?? {}, ms(2000))).toMatch(/^n2 was removed\. .* restored 4 copies.* n5 has joined\.$/)
   expect(before.servers.map(({ id, keys }) => keys + arrivedOf(view()).filter(({ to }) => to === id).length)).toEqual(
     view().servers.map(({ keys }) => keys),
   )
 })
 
-it('prefers a restart to a removal that loses keys, and keeps the column of the lost keys', async () => {
+it('prefers a restart to a removal that loses keys, and keeps the lost keys in view', async () => {
   const { player, play } = await market()
   for (const move of [order('crash', 'n2'), 'add-server']) play(move)
   expect(player.look().offers[0]?.label).toBe('Restart n2')
   play('remove-server=n2')
-  expect(storingServers(player.look<RingLabView>().view).map(({ id }) => id)).toContain('n2')
+  expect(player.look<RingLabView>().view.lost.map(({ key }) => key)).toEqual(['apples', 'aubergine', 'mango'])
 })
 
 it('says why modulo may move less', async () => {

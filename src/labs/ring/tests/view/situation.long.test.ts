@@ -9,6 +9,7 @@ import type { RingConfig } from '../../protocol/config.ts'
 import { isOverwritten } from '../../view-model/focus.ts'
 import { observe } from '../../view-model/observe.ts'
 import { failuresText } from '../../view-model/shards/load.ts'
+import { actionOf } from '../../view-model/focus.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { quietRing } from '../quiet-ring.testing.ts'
 
@@ -56,7 +57,7 @@ it('says that both sides can read if R is 1, and names only running servers', as
 it('follows the key that the user chooses after a write', async () => {
   const { player, press, after, phases } = await sandbox()
   expect(press('write', { key: 'plum' })).toMatch(/^Ada’s plum = .* is saved/)
-  player.press({ inputs: { followed: 'alice' } })
+  player.press({ inputs: { followed: 'alice', dismissed: actionOf(player.look<RingLabView>().view) } })
   expect(after(0)).toMatch(/^The key “alice” hashes to/)
   expect(phases()).toEqual([])
 })
@@ -66,7 +67,7 @@ it('tells all that a leaver hands over', async () => {
   const held = player.look<RingLabView>().view.servers.find(({ id }) => id === 'n4')?.keys
   player.press({ commands: [{ type: 'act', process: 'n4', action: { type: 'leave' } }] })
   expect(after(ms(400))).toMatch(/^n4 has left\. \d+ of 42 copies moved, to n/)
-  expect(phases()?.join()).toContain(`n4 sends ${held} copies to`)
+  expect(phases()?.join()).toContain(`n4 hands over ${held} copies`)
 })
 
 it('says which of two conflicting writes wins, and why', async () => {
@@ -82,7 +83,8 @@ it('lets a newcomer halve the longest arc of a lopsided ring', async () => {
   expect(press('add-server', {}, ms(400))).toMatch(/^n6 has joined\. 6 of 42 copies moved, from n/)
   expect(phases()).toEqual([
     'You added n6 at 43',
-    expect.stringMatching(/^n6 gets 6 copies, \d by anti-entropy$/),
+    'n6 tells the others',
+    'n6 gets 6 copies',
     'it takes hashes 23 to 43 from n4',
   ])
   expect(press('tokens=256')).toMatch(/^Largest share: 21 % with one position each/)

@@ -2,7 +2,7 @@ import type { Flying, ProcessId } from '../../../../kit/index.ts'
 import { stampText, type Version } from '../../protocol/store/versions.ts'
 import type { Facts } from '../facts.ts'
 import { type Holding, holdingOf } from '../focus.ts'
-import { isInConflict } from '../standing.ts'
+import { isInConflict, isLost } from '../standing.ts'
 import type { KeyView, RingLabView } from '../view-types.ts'
 
 /** A `conflict` was written without seeing another copy. `moved`: the latest change of the ring took the copy away. */
@@ -88,8 +88,8 @@ const isDown = (server: ProcessId, { servers }: RingLabView): boolean =>
   servers.some(({ id, status }) => id === server && status === 'down')
 
 const isStranded = ({ copies }: KeyView, view: RingLabView): boolean =>
-  copies.every(({ server }) => isDown(server, view))
+  copies.every(({ server }) => isDown(server, view) || view.removed.includes(server))
 
-/** Whether a key is stored, and all its owners or all its copies are down. */
+/** Whether a key is stored, and all its owners or all its copies are down. A restart would bring it back. */
 export const isOutOfReach = (key: KeyView, view: RingLabView): boolean =>
-  key.copies.length > 0 && (key.owners.every((id) => isDown(id, view)) || isStranded(key, view))
+  key.copies.length > 0 && !isLost(key, view) && (key.owners.every((id) => isDown(id, view)) || isStranded(key, view))

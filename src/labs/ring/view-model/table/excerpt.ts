@@ -8,37 +8,29 @@ function highest<T>(items: readonly T[], count: number, rankOf: (item: T) => num
   return items.filter((item) => kept.has(item))
 }
 
-/** The stored keys and the chosen one, by hash. */
-export const keysByHash = ({ keys }: RingLabView, chosen: KeyView | null): KeyView[] =>
-  [...keys, ...(chosen === null || keys.some(({ key }) => key === chosen.key) ? [] : [chosen])].toSorted(
-    (a, b) => a.place - b.place,
-  )
+/** The stored keys, the lost ones and the chosen one, by hash. */
+export function keysByHash({ keys, lost }: RingLabView, chosen: KeyView | null): KeyView[] {
+  const byName = new Map([...lost, ...keys, ...(chosen ? [chosen] : [])].map((one) => [one.key, one]))
+  return [...byName.values()].toSorted((a, b) => a.place - b.place)
+}
 
 const writtenAt = ({ copies }: KeyView): number =>
   Math.max(0, ...copies.flatMap(({ versions }) => versions.siblings.map(({ stamp }) => stamp)))
 
-/** The rows that fit: the chosen key, the moved ones, those whose copies differ, and then the latest written. */
-export function keysInView(keys: readonly KeyView[], count: number, chosen: KeyView | null, { change }: RingLabView) {
-  const moved = new Set(change?.transfers.map(({ key }) => key))
+/** The rows that fit: the chosen key, the moved or else the lost ones, those whose copies differ, and then the latest written. */
+export function keysInView(keys: readonly KeyView[], count: number, chosen: KeyView | null, view: RingLabView) {
+  const moved = new Set((view.change?.transfers ?? view.lost).map(({ key }) => key))
   const latest = Math.max(1, ...keys.map(writtenAt))
   return highest(keys, count, (one) =>
     one.key === chosen?.key ? 4 : moved.has(one.key) ? 3 : one.agreed ? writtenAt(one) / latest : 2,
   )
 }
 
-/** Whether a server was removed, and each of its keys is also on one that was not. */
-export const isWrittenOff = (id: string, { removed, keys }: RingLabView): boolean =>
-  removed.includes(id) &&
-  keys.every(
-    ({ copies }) =>
-      copies.every(({ server }) => server !== id) || copies.some(({ server }) => !removed.includes(server)),
-  )
-
 /** The servers that have a column: all but those that have left and hold nothing that matters. */
 export const storingServers = (view: RingLabView): ServerView[] =>
   view.servers.filter(
     ({ id, member, keys, hints }) =>
-      !isWrittenOff(id, view) && (member !== 'left' || keys + hints.length > 0 || id === view.change?.server),
+      !view.removed.includes(id) && (member !== 'left' || keys + hints.length > 0 || id === view.change?.server),
   )
 
 /** The columns that fit: first those of the chosen key and of the latest change. */
@@ -49,7 +41,7 @@ export function serversInView(
   { change }: RingLabView,
 ) {
   const involved = new Set([
-    change?.server,
+    ...(change?.parts.map(({ server }) => server) ?? []),
     ...(change?.transfers.flatMap(({ from, to }) => [from, to]) ?? []),
     ...(chosen?.copies.map(({ server }) => server) ?? []),
   ])

@@ -59,6 +59,7 @@ export function overlapOf(view: RingLabView) {
     servers,
   } = view
   if (n === 1) return 'single'
+  if (view.lost.length > 0) return 'lost'
   if (Math.max(r, w) > servers.filter(({ member }) => member !== 'left').length) return 'fewServers'
   if (r + w <= n) return 'small'
   if (sloppy) return 'sloppy'

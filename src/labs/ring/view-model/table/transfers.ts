@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import { copyId, type Deliveries } from '../../checks/monitors/deliveries.ts'
+import { type Deliveries } from '../../checks/monitors/deliveries.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { placement, type PlacementRules } from '../../protocol/placement.ts'
 import { distinct } from '../../protocol/quorum.ts'
@@ -53,11 +53,6 @@ export function copiesToRestore(
     const { owners, coming } = placement(rules, ring, ids, key, place)
     return distinct(coming ?? owners).flatMap((to) => (holders.includes(to) ? [] : { key, from: undefined, to }))
   })
-}
-
-export function withSender(transfer: Transfer, deliveries: Deliveries | null): Transfer {
-  const sender = deliveries?.senders.get(copyId(transfer.to, transfer.key))
-  return sender === undefined || sender === transfer.from ? transfer : { ...transfer, sender }
 }
 
 function transfersOf(key: string, before: readonly ProcessId[], after: readonly ProcessId[]): Transfer[] {

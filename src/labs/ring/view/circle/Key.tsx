@@ -1,7 +1,7 @@
 import { whoAll } from '../../../../kit/index.ts'
 import { Label, Mark, type Point } from '../../../../ui/index.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
-import { choose, hover, useFollowed } from '../selection.ts'
+import { choose, hover } from '../selection.ts'
 
 import { isProduce, Produce } from './Produce.tsx'
 
@@ -33,14 +33,14 @@ interface KeyProps {
   size: number
   color: string
   isFaint: boolean
+  isChosen: boolean
   /** The action that a press dismisses. */
-  action?: string
+  action: string
 }
 
 /** A key that the user can pick. The stage then follows it, and the dock reads and writes it. */
-export function Key({ of, position, at, size, color, isFaint, action }: KeyProps) {
+export function Key({ of, position, at, size, color, isFaint, isChosen, action }: KeyProps) {
   const { key, owners, agreed, copies } = of
-  const isChosen = useFollowed() === key
   const isStray = !copies.some(({ server }) => owners.includes(server))
   return (
     <Mark

@@ -17,7 +17,7 @@ import {
   StagePart,
   useShows,
 } from '../../../../ui/index.ts'
-import { focusOf, isBurst, isBusy } from '../../view-model/focus.ts'
+import { actionOf, focusOf, isBurst, isBusy } from '../../view-model/focus.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor, shardColor } from '../colours.ts'
 import { useFollowed } from '../selection.ts'
@@ -39,7 +39,7 @@ const useColors = () => (useShows('shard-colours', false) ? shardColor : ownerCo
 export function Stalls(props: LabProps<RingLabView>) {
   const { view, world } = props
   const moves = useShows('moves') ? moduloMoves(view) : null
-  const followed = useFollowed()
+  const followed = useFollowed(props)
   const focus = moves === null ? focusOf(view, world, followed) : null
   const hasClients = useShows('clients')
   const colorOf = useColors()
@@ -189,6 +189,8 @@ function Stock(props: { layout: StallsLayout; view: RingLabView; moves: Moves | 
             <Key
               key={one.key}
               of={one}
+              action={actionOf(view)}
+              isChosen={one.key === followed}
               at={{ x, y }}
               size={size * (one.key === followed ? 1.1 : 0.9)}
               color={colorOf(index)}

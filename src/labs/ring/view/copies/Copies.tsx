@@ -21,7 +21,7 @@ const leastFor = (servers: number) => (narrow: boolean) =>
 /** A row of servers with their copies of one key, the servers written and read, and the clients. */
 export function Copies(props: LabProps<RingLabView>) {
   const { view, world, at } = props
-  const focus = focusOf(view, world, useFollowed()) ?? focusOf(view, world, view.keys[0]?.key ?? null)
+  const focus = focusOf(view, world, useFollowed(props)) ?? focusOf(view, world, view.keys[0]?.key ?? null)
   const keys = useShows('all-keys', false) ? view.keys.slice(0, 2) : null
   const comparison = focus && comparisonOf(focus.key)
   const cast = useCast(view, focus, comparison, (keys?.length ?? 0) > 1)

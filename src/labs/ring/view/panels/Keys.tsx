@@ -1,13 +1,15 @@
 import { plural, who } from '../../../../kit/index.ts'
 import { DataTable, type LabProps } from '../../../../ui/index.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
-import { follow, hover, useFollowed } from '../selection.ts'
+import { actionOf } from '../../view-model/focus.ts'
+import { choose, hover, useFollowed } from '../selection.ts'
 import { copyOf, STANDING_WORDS, standingOf, valuesText } from '../../view-model/standing.ts'
 import { VersionGraph } from './VersionGraph.tsx'
 
 /** Lists all keys with each owner's copy, and highlights disagreements. */
-export function Keys({ view, setWindow }: LabProps<RingLabView>) {
-  const picked = useFollowed()
+export function Keys(props: LabProps<RingLabView>) {
+  const { view, setWindow } = props
+  const picked = useFollowed(props)
   const entry = view.keys.find(({ key }) => key === picked)
   return (
     <>
@@ -39,7 +41,10 @@ function Table(props: Pick<LabProps<RingLabView>, 'view' | 'setWindow'> & { pick
         <DataTable
           className="ring-keys"
           columns={[
-            { title: 'Key', cell: ({ key }) => <KeyButton name={key} picked={key === picked} /> },
+            {
+              title: 'Key',
+              cell: ({ key }) => <KeyButton name={key} picked={key === picked} action={actionOf(view)} />,
+            },
             {
               title: 'Owners, in the order of the preference list',
               cell: (entry) => <Copies view={view} entry={entry} />,
@@ -63,13 +68,13 @@ function standingOfAll({ disputed, stranded }: RingLabView): string {
   return stranded > 0 ? `${stranded} not with ${stranded === 1 ? 'its' : 'their'} owner` : 'all agree'
 }
 
-function KeyButton({ name, picked }: { name: string; picked: boolean }) {
+function KeyButton({ name, picked, action }: { name: string; picked: boolean; action: string }) {
   return (
     <button
       type="button"
       className="ring-key-button mono"
       aria-pressed={picked}
-      onClick={() => follow(picked ? null : name)}
+      onClick={() => choose(picked ? undefined : name, action)}
       onFocus={() => hover(name)}
       onBlur={() => hover(null)}
       onPointerEnter={() => hover(name)}

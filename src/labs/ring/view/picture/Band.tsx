@@ -1,4 +1,4 @@
-import { group } from 'd3'
+import { groups } from 'd3'
 import { memo } from 'react'
 import { type ProcessId, who } from '../../../../kit/index.ts'
 import type { CircleView, RingLabView } from '../../view-model/view-types.ts'
@@ -24,36 +24,30 @@ export const Band = memo(
   function Band({ layout: { centre, radius, band }, view, circle, lit, isPlain }: BandProps) {
     const outline = (parts: readonly TokenRange[]) =>
       parts.map((part) => bandPath(part, radius - band / 2, radius + band / 2)).join('')
+    const [inner, outer] = isPlain ? [-band * 1.25, band * 1.25] : [band / 2 + 4, band / 2 + 12]
+    const glow = (part: TokenRange) => bandPath(part, radius + inner, radius + outer)
     const hasHandles = !isPlain && circle.at.length <= MAX_HANDLES
     const pending = view.circle && view.coming ? changes(view.circle, view.coming) : []
     const moved = view.change?.circle ? changes(view.change.circle, circle) : []
     return (
       <g className="ring-disc" aria-hidden="true" transform={`translate(${centre.x} ${centre.y})`}>
         <circle r={radius + band / 2 + 4} opacity={0.8} style={{ fill: 'var(--panel)' }} />
-        {isPlain ? (
-          <Glow parts={moved} {...{ radius, band }} />
-        ) : (
-          <path
-            d={moved.map((part) => bandPath(part, radius + band / 2 + 4, radius + band / 2 + 12)).join('')}
-            fill={ownerColor(view.servers.findIndex(({ id }) => id === view.change?.server))}
-          />
-        )}
+        {groups(moved, ({ owner }) => owner).map(([owner, parts]) => (
+          <path key={owner} d={parts.map(glow).join('')} fill={ownerColor(owner)} opacity={isPlain ? 0.3 : 1} />
+        ))}
         <g className="ring-band" data-fine={circle.at.length > MAX_HANDLES || undefined}>
-          {Array.from(
-            group(slices(circle), ({ owner }) => owner),
-            ([owner, parts]) => {
-              const id = view.servers[owner]?.id
-              return (
-                <path
-                  key={owner}
-                  d={outline(parts)}
-                  fill={ownerColor(owner)}
-                  data-owner={id}
-                  data-faint={(lit && lit !== id) || undefined}
-                />
-              )
-            },
-          )}
+          {groups(slices(circle), ({ owner }) => owner).map(([owner, parts]) => {
+            const id = view.servers[owner]?.id
+            return (
+              <path
+                key={owner}
+                d={outline(parts)}
+                fill={ownerColor(owner)}
+                data-owner={id}
+                data-faint={(lit && lit !== id) || undefined}
+              />
+            )
+          })}
         </g>
         <g className="ring-coming">
           {pending.length > 0 && circle.at.length <= MAX_HANDLES && <path d={outline(pending)} />}
@@ -86,16 +80,3 @@ export const Band = memo(
     a.circle.digest === b.circle.digest &&
     a.view.circle?.digest === b.view.circle?.digest,
 )
-
-const Glow = ({ parts, radius, band }: { parts: readonly TokenRange[]; radius: number; band: number }) =>
-  Array.from(
-    group(parts, ({ owner }) => owner),
-    ([owner, own]) => (
-      <path
-        key={owner}
-        d={own.map((part) => bandPath(part, radius - band * 1.25, radius + band * 1.25)).join('')}
-        fill={ownerColor(owner)}
-        opacity={0.3}
-      />
-    ),
-  )

@@ -1,31 +1,36 @@
+import { groups } from 'd3'
 import { Arrow, polar } from '../../../../ui/index.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import { ahead, angleOf, CIRCLE } from '../arcs.ts'
 import { isProduce, Produce } from '../circle/Produce.tsx'
+import { serverOf } from '../describe.ts'
 import { isWalkInside } from './Keys.tsx'
 import type { Drawn } from './subject.ts'
 
 const FRUIT = 22
 
-/** The way of the moved keys along the ring, if all went from one server to one other and an arrow has room. */
-export function handoverOf(drawn: Drawn) {
-  const moved = arrivedOf(drawn.subject.view)
-  const [from, to] = [moved[0]?.from, moved[0]?.to].map((id) => drawn.layout.sectors.find((one) => one.id === id))
-  if (drawn.subject.balances || moved.some(({ sender }) => sender)) return null
-  if (!from || !to || !isWalkInside(drawn) || moved.some((one) => one.from !== from.id || one.to !== to.id)) return null
-  return {
-    keys: moved.map(({ key }) => key),
-    start: from.place,
-    turn: ahead(from.place, to.place + CIRCLE / 2) - CIRCLE / 2,
-  }
+/** The ways of the moved keys along the ring, if each change has just one and arrows have room. */
+export function handoversOf(drawn: Drawn) {
+  const { view, balances } = drawn.subject
+  const ways = groups(arrivedOf(view), ({ from, to }) => `${from} ${to}`)
+  if (balances || ways.length > (view.change?.parts.length ?? 0) || !isWalkInside(drawn)) return []
+  return ways.flatMap(([name, moved]) => {
+    const [from, to] = [moved[0]?.from, moved[0]?.to].map((id) => drawn.layout.sectors.find((one) => one.id === id))
+    if (!from || !to || serverOf(view, from.id)?.status === 'down') return []
+    return {
+      name,
+      keys: moved.map(({ key }) => key),
+      start: from.place,
+      turn: ahead(from.place, to.place + CIRCLE / 2) - CIRCLE / 2,
+    }
+  })
 }
 
-/** The arrow that stays after the keys have flown. */
-export function Handover(drawn: Drawn) {
-  const way = handoverOf(drawn)
-  if (way === null) return null
-  const { keys, start, turn } = way
-  const { centre, clearing, radius, robot } = drawn.layout
+/** The arrows that stay after the keys have flown. */
+export const Handover = (drawn: Drawn) => handoversOf(drawn).map((way) => <Way key={way.name} {...drawn} {...way} />)
+
+function Way({ layout, keys, start, turn }: Drawn & ReturnType<typeof handoversOf>[number]) {
+  const { centre, clearing, radius, robot } = layout
   const [inner, outer] = [clearing - 14, radius - robot * 0.7]
   const at = (share: number, r: number) => polar(centre, angleOf(start + share * turn), r)
   const route = (share: number) =>

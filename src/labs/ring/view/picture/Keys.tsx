@@ -1,12 +1,15 @@
 import { Arrow, Label, Marks, memoByValue, type Point, polar } from '../../../../ui/index.ts'
 import { useMemo } from 'react'
 import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
+import { isLost } from '../../view-model/standing.ts'
 import { isOutOfReach } from '../../view-model/table/cells.ts'
 import { ahead, angleOf, CIRCLE, clearOf } from '../arcs.ts'
 import { Key } from '../circle/Key.tsx'
 import { spread } from '../circle/layout.ts'
 import { ownerColor } from '../colours.ts'
 import { type Drawn, keysOnRing, positionIn } from './subject.ts'
+
+const MOST_GLOWING = 4
 
 /** The keys inside the ring, each with a line to its place. Where plates would crowd, only the lit keys keep theirs. */
 export function Keys({ layout, subject }: Drawn) {
@@ -27,8 +30,8 @@ export function Keys({ layout, subject }: Drawn) {
         const [place, isLit, isGone] = [aside.get(one.key), litKeys.has(one.key), isOutOfReach(one, view)]
         const at = polar(centre, angleOf(place ?? one.place), place === undefined ? radius - band / 2 - 9 : keyOrbit)
         const end = polar(centre, angleOf(one.place), radius - band / 2)
-        const color = isGone ? 'var(--dim)' : ownerColor(ownerAt(circle, one.place))
-        const isFaint = (isChanging && !isLit) || (isGone && one !== chosen)
+        const color = isLost(one, view) ? 'var(--bad)' : isGone ? 'var(--dim)' : ownerColor(ownerAt(circle, one.place))
+        const isFaint = (isChanging && !isLit) || (isGone && !isLit)
         return (
           <g key={one.key}>
             <path
@@ -37,15 +40,19 @@ export function Keys({ layout, subject }: Drawn) {
               opacity={isFaint ? 0.3 : 0.9}
               style={{ stroke: color }}
             />
-            {isLit && place !== undefined && (
+            {isLit && place !== undefined && litKeys.size <= MOST_GLOWING && (
               <circle cx={at.x} cy={at.y} r={plate * 0.56 + 7} opacity={0.25} style={{ fill: color }} />
             )}
             <Key
               of={one}
+              isChosen={one === chosen}
               position={positionIn(subject, one.place)}
               {...{ at, color, isFaint, action }}
               size={place === undefined ? 9 : plate * (isLit ? 1.12 : 0.94)}
             />
+            {isLost(one, view) && place !== undefined && (
+              <path className="ring-lost" d={`M${at.x - 9} ${at.y - 9}l18 18m0 -18l-18 18`} />
+            )}
           </g>
         )
       })}
@@ -98,6 +105,7 @@ export function Walk({ layout, subject }: Drawn) {
   const { centre, radius, band, robot, clearing, sectors } = layout
   const { chosen, isPlain } = subject
   if (chosen === null || subject.isOneKey || subject.loss !== null || subject.sides.length > 1) return null
+  if (isLost(chosen, subject.view)) return null
   if (!isPlain) return <Clockwise {...{ layout, subject }} />
   const isInside = isWalkInside({ layout, subject })
   const r = isInside ? clearing - 14 : radius + band / 2 + 12

@@ -5,11 +5,9 @@ import { stampText, type Version } from '../../protocol/store/versions.ts'
 import { writerOf } from '../../view-model/focus.ts'
 import { partnersOf } from '../../view-model/circle-view.ts'
 import { shownShares } from '../../view-model/shares.ts'
-import { isOutOfReach } from '../../view-model/table/cells.ts'
-import { arrivedOf } from '../../view-model/table/transfers.ts'
 import type { ChangeView, KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
-import { handoverOf } from './Handover.tsx'
+import { handoversOf } from './Handover.tsx'
 import { isWalkInside } from './Keys.tsx'
 import { type Drawn, positionIn, type Subject } from './subject.ts'
 
@@ -28,7 +26,7 @@ interface Statement {
 export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessId | undefined }) {
   const { centre, clearing } = layout
   const { title, text, end, isCount, owners = [], color = 'var(--ink)' } = statementOf(subject, pointed)
-  const hasArrow = subject.chosen ? isWalkInside({ layout, subject }) : handoverOf({ layout, subject }) !== null
+  const hasArrow = subject.chosen ? isWalkInside({ layout, subject }) : handoversOf({ layout, subject }).length > 0
   const width = 2 * clearing - (hasArrow ? 58 : 16)
   const isLarge = clearing >= 100
   if (clearing < 46) return null
@@ -72,11 +70,11 @@ function linesOf(wordings: Wordings, width: number, most: number, weight: number
 }
 
 function statementOf(subject: Subject, pointed: ProcessId | undefined): Statement {
-  const { view, circle, chosen, dragged, balances } = subject
-  const count = (some: number) => ({ title: `${some} of ${view.keys.length}`, isCount: true })
+  const { view, circle, chosen, dragged, balances, counter } = subject
   if (dragged)
     return {
-      ...count(dragged.length),
+      title: `${dragged.length} of ${view.keys.length}`,
+      isCount: true,
       text: view.n > 1 ? ['keys get a new first server', 'change hands'] : ['keys would move', 'would move'],
     }
   const index = view.servers.findIndex(({ id }) => id === pointed)
@@ -87,17 +85,11 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
     ]
     return { title: [`${who(pointed)} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
   }
-  if (balances && view.change) return aboutArcs(subject, view.change)
-  const gone = view.keys.filter((key) => isOutOfReach(key, view))
-  const holders = new Set(gone.flatMap(({ owners, copies }) => [...owners, ...copies.map(({ server }) => server)]))
-  const down = view.servers.flatMap(({ id, status }) => (status === 'down' && holders.has(id) ? id : []))
-  if (view.change && !down.includes(view.change.server)) return aboutChange(view, view.change)
-  if (gone.length > 0 && (chosen === null || gone.includes(chosen))) {
-    return {
-      ...count(gone.length),
-      text: ['keys are out of reach', 'out of reach'],
-      end: `${listOf(whoAll(down), { max: 3 })} ${down.length > 1 ? 'are' : 'is'} down`,
-    }
+  if (balances && view.change?.parts.length === 1) return aboutArcs(subject, view.change)
+  if (counter) {
+    const { counted, total, noun, state, end } = counter
+    const color = state === 'lost' ? 'var(--bad)' : 'var(--ink)'
+    return { title: `${counted.length} of ${total}`, text: [`${noun} ${state}`, state], end, color, isCount: true }
   }
   if (chosen) return subject.loss ? aboutLoss(chosen, subject.loss, view) : aboutKey(chosen, subject)
   return {
@@ -118,18 +110,6 @@ function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: 
     title: [`${who(server)} ${verb} ${plural(arcs, 'arc')}`, plural(arcs, 'arc')],
     text: [`${way} ${others}`, ''],
     color,
-  }
-}
-
-function aboutChange(view: RingLabView, { transfers, byModulo, isRemoval }: ChangeView): Statement {
-  const total = view.keys.reduce((sum, { owners, coming }) => sum + (coming ?? owners).length, 0)
-  const [done, due] = isRemoval ? ['restored', 'to restore'] : ['moved', 'must move']
-  const verb = arrivedOf(view).length === transfers.length ? done : due
-  return {
-    title: `${transfers.length} of ${total}`,
-    text: [`${view.n > 1 ? 'copies' : 'keys'} ${verb}`, verb],
-    end: byModulo === null ? undefined : [`modulo would move ${byModulo.length}`, `modulo: ${byModulo.length}`],
-    isCount: true,
   }
 }
 

@@ -1,4 +1,5 @@
 import { memo } from 'react'
+import type { WorldView } from '../../../../kit/index.ts'
 import { clamp, Label, middleOf, SideSign, sideSign, sideTint, StagePart, Tag, useShows } from '../../../../ui/index.ts'
 import { cellOf } from '../../view-model/table/cells.ts'
 import { Produce } from '../circle/Produce.tsx'
@@ -12,13 +13,13 @@ import { Route } from './Route.tsx'
 import type { Drawn } from './subject.ts'
 
 /** The servers with their cards, and between them the numbers on the band or the way of a request. */
-export function Replicas(drawn: Drawn) {
+export function Replicas({ world, isStory, ...drawn }: Drawn & { world: WorldView; isStory: boolean }) {
   const { layout, subject } = drawn
   const { robot, sectors, lettered } = layout
-  const { view, chosen, tokens, sides, flights, isOneKey, route } = subject
+  const { view, chosen, tokens, sides, flights, isOneKey } = subject
   // With one copy, a request is about where its key belongs, which the numbers explain.
   const hasNumbers = useShows('numbers', sides.length < 2) && (!isOneKey || view.n === 1)
-  const numbers = hasNumbers ? numbersOf(drawn) : []
+  const numbers = hasNumbers ? numbersOf(drawn, isStory) : []
   const stacks = useStacks(
     drawn,
     hasNumbers,
@@ -32,7 +33,7 @@ export function Replicas(drawn: Drawn) {
             <Tag key={place} {...middleOf(box)} {...tag} />
           ))}
         </StagePart>
-        {route && <Route {...drawn} {...{ route, stacks }} />}
+        {isOneKey && <Route {...drawn} {...{ world, stacks }} />}
         <Stacks {...{ layout, stacks }} />
       </g>
       {view.servers.map((server, i) => {
@@ -71,7 +72,7 @@ const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; st
   return stacks.map(({ id, box, lines, size }) => {
     const [spot, pitch] = [layout.spots.get(id) ?? layout.centre, box.height / lines.length]
     return (
-      <g key={id} className="ring-cards" data-cards={id}>
+      <g key={`${id} ${box.x} ${box.y}`} className="ring-cards" data-cards={id}>
         <path
           d={`M${spot.x} ${spot.y}L${clamp(spot.x, box.x + 8, box.x + box.width - 8)} ${clamp(spot.y, box.y + 8, box.y + box.height - 8)}`}
         />

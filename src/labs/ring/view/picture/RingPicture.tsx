@@ -8,13 +8,14 @@ import {
   type Placed,
   type Room,
   Scene,
-  setInputs,
   StagePart,
   useInputs,
+  usePointed,
   useShows,
 } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { settingsText } from '../describe.ts'
+import { choose } from '../selection.ts'
 import { errandLookOf } from '../stage/messages.ts'
 import { useTokenDrag } from '../stage/use-token-drag.ts'
 import { RecordCard } from '../table/RecordCard.tsx'
@@ -39,13 +40,10 @@ export function RingPicture(props: LabProps<RingLabView>) {
   const subject = useSubject(props, useTokenDrag(root, props))
   const { isPlain } = subject
   // A server with one arc stands at it, so only virtual nodes need pointing out.
-  const [server, setServer] = useState<ProcessId>()
+  const server = usePointed() ?? undefined
   const pointed = isPlain || subject.isOneKey ? undefined : server
-  const point = ({ target }: SyntheticEvent) => {
-    const mark = target as Element
-    setServer(mark.closest<SVGElement>('[data-server]')?.dataset['server'])
-    root.current?.toggleAttribute('data-pointed', mark.closest('.ring-disc, .scissors') !== null)
-  }
+  const point = ({ target }: SyntheticEvent) =>
+    root.current?.toggleAttribute('data-pointed', (target as Element).closest('.ring-disc, .scissors') !== null)
   const cast = useCast(subject)
   const [layout, toggleTable] = useLayout(cast)
   const under = (laid: RingLayout, room: Room) => (
@@ -57,9 +55,7 @@ export function RingPicture(props: LabProps<RingLabView>) {
       ref={root}
       className="ring-surface ring-picture"
       onPointerOver={point}
-      onPointerLeave={() => setServer(undefined)}
       onFocus={point}
-      onBlur={() => setServer(undefined)}
       data-one-key={subject.isOneKey || undefined}
       data-cut={subject.sides.length > 1 || undefined}
     >
@@ -114,7 +110,7 @@ function Ground({
       {!layout.isUnfolded && (
         <>
           {layout.hasClients && <Wires {...{ view, world }} of={chosen} />}
-          <g onClick={() => subject.isOneKey && setInputs({ dismissed: subject.action })}>
+          <g onClick={() => subject.isOneKey && choose(chosen?.key, subject.action)}>
             <Band {...{ layout, view, circle, isPlain }} lit={pointed} />
           </g>
         </>
@@ -178,7 +174,7 @@ function Parts({
           {hasMiddle(subject) && <Middle {...drawn} pointed={pointed} />}
         </g>
       </StagePart>
-      <Replicas {...drawn} />
+      <Replicas {...drawn} world={props.world} isStory={isStory} />
       <StagePart name="clients">
         <People {...props} layout={layout} of={chosen} />
       </StagePart>

@@ -1,4 +1,4 @@
-import { who } from '../../../../kit/index.ts'
+import { who, type WorldView } from '../../../../kit/index.ts'
 import {
   Arrow,
   type Box,
@@ -11,57 +11,46 @@ import {
   steps,
   Tag,
   tagWidth,
+  useRemarks,
 } from '../../../../ui/index.ts'
-import { standingOf } from '../../view-model/standing.ts'
+import { legsOnStage } from '../../view-model/sides.ts'
 import type { Leg, RequestRoute } from '../../view-model/view-types.ts'
-import { serverOf } from '../describe.ts'
-import { lookOf, READ, WRITE } from '../stage/messages.ts'
+import { lookOf, READ, REPAIR, WRITE } from '../stage/messages.ts'
 import { type Stack, takenInside } from './cards.ts'
 import { sideAt } from './gaps.ts'
 import type { RingLayout } from './layout.ts'
-import type { Drawn, Subject } from './subject.ts'
+import { type Drawn, hasMiddle, type Subject } from './subject.ts'
 
-/** The messages of the latest request, and of a write that a read's owners have missed. A blocked one ends in a cross. */
-export function Route({ layout, subject, route, stacks }: Drawn & { route: RequestRoute; stacks: readonly Stack[] }) {
-  const lines = [...missedWrite(route, subject), route]
-    .flatMap((one) =>
-      one.legs.flatMap((leg) => {
-        const way = wayOf(leg, layout, stacks)
-        const id = `${one.operation} ${leg.from} ${leg.to}`
-        return way
-          ? { id, leg, way, isRead: one.isRead, color: one.isRead ? READ : WRITE, ...fateOf(leg, one, subject) }
-          : []
-      }),
-    )
-    .filter(({ leg, isRead, text }) => !(isRead && leg.isLate && text === null))
+/** The messages of the latest request, and the repairs of its key. A blocked message ends in a cross. */
+export function Route({ layout, subject, world, stacks }: Drawn & { world: WorldView; stacks: readonly Stack[] }) {
+  const lines = [...repairLines(subject), ...requestLines(subject, world)].flatMap((line) => {
+    const way = wayOf(line, layout, stacks)
+    return way ? { ...line, way, id: `${line.color} ${line.from} ${line.to}` } : []
+  })
+  const [said] = useRemarks(
+    lines.flatMap(({ text, ...line }) => (text ? { ...line, text, rank: 'subject' as const } : [])),
+  )
   const taken = [
     ...stacks.map(({ box }) => box),
     ...takenInside({ layout, subject }),
     ...Array.from(layout.spots.values(), (spot) => boxAround(spot, layout.robot * 0.6, layout.robot * 0.6)),
     ...layout.heals.map((at) => boxAround(at, 30, 16)),
-    ...lines.map(({ way, leg }) => boxAround(way(leg.blocker ? 1 : 0), 9, 9)),
-  ]
-  const said = new Set<string>()
-  const tags = (isTravelled(route, subject) ? [] : lines).flatMap(({ id, way, text, color }) => {
+    ...lines.map(({ way, blocker }) => boxAround(way(blocker ? 1 : 0), 9, 9)),
     // A tag on another arrow would seem to be about that one.
-    const others = lines.flatMap((one) =>
-      one.text === text ? [] : steps(0, 1, 0.1).map((share) => boxAround(one.way(share), 3, 3)),
-    )
-    const at = text && !said.has(text) && placeTag(text, way, layout, [...taken, ...others])
-    if (!at) return []
-    said.add(text)
-    taken.push(boxAround(at, tagWidth(text) / 2, 13))
-    return <Tag key={id} {...at} {...{ text, color }} hollow />
-  })
+    ...lines.flatMap(({ text, way }) =>
+      text === said?.text ? [] : steps(0, 1, 0.1).map((share) => boxAround(way(share), 3, 3)),
+    ),
+  ]
+  const at = said && !isTravelled(subject) && !hasMiddle(subject) && placeTag(said.text, said.way, layout, taken)
   return (
     <g className="ring-route" pointerEvents="none">
-      {lines.map(({ id, leg, way, color, isFaint, isRead }) =>
-        leg.blocker ? (
+      {lines.map(({ id, blocker, way, color, isFaint, isAnswer }) =>
+        blocker ? (
           <Blocked key={id} {...{ way, color }} />
         ) : (
           <g key={id} opacity={isFaint ? 0.45 : 1}>
             <Arrow
-              route={isRead && leg.answer !== null ? (share) => way(1 - share) : way}
+              route={isAnswer ? (share) => way(1 - share) : way}
               color={color}
               width={isFaint ? 1.5 : 2.5}
               dashed={isFaint}
@@ -69,31 +58,42 @@ export function Route({ layout, subject, route, stacks }: Drawn & { route: Reque
           </g>
         ),
       )}
-      {tags}
+      {at && <Tag {...at} text={said.text} color={said.color} hollow />}
     </g>
   )
 }
 
 /** Whether a message with words is on its way between the request's servers. It would cover a tag. */
-const isTravelled = ({ legs }: RequestRoute, { flights }: Subject): boolean =>
-  flights.some((one) => [one.from, one.to].every((id) => legs.some(({ to }) => to === id)) && lookOf(one)?.text)
+const isTravelled = ({ route, flights }: Subject): boolean =>
+  flights.some((one) => [one.from, one.to].every((id) => route?.legs.some(({ to }) => to === id)) && lookOf(one)?.text)
 
-/** The way of the key's latest write, as far as it explains why an owner lacks it. */
-function missedWrite({ isRead }: RequestRoute, { view, chosen }: Subject): RequestRoute[] {
-  const write = view.writeRoute
-  if (!isRead || chosen === null || write?.key !== chosen.key) return []
-  const isMissed = ({ to, blocker, request }: Leg) =>
-    blocker !== null && request !== null && standingOf(chosen, to, view) !== 'current'
-  const legs = write.legs.filter((leg) => isMissed(leg) || (leg.request === null && leg.blocker === null))
-  return legs.some(isMissed) ? [{ ...write, legs }] : []
+/** Anti-entropy is noted only if it has changed a copy, so a hint for the same server came too late. */
+function repairLines(subject: Subject) {
+  const own = subject.view.repairs.filter(({ keys }) => keys.includes(subject.chosen?.key ?? '') && !hasMiddle(subject))
+  return own
+    .filter(
+      (one) =>
+        one === (own.findLast(({ to, isHint }) => to === one.to && !isHint) ?? own.find(({ to }) => to === one.to)),
+    )
+    .map(({ from, to, isHint }) => ({ ...REPAIRED, from, to, text: isHint ? 'hint handed over' : 'anti-entropy' }))
+}
+
+const REPAIRED = { color: REPAIR, blocker: null, isFaint: false, isAnswer: false }
+
+function requestLines(subject: Subject, world: WorldView) {
+  const { route } = subject
+  if (route === null) return []
+  const color = route.isRead ? READ : WRITE
+  return legsOnStage(route, world)
+    .map((leg) => ({ ...leg, ...fateOf(leg, route, subject), color, isAnswer: route.isRead && leg.answer !== null }))
+    .filter(({ isLate, text }) => !(route.isRead && isLate && text === null))
 }
 
 /** Whether a message did not count, and the words for what the copies do not show. */
-function fateOf(leg: Leg, { isDone, isRead }: RequestRoute, { flights, quorums, route, view }: Subject) {
+function fateOf(leg: Leg, { isDone, isRead }: RequestRoute, { flights, quorums, sides }: Subject) {
   const { from, to, request, answer, blocker, isLate } = leg
-  if (blocker && isRead !== route?.isRead) return { isFaint: true, text: 'missed write' }
-  if (blocker === 'cut') return { isFaint: true, text: 'link cut' }
-  if (blocker) return { isFaint: true, text: `${who(to)} ${serverOf(view, to)?.status === 'down' ? 'is' : 'was'} down` }
+  if (blocker === 'cut') return { isFaint: true, text: sides.length > 1 ? null : 'link cut' }
+  if (blocker) return { isFaint: true, text: `${who(to)} is down` }
   const isUnderWay = flights.some(
     (one) => one.type.includes('Replica') && [from, to].includes(one.from) && [from, to].includes(one.to),
   )
@@ -108,7 +108,7 @@ function fateOf(leg: Leg, { isDone, isRead }: RequestRoute, { flights, quorums, 
 const SHARES = [...steps(0, 1, 0.02), 1]
 
 /** The part of a message's way between the cards at its ends. A wall ends it early. */
-function wayOf(leg: Leg, layout: RingLayout, stacks: readonly Stack[]): Way | null {
+function wayOf(leg: Pick<Leg, 'from' | 'to' | 'blocker'>, layout: RingLayout, stacks: readonly Stack[]): Way | null {
   const way = routeIn(layout, leg.from, leg.to)
   if (way === null) return null
   const isOn = (id: string) => (share: number) =>

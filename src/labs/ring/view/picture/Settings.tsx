@@ -75,10 +75,11 @@ export function Settings({ frame: { kind, tools }, view, rows }: { frame: Frame;
 
 const promisesOf = ({ n, needs: { r, w } }: RingLabView) => ({
   single: 'W: copies to write, R:\u00a0copies to read',
+  lost: 'No quorum brings lost keys back',
   fewServers: 'Too few servers for these quorums',
   small: `Write ${w} + read ${r} ≤ ${n}: reads can be old`,
   sloppy: 'Sloppy: a read can miss a write',
   earlier: 'A write had a lower W: reads can be old',
-  uncopied: 'Some copies are not made yet',
+  uncopied: 'Some copies are missing',
   certain: `Write ${w} + read ${r} > ${n}: they\u00a0overlap`,
 })

@@ -1,18 +1,27 @@
 import { useMemo } from 'react'
-import { percent, plural, type ProcessId } from '../../../../kit/index.ts'
-import { type Box, boxAround, fitText, polar, textWidth, useMarkedFaults } from '../../../../ui/index.ts'
+import { percent, plural, type ProcessId, who } from '../../../../kit/index.ts'
+import {
+  type Box,
+  boxAround,
+  fitText,
+  polar,
+  type Remark,
+  textWidth,
+  useMarkedFaults,
+  useRemarks,
+} from '../../../../ui/index.ts'
+import { UNDER_WAY } from '../../protocol/membership.ts'
 import { stampText } from '../../protocol/store/versions.ts'
 import { shownShares } from '../../view-model/shares.ts'
-import { copyOf } from '../../view-model/standing.ts'
+import { copyOf, isLost } from '../../view-model/standing.ts'
 import { type Cell, type CellKind, cellOf } from '../../view-model/table/cells.ts'
-import { isWrittenOff, storingServers } from '../../view-model/table/excerpt.ts'
+import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { angleOf } from '../arcs.ts'
 import { isProduce } from '../circle/Produce.tsx'
 import { conditionOf, hintCount } from '../describe.ts'
 import { NAMED } from '../stage/Robot.tsx'
-import { changeText } from '../table/balance-words.ts'
 import { cellWordings, valueText } from '../table/cell-words.ts'
 import { columnsOf } from '../table/grid.ts'
 import { cellText } from '../table/Rows.tsx'
@@ -54,18 +63,25 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
   const hasRoom = layout.kind === 'roomy' && layout.robot >= NAMED && subject.route === null
   const faultCards = (id: ProcessId): Card[] =>
     faults.flatMap(({ about, mark }) => (mark && about.includes(id) && hasRoom ? { kind: 'empty', text: mark } : []))
-  const cards = view.servers.map((server) => ({
-    id: server.id,
-    cards: [...faultCards(server.id), ...cardsOf(drawn, server, hasNumbers)],
-  }))
+  const shares = shownShares(subject.circle, view.servers.length, view.size)
+  const shown = useRemarks(
+    view.servers.flatMap((server, i) =>
+      cardsOf(drawn, server, hasNumbers, faultCards(server.id), percent(shares[i] ?? 0)),
+    ),
+  )
+  // The further cards of a server that is pointed at are placed last, so that no other card moves.
+  const cards = [0, 1].flatMap((further) =>
+    view.servers.map(({ id }) => {
+      const own: Card[] = shown.filter(({ beside }) => beside === id)
+      const hasName = layout.robot < NAMED && (own.length > 0 || view.servers.length <= 16)
+      return { id, cards: further ? own.slice(1) : [...plain(hasName && who(id)), ...own.slice(0, 1)] }
+    }),
+  )
   const content = JSON.stringify([cards, [...numbers, ...mergeBoxes(layout, view, chosen), ...takenInside(drawn)]])
   return useMemo(() => {
     const [servers, taken]: [typeof cards, Box[]] = JSON.parse(content)
     const placer = new Placer(layout, taken, isOneKey)
-    return servers
-      .filter((one) => one.cards.length > 0)
-      .toSorted((a, b) => b.cards.length - a.cards.length)
-      .flatMap((one) => stackOf(one, layout, placer, isOneKey) ?? [])
+    return servers.filter((one) => one.cards.length > 0).flatMap((one) => stackOf(one, layout, placer, isOneKey) ?? [])
   }, [layout, content, isOneKey])
 }
 
@@ -88,9 +104,9 @@ function stackOf(
 ) {
   const { kind, robot, spots, centre } = layout
   const small = kind === 'narrow' ? 13 : 14
-  const place = (most: number, size: number, { some = cards, widest = most } = {}): Stack | null => {
+  const place = (most: number, size: number, widest = most): Stack | null => {
     const isLarge = size > small
-    const lines = some.map((card) => {
+    const lines = cards.map((card) => {
       const text = fitText(card.text, {
         width: (card.isWide ? widest : most) - 10,
         size,
@@ -105,33 +121,46 @@ function stackOf(
     return box && { id, lines, box, size }
   }
   return (
-    (isOneKey && kind === 'roomy' && robot >= NAMED ? place(WIDTHS[kind], 16, { widest: WIDEST }) : null) ??
-    (robot >= NAMED ? place(WIDTHS[kind], small, { widest: WIDEST }) : null) ??
+    (isOneKey && kind === 'roomy' && robot >= NAMED ? place(WIDTHS[kind], 16, WIDEST) : null) ??
+    (robot >= NAMED ? place(WIDTHS[kind], small, WIDEST) : null) ??
     place(WIDTHS[kind], small) ??
-    place(62, small) ??
-    (robot >= NAMED ? place(62, small, { some: cards.slice(-1) }) : null)
+    place(62, small)
   )
 }
 
-/** Its place, its copy of the chosen key, its hints, and what the latest change gave or took. */
-function cardsOf(drawn: Drawn, server: ServerView, hasNumbers: boolean): Card[] {
+/** Words without a frame, from long to short. */
+const plain = (first: string | false | null, ...shorter: string[]): Card[] =>
+  first ? [{ kind: 'empty', text: [first, ...shorter] }] : []
+
+/** All that could stand beside a server. */
+function cardsOf(
+  drawn: Drawn,
+  server: ServerView,
+  hasNumbers: boolean,
+  faults: Card[],
+  share: string,
+): (Card & Remark)[] {
   const { layout, subject } = drawn
-  const { view, chosen, tokens, balances } = subject
-  const { id, member, moving, rack } = server
-  const data = [
-    ...(balances || isWrittenOff(id, view) ? [] : [...beatenCard(id, subject), ...copyCard(drawn, id)]),
-    ...(subject.route !== null && chosen?.owners.includes(id) ? [] : hintCard(server, subject)),
-    ...(balances ? loadCard(drawn, id) : [...shareCard(id, subject), ...changeCard(id, subject)]),
+  const { view, tokens, balances } = subject
+  const { id, member, moving, rack, status } = server
+  const ranked = (rank: Remark['rank'], ...cards: Card[][]) =>
+    cards.flat().map((card) => ({ ...card, rank, beside: id }))
+  if (view.removed.includes(id)) return ranked('state', plain('removed'))
+  const [token, isNamed] = [tokens.get(id), layout.robot >= NAMED]
+  const isMember = member === 'normal' || (member === 'joining' && moving === null && status === 'up')
+  const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
+  const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
+  return [
+    ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copyCard(drawn, id))]),
+    ...ranked('subject', plain(isNamed && condition), balances ? [] : gotCard(id, subject)),
+    ...ranked('fault', hintCard(server, subject), faults),
+    // A narrow stage folds the bars away, so the servers carry their shares.
+    ...ranked(
+      balances && isNamed && layout.kind === 'narrow' ? 'state' : 'detail',
+      plain(isMember && `${share} of the ring`, share),
+    ),
+    ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]
-  if (layout.robot < NAMED)
-    return data.length > 0 || view.servers.length <= 16 ? [{ kind: 'empty', text: [id] }, ...data] : []
-  const token = tokens.get(id)
-  const isMember = member === 'normal' || (member === 'joining' && moving === null && server.status === 'up')
-  const words = [
-    hasNumbers && token !== undefined && `at ${positionIn(subject, token)}`,
-    moving?.type === 'move' ? 'moving' : isMember ? rack : conditionOf(view, { ...server, status: 'up' }),
-  ].filter((word) => typeof word === 'string')
-  return words.length === 0 ? data : [{ kind: 'empty', text: [words.join(', '), words[0] ?? ''] }, ...data]
 }
 
 const differs = ({ kind, stamp }: Cell): boolean => kind === 'old' || kind === 'conflict' || stamp !== undefined
@@ -139,7 +168,7 @@ const differs = ({ kind, stamp }: Cell): boolean => kind === 'old' || kind === '
 /** A copy stands beside its server during a request or a cut, while the copies differ, and if its cell is too narrow. */
 function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
   const { chosen, view, flights, sides, isBusy, isOneKey } = subject
-  if (chosen === null) return []
+  if (chosen === null || (isLost(chosen, view) && !isOneKey)) return []
   const cell = cellOf(chosen, id, view, flights)
   const [{ kind, stamp }, value] = [cell, valueText(cell)]
   if (['empty', 'leftover', 'moved', 'hint'].includes(kind)) return []
@@ -149,7 +178,10 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
     (!isBusy && (sides.length > 1 || chosen.owners.some((owner) => differs(cellOf(chosen, owner, view, flights)))))
   const text = stamp ? [`${kind === 'unconfirmed' ? '? ' : ''}${value} ${stamp}`, `${value} *`] : cellWordings(cell)
   const own = !stamp && hasStamps(subject) ? copyOf(chosen, id)?.siblings[0] : undefined
-  const [fruit, isWide] = [isProduce(chosen.key) ? chosen.key : undefined, kind === 'fresh' || Boolean(stamp ?? own)]
+  const [fruit, isWide] = [
+    isProduce(chosen.key) ? chosen.key : undefined,
+    kind === 'fresh' || Boolean(stamp ?? own ?? cell.hints[0]),
+  ]
   return isShown ? [{ kind, fruit, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
 }
 
@@ -163,73 +195,17 @@ function beatenCard(id: ProcessId, subject: Subject): Card[] {
   return [{ kind: 'old', isWide: true, text: [`${value} ${stampText(lost)}`, value] }]
 }
 
-/** A narrow stage folds the bars away, so the servers carry their numbers. */
-function loadCard({ layout, subject: { balances, view } }: Drawn, id: ProcessId): Card[] {
-  const load = balances?.[0]?.loads.find((one) => one.id === id)
-  if (layout.kind !== 'narrow' || !load?.isMember || layout.robot < NAMED) return []
-  const text = view.change ? changeText(load) : percent(load.share)
-  return text ? [{ kind: 'empty', text: [text] }] : []
-}
-
 function hintCard(server: ServerView, { chosen, view, flights }: Subject): Card[] {
   const count = hintCount(server)
-  const [noun, owners] = [count > 1 ? `${count} hints` : 'hint', server.hints.map((hint) => hint.for).join(', ')]
+  if (count === 0) return []
+  const noun = count > 1 ? `${count} hints` : 'hint'
+  const text = `${noun} for ${server.hints.map((hint) => who(hint.for)).join(', ')}`
   const value = count === 1 && chosen && cellOf(chosen, server.id, view, flights).hints[0]?.value
-  return count === 0
-    ? []
-    : [
-        {
-          kind: 'hint',
-          text: [
-            ...(value ? [`hint for ${owners}: ${value}`] : []),
-            `${noun} for ${owners}`,
-            `${noun}: ${owners}`,
-            noun,
-          ],
-        },
-      ]
+  return [{ kind: 'hint', text: [value ? `${text}: ${value}` : text, text, noun] }]
 }
 
-/** A member's share of the ring before and after the latest change, if the two differ. */
-function shareCard(id: ProcessId, { view: { change, servers, size }, circle, isPlain }: Subject): Card[] {
-  if (!isPlain || !change?.circle) return []
-  const index = servers.findIndex((server) => server.id === id)
-  const [before = 0, after = 0] = [change.circle, circle].map((one) => shownShares(one, servers.length, size)[index])
-  const [from, to] = [Math.round(before * 100), percent(after)]
-  return after === 0 || percent(before) === to
-    ? []
-    : [{ kind: 'empty', text: [`share ${from} → ${to}`, `${from}→${to}`, to] }]
-}
-
-function changeCard(id: ProcessId, { view }: Subject): Card[] {
-  const arrived = arrivedOf(view)
-  const card = (kind: CellKind, verb: string, { length }: typeof arrived): Card[] =>
-    length === 0
-      ? []
-      : [
-          {
-            kind,
-            text: [
-              `${verb} ${view.n > 1 ? plural(length, 'copy', 'copies') : plural(length, 'key')}`,
-              `${verb} ${length}`,
-            ],
-          },
-        ]
-  return [
-    ...card(
-      'fresh',
-      'got',
-      arrived.filter(({ to }) => to === id),
-    ),
-    ...card(
-      'moved',
-      'gave',
-      arrived.filter(({ from, sender }) => from === id && sender === undefined),
-    ),
-    ...card(
-      'moved',
-      'sent',
-      arrived.filter(({ sender }) => sender === id),
-    ),
-  ]
+function gotCard(id: ProcessId, { view }: Subject): Card[] {
+  const { length } = arrivedOf(view).filter(({ to }) => to === id)
+  const copies = view.n > 1 ? plural(length, 'copy', 'copies') : plural(length, 'key')
+  return length === 0 ? [] : [{ kind: 'fresh', text: [`got ${copies}`, `got ${length}`] }]
 }

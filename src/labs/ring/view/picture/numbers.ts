@@ -9,11 +9,11 @@ import { type Drawn, keysOnRing, positionIn } from './subject.ts'
 /** Up to this many virtual nodes carry their server's name, and fewer on a small ring. */
 const MOST_NAMED = 32
 
-/** The positions on the band: of a few virtual nodes, of the lit keys or in a calm picture all, and zero. Each needs a free place. */
-export function numbersOf({ layout, subject }: Drawn) {
+/** The positions on the band: of a few virtual nodes, of the key in hand or those that a story is about, and zero. Each needs a free place. */
+export function numbersOf({ layout, subject }: Drawn, isStory: boolean) {
   const { centre, radius, robot, sectors, spots, heals, speech } = layout
   const { view, circle, litKeys, isPlain } = subject
-  const keys = keysOnRing(subject)
+  const keys = keysOnRing(subject).filter((key) => isStory || key === subject.chosen)
   const owned = (place: number) => ({
     place,
     text: positionIn(subject, place),

@@ -1,15 +1,16 @@
 import { useState } from 'react'
 import { type Flying, type ProcessId, sidesOf } from '../../../../kit/index.ts'
-import { type LabProps, useInputs, useShows } from '../../../../ui/index.ts'
+import { type LabProps, useInputs, useMarkedFaults, useShows } from '../../../../ui/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { keyPlace } from '../../protocol/placement.ts'
 import type { Dropped } from '../../protocol/state.ts'
 import { tokenAt } from '../../view-model/circle-view.ts'
 import { isKey } from '../../view-model/draft.ts'
-import { dropsOf, isBurst, isBusy, keyOnStage, lossOf } from '../../view-model/focus.ts'
+import { actionOf, dropsOf, isBurst, isBusy, isChangeNews, keyOnStage, lossOf } from '../../view-model/focus.ts'
 import { type Move, dragMoves, type TokenDrag, withToken } from '../../view-model/moves.ts'
 import { MOST_NUMBERED } from '../../view-model/shares.ts'
 import { type Balance, balancesOf, type Rings } from '../../view-model/table/balance.ts'
+import { counterOf } from '../../view-model/table/counter.ts'
 import { keysByHash } from '../../view-model/table/excerpt.ts'
 import { type Quorum, quorumsOf } from '../../view-model/table/quorums.ts'
 import type { CircleView, KeyView, RingLabView } from '../../view-model/view-types.ts'
@@ -38,7 +39,8 @@ export interface Subject extends Pick<Cast, 'seats' | 'sides' | 'isPlain'> {
   beaten: ReturnType<typeof dropsOf>[number] | undefined
   /** The keys that the drag in progress would move. */
   dragged: readonly Move[] | null
-  /** The chosen key, or the ones that move. */
+  counter: ReturnType<typeof counterOf>
+  /** The chosen key, or the counted ones. */
   litKeys: ReadonlySet<string>
   /** Whether the picture is only about the chosen key and its copies. */
   isOneKey: boolean
@@ -53,16 +55,18 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
   const { view: whole, world, guide } = props
   const [config, planned, isStory] = [world.config as RingConfig, whole.coming as CircleView, guide === 'beats']
   const circle = drag === null ? planned : withToken(planned, drag)
-  const [hovered, picked, sides] = [useHovered(), usePicked(), sidesOf(world)]
+  const [hovered, { picked, isTyped }, sides] = [useHovered(), usePicked(props), sidesOf(world)]
   const [hasMoves, hasKeys, isFollowing] = [useShows('moves'), useShows('keys'), useShows('followed')]
-  const action = `${whole.activity.about} ${whole.activity.at} ${planned.digest}`
+  const action = actionOf(whole)
   const isDismissed = useInputs((inputs) => inputs['dismissed'] === action)
   const isNews = useIsChangeNews(props, picked) && !isDismissed && hasMoves && hovered === null && drag === null
   const view = isNews ? whole : { ...whole, change: null }
   const dragged = drag && hasMoves ? dragMoves(whole, circle, drag) : null
   const name = hovered ?? picked
   const hasChosen = hasKeys && view.change === null && drag === null && (isFollowing || name !== null)
-  const chosen = hasChosen ? (unwrittenKey(view, config, name) ?? keyOnStage(view, world, name)) : null
+  const key = hasChosen ? (unwrittenKey(view, config, name) ?? keyOnStage(view, world, name)) : null
+  const isHeld = Boolean(guide ?? hovered) || isTyped || isDismissed || sides.length > 1
+  const { chosen, counter } = keyOrCounter(view, key, isHeld)
   const keys = hasKeys ? keysByHash(view, chosen) : []
   const former = drag ? planned : ((hasMoves ? whole.change?.circle : null) ?? circle)
   const balances = useBalances(props, [former, circle], keys.length > 0)
@@ -84,6 +88,7 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
     sides,
     chosen,
     dragged,
+    counter,
     keys,
     balances,
     action,
@@ -91,9 +96,18 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
     beaten: told ? dropsOf(told, view)[0] : undefined,
     flights: world.flights,
     quorums: told && view.n > 1 ? quorumsOf(told, view) : [],
-    litKeys: new Set((dragged ?? view.change?.transfers ?? (chosen ? [chosen] : [])).map(({ key }) => key)),
+    litKeys: new Set((dragged ?? (chosen ? [chosen] : (counter?.counted ?? []))).map((one) => one.key)),
     isBusy: isBusy(world) || isBurst(view),
   }
+}
+
+/** As in the headline, lost keys and only copies out of reach come before a key that the user is not holding. */
+function keyOrCounter(view: RingLabView, key: KeyView | null, isHeld: boolean) {
+  const counter = counterOf(view)
+  if (key === null || counter === null || counter.counted.some((one) => one.key === key.key))
+    return { chosen: key, counter }
+  const isWorse = !isHeld && view.activity.about !== 'request' && (view.n === 1 || view.lost.length > 0)
+  return isWorse ? { chosen: null, counter } : { chosen: key, counter: null }
 }
 
 /** Unless the user or a beat chooses, the tab is open without keys, and while virtual nodes are the subject of free play. */
@@ -117,13 +131,15 @@ function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings
 }
 
 /** The key that the user has typed, clicked or asked for, whichever came last. */
-function usePicked(): string | null {
-  const [followed, typed] = [useFollowed(), useInputs((inputs) => inputs['key'])]
-  const [last, setLast] = useState({ followed, typed, picked: followed })
-  if (last.followed === followed && last.typed === typed) return last.picked
-  const picked = last.followed === followed && typed !== undefined && isKey(typed) ? typed : followed
-  setLast({ followed, typed, picked })
-  return picked
+function usePicked(props: LabProps<RingLabView>) {
+  const [followed, typed] = [useFollowed(props), useInputs((inputs) => inputs['key'])]
+  const since = `${followed} ${props.view.lastRoute?.at}`
+  const [last, setLast] = useState({ since, typed, picked: followed, isTyped: false })
+  if (last.since === since && last.typed === typed) return last
+  const isTyped = last.since === since && typed !== undefined && isKey(typed)
+  const next = { since, typed, picked: isTyped ? typed : followed, isTyped }
+  setLast(next)
+  return next
 }
 
 /** A request shows its key alone. So does a cut among virtual nodes, where no wall could keep keys with their owners. */
@@ -138,14 +154,16 @@ function requestOf({ route, lastRoute, activity, clients }: RingLabView, key: Ke
   }
 }
 
-/** Whether the ring has changed since the user last picked a key. Once the change is over, a fault matters more. */
-function useIsChangeNews({ view: { change, coming, servers }, world }: LabProps<RingLabView>, picked: string | null) {
-  const ring = change && coming?.digest
+/** Whether the ring has changed since the user last picked a key. In a script or after a removal, a fault matters more. */
+function useIsChangeNews({ view, world, guide }: LabProps<RingLabView>, picked: string | null) {
+  const { change, coming, servers } = view
+  const [ring, actedAt] = [change && coming?.digest, useMarkedFaults()?.actedAt ?? 0]
   const [last, setLast] = useState({ ring, picked })
   if (last.ring !== ring) setLast({ ring, picked })
   const isTroubled =
     sidesOf(world).length > 1 || servers.some(({ status, member }) => status === 'down' && member !== 'left')
-  return (last.picked === picked || picked === null) && (!isTroubled || servers.some(({ moving }) => moving !== null))
+  if ((guide || change?.isRemoval) && isTroubled && servers.every(({ moving }) => moving === null)) return false
+  return (last.picked === picked || picked === null) && (guide !== undefined || isChangeNews(view, world, actedAt))
 }
 
 /** Where a key would go that no server has heard of. Racks and a mistake change the walk, so they get no preview. */
@@ -155,7 +173,7 @@ function unwrittenKey(view: RingLabView, config: RingConfig, key: string | null)
     key === null ||
     circle === null ||
     keyCount > keys.length ||
-    [...keys, ...unstored].some((one) => one.key === key)
+    [...keys, ...unstored, ...view.lost].some((one) => one.key === key)
   )
     return null
   if (config.mistakes.tokensNotServers || servers.some(({ rack }) => rack !== null)) return null

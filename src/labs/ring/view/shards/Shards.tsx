@@ -21,7 +21,6 @@ import { LETTERS } from '../../view-model/circle-view.ts'
 import { newRanges } from '../../view-model/shards/load.ts'
 import { unreachableShards } from '../../view-model/sides.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { useFollowed } from '../selection.ts'
 import { Client as Bystander, lastSpeaker } from '../stage/Client.tsx'
 import { lookOf } from '../stage/messages.ts'
 import { ChosenSpeaker, Speaker } from '../stage/Speaker.tsx'
@@ -47,7 +46,7 @@ const least = (narrow: boolean) => (narrow ? { width: 340, height: 340 } : { wid
 export function Shards(props: LabProps<RingLabView>) {
   const { view, world } = props
   const root = useRef<HTMLDivElement>(null)
-  const followed = useFollowed()
+  const followed = useInputs((inputs) => inputs['followed'] ?? null)
   const isFree = usePicture() === undefined
   const isForecast = useShows('forecast', false)
   const [hasShelf, hasClients] = [useShows('shelf'), useShows('clients')]

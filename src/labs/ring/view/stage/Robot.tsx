@@ -24,7 +24,9 @@ interface RobotProps {
 /** With less room than this, a name does not fit on a robot. */
 export const NAMED = 34
 
-/** A server in any of the pictures. It is grey once it has left the ring. */
+const ENVELOPE = 'M0 0h22v15h-22zl11 9 11 -9'
+
+/** A server in any of the pictures. It holds an envelope while it keeps a hint, and is grey once it has left the ring. */
 export function Robot(props: RobotProps) {
   const { view, server, size, color, face = 'calm', lift = 0, token, holds = [], children } = props
   const { id, status, member, keys } = server
@@ -45,6 +47,9 @@ export function Robot(props: RobotProps) {
           {...(size >= 80 && { fontSize: 20 })}
           crowned={view.layout === 'replicas' && id === view.servers[0]?.id}
         />
+        {server.hints.length > 0 && member !== 'left' && (
+          <path className="ring-hint" d={ENVELOPE} transform={`scale(${size / 56}) translate(-34 -30)`} />
+        )}
       </g>
       {children}
     </Server>

@@ -1,11 +1,11 @@
-import type { Flying } from '../../../../kit/index.ts'
+import { type Flying, nameIds } from '../../../../kit/index.ts'
 import type { Look } from '../../../../ui/index.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import { versionedText } from '../../view-model/vectors.ts'
 
 export const WRITE = 'var(--blue)'
 export const READ = 'var(--pink)'
-const REPAIR = 'var(--green)'
+export const REPAIR = 'var(--green)'
 
 const LOOKS: Readonly<Record<string, Look>> = {
   Put: { color: WRITE },
@@ -51,5 +51,5 @@ export function errandLookOf(flight: Flying): Look | null {
   const { errand, keys = [] }: Facts = flight.facts ?? {}
   if (!look || !errand || !flight.payload) return look
   const names = keys.length > 2 ? `${keys[0]} and ${keys.length - 1} more` : keys.join(', ')
-  return { color: 'var(--green)', text: `${errand}: ${keys.length > 1 ? names : flight.payload}` }
+  return { color: 'var(--green)', text: `${nameIds(errand)}: ${keys.length > 1 ? names : flight.payload}` }
 }

@@ -28,7 +28,7 @@ export const Head = memoByValue(function Head({
   const hasLetters = borders > new Set(columns.map(({ side }) => side)).size
   const more = (Math.max(...names.map(({ length }) => length)) - 1) * NAME_LINE
   return columns.map((column, i) => {
-    const { id, color, status, departure, side } = column
+    const { id, color, status, hasLeft, side } = column
     const x = middleOfColumn(grid, i)
     const name = names[i]?.join('\n') ?? id
     const sign = hasLetters ? (pitch >= 58 + roomForNames(14) ? 'beside' : isTall ? 'below' : null) : null
@@ -49,7 +49,7 @@ export const Head = memoByValue(function Head({
             x={x - (sign === 'beside' ? 11 : 0)}
             y={y + 12}
             color={color}
-            dashed={status === 'down' || departure !== null}
+            dashed={status === 'down' || hasLeft}
           />
         )}
         {side !== undefined && sign && (
@@ -73,9 +73,9 @@ export const Head = memoByValue(function Head({
   })
 })
 
-function noteOf({ status, departure, position }: Column): string[] {
+function noteOf({ status, hasLeft, position }: Column): string[] {
   if (status !== 'up') return [status, status === 'down' ? '✕' : '‖']
-  if (departure) return departure === 'left' ? ['has left', 'left'] : ['removed', 'out']
+  if (hasLeft) return ['has left', 'left']
   return position ? [`at ${position}`, position, `${Math.floor(Number(position))}`, ''] : ['']
 }
 
@@ -138,6 +138,7 @@ export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
         color={color}
       />
       <Label text={row.hash} x={start - 4} size={14} anchor="end" color="var(--dim)" />
+      {row.loss && <Label text={row.loss} x={(start + right) / 2} width={right - start} size={14} color={color} />}
       {row.cells.map(
         (cell, i) =>
           cell.kind !== 'empty' && (

@@ -32,11 +32,11 @@ export function SpokenTable({ subject }: { subject: Subject }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, hash, lacksQuorum, cells }) => (
+          {rows.map(({ name, hash, lacksQuorum, loss, cells }) => (
             <SpokenRow
               key={name}
               name={name}
-              hash={lacksQuorum ? `${hash}; ${noQuorumText(view.needs)}` : hash}
+              hash={loss || lacksQuorum ? `${hash}; ${loss?.[0] ?? noQuorumText(view.needs)}` : hash}
               cells={cells.map((cell) => [
                 cell.server,
                 describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : ''),
@@ -49,11 +49,11 @@ export function SpokenTable({ subject }: { subject: Subject }) {
   )
 }
 
-const describeColumn = ({ id, position, status, departure, side }: Column): string =>
+const describeColumn = ({ id, position, status, hasLeft, side }: Column): string =>
   [
     position ? `${who(id)} at ${position}` : who(id),
     status !== 'up' && status,
-    departure === 'left' ? 'has left' : departure,
+    hasLeft && 'has left',
     side !== undefined && `on side ${sideSign(side)}`,
   ]
     .filter(Boolean)

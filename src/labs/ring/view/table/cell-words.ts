@@ -23,9 +23,11 @@ export const valueText = ({ values }: Cell): string => values.map((value) => val
 /** A cell's text, from long to short. */
 export function cellWordings(cell: Cell): string[] {
   const [value, [mark, name]] = [valueText(cell), KINDS[cell.kind]]
+  const hint = `hint for ${cell.hints.map((one) => who(one.for)).join(', ')}`
+  const hinted = cell.hints.length === 0 ? [] : [`${value} + ${hint}`, `${value} + hint`]
   switch (cell.kind) {
     case 'fresh':
-      return [value]
+      return [...hinted, value]
     case 'old':
       return [`old: ${value}`, `old ${value}`, 'old']
     case 'conflict':
@@ -35,13 +37,13 @@ export function cellWordings(cell: Cell): string[] {
     case 'siblings':
       return [value, `${cell.values.length} siblings`, `${cell.values.length} ${mark}`]
     case 'hint':
-      return [`hint for ${cell.hints.map((hint) => who(hint.for)).join(', ')}`, name]
+      return [hint, name]
     case 'moved':
       return [`moved to ${who(cell.movesTo)}`, `to ${who(cell.movesTo)}`, mark]
     case 'leftover':
       return [name, ...(cell.movesTo ? [`${mark} to ${who(cell.movesTo)}`, `to ${who(cell.movesTo)}`] : []), mark]
     case 'deleted':
-      return [name, value, mark]
+      return [...hinted, name, value, mark]
     case 'coming':
       return [name, 'coming', mark]
     case 'missing':

@@ -1,6 +1,7 @@
 import { sort } from 'd3'
-import type { ProcessId, Status } from '../../../../kit/index.ts'
+import { type ProcessId, type Status, who } from '../../../../kit/index.ts'
 import { quorumOn } from '../../view-model/sides.ts'
+import { isLost } from '../../view-model/standing.ts'
 import { type Cell, cellOf, isOutOfReach } from '../../view-model/table/cells.ts'
 import { serversInView, storingServers } from '../../view-model/table/excerpt.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
@@ -11,8 +12,7 @@ export interface Column {
   id: ProcessId
   color: string
   status: Status
-  /** How it went out of the ring, if it did. */
-  departure: 'left' | 'removed' | null
+  hasLeft: boolean
   /** Undefined with virtual nodes. */
   position: string | undefined
   /** Undefined without a cut. */
@@ -27,6 +27,8 @@ export interface Row {
   /** Whether it is chosen or has moved. */
   isLit: boolean
   isOutOfReach: boolean
+  /** How it was lost, from long to short. It then has no cells. */
+  loss: readonly string[] | null
   cells: readonly Cell[]
 }
 
@@ -42,7 +44,7 @@ export function tableColumns(subject: Subject, count: number): Column[] {
       id,
       status,
       color: status === 'down' || member === 'left' ? 'var(--dim)' : ownerColor(index),
-      departure: member === 'left' ? (view.removed.includes(id) ? 'removed' : 'left') : null,
+      hasLeft: member === 'left',
       position: token === undefined ? undefined : positionIn(subject, token),
       side: sides.length > 1 ? sides.findIndex((side) => side.includes(id)) : undefined,
     }
@@ -54,11 +56,17 @@ const hasQuorum = ({ sides, view }: Subject, key: KeyView): boolean =>
     .map((ids) => quorumOn(ids, key, view))
     .some(({ canRead, canWrite }) => canRead && canWrite)
 
-export const tableRow = (subject: Subject, key: KeyView, columns: readonly Column[]): Row => ({
-  name: key.key,
-  hash: positionIn(subject, key.place),
-  lacksQuorum: !isOutOfReach(key, subject.view) && !hasQuorum(subject, key),
-  isLit: subject.litKeys.has(key.key),
-  isOutOfReach: isOutOfReach(key, subject.view),
-  cells: columns.map(({ id }) => cellOf(key, id, subject.view, subject.flights)),
-})
+export function tableRow(subject: Subject, key: KeyView, columns: readonly Column[]): Row {
+  const { view, litKeys, flights } = subject
+  const cause = key.copies[0] ? `${who(key.copies[0].server)} was removed` : 'its last copy was wiped'
+  const loss = isLost(key, view) ? [`lost: ${cause}`, 'lost'] : null
+  return {
+    name: key.key,
+    hash: positionIn(subject, key.place),
+    lacksQuorum: !loss && !isOutOfReach(key, view) && !hasQuorum(subject, key),
+    isLit: litKeys.has(key.key),
+    isOutOfReach: loss !== null || isOutOfReach(key, view),
+    loss,
+    cells: loss ? [] : columns.map(({ id }) => cellOf(key, id, view, flights)),
+  }
+}

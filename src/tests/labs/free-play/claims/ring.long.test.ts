@@ -9,11 +9,12 @@ import { STORE_RULES } from '../../../../labs/ring/narration/situation/store.ts'
 import { LOAD_RULES, SHARD_OUTAGE_RULES } from '../../../../labs/ring/narration/situation/rules/shards.ts'
 import type { RingConfig } from '../../../../labs/ring/protocol/config.ts'
 import type { KeyOperation, Outcome } from '../../../../labs/ring/protocol/operations.ts'
-import { keyOnStage } from '../../../../labs/ring/view-model/focus.ts'
-import { copyOf, valuesText } from '../../../../labs/ring/view-model/standing.ts'
+import { followedOf, keyOnStage } from '../../../../labs/ring/view-model/focus.ts'
+import { copyOf, isLost, valuesText } from '../../../../labs/ring/view-model/standing.ts'
 import type { KeyView, RingLabView } from '../../../../labs/ring/view-model/view-types.ts'
 import type { Player, Screen } from '../player.testing.ts'
 import type { Step } from './headlines.testing.ts'
+import { stageFindings } from './ring-stage.testing.ts'
 import { type RuleTests, testRules } from './rules.testing.ts'
 
 type Now = Screen<RingLabView>
@@ -21,7 +22,7 @@ type Now = Screen<RingLabView>
 const get = (key: string, via?: ProcessId): KeyOperation => ({ type: 'get', key, ...(via && { via }) })
 const put = (key: string, via?: ProcessId): KeyOperation => ({ type: 'put', key, value: 'probe', ...(via && { via }) })
 const configOf = (copy: Player) => copy.timeline.world.config as RingConfig
-const keyOf = ({ view, context }: Now) => keyOnStage(view, context.world, context.inputs['followed'] ?? null) as KeyView
+const keyOf = ({ view, context }: Now) => keyOnStage(view, context.world, followedOf(view, context.inputs)) as KeyView
 
 function later(copy: Player, time = configOf(copy).clientTimeout + ms(10)): Now {
   copy.wait(time)
@@ -170,6 +171,23 @@ const tests: RuleTests<RingLabView> = {
       LONG,
     ),
   },
+  'disk-wiped': { play: market('crash n2', { type: 'wipe', process: 'n2' }) },
+  'key-lost': {
+    holds(copy, now) {
+      copy.press({
+        commands: [
+          { type: 'workload', workload: null },
+          { type: 'configure', config: { n: 3 } },
+        ],
+      })
+      const [read] = outcomes(copy, settled(copy, now).view.clients[0]?.id ?? '', [get(keyOf(now).key)])
+      return read?.type !== 'read' || read.values.length === 0
+    },
+    play: market('crash n2', 'remove-server=n2', LONG, 'n=3', LONG),
+  },
+  'caught-up': {
+    play: { sandbox: 'copies', steps: ['cut n2', 'delete', LONG, asks('c2', get('alice')), ms(40), heal, LONG] },
+  },
   'change-blocked': {
     holds: (copy, now) => subjectOf(now, settled(copy, now))?.moving !== null,
     play: threeCopies(
@@ -194,7 +212,7 @@ const tests: RuleTests<RingLabView> = {
     holds: (copy, now) => now.situation.state !== 'busy' || settled(copy, now).situation.state !== 'busy',
     play: threeCopies('crash n2', 'remove-server=n2', seconds(2)),
   },
-  changed: { play: market(leave('n2'), LONG) },
+  changed: { play: market('add-server', ms(30), 'add-server', LONG, leave('n2'), ms(30), 'add-server', LONG) },
   'earlier-write': { play: threeCopies('w=1', 'r=1', cut('n4', 'n1'), 'write', LONG, 'w=2', 'r=2') },
   copying: { play: threeCopies() },
   conflict: {
@@ -242,8 +260,10 @@ const tests: RuleTests<RingLabView> = {
     play: market(cut('n2'), LONG, heal, LONG, on('crash', 'n2'), on('restart', 'n2')),
   },
   'only-copy-out-of-reach': {
-    holds(copy, { view: { keys }, situation: { text } }) {
-      const [, name, named] = /(\w+) can(?:not)? reach the only \w+ of (.*)\./.exec(text) ?? []
+    holds(copy, { view, situation: { text } }) {
+      const [, name, named] = /(\w+) can(?:not)? reach the only \w+ of ([^.]*)\./.exec(text) ?? []
+      if (named === undefined) return view.lost.length > 0
+      const keys = view.keys.filter((key) => !isLost(key, view))
       const reads = keys.map(({ key, owners }) => get(key, owners[0]))
       return keys.length - successes(copy, name === 'Ben' ? 'c2' : 'c1', reads) === countOf(named)
     },
@@ -303,4 +323,7 @@ const tests: RuleTests<RingLabView> = {
 
 const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULES].includes(rule))
 
-testRules(lab as AnyLab, check as SituationCheck, rules, tests, { sandboxes: ['hashing', 'market', 'copies'] })
+testRules(lab as AnyLab, check as SituationCheck, rules, tests, {
+  sandboxes: ['hashing', 'market', 'copies'],
+  stage: stageFindings,
+})

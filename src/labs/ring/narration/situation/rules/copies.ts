@@ -55,17 +55,19 @@ export const COPY_RULES = [
     id: 'repairing',
     claim: true,
     when: ({ copies }) => copies && (copies.hints[0] || (copies.differing[0] && copies.isComparing)) && copies,
-    say({ view }, { key, differing, hints, repaired }) {
+    say({ view, last }, { key, differing, hints, repaired }) {
       const about = key.owners.filter((id) => differing.includes(id) || hints.some(({ hintFor }) => hintFor === id))
       const behind = about.filter((id) => ['behind', 'missing'].includes(standingOf(key, id, view)))
       // A repair may come at any moment, so this is short. It names the same servers until all are repaired.
       const late = key.owners.filter((id) => behind.includes(id) || repaired.includes(id))
-      const isNew = hints.length === 0 && late.every((id) => copyOf(key, id) === null)
+      const isNew = hints.length === 0 && behind.every((id) => copyOf(key, id) === null)
       const missed = about.some((id) => !behind.includes(id) && valueAt(key, id) === '†') ? 'delete' : 'write'
+      const lackers =
+        last?.type === 'configure' && 'n' in last.config ? plural(behind.length, 'new owner') : list(behind)
       const lag = isNew
-        ? `still ${verb(late, 'lacks', 'lack')} ${clip(key.key)}`
-        : `${verb(late, 'has', 'have')} missed a ${missed}`
-      const text = behind.length === 0 ? `The copies of ${clip(key.key)} differ.` : `${list(late)} ${lag}.`
+        ? `${lackers} ${verb(behind, 'has', 'have')} no copy of ${clip(key.key)} yet.`
+        : `${list(late)} ${verb(late, 'has', 'have')} missed a ${missed}.`
+      const text = behind.length === 0 ? `The copies of ${clip(key.key)} differ.` : lag
       const hint = hints[0] ? ` ${who(hints[0].server)} has a hint: the write, kept for a server that missed it.` : ''
       return { ...busy(text, `${REPAIRS}${hint}`, { control: 'read', label: 'Read it now' }), about, isRoutine: true }
     },
@@ -104,7 +106,7 @@ export const COPY_RULES = [
       if (view.n > 1 || view.keys.length < view.keyCount) return false
       const id = last?.type === 'restart' || last?.type === 'resume' ? last.process : undefined
       const own = view.keys.filter((key) => key.owners[0] === id && copyOf(key, id ?? '') !== null)
-      return (id === undefined ? view.stranded === 0 : own.length > 0) && { id, own }
+      return (id === undefined ? view.stranded + view.lost.length === 0 : own.length > 0) && { id, own }
     },
     say: (_, { id, own }) =>
       id === undefined

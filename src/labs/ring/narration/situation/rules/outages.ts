@@ -1,6 +1,6 @@
 import { cutOffServers, hasSites, namesBySite, plural, repairs, siteNews, who } from '../../../../../kit/index.ts'
 import { quorumOn } from '../../../view-model/sides.ts'
-import { copyOf } from '../../../view-model/standing.ts'
+import { copyOf, isLost } from '../../../view-model/standing.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
 import { requestsAcross } from '../suggestions.ts'
 import { calm, clip, keysText, letAsk, list, ONE_COPY, stoppedText, stuck, verb, warning } from '../words.ts'
@@ -43,9 +43,11 @@ export const OUTAGE_RULES = [
   rule({
     id: 'owners-in-reach',
     claim: true,
-    when({ outage, isRetimed, stopped }) {
+    when({ outage, isRetimed, stopped, view }) {
       const copies = outage?.key.copies ?? []
-      const isGone = copies.length > 0 && copies.every(({ server }) => stopped.some(({ id }) => id === server))
+      const isGone =
+        copies.length > 0 &&
+        copies.every(({ server }) => view.removed.includes(server) || stopped.some(({ id }) => id === server))
       return (outage?.able.length === 0 || !(isRetimed || isGone)) && outage
     },
     say(facts, outage) {
@@ -82,6 +84,7 @@ function ownersText({ stopped, view, context }: StoreFacts, { key, sides: [side]
     return `${fault}. ${up === 0 ? `No owner of ${name} is` : `Too few owners of ${name} are`} up${use}.`
   }
   const lacking = keys
+    .filter((one) => !isLost(one, view))
     .map((one) => quorumOn(side?.servers ?? [], one, view))
     .filter(({ canRead, canWrite }) => !canRead || !canWrite)
   if (lacking.length > 0 && keys.length === keyCount)

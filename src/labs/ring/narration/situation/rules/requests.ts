@@ -1,5 +1,6 @@
 import { type Headline, joinSentences, listOf, plural, repairs, who } from '../../../../../kit/index.ts'
 import { mergesOf } from '../../../view-model/draft.ts'
+import { isLost } from '../../../view-model/standing.ts'
 import { isUnconfirmed, rule, type StoreFacts } from '../store-facts.ts'
 import { waysToQuorum } from '../suggestions.ts'
 import {
@@ -7,12 +8,14 @@ import {
   calm,
   clip,
   good,
+  isAtLiveSite,
   letAsk,
   list,
   ONE_COPY,
   stuck,
   type Suggestions,
   twoQuorums,
+  valueAt,
   warning,
 } from '../words.ts'
 
@@ -92,6 +95,25 @@ function failed(facts: StoreFacts, request: Request, text: string, why: string, 
 
 export const FAILURE_RULES = [
   rule({
+    id: 'caught-up',
+    when: ({ failure, isRepair, copies }) =>
+      isRepair &&
+      failure?.causes[0]?.lasts === false &&
+      copies?.repaired[0] &&
+      copies.key.agreed && { failure, ...copies },
+    say(facts, { failure, key, repaired }) {
+      const write = valueAt(key, repaired[0] ?? '') === '†' ? 'delete' : 'latest write'
+      const news = `The ${write} has reached ${list([...new Set(repaired)])}.`
+      const text = joinSentences(news, [`${fails(failure)}: ${failure.causes[0]?.clause}.`, `${fails(failure)}.`])
+      return failed(
+        facts,
+        failure,
+        text,
+        'A coordinator sends no message twice, so the end of a fault helps only later requests.',
+      )
+    },
+  }),
+  rule({
     id: 'no-answer',
     when: ({ failure }) => failure?.unheard && failure,
     say(facts, request) {
@@ -153,6 +175,7 @@ const isOnNoServer = ({ key }: Request, value: string): boolean =>
 /** What became of the write that a stale read has missed, if no read could have found it. */
 function missedLoss({ view }: StoreFacts, request: Request): string | false {
   const { key, missedValue, isMissedLost } = request
+  if (key && isLost(key, view)) return 'it is lost'
   if (!isMissedLost && (missedValue === undefined || !isOnNoServer(request, missedValue))) return false
   const isBeaten = view.servers.some(
     ({ dropped }) =>
@@ -214,7 +237,8 @@ export const ANSWER_RULES = [
     when: ({ answer }) => answer?.outcome?.type === 'written' && { ...answer, ...answer.outcome },
     say(facts, request) {
       const { name, client, what, keyName, acks, values } = request
-      const other = facts.view.clients.find(({ id }) => id !== client)?.id ?? client
+      const other =
+        facts.view.clients.find(({ id }) => id !== client && isAtLiveSite(facts.context.world, id))?.id ?? client
       const read = 'key' in what && letAsk(facts.context, other, { type: 'get', key: what.key })
       const confirmed = `${list(acks)} confirmed it.`
       const written = what.type === 'put' && `${name}’s ${keyName} = ${clip(what.value)}`
@@ -251,6 +275,7 @@ export const ANSWER_RULES = [
     say(facts, request) {
       const { name, key, keyName, from, values, versions } = request
       const none = `${name} reads no value for ${keyName}`
+      if (key && values.length === 0 && isLost(key, facts.view)) return warning(`${none}: it is lost.`)
       if (versions.siblings.length === 0) return good(`${none}: ${list(from)} answered.`, quorumText(facts, request))
       if (values[0] === undefined) return good(`${none}: it is deleted, and the read found its tombstone.`, TOMBSTONE)
       const isKept = key !== undefined && isUnconfirmed(facts.context, key.key, values[0])

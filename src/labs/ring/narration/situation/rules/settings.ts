@@ -62,7 +62,8 @@ export const EARLIER_WRITE = rule({
 
 const isAtRest = ({ shards, faults }: StoreFacts): boolean => !shards && faults.length === 0
 
-const isCopied = ({ view: { keys, n, circle } }: StoreFacts): boolean =>
+const isCopied = ({ view: { keys, n, circle, lost } }: StoreFacts): boolean =>
+  lost.length === 0 &&
   circle !== null &&
   keys.length > 0 &&
   keys.every((key) => key.agreed && key.owners.filter((id) => copyOf(key, id)).length === n)

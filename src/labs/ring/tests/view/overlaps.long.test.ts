@@ -1,0 +1,126 @@
+import { expect, it } from 'vitest'
+import { must } from '../../../../base/assert.ts'
+import { findControl } from '../../../../contract/controls/find-control.ts'
+import { type AnyLab, asks, crashSite, cutOff, type Effect, ms } from '../../../../kit/index.ts'
+import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
+import { lab } from '../../lab.ts'
+import { actionOf, followedOf } from '../../view-model/focus.ts'
+import { legsOnStage } from '../../view-model/sides.ts'
+import { cellOf } from '../../view-model/table/cells.ts'
+import { counterOf } from '../../view-model/table/counter.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
+import { cellWordings } from '../../view/table/cell-words.ts'
+
+const order = (type: 'crash' | 'restart' | 'wipe', process: string): Effect => ({ commands: [{ type, process }] })
+
+/** Each move returns what the page shows a while later. */
+async function sandbox(name: string) {
+  const found = must(
+    sandboxesOf(lab as AnyLab).find(({ id }) => id === `ring ${name}`),
+    name,
+  )
+  const player = await Player.open(found.lab, found.topic)
+  return (move: Effect | string, time = ms(600)) => {
+    const effect = typeof move === 'string' ? must(findControl(player.look().controls, move), move) : move
+    expect(player.press(effect)).toEqual([])
+    player.wait(time)
+    const { view, context, situation, offers } = player.look<RingLabView>()
+    const counter = counterOf(view)
+    return {
+      view,
+      offers,
+      world: context.world,
+      text: situation.text,
+      chips: situation.phases?.map(({ text }) => text),
+      followed: followedOf(view, context.inputs),
+      counter: counter && `${counter.counted.length} of ${counter.total} ${counter.state}`,
+    }
+  }
+}
+
+it('tells and counts two joins together, and a later one alone', async () => {
+  const play = await sandbox('market')
+  play('add-server', ms(30))
+  expect(play('add-server', ms(1))).toMatchObject({ text: 'n5 and n6 are joining.', counter: '4 of 10 must move' })
+  expect(play({})).toMatchObject({
+    text: expect.stringMatching(/^n5 and n6 have joined\. 4 of 10 keys moved\./),
+    counter: '4 of 10 moved',
+    chips: expect.arrayContaining(['handover of 4 keys']),
+  })
+  expect(play('add-server').text).toMatch(/^n7 has joined/)
+})
+
+it('tells a join that ends during a request', async () => {
+  const play = await sandbox('market')
+  play('add-server', ms(30))
+  expect(play('read').text).toBe('Ada reads mango = 1kg: n2 answered. n5 has joined.')
+})
+
+it('puts a lost key before who is up, until it is written again', async () => {
+  const play = await sandbox('market')
+  for (const move of [order('crash', 'n4'), 'remove-server=n4', asks('c1', { type: 'get', key: 'corn' }), 'n=3'])
+    play(move)
+  expect(play(order('crash', 'n3'))).toMatchObject({
+    text: 'corn is lost: no owner has it. More copies cannot bring it back.',
+    counter: '3 of 10 lost',
+  })
+  play(asks('c1', { type: 'put', key: 'corn', value: '1kg' }))
+  expect(play(order('crash', 'n2')).text).toMatch(/^2 keys are lost\. n2 and n3 are down\./)
+})
+
+it('announces a wipe, and keeps counting its keys', async () => {
+  const play = await sandbox('market')
+  play(order('crash', 'n4'))
+  expect(play(order('wipe', 'n4')).text).toBe('n4’s disk was wiped. corn, orange and tomato are lost.')
+  play(order('restart', 'n4'))
+  expect(play('n=3').counter).toBe('3 of 10 lost')
+})
+
+it('follows a program’s request, until the user picks a key', async () => {
+  const play = await sandbox('market')
+  expect(play({}).followed).toBe('mango')
+  const { view, followed } = play(asks('c1', { type: 'get', key: 'lime' }))
+  expect(followed).toBe('lime')
+  expect(play({ inputs: { followed: 'corn', dismissed: actionOf(view) } }).followed).toBe('corn')
+  expect(play(asks('c1', { type: 'get', key: 'lime' })).followed).toBe('lime')
+})
+
+it('shows the hint of an owner, and its handover', async () => {
+  const play = await sandbox('copies')
+  for (const move of ['anti-entropy', order('crash', 'n3')]) play(move)
+  const { view } = play('write')
+  expect(cellWordings(cellOf(must(view.keys[0], 'a key'), 'n1', view, []))[0]).toBe('Paris + hint for n3')
+  expect(play(order('restart', 'n3')).view.repairs).toEqual([{ from: 'n1', to: 'n3', keys: ['alice'], isHint: true }])
+  expect(play('read').view.repairs).toEqual([])
+})
+
+it('tells that a delete has caught up while a read waited, and clears the crosses', async () => {
+  const play = await sandbox('copies')
+  for (const move of [cutOff(['n2'], play({}).world), 'delete']) play(move)
+  const { cuts } = play(asks('c2', { type: 'get', key: 'alice' }), ms(40)).world
+  const { text, view, world } = play({ commands: [{ type: 'mend', links: cuts }] })
+  expect(text).toMatch(/^The delete has reached n2\. Ben’s read failed/)
+  expect(legsOnStage(must(view.route, 'a route'), world)).toMatchObject([{ from: 'c2', blocker: null }])
+})
+
+it('keeps the phases to the headline’s request, and to the counter', async () => {
+  const play = await sandbox('copies')
+  for (const move of ['w=1', 'r=1', cutOff(['n2'], play({}).world)]) play(move)
+  play('delete', ms(40))
+  const { chips, world } = play(asks('c2', { type: 'put', key: 'alice', value: 'Lima' }))
+  expect(chips?.at(-1)).toBe('n2 kept the write for n1 and n3 (hints)')
+  play({ commands: [{ type: 'mend', links: world.cuts }] })
+  const left = play('remove-server=n2')
+  expect([left.counter, left.chips?.filter((chip) => /copies/.test(chip))]).toEqual(['0 of 2 moved', []])
+})
+
+it('blames no write for the copies that a higher N lacks, and suggests nothing to a dead site', async () => {
+  const play = await sandbox('sites')
+  const texts = [play('n=5', 0), ...Array.from({ length: 12 }, () => play({}, ms(250)))].map(({ text }) => text)
+  expect(texts[0]).toBe('2 new owners have no copy of mango yet.')
+  expect(texts.join()).not.toContain('missed')
+  play({ commands: crashSite(play({}).world, 0) })
+  const { text, offers } = play(asks('c2', { type: 'put', key: 'mango', value: '2kg' }), ms(2000))
+  expect(text).toContain('is saved')
+  expect(offers.map(({ label }) => label).join()).not.toContain('Ada')
+})

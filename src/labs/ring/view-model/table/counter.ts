@@ -1,0 +1,26 @@
+import { listOf, whoAll } from '../../../../kit/index.ts'
+import type { RingLabView } from '../view-types.ts'
+import { isOutOfReach } from './cells.ts'
+import { arrivedOf } from './transfers.ts'
+
+/** The number in the middle of the ring, with the keys that it counts: those that move, are lost, or are out of reach. */
+export function counterOf(view: RingLabView) {
+  const { change, keys, lost, servers, removed, n } = view
+  if (change) {
+    const { transfers, total, byModulo, isRemoval } = change
+    const [done, due] = isRemoval ? (['restored', 'to restore'] as const) : (['moved', 'must move'] as const)
+    const state = arrivedOf(view).length === transfers.length ? done : due
+    const end = byModulo?.[0] && [`modulo would move ${byModulo.length}`, `modulo: ${byModulo.length}`]
+    return { counted: transfers, total, noun: n > 1 ? 'copies' : 'keys', state, end }
+  }
+  const away = keys.filter((key) => isOutOfReach(key, view))
+  const total = new Set([...keys, ...lost].map(({ key }) => key)).size
+  if (lost[0])
+    return { counted: lost, total, noun: 'keys', state: 'lost', end: away[0] && `${away.length} more out of reach` }
+  const holders = new Set(away.flatMap(({ copies }) => copies.map(({ server }) => server)))
+  const down = servers.flatMap(({ id, status }) =>
+    status === 'down' && holders.has(id) && !removed.includes(id) ? id : [],
+  )
+  const end = down[0] && `${listOf(whoAll(down), { max: 3 })} ${down.length > 1 ? 'are' : 'is'} down`
+  return away[0] ? { counted: away, total, noun: 'keys', state: 'out of reach', end } : null
+}
