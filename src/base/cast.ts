@@ -1,4 +1,4 @@
-import { ownNamesNow } from './names.ts'
+import { ownNamesNow, who } from './names.ts'
 
 /** The people on all stages. `hue` is the colour of the shirt, and of whatever belongs to that person. */
 export const CAST = [
@@ -16,12 +16,12 @@ export const CAST = [
 export type CastMember = (typeof CAST)[number]
 
 /** The member for a name, or for a numbered id such as `c2`. Another name, such as Alice, goes by its initial. */
-export function castOf(who: string): CastMember {
+export function castOf(person: string): CastMember {
   // A renamed client keeps its looks.
-  const [id = who] = Object.entries(ownNamesNow()).find(([, name]) => name === who) ?? []
+  const id = Object.keys(ownNamesNow()).find((one) => who(one) === person) ?? person
   const number = Number(/\d+/.exec(id)?.[0] ?? 0)
-  const place = number > 0 ? number - 1 : CAST.findIndex(({ name }) => name[0] === who[0]?.toUpperCase())
-  return CAST[(place < 0 ? who.length : place) % CAST.length] ?? CAST[0]
+  const place = number > 0 ? number - 1 : CAST.findIndex(({ name }) => name[0] === person[0]?.toUpperCase())
+  return CAST[(place < 0 ? person.length : place) % CAST.length] ?? CAST[0]
 }
 
 /** The name of a numbered client: `c1` is Ada. Beyond the cast, it keeps its id. */

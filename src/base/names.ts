@@ -58,8 +58,10 @@ export function withNames<T>(namer: Namer | null, write: () => T, both = false):
  * Marks a process id in a text: its name if it has one, and else `plain`. `who(id, 'Client c1')` is “Ada” or
  * “Client c1”. A protocol must not call it, because a run may not depend on who reads it.
  */
-export function who<Id extends string | null | undefined>(id: Id, plain?: string): string | Exclude<Id, string> {
-  if (typeof id !== 'string') return id as Exclude<Id, string>
+export function who(id: string, plain?: string): string
+export function who<Missing extends null | undefined>(id: string | Missing): string | Missing
+export function who(id: string | null | undefined, plain?: string) {
+  if (typeof id !== 'string') return id
   const name = current?.(id) ?? id
   if (name === id) return plain ?? id
   return current?.isPlain ? (plain ?? id).replace(id, () => name) : onPage(name, plain ?? id)
@@ -72,6 +74,7 @@ const NO_NAMES: OwnNames = {}
 /** On the page, this is the same object until a name changes. */
 export const ownNamesNow = (): OwnNames => current?.own?.() ?? NO_NAMES
 
+/** In full. On the page, `who` shortens a long one. */
 export const ownName = (id: string, own = ownNamesNow()): string | undefined =>
   Object.hasOwn(own, id) ? own[id] : undefined
 
@@ -90,7 +93,7 @@ export const reportNamer = (own: OwnNames): Namer =>
 
 /** Whether a text begins with one of the user's names, which keeps its small letter at the start of a sentence. */
 export const startsWithName = (text: string): boolean =>
-  [...Object.values(ownNamesNow()), ...(current?.sites?.() ?? [])].some(
+  [...Object.keys(ownNamesNow()).map((id) => current?.(id) ?? id), ...(current?.sites?.() ?? [])].some(
     (name) => text.startsWith(name) && !/^\p{L}/u.test(text.slice(name.length)),
   )
 
@@ -144,3 +147,38 @@ export const labelled = <T>(text: T): T | string => (typeof text === 'string' ? 
 
 /** What the page calls a process. Unlike `labelled`, it names a server whose id is also a key or value. */
 export const shownName = (id: string): string => ownName(id) ?? who(id)
+
+/** A longer name fits neither a picture nor a button. */
+const LONGEST = 24
+/** The letters that are kept of a name without dots. */
+const KEPT = 12
+
+const isHost = (name: string): boolean => /^\S+\.\p{L}+$/u.test(name)
+
+/**
+ * The names as the page shows them. If one is too long, host names lose their domain, and other long names keep the
+ * part that tells them apart. The results differ from each other.
+ */
+export function briefNames(names: readonly string[]): readonly string[] {
+  if (names.every(fits)) return names
+  const places = [...Array.from({ length: Math.max(...names.map(({ length }) => length)) }).keys()]
+  const cuts = [
+    ...[1, 2, 3].map((labels) => (name: string) => name.split('.', labels).join('.')),
+    ...[0, Infinity].map((from) => (name: string) => partOf(name.replace(/\.\S+/, ''), from)),
+    ...places.map((from) => (name: string) => partOf(name, from)),
+  ]
+  for (const cut of cuts) {
+    const brief = names.map((name) => (fits(name) && !isHost(name) ? name : cut(name)))
+    // The first label of n2.example.com would pass for an id.
+    if (new Set(brief).size === names.length && brief.every((one) => fits(one) && !/^[nc]?\d+$/.test(one))) return brief
+  }
+  return names
+}
+
+const fits = (name: string): boolean => name.length <= LONGEST
+
+function partOf(name: string, from: number): string {
+  const letters = Array.from(name)
+  const start = Math.max(0, Math.min(from, letters.length - KEPT))
+  return `${start > 0 ? '…' : ''}${letters.slice(start, start + KEPT).join('')}${start + KEPT < letters.length ? '…' : ''}`
+}

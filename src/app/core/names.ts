@@ -1,5 +1,5 @@
 import { type Namer, type OwnNames, setNames, type Worded, nameIds, ownName } from '../../base/names.ts'
-import { namerOf, ownNamesOf } from '../../contract/narration/namer.ts'
+import { inBrief, namerOf, ownNamesOf } from '../../contract/narration/namer.ts'
 import type { PageState } from './state.ts'
 import { useStore } from './store.ts'
 
@@ -8,6 +8,7 @@ export function keepsIds({ scenario, detour }: Pick<PageState, 'scenario' | 'det
 }
 
 let own: OwnNames = {}
+let brief = own
 let comparedNames: Namer | undefined
 
 /** A comparison may cover any lab, so it brings its own names. */
@@ -18,7 +19,7 @@ const pageNames: Namer = (id) => {
   const state = useStore.getState()
   if (state.mode.type === 'comparison') return comparedNames?.(id) ?? id
   const run = state.frame?.world ?? state.run?.setup
-  return ownName(id, own) ?? (state.lab && run && !keepsIds(state) ? namerOf(state.lab.engine, run)(id) : id)
+  return ownName(id, brief) ?? (state.lab && run && !keepsIds(state) ? namerOf(state.lab.engine, run)(id) : id)
 }
 
 pageNames.own = () => own
@@ -30,7 +31,7 @@ export function startNames(): void {
   useStore.subscribe(({ run, mode }, before) => {
     if (run === before.run && mode === before.mode) return
     const now = run === null || mode.type === 'comparison' ? {} : ownNamesOf(run)
-    if (JSON.stringify(now) !== JSON.stringify(own)) own = now
+    if (JSON.stringify(now) !== JSON.stringify(own)) [own, brief] = [now, inBrief(now)]
   })
 }
 

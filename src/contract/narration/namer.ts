@@ -1,5 +1,5 @@
 import { namedIds } from '../sites/own-names.ts'
-import { type Namer, type OwnNames, ownName, reportNamer, withNames } from '../../base/names.ts'
+import { briefNames, type Namer, type OwnNames, ownName, reportNamer, withNames } from '../../base/names.ts'
 import type { Run } from '../../kernel/run.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { Sited } from '../sites/sites.ts'
@@ -15,9 +15,18 @@ export function namerOf<Config>(
   run: Named<Config>,
 ): Namer {
   let names: OwnNames | undefined
+  let brief: OwnNames | undefined
   const own = () => (names ??= ownNamesOf(run))
   const sites = () => run.sites?.map(({ name }) => name) ?? []
-  return Object.assign((id: ProcessId) => ownName(id, own()) ?? lab.nameOf?.(id, run) ?? id, { own, sites })
+  return Object.assign((id: ProcessId) => ownName(id, (brief ??= inBrief(own()))) ?? lab.nameOf?.(id, run) ?? id, {
+    own,
+    sites,
+  })
+}
+
+export function inBrief(own: OwnNames): OwnNames {
+  const brief = briefNames(Object.values(own))
+  return Object.fromEntries(Object.keys(own).map((id, i) => [id, brief[i] ?? id]))
 }
 
 type RunOrWorld = Pick<Run<LabTypes>, 'setup' | 'commands'> | Sited

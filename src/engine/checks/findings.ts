@@ -1,4 +1,5 @@
-import { withNames, who, whoAll, nameIds } from '../../base/names.ts'
+import { idOf, namedIds } from '../../contract/sites/own-names.ts'
+import { withNames, who, whoAll, nameIds, ownName } from '../../base/names.ts'
 import { divide, serversOf } from '../../base/sides.ts'
 import { toMs } from '../../base/units.ts'
 import { outputText, valueText } from '../../check/words.ts'
@@ -17,20 +18,26 @@ const MOST_COMMANDS = 10
 const MOST_TRIED = 100
 
 /** Why a condition is true or false at the timeline's moment. */
-export async function findingsOf(timeline: Timeline, condition: Condition, showsNames = false): Promise<Findings> {
-  const support = await timeline.lab.tests?.()
-  const tell = () => ({
+export async function findingsOf(timeline: Timeline, condition: Condition): Promise<Findings> {
+  const { lab, world, chronicle, seq } = timeline
+  const support = await lab.tests?.()
+  const tell = (showsNames: boolean) => ({
     found: linesOn(timeline, condition, support),
     warnings: vacuities(timeline, condition),
     commands: lastCommands(timeline, showsNames),
-    names: namesOf(timeline),
   })
-  return showsNames ? inReport(timeline.world, tell) : withNames(null, tell)
+  const plain = { ...withNames(null, () => tell(false)), names: namesOf(timeline) }
+  if (namedIds(world).length === 0) return plain
+  const told = chronicle.stories.filter((story) => story.seq <= seq).slice(-MOST_COMMANDS)
+  const stories = told.map(({ at, text, reported }) => ({ atMs: toMs(at), text: reported ?? text }))
+  return { ...plain, named: { ...inReport(world, () => tell(true)), stories } }
 }
 
 export function namesOf({ lab, world }: Timeline): Record<ProcessId, string> {
   const nameOf = namerOf(lab, world)
-  return Object.fromEntries(world.processes.flatMap(({ id }) => (nameOf(id) === id ? [] : [[id, nameOf(id)]])))
+  return Object.fromEntries(
+    world.processes.flatMap(({ id }) => (nameOf(id) === id ? [] : [[id, ownName(id, nameOf.own?.()) ?? nameOf(id)]])),
+  )
 }
 
 /** Each sentence's truth, its measured value, the state behind it, and the faults in force. */
@@ -44,7 +51,7 @@ function linesOn(timeline: Timeline, condition: Condition, support?: TestSupport
     const { predicate, args, slots } = atom
     if (slots.includes('OPERATION')) return operationText(timeline, args[slots.indexOf('OPERATION')] as string)
     if (/violation|^history/.test(predicate.pattern)) return violationLines(timeline)
-    const names = args.map((arg, i) => (slots[i] === 'SERVER' ? (lab.aliases[arg]?.(world) ?? arg) : arg))
+    const names = args.map((arg, i) => (slots[i] === 'SERVER' ? (lab.aliases[arg]?.(world) ?? idOf(world, arg)) : arg))
     const facts = lab.predicates.includes(predicate) ? (support?.findings?.(world, predicate.pattern, names) ?? []) : []
     const measured = measure(timeline, atom).map((sentence) => `measured: ${nameIds(sentence)}`)
     return [
@@ -74,11 +81,11 @@ function lastCommands(timeline: Timeline, showsNames: boolean): Findings['comman
 
 /** A false sentence also names the servers of which it is true. */
 function verdict(timeline: Timeline, atom: Atom): string {
-  if (timeline.holds(atom)) return `“${nameIds(atom.text)}” is true`
+  if (timeline.holds(atom)) return `“${atom.text}” is true`
   const servers = timeline.world.ids('server')
   const place = servers.length > MOST_TRIED ? -1 : atom.slots.indexOf('SERVER')
   const others = place < 0 ? [] : servers.filter((id) => timeline.holds({ ...atom, args: atom.args.with(place, id) }))
-  return `“${nameIds(atom.text)}” is false${others.length === 0 ? '' : `; it is true of ${namesText(others)}`}`
+  return `“${atom.text}” is false${others.length === 0 ? '' : `; it is true of ${namesText(others)}`}`
 }
 
 function operationText({ lab: { history }, chronicle }: Timeline, id: string): string {

@@ -1,9 +1,10 @@
-import { nameIds } from '../../base/names.ts'
-import { inReport } from '../../contract/narration/namer.ts'
+import { nameIds, withNames } from '../../base/names.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
 import { must } from '../../base/assert.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
 import { closingPause, type Cue, hasWords, type ScenarioWords } from '../../contract/pace/outline.ts'
 import type { Script } from '../../contract/script/script.ts'
+import { splitSentences } from '../../contract/sites/split-sentences.ts'
 import { withFullStop } from '../../contract/situation/sentences.ts'
 import { NO_FAULT, WHAT_HAPPENED } from '../../contract/situation/what-happened.ts'
 import type { Answer, EventLine, Question } from '../messages.ts'
@@ -45,12 +46,16 @@ function* findOutline(
   const lines = newsOf(timeline).filter(({ at }) => at <= end)
   const events = [...[...lines, ...timeline.fired].map(({ at }) => at), ...answersOf(timeline).map((at) => at ?? end)]
   const named = <T extends Omit<Cue, 'at'>>(cue: T): T =>
-    inReport(timeline.world, () => ({ ...cue, text: nameIds(cue.text), hint: nameIds(cue.hint) }))
+    withNames(namerOf(timeline.lab, timeline.world), () => ({
+      ...cue,
+      text: nameIds(cue.text),
+      hint: nameIds(cue.hint),
+    }))
   const told = script.some(hasWords)
     ? captionsOf(timeline, script).map(named)
     : yield* headlinesOf(timeline, lines, narrator)
   const passing = told[0]?.at === 0 ? told : [named({ at: 0, text: words.title, hint: '', isTitle: true }), ...told]
-  const concluded = answerOf(words)
+  const concluded = answerOf(words, timeline)
   const answer = { ...(concluded ? named(concluded) : must(passing.at(-1), 'a caption')), at: end }
   const back = evidence < end && {
     backTo: evidence,
@@ -132,8 +137,10 @@ function* headlinesOf(timeline: Timeline, lines: readonly EventLine[], narrator:
 }
 
 /** The first sentence is the headline. A bare “Yes.” takes the next one with it. */
-function answerOf({ conclusion, about }: ScenarioWords): Omit<Cue, 'at'> | undefined {
+function answerOf({ conclusion, about }: ScenarioWords, { world }: Timeline): Omit<Cue, 'at'> | undefined {
   const all = (conclusion ?? about.replaceAll(/\*\*|`/g, '')).trim().replaceAll(/\s+/g, ' ')
-  const [, text = all, hint = ''] = /^(.{8,}?[.?!]”?) (.+)$/.exec(all) ?? []
-  return text === '' ? undefined : { text, hint }
+  const rest = splitSentences(all, world)
+  let text = rest.shift() ?? ''
+  while (text.length <= 8 && rest.length > 0) text += ` ${rest.shift()}`
+  return text === '' ? undefined : { text, hint: rest.join(' ') }
 }

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { ownName } from '../../base/names.ts'
+import { ownName, who } from '../../base/names.ts'
 
 interface ServerSelectProps<Server> {
   /** The accessible name. Defaults to “Server”. */
@@ -41,6 +41,6 @@ export function ServerSelect<Server extends string | { id: string }>(props: Serv
   )
 }
 
-const nameOf = (server: string | { id: string }): string => ownName(idOf(server)) ?? idOf(server)
+const nameOf = (server: string | { id: string }): string => (ownName(idOf(server)) ? who(idOf(server)) : idOf(server))
 
 const idOf = (server: string | { id: string }): string => (typeof server === 'string' ? server : server.id)

@@ -63,7 +63,7 @@ export const LaneSheet = memo(function LaneSheet({ lanes, counts, rows, window, 
       )}
       {rows.list.map(({ id, y, client }) => (
         <text key={id} className="lane-sheet-name" data-client={client || undefined} x={0} y={axis + y}>
-          {ownName(id) ?? (who(id).length * LETTER < left ? who(id) : id)}
+          {ownName(id) || who(id).length * LETTER < left ? who(id) : id}
         </text>
       ))}
       {rows.rest !== null && (

@@ -75,7 +75,8 @@ function MenuOf({ menu, shown: { lab, frame } }: MenuProps) {
         onClose={(how) => (how === 'left' ? actions.closeMenu() : close(id, true))}
       >
         <div className="menu-title" role="presentation">
-          <strong title={name}>{who(id)}</strong> {afterName(lab.view.describe(view, world, id), name)}
+          <strong title={name}>{who(id)}</strong>{' '}
+          {afterName(lab.view.describe(view, world, id), ownName(id) ? who(id) : id)}
         </div>
         <Items key={groups} process={id} groups={[own.flat().filter(({ primary }) => primary)]} />
         <Items process={id} groups={[faults]} />

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest'
 import { must } from '../../../base/assert.ts'
 import { castOf } from '../../../base/cast.ts'
-import { NO_LABELS, setLabels, withNames } from '../../../base/names.ts'
+import { nameIds, who, reportNamer, withNames } from '../../../base/names.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
 import { freshRun } from '../../../contract/definition/setup.ts'
-import { namerOf } from '../../../contract/narration/namer.ts'
-import { labelsOf } from '../../../contract/sites/labels-of.ts'
+import { inReport, namerOf } from '../../../contract/narration/namer.ts'
+import { runToEnd } from '../../../engine/script/run-scenario.ts'
 import { scenarioOfRun } from '../../../files/scenario/scenario-export.ts'
 import { readScenario } from '../../../files/scenario/scenario.ts'
 import { mermaid } from '../../../files/trace/mermaid.ts'
@@ -15,21 +15,41 @@ import { capitalize } from '../../../kit/index.ts'
 const labs = labsOnDisk()
 const [raft] = await Promise.all([must(labs['raft'], 'Raft')(), labs['ring']?.()])
 const setup = completeSetup(raft, { sites: { Home: ['fra-1', 'db-n1', 'São Paulo'] }, clients: { c1: 'shop' } })
-const labels = labelsOf({ setup, commands: [] })
 const EXPORT = { title: 'Names', about: '', until: 1000, broken: [] }
 
-it('replaces whole ids, once', () => {
-  const text = labels.apply('n1’s log, n2→n3, n10, c1#2 of c1.')
-  expect(text).toBe('fra-1’s log, db-n1→São Paulo, n10, shop#2 of shop.')
-  expect(labels.apply(text)).toBe(text)
-  expect(labelsOf(freshRun(raft, completeSetup(raft, {})))).toBe(NO_LABELS)
+it('finds whole ids in prose, once', () => {
+  const text = inReport(setup, () => nameIds('n1’s log, n2→n3, n10, c1#2 of c1, n1 = n2.'))
+  expect(text).toBe('fra-1’s log, db-n1→São Paulo, n10, shop#2 of shop, n1 = n2.')
+  expect(inReport(setup, () => nameIds(text))).toBe(text)
 })
 
-it('leaves keys and values as they are', () => {
-  const commands = [
-    { at: 0, command: { type: 'invoke', client: 'c1', operation: { key: 'n1', value: 'to n2', via: 'n3' } } },
-  ] as const
-  expect(labelsOf({ setup, commands }).apply('n3 stored n1 = to n2')).toBe('São Paulo stored n1 = to n2')
+it.each([
+  [true, 'fra-1, fra-2, fra-3: n1 is n2', 'crashed fra-2'],
+  [false, 'n1, n2, n3: n1 is n2', 'crashed n2'],
+])('keeps a key and a value that look like ids in a report (names: %s)', async (showsNames, fact, line) => {
+  const read = await readScenario(labs, {
+    format: 1,
+    lab: 'raft',
+    title: 'Names',
+    seed: 1,
+    until: '1s',
+    setup: { sites: { Home: ['fra-1', 'fra-2', 'fra-3'] } },
+    script: [
+      { at: '500ms', do: { write: 'n1 = n2' } },
+      { at: '700ms', do: [{ crash: 'n2' }, { restart: 'n2' }] },
+    ],
+    expect: ['key n1 is 7 on a majority'],
+  })
+  if (!read.ok) throw new Error(read.error)
+  const { result, stories } = await runToEnd(raft, read.value.scenario, { showsNames })
+  expect(result.findings?.[0]?.found).toEqual(expect.arrayContaining([fact, '“key n1 is 7 on a majority” is false']))
+  expect(stories.map(({ text }) => text)).toContain(`The scenario ${line}`)
+})
+
+it('shortens a host name on the page, and not in a report', () => {
+  const hosts = completeSetup(raft, { sites: { Home: [1, 2, 3].map((i) => `ip-10-0-${i}-23.ec2.internal`) } })
+  expect(withNames(namerOf(raft, hosts), () => capitalize(who('n1')))).toBe('ip-10-0-1-23')
+  expect(inReport(hosts, () => who('n1'))).toBe('ip-10-0-1-23.ec2.internal')
 })
 
 it('keeps the small letter of a name that begins a sentence', () => {
@@ -38,14 +58,13 @@ it('keeps the small letter of a name that begins a sentence', () => {
 })
 
 it('draws a renamed client as the same person', () => {
-  setLabels({ ...labels, names: { c1: 'api-ams', c2: 'api-zrh' } })
-  const people = ['api-ams', 'api-zrh'].map((name) => castOf(name).name)
-  setLabels(NO_LABELS)
+  const own = { c1: 'api-ams', c2: 'api-zrh' }
+  const people = withNames(reportNamer(own), () => Object.values(own).map((name) => castOf(name).name))
   expect(people).toEqual(['Ada', 'Ben'])
 })
 
 it('names the participants of a Mermaid diagram', () => {
-  expect(mermaid(raft, ['n3', 'c2'], [], new Map(), labels)).toContain(
+  expect(inReport(setup, () => mermaid(raft, ['n3', 'c2'], [], new Map()))).toContain(
     'participant n3 as São Paulo\n  participant c2\n',
   )
 })
@@ -57,7 +76,7 @@ it.each([
   const read = await readScenario(labs, { format: 1, lab, title: 'Names', seed: 1, setup: { start }, until: '1s' })
   if (!read.ok) throw new Error(read.error)
   const { run } = read.value.scenario
-  expect(labelsOf(run).apply('n1 and n2')).toBe('db1 and db2')
+  expect(withNames(namerOf(read.value.lab, run.setup), () => `${who('n1')} and ${who('n2')}`)).toBe('db1 and db2')
   expect(await scenarioOfRun(read.value.lab, run, EXPORT)).toMatchObject({ ok: true })
 })
 

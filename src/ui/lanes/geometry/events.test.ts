@@ -41,7 +41,7 @@ it('names a dropped message by its ends, not by its id', () => {
 })
 
 it('keeps labels inside the window, and clear of the playhead and of each other', () => {
-  const slot = { from: 0, to: 300, wish: 0, width: 80, y: 0, height: 16 }
+  const slot = { from: 0, to: 300, preferredX: 0, width: 80, y: 0, height: 16 }
   expect(placeSlots([slot], 100, 500)).toEqual([100])
   expect(placeSlots([slot], 100, 500, 150)).toEqual([154])
   expect(placeSlots([slot], 250, 500)).toEqual([null])

@@ -38,15 +38,15 @@ export function labelsOf(events: readonly LaneEvent[], scale: TimeScale, size = 
   const order = drawn.length > 8 ? 1 : -1
   for (const event of drawn.toSorted((a, b) => RANK[a.tone] - RANK[b.tone] || order * (a.at - b.at))) {
     const x = xOf(scale, event.at)
-    if (labels.some(({ wish, width }) => x > wish - GAP && x < wish + width + GAP)) continue
+    if (labels.some(({ preferredX, width }) => x > preferredX - GAP && x < preferredX + width + GAP)) continue
     const clause = shortWords(event.text, event.actor)
     // The sentence about a dropped or delayed message has that message's id.
     const words = clause.length > MOST_LETTERS || event.command === 'message' ? (event.brief ?? clause) : clause
     const width = textWidth(words, 14 * size, 600) + GAP
     // Centred if there is room, else to either side of its line.
-    const slot = { from: x - width + GAP / 2, to: x + width, wish: x - width / 2, width, y: 0, height: 1 }
-    const wish = placeSlots([...labels, slot], 0, Infinity).at(-1) ?? null
-    if (wish !== null) labels.push({ ...slot, wish, event, words, x })
+    const slot = { from: x - width + GAP / 2, to: x + width, preferredX: x - width / 2, width, y: 0, height: 1 }
+    const preferredX = placeSlots([...labels, slot], 0, Infinity).at(-1) ?? null
+    if (preferredX !== null) labels.push({ ...slot, preferredX, event, words, x })
   }
   return labels
 }

@@ -1,8 +1,8 @@
-/** A label's room, in pixels of the drawing. It may slide between `from` and `to`, and would like to begin at `wish`. */
+/** A label's room, in pixels of the drawing. It may slide between `from` and `to`, and begins at `preferredX` if it can. */
 export interface Slot {
   from: number
   to: number
-  wish: number
+  preferredX: number
   width: number
   y: number
   height: number
@@ -24,7 +24,7 @@ export function placeSlots(slots: readonly Slot[], left: number, right: number, 
     if (least > most) return null
     const walls = [{ from: head, to: head }, ...taken.filter((other) => Math.abs(other.y - y) < height)]
     const places = [
-      Math.min(most, Math.max(least, slot.wish)),
+      Math.min(most, Math.max(least, slot.preferredX)),
       ...avoids.map((at) => at + 2 * GAP),
       ...walls.flatMap(({ from, to }) => [to + GAP, from - GAP - width]),
     ]

@@ -49,7 +49,13 @@ function sized(text: string, size: number, padding = 12) {
 }
 
 function cutTags({ lanes, scale, size }: Plot): Tag[] {
-  const tag = { ...sized('cut', size), wish: 0, y: (HEIGHT * size) / 2, fill: 'var(--bad)', ink: 'var(--bad-ink)' }
+  const tag = {
+    ...sized('cut', size),
+    preferredX: 0,
+    y: (HEIGHT * size) / 2,
+    fill: 'var(--bad)',
+    ink: 'var(--bad-ink)',
+  }
   return lanes.spans
     .filter(({ process }) => process === null)
     .map(({ from, to }) => ({ ...tag, key: `cut ${from}`, kind: 'cut', from: xOf(scale, from), to: xOf(scale, to) }))
@@ -62,8 +68,9 @@ function roleTags({ lanes, rows, scale, size, lines }: Plot): Tag[] {
     if (row === undefined || weight !== 'bold' || label === '') continue
     const [from, to, tag] = [xOf(scale, piece.from) + 10, xOf(scale, piece.to) - 10, sized(label, size)]
     // Low lanes in the same state share one label.
-    const isSaid = row.height < tag.height && tags.some((one) => one.text === label && one.to > from && one.from < to)
-    if (isSaid || to - from < tag.width || row.height < tag.height / 2) continue
+    const isRepeated =
+      row.height < tag.height && tags.some((one) => one.text === label && one.to > from && one.from < to)
+    if (isRepeated || to - from < tag.width || row.height < tag.height / 2) continue
     const ends = lines.flatMap(({ x1, y1, x2, y2 }) => (y1 === row.y ? x1 : y2 === row.y ? x2 : []))
     const avoids = ends.length > FEW ? [] : ends.toSorted((a, b) => a - b)
     tags.push({
@@ -72,7 +79,7 @@ function roleTags({ lanes, rows, scale, size, lines }: Plot): Tag[] {
       kind: 'role',
       from,
       to,
-      wish: 0,
+      preferredX: 0,
       avoids,
       y: row.y,
       ...solid(hue),
@@ -91,10 +98,17 @@ function requestTags({ lanes, rows, scale, size }: Plot): Tag[] {
       height: barHeight(row),
       y: row.y,
     } as const
-    if (tag.width <= to - from) return { ...tag, from, to, wish: (from + to - tag.width) / 2, ...solid(hue) }
+    if (tag.width <= to - from) return { ...tag, from, to, preferredX: (from + to - tag.width) / 2, ...solid(hue) }
     // Too long for its bar, so it goes before it.
     const free = all.slice(0, i).findLast((other) => other.row === row)?.to ?? 0
-    return { ...tag, from: Math.max(free, from - tag.width - 2), to: from, wish: from, ...PLAIN, ink: hueColor(hue) }
+    return {
+      ...tag,
+      from: Math.max(free, from - tag.width - 2),
+      to: from,
+      preferredX: from,
+      ...PLAIN,
+      ink: hueColor(hue),
+    }
   })
 }
 
@@ -102,7 +116,7 @@ function messageTags({ lines, size }: Plot): Tag[] {
   return few(lines).flatMap(({ message, x1, y1, x2, y2 }): Tag | [] => {
     const tag = { ...sized(message.label, size), ...PLAIN, key: `${message.id} ${x2}`, y: (y1 + y2) / 2 }
     const from = (x1 + x2 - tag.width) / 2
-    return from < x1 + 20 ? [] : { ...tag, kind: 'message', from, to: from + tag.width + 1, wish: from }
+    return from < x1 + 20 ? [] : { ...tag, kind: 'message', from, to: from + tag.width + 1, preferredX: from }
   })
 }
 

@@ -8,15 +8,16 @@ export const MarkedFaultsContext = createContext<MarkedFaults | null>(null)
 export const useMarkedFaults = (): MarkedFaults | null => useContext(MarkedFaultsContext)
 
 const ICONS = {
+  wipe: 'M-6 -4a6 2.5 0 1 0 12 0a6 2.5 0 1 0 -12 0V4a6 2.5 0 0 0 12 0V-4M-8 8L8 -8',
   slow: 'M-8 5.5H3.5Q7 5.5 7 1V-2l-1.5 -3M7 -2l1.5 -2.5M-2 5.5A5.2 5.2 0 1 1 3 .5A3.2 3.2 0 0 1 -3.2 1Q-3.2 -1 -1 -1',
   clock: 'M0 -7.5a7.5 7.5 0 1 0 .01 0M0 -4V0l3 2',
 }
 
-/** A snail on a slow server, and a clock on one whose clock is wrong. `size` is the height of the figure around the origin. */
+/** Badges for an emptied disk, a slow server and a wrong clock. `size` is the height of the figure around the origin. */
 export function FaultBadges({ id, size }: { id: ProcessId; size: number }) {
   const own = useMarkedFaults()?.faults.filter(({ about }) => about.includes(id)) ?? []
   const r = Math.max(9, size * 0.2)
-  const kinds = (['slow', 'clock'] as const).filter((kind) => own.some((one) => one.kind === kind))
+  const kinds = (['wipe', 'slow', 'clock'] as const).filter((kind) => own.some((one) => one.kind === kind))
   return kinds.map((kind, i) => {
     const words = own.flatMap((one) => (one.kind === kind ? one.clause : [])).join(', and ')
     const place = `translate(${-size * 0.32 - r} ${r * 1.8 * i - size * 0.06}) scale(${r / 12})`

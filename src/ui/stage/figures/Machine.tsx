@@ -1,5 +1,5 @@
 import { NamePlate } from './NamePlate.tsx'
-import { ownName } from '../../../base/names.ts'
+import { ownName, who } from '../../../base/names.ts'
 import type { ProcessId, Status } from '../../../kernel/types.ts'
 import { Drop } from '../../motion/Move.tsx'
 import { distance, type Point } from '../geometry.ts'
@@ -48,7 +48,7 @@ export function Machine({ id, size, color: own, text, fontSize, face, status, cr
   const [body, limbs] = filled ? [color, tone(72, 'black')] : [pale, color]
   const [eyes, mouth] = FACES[status === 'up' ? face : status]
   const font = fontSize ?? Math.max(14, Math.round(size * 0.19))
-  const name = text === id ? ownName(id) : undefined
+  const name = text === id && ownName(id) && who(id)
   const half = text.length < 3 && size > 56 ? 21 : 37
   return (
     <>

@@ -122,11 +122,13 @@ function Card({
   )
 }
 
-/** Places the card with its tip at the message, clear of the header, the sender and the receiver if it can. */
+/** Places the card with its tip at the message, clear of the header and the servers. Sender and receiver count twice. */
 function pointAt(card: HTMLElement, mark: SVGElement, ends: readonly string[]): void {
   const anchor = mark.getBoundingClientRect()
-  const parts = ['.top-bar', ...ends.map((id) => `[data-server="${CSS.escape(id)}"] .server-hit`)]
-  const avoid = [...document.querySelectorAll(parts.join())].map((part) => part.getBoundingClientRect())
+  const parts = ['.top-bar', '.server-hit', ...ends.map((id) => `[data-server="${CSS.escape(id)}"] .server-hit`)]
+  const avoid = parts
+    .flatMap((part) => [...document.querySelectorAll(part)])
+    .map((part) => part.getBoundingClientRect())
   const { x, y, side } = placeBeside(card, anchor, { avoid, gap: 12 })
   card.dataset['side'] = side
   card.style.setProperty('--tip-x', `${anchor.x + anchor.width / 2 - x}px`)

@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react'
 import type { LabProps } from '../../lab-view.ts'
 import { onDemand } from '../../later.ts'
-import { type LookOf, MessageMarks, MOST_MARKS } from './message-marks.ts'
+import { type LookOf, lossesToDraw, MessageMarks, MOST_MARKS } from './message-marks.ts'
 import type { Line } from './cut-lines.ts'
 import { useScene } from './scene-context.ts'
 
@@ -15,12 +15,13 @@ interface MessagesProps extends Pick<LabProps<unknown>, 'world' | 'cursor' | 'pl
 
 const MessageCard = onDemand(async () => (await import('../flights/MessageCard.tsx')).MessageCard)
 
-const labelled: LookOf = ({ label, payload }) => ({ text: payload ?? label })
+const plainLook: LookOf = ({ label, payload }) => ({ text: payload ?? label })
 
 /** The messages in flight and the recently lost ones. A click on one opens its card. */
 export function Messages(props: MessagesProps) {
-  const { world, cursor, playing, speed = 0, dispatch, message = labelled, wires, lines } = props
-  const { flights, lost } = world
+  const { world, cursor, playing, speed = 0, dispatch, message = plainLook, wires, lines } = props
+  const { flights } = world
+  const lost = lossesToDraw(world)
   const { layout, room } = useScene()
   const mostPills = layout.mostPills ?? props.mostPills ?? 12
   const root = useRef<SVGGElement>(null)

@@ -8,9 +8,10 @@ import type { StageGeometry } from '../stage-geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { Gaps, Heal, HealCross, isGapCut, sideNames } from '../verbs/Gaps.tsx'
 import { SideSign, sideTint } from '../verbs/Sides.tsx'
-import { MOST_LINKS, MOST_WITH_LINKS, type Partition, partitionOf } from './borders.ts'
+import { MOST_LINKS, MOST_WITH_LINKS, type Partition, partitionOf, arrowsOf } from './borders.ts'
 import { useDrawing } from './drawn-faults.ts'
-import { boxOf, inset, type Layout, pathOf, pathThrough, routeIn } from './layout.ts'
+import { boxOf, inset, type Layout, pathOf, pathThrough, routeIn, type Route } from './layout.ts'
+import { distance } from '../geometry.ts'
 import { useScene } from './scene-context.ts'
 import { Wire } from './shapes.tsx'
 import { Wall } from './Wall.tsx'
@@ -90,12 +91,9 @@ export function Borders(props: BorderProps) {
 export function CutLinks({ partition }: { partition: Partition }) {
   const { pairs, within } = partition
   if (pairs.length === 0) return null
-  const oneWay = partition.between.filter(({ ab, ba }) => ab !== ba)
   return (
     <g>
-      {oneWay.length <= 2 * MOST_WITH_LINKS &&
-        oneWay.map((pair) => <CutLink key={linkKey(pair.a, pair.b)} pair={pair} />)}
-      {within.slice(0, MOST_LINKS).map((pair) => (
+      {[...arrowsOf(partition), ...within.slice(0, MOST_LINKS)].map((pair) => (
         <CutLink key={linkKey(pair.a, pair.b)} pair={pair} />
       ))}
     </g>
@@ -150,19 +148,29 @@ export function CutButtons({
   )
 }
 
-/** One cut link. If only one direction is cut, an arrowhead runs that way into the cut. */
+/** One cut link. If only one direction is cut, an arrow runs that way and ends at a cross. */
 function CutLink({ pair: { a, b, ab, ba } }: { pair: CutPair }) {
   const { layout } = useScene()
   const route = ba ? routeIn(layout, b, a) : routeIn(layout, a, b)
   if (route === null) return null
-  const [tail, tip] = [route(0.3), route(0.35)]
-  const angle = (Math.atan2(tip.y - tail.y, tip.x - tail.x) * 180) / Math.PI
   return (
     <g className="cut-link" data-link={linkKey(a, b)} data-cut={ab && ba ? 'both' : ab ? linkKey(a, b) : linkKey(b, a)}>
       <path d={pathOf(route)} />
-      {ab !== ba && (
-        <path className="cut-way" d="M-6 -6 3 0 -6 6" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
-      )}
+      {ab !== ba && <BlockedWay route={route} />}
+    </g>
+  )
+}
+
+function BlockedWay({ route }: { route: Route }) {
+  const cross = route(0.5)
+  const end = Math.max(0.05, 0.5 - 0.15 / distance(route(0.49), cross))
+  const tip = route(end)
+  const angle = (Math.atan2(cross.y - tip.y, cross.x - tip.x) * 180) / Math.PI
+  return (
+    <g className="cut-way">
+      <path d={pathOf(route, 0, end)} />
+      <path d="M-11 -6 0 0 -11 6z" fill="var(--bad)" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} />
+      <path d={`M${cross.x - 6} ${cross.y - 6}l12 12m0 -12l-12 12`} />
     </g>
   )
 }

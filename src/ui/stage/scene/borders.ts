@@ -63,6 +63,12 @@ const isSquare = ([a, b]: Line): boolean => Math.min(Math.abs(a.x - b.x), Math.a
 const splits = (line: Line, spots: readonly Spot[]): boolean =>
   spots.some((spot) => crossingShare(spots[0] ?? spot, spot, [line]) !== null)
 
+/** The links between the sides that are cut one way, unless they are too many to draw. */
+export function arrowsOf(division: Division): Division['between'] {
+  const oneWay = division.between.filter(({ ab, ba }) => ab !== ba)
+  return oneWay.length <= 2 * MOST_WITH_LINKS ? oneWay : []
+}
+
 export function partitionOf(division: Division, layout: Layout, geometry: StageGeometry): Partition {
   const { groups } = division
   if (groups.length < 2) return { ...division, lines: [], hasLetters: false, islands: [], labels: [] }
@@ -90,7 +96,10 @@ export function partitionOf(division: Division, layout: Layout, geometry: StageG
   })
   const hasLetters = layout.hasSideLetters === true || (walls === null && layout.cutLines === undefined)
   const islands = hasLetters ? [] : islandsOf(groups, layout, geometry)
-  return { ...division, lines: layout.cutLines ?? [...(walls?.values() ?? [])], hasLetters, islands, labels }
+  // A wall would say that nothing passes.
+  const isOneWay = division.between.length > 0 && arrowsOf(division).length === division.between.length
+  const lines = isOneWay ? [] : (layout.cutLines ?? [...(walls?.values() ?? [])])
+  return { ...division, lines, hasLetters, islands, labels }
 }
 
 function placesBeside(spot: Spot): Point[] {

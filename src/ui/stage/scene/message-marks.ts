@@ -1,6 +1,6 @@
 import { ownName } from '../../../base/names.ts'
 import type { Micros } from '../../../base/units.ts'
-import type { Fallen, Flying } from '../../../contract/narration/world-view.ts'
+import type { Fallen, Flying, WorldView } from '../../../contract/narration/world-view.ts'
 import { hueColor } from '../../hue.ts'
 import { add, type Box, boxAround, clamp, distance, overlaps, type Point, unit } from '../geometry.ts'
 import { crossingShare, type Line } from './cut-lines.ts'
@@ -64,6 +64,13 @@ const READABLE: Micros = 120_000
 const TRAIL = 64
 const MOST_SPREAD = 40
 const SHIFTS = [0, -12, 12, -24, 24, -48, 48, -72, 72]
+
+/** The crosses of a cut leave when it heals. */
+export function lossesToDraw({ lost, cuts }: Pick<WorldView, 'lost' | 'cuts'>): readonly Fallen[] {
+  const isCut = ({ from, to }: Fallen) => cuts.some((link) => link.from === from && link.to === to)
+  // Searching the many links of a large cut would slow every frame.
+  return cuts.length > MOST_MARKS ? lost : lost.filter((one) => one.why !== 'cut' || isCut(one))
+}
 
 /** Draws messages outside React. At real speed, hundreds appear per second, so elements are pooled. */
 export class MessageMarks {
@@ -287,6 +294,7 @@ function makeParts() {
     trail: part('.message-trail'),
     body: part('.flight'),
     icon: part('.message-icon'),
+    cross: part('.message-cross'),
     pill: part('.pill'),
     rect: part('rect'),
     text: part('text'),
@@ -299,7 +307,7 @@ function dress(parts: Parts, { type, from, to, hue }: Flying, look: Look, width:
   all.toggleAttribute('data-hollow', look.hollow === true)
   all.toggleAttribute('data-small', width === 0)
   parts.icon.setAttribute('d', look.icon ?? '')
-
+  parts.cross.style.translate = ''
   body.setAttribute('data-type', type)
   body.setAttribute('data-from', from)
   body.setAttribute('data-to', to)

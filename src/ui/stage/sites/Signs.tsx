@@ -16,7 +16,7 @@ import { arm, useArmed, VerbsContext } from '../verbs/armed.ts'
 import { Disc } from '../verbs/Power.tsx'
 import { SideSign } from '../verbs/Sides.tsx'
 import type { SiteLayout } from './layout.ts'
-import { cableState, hasExampleTrips, isDark, roundTripText, type SiteCommands } from './site-state.ts'
+import { cableState, hasExampleTrips, isDark, roundTripText, type SiteCommands, siteTitles } from './site-state.ts'
 
 interface Props {
   world: WorldView
@@ -28,7 +28,8 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
   const hasButtons = useIsOffered('crash')
   return islands.map(({ site, land, servers }) => {
     const [name = '', isDown] = [world.sites?.[site]?.name, isDark(world, site)]
-    const half = textWidth(name, detail.title, 700) / 2
+    const title = siteTitles(world)[site] ?? name
+    const half = textWidth(title, detail.title, 700) / 2
     // Saved pictures have no buttons, so the name leaves the middle only if its button needs the room.
     const aside = hasButtons ? clamp(half + 56 - land.width / 2, 0, 16) : 0
     const [x, y] = [land.x + land.width / 2 + aside, land.y + land.height - detail.sign / 2 - 1]
@@ -36,7 +37,7 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
     return (
       <g key={site} data-site={name} data-is={isDown ? 'down' : 'up'}>
         <g role="img" aria-label={label}>
-          <Label text={name} {...{ x, y }} size={detail.title} weight={700} className="site-name" />
+          <Label text={title} {...{ x, y }} size={detail.title} weight={700} className="site-name" />
         </g>
         {hasButtons && servers.length > 0 && (
           <Button

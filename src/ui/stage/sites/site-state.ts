@@ -1,4 +1,4 @@
-import { who } from '../../../base/names.ts'
+import { briefNames, who } from '../../../base/names.ts'
 import { sample } from '../../../base/random.ts'
 import { among, pairsAcross } from '../../../base/sides.ts'
 import { toMs } from '../../../base/units.ts'
@@ -12,9 +12,11 @@ export type SiteCommands = Pick<typeof Commands, 'cableLinks' | 'crashSite' | 'r
 const standingAt = ({ processes }: WorldView, site: number, role = 'server') =>
   processes.filter((one) => one.site === site && one.role === role)
 
+export const siteTitles = ({ sites = [] }: WorldView) => briefNames(sites.map(({ name }) => name))
+
 export function residentsOf(world: WorldView, hasClients: boolean): Residents[] {
   const named = (site: number, role: string) => standingAt(world, site, role).map(({ id }) => ({ id, name: who(id) }))
-  return (world.sites ?? []).map(({ name }, site) => ({
+  return siteTitles(world).map((name, site) => ({
     name,
     servers: named(site, 'server'),
     clients: hasClients ? named(site, 'client') : [],

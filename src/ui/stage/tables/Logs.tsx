@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { ownName } from '../../../base/names.ts'
+import { ownName, who } from '../../../base/names.ts'
 import { Appear, Presence } from '../../motion/Appear.tsx'
 import type { Size } from '../../use-size.ts'
 import type { Point } from '../geometry.ts'
@@ -53,7 +53,14 @@ export function Logs(props: LogsProps) {
       {layout.names.map(({ text, width, ...at }) => {
         const color = text === selected ? 'var(--accent)' : undefined
         const name = (
-          <Label key={text} text={ownName(text) ?? text} {...{ width, color }} {...at} size={14} weight={640} />
+          <Label
+            key={text}
+            text={ownName(text) ? who(text) : text}
+            {...{ width, color }}
+            {...at}
+            size={14}
+            weight={640}
+          />
         )
         return onSelect ? (
           <Mark key={text} id={text} label={text} selected={text === selected} onPress={() => onSelect(text)}>

@@ -1,5 +1,5 @@
 import { roomForNames } from '../text/fit-name.ts'
-import { ownName } from '../../../base/names.ts'
+import { ownName, who } from '../../../base/names.ts'
 import type { Size } from '../../use-size.ts'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { LEAST_SIZE } from '../text/fit.ts'
@@ -40,7 +40,7 @@ function layOut(ids: readonly string[], { box, first, length, isHeaded }: LogFra
     ? [
         Math.min(
           box.width / 4 + roomForNames(LEAST_SIZE),
-          widest(isDown ? numbers : ids.map((id) => ownName(id) ?? id)),
+          widest(isDown ? numbers : ids.map((id) => (ownName(id) ? who(id) : id))),
         ),
         HEAD,
       ]

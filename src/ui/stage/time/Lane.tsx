@@ -1,4 +1,4 @@
-import type { Box } from '../geometry.ts'
+import { type Box, overlaps } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { inset, middleOf } from '../scene/layout.ts'
 import { Label } from '../text/Label.tsx'
@@ -8,6 +8,20 @@ import type { Written } from './writer.ts'
 
 /** A box without width or without height, as path data. */
 export const lineOf = ({ x, y, width, height }: Box): string => `M${x} ${y}l${width} ${height}`
+
+/** A lane's line, with a gap for each text on it. */
+function lineAround(line: Box, texts: readonly Written[]): string {
+  const [along, length] = line.width > 0 ? (['x', 'width'] as const) : (['y', 'height'] as const)
+  const gaps = texts
+    .flatMap(({ box }) => (overlaps(box, line) ? inset(box, -3) : []))
+    .toSorted((a, b) => a[along] - b[along])
+  const starts = [line[along], ...gaps.map((gap) => gap[along] + gap[length])]
+  const pieces = starts.map((from, i) => {
+    const to = gaps[i]?.[along] ?? line[along] + line[length]
+    return to > from ? lineOf({ ...line, [along]: from, [length]: to - from }) : ''
+  })
+  return pieces.join('')
+}
 
 export function Texts({ texts }: { texts: readonly Written[] }) {
   return [...texts.entries()].map(([i, { text, box, size, weight = 640, color, isTag, isInside, data = {} }]) =>
@@ -40,7 +54,10 @@ export function Lane(props: LaidLane & { isDown: boolean; hasArrows: boolean }) 
           className="time-line"
           data-strong={hasArrows || undefined}
           data-down={lane.isDown || undefined}
-          d={lineOf(line)}
+          d={lineAround(
+            line,
+            [...spans, ...marks].flatMap((one) => one.texts),
+          )}
         />
       )}
       {figure && <g transform={`translate(${figure.x} ${figure.y})`}>{lane.figure?.(figure.size)}</g>}

@@ -88,11 +88,11 @@ export function Heal(props: { at: Point; name: string; isOneWay?: boolean; onHea
 }
 
 export const HealCross = () => (
-  <>
+  <g className="heal-cross">
     <circle className="verb-hit" r={12} />
     <circle r={12} />
     <path d="M-4 -4 4 4M4 -4 -4 4" />
-  </>
+  </g>
 )
 
 function Plate({ text }: { text: string }) {

@@ -132,7 +132,7 @@ function CutLabel(props: LinkProps) {
   const [names, data] = [`${who(a)}–${who(b)}`, { 'data-picture': 'none' }]
   return (
     place && (
-      <g transform={`translate(${place.x} ${place.y})`}>
+      <g className="heal-cross" transform={`translate(${place.x} ${place.y})`}>
         <g className="cut-label" pointerEvents="none">
           <circle r={12} />
           <path d="M-4 -4 4 4M4 -4 -4 4" />

@@ -28,6 +28,7 @@ const OVER = '.stage-over > *'
 export function placeButtons(stage: Element): void {
   placeLetters(stage)
   placeHeals(stage)
+  nudgeSigns(stage)
   placePowerButtons(stage)
   breakWalls(stage)
 }
@@ -139,6 +140,32 @@ function placeHeals(stage: Element): void {
       })
     if (at !== undefined) plate.setAttribute('transform', `translate(${(at.x - x) / scale} ${(at.y - y) / scale})`)
   }
+}
+
+/** The crosses of lost messages, and each *Heal* that belongs to one gap or link. */
+const SIGNS = '[data-state="lost"] .message-cross, .heal-cross, .cut-label:not(.cut-between) > .verb-plate'
+const NUDGES = steps(-36, 37, 6)
+  .flatMap((y) => steps(-24, 25, 6).map((x) => ({ x, y })))
+  .toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y))
+
+/** Moves each of these signs a little, if that uncovers words. */
+function nudgeSigns(stage: Element): void {
+  const signs = [...stage.querySelectorAll<SVGGElement>(`:is(${SIGNS}):not(:hover)`)]
+  if (signs.length === 0) return
+  for (const { style } of signs) style.translate = ''
+  const [words, heals] = [boxesIn(stage, `${TEXT}:not(.cut-label *)`), boxesIn(stage, '.cut-label rect')]
+  const moves = signs.map((sign) => {
+    const box = (
+      sign.querySelector('rect') ??
+      sign.querySelector('circle:not(.verb-hit)') ??
+      sign
+    ).getBoundingClientRect()
+    const { a: scale = 1 } = sign.ownerSVGElement?.getScreenCTM() ?? {}
+    const taken = sign.matches('.message-cross') ? [...words, ...heals] : words
+    const boxAt = (nudge: Point) => boxAround(add(middleOf(box), nudge, scale), box.width / 2, box.height / 2)
+    return { sign, by: NUDGES.find((nudge) => !taken.some((other) => overlaps(boxAt(nudge), other))) }
+  })
+  for (const { sign, by } of moves) if (by?.x || by?.y) sign.style.translate = `${by.x}px ${by.y}px`
 }
 
 /** Each wall, with a point every few units. */
