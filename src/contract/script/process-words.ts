@@ -1,5 +1,6 @@
 import { fail, ok, type Result } from '../../base/result.ts'
 import { parseDelay, parsePercent } from '../../base/typed/amounts.ts'
+import type { Command } from '../../kernel/command.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { idOf, isInName, isOwnName, ownNames, siteCalled, splitNames } from '../sites/own-names.ts'
@@ -40,6 +41,20 @@ export function readProcess(lab: AnyLab, word: string, world: World<LabTypes>): 
   if (siteCalled(world, id) >= 0) return fail(`${id} is a site; name one of its servers here`)
   const known = [...ownNames(world), ...world.processes.map((one) => one.id), ...Object.keys(lab.aliases)]
   return fail(`there is no process called ${id}; expected one of ${known.slice(0, 30).join(', ')}`)
+}
+
+export function withProcess(
+  lab: AnyLab,
+  verb: string,
+  value: unknown,
+  world: World<LabTypes>,
+  make: (process: ProcessId) => Command<LabTypes>,
+): Result<Command<LabTypes>> {
+  if (typeof value !== 'string') {
+    return fail(`${verb}: expected the name of a process, found ${JSON.stringify(value)}`)
+  }
+  const process = readProcess(lab, value, world)
+  return process.ok ? ok(make(process.value)) : fail(`${verb}: ${process.error}`)
 }
 
 /** Processes and sites. A site stands for its servers, or for those that `choose` takes. */

@@ -1,17 +1,25 @@
-import { parseDelay, parsePercent, parseShare } from '../../base/typed/amounts.ts'
+import { parseDelay } from '../../base/typed/amounts.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
-import { parseDuration } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
 import { type LifecycleAction, lifecycleRefusal, moveRefusal } from '../../kernel/refusal.ts'
-import type { LabTypes, Link, ProcessId, Workload, World } from '../../kernel/types.ts'
-import { readFields, withMistake } from '../definition/config.ts'
+import type { LabTypes, Link, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab, Verb } from '../definition/definition.ts'
 import { readFire, readHold, readLoss, readMessageCommand, readReorder, readWay } from './message-verbs.ts'
 import type { ScriptCommand } from './script.ts'
 import { MOST_CUT_LINKS } from '../../base/sides.ts'
 import { serverAt, splitNames } from '../sites/own-names.ts'
 import { hasSites } from '../sites/sites.ts'
-import { readAlias, readAliases, readGroup, readProcess, readSides, siteIn, splitAmount } from './process-words.ts'
+import {
+  readAlias,
+  readAliases,
+  readGroup,
+  readProcess,
+  readSides,
+  siteIn,
+  splitAmount,
+  withProcess,
+} from './process-words.ts'
+import { readClock, readConfigure, readMistake, readSlow, readWorkload } from './setting-verbs.ts'
 
 /** Script verbs available in every lab. */
 export const COMMON_VERBS = [
@@ -267,61 +275,6 @@ function readMove(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<C
   return why === null ? ok({ type: 'move', process: process.value, beside: beside.value }) : fail(`move: ${why}`)
 }
 
-function readSlow(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const found = typeof value === 'string' ? /^(.*\S)\s+[x×]\s*(\d{1,5}(?:\.\d{1,4})?)\s*$/.exec(value) : null
-  if (found === null)
-    return fail(`slow: expected a process and a factor, as in “n1 x 20”, found ${JSON.stringify(value)}`)
-  return withProcess(lab, 'slow', found[1], world, (process) => ({ type: 'slow', process, factor: Number(found[2]) }))
-}
-
-/** Parses a clock change for one process. */
-function readClock(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<Command<LabTypes>> {
-  const [name, change] = splitAmount(world, textOf(value) ?? '')
-  const [, sign, amount = ''] = /^(?:([+−-])\s*)?([\d.].*)$/.exec(change) ?? []
-  const direction = (sign ?? '+') === '+' ? 1 : -1
-  const [time, percent] = [parseDuration(amount), parsePercent(amount)]
-  if (time !== null)
-    return withProcess(lab, 'clock', name, world, (process) => ({ type: 'clock', process, offset: direction * time }))
-  if (percent === null)
-    return fail(
-      `clock: expected a process and a share or a time, as in “n1 -50%” or “n1 +200ms”, found ${JSON.stringify(value)}`,
-    )
-  const driftPpm = Math.round(direction * percent * 10_000)
-  if (driftPpm <= -1_000_000 || driftPpm > 9_000_000)
-    return fail(`clock: expected a share above -100% and up to 900%, found ${direction * percent}%`)
-  return withProcess(lab, 'clock', name, world, (process) => ({ type: 'clock', process, driftPpm }))
-}
-
-function readWorkload(lab: AnyLab, value: unknown): Result<Command<LabTypes>> {
-  if (value === 'off') return ok({ type: 'workload', workload: null })
-  const workload = { ...lab.defaults.workload, ...(value as Partial<Workload>) }
-  // A file may give the share in per cent. An invalid one is refused with the other fields.
-  const readShare =
-    (typeof workload.readShare === 'string' ? parseShare(workload.readShare) : null) ?? workload.readShare
-  return ok({ type: 'workload', workload: { ...workload, readShare } })
-}
-
-function readConfigure(lab: AnyLab, value: unknown): Result<Command<LabTypes>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    return fail(`configure: expected an object with settings, found ${JSON.stringify(value)}`)
-  }
-  const read = readFields(lab, value)
-  if (!read.ok) return fail(`configure.${read.error}`)
-  const fixed = Object.keys(value).find((key) => lab.settings.find((setting) => setting.key === key)?.live === false)
-  if (fixed !== undefined) return fail(`configure.${fixed}: it cannot change while a run goes on`)
-  return ok({ type: 'configure', config: read.value })
-}
-
-function readMistake(lab: AnyLab, value: unknown, { config }: World<LabTypes>): Result<Command<LabTypes>> {
-  const [name, how = 'on', ...more] = typeof value === 'string' ? value.split(' ') : []
-  const mistake = lab.mistakes.find((one) => one.name === name)
-  if (mistake === undefined || more.length > 0 || (how !== 'on' && how !== 'off')) {
-    const known = lab.mistakes.map((one) => one.name).join(', ')
-    return fail(`mistake: expected one of ${known}, with “off” behind it to end it, found ${JSON.stringify(value)}`)
-  }
-  return ok({ type: 'configure', config: withMistake(lab, config, mistake, how === 'on') })
-}
-
 /** All links between two groups, in both directions, including the servers' co-located clients. */
 export function linksBetween(left: readonly ProcessId[], right: readonly ProcessId[], world: Placed): Link[] {
   const { processes } = world
@@ -369,18 +322,4 @@ function readLinks<Made>(
   if (!sides.ok) return fail(`${verb}: ${sides.error}`)
   const [left = [], right = []] = sides.value
   return ok(make(text.includes('>') ? linksFrom(left, right, world) : linksBetween(left, right, world)))
-}
-
-function withProcess(
-  lab: AnyLab,
-  verb: string,
-  value: unknown,
-  world: World<LabTypes>,
-  make: (process: ProcessId) => Command<LabTypes>,
-): Result<Command<LabTypes>> {
-  if (typeof value !== 'string') {
-    return fail(`${verb}: expected the name of a process, found ${JSON.stringify(value)}`)
-  }
-  const process = readProcess(lab, value, world)
-  return process.ok ? ok(make(process.value)) : fail(`${verb}: ${process.error}`)
 }
