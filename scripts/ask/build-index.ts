@@ -8,6 +8,13 @@ import { termsOf } from '../../src/app/learn/ask/search/terms.ts'
 import { contentFiles } from '../vite/scenario-index.ts'
 import { sourceOfFile } from './file-sources.ts'
 
+/** The code of the modules `ask-items`, `ask-terms` and `ask-related`. Each exports JSON as text. */
+export async function indexModules(root: string, labs?: readonly string[]): Promise<Map<string, string>> {
+  const { index, related } = buildIndex(await allSources(root, labs))
+  const parts = Object.entries({ ...index.toJSON(), related })
+  return new Map(parts.map(([name, part]) => [`ask-${name}`, `export default ${JSON.stringify(JSON.stringify(part))}`]))
+}
+
 /** Everything that can be found. With `labs`, only the summaries of their files, for the course's search. */
 export async function allSources(root: string, labs?: readonly string[]): Promise<Source[]> {
   const files = contentFiles(root, labs).map(sourceOfFile)

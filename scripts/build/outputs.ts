@@ -27,6 +27,15 @@ export const localPage: Output = {
   files: [LOCAL_FOLDER],
 }
 
+export const ASK_FOLDER = 'node_modules/.cache/ask'
+
+/** The local page imports these as if they were among its assets. */
+export const localAskIndex: Output = {
+  name: 'the search index',
+  commands: [['tsx', 'scripts/ask/write-modules.ts']],
+  files: ['items', 'terms', 'related'].map((part) => `${ASK_FOLDER}/ask-${part}.js`),
+}
+
 export const schemas: Output = {
   name: 'the schemas for editors',
   commands: [['tsx', 'scripts/generate/schema.ts']],

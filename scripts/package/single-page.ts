@@ -15,25 +15,34 @@ import { scenarioIndex } from '../vite/scenario-index.ts'
 import { pageNotices } from './package-notices.ts'
 import { askIndex } from '../vite/ask-index.ts'
 
+/** For the line that shows until the styles are unpacked. */
+const LOADING_STYLE =
+  '.loading{position:absolute;inset:0;display:grid;place-content:center}:where(body){font-family:system-ui}'
+
+const packed = (id: string, text: string): string =>
+  `<script type="text/plain" id="${id}">${deflateSync(text, { level: 9 }).toString('base64')}</script>`
+
 /** The page as one HTML file, with these labs or with all. `src/app/unpack.ts` starts its compressed code. */
 export async function singlePage(root: string, labs?: readonly string[]): Promise<string> {
   const modules: string[] = []
   const output = await bundlePage(root, labs, modules)
   modules.push(...output.flatMap((part) => (part.type === 'chunk' ? part.moduleIds : [])))
   const code = codeOf(output)
+  const styles = textOf(output, '.css')
   const icon = `data:image/svg+xml;base64,${readFileSync(`${root}public/favicon.svg`).toString('base64')}`
   const html = textOf(output, 'index.html')
-    .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${textOf(output, '.css')}</style>`)
+    .replace(/<link rel="stylesheet"[^>]*>/, () => `<style>${LOADING_STYLE}</style>`)
     .replace('./favicon.svg', icon)
   const unpack = await bundle(`${root}src/app/unpack.ts`)
   modules.push(...unpack.moduleIds)
   const data = [
     contentTag(null),
-    `<script type="text/plain" id="netsplit-code">${deflateSync(code, { level: 9 }).toString('base64')}</script>`,
+    packed('netsplit-styles', styles),
+    packed('netsplit-code', code),
     // Escape `--`, which could end the HTML comment.
     `<!--\n${pageNotices(root, modules).replaceAll('--', '- -')}\n-->`,
   ]
-  const page = withPolicy(await started(html, `<script>${unpack.code}</script>\n`, root), singleSources(code))
+  const page = withPolicy(await started(html, `<script>${unpack.code}</script>\n`, root), singleSources(code, styles))
   return page.replace('<template id="scripts">', (tag) => [...data, tag].join('\n'))
 }
 
@@ -52,7 +61,7 @@ async function bundlePage(root: string, labs: readonly string[] | undefined, mod
       scenarioIndex(labs),
       askIndex(labs),
       inlineWorkers(modules, narrowing),
-      programBox(modules),
+      programBox(modules, labs),
       embedText(),
     ],
     build: {

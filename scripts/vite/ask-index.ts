@@ -1,8 +1,17 @@
 import type { Plugin } from 'vite'
-import { allSources, buildIndex } from '../ask/build-index.ts'
+import { indexModules } from '../ask/build-index.ts'
 import { contentFiles } from './scenario-index.ts'
+import { virtualModule } from './virtual-module.ts'
 
-const MODULE = /virtual:ask-(items|terms|related)$/
+const nameOf = (id: string): string => id.replace(/.*:/, '')
+
+/** `npm start` shows the page first. Its server builds the index afterwards (`on-request.ts`). */
+export const askIndexLater = (): Plugin => ({
+  name: 'netsplit:ask-index-later',
+  enforce: 'pre',
+  apply: (_config, { mode }) => mode === 'start',
+  resolveId: { filter: { id: /^virtual:ask-/ }, handler: (id) => ({ id: `./${nameOf(id)}.js`, external: true }) },
+})
 
 /**
  * Provides the search index of all content, as `virtual:ask-items` and `virtual:ask-terms`. `virtual:ask-related` is
@@ -10,7 +19,7 @@ const MODULE = /virtual:ask-(items|terms|related)$/
  */
 export function askIndex(labs?: readonly string[]): Plugin {
   let root = ''
-  let built: Promise<Record<string, unknown>> | undefined
+  let built: Promise<Map<string, string>> | undefined
   return {
     name: 'netsplit:ask-index',
     config: () => (labs === undefined ? null : { define: { 'import.meta.env.WITHOUT_ASK': 'true' } }),
@@ -20,17 +29,10 @@ export function askIndex(labs?: readonly string[]): Plugin {
     watchChange() {
       built = undefined
     },
-    resolveId: { filter: { id: /^virtual:ask-/ }, handler: (source) => `\0${source}` },
-    load: {
-      filter: { id: MODULE },
-      async handler(id) {
-        for (const { path } of contentFiles(root, labs)) this.addWatchFile(path)
-        built ??= allSources(root, labs)
-          .then(buildIndex)
-          .then(({ index, related }) => ({ ...index.toJSON(), related }))
-        const part = (await built)[MODULE.exec(id)?.[1] ?? '']
-        return `export default ${JSON.stringify(JSON.stringify(part))}`
-      },
-    },
+    ...virtualModule('ask-(items|terms|related)', async function (id) {
+      for (const { path } of contentFiles(root, labs)) this.addWatchFile(path)
+      built ??= indexModules(root, labs)
+      return (await built).get(nameOf(id)) ?? this.error(`${id} is no part of the index`)
+    }),
   }
 }

@@ -5,7 +5,7 @@ import { normalizePath, type Plugin } from 'vite'
 export function chunkIndex(): Plugin {
   return {
     name: 'netsplit:chunk-index',
-    apply: 'build',
+    apply: (_config, { command, mode }) => command === 'build' && mode !== 'start',
     generateBundle(_options, bundle) {
       const { root } = this.environment.config
       const sourcesOf = (ids: string[]) =>

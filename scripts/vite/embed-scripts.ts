@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url'
 import { build, type Plugin, type Rolldown } from 'vite'
 import { TARGET } from './browsers.ts'
+import { virtualModule } from './virtual-module.ts'
 
 const SOURCE = fileURLToPath(new URL('../../src/embed/', import.meta.url))
 
@@ -22,16 +23,10 @@ export function embedBeside(): Plugin {
   }
 }
 
-const TEXT = 'virtual:embed-script'
-
 /** Provides the classic script as text, so that *Share* can save it from a page that has nothing beside it. */
 export const embedText = (): Plugin => ({
   name: 'netsplit:embed-text',
-  resolveId: { filter: { id: new RegExp(`^${TEXT}$`) }, handler: () => `\0${TEXT}` },
-  load: {
-    filter: { id: new RegExp(`${TEXT}$`) },
-    handler: async () => `export default ${JSON.stringify(await bundle('classic.ts', 'iife'))}`,
-  },
+  ...virtualModule('embed-script', async () => `export default ${JSON.stringify(await bundle('classic.ts', 'iife'))}`),
 })
 
 async function bundle(entry: string, format: 'es' | 'iife'): Promise<string> {

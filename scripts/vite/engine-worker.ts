@@ -1,7 +1,7 @@
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
+import { virtualModule } from './virtual-module.ts'
 
-const NAME = 'virtual:engine-worker'
 const FILE = 'src/engine/worker.ts'
 
 /**
@@ -17,11 +17,9 @@ export function engineWorker(): Plugin {
       file = join(root, FILE)
       serving = command === 'serve'
     },
-    resolveId: (source) => (source === NAME ? `\0${NAME}` : null),
-    load(id) {
-      if (id !== `\0${NAME}`) return null
+    ...virtualModule('engine-worker', function () {
       if (serving) return `export default '/${FILE}?worker_file&type=module'`
       return `export default import.meta.ROLLUP_FILE_URL_${this.emitFile({ type: 'chunk', id: file, name: 'worker' })}`
-    },
+    }),
   }
 }

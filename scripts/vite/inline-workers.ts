@@ -1,8 +1,8 @@
 import { dirname, join } from 'node:path'
 import { build, type Plugin, type Rolldown } from 'vite'
 import { TARGET } from './browsers.ts'
+import { virtualModule } from './virtual-module.ts'
 
-const ENGINE = 'virtual:engine-worker'
 const NAME = 'virtual:inline-worker:'
 const FROM_FILE = /new URL\('(\.[^']+)', import\.meta\.url\)/g
 /** Matches the construction of a module worker and captures its URL. */
@@ -20,30 +20,28 @@ export function inlineWorkers(modules: string[], plugins: Plugin[]): Plugin {
     configResolved: (config) => {
       root = config.root
     },
-    resolveId(source) {
-      if (source === ENGINE) return `\0${NAME}${join(root, 'src/engine/worker.ts')}`
-      return source.startsWith(NAME) ? `\0${source}` : null
-    },
-    async load(id) {
-      if (!id.startsWith(`\0${NAME}`)) return null
-      const { code, moduleIds } = await bundle(id.slice(NAME.length + 1), plugins)
+    ...virtualModule('engine-worker|inline-worker:.+', async (id) => {
+      const file = id.split(NAME)[1] ?? join(root, 'src/engine/worker.ts')
+      const { code, moduleIds } = await bundle(file, plugins)
       modules.push(...moduleIds)
       return `export default URL.createObjectURL(new Blob([${JSON.stringify(code)}], { type: 'text/javascript' }))`
-    },
-    transform(code, id) {
+    }),
+    transform: {
       // The libraries for video, zip and PDF files can start workers, but the page uses them without.
-      if (!code.includes('new Worker(') || /node_modules\/(mediabunny|@zip\.js|fflate)\//.test(id)) return null
-      const imports: string[] = []
-      // Browsers refuse module workers on `file:` pages, even from inline source.
-      const changed = code.replace(STARTS, (_found, where: string) => {
-        const address = where.replace(FROM_FILE, (_url, file: string) => {
-          imports.push(`import inlined${imports.length} from ${JSON.stringify(NAME + join(dirname(id), file))}`)
-          return `inlined${imports.length - 1}`
+      filter: { code: 'new Worker(', id: { exclude: /node_modules\/(mediabunny|@zip\.js|fflate)\// } },
+      handler(code, id) {
+        const imports: string[] = []
+        // Browsers refuse module workers on `file:` pages, even from inline source.
+        const changed = code.replace(STARTS, (_found, where: string) => {
+          const address = where.replace(FROM_FILE, (_url, file: string) => {
+            imports.push(`import inlined${imports.length} from ${JSON.stringify(NAME + join(dirname(id), file))}`)
+            return `inlined${imports.length - 1}`
+          })
+          return `new Worker(${address}{ type: 'classic'`
         })
-        return `new Worker(${address}{ type: 'classic'`
-      })
-      if (changed === code) throw new Error(`${id} starts a worker in a way that is not known here`)
-      return { code: `${imports.join('\n')}\n${changed}`, map: null }
+        if (changed === code) throw new Error(`${id} starts a worker in a way that is not known here`)
+        return { code: `${imports.join('\n')}\n${changed}`, map: null }
+      },
     },
   }
 }

@@ -2,11 +2,13 @@ import { readFileSync } from 'node:fs'
 import { basename, extname, join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { Connect, Plugin, PreviewServer } from 'vite'
-import { BESIDE_PAGE, localPage, ROOT, schemas } from '../build/outputs.ts'
+import { BESIDE_PAGE, localAskIndex, localPage, ROOT, schemas } from '../build/outputs.ts'
 import { forget, type Output, update } from '../build/update.ts'
 
 /** Editors read the schemas from disk. They are written when the page has had time to load. */
 const SCHEMAS_AFTER_MS = 30_000
+const INDEX_AFTER_MS = 3_000
+const TYPES: Record<string, string> = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/javascript' }
 
 type Server = Pick<PreviewServer, 'config' | 'middlewares'>
 
@@ -18,10 +20,12 @@ export const pageOnRequest = (isForced: boolean): Plugin => ({
   name: 'netsplit:page-on-request',
   async configurePreviewServer(server) {
     const { logger } = server.config
-    if (isForced) forget(ROOT, localPage)
+    if (isForced) for (const output of [localPage, localAskIndex]) forget(ROOT, output)
     logger.info('Netsplit builds its page first if the source has changed, which can take half a minute.')
     await update(ROOT, localPage, logger.info)
     serveFiles(server)
+    for (const file of localAskIndex.files) serveFile(server, localAskIndex, file, 'assets/')
+    updateLater(server, localAskIndex, INDEX_AFTER_MS)
     server.middlewares.use(afterUpdate(server, localPage, isPage, (_request, _response, next) => next()))
   },
 })
@@ -31,15 +35,20 @@ const isPage = (path: string): boolean => extname(path) === '' || basename(path)
 
 function serveFiles(server: Server): void {
   for (const output of BESIDE_PAGE)
-    for (const file of output.files.filter((name) => /\.(html|json)$/.test(name))) {
-      const type = file.endsWith('.html') ? 'text/html' : 'application/json'
-      const send: Connect.NextHandleFunction = (_request, response) =>
-        response.setHeader('content-type', `${type}; charset=utf-8`).end(readFileSync(join(ROOT, file)))
-      server.middlewares.use(afterUpdate(server, output, (path) => path === server.config.base + basename(file), send))
-    }
-  const { logger } = server.config
-  const writeSchemas = () => update(ROOT, schemas, logger.info).catch(({ message }: Error) => logger.warn(message))
-  if (process.env['VITEST'] === undefined) setTimeout(() => void writeSchemas(), SCHEMAS_AFTER_MS).unref()
+    for (const file of output.files.filter((name) => /\.(html|json)$/.test(name))) serveFile(server, output, file)
+  if (process.env['VITEST'] === undefined) updateLater(server, schemas, SCHEMAS_AFTER_MS)
+}
+
+function serveFile(server: Server, output: Output, file: string, folder = ''): void {
+  const send: Connect.NextHandleFunction = (_request, response) =>
+    response.setHeader('content-type', `${TYPES[extname(file)]}; charset=utf-8`).end(readFileSync(join(ROOT, file)))
+  const address = server.config.base + folder + basename(file)
+  server.middlewares.use(afterUpdate(server, output, (path) => path === address, send))
+}
+
+function updateLater({ config: { logger } }: Server, output: Output, ms: number): void {
+  const build = () => update(ROOT, output, logger.info).catch(({ message }: Error) => logger.warn(message))
+  setTimeout(() => void build(), ms).unref()
 }
 
 /** Holds the requests for some paths until an output is up to date. If its build fails, the answer says why. */

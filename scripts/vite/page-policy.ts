@@ -17,10 +17,10 @@ export const FOLDER: Sources = {
   'manifest-src': ["'self'"],
 }
 
-/** Policy for the single-file build: inline content and the unpacked `code` by hash, and blob workers. */
-export const singleSources = (code: string): Sources => ({
+/** Policy for the single-file build: inline content and the unpacked `code` and `styles` by hash, and blob workers. */
+export const singleSources = (code: string, styles: string): Sources => ({
   'script-src': [FRAME_SCRIPT, hashOf(code)],
-  'style-src': [],
+  'style-src': [hashOf(styles)],
   'img-src': ['data:', 'blob:'],
   'media-src': ['blob:'],
   'font-src': ['data:'],

@@ -1,11 +1,10 @@
-import { existsSync, readdirSync, readFileSync } from 'node:fs'
+import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import type { Plugin } from 'vite'
-import { parse } from 'yaml'
+import { normalizePath, type Plugin } from 'vite'
 import type { CoursePlace, Difficulty } from '../../src/files/scenario/course.ts'
+import { parseYaml } from './parse-yaml.ts'
+import { virtualModule } from './virtual-module.ts'
 
-const ALL = 'virtual:scenarios'
-const LESSONS = 'virtual:lessons'
 const KINDS = ['.json', '.yaml', '.yml']
 /** Maps a lab's subfolders to entry kinds. */
 const FOLDERS = { scenarios: 'scenario', lessons: 'lesson', challenges: 'challenge' }
@@ -23,18 +22,18 @@ export function scenarioIndex(labs?: readonly string[]): Plugin {
     configResolved(config) {
       ;({ root } = config)
     },
-    resolveId: (source) => (source === ALL || source === LESSONS ? `\0${source}` : null),
-    load(id) {
-      if (id !== `\0${ALL}` && id !== `\0${LESSONS}`) return null
-      const folders = id === `\0${ALL}` ? FOLDERS : { lessons: FOLDERS.lessons }
+    ...virtualModule('scenarios|lessons', function (id) {
+      const folders = id.endsWith('scenarios') ? FOLDERS : { lessons: FOLDERS.lessons }
       const files = contentFiles(root, labs, folders)
       for (const { path } of files) this.addWatchFile(path)
       const topics = new Set(contentFiles(root, labs).map(({ said }) => said.topic))
       return `export default [${files.map((file) => entry(file, topics)).join(',\n')}]`
-    },
+    }),
     /** Convert YAML at build time, so that opening these files needs no YAML parser. */
-    transform: (code, id) =>
-      IS_YAML.test(id) ? { code: `export default ${JSON.stringify(parseOnce(code))}`, map: null } : null,
+    transform: {
+      filter: { id: IS_YAML },
+      handler: (code, id) => ({ code: `export default ${JSON.stringify(parseYaml(id, code))}`, map: null }),
+    },
   }
 }
 
@@ -95,20 +94,11 @@ const labsOf = ({ id, said: { beats = [] } }: Found): string[] => [
   ...beats.flatMap(({ run }) => run?.lab ?? []),
 ]
 
-const parsed = new Map<string, unknown>()
-
-/** A lesson is needed for both indexes and as a module. */
-function parseOnce(text: string): unknown {
-  if (!parsed.has(text)) parsed.set(text, parse(text))
-  return parsed.get(text)
-}
-
-/** JSON is YAML, too. */
 const read = (path: string, id: string, kind: string): Found => ({
   id,
   kind,
   path,
-  said: parseOnce(readFileSync(path, 'utf8')) as Said,
+  said: parseYaml(normalizePath(path)) as Said,
 })
 
 export function summaryOf({ id, kind, said }: Found) {

@@ -1,4 +1,4 @@
-// Starts the page as one HTML file, whose code is stored compressed.
+// Starts the page as one HTML file, whose code and styles are stored compressed.
 import { strFromU8, strToU8, unzlibSync } from 'fflate'
 import type { Content } from '../files/saved-runs/html-file.ts'
 import { replaceAddress } from './core/address/entries.ts'
@@ -11,8 +11,9 @@ try {
   // A file cannot fetch itself, so *Share* needs a copy from before the page is drawn.
   document.currentScript?.remove()
   Object.assign(globalThis, { netsplitTemplate: document.documentElement.cloneNode(true) })
+  document.head.append(unpacked('style', 'netsplit-styles'))
   addressContent(JSON.parse(textOf('netsplit-content')) as Content | null)
-  runCode()
+  document.head.append(Object.assign(unpacked('script', 'netsplit-code'), { type: 'module' }))
 } catch (error) {
   // A preview in a `blob:` or `srcdoc` frame may not change its address.
   const isPreview = error instanceof DOMException && error.name === 'SecurityError'
@@ -34,9 +35,8 @@ function addressContent(content: Content | null): void {
 }
 
 /** The browser's own decompression is asynchronous, and programs expect `window.netsplit` once the page has loaded. */
-function runCode(): void {
-  const script = document.createElement('script')
-  script.type = 'module'
-  script.textContent = strFromU8(unzlibSync(strToU8(atob(textOf('netsplit-code')), true)))
-  document.head.append(script)
+function unpacked(tag: string, id: string): HTMLElement {
+  const element = document.createElement(tag)
+  element.textContent = strFromU8(unzlibSync(strToU8(atob(textOf(id)), true)))
+  return element
 }
