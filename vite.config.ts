@@ -4,6 +4,7 @@ import { defineConfig } from 'vite'
 import { scenarioIndex } from './scripts/vite/scenario-index.ts'
 import { embedBeside, embedText } from './scripts/vite/embed-scripts.ts'
 import { licences } from './scripts/vite/licences.ts'
+import { motionRegistry } from './scripts/vite/motion-registry.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { pageStart } from './scripts/vite/page-start.ts'
 import { TARGET } from './scripts/vite/browsers.ts'
@@ -14,7 +15,7 @@ import { entryPoints } from './scripts/vite/entry-points.ts'
 import { programBox } from './scripts/vite/program-box.ts'
 import { bindImports } from './scripts/vite/bind-imports.ts'
 import { filesOnRequest } from './scripts/vite/on-request.ts'
-import { askIndex } from './scripts/vite/ask-index.ts'
+import { askIndex, askIndexLater } from './scripts/vite/ask-index.ts'
 
 /** What is bundled apart from the page, for the list of licences. */
 const modules: string[] = []
@@ -24,8 +25,10 @@ export default defineConfig({
   plugins: [
     react(),
     entryPoints(),
+    motionRegistry(),
     scenarioIndex(),
     askIndex(),
+    askIndexLater(),
     engineWorker(),
     programBox(modules),
     pageStart(),
