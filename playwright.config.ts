@@ -1,5 +1,6 @@
 import { existsSync } from 'node:fs'
 import { defineConfig, devices } from '@playwright/test'
+import type { PerTest } from './e2e/support/shared-context.ts'
 import { findChromium, FIREFOX } from './scripts/check/browser.mjs'
 import type { LabOptions } from './src/playwright/index.ts'
 
@@ -25,7 +26,33 @@ const REUSE_SCRIPTS = `--disable-features=${[
   'AvoidUnnecessaryBeforeUnloadCheckSync,HttpsUpgrades,PaintHolding,ThirdPartyStoragePartitioning',
 ].join()}`
 
-export default defineConfig<LabOptions>({
+const chromium = {
+  ...devices['Desktop Chrome'],
+  viewport: { width: 1440, height: 900 },
+  launchOptions: {
+    ...(browser !== undefined && { executablePath: browser }),
+    args: [
+      '--disable-gpu',
+      '--disable-quic',
+      '--process-per-site',
+      ...(isBlank ? ['--force-gpu-mem-available-mb=0', REUSE_SCRIPTS] : []),
+    ],
+  },
+}
+
+/**
+ * Each of these files runs its tests in order on one loaded page. Tests of addresses, storage and loading need a new
+ * page, and so do those of a tool with a store of its own.
+ */
+const ON_ONE_PAGE = [
+  'access/{access,zoom}',
+  'labs/{every-lab,gossip,logs,membership,raft,ring}',
+  'page/{branches,client,first-minute,flights,help,names,paused-script,settings,size,space-time,switch-lab,time,why}',
+  'sandbox/{fault-tags,pace,phone,raft-pictures,verbs}',
+  'teaching/{calculators,consistent-cuts,lessons,wrong-moves}',
+].map((files) => `${files}.spec.ts`)
+
+export default defineConfig<LabOptions & PerTest>({
   testDir: 'e2e',
   build: { external: ['**/dist-node/**'] },
   fullyParallel: true,
@@ -46,21 +73,12 @@ export default defineConfig<LabOptions>({
     serviceWorkers: 'block',
   },
   projects: [
+    { name: 'chromium', testIgnore: ON_ONE_PAGE, use: chromium },
     {
-      name: 'chromium',
-      use: {
-        ...devices['Desktop Chrome'],
-        viewport: { width: 1440, height: 900 },
-        launchOptions: {
-          ...(browser !== undefined && { executablePath: browser }),
-          args: [
-            '--disable-gpu',
-            '--disable-quic',
-            '--process-per-site',
-            ...(isBlank ? ['--force-gpu-mem-available-mb=0', REUSE_SCRIPTS] : []),
-          ],
-        },
-      },
+      name: 'one-page',
+      testMatch: ON_ONE_PAGE,
+      fullyParallel: false,
+      use: { ...chromium, reusesPage: !process.env['LAG'] },
     },
     ...(existsSync(firefox)
       ? [

@@ -4,6 +4,7 @@ import type { RaftView } from '../../src/labs/raft/view-model/view-types.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { attachRunsIfFailed } from '../../src/playwright/report.ts'
 import { delayScripts, delayWorkers } from './lag.ts'
+import { isIdle, reopen, undoAfterTest } from './reused-page.ts'
 import { test as base } from './shared-context.ts'
 
 declare global {
@@ -18,7 +19,7 @@ type Snapshot = PageSnapshot & { view: RaftView }
 const BLOCKED = 'Service Worker registration blocked by Playwright'
 
 /** As a page looks to somebody who has been here before. */
-const skipWelcome = (page: Page): Promise<unknown> =>
+const skipWelcome = (page: Page) =>
   page.addInitScript(() => {
     try {
       localStorage.setItem('netsplit.welcome', 'seen')
@@ -50,16 +51,18 @@ export class LabPage {
 
   /** Opens an address as a visitor does. Only for tests of what playback does in real time. */
   async openPlaying(query = ''): Promise<this> {
-    await skipWelcome(this.page)
-    await this.page.goto(`/${query}`)
-    await pageReady(this.page)
+    if (!(await reopen(this.page, query))) {
+      undoAfterTest(this.page, await skipWelcome(this.page))
+      await this.page.goto(`/${query}`)
+      await pageReady(this.page)
+    }
     await this.settled()
     return this
   }
 
   /** Opens another run on the loaded page as the browser's Forward does, which costs much less than loading it again. */
   async switchTo(query: string): Promise<void> {
-    if (this.page.url() === 'about:blank') return void (await this.open(query))
+    if (this.page.url() === 'about:blank' || isIdle(this.page)) return void (await this.open(query))
     await this.page.evaluate(async (address) => {
       history.pushState(null, '', address)
       dispatchEvent(new PopStateEvent('popstate'))

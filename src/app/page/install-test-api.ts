@@ -14,4 +14,5 @@ export function installTestApi(ready: Promise<void>): void {
       return await (calls[name] as (...given: unknown[]) => Promise<unknown>)(...given)
     }
   Object.assign(window, { netsplit: { ready, ...Object.fromEntries(CALLS.map((name) => [name, call(name)])) } })
+  if (navigator.webdriver) Object.assign(window, { netsplitReuse: () => import('./reuse.ts') })
 }
