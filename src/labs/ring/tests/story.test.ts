@@ -33,5 +33,6 @@ it('names the owner that is down, though the client asked another server', () =>
   const other = run.servers().find((id) => id !== owner)
   run.world.apply({ type: 'crash', process: owner })
   run.write('x', '1', other ?? '')
+  run.wait(run.world.config.clientTimeout)
   expect(run.told.join()).toContain(`no answer from ${other} in time; x belongs on ${owner}, which is down`)
 })

@@ -48,7 +48,8 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
   const progress = progressOf(now, request, what)
   const { isSending, passed, wrote } = progress
   const asking = now.view.clients.find(({ id }) => id === client)?.asking
-  const via = outcome === undefined ? asking?.server : 'via' in outcome ? outcome.via : undefined
+  const route = now.view.lastRoute?.operation === request.id ? now.view.lastRoute : null
+  const via = outcome === undefined ? asking?.server : 'via' in outcome ? outcome.via : route?.legs[0]?.to
   const server = what.via ?? passed?.about[0] ?? via ?? 'a server'
   return [
     phase('ask', `${who(client)} asks ${who(server)}`, !isSending && (passed ?? wrote ?? cause)),

@@ -4,7 +4,6 @@ import {
   type Headline,
   joinSentences,
   type Phase,
-  plural,
   repairs,
   type Situate,
   whatHappened,
@@ -19,7 +18,7 @@ import { arrangedPhases } from './phases.ts'
 import { repairPhases } from './repair-phases.ts'
 import { requestPhases } from './request-phases.ts'
 import { COPY_RULES, PREPARED_VALUE_REPLACED } from './rules/copies.ts'
-import { DISK_WIPED, KEY_LOST, LAST_COPY_REMOVED } from './rules/losses.ts'
+import { DISK_WIPED, KEY_LOST, KEYS_LOST, LAST_COPY_REMOVED } from './rules/losses.ts'
 import { MEMBERSHIP_RULES } from './rules/membership.ts'
 import { NO_SERVER, OUTAGE_RULES } from './rules/outages.ts'
 import { ANSWER_RULES, FAILURE_RULES, OPEN_REQUEST_RULES } from './rules/requests.ts'
@@ -41,6 +40,7 @@ export const STORE_RULES = [
   LAST_COPY_REMOVED,
   ...MEMBERSHIP_RULES,
   KEY_LOST,
+  KEYS_LOST,
   ...SHARD_OUTAGE_RULES,
   EARLIER_WRITE,
   ...COPY_RULES,
@@ -59,21 +59,19 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
   const ways = ruled?.state === 'calm' || ruled?.state === 'busy' ? [] : repairs(now.world, told.about)
   const tour = facts.shards ? forShards(now) : forRing(now)
   return {
-    ...withSiteNews(withOtherNews(told, now), now),
-    ...(causes ? { causes } : { phases: phasesOf(told.phases, now) }),
+    ...withSiteNews(withChanges(told, now), now),
+    ...(causes
+      ? { causes }
+      : { phases: phasesOf(told.phases, told.id === KEYS_LOST.id ? { ...now, key: null } : now) }),
     suggestions: [...(told.suggestions ?? []), ...ways, ...tour, ...EXPERIMENTS],
   }
 }
 
-const STATES = new Set([...COPY_RULES, ...OUTAGE_RULES, ...RESTING_RULES].map(({ id }) => id))
-
-/** Lost keys come before how the store stands, and a join that has ended meanwhile comes after any headline. */
-function withOtherNews(told: Headline, { view: { lost }, events, actedAt }: StoreContext): Headline {
+/** A join or departure that has ended under another headline is told with it. */
+function withChanges(told: Headline, { events, actedAt }: StoreContext): Headline {
   const ends = told.phases ? [] : linesOf(events, 'joined', 'left').filter(({ at }) => at > actedAt)
   const deeds = deedsText(ends.map(({ about, details }) => ({ server: about[0] ?? '', did: details.type })))
-  const loss = lost[0] && STATES.has(told.id ?? '') && `${plural(lost.length, 'key is', 'keys are')} lost.`
-  const own = loss ? [told.text, told.text.replace(/\. [^.]*\.$/, '.'), ''] : told.text
-  return { ...told, text: joinSentences(loss, own, ends[0] && [`${deeds}.`, '']), ...(loss && { tone: 'allowed' }) }
+  return { ...told, text: joinSentences(told.text, ends[0] && [`${deeds}.`, '']) }
 }
 
 /** An earlier result may be that of a write which the page has prepared, and the present faults did not cause it. */

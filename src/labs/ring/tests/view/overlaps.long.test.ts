@@ -65,7 +65,7 @@ it('puts a lost key before who is up, until it is written again', async () => {
     counter: '3 of 10 lost',
   })
   play(asks('c1', { type: 'put', key: 'corn', value: '1kg' }))
-  expect(play(order('crash', 'n2')).text).toMatch(/^2 keys are lost\. n2 and n3 are down\./)
+  expect(play(order('crash', 'n2')).text).toBe('orange and tomato are lost. n2 and n3 are down.')
 })
 
 it('announces a wipe, and keeps counting its keys', async () => {

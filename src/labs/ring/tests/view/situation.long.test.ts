@@ -277,7 +277,7 @@ it('neither counts on a wiped replica, nor says that the user has added it', asy
   press('layout=replicas', {}, seconds(1))
   expect(order('crash', 'n1')).toMatch(/The replicas still have their copies\.$/)
   order('crash', 'n2')
-  expect(order('wipe', 'n2')).toBe('The leader n1 is down, so nobody can write. n2 is down.')
+  expect(order('wipe', 'n2')).toBe('n2’s disk was wiped. The leader n1 is down, so nobody can write. n2 is down.')
   order('restart', 'n2')
   expect(phases()?.[0]).toBe('You restarted n2')
 })

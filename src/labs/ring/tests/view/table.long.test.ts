@@ -194,14 +194,13 @@ it('a stale read shows an old copy, and quorums that share no server', () => {
   ])
 })
 
-it('the only copies on a removed server stay out of reach, and are no leftovers', () => {
+it('the only copies on a removed server are lost, and not just out of reach', () => {
   const ring = stocked()
   ring.world.apply({ type: 'crash', process: 'n2' })
   ring.world.apply({ type: 'act', process: 'n1', action: { type: 'remove', server: 'n2' } })
   ring.wait(seconds(2))
   const view = ring.view()
-  const gone = view.keys.filter((key) => isOutOfReach(key, view))
-  expect(gone.map((key) => cellOf(key, 'n2', view, []).kind)).toEqual(['fresh', 'fresh', 'fresh'])
+  expect([view.lost.length, view.keys.filter((key) => isOutOfReach(key, view))]).toEqual([3, []])
   expect(view.servers.map((server) => conditionOf(view, { ...server, status: 'up' }))).toContain('removed')
 })
 

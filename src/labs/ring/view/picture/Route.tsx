@@ -25,7 +25,7 @@ import { type Drawn, hasMiddle, type Subject } from './subject.ts'
 export function Route({ layout, subject, world, stacks }: Drawn & { world: WorldView; stacks: readonly Stack[] }) {
   const lines = [...repairLines(subject), ...requestLines(subject, world)].flatMap((line) => {
     const way = wayOf(line, layout, stacks)
-    return way ? { ...line, way, id: `${line.color} ${line.from} ${line.to}` } : []
+    return way ? { ...line, way, id: `${line.color} ${line.from} ${line.to} ${line.text}` } : []
   })
   const [said] = useRemarks(
     lines.flatMap(({ text, ...line }) => (text ? { ...line, text, rank: 'subject' as const } : [])),
@@ -70,15 +70,14 @@ const isTravelled = ({ route, flights }: Subject): boolean =>
 /** Anti-entropy is noted only if it has changed a copy, so a hint for the same server came too late. */
 function repairLines(subject: Subject) {
   const own = subject.view.repairs.filter(({ keys }) => keys.includes(subject.chosen?.key ?? '') && !hasMiddle(subject))
-  return own
-    .filter(
-      (one) =>
-        one === (own.findLast(({ to, isHint }) => to === one.to && !isHint) ?? own.find(({ to }) => to === one.to)),
-    )
-    .map(({ from, to, isHint }) => ({ ...REPAIRED, from, to, text: isHint ? 'hint handed over' : 'anti-entropy' }))
+  return [...new Map(own.map((one) => [`${one.from} ${one.to} ${one.isHint}`, one])).values()].map(
+    ({ from, to, isHint }) => {
+      const isFaint = isHint && own.some((other) => other.to === to && !other.isHint)
+      const text = isFaint ? null : isHint ? 'hint handed over' : 'anti-entropy'
+      return { from, to, text, isFaint, color: REPAIR, blocker: null, isAnswer: false }
+    },
+  )
 }
-
-const REPAIRED = { color: REPAIR, blocker: null, isFaint: false, isAnswer: false }
 
 function requestLines(subject: Subject, world: WorldView) {
   const { route } = subject

@@ -19,7 +19,6 @@ import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { angleOf } from '../arcs.ts'
-import { isProduce } from '../circle/Produce.tsx'
 import { conditionOf, hintCount } from '../describe.ts'
 import { NAMED } from '../stage/Robot.tsx'
 import { cellWordings, valueText } from '../table/cell-words.ts'
@@ -36,8 +35,6 @@ interface Card {
   kind: CellKind
   /** From long to short. */
   text: readonly string[]
-  /** The key whose picture stands before the text. */
-  fruit?: string | undefined
   /** Whether it may be wider than usual, so that a value or its timestamp is not cut off. */
   isWide?: boolean
 }
@@ -52,7 +49,6 @@ export interface Stack {
 
 const WIDTHS = { roomy: 140, tight: 90, narrow: 76 }
 const WIDEST = 170
-export const FRUIT = 24
 
 /** Each server's cards, unless they would cover something. Placing is slow, so it is repeated only for other content. */
 export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly Box[]): Stack[] {
@@ -62,7 +58,11 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
   // Without room for words, the badge on the robot must do.
   const hasRoom = layout.kind === 'roomy' && layout.robot >= NAMED && subject.route === null
   const faultCards = (id: ProcessId): Card[] =>
-    faults.flatMap(({ about, mark }) => (mark && about.includes(id) && hasRoom ? { kind: 'empty', text: mark } : []))
+    faults.flatMap(({ about, mark, kind }) =>
+      mark && about.includes(id) && (hasRoom || kind === 'wipe')
+        ? { kind: kind === 'wipe' ? 'old' : 'empty', text: mark }
+        : [],
+    )
   const shares = shownShares(subject.circle, view.servers.length, view.size)
   const shown = useRemarks(
     view.servers.flatMap((server, i) =>
@@ -113,8 +113,7 @@ function stackOf(
         least: size,
         font: 640,
       }).lines.join(' ')
-      const fruit = kind === 'roomy' && most === WIDTHS.roomy ? card.fruit : undefined
-      return { ...card, text, fruit, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) + (fruit ? FRUIT : 0) }
+      return { ...card, text, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) }
     })
     const width = Math.max(...lines.map((line) => line.width))
     const box = placer.beside(spots.get(id) ?? centre, robot / 2 + 5, width, lines.length * (isLarge ? 32 : 23))
@@ -151,9 +150,9 @@ function cardsOf(
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
   return [
+    ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
     ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copyCard(drawn, id))]),
-    ...ranked('subject', plain(isNamed && condition), balances ? [] : gotCard(id, subject)),
-    ...ranked('fault', hintCard(server, subject), faults),
+    ...ranked('subject', plain(isNamed && condition), balances ? [] : gotCard(id, subject), hintCard(server, subject)),
     // A narrow stage folds the bars away, so the servers carry their shares.
     ...ranked(
       balances && isNamed && layout.kind === 'narrow' ? 'state' : 'detail',
@@ -178,11 +177,8 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
     (!isBusy && (sides.length > 1 || chosen.owners.some((owner) => differs(cellOf(chosen, owner, view, flights)))))
   const text = stamp ? [`${kind === 'unconfirmed' ? '? ' : ''}${value} ${stamp}`, `${value} *`] : cellWordings(cell)
   const own = !stamp && hasStamps(subject) ? copyOf(chosen, id)?.siblings[0] : undefined
-  const [fruit, isWide] = [
-    isProduce(chosen.key) ? chosen.key : undefined,
-    kind === 'fresh' || Boolean(stamp ?? own ?? cell.hints[0]),
-  ]
-  return isShown ? [{ kind, fruit, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
+  const isWide = kind === 'fresh' || Boolean(stamp ?? own ?? cell.hints[0])
+  return isShown ? [{ kind, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
 }
 
 /** The cards show the timestamps that have decided, unless the middle does. */

@@ -48,7 +48,11 @@ export function Robot(props: RobotProps) {
           crowned={view.layout === 'replicas' && id === view.servers[0]?.id}
         />
         {server.hints.length > 0 && member !== 'left' && (
-          <path className="ring-hint" d={ENVELOPE} transform={`scale(${size / 56}) translate(-34 -30)`} />
+          <path
+            className="ring-hint"
+            d={ENVELOPE}
+            transform={`translate(0 ${-size * 0.66}) scale(${Math.min(1.4, size / 48)}) translate(-11 0)`}
+          />
         )}
       </g>
       {children}

@@ -185,6 +185,7 @@ const tests: RuleTests<RingLabView> = {
     },
     play: market('crash n2', 'remove-server=n2', LONG, 'n=3', LONG),
   },
+  'keys-lost': { play: market('crash n4', 'remove-server=n4', LONG, 'crash n3') },
   'caught-up': {
     play: { sandbox: 'copies', steps: ['cut n2', 'delete', LONG, asks('c2', get('alice')), ms(40), heal, LONG] },
   },
@@ -262,7 +263,6 @@ const tests: RuleTests<RingLabView> = {
   'only-copy-out-of-reach': {
     holds(copy, { view, situation: { text } }) {
       const [, name, named] = /(\w+) can(?:not)? reach the only \w+ of ([^.]*)\./.exec(text) ?? []
-      if (named === undefined) return view.lost.length > 0
       const keys = view.keys.filter((key) => !isLost(key, view))
       const reads = keys.map(({ key, owners }) => get(key, owners[0]))
       return keys.length - successes(copy, name === 'Ben' ? 'c2' : 'c1', reads) === countOf(named)

@@ -1,17 +1,19 @@
 import { joinSentences, who } from '../../../../../kit/index.ts'
+import { actionOf } from '../../../view-model/focus.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
 import { rule } from '../store-facts.ts'
-import { clip, keysText, verb, warning } from '../words.ts'
+import { clip, keysText, stoppedText, verb, warning } from '../words.ts'
 
 const NO_SOURCE = 'A new copy can only be made from another one.'
 
+const lostText = (keys: readonly { key: string }[]) => `${keysText(keys)} ${verb(keys, 'is', 'are')} lost.`
+
 export const DISK_WIPED = rule({
   id: 'disk-wiped',
-  when: ({ last, context }) => last?.type === 'wipe' && context.wiped,
+  when: ({ last, context, view, lostWrite }) => last?.type === 'wipe' && (view.lost[0] ?? lostWrite) && context.wiped,
   say({ view: { lost }, lostWrite: tells }, { clause }) {
-    const keys = lost[0] && `${keysText(lost)} ${verb(lost, 'is', 'are')} lost.`
-    const rest = tells ? 'It had the last copy of a stored value.' : 'Every key still has a copy on another server.'
-    return { ...warning(joinSentences(`${clause}.`, keys ?? rest), NO_SOURCE), tells }
+    const what = lost[0] ? lostText(lost) : 'The last copy of a stored value is lost.'
+    return { ...warning(`${clause}. ${what}`, NO_SOURCE), tells }
   },
 })
 
@@ -29,4 +31,17 @@ export const KEY_LOST = rule({
   claim: true,
   when: ({ key, view, isRush }) => key && !isRush && isLost(key, view) && key,
   say: (_, { key }) => warning(`${clip(key)} is lost: no owner has it. More copies cannot bring it back.`, NO_SOURCE),
+})
+
+/** Gives way to a key that the user asks for or picks, and to the sides of a cut. */
+export const KEYS_LOST = rule({
+  id: 'keys-lost',
+  when: ({ view, shards, outage, context: { inputs } }) =>
+    view.lost[0] &&
+    view.activity.about !== 'request' &&
+    inputs['dismissed'] !== actionOf(view) &&
+    !shards &&
+    !outage?.isCut,
+  say: ({ view, stopped, context }) =>
+    warning(joinSentences(lostText(view.lost), stopped[0] && `${stoppedText(stopped, context.world)}.`), NO_SOURCE),
 })

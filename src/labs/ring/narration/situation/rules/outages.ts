@@ -89,15 +89,11 @@ function ownersText({ stopped, view, context }: StoreFacts, { key, sides: [side]
     .filter(({ canRead, canWrite }) => !canRead || !canWrite)
   if (lacking.length > 0 && keys.length === keyCount)
     return `${fault}. ${name} has enough owners up, but ${plural(lacking.length, 'other key does', 'other keys do')} not.`
-  if (up === key.owners.length)
-    return `${fault}, but ${verb(
-      namesBySite(
-        context.world,
-        stopped.map(({ id }) => id),
-      ),
-      'does',
-      'do',
-    )} not own ${name}.`
+  const names = namesBySite(
+    context.world,
+    stopped.map(({ id }) => id),
+  )
+  if (up === key.owners.length) return `${fault}, but ${verb(names, 'does', 'do')} not own ${name}.`
   const so =
     up < Math.max(needs.r, needs.w) ? 'and other servers stand in for the rest' : 'so it can be read and written'
   return `${fault}. ${up} of ${plural(key.owners.length, 'owner')} of ${name} ${up === 1 ? 'is' : 'are'} up, ${so}.`
