@@ -120,3 +120,17 @@ test('the stage keeps its height when an action ends the story', async ({ lab, p
   await expect(button(lab, 'Circle')).toBeVisible()
   expect(await heights.evaluate((seen) => [...seen])).toHaveLength(1)
 })
+
+test('the options open over the stage, and a press outside closes them', async ({ lab, page }) => {
+  await open(lab, '&topic=sites')
+  await button(lab, 'Options').click()
+  const options = page.getByRole('dialog', { name: 'Options' })
+  const bottoms = [options, page.locator('.stage-slot')].map((one) =>
+    one.evaluate((it) => it.getBoundingClientRect().bottom),
+  )
+  const [own = Infinity, stage = 0] = await Promise.all(bottoms)
+  expect(own).toBeLessThan(stage)
+  // The browser ignores this event, as iOS 17 does a real tap.
+  await lab.caption.dispatchEvent('pointerdown')
+  await expect(options).toBeHidden()
+})

@@ -1,3 +1,4 @@
+import { who } from '../../../base/names.ts'
 import { MS, ms as micros } from '../../../base/units.ts'
 import type { WorldView } from '../../../contract/narration/world-view.ts'
 import { Machine } from '../../../ui/stage/figures/Machine.tsx'
@@ -103,7 +104,7 @@ function laneOf({ id, status, start, trip, sync }: Lane, leads: boolean, rank: n
     result: note && { note, color: 'var(--ok)' },
     ...(isTask &&
       !isSlow && {
-        label: `Slow the disk of ${id}`,
+        label: `Slow the disk of ${who(id)}`,
         onPress: slow,
         result: { note: ['Slow this disk', 'Slow'], color: 'var(--accent)' },
       }),

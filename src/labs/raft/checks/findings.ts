@@ -1,12 +1,19 @@
-import type { LabFindings } from '../../../kit/index.ts'
+import type { LabFindings, World } from '../../../kit/index.ts'
 import { lastIndex } from '../protocol/log/entry.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
+import { conflicts, disagreement } from './agreement.ts'
 
 export { outcomes, summary, traces } from './outcomes.ts'
+export { takesWrites } from './takes-writes.ts'
 
 const SHOWN_TERMS = 12
+
+export function clusterFindings(world: World<Raft>, pattern: string): string[] {
+  const reason = pattern === 'all logs agree' ? disagreement(world) : null
+  return reason === null ? [] : [...new Set([...conflicts(world), reason])]
+}
 
 export const findings: LabFindings<Raft> = (world, pattern, [key = '']) => {
   const fact = (text: (state: ServerState) => string) => (id: string) => {

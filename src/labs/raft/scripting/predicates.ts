@@ -1,6 +1,7 @@
 import { noServerRuns, type Predicate, type ProcessId, type Seen, type World } from '../../../kit/index.ts'
+import { disagreement } from '../checks/agreement.ts'
 import { resultText } from '../narration/labels.ts'
-import { lastIndex, termAt } from '../protocol/log/entry.ts'
+import { lastIndex } from '../protocol/log/entry.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { isMajority } from '../protocol/quorum.ts'
 import type { ServerState } from '../protocol/state.ts'
@@ -125,11 +126,11 @@ export const predicates: readonly Predicate<Raft>[] = [
   },
   {
     pattern: 'all logs agree',
-    says: 'All servers are up with logs of the same length and terms.',
+    says: 'All servers are up, and their logs hold the same entries. Snapshots are compared by their data.',
     vacuous: (world) =>
       noServerRuns(world) ??
       (servers(world).some(({ state }) => lastIndex(state.log) > 0) ? null : 'all logs are empty'),
-    holds: (world) => logsAgree(world),
+    holds: (world) => disagreement(world) === null,
   },
   {
     pattern: 'OPERATION succeeded',
@@ -177,16 +178,4 @@ function countValue(world: World<Raft>, key: string | undefined, value: string |
 
 function holdsValue(state: ServerState | null, key: string, value: string): boolean {
   return state !== null && (state.store.values.get(key) ?? 'nothing') === value
-}
-
-function logsAgree(world: World<Raft>): boolean {
-  const all = servers(world)
-  const first = all[0]
-  if (first === undefined || all.length < world.ids('server').length) return false
-  return all.every(({ state: { log } }) => {
-    if (lastIndex(log) !== lastIndex(first.state.log)) return false
-    // Compare only entries that neither log has compacted.
-    const from = Math.max(log.first, first.state.log.first)
-    return log.slice(from).every((entry) => termAt(first.state.log, entry.index) === entry.term)
-  })
 }

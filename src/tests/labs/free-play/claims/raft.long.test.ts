@@ -9,6 +9,7 @@ import { currentLeader, serverState } from '../../../../labs/raft/view-model/obs
 import type { RaftView } from '../../../../labs/raft/view-model/view-types.ts'
 import type { Player, Screen } from '../player.testing.ts'
 import { act, fault, sandbox } from '../raft-sandbox.testing.ts'
+import { stageFindings } from './raft-stage.testing.ts'
 import { type RuleTests, testRules } from './rules.testing.ts'
 
 type Now = Screen<RaftView>
@@ -123,10 +124,11 @@ const TESTS: RuleTests<RaftView> = {
   committed: { play: play('write', ms(200)) },
   'request-stranded': {
     holds(copy, { context, situation }) {
-      const [name] = situation.text.split('’')
+      const [, name] = /(\w+)’s/.exec(situation.text) ?? []
       const own = context.requests.find(({ cause }) => cause.text.startsWith(`${name} `))
       copy.wait(LONG)
-      return copy.look().context.requests.some(({ id, verdict }) => id === own?.id && verdict !== 'ok')
+      const { outcome } = copy.timeline.chronicle.outcome((own?.ahead ?? own)?.id ?? '')
+      return own !== undefined && (outcome as { type: string } | null)?.type !== 'ok'
     },
     play: play(cut('n1', 'n2'), 'write', seconds(1)),
   },
@@ -186,7 +188,7 @@ const TESTS: RuleTests<RaftView> = {
   leads: { play: play(loss(0.1)) },
 }
 
-testRules(lab, check, RULES, TESTS)
+testRules(lab, check, RULES, TESTS, { stage: stageFindings })
 
 it.each<[string, (now: Now) => Effect[]]>([
   ['too-few-up', () => [crashes('n3', 'n4', 'n5')]],
