@@ -140,6 +140,8 @@ test('own names replace the ids in all of Raft, but not in data', async ({ lab, 
   await lab.dispatch({ write: 'n3 = n4', via: 'n3' })
   await expect(page.locator('#side')).toContainText('asks etcd-dub-001: n3 = n4')
   await expect(lab.server('n3')).toHaveAccessibleName(/^etcd-dub-001, /)
+  await lab.dispatch({ crash: 'n3' })
+  await expect(page.locator('#side')).toContainText('You crashed etcd-dub-001')
   await lab.switchTo('?lab=raft&sandbox')
   await expect.poll(() => page.locator('.shell').innerHTML()).not.toMatch(/etcd-|web-shop/)
 

@@ -59,7 +59,7 @@ test('no server is open on the first visit, and on a phone its menu opens one', 
   await expect(inside(page, 'n2').locator('[data-variable="currentTerm"]')).toBeInViewport()
 })
 
-test('a message’s card opens beside it, and an opened server follows its menu', async ({ lab, page }) => {
+test('a message’s card has a line to it, and an opened server follows its menu', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?scenario=raft/figure-7')
   await lab.seek(10)
@@ -68,9 +68,10 @@ test('a message’s card opens beside it, and an opened server follows its menu'
     const [a, b] = [card, document.querySelector('[data-message][data-opened]')].map((one) =>
       one?.getBoundingClientRect(),
     ) as [DOMRect, DOMRect]
-    return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom)
+    const line = Number.parseFloat(getComputedStyle(card, '::before').width)
+    return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom) - line
   })
-  expect(gap).toBeCloseTo(12, -1)
+  expect(gap).toBeCloseTo(-6, -1)
   await page.locator('.message-card').getByRole('button', { name: 'Close' }).click()
   await lab.choose('n3', 'Look inside')
   await lab.choose('n3', 'Crash')

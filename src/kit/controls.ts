@@ -72,7 +72,7 @@ export const configures = (config: object): Effect => ({ commands: [{ type: 'con
 /** One option for each process. */
 export const processOptions = <P extends { id: ProcessId }>(
   processes: readonly P[],
-  labelOf = ({ id }: P) => id,
+  labelOf = ({ id }: P) => who(id),
 ): ChoiceOption[] => processes.map((one) => ({ value: one.id, label: labelOf(one) }))
 
 /** The options of a stepper or a slider over whole numbers. */

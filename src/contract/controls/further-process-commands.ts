@@ -29,7 +29,7 @@ export function furtherCommands(
     {
       id: 'stall',
       label: 'Stall: messages wait unread',
-      disabled: lifecycleRefusal('stall', id, status),
+      disabled: lifecycleRefusal('stall', who(id), status),
       command: { type: 'stall', process: id },
     },
     {
@@ -45,7 +45,7 @@ export function furtherCommands(
     {
       id: 'wipe',
       label: 'Wipe the disk',
-      disabled: lifecycleRefusal('wipe', id, status),
+      disabled: lifecycleRefusal('wipe', who(id), status),
       command: { type: 'wipe', process: id },
     },
   ]

@@ -17,7 +17,7 @@ export function processCommands({ processes, cuts }: WorldView, id: ProcessId) {
     id: type,
     label,
     shortcut,
-    disabled: lifecycleRefusal(type, id, status),
+    disabled: lifecycleRefusal(type, who(id), status),
     command: { type, process: id },
   })
   const links = linksAround(processes, id)

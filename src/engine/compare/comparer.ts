@@ -43,7 +43,7 @@ export class Comparer {
   /** Advances each run by a limited number of steps. Returns the result when both have ended. */
   goOn(steps: number): Comparison | null {
     const { until } = this.#job
-    if (!this.#divergence.goOn(steps)) return null
+    if (!this.#named(() => this.#divergence.goOn(steps))) return null
     const { found } = this.#divergence
     const [a, b] = this.#sides
     // Avoid short-circuiting: both runs must advance.

@@ -18,3 +18,8 @@ it('takes the side that hides least', () => {
   const avoid = [{ x: 600, y: 0, width: 600, height: 720 }]
   expect(beside({ x: 600, y: 100, width: 40, height: 40 }, SIZE, LAPTOP, { avoid }).side).toBe('left')
 })
+
+it('moves away as far as it must to leave a row of servers in view', () => {
+  const wishes = { avoid: [{ x: 0, y: 150, width: 1280, height: 80 }], gaps: [12, 100, 150] }
+  expect(beside({ x: 600, y: 100, width: 40, height: 40 }, SIZE, LAPTOP, wishes).y).toBe(240)
+})

@@ -8,7 +8,8 @@ interface Wishes {
   sides?: readonly Side[]
   /** What should stay in view. */
   avoid?: readonly Box[]
-  gap?: number
+  /** The distances from the anchor that may be tried, the best first. */
+  gaps?: readonly number[]
 }
 
 const EDGE = 8
@@ -21,8 +22,9 @@ const shared = (a: Box, b: Box): number =>
 
 /** A place in the window next to `anchor`, never over it. If no side has room, the box shrinks. */
 export function beside(anchor: Box, size: Size, window: Size, wishes: Wishes = {}): Box & { side: Side } {
-  const { sides = ['right', 'left', 'below', 'above'], avoid = [], gap = 4 } = wishes
-  const places = sides.flatMap((side) => {
+  const { sides = ['right', 'left', 'below', 'above'], avoid = [], gaps = [4] } = wishes
+  const ways = gaps.flatMap((gap) => sides.map((side) => ({ side, gap })))
+  const places = ways.flatMap(({ side, gap }) => {
     const left = side === 'right' ? anchor.x + anchor.width + gap : EDGE
     const right = side === 'left' ? anchor.x - gap : window.width - EDGE
     const top = side === 'below' ? anchor.y + anchor.height + gap : EDGE

@@ -1,4 +1,4 @@
-import { who, whoAll } from '../../../base/names.ts'
+import { who, whoAll, nameIds } from '../../../base/names.ts'
 import { type ReactNode, useId } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Monitor, Violation } from '../../../check/monitor.ts'
@@ -89,7 +89,7 @@ function Watched({ monitor, watched, violations }: WatchedProps) {
       <p>{monitor.says}</p>
       {detail && (
         <p>
-          <strong>{detail}</strong>
+          <strong>{nameIds(detail)}</strong>
         </p>
       )}
       <p className="check-source">{monitor.source}</p>
@@ -123,7 +123,7 @@ function statusOf(watched: WatchedProps['watched']): Status {
 function Expected({ expectation: { text, ok, at } }: { expectation: ExpectationResult }) {
   const state = ok === null ? 'still open' : ok ? 'true' : 'not so'
   return (
-    <Check ok={ok} name={text} state={state}>
+    <Check ok={ok} name={nameIds(text)} state={state}>
       {at !== null && <Moment at={at} text={ok === true ? 'it came true' : 'it broke here'} />}
     </Check>
   )

@@ -1,4 +1,4 @@
-import { who } from '../../../base/names.ts'
+import { who, nameIds } from '../../../base/names.ts'
 import { type KeyboardEvent, useEffect, useRef, useState } from 'react'
 import { formatDuration, ms } from '../../../base/units.ts'
 import type { Command } from '../../../kernel/command.ts'
@@ -80,7 +80,7 @@ function Chip({ flight, tray, dragged }: TrayViewProps & { flight: Flying }) {
         >
           <i />
           <span>
-            <strong>{type}</strong> {label !== type && <span className="dim">{label}</span>}
+            <strong>{type}</strong> {label !== type && <span className="dim">{nameIds(label)}</span>}
           </span>
           <small>from {who(from)}</small>
         </button>

@@ -74,7 +74,7 @@ export function wordsOf(
 ): Omit<BubbleProps, 'to'> | null {
   if (isAhead)
     return { title: `${server} turns me away`, text: `I have seen write ${counterOf(seen)}`, color: 'var(--warn)' }
-  if (asks !== null) return { title: 'Waiting…', text: shorten(asks, 30) }
+  if (asks !== null) return { title: 'Waiting', text: shorten(asks, 30) }
   if (answer === undefined) return null
   const { title, text, color } = answerBubble(answer)
   // A path and its value do not fit a title.

@@ -122,14 +122,18 @@ function Card({
   )
 }
 
-/** Places the card with its tip at the message, clear of the header and the servers. Sender and receiver count twice. */
+const GAPS = Array.from({ length: 12 }, (_, i) => 12 + 30 * i)
+
+/** Places the card near the message, clear of the header and the servers. Sender and receiver count twice. */
 function pointAt(card: HTMLElement, mark: SVGElement, ends: readonly string[]): void {
   const anchor = mark.getBoundingClientRect()
   const parts = ['.top-bar', '.server-hit', ...ends.map((id) => `[data-server="${CSS.escape(id)}"] .server-hit`)]
   const avoid = parts
     .flatMap((part) => [...document.querySelectorAll(part)])
     .map((part) => part.getBoundingClientRect())
-  const { x, y, side } = placeBeside(card, anchor, { avoid, gap: 12 })
+  const { x, y, width, height, side } = placeBeside(card, anchor, { avoid, gaps: GAPS })
+  const gap = Math.max(x - anchor.right, anchor.x - x - width, y - anchor.bottom, anchor.y - y - height)
+  card.style.setProperty('--gap', `${gap}px`)
   card.dataset['side'] = side
   card.style.setProperty('--tip-x', `${anchor.x + anchor.width / 2 - x}px`)
   card.style.setProperty('--tip-y', `${anchor.y + anchor.height / 2 - y}px`)

@@ -1,7 +1,9 @@
 import { expect, it } from 'vitest'
 import { cutOffServers, divide, pairsAcross } from '../../../base/sides.ts'
 import { cutInBrief } from '../../../contract/narration/link-text.ts'
-import { partitionOf } from './borders.ts'
+import { arrowsOf, partitionOf } from './borders.ts'
+import { lossesToDraw } from './message-marks.ts'
+import type { Fallen } from '../../../contract/narration/world-view.ts'
 
 const servers = ['n1', 'n2', 'n3', 'n4']
 const spots = new Map(servers.map((id, i) => [id, { x: 100 + 200 * i, y: 300, r: 30 }]))
@@ -36,4 +38,16 @@ it.each([
   const [cuts, processes] = [cutsOf(sides), servers.map((id) => ({ id, role: 'server' }))]
   expect(cutOffServers({ processes, cuts })).toEqual(named)
   expect(cutInBrief(cuts, processes)).toBe(`cut off ${named.join(' and ')}`)
+})
+
+it('draws a one-way cut as arrows, without a wall', () => {
+  const cuts = cutsOf('n1 | n2 n3 n4').filter(({ from }) => from === 'n1')
+  const partition = partitionOf(divide(servers, cuts), { spots }, geometry)
+  expect([arrowsOf(partition).length, partition.lines.length, partition.labels.length]).toEqual([3, 0, 1])
+})
+
+it('draws no cross for a cut that has healed', () => {
+  const lost = ['cut', 'loss'].map((why) => ({ from: 'n1', to: 'n2', why }) as Fallen)
+  expect(lossesToDraw({ lost, cuts: cutsOf('n1 | n2') })).toEqual(lost)
+  expect(lossesToDraw({ lost, cuts: cutsOf('n1 | n3') })).toEqual([lost[1]])
 })

@@ -63,7 +63,13 @@ export function Logs(props: LogsProps) {
           />
         )
         return onSelect ? (
-          <Mark key={text} id={text} label={text} selected={text === selected} onPress={() => onSelect(text)}>
+          <Mark
+            key={text}
+            id={text}
+            label={ownName(text) ?? text}
+            selected={text === selected}
+            onPress={() => onSelect(text)}
+          >
             <rect x={at.x - width / 2} y={at.y - 12} width={width} height={24} fill="transparent" />
             {name}
           </Mark>

@@ -24,6 +24,7 @@ const FINGER = 22
 
 const TEXT = '.stage-picture:not(.stage-moving) text'
 const OVER = '.stage-over > *'
+const ARROW_ENDS = '.cut-way > :not(:first-child)'
 
 export function placeButtons(stage: Element): void {
   placeLetters(stage)
@@ -50,7 +51,10 @@ const isAstray = (at: Point, own: Box, all: readonly Box[]): boolean =>
 function placePowerButtons(stage: Element): void {
   const buttons = [...stage.querySelectorAll<SVGGElement>('.power:not([data-placed])')]
   if (buttons.length === 0) return
-  const taken = boxesIn(stage, `${TEXT}, ${OVER}, .status-badge, .cut-label, .side-mark, .mark .verb-face`)
+  const taken = boxesIn(
+    stage,
+    `${TEXT}, ${OVER}, ${ARROW_ENDS}, .status-badge, .cut-label, .side-mark, .mark .verb-face`,
+  )
   const servers = boxesIn(stage, '.server-hit')
   const middles = servers.map((box) => boxAround(middleOf(box), 4, 4))
   const room = stage.getBoundingClientRect()
@@ -121,7 +125,7 @@ const FAR_SHIFTS = steps(-150, 151, 15).flatMap((y) => steps(-360, 361, 20).map(
 /** Moves each label of a cut that covers text to the nearest free place, on its wall if possible. */
 function placeHeals(stage: Element): void {
   for (const plate of stage.querySelectorAll<SVGGElement>('.cut-between:not(:hover) > .verb-plate')) {
-    const taken = [...stage.querySelectorAll(`${TEXT}, ${OVER}, .server-hit`)].flatMap((one) =>
+    const taken = [...stage.querySelectorAll(`${TEXT}, ${OVER}, ${ARROW_ENDS}, .server-hit`)].flatMap((one) =>
       plate.contains(one) ? [] : one.getBoundingClientRect(),
     )
     const isFree = (box: Box) => !taken.some((other) => overlaps(box, other))
