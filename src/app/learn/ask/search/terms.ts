@@ -17,9 +17,12 @@ function stemOf(word: string): string {
     stems.get(word) ??
     stemmer(
       word
-        .replace(/(?<=.{4})is(?=(e[sd]?|ing|ations?|ab\w+)$)/, 'iz')
-        .replace(/(?<=.{3})our(?=s?$)/, 'or')
-        .replace(/tre(?=s?$)/, 'ter'),
+        .replace(/(?<=.{4})is(?=(e[sd]?|ers?|ing|ation\w*|ab\w+)$)/, 'iz')
+        .replace(/lys(?=(e[sd]?|ers?|ing)$)/, 'lyz')
+        .replace(/(?<=.{3})our(?!c)/, 'or')
+        .replace(/tr(?:e(s?)|(?<=centr)(ed|ing))$/, 'ter$1$2')
+        .replace(/(?<=.{3})logue(?=s?$)/, 'log')
+        .replace('dgement', 'dgment'),
     )
   stems.set(word, stem)
   return stem
