@@ -13,10 +13,20 @@ const remove = (path: string) => rmSync(join(cwd, path), { recursive: true, forc
 const TOOL = 'node_modules/tool/package.json'
 
 beforeAll(() => {
-  mkdirSync(join(cwd, 'tool'))
-  write('tool/package.json', { name: 'tool', version: '2.0.0' })
-  write('package.json', { devDependencies: { tool: 'file:tool-2.0.0.tgz' } })
-  run('npm', 'pack', './tool')
+  const systems = {
+    tool: {},
+    native: { os: [process.platform], cpu: [process.arch] },
+    foreign: { os: ['aix'], cpu: [process.arch] },
+  }
+  for (const [name, system] of Object.entries(systems)) {
+    mkdirSync(join(cwd, name))
+    write(`${name}/package.json`, { name, version: '2.0.0', ...system })
+  }
+  write('package.json', {
+    devDependencies: { tool: 'file:tool-2.0.0.tgz' },
+    optionalDependencies: { native: 'file:native-2.0.0.tgz', foreign: 'file:foreign-2.0.0.tgz' },
+  })
+  run('npm', 'pack', './tool', './native', './foreign')
   run('npm', 'install', '--include=dev')
 }, 60_000)
 afterAll(() => remove('.'))
@@ -25,6 +35,7 @@ it.each([
   ['The packages are missing', () => remove('node_modules')],
   ['The packages are not from a finished install by npm', () => remove('node_modules/.package-lock.json')],
   ['The package tool is missing', () => remove('node_modules/tool')],
+  ['The package native is missing', () => remove('node_modules/native')],
   ['tool is 1.0.0, but package-lock.json has 2.0.0', () => write(TOOL, { version: '1.0.0' })],
 ])('says “%s”, and installs once', (reason, damage) => {
   damage()
