@@ -132,6 +132,7 @@ export const bundles: Rolldown.CodeSplittingGroup[] = [
   { name: 'react', test: /node_modules.(react|scheduler|zustand)/ },
   ...SHARED.map((name) => group(name)),
   { name: 'scales', test: /node_modules.d3-(scale|interpolate|format)\b/ },
+  { name: 'hashes', test: /node_modules.@noble/ },
   { name: 'edit-distance', test: /node_modules.fastest-levenshtein/ },
   { name: 'scenario-index', test: /virtual:scenarios$/ },
   { ...group('labs', (name) => ![...SHARED, ...lazyNames].includes(name)), includeDependenciesRecursively: false },

@@ -9,6 +9,13 @@ const HARMLESS: readonly [feature: RegExp, file: RegExp][] = [
   [/^(cursor:|resize:|:selection|:-moz-|:-webkit-|forced-color-adjust:|print-color-adjust:)/, /\.css$/],
   // Without them, lines break less evenly, fields keep their size, corners are square and scrollbars are plain.
   [/^(text-wrap:(balance|pretty|wrap)?$|field-sizing:|rx:|scrollbar-(width|gutter):|content-visibility:)/, /\.css$/],
+  // Their gaps are in outlines of HTML text, a tick's contrast, boxes that do not scroll, zooming and an error's name.
+  [/^(paint-?order:|accent-?color:|overscroll-behavior:|window\.devicePixelRatio|AbortSignal\.timeout)/i, /./],
+  // An iPhone has no full screen, which each caller checks.
+  [/^(document\.fullscreenElement|:fullscreen)/, /./],
+  [/fullscreen/i, /Present-|use-workspace-/],
+  // iOS may refuse the window for the speaker's notes, or for the whole page from an embed. The run goes on.
+  [/^window\.open$/, /Present-|embedded-/],
   // Without an encoder, Share saves a GIF.
   [/^VideoEncoder/, /codecs-/],
   [/^(Video|Encoded|Symbol\.|\.copyTo|\.transferToFixedLength)/, /movie-/],
@@ -18,6 +25,7 @@ const HARMLESS: readonly [feature: RegExp, file: RegExp][] = [
     /IdleCallback|navigator\.scheduling|getComposedRanges|addElement|overflowAnchor|userSelect/,
     /Bench-|use-workspace-/,
   ],
+  [/getName/, /Bench-|\bes-/],
   [/(from|to)Hex/, /hashes-/],
   [/captureStackTrace|copyTo|^Rect$|strokeColor/, /\bes-/],
   [/setImmediate|^Presentation$/, /pptx-/],
@@ -35,7 +43,7 @@ for (const file of files) {
   for (const [name, browsers] of found) {
     if (HARMLESS.some(([feature, where]) => feature.test(name) && where.test(file))) continue
     console.error(
-      `${file}: “${name}” is missing in ${browsers.join(', ')}. Replace it, or guard it and list it in HARMLESS`,
+      `${file}: “${name}” is missing or incomplete in ${browsers.join(', ')}. Replace it, or guard it and list it in HARMLESS`,
     )
     process.exitCode = 1
   }

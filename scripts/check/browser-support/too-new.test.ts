@@ -19,6 +19,12 @@ it.each([
   expect(tooNewIn(code, kind).get(name)).toContain('safari 17')
 })
 
+it('does not count a partial implementation as support', () => {
+  expect([...tooNewIn('h(`div`,{popover:`auto`})', 'js')]).toEqual([['popover:auto', ['safari_ios 17']]])
+  expect(tooNewIn('h(`div`,{popover:`manual`})', 'js').size).toBe(0)
+  expect(tooNewIn('e.requestFullscreen()', 'js').get('.requestFullscreen(')).toEqual(['safari_ios 17'])
+})
+
 it('accepts what the oldest browsers have', () => {
   expect(tooNewIn('.a:hover{height:9dvh;fill:color-mix(in oklab,red,oklch(.5 0 0))}', 'css').size).toBe(0)
   expect(tooNewIn('URL.canParse(e)&&t.showPopover(),structuredClone(n.toSorted())', 'js').size).toBe(0)

@@ -14,8 +14,8 @@ const childrenOf = (parent: Identifier | undefined): Entry[] =>
 const descendantsOf = (parent: Identifier | undefined): Entry[] =>
   childrenOf(parent).flatMap((child) => [child, ...descendantsOf(child[1])])
 
-/** The oldest browsers that lack a feature. The build adds prefixes to CSS, and a colour must work in full. */
-function lacking([name, feature]: Entry, takesPrefix: boolean): string[] {
+/** The oldest browsers that lack a feature, or have only a part of it. The build adds prefixes to CSS. */
+function lacking([, feature]: Entry, takesPrefix: boolean): string[] {
   return Object.entries(OLDEST).flatMap(([browser, version]) => {
     const support = feature?.['__compat']?.support[browser as BrowserName]
     if (support === undefined) return []
@@ -23,7 +23,7 @@ function lacking([name, feature]: Entry, takesPrefix: boolean): string[] {
     const has = [support]
       .flat()
       .filter((one) => !one.flags && (takesPrefix || !(one.prefix ?? one.alternative_name)))
-      .filter((one) => !(one.partial_implementation && name.endsWith('(from')))
+      .filter((one) => !one.partial_implementation)
       .some((one) => isReached(one.version_added) && !isReached(one.version_removed))
     return has ? [] : [`${browser} ${version}`]
   })
@@ -70,6 +70,8 @@ const IN_SCRIPTS = tooNew([
     declarations.filter(([name]) => /^\w+-/.test(name)),
     (name) => name.replaceAll(/-(\w)(?=.*:)/g, (_, letter: string) => letter.toUpperCase()),
   ),
+  // The part that iOS lacks is closing on a tap outside, which a manual popover does not use.
+  ['popover:auto', api['HTMLElement']?.['popover']],
   ...interfaces,
   ...childrenOf(api['Window']).filter(([name]) => /[A-Z]/.test(name)),
   ...interfaces.flatMap(([owner, one]) => {
