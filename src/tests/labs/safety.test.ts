@@ -38,8 +38,9 @@ describe.each(labsWithFaultPlans)('the %s lab under random faults', (name) => {
       expect(faultRun(lab, plan, seed, { isHarsh: true }).failure, replayHint(name, seed, true)).toBeNull()
   })
 
-  it('passes the seeds that once failed', async () => {
+  it('passes the seeds that once failed', async ({ skip }) => {
     const { lab, plan } = await loadFaultPlan(name)
+    skip(!plan.failedSeeds?.length, 'no seed has failed')
     for (const seed of plan.failedSeeds ?? [])
       expect(faultRun(lab, plan, seed).failure, replayHint(name, seed)).toBeNull()
   })

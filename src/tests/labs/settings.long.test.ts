@@ -141,9 +141,12 @@ describe.each(labsInTurn(1, Object.keys(labs)))('the settings of the %s lab', (n
     expect(withoutEffect, 'Add `applies`, or name a run in checks/setting-effects.testing.ts').toEqual([])
   })
 
-  it('change no run in which they are hidden', async () => {
+  it('change no run in which they are hidden', async ({ skip }) => {
     const { lab, candidates } = await (loaded ??= load())
-    if (lab.settings.every((setting) => setting.applies === undefined)) return
+    skip(
+      lab.settings.every((setting) => setting.applies === undefined),
+      'no setting is ever hidden',
+    )
     const used = new Map<string, number>()
     const chosen = candidates.filter(({ setup }) => {
       if (setup === null) return true

@@ -8,15 +8,25 @@ import { readScenario } from '../../files/scenario/scenario.ts'
 
 const labs = labsOnDisk()
 
-describe.each(Object.entries(labs))('given states of the %s lab', (id, load) => {
-  it('refuse an unknown field', async () => {
+const starts = Object.entries(labs).map(async ([id, load]) => {
+  const lab = await load()
+  return ((await loadStart(lab))?.examples ?? []).map((example) => ({ ...example, id, lab }))
+})
+const examples = (await Promise.all(starts)).flat()
+
+describe('given states', () => {
+  it.each(Object.keys(labs))('of %s refuse an unknown field', async (id) => {
     const file = { lab: id, setup: { start: { nope: 1 } } }
     expect(await readScenario(labs, file)).toMatchObject({ ok: false, error: expect.stringMatching(/^setup\.start/) })
   })
 
-  it('run without false alarms, and survive the dialog’s text, a link and an export', async () => {
-    const lab = await load()
-    for (const { label, servers, start: example } of (await loadStart(lab))?.examples ?? []) {
+  it('have examples in five labs', () => {
+    expect(new Set(examples.map(({ id }) => id)).size).toBe(5)
+  })
+
+  it.each(examples)(
+    '$id: $label raises no false alarm, and survives the dialog’s text, a link and an export',
+    async ({ id, lab, label, servers, start: example }) => {
       const start = { ...example, anyway: true }
       const given = readStart(lab, start, servers ?? lab.defaults.servers, lab.defaults.config)
       if (given.problems.length > 0)
@@ -39,6 +49,6 @@ describe.each(Object.entries(labs))('given states of the %s lab', (id, load) => 
       })
       const { violations } = (await runToEnd(lab, read.value.scenario)).result
       if (given.problems.length === 0) expect(violations, label).toEqual([])
-    }
-  })
+    },
+  )
 })
