@@ -1,3 +1,4 @@
+import { chunkOf } from '../support/chunks.ts'
 import { readFileSync } from 'node:fs'
 import type { Locator, Page } from '@playwright/test'
 import { expect, test } from '../support/lab-page.ts'
@@ -147,7 +148,7 @@ test('a step closes a server’s menu, and Esc gives the arrow keys back to the 
 })
 
 test('a step is reached although another frame arrives while its code loads', async ({ page }) => {
-  await page.route(/lesson-controller.*\.js/, async (route) => {
+  await page.route(`**/${chunkOf('src/app/core/lesson/lesson-controller.ts')}`, async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 1_000))
     await route.continue()
   })

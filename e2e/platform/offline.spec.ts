@@ -24,7 +24,7 @@ async function expectPolicy(lab: LabPage, page: Page): Promise<void> {
   await expect.poll(() => lab.said.splice(0).join()).toMatch(/violates the following .*directive/)
 }
 
-test('a scan fetches only what it uses, each file once, and keeps it', async ({ page }) => {
+test('a scan fetches at most 50 files for its picture, each once, and keeps them', async ({ page }) => {
   // On such a line, the server lets browsers cache, as real hosts do.
   const server = await serveFolder(`${root}dist`, '/', { latencyMs: 0, bytesPerSecond: Infinity })
   await page.setViewportSize({ width: 390, height: 664 })
@@ -35,15 +35,17 @@ test('a scan fetches only what it uses, each file once, and keeps it', async ({ 
   await server.close()
   const built = server.served.filter(isBuilt)
   expect(built).toEqual([...new Set(built)])
+  // The service worker is registered once the lesson is on screen.
+  expect(server.served.indexOf('sw.js')).toBeLessThanOrEqual(50)
   const sizes = server.served.map((file) => gzipSync(readFileSync(`${root}dist/${file || 'index.html'}`)).length)
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_100_000)
 })
 
-test('offline, a visited lab opens under any path, and a missing part says so and loses no run @firefox', async ({
+test('offline, a visited lab opens under a path that redirects, and a missing part says so and loses no run @firefox', async ({
   lab,
   page,
 }) => {
-  const server = await serveFolder(`${root}dist`, '/some/where/deep/')
+  const server = await serveFolder(`${root}dist`, '/some/where/deep/', null, { redirectsFolder: true })
   await page.goto(`${server.url}?lab=raft&experiment&seed=7&paused`)
   await pageReady(page)
   await lab.choose('n1', /^Crash/)

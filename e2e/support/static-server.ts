@@ -24,6 +24,7 @@ export async function serveFolder(
   folder: string,
   path: string,
   line: SlowLine | null = null,
+  { redirectsFolder = false } = {},
 ): Promise<{ url: string; served: string[]; failWith(status: number | null): void; close(): Promise<void> }> {
   let freeAt = 0
   const served: string[] = []
@@ -35,7 +36,9 @@ export async function serveFolder(
   }
   const server = createServer(async ({ url = '/' }, response) => {
     if (failure !== null) return void response.writeHead(failure).end('The host is down.')
-    const { pathname } = new URL(url, 'http://localhost')
+    const { pathname, search } = new URL(url, 'http://localhost')
+    if (redirectsFolder && pathname === path)
+      return void response.writeHead(302, { location: `${path}index.html${search}` }).end()
     const inside = pathname.startsWith(path) ? normalize(pathname.slice(path.length)) : '..'
     const file = join(folder, inside === '.' || pathname.endsWith('/') ? join(inside, 'index.html') : inside)
     try {

@@ -31,14 +31,21 @@ const LIST = `${PAGE}?list`
 /** A network that says nothing for this long is as good as none. */
 const PATIENCE_MS = 3_000
 const DOWNLOAD_MS = 120_000
+/** Chrome ends a worker whose event lasts five minutes. A longer copy lives on the page's requests for its status. */
+const EVENT_MS = 240_000
 const PARALLEL_DOWNLOADS = 6
 
 let copying: Promise<void> | null = null
 let hasRoom = true
 
-worker.addEventListener('install', (event) => event.waitUntil(install()))
+worker.addEventListener('install', (event) =>
+  event.waitUntil(navigator.locks.request(NAME, { mode: 'shared' }, install)),
+)
 worker.addEventListener('activate', (event) => event.waitUntil(worker.clients.claim()))
-worker.addEventListener('message', (event) => event.waitUntil(hear(event.data as ToServiceWorker, event.ports[0])))
+worker.addEventListener('message', (event) => {
+  const heard = hear(event.data as ToServiceWorker, event.ports[0])
+  event.waitUntil(Promise.race([heard, after(EVENT_MS, undefined)]))
+})
 worker.addEventListener('fetch', (event) => {
   const { request } = event
   if (request.method !== 'GET') return
@@ -93,7 +100,10 @@ async function keepUsed(addresses: readonly string[]): Promise<void> {
   if ((await textAt(WISH)) === 'begun') await copyAll()
 }
 
-const isNewest = async () => (await textAt(LIST)) === JSON.stringify(FILES) && !worker.registration.installing
+const isNewest = async () => (await textAt(LIST)) === JSON.stringify(FILES) && !(await isInstalling())
+
+/** Whether any release is. Before Firefox 133, a worker's `registration.installing` is always null. */
+const isInstalling = async () => (await navigator.locks.query()).held?.some(({ name }) => name === NAME)
 
 function copyAll(): Promise<void> {
   const copy = async () => {
@@ -136,11 +146,9 @@ async function deleteOutdated(): Promise<void> {
 
 /** Rejects if a file is still missing. The files that have arrived stay. */
 async function keepAll(addresses: readonly string[]): Promise<void> {
-  const kept = await keptAddresses()
+  const [kept, renews] = await Promise.all([keptAddresses(), isInstalling()])
   // A file without a hash in its name may have changed with the release.
-  const missing = addresses
-    .filter((one) => !kept.has(one) || (!isHashed(one) && worker.registration.installing))
-    .values()
+  const missing = addresses.filter((one) => !kept.has(one) || (!isHashed(one) && renews)).values()
   const keepNext = async () => {
     for (const address of missing) await put(address, await download(address))
   }
@@ -195,8 +203,10 @@ async function cacheFirst(event: FetchEvent): Promise<Response> {
 }
 
 async function put(address: string, response: Response): Promise<void> {
+  // Browsers refuse a redirected response for a navigation.
+  const direct = response.redirected ? new Response(response.body, response) : response
   try {
-    await (await caches.open(NAME)).put(address, response)
+    await (await caches.open(NAME)).put(address, direct)
   } catch (error) {
     if (error instanceof DOMException && error.name === 'QuotaExceededError') hasRoom = false
     throw error
