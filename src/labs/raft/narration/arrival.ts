@@ -13,15 +13,15 @@ import { entryText, refusalWords } from './labels.ts'
 export function arrival(message: Message, from: ProcessId, to: ProcessId, world: World<Raft>): string | null {
   switch (message.type) {
     case 'ClientRequest':
-      return `${to} receives ${who(message.client)}’s request: ${entryText(commandText(message.command))}`
+      return `${who(to)} receives ${who(message.client)}’s request: ${entryText(commandText(message.command))}`
     case 'AppendEntries': {
       const [{ entries }, log] = [message, serverState(world, to)?.log]
       const last = entries.at(-1)
       if (last === undefined || log?.length !== last.index || log.last()?.term !== last.term) return null
-      if (entries.length > 1) return `${to} receives ${entries.length} entries from ${from}`
+      if (entries.length > 1) return `${who(to)} receives ${entries.length} entries from ${who(from)}`
       return last.command.type === 'noop'
-        ? `${to} logs that term ${last.term} has begun`
-        : `${to} receives ${entryText(commandText(last.command))} from ${from}, and logs it`
+        ? `${who(to)} logs that term ${last.term} has begun`
+        : `${who(to)} receives ${entryText(commandText(last.command))} from ${who(from)}, and logs it`
     }
     case 'AppendEntriesReply':
       return message.success ? copyText(from, to, message.matchIndex, world) : null
@@ -31,12 +31,14 @@ export function arrival(message: Message, from: ProcessId, to: ProcessId, world:
       const role = serverState(world, to)?.role
       if (role !== 'candidate' && role !== 'preCandidate') return null
       const why = refusalWords(world.decision(from)?.mark ?? null, to)
-      return message.voteGranted ? `${to} gets ${from}’s ${vote}` : `${from} refuses ${to}${why ? `: ${why}` : ''}`
+      return message.voteGranted
+        ? `${who(to)} gets ${who(from)}’s ${vote}`
+        : `${who(from)} refuses ${who(to)}${why ? `: ${why}` : ''}`
     }
     case 'ReadIndex':
-      return `${from} asks ${to} how far the log is committed`
+      return `${who(from)} asks ${who(to)} how far the log is committed`
     case 'ReadIndexReply':
-      return `${from} tells ${to} how far the log is committed`
+      return `${who(from)} tells ${who(to)} how far the log is committed`
     default:
       return null
   }
@@ -49,7 +51,7 @@ function copyText(follower: ProcessId, id: ProcessId, index: number, world: Worl
   if (leader === null || entry === undefined || awaitedBy(entry, world) === null) return null
   const voters = votersOf(leader)
   const copies = voters.filter((one) => one === id || (leader.progress.get(one)?.match ?? 0) >= index).length
-  const heard = `${id} hears that ${follower} has ${entryText(commandText(entry.command))}`
+  const heard = `${who(id)} hears that ${who(follower)} has ${entryText(commandText(entry.command))}`
   if (leader.commitIndex < index) return `${heard}: ${copies} of ${voters.length} copies`
   return copies === majorityOf(voters.length)
     ? `${heard}. ${copies} of ${voters.length} have it, so it is committed`

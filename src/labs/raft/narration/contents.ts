@@ -1,8 +1,7 @@
 import { type ContentsField, plainContents } from '../../../kit/index.ts'
 import type { Conflict } from '../protocol/log/backtracking.ts'
 import type { Message } from '../protocol/messages.ts'
-import { commandText } from '../protocol/store.ts'
-import { resultText } from './labels.ts'
+import { namedText, resultText } from './labels.ts'
 
 /** A message's fields, named as in Figure 2 and formatted as elsewhere on the page. */
 export function contents(message: Message): readonly ContentsField[] {
@@ -15,9 +14,9 @@ export function contents(message: Message): readonly ContentsField[] {
 function inRaftWords(message: Message, { name, value }: ContentsField): ContentsField['value'] {
   if (name === 'entries' && message.type === 'AppendEntries') {
     if (message.entries.length === 0) return 'none: a heartbeat'
-    return message.entries.map(({ index, term, command }) => `${index}: ${commandText(command)} (term ${term})`)
+    return message.entries.map(({ index, term, command }) => `${index}: ${namedText(command)} (term ${term})`)
   }
-  if (name === 'command' && message.type === 'ClientRequest') return commandText(message.command)
+  if (name === 'command' && message.type === 'ClientRequest') return namedText(message.command)
   if (name === 'result' && message.type === 'ClientReply') return resultText(message.result)
   if (name === 'served' && message.type === 'ClientReply') {
     const { mode, index, term } = message.served

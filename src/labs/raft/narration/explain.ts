@@ -8,11 +8,12 @@ import {
   type Past,
   type ProcessId,
   type World,
+  who,
 } from '../../../kit/index.ts'
 import type { Entry } from '../protocol/log/entry.ts'
-import { commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
+import { namedText } from './labels.ts'
 import { majorityMissed } from './why-expired.ts'
 import { whyLostEntriesMatter } from './why-lost-entries.ts'
 import { entryOf } from './why-not-committed.ts'
@@ -45,19 +46,19 @@ function standing(world: World<Raft>, id: ProcessId): Origin<Raft> | null {
   const { role, currentTerm: term, leaderId } = state
   if (role === 'leader') {
     return {
-      question: `Why does ${id} lead in term ${term}?`,
+      question: `Why does ${who(id)} lead in term ${term}?`,
       turn: (event) => event.type === 'noted' && event.note.type === 'becameLeader' && event.note.term === term,
     }
   }
   if (role === 'candidate' || role === 'preCandidate') {
     return {
-      question: `Why is ${id} a ${role === 'candidate' ? 'candidate' : 'pre-candidate'}?`,
+      question: `Why is ${who(id)} a ${role === 'candidate' ? 'candidate' : 'pre-candidate'}?`,
       turn: (event) => event.type === 'noted' && CAMPAIGN.has(event.note.type),
     }
   }
   if (leaderId === null) return null
   return {
-    question: `Why does ${id} follow ${leaderId} in term ${term}?`,
+    question: `Why does ${who(id)} follow ${who(leaderId)} in term ${term}?`,
     turn: (event) =>
       event.type === 'noted'
         ? event.note.type === 'voted' && event.note.candidate === leaderId && event.note.term === term
@@ -71,7 +72,7 @@ function item(world: World<Raft>, id: ProcessId, name: string): Origin<Raft> | n
   if (entry === null) return null
   const { index, term, client, serial, command } = entry
   return {
-    question: `How did entry ${index} (${commandText(command)}) of term ${term} come to ${id}?`,
+    question: `How did entry ${index} (${namedText(command)}) of term ${term} come to ${who(id)}?`,
     turn: (event) => bringsEntry(event, entry),
     ...(client !== '' && { after: `${client}#${serial}` }),
   }

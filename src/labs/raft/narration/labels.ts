@@ -1,4 +1,4 @@
-import { onPage, type ProcessId, unreachable } from '../../../kit/index.ts'
+import { nameIds, onPage, type ProcessId, unreachable, who, whoAll } from '../../../kit/index.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
 import type { Message, ReadMode } from '../protocol/messages.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
@@ -11,7 +11,11 @@ export const operationText = (what: Operation): string => shownText(what.command
 
 /** A command with the page's spelling of a write. */
 export const shownText = (command: Operation['command']): string =>
-  onPage(plainText(commandText(command)), commandText(command))
+  command.type === 'config' ? namedText(command) : onPage(plainText(commandText(command)), commandText(command))
+
+/** A command as files spell it, with the servers' own names. */
+export const namedText = (command: Operation['command']): string =>
+  command.type === 'config' ? nameIds(commandText(command)) : commandText(command)
 
 /** A short label for an outcome. */
 export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open' } {
@@ -51,20 +55,21 @@ const LABELS: Record<Message['type'], string> = {
   JoinReply: 'join reply',
 }
 
-/** A command's text as the stage and the caption show it: `x = 5`. */
-export const plainText = (text: string): string => text.replace(' ← … ', ' += ').replace(' ← ', ' = ')
+/** A command's text as the stage and the caption show it: `x = 5`. Only a change of the members names servers. */
+export const plainText = (text: string): string =>
+  /[←=→]|^(read|delete) /.test(text) ? text.replace(' ← … ', ' += ').replace(' ← ', ' = ') : nameIds(text)
 
 /** The same, with a change of the members in words: `remove n3`. */
 export const entryText = (text: string): string =>
-  /^(\w+: )?[−+]/.test(text) ? text.replaceAll('−', 'remove ').replaceAll('+', 'add ') : plainText(text)
+  plainText(/^(\w+: )?[−+]/.test(text) ? text.replaceAll('−', 'remove ').replaceAll('+', 'add ') : text)
 
 /** Why a voter has refused this candidate, if that is its latest decision. */
 export function refusalWords(decided: DecidedView | null, candidate: ProcessId): string | null {
   if (decided?.type !== 'vote' || decided.why === null || decided.message.candidateId !== candidate) return null
   return {
     alreadyVoted: 'it has voted already',
-    notUpToDate: `${candidate}’s log is behind`,
-    oldTerm: `${candidate}’s term is over`,
+    notUpToDate: `${who(candidate)}’s log is behind`,
+    oldTerm: `${who(candidate)}’s term is over`,
     leaderCurrent: 'it still hears a leader',
   }[decided.why]
 }
@@ -117,11 +122,15 @@ export function resultText(result: Result): string {
 
 /** `n1 n2 n3, learner n4`; while joint `n1 n2 n4 (new) and n1 n2 n3 (old)`. */
 export function configText({ voters, outgoing, learners, learnersNext }: ClusterConfig): string {
-  const sets = outgoing.length === 0 ? voters.join(' ') : `${voters.join(' ')} (new) and ${outgoing.join(' ')} (old)`
+  const sets =
+    outgoing.length === 0
+      ? whoAll(voters).join(' ')
+      : `${whoAll(voters).join(' ')} (new) and ${whoAll(outgoing).join(' ')} (old)`
   return `${sets}${part('learner', learners)}${part('learner to be', learnersNext)}`
 }
 
-const part = (name: string, ids: readonly string[]): string => (ids.length === 0 ? '' : `, ${name} ${ids.join(' ')}`)
+const part = (name: string, ids: readonly string[]): string =>
+  ids.length === 0 ? '' : `, ${name} ${whoAll(ids).join(' ')}`
 
 export const ROLE_NAMES: Record<Role, string> = {
   follower: 'follower',

@@ -9,7 +9,3 @@ export const nameOf = (id: string): string => CAST[PLACES[Number(/^c(\d)$/.exec(
 /** With sites, the clients are named in their order. */
 export const nameIn = (id: string, run: Parameters<typeof hasSites>[0]): string =>
   hasSites(run) ? clientName(id) : nameOf(id)
-
-/** Names the clients in a sentence without marks. A request's id, such as `c1#2`, and a value, as in `x = c1`, stay. */
-export const spell = (text: string): string =>
-  text.replaceAll(/(?<!= )\b(?:[Cc]lient )?(c\d)(?![\w#])/g, (_, id: string) => nameOf(id))

@@ -1,4 +1,5 @@
 import { type Event, plural, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import { conflicts } from '../checks/agreement.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { ServerState } from '../protocol/state.ts'
@@ -88,6 +89,8 @@ function tellFollower(id: ProcessId, leader: ProcessId, world: World<Raft>): Sen
   const advance = world.decision(id)?.advance
   if (advance?.type !== 'accepted' || (world.workload !== null && !advance.hasCaughtUp)) return null
   const index = appliedByFollowers(leader, world)
+  const [conflict] = advance.hasCaughtUp ? conflicts(world, [leader, id]) : []
+  if (conflict) return say(`${who(id)} follows ${who(leader)} with a different log: ${conflict}`, [id, leader], 'bad')
   if (advance.hasCaughtUp)
     return withFact(say(`${who(id)} is up to date with ${who(leader)}`, [id, leader]), { type: 'caughtUp', index })
   const state = index > advance.commitBefore ? serverState(world, id) : null

@@ -1,5 +1,7 @@
+import { who } from '../../../kit/index.ts'
 import type { AppendEntries, AppendEntriesReply, Message } from '../protocol/messages.ts'
-import { type Command, commandText, type Result } from '../protocol/store.ts'
+import type { Command, Result } from '../protocol/store.ts'
+import { namedText } from './labels.ts'
 
 /** A message in its sender's words. */
 export function says(message: Message): string {
@@ -27,7 +29,7 @@ export function says(message: Message): string {
     case 'ClientReply':
       return answer(message.result)
     case 'NotLeader':
-      return `I cannot serve this. Ask ${message.leaderHint ?? 'another server'}.`
+      return `I cannot serve this. Ask ${who(message.leaderHint ?? 'another server')}.`
     case 'InstallSnapshot':
       return `Here is ${message.done && message.offset === 0 ? '' : 'a part of '}my snapshot, up to entry ${message.lastIncludedIndex}.`
     case 'InstallSnapshotReply':
@@ -49,7 +51,7 @@ function append({ term, entries, prevLogIndex, prevLogTerm }: AppendEntries): st
   const add = isChecked ? `If your entry ${prevLogIndex} is from term ${prevLogTerm}, add` : 'Add'
   const { command, index } = first
   if (entries.length > 1) return `${add} entries ${index} to ${index + entries.length - 1}.`
-  return `${add} ${command.type === 'put' ? `${command.key} = ${command.value}` : `‘${commandText(command)}’`} as entry ${index}.`
+  return `${add} ${command.type === 'put' ? `${command.key} = ${command.value}` : `‘${namedText(command)}’`} as entry ${index}.`
 }
 
 function appended({ success, matchIndex, conflict, term }: AppendEntriesReply): string {
@@ -65,7 +67,7 @@ function request(command: Command): string {
   if (command.type === 'cas')
     return `If ${command.key} is ${command.expected ?? 'not set'}, set it to ${command.value}.`
   if (command.type === 'append') return `Please append ${command.value} to ${command.key}.`
-  return `Please ${commandText(command)}.`
+  return `Please ${namedText(command)}.`
 }
 
 function answer(result: Result): string {

@@ -1,4 +1,14 @@
-import { type Event, listOf, plural, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  type Event,
+  listOf,
+  nameIds,
+  plural,
+  type ProcessId,
+  say,
+  type Sentence,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import { changeText, requestText } from '../protocol/membership/config-entry.ts'
 import type { ReadMode } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -27,7 +37,7 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
     }
     case 'invoked':
       return say(
-        `${who(event.process, `Client ${event.process}`)} asks${via(event.what)}: ${plainText(operationText(event.what))}`,
+        `${who(event.process, `Client ${who(event.process)}`)} asks${via(event.what)}: ${plainText(operationText(event.what))}`,
         [event.process],
       )
     case 'completed':
@@ -50,7 +60,7 @@ export function actionText(action: Action, on: ProcessId): string {
   if (action.type === 'transfer') return `asked ${who(on)} to hand over to ${who(action.to)}`
   if (action.type === 'askToJoin') return `let ${who(on)} ask to join as a ${action.as}`
   if (action.type === 'changeConfig')
-    return `asked ${who(on)} for a change of the configuration: ${requestText(action)}`
+    return `asked ${who(on)} for a change of the configuration: ${nameIds(requestText(action))}`
   if (action.type === 'damageDisk')
     return `erased ${action.keeps === null ? 'the vote' : `the log from index ${action.keeps + 1} on`} from the disk of ${who(on)}`
   if (action.so === 'given') return `set the election timer of ${who(on)}`
@@ -181,12 +191,15 @@ function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
     case 'configCommitted':
       return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
     case 'unreadable':
-      return say(`${id} cannot read ${note.message} from ${note.from} and drops it: ${note.why}`, [id, note.from])
-    case 'misread':
-      return say(`${id} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
+      return say(`${who(id)} cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [
         id,
         note.from,
       ])
+    case 'misread':
+      return say(
+        `${who(id)} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`,
+        [id, note.from],
+      )
     case 'asksToJoin':
       return say(`${who(id)} asks to join as a ${note.as}`, [id])
     default:
@@ -213,7 +226,7 @@ function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): stri
 
 function proposedText(id: ProcessId, { index, op, changes }: Extract<Note, { type: 'configProposed' }>): string {
   if (op === 'leaveJoint') return `${who(id)} leaves the joint configuration with entry ${index}`
-  const what = listOf(changes.map(changeText), { empty: '' })
+  const what = listOf(changes.map(changeText).map(nameIds), { empty: '' })
   if (op === 'simple') return `${who(id)} logs a change of the configuration as entry ${index}: ${what}`
   return `${who(id)} logs a joint configuration as entry ${index}: ${what}; both majorities decide from now on`
 }
@@ -242,12 +255,14 @@ function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): S
     case 'ok':
       return say(answerText(client, outcome, world), [client, outcome.from], 'good')
     case 'failed':
-      return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${outcome.why}`, [client], 'bad'))
+      return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'))
     case 'unknown': {
       const state = world.state(client)
       const isRead = state?.kind === 'client' && state.ended?.what.command.type === 'get'
       const rest = isRead ? 'its read has no answer' : 'its write may or may not count'
-      return turn(say(`${who(client, `Client ${client}`)} gives up waiting (${outcome.why}): ${rest}`, [client], 'bad'))
+      return turn(
+        say(`${who(client, `Client ${client}`)} gives up waiting (${nameIds(outcome.why)}): ${rest}`, [client], 'bad'),
+      )
     }
   }
 }

@@ -8,6 +8,7 @@ import {
   type Past,
   type ProcessId,
   type Sentence,
+  who,
 } from '../../../kit/index.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Raft } from '../types.ts'
@@ -33,7 +34,7 @@ export function majorityMissed(event: Event<Raft>, past: Past<Raft>): Sentence |
 function expirySentence(event: Expired, past: Past<Raft>, missed: string, about: readonly ProcessId[]): Sentence {
   const set = past.event(causeOf(event, 'timer') ?? 0)
   const span = set === null ? '' : ` after ${formatDuration(event.at - set.at)}`
-  const text = `The ${event.timer} timer of ${event.process} expired${span}: ${missed}`
+  const text = `The ${event.timer} timer of ${who(event.process)} expired${span}: ${missed}`
   return { text, about: [event.process, ...about], tone: 'plain' }
 }
 
@@ -84,7 +85,7 @@ function reasonOf(reply: EventOf<Raft, 'delivered'>, past: Past<Raft>): string {
 }
 
 const REASONS: Record<Refused['why'], (note: Refused) => string> = {
-  alreadyVoted: ({ votedFor }) => `having voted for ${votedFor ?? 'another'}`,
+  alreadyVoted: ({ votedFor }) => `having voted for ${who(votedFor ?? 'another')}`,
   notUpToDate: () => 'with a more up-to-date log',
   oldTerm: ({ term }) => `in term ${term} already`,
   leaderCurrent: () => 'having just heard from a leader',

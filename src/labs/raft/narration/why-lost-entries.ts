@@ -1,4 +1,4 @@
-import type { Event, WhyNot } from '../../../kit/index.ts'
+import { type Event, type WhyNot, who } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 
 /** Explains the risks of a lost disk and the remedy. */
@@ -8,15 +8,15 @@ export function whyLostEntriesMatter(event: Event<Raft>): WhyNot | null {
   const about = [server]
   return {
     isAside: true,
-    question: `What does it mean that ${server} has forgotten entries?`,
+    question: `What does it mean that ${who(server)} has forgotten entries?`,
     reasons: [
       {
-        text: `A commit counts on the disks of a majority (§5.3). ${server} was counted up to entry ${upTo}, and until it has them again they are on one disk fewer.`,
+        text: `A commit counts on the disks of a majority (§5.3). ${who(server)} was counted up to entry ${upTo}, and until it has them again they are on one disk fewer.`,
         about,
       },
       { text: `It may have forgotten its vote, too, and could vote twice in a term (§5.2).`, about },
       {
-        text: `An operator removes ${server} from the configuration before it starts without its disk, and adds it as a new server: that one gets the log first and votes afterwards (thesis §4.2.1).`,
+        text: `An operator removes ${who(server)} from the configuration before it starts without its disk, and adds it as a new server: that one gets the log first and votes afterwards (thesis §4.2.1).`,
         about,
       },
     ],

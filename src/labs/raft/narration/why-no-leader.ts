@@ -8,6 +8,7 @@ import {
   verb,
   type WhyNot,
   type World,
+  who,
 } from '../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../protocol/log/entry.ts'
 import { isUpToDate } from '../protocol/log/log-matching.ts'
@@ -36,7 +37,7 @@ function reasonsForNone(world: World<Raft>): Reason[] {
         text: `An election takes ${need} of ${voters.length} servers, and ${verb(gone, 'does', 'do')} not run.`,
         about: gone,
       },
-      ...gone.map((id) => ({ text: `${id} is ${world.status(id)}.`, about: [id], because: [world.stopOf(id)] })),
+      ...gone.map((id) => ({ text: `${who(id)} is ${world.status(id)}.`, about: [id], because: [world.stopOf(id)] })),
     ]
   }
   const groups = up.map((id) => up.filter((other) => other === id || between(world, id, other) === null))
@@ -75,7 +76,7 @@ function underWay(world: World<Raft>, up: readonly ProcessId[], need: number): R
     const term = state.role === 'candidate' ? state.currentTerm : state.currentTerm + 1
     const no = refused.length === 0 ? '' : `; ${verb(refused, 'refuses', 'refuse')}`
     const silent = votersOf(state).filter((it) => !granted.includes(it) && !refused.includes(it))
-    const text = `${id} asks for term ${term} and has ${granted.length} of ${need} votes${no}.`
+    const text = `${who(id)} asks for term ${term} and has ${granted.length} of ${need} votes${no}.`
     return [{ text, about: [id] }, ...blocked(world, id, silent).reasons]
   })
 }
@@ -89,7 +90,7 @@ function silence(world: World<Raft>, up: readonly ProcessId[]): Reason[] {
   const [first] = due.toSorted((a, b) => a.dueAt - b.dueAt)
   if (first === undefined) return []
   const left = formatDuration(Math.max(0, first.dueAt - world.now))
-  return [{ text: `The election timer of ${first.id} is the next to run out, in ${left}.`, about: [first.id] }]
+  return [{ text: `The election timer of ${who(first.id)} is the next to run out, in ${left}.`, about: [first.id] }]
 }
 
 /** Why this server does not lead while another does. */
@@ -100,14 +101,14 @@ export function whyNotLeader(world: World<Raft>, id: ProcessId, leader: ProcessI
   if (state !== null && leading !== null) {
     const heard = state.leaderId === leader && state.currentTerm === leading.currentTerm
     const text = heard
-      ? `${leader} leads in term ${leading.currentTerm}; each of its AppendEntries sets back the election timer of ${id}.`
-      : `${leader} leads in term ${leading.currentTerm}, and ${id} has not heard of it.`
+      ? `${who(leader)} leads in term ${leading.currentTerm}; each of its AppendEntries sets back the election timer of ${who(id)}.`
+      : `${who(leader)} leads in term ${leading.currentTerm}, and ${who(id)} has not heard of it.`
     reasons.push({ text, about: [leader, id] })
     const obstacle = between(world, leader, id)
     if (obstacle !== null) reasons.push(obstacle)
     reasons.push(...tooShort(world, id, state))
   }
-  return { question: `Why does ${id} not lead?`, reasons }
+  return { question: `Why does ${who(id)} not lead?`, reasons }
 }
 
 /** Reports that a majority would refuse this server's log as not up-to-date (§5.4.1). */

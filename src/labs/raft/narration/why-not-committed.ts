@@ -1,4 +1,13 @@
-import { between, blocked, type ProcessId, type Reason, verb, type WhyNot, type World } from '../../../kit/index.ts'
+import {
+  between,
+  blocked,
+  type ProcessId,
+  type Reason,
+  verb,
+  type WhyNot,
+  type World,
+  who,
+} from '../../../kit/index.ts'
 import { type Entry, entryAt, type EntryLog, termAt } from '../protocol/log/entry.ts'
 import { majorityOf } from '../protocol/quorum.ts'
 import type { ServerState } from '../protocol/state.ts'
@@ -16,9 +25,9 @@ export function whyNotCommitted(world: World<Raft>, id: ProcessId, name: string)
   const knows = holders(world, entry).find(([, state]) => state.commitIndex >= index)
   if (knows === undefined)
     return [{ question: `Why is entry ${index} not committed?`, reasons: uncommitted(world, id, entry) }]
-  const text = `${knows[0]} knows that it is; ${id} hears of it with the leader’s next AppendEntries.`
+  const text = `${who(knows[0])} knows that it is; ${who(id)} hears of it with the leader’s next AppendEntries.`
   const reasons = [{ text, about: [knows[0], id] }, ...obstacle(world, knows[0], id)]
-  return [{ question: `Why does ${id} not know that entry ${index} is committed?`, reasons }]
+  return [{ question: `Why does ${who(id)} not know that entry ${index} is committed?`, reasons }]
 }
 
 /** The entry at the index `name`, read from disk if the server is down. */
@@ -42,12 +51,13 @@ function byLeader(world: World<Raft>, id: ProcessId, leader: ServerState, { inde
   const lack = voters.filter((it) => !has(it))
   const hold = voters.filter(has)
   const counted: Reason = {
-    text: `By all that ${id} knows, ${verb(hold, 'holds', 'hold')} it and ${verb(lack, 'lacks', 'lack')} it; it takes ${majorityOf(voters.length)} of ${voters.length}.`,
+    text: `By all that ${who(id)} knows, ${verb(hold, 'holds', 'hold')} it and ${verb(lack, 'lacks', 'lack')} it; it takes ${majorityOf(voters.length)} of ${voters.length}.`,
     about: voters,
   }
   if (hasQuorum(leader, { config: world.configOf(id) }, has)) {
-    if (term === leader.currentTerm) return [{ ...counted, text: `${id} is about to commit it: a majority holds it.` }]
-    const text = `A majority holds it, but it is of term ${term}: ${id} commits by counting only entries of its own term ${leader.currentTerm}, and this one with them (§5.4.2).`
+    if (term === leader.currentTerm)
+      return [{ ...counted, text: `${who(id)} is about to commit it: a majority holds it.` }]
+    const text = `A majority holds it, but it is of term ${term}: ${who(id)} commits by counting only entries of its own term ${leader.currentTerm}, and this one with them (§5.4.2).`
     return [{ text, about: [id] }]
   }
   const { reasons, free } = blocked(world, id, lack)
@@ -56,7 +66,7 @@ function byLeader(world: World<Raft>, id: ProcessId, leader: ServerState, { inde
 
 /** Explains the delay for a server that no fault blocks. */
 function whyInTransit(world: World<Raft>, leader: ProcessId, state: ServerState, id: ProcessId, index: number): Reason {
-  if (id === leader) return { text: `${id}’s own disk has not kept it yet.`, about: [id] }
+  if (id === leader) return { text: `${who(id)}’s own disk has not kept it yet.`, about: [id] }
   const flights = world.flights()
   const brings = flights.some(
     ({ from, to, message }) =>
@@ -65,15 +75,15 @@ function whyInTransit(world: World<Raft>, leader: ProcessId, state: ServerState,
       message.type === 'AppendEntries' &&
       message.entries.some((it) => it.index === index),
   )
-  if (brings) return { text: `To ${id} it is on its way.`, about: [id] }
+  if (brings) return { text: `To ${who(id)} it is on its way.`, about: [id] }
   const answers = flights.some(
     ({ from, to, message }) => from === id && to === leader && message.type === 'AppendEntriesReply',
   )
-  if (answers) return { text: `${id}’s answer is on its way.`, about: [id] }
+  if (answers) return { text: `${who(id)}’s answer is on its way.`, about: [id] }
   const progress = state.progress.get(id)
-  if (progress?.mode === 'snapshot') return { text: `${id} is being sent a snapshot first.`, about: [id] }
+  if (progress?.mode === 'snapshot') return { text: `${who(id)} is being sent a snapshot first.`, about: [id] }
   return {
-    text: `${id} is known to agree up to entry ${progress?.match ?? 0}, and is sent the rest from there.`,
+    text: `${who(id)} is known to agree up to entry ${progress?.match ?? 0}, and is sent the rest from there.`,
     about: [id],
   }
 }
@@ -91,7 +101,7 @@ function withoutLeader(world: World<Raft>, id: ProcessId, { index, term }: Entry
   const instead = theirs === 0 ? 'has nothing there' : `has an entry of term ${theirs} there`
   return [
     {
-      text: `${leader.it} leads in term ${leader.state.currentTerm} and ${instead}: when ${id} hears from it, entry ${index} of term ${term} is dropped.`,
+      text: `${who(leader.it)} leads in term ${leader.state.currentTerm} and ${instead}: when ${who(id)} hears from it, entry ${index} of term ${term} is dropped.`,
       about: [leader.it, id],
     },
     ...obstacle(world, leader.it, id),
@@ -105,7 +115,7 @@ function isReplaced(world: World<Raft>, id: ProcessId, state: ServerState): Reas
     return other !== null && other.role === 'leader' && other.currentTerm > state.currentTerm
   })
   if (later === undefined) return []
-  return [{ text: `${later} leads in a later term, of which ${id} has not heard.`, about: [later, id] }]
+  return [{ text: `${later} leads in a later term, of which ${who(id)} has not heard.`, about: [later, id] }]
 }
 
 const obstacle = (world: World<Raft>, a: ProcessId, b: ProcessId): Reason[] => {

@@ -61,7 +61,7 @@ function waiting(world: World<Raft>, client: ProcessId, id?: string): WhyNot[] {
 }
 
 function whyNoAnswer(world: World<Raft>, client: ProcessId, asked: ProcessId, serial: number): Reason[] {
-  const first: Reason = { text: `It has asked ${asked}, and has no answer.`, about: [client, asked] }
+  const first: Reason = { text: `It has asked ${who(asked)}, and has no answer.`, about: [client, asked] }
   const blocked = between(world, client, asked)
   if (blocked !== null) return [first, blocked]
   const server = serverState(world, asked)
@@ -69,13 +69,13 @@ function whyNoAnswer(world: World<Raft>, client: ProcessId, asked: ProcessId, se
   const parked = server.parked.find((read) => read.client === client && read.serial === serial)
   if (parked !== undefined) return [first, ofParkedRead(asked, parked.index, server.lastApplied)]
   if (server.role !== 'leader') {
-    const known = server.leaderId === null ? 'knows no leader' : `takes ${server.leaderId} for the leader`
-    return [first, { text: `${asked} does not lead: it ${known}.`, about: [asked] }, ...noLeader(world)]
+    const known = server.leaderId === null ? 'knows no leader' : `takes ${who(server.leaderId)} for the leader`
+    return [first, { text: `${who(asked)} does not lead: it ${known}.`, about: [asked] }, ...noLeader(world)]
   }
   const read = server.reads.find((it) => it.client === client && it.serial === serial)
   if (read !== undefined) return [first, ...ofRead(world, asked, read)]
   const entry = server.log.slice().findLast((it) => it.client === client && it.serial === serial)
-  if (entry === undefined) return [first, { text: `The request has not reached ${asked} yet.`, about: [asked] }]
+  if (entry === undefined) return [first, { text: `The request has not reached ${who(asked)} yet.`, about: [asked] }]
   return [first, ...uncommitted(world, asked, entry)]
 }
 
@@ -85,8 +85,8 @@ const noLeader = (world: World<Raft>): readonly Reason[] =>
 function ofParkedRead(id: ProcessId, index: number | null, applied: number): Reason {
   const text =
     index === null
-      ? `${id} has asked the leader how far it must have applied, and has no answer.`
-      : `${id} answers when it has applied entry ${index}; it has come to ${applied}.`
+      ? `${who(id)} has asked the leader how far it must have applied, and has no answer.`
+      : `${who(id)} answers when it has applied entry ${index}; it has come to ${applied}.`
   return { text, about: [id] }
 }
 
@@ -95,13 +95,13 @@ function ofRead(world: World<Raft>, id: ProcessId, read: { index: number | null;
   const server = serverState(world, id)
   if (server === null) return []
   if (read.index === null) {
-    const text = `${id} has committed nothing in its own term yet, so it does not know what is committed (thesis §6.4).`
+    const text = `${who(id)} has committed nothing in its own term yet, so it does not know what is committed (thesis §6.4).`
     return [{ text, about: [id] }]
   }
   const silent = server.config.voters.filter((it) => it !== id && (server.answered[it] ?? 0) < read.round)
   return [
     {
-      text: `${id} may answer once a majority has confirmed that it still leads (thesis §6.4); ${names(silent)} have not.`,
+      text: `${who(id)} may answer once a majority has confirmed that it still leads (thesis §6.4); ${names(silent)} have not.`,
       about: [id, ...silent],
     },
     ...silent.flatMap((it) => between(world, id, it) ?? []),

@@ -6,6 +6,7 @@ import {
   type Reason,
   type WhyNot,
   type World,
+  who,
 } from '../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../protocol/log/entry.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -19,7 +20,10 @@ export function ruleOfRefusal(event: Event<Raft>, world: World<Raft>, past: Past
   if (event.type !== 'noted' || event.note.type !== 'refusedVote') return null
   const { note, process } = event
   const reasons = [{ text: RULES[note.why] }, ...values(note, process, requestOf(headOf(past, event)), world)]
-  return { question: `Why did ${process} refuse ${note.candidate} its ${note.pre ? 'pre-vote' : 'vote'}?`, reasons }
+  return {
+    question: `Why did ${who(process)} refuse ${who(note.candidate)} its ${note.pre ? 'pre-vote' : 'vote'}?`,
+    reasons,
+  }
 }
 
 const RULES: Record<Refused['why'], string> = {
@@ -39,22 +43,27 @@ function values(note: Refused, id: string, request: Request | null, world: World
   const about = [id, candidate]
   switch (note.why) {
     case 'alreadyVoted':
-      return [{ text: `In term ${term}, ${id} had voted for ${votedFor ?? 'nobody'}.`, about }]
+      return [{ text: `In term ${term}, ${who(id)} had voted for ${who(votedFor ?? 'nobody')}.`, about }]
     case 'oldTerm':
-      return [{ text: `${candidate} asked for term ${request?.term ?? '?'}; ${id} is in term ${term}.`, about }]
+      return [
+        { text: `${who(candidate)} asked for term ${request?.term ?? '?'}; ${who(id)} is in term ${term}.`, about },
+      ]
     case 'notUpToDate': {
       if (request === null || state === null) return []
-      const theirs = `${candidate}’s log ends with entry ${request.lastLogIndex} of term ${request.lastLogTerm}`
+      const theirs = `${who(candidate)}’s log ends with entry ${request.lastLogIndex} of term ${request.lastLogTerm}`
       return [
-        { text: `${theirs}, and ${id}’s with entry ${lastIndex(state.log)} of term ${lastTerm(state.log)}.`, about },
+        {
+          text: `${theirs}, and ${who(id)}’s with entry ${lastIndex(state.log)} of term ${lastTerm(state.log)}.`,
+          about,
+        },
       ]
     }
     case 'leaderCurrent': {
-      if (state?.role === 'leader') return [{ text: `${id} leads itself, in term ${term}.`, about }]
+      if (state?.role === 'leader') return [{ text: `${who(id)} leads itself, in term ${term}.`, about }]
       const least = world.configOf(id).electionTimeoutMin
       return [
         {
-          text: `${id} had heard from ${state?.leaderId ?? 'a leader'} less than ${formatDuration(least)} ago.`,
+          text: `${who(id)} had heard from ${who(state?.leaderId ?? 'a leader')} less than ${formatDuration(least)} ago.`,
           about,
         },
       ]

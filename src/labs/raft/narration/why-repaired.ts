@@ -1,4 +1,4 @@
-import type { Event, Past, WhyNot, World } from '../../../kit/index.ts'
+import { type Event, type Past, type WhyNot, type World, who } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 import { entriesText } from './labels.ts'
@@ -11,7 +11,7 @@ export function whyRepaired(event: Event<Raft>, world: World<Raft>, past: Past<R
   if (told === null || event.type !== 'delivered') return null
   const { process, from } = event
   const what = { text: `${told.text}.`, about: told.about }
-  const refused = `Why did ${process} refuse AppendEntries from ${from}?`
+  const refused = `Why did ${who(process)} refuse AppendEntries from ${who(from)}?`
   switch (decided?.type) {
     case 'oldTerm':
       return { question: refused, reasons: [what, { text: 'A request of an earlier term is refused (§5.1).' }] }
@@ -24,8 +24,8 @@ export function whyRepaired(event: Event<Raft>, world: World<Raft>, past: Past<R
       }
     }
     case 'steppedBack': {
-      const text = `${from} has refused prevLogIndex ${decided.message.conflict?.rejected}, so the logs can only agree before that index (§5.3).`
-      return { question: `Why does ${process} step back?`, reasons: [{ text }, what] }
+      const text = `${who(from)} has refused prevLogIndex ${decided.message.conflict?.rejected}, so the logs can only agree before that index (§5.3).`
+      return { question: `Why does ${who(process)} step back?`, reasons: [{ text }, what] }
     }
     default:
       return null
@@ -39,10 +39,10 @@ function whyDropped(event: Event<Raft> & { type: 'noted' }, world: World<Raft>, 
   const [first] = note.entries
   const theirs = serverState(world, process)?.log.termOf(from)
   return {
-    question: `Why does ${process} drop ${entriesText(from, from + entries.length - 1)}?`,
+    question: `Why does ${who(process)} drop ${entriesText(from, from + entries.length - 1)}?`,
     reasons: [
       {
-        text: `${leader} leads term ${note.term} without entry ${from} of term ${first.term}.`,
+        text: `${who(leader)} leads term ${note.term} without entry ${from} of term ${first.term}.`,
         because: lossOf(first, event, past, leader),
       },
       {

@@ -17,8 +17,8 @@ export function whyWrong(found: WrongCase<Raft>): readonly Reason[] | null {
   const because = (leader === reader ? null : between(then, leader, reader))?.because ?? []
   const missed = leader === reader ? 'had not applied that again yet' : 'had not heard of that'
   return [
-    { text: hasWon ? `${leader} won term ${newer.term} and ${did}.` : `${leader} ${did}.`, because },
-    { text: `${reader} ${missed}, and ${ANSWERED[served.mode]}.`, about: [reader] },
+    { text: hasWon ? `${who(leader)} won term ${newer.term} and ${did}.` : `${who(leader)} ${did}.`, because },
+    { text: `${who(reader)} ${missed}, and ${ANSWERED[served.mode]}.`, about: [reader] },
   ]
 }
 
@@ -45,7 +45,7 @@ function whyLost({ asked: { outcome, what }, event, then }: WrongCase<Raft>): Re
   const because = [...(between(then, from, leader ?? from)?.because ?? []), event.seq]
   const had = `${holders.length} of ${servers.length} servers had it`
   return [
-    { text: `${from} confirmed ${plainText(operationText(what))} when ${had}.`, about: holders, because },
-    { text: `${leader ?? 'Another server'} won a later term without it, and the leader’s log wins.` },
+    { text: `${who(from)} confirmed ${plainText(operationText(what))} when ${had}.`, about: holders, because },
+    { text: `${who(leader ?? 'Another server')} won a later term without it, and the leader’s log wins.` },
   ]
 }

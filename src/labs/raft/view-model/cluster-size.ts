@@ -1,7 +1,8 @@
-import { type ChoiceControl, hasSites, newServer, type ProcessId, type WorldView } from '../../../kit/index.ts'
+import { type ChoiceControl, hasSites, newServer, type ProcessId, type WorldView, who } from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'
 import type { Action } from '../types.ts'
+import { whyNot } from './membership-actions.ts'
 import { hasMajority, latestConfig, reachedBy } from './reach.ts'
 import { moveTo, regularsOf } from './requests.ts'
 import type { RaftView, ServerView } from './view-types.ts'
@@ -43,7 +44,7 @@ function addServer(view: RaftView, world: WorldView): Change {
   const number = Math.max(0, ...view.servers.map(({ id }) => Number(id.slice(1)) || 0)) + 1
   const id = `n${number}`
   return {
-    title: `Add a server, ${id}`,
+    title: `Add a server, ${who(id)}`,
     commands: [
       { type: 'join', process: newServer(world, id) },
       ...(hasSites(world)
@@ -57,10 +58,10 @@ function addServer(view: RaftView, world: WorldView): Change {
 /** The leader is asked directly: a removed server may still count itself a voter, and campaign while it looks for one. */
 function takeIn({ id, status }: ServerView, view: RaftView): Change {
   const leader = runningLeader(view)
-  if (leader === undefined) return { disabled: `only a running leader can take ${id} in` }
+  if (leader === undefined) return { disabled: `only a running leader can take ${who(id)} in` }
   return {
-    title: `Add a server, ${id}`,
-    disabled: view.membership?.servers[id]?.addVoter,
+    title: `Add a server, ${who(id)}`,
+    disabled: whyNot(view, view.membership?.servers[id]?.addVoter),
     commands: [
       ...(status === 'down' ? [{ type: 'restart', process: id } as const] : []),
       act(leader.id, { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] }),
@@ -84,8 +85,10 @@ function removeServer(view: RaftView, world: WorldView): Change {
   const isNeeded = (world.config as RaftConfig).configTakesEffect === 'apply' && !hasMajority(leader, rest, world)
   const neighbour = cluster.findLast((one) => one !== id) ?? leader.id
   return {
-    title: `Remove ${id}, and switch it off`,
-    disabled: isNeeded ? `without ${id}, no majority can commit the change` : membership?.servers[id]?.remove,
+    title: `Remove ${who(id)}, and switch it off`,
+    disabled: isNeeded
+      ? `without ${who(id)}, no majority can commit the change`
+      : whyNot(view, membership?.servers[id]?.remove),
     commands: [
       ...regularsOf(world).flatMap((client) => (client.asks === id ? moveTo(client, neighbour) : [])),
       ...(status === 'down' ? [] : [{ type: 'crash', process: id } as const]),

@@ -7,6 +7,7 @@ import {
   crashButton,
   requestControls,
   restartButton,
+  who,
 } from '../../../kit/index.ts'
 import { READS } from '../narration/labels.ts'
 import type { RaftConfig } from '../protocol/config.ts'
@@ -81,7 +82,7 @@ const serverChoice = ({ servers }: RaftView, client: Regular): ChoiceControl => 
   label: `The server that ${client.name} asks`,
   short: `${client.name} asks`,
   value: client.asks,
-  options: servers.map(({ id }) => ({ value: id, label: id, commands: moveTo(client, id) })),
+  options: servers.map(({ id }) => ({ value: id, label: who(id), commands: moveTo(client, id) })),
 })
 
 /** A lease needs check-quorum, so the two come and go together. */

@@ -55,3 +55,23 @@ export function forkOf(logs: readonly EntryLog[]): number | null {
   }
   return low > longest ? null : low
 }
+
+/** The first two entries of one index that differ. After a lost disk, equal terms do not imply equal entries. */
+export function firstDifference(a: EntryLog, b: EntryLog): [Entry, Entry] | null {
+  for (let position = Math.max(a.first, b.first); ; position++) {
+    const [ours, theirs] = [a.at(position), b.at(position)]
+    if (ours === undefined || theirs === undefined) return null
+    if (ours.digest !== theirs.digest) return [ours, theirs]
+  }
+}
+
+/** The first index with different entries that Raft does not repair: they have one term, or both are committed. */
+export function clashOf(logs: readonly EntryLog[], commits: readonly number[]): number | null {
+  const indexes = logs.flatMap((log, i) =>
+    logs.slice(0, i).flatMap((other, j) => {
+      const [a, b] = firstDifference(log, other) ?? []
+      return a && (a.term === b?.term || a.index <= Math.min(commits[i] ?? 0, commits[j] ?? 0)) ? a.index : []
+    }),
+  )
+  return indexes.length > 0 ? Math.min(...indexes) : null
+}

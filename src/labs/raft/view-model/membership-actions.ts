@@ -1,4 +1,11 @@
-import type { Command as KernelCommand, LabTypes, MenuAction, ProcessId } from '../../../kit/index.ts'
+import {
+  type Command as KernelCommand,
+  type LabTypes,
+  type MenuAction,
+  nameIds,
+  type ProcessId,
+  who,
+} from '../../../kit/index.ts'
 import type { ConfigChange, ConfigRequest } from '../protocol/membership/conf-change.ts'
 import type { Action } from '../types.ts'
 import type { MembershipView, RaftView, Refusals } from './view-types.ts'
@@ -17,7 +24,7 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
   })
   const lead: MenuAction = {
     id: 'transfer',
-    label: `Hand the leadership to ${id}`,
+    label: `Hand the leadership to ${who(id)}`,
     disabled: of('transfer'),
     command: act(view.leader ?? id, { type: 'transfer', to: id }),
   }
@@ -43,7 +50,11 @@ export function partOf(membership: MembershipView | null, id: ProcessId): Part {
 export function whyNot(view: RaftView, refusal: string | null | undefined): string | null {
   const leader = view.servers.find(({ id }) => id === view.leader)
   if (leader === undefined) return 'nobody leads'
-  return leader.status === 'up' ? (refusal ?? null) : `the leader, ${leader.id}, is ${leader.status}`
+  return leader.status === 'up'
+    ? refusal
+      ? nameIds(refusal)
+      : null
+    : `the leader, ${who(leader.id)}, is ${leader.status}`
 }
 
 /** A change of the configuration, asked of the leader. */

@@ -1,4 +1,11 @@
-import type { Inputs, MenuAction, ProcessId, ProcessMenu, WorldView } from '../../../kit/index.ts'
+import {
+  type Inputs,
+  type MenuAction,
+  type ProcessId,
+  type ProcessMenu,
+  type WorldView,
+  who,
+} from '../../../kit/index.ts'
 import type { Command } from '../protocol/store.ts'
 import { READS } from '../narration/labels.ts'
 import { askAt, draftOf } from './requests.ts'
@@ -51,6 +58,6 @@ function raftActions(view: RaftView, id: ProcessId, world: WorldView, typed: Inp
 }
 
 function whyNoTimeout({ id, status, role }: ServerView): string | null {
-  if (status !== 'up') return `${id} is ${status}`
-  return role === 'leader' ? `${id} leads: a leader has no election timeout` : null
+  if (status !== 'up') return `${who(id)} is ${status}`
+  return role === 'leader' ? `${who(id)} leads: a leader has no election timeout` : null
 }

@@ -18,7 +18,7 @@ import type { Answered, ServerState } from '../protocol/state.ts'
 import { commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { viewVersions } from '../wire/observe.ts'
-import { awaitedBy, forkOf, highestWritten, kindOf, snapshotOf } from './log-view.ts'
+import { awaitedBy, clashOf, forkOf, highestWritten, kindOf, snapshotOf } from './log-view.ts'
 import { membershipOf } from './membership-view.ts'
 import { hasRead, viewNetwork } from './network-view.ts'
 import { distinctHues } from './term-hue.ts'
@@ -53,7 +53,12 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   const leading = leader === null ? null : serverState(world, leader)
   const isGiven = startOf(world.config) !== null
   const latest = ids.flatMap((id) => logOf(world, id).slice(Math.max(0, longest - (isGiven ? RECENT_AT_REST : RECENT))))
-  const fork = forkOf(ids.map((id) => logOf(world, id)))
+  const [logs, lastCommits] = [ids.map((id) => logOf(world, id)), shownBy(past, monotonicState) ?? {}]
+  const broken = [...new Set(past?.violations?.flatMap(({ monitor, at = 0 }) => (at <= world.now ? monitor : [])))]
+  const commits = ids.map((id) => lastCommits[id] ?? 0)
+  // Comparing whole logs is slow, and finds nothing until a rule is broken.
+  const clash = broken.length > 0 ? clashOf(logs, commits) : null
+  const fork = clash ?? forkOf(logs)
   const shown = {
     first: firstIndex,
     count,
@@ -73,16 +78,17 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
     firstIndex,
     lastIndex: longest,
     fork,
+    hasClash: clash !== null,
     settings: { electionTimeoutMax, heartbeatInterval, readMode, mistakes: made },
     membership: leader === null || leading === null ? null : membershipOf(world, leader, leading),
     versions: viewVersions(world),
     network: viewNetwork(world, past?.history),
     isGiven,
     hasRead: hasRead(world.now, past?.history),
-    lastCommits: shownBy(past, monotonicState) ?? {},
+    lastCommits,
     reigns: reigns.map(([term, leaders]) => ({ term, hue: shown.hueOf(term), leaders })),
     highest: highestWritten(world, latest),
-    broken: [...new Set(past?.violations?.flatMap(({ monitor, at = 0 }) => (at <= world.now ? monitor : [])))],
+    broken,
   }
 }
 

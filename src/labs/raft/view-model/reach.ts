@@ -83,8 +83,20 @@ export function votersIn(view: RaftView): readonly ProcessId[] {
   return view.servers.flatMap(({ id }) => (config === undefined || isVoter(config, id) ? id : []))
 }
 
-export const holds = ({ recent }: ServerView, { index, term }: EntryView): boolean =>
-  recent.some((one) => one.index === index && one.term === term)
+const SAME_ENTRY = ['index', 'term', 'text', 'client', 'serial'] as const
+
+export const holds = ({ recent, atFork }: ServerView, entry: EntryView): boolean =>
+  [...recent, atFork].some((one) => SAME_ENTRY.every((field) => one?.[field] === entry[field]))
+
+/** Whether it has this entry neither in its log nor in its snapshot. */
+export const lacks = (server: ServerView, entry: EntryView): boolean =>
+  entry.index > (server.snapshot?.compactedTo ?? 0) && !holds(server, entry)
+
+/** At a clash: the leader's entry, or else the first server's, and the servers that have another. */
+export function clashIn({ servers, leader, hasClash }: RaftView) {
+  const entry = servers.find(({ id }) => id === leader)?.atFork ?? servers.find(({ atFork }) => atFork)?.atFork
+  return hasClash && entry ? { entry, others: servers.filter((one) => one.atFork && !holds(one, entry)) } : undefined
+}
 
 /** For a link that is cut one way only: whether `id` still hears `other`, or is still heard by it. */
 export function oneWay(world: WorldView, id: ProcessId, other: ProcessId): 'hears' | 'is heard' | null {

@@ -1,4 +1,4 @@
-import type { MenuAction, ProcessId } from '../../../kit/index.ts'
+import { type MenuAction, type ProcessId, who } from '../../../kit/index.ts'
 import type { RaftView } from './view-types.ts'
 import { install } from '../wire/versions.ts'
 
@@ -11,13 +11,13 @@ export function upgradeActions({ versions }: RaftView, id: ProcessId): MenuActio
     {
       id: 'upgrade',
       label: 'Upgrade',
-      disabled: next === null ? `${id} runs the newest version` : null,
+      disabled: next === null ? `${who(id)} runs the newest version` : null,
       command: install(id, next ?? '', now),
     },
     {
       id: 'downgrade',
       label: 'Downgrade',
-      disabled: before === null ? `${id} runs version 1` : null,
+      disabled: before === null ? `${who(id)} runs version 1` : null,
       command: install(id, before ?? '', now),
     },
   ]

@@ -20,6 +20,8 @@ export interface RaftView {
   lastIndex: number
   /** The first index at which two logs differ, or one has ended; null if all are equal. */
   fork: number | null
+  /** Whether logs hold different entries that Raft does not repair. `fork` is then the first such index. */
+  hasClash: boolean
   settings: Pick<RaftConfig, 'electionTimeoutMax' | 'heartbeatInterval' | 'readMode'> & {
     /** The labels of the mistakes that are switched on. */
     mistakes: readonly string[]

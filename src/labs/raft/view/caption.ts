@@ -1,3 +1,4 @@
+import { who } from '../../../kit/index.ts'
 import type { Caption } from '../../../ui/index.ts'
 import type { RaftView } from '../view-model/view-types.ts'
 
@@ -7,6 +8,6 @@ export function caption({ leader, servers }: RaftView): Caption {
   if (leading === undefined) return { text: 'Nobody leads. The first timer to run out starts an election.' }
   const isOpen = leading.recent.some(({ kind, committed }) => kind === 'write' && !committed)
   return {
-    text: `${leader} leads. ${isOpen ? 'It has a write that is not committed yet.' : 'Its heartbeats tell the others that it is alive.'}`,
+    text: `${who(leader)} leads. ${isOpen ? 'It has a write that is not committed yet.' : 'Its heartbeats tell the others that it is alive.'}`,
   }
 }

@@ -1,5 +1,5 @@
 import { bySides, type ProcessId, sidesOf, type Status, who, type WorldView } from '../../../kit/index.ts'
-import { shownName, type Votes } from '../../../ui/index.ts'
+import { type Votes } from '../../../ui/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
 import type { Part } from '../view-model/membership-actions.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
@@ -15,7 +15,7 @@ export function describeServer(view: RaftView, _world: WorldView, id: ProcessId)
   const condition = conditionOf(server)
   const joint = server.status === 'up' && standingOf(server) !== 'outside' ? ' of' : ','
   const votes = campaigns(server) ? `, ${tallyOf(server)} votes` : ''
-  return `${shownName(id)}, ${condition}${joint} term ${server.term}${votes}`
+  return `${who(id)}, ${condition}${joint} term ${server.term}${votes}`
 }
 
 export type Condition = Exclude<Status, 'up'> | Role | 'starting' | 'stale' | Exclude<Part, 'voter'>
@@ -52,7 +52,7 @@ function describeClient(view: RaftView, id: ProcessId): string {
   if (client === undefined) return id
   return client.text === null
     ? `${who(id)}, client, idle`
-    : `${who(id)}, client, asks ${client.asking} for ${client.text}`
+    : `${who(id)}, client, asks ${who(client.asking)} for ${client.text}`
 }
 
 /** The votes of a server that campaigns, or else null. */

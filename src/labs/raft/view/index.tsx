@@ -2,7 +2,6 @@ import { type LabView, onDemand, PanelSkeleton } from '../../../ui/index.ts'
 import type { RaftView } from '../view-model/view-types.ts'
 import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
-import { spell } from '../narration/names.ts'
 import { replicas } from './replicas.ts'
 import { RaftStage } from './stage/RaftStage.tsx'
 import './raft.css'
@@ -16,7 +15,6 @@ export const view: LabView<RaftView> = {
   fitsProjector: true,
   StartPicture: onDemand(async () => (await import('./rows/StartPicture.tsx')).StartPicture),
   caption,
-  spell,
   panels: [
     { id: 'logs', title: 'Logs', Component: RaftLogs },
     { id: 'server', title: 'Server', Component: RaftServer },

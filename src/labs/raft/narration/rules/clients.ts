@@ -13,9 +13,9 @@ export const clientRules: readonly Procedure<Raft>[] = [
         code: 'if I do not lead: refer it to the leader',
         refuses: true,
         says({ leader, successor, forwards }) {
-          if (successor) return `I am handing over to ${successor}: refuse`
+          if (successor) return `I am handing over to ${who(successor)}: refuse`
           if (leader === null) return 'I do not lead, and know no leader: refuse'
-          return `I do not lead: ${forwards ? 'forward the request' : 'send the client'} to ${leader}`
+          return `I do not lead: ${forwards ? 'forward the request' : 'send the client'} to ${who(leader)}`
         },
       },
       {

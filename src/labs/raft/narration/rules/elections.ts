@@ -1,4 +1,4 @@
-import { formatDuration, type Procedure } from '../../../../kit/index.ts'
+import { formatDuration, type Procedure, who } from '../../../../kit/index.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import type { Raft } from '../../types.ts'
 import { configText } from '../labels.ts'
@@ -122,7 +122,7 @@ export const electionRules: readonly Procedure<Raft>[] = [
         mistake: 'voteTwice',
         says({ request: { term, candidateId }, votedFor }, fired) {
           if (votedFor === null) return `I have not voted in term ${term}`
-          const voted = `I have voted for ${votedFor} in term ${term}`
+          const voted = `I have voted for ${who(votedFor)} in term ${term}`
           return fired ? `${voted}: refuse` : votedFor === candidateId ? voted : `${voted}, ${OFF}`
         },
       },
@@ -132,7 +132,7 @@ export const electionRules: readonly Procedure<Raft>[] = [
         code: 'restart the timer; save votedFor on disk, and then say yes',
         mistake: 'voteBeforeSync',
         says: ({ request: { candidateId, term }, isEarly }) =>
-          `I vote for ${candidateId} in term ${term}${isEarly ? ', without waiting for my disk' : ''}`,
+          `I vote for ${who(candidateId)} in term ${term}${isEarly ? ', without waiting for my disk' : ''}`,
       },
     ],
   },
@@ -153,7 +153,7 @@ export const electionRules: readonly Procedure<Raft>[] = [
       {
         id: 'preVote.grant',
         code: 'say yes, and change nothing',
-        says: ({ request: { candidateId, nextTerm } }) => `I would vote for ${candidateId} in term ${nextTerm}`,
+        says: ({ request: { candidateId, nextTerm } }) => `I would vote for ${who(candidateId)} in term ${nextTerm}`,
       },
     ],
   },

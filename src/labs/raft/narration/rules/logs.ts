@@ -1,4 +1,4 @@
-import type { Procedure } from '../../../../kit/index.ts'
+import { type Procedure, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { entriesText } from '../labels.ts'
 import { OFF, oldTerm } from './words.ts'
@@ -13,7 +13,7 @@ export const logRules: readonly Procedure<Raft>[] = [
         id: 'append.follow',
         code: 'restart the election timer; if a candidate: step down',
         says: ({ leader, role }) =>
-          `${leader} leads my term: restart my election timer${role === 'follower' ? '' : ', and step down'}`,
+          `${who(leader)} leads my term: restart my election timer${role === 'follower' ? '' : ', and step down'}`,
       },
       {
         id: 'append.prevLog',
@@ -67,12 +67,12 @@ export const logRules: readonly Procedure<Raft>[] = [
         id: 'reply.back',
         code: 'if no: lower its nextIndex, and send again',
         says: ({ follower, reply, from, to }, fired) =>
-          `${follower} refused prevLogIndex ${reply.conflict?.rejected}: ${fired ? `nextIndex goes from ${from} to ${to}` : 'I have dealt with that already'}`,
+          `${who(follower)} refused prevLogIndex ${reply.conflict?.rejected}: ${fired ? `nextIndex goes from ${from} to ${to}` : 'I have dealt with that already'}`,
       },
       {
         id: 'reply.match',
         code: 'if yes: raise its matchIndex',
-        says: ({ follower, match }, fired) => `${follower}’s matchIndex ${fired ? 'rises to' : 'stays'} ${match}`,
+        says: ({ follower, match }, fired) => `${who(follower)}’s matchIndex ${fired ? 'rises to' : 'stays'} ${match}`,
       },
       {
         id: 'commit.majority',
@@ -111,7 +111,7 @@ export const logRules: readonly Procedure<Raft>[] = [
         id: 'snapshot.send',
         code: 'if log[nextIndex] is gone: send InstallSnapshot',
         says: ({ follower, next, index }) =>
-          `${follower} needs entry ${next}, which is gone: send my snapshot up to index ${index}`,
+          `${who(follower)} needs entry ${next}, which is gone: send my snapshot up to index ${index}`,
       },
     ],
   },

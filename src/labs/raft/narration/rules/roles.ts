@@ -8,6 +8,7 @@ import {
   type RoleCell,
   roleStudy,
   type World,
+  who,
 } from '../../../../kit/index.ts'
 import { lastTerm, termAt } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
@@ -53,7 +54,7 @@ function sheet(self: Raft['state']) {
   const isLeader = role === 'leader'
   const cells = log.slice().map(({ index, term }) => entry(index, term, index <= commitIndex ? 'solid' : 'dashed'))
   const followers = [...(isLeader ? progress : [])].map(([id, { match, next }]) => ({
-    label: `${id}: match ${match}`,
+    label: `${who(id)}: match ${match}`,
     cells: [...bar(match, currentTerm), { column: next, text: 'next', hue: null, look: 'pointer' } as const],
   }))
   return {

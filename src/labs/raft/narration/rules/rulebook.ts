@@ -1,4 +1,4 @@
-import { keptIn, listOf, type ProcessId, type Rulebook, type Variable, type World } from '../../../../kit/index.ts'
+import { keptIn, listOf, type ProcessId, type Rulebook, type Variable, who, type World } from '../../../../kit/index.ts'
 import type { EntryLog } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
@@ -17,7 +17,7 @@ function variables(world: World<Raft>, id: ProcessId): Variable[] {
   const { currentTerm = 0, votedFor, log, snapshot } = state ?? world.durable(id) ?? {}
   const onDisk = {
     currentTerm,
-    votedFor: votedFor ?? 'nobody',
+    votedFor: who(votedFor) ?? 'nobody',
     'log (terms)': termsOf(log),
     ...(snapshot && { snapshot: `to index ${snapshot.index}, term ${snapshot.term}` }),
   }
@@ -25,7 +25,7 @@ function variables(world: World<Raft>, id: ProcessId): Variable[] {
 }
 
 function inMemory({ role, commitIndex, lastApplied, progress, store }: ServerState): object {
-  const each = (field: 'next' | 'match') => [...progress].map(([id, one]) => `${id}:${one[field]}`).join(' ')
+  const each = (field: 'next' | 'match') => [...progress].map(([id, one]) => `${who(id)}:${one[field]}`).join(' ')
   const asLeader = role === 'leader' && progress.size > 0 && { nextIndex: each('next'), matchIndex: each('match') }
   const pairs = [...store.values].map((pair) => pair.join(' = '))
   return {

@@ -1,4 +1,5 @@
 import {
+  asSentence,
   listOf,
   longestRoundTrip,
   type Micros,
@@ -14,7 +15,6 @@ import { clusterOf } from '../../view-model/cluster-size.ts'
 import { goBetweenOf } from '../../view-model/go-between.ts'
 import { canLead, reachedBy, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { sentence } from './words.ts'
 
 export type ClusterFacts = ReturnType<typeof clusterFacts>
 
@@ -37,7 +37,7 @@ export function clusterFacts(view: RaftView, context: SuggestionContext) {
   // The news of the sites tells of a cut cable.
   const loneFault = only &&
     !(outage && only.kind === 'partial-cut') && [
-      (only.kind === 'partial-cut' && detour) || sentence(only.clause),
+      (only.kind === 'partial-cut' && detour) || asSentence(only.clause),
       `Fault: ${only.label}.`,
       'There is a fault.',
     ]

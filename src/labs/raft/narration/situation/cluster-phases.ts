@@ -1,4 +1,4 @@
-import { failedPhase, type Phase, type PhaseDraft, phase, plural, type ToldEvent } from '../../../../kit/index.ts'
+import { failedPhase, type Phase, type PhaseDraft, phase, plural, type ToldEvent, who } from '../../../../kit/index.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
@@ -26,25 +26,25 @@ export function electionPhases({ leader, lines, election }: Facts): PhaseDraft {
   const { won, tries, outdated, favourite, refusals, split } = election
   const [[first], left, [kept]] = [tries, linesOf(lines, 'deposed', 'resigned').at(-1), linesOf(lines, 'keptLead')]
   const stepDown = outdated
-    ? phase('stepDown', `${outdated.id} steps down`)
-    : done('stepDown', `${left?.about[0]} steps down`, left)
-  if (leader?.successor) return [phase('timer', `${leader.successor} campaigns`), phase('elected', 'new leader')]
-  if (leader && !won) return [stepDown, failed('handover', `${kept?.about[1]} does not take over`, kept)]
+    ? phase('stepDown', `${who(outdated.id)} steps down`)
+    : done('stepDown', `${who(left?.about[0])} steps down`, left)
+  if (leader?.successor) return [phase('timer', `${who(leader.successor)} campaigns`), phase('elected', 'new leader')]
+  if (leader && !won) return [stepDown, failed('handover', `${who(kept?.about[1])} does not take over`, kept)]
   const rivals = new Set(
     tries.filter(({ details }) => details.term === first?.details.term).map(({ about }) => about[0]),
   )
-  const start = rivals.size > 1 ? `${rivals.size} time out` : `${first?.about[0]} times out`
+  const start = rivals.size > 1 ? `${rivals.size} time out` : `${who(first?.about[0])} times out`
   const begun = [
     stepDown,
-    done('timer', first?.details.after === 'timeout' ? start : `${first?.about[0]} campaigns`, first),
+    done('timer', first?.details.after === 'timeout' ? start : `${who(first?.about[0])} campaigns`, first),
     failed('undecided', 'split vote', split) ??
-      failed('undecided', `${refusals[0]?.about[1]}’s log is behind`, refusals[0]),
+      failed('undecided', `${who(refusals[0]?.about[1])}’s log is behind`, refusals[0]),
   ]
   if (won)
     return [
       ...begun,
       phase('votes', plural(won.details.votes, 'vote'), won),
-      phase('elected', `${won.about[0]} wins term ${won.details.term}`, won),
+      phase('elected', `${who(won.about[0])} wins term ${won.details.term}`, won),
     ]
   return [
     ...begun,
@@ -56,12 +56,12 @@ export function electionPhases({ leader, lines, election }: Facts): PhaseDraft {
 
 function votesText(candidate: ServerView): string {
   const { id, role, votesGranted, disk, term } = candidate
-  if (votesGranted.length === 0 && disk.term < term) return `${id} saves its own vote`
-  return tallyText(`${id}: ${plural(votesGranted.length, role === 'candidate' ? 'vote' : 'pre-vote')}`, candidate)
+  if (votesGranted.length === 0 && disk.term < term) return `${who(id)} saves its own vote`
+  return tallyText(`${who(id)}: ${plural(votesGranted.length, role === 'candidate' ? 'vote' : 'pre-vote')}`, candidate)
 }
 
 export const erasurePhase = ({ erasure }: Facts): Phase | undefined =>
-  failed('erase', `${erasure?.line.about[0]} erases ${erasure?.what}`, erasure?.line)
+  failed('erase', `${who(erasure?.line.about[0])} erases ${erasure?.what}`, erasure?.line)
 
 export function repairPhases(facts: Facts): PhaseDraft {
   const { leader, lines, laggards, context, world, isRepair } = facts
@@ -77,17 +77,24 @@ export function repairPhases(facts: Facts): PhaseDraft {
   const next = leader.followers.find(({ id }) => id === laggards[0]?.id)
   const gone = laggards.find(({ lastIndex }) => lastIndex < (leader.snapshot?.compactedTo ?? 0))
   return [
-    done('differ', `${refused?.about[0]}’s log differs`, refused),
-    (back ?? (refused && next)) && phase('back', `${back?.about[0] ?? leader.id} resends older entries`, back),
+    done('differ', `${who(refused?.about[0])}’s log differs`, refused),
+    (back ?? (refused && next)) && phase('back', `${who(back?.about[0] ?? leader.id)} resends older entries`, back),
     gone
-      ? phase('snapshot', `${gone.id} gets a snapshot`)
-      : done('snapshot', `${installed?.about[0]} gets a snapshot`, installed),
+      ? phase('snapshot', `${who(gone.id)} gets a snapshot`)
+      : done('snapshot', `${who(installed?.about[0])} gets a snapshot`, installed),
     erasurePhase(facts),
     next === undefined
-      ? done('catchUp', level.length === 1 ? `${level[0]?.about[0]} is up to date` : 'the logs match', level.at(-1))
+      ? !facts.view.hasClash &&
+        done(
+          'catchUp',
+          level.length === 1 ? `${who(level[0]?.about[0])} is up to date` : `${level.length} followers are up to date`,
+          level.at(-1),
+        )
       : phase(
           'catchUp',
-          back && !gone ? `${next.id}’s nextIndex is ${next.nextIndex}` : `${leader.id} checks ${next.id}’s log`,
+          back && !gone
+            ? `${who(next.id)}’s nextIndex is ${next.nextIndex}`
+            : `${who(leader.id)} checks ${who(next.id)}’s log`,
         ),
   ]
 }
@@ -99,7 +106,7 @@ export function changePhases(facts: Facts): PhaseDraft {
   const isAtOnce = config.configTakesEffect === 'append' && !next.outgoing[0] && changes[0]?.type === 'remove'
   const second = linesOf(lines, 'changeLogged')[1]
   return [
-    phase('change', `${change.about[0]} logs the change`, change),
+    phase('change', `${who(change.about[0])} logs the change`, change),
     isAtOnce &&
       phase('atOnce', `counts at once: ${majorityOf(next.voters.length)} of ${next.voters.length} needed`, change),
     second?.details.changes.length === 0 && phase('leaveJoint', 'joint phase ends', second),
@@ -116,6 +123,7 @@ function commitPhases({ leader, openChange, lines }: Facts): PhaseDraft {
 export function joinPhases(facts: Facts, leader: ServerView, join: NonNullable<Facts['join']>): PhaseDraft {
   const { lines, config } = facts
   const { id, willVote, isListed } = join
+  const name = join.ids[1] ? `${who(id)} ` : ''
   const logged = linesOf(lines, 'changeLogged').filter(({ about }) => about[1] === id)
   const [learner, voter] = (['learners', 'voters'] as const).map((set) =>
     logged.find(({ details }) => details.config[set].includes(id)),
@@ -123,10 +131,10 @@ export function joinPhases(facts: Facts, leader: ServerView, join: NonNullable<F
   const learnsFirst = !isListed && (config.catchUpFirst || !willVote)
   const level = linesOf(lines, 'caughtUp', 'installedSnapshot').find(({ about }) => about[0] === id)
   return [
-    done('learner', `${id} is a learner`, learner) ??
-      (learnsFirst && !leader.followers.some((one) => one.id === id) && phase('learner', `${id} asks to join`)),
-    (level ?? learnsFirst) && phase('catchUp', 'copies the log', level),
-    (voter ?? (willVote && !isListed)) && phase('voter', 'gets a vote', voter),
+    done('learner', `${who(id)} is a learner`, learner) ??
+      (learnsFirst && !leader.followers.some((one) => one.id === id) && phase('learner', `${who(id)} asks to join`)),
+    (level ?? learnsFirst) && phase('catchUp', `${name}copies the log`, level),
+    (voter ?? (willVote && !isListed)) && phase('voter', `${name}gets a vote`, voter),
     ...(isListed ? commitPhases(facts) : [phase('confirm', 'majority confirms'), phase('commit', 'commit')]),
   ]
 }

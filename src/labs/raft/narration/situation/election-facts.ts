@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { isVoter } from '../../protocol/membership/config-entry.ts'
 import { campaigns, dueAt } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
@@ -31,7 +32,7 @@ export function electionFacts(facts: ClusterFacts) {
     deposals: linesOf(lines, 'deposed'),
     /** The leader before this election, and why it is out, as a clause. */
     former,
-    absence: former && !electable.includes(former) && `${former.id} ${absenceOf(former)}`,
+    absence: former && !electable.includes(former) && `${who(former.id)} ${absenceOf(former)}`,
     /** A leader that has yet to hear of a higher term. */
     outdated,
     /** The refusals of the first candidate whose log is behind, one for each voter. */

@@ -1,4 +1,4 @@
-import { joinSentences, rulesOver } from '../../../../kit/index.ts'
+import { joinSentences, rulesOver, who } from '../../../../kit/index.ts'
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { logsText } from '../repair.ts'
@@ -36,7 +36,7 @@ export const ELECTION_RULES = [
     say: ({ electable, fault }, [from, to]) =>
       busy(
         joinSentences(
-          `${from} ${electable.some(({ id }) => id === to) ? 'hands' : 'tries to hand'} its leadership to ${to}.`,
+          `${who(from)} ${electable.some(({ id }) => id === to) ? 'hands' : 'tries to hand'} its leadership to ${who(to)}.`,
           fault,
         ),
         WHY.handover,
@@ -73,7 +73,11 @@ export const ELECTION_RULES = [
       second?.details.term === first.details.term &&
       second.at === first.at && [first.about[0], second.about[0]],
     say: ({ election }, [one, other]) =>
-      busy(`${one} and ${other} race for votes. Each server votes only once per term.`, ELECTION, election.waits),
+      busy(
+        `${who(one)} and ${who(other)} race for votes. Each server votes only once per term.`,
+        ELECTION,
+        election.waits,
+      ),
   }),
   rule({
     id: 'link-cut',
@@ -81,7 +85,7 @@ export const ELECTION_RULES = [
     when: deafVoter,
     say: ({ leader, election, context, detour, outage }, { id, source, due }) =>
       busy(
-        joinSentences(`${id} cannot hear ${source}, so it calls an election.`, !outage && detour),
+        joinSentences(`${who(id)} cannot hear ${who(source)}, so it calls an election.`, !outage && detour),
         WHY.timers,
         leader ? until(context, due) : election.waits,
       ),
@@ -96,7 +100,7 @@ export const ELECTION_RULES = [
     },
     say: ({ election, fault }, [by, old]) =>
       busy(
-        joinSentences(`${by} has called an election, and ${old} must yield to its higher term.`, fault),
+        joinSentences(`${who(by)} has called an election, and ${who(old)} must yield to its higher term.`, fault),
         WHY.terms,
         election.waits,
       ),
@@ -108,7 +112,7 @@ export const ELECTION_RULES = [
       const [logs = ''] = electable.flatMap(({ id: voter, decided }) =>
         decided?.type === 'vote' && decided.why === 'notUpToDate' ? `${logsText(voter, decided)}. ` : [],
       )
-      const text = `${id}’s log is behind, so it is refused by ${refusals.length} of the ${voters.length} voters.`
+      const text = `${who(id)}’s log is behind, so it is refused by ${refusals.length} of the ${voters.length} voters.`
       return busy(text, logs + WHY.upToDate, waits)
     },
   }),
@@ -120,7 +124,7 @@ export const ELECTION_RULES = [
       busy(
         election.former && outage?.away.includes(election.former.id)
           ? joinSentences(
-              [`${outage.clause}, with the leader ${election.former.id}.`, `The leader ${absence}.`],
+              [`${outage.clause}, with the leader ${who(election.former.id)}.`, `The leader ${absence}.`],
               'The others elect a new one.',
             )
           : `The leader ${absence}, so no heartbeats come. The others elect a new one.`,
@@ -132,7 +136,7 @@ export const ELECTION_RULES = [
     id: 'no-leader',
     when: ({ leader }) => leader === undefined,
     say: ({ election: { former, waits }, fault }) => {
-      const gone = former && former.status !== 'up' && `The leader ${former.id} is ${former.status}.`
+      const gone = former && former.status !== 'up' && `The leader ${who(former.id)} is ${former.status}.`
       return busy(joinSentences(gone, 'The servers need a new leader.', fault), ELECTION, waits)
     },
   }),

@@ -1,4 +1,4 @@
-import type { Inputs, Suggestion, SuggestionContext } from '../../../../kit/index.ts'
+import { type Inputs, type Suggestion, type SuggestionContext, who } from '../../../../kit/index.ts'
 import { completed } from '../../scripting/start/reigns.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
 import { votersIn } from '../../view-model/reach.ts'
@@ -47,7 +47,7 @@ function race(view: RaftView): Suggestion | false {
   if (first === undefined || last === undefined) return false
   return {
     label: 'Let two candidates race',
-    title: `${first.id} and ${last.id} time out at the same instant.`,
+    title: `${who(first.id)} and ${who(last.id)} time out at the same instant.`,
     commands: [first, last].map(({ id }) => ({ type: 'fire', process: id, timer: 'election' })),
   }
 }
@@ -62,7 +62,7 @@ function snapshot(view: RaftView, { world, inputs }: SuggestionContext): Suggest
     askAt(view, world, leader, { type: 'put', key: 'x', value: String(first + i) }).commands.slice(i === 0 ? 0 : -1)
   return {
     label: 'Catch up from a snapshot',
-    title: `${absent.id} is down while the others compact their logs. Then restart it.`,
+    title: `${who(absent.id)} is down while the others compact their logs. Then restart it.`,
     inputs: logPicture(inputs),
     commands: [
       { type: 'configure', config: { snapshotThreshold: 3, trailingEntries: 0 } },

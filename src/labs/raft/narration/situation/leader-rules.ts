@@ -1,4 +1,5 @@
 import {
+  asSentence,
   configures,
   crashOf,
   joinSentences,
@@ -8,25 +9,28 @@ import {
   plural,
   repairs,
   rulesOver,
+  verb,
+  who,
+  whoAll,
 } from '../../../../kit/index.ts'
 import { isCut } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, calm, named, sentence, stuck, WHY } from './words.ts'
+import { busy, calm, named, stuck, WHY } from './words.ts'
 
 type LeaderFacts = Facts & { leader: ServerView }
 
 const rule = rulesOver<LeaderFacts>()
 
-const leads = ({ id, term }: ServerView): string => `${id} leads term ${term}.`
+const leads = ({ id, term }: ServerView): string => `${who(id)} leads term ${term}.`
 
 function quorumText({ leader, isJoint, voters, majority }: LeaderFacts): string {
   if (isJoint) return 'The old and the new voters each need a majority.'
-  return `${leader.id} leads ${plural(voters.length, 'voter')}, and a majority is ${majority}.`
+  return `${who(leader.id)} leads ${plural(voters.length, 'voter')}, and a majority is ${majority}.`
 }
 
-const shutDown = ({ id }: ServerView) => crashOf(id, `Shut ${id} down`)
+const shutDown = ({ id }: ServerView) => crashOf(id, `Shut ${who(id)} down`)
 
 /** A leader is connected to a majority: its work, or else the outcome of the last action. */
 export const LEADER_RULES = [
@@ -34,23 +38,27 @@ export const LEADER_RULES = [
     id: 'join-stuck',
     claim: 'certain',
     when({ join, leader, world }) {
-      if (join === undefined || join.isListed || world.flights.some(({ from }) => from === join.id)) return false
+      if (join === undefined || join.isListed) return false
+      if (world.flights.some(({ from, to }) => from === join.id && to === leader.id && !isCut(world, from, to)))
+        return false
       const hasLog = leader.followers.some(({ id, matchIndex }) => id === join.id && matchIndex >= leader.commitIndex)
       return !hasLog && (obstacle(world, join.id, join.id) || isCut(world, join.id, leader.id)) && join.id
     },
     say({ leader, world }, id) {
-      const text = `${id} cannot finish joining while ${obstacle(world, id, id) ?? `it is cut off from ${leader.id}`}.`
+      const text = `${who(id)} cannot finish joining while ${obstacle(world, id, id) ?? `it is cut off from ${who(leader.id)}`}.`
       return stuck(text, WHY.learner, { about: [id], suggestions: repairs(world, [id]) })
     },
   }),
   rule({
     id: 'joins',
     claim: true,
-    when: ({ join, openChange }) => (!join?.isListed || openChange) && join,
-    say({ config }, { id, willVote }) {
+    when: ({ join }) => !join?.isDone && join,
+    say({ config }, { ids, willVote }) {
       const how =
-        willVote && config.catchUpFirst ? 'It copies the log before it gets a vote.' : 'A majority must store that.'
-      return busy(`${id} joins. ${how}`, `${WHY.change} ${WHY.learner}`, { about: [id] })
+        willVote && config.catchUpFirst
+          ? `${ids[1] ? 'Each' : 'It'} copies the log before it gets a vote.`
+          : 'A majority must store that.'
+      return busy(`${verb(ids, 'joins', 'join')}. ${how}`, `${WHY.change} ${WHY.learner}`, { about: ids })
     },
   }),
   rule({
@@ -59,8 +67,8 @@ export const LEADER_RULES = [
     when: ({ openChange, leader }) => openChange?.term === leader.term,
     say: ({ leaver, config, majority, voters }) =>
       leaver && config.configTakesEffect === 'append'
-        ? busy(`${leaver} leaves. That counts at once: a majority is ${majority} of ${voters.length}.`, WHY.atOnce)
-        : busy(`${leaver ? `${leaver} leaves` : 'The members change'}. A majority must store that.`, WHY.change),
+        ? busy(`${who(leaver)} leaves. That counts at once: a majority is ${majority} of ${voters.length}.`, WHY.atOnce)
+        : busy(`${leaver ? `${who(leaver)} leaves` : 'The members change'}. A majority must store that.`, WHY.change),
   }),
   rule({
     id: 'members-changed',
@@ -68,8 +76,8 @@ export const LEADER_RULES = [
       !openChange && (join ? join.isListed : change && (leader.configuration?.index ?? 0) >= change.details.index),
     say(facts) {
       const { join, leaver, outsiders } = facts
-      const joins = join && `${join.id} has joined${join.willVote ? '' : ' as a learner'}`
-      const text = `${joins ?? (leaver ? `${leaver} has left` : 'The change is committed')}. ${(join && facts.detour) ?? quorumText(facts)}`
+      const joins = join && `${verb(join.ids, 'has', 'have')} joined${join.willVote ? '' : ' as a learner'}`
+      const text = `${joins ?? (leaver ? `${who(leaver)} has left` : 'The change is committed')}. ${(join && facts.detour) ?? quorumText(facts)}`
       const suggestions = outsiders.filter(({ id }) => id === leaver).map(shutDown)
       return calm(text, leaver ? WHY.removed : WHY.change, { tone: join && 'good', suggestions })
     },
@@ -82,7 +90,7 @@ export const LEADER_RULES = [
       // One headline for the whole repair: it also names those that have caught up meanwhile.
       const helped = linesOf(lines, 'caughtUp', 'installedSnapshot').map(({ about }) => about[0])
       const about = followers.filter((one) => laggards.includes(one) || helped.includes(one.id)).map(({ id }) => id)
-      const text = `${leader.id} brings ${isRepair && about.length <= 2 ? listOf(about) : 'its followers'} up to date.`
+      const text = `${who(leader.id)} brings ${isRepair && about.length <= 2 ? listOf(whoAll(about)) : 'its followers'} up to date.`
       return busy(text, lastIndex < (leader.snapshot?.compactedTo ?? 0) ? WHY.snapshot : WHY.repair, { about })
     },
   }),
@@ -92,7 +100,10 @@ export const LEADER_RULES = [
     when: ({ leader, world }) =>
       !world.workload && leader.recent.findLast((one) => one.kind === 'write' && !one.committed),
     say: ({ leader }, { text }) =>
-      busy(`${leader.id} copies ${named(text)} to its followers, and commits it once a majority confirms.`, WHY.commit),
+      busy(
+        `${who(leader.id)} copies ${named(text)} to its followers, and commits it once a majority confirms.`,
+        WHY.commit,
+      ),
   }),
   rule({
     id: 'link-bypassed',
@@ -102,23 +113,24 @@ export const LEADER_RULES = [
       namesBySite(world, linkCut.about).length === 2 &&
       linkCut.about.every((id) => followers.some((one) => one.id === id)) &&
       linkCut,
-    say: ({ leader }, { clause }) => calm(sentence(`${clause}, but the leader ${leader.id} reaches both`), WHY.star),
+    say: ({ leader }, { clause }) =>
+      calm(asSentence(`${clause}, but the leader ${who(leader.id)} reaches both`), WHY.star),
   }),
   rule({
     id: 'candidate-lost',
     when: ({ election: { won, refusals, deposals }, isRepair, leader }) =>
       won && !(isRepair && deposals[0]) && refusals[0]?.about[1] !== leader.id && refusals[0]?.about[1],
     say: ({ leader }, id) =>
-      calm(`${id} was refused votes, because its log was behind. ${leads(leader)}`, WHY.upToDate),
+      calm(`${who(id)} was refused votes, because its log was behind. ${leads(leader)}`, WHY.upToDate),
   }),
   rule({
     id: 'leader-deposed',
     when: ({ election, context }) => context.last && election.deposals.at(-1),
     say({ leader, election, config, lines, fault }, { about: [old, by], seq }) {
       if (linesOf(lines, 'handsOver').some(({ about }) => about[1] === leader.id))
-        return calm(`${old} has handed over. ${leads(leader)}`, WHY.handover)
+        return calm(`${who(old)} has handed over. ${leads(leader)}`, WHY.handover)
       const hasWonSince = (election.won?.seq ?? 0) > seq
-      const text = `${old} saw ${by}’s higher term and stepped down. ${hasWonSince ? 'After a new election, ' : ''}${leads(leader)}`
+      const text = `${who(old)} saw ${who(by)}’s higher term and stepped down. ${hasWonSince ? 'After a new election, ' : ''}${leads(leader)}`
       const preVote = hasWonSince &&
         !config.preVote && { label: 'Switch pre-vote on', ...configures({ preVote: true }) }
       return calm(joinSentences(text, fault), preVote ? `${WHY.terms}\n${WHY.preVote}` : WHY.terms, {
@@ -132,9 +144,9 @@ export const LEADER_RULES = [
     say({ leader, context, followers, outage }, old) {
       const about = [leader.id, old.id]
       if (outage?.away.includes(old.id))
-        return calm(`${leads(leader)} ${old.id} still thinks that it leads.`, WHY.terms, { about })
+        return calm(`${leads(leader)} ${who(old.id)} still thinks that it leads.`, WHY.terms, { about })
       const isCutOff = context.faults.some(({ kind }) => kind === 'cut') && !followers.includes(old)
-      const text = `${old.id} ${isCutOff ? 'is cut off' : 'has not heard of it'}, and still thinks that it leads.`
+      const text = `${who(old.id)} ${isCutOff ? 'is cut off' : 'has not heard of it'}, and still thinks that it leads.`
       return calm(`${leads(leader)} ${text}`, WHY.terms, { about })
     },
   }),
@@ -146,7 +158,7 @@ export const LEADER_RULES = [
       const without = away.every((one) => outage?.away.includes(one))
         ? ''
         : ` without ${listOf(namesBySite(world, away), { max: 3 })}`
-      const text = `${id} leads term ${term}${without}: ${length - away.length} of ${length} are still a majority.`
+      const text = `${who(id)} leads term ${term}${without}: ${length - away.length} of ${length} are still a majority.`
       return calm(text, WHY.overlap, { about: [id, ...away] })
     },
   }),
@@ -159,9 +171,9 @@ export const LEADER_RULES = [
     say(facts, server) {
       const [{ id, status }, rest] = [server, quorumText(facts)]
       if (facts.leader.followers.some((one) => one.id === id))
-        return calm(`${id} is a learner, without a vote. ${rest}`, WHY.promotion)
-      if (status !== 'up') return calm(`${id} is down, and is no member. ${rest}`, WHY.change)
-      return calm(`${id} runs, but is no member. ${rest}`, WHY.removed, { suggestions: [shutDown(server)] })
+        return calm(`${who(id)} is a learner, without a vote. ${rest}`, WHY.promotion)
+      if (status !== 'up') return calm(`${who(id)} is down, and is no member. ${rest}`, WHY.change)
+      return calm(`${who(id)} runs, but is no member. ${rest}`, WHY.removed, { suggestions: [shutDown(server)] })
     },
   }),
   rule({
@@ -170,7 +182,7 @@ export const LEADER_RULES = [
     when: ({ away, voters }) => away.length === 0 && voters.length > 1,
     say({ leader, followers, isRepair, view, election, world }) {
       const agree = followers.every((one) => one.lastIndex === leader.lastIndex && one.lastTerm === leader.lastTerm)
-      const isRepaired = (isRepair || view.isGiven) && election.won === undefined && agree
+      const isRepaired = (isRepair || view.isGiven) && election.won === undefined && agree && !view.broken[0]
       const idle = isRepaired
         ? `All ${followers.length + 1} logs agree.`
         : 'Its heartbeats tell the others that it is alive.'
@@ -181,13 +193,13 @@ export const LEADER_RULES = [
   rule({
     id: 'leads',
     when: () => true,
-    say({ leader: { id, term }, stopped, join, loneFault, hasOtherFault }) {
+    say({ leader: { id, term }, stopped, loneFault, hasOtherFault }) {
       const ids = stopped.map((one) => one.id)
       // Under a further fault, “without” would suggest that the rest can commit.
-      const without = ids[0] && !hasOtherFault ? ` without ${listOf(ids, { max: 3 })}` : ''
+      const without = ids[0] && !hasOtherFault ? ` without ${listOf(whoAll(ids), { max: 3 })}` : ''
       const text = joinSentences(
-        `${id} leads term ${term}${without}.`,
-        join && `${join.id} has not finished joining.`,
+        `${who(id)} leads term ${term}${without}.`,
+
         loneFault,
       )
       return calm(text, WHY.timers, { about: [id] })

@@ -1,3 +1,4 @@
+import { latestConfig } from '../../view-model/reach.ts'
 import type { EntryView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf, operationOf } from '../facts.ts'
 import type { ClusterFacts } from './cluster-facts.ts'
@@ -51,22 +52,27 @@ function erasureOf({ lines, leader }: ClusterFacts, followed: string | undefined
   return { line, places, isOne, what: isOne ? named(first.text) : `${writes.size} writes` }
 }
 
-/** The server that is joining, or has joined since the last action. */
-function joinOf({ view, lines, voters }: ClusterFacts) {
-  const { promoting = [], config } = view.membership ?? {}
-  const asked = linesOf(lines, 'asksToJoin').at(-1)
-  const added = linesOf(lines, 'changeLogged').find(
-    ({ details }) => details.changes.length === 1 && details.changes[0]?.type === 'addVoter',
-  )
-  const id =
-    asked?.about[0] ??
-    added?.about[1] ??
-    promoting[0] ??
-    view.servers.find((one) => one.isJoining && !voters.includes(one.id))?.id
+/** The servers that are joining, or have joined since the last action. The phases follow `id`, the next to finish. */
+function joinOf({ view, lines, context, voters }: ClusterFacts) {
+  const config = latestConfig(view)
   // No server joins during a joint configuration.
-  if (id === undefined || config === undefined || config.outgoing.length > 0) return undefined
-  const willVote = asked?.details.as !== 'learner'
-  const isListed = config[willVote ? 'voters' : 'learners'].includes(id)
-  const isWanted = promoting.includes(id) || view.servers.some((one) => one.id === id && one.isJoining)
-  return isListed || isWanted ? { id, willVote, isListed } : undefined
+  if (config === undefined || config.outgoing.length > 0) return undefined
+  const [asks, commits] = [linesOf(context.events, 'asksToJoin'), linesOf(context.events, 'changeCommitted')]
+  const all = view.servers.flatMap(({ id, isJoining }) => {
+    const willVote = voters.includes(id) || asks.findLast(({ about }) => about[0] === id)?.details.as !== 'learner'
+    const set = willVote ? 'voters' : 'learners'
+    const isListed = config[set].includes(id)
+    const added = linesOf(context.events, 'changeLogged').findLast(
+      ({ about, details }) => about[1] === id && !details.changes[1],
+    )
+    const end = added && commits.find(({ seq, details }) => seq > added.seq && details.config[set].includes(id))
+    const isDone = isListed && Object.values(view.lastCommits).some((index) => index >= (added?.details.index ?? 0))
+    const isNews = isListed
+      ? (added && !isDone) || (end && lines.includes(end))
+      : isJoining || view.membership?.promoting.includes(id)
+    return isNews ? { id, willVote, isListed, isDone } : []
+  })
+  const open = all.filter(({ isDone }) => !isDone)
+  const next = open[0] ?? all.at(-1)
+  return next && { ...next, ids: all.map(({ id }) => id), open: open.map(({ id }) => id) }
 }

@@ -21,7 +21,7 @@ export function followedRequests(facts: ClusterFacts): RequestFacts[] {
   const isAtServer =
     electable.length > 0 && ['act', 'fire', 'crash', 'restart', 'pause', 'resume'].includes(last?.type ?? '')
   return requests
-    .map((request) => requestFacts(facts, request))
+    .map((request) => requestFacts(facts, request.ahead ?? request))
     .filter(({ isStranded }) => !(isStranded && isAtServer))
     .filter(
       ({ answeredAt = 0, isOpen, ended, committed, mode }) =>
@@ -66,8 +66,6 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
     wrong: context.answers.findLast((one) => one.operation === id && one.promise !== 'kept' && isWrong(one)),
     ended: linesOf(own, 'ended')[0],
     isErased: linesOf(lines, 'erased').some(({ details }) => details.writes.some(({ operation }) => operation === id)),
-    /** Its client is still busy with an earlier request. */
-    isQueued: isOpen && (client?.waiting ?? 0) > 0,
     asking: client?.asking ?? null,
     /** Its client is connected to no server that could answer. */
     isStranded: (mode === 'dirty' ? view.servers : heads).every((one) => obstacle(world, request.client, one.id)),

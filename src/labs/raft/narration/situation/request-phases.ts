@@ -1,4 +1,4 @@
-import { obstacle, type Phase, type PhaseDraft, phase } from '../../../../kit/index.ts'
+import { obstacle, type Phase, type PhaseDraft, phase, who } from '../../../../kit/index.ts'
 import { linesOf } from '../facts.ts'
 import { copiesText, done, electionPhases, erasurePhase, failed, tallyText } from './cluster-phases.ts'
 import type { Facts } from './facts.ts'
@@ -6,7 +6,7 @@ import type { RequestFacts } from './request-facts.ts'
 
 /** A request's way to its answer, with the change of leader and the erasure that it meets. */
 export function requestPhases(facts: Facts, request: RequestFacts): PhaseDraft {
-  const { mode, isQueued, name } = request
+  const { mode } = request
   const steps = mode === null || mode === 'log' ? logPhases : readPhases
   const election = electionPhases(facts).filter((one) => one !== false && one !== undefined)
   const present = election.find(({ state }) => state === 'coming')
@@ -14,8 +14,7 @@ export function requestPhases(facts: Facts, request: RequestFacts): PhaseDraft {
   const [loser] = facts.losers
   return [
     ...(mode === 'dirty' ? [] : election.filter(isShown)),
-    erasurePhase(facts) ?? (loser && phase('erase', `${loser.id} erases its copy`)),
-    isQueued && phase('queue', `${name}’s earlier request`),
+    erasurePhase(facts) ?? (loser && phase('erase', `${who(loser.id)} erases its copy`)),
     detourPhase(facts, request),
     ...(facts.world.workload === null ? steps(facts, request) : []),
     answerPhase(request),
@@ -25,7 +24,7 @@ export function requestPhases(facts: Facts, request: RequestFacts): PhaseDraft {
 
 /** Steady phases, however often the client tries again. `isTimed`: the client's timeout counts down beside them. */
 export function strandedPhases(facts: Facts, request: RequestFacts, isTimed: boolean): PhaseDraft {
-  const { logged, committed, isOpen, isQueued, name, cause } = request
+  const { logged, committed, isOpen, name, cause } = request
   const [first] = logged
   const holder = facts.view.servers.find(({ role, term }) => role === 'leader' && term === first?.details.term)
   const tally = first && holder && !committed && copiesText(holder, first.details.index)
@@ -34,7 +33,7 @@ export function strandedPhases(facts: Facts, request: RequestFacts, isTimed: boo
     phase('ask', `${name} asks`, cause),
     firstCopyPhase(facts, request),
     done('commit', 'commit', committed),
-    isOpen && phase('stranded', isQueued ? `${name}’s earlier request` : wait),
+    isOpen && phase('stranded', wait),
     answerPhase(request),
   ]
 }
@@ -42,20 +41,20 @@ export function strandedPhases(facts: Facts, request: RequestFacts, isTimed: boo
 function firstCopyPhase({ view }: Facts, { logged: [first] }: RequestFacts): Phase | undefined {
   const server = view.servers.find(({ id }) => id === first?.about[0])
   const isLost = server?.status === 'down' && server.lastIndex < (first?.details.index ?? 0)
-  return done('log', `${server?.id} logs it${isLost ? ' (copy lost)' : ''}`, first)
+  return done('log', `${who(server?.id)} logs it${isLost ? ' (copy lost)' : ''}`, first)
 }
 
 /** The first server was the wrong one. */
 function detourPhase({ world, leader, election }: Facts, request: RequestFacts): Phase | false | undefined {
-  const { own, logged, asking, client, isOpen, isQueued, name } = request
+  const { own, logged, asking, client, isOpen, name } = request
   const [first] = linesOf(own, 'retried', 'redirected')
   if (leader === undefined || election.won || (logged[0]?.seq ?? Infinity) < (first?.seq ?? Infinity)) return undefined
   if (first?.details.type === 'redirected')
-    return phase('redirect', `${first.about[1]} points to ${first.about[2]}`, first)
-  const isBlocked = isOpen && !isQueued && asking !== null && obstacle(world, client, asking) !== null
+    return phase('redirect', `${who(first.about[1])} points to ${who(first.about[2])}`, first)
+  const isBlocked = isOpen && asking !== null && obstacle(world, client, asking) !== null
   return (
-    failed('retry', `no result from ${first?.about[1]}`, first) ??
-    (isBlocked && phase('retry', `${name} waits for ${asking}`))
+    failed('retry', `no result from ${who(first?.about[1])}`, first) ??
+    (isBlocked && phase('retry', `${name} waits for ${who(asking)}`))
   )
 }
 
@@ -63,14 +62,16 @@ function logPhases(facts: Facts, request: RequestFacts): PhaseDraft {
   const { leader, config } = facts
   const { logged, committed, entry, isOpen, isCommitted, maySurvive, name, asking } = request
   const again = logged.slice(1).find(({ seq }) => seq < (committed?.seq ?? Infinity))
-  const past = [firstCopyPhase(facts, request), done('relog', `${name} retries at ${again?.about[0]}`, again)]
+  const past = [firstCopyPhase(facts, request), done('relog', `${name} retries at ${who(again?.about[0])}`, again)]
   if (isCommitted || !(isOpen || maySurvive))
     return [...past, done('confirm', 'majority confirms', committed), done('commit', 'commit', committed)]
   const ask =
-    leader && asking && asking !== leader.id ? `${name} asks ${asking}` : `${leader?.id ?? 'the leader'} logs it`
+    leader && asking && asking !== leader.id
+      ? `${name} asks ${who(asking)}`
+      : `${who(leader?.id ?? 'the leader')} logs it`
   // Copies of an entry from an earlier term do not count (Figure 8).
   const isInherited = maySurvive && (entry?.term ?? 0) !== leader?.term && !config.mistakes.commitEarlierTerms
-  const own = leader ? `${leader.id} commits own entry first` : 'leader’s own entry first'
+  const own = leader ? `${who(leader.id)} commits own entry first` : 'leader’s own entry first'
   return [
     ...past,
     !maySurvive && (logged[0] ? leader && phase(again ? 'resend' : 'relog', `${name} retries`) : phase('log', ask)),
@@ -91,14 +92,20 @@ function readPhases({ leader }: Facts, { own, mode, askedMode, asking, isOpen }:
   const head = (held ?? gave ?? served)?.about[0] ?? leader?.id ?? 'the leader'
   const isAtFollower = asked !== undefined || (mode === 'followerRead' && asking !== leader?.id)
   const reader = served?.about[0] ?? (mode === 'dirty' || isAtFollower ? asking : head)
-  const serve = step('serve', `${reader} reads its data`, served)
+  const serve = step('serve', `${who(reader)} reads its data`, served)
   if (mode === 'dirty') return [serve]
-  const ask = isAtFollower && step('askIndex', `${asked?.about[0] ?? asking} asks ${asked?.about[1] ?? head}`, asked)
+  const ask =
+    isAtFollower && step('askIndex', `${who(asked?.about[0] ?? asking)} asks ${who(asked?.about[1] ?? head)}`, asked)
   const checked = gave ?? served
-  if (held === undefined && mode === 'lease') return [ask, step('lease', `${head} checks its lease`, checked), serve]
+  if (held === undefined && mode === 'lease')
+    return [ask, step('lease', `${who(head)} checks its lease`, checked), serve]
   if (held === undefined && checked) return [ask, serve]
   const tally = !checked && held && leader?.confirmedBy && tallyText(`${leader.confirmedBy} confirmed`, leader)
-  const hold = step('hold', askedMode === 'lease' ? `no lease: ${head} asks` : `${head} asks if it leads`, held)
+  const hold = step(
+    'hold',
+    askedMode === 'lease' ? `no lease: ${who(head)} asks` : `${who(head)} asks if it leads`,
+    held,
+  )
   return [ask, hold, step('confirm', tally || 'majority says yes', checked), serve]
 }
 

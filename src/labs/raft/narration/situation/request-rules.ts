@@ -1,10 +1,21 @@
-import { crashOf, type Headline, joinSentences, listOf, obstacle, repairs, rulesOver } from '../../../../kit/index.ts'
+import {
+  asSentence,
+  crashOf,
+  type Headline,
+  joinSentences,
+  listOf,
+  obstacle,
+  repairs,
+  rulesOver,
+  who,
+  whoAll,
+} from '../../../../kit/index.ts'
 import { dueAt, hasLed } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { READS } from '../labels.ts'
 import type { Facts } from './facts.ts'
 import type { RequestFacts } from './request-facts.ts'
-import { busy, calm, sentence, until, WHY } from './words.ts'
+import { busy, calm, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -23,22 +34,25 @@ function outcome(
   why: string,
   more: Partial<Headline>,
 ) {
-  const won = leader && election.won && !more.about?.includes(leader.id) && `${leader.id} leads term ${leader.term}.`
+  const won =
+    leader && election.won && !more.about?.includes(leader.id) && `${who(leader.id)} leads term ${leader.term}.`
   const news = leader === undefined ? 'The servers need a new leader.' : won
   return calm(joinSentences(text, news || (world.cuts.length > 0 && earlier?.fate)), why, more)
 }
 
 /** How a write came to be committed, if that took more than the usual steps. */
-function detourText({ election }: Facts, request: RequestFacts): string | undefined {
+function detourText({ election, world }: Facts, request: RequestFacts): string | undefined {
   const { name, what, command, entry, logged, committed, isErased, isOpen, answer, own } = request
   const [by] = committed?.about ?? []
+  if (isOpen && request.isStranded && by && world.cuts[0])
+    return `${who(by)} has committed ${name}’s ${what}, but ${name} is cut off and still waits.`
   if (command.type === 'cas' || command.type === 'delete') return undefined
   if (isErased && logged.length > 1) return `The first copy was erased, but ${name} retried: ${what} is committed.`
   if (!isOpen && answer === undefined) return `${name} got no answer, but ${what} is committed after all.`
   if ((entry?.term ?? logged.at(-1)?.details.term ?? Infinity) < (committed?.details.term ?? 0))
-    return `${name}’s ${what} is committed: it survived in the log of the new leader ${by}.`
+    return `${name}’s ${what} is committed: it survived in the log of the new leader ${who(by)}.`
   const isRetried = election.won?.about[0] === by && by !== undefined && linesOf(own, 'retried', 'redirected')[0]
-  return isRetried ? `${name} retried at the new leader ${by}, and ${what} is committed.` : undefined
+  return isRetried ? `${name} retried at the new leader ${who(by)}, and ${what} is committed.` : undefined
 }
 
 /** Follows a commit whose reply is lost or late. */
@@ -65,7 +79,7 @@ export const REQUEST_RULES = [
     say({ request }, { what, isOne, places, line }) {
       const [is, it] = isOne ? ['is', 'it'] : ['are', 'them']
       const text = [
-        `${what} ${is} erased at ${listOf(places, { max: 3 })}: ${line.about[1]} won term ${line.details.term} without ${it}.`,
+        `${what} ${is} erased at ${listOf(whoAll(places), { max: 3 })}: ${who(line.about[1])} won term ${line.details.term} without ${it}.`,
         `${what} ${is} erased.`,
       ]
       const more = { about: places }
@@ -86,15 +100,16 @@ export const REQUEST_RULES = [
       !election.won &&
       (erasure ? losers : laggards).length > 0 &&
       followers.find(({ id, role }) => role === 'leader' || election.deposals[0]?.about[0] === id),
-    say: ({ leader }, { id }) => busy(`${id} is back, and must follow ${leader?.id}.`, `${WHY.terms}\n${WHY.repair}`),
+    say: ({ leader }, { id }) =>
+      busy(`${who(id)} is back, and must follow ${who(leader?.id)}.`, `${WHY.terms}\n${WHY.repair}`),
   }),
   rule({
     id: 'read-answered',
     when: ({ request }) => request?.mode && request.answer && { ...request, ...request.answer },
     say(facts, { fate, from, served, via = from }) {
-      const server = hasLed(facts.view, from, served.term) ? `the leader ${from}` : from
-      const source = via === from ? `${from} answered.` : `The answer came from ${server}, not from ${via}.`
-      return outcome(facts, [joinSentences(fate, [source, `${from} answered.`]), ...fate], READS[served.mode][1], {
+      const server = hasLed(facts.view, from, served.term) ? `the leader ${who(from)}` : who(from)
+      const source = via === from ? `${who(from)} answered.` : `The answer came from ${server}, not from ${who(via)}.`
+      return outcome(facts, [joinSentences(fate, [source, `${who(from)} answered.`]), ...fate], READS[served.mode][1], {
         tone: 'good',
         about: [from],
       })
@@ -159,7 +174,7 @@ export const REQUEST_RULES = [
             ? `asks for a ${what}`
             : `writes ${what}`
       const mayCrash = context.last?.type === 'invoke' && electable.length > majority
-      const more = { ...waits, suggestions: [mayCrash && leader && crashOf(leader.id, `Crash ${leader.id} now`)] }
+      const more = { ...waits, suggestions: [mayCrash && leader && crashOf(leader.id, `Crash ${who(leader.id)} now`)] }
       return busy(`${name} ${deed}. The leader commits it once a majority confirms.`, why(WHY.commit), more)
     },
   }),
@@ -173,8 +188,8 @@ export const REQUEST_RULES = [
       return calm(
         joinSentences(
           fate,
-          blocked ? sentence(blocked) : fault,
-          isLeftBehind && `The leader ${leader.id} does not have it.`,
+          blocked ? asSentence(blocked) : fault,
+          isLeftBehind && `The leader ${who(leader.id)} does not have it.`,
         ),
         mode === null ? WHY.unknown : WHY.retry,
         { tone: 'allowed' },

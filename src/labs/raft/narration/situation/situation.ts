@@ -1,17 +1,11 @@
-import {
-  chooseHeadline,
-  repairs,
-  type Situate,
-  type Suggestion,
-  whatHappened,
-  withSiteNews,
-} from '../../../../kit/index.ts'
+import { chooseHeadline, repairs, type Situate, type Suggestion, whatHappened } from '../../../../kit/index.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { ELECTION_RULES } from './election-rules.ts'
 import { experiments } from './experiments.ts'
 import { type Facts, factsOf } from './facts.ts'
 import { LEADER_RULES } from './leader-rules.ts'
+import { withNews } from './news.ts'
 import { phasesOf } from './phases.ts'
 import { REQUEST_RULES } from './request-rules.ts'
 import { STUCK_RULES } from './stuck-rules.ts'
@@ -44,7 +38,7 @@ export const situate: Situate<RaftView> = (view, context) => {
   const suggestions = [...own, ...usual, ...repairs(context.world), ...experiments(view, context)]
   return {
     isRoutine: state === 'calm' && context.world.workload !== null,
-    ...withSiteNews(headline, context),
+    ...withNews(headline, facts),
     state,
     phases: state === 'calm' && context.last === undefined && !view.isGiven ? [] : phases,
     suggestions: suggestions.filter((one) => one && !restartsOutsider(one, cluster)),

@@ -1,4 +1,4 @@
-import { configures, crashOf, joinSentences, repairs, rulesOver } from '../../../../kit/index.ts'
+import { configures, crashOf, joinSentences, repairs, rulesOver, who } from '../../../../kit/index.ts'
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { roundTripText } from '../round-trip.ts'
@@ -36,14 +36,15 @@ export const STUCK_RULES = [
     claim: 'certain',
     when: (facts) =>
       (hasNoMajority(facts) || hasOnlyOutsider(facts)) && facts.voters.length - facts.stopped.length < facts.majority,
-    say({ voters, stopped, majority, request, world, view }) {
+    say({ voters, stopped, majority, request, world, view, context }) {
       const [up, about] = [voters.length - stopped.length, stopped.map(({ id }) => id)]
       const verb = stopped.every(({ status }) => status === 'down') ? ['is up', 'are up'] : ['runs', 'run']
       const noun = voters.length === view.servers.length ? 'servers' : 'voters'
       const few = `Only ${up} of ${voters.length} ${noun} ${verb[Number(up !== 1)]}, and Raft needs ${majority}.`
       // Confirmations from before the fault may still commit a request.
       const text = joinSentences(request?.fate, up === 0 ? 'No voter is running.' : few, !request && 'Nothing commits.')
-      return stuck(text, `${WHY.majority} ${WHY.disks}`, { about, suggestions: repairs(world, about) })
+      const intact = about.filter((id) => !context.wiped?.empty.includes(id))
+      return stuck(text, `${WHY.majority} ${WHY.disks}`, { about, suggestions: repairs(world, intact) })
     },
   }),
   rule({
@@ -75,7 +76,7 @@ export const STUCK_RULES = [
       electable.every((one) => one !== former && !isLonely(one, view, world) && !isCut(world, former.id, one.id)) &&
       former.id,
     say({ context, world, request }, id) {
-      const deaf = `${id} cannot hear a majority`
+      const deaf = `${who(id)} cannot hear a majority`
       const text = request
         ? joinSentences(request.fate, `${deaf}.`)
         : `${deaf}, but its heartbeats keep the others from electing.`
@@ -93,8 +94,8 @@ export const STUCK_RULES = [
       return isNews(facts, line) && line?.about[1]
     },
     say: (_, id) =>
-      repeats(`${id} has left, but does not know it. Its elections disturb the others.`, WHY.removed, {
-        suggestions: [crashOf(id, `Shut ${id} down`)],
+      repeats(`${who(id)} has left, but does not know it. Its elections disturb the others.`, WHY.removed, {
+        suggestions: [crashOf(id, `Shut ${who(id)} down`)],
       }),
   }),
   rule({

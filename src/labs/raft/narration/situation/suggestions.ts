@@ -8,6 +8,7 @@ import {
   type Situation,
   type Suggestion,
   type SuggestionContext,
+  who,
 } from '../../../../kit/index.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import type { Operation, Outcome } from '../../protocol/operations.ts'
@@ -41,7 +42,7 @@ export function nextSteps(view: RaftView, context: SuggestionContext, leader: Se
           )[0]
         }`,
       ),
-    ...(isBehind && away.status === 'up' ? staleRead(view, context, away, away.id) : []),
+    ...(isBehind && away.status === 'up' ? staleRead(view, context, away, who(away.id)) : []),
     ...repairs(world),
     { control: 'crash', label: 'Crash the leader too' },
   ]

@@ -1,4 +1,4 @@
-import { capitalize, type Headline, type Micros, type SuggestionContext } from '../../../../kit/index.ts'
+import type { Headline, Micros, SuggestionContext } from '../../../../kit/index.ts'
 import { entryText } from '../labels.ts'
 
 const LONGEST_ENTRY = 24
@@ -22,13 +22,12 @@ export function named(command: string): string {
   return text.length > LONGEST_ENTRY ? `${text.slice(0, LONGEST_ENTRY - 1)}…` : text
 }
 
-/** A clause as a sentence. An id such as `n1` keeps its small letter. */
-export const sentence = (clause: string): string => `${clause.replace(/^[a-z](?!\d).*/, capitalize)}.`
-
 /** The answers to *Why?*. They state Raft's rules, which hold under any fault. */
 export const WHY = {
   majority: 'Electing a leader and committing a write each take a majority of the voters, connected both ways.',
   disks: 'A crashed server restarts with whatever is on its disk.',
+  loss: 'Raft relies on every disk. Servers that lack a committed entry can elect a leader without it if they are a majority.',
+  clash: 'Raft compares only indexes and terms, and never expects committed entries to differ.',
   deaf: 'A leader commits nothing without replies. Check-quorum makes such a leader step down.',
   terms: 'A server that hears of a higher term adopts it, and a leader then steps down.',
   preVote: 'With pre-vote, a server first asks whether it could win, and only then raises its term.',

@@ -1,6 +1,5 @@
 import { expect, it } from 'vitest'
 import { ms } from '../../../../base/units.ts'
-import { spell } from '../../narration/names.ts'
 import { followedBy } from '../../view-model/reach.ts'
 import { bubbleOf } from '../../view/sandbox/bubble.ts'
 import { noteOf } from '../../view/stage/notes.ts'
@@ -148,7 +147,7 @@ it('does not give a request the answer to an earlier one', async () => {
   const { look, play, strip } = await sandbox()
   play('write', 10)
   play('write', 10)
-  expect(strip()).toMatch(/^▶ Ada’s earlier request/)
+  expect(look().situation.text).toMatch(/^Ada writes x = 1/)
   for (let i = 0; i < 50 && look().view.clients[0]?.waiting === 1; i++) play({}, 10)
   expect(strip()).toMatch(/^▶ n1 logs it/)
   play({}, 300)
@@ -180,10 +179,4 @@ it('drops a leader’s tally once its entry is settled', async () => {
   expect(note()?.isPast).toBe(true)
   play(cut('n1'), 100)
   expect(note()?.isPast).toBe(true)
-})
-
-it('calls clients by their names on the stage', () => {
-  expect(spell('Client c1 asks: x = c2. n1 answers client c3, and c4 waits for c4#2')).toBe(
-    'Ada asks: x = c2. n1 answers Cleo, and Ben waits for c4#2',
-  )
 })

@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { hueColor, Label, Tag } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -45,7 +46,7 @@ function State(
   props: Pick<ServerView, 'term' | 'votedFor' | 'recent'> & { width: number; height: number; isDisk?: boolean },
 ) {
   const { term, votedFor, recent, width, height, isDisk } = props
-  const votes = votedFor === null ? ['no vote'] : [`voted for ${votedFor}`, `vote ${votedFor}`]
+  const votes = votedFor === null ? ['no vote'] : [`voted for ${who(votedFor)}`, `vote ${who(votedFor)}`]
   const [size, y, pitch] = [Math.min(19, height * 0.21, width * 0.1), height * 0.17, Math.min(78, width / 2 - 4)]
   return (
     <>

@@ -1,4 +1,4 @@
-import { type Micros, MS, type WorldView } from '../../../../kit/index.ts'
+import { type Micros, MS, type WorldView, who } from '../../../../kit/index.ts'
 import { Label, Tag, useShows } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { Sizes } from '../stage/layout.ts'
@@ -13,7 +13,7 @@ export function Race({ view: { servers }, world, sizes }: { view: RaftView; worl
   const candidates = [...new Map(requests.map(({ from, sentAt }) => [from, sentAt]))].slice(0, 2)
   const fit = { size: sizes.font + 2, width: sizes.step - 12 }
   return candidates.map(([candidate, sentAt], row) => (
-    <Strip key={candidate} title={`${candidate}’s request`} {...{ row, servers, sizes }}>
+    <Strip key={candidate} title={`${who(candidate)}’s request`} {...{ row, servers, sizes }}>
       {({ id, role }, height) => {
         const cell = (words: string[], time: Micros, color: string, isFirst = false) => (
           <>
@@ -32,7 +32,7 @@ export function Race({ view: { servers }, world, sizes }: { view: RaftView; worl
         const arrival = requests.find(({ from, to }) => from === candidate && to === id)?.arrivesAt
         if (arrival === undefined || role !== 'follower') return null
         const delay = ms(arrival - sentAt)
-        if (!showsArrivals) return cell([`delay to ${id}`, 'delay'], arrival - sentAt, 'var(--ink)')
+        if (!showsArrivals) return cell([`delay to ${who(id)}`, 'delay'], arrival - sentAt, 'var(--ink)')
         const isFirst = requests.every(({ to, arrivesAt }) => to !== id || arrivesAt >= arrival)
         return cell(
           [`+ ${delay}: ${isFirst ? 'first' : 'second'}`, `+ ${delay}`],

@@ -105,7 +105,7 @@ function Check({ view: { servers, clients }, sizes: { first, step, font }, box }
         )
       })}
       <Label
-        text={[`${id} asks “Do I still lead?” ${verdict}`, `Does ${id} lead? ${verdict}`, verdict]}
+        text={[`${who(id)} asks “Do I still lead?” ${verdict}`, `Does ${who(id)} lead? ${verdict}`, verdict]}
         {...{ x: box.x + box.width / 2, y: box.y + box.height * 0.72, width: box.width - 12 }}
         size={font + 4}
         weight={700}

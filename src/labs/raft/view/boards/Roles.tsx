@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { Arrow, bent, type Box, Card, hueColor, Label, Tag } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns } from '../../view-model/reach.ts'
@@ -58,7 +59,7 @@ export function Roles({ servers, box, font }: { servers: readonly ServerView[]; 
           {servers.filter(has).map(({ id, hue }, i, all) => (
             <Tag
               key={id}
-              text={id}
+              text={who(id)}
               color={hueColor(hue)}
               x={width / 2 + ((i % perLine) - (Math.min(perLine, all.length) - 1) / 2) * 36}
               y={30 + ((Math.floor(i / perLine) + 0.5) * (height - 34)) / lines}

@@ -1,4 +1,4 @@
-import type { WorldView } from '../../../../kit/index.ts'
+import { type WorldView, who } from '../../../../kit/index.ts'
 import { hueColor, hueSoft, Label, Tag, useShows } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { reachedBy } from '../../view-model/reach.ts'
@@ -83,7 +83,7 @@ function Band(
       />
       {places.map(({ id, x }) =>
         voters.includes(id) ? (
-          <Tag key={id} text={id} size={r} hollow={!reached.includes(id)} {...{ x, y, color }} />
+          <Tag key={id} text={who(id)} size={r} hollow={!reached.includes(id)} {...{ x, y, color }} />
         ) : (
           noteOn(id) && (
             <Label key={id} text={noteOn(id) ?? []} {...{ x, y }} size={font} width={step} className="note" />

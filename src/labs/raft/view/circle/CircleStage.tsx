@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { type Flying, plural, sidesOf, type WorldView } from '../../../../kit/index.ts'
+import { type Flying, plural, sidesOf, type WorldView, who } from '../../../../kit/index.ts'
 import {
   Card,
   Label,
@@ -29,6 +29,7 @@ import { noteOf } from '../stage/notes.ts'
 import { Options, settingsOf } from '../stage/Options.tsx'
 import { PictureSwitch } from '../stage/PictureSwitch.tsx'
 import { unusualRules } from '../stage/rules.ts'
+import { tag } from '../stage/tags.ts'
 import { type CircleLayout, layOutCircle } from './layout.ts'
 import { Record } from './Record.tsx'
 import { RepairPair } from './RepairPair.tsx'
@@ -67,7 +68,7 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
             isFree
             bare={false}
             at={playing ? null : at}
-            remarkOf={(server) => (isFast ? null : remarkOf(server, view, world))}
+            tagOf={(server) => (isFast ? null : tagOf(server, view, world))}
           />
           <People {...{ view, world, layout, isFast }} isStaged={false} isScripted={guide === 'script'} />
           <Label
@@ -140,13 +141,13 @@ function messageOf(flight: Flying, view: RaftView, world: WorldView, layout: Cir
 }
 
 /** A follower's erased writes, the leader that it cannot hear, or its part in a repair. */
-function remarkOf(server: ServerView, view: RaftView, world: WorldView) {
+function tagOf(server: ServerView, view: RaftView, world: WorldView) {
   const { id, role, erased, leaderId } = server
   const names = erased.length > 0 && noteOf(server, view, world, 1)?.head
-  if (names) return { text: [...names.map((name) => `${name} erased`), 'erased'], color: 'var(--bad)' }
+  if (names) return tag('loss', [...names.map((name) => `${name} erased`), 'erased'])
   const isDeaf = role === 'follower' && leaderId !== null && isCut(world, leaderId, id)
   return isDeaf
-    ? { text: [`cannot hear ${leaderId}`, `misses ${leaderId}`, ''], color: 'var(--warn)' }
+    ? tag('subject', [`cannot hear ${who(leaderId)}`, `misses ${who(leaderId)}`, ''])
     : repairWords(server, view)
 }
 
@@ -159,12 +160,12 @@ function repairWords(server: ServerView, view: RaftView) {
       found === null
         ? [`has no entry ${index}`, `lacks ${index}`]
         : [`has term ${found} at ${index}`, `t${found} at ${index}`]
-    return { text: [...text, ''], color: 'var(--bad)' }
+    return tag('subject', [...text, ''], 'var(--bad)')
   }
   const count = remark.lost?.length
   return count === undefined
-    ? { text: ['✓ accepted', '✓'], color: 'var(--ok)' }
-    : { text: [`erased ${plural(count, 'entry', 'entries')}`, `${count} erased`, 'erased'], color: 'var(--bad)' }
+    ? tag('subject', ['✓ accepted', '✓'], 'var(--ok)')
+    : tag('loss', [`erased ${plural(count, 'entry', 'entries')}`, `${count} erased`, 'erased'])
 }
 
 const TABS = [

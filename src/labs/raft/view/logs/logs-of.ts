@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import type { Log } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
@@ -15,7 +16,7 @@ export function logsOf({ servers }: RaftView): Log[] {
     return {
       id,
       isFaded: status === 'down',
-      snapshot: { to, text: ['snapshot', '…'], label: `${id} holds entries 1 to ${to} as a snapshot` },
+      snapshot: { to, text: ['snapshot', '…'], label: `${who(id)} holds entries 1 to ${to} as a snapshot` },
       lines: [
         { after: lastApplied, label: `applied up to entry ${lastApplied}`, width: 1 },
         { after: commitIndex, label: `commit index ${commitIndex}`, width: 2.5 },
@@ -30,7 +31,7 @@ export function logsOf({ servers }: RaftView): Log[] {
             place: index,
             text: entryText(text),
             tag: `term ${term}`,
-            label: `${id}, entry ${index}: ${plainText(text)}, term ${term}, ${state}, ${synced ? '' : 'not yet '}on disk`,
+            label: `${who(id)}, entry ${index}: ${plainText(text)}, term ${term}, ${state}, ${synced ? '' : 'not yet '}on disk`,
             hue,
             committed: committed || isKept,
             isOnDisk: synced,

@@ -1,4 +1,4 @@
-import { type Micros, ms, type WorldView } from '../../../../kit/index.ts'
+import { type Micros, ms, type WorldView, who } from '../../../../kit/index.ts'
 import { hueColor, TimeLanes } from '../../../../ui/index.ts'
 import { dueAt } from '../../view-model/reach.ts'
 import type { NetworkLayout } from './layout.ts'
@@ -19,7 +19,7 @@ export function Heartbeats(props: { id: string; world: WorldView; layout: Networ
     { id: 'timer', name: 'Timer left', spans: [{ from: at, to: due, color: 'var(--warn)' }] },
   ]
   return (
-    <Meter layout={layout} title={`The next ${AHEAD / ms(1)} ms at ${id}`}>
+    <Meter layout={layout} title={`The next ${AHEAD / ms(1)} ms at ${who(id)}`}>
       {(box) => (
         <TimeLanes
           {...{ box, lanes }}

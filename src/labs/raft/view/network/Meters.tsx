@@ -141,7 +141,7 @@ export function Timeout({ view: { servers, network, settings }, layout }: { view
     spans: [{ from: 0, to: time, color, text: rounded(time), spills: true }],
   }))
   return (
-    <Meter layout={layout} title={`${servers.at(-1)?.id}’s longest timeout, and its round trip`}>
+    <Meter layout={layout} title={`${who(servers.at(-1)?.id)}’s longest timeout, and its round trip`}>
       {(box) => <TimeLanes {...{ box, lanes }} domain={[0, longest]} ticks={null} />}
     </Meter>
   )

@@ -13,7 +13,6 @@ import {
   type Room,
   Scene,
   Server,
-  shownName,
   StagePart,
   type Standing,
   useShows,
@@ -107,7 +106,7 @@ function lookOf(flight: Flying, { servers }: RaftView, layout: NetworkLayout, ha
   const { type, from, to, payload } = flight
   const sender = servers.find(({ id }) => id === from)
   if (hasIntruder && type === 'RequestVote' && sender !== undefined && !campaigns(sender))
-    return { text: `“I am ${from}. Vote!”`, color: 'var(--bad)', route: layout.route?.('', to) ?? undefined }
+    return { text: `“I am ${who(from)}. Vote!”`, color: 'var(--bad)', route: layout.route?.('', to) ?? undefined }
   const hollow = isReply(flight)
   const facts = factsOf(flight)
   if (facts?.type === 'stored') return { icon: TICK }
@@ -188,7 +187,7 @@ function Host({ server, view, world, layout }: Props & { server: ServerView }) {
         {...{ size, status, face }}
         color={hueColor(hue)}
         text={held ?? id}
-        {...(shownName(id) !== id && { id })}
+        {...(who(id) !== id && { id })}
         crowned={isLeader}
         filled={isLeader}
       />
@@ -196,7 +195,7 @@ function Host({ server, view, world, layout }: Props & { server: ServerView }) {
         <Person x={Math.min(size * 0.72, pitch * 0.36)} y={size / 2} size={size} who={administrator} facing="left" />
       )}
       <Label
-        text={held === undefined ? [words, administrator || condition] : [`${id}, ${words}`, id]}
+        text={held === undefined ? [words, administrator || condition] : [`${who(id)}, ${words}`, id]}
         y={size / 2 + font}
         size={font}
         width={pitch + 8}

@@ -8,7 +8,6 @@ import {
   hueInk,
   hueSoft,
   Label,
-  labelled,
   Mark,
   memoByValue,
   Presence,
@@ -61,6 +60,9 @@ export function Entries({ server, view, box, columns, isFast }: Props & { view: 
                 width={cellWidth(columns)}
                 height={box.height}
               />
+              {view.hasClash && entry.index === view.fork && (
+                <rect className="raft-clash" {...frameOf(cellWidth(columns), box.height)} />
+              )}
             </Place>
           ))}
       </Presence>
@@ -90,7 +92,7 @@ const Entry = memoByValue(function Entry(
   const { server, index, term, kind, hue, committed, isShaded, hasSerial, client, serial, width, height } = props
   const ask = useContext(AskWhy)
   const text = plainText(props.text)
-  const label = `${server}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`
+  const label = `${who(server)}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`
   const isBelow = kind !== 'given' && height >= 34 && width >= (kind === 'noop' ? 48 : 38)
   const isBeside = kind !== 'given' && !isBelow && width >= 54
   const isSpelled = isBelow ? width >= 56 : width >= SPELLED + (isBeside ? 40 : 0)
@@ -115,7 +117,7 @@ const Entry = memoByValue(function Entry(
       data={{ 'data-entry': `${server}:${index}`, 'data-term': term, 'data-committed': committed }}
       onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
     >
-      <title>{labelled(label)}</title>
+      <title>{label}</title>
       <rect
         className="raft-cell"
         {...frameOf(width, height)}
@@ -146,7 +148,7 @@ function Snapshot({ server: { id, snapshot }, box, columns }: Props) {
   const [data, end] = [valuesText(snapshot.values), `${snapshot.index}, term ${snapshot.term}`]
   return (
     <g data-snapshot={id} transform={`translate(${right - width / 2} ${box.y + box.height / 2})`}>
-      <title>{labelled(`${id}’s snapshot: ${data || 'no data'}, to index ${end}`)}</title>
+      <title>{`${who(id)}’s snapshot: ${data || 'no data'}, to index ${end}`}</title>
       <rect {...frameOf(span, box.height)} x={width / 2 - span} fill="none" stroke="var(--line-strong)" />
       <rect className="raft-snapshot" {...frameOf(width, box.height)} />
       <Label

@@ -1,4 +1,5 @@
 import { Arrow, Tag } from '../../../../ui/index.ts'
+import { holds } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { type Columns, isInView, xOf } from './columns.ts'
 import type { RowsLayout } from './layout.ts'
@@ -10,9 +11,10 @@ export function Matching({ view, layout, columns }: { view: RaftView; layout: Ro
   if (!upper || !lower || !a || !b) return null
   const y = (a.y + a.height + b.y) / 2
   const size = Math.min(22, b.y - a.y - a.height - 14, columns.step * 0.3)
-  const pairs = upper.recent.flatMap(({ index, term }) => {
+  const pairs = upper.recent.flatMap((entry) => {
+    const { index } = entry
     const other = lower.recent.find((one) => one.index === index)
-    return other && isInView(columns, index) ? { x: xOf(columns, index), isEqual: other.term === term } : []
+    return other && isInView(columns, index) ? { x: xOf(columns, index), isEqual: holds(lower, entry) } : []
   })
   const lastEqual = pairs.findLastIndex(({ isEqual }) => isEqual)
   // Logs may differ after their last equal pair.

@@ -1,4 +1,4 @@
-import { type Box, Label, labelled, memoByValue, Tag, textWidth } from '../../../../ui/index.ts'
+import { type Box, Label, memoByValue, Tag, textWidth } from '../../../../ui/index.ts'
 import { frameOf } from './Entries.tsx'
 import { LINE } from './layout.ts'
 import type { Remark } from './remarks.ts'
@@ -49,7 +49,7 @@ function Lost({ remark, box, font }: Props) {
   const look = { color: 'var(--bad)', weight: 680 }
   return (
     <g className="raft-deleted" transform={`translate(${box.x} ${box.y + box.height / 2})`}>
-      <title>{labelled(short)}</title>
+      <title>{short}</title>
       <Label {...look} text="Erased" anchor="start" size={font + 2} />
       {lost.map(({ index, words }, i) => (
         <g key={index} data-deleted={index} transform={`translate(${INDENT + (i + 0.5) * pitch} 0)`}>

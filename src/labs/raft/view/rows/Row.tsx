@@ -1,4 +1,4 @@
-import type { WorldView } from '../../../../kit/index.ts'
+import { type WorldView, who } from '../../../../kit/index.ts'
 import {
   type Box,
   hueColor,
@@ -113,7 +113,7 @@ export function Robot({ server, view, world, layout }: Pick<RowProps, 'server' |
         {...{ id, face, status }}
         size={layout.robot}
         color={hueColor(hue)}
-        text={layout.rows.get(id)?.id ? '' : id}
+        text={layout.rows.get(id)?.id ? '' : who(id)}
         crowned={leads}
         filled={leads}
       />
@@ -160,7 +160,12 @@ function Overlap({ server, view, box }: Pick<RowProps, 'server' | 'view'> & { bo
         <Tag {...place} x={box.x + box.width * 0.25} text={`stored entry ${entry.index}`} color={hueColor(entry.hue)} />
       )}
       {server.term === leader.term && server.votedFor === leader.id && (
-        <Tag {...place} x={box.x + box.width * 0.75} text={`voted for ${leader.id}`} color={hueColor(leader.hue)} />
+        <Tag
+          {...place}
+          x={box.x + box.width * 0.75}
+          text={`voted for ${who(leader.id)}`}
+          color={hueColor(leader.hue)}
+        />
       )}
     </>
   )

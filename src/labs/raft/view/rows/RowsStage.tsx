@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { useCallback, useState } from 'react'
-import { who, type WorldView } from '../../../../kit/index.ts'
+import { who, type WorldView, whoAll } from '../../../../kit/index.ts'
 import {
   type Box,
   hueColor,
@@ -197,7 +197,7 @@ function Reigns({ view: { reigns }, box }: { view: RaftView; box: Box }) {
       {reigns.map(({ term, hue, leaders }, i) => (
         <Tag
           key={term}
-          text={[`term ${term}: ${leaders.join()}`, `t${term}: ${leaders.join()}`]}
+          text={[`term ${term}: ${whoAll(leaders).join()}`, `t${term}: ${whoAll(leaders).join()}`]}
           x={box.x + (i + 0.5) * pitch}
           y={box.y + box.height / 2}
           size={16}

@@ -1,4 +1,4 @@
-import type { Flying, WorldView } from '../../../../kit/index.ts'
+import { type Flying, type WorldView, who } from '../../../../kit/index.ts'
 import { bent, type Box, hueColor, type Look, type Route } from '../../../../ui/index.ts'
 import { factsOf, isReply, type MessageFacts } from '../../view-model/message-facts.ts'
 import { isCut } from '../../view-model/reach.ts'
@@ -59,7 +59,7 @@ export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout:
           index === 0
             ? 'from 1'
             : isShort
-              ? `${sender.id} → ${receiver.id}: ${flight.payload}`
+              ? `${who(sender.id)} → ${who(receiver.id)}: ${flight.payload}`
               : `term ${prevLogTerm} at index ${index}?`,
         color: hueColor(hue),
         route: along(index + Number(isShort)),
@@ -72,7 +72,7 @@ export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout:
       const known = receiver.followers.find(({ id }) => id === sender.id)?.matchIndex ?? Infinity
       return facts.index > known
         ? {
-            text: `${sender.id} → ${receiver.id}: yes, up to ${facts.index}`,
+            text: `${who(sender.id)} → ${who(receiver.id)}: yes, up to ${facts.index}`,
             hollow,
             color: 'var(--ok)',
             route: along(facts.index),

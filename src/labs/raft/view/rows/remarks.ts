@@ -46,7 +46,7 @@ export const REMARKS = {
     ),
   winners({ lastTerm, lastIndex }, { servers }) {
     const voters = servers.filter((one) => (lastTerm - one.lastTerm || lastIndex - one.lastIndex) >= 0)
-    const votes = `${plural(voters.length, 'vote')}: ${voters.map(({ id }) => id).join(', ')}`
+    const votes = `${plural(voters.length, 'vote')}: ${voters.map(({ id }) => who(id)).join(', ')}`
     const canWin = 2 * voters.length > servers.length
     const head = canWin ? '✓ Can win' : '✕ Cannot win'
     return (canWin ? good : toned('var(--dim)'))([head, votes], `${head}, ${votes}`)
@@ -61,12 +61,12 @@ export const REMARKS = {
         : facts.type === 'stored'
           ? `“yes, up to ${facts.index}”, term ${facts.term}`
           : `snapshot to index ${facts.index}`
-    return waiting([`Delayed message from ${flight.from}`, load], `Delayed: ${load}`)
+    return waiting([`Delayed message from ${who(flight.from)}`, load], `Delayed: ${load}`)
   },
   disks({ disk, term, votedFor, lastIndex, status }) {
-    const kept = `term ${disk.term}, ${disk.votedFor === null ? 'no vote' : `vote ${disk.votedFor}`}, ${plural(disk.lastIndex, 'entry', 'entries')}`
+    const kept = `term ${disk.term}, ${disk.votedFor === null ? 'no vote' : `vote ${who(disk.votedFor)}`}, ${plural(disk.lastIndex, 'entry', 'entries')}`
     const open = [
-      ...(votedFor !== null && (votedFor !== disk.votedFor || term !== disk.term) ? [`vote for ${votedFor}`] : []),
+      ...(votedFor !== null && (votedFor !== disk.votedFor || term !== disk.term) ? [`vote for ${who(votedFor)}`] : []),
       ...(lastIndex > disk.lastIndex ? [entriesText(disk.lastIndex + 1, lastIndex)] : []),
     ].join(', ')
     return open === '' || status === 'down'
@@ -116,7 +116,7 @@ function ofLeader(server: ServerView, hasNext: boolean): Remark | null {
     decided?.type === 'steppedBack' &&
     followers.some(({ id, mode }) => id === decided.follower && mode === 'probe')
   )
-    return plain([`Steps back for ${decided.follower}`, `nextIndex ${decided.from} → ${decided.to}`])
+    return plain([`Steps back for ${who(decided.follower)}`, `nextIndex ${decided.from} → ${decided.to}`])
   const hasJustWon =
     wonWith > 1 && decided?.type !== 'steppedBack' && followers.every(({ matchIndex }) => matchIndex === 0)
   return hasJustWon ? good(['✓ Wins the election']) : null
@@ -153,7 +153,7 @@ function ofIncoming(server: ServerView, world: WorldView, hasCommit: boolean): R
   if (message.type === 'snapshot')
     return plain(
       [
-        `InstallSnapshot from ${message.leader}`,
+        `InstallSnapshot from ${who(message.leader)}`,
         `lastIncludedIndex ${message.index}`,
         `lastIncludedTerm ${message.term}`,
       ],
@@ -162,13 +162,13 @@ function ofIncoming(server: ServerView, world: WorldView, hasCommit: boolean): R
   const { leader, term, prevLogIndex: index, prevLogTerm, leaderCommit } = message
   const check = `prevLogIndex ${index}, prevLogTerm ${prevLogTerm}`
   const load = hasCommit ? `${loadOf(message)}, leaderCommit ${leaderCommit}` : `carries ${loadOf(message)}`
-  return toned('var(--accent)')([`AppendEntries from ${leader}, term ${term}`, check, load], check)
+  return toned('var(--accent)')([`AppendEntries from ${who(leader)}, term ${term}`, check, load], check)
 }
 
 function ofCut({ id, status }: ServerView, { leader }: RaftView, world: WorldView): Remark | null {
   if (leader === null || status === 'down') return null
-  if (isCut(world, leader, id)) return toned('var(--dim)')([`Cannot hear ${leader}`])
-  return isCut(world, id, leader) ? toned('var(--dim)')([`Cannot answer ${leader}`]) : null
+  if (isCut(world, leader, id)) return toned('var(--dim)')([`Cannot hear ${who(leader)}`])
+  return isCut(world, id, leader) ? toned('var(--dim)')([`Cannot answer ${who(leader)}`]) : null
 }
 
 function ofDecision(server: ServerView, decided: DecidedView): Remark | null {
@@ -176,7 +176,7 @@ function ofDecision(server: ServerView, decided: DecidedView): Remark | null {
     case 'vote':
       return ofVote(server, decided)
     case 'oldTerm':
-      return bad([`✕ Refused ${decided.leader}`, `its term ${decided.term} < my term ${server.term}`])
+      return bad([`✕ Refused ${who(decided.leader)}`, `its term ${decided.term} < my term ${server.term}`])
     case 'mismatch': {
       const { prevLogIndex: index, prevLogTerm, found } = decided
       return bad(
@@ -242,11 +242,11 @@ function ofVote({ votedFor, term }: ServerView, decided: Extract<DecidedView, { 
       : `its last term ${lastLogTerm} ${sign(lastLogTerm, lastTerm)} my ${lastTerm}`
   const reasons = {
     notUpToDate: logs,
-    alreadyVoted: `I have voted for ${votedFor}`,
+    alreadyVoted: `I have voted for ${who(votedFor)}`,
     oldTerm: `I am in term ${term} already`,
     leaderCurrent: 'I hear a leader',
   }
   return why === null
-    ? good([`✓ Yes to ${candidateId}`, logs], `✓ Yes: ${logs}`)
-    : bad([`✕ No to ${candidateId}`, reasons[why]], `✕ No: ${reasons[why]}`)
+    ? good([`✓ Yes to ${who(candidateId)}`, logs], `✓ Yes: ${logs}`)
+    : bad([`✕ No to ${who(candidateId)}`, reasons[why]], `✕ No: ${reasons[why]}`)
 }

@@ -1,6 +1,16 @@
 import { memo } from 'react'
-import type { WorldView } from '../../../../kit/index.ts'
-import { type Box, Label, LogCell, Marks, memoByValue, onDemand, useInputs, useShows } from '../../../../ui/index.ts'
+import { type WorldView, who } from '../../../../kit/index.ts'
+import {
+  type Box,
+  Label,
+  LogCell,
+  Marks,
+  memoByValue,
+  onDemand,
+  useInputs,
+  useRemarks,
+  useShows,
+} from '../../../../ui/index.ts'
 import { entryText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { hasCommand, looksCommitted } from '../describe.ts'
@@ -42,17 +52,37 @@ export const Columns = memo(function Columns(props: Props) {
   const hasTerms = useShows('entry-terms', !parts.isStaged || view.servers.some(({ term }) => term > 1))
   const left = sizes.first - grid.paper / 2
   const [pier] = sizes.piers
+  const [first, second] = rows
+  const torn = first && second && second.from - first.index > 1 ? second : undefined
+  const all = (showsNotes && !showsCopies && !isFast && !isOpen ? view.servers : []).flatMap((server) => {
+    const note = noteOf(server, view, world, (torn ?? first)?.from ?? 1)
+    return note && (parts.isStaged || !note.isPast) ? { isCallout: true, beside: server.id, ...note } : []
+  })
+  const chosen = useRemarks(all)
+  const namesVotes = useShows('votes', false)
+  // A lesson may compare the notes of several servers.
+  const notes = parts.isStaged ? all.filter(({ rank, votes }) => !(namesVotes && votes && rank === 'detail')) : chosen
   return (
     <g className="raft-logs">
       {pier && <Key {...{ pier, bands, hasTerms, hidden, isOpen }} />}
       {left > 16 && <Indexes x={left - (left > 30 ? 9 : 3)} y={bands.logs.y} rows={rows} />}
       <Marks label="Log entries" ids={ids}>
         {view.servers.map((server) => (
-          <g key={server.id} className="raft-column" style={{ translate: `${spots.get(server.id)?.x}px` }}>
+          <g
+            key={server.id}
+            className="raft-column"
+            data-about={server.id}
+            style={{ translate: `${spots.get(server.id)?.x}px` }}
+          >
+            <Sheet
+              top={sizes.floor + sizes.shelf}
+              {...{ bands, grid }}
+              tear={torn?.y}
+              hasEarlier={(first?.from ?? 1) > 1}
+            />
             <Log
-              {...props}
-              {...{ server, rows, grid, hasTerms }}
-              hasNote={showsNotes && !showsCopies && !isFast && !isOpen}
+              {...{ view, layout, server, rows, grid, hasTerms }}
+              note={notes.find(({ beside }) => beside === server.id)}
             />
           </g>
         ))}
@@ -70,27 +100,21 @@ interface LogProps {
   hasTerms: boolean
 }
 
-function Log(props: Props & LogProps & { rows: readonly LogRow[]; hasNote: boolean }) {
-  const { view, world, server, rows, grid, hasTerms } = props
-  const { sizes, bands, parts } = props.layout
-  const namesVotes = useShows('votes', !parts.isStaged)
-  const [first, second] = rows
-  const torn = first && second && second.from - first.index > 1 ? second : undefined
-  const note = props.hasNote ? noteOf(server, view, world, (torn ?? first)?.from ?? 1) : null
+function Log({
+  layout,
+  rows,
+  note,
+  ...log
+}: LogProps & { layout: SandboxLayout; rows: LogRow[]; note: Note | undefined }) {
   return (
-    <>
-      <Sheet top={sizes.floor + sizes.shelf} {...{ bands, grid }} tear={torn?.y} hasEarlier={(first?.from ?? 1) > 1} />
-      <g transform={`translate(0 ${bands.logs.y})`}>
-        {rows.map((row) => (
-          <g key={row.index} transform={`translate(0 ${row.y + row.height / 2})`}>
-            <Cell isStaged={parts.isStaged} {...{ row, server, view, grid, hasTerms }} />
-          </g>
-        ))}
-        {note !== null && (parts.isStaged || !note.isPast) && !(namesVotes && note.isBallot) && (
-          <Footnote note={withEntry(note)} y={topOf(note, server, rows, grid)} grid={grid} />
-        )}
-      </g>
-    </>
+    <g transform={`translate(0 ${layout.bands.logs.y})`}>
+      {rows.map((row) => (
+        <g key={row.index} transform={`translate(0 ${row.y + row.height / 2})`}>
+          <Cell isStaged={layout.parts.isStaged} row={row} {...log} />
+        </g>
+      ))}
+      {note && <Footnote note={withEntry(note)} y={topOf(note, log.server, rows, log.grid)} grid={log.grid} />}
+    </g>
   )
 }
 
@@ -144,7 +168,7 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   const committed = looksCommitted(entry, server, view)
   const text = entryText(entry.text)
   const isTagged = hasTerms && grid.cell.width >= 76 && hasCommand(kind)
-  const isClash = committed && view.servers.some(({ recent }) => recent.some((one) => isOther(one, entry)))
+  const isClash = view.hasClash && index === view.fork
   if (hasLines && kind === 'noop' && !isClash)
     return (
       <TermLine server={id} since={entries[0]?.term ?? term} {...{ index, term, hue, committed, width, hasTerms }} />
@@ -164,14 +188,14 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
         hasTick={props.isStaged}
         isHeading={props.isStaged && kind === 'noop'}
         tag={isTagged ? `t${term}` : undefined}
-        label={`${id}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`}
+        label={`${who(id)}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`}
         why={{ type: 'item', process: id, name: String(index) }}
         data={{ 'data-entry': `${id}:${index}`, 'data-term': term }}
         {...{ hue, committed, width, height }}
       />
       {isClash && (
         <rect className="raft-clash" x={-width / 2} y={-height / 2} rx={8} {...{ width, height }}>
-          <title>{`Index ${index} is committed with different entries`}</title>
+          <title>{`The logs differ at index ${index}`}</title>
         </rect>
       )}
     </>
@@ -179,12 +203,9 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
 }
 
 function Compacted({ id, index, ...size }: Grid['cell'] & { id: string; index: number }) {
-  const label = `${id}, entry ${index}: in its snapshot`
+  const label = `${who(id)}, entry ${index}: in its snapshot`
   return <LogCell id={label} text={['snapshot', 'snap']} label={label} hue={0} committed {...size} />
 }
-
-const isOther = (one: EntryView, { index, term, text }: EntryView): boolean =>
-  one.committed && one.index === index && (one.term !== term || one.text !== text)
 
 const Indexes = memoByValue(function Indexes(props: { rows: LogRow[]; x: number; y: number }) {
   const { rows, x, y } = props

@@ -1,14 +1,5 @@
-import {
-  Label,
-  labelled,
-  Mark,
-  Marks,
-  memoByValue,
-  onDemand,
-  setInputs,
-  shownName,
-  useInputs,
-} from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { Label, Mark, Marks, memoByValue, onDemand, setInputs, useInputs } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { valuesText } from '../describe.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
@@ -76,23 +67,17 @@ interface CardProps extends DataWords {
 
 const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width, isOpen }: CardProps) {
   const label = `${said ?? 'lost with its memory'}${lag === null ? '' : `, ${lag}`}`
-  const action = isOpen ? `Back to the log of ${id}` : `Show all data of ${id}`
+  const action = isOpen ? `Back to the log of ${who(id)}` : `Show all data of ${who(id)}`
   const box = { ...band, x: -width / 2, width, rx: 11 }
   const middle = band.y + band.height / 2
-  const [first = [], second] = all
-  const isLow = band.height < 36
-  const lines = isOpen
-    ? []
-    : isLow && second
-      ? [[...first.map((one) => `${one} ${lag ? second.at(-1) : '▴'}`), ...(lag ? second : first)]]
-      : all
-  const empty = said === null ? ['memory lost', 'down'] : ['no data yet', 'empty', '–']
+  const [lines, isLow] = [isOpen ? [] : all, band.height < 40]
+  const empty = said === null ? ['memory lost', 'down'] : ['empty', '–']
   return (
     <>
       <g
         className="raft-data"
         role="img"
-        aria-label={labelled(`${shownName(id)}’s data: ${label}`)}
+        aria-label={`${who(id)}’s data: ${label}`}
         data-stage-part="applied"
         data-data={id}
         data-lag={lag ?? undefined}
@@ -112,10 +97,10 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
           <Label
             key={text[0]}
             text={text}
-            size={i > 0 || isLow ? 14 : lines.length > 1 ? 16 : 18}
+            size={isLow && lines[1] ? 13 : i > 0 || isLow ? 14 : lines.length > 1 ? 16 : 18}
             className={i > 0 && lag === null ? 'note' : undefined}
             color={i > 0 && lag !== null ? 'var(--warn)' : undefined}
-            y={middle + (i - (lines.length - 1) / 2) * 19}
+            y={middle + (i - (lines.length - 1) / 2) * (isLow ? 14.5 : 19)}
             width={width - 6}
             weight={i > 0 && lag === null ? 400 : 680}
           />
@@ -127,7 +112,7 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
         label={action}
         onPress={() => setInputs({ record: isOpen ? 'logs' : 'data' })}
       >
-        <title>{labelled(action)}</title>
+        <title>{action}</title>
         <rect {...box} fill="transparent" />
       </Mark>
     </>

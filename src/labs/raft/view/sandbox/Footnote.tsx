@@ -6,17 +6,17 @@ import type { Grid } from './grid.ts'
 export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note: Note; y: number; grid: Grid }) {
   const { paper, font, foot } = grid
   const size = font > 14 ? font + 2 : font
-  const isLow = foot < 2 * font
+  const [isLow, isErased] = [foot < 2 * font, note.rank === 'loss']
   const head = y + 1 + size * 0.85
-  const color = note.isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
+  const color = isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
   const [first, second] = [note.head, note.line].map((wordings) => wordings[1] ?? wordings[0])
-  const oneLine = note.isErased
+  const oneLine = isErased
     ? [`${note.head[0]} erased`, `${note.head.at(-1)} erased`, 'erased', `✗${note.head.at(-1)}`, '']
     : [`${first}${note.votes ? ',' : ''} ${second}`, ...note.head.slice(1)]
   return (
-    <g className={note.isErased && 'raft-dropped'} style={{ color }}>
+    <g className={isErased ? 'raft-dropped' : undefined} style={{ color }}>
       <Label
-        className={note.isErased && !isLow ? 'raft-struck' : undefined}
+        className={isErased && !isLow ? 'raft-struck' : undefined}
         text={isLow ? oneLine : note.head}
         y={head}
         size={size}

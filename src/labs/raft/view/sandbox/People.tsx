@@ -4,7 +4,6 @@ import {
   Client,
   fitLine,
   Label,
-  labelled,
   memoByValue,
   Person,
   Portrait,
@@ -85,8 +84,8 @@ interface RegularProps {
 
 /** Explains the line from a client to its server beyond a cut. */
 const awayWords = (server: ProcessId): Words => ({
-  title: `I am with ${server}`,
-  short: [`With ${server}`],
+  title: `I am with ${who(server)}`,
+  short: [`With ${who(server)}`],
   text: 'on its side of the cut',
   brief: ['on its side', 'its side'],
   mood: 'calm',
@@ -126,7 +125,7 @@ const Regular = memoByValue(function Regular({ id, end, words: own, guest, asks,
         </>
       )}
       {words !== null && (
-        <g role="img" aria-label={labelled(`${who(guest ?? id)}: ${title}. ${text ?? ''}`)}>
+        <g role="img" aria-label={`${who(guest ?? id)}: ${title}. ${text ?? ''}`}>
           <Bubble
             {...bubble}
             {...(isDrawn && { to: { ...bubble.to, x: behind } })}
@@ -159,7 +158,7 @@ const Brief = memoByValue(function Brief({
     <g className="raft-client" data-speaker={id} data-verdict={words?.verdict}>
       <Portrait who={name} {...{ x, y }} r={13} />
       <Label
-        text={words ? [...full, `${name}: ${words.title}`, words.title, ...words.short] : `${name} asks ${asks}`}
+        text={words ? [...full, `${name}: ${words.title}`, words.title, ...words.short] : `${name} asks ${who(asks)}`}
         x={x + (end === 0 ? 19 : -19)}
         y={y}
         anchor={end === 0 ? 'start' : 'end'}

@@ -1,6 +1,7 @@
 import { useCallback } from 'react'
 import { bySides } from '../../../../kit/index.ts'
 import { type LabProps, NextPaint, onDemand, type Room, Scene, StageControls, StagePart } from '../../../../ui/index.ts'
+import { votersIn } from '../../view-model/reach.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
@@ -38,10 +39,9 @@ export function SandboxStage(props: Props) {
   const isTold = useIsTold(props)
   // A lesson may be about servers that disagree on who is a member.
   const outside = parts.isStaged ? [] : outsidersOf(view)
-  const order = bySides(
-    view.servers.map(({ id }) => id),
-    world,
-  )
+  const ids = view.servers.map(({ id }) => id)
+  // In free play, servers without a vote stand after the voters.
+  const order = bySides([...new Set([...(parts.isStaged ? [] : votersIn(view)), ...ids])], world)
   /** The view with its servers from left to right. */
   const row = { ...view, servers: view.servers.toSorted((a, b) => order.indexOf(a.id) - order.indexOf(b.id)) }
   return (

@@ -1,19 +1,20 @@
 import { formatDuration, type Micros, MS, type ProcessId, type WorldView } from '../../../../kit/index.ts'
-import { hueColor, labelled, type Point, useMarkedFaults, useShows } from '../../../../ui/index.ts'
-import { voteOf, votersOf } from '../../view-model/ballots.ts'
+import { type Point, useMarkedFaults, useRemarks, useShows } from '../../../../ui/index.ts'
+import { votersOf } from '../../view-model/ballots.ts'
 import { dueAt, isLonely } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { describeServer } from '../describe.ts'
+import { describeServer, standingOf } from '../describe.ts'
 import { markOf, RaftMark } from '../stage/RaftMark.tsx'
 import type { RaftLayout } from '../stage/layout.ts'
+import { stateTags, type Tag, voteTag } from '../stage/tags.ts'
 
 interface Props {
   view: RaftView
   world: WorldView
   layout: RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }
   isFree: boolean
-  /** A remark that comes before a vote. */
-  remarkOf?(server: ServerView): { text: readonly string[]; color: string } | null
+  /** The picture's own tag for a server. */
+  tagOf?(server: ServerView): Tag | null
   picture: string
   outside: readonly ProcessId[]
   bare: boolean
@@ -24,16 +25,25 @@ interface Props {
 const OUTSIDE = ['not a member', 'outside', 'out']
 const REMOVED = ['removed', 'out']
 
-export function Servers({ view, world, layout, isFree, remarkOf, picture, outside, bare, at }: Props) {
+export function Servers({ view, world, layout, isFree, tagOf, picture, outside, bare, at }: Props) {
   const { sizes } = layout
   const namesVotes = useShows('votes', isFree)
   const isAboutTerms = picture === 'timers' || picture === 'roles' || view.servers.some(({ term }) => term > 1)
   const showsTerm = useShows('terms', isFree || (!bare && isAboutTerms))
   const [showsData, showsNotes, showsBallots] = [useShows('data', false), useShows('notes'), useShows('ballots', false)]
   const showsCountdowns = useShows('countdowns')
-  const faults = useMarkedFaults()?.faults
+  const faults = useMarkedFaults()?.faults ?? []
+  const tags = useRemarks(
+    view.servers.flatMap((server) =>
+      [
+        ...(isFree ? stateTags(server, view, faults) : []),
+        tagOf?.(server),
+        namesVotes && voteTag(server, view, world, picture === 'circle'),
+      ].flatMap((one) => (one ? { ...one, beside: server.id } : [])),
+    ),
+  )
   return view.servers.map((server) => {
-    const mark = faults?.find(({ about }) => about.includes(server.id))?.mark
+    const own = tags.filter(({ beside }) => beside === server.id)
     const lonely = isLonely(server, view, world)
     const hasTimer = showsCountdowns && (isFree || sizes.below === 0 || (lonely && picture !== 'timers'))
     return (
@@ -45,29 +55,17 @@ export function Servers({ view, world, layout, isFree, remarkOf, picture, outsid
         isRetired={outside.includes(server.id) && server.status === 'down'}
         label={describeServer(view, world, server.id) + (isFree ? timerText(server, world, at) : '')}
         leads={server.id === view.leader}
-        timeout={hasTimer ? view.settings.electionTimeoutMax : null}
+        timeout={hasTimer && standingOf(server) !== 'learner' ? view.settings.electionTimeoutMax : null}
         held={showsData ? (server.store.at(-1) ?? ['–']) : null}
         showsVotes={sizes.below > 0 && !showsBallots && !(picture === 'logs' && showsNotes)}
         rings={!isFree}
         voters={namesVotes ? votersOf(server, view, world) : null}
-        remark={
-          remarkOf?.(server) ??
-          (namesVotes ? voteRemark(server, picture === 'circle') : null) ??
-          (mark && isFree ? { text: [...mark, ''], color: 'var(--warn)' } : null)
-        }
+        tags={own}
+        hasHeal={layout.isRow && world.cuts.length > 0}
         wordsAt={layout.wordsAt?.(server.id)}
       />
     )
   })
-}
-
-function voteRemark(server: ServerView, lasts: boolean) {
-  const vote = voteOf(server, lasts)
-  if (vote === null) return null
-  const name = vote === server.id ? 'itself' : vote
-  // An own name alone would seem to be the voter's.
-  const least = labelled(vote) === vote ? vote : 'voted'
-  return { text: [`voted for ${name}`, `voted ${vote}`, `for ${vote}`, least], color: hueColor(server.hue) }
 }
 
 /** The time that is left is given only while the run stands still. */

@@ -1,4 +1,4 @@
-import { type JudgedAnswer, obstacle, type WorldView } from '../../../../kit/index.ts'
+import { type JudgedAnswer, obstacle, type WorldView, who } from '../../../../kit/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import { hasLed, hasMajority } from '../../view-model/reach.ts'
 import { firstAskedBy } from '../../view-model/requests.ts'
@@ -28,12 +28,12 @@ export function bubbleOf(
     const isPassedOn =
       last !== null &&
       last.from !== home &&
-      words.text?.includes(last.from) === true &&
+      words.text?.includes(who(last.from)) === true &&
       hasLed(view, last.from, last.term)
     return isOutdated
       ? null
       : isPassedOn
-        ? { ...words, text: `from the leader ${last.from}`, brief: `from ${last.from}` }
+        ? { ...words, text: `from the leader ${who(last.from)}`, brief: `from ${who(last.from)}` }
         : words
   }
   if (answer.verdict !== 'unknown') return words
@@ -53,11 +53,14 @@ function openWords(client: ClientView, asked: ServerView, first: ServerView, vie
   const { id, role, leaderId } = asked
   const status = (): [string, string] => {
     if (first !== asked && (isSilent(first) || (first.role === 'leader' && isStuck)))
-      return [`${first.id} is silent, trying ${id}`, `trying ${id}`]
-    if (isSilent(asked)) return [`no answer from ${id}`, `${id} is silent`]
+      return [`${who(first.id)} is silent, trying ${who(id)}`, `trying ${who(id)}`]
+    if (isSilent(asked)) return [`no answer from ${who(id)}`, `${who(id)} is silent`]
     if (role !== 'leader' && leaderId === null && view.settings.readMode !== 'dirty')
-      return [`${id} knows no leader`, 'no leader']
-    return [role === 'leader' && first !== asked ? `passed on to ${id}` : `waiting for ${id}`, `asks ${id}`]
+      return [`${who(id)} knows no leader`, 'no leader']
+    return [
+      role === 'leader' && first !== asked ? `passed on to ${who(id)}` : `waiting for ${who(id)}`,
+      `asks ${who(id)}`,
+    ]
   }
   const [text, brief] = status()
   return {

@@ -22,7 +22,7 @@ export function gridOf(
   lastIndex: number,
   hasNotes = true,
 ): Grid {
-  const foot = hasNotes ? font * (logs.height >= 140 && font > 13 ? 3.2 : font > 13 ? 1.95 : 1.6) : 8
+  const foot = hasNotes ? font * (logs.height >= 140 && font > 13 ? 3.2 : font > 13 ? 1.95 : 1.4) : 8
   const fitting = Math.floor((logs.height - foot) / (font > 14 ? 36 : font > 13 || logs.height > 130 ? 25.5 : 20))
   const most = clamp(fitting, 1, parts.isStaged ? clamp(lastIndex, 4, 7) : 7)
   const rowStep = Math.min(parts.isStaged ? 48 : 40, (logs.height - foot) / most)

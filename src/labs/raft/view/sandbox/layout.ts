@@ -88,7 +88,7 @@ export function layOutSandbox(room: Room, ids: readonly ProcessId[], parts: Part
 function scissorsPlace({ narrow, height }: Room, step: number, { isStaged, banners }: Parts) {
   const isTight = step < 102
   if (isTight && isStaged && !banners) return 'aboveServers'
-  if (narrow && height < 480 && step >= 66 + roomForNames(13)) return 'betweenServers'
+  if (narrow && height < 480 && step >= (banners && height < 440 ? 52 : 66) + roomForNames(13)) return 'betweenServers'
   if (isTight) return 'inOwnRow'
   return step < 130 ? 'onShelfEdge' : 'onShelf'
 }
@@ -113,7 +113,7 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   const banner = { y: corners || 10, height: isShort ? clamp(room - LOW + 30, 20, 30) : tall }
   const size = Math.round(
     Math.min(
-      step * (step < 68 || (narrow && isShort && step < 90) ? 0.8 : 0.64),
+      step * (step < 68 || (narrow && isShort && step < 90) ? 0.8 : isLow ? 0.74 : 0.64),
       Math.max(room * 0.18, isShort ? Math.min(65, room * 0.2) : 0),
       150,
     ),
@@ -124,7 +124,7 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   const hasPier = side >= 150 && (parts.isStaged || height - floor - shelf >= 235)
   const rules = !parts.isStaged && hasPier ? 'controls' : hasPier ? 'pier' : 'line'
   const line = parts.rules && !hasPier ? RULES : 0
-  const card = parts.applied ? (room >= 470 ? 52 : isLow ? 24 : 40) : 0
+  const card = parts.applied ? (room >= 470 ? 52 : isLow ? 34 : 40) : 0
   const data = { y: height - line - (side >= 150 && line === 0 && parts.applied ? 12 : 4) - card, height: card }
   const hasScissors = scissorsPlace({ width, height, narrow }, step, parts) === 'inOwnRow'
   const top = floor + shelf + (hasScissors ? SCISSORS + 6 : isLow ? 6 : 10)
@@ -132,7 +132,9 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   // A bubble ends before the banner or sign of the first server.
   const words = parts.banners ? Math.min(side - 14, 150) : first - step / 2 - 2 * font
   const stand = (way: 1 | -1) =>
-    !hasEnds ? cornerStand(way, width) : endStand(way, { width, floor, person, side, words })
+    !hasEnds
+      ? cornerStand(way, width, parts.banners ? banner.y + banner.height + 16 : undefined)
+      : endStand(way, { width, floor, person, side, words })
   const pier = { x: 0, y: floor + shelf, width: side * 0.96, height: height - floor - shelf }
   const piers = !hasEnds ? [] : [pier, { ...pier, x: width - pier.width }]
   const [below, stands] = [pier.height - line, [stand(1), stand(-1)] as const]
@@ -141,11 +143,12 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
   return { sky, bands, sizes }
 }
 
-/** On a narrow stage, a client stands in an upper corner. */
-export function cornerStand(way: 1 | -1, width: number): Sizes['stands'][0] {
+/** On a narrow stage, a client stands in an upper corner. Its messages begin at `handY`, clear of any words. */
+export function cornerStand(way: 1 | -1, width: number, handY?: number): Sizes['stands'][0] {
   const [x, y] = [way > 0 ? 37 : width - 37, SMALL_PERSON + 4]
   const bubble = { to: { x: x + way * 17, y: y - SMALL_PERSON / 2 }, side: way > 0 ? 'right' : 'left' } as const
-  return { x, y, isOnBridge: false, hand: { x: x + way * 16, y }, bubble, room: width / 2 - 91, behind: null }
+  const hand = handY ? { x: x - way * 24, y: handY } : { x: x + way * 16, y }
+  return { x, y, isOnBridge: false, hand, bubble, room: width / 2 - 91, behind: null }
 }
 
 /** Otherwise it stands at its end of the bridge. */

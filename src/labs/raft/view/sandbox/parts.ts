@@ -19,7 +19,7 @@ export interface Parts {
 /** The ids of the network's controls, which are also kinds of fault. */
 export const NETWORK = ['loss', 'delay']
 
-/** Free play keeps the picture of its story. If that is the logs or the circle, it is the whole stage again. */
+/** Whether to draw every part of free play. After a story, that holds if its last picture was the logs or the circle. */
 export function useIsFree({ guide, bare }: LabProps<RaftView>): boolean {
   const [isStaged, picture] = [useIsStaged(), usePicture()]
   return !bare && (!isStaged || ((picture === 'logs' || picture === 'circle') && guide !== 'beats'))

@@ -61,14 +61,19 @@ export function dataWords(servers: readonly ServerView[], docked: string, compar
   const disputed = keys.filter((name) => running.some((server) => differs(server, name)))
   const choices = disputed.length > 0 ? disputed : keys
   const key = choices.includes(docked) ? docked : choices.at(-1)
+  // Reads and no-ops change no data.
+  const lastWrite =
+    ahead?.recent.findLast(({ applied, kind }) => applied && kind === 'write')?.index ?? ahead?.snapshot?.index ?? 0
   return (server: ServerView): DataWords => {
-    if (key === undefined || server.status === 'down') return { lines: [], lag: null }
-    const value = valueAt(server, key)
-    const first = value === undefined ? [`${key}: none`, 'none'] : [`${key} = ${value}`, `${key}=${value}`, value]
-    if (disputed.some((name) => differs(server, name))) {
+    if (server.status === 'down') return { lines: [], lag: null }
+    const value = valueAt(server, key ?? '')
+    const none = server.store.length === 0 ? ['empty', '–'] : [`${key}: none`, `no ${key}`, 'none']
+    const first = value === undefined ? none : [`${key} = ${value}`, `${key}=${value}`, value]
+    if ((compares && server.lastApplied < lastWrite) || disputed.some((name) => differs(server, name))) {
       const lag = server.lastApplied < (ahead?.lastApplied ?? 0) ? 'behind' : 'differs'
-      return { lines: [first, [lag, lag === 'behind' ? 'old' : '≠']], lag }
+      return { lines: [first, [lag, lag === 'behind' ? 'lags' : '≠']], lag }
     }
+    if (key === undefined) return { lines: [], lag: null }
     const rest = server.store.filter(([name]) => name !== key)
     const others = [valuesText(rest), `+${rest.length} more ▴`, `+${rest.length}`]
     return { lines: rest.length > 0 ? [first, others] : [first], lag: null }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { ProcessId } from '../../../../kit/index.ts'
-import { labelled, type LabProps, shownName, Tool } from '../../../../ui/index.ts'
+import { type ProcessId, who } from '../../../../kit/index.ts'
+import { type LabProps, Tool } from '../../../../ui/index.ts'
 import type { ConfigChange } from '../../protocol/membership/conf-change.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { changeConfig, type Part, partOf, whyNot } from '../../view-model/membership-actions.ts'
@@ -29,10 +29,10 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
       <div className="raft-change-servers">
         {view.servers.map(({ id }) => (
           <label key={id} data-changed={changes.some((change) => change.id === id) || undefined}>
-            {shownName(id)}
+            {who(id)}
             <select
               className="select small"
-              aria-label={`${shownName(id)} is to be`}
+              aria-label={`${who(id)} is to be`}
               value={wanted[id] ?? partOf(view.membership, id)}
               onChange={(event) => setWanted({ ...wanted, [id]: event.target.value as Part })}
             >
@@ -61,7 +61,7 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
         )}
       </div>
       <p className="raft-note" role="status">
-        {labelled(noteOf(changes.length, single, joint))}
+        {noteOf(changes.length, single, joint)}
       </p>
     </fieldset>
   )

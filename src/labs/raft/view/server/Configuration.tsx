@@ -1,4 +1,5 @@
-import { type LabProps, shownName } from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { type LabProps } from '../../../../ui/index.ts'
 import type { ConfigurationView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 
@@ -46,7 +47,7 @@ function Members(props: { name: string; ids: readonly string[]; me: string; kind
       <span>{name}</span>
       {ids.map((id) => (
         <b key={id} data-kind={kind} data-me={id === me || undefined}>
-          {shownName(id)}
+          {who(id)}
         </b>
       ))}
     </p>

@@ -1,11 +1,12 @@
-import { type Column, DataTable, shownName } from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { type Column, DataTable } from '../../../../ui/index.ts'
 import type { FollowerView, ServerView } from '../../view-model/view-types.ts'
 
 /** The leader's replication state for each follower. */
 export function Followers({ server }: { server: ServerView }) {
   return (
     <section className="section">
-      <h3 className="section-title">Followers, as {shownName(server.id)} knows them</h3>
+      <h3 className="section-title">Followers, as {who(server.id)} knows them</h3>
       <DataTable
         columns={COLUMNS}
         rows={server.followers}
@@ -20,7 +21,7 @@ const COLUMNS: readonly Column<FollowerView>[] = [
   {
     cell: ({ id, learner }) => (
       <>
-        {shownName(id)}
+        {who(id)}
         {learner && <small className="raft-part">learner</small>}
       </>
     ),

@@ -1,5 +1,5 @@
-import { plural } from '../../../../kit/index.ts'
-import { type Column, DataTable, NUMBERS, shownName } from '../../../../ui/index.ts'
+import { plural, who } from '../../../../kit/index.ts'
+import { type Column, DataTable, NUMBERS } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 
 /** One field of a server's state, in memory and on disk. */
@@ -47,7 +47,7 @@ function rowsOf(server: ServerView): readonly Row[] {
   const { term, votedFor, lastIndex, disk, snapshot, commitIndex, lastApplied, store, sessions } = server
   return [
     { name: 'currentTerm', memory: String(term), disk: String(disk.term) },
-    { name: 'votedFor', memory: shownName(votedFor ?? 'nobody'), disk: shownName(disk.votedFor ?? 'nobody') },
+    { name: 'votedFor', memory: who(votedFor ?? 'nobody'), disk: who(disk.votedFor ?? 'nobody') },
     { name: 'log', memory: upTo(lastIndex), disk: upTo(disk.lastIndex) },
     { name: 'snapshot', memory: upTo(snapshot?.index ?? 0), disk: upTo(disk.snapshotIndex) },
     { name: 'commitIndex', memory: String(commitIndex), disk: null, back: 'learnt again' },

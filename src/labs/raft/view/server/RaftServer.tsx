@@ -1,5 +1,5 @@
-import { formatDuration, type Micros, type TimerView } from '../../../../kit/index.ts'
-import { hueColor, type LabProps, ServerSelect, shownName } from '../../../../ui/index.ts'
+import { formatDuration, type Micros, type TimerView, who } from '../../../../kit/index.ts'
+import { hueColor, type LabProps, ServerSelect } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { conditionOf, tallyOf } from '../describe.ts'
 import { Answers } from './Answers.tsx'
@@ -22,7 +22,7 @@ export function RaftServer(props: LabProps<RaftView>) {
       <section className="section">
         <div className="raft-server-head">
           <i className="raft-dot" style={{ background: hueColor(server.hue) }} />
-          <h3>{shownName(server.id)}</h3>
+          <h3>{who(server.id)}</h3>
           <span className="dim">{conditionOf(server)}</span>
           <ServerSelect className="small" servers={view.servers} value={server.id} onChange={onSelect} />
         </div>
@@ -40,19 +40,19 @@ export function RaftServer(props: LabProps<RaftView>) {
 
 function sentenceOf(server: ServerView, view: RaftView): string {
   const { id, status, role, term, stale, leaderId, votedFor } = server
-  if (status === 'down') return `${shownName(id)} is down. When it restarts it has what its disk kept.`
-  if (status === 'paused') return `${shownName(id)} is paused: it does nothing, and incoming messages wait.`
-  if (status === 'stalled') return `${shownName(id)} is stalled: its timers run, and messages wait.`
+  if (status === 'down') return `${who(id)} is down. When it restarts it has what its disk kept.`
+  if (status === 'paused') return `${who(id)} is paused: it does nothing, and incoming messages wait.`
+  if (status === 'stalled') return `${who(id)} is stalled: its timers run, and messages wait.`
   if (role === 'leader' && stale)
-    return `${shownName(id)} believes that it leads term ${term}; ${view.leader === id ? 'another server has won' : `${view.leader && shownName(view.leader)} leads`} a later term.`
-  if (role === 'leader') return `${shownName(id)} leads term ${term}.`
+    return `${who(id)} believes that it leads term ${term}; ${view.leader === id ? 'another server has won' : `${view.leader && who(view.leader)} leads`} a later term.`
+  if (role === 'leader') return `${who(id)} leads term ${term}.`
   if (role === 'preCandidate')
-    return `${shownName(id)} asks whether it could win term ${term + 1}: it has ${tallyOf(server)} pre-votes.`
-  if (role === 'candidate') return `${shownName(id)} stands for term ${term}: it has ${tallyOf(server)} votes.`
-  if (leaderId !== null) return `${shownName(id)} follows ${shownName(leaderId)} in term ${term}.`
+    return `${who(id)} asks whether it could win term ${term + 1}: it has ${tallyOf(server)} pre-votes.`
+  if (role === 'candidate') return `${who(id)} stands for term ${term}: it has ${tallyOf(server)} votes.`
+  if (leaderId !== null) return `${who(id)} follows ${who(leaderId)} in term ${term}.`
   return votedFor === null
-    ? `${shownName(id)} knows of no leader in term ${term}.`
-    : `${shownName(id)} voted for ${shownName(votedFor)} in term ${term} and knows of no leader yet.`
+    ? `${who(id)} knows of no leader in term ${term}.`
+    : `${who(id)} voted for ${who(votedFor)} in term ${term} and knows of no leader yet.`
 }
 
 /** The effect of each timer. */

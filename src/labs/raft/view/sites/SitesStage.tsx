@@ -1,5 +1,5 @@
 import { greatest } from 'd3'
-import { cableLinks, crashSite, isSiteDown, restartSite, who, type WorldView } from '../../../../kit/index.ts'
+import { cableLinks, crashSite, isSiteDown, restartSite, who } from '../../../../kit/index.ts'
 import {
   type LabProps,
   NextPaint,
@@ -12,9 +12,8 @@ import {
   useShows,
   withDuration,
 } from '../../../../ui/index.ts'
-import { canLead, isLonely, reachedBy, votersIn } from '../../view-model/reach.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
-import type { ClientView, RaftView, ServerView } from '../../view-model/view-types.ts'
+import type { ClientView, RaftView } from '../../view-model/view-types.ts'
 import { Record } from '../circle/Record.tsx'
 import { bubbleOf } from '../sandbox/bubble.ts'
 import { cornerStand } from '../sandbox/layout.ts'
@@ -22,6 +21,7 @@ import { Servers } from '../sandbox/Servers.tsx'
 import type { RaftLayout } from '../stage/layout.ts'
 import { lookOf } from '../stage/links.tsx'
 import { Options, settingsOf } from '../stage/Options.tsx'
+import { lagOf, shortfallOf } from './words.ts'
 import '../circle/circle.css'
 import '../stage/tools.css'
 
@@ -58,7 +58,7 @@ export function SitesStage(props: Props) {
             layout={forRaft(layout)}
             picture="sites"
             outside={outsidersOf(view)}
-            remarkOf={(server) => (props.guide === undefined ? lagOf(server, view, world) : null)}
+            tagOf={(server) => (props.guide === undefined ? lagOf(server, view, world) : null)}
             isFree
             bare={false}
             at={playing ? null : at}
@@ -91,33 +91,6 @@ function forRaft(layout: SiteLayout): RaftLayout {
     piers: [],
   }
   return { ...layout, sizes, isRow: false, clientRoute: () => undefined }
-}
-
-/** What a server has missed while it is down or cut off: by how many entries its log ends before the committed one. */
-function lagOf(server: ServerView, view: RaftView, world: WorldView) {
-  const lag = Math.max(0, ...Object.values(view.lastCommits)) - server.lastIndex
-  const isAway = server.status === 'down' || isLonely(server, view, world)
-  if (lag <= 0 || !isAway || !votersIn(view).includes(server.id)) return null
-  return { text: [`log ${lag} behind`, `${lag} behind`, `−${lag}`], color: 'var(--warn)' }
-}
-
-/** Why no server can lead, or why one still can while a site is down. */
-function shortfallOf(view: RaftView, world: WorldView): string[] | null {
-  const works = view.servers.some((server) => canLead(server, view, world))
-  if (works && !world.sites?.some((_, site) => isSiteDown(world, site))) return null
-  const voters = votersIn(view)
-  const up = view.servers.filter(({ id, status }) => status === 'up' && voters.includes(id))
-  const needed = Math.floor(voters.length / 2) + 1
-  const isCut = !works && up.length >= needed
-  const count = isCut ? Math.max(...up.map(({ id }) => reachedBy(id, up, world).length)) : up.length
-  // In a joint configuration, the count of all voters does not tell the reason.
-  if (works ? count < needed : count >= needed) return null
-  const [share, need] = [
-    `${count} of ${voters.length}`,
-    `${needed} ${needed === 1 ? 'is' : 'are'} ${works ? 'enough' : 'needed'}`,
-  ]
-  const has = isCut ? `The largest side has ${share}` : `${share} ${count === 1 ? 'is' : 'are'} up`
-  return [`${has}, ${need}`, `${share}, ${need}`]
 }
 
 /** At each site, the client that asked last speaks. A right answer says how long it took, and leaves at the next fault. */

@@ -1,5 +1,6 @@
 import { range } from 'd3'
-import { Label, fitName, shownName } from '../../../../ui/index.ts'
+import { whoAll } from '../../../../kit/index.ts'
+import { Label, fitName } from '../../../../ui/index.ts'
 import type { NamedVotes } from '../../view-model/ballots.ts'
 
 /** A slot for each vote that a candidate needs. A vote is named and filled, or outlined while it is on its way. */
@@ -8,7 +9,7 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
   const names = [...granted, ...coming]
   const count = Math.max(needed, Math.min(names.length, Math.floor(width / 26)))
   const pitch = Math.min(28, (width - 5) / count)
-  const label = `Votes: ${granted.map(shownName).join(', ') || 'none'}${coming[0] ? `. On the way: ${coming.map(shownName).join(', ')}` : ''}`
+  const label = `Votes: ${whoAll(granted).join(', ') || 'none'}${coming[0] ? `. On the way: ${whoAll(coming).join(', ')}` : ''}`
   return (
     <g className="raft-voters" role="img" aria-label={label} style={{ color }}>
       {range(count).map((i) => {
@@ -22,7 +23,9 @@ export function NamedTally({ votes, y, width, color }: { votes: NamedVotes; y: n
           >
             <rect x={1.25 - pitch / 2} y={-8} width={pitch - 2.5} height={17} rx={6} />
             <Label
-              text={pitch >= 21.5 ? short : pitch >= 11 && short === name ? name.slice(1) : ''}
+              text={
+                pitch >= (short.length > 1 ? 21.5 : 11) ? short : pitch >= 11 && short === name ? name.slice(1) : ''
+              }
               size={13}
               weight={660}
               color={isGranted ? 'var(--on-strong)' : color}

@@ -1,4 +1,5 @@
-import { useId } from 'react'
+import { PopoverDialog } from '../../../../ui/controls/Popover.tsx'
+import { useRef, useState } from 'react'
 import { StageControls, useIsOnStage } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
@@ -10,19 +11,27 @@ export const settingsOf = ({ versions }: RaftView): string[] => [
   versions.length > 0 ? 'format' : 'reads',
 ]
 
-/** Folds away the settings that have no room. They open over the dock, so that the picture stays in view. */
+/** Folds away the settings that have no room. Folded, they stay mounted, or else the frame would draw them. */
 export function Options({ ids }: { ids: readonly string[] }) {
-  const id = useId()
+  const [isOpen, setOpen] = useState(false)
+  const opener = useRef<HTMLButtonElement>(null)
+  const close = (back: boolean) => {
+    setOpen(false)
+    if (back) opener.current?.focus()
+  }
+  if (!useIsOnStage(ids)) return null
   return (
-    useIsOnStage(ids) && (
-      <>
-        <button type="button" className="button raft-fold" popoverTarget={id}>
-          Options
-        </button>
-        <div id={id} className="raft-options card" popover="auto">
+    <div className="raft-tools raft-fold">
+      <button ref={opener} type="button" className="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
+        Options
+      </button>
+      {isOpen ? (
+        <PopoverDialog label="Options" className="raft-options" onClose={close}>
           <StageControls ids={ids} />
-        </div>
-      </>
-    )
+        </PopoverDialog>
+      ) : (
+        <StageControls ids={ids} style={{ display: 'none' }} />
+      )}
+    </div>
   )
 }

@@ -1,4 +1,4 @@
-import type { Micros } from '../../../../kit/index.ts'
+import { type Micros, who } from '../../../../kit/index.ts'
 import {
   fitLine,
   hueColor,
@@ -18,6 +18,7 @@ import { type Condition, conditionOf, standingOf, votesOf } from '../describe.ts
 import type { Sizes } from './layout.ts'
 import { Plate } from './Shelf.tsx'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
+import type { Tag } from './tags.ts'
 
 const NamedTally = onDemand(async () => (await import('./NamedTally.tsx')).NamedTally)
 
@@ -48,9 +49,10 @@ interface RaftMarkProps extends Pick<ServerView, 'id' | 'role' | 'status' | 'sta
   showsVotes: boolean
   /** Whether a candidate shows that its timer has run out, in place of its new one. */
   rings: boolean
-  /** A candidate's voters, or else a remark such as a follower's vote. Either takes the second line of its words. */
+  /** A candidate's voters, or else the first tag, take the second line of its words. Further tags take the role's line. */
   voters?: NamedVotes | null
-  remark?: { text: readonly string[]; color: string } | null
+  tags: readonly Tag[]
+  hasHeal: boolean
   /** The middle of its words, measured from its own, if they are not on the bridge. */
   wordsAt?: Point | undefined
 }
@@ -92,24 +94,28 @@ const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', 
 
 const RETIRED = { color: 'var(--dim)', face: 'asleep', status: 'up' } as const
 
-/** A server. A leader is filled and crowned. */
+/** A server. A leader is filled and crowned, and one without a vote is small and pale. */
 export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
   const { id, sizes, label, held, leads, lonely, role, status, votes, timeout, rings } = props
   const { size } = sizes
   const color = hueColor(props.hue)
   const chest = held === null ? id : fitLine([held.join(' = '), held.join('='), held.at(-1) ?? ''], size * 0.74, 14)
+  const height = props.voteless && held === null ? Math.max(size * 0.76, Math.min(size, 42)) : size
   const isLeader = role === 'leader'
   const face = isLeader ? 'happy' : votes !== null ? 'calling' : lonely ? 'worried' : 'calm'
   return (
     <Server id={id} label={label} status={status} data={dataOf(props, leads)}>
       <g className="raft-mark" data-voteless={props.voteless || undefined} data-retired={props.isRetired || undefined}>
-        <Machine
-          {...{ id, size, color, face, status }}
-          {...(props.isRetired && RETIRED)}
-          text={chest}
-          crowned={isLeader}
-          filled={isLeader}
-        />
+        <g transform={`translate(0 ${(size - height) / 2})`}>
+          <Machine
+            {...{ id, color, face, status }}
+            size={height}
+            {...(props.isRetired && RETIRED)}
+            text={chest}
+            crowned={isLeader}
+            filled={isLeader}
+          />
+        </g>
         {status === 'up' && !isLeader && timeout !== null && (
           <g transform={`translate(${size * 0.49} ${size * -0.52})`}>
             {votes === null || !rings ? (
@@ -126,17 +132,20 @@ export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
 })
 
 function Words(props: RaftMarkProps) {
-  const { id, sizes, held, role, status, term, votes, voters, remark, wordsAt } = props
+  const { id, sizes, held, role, status, term, votes, voters, wordsAt } = props
+  const [remark, ...more] = props.tags
   const { size, step, shelf, font } = sizes
   const color = hueColor(props.hue)
-  const words = held === null ? props.words : [`${id}, ${props.words[0]}`, id]
+  const words = held === null ? props.words : [`${who(id)}, ${props.words[0]}`, id]
   const hasDots = votes !== null && props.showsVotes && !voters
   const terms = props.showsTerm ? [`term ${term}`, `t${term}`] : null
   const sub = props.tally !== '' && sizes.below === 0 ? [`${props.tally} votes`, props.tally] : terms
   const isTaken = hasDots || Boolean(voters ?? remark)
-  const both = terms ? [...terms.map((one) => `${words[0]}, ${one}`), ...(votes ? words : terms)] : words
-  // The scissors stand between the words of two servers.
-  const width = wordsAt || step < 130 ? step - 2 : step - 36
+  const both = more[0]
+    ? [more.map(({ text }) => text[0]).join(', '), ...more[0].text]
+    : [...(terms ?? []).map((one) => `${words[0]}, ${one}`), ...words.filter(Boolean), ...(terms ?? [''])]
+  // Scissors or Heal stand between the words of two servers. Closer servers have them beside the second line only.
+  const width = step - (props.hasHeal && step >= 102 ? 56 : wordsAt || step < 130 ? 2 : 36)
   const y = shelf * 0.54 + font * 0.74
   return (
     <g transform={`translate(${wordsAt?.x ?? 0} ${wordsAt ? wordsAt.y - shelf * 0.56 : size / 2})`}>
@@ -144,14 +153,14 @@ function Words(props: RaftMarkProps) {
       <Plate
         top={0}
         sizes={sizes}
-        text={isTaken ? fitLine(both, width - (wordsAt ? 0 : 6), font, 660) : words}
+        text={isTaken ? fitLine(both, (step < 130 ? step - 2 : width) - (wordsAt ? 0 : 6), font, 660) : words}
         sub={isTaken ? '' : sub}
         strong={role === 'leader' || votes !== null || status === 'down'}
       />
       {voters ? (
         <NamedTally votes={voters} {...{ y, width, color }} />
       ) : (
-        remark && <Label {...remark} {...{ y, width }} size={font} weight={680} />
+        remark && <Label text={remark.text} color={remark.color} {...{ y, width }} size={font} weight={680} />
       )}
     </g>
   )

@@ -1,5 +1,6 @@
 import { useState } from 'react'
-import { type Box, inset, Label, Mark, memoByValue, middleOf, shownName, textWidth } from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { type Box, inset, Label, Mark, memoByValue, middleOf, textWidth } from '../../../../ui/index.ts'
 import { valueAt } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 
@@ -23,7 +24,7 @@ export function Stores({ servers, slots, boxAt }: Props) {
     const [first, last] = [boxAt(id, 0), boxAt(id, size)]
     const empty = status === 'down' ? ['memory lost', 'lost'] : pages === 0 && ['no data yet', '–']
     return (
-      <g key={id} data-store={id} role="group" aria-label={`${shownName(id)}’s store`}>
+      <g key={id} data-store={id} role="group" aria-label={`${who(id)}’s store`}>
         {empty ? (
           <Label className="note" text={empty} {...middleOf(first)} width={first.width} size={14} />
         ) : (

@@ -1,6 +1,6 @@
 import { memo } from 'react'
-import { type Micros, MS, type WorldView } from '../../../../kit/index.ts'
-import { Bubble, hueColor, Label, shownName, StagePart } from '../../../../ui/index.ts'
+import { type Micros, MS, type WorldView, who } from '../../../../kit/index.ts'
+import { Bubble, hueColor, Label, StagePart } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { campaigns, dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import type { Sizes } from './layout.ts'
@@ -98,7 +98,7 @@ const Timer = memo(function Timer(
     <g
       transform={`translate(${x} ${y})`}
       role="img"
-      aria-label={`${shownName(id)}, election timer ${props.rings ? 'has run out' : left}`.trim()}
+      aria-label={`${who(id)}, election timer ${props.rings ? 'has run out' : left}`.trim()}
     >
       {props.rings ? <Alarm r={r} color={color} /> : <Stopwatch {...{ id, r, full, color }} />}
       {left !== '' && step > 50 && (

@@ -1,4 +1,4 @@
-import type { JudgedAnswer, Micros } from '../../../../kit/index.ts'
+import { type JudgedAnswer, type Micros, who } from '../../../../kit/index.ts'
 import { answerBubble, type Mood, withDuration } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { ClientView } from '../../view-model/view-types.ts'
@@ -35,7 +35,7 @@ export function requestWords(
   return {
     title: reads === null ? `Save ${what}` : `What is ${what}?`,
     short: reads === null ? keepingValue(plainText(request)) : [`${what}?`],
-    text: others > 0 ? `${others + 1} clients wait` : isStuck ? 'I am still waiting.' : `I asked ${asking}.`,
+    text: others > 0 ? `${others + 1} clients wait` : isStuck ? 'I am still waiting.' : `I asked ${who(asking)}.`,
     mood: isStuck ? 'worried' : 'calm',
   }
 }
@@ -44,7 +44,7 @@ export function answerWords({ last, ended }: ClientView, answer: JudgedAnswer | 
   if (answer === undefined) return null
   const { verdict } = answer
   const bubble = answerBubble(answer)
-  const source = last === null ? undefined : last.isDone ? `${last.from} said “ok”.` : `says ${last.from}`
+  const source = last === null ? undefined : last.isDone ? `${who(last.from)} said “ok”.` : `says ${who(last.from)}`
   const brief =
     verdict === 'right' && last?.isDone ? plainText(last.text) : verdict === 'stale' && last && `Old: ${last.result}`
   const isOpen = verdict === 'unknown' && ended?.isRead === false
@@ -62,6 +62,6 @@ export function timedWords(
   since: Micros | undefined,
 ): Words | null {
   if (words?.verdict !== 'right' || answer === undefined || last === null || since === undefined) return words
-  const [text, ...brief] = withDuration([`from ${last.from}`], answer)
+  const [text, ...brief] = withDuration([`from ${who(last.from)}`], answer)
   return answer.at < since ? null : { ...words, text, brief }
 }

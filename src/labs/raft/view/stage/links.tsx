@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import type { Flying, ProcessId, WorldView } from '../../../../kit/index.ts'
+import { type Flying, type ProcessId, type WorldView, who } from '../../../../kit/index.ts'
 import { hueColor, type Look, Wire } from '../../../../ui/index.ts'
 import { entryText } from '../../narration/labels.ts'
 import { factsOf, isReply } from '../../view-model/message-facts.ts'
@@ -38,7 +38,7 @@ function refusalOf({ from, to }: Flying, { servers }: RaftView, namesVote: boole
   const { decided, votedFor = null } = servers.find(({ id }) => id === from) ?? {}
   const why = decided?.type === 'vote' && decided.message.candidateId === to ? decided.why : null
   if (why !== null && why !== 'alreadyVoted') return `no: ${REFUSALS[why]}`
-  return !namesVote || votedFor === null || votedFor === to ? 'no' : `no: voted ${votedFor}`
+  return !namesVote || votedFor === null || votedFor === to ? 'no' : `no: voted ${who(votedFor)}`
 }
 
 const LONGEST_PILL = 14
@@ -65,7 +65,15 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
     const isRequest = layout.spots.has(to)
     const [client, server]: ProcessId[] = isRequest ? [from, to] : [to, from]
     const route = layout.clientRoute(endOf(client ?? '', view, world), server ?? '', isRequest)
-    return { text: text ?? undefined, color: 'var(--ink)', ink: hollow ? undefined : 'var(--stage)', hollow, route }
+    // Below a phone's banners a pill has no room, and the client's bubble has the words.
+    const [{ hand, y }] = layout.sizes.stands
+    return {
+      text: hand.y > y ? undefined : (text ?? undefined),
+      color: 'var(--ink)',
+      ink: hollow ? undefined : 'var(--stage)',
+      hollow,
+      route,
+    }
   }
   // On a phone, a pill at the cut would cover the cut's name.
   if (
@@ -84,7 +92,7 @@ function plainLookOf(flight: Flying, view: RaftView, world: WorldView, layout: R
       ? { text: `no: term ${facts.term}`, hollow }
       : { text: `not at ${facts.index}`, hollow, color: 'var(--bad)' }
   if (facts?.type !== 'stored')
-    return { text: flight.type === 'RequestVote' ? `vote ${from}?` : (text ?? undefined), hollow }
+    return { text: flight.type === 'RequestVote' ? `vote ${who(from)}?` : (text ?? undefined), hollow }
   const leader = view.servers.find(({ id }) => id === to)
   const progress = leader?.followers.find(({ id }) => id === from)
   if (progress === undefined || facts.index <= progress.matchIndex || layout.sizes.below === 0) return { icon: TICK }

@@ -1,14 +1,14 @@
-import type { WorldView } from '../../../../kit/index.ts'
-import type { Votes } from '../../../../ui/index.ts'
+import { type WorldView, who } from '../../../../kit/index.ts'
+import type { Remark, Votes } from '../../../../ui/index.ts'
 import { entryText, plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { isVoter } from '../../protocol/membership/config-entry.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
-import { campaigns, hasMajority, holds, reachedBy } from '../../view-model/reach.ts'
+import { campaigns, hasMajority, lacks, reachedBy } from '../../view-model/reach.ts'
 import { hasCommand, votesOf } from '../describe.ts'
 
 /** Two lines of words below a log, each in ever shorter versions. */
-export interface Note {
+export interface Note extends Remark {
   head: readonly string[]
   line: readonly string[]
   /** The votes or copies that they count. */
@@ -16,12 +16,8 @@ export interface Note {
   hue?: number
   /** The entry whose copies they count. */
   entry?: string
-  /** The head names writes that a leader has replaced. */
-  isErased?: true
   /** It counts an election or an entry that is settled. */
   isPast?: boolean
-  /** It says no more than the votes at the servers do. */
-  isBallot?: boolean
 }
 
 /** A candidate counts its votes, and a leader the copies of its newest write. Others explain their log or their vote. */
@@ -30,16 +26,17 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
   if (server.erased.length > 0) return erasedNote(server.erased)
   const votes = votesOf(server)
   if (votes?.yes === 0 && server.disk.term < server.term)
-    return { head: ['saves its vote', 'saving', 'disk'], line: ['not on disk yet', 'to disk', ''], hue }
+    return { rank: 'detail', head: ['saves its vote', 'saving', 'disk'], line: ['not on disk yet', 'to disk', ''], hue }
   if (votes !== null) {
     const isLost = 2 * (votes.no ?? 0) >= votes.of || !hasMajority(server, view.servers, world)
     const outlook = isLost ? ['it cannot win', 'too few', 'few'] : ['it needs a majority', 'so far']
+    const old = oldVotersLine(server, view)
     return {
+      rank: old[0] ? 'state' : 'detail',
       head: countWords(votes, 'votes'),
-      line: [...oldVotersLine(server, view), ...outlook],
+      line: [...old, ...outlook],
       votes,
       hue,
-      isBallot: !isLost && oldVotersLine(server, view).length === 0,
     }
   }
   if (server.decided?.type === 'mismatch') {
@@ -48,14 +45,17 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
       found === null
         ? [`has no entry ${index}`, `no entry ${index}`]
         : [`entry ${index}: term ${found} ≠ ${prevLogTerm}`, `term ${found} ≠ ${prevLogTerm}`]
-    return { head: ['rejects entries', 'rejects', 'no'], line: [...line, ''] }
+    return { rank: 'subject', head: ['rejects entries', 'rejects', 'no'], line: [...line, ''] }
   }
   if (first > 1 && lastIndex < first)
     return {
+      rank: 'state',
+      isCallout: false,
       head: ['far behind', 'behind', `at ${lastIndex}`],
       line: [`ends at entry ${lastIndex}`, `at ${lastIndex}`],
     }
-  if (status === 'down') return lastIndex > 0 ? { head: ['kept on disk', 'on disk', 'disk'], line: [''] } : null
+  if (status === 'down')
+    return lastIndex > 0 ? { rank: 'detail', head: ['kept on disk', 'on disk', 'disk'], line: [''] } : null
   if (role !== 'leader') return refusalNote(server, view) ?? restartNote(server, view)
   const note = leaderNote(server, view, world)
   return note && { ...note, isPast: isSettled(server, view, world) }
@@ -64,7 +64,7 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
 /** The commit index is not on disk, so after a restart even committed entries are dashed. */
 function restartNote({ commitIndex, leaderId, recent }: ServerView, { isGiven }: RaftView): Note | null {
   if (commitIndex > 0 || leaderId !== null || isGiven || !recent.some(({ kind }) => hasCommand(kind))) return null
-  return { head: ['knows no commits', 'not sure', ''], line: ['until a leader tells it', 'yet', ''] }
+  return { rank: 'state', head: ['knows no commits', 'not sure', ''], line: ['until a leader tells it', 'yet', ''] }
 }
 
 /** A candidate that has missed a change of the members counts to another total than the rest of the stage. */
@@ -72,12 +72,12 @@ function oldVotersLine({ configuration: own }: ServerView, { servers }: RaftView
   const [latest] = servers.flatMap(({ configuration }) => configuration ?? []).toSorted((a, b) => b.index - a.index)
   if (own === null || latest === undefined || own.index >= latest.index) return []
   const gone = own.voters.find((id) => !isVoter(latest, id))
-  if (gone !== undefined) return [`still counts ${gone}`]
+  if (gone !== undefined) return [`still counts ${who(gone)}`]
   const added = latest.voters.find((id) => !isVoter(own, id))
-  return added === undefined ? [] : [`not counting ${added}`]
+  return added === undefined ? [] : [`not counting ${who(added)}`]
 }
 
-const SINGULAR = { votes: 'vote', copies: 'copy', confirm: 'confirms' }
+const SINGULAR = { votes: 'vote', copies: 'copy', voters: 'voter', confirm: 'confirms' }
 
 /** A count gives up its total before its unit. */
 const countWords = ({ yes, of }: Votes, what: keyof typeof SINGULAR): string[] => [
@@ -104,7 +104,8 @@ function erasedNote(erased: ServerView['erased']): Note {
   return {
     head: [names.join(', '), ...fewer, name.replace(' = ', '=')],
     line: [`erased from ${rows}`, `erased, ${rows}`, 'erased', '✗'],
-    isErased: true,
+    rank: 'loss',
+    isCallout: false,
   }
 }
 
@@ -116,30 +117,37 @@ function refusalNote({ decided, votedFor }: ServerView, { servers }: RaftView): 
   const better = decided.lastTerm > lastLogTerm ? 'newer' : 'longer'
   const lines = {
     notUpToDate: [`own log is ${better}`, `${better} log`, better],
-    alreadyVoted: [`voted for ${votedFor}`, ''],
+    alreadyVoted: [`voted for ${who(votedFor)}`, ''],
     oldTerm: ['its term is old', 'old term', ''],
     leaderCurrent: ['hears a leader', ''],
   }
-  return { head: [`refuses ${candidateId}`, 'no'], line: lines[decided.why], isBallot: decided.why === 'alreadyVoted' }
+  return {
+    head: [`refuses ${who(candidateId)}`, 'no'],
+    line: lines[decided.why],
+    rank: decided.why === 'alreadyVoted' ? 'detail' : 'subject',
+  }
 }
 
 function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView): Note | null {
   const { recent, configuration, confirmedBy, wonWith, term, hue } = server
-  const last = recent.findLast(({ committed, kind }) => !committed && hasCommand(kind)) ?? recent.at(-1)
+  const last =
+    recent.findLast(({ awaitedBy }) => awaitedBy) ??
+    recent.findLast(({ committed, kind }) => !committed && hasCommand(kind)) ??
+    recent.at(-1)
   if (last === undefined || configuration === null) return null
   const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
+  const isStuck = !hasMajority(server, servers, world)
   const counted = (yes: number, what: keyof typeof SINGULAR, line: readonly string[]): Note => {
     const votes = { yes, of: voters.length }
-    return { head: countWords(votes, what), line, votes, hue }
+    return { rank: isStuck ? 'fault' : 'subject', head: countWords(votes, what), line, votes, hue }
   }
-  const isStuck = !hasMajority(server, servers, world)
   if (confirmedBy !== null)
     return counted(
       confirmedBy,
       'confirm',
       isStuck ? ['still leader? No answer', 'still leader?', 'stuck'] : ['still leader?', 'asks'],
     )
-  const holdersOf = (entry: EntryView) => voters.filter((other) => holds(other, entry))
+  const holdersOf = (entry: EntryView) => voters.filter((other) => !lacks(other, entry))
   const counts = (world.config as RaftConfig).mistakes.commitEarlierTerms && !last.committed
   const old = counts ? recent.findLast((one) => one.committed && one.term < term && hasCommand(one.kind)) : undefined
   if (old !== undefined)
@@ -152,7 +160,8 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
     : last.term < term
       ? [`but from old term ${last.term}`, `from term ${last.term}`, 'old']
       : openLine(last, isStuck, 2 * copies > voters.length)
-  return { ...counted(copies, 'copies', line), entry: entryText(last.text) }
+  // The copies of learners are drawn too, but do not count.
+  return { ...counted(copies, configuration.learners[0] ? 'voters' : 'copies', line), entry: entryText(last.text) }
 }
 
 function openLine({ synced }: EntryView, isStuck: boolean, isOnMajority: boolean): readonly string[] {

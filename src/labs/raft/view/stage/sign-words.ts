@@ -1,3 +1,4 @@
+import { who } from '../../../../kit/index.ts'
 import { hueColor } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns } from '../../view-model/reach.ts'
@@ -39,14 +40,14 @@ export const ballotSign: SignOf = (server, all) => {
   if (rival === undefined) return null
   const { decided } = server
   const refused = decided?.type === 'vote' && decided.why === 'alreadyVoted' ? decided.message.candidateId : null
-  const line = refused === null ? comparison(server, rival) : [`✕ No to ${refused}`, `✕ ${refused}`]
+  const line = refused === null ? comparison(server, rival) : [`✕ No to ${who(refused)}`, `✕ ${who(refused)}`]
   if (votedFor !== null)
     return {
-      head: [`✓ Yes to ${rival.id}`, `✓ ${rival.id}`],
+      head: [`✓ Yes to ${who(rival.id)}`, `✓ ${who(rival.id)}`],
       line: line ?? ['my one vote', 'my vote'],
       color: 'var(--ok)',
     }
-  return line && { head: [`✕ No to ${rival.id}`, '✕ No'], line, color: 'var(--bad)' }
+  return line && { head: [`✕ No to ${who(rival.id)}`, '✕ No'], line, color: 'var(--bad)' }
 }
 
 /** The comparison of §5.4.1, unless the logs are level or the winner has changed the voter's. */

@@ -1,6 +1,7 @@
 import { useState } from 'react'
+import { who } from '../../../../kit/index.ts'
 import { changeProblem, FORMAT_NAMES, FORMATS } from '../../../../kit/wire.ts'
-import { type LabProps, Segments, shownName, TextField, Tool } from '../../../../ui/index.ts'
+import { type LabProps, Segments, TextField, Tool } from '../../../../ui/index.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { CHANGES } from '../../wire/changes.ts'
@@ -41,7 +42,7 @@ export function UpgradePanel({ view, world, dispatch, study }: LabProps<RaftView
             {view.versions.map(({ id, number }) => (
               <li key={id}>
                 <span>
-                  <strong>{shownName(id)}</strong> version {number}
+                  <strong>{who(id)}</strong> version {number}
                 </span>
                 {upgradeActions(view, id).map(({ label, disabled, command }) => (
                   <Tool

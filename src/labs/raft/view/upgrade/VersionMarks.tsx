@@ -1,4 +1,5 @@
-import { Label, type LabProps, shownName, textWidth } from '../../../../ui/index.ts'
+import { who } from '../../../../kit/index.ts'
+import { Label, type LabProps, textWidth } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 
@@ -15,7 +16,7 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
         <g
           transform={`translate(${r * 0.8 + 6} ${-r * 0.7})`}
           role="img"
-          aria-label={`${shownName(id)} runs version ${number}`}
+          aria-label={`${who(id)} runs version ${number}`}
         >
           <VersionBadge number={number} />
         </g>

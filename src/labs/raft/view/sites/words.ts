@@ -1,0 +1,35 @@
+import { isSiteDown, type WorldView } from '../../../../kit/index.ts'
+import { canLead, isLonely, lacks, reachedBy, votersIn } from '../../view-model/reach.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import { tag } from '../stage/tags.ts'
+
+/** How many committed entries a server has missed while it is down or cut off. */
+export function lagOf(server: ServerView, view: RaftView, world: WorldView) {
+  const committed = Math.max(0, ...Object.values(view.lastCommits))
+  const missed = view.servers
+    .find(({ id }) => view.lastCommits[id] === committed)
+    ?.recent.find((one) => lacks(server, one))
+  const lag = committed - Math.min(server.lastIndex, (missed?.index ?? Infinity) - 1)
+  const isAway = server.status === 'down' || isLonely(server, view, world)
+  if (lag <= 0 || !isAway || !votersIn(view).includes(server.id)) return null
+  return tag('state', [`log ${lag} behind`, `${lag} behind`, 'behind', 'lags', ''])
+}
+
+/** Why no server can lead, or why one still can while a site is down. */
+export function shortfallOf(view: RaftView, world: WorldView): string[] | null {
+  const works = view.servers.some((server) => canLead(server, view, world))
+  if (works && !world.sites?.some((_, site) => isSiteDown(world, site))) return null
+  const voters = votersIn(view)
+  const up = view.servers.filter(({ id, status }) => status === 'up' && voters.includes(id))
+  const needed = Math.floor(voters.length / 2) + 1
+  const isCut = !works && up.length >= needed
+  const count = isCut ? Math.max(...up.map(({ id }) => reachedBy(id, up, world).length)) : up.length
+  // In a joint configuration, the count of all voters does not tell the reason.
+  if (works ? count < needed : count >= needed) return null
+  const [share, need] = [
+    `${count} of ${voters.length}${voters.length < view.servers.length ? ' voters' : ''}`,
+    `${needed} ${needed === 1 ? 'is' : 'are'} ${works ? 'enough' : 'needed'}`,
+  ]
+  const has = isCut ? `The largest side has ${share}` : `${share} ${count === 1 ? 'is' : 'are'} up`
+  return [`${has}, ${need}`, `${share}, ${need}`]
+}

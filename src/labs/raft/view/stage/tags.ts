@@ -1,0 +1,41 @@
+import { type SuggestionContext, who, type WorldView } from '../../../../kit/index.ts'
+import { hueColor, type Remark } from '../../../../ui/index.ts'
+import { voteOf } from '../../view-model/ballots.ts'
+import { clashIn, hasMajority, votersIn } from '../../view-model/reach.ts'
+import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+
+/** A word or two below a server's role, in ever shorter wordings. */
+export interface Tag extends Remark {
+  text: readonly string[]
+  color: string
+}
+
+export const tag = (
+  rank: Tag['rank'],
+  text: Tag['text'],
+  color = rank === 'loss' ? 'var(--bad)' : 'var(--warn)',
+): Tag => ({ rank, text, color })
+
+/** A wipe is a loss until the server has a log again. */
+export const stateTags = (server: ServerView, view: RaftView, faults: SuggestionContext['faults']) => [
+  clashIn(view)?.others.includes(server) && tag('loss', ['log differs', 'differs', '≠']),
+  ...faults.map(
+    ({ kind, about, mark = [] }) =>
+      about.includes(server.id) && tag(kind === 'wipe' && server.lastIndex === 0 ? 'loss' : 'fault', [...mark, '']),
+  ),
+  !votersIn(view).includes(server.id) && tag('state', ['no vote', ''], 'var(--ink)'),
+]
+
+/** Where no majority can be reached, the candidate's tally says enough. */
+export function voteTag(server: ServerView, { servers }: RaftView, world: WorldView, lasts: boolean): Tag | null {
+  const vote = voteOf(server, lasts)
+  const candidate = servers.find(({ id }) => id === vote)
+  if (candidate === undefined) return null
+  const name = candidate === server ? 'itself' : who(vote)
+  const matters = server.status === 'up' && candidate.status === 'up' && hasMajority(candidate, servers, world)
+  return tag(
+    matters ? 'subject' : 'detail',
+    [`voted for ${name}`, `voted ${name}`, `for ${name}`, 'voted', '✓'],
+    hueColor(server.hue),
+  )
+}
