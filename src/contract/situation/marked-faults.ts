@@ -6,10 +6,11 @@ import type { WorldView } from '../narration/world-view.ts'
 import { hasSites } from '../sites/sites.ts'
 import { activeFaults } from './active-faults.ts'
 import type { Fault } from './fault.ts'
+import { wipedDisks } from './wiped-disks.ts'
 
 /** The faults as the robots and clients of free play show them. */
 export interface MarkedFaults {
-  /** The slow servers and wrong clocks. */
+  /** The wiped disks, slow servers and wrong clocks. */
   faults: readonly Fault[]
   /** Answers before this instant are older than the latest fault or, with sites, repair. */
   since: Micros
@@ -30,7 +31,10 @@ export function markedFaults(
   // In a paused run, a request may follow the fault and be answered in the same instant.
   const isFollowed = run.commands.findLast((one) => one.at === latest?.at) !== latest
   return {
-    faults: activeFaults(lab, world, run, at).filter(({ mark }) => mark !== undefined),
+    faults: [
+      ...wipedDisks(world, run, at),
+      ...activeFaults(lab, world, run, at).filter(({ mark }) => mark !== undefined),
+    ],
     since: latest === undefined ? 0 : latest.at + Number(!isFollowed),
     actedAt: run.commands.findLast((one) => one.at <= at && !one.scripted)?.at ?? 0,
   }
