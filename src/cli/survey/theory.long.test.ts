@@ -63,6 +63,13 @@ it('a crash is declared after the first probe of it has failed, and the suspicio
   expectMean(times, 0.9 + 1 + 4)
 })
 
+it('a larger cluster declares a crash later, but suspects it as soon', async () => {
+  const { headline } = await survey('gossip/detection', { compare: 'sizes', seeds: { first: 1, last: 12 } })
+  expect(headline).toMatch(
+    /with 500 servers, and .* with 6 servers\. The mean time until suspected shows no clear diff/,
+  )
+})
+
 it('with W = R = 1, a read is old if two uniform delays are shorter than a third: one time in six', async () => {
   expectMean(await valuesOf('ring/old-reads', 600, { w: 1, r: 1 }), 1 / 6)
 })

@@ -28,6 +28,7 @@ export function surveyConclusion(
     missingText(question, played),
     ...harmTexts(question, played),
     (question.answers ? answersText : question.isAboutSpread ? spreadText : mediansText)(question, played),
+    ...partTexts(question, played),
     luckyZeroText(question, played),
   ].filter(Boolean)
   return { findings, warnings: warnings.length === 0 && areAlike(played) ? [NO_DIFFERENCE] : warnings }
@@ -86,6 +87,19 @@ const harmTexts = ({ costs }: Question, rows: readonly PlayedRow[]): string[] =>
     const [worst] = rows.filter(meanOf).toSorted((a, b) => meanOf(b) - meanOf(a))
     if (!harm || !worst) return ''
     return `With ${worst.name}, ${harm(`${meanOf(worst) < 1 ? Number(meanOf(worst).toPrecision(1)) : amountText(meanOf(worst))}`, worst.job.run.setup)}.`
+  })
+
+/** Says whether the first part of the value differs between the rows. */
+const partTexts = ({ costs }: Question, rows: readonly PlayedRow[]): string[] =>
+  costs.map(({ isPart, label, unit }, i) => {
+    const meanOf = ({ summary }: PlayedRow) => summary.costs[i] ?? 0
+    const [low, ...higher] = rows.filter(meanOf).toSorted((a, b) => meanOf(a) - meanOf(b))
+    const high = higher.at(-1)
+    if (!isPart || !low || !high) return ''
+    const [least, most] = [low, high].map((row) => amountText(meanOf(row), unit))
+    return differ(high.runs, low.runs, (dot) => dot.costs[i] ?? Number.NaN)
+      ? `The mean time ${label} is ${most} with ${high.name}, and ${least} with ${low.name}.`
+      : `The mean time ${label} shows no clear difference: ${least === most ? least : `${least} to ${most}`}.`
   })
 
 const CHANCE = ' That may be chance.'

@@ -34,6 +34,8 @@ export interface Question<T extends LabTypes = LabTypes> {
     id: string
     label: string
     unit: string
+    /** Set if it is the first part of the value. The axis then starts at 0, and shows it as a bar. */
+    isPart?: true
     /** Set if any of it is a failure. Tells a row's mean, for the headline. */
     harm?(this: void, mean: string, setup: Setup<T>): string
   }[]

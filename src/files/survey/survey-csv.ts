@@ -8,12 +8,16 @@ import { csvText } from '../csv.ts'
 export function surveyCsv({ question, rows }: SurveyPlan, dots: readonly (readonly Dot[])[]): string {
   const { unit, costs, answers, missing, cause } = question
   const keys = [...new Set(rows.flatMap(({ settings }) => Object.keys(settings)))]
+  const ids = costs.map(({ id }) => id)
   const answerOf = (value: number) => (question.id === BROKEN ? undefined : answers?.[value])
   function noteOf(dot: Dot): string | null {
     const outcome = dot.value === null ? hasStarted(dot) && missing : dot.hasCause ? cause : answerOf(dot.value)
     return [outcome, ...failuresIn(question, [dot]).map(({ label }) => label)].filter(Boolean).join('; ') || null
   }
   const cellOf = (text = '') => (/^\d+(\.\d+)?$/.test(text) ? Number(text) : text)
+  // A part of the value comes last, because programs may read the released columns by position.
+  const around = <Cell>(figures: readonly Cell[], note: Cell): Cell[] =>
+    figures.toSpliced(costs.filter(({ isPart }) => !isPart).length, 0, note)
   const lines = rows.flatMap(({ settings }, i) =>
     (dots[i] ?? [])
       .toSorted((a, b) => a.seed - b.seed)
@@ -22,9 +26,8 @@ export function surveyCsv({ question, rows }: SurveyPlan, dots: readonly (readon
         dot.seed,
         dot.value,
         unit,
-        ...dot.costs,
-        noteOf(dot),
+        ...around<string | number | null>(dot.costs, noteOf(dot)),
       ]),
   )
-  return `${[...keys, 'seed', 'value', 'unit', ...costs.map(({ id }) => id), 'note'].join()}\r\n${csvText(lines)}`
+  return `${[...keys, 'seed', 'value', 'unit', ...around(ids, 'note')].join()}\r\n${csvText(lines)}`
 }

@@ -42,12 +42,15 @@ export const detection: Survey<Gossip> = {
       harm: (mean, { processes }) =>
         `a run wrongly suspected ${mean} of ${serversOf(processes).length - 1} live servers on average`,
     },
+    { id: 'untilSuspected', label: 'until suspected', unit: 's', isPart: true },
   ],
   look: PING_LOOK,
   topic: 'detection',
   lessons: ['swim'],
   fixed: { detector: 'swim' },
   needs: () => ({ bootstrap: 'formed' }),
+  refusal: ({ processes }) =>
+    processes.length < 2 ? 'servers: expected at least 2, so that one can miss the other' : null,
   comparisons: [
     {
       id: 'suspicion',
@@ -63,8 +66,14 @@ export const detection: Survey<Gossip> = {
       name: ({ config }) => plural(config.indirectChecks, 'helper'),
     },
     { ...byLoss('0%', '10%', '20%', '40%'), needs: () => ({ streamProbe: 'off' }) },
+    {
+      id: 'sizes',
+      label: 'Cluster size',
+      rows: rowsOf('servers', [6, 60, 500]),
+      name: ({ processes }) => `Servers = ${processes.length}`,
+    },
   ],
-  settings: ['servers', 'probeInterval'],
+  settings: ['probeInterval'],
   why: [
     'First some server must ping the crashed one. If each picks at random, a probe fails after about 1.6 probe intervals on average, however large the cluster is (SWIM §3.1).',
     'Then the suspect gets time to refute: at least the multiplier × max(1, log₁₀ n) probe intervals. A shorter time finds a crash sooner, but gives a slow server less time to object.',
@@ -75,12 +84,14 @@ export const detection: Survey<Gossip> = {
     act({ type: 'crash', process: VICTIM })
     const crashedAt = world.now
     const suspected = new Set<ProcessId>()
+    let untilSuspected: number | null = null
     const isDeclared = until(['noted'], patienceOf(setup), (event) => {
       const note = event.type === 'noted' ? event.note : null
       if (note?.type === 'suspects' && note.node !== VICTIM) suspected.add(note.node)
+      else if (note?.type === 'suspects') untilSuspected ??= (world.now - crashedAt) / SECOND
       return note?.type === 'declares' && note.node === VICTIM
     })
-    return { value: isDeclared ? (world.now - crashedAt) / SECOND : null, costs: [suspected.size] }
+    return { value: isDeclared ? (world.now - crashedAt) / SECOND : null, costs: [suspected.size, untilSuspected] }
   },
   shown({ last, lines }) {
     if (last?.command.type !== 'crash') return null

@@ -28,6 +28,7 @@ export const rounds: Survey<Gossip> = {
   topic: 'membership',
   lessons: ['spreading'],
   needs: () => ({ rounds: 'on', bootstrap: 'formed' }),
+  refusal: ({ processes }) => (processes.length < 2 ? 'servers: expected at least 2, so that news can spread' : null),
   comparisons: [
     {
       id: 'fan-out',

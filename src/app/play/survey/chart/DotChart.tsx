@@ -25,14 +25,18 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
   const firstPlot = useRef<HTMLDivElement>(null)
   const [room, scale, { runs }] = [useSize(firstPlot), useScale(), chart.choice]
   const summaries = useMemo(() => dots.map(summarize), [dots])
+  const part = question.costs.findIndex(({ isPart }) => isPart)
   const layout = useMemo(() => {
     if (room === null || dots.length === 0) return null
-    const marks = [...rows.map(({ job }) => question.fair?.(job.run.setup)), own.value].flatMap((mark) => mark ?? [])
+    const marks = [part < 0 ? null : 0, ...rows.map(({ job }) => question.fair?.(job.run.setup)), own.value].flatMap(
+      (mark) => mark ?? [],
+    )
     return question.answers ? bandLayout(dots, room, runs) : piledLayout(dots, room, runs, marks, scale)
-  }, [dots, room, runs, scale, own.value, question, rows])
+  }, [dots, room, runs, scale, own.value, question, rows, part])
   return (
     <div
       className="survey-chart"
+      data-part={part >= 0 || undefined}
       data-band={question.answers && ''}
       data-failures={failuresIn(question, dots.flat()).length > 0 || undefined}
       style={{ '--costs': question.costs.length } as CSSProperties}
@@ -64,6 +68,7 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
             {...{ chart, row, layout }}
             spots={layout?.rows[i] ?? []}
             median={summaries[i]?.median}
+            part={summaries[i]?.costs[part] ?? null}
             own={own.row === i ? own.value : null}
             namesFair={i === (own.row === 0 && own.value !== null ? 1 : 0)}
           />
@@ -145,11 +150,11 @@ function Costs({
   all: readonly (RowSummary | null)[]
 }) {
   const most = max(all.flatMap((summary) => summary?.costs.map(Number) ?? [])) || 1
-  return question.costs.map(({ id, label, unit }, i) => (
+  return question.costs.map(({ id, label, unit, isPart }, i) => (
     <p key={id} className="survey-cost" style={{ gridColumn: 4 + i }}>
       <span className="visually-hidden">{label}: </span>
       {amountText(own?.costs[i] ?? null, unit)}
-      <i style={{ width: `${(100 * (own?.costs[i] ?? 0)) / most}%` }} />
+      {!isPart && <i style={{ width: `${(100 * (own?.costs[i] ?? 0)) / most}%` }} />}
     </p>
   ))
 }

@@ -17,13 +17,15 @@ interface PlotProps {
   spots: readonly Spot[]
   layout: Layout | null
   median: Dot | undefined
+  /** The mean of the value's first part. */
+  part: number | null
   /** The user's result, if it belongs to this row. */
   own: number | null
   namesFair: boolean
 }
 
 /** The dots of one row. The pointer takes the nearest. */
-export function Plot({ ref, chart, row, spots, layout, median, own, namesFair }: PlotProps) {
+export function Plot({ ref, chart, row, spots, layout, median, part, own, namesFair }: PlotProps) {
   const [seed, setSeed] = useState<number>()
   const { question } = chart.plan
   const { axis, pitch = 0 } = layout ?? {}
@@ -50,6 +52,9 @@ export function Plot({ ref, chart, row, spots, layout, median, own, namesFair }:
         {axis?.ticks.map((tick) => line(axis.x(tick), 'tick'))}
         {axis?.breakAt != null && line(axis.breakAt, 'break')}
         {axis && fair !== undefined && line(axis.x(fair), 'fair')}
+        {axis && part !== null && (
+          <rect className="survey-part" x={axis.x(0)} y="50%" width={axis.x(part) - axis.x(0)} height="45%" rx={3} />
+        )}
         <Dots {...{ spots, pitch, question }} runs={chart.choice.runs} />
         {axis && own !== null && line(axis.x(own), 'own')}
         {pointed && <circle className="survey-pointed" cx={pointed.x} cy={pointed.y} r={pitch / 2 + 3} />}

@@ -102,6 +102,17 @@ export function Legend({ question, dots, compare }: { question: Question; compar
             {words[kind]}
           </span>
         ))}
+      {question.costs.map(
+        ({ id, label, isPart }) =>
+          isPart && (
+            <span key={id}>
+              <svg viewBox="0 0 14 14" aria-hidden="true">
+                <rect className="survey-part" y={3} width={14} height={8} rx={2} />
+              </svg>
+              {label}
+            </span>
+          ),
+      )}
       {question.quorums &&
         ['write', 'read'].map((set) => (
           <span key={set}>
