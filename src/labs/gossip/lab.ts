@@ -37,7 +37,7 @@ export const lab: Lab<Gossip> = {
   protocol: { roles: { server }, size, digest, latency: givenLatency, admit },
   defaults: {
     servers: 12,
-    minServers: 2,
+    minServers: 1,
     maxServers: 10_000,
     config: DEFAULT_CONFIG,
     network: {

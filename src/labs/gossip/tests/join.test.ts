@@ -12,9 +12,9 @@ import type { Gossip } from '../types.ts'
 
 const JOIN = { type: 'join', process: { id: 'g7', role: 'server' } } as const
 
-function begin(config: Partial<GossipConfig> = {}) {
+function begin(config: Partial<GossipConfig> = {}, servers = 6) {
   const watch = new Watch<Gossip>(lab.monitors)
-  const setup = defaultSetup(lab, 1, 6, { ...lab.defaults.config, ...config })
+  const setup = defaultSetup(lab, 1, servers, { ...lab.defaults.config, ...config })
   const world = new Simulation<Gossip>(lab, { setup, commands: [] }, undefined, watch)
   const knowers = () => world.ids('server').filter((id) => id !== 'g7' && world.state(id)?.members.get('g7'))
   return { world, watch, knowers }
@@ -92,4 +92,24 @@ it('a monitor catches a seed that ignores the newcomer', () => {
   vi.spyOn(MemberList.prototype, 'with').mockReturnThis()
   world.advanceTo(ms(200))
   expect(watch.violations[0]?.text).toBe('g1 does not know g7, although g7 has listed it')
+})
+
+it.each(['memberlist', 'push', 'pull', 'push-pull'] as const)(
+  'one server runs, and others join it: %s',
+  (rumourMode) => {
+    const { world, watch } = begin({ rumourMode, pushPullRumours: true }, 1)
+    world.apply({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'old' } })
+    world.advanceTo(seconds(40))
+    for (const id of ['g2', 'g3']) world.apply({ type: 'join', process: { id, role: 'server' } })
+    world.advanceTo(seconds(45))
+    expect([agree(world), world.state('g3')?.rumours.has('old'), watch.violations]).toEqual([true, true, []])
+  },
+)
+
+it.each(['swim', 'all-to-all', 'ring', 'central', 'gossip'] as const)('a lone server restarts under %s', (detector) => {
+  const { world, watch } = begin({ detector }, 1)
+  for (const type of ['crash', 'restart'] as const) world.apply({ type, process: 'g1' })
+  world.advanceTo(seconds(40))
+  expect([lab.observe(world, {}).servers, watch.violations]).toMatchObject([[{ phase: 'member', deadTo: 0 }], []])
+  expect(agree(world)).toBe(true)
 })

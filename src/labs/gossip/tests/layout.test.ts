@@ -12,7 +12,7 @@ const ROOMS = [
 ]
 const idsOf = (count: number) => range(count).map((i) => `g${i + 1}`)
 
-it.each([...cross([2, 6, 15, 20], ROOMS), ...cross([21, 30, 60], ROOMS.slice(0, 1))])(
+it.each([...cross([1, 2, 6, 15, 20], ROOMS), ...cross([21, 30, 60], ROOMS.slice(0, 1))])(
   'no call passes behind one of %d servers, and no cut moves one, in %o',
   (count, room) => {
     const ids = idsOf(count)

@@ -190,3 +190,36 @@ it('says that the sides of a long cut have forgotten each other, as the matrix d
   expect(press(cut() as Effect, seconds(120))).toMatch(/The sides have forgotten each other\.$/)
   expect(new Set(verdictRows(look().view).flatMap(({ cells }) => cells))).toEqual(new Set(['alive', 'unknown']))
 })
+
+const join = (id: string): Effect => ({ commands: [{ type: 'join', process: { id, role: 'server' } }] })
+
+it('keeps each round’s total when a server crashes', async () => {
+  const { press, look } = await open(true)
+  press(order('pause', 'g2'))
+  press(writes('c1', 'g1', 'pizza'), ms(1300))
+  press(order('crash', 'g1'), seconds(1))
+  const columns = new Set(look().view.record?.rounds.map(({ known, of }) => `${known} of ${of}`))
+  expect([...columns].slice(-2)).toEqual(['14 of 15', '13 of 14'])
+})
+
+it('tells joins together with the actions that overlap them', async () => {
+  const { press } = await open(true)
+  press(join('g16'), ms(100))
+  expect(press(join('g17'), ms(100))).toMatch(/^g17 .* g16 is new too\.$/)
+  expect(press(order('crash', 'g8'))).toMatch(/^g8 has crashed.* g16 and g17 are new\.$/)
+})
+
+it('says who suspects whom across a one-way cut', async () => {
+  const { press } = await open(false, 1)
+  const links = ['g2', 'g3', 'g4', 'g5', 'g6'].map((to) => ({ from: 'g1', to }))
+  expect(press({ commands: [{ type: 'cut', links }] }, seconds(4))).toMatch(
+    /^Nobody hears g1\. g1 is suspected by 5 servers, and itself suspects 4\.$/,
+  )
+})
+
+it('announces a wipe', async () => {
+  const { press, look } = await open()
+  press(order('crash', 'g8'), seconds(1))
+  press({ commands: [{ type: 'wipe', process: 'g8' }] })
+  expect(look().headline.text).toMatch(/^g8’s disk was wiped/)
+})

@@ -1,5 +1,5 @@
 import { acts, castName, type Effect, type Inputs, type ProcessId } from '../../../kit/index.ts'
-import type { ServerView } from './view-types.ts'
+import type { GossipView, ServerView } from './view-types.ts'
 
 /** Ada and Ben are no processes. Each stands at a server, and their requests are actions on it. */
 export const CLIENTS = ['c1', 'c2'].map((id) => ({ id, name: castName(id) }))
@@ -28,3 +28,18 @@ export const writes = (client: string, server: ProcessId, value: string): Effect
   acts(server, { type: 'write', value, client })
 
 export const reads = (client: string, server: ProcessId): Effect => acts(server, { type: 'read', client })
+
+const RUMOURS = ['deploy', 'reload', 'backup', 'upgrade']
+
+const rumourName = (n: number): string =>
+  `${RUMOURS[n % RUMOURS.length]}${n < RUMOURS.length ? '' : Math.floor(n / RUMOURS.length) + 1}`
+
+/** The inverse of `rumourName`; −1 for any other name. */
+function rumourNumber(text: string): number {
+  const [, word = '', round] = /^([a-z]+)(\d*)$/.exec(text) ?? []
+  return RUMOURS.includes(word) ? RUMOURS.indexOf(word) + RUMOURS.length * (Number(round || 1) - 1) : -1
+}
+
+/** The next unused rumour name: `deploy`, `reload` and so on, then `deploy2`. */
+export const nextRumour = ({ rumours }: GossipView): string =>
+  rumourName(Math.max(-1, ...rumours.map(({ text }) => rumourNumber(text))) + 1)

@@ -82,7 +82,7 @@ function truthOf(world: World<Gossip>, { target, best, cuts }: Lead): Inquiry['t
   return best && startedAt > trueTime(world, best.witness, best.probe.startedAt) ? 'restarted' : 'running'
 }
 
-/** A server that has forgotten the target counts as believing it dead. */
+/** A server that has forgotten the target counts as believing it dead. One that never knew it does not count. */
 function beliefsAbout(world: World<Gossip>, about: ProcessId, standing: Standing): Pick<Inquiry, 'news' | 'beliefs'> {
   const ids = world.ids('server')
   const beliefs: Record<ProcessId, Inquiry['beliefs'][string]> = {}
@@ -90,7 +90,7 @@ function beliefsAbout(world: World<Gossip>, about: ProcessId, standing: Standing
   let of = 0
   for (const id of ids) {
     const state = world.state(id)
-    if (id === about || !holdsBeliefs(state) || state.phase === 'joining') continue
+    if (id === about || !holdsBeliefs(state) || state.phase === 'joining' || !state.members.hasMet(about)) continue
     const held = state.members.get(about) ?? { standing: 'dead' as const, incarnation: 0, since: 0 }
     of++
     if (ids.length <= MAX_MATRIX) beliefs[id] = { standing: held.standing, incarnation: held.incarnation }

@@ -2,8 +2,7 @@ import type { Command, LabTypes, ProcessId, ProcessMenu } from '../../../kit/ind
 import type { Action } from '../types.ts'
 import { joining } from './add-server.ts'
 import { isGone } from './beliefs.ts'
-import { asksInput, CLIENTS, whySilent } from './clients.ts'
-import { nextRumour } from './rumour-names.ts'
+import { asksInput, CLIENTS, whySilent, nextRumour } from './clients.ts'
 import type { GossipView } from './view-types.ts'
 
 const act = (process: ProcessId, action: Action): Command<LabTypes> => ({ type: 'act', process, action })

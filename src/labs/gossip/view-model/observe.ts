@@ -78,6 +78,7 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
     isPicked: picked !== null,
     newcomer: picked ? null : viewNewcomer(shownBy(past, joinSharesMembers)?.trail ?? null, world),
     seatedAfter: shownBy(past, joinSharesMembers)?.seatedAfter ?? [],
+    lastMove: shownBy(past, joinSharesMembers)?.lastMove ?? null,
     sides: viewSides(world),
     answers,
     outlook: latest === undefined ? null : outlookOf(world, latest, isSpreading),
@@ -229,7 +230,7 @@ function settingsOf(world: World<Gossip>): GossipView['settings'] {
   const servers = world.ids('server').length
   const least = ms(suspicionTimeout(config.suspicionMult, servers, toMs(probeInterval)))
   const shrinks = config.dynamicSuspicion && config.suspicionMult > 2 && servers >= config.suspicionMult
-  const helpers = config.mistakes.noIndirectProbes ? 0 : Math.min(config.indirectChecks, servers - 2)
+  const helpers = config.mistakes.noIndirectProbes ? 0 : Math.min(config.indirectChecks, Math.max(0, servers - 2))
   const patience = [least, shrinks ? least * config.suspicionMaxMult : least] as const
   return {
     probeInterval,

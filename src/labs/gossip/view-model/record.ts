@@ -101,7 +101,7 @@ function firstRounds(trail: Trail): RoundCount[] {
 
 function countIn({ counts }: Trail, round: number): RoundCount {
   const latest = counts.findLast((one) => one.round <= round)
-  return latest?.round === round ? latest : { ...NO_COUNT, round, known: latest?.known ?? 0 }
+  return latest?.round === round ? latest : { ...NO_COUNT, round, known: latest?.known ?? 0, of: latest?.of ?? 0 }
 }
 
 const roundsUpTo = (trail: Trail, last: number): RoundCount[] =>

@@ -26,19 +26,19 @@ function viewSide(world: World<Gossip>, side: readonly ProcessId[], ids: readonl
   const isStranger = (id: ProcessId) =>
     world.state(id)?.startedAt !== 0 && !live.some((one) => world.state(one)?.members.hasMet(id))
   const living = others.filter((id) => world.status(id) !== 'down' && !isStranger(id))
-  const [accusers, doubters] = [new Set<ProcessId>(), new Set<ProcessId>()]
+  let [accusers, doubters] = [live.length, live.length]
   for (const other of living) {
     const { accusing, suspecting, unknown, judges } = opinionsOf(world, live, other)
     if (2 * accusing.length > judges) {
       dead++
-      if (accusers.size < live.length) for (const id of accusing) accusers.add(id)
+      accusers = Math.min(accusers, accusing.length)
     } else if (accusing.length + suspecting.length > 0) {
       doubted++
-      if (doubters.size < live.length) for (const id of [...accusing, ...suspecting]) doubters.add(id)
+      doubters = Math.min(doubters, accusing.length + suspecting.length)
     }
     if (2 * unknown > judges) forgotten++
   }
-  const believers = accusers.size || doubters.size
+  const believers = dead > 0 ? accusers : doubted > 0 ? doubters : 0
   const stranded = live
     .flatMap((id) => (world.state(id)?.members.slots === 1 ? { id, seeds: seedsIn(world, id) } : []))
     .filter(({ seeds }) => seeds.length > 0 && !seeds.some((id) => own.has(id)))

@@ -17,6 +17,8 @@ export interface Trail {
   /** Whether a fault held it up, so that its curve says nothing about its settings. */
   isDisturbed: boolean
   holders: Set<ProcessId>
+  /** The servers that are not down. */
+  of: number
   /** The latest rumours that its first server knew. It is an update of those, and concurrent with the others. */
   follows: readonly string[]
   /** When a copy was last lost, with its server or its message. */
@@ -50,8 +52,12 @@ export function extendTrails(trails: Trail[], event: Event<Gossip>, world: World
     const trail = known ?? newTrail(id, process, trails, world)
     if (known === undefined && trails.push(trail) > MOST_TRAILS) trails.shift()
     learn(trail, process, null, false, world)
-  } else if (event.type === 'crashed') {
-    for (const trail of trails) forget(trail, event.process, world)
+  } else if (event.type === 'crashed' || event.type === 'started') {
+    for (const trail of trails) {
+      trail.of += event.type === 'started' ? 1 : -1
+      forget(trail, event.process, world)
+      if (trail.doneIn === null) count(trail, null, world)
+    }
   } else if (event.type === 'sent' && event.channel === 'stream') {
     for (const trail of trails) if (carries(event.message, trail.id)) trail.syncs.add(event.message)
   } else if (event.type === 'delivered' || event.type === 'lost') {
@@ -68,6 +74,7 @@ function newTrail(id: string, origin: ProcessId, earlier: readonly Trail[], worl
     ...settings,
     isDisturbed: world.cuts().length > 0 || world.ids('server').some((one) => world.status(one) === 'paused'),
     holders: new Set(),
+    of: world.ids('server').filter((one) => world.status(one) !== 'down').length,
     follows: earlier.flatMap((one) => (one.holders.has(origin) ? one.id : [])),
     lostAt: null,
     syncs: new Set(),
@@ -131,10 +138,10 @@ function forget(trail: Trail, id: ProcessId, world: World<Gossip>): void {
 export const NO_COUNT = { learned: 0, crashed: 0, useful: 0, repeated: 0, lost: 0 }
 
 function count(trail: Trail, key: keyof typeof NO_COUNT | null, { now }: World<Gossip>): void {
-  const { counts, begunAt, pace, holders } = trail
+  const { counts, begunAt, pace, holders, of } = trail
   const round = roundAt(now, begunAt, pace)
   const before = counts.at(-1)?.round === round ? counts.pop() : undefined
-  const next = { ...(before ?? NO_COUNT), round, known: holders.size }
+  const next = { ...(before ?? NO_COUNT), round, known: holders.size, of }
   if (key !== null) next[key]++
   if (counts.length < MOST_ROUNDS || next.learned > 0) counts.push(next)
 }

@@ -17,6 +17,8 @@ export interface GossipView {
   newcomer: NewcomerView | null
   /** Each server that was added on another's side, with that one. */
   seatedAfter: readonly (readonly [ProcessId, ProcessId])[]
+  /** The latest command. An action on a server has its own type. */
+  lastMove: { type: string; server: ProcessId | null; at: Micros } | null
   /** Two running members that believe each other dead, or have forgotten each other. Null above `MAX_MATRIX` servers. */
   split: readonly [ProcessId, ProcessId] | null
   /** A read of the last few seconds. */
@@ -151,7 +153,7 @@ export interface SideView {
   doubted: number
   /** Those of `dead` for which most here have no row any more. */
   forgotten: number
-  /** The running servers here that have given up any of `dead`, or else doubt any of `doubted`. */
+  /** How many running servers here have given up each of `dead`, or else doubt each of `doubted`, at least. */
   believers: number
   /** The servers here that know no other, and whose seeds are all on other sides. */
   stranded: readonly { id: ProcessId; seeds: readonly ProcessId[] }[]
@@ -302,9 +304,9 @@ export interface RecordView {
   /** The undisturbed rumours before it, the latest first, with the servers that knew after each round. */
   earlier: readonly { id: string; name: string; known: readonly number[] }[]
 }
-/** The servers that knew at the end of a round, those that learned it or crashed with it, and its calls by outcome. */
+/** The servers that knew at the end of a round, `of` those not down; those that learned it or crashed with it, and its calls by outcome. */
 export type RoundCount = Readonly<
-  Record<'round' | 'known' | 'learned' | 'crashed' | 'useful' | 'repeated' | 'lost', number>
+  Record<'round' | 'known' | 'of' | 'learned' | 'crashed' | 'useful' | 'repeated' | 'lost', number>
 >
 /** A server that restarts learns again. */
 export interface Learner {

@@ -1,6 +1,5 @@
 import type { Micros } from '../../../kit/index.ts'
 import { stampOf, valueIn } from '../protocol/stamps.ts'
-import { FEW } from '../scripting/topics.ts'
 import type { GossipView, Inquiry, RumourView, SpreadView } from './view-types.ts'
 import type { Pace } from '../protocol/config.ts'
 import type { Row } from '../protocol/member-list.ts'
@@ -24,29 +23,6 @@ export const patienceText = ({ patience: [least, most] }: GossipView['settings']
 /** Whether a server that is alive has been declared dead. A restarted one was really gone. */
 export const isFalseDeath = ({ step, truth, deadAt }: Inquiry): boolean =>
   truth !== 'crashed' && truth !== 'restarted' && (step === 'dead' || (step === 'cleared' && deadAt !== null))
-
-/**
- * The probe that free play follows: one that the user has picked, or that of the only server at fault. Among a few
- * servers, any probe is followed while the network is whole.
- */
-export function followedIn({
-  inquiry,
-  isPicked,
-  sides,
-  servers,
-  split,
-  rumours,
-  newcomer,
-}: GossipView): Inquiry | null {
-  if (inquiry === null || isPicked) return inquiry
-  const stopped = servers.filter(({ status, phase }) => status !== 'up' && phase !== 'left')
-  if (newcomer !== null || sides.length > 0 || split !== null || stopped.length > 1) return null
-  // News that has arrived since the ping is the later matter.
-  const pingedAt = inquiry.pingedAt ?? (inquiry.step === 'dead' ? 0 : Infinity)
-  if (servers.length > FEW && (rumours[0]?.at.at(-1) ?? 0) > pingedAt) return null
-  const isAtFault = stopped[0]?.id === inquiry.target || inquiry.truth === 'restarted' || inquiry.isLinkCut
-  return isAtFault || servers.length <= FEW ? inquiry : null
-}
 
 /** What is really the matter with a server that has not crashed: `only paused`. */
 export const excuseOf = ({ truth, isLinkCut }: Inquiry): string =>

@@ -37,30 +37,14 @@ export const DISC = 'M-8 0a8 8 0 1 0 16 0a8 8 0 1 0 -16 0'
 export const shapeOf = (rumour: Pick<RumourView, 'hue'> | undefined): string =>
   (rumour && RUMOUR_SHAPES[rumour.hue % RUMOUR_SHAPES.length]) ?? DISC
 
-type Shown = Pick<PartProps, 'view' | 'inquiry' | 'guide'>
-
-/** In free play, news that all know gives way to the probe of a server that has stopped. Any news gives way to a join. */
-export function isNewsDimmed({ view, inquiry, guide }: Shown): boolean {
-  const { servers, matrix, newcomer } = view
-  if (newcomer !== null) return true
-  const hasStopped = servers.some(({ id, status }) => id === inquiry?.target && status !== 'up')
-  return (
-    guide !== 'beats' &&
-    matrix !== null &&
-    hasStopped &&
-    servers.every(({ knows, status }) => knows || status === 'down')
-  )
-}
-
 type Belief = Pick<NewsView, 'text' | 'standing' | 'holders' | 'of'>
 
-/** Without a rumour in front, the servers light up with what they believe about a newcomer or the probed server. */
-export function litBelief(shown: Shown): Belief | null {
-  const [{ newcomer, rumours }, { inquiry }] = [shown.view, shown]
+/** The servers light up with what they believe about a newcomer or the probed server. */
+export function litBelief({ view: { newcomer }, inquiry, subject }: PartProps): Belief | null {
   if (newcomer)
     return { text: `${newcomer.id} has joined`, standing: 'alive', holders: newcomer.knownTo, of: newcomer.of }
   const hasVerdict = inquiry !== null && ['suspected', 'dead', 'cleared'].includes(inquiry.step)
-  return hasVerdict && (rumours.length === 0 || isNewsDimmed(shown)) ? inquiry.news : null
+  return hasVerdict && subject === 'probe' ? inquiry.news : null
 }
 
 /** The same in both themes, like the stage. A server that believes another dead is not grey, because it would look crashed. */

@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../kit/index.ts'
 import type { LabProps } from '../../../ui/index.ts'
+import type { Subject } from '../view-model/subject.ts'
 import type { GossipView, Inquiry } from '../view-model/view-types.ts'
 import type { GossipLayout } from './stage/layout.ts'
 
@@ -17,6 +18,7 @@ export interface PartProps extends PictureProps {
   isCalm: boolean
   hasClients: boolean
   pointed: ProcessId | null
+  subject: Subject
   /** The probe that is drawn. */
   inquiry: Inquiry | null
 }

@@ -2,6 +2,7 @@ import { HANDLED, monitor, type ProcessId } from '../../../../kit/index.ts'
 import type { Updates } from '../../protocol/messages.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Gossip } from '../../types.ts'
+import { moveOf } from '../../view-model/subject.ts'
 import { followJoin } from '../../view-model/newcomer.ts'
 import type { GossipView, JoinTrail } from '../../view-model/view-types.ts'
 import { changedBy } from './memory.ts'
@@ -22,7 +23,7 @@ export const noStrangers = monitor<Gossip, null>({
   },
 })
 
-type Joins = Pick<GossipView, 'seatedAfter'> & { trail: JoinTrail | null }
+type Joins = Pick<GossipView, 'seatedAfter' | 'lastMove'> & { trail: JoinTrail | null }
 
 /** A join is a push/pull, so this covers both the seed and the newcomer. */
 export const joinSharesMembers = monitor<Gossip, Joins, Joins>({
@@ -30,11 +31,12 @@ export const joinSharesMembers = monitor<Gossip, Joins, Joins>({
   says: 'After a join or any other push/pull, a server knows every member that its partner lists as alive.',
   source: 'memberlist memberlist.go, Join; state.go, mergeState',
   on: ['commanded', 'refused', 'invoked', 'noted', 'delivered', 'lost'],
-  begin: () => ({ trail: null, seatedAfter: [] }),
+  begin: () => ({ trail: null, seatedAfter: [], lastMove: null }),
   copy: (memory) => ({ ...memory }),
   shows: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     memory.trail = followJoin(memory.trail, event, world)
+    if (event.type === 'commanded') memory.lastMove = moveOf(event.command, event.at)
     if (event.type === 'commanded' && event.command.type === 'join' && event.command.sideOf)
       memory.seatedAfter = [...memory.seatedAfter, [event.command.process.id, event.command.sideOf]]
     if (event.type !== 'delivered' || event.message.type !== 'PushPull') return null

@@ -56,15 +56,24 @@ function settingText({ last, settings, loss }: Facts): string | false {
   return 'rounds' in last.config && timing
 }
 
+/** What the others believe about one server, and it about them. False before any doubt, and once it is forgotten. */
+function mutualText({ matrix, servers }: Facts, id: string): string | false {
+  const i = servers.findIndex((one) => one.id === id)
+  const { deadTo = 0, suspectedBy = 0, suspects = 0, reputed } = servers[i] ?? {}
+  if (deadTo + suspectedBy === 0 || reputed === 'unknown') return false
+  const dead = matrix?.[i]?.match(/d/g)?.length
+  const theirs =
+    deadTo > 0 ? `held dead by ${plural(deadTo, 'server')}` : `suspected by ${plural(suspectedBy, 'server')}`
+  return `${id} is ${theirs}, and itself ${dead ? `holds ${dead} dead` : `suspects ${suspects || 'nobody'}`}.`
+}
+
 /** Cuts, faults of several servers, and settings. */
 export const CLUSTER_RULES = [
   rule({
     id: 'partition',
     claim: 'certain',
-    when({ isPartitioned, sides, hasWritten, news }) {
-      const live = sides.filter(({ running }) => running > 0)
-      return isPartitioned && (live.length > 1 || !(hasWritten && news)) && live
-    },
+    when: ({ isPartitioned, sides, subject }) =>
+      isPartitioned && subject === 'servers' && sides.filter(({ running }) => running > 0),
     say(facts, live) {
       const [cut, lone, phases] = [cutText(facts), loneServer(facts), cutPhases(facts)]
       const stuck = { state: 'stuck', why: CUT, phases } as const
@@ -81,9 +90,19 @@ export const CLUSTER_RULES = [
     },
   }),
   rule({
+    id: 'one-way',
+    when: ({ sides, subject }) => sides.length === 2 && subject === 'servers' && sides.find(({ isHeard }) => !isHeard),
+    say(facts, { ids }) {
+      const lone = loneServer(facts)
+      const fact = lone && (ids[0] === lone ? `Nobody hears ${lone}.` : `${lone} hears nobody.`)
+      const beliefs = (lone && mutualText(facts, lone)) || 'No ping across the cut gets its ack.'
+      return { ...calm(`${fact ?? 'Messages cross the cut only one way.'} ${beliefs}`, PROBING), isRoutine: true }
+    },
+  }),
+  rule({
     id: 'split',
-    when: ({ split, config, hasCut, hasOtherFault }) =>
-      split && config.reconnectInterval === 0 && !hasCut && !hasOtherFault,
+    when: ({ split, config, hasCut, hasOtherFault, subject }) =>
+      subject === 'servers' && split && config.reconnectInterval === 0 && !hasCut && !hasOtherFault,
     say: ({ pastCuts }) => ({
       state: 'stuck',
       text: `${pastCuts.length > 0 ? 'No link is cut now, but some' : 'Some'} running servers still believe each other dead.`,
@@ -107,20 +126,17 @@ export const CLUSTER_RULES = [
   }),
   rule({
     id: 'servers-stopped',
-    when: ({ stopped, news, hasWritten, last, hasOtherFault }) =>
-      last?.type !== 'cut' &&
-      !(news && hasWritten) &&
-      stopped.length > (news && !(hasOtherFault && last?.type === 'crash') ? 1 : 0),
+    when: ({ stopped, last, subject }) => subject === 'servers' && last?.type !== 'cut' && stopped.length > 0,
     say(facts) {
       const [{ stopped }, phases] = [facts, stopPhases(facts)]
       const [hasCrashed, them] = [stopped.every(({ status }) => status === 'down'), stopped[1] ? 'them' : 'it']
+      const left = facts.servers.length - facts.running.length - stopped.length
       const isKnown = phases.every(({ state }) => state === 'done')
       const isNoticed = stopped.some(({ suspectedBy, deadTo }) => suspectedBy + deadTo > 0)
-      const all = ['that', 'about both'][stopped.length - 1] ?? 'about all of them'
       const belief = isKnown
         ? `All running servers ${hasCrashed ? 'know that' : `believe ${them} dead`}.`
-        : `${isNoticed ? `Not everyone knows ${all}` : `Nobody suspects ${them}`} yet.`
-      const text = `${serversThat(stopped, 'has', 'have')} ${hasCrashed ? 'crashed' : 'stopped'}. ${hasFalseDeath(facts) ? doubtsText(facts) : belief}`
+        : `${isNoticed ? 'Not everyone knows' : `Nobody suspects ${them}`} yet.`
+      const text = `${serversThat(stopped, 'has', 'have')} ${hasCrashed ? 'crashed' : 'stopped'}${left > 0 ? `, and ${left} ${left > 1 ? 'have' : 'has'} left` : ''}. ${hasFalseDeath(facts) ? doubtsText(facts) : belief}`
       return { state: isKnown || !facts.matrix ? 'calm' : 'busy', text, why: PROBING, phases }
     },
   }),
@@ -140,6 +156,7 @@ export const IDLE = rule({
   claim: true,
   when: ({ news }) => news === undefined,
   say({ servers, running, settings, doubted, lostWrite }) {
+    if (servers.length === 1) return calm(`${servers[0]?.id} is a cluster of one. Others can join through it.`)
     const pings = `Every ${secondsText(settings.probeInterval)}, each server pings one other.`
     if (servers.length <= FEW) return calm(withRemark(pings, !doubted[0] && 'Nobody is suspected.'))
     return calm(`${countText(running.length)} servers, and no news ${lostWrite ? 'is left' : 'yet'}.`, pings)

@@ -11,7 +11,7 @@ import {
 import type { GossipConfig } from '../../protocol/config.ts'
 import type { Action } from '../../types.ts'
 import type { GossipView, Inquiry, RumourView, ServerView } from '../../view-model/view-types.ts'
-import { followedIn, isFalseDeath } from '../../view-model/words.ts'
+import { followedIn, type Subject, subjectOf } from '../../view-model/subject.ts'
 
 /** All that the rules may read. */
 export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext, 'at' | 'actedAt' | 'last' | 'events'> {
@@ -27,6 +27,7 @@ export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext,
   /** The newest rumour, and whether it has reached a server since the user's last action. */
   news: RumourView | undefined
   isNewsRecent: boolean
+  subject: Subject
   probe: Inquiry | null
   /** The server that the user has just restarted or added, while it and another run. */
   joiner: ServerView | undefined
@@ -48,18 +49,14 @@ export const lastAction = ({ last }: SuggestionContext): Action | undefined =>
   last?.type === 'act' ? (last.action as Action) : undefined
 
 export function factsOf(view: GossipView, context: SuggestionContext): Facts {
-  const { servers, matrix, sides, inquiry, isPicked, rumours } = view
+  const { servers, matrix, sides, isPicked, rumours } = view
   const { at, actedAt, last, events, world, faults, unaccounted } = context
   const running = servers.filter(({ status, phase }) => status === 'up' && phase !== 'left')
   const isMissing = (i: number) => matrix?.some((row) => row[i] === 'u' || row[i] === 'l')
   const isDoubted = ({ status, phase, deadTo, suspectedBy }: ServerView, i: number) =>
     status === 'up' && phase !== 'leaving' && (phase === 'joining' || deadTo + suspectedBy > 0 || isMissing(i))
   const started = last?.type === 'restart' ? last.process : last?.type === 'join' && last.process.id
-  const isResumed = last?.type === 'resume' && last.process === inquiry?.target && sides.length === 0
-  const probe = isResumed ? inquiry : followedIn(view)
   const hasWritten = ['write', 'tell'].includes(lastAction(context)?.type ?? '')
-  // The outcome of the user's write matters more than a missed ack.
-  const isAside = hasWritten && !isPicked && probe && world.network.loss > 0 && !isFalseDeath(probe)
   const isPartitioned = sides.length > 1 && !sides.some(({ isHeard }) => isHeard)
   const others = faults.filter((one) => unaccounted.includes(one) && !(isPartitioned && one.kind === 'partial-cut'))
   return {
@@ -77,7 +74,8 @@ export function factsOf(view: GossipView, context: SuggestionContext): Facts {
     doubted: servers.filter(isDoubted).map(({ id }) => id),
     news: rumours[0],
     isNewsRecent: (rumours[0]?.at.at(-1) ?? -1) >= actedAt,
-    probe: isAside ? null : probe,
+    subject: subjectOf(view),
+    probe: followedIn(view),
     joiner: running.length > 1 && !isPicked ? running.find(({ id }) => id === started) : undefined,
     hasCut: world.cuts.length > 0,
     hasOtherFault: others.length > 0,

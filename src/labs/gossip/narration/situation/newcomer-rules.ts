@@ -11,9 +11,6 @@ const PATIENCE = 2 * SECOND
 const beliefsText = (facts: Facts): string | false =>
   facts.sides.some(({ dead }) => dead > 0) && (verdictText(facts) ?? 'Across it, servers are wrongly declared dead.')
 
-const isMoving = ({ at, actedAt }: Facts, { spreadAt }: NewcomerView): boolean =>
-  at - Math.max(spreadAt, actedAt) < PATIENCE
-
 function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase[] {
   const { id, begunAt, spreadAt, listed, knownTo, of, seeds } = newcomer
   const start = phase('start', `${id} starts`, { at: begunAt })
@@ -52,26 +49,20 @@ export const NEWCOMER_RULES = [
       newcomer?.knownTo.length === 0 &&
       servers.every(({ id, status }) => status === 'down' || !newcomer.seeds.includes(id)) &&
       newcomer,
-    say: (facts, one) =>
-      ofNewcomer(
-        facts,
-        one,
-        'stuck',
-        `${one.id} cannot join: it knows only ${seedsText(one)}, which ${one.seeds[1] ? 'are' : 'is'} down.`,
-      ),
+    say(facts, one) {
+      const text = `${one.id} cannot join: it knows only ${seedsText(one)}, which ${one.seeds[1] ? 'are' : 'is'} down.`
+      return ofNewcomer(facts, one, 'stuck', text)
+    },
   }),
   rule({
     id: 'asks-seeds',
     when: ({ newcomer }) => newcomer?.listed === null && newcomer,
-    say: (facts, one) =>
-      facts.at - one.begunAt < PATIENCE
-        ? ofNewcomer(facts, one, 'busy', `${one.id} is new. It asks ${seedsText(one)} for the member list.`)
-        : ofNewcomer(
-            facts,
-            one,
-            'calm',
-            strandedText(facts, one.id) ?? `${one.id} has no member list: no seed has answered it.`,
-          ),
+    say(facts, one) {
+      if (facts.at - one.begunAt < PATIENCE)
+        return ofNewcomer(facts, one, 'busy', `${one.id} is new. It asks ${seedsText(one)} for the member list.`)
+      const text = strandedText(facts, one.id) ?? `${one.id} has no member list: no seed has answered it.`
+      return ofNewcomer(facts, one, 'calm', text)
+    },
   }),
   rule({
     id: 'newcomer-known',
@@ -99,25 +90,24 @@ export const NEWCOMER_RULES = [
         newcomer
       )
     },
-    say: (facts, one) =>
-      ofNewcomer(
-        facts,
-        one,
-        'stuck',
-        `${one.id} has joined its side of the cut. ${beliefsText(facts) || 'No server beyond the cut can hear of it.'}`,
-      ),
+    say(facts, one) {
+      const beyond = beliefsText(facts) || 'No server beyond the cut can hear of it.'
+      return ofNewcomer(facts, one, 'stuck', `${one.id} has joined its side of the cut. ${beyond}`)
+    },
   }),
   rule({
     id: 'newcomer-spreads',
     when: ({ newcomer }) => newcomer,
-    say: (facts, one) =>
-      isMoving(facts, one)
-        ? ofNewcomer(facts, one, 'busy', `${one.id} has a member list. Servers that know of ${one.id} pass that on.`)
+    say(facts, one) {
+      const { id, spreadAt, of, knownTo } = one
+      return facts.at - Math.max(spreadAt, facts.actedAt) < PATIENCE
+        ? ofNewcomer(facts, one, 'busy', `${id} has a member list. Servers that know of ${id} pass that on.`)
         : ofNewcomer(
             facts,
             one,
             'calm',
-            `${one.id} has joined, but is unknown to ${plural(one.of - one.knownTo.length, 'server')}.`,
-          ),
+            `${id} has joined, but is unknown to ${plural(of - knownTo.length, 'server')}.`,
+          )
+    },
   }),
 ]

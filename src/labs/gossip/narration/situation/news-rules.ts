@@ -1,6 +1,7 @@
 import { castName, failedPhase, type Headline, phase, plural } from '../../../../kit/index.ts'
 import { stampOf } from '../../protocol/stamps.ts'
 import { readText } from '../../view-model/read.ts'
+import { beyondCut } from '../../view-model/subject.ts'
 import type { RumourView } from '../../view-model/view-types.ts'
 import { CLASSIC_RULES, countText, cutRoundsOf, isTie, nameIn, roundsIn, secondsText } from '../../view-model/words.ts'
 import { calm, type Facts, rule, serversThat, withRemark } from './facts.ts'
@@ -74,13 +75,6 @@ function gossipText({ settings: { pace } }: Facts): string {
 
 const reached = ({ name, at, of }: RumourView) =>
   `“${name}” has reached ${countText(at.length)} of ${plural(of, 'server')}`
-
-/** The servers on those sides of a partition that lack the newest news altogether. */
-function beyondCut({ isPartitioned, sides, servers }: Facts) {
-  const knowers = new Set(isPartitioned ? servers.filter(({ knows }) => knows).map(({ id }) => id) : [])
-  const ids = new Set(sides.flatMap((side) => (side.ids.some((id) => knowers.has(id)) ? [] : side.ids)))
-  return servers.filter(({ id, status }) => isPartitioned && ids.has(id) && status !== 'down')
-}
 
 function spreadingText(facts: Facts, { id, name }: RumourView): string {
   const { rumours, servers, record, last, answers } = facts
@@ -162,13 +156,13 @@ export const STUCK_RULES = [
       const behind = beyondCut(facts)
       const [old, ...others] = new Set(behind.map(({ news }) => news))
       const held = old && others.length === 0 && `${isTie(id, old) ? '' : 'the old '}“${nameIn(facts.rumours, old)}”`
-      const who = serversThat(behind, 'has', 'have')
+      const who = serversThat(behind, 'has', behind.length > 3 ? 'beyond it have' : 'have')
       return ofNews(facts, 'stuck', `“${name}” cannot cross the cut: ${who} ${held || 'not heard it'}.`)
     },
   }),
   rule({
     id: 'news-missed',
-    when: ({ news, last }) => last?.type !== 'cut' && news && news.at.length < news.of && news,
+    when: ({ news, subject }) => subject === 'news' && news && news.at.length < news.of && news,
     say(facts, news) {
       const behind = facts.servers.filter(({ knows, status }) => !knows && status !== 'down')
       const still = ['paused', 'stalled'].find((status) => behind.every((one) => one.status === status))
@@ -189,7 +183,8 @@ export function allKnow(facts: Facts, news: RumourView): Headline {
   const cut = roundsIn(cutRoundsOf(facts, news))
   const isTied = old !== undefined && isTie(id, old.id)
   const took = cut === 0 && !isTied && news.lastAt === news.at.at(-1) && doneIn
-  const who = `${of === 2 ? 'Both' : `All ${countText(of)}`} ${of < servers.length ? 'running ' : ''}servers know`
+  const left = of === facts.running.length ? 'running' : 'remaining'
+  const who = `${of === 2 ? 'Both' : `All ${countText(of)}`} ${of === servers.length ? '' : `${left} `}servers know`
   const writer = answers.find(({ isWrite, answer }) => isWrite && answer === old?.id)?.client
   const isSynced = took && record?.learners.at(-1)?.byAntiEntropy
   const remark = [
@@ -211,7 +206,7 @@ export function allKnow(facts: Facts, news: RumourView): Headline {
 export const ALL_KNOW = rule({
   id: 'all-know',
   // A later fault is the newer matter.
-  when: ({ news, isNewsRecent, hasOtherFault }) =>
-    (isNewsRecent || !hasOtherFault) && news && news.at.length >= news.of && news,
+  when: ({ news, isNewsRecent, hasOtherFault, subject }) =>
+    subject === 'news' && (isNewsRecent || !hasOtherFault) && news && news.at.length >= news.of && news,
   say: allKnow,
 })

@@ -42,13 +42,10 @@ export const RECOVERY_RULES = [
   rule({
     id: 'join-unanswered',
     when: ({ joiner, at, actedAt }) => joiner?.isAlone && at - actedAt > SECOND && joiner,
-    say: (facts, joiner) =>
-      ofJoin(
-        facts,
-        joiner,
-        'calm',
-        strandedText(facts, joiner.id) ?? `${joiner.id} knows no other server: no seed has answered it.`,
-      ),
+    say(facts, joiner) {
+      const text = strandedText(facts, joiner.id) ?? `${joiner.id} knows no other server: no seed has answered it.`
+      return ofJoin(facts, joiner, 'calm', text)
+    },
   }),
   rule({
     id: 'joining',

@@ -1,7 +1,14 @@
-import { chooseHeadline, type Situate, whatHappened } from '../../../../kit/index.ts'
+import {
+  chooseHeadline,
+  listOf,
+  SECOND,
+  type Situate,
+  type SuggestionContext,
+  whatHappened,
+} from '../../../../kit/index.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
 import { CLUSTER_RULES, IDLE } from './cluster-rules.ts'
-import { factsOf } from './facts.ts'
+import { factsOf, withRemark } from './facts.ts'
 import { HEARTBEAT_RULES } from './heartbeat-rules.ts'
 import { ALL_KNOW, REQUEST_RULES, SPREADING_RULES, STUCK_RULES } from './news-rules.ts'
 import { NEWCOMER_RULES } from './newcomer-rules.ts'
@@ -24,10 +31,25 @@ export const RULES = [
   IDLE,
 ]
 
+/** A join that overlaps with the next action is told together with it. */
+function joinsText({ servers }: GossipView, { events, actedAt, done }: SuggestionContext, told: string) {
+  const { length } = events.filter(({ command, at }) => command === 'join' && at > actedAt - 2 * SECOND)
+  const added = done
+    .flatMap((one) => (one.type === 'join' ? one.process.id : []))
+    .toReversed()
+    .slice(0, length)
+  const ids = servers.flatMap(({ id }) => (added.includes(id) && !told.split(/\W/).includes(id) ? id : []))
+  return (
+    ids.length > 0 &&
+    `${listOf(ids, { max: 3 })} ${ids[1] ? 'are' : 'is'} new${done.at(-1)?.type === 'join' ? ' too' : ''}.`
+  )
+}
+
 export const situate: Situate<GossipView> = (view, context) => {
   const facts = factsOf(view, context)
   const headline = chooseHeadline(RULES, facts, context) ?? whatHappened(context)
   // Heartbeat detectors keep the chain of causes.
   const phases = view.heartbeats === null ? (headline.phases ?? []) : undefined
-  return { ...headline, phases, suggestions: suggest(view, context, headline.state === 'stuck') }
+  const text = withRemark(headline.text, joinsText(view, context, headline.text))
+  return { ...headline, text, phases, suggestions: suggest(view, context, headline.state === 'stuck') }
 }

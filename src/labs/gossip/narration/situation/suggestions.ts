@@ -13,11 +13,11 @@ import type { GossipConfig } from '../../protocol/config.ts'
 import { valueProblem } from '../../protocol/stamps.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { joining } from '../../view-model/add-server.ts'
-import { askedBy, CLIENTS, reads, whySilent, writes } from '../../view-model/clients.ts'
+import { askedBy, CLIENTS, reads, whySilent, writes, nextRumour } from '../../view-model/clients.ts'
 import { MULTIPLIERS } from '../../view-model/controls.ts'
-import { nextRumour } from '../../view-model/rumour-names.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
-import { followedIn, isFalseDeath, secondsText } from '../../view-model/words.ts'
+import { followedIn } from '../../view-model/subject.ts'
+import { isFalseDeath, secondsText } from '../../view-model/words.ts'
 import { lastAction } from './facts.ts'
 
 type Suggestions = Situation['suggestions']
@@ -171,6 +171,7 @@ function longerTimeout({ settings }: GossipView, inquiry: Inquiry, context: Sugg
 }
 
 function faultsOfFew({ servers }: GossipView, { world, done }: SuggestionContext): Suggestions {
+  if (servers.length === 1) return [{ control: 'add-server' }]
   const [first, opposite] = [servers[0]?.id ?? '', servers[servers.length >> 1]?.id ?? '']
   const links = linksBetween([first], [opposite], world)
   const isWhole = world.cuts.length === 0 && servers.every(({ status }) => status === 'up')

@@ -22,8 +22,8 @@ export function RecordPanel(props: PartProps) {
   const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
   const hasTree = view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup
   const tabs = tabsOf(props, hasTree)
-  if (isTiny && (view.record === null || view.newcomer !== null)) return null
-  if (picture === 'rounds' && view.rumours.length === 1) return <RoundBars {...props} />
+  if (isTiny && (view.record === null || props.subject !== 'news')) return null
+  if (picture === 'rounds' && view.rumours.length === 1 && props.guide === 'beats') return <RoundBars {...props} />
   return (
     <g className="gossip-record" role="group" aria-label="The record" data-drag>
       <rect className="gossip-card" {...panel} rx={16} />
@@ -78,10 +78,10 @@ const NoNews = ({ box, isTold }: { box: Box; isTold: boolean }) => (
   />
 )
 
-/** Beside the count of those who know a newcomer, the chart must name its news. */
-function titleOf({ view: { newcomer, rumours }, picture }: PartProps, hasTree: boolean): string {
+/** Beside a count of something else, the chart must name its news. */
+function titleOf({ view: { rumours }, subject, picture }: PartProps, hasTree: boolean): string {
   if (hasTree && picture !== 'rounds') return 'Who told whom'
-  return newcomer && rumours[0] ? `How many know “${rumours[0].name}”` : 'How many know'
+  return subject !== 'news' && rumours[0] ? `How many know “${rumours[0].name}”` : 'How many know'
 }
 
 function tabsOf({ view, picture, guide }: PartProps, hasTree: boolean) {

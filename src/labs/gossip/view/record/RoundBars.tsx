@@ -3,11 +3,10 @@ import { type Box, Label, middleOf, row, StagePart, useShows } from '../../../..
 import { paceText } from '../../view-model/words.ts'
 import { newestColour } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
-import { buttonBox, PictureButton } from '../stage/StageButton.tsx'
 import { countsByRound } from './spread-counts.ts'
 
 /** The record of a lesson on growth: one rumour's counts and their factors. */
-export function RoundBars({ view, at, guide, layout: { record: panel, room } }: PartProps) {
+export function RoundBars({ view, at, layout: { record: panel, room } }: PartProps) {
   const [rumour] = view.rumours
   const brief = `${capitalize(paceText(rumour?.pace ?? null))}: servers ${useShows('missing', false) ? 'still missing' : 'that know'}`
   const titles = useShows('tenfold', false)
@@ -24,13 +23,8 @@ export function RoundBars({ view, at, guide, layout: { record: panel, room } }: 
         x={panel.x + 14}
         y={panel.y + 22}
         size={size + 3}
-        width={panel.width - (guide === 'beats' ? 28 : 140)}
+        width={panel.width - 28}
         weight={700}
-      />
-      <PictureButton
-        picture="membership"
-        text="All servers"
-        box={buttonBox('All servers', box.x + box.width, panel.y + 22)}
       />
       {rumour && (
         <Bars

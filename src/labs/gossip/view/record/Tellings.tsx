@@ -91,8 +91,8 @@ export function Tellings(props: Props) {
     { ...props, record },
     useShows('waste'),
   )
-  const all = Math.max(view.rumours[0]?.of ?? 1, ...columns.map(({ known }) => known))
-  const most = Math.max(all, ...earlier.flatMap(({ known }) => known))
+  const all = columns.map(({ of }) => of)
+  const most = Math.max(...all, ...earlier.flatMap(({ known }) => known))
   const head = { ...headRow(record, range(axis.early)), y: box.y + LINE / 2 }
   return (
     <g style={{ color: `var(${newestColour(view)})` }}>
@@ -117,11 +117,11 @@ export function Tellings(props: Props) {
         )}
         {tall > 0 && !isTiny && (
           <Label
-            text={layout.isCanvas ? 'all' : `all ${all}`}
+            text={layout.isCanvas || all.some((of) => of !== view.rumours[0]?.of) ? 'all' : `all ${all[0]}`}
             className="note"
             anchor="start"
             x={box.x}
-            y={foot - (tall * all) / most + 2}
+            y={foot - (tall * (all[0] ?? 0)) / most + 2}
             size={14}
           />
         )}
@@ -177,6 +177,7 @@ const headRow = ({ inRounds, interval }: RecordView, rounds: readonly number[]):
 
 /** A pull that finds nothing carries no news, so with pulls the row counts copies, not calls. */
 function countRows(columns: readonly RoundCount[], pulls: boolean): [NumberRow, ...NumberRow[]] {
+  const totals = columns.map(({ of }) => `${of}`)
   const callsIn = ({ useful, repeated, lost }: RoundCount) => useful + repeated + lost
   const row = (title: string, color: string, count: (one: RoundCount) => number): NumberRow => ({
     title,
@@ -185,15 +186,7 @@ function countRows(columns: readonly RoundCount[], pulls: boolean): [NumberRow, 
   })
   return [
     { title: 'know', color: 'currentColor', isBold: true, cells: columns.map(({ known }) => `${known}`) },
-    ...(columns.some(({ crashed }) => crashed > 0)
-      ? [
-          {
-            title: 'crashed',
-            color: 'var(--dim)',
-            cells: columns.map(({ crashed }) => (crashed > 0 ? `−${crashed}` : '')),
-          },
-        ]
-      : []),
+    ...(new Set(totals).size > 1 ? [{ title: 'of', color: 'var(--dim)', cells: totals }] : []),
     row(pulls ? 'copies' : 'calls', 'var(--ink)', callsIn),
     {
       ...row('wasted', 'var(--ink)', ({ repeated }) => repeated),

@@ -72,7 +72,7 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
         <g
           key={i}
           transform={`translate(${at(i).x} ${at(i).y})`}
-          data-learner={id}
+          data-about={id}
           data-forgot={hasForgotten || undefined}
           data-traced={line.includes(i) || undefined}
         >

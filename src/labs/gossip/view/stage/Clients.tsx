@@ -25,22 +25,19 @@ interface Speech {
   text: readonly string[]
   /** The value alone, if no title fits. */
   bare?: string
-  tone: 'ok' | 'warn' | 'bad' | 'dim'
+  tone: 'ok' | 'warn' | 'bad'
   isWrite?: boolean
 }
 
-/** A good answer from before `faultAt` is left out. */
+/** A good answer from before `faultAt` or a join is left out. */
 function clientsOf({ view, layout, at }: PartProps, inputs: Inputs, faultAt: Micros = 0) {
+  const since = Math.max(faultAt, view.newcomer?.begunAt ?? 0)
   return layout.clients.map((place, i) => {
     const client = CLIENTS[i] as (typeof CLIENTS)[number]
     const server = askedBy(client.id, view.servers, inputs)
-    const usual = view.servers.at(i === 0 ? 0 : -1) as ServerView
-    const detour = inputs[asksInput(client.id)] === undefined && place.bubble ? whySilent(usual) : null
-    const moved: Speech | null =
-      detour === null ? null : { title: [detour], text: [`so I ask ${server.id}`], tone: 'dim' }
     const said = speechOf(view, client.id, server, at)
-    const isOld = said?.tone === 'ok' && !view.answers.some((one) => one.client === client.id && one.at >= faultAt)
-    return { ...client, ...place, asks: server.id, speech: (isOld ? null : said) ?? moved }
+    const isOld = said?.tone === 'ok' && !view.answers.some((one) => one.client === client.id && one.at >= since)
+    return { ...client, ...place, asks: server.id, speech: isOld ? null : said }
   })
 }
 

@@ -1,5 +1,4 @@
-import { type FocusEvent, type PointerEvent, useCallback, useEffect, useRef, useState } from 'react'
-import type { ProcessId } from '../../../../kit/index.ts'
+import { useCallback, useEffect, useRef } from 'react'
 import {
   NextPaint,
   onDemand,
@@ -12,13 +11,14 @@ import {
   type Standing,
   useInputs,
   useIsFreePlay,
+  usePointed,
   useShows,
   useSize,
   Wall,
 } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { seatOrder } from '../../view-model/add-server.ts'
-import { followedIn } from '../../view-model/words.ts'
+import { followedIn, subjectOf } from '../../view-model/subject.ts'
 import { Probes } from '../inquiry/Probes.tsx'
 import type { PartProps, PictureProps } from '../picture-props.ts'
 import { RecordPanel } from '../record/RecordPanel.tsx'
@@ -42,23 +42,26 @@ export function Gathering(props: PictureProps) {
   const { view, world, playing, selected, guide, picture } = props
   const isTold = guide === 'beats'
   const tools = useTools(props)
-  const [hovered, pointing] = usePointed()
+  const hovered = usePointed()
   const stage = useRef<HTMLDivElement>(null)
   const stageWidth = useSize(stage)?.width
   const showsPings = useShows('pings')
   const isCanvas = view.matrix === null
   const isSheet = picture === 'record' && !isCanvas && !isTold
   const inquiry = isTold && view.newcomer === null ? view.inquiry : followedIn(view)
+  // A story or a scenario that has news is about that.
+  const subject = tools.isCalm && view.rumours[0] && !view.newcomer ? 'news' : inquiry ? 'probe' : subjectOf(view)
   const isFleeting = playing && (props.speed ?? 0) >= 2
   const partsOf = (layout: GossipLayout): PartProps => ({
     ...props,
     ...tools,
     layout,
     inquiry,
+    subject,
     pointed: isCanvas ? selected : hovered,
   })
   return (
-    <div ref={stage} className="gossip-gathering" data-many={view.servers.length > FEW || undefined} {...pointing}>
+    <div ref={stage} className="gossip-gathering" data-many={view.servers.length > FEW || undefined}>
       <Scene<GossipLayout>
         {...props}
         world={isCanvas || isSheet || picture === 'calls' ? { ...world, flights: [], lost: [] } : world}
@@ -170,20 +173,4 @@ function useLayout({ view, picture }: PictureProps, isSheet: boolean) {
     },
     [sides, seats, size, isSheet],
   )
-}
-
-/** The server under the pointer, under the last touch, or with the keyboard's focus. */
-function usePointed() {
-  const [pointed, setPointed] = useState<ProcessId | null>(null)
-  const serverAt = (target: EventTarget) => {
-    const data = (target as Element).closest<SVGElement>('[data-server], [data-power], [data-learner]')?.dataset
-    return data?.['server'] ?? data?.['power'] ?? data?.['learner'] ?? null
-  }
-  const handlers = {
-    onPointerOver: ({ target }: PointerEvent) => setPointed(serverAt(target)),
-    onPointerLeave: ({ pointerType }: PointerEvent) => pointerType !== 'touch' && setPointed(null),
-    onFocus: ({ target }: FocusEvent) => target.matches(':focus-visible') && setPointed(serverAt(target)),
-    onBlur: ({ target }: FocusEvent) => target.matches(':hover') || setPointed(null),
-  }
-  return [pointed, handlers] as const
 }

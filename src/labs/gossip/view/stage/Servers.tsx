@@ -2,7 +2,7 @@ import { memo } from 'react'
 import type { Micros, ProcessId } from '../../../../kit/index.ts'
 import { Arc, FaultBadges, Server, SideSign, useShows } from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
-import type { GossipView, ServerView } from '../../view-model/view-types.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
 import { beliefColour, litBelief, newestColour } from '../colours.ts'
 import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
@@ -21,9 +21,9 @@ const LEAST_SIGNED = 11
 const nameOf = (id: ProcessId, r: number): string =>
   r < LEAST_NAMED ? '' : r < LEAST_LETTERED && id.length > 2 ? id.slice(1) : id
 
-function heardBy({ id, knows, news }: ServerView, { newcomer }: GossipView, isLit: boolean): Face['heard'] {
-  if (newcomer !== null && id !== newcomer.id) return isLit ? 'newcomer' : null
-  return knows ? 'newest' : news !== null || isLit ? 'other' : null
+function heardBy({ id, knows, news }: ServerView, { view, subject }: PartProps, isLit: boolean): Face['heard'] {
+  if (view.newcomer !== null && id !== view.newcomer.id) return isLit ? 'newcomer' : null
+  return knows && subject === 'news' ? 'newest' : news !== null || isLit ? 'other' : null
 }
 
 /** Each server in the colour of its news. */
@@ -48,7 +48,7 @@ export function Servers(props: PartProps) {
             news={news === null ? undefined : valueIn(news)}
             {...mark}
             isRobot={layout.isGroup}
-            heard={heardBy(server, view, mark.glows)}
+            heard={heardBy(server, props, mark.glows)}
             isDoubted={patience !== null}
             side={layout.hasLetters ? view.sides.findIndex(({ ids }) => ids.includes(id)) : -1}
             signX={letterX(layout, id)}

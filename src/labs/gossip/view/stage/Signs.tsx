@@ -16,6 +16,7 @@ import {
   unit,
   useInputs,
   useMarkedFaults,
+  useRemarks,
   useShows,
 } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
@@ -23,16 +24,20 @@ import type { PartProps } from '../picture-props.ts'
 import { answerSigns } from './Clients.tsx'
 import { outlineOf, type Place } from './ground.ts'
 import { type GossipLayout, letterX } from './layout.ts'
-import { accuserSigns, type Sign, signsOf, valueSigns } from './sign-words.ts'
+import { remarksOf, sideSigns, type Sign } from './sign-words.ts'
 
 /** The words among the servers. Each takes the first free place, so none covers another, or a server's name. */
 export function Signs(props: PartProps) {
   const marked = useMarkedFaults()
+  const shows = { accuser: useShows('accuser', false), beliefs: useShows('beliefs') }
+  const remarks = useRemarks(remarksOf(props, shows, marked?.faults))
+  const isUrgent = ({ rank, kind }: (typeof remarks)[number]) =>
+    kind === 'value' || rank === 'loss' || rank === 'subject'
   const signs = [
-    ...(useShows('accuser', false) ? accuserSigns(props.view) : []),
-    ...valueSigns(props),
+    ...remarks.filter(isUrgent),
     ...answerSigns(props, useInputs(), marked?.since),
-    ...signsOf(props, useShows('beliefs'), marked?.faults),
+    ...sideSigns(props),
+    ...remarks.filter((one) => !isUrgent(one)),
   ]
   return <Placed signs={signs} layout={props.layout} hasClients={props.hasClients} />
 }
@@ -88,7 +93,7 @@ const Placed = memo(
           const { x, y } = middleOf(found.box)
           return (
             <g
-              key={kind + id}
+              key={kind + id + sign.words.at(-1)}
               className="gossip-tag"
               {...{ [`data-${kind}`]: id }}
               data-tone={tone}

@@ -1,12 +1,12 @@
 import { type Box, fitLine, Label, middleOf, onDemand, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { countText } from '../../view-model/words.ts'
-import { beliefColour, isNewsDimmed, litBelief, rumourColour, shapeOf } from '../colours.ts'
+import { rumourColour, shapeOf } from '../colours.ts'
 import { serverOf } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
 import { pointedText } from './pointed.ts'
 import { Glyph } from './Seat.tsx'
-import { rivalsOf, ruleOf, totalsOf } from './sky-words.ts'
+import { rivalsOf, ruleOf, tallyOf, totalsOf } from './sky-words.ts'
 import { buttonBox, PictureButton, StageButton } from './StageButton.tsx'
 
 const Steps = onDemand(async () => (await import('../inquiry/Steps.tsx')).Steps)
@@ -48,19 +48,6 @@ export function Sky(props: PartProps) {
       {picture !== 'rounds' && <Note {...props} box={rest} />}
     </>
   )
-}
-
-/** The servers that are lit, and why. `what` has wordings from the longest. */
-function tallyOf(props: PartProps) {
-  const { rumours, servers, newcomer } = props.view
-  const [belief, news] = [litBelief(props), isNewsDimmed(props) ? undefined : rumours[0]]
-  const count = (belief?.holders ?? news?.at ?? servers.filter(({ status }) => status === 'up')).length
-  const tally = { count, all: countText((belief ?? news)?.of ?? servers.length), verb: '' }
-  const s = count === 1 ? 's' : ''
-  if (belief && newcomer) return { ...tally, what: [`know${s} of ${newcomer.id}`], colour: beliefColour(belief) }
-  if (belief) return { ...tally, verb: ` believe${s}`, what: [`“${belief.text}”`], colour: beliefColour(belief) }
-  if (news) return { ...tally, what: [`know${s} “${news.name}”`], colour: rumourColour(news) }
-  return { ...tally, what: ['servers are running', 'are running'], colour: '--ink' }
 }
 
 function Count(props: PartProps & { box: Box }) {
@@ -111,7 +98,7 @@ function Remark(props: PartProps & { box: Box }) {
   const { view, selected, pointed, inquiry, guide, layout, box, onFollow } = props
   const [right, { y }] = [box.x + box.width, middleOf(box)]
   const chosen = serverOf(view, selected)
-  const rivals = rivalsOf(view)
+  const rivals = props.subject === 'news' ? rivalsOf(view) : []
   const showsPings = useShows('pings') && !layout.isSheet
   const inner = { x: box.x + 10, width: box.width - 20, anchor: 'start', size: layout.room.narrow ? 13 : 15 } as const
   const key = layout.isGroup ? 0 : 18

@@ -49,7 +49,9 @@ export function arrowsOf(props: PartProps): CallArrow[] {
   const calls =
     picture === 'calls'
       ? heldCalls(props).map((call): CallArrow => ({ ...call, kind: call.isUseful ? 'useful' : 'wasted' }))
-      : recordedCalls(props)
+      : props.subject === 'news'
+        ? recordedCalls(props)
+        : []
   const tells = ({ kind }: CallArrow) => kind === 'useful' || kind === 'anti-entropy'
   const showsWaste = picture === 'calls' || (layout.isGroup && inquiry === null)
   // The sides of a cut have little room, so only the record counts their repeats.

@@ -94,6 +94,7 @@ export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], size: Reco
   return {
     ...regions,
     ...ground,
+    gaps: ids.length > 1 ? ground.gaps : [],
     room,
     ids,
     clients,

@@ -51,7 +51,7 @@ function joinLook({ type, from, to }: Flying, updates: Updates, { id, listed, kn
   if (type === 'PushPull' && listed === null && (from === id || to === id))
     return { text: from === id ? 'join' : 'members', color: PING, hollow: from === id }
   const isNews = to !== id && !knownTo.includes(to) && updates.some((one) => one.type === 'alive' && one.node === id)
-  return isNews ? { text: id, color: `var(${NEWS_COLOURS.alive})` } : null
+  return isNews ? { color: `var(${NEWS_COLOURS.alive})` } : null
 }
 
 /** The messages of the probe that the stage follows, and gossip that changes its receiver's mind. */

@@ -1,6 +1,6 @@
 import type { ColourName } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
-import { beliefColour, colourOf, DISC, isNewsDimmed, litBelief, shapeOf } from '../colours.ts'
+import { beliefColour, colourOf, DISC, litBelief, shapeOf } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
 
 /** What a server shows. A robot takes only the colour and the glow. */
@@ -17,8 +17,8 @@ const PAUSE = 'M-6 -7h3v14h-3zM3 -7h3v14h-3z'
 
 /** The mark of each server. */
 export function marksOf(props: PartProps): ServerMark[] {
-  const { view, layout } = props
-  const [belief, isDimmed] = [litBelief(props), isNewsDimmed(props)]
+  const { view, layout, subject } = props
+  const belief = litBelief(props)
   const holders = new Set(belief?.holders)
   const markOf = ({ id, status, phase, news, knows }: ServerView): ServerMark => {
     if (phase === 'left') return { shape: ARROW, colour: '--gossip-left', glows: false }
@@ -26,9 +26,13 @@ export function marksOf(props: PartProps): ServerMark[] {
       return { shape: CROSS, colour: layout.isGroup ? '--gossip-named' : '--gossip-lost', glows: false }
     if (id === view.newcomer?.id) return { shape: DISC, colour: '--gossip-new', glows: true }
     if (belief && holders.has(id)) return { shape: DISC, colour: beliefColour(belief), glows: true }
-    if (isDimmed || news === null)
+    if ((subject !== 'news' && subject !== 'servers') || news === null)
       return { shape: DOT, colour: layout.isCanvas ? '--gossip-unlit' : '--gossip-named', glows: false }
-    return { shape: shapeOf(view.rumours.find((one) => one.id === news)), colour: colourOf(view, news), glows: knows }
+    return {
+      shape: shapeOf(view.rumours.find((one) => one.id === news)),
+      colour: colourOf(view, news),
+      glows: knows && subject === 'news',
+    }
   }
   return view.servers.map((server) => {
     const mark = markOf(server)

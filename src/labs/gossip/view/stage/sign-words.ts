@@ -1,6 +1,15 @@
 import { range } from 'd3'
 import { type Fault, type Micros, plural, type ProcessId } from '../../../../kit/index.ts'
-import { add, type ColourName, fitLine, middleOf, type Point, routeIn, unit } from '../../../../ui/index.ts'
+import {
+  add,
+  type ColourName,
+  fitLine,
+  middleOf,
+  type Point,
+  type Remark,
+  routeIn,
+  unit,
+} from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
 import { FEW } from '../../scripting/topics.ts'
 import type { AnswerView, GossipView, Inquiry, ServerView, SideView } from '../../view-model/view-types.ts'
@@ -23,64 +32,60 @@ export interface Sign {
   colour?: ColourName
 }
 
-const tag = (id: ProcessId, tone: Sign['tone'], ...words: string[]): Sign => ({ kind: 'tag', id, at: id, tone, words })
+type Said = Sign & Remark
 
-/** With more servers in trouble than this, their tags would hide a crowd. */
-const MOST_TROUBLED = 6
+/** With two lines, it is a callout. */
+function tag(rank: Remark['rank'], id: ProcessId, tone: Sign['tone'], ...words: string[]): Said {
+  return { kind: 'tag', id, at: id, beside: id, isCallout: words[0]?.includes('\n'), rank, tone, words }
+}
 
-/** The signs of the stage, the most important first. Later ones are left out where there is no room. */
-export function signsOf(props: PartProps, showsBeliefs: boolean, faults: readonly Fault[] = []): Sign[] {
+/** With more servers in trouble than this, their tags would hide the others. */
+const MOST_TROUBLED = 4
+
+/** All that could be said about single servers, links and calls. */
+export function remarksOf(
+  props: PartProps,
+  shows: Record<'accuser' | 'beliefs', boolean>,
+  faults: readonly Fault[] = [],
+): Said[] {
   const { view, inquiry, layout, at, guide, pointed } = props
-  const { servers, read, rumours, sides } = view
-  // After a heal, a tag on every accused server would hide the calls that bring the news.
-  const revivals = guide !== 'beats' && view.newcomer === null && sides.length === 0 ? revivalTags(servers) : []
-  const isCut = sides.length > 0 || (view.pastCuts.length > 0 && (view.outlook !== null || revivals.length > 1))
-  const troubled = servers.flatMap((server) => troubleTag(server, isCut) ?? [])
-  const [rumour] = rumours
-  const isFresh = guide === 'beats' && rumour?.at.length === 1 && props.picture !== 'calls'
-  // In a clearing, the banners would hide the calls.
-  const isCalling = view.newcomer !== null || (view.isSpreading && view.isRepeated)
-  const banners = layout.clearing && guide !== 'beats' && isCalling ? [] : layout.banners
-  const tags = [
-    ...newcomerTags(view),
-    ...(inquiry ? [targetTag(inquiry, at)] : []),
-    ...(read && (guide === 'beats' || read.client === null) ? [answerTag(read)] : []),
-    ...revivals,
-    ...(layout.isGroup || troubled.length <= MOST_TROUBLED ? troubled : []),
-    ...(inquiry ? witnessTags(inquiry, props, showsBeliefs) : []),
-    ...(isFresh && rumour.origin
-      ? [
-          {
-            ...tag(rumour.origin, 'value', `${rumour.origin}: “${rumour.text}”\nPass it on!`),
-            colour: colourOf(view, rumour.id),
-          },
-        ]
-      : []),
-    ...(!layout.isGroup && pointed ? [nameTag(view, pointed)] : []),
-  ]
-  const firsts = tags.filter(({ id }, i) => tags.findIndex((one) => one.id === id) === i)
-  // A settled death matters less than what the sides of a cut believe.
-  const isSettled = ({ tone }: Sign) => tone === 'dead' && sides.length > 0
+  const { read, lostWrite } = view
   return [
+    lostWrite &&
+      tag('loss', lostWrite.server, 'wrong', `! “${fitLine(lostWrite.name, 90, 14, 700)}” is lost`, '! lost'),
+    shows.accuser && accuserTag(view),
+    ...newcomerTags(view),
+    inquiry && targetTag(inquiry, at),
+    read && (guide === 'beats' || read.client === null) && { ...answerTag(read), happenedAt: read.at },
+    originTag(props),
     ...lossSigns(props),
-    ...firsts.filter((one) => !isSettled(one)),
-    ...banners.flatMap((point, i) => (sides[i] ? bannerOf(sides[i], point, guide === 'script') : [])),
-    ...firsts.filter(isSettled),
-    ...(view.newcomer ? [] : outcomeSigns(props)),
-    ...faultTags(faults).filter(({ id }) => !firsts.some((one) => one.id === id)),
-  ]
+    ...troubleTags(props),
+    ...(inquiry ? witnessTags(inquiry, props, shows.beliefs) : []),
+    ...valueTags(props),
+    ...outcomeSigns(props),
+    ...faults.flatMap(({ about, mark = [], kind }) =>
+      about.map((id) => tag(kind === 'wipe' ? 'detail' : 'state', id, 'plain', ...mark.map((one) => `${id}: ${one}`))),
+    ),
+    !layout.isGroup && pointed && nameTag(view, pointed),
+  ].flatMap((one) => one || [])
 }
 
-export function accuserSigns({ accuser }: GossipView): Sign[] {
-  if (accuser === null) return []
+function originTag({ view, guide, picture }: PartProps): Said | null {
+  const [rumour] = view.rumours
+  if (guide !== 'beats' || picture === 'calls' || rumour?.at.length !== 1 || !rumour.origin) return null
+  const { origin, text, id } = rumour
+  return { ...tag('subject', origin, 'value', `${origin}: “${text}”\nPass it on!`), colour: colourOf(view, id) }
+}
+
+function accuserTag({ accuser }: GossipView): Said | null {
+  if (accuser === null) return null
   const { id, failedProbes, deaths } = accuser
-  const verdicts = `${id} has declared ${deaths} dead`
-  const words = [`${verdicts}\nafter ${failedProbes} unanswered pings`, `${id} has declared\n${deaths} dead`]
-  return [{ ...tag(id, deaths > 0 ? 'suspect' : 'right', ...words), kind: 'outcome' }]
+  const full = `${id} has declared ${deaths} dead\nafter ${failedProbes} unanswered pings`
+  return tag('subject', id, deaths > 0 ? 'suspect' : 'right', full, `${id} has declared\n${deaths} dead`)
 }
 
-const lossSigns = ({ view, layout }: PartProps): Sign[] =>
-  view.lossyLinks.slice(0, MOST_TROUBLED).flatMap(({ from, to, loss, isTwoWay }): Sign[] => {
+const lossSigns = ({ view, layout }: PartProps): Said[] =>
+  view.lossyLinks.slice(0, MOST_TROUBLED).flatMap(({ from, to, loss, isTwoWay }): Said[] => {
     const middle = routeIn(layout, from, to)?.(0.5)
     if (middle === undefined) return []
     const id = `${from}${isTwoWay ? '–' : ' to '}${to}`
@@ -88,73 +93,78 @@ const lossSigns = ({ view, layout }: PartProps): Sign[] =>
     // The sign stands beside the link, because it would cover a short one.
     const inwards = unit(middle, middleOf(layout.field))
     const at = [56, 76, 100].flatMap((gap) => near(add(middle, inwards, gap)))
-    return [{ kind: 'outcome', id, at, words: [`${share}\n${id}`], tone: 'lost' }]
+    return [{ ...tag('fault', id, 'lost', `${id}: ${share}`, share), kind: 'outcome', at }]
   })
 
-/** One tag for each slow server or wrong clock. */
-const faultTags = (faults: readonly Fault[]): Sign[] =>
-  Array.from(new Map(faults.map(({ about: [id = ''], mark = [] }) => [id, mark])), ([id, mark]) =>
-    tag(id, 'plain', ...mark.map((words) => `${id}: ${words}`)),
-  )
-
-function witnessTags(inquiry: Inquiry, { view, guide, layout }: PartProps, showsBeliefs: boolean): Sign[] {
-  // Between a phone's clients, a tag on every server would hide the probe.
-  const isFew = view.servers.length <= FEW && (guide === 'beats' || !layout.room.narrow)
+/** In free play, colours and the record show each server's belief, so its words wait for the pointer. */
+function witnessTags(inquiry: Inquiry, { view, isCalm }: PartProps, showsBeliefs: boolean): Said[] {
+  const { witness, helpers, step, target } = inquiry
+  const isTold = isCalm && view.servers.length <= FEW
+  const beliefs = showsBeliefs ? beliefTags(inquiry, isTold ? 'state' : 'detail') : []
+  if (witness === null || step === 'cleared') return beliefs
+  const rank = isTold || ['ping', 'helpers', 'reached'].includes(step) ? 'state' : 'detail'
   return [
-    ...(showsBeliefs && isFew ? beliefTags(inquiry) : []),
-    ...(isFew || ['ping', 'helpers'].includes(inquiry.step) ? proberTags(inquiry) : []),
-    ...(guide !== 'beats' && inquiry.step === 'suspected' ? accuserTags(inquiry) : []),
+    ...beliefs,
+    tag('state', witness, 'plain', `${witness} ${step === 'ping' ? 'pings' : 'pinged'} ${target}`),
+    ...helpers.map((id) => tag(rank, id, 'plain', `helper ${id}`)),
   ]
 }
 
-/** The newcomer, and its seeds until gossip takes over. */
-function newcomerTags(view: GossipView): Sign[] {
-  if (view.newcomer === null) return []
-  const { id, seeds, knownTo } = view.newcomer
-  const asked = knownTo.every((one) => seeds.includes(one)) ? seeds.slice(0, MOST_TROUBLED) : []
+/** The newcomer, and its seeds until one has answered. */
+function newcomerTags({ newcomer }: GossipView): Said[] {
+  if (newcomer === null) return []
+  const { id, seeds, listed } = newcomer
   return [
-    { ...tag(id, 'value', `${id} is new`), colour: '--gossip-new' },
-    ...asked.map((seed) => {
-      const status = serverOf(view, seed)?.status
-      return tag(seed, 'plain', `seed ${seed}${status === 'up' ? '' : `: ${status}`}`, `seed ${seed}`)
-    }),
+    { ...tag('subject', id, 'value', `${id} is new`), colour: '--gossip-new' },
+    ...seeds.slice(0, MOST_TROUBLED).map((seed) => tag(listed ? 'detail' : 'subject', seed, 'plain', `seed ${seed}`)),
   ]
 }
 
-function nameTag(view: GossipView, id: ProcessId): Sign {
+function nameTag(view: GossipView, id: ProcessId): Said {
   const news = serverOf(view, id)?.news
-  return tag(id, 'plain', `${id}: ${news ? `“${nameIn(view.rumours, news)}”` : 'no news'}`, id)
+  return tag('detail', id, 'plain', `${id}: ${news ? `“${nameIn(view.rumours, news)}”` : 'no news'}`, id)
 }
 
-/** While several values are about, each robot names its own. A large side of a cut that agrees names its value once. */
-export function valueSigns({ view, layout }: PartProps): Sign[] {
-  const values = [...new Set(view.servers.flatMap(({ news }) => news ?? []))].map((id) => nameIn(view.rumours, id))
-  if (layout.isCanvas || view.newcomer !== null || values.length < 2) return []
-  const wordsOf = (news: string, widths: number[]) =>
-    widths.map((width) => shortValue(nameIn(view.rumours, news), values, width))
-  const agreed = view.sides.flatMap(({ ids }, i) => {
-    const [news, ...others] = new Set(
-      view.servers.filter(({ id, status }) => status !== 'down' && ids.includes(id)).map((one) => one.news),
-    )
-    const point = layout.clearing && ids.length >= Math.max(5, view.servers.length / 3) && layout.banners[i]
-    return point && news && others.length === 0 ? { ids, news, point } : []
-  })
-  const shared = agreed.map(
-    ({ ids: [id = ''], news, point }): Sign => ({
-      kind: 'shared',
-      id,
-      at: near({ ...point, y: point.y - 40 }),
-      words: wordsOf(news, [130, 100, 72, 60, 42]),
-      tone: 'value',
-      colour: colourOf(view, news),
-    }),
+/** A value's plate. Null unless several values are about. */
+function plateOf({ view, subject }: PartProps, news: string | null | undefined, widths: number[]) {
+  const values = [...new Set(view.servers.flatMap((one) => one.news ?? []))].map((id) => nameIn(view.rumours, id))
+  if (!news || subject !== 'news' || values.length < 2) return null
+  const words = widths.map((width) => shortValue(nameIn(view.rumours, news), values, width))
+  return { words: [...words, Array.from(news)[0] ?? ''], tone: 'value', colour: colourOf(view, news) } as const
+}
+
+/** A large side of a cut that agrees names its value once. */
+function sharedBy({ view: { servers }, layout }: PartProps, { ids }: SideView) {
+  if (!layout.clearing || !layout.banners[0] || ids.length < Math.max(5, servers.length / 3)) return null
+  const [news, ...others] = new Set(
+    servers.flatMap((one) => (one.status === 'up' && ids.includes(one.id) ? [one.news] : [])),
   )
-  const own = view.servers.flatMap(({ id, news }): Sign[] => {
-    if (news === null || !layout.isGroup || agreed.some(({ ids }) => ids.includes(id))) return []
-    const words = [...wordsOf(news, layout.field.width > 600 ? [90, 60, 42] : [42]), Array.from(news)[0] ?? '']
-    return [{ kind: 'value', id, at: id, words, tone: 'value', colour: colourOf(view, news) }]
+  return others.length === 0 ? news : null
+}
+
+function valueTags(props: PartProps): Said[] {
+  const { view, layout } = props
+  const agreed = view.sides.flatMap((side) => (sharedBy(props, side) ? side.ids : []))
+  return (layout.isGroup ? view.servers : []).flatMap(({ id, news, status }) => {
+    const plate =
+      (status !== 'up' || !agreed.includes(id)) && plateOf(props, news, layout.field.width > 600 ? [90, 60, 42] : [42])
+    return plate ? { ...tag('state', id, 'value'), ...plate, kind: 'value' } : []
   })
-  return [...own, ...shared]
+}
+
+/** One title for each side of a cut: its value while news is the subject, and otherwise what it believes. */
+export function sideSigns(props: PartProps): Sign[] {
+  const { view, layout, subject, isCalm } = props
+  return view.sides.flatMap((side, i): Sign[] => {
+    const [point, [id = '', second]] = [layout.banners[i], side.ids]
+    if (point === undefined) return []
+    const plate = plateOf(props, sharedBy(props, side), [130, 100, 72, 60, 42])
+    if (plate) return [{ ...plate, kind: 'shared', id, at: near(point) }]
+    // Under a one-way cut, the headline counts who suspects whom.
+    if (layout.clearing && !isCalm && (subject !== 'servers' || view.sides.some(({ isHeard }) => isHeard))) return []
+    const at = props.guide === 'script' && second === undefined ? id : near(point)
+    return [{ kind: 'banner', id, at, words: bannerOf(side), tone: side.dead > 0 ? 'suspect' : 'plain' }]
+  })
 }
 
 const near = ({ x, y }: Point): Point[] =>
@@ -182,121 +192,112 @@ const OUTCOMES: readonly [CallArrow['kind'], string, Sign['tone']][] = [
   ['wasted', 'wasted', 'plain'],
 ]
 
-/** One arrow of each kind says what it means. */
-function outcomeSigns(props: PartProps): Sign[] {
-  const arrows = props.playing && (props.speed ?? 0) >= 1 ? [] : arrowsOf(props)
+/** What each kind of arrow means. */
+function outcomeSigns(props: PartProps): Said[] {
+  const arrows = props.view.newcomer || (props.playing && (props.speed ?? 0) >= 1) ? [] : arrowsOf(props)
   const bright = arrows
     .filter(({ kind }) => kind === 'useful' || kind === 'traced')
     .flatMap((arrow) => wayOf(arrow, props.layout) ?? [])
     .flatMap((way) => range(0, 1, 0.07).map(way))
   // On a useful call, the words would seem to be about that one.
   const isClear = ({ x, y }: Point) => !bright.some((one) => Math.abs(one.x - x) < 52 && Math.abs(one.y - y) < 16)
-  return OUTCOMES.flatMap(([id, text, tone]): Sign[] => {
+  return OUTCOMES.flatMap(([id, text, tone]): Said[] => {
     const ways = arrows
       .filter(({ kind }) => kind === id)
       .slice(0, 8)
       .flatMap((arrow) => wayOf(arrow, props.layout) ?? [])
     const at = [0.6, 0.45, 0.75, 0.3].flatMap((share) => ways.map((way) => way(share))).filter(isClear)
-    return at.length === 0 ? [] : [{ kind: 'outcome', id, at, words: [text], tone }]
+    return at.length === 0 ? [] : [{ kind: 'outcome', id, at, words: [text], tone, rank: 'state' }]
   })
 }
 
-/** The side of a single server has little room, so with `mayPoint` its banner stands beside that server. */
-function bannerOf(side: SideView, point: Point, mayPoint: boolean): Sign {
-  const { ids, running, dead, believers } = side
-  const all = plural(running || ids.length, 'server')
-  const titles = believers > 0 && believers < running ? [`${believers} of ${all}`, `${believers} of ${running}`] : [all]
-  return {
-    kind: 'banner',
-    id: ids[0] ?? '',
-    at: (mayPoint && ids.length === 1 && ids[0]) || near(point),
-    words: beliefOf(side).flatMap((says) => titles.map((title) => `${title}\n${says}`)),
-    tone: dead > 0 ? 'suspect' : 'plain',
-  }
-}
-
-function beliefOf({ running, believers, dead, doubted, forgotten }: SideView): string[] {
-  const s = (believers || running) === 1 ? 's' : ''
+function bannerOf({ ids, running, believers, dead, doubted, forgotten }: SideView): string[] {
+  const title = running < ids.length ? `${running} running` : plural(running, 'server')
+  const [s, isAll] = [running === 1 ? 's' : '', believers === running]
+  const says = (...wordings: string[]) => wordings.map((words) => `${title}\n${words}`)
   if (running === 0) return ['all stopped']
-  if (forgotten > 0)
-    return forgotten === dead
-      ? [`${believers === 1 ? 'has' : 'have'} forgotten\n${plural(dead, 'other')}`, `forgot ${dead}`]
-      : [`think${s} ${dead - forgotten} dead,\nforgot ${forgotten}`, `gave up ${dead}`]
-  if (dead > 0) return [`wrongly think${s}\n${dead} ${dead === 1 ? 'other is' : 'others are'} dead`, `“${dead} dead”`]
-  return doubted > 0
-    ? [`suspect${s} ${plural(doubted, 'other')}`, `suspect${s} ${doubted}`]
-    : [`see${s} no cut yet`, 'unaware']
+  if (dead + doubted === 0) return says(`see${s} no cut yet`, 'unaware')
+  if (dead === 0) return says(isAll ? `suspect${s} ${plural(doubted, 'other')}` : 'begin to suspect', 'in doubt')
+  if (!isAll) return says(`most think\n${dead} ${dead === 1 ? 'is' : 'are'} dead`, `most: ${dead} dead`)
+  if (forgotten > 0) return says(`gave up ${plural(dead, 'other')}`, `gave up ${dead}`)
+  return says(
+    `wrongly think${s}\n${dead} ${dead === 1 ? 'other is' : 'others are'} dead`,
+    `think${s} ${dead} dead`,
+    `“${dead} dead”`,
+  )
 }
 
-function answerTag({ server: id, answer, missing }: AnswerView): Sign {
+function answerTag({ server: id, answer, missing }: AnswerView): Said {
   const said = answer === null ? 'no news' : `“${valueIn(answer)}”`
   return missing === null
-    ? tag(id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${id}: ${said}`)
-    : tag(id, 'wrong', `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`, `! ${id} is stale`)
+    ? tag('subject', id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${id}: ${said}`)
+    : tag(
+        'subject',
+        id,
+        'wrong',
+        `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`,
+        `! ${id} is stale`,
+      )
 }
 
-function targetTag(inquiry: Inquiry, now: Micros): Sign {
+function targetTag(inquiry: Inquiry, now: Micros): Said {
   const { target: id, step, truth, dueAt, incarnation, beliefs, isLinkCut, refutedWith } = inquiry
   const state = isLinkCut && truth === 'cut off' ? 'running' : truth
   const fact = `${id} ${truth === 'crashed' || truth === 'restarted' ? '' : 'is '}${state}`
   if (step === 'cleared' || (refutedWith !== null && step !== 'dead')) {
     const raised = refutedWith ?? Math.max(incarnation + 1, ...Object.values(beliefs).map((one) => one.incarnation))
-    return tag(id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `${id} alive #${raised}`)
+    return tag('subject', id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `${id} alive #${raised}`)
   }
-  if (step === 'suspected')
-    return tag(
-      id,
-      'suspect',
-      `${dueAt === null ? 'Suspected' : `Suspect, ${countdownText(dueAt - now)} left`}\n${fact}`,
-      `${id} suspected`,
-    )
-  if (step !== 'dead') return tag(id, 'plain', fact, `${id} ${state}`)
+  const left = dueAt === null ? 'Suspected' : `Suspect, ${countdownText(dueAt - now)} left`
+  if (step === 'suspected') return tag('subject', id, 'suspect', `${left}\n${fact}`, `${id} suspected`)
+  if (step !== 'dead') return tag('subject', id, 'plain', fact, `${id} ${state}`)
   return isFalseDeath(inquiry)
-    ? tag(id, 'wrong', `! ${id} declared dead\nbut ${excuseOf(inquiry)}`, `! ${id} dead`)
-    : tag(id, 'dead', `Declared dead\n${fact}`, `${id} dead`)
+    ? tag('subject', id, 'wrong', `! ${id} declared dead\nbut ${excuseOf(inquiry)}`, `! ${id} dead`)
+    : tag('subject', id, 'dead', `Declared dead\n${fact}`, `${id} dead`)
 }
 
-function beliefTags({ step, target, beliefs }: Inquiry): Sign[] {
+function beliefTags({ step, target, beliefs }: Inquiry, rank: Remark['rank']): Said[] {
   if (!['suspected', 'dead', 'cleared'].includes(step)) return []
   return Object.entries(beliefs).map(([id, { standing, incarnation }]) => {
     const held = `${standing}${standing === 'dead' ? '' : ` #${incarnation}`}`
     const tone =
       standing === 'alive' ? (step === 'cleared' ? 'right' : 'plain') : standing === 'suspect' ? standing : 'dead'
-    return tag(id, tone, `${target}: ${held}`, `${target}: ${standing}`)
+    return tag(rank, id, tone, `${target}: ${held}`, `${target}: ${standing}`)
   })
 }
 
-/** Two examples, because a tag on every server would hide the calls. */
-const revivalTags = (servers: readonly ServerView[]): Sign[] =>
-  servers
-    .filter(({ isReviving, status }) => isReviving && status === 'up')
-    .slice(0, 2)
-    .map(({ id, deadTo }) => tag(id, 'right', `${id}: “I am alive!”\nstill dead to ${deadTo}`, `${id}: “Alive!”`))
-
-function accuserTags({ witness, step, target }: Inquiry): Sign[] {
-  if (witness === null || step !== 'suspected') return []
-  return [tag(witness, 'suspect', `${witness} suspects ${target}`)]
-}
-
-function proberTags({ witness, helpers, step, target }: Inquiry): Sign[] {
-  if (witness === null || step === 'cleared') return []
+/** A robot shows its own state. Under another subject, only the latest fault and servers that hold up news get words. */
+function troubleTags({ view, inquiry, subject, isCalm }: PartProps): Said[] {
+  const { servers, sides, pastCuts, outlook } = view
+  const reviving = servers.filter(({ isReviving, status }) => isReviving && status === 'up' && sides.length === 0)
+  const isCut = sides.length > 0 || (pastCuts.length > 0 && (outlook !== null || reviving.length > 1))
+  const troubled = servers.flatMap((one) => (one.id !== inquiry?.target && troubleTag(one, isCut)) || [])
+  const wanted = troubled.filter(({ tone }) => isCalm || (subject === 'servers' && (tone === 'wrong' || !isCut)))
+  const open = wanted.filter(({ id, tone }) => tone !== 'dead' && serverOf(view, id)?.phase !== 'left')
+  const shown = [wanted, open].find(({ length }) => length <= MOST_TROUBLED)
+  const stopped = servers.filter(({ id, status }) =>
+    status === 'down' ? id === view.lastMove?.server : status !== 'up',
+  )
+  const untold = stopped.filter(({ id }) => id !== inquiry?.target && !shown?.some((one) => one.id === id))
   return [
-    tag(witness, 'plain', `${witness} ${step === 'ping' ? 'pings' : 'pinged'} ${target}`),
-    ...helpers.map((id) => tag(id, 'plain', `helper ${id}`)),
+    ...untold.slice(0, MOST_TROUBLED).flatMap((one) => troubleTag({ ...one, reputed: 'alive' }, isCut) ?? []),
+    ...reviving.map(({ id, deadTo }) =>
+      tag('fault', id, 'right', `${id}: “I am alive!”\nstill dead to ${deadTo}`, `${id}: “Alive!”`),
+    ),
+    ...troubled
+      .filter((one) => one.tone !== 'plain' || !untold.some(({ id }) => id === one.id))
+      .map((one): Said => (shown?.includes(one) ? one : { ...one, rank: 'detail' })),
   ]
 }
 
 /** Across a cut everybody is doubted by somebody, which the banners say. */
-function troubleTag({ id, status, phase, reputed, isAlone }: ServerView, isCut: boolean): Sign | null {
-  if (phase === 'left') return tag(id, 'plain', `${id} has left`, `${id} left`)
-  if (status === 'up' && phase !== 'member') return tag(id, 'plain', `${id} ${phase}`)
-  if (isAlone && reputed === 'unknown' && !isCut)
-    return tag(id, 'suspect', `${id} is alone\nknows no other server`, `${id} alone`)
+function troubleTag({ id, status, phase, reputed, isAlone }: ServerView, isCut: boolean): Said | null {
+  const says = (tone: Sign['tone'], ...words: string[]) => tag('fault', id, tone, ...words.map((one) => `${id} ${one}`))
+  if (phase === 'left') return says('plain', 'has left', 'left')
+  if (status === 'up' && phase !== 'member') return says('plain', phase)
+  if (isAlone && reputed === 'unknown' && !isCut) return says('suspect', 'knows nobody', 'alone')
   if (status === 'up' && (isCut || (reputed !== 'suspect' && reputed !== 'dead'))) return null
-  const fact = status === 'down' ? 'crashed' : status === 'up' ? 'running' : status
-  if (reputed === 'alive' || reputed === 'left') return tag(id, 'plain', `${id} ${fact}`)
-  if (reputed === 'suspect') return tag(id, 'suspect', `Suspected\n${id} ${fact}`, `${id} suspected`)
-  return status === 'down'
-    ? tag(id, 'dead', `${id} ${fact},\ndeclared dead`, `${id} dead`)
-    : tag(id, 'wrong', `! ${id} declared dead\nbut ${fact}`, `! ${id} dead`)
+  if (reputed === 'suspect') return says('suspect', 'suspected')
+  if (reputed !== 'dead') return says('plain', status === 'down' ? 'crashed' : status)
+  return status === 'down' ? says('dead', 'declared dead', 'dead') : says('wrong', 'wrongly held dead', 'held dead')
 }

@@ -2,19 +2,37 @@ import { capitalize, plural, SECOND } from '../../../../kit/index.ts'
 import { fitLine } from '../../../../ui/index.ts'
 import { stampOf } from '../../protocol/stamps.ts'
 import type { GossipView, RumourView } from '../../view-model/view-types.ts'
-import { CLASSIC_RULES, isTie, secondsText } from '../../view-model/words.ts'
+import { CLASSIC_RULES, countText, isTie, secondsText } from '../../view-model/words.ts'
+import { beliefColour, litBelief, rumourColour } from '../colours.ts'
 import type { PartProps } from '../picture-props.ts'
 import { heldCalls } from './call-arrows.ts'
 import { hasPingDots } from './looks.ts'
 
+/** The servers that are lit, and why. `what` has wordings from the longest. */
+export function tallyOf(props: PartProps) {
+  const { rumours, servers, newcomer, lostWrite } = props.view
+  if (props.subject === 'loss') {
+    const all = countText(servers.filter(({ status }) => status !== 'down').length)
+    return { count: 0, all, verb: '', what: [`know “${lostWrite?.name}”`], colour: '--gossip-lost' }
+  }
+  const [belief, news] = [litBelief(props), props.subject === 'news' ? rumours[0] : undefined]
+  const count = (belief?.holders ?? news?.at ?? servers.filter(({ status }) => status === 'up')).length
+  const tally = { count, all: countText((belief ?? news)?.of ?? servers.length), verb: '' }
+  const s = count === 1 ? 's' : ''
+  if (belief && newcomer) return { ...tally, what: [`know${s} of ${newcomer.id}`], colour: beliefColour(belief) }
+  if (belief) return { ...tally, verb: ` believe${s}`, what: [`“${belief.text}”`], colour: beliefColour(belief) }
+  if (news) return { ...tally, what: [`know${s} “${news.name}”`], colour: rumourColour(news) }
+  return { ...tally, what: ['servers are running', 'are running'], colour: '--ink' }
+}
+
 /** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone. A tie stays until a server stops. */
-export function rivalsOf({ rumours, servers, newcomer }: GossipView): { rumour: RumourView; words: string[] }[] {
+export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView; words: string[] }[] {
   const [newest, ...older] = rumours
   const allRun = servers.every(({ status }) => status === 'up')
   const rival = older.find(
     ({ id }) => (allRun && isTie(id, newest?.id ?? null)) || servers.some(({ news }) => news === id),
   )
-  if (newest === undefined || rival === undefined || newcomer !== null) return []
+  if (newest === undefined || rival === undefined) return []
   const timeOf = ({ id, begunAt }: RumourView, digits: number) => ((stampOf(id) ?? begunAt) / 1e6).toFixed(digits)
   const digits = [1, 3, 6].find((n) => timeOf(newest, n) !== timeOf(rival, n))
   const verdicts = digits
@@ -52,17 +70,13 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
       `${mode === 'memberlist' ? 'Gossip' : capitalize(mode)}: ${plural(useful, 'useful call')}, ${calls.length - useful} wasted`,
     ]
   }
-  if (props.guide !== 'beats' && view.rumours.length > 0 && view.matrix !== null && inquiry?.step === 'suspected')
-    return inquiry.news.at.length < inquiry.news.of
-      ? [`Orange messages gossip the suspicion of ${inquiry.target}`, 'The suspicion spreads']
-      : [`All others suspect ${inquiry.target}`]
   const retries = props.guide === 'beats' || inquiry !== null || view.isRepeated ? null : view.retries
   if (retries?.byTcp)
     return ['A ping with no ack is retried over TCP, which resends lost packets', 'TCP resends lost pings']
   if (retries?.byHelper) return ['A ping with no ack is retried through helpers', 'Helpers retry lost pings']
   if (showsPings && inquiry === null && hasPingDots(view))
     return ['The small dots are pings and their acks: servers check who is alive', 'The dots are pings']
-  return inquiry !== null || view.rumours.length === 0 ? [''] : spreadingRule(props)
+  return inquiry !== null || props.subject !== 'news' ? [''] : spreadingRule(props)
 }
 
 /** What the failure detector has done so far, because the member tables keep no trace of it. Wordings, from the longest. */
