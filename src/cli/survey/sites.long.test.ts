@@ -9,7 +9,7 @@ const run = (line: string, ...more: string[]) => netsplit('survey', '--jobs', '1
 it('prints the table for the topic’s plan', async () => {
   const { stdout } = await run('raft/sites --seeds 1..2 --set leaderIn=Virginia')
   expect(stdout).toMatch(/^Frankfurt fails +down +saved in .* writes go on at once/m)
-  expect(stdout).toMatch(/^Virginia fails .* down +writes pause in .* runs: median [\d.]+ s, longest [\d.]+ s/m)
+  expect(stdout).toMatch(/^Virginia fails .* down +pause: median [\d.]+ s, longest of \d+: [\d.]+ s/m)
 })
 
 it('takes the plan of a file, as the library does', async () => {

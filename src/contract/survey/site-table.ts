@@ -26,7 +26,7 @@ export interface SiteRow {
   failed: number | null
   /** Null until all runs have ended, and for the client of the site that failed. */
   cells: (SiteCell | null)[]
-  /** `writes pause in 8 of 20 runs: median 1.8 s, longest 4 s`. Empty if no site failed, or no write was saved. */
+  /** `pause: median 1.8 s, longest of 20: 4 s`. Empty if no site failed, or no write was saved. */
   pause: string
   /** The run in which writes stopped for longest, if they did stop and go on. */
   slowest: Dot | null
@@ -63,8 +63,11 @@ function pausesText(runs: readonly Dot[], areAllSaved: boolean): string {
   const pauses = runs.flatMap(({ value }) => value || []).toSorted((a, b) => a - b)
   if (pauses.length === 0) return areAllSaved ? 'writes go on at once' : 'only some go on, at once'
   const [median, longest] = [pauses[(pauses.length - 1) >> 1], pauses.at(-1)].map((time = 0) => pauseText(time))
-  const times = `in ${pauses.length} of ${runsText(runs.length)}: median ${median}, longest ${longest}`
-  return `${areAllSaved ? 'writes pause' : 'only some go on, and pause'} ${times}`
+  const times =
+    pauses.length === runs.length
+      ? `pause: median ${median}, longest of ${runs.length}: ${longest}`
+      : `pause in ${pauses.length} of ${runs.length}: median ${median}, longest ${longest}`
+  return areAllSaved ? times : `only some go on; ${times}`
 }
 
 const runsText = (count: number): string => (count === 1 ? '1 run' : `${count} runs`)
