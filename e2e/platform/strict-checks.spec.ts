@@ -14,6 +14,17 @@ test('an unknown option fails, and names the nearest', async ({ lab }) => {
   expect(() => expectFixtureOptions('use', { labQueue: 1, labScript: '' })).not.toThrow()
 })
 
+test('the leader and a failure’s story have the user’s names', async ({ lab }) => {
+  const sites = { 'EU (Paris)': 'kube-1, kube-2', Rome: '10.0.1.23' }
+  await lab.open({ lab: 'raft', setup: { sites, roundTrips: '0.5ms', leaderIn: 'eu (paris)' } })
+  await expect(lab).toHaveLeader({ withinMs: 5_000 })
+  expect([await lab.leader(), await lab.leaderName()]).toEqual(['n1', 'kube-1'])
+  await lab.dispatch({ crash: 'KUBE-1 10.0.1.23' })
+  const failure = await expect(lab).toHaveLeader('kube-2').catch(String)
+  expect(failure).toMatch(/up to it.*You crashed Rome and kube-1.*found/s)
+  expect(failure?.split('it opens at')[0]).not.toMatch(/\bn\d/)
+})
+
 test('a strict check fails on nothing, and a failure gives the measured share', async ({ lab }) => {
   await expect(expect(lab).toBeLinearizable()).rejects.toThrow('nothing to check: no operation has ended')
   await expect(expect(lab).not.toSatisfy('c1#9 succeeded')).rejects.toThrow('the request c1#9 was not made')

@@ -91,7 +91,7 @@ function rowOf(names: readonly string[], a: number, row: unknown, path: Cell['pa
 /** A pair counts if it splits into two sites in only one way. */
 function pairOf(sites: SitePlan['sites'], key: string, time: unknown): Cell | PlanProblem {
   const [names, path] = [sites.map(({ name }) => name), [FIELD, key]]
-  const splits = [...key.slice(0, LONGEST_PAIR).matchAll(BETWEEN)].map(({ 0: mark, index }) =>
+  const splits = [...(key.length > LONGEST_PAIR ? '' : key).matchAll(BETWEEN)].map(({ 0: mark, index }) =>
     [key.slice(0, index), key.slice(index + mark.length)].map((end) => findName(names, end.trim())),
   )
   const pairs = pairsOf(sites)

@@ -1,12 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../base/units.ts'
 import { netsplit, scratch } from '../../../cli/tests/netsplit.testing.ts'
-import { labelsOf } from '../../../contract/sites/labels-of.ts'
+import { inReport } from '../../../contract/narration/namer.ts'
 import { commandWithIds } from '../../../contract/sites/named-command.ts'
 import { traceOf } from '../../../engine/explain/trace.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { ONE_FUTURE } from '../../../files/saved-runs/shared-run.ts'
 import { readScenario } from '../../../files/scenario/scenario.ts'
+import { mermaid } from '../../../files/trace/mermaid.ts'
 import { traceHead, traceLine } from '../../../files/trace/ndjson.ts'
 import { shiviz } from '../../../files/trace/shiviz.ts'
 import { freshRun, labs, runScenario, Simulation } from '../../../index.ts'
@@ -110,12 +111,22 @@ describe('names are shown', () => {
     expect(await runScenario({ ...HEAD, lab: 'raft' })).not.toHaveProperty('names')
   })
 
+  it('as text in diagrams, also with brackets or a digit first', () => {
+    const run = freshRun(raft, new Simulation(raft, { setup: { sites: { Home: 'db (old), 10.0.1.23' } } }).run.setup)
+    const timeline = new Timeline(raft, run, {})
+    timeline.seek(SECOND / 2)
+    const events = traceOf(timeline, 0, SECOND / 2)
+    const diagram = inReport(run, () => mermaid(raft, ['n1', 'n2'], events, new Map()))
+    expect(diagram).toMatch(/participant n1 as db \(old\)\n {2}participant n2 as 10.0.1.23\n {2}n\d->>n\d/)
+    expect(inReport(run, () => shiviz(raft, events, new Map()))).toContain('\ndb·(old) {"db·(old)":1}\n')
+  })
+
   it('in a ShiViz log and in a trace, which still replays', async () => {
     const run = freshRun(raft, new Simulation(raft, { setup }).run.setup)
     const timeline = new Timeline(raft, run, {})
     timeline.seek(SECOND / 2)
     const [{ moment }, events] = [timeline, traceOf(timeline, 0, SECOND / 2)]
-    const log = shiviz(raft, events, new Map(), labelsOf(run))
+    const log = inReport(run, () => shiviz(raft, events, new Map()))
     expect(log).toContain('\ndb·b {"db·b":1}\n')
     expect(log).not.toMatch(BARE_ID)
     const view = { panel: null, selected: null, speed: 1 }

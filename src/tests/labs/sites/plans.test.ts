@@ -4,7 +4,7 @@ import { ok } from '../../../base/result.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
-import { labelsOf } from '../../../contract/sites/labels-of.ts'
+import { ownNamesOf } from '../../../contract/narration/namer.ts'
 import { commandsWithIds } from '../../../contract/sites/named-command.ts'
 import { planOf, withPlan } from '../../../contract/sites/plan.ts'
 import { cableLinks, crashSite } from '../../../contract/sites/site-commands.ts'
@@ -19,8 +19,9 @@ import { readScenario } from '../../../files/scenario/scenario.ts'
 import { runScenario } from '../../../index.ts'
 
 const labs = labsOnDisk()
+const HOST = `${'node.'.repeat(49)}internal`
 const PLAN = {
-  sites: { Frankfurt: ['fra-1', 'fra 2'], 'São Paulo': 2, 'us-east-1': 1 },
+  sites: { Frankfurt: ['fra-1', 'fra 2'], 'São Paulo': ['10.0.1.23', 'db (old)'], 'us-east-1': [HOST] },
   roundTrips: { 'Frankfurt - São Paulo': '24ms', 'São Paulo - us-east-1': '70ms', 'us-east-1 - Frankfurt': '90ms' },
   clients: { Frankfurt: 'shop' },
 }
@@ -142,7 +143,7 @@ describe.each(['raft', 'ring'])('%s with sites', (id) => {
   })
 
   it('shows a newcomer’s name', async () => {
-    expect(labelsOf((await play(named)).run()).apply('n6 joins n1')).toBe('use-2 joins fra-1')
+    expect(ownNamesOf((await play(named)).run())).toMatchObject({ n1: 'fra-1', n6: 'use-2' })
   })
 
   it('tells an outage and a cable in one line each', async () => {
