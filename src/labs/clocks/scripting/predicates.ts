@@ -197,7 +197,7 @@ function isBefore(world: World<Clocks>, clock: string | undefined, first: Decide
 const lastSamples = (world: World<Clocks>, id = ''): Sample[] =>
   Object.values(friendState(world, id)?.time.samples ?? {}).flatMap((samples) => samples.slice(-1))
 
-/** Whether all friends that run hold the same versions. */
+/** Whether all friends that run hold the same versions. After a lying disk, one id may stand for two values. */
 export function allAgree(world: World<Clocks>): boolean {
   const notes = world
     .ids('server')
@@ -205,7 +205,7 @@ export function allAgree(world: World<Clocks>): boolean {
     .map((id) =>
       Object.entries(storedBy(world, id)?.notes ?? {})
         .filter(([, versions]) => versions.length > 0)
-        .map(([key, versions]) => `${key}: ${versions.map(versionId).join(' ')}`)
+        .map(([key, versions]) => `${key}: ${JSON.stringify(versions.map((one) => [versionId(one), one.value]))}`)
         .toSorted()
         .join(', '),
     )

@@ -181,7 +181,7 @@ function storeText(world: World<Paxos>, id: ProcessId): string[] {
   const self = logState(world, id)
   return self === null
     ? []
-    : [JSON.stringify([self.store.executed, [...self.store.data].map((pair) => pair.join('=')).toSorted()])]
+    : [JSON.stringify([self.store.executed, [...self.store.data].map((pair) => JSON.stringify(pair)).toSorted()])]
 }
 
 const valueOn = (world: World<Paxos>, id: ProcessId, key: string): string | null =>
