@@ -1,10 +1,11 @@
 import { must } from '../../base/assert.ts'
-import { nameIds, withNames } from '../../base/names.ts'
+import { nameIds, whoAll, withNames } from '../../base/names.ts'
+import { same } from '../../check/plain.ts'
 import { settingsBefore } from '../../contract/definition/run-settings.ts'
 import { commandText } from '../../contract/narration/common-story.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import { type Outcome, type UserAction, withSettingsJoined } from '../../contract/pace/played.ts'
-import { type Sited, siteOf, wholeSites } from '../../contract/sites/sites.ts'
+import { namesBySite, type Sited } from '../../contract/sites/sites.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyRun } from '../messages.ts'
@@ -30,20 +31,19 @@ export function* tellAction(
   return withNames(namerOf(lab, world), () => ({
     id,
     at,
-    text: bySite(world, last).map(textOf).join(', '),
+    text: byVerb(world, last).map(textOf).join(', '),
     ...(refusal !== undefined && { refusal: nameIds(refusal) }),
   }))
 }
 
-/** For the words only: the crashes or restarts of a whole site become one, with the site's name for the server's. */
-function bySite(world: Sited, commands: readonly Command<LabTypes>[]): Command<LabTypes>[] {
-  return commands.flatMap((command): Command<LabTypes>[] => {
-    if (command.type !== 'crash' && command.type !== 'restart') return [command]
-    const site = siteOf(world, command.process)
-    const ids = commands.flatMap((one) =>
-      one.type === command.type && siteOf(world, one.process) === site ? one.process : [],
-    )
-    if (site === undefined || !wholeSites(world, ids).includes(site)) return [command]
-    return ids[0] === command.process ? [{ ...command, process: world.sites?.[site]?.name ?? '' }] : []
+/** For the words only: crashes, restarts or wipes in a row become one, with their sites and servers as its process. */
+function byVerb(world: Sited, commands: readonly Command<LabTypes>[]): Command<LabTypes>[] {
+  const ids: string[] = []
+  return commands.flatMap((command, i): Command<LabTypes>[] => {
+    if (command.type !== 'crash' && command.type !== 'restart' && command.type !== 'wipe') return [command]
+    ids.push(command.process)
+    if (same({ ...commands[i + 1], process: command.process }, command)) return []
+    const names = command.type === 'wipe' ? whoAll(ids.splice(0)) : namesBySite(world, ids.splice(0))
+    return [{ ...command, process: [names.slice(0, -1).join(', '), names.at(-1)].filter(Boolean).join(' and ') }]
   })
 }

@@ -1,5 +1,4 @@
 import { actions } from '../../core/actions.ts'
-import { askWhy } from '../../core/answers/ask.ts'
 import { modes } from '../../core/mode-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { mayAutoplay } from '../../core/time/autoplay.ts'
@@ -28,24 +27,4 @@ function leave(): void {
   const branches = tree.branches.map((branch) => ({ ...branch, fired: [] }))
   client.dropScript({ ...run, commands }, moment, { ...tree, branches, redoable: false })
   modes.leaveGuide(null, question, mayAutoplay())
-}
-
-/** Marks the rules that are broken so far on the stage, because the caption belongs to the scenario. */
-export function BrokenRules() {
-  const violations = useStore((s) => s.violations)
-  const past = violations.slice(
-    0,
-    useStore((s) => s.violations.findLastIndex(({ seq }) => seq <= (s.frame?.seq ?? 0)) + 1),
-  )
-  const [first] = past
-  const { size } = new Set(past.map(({ monitor }) => monitor))
-  return (
-    <div className="broken-rules" aria-live="polite">
-      {first && (
-        <button type="button" title={first.text} onClick={() => askWhy({ type: 'event', seq: first.seq })}>
-          Breaks the rule “{first.monitor}”{size > 1 && `, and ${size - 1} more`}
-        </button>
-      )}
-    </div>
-  )
 }

@@ -37,15 +37,13 @@ const REHEARSING = 'Replaying the test…'
 const ABOUT_FILM = 'The question, each caption at reading pace, and the answer'
 const ABOUT_TEST = 'Repeats your actions, and checks their effects'
 
+const firstChoices = () => ({ url: hostedAddress(location, recall('hosted')), notes: true, table: true })
+
 /** Saves a story, a lesson or the user's actions in one click, in each format that can hold them. */
 export function Exports(props: ExportsProps) {
   const { heading = 'For a talk', html, slides, played, disabled = null, first, children } = props
   const id = useId()
-  const [{ table, ...options }, setOptions] = useState(() => ({
-    url: hostedAddress(location, recall('hosted')),
-    notes: true,
-    table: true,
-  }))
+  const [{ table, ...options }, setOptions] = useState(firstChoices)
   const { progress, said, saved, start, cancel } = useExport()
   const deck = slides && noSlidesReason(slides) === null && (slides.id !== '' || slides.source) ? slides : null
   const button = (label: string, title: string, make: MakeFile, meanwhile: string) => (
@@ -94,8 +92,7 @@ export function Exports(props: ExportsProps) {
       {saved.endsWith('.html') && <DeckLines name={saved} />}
       {deck && (
         <SlideChoices
-          {...options}
-          table={deck.source && isPlayedAtSites(deck.source) ? table : null}
+          {...{ ...options, table, deck }}
           offersNotes={played === undefined || hasNotes(played.file) || isPlayedAtSites(played.file)}
           onChange={(change) => setOptions({ ...options, table, ...change })}
         />
@@ -113,13 +110,13 @@ function rememberAddress(typed: string): void {
 interface SlideChoicesProps {
   url: string
   notes: boolean
-  /** Null if the deck has no such slide. */
-  table: boolean | null
+  table: boolean
+  deck: SlideSubject
   offersNotes: boolean
   onChange(change: { url: string } | { notes: boolean } | { table: boolean }): void
 }
 
-function SlideChoices({ url, notes, table, offersNotes, onChange }: SlideChoicesProps) {
+function SlideChoices({ url, notes, table, deck, offersNotes, onChange }: SlideChoicesProps) {
   return (
     <div className="share-video exports-choices">
       <label className="share-address">
@@ -138,7 +135,7 @@ function SlideChoices({ url, notes, table, offersNotes, onChange }: SlideChoices
           With the speaker’s notes
         </label>
       )}
-      {table !== null && (
+      {deck.source && isPlayedAtSites(deck.source) && (
         <label className="share-notes">
           <input type="checkbox" checked={table} onChange={({ target }) => onChange({ table: target.checked })} />
           With the slide “If a site fails”

@@ -1,4 +1,4 @@
-import { ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
+import { nameIds, ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
@@ -71,7 +71,7 @@ function linesOf(format: Format, lab: AnyLab, shared: SharedRun, events: readonl
   const { broken, wiped } = damageNow(state)
   const worded = broken.map((one) => ({
     ...one,
-    text: (format === 'trace' ? null : one.reported) ?? one.withIds ?? one.text,
+    text: nameIds(one.withIds ?? one.text),
   }))
   const [damage, past] = [{ broken: worded, wiped }, upToMoment(events)]
   if (format === 'trace') return [`${traceHead(lab, shared, damage)}\n`, ...past.map((e) => `${traceLine(e)}\n`)]

@@ -54,12 +54,15 @@ export function resultOf(lab: AnyLab, run: Ended): { title: string; lines: strin
   }
 }
 
-function requestsText(lab: AnyLab, { operations, actions, end }: Ended): string {
+function requestsText(lab: AnyLab, { operations, actions, answers, end }: Ended): string {
   const asked = operations.filter(({ byCommand, call }) => byCommand && actions.some(({ at }) => at === call))
   if (asked.length === 0) return ''
-  const served = asked.filter((one) => (one.return ?? Infinity) <= end && lab.outcomeText(one.outcome).verdict === 'ok')
+  const wrong = new Set(answers.filter(isWrong).map(({ operation }) => operation))
+  const served = asked.filter(
+    (one) => !wrong.has(one.id) && (one.return ?? Infinity) <= end && lab.outcomeText(one.outcome).verdict === 'ok',
+  )
   const longest = Math.max(...asked.map((one) => Math.min(one.return ?? end, end) - one.call))
-  return `Requests served: ${served.length} of ${asked.length}. The longest wait was ${roughly(longest)}.`
+  return `Requests served correctly: ${served.length} of ${asked.length}. The longest wait was ${roughly(longest)}.`
 }
 
 /** The mistakes, and the settings that differ from the lab's defaults. */

@@ -15,8 +15,9 @@ import { SiteTable } from '../../play/sites/SiteTable.tsx'
 import { joinedNote, runOnStage, type StageRun } from '../../play/sites/stage-run.ts'
 import { drawImage } from '../image-export/draw.ts'
 import { pngAddressOf } from '../image-export/png.ts'
+import { damageOnPage } from '../image-export/stamp.ts'
 import type { Slide } from './deck.ts'
-import { asMarkdown } from './notes.ts'
+import { asMarkdown, printable } from './notes.ts'
 import './site-slides.css'
 
 /** *If a site fails*, for the plan and the settings on the stage. */
@@ -41,6 +42,7 @@ export async function tableSlide(): Promise<Slide> {
     title: siteVerdict(rows),
     words: [[{ text: about.filter(Boolean).join(' ') }]],
     choices: [],
+    damage: damageOnPage() && printable(`This run: ${damageOnPage()}`),
     picture: await pictureOf({ lab, run }, rows),
     notes: asMarkdown(siteReasons(await must(lab.sites, 'a lab with sites').survey(), run.setup)),
     link: null,

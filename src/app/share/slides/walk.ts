@@ -1,3 +1,4 @@
+import { nameIds } from '../../../base/names.ts'
 import type { Script } from '../../../contract/script/script.ts'
 import { actions } from '../../core/actions.ts'
 import { beat, nextBeat } from './beat-calls.ts'
@@ -42,10 +43,15 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
   const outcomes = sites && played?.outcomesOnMap()
   // A lesson's author decides when to tell the bad news, which may be the answer to a question.
   const isAuthored = played === null && (job.file.steps ?? job.file.beats) !== undefined
+  let told = 0
   for await (const { kind, step, steps, isAnswer } of beats()) {
     if (slides.length >= MOST_SLIDES) throw new Error(`expected at most ${MOST_SLIDES} slides; split the lesson`)
+    const headline = kind === 'tell' ? bareHeadline() : null
+    // The page divides a long headline, but a slide has room for all of it.
+    if (headline && step === told) continue
+    if (headline) told = step
     const picture = kind === 'recap' ? null : await pictureOnPage()
-    const words = (kind === 'tell' ? bareHeadline() : null) ?? wordsOnPage(kind)
+    const words = headline ?? wordsOnPage(kind)
     if (isAnswer) words.above = printable(job.file.question ?? '')
     if (kind === 'recap' && words.words.length === 0) continue
     const [notes, question] = [notesOf(words.title), useLead.getState().lead?.question]
@@ -65,7 +71,7 @@ function bareHeadline(): SlideWords | null {
   const { scenario, step } = useStore.getState()
   const { title = '', words } = scenario?.steps[step] ?? {}
   return scenario?.playback.pace === 'replay' && words === ''
-    ? { above: '', title: printable(title), words: [], choices: [] }
+    ? { above: '', title: printable(nameIds(title)), words: [], choices: [] }
     : null
 }
 

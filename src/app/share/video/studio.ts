@@ -68,7 +68,10 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
         await clock.settle()
         caption.advance(SETTLE_MS)
       },
-      draw: (title) => drawImage(root, title, 0),
+      draw(title) {
+        fitTable(root)
+        return drawImage(root, title, 0)
+      },
     })
   } finally {
     clock.release()
@@ -80,6 +83,15 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
     await set.restore()
     isInUse = false
   }
+}
+
+/** A picture cannot scroll, so the sites' table shrinks to its room. */
+function fitTable(root: HTMLElement): void {
+  const body = root.querySelector<HTMLElement>('.outages-body')
+  if (body === null) return
+  const needed = [...body.children].reduce((sum, { clientHeight }) => sum + clientHeight, 8)
+  body.scrollTop = 0
+  body.style.setProperty('--fit', String(Math.min(1, body.clientHeight / needed)))
 }
 
 /** The caption on the video's clock. As on the page, a sentence stays long enough to read. */
