@@ -119,35 +119,6 @@ export function legendOf(lines: readonly string[], names: Readonly<Record<string
   return Object.entries(names).flatMap(([id, name]) => (words.has(id) ? `${id} is ${name}` : []))
 }
 
-/*
- * The user's own names for processes. Labs write a server's id into their sentences without `who`, so these names are
- * put in last, where a text is measured, shown or saved.
- */
-
-export interface Labels {
-  /** By id. */
-  readonly names: Readonly<Record<string, string>>
-  /** Replaces the ids in a text. Doing so twice changes nothing more. */
-  readonly apply: (text: string) => string
-  /** The same for equal labels, and empty without names. */
-  readonly key: string
-}
-
-export const NO_LABELS: Labels = { names: {}, apply: (text) => text, key: '' }
-
-let shown = NO_LABELS
-
-/** Only the page calls it. */
-export const setLabels = (labels: Labels): void => void (shown = labels)
-
-export const pageLabels = (): Labels => shown
-
-/** A text with the own names of the page's run. Anything else, such as a missing text, stays as it is. */
-export const labelled = <T>(text: T): T | string => (typeof text === 'string' ? shown.apply(text) : text)
-
-/** What the page calls a process. Unlike `labelled`, it names a server whose id is also a key or value. */
-export const shownName = (id: string): string => ownName(id) ?? who(id)
-
 /** A longer name fits neither a picture nor a button. */
 const LONGEST = 24
 /** The letters that are kept of a name without dots. */

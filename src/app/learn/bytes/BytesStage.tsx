@@ -62,8 +62,8 @@ function Versions({
   return (
     <ExchangeView
       exchange={exchange(written, slots, format)}
-      writer={[from, `Writer, v${who(versions.from)}`]}
-      reader={[to, `Reader, v${who(versions.to)}`]}
+      writer={[from, `Writer, v${versions.from}`]}
+      reader={[to, `Reader, v${versions.to}`]}
       isPending={isPending}
     />
   )

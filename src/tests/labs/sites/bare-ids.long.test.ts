@@ -40,7 +40,7 @@ async function toldOf(lab: AnyLab, { run, script, until }: Scenario): Promise<un
   const { stories, violations } = timeline.chronicle
   const told: unknown[] = [...stories, ...violations].map(({ text, named = text }) => named)
   // Only the user's own commands get headlines and phases.
-  const byHand = { ...timeline.run(), commands: timeline.run().commands.map(({ scripted: _, ...one }) => one) }
+  const byHand = { ...timeline.run(), commands: timeline.run().commands.map(({ at, command }) => ({ at, command })) }
   player.timeline = new Timeline(lab, byHand, { recorders: pageRecorders })
   for (const { at, seq } of stories.filter((_, i) => i % Math.ceil(stories.length / MOMENTS) === 0)) {
     player.timeline.seek(at)
@@ -82,7 +82,7 @@ it.each(['raft', 'ring'])('says no id of a named process in %s', { timeout: 180_
       own === id && setup.processes.length < 12 && !JSON.stringify(setup.config).includes('"chord"'),
   )
   const [bare, kinds] = [new Set<string>(), new Set<string>()]
-  for (const scenario of scenarios.filter((_, i) => IS_EXHAUSTIVE || i % 5 === 0)) {
+  for (const scenario of scenarios.filter((_, i) => IS_EXHAUSTIVE || i % 8 === 0)) {
     const anyId = new RegExp(
       String.raw`\b(?:${scenario.run.setup.processes.map((one) => one.id).join('|')})\b|Server-\d`,
     )

@@ -124,10 +124,10 @@ function Card({
 
 const GAPS = Array.from({ length: 12 }, (_, i) => 12 + 30 * i)
 
-/** Places the card near the message, clear of the header and the servers. Sender and receiver count twice. */
+/** Places the card near the message, clear of the header, the dock and the servers. Sender and receiver count twice. */
 function pointAt(card: HTMLElement, mark: SVGElement, ends: readonly string[]): void {
   const anchor = mark.getBoundingClientRect()
-  const parts = ['.top-bar', '.server-hit', ...ends.map((id) => `[data-server="${CSS.escape(id)}"] .server-hit`)]
+  const parts = ['.top-bar, .dock', '.server-hit', ...ends.map((id) => `[data-server="${CSS.escape(id)}"] .server-hit`)]
   const avoid = parts
     .flatMap((part) => [...document.querySelectorAll(part)])
     .map((part) => part.getBoundingClientRect())

@@ -158,6 +158,7 @@ function nudgeSigns(stage: Element): void {
   if (signs.length === 0) return
   for (const { style } of signs) style.translate = ''
   const [words, heals] = [boxesIn(stage, `${TEXT}:not(.cut-label *)`), boxesIn(stage, '.cut-label rect')]
+  const arrows = boxesIn(stage, ARROW_ENDS)
   const moves = signs.map((sign) => {
     const box = (
       sign.querySelector('rect') ??
@@ -165,7 +166,7 @@ function nudgeSigns(stage: Element): void {
       sign
     ).getBoundingClientRect()
     const { a: scale = 1 } = sign.ownerSVGElement?.getScreenCTM() ?? {}
-    const taken = sign.matches('.message-cross') ? [...words, ...heals] : words
+    const taken = [...words, ...(sign.matches('.message-cross') ? heals : sign.matches('.verb-plate') ? arrows : [])]
     const boxAt = (nudge: Point) => boxAround(add(middleOf(box), nudge, scale), box.width / 2, box.height / 2)
     return { sign, by: NUDGES.find((nudge) => !taken.some((other) => overlaps(boxAt(nudge), other))) }
   })
