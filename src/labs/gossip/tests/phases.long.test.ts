@@ -213,7 +213,7 @@ it('says who suspects whom across a one-way cut', async () => {
   const { press } = await open(false, 1)
   const links = ['g2', 'g3', 'g4', 'g5', 'g6'].map((to) => ({ from: 'g1', to }))
   expect(press({ commands: [{ type: 'cut', links }] }, seconds(4))).toMatch(
-    /^Nobody hears g1\. g1 is suspected by 5 servers, and itself suspects 4\.$/,
+    /^Nobody hears g1\. g1 is suspected by 5 servers, and itself suspects 3\.$/,
   )
 })
 

@@ -8,7 +8,7 @@ import type { HeartbeatsView } from './view-types.ts'
 
 export function viewHeartbeats(world: World<Gossip>, past: Pick<Seen, 'shown'> | undefined): HeartbeatsView {
   const ids = world.ids('server')
-  const [watcher = '', sender = ''] = ids
+  const [watcher = '', sender = watcher] = ids
   const crashes = shownBy(past, strongCompleteness)
   const crashedAt = crashes?.[sender] ?? null
   const startedAt = world.state(sender)?.startedAt ?? 0

@@ -41,21 +41,7 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
       data-failures={failuresIn(question, dots.flat()).length > 0 || undefined}
       style={{ '--costs': question.costs.length } as CSSProperties}
     >
-      <div className="survey-heads" aria-hidden="true">
-        <Legend question={question} dots={dots.flat()} compare={chart.choice.compare} />
-        <span>
-          {!question.answers && (
-            <>
-              <MedianMark /> median
-            </>
-          )}
-        </span>
-        {question.costs.map(({ id, label }) => (
-          <span key={id} className="survey-cost" title="The mean of the row’s runs">
-            {label}
-          </span>
-        ))}
-      </div>
+      <Heads question={question} dots={dots.flat()} compare={chart.choice.compare} />
       {rows.map((row, i) => (
         // oxlint-disable-next-line react/no-array-index-key -- a row keeps its place and the focus while its values change
         <div key={i} className="survey-row" role="group" aria-label={row.name}>
@@ -84,6 +70,24 @@ export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (r
     </div>
   )
 }
+
+const Heads = ({ question, dots, compare }: Parameters<typeof Legend>[0]) => (
+  <div className="survey-heads" aria-hidden="true">
+    <Legend {...{ question, dots, compare }} />
+    <span>
+      {!question.answers && (
+        <>
+          <MedianMark /> median
+        </>
+      )}
+    </span>
+    {question.costs.map(({ id, label }) => (
+      <span key={id} className="survey-cost" title="The mean of the row’s runs">
+        {label}
+      </span>
+    ))}
+  </div>
+)
 
 /** A row's main figure. Its menu has typical runs, for the keyboard and for touch. */
 function Figure({

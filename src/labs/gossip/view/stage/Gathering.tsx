@@ -52,14 +52,8 @@ export function Gathering(props: PictureProps) {
   // A story or a scenario that has news is about that.
   const subject = tools.isCalm && view.rumours[0] && !view.newcomer ? 'news' : inquiry ? 'probe' : subjectOf(view)
   const isFleeting = playing && (props.speed ?? 0) >= 2
-  const partsOf = (layout: GossipLayout): PartProps => ({
-    ...props,
-    ...tools,
-    layout,
-    inquiry,
-    subject,
-    pointed: isCanvas ? selected : hovered,
-  })
+  const pointed = isCanvas ? selected : hovered
+  const partsOf = (layout: GossipLayout): PartProps => ({ ...props, ...tools, layout, inquiry, subject, pointed })
   return (
     <div ref={stage} className="gossip-gathering" data-many={view.servers.length > FEW || undefined}>
       <Scene<GossipLayout>
