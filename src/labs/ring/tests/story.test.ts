@@ -28,7 +28,7 @@ it('names the stand-in that gets a write in place of an owner', () => {
 })
 
 it('names the owner that is down, though the client asked another server', () => {
-  const run = quietRing(3, { n: 1, r: 1, w: 1 })
+  const run = quietRing(3, { n: 1, r: 1, w: 1, sloppyQuorum: false })
   const [owner] = run.owners('x')
   const other = run.servers().find((id) => id !== owner)
   run.world.apply({ type: 'crash', process: owner })

@@ -12,13 +12,13 @@ import { Route } from './Route.tsx'
 import type { Drawn } from './subject.ts'
 
 /** The servers with their cards, and between them the numbers on the band or the way of a request. */
-export function Replicas({ world, isStory, ...drawn }: Drawn & { world: WorldView; isStory: boolean }) {
+export function Replicas({ world, ...drawn }: Drawn & { world: WorldView }) {
   const { layout, subject } = drawn
   const { robot, sectors, lettered } = layout
   const { view, chosen, tokens, sides, flights, isOneKey } = subject
   // With one copy, a request is about where its key belongs, which the numbers explain.
   const hasNumbers = useShows('numbers', sides.length < 2) && (!isOneKey || view.n === 1)
-  const numbers = hasNumbers ? numbersOf(drawn, isStory) : []
+  const numbers = hasNumbers ? numbersOf(drawn) : []
   const stacks = useStacks(
     drawn,
     hasNumbers,

@@ -152,8 +152,8 @@ function Parts({
   pointed,
   ...props
 }: Drawn & LabProps<RingLabView> & { pointed: ProcessId | undefined }) {
-  const { view, chosen, flights, isBusy, isOneKey } = subject
-  const [drawn, isStory] = [{ layout, subject }, props.guide === 'beats']
+  const { view, chosen, flights, isBusy, isOneKey, isStory } = subject
+  const drawn = { layout, subject }
   const isServer = (id: ProcessId) => view.servers.some((one) => one.id === id)
   const isCrossed =
     !isBusy &&
@@ -174,7 +174,7 @@ function Parts({
           {hasMiddle(subject) && <Middle {...drawn} pointed={pointed} />}
         </g>
       </StagePart>
-      <Replicas {...drawn} world={props.world} isStory={isStory} />
+      <Replicas {...drawn} world={props.world} />
       <StagePart name="clients">
         <People {...props} layout={layout} of={chosen} />
       </StagePart>

@@ -149,15 +149,14 @@ function cardsOf(
   const isMember = member === 'normal' || (member === 'joining' && moving === null && status === 'up')
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
+  const got = balances || (subject.isStory && place[0]) ? [] : gotCard(id, subject)
+  // A narrow stage folds the bars away, so the servers carry their shares.
+  const hasShare = balances && isNamed && layout.kind === 'narrow'
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
     ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copyCard(drawn, id))]),
-    ...ranked('subject', plain(isNamed && condition), balances ? [] : gotCard(id, subject), hintCard(server, subject)),
-    // A narrow stage folds the bars away, so the servers carry their shares.
-    ...ranked(
-      balances && isNamed && layout.kind === 'narrow' ? 'state' : 'detail',
-      plain(isMember && `${share} of the ring`, share),
-    ),
+    ...ranked('subject', plain(isNamed && condition), got, hintCard(server, subject)),
+    ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]
 }

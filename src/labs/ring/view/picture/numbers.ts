@@ -10,9 +10,9 @@ import { type Drawn, keysOnRing, positionIn } from './subject.ts'
 const MOST_NAMED = 32
 
 /** The positions on the band: of a few virtual nodes, of the key in hand or those that a story is about, and zero. Each needs a free place. */
-export function numbersOf({ layout, subject }: Drawn, isStory: boolean) {
+export function numbersOf({ layout, subject }: Drawn) {
   const { centre, radius, robot, sectors, spots, heals, speech } = layout
-  const { view, circle, litKeys, isPlain } = subject
+  const { view, circle, litKeys, isPlain, isStory } = subject
   const keys = keysOnRing(subject).filter((key) => isStory || key === subject.chosen)
   const owned = (place: number) => ({
     place,

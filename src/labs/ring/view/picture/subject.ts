@@ -49,6 +49,8 @@ export interface Subject extends Pick<Cast, 'seats' | 'sides' | 'isPlain'> {
   /** Identifies the latest request or change, so that a click can dismiss it. */
   action: string
   isBusy: boolean
+  /** A story's words name positions, so they stay on the ring. */
+  isStory: boolean
 }
 
 export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null): Subject {
@@ -89,6 +91,7 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
     chosen,
     dragged,
     counter,
+    isStory,
     keys,
     balances,
     action,

@@ -1,3 +1,6 @@
+import { expect, it } from 'vitest'
+import { must } from '../../../../base/assert.ts'
+import { findControl } from '../../../../contract/controls/find-control.ts'
 import { linksBetween } from '../../../../contract/script/script-command.ts'
 import type { Command } from '../../../../kernel/command.ts'
 import type { LabTypes } from '../../../../kernel/types.ts'
@@ -12,7 +15,7 @@ import type { KeyOperation, Outcome } from '../../../../labs/ring/protocol/opera
 import { followedOf, keyOnStage } from '../../../../labs/ring/view-model/focus.ts'
 import { copyOf, isLost, valuesText } from '../../../../labs/ring/view-model/standing.ts'
 import type { KeyView, RingLabView } from '../../../../labs/ring/view-model/view-types.ts'
-import type { Player, Screen } from '../player.testing.ts'
+import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
 import type { Step } from './headlines.testing.ts'
 import { stageFindings } from './ring-stage.testing.ts'
 import { type RuleTests, testRules } from './rules.testing.ts'
@@ -326,4 +329,17 @@ const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULE
 testRules(lab as AnyLab, check as SituationCheck, rules, tests, {
   sandboxes: ['hashing', 'market', 'copies'],
   stage: stageFindings,
+})
+
+it('notices a counter that leaves out the first of two joins', async () => {
+  const found = sandboxesOf(lab as AnyLab).find(({ id }) => id === 'ring market')
+  const player = await Player.open(lab as AnyLab, must(found, 'the market').topic)
+  for (const time of [ms(30), LONG]) {
+    player.press(must(findControl(player.look().controls, 'add-server'), 'a button'))
+    player.wait(time)
+  }
+  const now = player.look<RingLabView>()
+  const change = must(now.view.change, 'a change')
+  change.transfers = change.transfers.filter(({ to }) => to === 'n6')
+  expect(stageFindings(player, now)).toContain('4 of 10 moved, not 2 of 10')
 })
