@@ -19,6 +19,8 @@ import { readScenario } from './files/scenario/scenario.ts'
 import { type Format, FORMATS } from './wire/codec/schema.ts'
 import { decodeWith, encodeWith } from './wire/message-codec.ts'
 import type { Wire } from './wire/wire.ts'
+import type { WhatIfReport } from './contract/what-if/report.ts'
+import type { WhatIfChange } from './contract/what-if/variation.ts'
 import { Log } from './base/log.ts'
 import { commandsWithIds, commandWithIds, hasNames, unknownNameText } from './contract/sites/named-command.ts'
 import { nameWarnings } from './contract/sites/name-problem.ts'
@@ -96,6 +98,7 @@ const checkpointVersions = new WeakMap<object, string>()
  */
 export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   readonly #labVersion: string
+  readonly #definition: AnyLab
 
   constructor(lab: LabDefinition<T>, run: PlannedRun<T> = {}, from?: Checkpoint<T>, observer?: Observer<T>) {
     const version = run.labVersion ?? (from && checkpointVersions.get(from)) ?? lab.version
@@ -105,6 +108,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     const setup = completeSetup(engine, run.setup)
     super(engine, { setup, commands: plannedWithIds(run.commands ?? [], setup) }, from, observer, 'decisions')
     this.#labVersion = version
+    this.#definition = lab
     if (from === undefined) for (const warning of nameWarnings(setup)) process.emitWarning(warning, 'NetsplitWarning')
   }
 
@@ -119,6 +123,18 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     const read = commandsWithIds([command], { ...this.setup, processes })
     if (!read.ok) throw new RangeError(`${command.type}.${read.error}`)
     for (const [i, one] of read.value.entries()) super.apply(one, i === 0 ? how : { ...how, joined: true })
+  }
+
+  /**
+   * Replays the run so far with one thing changed, or beside another simulation, and returns both outcomes. This one
+   * stays as it is. Rejects with a `RangeError` that names the field.
+   */
+  async whatIf(change: WhatIfChange | Simulation<T>): Promise<WhatIfReport> {
+    const [lab, { run, now }] = [this.#definition, this]
+    if (change instanceof Simulation && change.#definition.id !== lab.id)
+      throw new RangeError(`change: expected a simulation of ${lab.id}, found one of ${change.#definition.id}`)
+    const other = change instanceof Simulation ? { twin: change.run } : { change }
+    return await (await import('./cli/what-if/library.ts')).whatIfOf(lab, run, now, other)
   }
 
   protected override idOfName(name: string): string {
@@ -211,6 +227,6 @@ export type { Run } from './kernel/run.ts'
 export type { PlannedRun, PlannedSetup } from './contract/definition/planned-run.ts'
 export { eventSet } from './kernel/event.ts'
 export type { ScenarioResult } from './engine/script/run-scenario.ts'
-export type { SearchOptions, SearchReport, SurveyOptions, SurveyReport }
+export type { SearchOptions, SearchReport, SurveyOptions, SurveyReport, WhatIfChange, WhatIfReport }
 export { defaultSetup, freshRun } from './contract/definition/setup.ts'
 export * from './labs.generated.ts'

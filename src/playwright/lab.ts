@@ -1,4 +1,6 @@
 import type { Frame, Locator, Page } from '@playwright/test'
+import type { WhatIfReport } from '../contract/what-if/report.ts'
+import type { WhatIfChange } from '../contract/what-if/variation.ts'
 import type {
   Findings,
   PageSnapshot,
@@ -228,6 +230,11 @@ export class Lab {
   /** A hash of all events so far, as 16 hex digits. Identical in every browser and in Node. */
   fingerprint(): Promise<string> {
     return this.#call('fingerprint', { side: this.#side })
+  }
+
+  /** Replays the run so far with one thing changed, as in `{ preVote: true }`, and returns both outcomes. */
+  whatIf(change: WhatIfChange): Promise<WhatIfReport> {
+    return this.#call('whatIf', change)
   }
 
   /** The address that opens the page at this very moment. */

@@ -14,6 +14,7 @@ import type { CutModel } from '../cuts/cut-model.ts'
 import type { Explainer } from '../narration/explain.ts'
 import type { ContentsField } from '../narration/contents-view.ts'
 import type { OpenConsole } from './console.ts'
+import type { WhatIfModel } from '../what-if/model.ts'
 import type { Cures } from './cures.ts'
 import type { Picture } from './pictures.ts'
 import type { Glossary } from './glossary.ts'
@@ -171,6 +172,8 @@ interface Analyses<T extends LabTypes> {
   readonly search?: () => Promise<SearchModel<T>>
   /** The changes of settings that may prevent a wrong answer. Loaded on demand. */
   cures?(): Promise<Cures<T>>
+  /** Further changes and figures for *What if…*. Loaded on demand. */
+  whatIf?(): Promise<WhatIfModel<T>>
   /** For users' tests: above all the state behind the lab's sentences, which a failure reports. Loaded on demand. */
   tests?(): Promise<TestSupport<T>>
 }
@@ -410,7 +413,7 @@ export interface Mistake<T extends LabTypes> {
   label: string
   /** Switching it on the page, after “You” and in its control's words. */
   told?(on: boolean): string
-  /** The right behaviour, after “Replay with”. */
+  /** The right behaviour, after “With”. */
   cure?: string
   /** What it breaks, and how. */
   breaks: string

@@ -59,12 +59,12 @@ export function SurveyView({ share, ...shown }: Shown & { share: ReactNode }) {
         </PopoverButton>
       </div>
       <Tools {...shown}>
-        {!embedded && (
+        {!embedded && !chart.back && (
           <PopoverButton title="Share this chart" text="Share">
             {() => <div className="survey-share">{share}</div>}
           </PopoverButton>
         )}
-        {isPresenting && <QrButton />}
+        {isPresenting && !chart.back && <QrButton />}
       </Tools>
       {!isBusy && (
         <div className="visually-hidden">
@@ -112,9 +112,9 @@ function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
   const saveCsv = () => save(chartFileName(chart, 'csv'), new Blob([surveyCsv(plan, dots)], { type: 'text/csv' }))
   return (
     <div className="survey-tools">
-      <button type="button" className="button" onClick={backToRun}>
+      <button type="button" className="button" onClick={chart.back ?? backToRun}>
         <Icon name="chevronLeft" />
-        <span>{isGuided ? 'Back to the lesson' : 'Back to my run'}</span>
+        <span>{chart.back ? 'Back to both runs' : isGuided ? 'Back to the lesson' : 'Back to my run'}</span>
       </button>
       <div className="survey-progress">
         {isWhole(chart, dots) ? (
@@ -128,18 +128,20 @@ function Tools({ children, ...shown }: Shown & { children: ReactNode }) {
           </>
         )}
       </div>
-      <select
-        className="select"
-        aria-label="Runs in each row"
-        value={choice.runs}
-        onChange={({ target }) => change({ ...choice, runs: Number(target.value) })}
-      >
-        {RUN_COUNTS.map((count) => (
-          <option key={count} value={count}>
-            {amountText(count)} runs
-          </option>
-        ))}
-      </select>
+      {!chart.back && (
+        <select
+          className="select"
+          aria-label="Runs in each row"
+          value={choice.runs}
+          onChange={({ target }) => change({ ...choice, runs: Number(target.value) })}
+        >
+          {RUN_COUNTS.map((count) => (
+            <option key={count} value={count}>
+              {amountText(count)} runs
+            </option>
+          ))}
+        </select>
+      )}
       <AddRow chart={chart} />
       <PopoverButton title="The results as a table" text="Table, CSV">
         {() => (
