@@ -88,7 +88,7 @@ function laneOf({ id, status, start, trip, sync }: Lane, leads: boolean, rank: n
     id,
     isDown: status === 'down',
     data: { 'data-server': id, 'data-status': status },
-    name: id,
+    name: who(id),
     figure: (size) => (
       <Machine {...{ size, status }} color="var(--blue)" text="" face={isSlow ? 'asleep' : 'calm'} crowned={leads} />
     ),

@@ -42,7 +42,10 @@ it.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
         ])
           findings.add(found && `${found}: ${captionOf(screen)}`)
         for (const phase of situation.phases?.filter(({ state }) => state === 'done' || state === 'failed') ?? [])
-          claims.set(JSON.stringify(phase), { ...phase, operations: context.requests.map(({ id }) => id) })
+          claims.set(JSON.stringify(phase), {
+            ...phase,
+            operations: context.requests.map(({ id, ahead }) => ahead?.id ?? id),
+          })
         player.wait(ms(10))
       }
     }

@@ -1,6 +1,5 @@
-import { PopoverDialog } from '../../../../ui/controls/Popover.tsx'
 import { useRef, useState } from 'react'
-import { StageControls, useIsOnStage } from '../../../../ui/index.ts'
+import { PopoverDialog, StageControls, useIsOnStage } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
 /** The ids of the settings that the stage draws. */

@@ -49,7 +49,7 @@ export function UpgradePanel({ view, world, dispatch, study }: LabProps<RaftView
                     key={label}
                     className="button small"
                     uses="restart"
-                    label={`${label} ${id}`}
+                    label={`${label} ${who(id)}`}
                     disabled={disabled}
                     onClick={() => dispatch(command)}
                   >
