@@ -1,6 +1,4 @@
 import type { Frame, Locator, Page } from '@playwright/test'
-import type { WhatIfReport } from '../contract/what-if/report.ts'
-import type { WhatIfChange } from '../contract/what-if/variation.ts'
 import type {
   Findings,
   PageSnapshot,
@@ -233,7 +231,7 @@ export class Lab {
   }
 
   /** Replays the run so far with one thing changed, as in `{ preVote: true }`, and returns both outcomes. */
-  whatIf(change: WhatIfChange): Promise<WhatIfReport> {
+  whatIf(change: Parameters<TestApi['whatIf']>[0]): ReturnType<TestApi['whatIf']> {
     return this.#call('whatIf', change)
   }
 
