@@ -91,6 +91,7 @@ export const lab: Lab<Gossip> = {
   routineText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
   hasWrongAction,
+  whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   explain: async () => (await import('./narration/explain.ts')).explainer,

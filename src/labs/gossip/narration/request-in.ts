@@ -3,7 +3,7 @@ import { valueIn } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
 import type { AnswerView, GossipView } from '../view-model/view-types.ts'
 
-const readIn = ({ details }: Sentence) =>
+export const readIn = ({ details }: Sentence) =>
   details?.type === 'read' ? (details as { type: 'read' } & Omit<AnswerView, 'at' | 'isWrite'>) : null
 
 export const hasWrongAction = ({ lostWrites }: GossipView, lines: readonly Sentence[]): boolean =>
