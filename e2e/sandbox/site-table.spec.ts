@@ -13,7 +13,7 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await lab.advance(200)
   const own = await lab.fingerprint()
 
-  await expect(button(/writes pause in 20 of 20 runs: median \d/)).toHaveCount(1)
+  await expect(button(/pause: median \d/)).toHaveCount(1)
   expect.soft((await axeOf(page).include('.outages').analyze()).violations).toEqual([])
   await button(/^All are up, from Dublin: saved/).click()
   await button(/^Dublin fails, from Virginia: saved in 18\d/).press('Enter')

@@ -32,6 +32,7 @@ import type { MetricsView } from '../contract/definition/metrics.ts'
 import type { StudyProgress } from '../contract/definition/study.ts'
 import type { WorldView } from '../contract/narration/world-view.ts'
 import type { CompareJob, ComparedSide } from './compare/compare-job.ts'
+import type { Trial, WhatIfJob, WhatIfNews } from './what-if/what-if-job.ts'
 import type { CureJob, CureResult, FoundCure } from './cure/cure-job.ts'
 import type { SurveyJob } from '../contract/survey/plan.ts'
 import type { Dot } from '../contract/survey/survey.ts'
@@ -122,6 +123,8 @@ export type ToEngine =
   | { type: 'test'; run: number; lab: string; code: string; exercise: Exercise }
   /** Looks for a change of settings that prevents a wrong answer. The reply is one `cured`. */
   | { type: 'cure'; run: number; job: CureJob }
+  /** Plays twins of a run. The replies are `twins`. */
+  | { type: 'whatIf'; run: number; job: WhatIfJob }
   /** Marks a student's answer and reports each run. */
   | { type: 'mark'; run: number; job: MarkJob }
   /** Executes two runs in lockstep and reports their first difference and their metrics. */
@@ -242,6 +245,7 @@ export type FromEngine =
   /** A study's result, or why its request is invalid. */
   | { type: 'studied'; run: number; outcome: Result<unknown> }
   | { type: 'cured'; run: number; result: CureResult }
+  | { type: 'twins'; run: number; news: WhatIfNews }
   | { type: 'hunted'; run: number; answer: HuntAnswer }
   | { type: 'searched'; run: number; news: SearchNews }
   | { type: 'tested'; run: number; news: TestNews }
@@ -355,6 +359,9 @@ export type {
   Expectation,
   Fired,
   FoundCure,
+  Trial,
+  WhatIfJob,
+  WhatIfNews,
   Moment,
   Script,
   SearchJob,

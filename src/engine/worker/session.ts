@@ -375,6 +375,7 @@ const JOBS: ReadonlySet<ToEngine['type']> = new Set<JobMessage['type']>([
   'test',
   'mark',
   'cure',
+  'whatIf',
 ])
 
 /** Messages about the displayed run. */
