@@ -33,7 +33,6 @@ import type { StudyProgress } from '../contract/definition/study.ts'
 import type { WorldView } from '../contract/narration/world-view.ts'
 import type { CompareJob, ComparedSide } from './compare/compare-job.ts'
 import type { Trial, WhatIfJob, WhatIfNews } from './what-if/what-if-job.ts'
-import type { CureJob, CureResult, FoundCure } from './cure/cure-job.ts'
 import type { SurveyJob } from '../contract/survey/plan.ts'
 import type { Dot } from '../contract/survey/survey.ts'
 import type { SearchJob, SearchNews } from './search/search-job.ts'
@@ -121,8 +120,6 @@ export type ToEngine =
   | { type: 'study'; run: number; lab: string; name: string; request: unknown }
   /** Runs an exercise's tests on a program and reports each run. */
   | { type: 'test'; run: number; lab: string; code: string; exercise: Exercise }
-  /** Looks for a change of settings that prevents a wrong answer. The reply is one `cured`. */
-  | { type: 'cure'; run: number; job: CureJob }
   /** Plays twins of a run. The replies are `twins`. */
   | { type: 'whatIf'; run: number; job: WhatIfJob }
   /** Marks a student's answer and reports each run. */
@@ -244,7 +241,6 @@ export type FromEngine =
   | { type: 'studying'; run: number; progress: StudyProgress }
   /** A study's result, or why its request is invalid. */
   | { type: 'studied'; run: number; outcome: Result<unknown> }
-  | { type: 'cured'; run: number; result: CureResult }
   | { type: 'twins'; run: number; news: WhatIfNews }
   | { type: 'hunted'; run: number; answer: HuntAnswer }
   | { type: 'searched'; run: number; news: SearchNews }
@@ -354,11 +350,8 @@ export type {
   Branch,
   ComparedSide,
   CompareJob,
-  CureJob,
-  CureResult,
   Expectation,
   Fired,
-  FoundCure,
   Trial,
   WhatIfJob,
   WhatIfNews,

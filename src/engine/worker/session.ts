@@ -374,7 +374,6 @@ const JOBS: ReadonlySet<ToEngine['type']> = new Set<JobMessage['type']>([
   'study',
   'test',
   'mark',
-  'cure',
   'whatIf',
 ])
 
