@@ -65,7 +65,7 @@ function neighbours(
 ): ProcessId[] {
   if (detector === 'gossip') return groupOf(id, all).filter((other) => other !== id)
   const place = all.indexOf(id)
-  const length = detector === 'ring' ? 1 : Math.min(MAX_WATCHERS, all.length - 1)
+  const length = Math.min(detector === 'ring' ? 1 : MAX_WATCHERS, all.length - 1)
   return place < 0 ? [] : Array.from({ length }, (_, i) => all.at((place + way * (i + 1)) % all.length) as ProcessId)
 }
 

@@ -80,13 +80,10 @@ const Placed = memo(
           const hangs = sign.kind === 'value' && !hasRoomOutside(layout)
           const own = typeof sign.at === 'string' && sign.kind !== 'value' ? layout.places.get(sign.at) : undefined
           const avoided = [...taken, ...(hangs ? bodiesOf(layout, sign.id) : bodies), ...(own ? [outlineOf(own)] : [])]
-          // A banner on a cut's line would belong to neither side.
-          const found = placeOf(
-            sign,
-            size,
-            layout,
-            ['banner', 'shared'].includes(sign.kind) ? [...avoided, ...linesOf(layout)] : avoided,
-          )
+          // A cut's line crosses words only if they have no other place. A banner there would belong to neither side.
+          const found =
+            placeOf(sign, size, layout, hangs ? avoided : [...avoided, ...linesOf(layout)]) ??
+            (['banner', 'shared'].includes(sign.kind) ? undefined : placeOf(sign, size, layout, avoided))
           if (found === undefined) return null
           taken.push(found.box)
           const { kind, id, tone, colour } = sign

@@ -97,9 +97,9 @@ const lossSigns = ({ view, layout }: PartProps): Said[] =>
   })
 
 /** In free play, colours and the record show each server's belief, so its words wait for the pointer. */
-function witnessTags(inquiry: Inquiry, { view, isCalm }: PartProps, showsBeliefs: boolean): Said[] {
+function witnessTags(inquiry: Inquiry, { view, guide }: PartProps, showsBeliefs: boolean): Said[] {
   const { witness, helpers, step, target } = inquiry
-  const isTold = isCalm && view.servers.length <= FEW
+  const isTold = guide !== undefined && view.servers.length <= FEW
   const beliefs = showsBeliefs ? beliefTags(inquiry, isTold ? 'state' : 'detail') : []
   if (witness === null || step === 'cleared') return beliefs
   const rank = isTold || ['ping', 'helpers', 'reached'].includes(step) ? 'state' : 'detail'
