@@ -58,7 +58,13 @@ export const OVERLAPS: readonly (readonly Kind[])[] = [
   ['any', 'any', 'any'],
 ]
 
-const TYPES = { join: /^join$/, request: /^invoke:/, read: /^invoke:(get|read)$/, crash: /^crash$/, cut: /^cut$/ }
+const TYPES = {
+  join: /^join$/,
+  request: /^(invoke:|act:write$)/,
+  read: /^(invoke|act):(get|read)$/,
+  crash: /^crash$/,
+  cut: /^cut$/,
+}
 
 /** An offered move of this kind, or any move if there is none. */
 export function moveOfKind(kind: Kind, player: Player, random: Random, check: SituationCheck): Move {
