@@ -27,12 +27,10 @@ interface SuggestionProps {
 }
 
 /** One thing to try, and the other experiments in a menu behind it. */
-export function Suggestion({ offers: own, isHopeless, isUrgent }: SuggestionProps) {
-  const cure = useSuggestion((s) => s.cure)
-  const offers: readonly Offer[] = cure ? [{ id: 'cure', ...cure }, ...own] : own
+export function Suggestion({ offers, isHopeless, isUrgent }: SuggestionProps) {
   // While the pointer is on it, the suggestion stays for as long as it can be done.
   const [held, setHeld] = useState<string | undefined>()
-  const offer = isHopeless && !cure ? undefined : (offers.find(({ label }) => label === held) ?? offers[0])
+  const offer = isHopeless ? undefined : (offers.find(({ label }) => label === held) ?? offers[0])
   const label = offer === undefined ? 'Start again' : spelled(offer.label)
   // The speaker's notes are in another window.
   const toTry = offers.map((one) => spelled(one.label)).join('\n')

@@ -43,8 +43,8 @@ export function BranchesDialog() {
       {branches.length === 0 && <p>There is one future so far. Go back in time and do something else.</p>}
       <footer>
         <span className="dim">Or beside the same run with another seed, or one setting changed:</span>
-        <button type="button" className="button" onClick={() => actions.openDialog('compare')}>
-          Compare…
+        <button type="button" className="button" onClick={() => actions.openDialog('whatIf')}>
+          What if…
         </button>
       </footer>
     </Modal>
