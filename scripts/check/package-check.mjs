@@ -153,6 +153,8 @@ function commands() {
   writeFileSync(join(folder, 'good.log'), HISTORY)
   netsplit('run', ['raft/leader-crash'], 0, /passed: \d+ events/)
   netsplit('run', ['mine/failing.json'], 1, /npx netsplit run mine\/failing\.json --seed 1/)
+  // Its challenge has changed since, so it needs an earlier release's plans.
+  netsplit('run', [join(root, 'src/files/saved-runs/saved/157b882/hand-in-clocks.json')], 0, /^passed/m)
   netsplit('check', ['ping'], 0, /ping[\\/]/)
   netsplit(
     'check',

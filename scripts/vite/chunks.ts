@@ -3,6 +3,7 @@ import { bundles } from './bundles.ts'
 
 const RARE_PART =
   /(Dialog|Panel|Page|Editor|Maker|Report|Share|Bytes|Calculators|Menu|Present|Guide|Practice|Server|CompareView|ToolStage|Timeline)-/
+const PLANS = /([^/]+)\/earlier-plans\/([^/]+)\.json$/
 const SCENARIO = /src\/(?:labs|comparisons)\/([^/]+)\/scenarios\//
 
 /** A module goes to the first group that takes it. Rolldown splits the rest. */
@@ -13,9 +14,13 @@ export const chunks: Rolldown.CodeSplittingGroup[] = [
   { name: 'manual-labs', test: /src\/labs\/[^/]+\/\w+\.md\?raw$/ },
 ]
 
-/** GitHub Pages, when it publishes a branch, drops files whose names start with an underscore. */
-export const chunkFileNames = ({ name }: Rolldown.PreRenderedChunk): string =>
-  `assets/${name.replace(/^[\W_]+/, '').replaceAll(/[^\w.-]/g, '_')}-[hash].js`
+export function chunkFileNames({ name, facadeModuleId }: Rolldown.PreRenderedChunk): string {
+  const plans = PLANS.exec(facadeModuleId ?? '')
+  // The package's command line finds these by name (`src/cli/plans.ts`).
+  if (plans !== null) return `assets/plans.${plans[1]}.${plans[2]}-[hash].js`
+  // GitHub Pages, when it publishes a branch, drops files whose names start with an underscore.
+  return `assets/${name.replace(/^[\W_]+/, '').replaceAll(/[^\w.-]/g, '_')}-[hash].js`
+}
 
 /**
  * The files to fetch in parallel with a lazy part. Preloading needs a document, so it is limited to imports by or of

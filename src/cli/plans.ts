@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { dirname, join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import { parse } from 'yaml'
 import { type EarlierPlans, loadPlans, planOfFile, planWith } from '../files/saved-runs/earlier-plans.ts'
 import type { SharedPlan } from '../files/saved-runs/shared-run.ts'
@@ -29,11 +30,23 @@ const unpacked = new Map<string, EarlierPlans>()
 
 /** Empty for a lab that was never released. */
 export async function readEarlierPlans(owner: string): Promise<EarlierPlans> {
-  const folder = earlierPlansFolder(owner)
-  if (!unpacked.has(folder) && existsSync(folder)) {
-    const read = async (name: string) => JSON.parse(await readFile(join(folder, name), 'utf8')) as string
-    const names = readdirSync(folder).filter((name) => name.endsWith('.json'))
-    unpacked.set(folder, await loadPlans(names.map((name) => [name, () => read(name)])))
-  }
-  return unpacked.get(folder) ?? {}
+  const plans = unpacked.get(owner) ?? (await loadPlans(planFiles(owner).map((file) => [file, () => readPacked(file)])))
+  unpacked.set(owner, plans)
+  return plans
+}
+
+/** The package holds the plans only once, as scripts of the built page. */
+function planFiles(owner: string): string[] {
+  const sources = filesIn(earlierPlansFolder(owner), '', '.json')
+  return sources.length > 0 ? sources : filesIn(join(home.page, 'assets'), `plans.${owner}.`, '.js')
+}
+
+const filesIn = (folder: string, start: string, end: string): string[] =>
+  (existsSync(folder) ? readdirSync(folder) : [])
+    .filter((name) => name.startsWith(start) && name.endsWith(end))
+    .map((name) => join(folder, name))
+
+async function readPacked(file: string): Promise<string> {
+  if (file.endsWith('.json')) return JSON.parse(await readFile(file, 'utf8')) as string
+  return ((await import(/* @vite-ignore */ pathToFileURL(file).href)) as { default: string }).default
 }
