@@ -27,7 +27,9 @@ test('npm start serves the built page without a service worker, and the other fi
     const get = async (name: string) => await page.request.get(address + name, { timeout: 0 })
     expect(await (await get('scenario.schema.json')).json()).toHaveProperty('$schema')
     expect(await (await get('netsplit-small.html')).text()).toContain('id="netsplit-content"')
-    expect(paths.filter((path) => !path.startsWith('/assets/') && path !== '/favicon.svg')).toEqual(['/'])
+    await page.goto(`${address}?paused&ask=leader+crashes`)
+    await expect(page.getByRole('dialog')).toContainText(/What .* leader crashes/)
+    expect(paths.filter((path) => !path.startsWith('/assets/') && path !== '/favicon.svg')).toEqual(['/', '/'])
     expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
   } finally {
     if (server.kill()) await once(server, 'exit')

@@ -28,17 +28,13 @@ const LAZY: Record<string, string[]> = {
     'app/page/caption/Suggestion.tsx',
     'app/page/keep-focus.ts',
     'engine/pace/find-stretch.ts',
+    'files/scenario/course.ts',
     'ui/stage/cuts/CutPreview.tsx',
     'ui/stage/verbs/button-places.ts',
   ],
   // Filled by `helpersOf`.
   helpers: [],
-  commands: [
-    'contract/sites/named-command.ts',
-    'files/saved-runs/new-command.ts',
-    'files/scenario/course.ts',
-    'files/scenario/limits.ts',
-  ],
+  commands: ['contract/sites/named-command.ts', 'files/saved-runs/new-command.ts', 'files/scenario/limits.ts'],
   'scenario-reader': ['files/scenario/scenario.ts'],
   lessons: ['app/frame/catalogue/lessons.ts'],
   topics: [
