@@ -109,7 +109,8 @@ class Crawl {
       if (key !== 'b') await page.keyboard.press('Escape')
     }
     await this.each('[aria-label="Compare with Main"]')
-    await expect(page.locator('.compare-found')).toContainText('crashed')
+    await page.locator('.what-if').getByRole('button', { name: 'Timeline' }).click()
+    await expect(page.locator('.compare-words')).toContainText('crashed')
     await this.look('Compare')
     await page.keyboard.press('Escape')
   }
