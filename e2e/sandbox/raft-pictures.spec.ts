@@ -134,3 +134,21 @@ test('the options open over the stage, and a press outside closes them', async (
   await lab.caption.dispatchEvent('pointerdown')
   await expect(options).toBeHidden()
 })
+
+test('a short phone shows power buttons and scissors when they are asked for, and a note on pointing', async ({
+  lab,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await open(lab)
+  const [power, scissors] = [page.locator('[data-power="n3"]'), button(lab, 'Cut between n1, n2 and n3, n4, n5')]
+  for (const one of [power, scissors]) await expect(one).toHaveCSS('opacity', '0')
+  await lab.dock.getByRole('button', { name: /^Crash/ }).click()
+  await power.click()
+  await button(lab, 'Cut the network').click()
+  await scissors.click()
+  await expect(lab.caption).toContainText('No side has a majority')
+  await expect(page.locator('.raft-logs')).not.toContainText('on disk')
+  await lab.server('n3').hover()
+  await expect(page.locator('.raft-logs')).toContainText('on disk')
+})

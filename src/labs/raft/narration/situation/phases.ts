@@ -31,7 +31,7 @@ function draftOf(facts: Facts, { id, state, isRoutine }: Headline): PhaseDraft {
   }
   const isApart = request.isStranded && request.answer === undefined && !request.maySurvive
   const isHeld = isApart || (isBlocked && request.mode !== 'dirty')
-  return isHeld ? strandedPhases(facts, request, !isBlocked) : requestPhases(facts, request)
+  return isHeld ? strandedPhases(facts, request) : requestPhases(facts, request)
 }
 
 /** The phases of one handler keep the draft's order. */

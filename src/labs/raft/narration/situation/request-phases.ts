@@ -22,18 +22,17 @@ export function requestPhases(facts: Facts, request: RequestFacts): PhaseDraft {
   ]
 }
 
-/** Steady phases, however often the client tries again. `isTimed`: the client's timeout counts down beside them. */
-export function strandedPhases(facts: Facts, request: RequestFacts, isTimed: boolean): PhaseDraft {
+/** Steady phases, however often the client tries again. */
+export function strandedPhases(facts: Facts, request: RequestFacts): PhaseDraft {
   const { logged, committed, isOpen, name, cause } = request
   const [first] = logged
   const holder = facts.view.servers.find(({ role, term }) => role === 'leader' && term === first?.details.term)
   const tally = first && holder && !committed && copiesText(holder, first.details.index)
-  const wait = tally ? `${tally}${isTimed ? ` or ${name} gives up` : ''}` : `${name} keeps trying`
   return [
     phase('ask', `${name} asks`, cause),
     firstCopyPhase(facts, request),
     done('commit', 'commit', committed),
-    isOpen && phase('stranded', wait),
+    isOpen && phase('stranded', tally || `${name} keeps trying`),
     answerPhase(request),
   ]
 }

@@ -174,7 +174,7 @@ it('a stranded write counts down to its client’s timeout, during the other sid
   play(cut('n1', 'n2'), 10)
   play('write', 120)
   const { waitsUntil } = look().situation
-  const phases = '✓ Ada asks › ✓ n1 logs it › ▶ 2 confirmed, 3 needed or Ada gives up › answer Ada'
+  const phases = '✓ Ada asks › ✓ n1 logs it › ▶ 2 confirmed, 3 needed › answer Ada'
   expect(strip()).toBe(phases)
   expect(play({}, 400)).toEqual([expect.stringContaining('elects a leader'), expect.stringContaining('leads term 2')])
   expect([strip(), look().situation.waitsUntil]).toEqual([phases, waitsUntil])

@@ -87,7 +87,9 @@ export function cellWords(text: string, isRead: boolean, width: number): string[
   if (value === undefined) {
     if (isRead) return [text, `${last}?`]
     const [, server, remark] = /(\S+) \((\S+)\)$/.exec(text) ?? []
-    return remark === undefined ? [text] : [text, `${remark} ${server}`, remark]
+    return remark === undefined
+      ? [text, text.replaceAll('add ', '+').replaceAll('remove ', '−')]
+      : [text, `${remark} ${server}`, remark, `(${server})`]
   }
   const letters = width >= 104 ? 6 : width >= 60 ? 3 : 0
   const short = key.length <= letters ? text : letters > 3 ? `${key.slice(0, letters - 2)}… = ${value}` : last

@@ -160,7 +160,16 @@ function Words(props: RaftMarkProps) {
       {voters ? (
         <NamedTally votes={voters} {...{ y, width, color }} />
       ) : (
-        remark && <Label text={remark.text} color={remark.color} {...{ y, width }} size={font} weight={680} />
+        remark && (
+          <Label
+            text={remark.text}
+            color={remark.color}
+            y={y - 1}
+            width={wordsAt ? width : width - 4}
+            size={font}
+            weight={680}
+          />
+        )
       )}
     </g>
   )
