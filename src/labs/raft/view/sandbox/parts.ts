@@ -1,4 +1,12 @@
-import { type LabProps, useIsFreePlay, useIsOnStage, useIsStaged, usePicture, useShows } from '../../../../ui/index.ts'
+import {
+  type LabProps,
+  useIsFreePlay,
+  useIsOnStage,
+  useInputs,
+  useIsStaged,
+  usePicture,
+  useShows,
+} from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { rulesOf } from '../stage/rules.ts'
 
@@ -38,13 +46,15 @@ export function useParts(props: LabProps<RaftView>) {
   const isFree = useIsFree(props)
   const picture = usePicture() ?? (isFree || hasData(view) ? 'logs' : 'timers')
   const shown = [useShows('ballots', false), useShows('last-terms', false), useShows('stores', false)]
+  // The name of a twin says its setting, and both stages need the same layout.
+  const hasTwin = useInputs((inputs) => inputs['beside'] === 'twin')
   const parts: Parts = {
     isStaged: !isFree,
     network: useIsOnStage(NETWORK),
     banners: useShows('banners', isFree) && !bare && !shown.includes(true),
     clients: useShows('clients', !WITHOUT_CLIENTS.has(picture)) && !bare,
     applied: useShows('applied', isFree) && !bare,
-    rules: useShows('settings') && !bare && rulesOf(view, world).some(({ isUsual }) => !isUsual),
+    rules: useShows('settings') && !hasTwin && !bare && rulesOf(view, world).some(({ isUsual }) => !isUsual),
   }
   return { parts, picture, signs: playing ? undefined : SIGNS[shown.indexOf(true)] }
 }
