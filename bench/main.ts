@@ -11,6 +11,7 @@ import { pageFigures } from './page/page.ts'
 import { askFigures } from './page/ask.ts'
 import { practiceFigures } from './page/practice.ts'
 import { siteFigures, surveyFigures } from './page/surveys.ts'
+import { whatIfFigures } from './page/what-if.ts'
 import { programFigures } from './programs.ts'
 import { ringFigures } from './ring.ts'
 import { sessionFigures } from './session.ts'
@@ -44,6 +45,7 @@ await measure(
     ask: askFigures,
     practice: practiceFigures,
     surveys: surveyFigures,
+    'what-if': whatIfFigures,
     sites: siteFigures,
     session,
   },

@@ -51,7 +51,8 @@ test('an undone payment is judged lost, and more confirmations are offered as th
   await page.getByRole('button', { name: 'Heal: is Ben still paid?' }).click()
   await lab.seek(175_000)
   await expect(page.getByRole('heading', { name: /^The payment had \d+ confirmations/ })).toBeVisible()
-  await expect(page.getByRole('button', { name: /^Replay with \d+ confirmations/ })).toBeVisible()
+  await lab.caption.getByRole('button', { name: 'What if…' }).first().click()
+  await expect(page.getByRole('button', { name: /^With \d+ confirmations/ }).first()).toBeVisible()
 })
 
 test('the sliders run the same race again, and the odds go down to 0.1 %', async ({ lab, page }) => {

@@ -74,7 +74,8 @@ test('pasted SQL has its problems beside their lines, and the boxes take turns',
   await expect(
     page.getByRole('img', { name: 'T1: SELECT count(*) FROM doctors WHERE on_call = true. count = 2' }),
   ).toBeVisible()
-  await expect(lab.caption).toContainText(/With serializable, a request is refused instead.*Replay with serializable/)
+  await lab.caption.getByRole('button', { name: 'What if…' }).first().click()
+  await expect(page.getByRole('button', { name: /^With serializable/ })).toContainText('is refused')
 })
 
 test('an opened SQL file runs again in the same order at another level', async ({ lab, page }) => {

@@ -73,5 +73,5 @@ test('acting in the past says who won before and who wins now', async ({ lab, pa
   const branches = page.getByRole('dialog', { name: 'Branches' }).getByRole('listitem')
   await expect(branches).toContainText([`${before} wins`, `${now} wins`])
   await futures.getByRole('button', { name: 'Compare' }).click()
-  await expect(page.getByRole('dialog', { name: /Compare/ })).toContainText('Branch 2')
+  await expect(page.getByRole('main', { name: 'What if…' })).toContainText('Branch 2')
 })

@@ -110,8 +110,9 @@ test('a stale read is told plainly, explained, shown beside its write, and cured
   const clients = await lab.inspect('Clients')
   await expect(clients.locator('[data-pointed]')).toHaveCount(2)
 
-  await lab.caption.getByRole('button', { name: 'Replay with R = 2' }).click()
-  await expect(lab.caption).toContainText('With R = 2, Cleo reads 2.')
-  await lab.caption.getByRole('button', { name: 'Back to the wrong answer' }).click()
+  await lab.caption.getByRole('button', { name: 'What if…' }).first().click()
+  await page.getByRole('button', { name: /^With R = 2/ }).click()
+  await expect(page.getByRole('main', { name: 'What if…' })).toContainText(/ith R = 2, Cleo reads \w+ = 2/)
+  await page.getByRole('button', { name: 'My run' }).click()
   await expect(lab.caption).toContainText('Cleo got the old 1.')
 })

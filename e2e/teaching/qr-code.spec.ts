@@ -146,16 +146,16 @@ test('two runs of one lab stay at the code’s moment when comparing them is slo
     const post = Worker.prototype.postMessage
     Worker.prototype.postMessage = function (message: { type: string }) {
       const send = () => post.call(this, message)
-      if (message.type === 'compare') addEventListener('compare-now', send)
+      if (message.type === 'whatIf') addEventListener('compare-now', send)
       else send()
     }
   })
   const phone = await openOnPhone(page, await scan(page))
-  const view = phone.page.getByRole('dialog', { name: 'Compare' })
-  await expect(view).toContainText('Both are being compared')
+  const view = phone.page.getByRole('main', { name: 'What if…' })
+  await expect(view).toContainText('Replaying both runs')
   await expect(view).toContainText('the fingerprints of both are the same')
   await view.dispatchEvent('compare-now')
-  await expect(view).not.toContainText('Both are being compared')
+  await expect(view).not.toContainText('Replaying both runs')
   await expect(view.getByRole('slider')).toHaveAttribute('aria-valuetext', /^0\.800 s/)
 })
 

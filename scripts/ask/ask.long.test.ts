@@ -115,3 +115,7 @@ test('each scenario has two other listed ones as its related questions', () => {
       id,
     ).toHaveLength(2)
 })
+
+test.each(['compare two runs', 'two settings side by side'])('“%s” finds What if…', (question) => {
+  expect(firstThree(question).map(({ title }) => title)).toContainEqual(expect.stringContaining('What if…'))
+})

@@ -5,16 +5,16 @@ import { Icon } from '../../ui/icons.tsx'
 import { LinkField } from '../frame/controls/LinkField.tsx'
 import { fileName, save } from '../frame/controls/save.ts'
 import { usePacked } from '../frame/controls/use-packed.ts'
-import { sharedComparison } from './share-comparison.ts'
+import type { Packed } from './share-comparison.ts'
 
 /** Shares the comparison at the current moment. */
 export function CompareShare({
-  pack = sharedComparison,
+  pack,
   onClose,
   first,
   children,
 }: {
-  pack?: typeof sharedComparison
+  pack(): Promise<Packed | null>
   onClose(): void
   /** Stands before the link to the runs. */
   first?: ReactNode

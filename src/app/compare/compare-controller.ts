@@ -1,35 +1,46 @@
-import { MS, SECOND, type Micros } from '../../base/units.ts'
+import { MS, type Micros } from '../../base/units.ts'
 import type { ComparedSide, FromEngine } from '../../engine/messages.ts'
 import type { Pair, Stride } from '../../files/comparison/comparison.ts'
 import type { Moment } from '../../contract/run/moment.ts'
 import { serverCount } from '../../contract/definition/setup.ts'
 import { MOST_LANES } from '../../ui/lanes/geometry/rows.ts'
 import type { Interval } from '../../ui/lanes/geometry/window.ts'
-import { keepsIds } from '../core/names.ts'
+import type { Inputs } from '../../contract/controls/control.ts'
+import type { Subject } from '../../contract/narration/explain.ts'
+import type { Luck, TwinVerdict } from '../../contract/what-if/verdict.ts'
+import { setInputs, useInputs } from '../../ui/controls/row/inputs.ts'
+import { actions } from '../core/actions.ts'
+import { beforeLeaving } from '../core/open/enter-lab.ts'
+import type { PageState } from '../core/state.ts'
+import { AutoClock } from '../core/time/auto-clock.ts'
+import { halt } from '../core/time/playback.ts'
+import { askTwins } from './what-if/ask-twins.ts'
+import { keepsIds, spelled } from '../core/names.ts'
 import { openPort, type Port } from '../core/worker/port.ts'
 import { useStore } from '../core/store.ts'
 import { Player } from '../core/time/player.ts'
 import { arrivalOf } from './arrival.ts'
-import { changed, type CompareSide, NOTHING_COMPARED, SIDES, useCompare } from './compare-state.ts'
+import { changed, type CompareSide, marksOf, NOTHING_COMPARED, SIDES, useCompare } from './compare-state.ts'
 import { pageAfter, windowAround } from './compare-window.ts'
 import { NOTHING_TOLD, SideEngine } from './side-engine.ts'
 
 /** A run to compare, and what to call it. */
-export interface Contender extends ComparedSide {
-  name: string
-  branch: number | null
-  /** The furthest instant reached. */
-  reached: Micros
-}
+export type Contender = ComparedSide & Pick<CompareSide, 'name' | 'branch' | 'reached'>
 
-/** The minimum duration of a comparison. */
-const LEAST: Micros = 2 * SECOND
 /** Speed limit: at full speed, playback would be too short to watch. */
 const FASTEST = 20
+/** How long the cursor may run ahead of an engine that has not replied. */
+const MAX_LEAD_MS = 250
 
 /** Each run's exact moment when stopped partway through an instant; otherwise null. */
 let stood: Pair<Moment> | null = null
 let judge: Port | null = null
+let answeredAt = 0
+let stopJudging: (() => void) | undefined
+/** The user's own picks on the stage, while the two stages show others. */
+let ownInputs: Inputs | undefined
+/** Gives both runs the pace of the first. */
+let auto: { clock: AutoClock; pace: PageState['pace'] } | undefined
 /** Whether a step is pending. */
 let striding = false
 /** The shared data, kept until it has been verified. */
@@ -46,31 +57,94 @@ export interface Promised {
   fingerprints: Pair<string | null>
 }
 
-/**
- * Opens each run in its own engine and compares them in a third. A shared comparison stays at its shared moment; others
- * seek to the first difference.
- */
-export function startComparing(contenders: Pair<Contender>, at: Micros, shared: Promised | null = null): void {
+/** Shows two runs, each in its own engine. A shared pair stays at its moment; others go to their difference. */
+export function startComparing(
+  contenders: Pair<Contender>,
+  at: Micros,
+  known: { shared?: Promised; verdict?: TwinVerdict; luck?: Luck } = {},
+): void {
+  const { shared, verdict, luck = null } = known
   stopComparing()
-  promised = shared && { ...shared, here: [null, null] }
-  const until = Math.max(LEAST, at, ...contenders.map(({ reached }) => reached))
-  const sides = contenders.map(({ name, branch, value, script, fired }): CompareSide => {
-    return { name, branch, value, script, fired, frame: null, lanes: null, counts: null, happened: null }
-  }) as [CompareSide, CompareSide]
-  useCompare.setState({ ...NOTHING_COMPARED, sides, until, window: windowAround(null, until) })
-  player.engines = SIDES.map((i) => openEngine(i, sides[i], until))
-  if (shared === null) seekBoth(at)
-  else move(at, shared.moments)
-  lookAt(windowAround(shared === null ? null : at, until))
-  judge = openPort({ hear, died: (why) => fail(why) })
-  const [a, b] = contenders
-  judge.post({ type: 'compare', run: 0, job: { sides: [sideOf(a), sideOf(b)], until, hasNames: !keepsIds() } })
+  halt()
+  promised = shared ? { ...shared, here: [null, null] } : null
+  const horizon = Math.max(...contenders.map(({ reached }) => reached))
+  const until = Math.max(1, at, horizon)
+  const staged = (one: Contender): CompareSide => ({ ...one, ...NOTHING_TOLD, lanes: null, counts: null })
+  const sides = [staged(contenders[0]), staged(contenders[1])] as const
+  useCompare.setState({ sides, until, luck, isJudging: luck === null, window: windowAround(at, until) })
+  const [first, second] = [openEngine(0, sides[0], until), openEngine(1, sides[1], until)]
+  player.engines = [first, second]
+  auto = { clock: new AutoClock(first, (pace) => void (auto &&= { ...auto, pace })), pace: null }
+  move(at, shared?.moments)
+  if (verdict) showVerdict(verdict)
+  if (luck === null) judgeOutcomes(sides, horizon, shared === undefined)
+  actions.openDialog('compare')
 }
 
+function judgeOutcomes([a, b]: Pair<CompareSide>, until: Micros, goesThere: boolean): void {
+  stopJudging = askTwins(
+    { sides: [sideOf(a), sideOf(b)], until },
+    (news) => {
+      if (news.type === 'luck') useCompare.setState({ luck: news.luck })
+      if (news.type === 'done') useCompare.setState({ isJudging: false })
+      if (news.type !== 'judged' || useCompare.getState().verdict !== null) return
+      showVerdict(news.verdict)
+      if (goesThere) seekBoth(news.verdict.at)
+      else if (stood) for (const i of SIDES) player.engines[i]?.show({ ...stood[i] })
+    },
+    fail,
+  )
+}
+
+function showVerdict(verdict: TwinVerdict): void {
+  ownInputs = useInputs.getState()
+  setInputs(verdict.inputs)
+  for (const engine of player.engines) engine.window = verdict.window
+  useCompare.setState(({ until }) => ({ verdict, until: Math.max(until, verdict.at) }))
+}
+
+/** Opens or closes the two diagrams. A third engine compares the runs event by event. */
+export function showTimeline(hasTimeline: boolean): void {
+  const { sides, until } = useCompare.getState()
+  useCompare.setState({ hasTimeline })
+  lookAt(windowAround(player.now, until))
+  if (judge !== null || sides === null) return
+  judge = openPort({ hear, died: fail })
+  judge.post({
+    type: 'compare',
+    run: 0,
+    job: { sides: [sideOf(sides[0]), sideOf(sides[1])], until, hasNames: !keepsIds() },
+  })
+}
+
+/** The reason for one side's result, or else for its last main event. */
+export async function explainSide(index: 0 | 1, about: Subject | undefined): Promise<readonly string[]> {
+  const { verdict, sides } = useCompare.getState()
+  const at = Math.max(verdict?.at ?? 0, verdict?.told[0]?.sides[index].at ?? 0)
+  playBoth(false)
+  seekBoth(at)
+  await player.settled()
+  const subject = about ?? { type: 'event', seq: sides?.[index].stories.findLast((one) => one.at <= at)?.seq ?? 0 }
+  const answer = await player.engines[index]?.ask({ type: 'why', subject, keepsIds: keepsIds() })
+  if (answer?.type === 'why') return answer.explanation.reason.sentences.map((one) => spelled(one))
+  return [answer?.type === 'error' ? `No answer: ${answer.text}.` : 'No answer.']
+}
+
+// Another dialog or another run ends the view, and the user's own run waits behind it.
+useStore.subscribe(({ dialog, playing }, before) => {
+  if (before.dialog !== 'compare') return
+  if (dialog !== 'compare') stopComparing()
+  else if (playing) halt()
+})
+beforeLeaving.add(() => useStore.getState().dialog === 'compare' && actions.openDialog(null))
+
 /** Shuts the engines down and clears the state. */
-export function stopComparing(): void {
+function stopComparing(): void {
   for (const engine of player.engines) engine.close()
   judge?.close()
+  stopJudging?.()
+  if (ownInputs) useInputs.setState(ownInputs, true)
+  ownInputs = undefined
   player.engines = []
   judge = null
   promised = null
@@ -84,8 +158,18 @@ export function seekBoth(at: Micros): void {
   move(Math.round(Math.min(Math.max(0, at), until)))
 }
 
-/** Steps to the next or previous event of either run and pauses. */
-export function strideBoth(by: 1 | -1): void {
+/** Pauses, and steps to the next or previous mark. With Timeline, it steps through every event. */
+export function stepBoth(by: 1 | -1): void {
+  const { hasTimeline, sides, verdict } = useCompare.getState()
+  if (hasTimeline) return strideBoth(by)
+  const marks = marksOf([sides?.[0].stories, sides?.[1].stories], verdict).filter(
+    ({ at }) => by * (at - player.now) >= 1,
+  )
+  playBoth(false)
+  seekBoth(marks.at(by === 1 ? 0 : -1)?.at ?? by * Infinity)
+}
+
+function strideBoth(by: 1 | -1): void {
   if (judge === null || useCompare.getState().comparison === null || striding) return
   striding = true
   const at = Math.floor(player.now)
@@ -93,10 +177,10 @@ export function strideBoth(by: 1 | -1): void {
   judge.post({ type: 'stride', run: 0, from: [a, b], by })
 }
 
-/** Plays both runs in sync at the page's speed. Restarts if already at the end. */
+/** At the difference or the end, it plays from the action that led to the difference. */
 export function playBoth(playing: boolean): void {
-  const { until } = useCompare.getState()
-  if (playing && player.now >= until) seekBoth(0)
+  const { until, verdict } = useCompare.getState()
+  if (playing && (player.now >= until || player.now === verdict?.at)) seekBoth((verdict?.from ?? 0) - 1)
   useCompare.setState({ playing })
   if (playing) player.start()
 }
@@ -124,31 +208,34 @@ function move(at: Micros, moments: Pair<Moment> | null = null): void {
   if (moments === null && useCompare.getState().stride !== null) useCompare.setState({ stride: null })
   if (useCompare.getState().end !== null) useCompare.setState({ end: null })
   player.moveCursor(at)
-  const { window, until } = useCompare.getState()
+  const { window, until, playing, sides } = useCompare.getState()
   if (at < window.from || at > window.to) lookAt(pageAfter(window, at, until))
-  for (const i of SIDES) player.engines[i]?.show(moments?.[i] ?? { at: Math.floor(at) })
+  for (const i of SIDES) {
+    const frame = sides?.[i].frame
+    // Between two events, the stage moves with the cursor alone.
+    const isCurrent =
+      playing && frame && at >= frame.moment.at && (at < frame.until || Math.floor(at) === frame.moment.at)
+    if (!isCurrent) player.engines[i]?.show(moments?.[i] ?? { at: Math.floor(at) })
+  }
 }
 
 function advance(elapsedMs: number): void {
-  const { until } = useCompare.getState()
-  // Neither runs ahead of the other: both wait for the slower one.
-  if (!player.waiting) move(Math.min(until, player.now + elapsedMs * MS * Math.min(FASTEST, useStore.getState().speed)))
-  if (player.now >= until) useCompare.setState({ playing: false })
+  const [{ until, verdict, sides }, page] = [useCompare.getState(), useStore.getState()]
+  const end = verdict !== null && player.now < verdict.at ? verdict.at : until
+  if (!player.waiting) answeredAt = performance.now()
+  else if (performance.now() - answeredAt > MAX_LEAD_MS) return
+  const next =
+    auto && page.isAuto && page.lab?.engine.situation
+      ? auto.clock.advance({ ...page, frame: sides?.[0].frame ?? null, pace: auto.pace }, player.now, elapsedMs)
+      : player.now + elapsedMs * MS * Math.min(FASTEST, page.speed)
+  if (next >= end) useCompare.setState({ playing: false })
+  move(Math.min(end, next))
 }
 
 function hear(message: FromEngine): void {
-  if (message.type === 'comparing') useCompare.setState({ compared: message.at })
-  else if (message.type === 'broken') fail(message.text)
+  if (message.type === 'broken') fail(message.text)
   else if (message.type === 'strode') strode(message.stride, message.by)
-  else if (message.type === 'compared') {
-    const { comparison } = message
-    const { until, arrival } = useCompare.getState()
-    useCompare.setState({ comparison, compared: until })
-    // A shared comparison stays at its moment, whether or not its fingerprints have been checked yet.
-    if (promised !== null || arrival !== null) return
-    lookAt(windowAround(comparison.first?.at ?? null, until))
-    seekBoth(comparison.first?.at ?? player.now)
-  }
+  else if (message.type === 'compared') useCompare.setState({ comparison: message.comparison })
 }
 
 function strode(stride: Stride | null, by: 1 | -1): void {
@@ -163,7 +250,7 @@ function strode(stride: Stride | null, by: 1 | -1): void {
 }
 
 function fail(problem: string): void {
-  useCompare.setState({ problem, playing: false })
+  useCompare.setState({ problem, isJudging: false, playing: false })
 }
 
 /** Called when a run reaches the shared moment. */
@@ -186,10 +273,10 @@ const COLUMNS = 500
 function openEngine(index: 0 | 1, { value: run, script, fired }: CompareSide, until: Micros): SideEngine {
   const engine: SideEngine = new SideEngine({ ...NOTHING_TOLD, run, script, fired, expected: [] }, { at: 0 }, until, {
     failed: fail,
-    put({ frame, stories, violations }, isWanted) {
+    put({ frame, stories, operations, violations }, isWanted) {
       if (player.engines[index] !== engine) return
       const isFirst = useCompare.getState().sides?.[index].frame === null
-      put(index, { frame, ...(isFirst && { happened: { stories, violations } }) })
+      put(index, { frame, stories, operations, violations })
       if (isFirst) void drawLanes(index)
       if (isWanted && promised !== null && stood === promised.moments)
         void engine.fingerprint().then((fingerprint) => arrived(index, fingerprint))
@@ -200,9 +287,9 @@ function openEngine(index: 0 | 1, { value: run, script, fired }: CompareSide, un
 
 /** Fetches individual messages, or aggregates if there are too many servers or messages. */
 async function drawLanes(index: 0 | 1, isAddedUp = false): Promise<void> {
-  const { sides, window, until } = useCompare.getState()
+  const { sides, window, until, hasTimeline } = useCompare.getState()
   const engine = player.engines[index]
-  if (sides === null || sides[index].frame === null || engine === undefined) return
+  if (!hasTimeline || sides === null || sides[index].frame === null || engine === undefined) return
   const span = { from: window.from, to: Math.min(window.to, until) }
   const isMany = isAddedUp || serverCount(sides[index].value.setup.processes) > MOST_LANES
   const answer = await engine.ask(isMany ? { type: 'overview', ...span, columns: COLUMNS } : { type: 'lanes', ...span })

@@ -1,10 +1,13 @@
 import { create } from 'zustand'
 import { SECOND, type Micros } from '../../base/units.ts'
-import type { ComparedSide, Frame } from '../../engine/messages.ts'
+import type { ComparedSide } from '../../engine/messages.ts'
 import type { Comparison, Pair, Stride } from '../../files/comparison/comparison.ts'
 import type { LaneCounts, Lanes } from '../../contract/narration/lanes.ts'
 import type { Interval } from '../../ui/lanes/geometry/window.ts'
-import type { Happened } from '../play/branches/outcomes.ts'
+import type { Luck, TwinVerdict } from '../../contract/what-if/verdict.ts'
+import { isMarked } from '../core/time/scale.ts'
+import type { ScrubberMark } from '../frame/dock/ScrubberView.tsx'
+import type { StagedRun } from '../frame/stage/TwoStages.tsx'
 import type { Arrival } from './arrival.ts'
 
 /** The indices of the two runs. */
@@ -15,13 +18,11 @@ export const changed = <T>([a, b]: Pair<T>, index: 0 | 1, news: Partial<T>): Pai
   index === 0 ? [{ ...a, ...news }, b] : [a, { ...b, ...news }]
 
 /** One of the two compared runs. */
-export interface CompareSide extends ComparedSide {
-  name: string
+export interface CompareSide extends ComparedSide, StagedRun {
   /** The branch id; null for the page's own run or one created for the comparison. */
   branch: number | null
-  frame: Frame | null
-  /** What happens in the whole run; null until it has been played. */
-  happened: Happened | null
+  /** The furthest instant reached. */
+  reached: Micros
   lanes: Lanes | null
   /** Aggregated message counts; null when messages are drawn individually. */
   counts: LaneCounts | null
@@ -29,12 +30,18 @@ export interface CompareSide extends ComparedSide {
 
 /** The state of the two-run view. The page's own run is paused meanwhile. */
 export interface CompareState {
-  /** Null while the user picks the second run. */
+  /** Null while the view is closed. */
   sides: Pair<CompareSide> | null
   until: Micros
+  verdict: TwinVerdict | null
+  luck: Luck | null
+  /** The verdict or the other seeds are still being played. */
+  isJudging: boolean
+  /** In a presentation, the twin is hidden until the next click. */
+  isCovered: boolean
+  hasTimeline: boolean
+  /** The comparison event by event. It is made when Timeline opens. */
   comparison: Comparison | null
-  /** How far both have been compared. */
-  compared: Micros
   playing: boolean
   window: Interval
   /** The result of the last step; null if the cursor is not at an event. */
@@ -51,7 +58,11 @@ export const NOTHING_COMPARED: CompareState = {
   sides: null,
   until: 0,
   comparison: null,
-  compared: 0,
+  verdict: null,
+  luck: null,
+  isJudging: false,
+  isCovered: true,
+  hasTimeline: false,
   playing: false,
   window: { from: 0, to: SECOND },
   stride: null,
@@ -59,5 +70,17 @@ export const NOTHING_COMPARED: CompareState = {
   arrival: null,
   problem: null,
 }
+
+/** The actions and main events of both runs, and the instant of their difference. */
+export const marksOf = (
+  stories: readonly (StagedRun['stories'] | undefined)[],
+  verdict: TwinVerdict | null,
+): ScrubberMark[] =>
+  [
+    ...(verdict ? [{ at: verdict.at, tone: 'plain', text: 'The difference' } as const] : []),
+    ...stories.flatMap((one) => one?.filter(isMarked) ?? []),
+  ]
+    .toSorted((a, b) => a.at - b.at)
+    .filter(({ at }, i, all) => at !== all[i - 1]?.at)
 
 export const useCompare = create<CompareState>()(() => NOTHING_COMPARED)

@@ -1,13 +1,11 @@
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import type { SharedRun } from '../../files/saved-runs/shared-run.ts'
+import { ONE_FUTURE, type SharedRun } from '../../files/saved-runs/shared-run.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import { addressOf, futuresOf, planOf } from '../core/keep/shared-now.ts'
 import { viewOf } from '../core/keep/shared-view.ts'
 import { useStore } from '../core/store.ts'
 import { type Promised, standOfBoth, startComparing } from './compare-controller.ts'
 import { useCompare } from './compare-state.ts'
-import { actions } from '../core/actions.ts'
-import { halt } from '../core/time/playback.ts'
 
 /** A comparison to share, with the lab of its first run. */
 export interface Packed {
@@ -25,12 +23,12 @@ export async function sharedComparison(): Promise<Packed | null> {
   const [its, other] = sides
   const shared: SharedRun = {
     run: its.value,
-    plan: planOf(state),
+    plan: its.script.length > 0 ? planOf(state) : null,
     fired: its.fired,
     moment: stand.moments[0],
     view: { ...viewOf(state), panel: state.panel },
     fingerprint: stand.fingerprints[0],
-    futures: futuresOf(state),
+    futures: other.branch === null ? ONE_FUTURE : futuresOf(state),
     beside: {
       names: [its.name, other.name],
       branch: other.branch,
@@ -62,8 +60,6 @@ export function openComparison({ run, plan, fired, moment, fingerprint, futures,
       { name: names[1], branch, value: { ...beside.run, ...here }, script, fired: beside.fired, reached },
     ],
     Math.max(moment.at, beside.moment.at),
-    promised,
+    { shared: promised },
   )
-  halt()
-  actions.openDialog('compare')
 }

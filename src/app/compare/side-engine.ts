@@ -27,6 +27,8 @@ type Change = { type: 'command'; at: Moment; command: Command<LabTypes>; also: C
  * answers, then seeks to the target. Lessons have no `end`: their questions depend on the run so far.
  */
 export class SideEngine {
+  /** The part of the view that later frames hold. */
+  window: Readonly<Record<string, number>> = {}
   readonly #port: Port
   readonly #listener: Listener
   /** The latest state, including updates since the last frame shown. */
@@ -98,7 +100,7 @@ export class SideEngine {
   #ask(place: Place | 'end' = this.#wanted): void {
     this.#asked = place
     const to = place === 'end' ? { at: this.#end ?? this.#wanted.at } : place
-    this.#port.post({ type: 'show', run: this.#run, turn: ++this.#turn, ...to, window: {} })
+    this.#port.post({ type: 'show', run: this.#run, turn: ++this.#turn, ...to, window: this.window })
   }
 
   #hear(message: FromEngine): void {

@@ -1,6 +1,6 @@
 import { useLayoutEffect } from 'react'
 import { MS, type Micros } from '../../base/units.ts'
-import { compareCursor, lookAt, playBoth, seekBoth, strideBoth } from './compare-controller.ts'
+import { compareCursor, lookAt, playBoth, seekBoth, stepBoth } from './compare-controller.ts'
 import { useCompare } from './compare-state.ts'
 import { zoomed } from './compare-window.ts'
 import { isTurnedOff } from '../frame/controls/taken-keys.ts'
@@ -9,7 +9,6 @@ const LEAP: Micros = 100 * MS
 
 /** The keys of time, as the page has them, for the two runs that are compared. */
 export function useCompareKeys(): void {
-  // Keys pressed anywhere in the dialog arrive at the window.
   useLayoutEffect(() => {
     window.addEventListener('keydown', onKeyDown)
     return () => window.removeEventListener('keydown', onKeyDown)
@@ -32,9 +31,9 @@ function actionOf(key: string, shift: boolean): (() => void) | null {
     case ' ':
       return () => playBoth(!playing)
     case 'ArrowRight':
-      return () => (shift ? seekBoth(at + LEAP) : strideBoth(1))
+      return () => (shift ? seekBoth(at + LEAP) : stepBoth(1))
     case 'ArrowLeft':
-      return () => (shift ? seekBoth(at - LEAP) : strideBoth(-1))
+      return () => (shift ? seekBoth(at - LEAP) : stepBoth(-1))
     case 'Home':
       return () => seekBoth(0)
     case 'End':
@@ -52,6 +51,6 @@ function actionOf(key: string, shift: boolean): (() => void) | null {
 /** Typing is no command, a slider keeps its arrows and a button its Space. */
 function isTakenBy({ target, key }: KeyboardEvent): boolean {
   if (!(target instanceof Element)) return false
-  if (target.closest('input, select, textarea') !== null) return true
+  if (target.closest('dialog, [role="menu"], input, select, textarea') !== null) return true
   return key === ' ' && target.closest('button, a') !== null
 }

@@ -38,6 +38,9 @@ export const comparisonOf = ({ mode }: InMode) => (mode.type === 'comparison' ? 
 
 export const isExperiment = ({ mode }: InMode): boolean => runModeOf(mode).type === 'experiment'
 
+/** Whether *Many runs* or the two stages of *What if…* stand in the place of the page's run. */
+export const hidesRun = ({ dialog }: Pick<PageState, 'dialog'>): boolean => dialog === 'survey' || dialog === 'compare'
+
 /** The lesson editor is open, or shows its draft as a reader would see it. */
 export function makingOf({ mode, scenario, detour }: PageState): 'edit' | 'preview' | null {
   if (runModeOf(mode).type === 'editor') return 'edit'

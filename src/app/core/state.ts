@@ -175,6 +175,7 @@ export interface PageState extends ModeViews {
     | 'share'
     | 'branches'
     | 'compare'
+    | 'whatIf'
     | 'practice'
     | 'role'
     | 'runs'

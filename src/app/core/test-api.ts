@@ -5,6 +5,8 @@ import type { ScriptCommand } from '../../contract/script/script.ts'
 import type { RenderOptions } from '../../contract/run/clip.ts'
 import type { SlideFile, SlideOptions } from '../../contract/run/slides.ts'
 import type { Verbs } from './test-verb-names.ts'
+import type { WhatIfReport } from '../../contract/what-if/report.ts'
+import type { WhatIfChange } from '../../contract/what-if/variation.ts'
 
 export type { Findings, ScriptCommand, Verbs }
 
@@ -127,6 +129,8 @@ export interface TestApi {
   holds(condition: string, options?: OnSide): Promise<boolean>
   /** Why a condition holds or does not: each sentence's truth, the state behind it, the faults and the last commands. */
   findings(condition: string, options?: OnSide): Promise<Findings>
+  /** Replays the run so far with one thing changed, as in `{ preVote: true }`, and returns both outcomes. */
+  whatIf(change: WhatIfChange): Promise<WhatIfReport>
   /** Pauses and returns the text of a run file that opens at the displayed moment. */
   runFile(): Promise<string>
   /** Pauses and returns a URL that opens this page at the displayed moment. */
@@ -148,6 +152,7 @@ export const CALLS = [
   'addressProblems',
   'state',
   'dispatch',
+  'whatIf',
   'write',
   'read',
   'play',
@@ -174,5 +179,5 @@ export type TestCalls = Pick<TestApi, (typeof CALLS)[number]>
 /** The calls that a comparison answers in its own way. */
 export type RunCalls = Omit<
   TestCalls,
-  'settled' | 'addressProblems' | 'open' | 'beat' | 'nextBeat' | 'wrongMove' | 'render' | 'slides'
+  'settled' | 'addressProblems' | 'open' | 'beat' | 'nextBeat' | 'wrongMove' | 'render' | 'slides' | 'whatIf'
 >

@@ -21,7 +21,7 @@ import { isFrozen } from '../core/frozen.ts'
 import { ServerPlace } from '../inspect/server/ServerPlace.tsx'
 import { askWhy } from '../core/answers/ask.ts'
 import { useLanguage } from '../frame/caption/language.ts'
-import { makingOf } from '../core/mode.ts'
+import { hidesRun, makingOf } from '../core/mode.ts'
 import { modes } from '../core/mode-actions.ts'
 import { dockOf, narratorOf } from '../core/time/playback-now.ts'
 import './app.css'
@@ -36,6 +36,7 @@ const SidesInspect = onDemand(async () => (await import('../compare/sides/frame/
 const SidesPresent = onDemand(async () => (await import('../teach/present/SidesPresent.tsx')).SidesPresent)
 
 const SurveyPage = onDemand(async () => (await import('./SurveyPage.tsx')).SurveyPage)
+const WhatIfPage = onDemand(async () => (await import('./WhatIfPage.tsx')).WhatIfPage)
 const WayBack = onDemand(async () => (await import('../learn/lesson/WayBack.tsx')).WayBack)
 const FrozenGuide = onDemand(async () => (await import('./FrozenGuide.tsx')).FrozenGuide)
 const Maker = onDemand(async () => (await import('../teach/maker/Maker.tsx')).Maker)
@@ -70,8 +71,8 @@ export function App() {
   const dialogs = useStore(({ dialog, menu }) => dialog !== null || menu !== null)
   const isComparing = useStore((s) => s.mode.type === 'comparison')
   const welcome = useStore((s) => s.welcome)
-  const isSurveying = useStore((s) => s.dialog === 'survey')
-  const inspecting = useStore((s) => s.details && !s.embedded) && !isSurveying && !welcome
+  const view = useStore((s) => (hidesRun(s) ? s.dialog : null))
+  const inspecting = useStore((s) => s.details && !s.embedded) && view === null && !welcome
   // Parts that keep data of a run in their own state start again in another lab.
   const lab = useStore((s) => s.lab?.engine.id)
   const isArmed = useArmed((tool) => tool !== null)
@@ -90,9 +91,9 @@ export function App() {
           <Part name="The comparison" onClose={modes.endComparison}>
             <SidesView />
           </Part>
-        ) : isSurveying ? (
-          <Part name="The chart" onClose={closeChart}>
-            <SurveyPage />
+        ) : view ? (
+          <Part key={view} name={view === 'survey' ? 'The chart' : 'The comparison'} onClose={closeChart}>
+            {view === 'survey' ? <SurveyPage /> : <WhatIfPage />}
           </Part>
         ) : (
           <>

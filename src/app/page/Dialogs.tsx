@@ -12,7 +12,6 @@ const BeTheServer = onDemand(async () => (await import('../learn/be-the-server/B
 const BranchesDialog = onDemand(async () => (await import('../play/branches/BranchesDialog.tsx')).BranchesDialog)
 const Bytes = onDemand(async () => (await import('../learn/bytes/Bytes.tsx')).Bytes)
 const Calculators = onDemand(async () => (await import('../learn/calculators/Calculators.tsx')).Calculators)
-const CompareView = onDemand(async () => (await import('../compare/CompareView.tsx')).CompareView)
 const ConfigFileReport = onDemand(
   async () => (await import('../play/config-file/ConfigFileReport.tsx')).ConfigFileReport,
 )
@@ -36,6 +35,7 @@ const SearchPage = onDemand(async () => (await import('../inspect/search/SearchP
 const SettingsDialog = onDemand(async () => (await import('../play/settings/SettingsDialog.tsx')).SettingsDialog)
 const StartDialog = onDemand(async () => (await import('../play/start/StartDialog.tsx')).StartDialog)
 const SidesShare = onDemand(async () => (await import('./share/SidesShare.tsx')).SidesShare)
+const WhatIfDialog = onDemand(async () => (await import('../compare/what-if/WhatIfMenu.tsx')).WhatIfDialog)
 const WhyPanel = onDemand(async () => (await import('../inspect/why/WhyPanel.tsx')).WhyPanel)
 
 const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> = {
@@ -43,7 +43,6 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   branches: BranchesDialog,
   bytes: Bytes,
   calculators: Calculators,
-  compare: CompareView,
   config: ConfigFileReport,
   course: CoursePage,
   cut: CutDialog,
@@ -62,6 +61,7 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   share: ShareDialog,
   start: StartDialog,
   teacher: TeacherPage,
+  whatIf: WhatIfDialog,
   why: WhyPanel,
 }
 

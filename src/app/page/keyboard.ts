@@ -17,9 +17,10 @@ import { jump } from '../play/jump/jump.ts'
 import { isTakenBy, watchClicks } from '../frame/controls/taken-keys.ts'
 import { panels } from '../core/panels.ts'
 import { onAskShortcut } from './ask-keys.ts'
+import { hidesRun } from '../core/mode.ts'
 
 const LEAP: Micros = 100 * MS
-/** The other keys act on the run, which waits behind the chart of *Many runs*. */
+/** The other keys act on the run, which waits behind *Many runs* and *What if…*. */
 const OVER_CHART = new Set(['t', 'l', 'f', 'g', 'Escape'])
 const KEEPS_WELCOME = new Set([' ', '?', 'g', 't', 'escape'])
 
@@ -39,7 +40,7 @@ function onKeyDown(event: KeyboardEvent): void {
 
 function press(event: KeyboardEvent, state: Keyed): boolean {
   const key = event.key.length === 1 ? event.key.toLowerCase() : event.key
-  if (state.dialog === 'survey' && !OVER_CHART.has(key)) return false
+  if (hidesRun(state) && !OVER_CHART.has(key)) return false
   if (event.ctrlKey || event.metaKey) {
     if (key === 'z') return did(() => (event.shiftKey ? actions.redo() : actions.undo()))
     return key === 'y' && did(() => actions.redo())
@@ -119,7 +120,7 @@ function onPage(key: string, { theme, size, selected, menu, dialog, showsCut }: 
     case 'b':
       return did(() => actions.openDialog('branches'))
     case 'v':
-      return did(() => actions.openDialog('compare'))
+      return did(() => actions.openDialog('whatIf'))
     case 'm':
       return did(() => actions.openDialog('held'))
     case 'f':

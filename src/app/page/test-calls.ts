@@ -80,6 +80,10 @@ export const calls: TestCalls = {
     willOpen(Promise.allSettled([opening]))
     return await opening
   },
+  async whatIf(change) {
+    await runCalls.pause()
+    return await (await import('../compare/what-if/ask-twins.ts')).whatIfCall(change)
+  },
   beat: () => allOpened().then(beat),
   nextBeat: () => allOpened().then(nextBeat),
   wrongMove: (number) => allOpened().then(() => wrongMove(number)),

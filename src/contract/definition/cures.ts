@@ -1,11 +1,11 @@
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 
-/** A change that may prevent a wrong answer. The page offers it only if a replay of the same actions shows that. */
+/** A change that may prevent a wrong answer. *What if…* replays the same actions with it. */
 export interface Cure<T extends LabTypes> {
-  /** Follows “Replay with”: `R = 2`. */
+  /** Follows “With”: `R = 2`. */
   label: string
-  /** It holds a request back, and refuses none. */
+  /** Has no effect. */
   waits?: boolean
   config: Partial<T['config']>
   /** Changes a request that carries a setting of its own, such as a read mode. */

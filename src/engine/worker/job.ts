@@ -17,7 +17,7 @@ export interface Job {
 /** The messages that start a job. */
 export type JobMessage = Extract<
   ToEngine,
-  { type: 'survey' | 'hunt' | 'search' | 'compare' | 'study' | 'test' | 'mark' | 'cure' }
+  { type: 'survey' | 'hunt' | 'search' | 'compare' | 'study' | 'test' | 'mark' | 'whatIf' }
 >
 
 type Post = (message: FromEngine) => void
@@ -48,8 +48,8 @@ export async function beginJob(message: JobMessage, labs: LabLoaders, clock: () 
       return await testJob(message, labs, post)
     case 'mark':
       return await markJob(message, labs, post)
-    case 'cure':
-      return await cureJob(message, labs, post)
+    case 'whatIf':
+      return await whatIfJob(message, labs, post)
   }
 }
 
@@ -169,14 +169,20 @@ async function markJob({ run, job }: Extract<ToEngine, { type: 'mark' }>, labs: 
   }
 }
 
-/** Replays a run with other settings, a few thousand steps per slice. */
-async function cureJob({ run, job }: Extract<ToEngine, { type: 'cure' }>, labs: LabLoaders, post: Post): Promise<Job> {
-  const [lab, { findCure }] = await Promise.all([loadLab(labs, job.run.lab), import('../cure/find-cure.ts')])
-  const steps = findCure(lab, (await lab.cures?.()) ?? (() => []), job)
+/** Plays twins of a run, about a thousand steps per slice. */
+async function whatIfJob(
+  { run, job }: Extract<ToEngine, { type: 'whatIf' }>,
+  labs: LabLoaders,
+  post: Post,
+): Promise<Job> {
+  const name = 'run' in job ? job.run.lab : job.sides[0].value.lab
+  const [lab, { beginWhatIf }] = await Promise.all([loadLab(labs, name), import('../what-if/what-if.ts')])
+  const steps = await beginWhatIf(lab, job)
   return {
     goOn() {
       const step = steps.next()
-      if (step.done === true) post({ type: 'cured', run, result: step.value })
+      const news = step.done === true ? ({ type: 'done' } as const) : step.value
+      if (typeof news !== 'number') post({ type: 'twins', run, news })
       return step.done === true
     },
   }

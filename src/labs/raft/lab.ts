@@ -140,6 +140,7 @@ export const lab: Lab<Raft> = {
   },
   search: async () => (await import('./checks/search.ts')).model,
   surveys: async () => [(await import('./surveys/failover.ts')).failover],
+  whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   cures: async () => (await import('./checks/cures.ts')).cures,

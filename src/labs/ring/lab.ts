@@ -116,6 +116,7 @@ const common: CommonParts<Ring> = {
   nameOf: clientName,
   actionText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
+  whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),
   cures: async () => (await import('./checks/cures.ts')).cures,

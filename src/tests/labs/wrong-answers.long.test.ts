@@ -5,7 +5,8 @@ import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { defaultSetup, freshRun } from '../../contract/definition/setup.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
-import { findCure } from '../../engine/cure/find-cure.ts'
+import { clauseOf } from '../../contract/what-if/verdict.ts'
+import { trialsOf } from './what-if/twins.testing.ts'
 import { explain } from '../../engine/explain/explain.ts'
 import { judgeTimeline } from '../../engine/timeline/judge-timeline.ts'
 import { recorders } from '../../engine/timeline/recorders.ts'
@@ -75,10 +76,12 @@ class Player {
     return (await explain(this.line, { type: 'operation', id: this.answer.operation }, this.names)).reason.sentences
   }
 
-  async cure() {
-    const { lab } = this.line
-    const steps = findCure(lab, (await lab.cures?.()) ?? (() => []), { run: this.line.run(), answer: this.answer })
-    for (let step = steps.next(); ; step = steps.next()) if (step.done === true) return step.value
+  /** What the menu of *What if…* says about one change. */
+  async with(label: string): Promise<string> {
+    const { verdict } =
+      (await trialsOf(this.line)).find(({ names }) => names[1] === `With ${label}`) ??
+      expect.fail(`${label} was not tried`)
+    return [clauseOf(verdict), ...verdict.caveats].join('. ')
   }
 }
 
@@ -98,10 +101,10 @@ describe('the ring', () => {
       'Ada’s pear = 2 was confirmed as soon as n1 and n2 had it (W = 2).',
       'Cleo’s read heard only from n3 (R = 1), which had not received it.',
     ])
-    expect(await player.cure()).toMatchObject({ type: 'cure', label: 'R = 2', instead: 'Cleo reads 2' })
+    expect(await player.with('R = 2')).toMatch(/^Cleo reads pear = 2/)
   })
 
-  it('offers no cure whose replay refuses one of the user’s actions', async () => {
+  it('says so if a cure refuses one of the user’s actions', async () => {
     const server = {
       ...ring.protocol.roles['server'],
       act: () => {},
@@ -110,16 +113,16 @@ describe('the ring', () => {
     }
     const fussy = { ...ring, protocol: { ...ring.protocol, roles: { ...ring.protocol.roles, server } } } as AnyLab
     const player = missed({ r: 1 }, fussy).do({ type: 'act', process: 'n1', action: { type: 'leave' } })
-    const cure = await player.cut(['n3'], 0, 'mend').ask('c3', get('n3')).cure()
+    const cure = await player.cut(['n3'], 0, 'mend').ask('c3', get('n3')).with('R = 2')
     expect(player.line.chronicle.refusals).toEqual([])
-    expect(cure).not.toMatchObject({ label: 'R = 2' })
+    expect(cure).toContain('cannot be done')
   })
 
   it('can only refuse while the reader is cut off, also if the user lowered R during the run', async () => {
     const player = missed({})
       .do({ type: 'configure', config: { r: 1 } })
       .ask('c3', get('n3'))
-    expect(await player.cure()).toMatchObject({ type: 'refusal', label: 'R = 2', instead: 'Cleo’s read is refused' })
+    expect(await player.with('R = 2')).toMatch(/^Cleo’s read of pear is refused/)
   })
 
   it('does not cure a sloppy quorum with R + W > N', async () => {
@@ -136,7 +139,7 @@ describe('the ring', () => {
     player.do({ type: 'cut', links }).ask('c1', put('2', writer), 1500).ask('c2', get(reader), 1500)
     expect(player.answer).toMatchObject({ verdict: 'stale', promise: 'allowed' })
     // R = 3 and W = 3 are tried first. Stand-ins answer on both sides of the cut, so the read stays stale.
-    expect(await player.cure()).toMatchObject({ type: 'refusal', label: 'R = 3 and a strict quorum' })
+    expect(await player.with('R = 3 and a strict quorum')).toMatch(/is refused|not confirmed/)
   })
 
   it('loses a write with its only disk, which W = 2 would not have confirmed', async () => {
@@ -148,7 +151,7 @@ describe('the ring', () => {
       'Ada’s pear = 1 was confirmed as soon as n1 had it (W = 1).',
       'No other server had a copy when n1 lost it.',
     ])
-    expect(await player.cure()).toMatchObject({ type: 'refusal', label: 'W = 2' })
+    expect(await player.with('W = 2')).toMatch(/is refused|not confirmed/)
   })
 
   it('loses a write to a later timestamp, and siblings keep it', async () => {
@@ -156,13 +159,13 @@ describe('the ring', () => {
     player.ask('c1', put('1', 'n1')).ask('c3', put('2', 'n3')).cut(['n3'], 5000, 'mend')
     expect(player.answer).toMatchObject({ verdict: 'lost', promise: 'allowed', client: 'c1' })
     expect((await player.why()).at(-1)).toContain('has a later timestamp')
-    expect(await player.cure()).toMatchObject({ type: 'cure', label: 'both versions kept' })
+    expect(await player.with('both versions kept')).toMatch(/is saved/)
   })
 
   it('says that nothing helps when every disk is emptied', async () => {
     const player = new Player(ring, 3).ask('c1', put('1', 'n1'))
     for (const process of ['n1', 'n2', 'n3']) player.do({ type: 'crash', process }).do({ type: 'wipe', process })
-    expect(await player.cure()).toEqual({ type: 'none', tried: ['W = 3'], isTooLong: false })
+    expect(await player.with('W = 3')).not.toContain('is saved')
   })
 })
 
@@ -186,7 +189,7 @@ describe('Raft', () => {
       `${next} won term 2 and saved 11.`,
       `${old} had not heard of that, and answered from its own copy.`,
     ])
-    expect(await player.cure()).toMatchObject({ type: 'refusal', label: 'ReadIndex reads' })
+    expect(await player.with('safe reads (ReadIndex)')).toMatch(/gets no answer|is refused/)
   })
 
   it('loses a write that was confirmed before the commit', async () => {
@@ -203,7 +206,7 @@ describe('Raft', () => {
       `${old} confirmed x = 7 when 1 of 5 servers had it.`,
       `${player.leader} won a later term without it, and the leader’s log wins.`,
     ])
-    expect(await player.cure()).toMatchObject({ type: 'refusal', label: '“ok” only after a majority' })
+    expect(await player.with('“ok” only after a majority')).toMatch(/is not confirmed/)
   })
 
   it('gives no wrong answer to a workload under a cut', () => {

@@ -5,7 +5,7 @@ import type { Way } from '../address/whereabouts.ts'
 import { keptId } from '../keep/keeper.ts'
 import { asideKey, experimentKey, noteVisit } from '../keep/visits.ts'
 import { modes } from '../mode-actions.ts'
-import { comparisonOf } from '../mode.ts'
+import { hidesRun, comparisonOf } from '../mode.ts'
 import { useStore } from '../store.ts'
 import { loadLab } from './catalogue.ts'
 import { openExperiment } from './open-experiment.ts'
@@ -32,7 +32,7 @@ export async function navigate({ lab, topic: name, way, prefersLatest = false }:
   const found = (await loadLab(lab))?.engine.topics?.find(({ id, opening }) => [undefined, id, opening].includes(name))
   const topic = name && found?.id
   const story = way === 'story' && found !== undefined ? `${lab}/${found.opening}` : undefined
-  if (useStore.getState().dialog === 'survey') actions.openDialog(null)
+  if (hidesRun(useStore.getState())) actions.openDialog(null)
   const here = noteVisit()
   const takesOwn = prefersLatest || story === undefined
   const isOwn = ([, one]: [string, Visit]) =>

@@ -13,7 +13,7 @@ export const offersAuto = ({ mode, lab, scenario }: PageState): boolean =>
 /** The speed at which the run plays just now. */
 export const presentSpeed = ({ pace, speed }: PageState): number => pace?.speed ?? speed
 
-export const viewerOf = ({ selected }: PageState, { window }: EngineClient): Viewer => ({
+export const viewerOf = ({ selected }: PageState, { window }: Pick<EngineClient, 'window'>): Viewer => ({
   selected,
   window,
   inputs: useInputs.getState(),

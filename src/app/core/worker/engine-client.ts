@@ -297,7 +297,7 @@ export class EngineClient {
       case 'marked':
       case 'comparing':
       case 'compared':
-      case 'cured':
+      case 'twins':
       case 'strode':
         break
     }

@@ -7,7 +7,10 @@ export function programsIn(message: ToEngine): readonly string[] | null {
       return sourcesIn(message.value.setup.config)
     case 'compare':
       return sourcesIn(...message.job.sides.map(({ value }) => value.setup.config))
-    case 'cure':
+    case 'whatIf':
+      return 'run' in message.job
+        ? sourcesIn(message.job.run.setup.config)
+        : programsIn({ ...message, type: 'compare', job: message.job })
     case 'search':
     case 'survey':
       return sourcesIn(message.job.run.setup.config)

@@ -15,8 +15,6 @@ interface Suggestion {
   found: Suggested | undefined
   /** Presses the control that takes the run's next step, if the dock has one that is enabled. */
   advance?: (() => void) | undefined
-  /** The replay that prevents the wrong answer on screen. It comes before the lab's suggestions. */
-  cure?: { label: string; title: string; show(): void } | undefined
   /** The labels of free play's suggestions, one per line. */
   toTry?: string | undefined
 }

@@ -6,7 +6,7 @@ import { useSlowly } from '../../frame/controls/use-throttled.ts'
 import type { PageState } from '../../core/state.ts'
 import type { features } from '../../core/features.ts'
 import { useStore } from '../../core/store.ts'
-import { useReplay } from '../../play/answers/replay.ts'
+import { actions } from '../../core/actions.ts'
 import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { headingOf } from '../../frame/stage/heading.ts'
@@ -35,7 +35,6 @@ const Phases = onDemand(async () => (await import('./Phases.tsx')).Phases)
 const Spoken = later(async () => (await import('./Spoken.tsx')).Spoken)
 const FaultTags = later(async () => (await import('./FaultTags.tsx')).FaultTags)
 const WasThatLuck = onDemand(async () => (await import('../../play/survey/SurveyLinks.tsx')).WasThatLuck)
-const CureLine = onDemand(async () => (await import('../../play/answers/CureLine.tsx')).CureLine)
 
 const SILENT: CaptionWords = { text: '', hint: '', tone: 'plain', seq: null }
 const wholeState = (state: PageState): PageState => state
@@ -81,11 +80,9 @@ function RunCaption({ step }: CaptionProps) {
   const pace = useStore((s) => s.pace)
   const state = useSlowly(wholeState, playing && pace?.isTurning !== true ? CHOOSE_MS : 0)
   const { lab, frame, script, generation, welcome } = state
-  const replay = useReplay((s) => (s.replay?.generation === generation ? s.replay : null))
-  const replayed = (frame?.moment.at ?? 0) < (replay?.until ?? 0) ? replay?.during : replay?.after
   const free = useFreePlay(state)
   const current = useCurrent(step ? { ...state, scenario: null } : state, free)
-  const told = useReadable(replayed ?? current, generation, playing && pace?.isPaced !== true)
+  const told = useReadable(current, generation, playing && pace?.isPaced !== true)
   const { text, hint, tone, wrong, at, until } = welcome
     ? welcomeWords(state, current, told)
     : withTitle(told, step?.title)
@@ -93,6 +90,7 @@ function RunCaption({ step }: CaptionProps) {
   const hasTools = isFreePlay(state)
   const phases =
     (hasTools || step) && hint === '' ? (free?.phases.filter((phase) => `${phase.text}.` !== text) ?? []) : []
+  const whatIf = !step && mayChange(state) && (wrong !== undefined || state.run?.commands.some(isByUser)) && WHAT_IF
   const left = (until ?? 0) - (frame?.moment.at ?? 0)
   return (
     <div ref={forceLayout} className="caption-place" {...marksOf(state, hasTools && !step)}>
@@ -103,27 +101,24 @@ function RunCaption({ step }: CaptionProps) {
         {...{ text, hint, tone, longest }}
         mark={isLongPast(at, state) && <span className="caption-when">At {formatInstant(at ?? 0)}: </span>}
         after={
-          left > 0
-            ? phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />
-            : !step && maySurvey(state) && <WasThatLuck state={state} />
+          <>
+            {left > 0
+              ? phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />
+              : !step && maySurvey(state) && <WasThatLuck state={state} />}
+            {whatIf}
+          </>
         }
         guide={hasTools ? state.detour !== null && WAY_BACK : !step && isOfStory(state) && GUIDE}
-        tools={step?.guide ?? (hasTools && suggestionOf(free))}
-        offer={
-          replay !== null ? (
-            <button type="button" className="button small caption-cure" onClick={replay.back}>
-              Back to the wrong answer
-            </button>
-          ) : wrong && !step && mayCure(state) ? (
-            <CureLine
-              key={`${generation} ${wrong.operation} ${wrong.seq}`}
-              answer={wrong}
-              isSuggested={hasTools && !state.embedded}
-            />
-          ) : (
-            phases.length > 0 && <Phases phases={phases} left={left} />
-          )
+        tools={
+          step?.guide ??
+          (hasTools && (
+            <>
+              {whatIf}
+              {suggestionOf(free, wrong !== undefined)}
+            </>
+          ))
         }
+        offer={phases.length > 0 && <Phases phases={phases} left={left} />}
         onWhy={welcome || (state.embedded && !hasTools) ? undefined : explainer(told, free)}
       />
       <Spoken text={text} reason={hint || (welcome ? '' : spokenReason(told, free))} />
@@ -153,10 +148,37 @@ function spokenReason({ why = '' }: CaptionWords, free: FreePlay | null): string
   return state === 'busy' || state === 'waiting' ? '' : why.replace(/\.\s.*/s, '.')
 }
 
-function suggestionOf(free: FreePlay | null) {
+const ASK_WHAT_IF = {
+  id: 'what-if',
+  label: 'What if…',
+  title: 'Replay your actions with one thing changed, and see both runs (V)',
+  show: () => actions.openDialog('whatIf'),
+}
+
+/** It stands beside *Why?*, or after the headline where that row is full. The styles show one of the two. */
+const WHAT_IF = (
+  <button
+    type="button"
+    className="link-button caption-what-if"
+    data-what-if=""
+    aria-haspopup="dialog"
+    title={ASK_WHAT_IF.title}
+    onClick={ASK_WHAT_IF.show}
+  >
+    {ASK_WHAT_IF.label}
+  </button>
+)
+
+function suggestionOf(free: FreePlay | null, isWrong: boolean) {
   if (free === null) return <span className="suggestion" />
   const { state, isHopeless = false } = free.situation ?? {}
-  return <Suggestion offers={free.offers} isUrgent={state === 'stuck'} isHopeless={isHopeless} />
+  return (
+    <Suggestion
+      offers={isWrong ? [ASK_WHAT_IF, ...free.offers] : free.offers}
+      isUrgent={state === 'stuck'}
+      isHopeless={isHopeless && !isWrong}
+    />
+  )
 }
 
 /** *Why?* gives the headline's own reason, and then the events behind a wrong answer, the request or the last phase. */
@@ -173,7 +195,7 @@ const isOfStory = ({ question, detour, scenario }: PageState): boolean =>
   (detour?.scenario ?? scenario)?.playback.isStory === true
 
 /** No story, lesson, challenge or script has the word, and the page has all its controls. */
-const isFreePlay = (state: PageState): boolean => mayCure(state) && !isNarrated(state)
+const isFreePlay = (state: PageState): boolean => mayChange(state) && !isNarrated(state)
 
 const maySurvey = (state: PageState): boolean =>
   isFreePlay(state) &&
@@ -231,7 +253,7 @@ function useCurrent(state: PageState, free: FreePlay | null): CaptionWords {
 }
 
 /** A challenge or a lesson sets the settings, and an embed may have no controls. */
-const mayCure = ({ scenario, welcome }: PageState): boolean =>
+const mayChange = ({ scenario, welcome }: PageState): boolean =>
   !scenario?.playback.isLocked && !welcome && (document.documentElement.dataset['controls'] ?? 'all') === 'all'
 
 /** A scenario opens with its title, which already stands above the stage. */

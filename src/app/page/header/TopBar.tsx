@@ -14,11 +14,13 @@ import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Logo } from '../../frame/controls/Logo.tsx'
 import { HAS_ASK, openAsk } from '../../core/pages/open-ask.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
+import { hidesRun } from '../../core/mode.ts'
 import './top-bar.css'
 
 /** The header. A first visit has only the labs, Ask, Course, Present and More. */
 export const TopBar = memo(function TopBar() {
-  const hasRun = useStore((s) => !s.welcome && s.dialog !== 'survey')
+  const hasRun = useStore((s) => !s.welcome && !hidesRun(s))
+  const hasTwin = useStore((s) => s.dialog === 'compare')
   const hasLab = useStore((s) => !s.welcome && s.mode.type !== 'comparison')
   const hasQuestion = useStore((s) => narratorOf(s) === 'steps' && Boolean(s.cameFrom))
   return (
@@ -26,9 +28,9 @@ export const TopBar = memo(function TopBar() {
       <h1 className="brand" aria-label="Netsplit">
         <Logo />
       </h1>
-      <LabPicker />
+      {hasTwin ? <MyRun /> : <LabPicker />}
       <AssignmentButton />
-      {hasLab && <WaySwitch />}
+      {hasLab && !hasTwin && <WaySwitch />}
       {HAS_ASK && (
         <button
           type="button"
@@ -64,6 +66,17 @@ export const TopBar = memo(function TopBar() {
     </header>
   )
 })
+
+const MyRun = () => (
+  <button
+    type="button"
+    className="button quiet top-my-run"
+    title="Back to my run (Esc)"
+    onClick={() => actions.openDialog(null)}
+  >
+    <Icon name="chevronLeft" /> My run
+  </button>
+)
 
 const WAYS = (
   [

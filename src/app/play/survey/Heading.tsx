@@ -13,6 +13,15 @@ export function Heading({ chart }: { chart: Chart }) {
   const { lab, choice, plan } = chart
   const { run, measure, compare } = choice
   const { comparisons } = plan.question
+  if (chart.back)
+    return (
+      <header className="survey-heading">
+        <h2>{plan.question.title}</h2>
+        <p>
+          {plan.does} {plan.changes}
+        </p>
+      </header>
+    )
   return (
     <header className="survey-heading">
       <QuestionMenu chart={chart} />

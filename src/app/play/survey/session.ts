@@ -19,6 +19,8 @@ export interface Chart {
   choice: Choice
   plan: SurveyPlan
   parameters: Record<string, string>
+  /** Set if *What if…* has given its runs, which cannot be changed. Returns there. */
+  back?: () => void
 }
 
 /** The last chart and its runs. It is kept while the user watches one of them. */

@@ -7,6 +7,6 @@ import { narratorOf } from '../../core/time/playback-now.ts'
 /** Sets the speed of the view on screen. */
 export function SpeedControl() {
   const auto = { isOn: useStore((s) => s.isAuto), isHurrying: useStore(isHurrying), turnOn: actions.setAuto }
-  const isOffered = useStore((s) => (offersAuto(s) || narratorOf(s) === 'cues') && s.dialog !== 'compare')
+  const isOffered = useStore((s) => offersAuto(s) || narratorOf(s) === 'cues')
   return <SpeedButton speed={useStore((s) => s.speed)} onSpeed={actions.setSpeed} auto={isOffered ? auto : undefined} />
 }

@@ -14,6 +14,7 @@ import { isTakenBy, isTurnedOff } from '../../frame/controls/taken-keys.ts'
 import { HAS_ASK, openAsk, useAsk } from '../../core/pages/open-ask.ts'
 import { BackToTalk } from './BackToTalk.tsx'
 import { dockOf } from '../../core/time/playback-now.ts'
+import { hidesRun } from '../../core/mode.ts'
 import './present.css'
 
 const QrDialog = onDemand(async () => (await import('./qr/QrDialog.tsx')).QrDialog)
@@ -23,7 +24,7 @@ const REST_MS = 3_000
 
 /** Presents the page's own run. */
 export function PresentPage() {
-  const hasDock = useStore((s) => dockOf(s) !== 'none' && s.dialog !== 'survey')
+  const hasDock = useStore((s) => dockOf(s) !== 'none' && !hidesRun(s))
   return <Present talk={pageTalk} hasDock={hasDock} />
 }
 

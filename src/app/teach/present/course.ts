@@ -56,7 +56,7 @@ export const byBeats = (talk: Talk): Talk => ({
   play: talk.play,
   goOn(pressedAt = performance.now()) {
     if (get().dialog === 'survey') return actions.openDialog(null)
-    const left = talk.leftStep?.()
+    const left = get().dialog === 'compare' ? null : talk.leftStep?.()
     // Free play is the way on from the end of a story.
     if (left?.step && !left.step.endsStory) return willOpen(left.resume().then(painted).then(leadOn))
     const { next, onward, notes, isStory } = useLead.getState().lead ?? {}
@@ -66,7 +66,7 @@ export const byBeats = (talk: Talk): Talk => ({
   },
   goBack() {
     if (get().dialog === 'survey') return actions.openDialog(null)
-    const left = talk.leftStep?.()
+    const left = get().dialog === 'compare' ? null : talk.leftStep?.()
     if (left) return willOpen(left.resume())
     const { back, notes } = useLead.getState().lead ?? {}
     return (back ?? waysBack.get(get().scenario?.id) ?? (notes ? undefined : talk.goBack))?.()

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../../base/units.ts'
 import { isWrong } from '../../../check/answers/judged-answer.ts'
-import { findCure } from '../../../engine/cure/find-cure.ts'
+import { beginWhatIf } from '../../../engine/what-if/what-if.ts'
 import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
@@ -24,10 +24,13 @@ async function callAfter(lookup: string, victim: string, wait: number) {
   line.seek(seconds(5 + wait))
   const answer = judgeTimeline(line)[0] ?? expect.fail('the call is not answered')
   if (!isWrong(answer)) return answer.title
-  const steps = findCure(line.lab, (await line.lab.cures?.()) ?? (() => []), { run: line.run(), answer })
-  for (let step = steps.next(); ; step = steps.next())
-    if (step.done === true)
-      return `${answer.promise}, ${answer.note}; ${step.value.type === 'cure' ? step.value.label : step.value.type}`
+  for (const news of await beginWhatIf(line.lab, { run: line.run(), at: line.moment.at })) {
+    if (typeof news === 'number' || news.type !== 'tried' || news.trial.group === 'fault') continue
+    const { names, verdict } = news.trial
+    if (verdict.outcomes[1][0]?.state === 'right')
+      return `${answer.promise}, ${answer.note}; ${names[1].slice('With '.length)}`
+  }
+  return `${answer.promise}, ${answer.note}; none`
 }
 
 it.each([

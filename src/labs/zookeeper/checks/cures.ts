@@ -7,7 +7,6 @@ export const cures: Cures<Zoo> = (_config, { verdict }) =>
         {
           label: 'a sync before the read',
           config: {},
-          waits: true,
           operation: (what) => (what.type === 'getData' ? { ...what, syncFirst: true } : what),
         },
       ]

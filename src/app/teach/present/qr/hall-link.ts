@@ -16,6 +16,10 @@ import { plainQuery, stepParameters } from './plain-query.ts'
 /** Pauses, and makes the shortest link to the moment on screen, from its `?` or `#` on. Null if the run keeps changing. */
 export async function hallLink(): Promise<Result<string> | null> {
   const { mode, lab, dialog } = useStore.getState()
+  if (dialog === 'compare') {
+    const both = await (await import('../../../compare/share-comparison.ts')).sharedComparison()
+    return both && ok(new URL(both.address).hash)
+  }
   const chart = dialog === 'survey' ? useSurvey.getState().chart : null
   if (mode.type === 'comparison') playSides(false)
   else if (runOwner()?.recording !== undefined) return fail('A recording has no link. Hand out its file from Share.')

@@ -1,0 +1,181 @@
+import { type KeyboardEvent, useEffect, useState } from 'react'
+import type { Variation } from '../../../contract/what-if/model.ts'
+import { clauseOf } from '../../../contract/what-if/verdict.ts'
+import type { Trial } from '../../../engine/messages.ts'
+import { actions } from '../../core/actions.ts'
+import { useStore } from '../../core/store.ts'
+import { halt } from '../../core/time/playback.ts'
+import { useBackdropClick } from '../../frame/controls/Modal.tsx'
+import { useModal } from '../../frame/controls/use-modal.ts'
+import { askTwins, jobOf, type RunSoFar, runSoFar } from './ask-twins.ts'
+import { sortTrials } from './listed.ts'
+import { openTrial } from './open-twins.ts'
+import { RunChoices, SettingChoice } from './OtherChoices.tsx'
+import { capitalized, MARKS, toneOf } from './words.ts'
+import './what-if-menu.css'
+
+/** The menu over the user's own run, which waits meanwhile. */
+export function WhatIfDialog() {
+  const [wasPlaying] = useState(useStore((s) => s.playing))
+  useEffect(halt, [])
+  const close = () => {
+    if (useStore.getState().dialog !== 'whatIf') return
+    actions.openDialog(null)
+    if (wasPlaying) actions.play()
+  }
+  return <WhatIfMenu onClose={close} />
+}
+
+/** The changes that would have made a difference, each with its result. */
+export function WhatIfMenu({ onClose }: { onClose(): void }) {
+  const dialog = useModal()
+  const [own] = useState(runSoFar)
+  const [place] = useState(abovePressed)
+  const [part, setPart] = useState<'list' | 'setting' | 'run' | Variation>('list')
+  const link = (to: typeof part, text: string) => (
+    <button type="button" className="what-if-other" onClick={() => setPart(to)}>
+      {text}
+    </button>
+  )
+  return (
+    <dialog
+      ref={dialog}
+      className="what-if-menu card"
+      lang="en"
+      aria-label="What if…"
+      style={place}
+      {...useBackdropClick(onClose)}
+      onCancel={onClose}
+      onKeyDown={moveFocus}
+    >
+      <h2 tabIndex={-1} key={typeof part === 'string' ? part : ''} ref={focus}>
+        What if one thing had been different?
+      </h2>
+      {typeof own === 'string' ? (
+        <p role="alert">{capitalized(own)}.</p>
+      ) : (
+        <>
+          {part === 'list' && <Trials {...{ own, onClose }} />}
+          {typeof part === 'object' && <Trials {...{ own, onClose }} variation={part} />}
+          {part === 'setting' && <SettingChoice own={own} onChoose={setPart} />}
+          {part === 'run' && <RunChoices own={own} onChoose={setPart} onClose={onClose} />}
+          <footer>
+            {part === 'list' ? link('setting', 'Another setting…') : link('list', '‹ Back')}
+            {part === 'list' && link('run', 'Another branch or seed…')}
+          </footer>
+        </>
+      )}
+    </dialog>
+  )
+}
+
+const focus = (element: HTMLElement | null): void => element?.focus()
+
+function abovePressed(): Record<string, string> {
+  const boxes = [...document.querySelectorAll('[data-what-if]')].map((one) => one.getBoundingClientRect())
+  const { right = innerWidth / 2 + 200, top = innerHeight - 80 } = boxes.find(({ width }) => width > 0) ?? {}
+  return { '--right': `${innerWidth - right - 40}px`, '--bottom': `${innerHeight - top + 6}px` }
+}
+
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  event.stopPropagation()
+  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key]
+  if (by === undefined || (event.target as Element).closest('form')) return
+  const buttons = [...event.currentTarget.querySelectorAll('button')]
+  buttons.at((buttons.indexOf(event.target as HTMLButtonElement) + by) % buttons.length)?.focus()
+  event.preventDefault()
+}
+
+/** After this time, the menu says that the run is long. */
+const SLOW_MS = 4_000
+
+function useTrials(own: RunSoFar, variation: Variation | undefined) {
+  const [trials, setTrials] = useState<readonly Trial[]>([])
+  const [status, setStatus] = useState<'busy' | 'slow' | 'done' | { stopped: string }>('busy')
+  const isBusy = status === 'busy' || status === 'slow'
+  // The replays run in an engine outside React.
+  useEffect(() => {
+    if (!isBusy) return
+    const timer = setTimeout(setStatus, SLOW_MS, 'slow')
+    const stop = askTwins(
+      jobOf(own, variation),
+      (news) => (news.type === 'tried' ? setTrials((all) => [...all, news.trial]) : setStatus('done')),
+      (why) => setStatus({ stopped: `A replay failed: ${why}.` }),
+    )
+    return () => {
+      clearTimeout(timer)
+      stop()
+    }
+  }, [own, variation, isBusy])
+  return { trials, status, isBusy, cancel: () => setStatus({ stopped: 'You stopped the other replays.' }) }
+}
+
+/** With a `variation`, it opens that one as soon as it has been played. */
+function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variation; onClose(): void }) {
+  const { trials, status, isBusy, cancel } = useTrials(own, variation)
+  // The hall is to guess the result.
+  const isPresenting = useStore((s) => s.presenting !== null)
+  const { listed, further, same } = sortTrials(trials, !isBusy)
+  const open = (trial: Trial) => {
+    openTrial(trial)
+    onClose()
+  }
+  useEffect(() => void (variation && trials[0] && open(trials[0])))
+  return (
+    <div className="what-if-trials" aria-busy={isBusy}>
+      {listed.map((trial) => {
+        const { names, verdict } = trial
+        const tone = toneOf(verdict, 1)
+        return (
+          <button key={names[1]} type="button" className="what-if-trial" onClick={() => open(trial)}>
+            <strong>{names[1]}</strong>{' '}
+            {!isPresenting && (
+              <span data-fared={tone} data-sign={MARKS[tone]}>
+                {capitalized(clauseOf(verdict))}.
+              </span>
+            )}{' '}
+            {verdict.caveats.length > 0 && <small>{verdict.caveats[0]}</small>}
+          </button>
+        )
+      })}
+      <p role="status">
+        {status === 'busy' && 'Replaying your actions…'}
+        {status === 'slow' && (
+          <>
+            This run takes long to replay.{' '}
+            <button type="button" onClick={cancel}>
+              Cancel
+            </button>
+          </>
+        )}
+        {typeof status === 'object' && status.stopped}
+        {status === 'done' && trials.length === 0 && 'Cause a fault first, or choose a setting below.'}
+        {status === 'done' && (
+          <span className="visually-hidden">
+            {listed.length + further.length} of {trials.length} changes make a difference.
+          </span>
+        )}
+      </p>
+      <Names title="Also different" trials={further} onOpen={open} />
+      <Names title="No difference in this run" trials={same} onOpen={open} />
+    </div>
+  )
+}
+
+function Names({ title, trials, onOpen }: { title: string; trials: readonly Trial[]; onOpen(trial: Trial): void }) {
+  if (trials.length === 0) return null
+  return (
+    <p>
+      {title}:
+      {trials.map((trial, i) => (
+        <span key={trial.names[1]}>
+          {' '}
+          <button type="button" onClick={() => onOpen(trial)}>
+            {trial.names[1].replace(/^With /, '').replace(/^Without/, 'without')}
+            {i + 1 < trials.length ? ',' : '.'}
+          </button>
+        </span>
+      ))}
+    </p>
+  )
+}

@@ -1,0 +1,150 @@
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { sentenceOf } from '../../../contract/what-if/verdict.ts'
+import type { Subject } from '../../../contract/narration/explain.ts'
+import { actions } from '../../core/actions.ts'
+import { willOpen } from '../../core/open/pending.ts'
+import { useStore } from '../../core/store.ts'
+import { useLeading } from '../../frame/caption/beat.ts'
+import { TwoStages } from '../../frame/stage/TwoStages.tsx'
+import { PopoverButton } from '../../play/survey/PopoverButton.tsx'
+import { Arrived } from '../Arrived.tsx'
+import { compareCursor, explainSide } from '../compare-controller.ts'
+import { useCompare } from '../compare-state.ts'
+import { useCompareKeys } from '../use-compare-keys.ts'
+import { goOnFrom } from './open-twins.ts'
+import { TwinDock } from './TwinDock.tsx'
+import { capitalized, luckText, MARKS, resultsOf, toneOf } from './words.ts'
+import '../../play/survey/survey.css'
+import '../compare.css'
+import './what-if.css'
+
+const cover = (isCovered: boolean): void => useCompare.setState({ isCovered })
+
+/** A run beside its twin, in the place of stage, caption and dock. `share` is the content of its *Share*. */
+export function WhatIfView({ share }: { share: ReactNode }) {
+  const root = useRef<HTMLElement>(null)
+  const embedded = useStore((s) => s.embedded)
+  const isPresenting = useStore((s) => s.presenting !== null)
+  const isCovered = useCompare((s) => s.isCovered) && isPresenting
+  const isBusy = useCompare((s) => s.isJudging)
+  useCompareKeys()
+  const leave = () => actions.openDialog(null)
+  const ways = isCovered ? { next: () => cover(false), back: leave } : { next: leave, back: () => cover(true) }
+  const place = { step: isCovered ? 1 : 2, steps: 2, page: 1, pages: 1 }
+  useLeading(isPresenting ? { ...place, ...ways, kind: 'tell', isSettled: true, isCue: true } : null)
+  // The button that opened it is gone. An embed must not take the keys from its deck.
+  useEffect(() => {
+    if (!embedded) root.current?.focus()
+  }, [embedded])
+  return (
+    <main ref={root} className="what-if" tabIndex={-1} lang="en" aria-label="What if…" data-busy={isBusy || undefined}>
+      <div className="what-if-picture">
+        <Stages isCovered={isCovered} />
+        <Conclusion isCovered={isCovered} />
+      </div>
+      <TwinDock share={share} />
+    </main>
+  )
+}
+
+const COVER = (
+  <button type="button" className="what-if-cover" onClick={() => cover(false)}>
+    <span aria-hidden="true">?</span> Show what happens
+  </button>
+)
+const RESULTS = [<Result key={0} side={0} />, <Result key={1} side={1} />] as const
+const TOOLS = [<GoOn key={0} side={0} />, <GoOn key={1} side={1} />] as const
+
+function Stages({ isCovered }: { isCovered: boolean }) {
+  const [runs, playing] = [useCompare((s) => s.sides), useCompare((s) => s.playing)]
+  const [lab, speed] = [useStore((s) => s.lab), useStore((s) => s.speed)]
+  if (runs === null || lab === null) return null
+  return (
+    <TwoStages
+      {...{ runs, lab, playing, speed }}
+      scale={1}
+      cursor={compareCursor}
+      tools={TOOLS}
+      results={RESULTS}
+      cover={isCovered && COVER}
+    />
+  )
+}
+
+function GoOn({ side }: { side: 0 | 1 }) {
+  // A challenge limits what may be changed.
+  const isTwin = useCompare((s) => side === 1 && s.sides?.[1].branch === null)
+  if (useStore((s) => s.mode.type === 'challenge') && isTwin) return null
+  return (
+    <button type="button" className="what-if-link" onClick={() => goOnFrom(side)}>
+      Go on <span>from here</span>
+    </button>
+  )
+}
+
+function Result({ side }: { side: 0 | 1 }) {
+  const verdict = useCompare((s) => s.verdict)
+  const results = useMemo(() => (verdict ? resultsOf(verdict, side) : []), [verdict, side])
+  if (verdict === null) return null
+  const [tone, subject] = [toneOf(verdict, side), results.find((one) => one.subject)?.subject]
+  return (
+    <div className="what-if-result">
+      <span data-fared={tone} data-sign={MARKS[tone]}>
+        {results.map(({ says }) => `${capitalized(says)}.`).join(' ')}
+      </span>{' '}
+      <div data-picture="none">
+        <PopoverButton title="Why?" text="Why?" className="link-button">
+          {() => <Why {...{ side, subject }} />}
+        </PopoverButton>
+      </div>
+    </div>
+  )
+}
+
+function Why({ side, subject }: { side: 0 | 1; subject: Subject | undefined }) {
+  const [sentences, setSentences] = useState<readonly string[]>(['Looking for it in the run …'])
+  useEffect(() => void explainSide(side, subject).then(setSentences), [side, subject])
+  return <p aria-live="polite">{sentences.join(' ')}</p>
+}
+
+const openChart = () => willOpen(import('./luck-chart.ts').then(({ openLuckChart }) => openLuckChart()))
+
+function Conclusion({ isCovered }: { isCovered: boolean }) {
+  const names = [useCompare((s) => s.sides?.[0].name ?? ''), useCompare((s) => s.sides?.[1].name ?? '')] as const
+  const [verdict, luck, isJudging] = [
+    useCompare((s) => s.verdict),
+    useCompare((s) => s.luck),
+    useCompare((s) => s.isJudging),
+  ]
+  const [problem, arrival] = [useCompare((s) => s.problem), useCompare((s) => s.arrival)]
+  const main = verdict?.told[0]
+  const heading = verdict === null ? 'Replaying both runs…' : sentenceOf(names[1], verdict, luck)
+  return (
+    <div className="what-if-words" role="status">
+      <h2>
+        {problem === null
+          ? isCovered
+            ? `${names[1]}: what happens?`
+            : heading
+          : `One of the two stopped: ${problem}.`}
+      </h2>
+      {!isCovered && verdict && (
+        <p>
+          {verdict.caveats.length > 0 && <strong>With the change: {verdict.caveats.slice(0, 2).join(' ')} </strong>}
+          {main === undefined && 'No answer, rule or main figure differs clearly. Timeline has every difference.'}
+          {main && (luck ? luckText(main, luck) : isJudging && 'Was it luck? Trying other seeds…')}{' '}
+          {luck && luck.runs.length > 0 && (
+            <button type="button" className="what-if-link" data-picture="none" onClick={openChart}>
+              Many runs
+            </button>
+          )}
+        </p>
+      )}
+      {arrival && (
+        <div className={arrival.strayed.some(Boolean) ? undefined : 'visually-hidden'}>
+          <Arrived {...{ arrival, names }} />
+        </div>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,65 @@
+import type { Result } from '../../../base/result.ts'
+import type { LabTypes, Setup } from '../../../kernel/types.ts'
+import { hasMistake, withMistake } from '../../../contract/definition/config.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { serverCount } from '../../../contract/definition/setup.ts'
+import { type Change, type Field, BUILT_IN_SOURCE, type SwitchField } from '../../play/settings/settings-field.ts'
+import { fieldsOf } from '../../play/settings/settings.ts'
+
+/** A setting that can be varied: a number, a switch or a choice. */
+export type Changeable = Exclude<Field, { kind: 'distribution' }>
+
+/** All changeable settings with their initial values, by group. */
+export function changeables(
+  lab: AnyLab,
+  setup: Setup<LabTypes>,
+): readonly { title: string; fields: readonly Changeable[] }[] {
+  const { config, network, disk } = setup
+  const servers = serverCount(setup.processes)
+  const { main, rest } = fieldsOf(lab, { config, network, disk }, { servers, seed: setup.seed })
+  return [
+    { title: 'At hand', fields: main.flatMap(plainly) },
+    ...rest.map(({ title, fields }) => ({ title, fields: fields.filter(({ id }) => id !== 'seed').flatMap(plainly) })),
+    { title: 'Mistakes', fields: lab.mistakes.map((mistake) => mistakeField(lab, config, mistake)) },
+  ].filter(({ fields }) => fields.length > 0)
+}
+
+/** Expands a distribution into its numeric fields. */
+function plainly(field: Field): readonly Changeable[] {
+  if (field.kind !== 'distribution') return [field]
+  return field.parts.map((part) => ({ ...part, label: `${field.label}: ${part.label.toLowerCase()}` }))
+}
+
+function mistakeField(lab: AnyLab, config: object, mistake: AnyLab['mistakes'][number]): SwitchField {
+  return {
+    id: `mistake-${mistake.name}`,
+    kind: 'switch',
+    label: mistake.label,
+    says: mistake.breaks,
+    source: BUILT_IN_SOURCE,
+    live: true,
+    value: hasMistake(lab, config, mistake),
+    change: (on): Result<Change> => ({
+      ok: true,
+      value: { command: { type: 'configure', config: withMistake(lab, config, mistake, on) } },
+    }),
+  }
+}
+
+/** Applies a change to the setup, even if it is normally a runtime command. */
+export function changedSetup(setup: Setup<LabTypes>, change: Change): Setup<LabTypes> {
+  if ('setup' in change) return change.setup(setup)
+  const { command } = change
+  switch (command.type) {
+    case 'configure':
+      return { ...setup, config: { ...setup.config, ...command.config } }
+    case 'network':
+      return { ...setup, network: { ...setup.network, ...command.settings } }
+    case 'disk': {
+      const { type: _, process: __, ...disk } = command
+      return { ...setup, disk: { ...setup.disk, ...disk } }
+    }
+    default:
+      return setup
+  }
+}

@@ -1,0 +1,39 @@
+import { setImmediate } from 'node:timers/promises'
+import type { Micros } from '../../base/units.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { freshRun } from '../../contract/definition/setup.ts'
+import { reportOf, type WhatIfReport } from '../../contract/what-if/report.ts'
+import { playedBy, readVariation, type WhatIfChange } from '../../contract/what-if/variation.ts'
+import type { WhatIfJob } from '../../engine/what-if/what-if-job.ts'
+import { beginWhatIf, horizonOf, unscripted } from '../../engine/what-if/what-if.ts'
+import type { Run } from '../../kernel/run.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+
+type GivenRun = Pick<Run<LabTypes>, 'labVersion' | 'setup' | 'commands'>
+
+/** The library's `whatIf`, for a run as far as `at`. */
+export async function whatIfOf(
+  lab: AnyLab,
+  given: GivenRun,
+  at: Micros,
+  other: { change: WhatIfChange } | { twin: GivenRun },
+): Promise<WhatIfReport> {
+  const whole = (one: GivenRun) => playedBy({ ...freshRun<LabTypes>(lab, one.setup), ...one }, at)
+  const run = whole(given)
+  if ('twin' in other) {
+    const until = horizonOf(await lab.whatIf?.(), run, at)
+    return await firstReport(lab, { sides: [unscripted(run), unscripted(whole(other.twin))], until })
+  }
+  const variation = readVariation(lab, run, other.change)
+  if (!variation.ok) throw new RangeError(variation.error)
+  return await firstReport(lab, { run, at, variation: variation.value })
+}
+
+async function firstReport(lab: AnyLab, job: WhatIfJob): Promise<WhatIfReport> {
+  for (const news of await beginWhatIf(lab, job)) {
+    if (typeof news === 'number') await setImmediate()
+    else if (news.type === 'tried') return reportOf(news.trial.names[1], news.trial.verdict)
+    else if (news.type === 'judged') return reportOf('With the other run', news.verdict)
+  }
+  throw new Error('the two runs gave no result')
+}

@@ -1,0 +1,25 @@
+import { type Micros, MS, SECOND } from '../../base/units.ts'
+import type { NetworkSettings } from '../../kernel/types.ts'
+import type { Amount, Observation } from './model.ts'
+
+/** `275 ms`, `4.2 s`, `3 rounds`. */
+export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): string {
+  if (unit === 'ms' && value * MS >= SECOND) return `${Number(((value * MS) / SECOND).toFixed(1))} s`
+  return `${Math.round(value)} ${value === 1 && unit !== 'ms' ? unit.replace(/s$/, '') : unit}`.trim()
+}
+
+/** An amount, with the clause that ends in it. */
+export const amountOf = (start: string, amount: Amount): Pick<Observation, 'says' | 'amount'> => ({
+  says: `${start} ${amountWords(amount)}`,
+  amount,
+})
+
+/** Delays vary by chance, so a time counts only if the other is shorter by a quarter, and by 10 ms. */
+export const timeOf = (start: string, title: string, time: Micros) =>
+  amountOf(start, { title, value: time / MS, unit: 'ms', margin: Math.max(10, time / MS / 4) })
+
+/** The twin with the opposite of the run's message loss. */
+export const otherLoss = ({ loss }: NetworkSettings) =>
+  loss > 0
+    ? { label: 'message loss', isRemoved: true, network: { loss: 0 } }
+    : { label: '30 % of messages lost', network: { loss: 0.3 } }

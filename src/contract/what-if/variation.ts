@@ -1,0 +1,75 @@
+import { fail, ok, type Result } from '../../base/result.ts'
+import { same } from '../../check/plain.ts'
+import type { Micros } from '../../base/units.ts'
+import type { Run } from '../../kernel/run.ts'
+import type { LabTypes, Setup } from '../../kernel/types.ts'
+import type { AnyLab } from '../definition/definition.ts'
+import { settingsBefore } from '../definition/run-settings.ts'
+import { serverCount } from '../definition/setup.ts'
+import { whyUnused } from '../definition/unused-settings.ts'
+import { isSetting } from '../pace/played.ts'
+import { tidied, withSettings } from '../survey/settings.ts'
+import type { Variation } from './model.ts'
+
+/** The run without what was done after this instant. */
+export const playedBy = (run: Run<LabTypes>, at: Micros): Run<LabTypes> => ({
+  ...run,
+  commands: run.commands.filter((one) => one.at <= at),
+})
+
+/** The instant of the last action that is no change of settings. Later settings have had nothing to act on. */
+export const lastDeedAt = ({ commands }: Run<LabTypes>): Micros =>
+  commands.findLast((one) => !isSetting(one) && one.within !== undefined)?.at ?? Infinity
+
+/** The run's setup with the settings of an instant. */
+export function setupAt(run: Run<LabTypes>, at = lastDeedAt(run)): Setup<LabTypes> {
+  const end = { at, command: { type: 'workload', workload: null } } as const
+  return { ...run.setup, ...settingsBefore({ ...run, commands: [...playedBy(run, at).commands, end] }, end) }
+}
+
+function changesTo<T extends object>(before: T, after: T): Partial<T> | undefined {
+  const changed = Object.entries(after).filter(([key, value]) => !same(before[key as keyof T], value))
+  return changed.length === 0 ? undefined : (Object.fromEntries(changed) as Partial<T>)
+}
+
+/** The variation that turns one setup into the other. */
+export function variationTo(before: Setup<LabTypes>, after: Setup<LabTypes>, label: string): Variation {
+  const [config, network] = [changesTo(before.config, after.config), changesTo(before.network, after.network)]
+  const setup = changesTo(before, {
+    ...after,
+    config: before.config,
+    network: before.network,
+    processes: before.processes,
+  })
+  const servers = serverCount(after.processes)
+  return {
+    label,
+    ...(config && { config }),
+    ...(network && { network }),
+    ...(setup && { setup }),
+    ...(servers !== serverCount(before.processes) && { servers }),
+  }
+}
+
+/** A lab's settings, `servers`, `loss`, `latency` or `seed`: `{ preVote: true }`, `{ loss: '10%' }`. */
+export type WhatIfChange = Readonly<Record<string, string | number | boolean>>
+
+/** Checks the change that a program asks for. An error names the field. */
+export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange): Result<Variation> {
+  const entries = typeof change === 'object' && change !== null && !Array.isArray(change) ? Object.entries(change) : []
+  if (entries.length === 0) return fail('change: expected at least one setting, as in { servers: 3 }')
+  const before = setupAt(run)
+  const { seed = before.seed, ...given } = change
+  if (typeof seed !== 'number' || !Number.isInteger(seed) || seed < 0 || seed >= 2 ** 32)
+    return fail(`seed: expected a whole number from 0 to 4294967295, found ${JSON.stringify(seed)}`)
+  const settings = tidied(lab, given)
+  const after = withSettings(lab, { ...before, seed }, settings)
+  if (!after.ok) return after
+  for (const key of Object.keys(settings)) {
+    const unused = whyUnused(lab, key, [after.value.config])
+    if (unused !== null) return fail(`${key}: ${unused}`)
+  }
+  const label = entries.map(([key, value]) => `${key} = ${value}`).join(' and ')
+  if (same(before, after.value)) return fail(`change: the run already has ${label}; choose another value`)
+  return ok(variationTo(before, after.value, label))
+}

@@ -1,0 +1,79 @@
+import type { Micros } from '../../base/units.ts'
+import type { Inputs } from '../controls/control.ts'
+import { amountWords } from './amounts.ts'
+import type { Observation } from './model.ts'
+
+type Two<T> = readonly [T, T]
+
+/** A result that differs between a run and its twin. */
+export interface Contrast {
+  sides: Two<Observation>
+  /** 1 if the twin's is better, −1 if it is worse. */
+  gain: number
+  weight: number
+}
+
+/** The outcomes of two runs, and what to tell and show of them. */
+export interface TwinVerdict {
+  outcomes: Two<readonly Observation[]>
+  /** The weightiest difference, and perhaps its price or one that the same picture shows. Empty if none is found. */
+  told: readonly Contrast[]
+  /** The action that led to it, and the instant that shows it. */
+  from: Micros
+  at: Micros
+  inputs: Inputs
+  window: NonNullable<Observation['window']>
+  /** Sentences about actions that are not the same in the twin. */
+  caveats: readonly string[]
+}
+
+/** The same two runs under other seeds. Only seeds count in which the actions hit the same roles. */
+export interface Luck {
+  runs: readonly { seed: number; sides: Two<Observation | undefined> }[]
+  tried: number
+}
+
+export function contrastOf(a: Observation | undefined, b: Observation | undefined): Contrast | undefined {
+  if (a === undefined || b === undefined) return undefined
+  const common = { sides: [a, b] as const, weight: Math.max(a.weight, b.weight) }
+  if (a.state !== b.state) return { ...common, gain: Math.sign((a.harm ?? 0) - (b.harm ?? 0)) }
+  if (a.amount === undefined || b.amount === undefined) return undefined
+  const saved = a.amount.value - b.amount.value
+  return Math.abs(saved) < Math.max(a.amount.margin, b.amount.margin)
+    ? undefined
+    : { ...common, gain: Math.sign(saved) }
+}
+
+export const isOfAmounts = ({ sides: [a, b] }: Contrast): boolean => a.state === b.state
+
+export function shownAt({ sides }: Contrast): Micros {
+  const instants = sides.flatMap(({ at }) => at ?? [])
+  return sides[0].isRace && instants.length > 0 ? Math.min(...instants) : Math.max(0, ...instants)
+}
+
+/** What happens in the twin: `n1 stays leader, and Ada waits 100 ms, not 275 ms`. */
+export function clauseOf({ told }: Pick<TwinVerdict, 'told'>): string {
+  const clauses = told.map((one) => {
+    const [{ amount }, { says }] = one.sides
+    return amount && isOfAmounts(one)
+      ? `${says}, not ${amountWords(['ms', '%'].includes(amount.unit) ? amount : { ...amount, unit: '' })}`
+      : says
+  })
+  return clauses.join(isTradeOff(told) ? ', but ' : ', and ') || 'the outcome is the same'
+}
+
+export const isTradeOff = ([first, second]: readonly Contrast[]): boolean =>
+  (first?.gain ?? 0) * (second?.gain ?? 0) < 0
+
+/** How many other seeds differ in the same way. */
+export const agreeing = (main: Contrast, { runs }: Luck): number =>
+  runs.filter(({ sides }) => contrastOf(...sides)?.gain === main.gain).length
+
+/** Names the change and what differs. `name` is the twin's: `With pre-vote`, or that of a branch. */
+export function sentenceOf(name: string, verdict: TwinVerdict, luck: Luck | null): string {
+  const [main] = verdict.told
+  const isChance = main && luck && (luck.runs.length === 0 || agreeing(main, luck) < luck.runs.length)
+  const change = /^With(out)? /.test(name) ? name : `In “${name}”`
+  const start = isChance && change === name ? `In this run, w${name.slice(1)}` : change
+  return `${start}, ${clauseOf(verdict)}.`
+}

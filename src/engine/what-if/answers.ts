@@ -1,0 +1,81 @@
+import { who } from '../../base/names.ts'
+import { toMs } from '../../base/units.ts'
+import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import { accessOf } from '../../check/answers/store-access.ts'
+import type { OperationRecord } from '../../check/history.ts'
+import type { Violation } from '../../check/monitor.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { amountOf, timeOf } from '../../contract/what-if/amounts.ts'
+import type { Observation } from '../../contract/what-if/model.ts'
+
+/** The answer to each of these requests, and its wait. A request has the same client and instant in both runs. */
+export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], answers: readonly JudgedAnswer[]) {
+  return records.flatMap((record, i): Observation[] => {
+    const { client, call } = record
+    const before = records.slice(0, i).filter((one) => one.client === client && one.call === call).length
+    const request = `${client} at ${toMs(call)} ms${before > 0 ? ` (${before + 1})` : ''}`
+    const answer = answers.find(({ operation }) => operation === record.id)
+    const verdict = answer?.verdict ?? 'unknown'
+    const harm = verdict === 'right' ? 0 : answer && isWrong(answer) ? 2 : 1
+    const subject = { type: 'operation', id: record.id } as const
+    const weight = [30, 60, 100][harm] as number
+    const result = {
+      id: `answer ${request}`,
+      ...wordsOf(lab, record, verdict),
+      harm,
+      weight,
+      subject,
+      at: answer?.at,
+    } as const
+    if (harm === 1 || record.return === null) return [result]
+    const wait = timeOf(`${who(client)} waits`, 'Time until the answer', record.return - call)
+    return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return }]
+  })
+}
+
+function wordsOf(lab: AnyLab, record: OperationRecord, verdict: JudgedAnswer['verdict']) {
+  const name = who(record.client)
+  const access = lab.history && (accessOf(lab.history, record) ?? accessOf(lab.history, { ...record, return: null }))
+  const value = access?.values.join(' and ')
+  const pair = value ? `${access?.key} = ${value}` : undefined
+  if (access?.does === 'read' && verdict === 'right')
+    return { state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no ${access.key}`}` }
+  if (access?.does === 'read' && verdict === 'stale')
+    return { state: verdict, says: `${name} ${pair ? `reads the old ${pair}` : `misses the saved ${access.key}`}` }
+  const isWrite = access?.does === 'write'
+  const request =
+    access?.does === 'read' ? `read of ${access.key}` : (isWrite && pair) || `“${lab.operationText(record.what)}”`
+  const fate = {
+    right: isWrite ? 'is saved' : 'succeeds',
+    stale: 'gets an old value',
+    lost: 'is confirmed and then lost',
+    wrong: 'gets a wrong answer',
+    refused: 'is refused',
+    unknown: record.return === null ? 'is still waiting' : isWrite ? 'is not confirmed' : 'gets no answer',
+  }[verdict]
+  // A client may be named after its owner: “Alice’s client”.
+  return { state: verdict, says: `${name.replace(/’s .*/, '')}’s ${request} ${fate}` }
+}
+
+/** Sums up the requests of a workload, and those that prepared the run. */
+export function otherAnswers(answers: readonly JudgedAnswer[]): Observation[] {
+  if (answers.length === 0) return []
+  const wrong = answers.filter(isWrong)
+  const failed = answers.filter(({ verdict }) => verdict === 'refused' || verdict === 'unknown')
+  const place = ([first]: JudgedAnswer[]) =>
+    first && ({ at: first.at, subject: { type: 'operation', id: first.operation } } as const)
+  const share = { title: 'Failed requests', value: (100 * failed.length) / answers.length, unit: '%', margin: 10 }
+  const says = wrong[0]?.verdict === 'lost' ? 'a confirmed write is lost' : 'a client gets a wrong answer'
+  return [
+    wrong.length > 0
+      ? { id: 'other answers', state: 'wrong', harm: 2, weight: 70, says, ...place(wrong) }
+      : { id: 'other answers', state: 'right', weight: 0, says: 'no other write is lost or answer wrong' },
+    { id: 'other failures', weight: 28, ...amountOf('the share of failed requests is', share), ...place(failed) },
+  ]
+}
+
+export function rules([first]: readonly Violation[]): Observation {
+  if (first === undefined) return { id: 'rules', state: 'kept', weight: 0, says: 'no rule breaks' }
+  const [says, subject] = [`the rule “${first.monitor}” breaks`, { type: 'event', seq: first.seq } as const]
+  return { id: 'rules', state: 'broken', harm: 2, weight: 90, says, generally: 'a rule breaks', at: first.at, subject }
+}

@@ -1,0 +1,68 @@
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import type { Run, TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
+import { actionsIn, linkCounts, linkKey, serversIn, targetsOf } from './actions.ts'
+
+type Commands = readonly TimedCommand<LabTypes>[]
+
+/** The same actions on a cluster of another size. */
+export function resized(lab: AnyLab, run: Run<LabTypes>, servers: number): Run<LabTypes> {
+  const usual = lab.processes(servers, run.setup.config)
+  const beside = serversIn({ processes: usual }).at(-1) ?? ''
+  // A small cluster usually has fewer clients, but their requests are to be repeated.
+  const clients = run.setup.processes.filter(({ id, role }) => role === 'client' && !usual.some((one) => one.id === id))
+  const setup = { ...run.setup, processes: [...usual, ...clients.map((one) => ({ ...one, beside }))] }
+  const [before, after] = [serversIn(run.setup), serversIn(setup)]
+  const [had, has] = [new Set(before), new Set(setup.processes.map(({ id }) => id))]
+  const gone = new Set(run.setup.processes.flatMap(({ id }) => (has.has(id) ? [] : id)))
+  const added = after.filter((id) => !had.has(id))
+  const commands = gone.size > 0 ? without(withStandIns(run, gone), gone) : withWiderCuts(run.commands, before, added)
+  return { ...run, setup, commands }
+}
+
+/** The fields of a command that hold a server's id. */
+const ID_FIELDS = new Set(['process', 'from', 'to', 'beside', 'via', 'server'])
+
+/** If an action hits a server that is gone, that server changes places with one that no action hits. */
+function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Commands {
+  const servers = serversIn(run.setup)
+  const hit = new Set(actionsIn(run).flatMap(({ command }) => targetsOf(command, servers)))
+  const free = servers.filter((id) => !hit.has(id) && !gone.has(id))
+  const swaps = new Map<unknown, ProcessId>()
+  for (const id of hit) {
+    const standIn = gone.has(id) ? free.pop() : undefined
+    if (standIn !== undefined) swaps.set(id, standIn).set(standIn, id)
+  }
+  const swap = (key: string, value: unknown) => (ID_FIELDS.has(key) ? (swaps.get(value) ?? value) : value)
+  return JSON.parse(JSON.stringify(run.commands), swap) as Commands
+}
+
+function without(commands: Commands, gone: ReadonlySet<ProcessId>): Commands {
+  return commands.flatMap((timed) => {
+    const { command } = timed
+    if (command.type === 'move' && gone.has(command.beside)) return []
+    if (!('links' in command)) return timed
+    const links = command.links.filter(({ from, to }) => !gone.has(from) && !gone.has(to))
+    return links.length === 0 ? timed : { ...timed, command: { ...command, links } }
+  })
+}
+
+/** Further servers stand on the larger side of each cut. Otherwise they would bridge it. */
+function withWiderCuts(commands: Commands, servers: readonly ProcessId[], added: readonly ProcessId[]): Commands {
+  const copies = new Map<string, Link[]>()
+  return commands.map((timed) => {
+    const { command } = timed
+    if (!('links' in command)) return timed
+    if (command.type === 'cut') {
+      const [like] = [...linkCounts(command.links, servers)].toSorted((a, b) => a[1] - b[1])[0] ?? []
+      for (const link of command.links.filter(({ from, to }) => from === like || to === like))
+        copies.set(
+          linkKey(link),
+          added.map((id) => (link.from === like ? { ...link, from: id } : { ...link, to: id })),
+        )
+    }
+    const links = command.links.flatMap((link) => [link, ...(copies.get(linkKey(link)) ?? [])])
+    if (command.type === 'mend') for (const link of command.links) copies.delete(linkKey(link))
+    return { ...timed, command: { ...command, links } }
+  })
+}

@@ -1,0 +1,90 @@
+import type { Micros } from '../../base/units.ts'
+import { changeRefusal } from '../../contract/definition/config.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { settingsBefore } from '../../contract/definition/run-settings.ts'
+import { withConfig } from '../../contract/definition/setup.ts'
+import { isSetting } from '../../contract/pace/played.ts'
+import type { Variation, WhatIfModel } from '../../contract/what-if/model.ts'
+import { setupAt } from '../../contract/what-if/variation.ts'
+import type { Command } from '../../kernel/command.ts'
+import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import { resized } from './resize.ts'
+
+type Timed = TimedCommand<LabTypes>
+
+/** A lab under the rules of the run, with what it adds to *What if…*. */
+export interface ModelledLab {
+  lab: AnyLab
+  model: WhatIfModel<LabTypes> | undefined
+}
+
+/**
+ * The run with one thing changed. Where it can, the change applies just before the first action, so that both share
+ * their past. If the user had set the same thing by the instant `by`, it applies there. It then holds to the end.
+ */
+export function twinOf(
+  { lab, model }: ModelledLab,
+  run: Run<LabTypes>,
+  variation: Variation,
+  by: Micros,
+): Run<LabTypes> {
+  const { config = {}, network = {}, servers, omits = [] } = variation
+  const place = isLive({ lab, model }, variation) ? placeFor(lab, run, variation, by) : -1
+  const commands = run.commands.flatMap((timed, i): Timed[] => {
+    if (i < place) return [timed]
+    const rest = omits.includes(i) ? null : overruled(timed.command, variation)
+    const command = rest && model?.adapt ? model.adapt(rest, config) : rest
+    const kept = command === null ? [] : [{ ...timed, command }]
+    return i === place ? withChange(timed, kept, variation) : kept
+  })
+  if (place >= 0) return { ...run, commands }
+  // A change may be valid only with settings that the user made later.
+  const base = changeRefusal(lab, run.setup.config, config) === null ? run.setup : setupAt(run, by)
+  const setup = { ...run.setup, network: { ...run.setup.network, ...network }, ...variation.setup }
+  const twin = { ...run, setup: withConfig<LabTypes>(lab, setup, { ...base.config, ...config }), commands }
+  return servers === undefined ? twin : resized(lab, twin, servers)
+}
+
+/** Only a lab with a model says which of its settings need time. */
+function isLive({ lab, model }: ModelledLab, { config = {}, servers, setup, omits }: Variation): boolean {
+  const isQuick = (key: string) =>
+    model !== undefined && !model.slowSettings?.includes(key) && lab.settings.some((one) => one.key === key && one.live)
+  return (servers ?? setup ?? omits) === undefined && Object.keys(config).every(isQuick)
+}
+
+/** The index of the command at which the change applies, or −1. */
+function placeFor(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by: Micros): number {
+  const own = run.commands.findLastIndex(
+    (one) => one.at <= by && isSetting(one) && overruled(one.command, variation) !== one.command,
+  )
+  return run.commands.findIndex((one, i) => {
+    if (i < own || isPreparation(one)) return false
+    const config = { ...settingsBefore(run, one).config, ...(one.command.type === 'configure' && one.command.config) }
+    return changeRefusal(lab, config, variation.config ?? {}) === null
+  })
+}
+
+/** The change goes before an action, or into the user's own change of settings. */
+function withChange(timed: Timed, kept: Timed[], { config, network }: Variation): Timed[] {
+  const own = config && isSetting(timed) && timed.command.type === 'configure' ? timed.command.config : undefined
+  const changes: Command<LabTypes>[] = [
+    ...(config ? [{ type: 'configure', config: { ...own, ...config } } as const] : []),
+    ...(network ? [{ type: 'network', settings: network } as const] : []),
+  ]
+  return [...changes.map((command) => ({ ...timed, command })), ...(own ? [] : kept)]
+}
+
+/** A command without the settings that the variation decides. Null if nothing is left of it. */
+function overruled(command: Command<LabTypes>, variation: Variation): Command<LabTypes> | null {
+  if (command.type === 'invoke' && variation.operation)
+    return { ...command, operation: variation.operation(command.operation) }
+  if (command.type !== 'configure' && command.type !== 'network') return command
+  const [field, own, decided = {}] =
+    command.type === 'configure'
+      ? (['config', command.config, variation.config] as const)
+      : (['settings', command.settings, variation.network] as const)
+  const rest = Object.entries(own).filter(([key]) => !Object.hasOwn(decided, key))
+  if (rest.length === Object.keys(own).length) return command
+  return rest.length === 0 && !('restart' in command) ? null : { ...command, [field]: Object.fromEntries(rest) }
+}

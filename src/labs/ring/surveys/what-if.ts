@@ -1,0 +1,181 @@
+import {
+  amountOf,
+  otherLoss,
+  timeOf,
+  type Observation,
+  plural,
+  type Replayed,
+  SECOND,
+  serversOf,
+  toMs,
+  type Variation,
+  type WhatIfModel,
+  who,
+} from '../../../kit/index.ts'
+import { isSloppy, type RingConfig } from '../protocol/config.ts'
+import type { Ring } from '../types.ts'
+import { balancesOf } from '../view-model/table/balance.ts'
+import type { RingLabView } from '../view-model/view-types.ts'
+
+type Variations = (Variation<Ring> | false)[]
+
+const copies = (n: number): string => plural(n, 'copy', 'copies')
+const positions = (tokens: number): string => (tokens === 1 ? 'one position each' : `${tokens} virtual nodes each`)
+
+function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Variations {
+  const { n, tokens, versions, readRepair, antiEntropyInterval, start } = config
+  const [otherN, otherTokens] = [n === 1 ? Math.min(3, servers) : 1, tokens === 1 ? 64 : 1]
+  const majority = Math.floor(otherN / 2) + 1
+  const placement = !start && { label: positions(otherTokens), was: positions(tokens), config: { tokens: otherTokens } }
+  const quorums = (['w', 'r'] as const).flatMap((key) =>
+    [config[key] - 1, config[key] + 1].map((to) => {
+      const [label = '', was = ''] = [to, config[key]].map((value) => `${key.toUpperCase()} = ${value}`)
+      return to >= 1 && to <= n && { label, was, config: { [key]: to } }
+    }),
+  )
+  return [
+    isReshaped && placement,
+    ...quorums,
+    otherN !== n && { label: copies(otherN), was: copies(n), config: { n: otherN, r: majority, w: majority } },
+    isSloppy(config)
+      ? { label: 'a strict quorum', config: { sloppyQuorum: false } }
+      : { label: 'a sloppy quorum', config: { sloppyQuorum: true, hints: 'next' } },
+    !start &&
+      (versions === 'siblings'
+        ? { label: 'last write wins', config: { versions: 'lastWrite' } }
+        : { label: 'both versions kept', config: { versions: 'siblings' } }),
+    n > 1 && { label: 'read repair', isRemoved: readRepair, config: { readRepair: !readRepair } },
+    n > 1 && {
+      label: 'anti-entropy',
+      isRemoved: antiEntropyInterval > 0,
+      config: { antiEntropyInterval: antiEntropyInterval > 0 ? 0 : 0.3 * SECOND },
+    },
+    !isReshaped && placement,
+  ]
+}
+
+const ofShards = ({ layout }: RingConfig): Variations => [
+  { label: 'hashed keys', config: { layout: 'ring', n: 1, r: 1, w: 1, tokens: 64, sloppyQuorum: false } },
+  layout !== 'ranges' && { label: 'ranges of keys', config: { layout: 'ranges' } },
+  layout !== 'replicas' && { label: 'read replicas', config: { layout: 'replicas' } },
+  layout !== 'single' && { label: 'one server', config: { layout: 'single' } },
+]
+
+const ofChord = ({ fingers, successors }: RingConfig): Variations => [
+  { label: 'finger tables', isRemoved: fingers, config: { fingers: !fingers } },
+  { label: successors > 1 ? 'only one successor' : 'three successors', config: { successors: successors > 1 ? 1 : 3 } },
+]
+
+export const whatIf: WhatIfModel<Ring> = {
+  variations({ config, network, processes }, actions) {
+    const isReshaped = actions.some((one) => one.type === 'join' || (one.type === 'act' && one.action.type === 'leave'))
+    const store = config.layout === 'ring' ? ofRing(config, serversOf(processes).length, isReshaped) : ofShards(config)
+    return [...(config.protocol === 'chord' ? ofChord(config) : store), otherLoss(network)]
+  },
+  slowSettings: ['n', 'successors', 'versions', 'antiEntropyInterval'],
+  // A position that was chosen by hand has no meaning among other virtual nodes.
+  adapt: (command, { tokens }) =>
+    tokens !== undefined && command.type === 'act' && command.action.type === 'moveToken' ? null : command,
+  settlesIn: ({ protocol, clientTimeout }) => (protocol === 'chord' ? 3 * SECOND : 4 * clientTimeout),
+  // The stage then follows the key of the latest request.
+  inputs: { dismissed: undefined, record: undefined },
+  tag: (note) => (note.type === 'lookedUp' && note.query.purpose === 'lookup' ? note.type : null),
+  figures(run) {
+    const { view, world } = run
+    if (view.layout === 'chord') return lookups(run)
+    const figures = [reach(view), agreement(view), ...balance(view, world.config)]
+    return figures.map((one) => ({ ...one, at: world.now }))
+  },
+}
+
+function reach({ keys, lost, servers }: RingLabView): Observation {
+  const isUp = (id: string) => servers.some((one) => one.id === id && one.status === 'up')
+  const away = keys.filter((key) => !key.copies.some(({ server }) => isUp(server))).length
+  const counted = (start: string, title: string, value: number) =>
+    amountOf(start, { title, value, unit: 'keys', margin: 2 })
+  if (lost.length > 0)
+    return {
+      id: 'keys',
+      state: 'lost',
+      harm: 2,
+      weight: 80,
+      generally: 'keys are lost',
+      ...counted('the store loses', 'Lost keys', lost.length),
+    }
+  if (away === 0) return { id: 'keys', state: 'kept', weight: 5, says: 'every key is on a running server' }
+  const amount = counted('no running server has a copy of', 'Keys out of reach', away)
+  return { id: 'keys', state: 'away', harm: 1, weight: 50, generally: 'keys are out of reach', ...amount }
+}
+
+const agreement = ({ disputed }: RingLabView): Observation =>
+  disputed === 0
+    ? { id: 'copies', state: 'agree', weight: 0, says: 'no running owner is left with an old copy' }
+    : {
+        id: 'copies',
+        state: 'differ',
+        harm: 1,
+        weight: 24,
+        says: `the copies of ${plural(disputed, 'key')} still differ`,
+      }
+
+/** The load, and what the last join moved. */
+function balance(view: RingLabView, config: RingConfig): Observation[] {
+  const { circle, change, servers } = view
+  const stored = {
+    title: 'Keys on the fullest server',
+    value: Math.max(...servers.map(({ keys }) => keys)),
+    unit: 'keys',
+    margin: 2,
+  }
+  const fullest = { id: 'fullest', weight: 12, ...amountOf('the fullest server stores', stored) }
+  const loads = circle && balancesOf([change?.circle ?? circle, circle], view, config)[0]?.loads
+  if (!loads) return [fullest]
+  const inputs = { record: 'load' }
+  const share = {
+    title: 'Largest share of the ring',
+    value: 100 * Math.max(...loads.map((one) => one.share)),
+    unit: '%',
+    margin: 3,
+  }
+  const busiest = { id: 'busiest', weight: 14, inputs, ...amountOf('the largest share of the ring is', share) }
+  const newcomer = change?.type === 'join' ? loads.find(({ id }) => id === change.server) : undefined
+  if (newcomer === undefined) return [fullest, { ...busiest, weight: change ? 36 : 14 }]
+  const { length } = newcomer.took
+  const says = `${who(newcomer.id)} takes ${Math.round(100 * newcomer.share)} % of the ring from ${length === 1 ? 'a single server' : `${length} servers`}`
+  return [
+    fullest,
+    busiest,
+    {
+      id: 'moved',
+      state: length === 1 ? 'from one' : 'from several',
+      harm: length === 1 ? 1 : 0,
+      weight: 45,
+      inputs,
+      says,
+      generally: 'one server gives up all the keys that move',
+    },
+  ]
+}
+
+function lookups({ actions, notes }: Replayed<Ring>): Observation[] {
+  return actions.flatMap(({ at, command }): Observation[] => {
+    if (command.type !== 'act' || command.action.type !== 'lookup') return []
+    const [key, id] = [command.action.id, `lookup at ${toMs(at)} ms`]
+    const end = notes.find(
+      (one) => one.at >= at && one.process === command.process && 'query' in one.note && one.note.query.id === key,
+    )
+    if (end?.note.type !== 'lookedUp')
+      return [{ id, state: 'unknown', harm: 1, weight: 60, says: `the lookup of ${key} gets no answer` }]
+    const common = { at: end.at, subject: { type: 'event', seq: end.seq } } as const
+    const hops = { title: 'Hops of the lookup', value: end.note.query.path.length - 1, unit: 'hops', margin: 1 }
+    return [
+      { id, state: 'found', weight: 40, ...common, ...amountOf(`the lookup of ${key} takes`, hops) },
+      {
+        id: `wait of ${id}`,
+        weight: 20,
+        ...common,
+        ...timeOf(`the lookup of ${key} takes`, 'Time of the lookup', end.at - at),
+      },
+    ]
+  })
+}

@@ -1,0 +1,31 @@
+import { must } from '../../../base/assert.ts'
+import { ms } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import type { Timeline } from '../../../engine/timeline/timeline.ts'
+import type { Trial, WhatIfJob, WhatIfNews } from '../../../engine/what-if/what-if-job.ts'
+import { beginWhatIf } from '../../../engine/what-if/what-if.ts'
+import type { Command } from '../../../kernel/command.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
+import { Player } from '../free-play/player.testing.ts'
+
+export const newsOf = async (lab: AnyLab, job: WhatIfJob): Promise<WhatIfNews[]> =>
+  [...(await beginWhatIf(lab, job))].filter((news) => typeof news !== 'number')
+
+/** All that the menu tries. */
+export async function trialsOf(timeline: Timeline): Promise<Trial[]> {
+  const news = await newsOf(timeline.lab, { run: timeline.run(), at: timeline.moment.at })
+  return news.flatMap((one) => (one.type === 'tried' ? one.trial : []))
+}
+
+/** Plays in what *Experiment* opens. A number waits for so many milliseconds. */
+export async function played(lab: AnyLab, id: string, moves: readonly (Command<LabTypes> | number)[]): Promise<Player> {
+  const topic = must(
+    lab.topics?.find((one) => one.id === id),
+    'a topic',
+  )
+  const player = await Player.open(lab, { ...topic, ...(topic.namedSandbox && { sandbox: topic.namedSandbox }) })
+  for (const move of moves)
+    if (typeof move === 'number') player.wait(ms(move))
+    else player.timeline.act(move)
+  return player
+}

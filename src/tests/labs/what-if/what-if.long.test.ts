@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest'
+import { sortTrials } from '../../../app/compare/what-if/listed.ts'
+import { must } from '../../../base/assert.ts'
+import { Random, stream } from '../../../base/random.ts'
+import { ms, SECOND } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { reportOf } from '../../../contract/what-if/report.ts'
+import { clauseOf, sentenceOf } from '../../../contract/what-if/verdict.ts'
+import type { Trial } from '../../../engine/messages.ts'
+import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
+import { Timeline } from '../../../engine/timeline/timeline.ts'
+import { unscripted } from '../../../engine/what-if/what-if.ts'
+import { labs, Simulation } from '../../../index.ts'
+import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
+import { randomMove } from '../free-play/random-move.testing.ts'
+import { CASES } from './cases.testing.ts'
+import { newsOf, played, trialsOf } from './twins.testing.ts'
+
+const all = (await Promise.all(Object.values(labs).map((load) => load()))) as AnyLab[]
+const labOf = (id: string) =>
+  must(
+    all.find((lab) => lab.id === id),
+    'a lab',
+  )
+
+async function tried(name: string) {
+  const { lab, topic, moves, twin } = must(CASES[name], 'a case')
+  const trials = await trialsOf((await played(labOf(lab), topic, moves)).timeline)
+  return {
+    trials,
+    trial: must(
+      sortTrials(trials, true).listed.find(({ names }) => names[1] === twin),
+      `${twin} in the menu`,
+    ),
+  }
+}
+
+async function luckOf(lab: string, { runs: [a, b], until }: Trial) {
+  const last = (await newsOf(labOf(lab), { sides: [unscripted(a), unscripted(b)], until })).at(-1)
+  return last?.type === 'luck' ? last.luck : expect.fail('no other seeds were played')
+}
+
+function fingerprintAt(lab: AnyLab, run: Trial['runs'][0], at: number): string {
+  const timeline = new Timeline(lab, run)
+  timeline.seek(at)
+  return timeline.fingerprint()
+}
+
+it.each([
+  ['a follower returns', /^n1 stays leader, and Ada waits \d+ ms, not \d+ ms$/],
+  ['a read on a cut-off leader', /^Ada reads the old x = 1/],
+  ['two crashes', /^Ada’s x = 1 is not confirmed/],
+  ['a write at three sites', /^Ada waits 1\d\d ms, not \d\d ms$/],
+  ['news spreads', /^all know “deploy” after \d+ rounds, not \d$/],
+  ['a broken link', /^g[12] suspects g[12], which is alive$/],
+  ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
+  ['an owner is down', /^Ben reads corn = 6kg$/],
+  ['two of three copies are down', /^Ada’s alice = Oslo is saved$/],
+  ['a join', /^n5 takes \d+ % of the ring from 4 servers$/],
+  ['copies are raised after a loss', /^Ben reads corn = 6kg$/],
+])('the menu answers: %s', async (name, says) => {
+  expect(clauseOf((await tried(name)).trial.verdict)).toMatch(says)
+})
+
+describe('a fair twin', () => {
+  it('shares its past up to the first action, and a rule is no luck', async () => {
+    const { trial, trials } = await tried('a follower returns')
+    const [own, twin] = trial.runs.map((run) => fingerprintAt(labOf('raft'), run, ms(550) - 1))
+    expect(twin).toBe(own)
+    expect(sentenceOf(trial.names[1], trial.verdict, await luckOf('raft', trial))).toMatch(/^With pre-vote, /)
+    const larger = must(
+      trials.find(({ names }) => names[1] === 'With 7 servers'),
+      'a larger cluster',
+    )
+    const links = larger.runs[1].commands.flatMap(({ command }) => ('links' in command ? command.links.length : []))
+    expect(links).toEqual([12, 12])
+  })
+
+  it('says “In this run” if other seeds disagree', async () => {
+    const { trial } = await tried('news spreads')
+    expect(sentenceOf(trial.names[1], trial.verdict, await luckOf('gossip', trial))).toMatch(
+      /^In this run, with pull, /,
+    )
+  })
+
+  it('names a stand-in', async () => {
+    expect((await tried('two crashes')).trial.verdict.caveats).toEqual(['n3 stands in for n5.'])
+  })
+
+  it('counts only seeds in which the crash hits the leader again', async () => {
+    const lab = labOf('raft')
+    const player = await played(lab, 'consensus', [{ type: 'crash', process: 'n1' }, 1_000])
+    const process = must(lab.aliases['leader']?.(player.timeline.world), 'a second leader')
+    player.timeline.act({ type: 'crash', process })
+    const trial = must(
+      (await trialsOf(player.timeline)).find(({ names }) => names[1] === 'With 4 servers'),
+      'a twin',
+    )
+    const { runs, tried: seeds } = await luckOf('raft', trial)
+    expect(seeds).toBeGreaterThan(2 * runs.length)
+    const leaders = runs.map(({ seed }) => {
+      const timeline = new Timeline(lab, { ...trial.runs[0], setup: { ...trial.runs[0].setup, seed } })
+      timeline.seek(player.timeline.moment.at - 1)
+      return lab.aliases['leader']?.(timeline.world)
+    })
+    expect(new Set(leaders)).toEqual(new Set([process]))
+  })
+})
+
+const topics = all.flatMap((lab) =>
+  (lab.topics ?? []).slice(0, lab.whatIf ? undefined : 1).map(({ id }) => [lab.id, id] as const),
+)
+
+it.each(topics)(
+  '%s, %s: after random moves, the menu agrees with its twins and with the library',
+  async (id, topic) => {
+    const lab = labOf(id)
+    for (const seed of lab.whatIf && IS_EXHAUSTIVE ? [1, 2, 3, 4] : [1]) {
+      const [player, random] = [await played(lab, topic, []), new Random(stream(seed, `what if ${topic}`))]
+      for (let i = 0; i < 5; i++) {
+        player.press(randomMove(player, random))
+        player.wait(3 * SECOND * player.speed)
+      }
+      const { at } = player.timeline.moment
+      for (const { runs, verdict } of sortTrials(await trialsOf(player.timeline), true).listed) {
+        expect(fingerprintAt(lab, runs[0], at)).toBe(player.timeline.fingerprint())
+        expect(clauseOf(verdict)).not.toMatch(/undefined|NaN|null|Infinity/)
+        const [own, twin] = [new Simulation(lab, runs[0]), new Simulation(lab, runs[1])]
+        own.advanceTo(at)
+        expect(await own.whatIf(twin)).toEqual(reportOf('With the other run', verdict))
+        const stage = new Timeline(lab, runs[1])
+        stage.seek(verdict.at)
+        const { subject, state, id: result } = must(verdict.told[0], 'a difference').sides[1]
+        if (subject?.type !== 'operation' || !result.startsWith('answer')) continue
+        const shown = judgeTimeline(stage).find(({ operation }) => operation === subject.id)
+        expect(shown?.verdict ?? 'unknown').toBe(state?.startsWith('read') ? 'right' : state)
+      }
+    }
+  },
+)
+
+it.each([
+  [{}, /^change: expected at least one setting/],
+  [{ prevot: true }, /^prevot: .*preVote/],
+  [{ servers: 2.5 }, /^servers: expected a whole number/],
+  [{ preVote: false }, /^change: the run already has/],
+  [{ seed: -1 }, /^seed: /],
+])('the library refuses %j', async (change, error) => {
+  await expect(new Simulation(labOf('raft')).whatIf(change)).rejects.toThrow(error)
+})
