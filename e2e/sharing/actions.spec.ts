@@ -79,9 +79,10 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   await openSaved(lab, 2)
   await expect(lab.caption.getByRole('heading')).toHaveText(WORDS)
   expect(JSON.stringify((await lab.state()).commands)).not.toContain('slip')
-  await expect(page.getByRole('main')).toContainText('mango: 1kg')
-  for (const _ of [3, 4]) await page.evaluate(() => window.netsplit.nextBeat())
-  await expect(page.getByRole('main')).toContainText("corn: it's")
+  for (const followed of ['mango: 1kg', "corn: it's"]) {
+    await page.evaluate(() => window.netsplit.nextBeat())
+    await expect(page.getByRole('main')).toContainText(followed)
+  }
 })
 
 test('a moved step stays when another step’s action is removed', async ({ lab, page }) => {

@@ -76,7 +76,8 @@ export function* findOutcomes(
     const { at, headline } = narrator
       ? { at: timeline.moment.at, headline: headlineNow(timeline, narrator) }
       : yield* lastEvent(timeline, end)
-    const isUneventful = headline === before && action.commands.every(isSetting)
+    const isUneventful =
+      narrator && headline === before && action.commands.every(isSetting) && !hasBadNews(timeline, narrator)
     // A step stands before the commands of its instant.
     outcomes.push({ at: Math.max(at, acted + 1), headline: isUneventful ? deed : headline, action: told })
   }
@@ -151,6 +152,9 @@ function* calmest(timeline: Timeline, narrator: Narrator, end: Micros, pause: Mi
   }
   return best.at
 }
+
+const hasBadNews = (timeline: Timeline, narrator: Narrator): boolean =>
+  ['bad', 'allowed'].includes(situationNow(timeline, narrator).headline.tone)
 
 export const headlineNow = (timeline: Timeline, narrator: Narrator): string =>
   situationNow(timeline, narrator).headline.text

@@ -6,6 +6,7 @@ import type { ScriptCommand } from '../../contract/script/script.ts'
 import { passes } from '../../engine/test-export/facts.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
+import type { ServerState } from '../../labs/ring/protocol/state.ts'
 
 // After a lying or wiped disk, equal version numbers can hide different contents.
 
@@ -53,9 +54,12 @@ test('replicas with different values under one dot do not agree', async () => {
 test('servers with different tokens under one version do not know the same ring', async () => {
   const { timeline, play, holds } = await open('ring', 2, RING)
   timeline.act({ type: 'disk', process: 'n1', lying: true })
-  play({ moveToken: 'n1', to: '25%' })
+  // n1 hears no answer, so each move stays at its first version.
+  play({ cut: 'n2 > n1' }, { moveToken: 'n1', to: '25%' })
   expect(holds('all servers know the same ring')).toBe(true)
   play({ crash: 'n1' }, { restart: 'n1' }, { moveToken: 'n1', to: '26%' })
+  const versionAt = (id: string) => (timeline.world.state(id) as ServerState).disk.view['n1']?.version
+  expect(versionAt('n1')).toBe(versionAt('n2'))
   expect(holds('all servers know the same ring')).toBe(false)
 })
 

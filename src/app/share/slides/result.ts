@@ -45,7 +45,7 @@ export function resultOf(lab: AnyLab, run: Ended): { title: string; lines: strin
     requestsText(lab, run),
     down.length > 0 && `Not running at the end: ${listOf(whoAll(down), { max: 9 })}.`,
     world.cuts.length > 0 && 'The network is still cut.',
-    damage.broken.length === 0 && `No rule was broken. Last step: ${run.headline}`,
+    damage.broken.length === 0 && `Last step: ${run.headline}`,
     settingsText(lab, world.config),
   ]
   return {

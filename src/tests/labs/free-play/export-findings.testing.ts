@@ -1,14 +1,19 @@
 import { must } from '../../../base/assert.ts'
 import type { Micros } from '../../../base/units.ts'
+import { actionsOf, forAudience, isSetting } from '../../../contract/pace/played.ts'
 import { lookForOutcomes } from '../../../engine/pace/outcomes.ts'
 import { replayOf } from './hand-played.testing.ts'
 import type { Player } from './player.testing.ts'
 
-/** Each exported step must have the page's headline, and tell a failure if the page did before the next action. */
+/**
+ * Each exported step must have the page's headline, and tell a failure if the page did before the next action. Settings
+ * that leave a harmless headline as it was are told in its place.
+ */
 export async function exportFindings(player: Player): Promise<string[]> {
   const replay = replayOf(player)
   const search = await lookForOutcomes(player.timeline, replay)
   const steps = must(search(Infinity), 'outcomes').outcomes.slice(1)
+  const actions = actionsOf(player.timeline.lab, player.timeline.run().commands, replay)
   const shownAt = (at: Micros) => {
     player.timeline.seek(at)
     return player.look().headline
@@ -19,7 +24,13 @@ export async function exportFindings(player: Player): Promise<string[]> {
     const shown = shownAt(at - 1 === action?.at ? at - 1 : at)
     const last = shownAt(next === undefined ? replay.seen : next - 1)
     const isMilder = shown.failedAt === undefined || (last.tone === 'bad' && shown.tone !== 'bad')
-    const said = last.failedAt !== undefined && isMilder ? last.text : shown.text
+    const isHarmless = shown.tone === 'plain' || shown.tone === 'good'
+    const isUneventful =
+      isHarmless &&
+      actions[i]?.commands.every(isSetting) &&
+      shownAt(Math.max(0, (action?.at ?? 0) - 1)).text === shown.text
+    const usual = isUneventful ? forAudience(`You ${action?.text}.`) : shown.text
+    const said = last.failedAt !== undefined && isMilder ? last.text : usual
     return headline === said ? [] : `You ${action?.text}: the export says “${headline}”, and the page “${said}”`
   })
 }
