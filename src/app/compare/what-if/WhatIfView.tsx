@@ -39,8 +39,8 @@ export function WhatIfView({ share }: { share: ReactNode }) {
   return (
     <main ref={root} className="what-if" tabIndex={-1} lang="en" aria-label="What if…" data-busy={isBusy || undefined}>
       <div className="what-if-picture">
-        <Stages isCovered={isCovered} />
         <Conclusion isCovered={isCovered} />
+        <Stages isCovered={isCovered} />
       </div>
       <TwinDock share={share} />
     </main>

@@ -50,6 +50,9 @@ export function luckText(main: Contrast, luck: Luck): string {
     const text = (value = 0) => (value > Number.MAX_SAFE_INTEGER ? 'no result' : amountWords({ ...amount, value }))
     return `It is ${main.gain > 0 ? 'better' : 'worse'} in ${agreeing(main, luck)} ${of}. The median is ${text(twin)}, against ${text(own)} as played.`
   }
-  const [own, twin] = [0, 1].map((i) => runs.filter(({ sides }) => sides[i]?.state === state).length || 'none')
-  return `${capitalized(generally)} in ${own} ${of} as played, and in ${twin} with the change.`
+  const [own = 0, twin = 0] = [0, 1].map((i) => runs.filter(({ sides }) => sides[i]?.state === state).length)
+  if (Math.abs(own - twin) === runs.length && agreeing(main, luck) > 0) return `The same in ${runs.length} ${of}.`
+  const [more, fewer] = own >= twin ? ['as played', 'with the change'] : ['with the change', 'as played']
+  if (own + twin === 0) return `That difference is in none ${of}.`
+  return `${capitalized(generally)} in ${Math.max(own, twin)} ${of} ${more}, and in ${Math.min(own, twin) || 'none'} ${fewer}.`
 }
