@@ -5,6 +5,7 @@ import { clusterFindings } from '../../checks/findings.ts'
 import type { Raft } from '../../types.ts'
 import { invoke } from '../../view-model/requests.ts'
 import { sideWords } from '../../view/sandbox/banner-words.ts'
+import { bubbleOf } from '../../view/sandbox/bubble.ts'
 import { dataWords } from '../../view/sandbox/rows.ts'
 import { noteOf } from '../../view/stage/notes.ts'
 
@@ -91,4 +92,18 @@ it('tells joins together, and also while something else has the headline', async
   expect(step({}, 1500)).toMatch(/^n6 and n7 have joined\. n1 leads 7 voters/)
   step(each('crash', 'n1 n2 n3 n4'))
   expect(step('servers=8', 30)).toMatch(/^Only 3 of 7 voters are up.* n8 is still joining\.$/)
+})
+
+it('keeps the answer to a write that a retry has logged twice', async () => {
+  const { step, look, cut, player } = await open()
+  player.wait(-ms(200))
+  step('write', 300)
+  step(cut('n2'), 1500)
+  step('heal', 50)
+  step('write', 900)
+  const { view, context } = look()
+  expect(view.servers[1]?.recent.filter(({ kind }) => kind === 'write')).toHaveLength(3)
+  expect(view.clients.map((one) => bubbleOf(one, context.answers.at(-1), view, context.world))[0]?.verdict).toBe(
+    'right',
+  )
 })

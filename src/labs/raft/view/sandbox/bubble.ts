@@ -21,9 +21,10 @@ export function bubbleOf(
   const entries = view.servers.flatMap(({ recent }) =>
     recent.filter(({ committed, kind }) => committed && kind === 'write'),
   )
+  const isOwn = (one: { client: string; serial: number }) => `${one.client}#${one.serial}` === answer.operation
   if (answer.verdict === 'right') {
     const isOutdated = entries.some(
-      ({ index, text }) => index > (last?.index ?? Infinity) && keyIn(text) === keyIn(ended.text),
+      (one) => one.index > (last?.index ?? Infinity) && !isOwn(one) && keyIn(one.text) === keyIn(ended.text),
     )
     const isPassedOn =
       last !== null &&
@@ -38,7 +39,6 @@ export function bubbleOf(
   }
   if (answer.verdict !== 'unknown') return words
   if (ended.isRead) return { ...words, brief: 'no answer' }
-  const isOwn = (one: { client: string; serial: number }) => `${one.client}#${one.serial}` === answer.operation
   const counts = entries.some(isOwn) || view.servers.some(({ sessions }) => sessions.some(isOwn))
   // A long log may hold it further back.
   const isGone = view.servers.every(({ recent, lastIndex }) => recent.length === lastIndex && !recent.some(isOwn))
