@@ -16,7 +16,7 @@ const ofStore = (id: string) => [
   { restart: id },
   { crash: 'n3' },
 ]
-const tell = (rumour: string) => ({ tell: rumour, via: 'g1' })
+const tell = (rumour: string) => ({ tell: rumour, to: 'g1' })
 
 const RUNS = {
   raft: { query: '?lab=raft&sandbox', waitMs: 400, actions: ofStore('n1') },

@@ -116,6 +116,6 @@ test('each scenario has two other listed ones as its related questions', () => {
     ).toHaveLength(2)
 })
 
-test.each(['compare two runs', 'two settings side by side'])('“%s” finds What if…', (question) => {
+test.each(['what if', 'compare two runs', 'two settings side by side'])('“%s” finds What if…', (question) => {
   expect(firstThree(question).map(({ title }) => title)).toContainEqual(expect.stringContaining('What if…'))
 })

@@ -74,6 +74,9 @@ const terms = (await allTerms()).map(
 )
 
 /** A section is also found by the buttons that it names, which are in italics. */
+/** Other names of a section, by the start of its heading. */
+const SECTION_NAMES: Record<string, string[]> = { 'What if…': ['compare two runs', 'replay with another setting'] }
+
 const manual = CONTENTS.flatMap(({ pages }) => pages).flatMap(({ id, title, text }) =>
   text
     .replaceAll(/^```[^]*?^```/gm, '')
@@ -83,7 +86,13 @@ const manual = CONTENTS.flatMap(({ pages }) => pages).flatMap(({ id, title, text
       const common = { kind: 'manual', lab: '', body: [id, section.match(/\*[A-Z][\w ]+\*/g)].join(' ') } as const
       return i === 0
         ? { ...common, id, title, line: openingOf(/^\p{L}.*/mu.exec(section)?.[0] ?? '') }
-        : { ...common, id: `${id}#${anchorOf(heading)}`, title: plain(heading), line: `In “${title}”.` }
+        : {
+            ...common,
+            id: `${id}#${anchorOf(heading)}`,
+            title: plain(heading),
+            names: SECTION_NAMES[heading.split(':')[0] ?? ''] ?? [],
+            line: `In “${title}”.`,
+          }
     }),
 )
 

@@ -107,7 +107,7 @@ function useTrials(own: RunSoFar, variation: Variation | undefined) {
       stop()
     }
   }, [own, variation, isBusy])
-  return { trials, status, isBusy, cancel: () => setStatus({ stopped: 'You stopped the other replays.' }) }
+  return { trials, status, isBusy, cancel: () => setStatus({ stopped: 'You stopped the replays.' }) }
 }
 
 /** With a `variation`, it opens that one as soon as it has been played. */
@@ -130,7 +130,8 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
           <button key={names[1]} type="button" className="what-if-trial" onClick={() => open(trial)}>
             <strong>{names[1]}</strong>{' '}
             {!isPresenting && (
-              <span data-fared={tone} data-sign={MARKS[tone]}>
+              <span data-fared={tone}>
+                <span aria-hidden="true">{MARKS[tone]} </span>
                 {capitalized(clauseOf(verdict))}.
               </span>
             )}{' '}

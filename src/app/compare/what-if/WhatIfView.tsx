@@ -89,7 +89,8 @@ function Result({ side }: { side: 0 | 1 }) {
   const [tone, subject] = [toneOf(verdict, side), results.find((one) => one.subject)?.subject]
   return (
     <div className="what-if-result">
-      <span data-fared={tone} data-sign={MARKS[tone]}>
+      <span data-fared={tone}>
+        <span aria-hidden="true">{MARKS[tone]} </span>
         {results.map(({ says }) => `${capitalized(says)}.`).join(' ')}
       </span>{' '}
       <div data-picture="none">

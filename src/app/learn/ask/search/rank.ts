@@ -148,6 +148,8 @@ interface Scope {
 /** The items that fit a question, the best first. A question off the subject has none. */
 export function find(index: SearchIndex, question: string, scope: Scope = {}): Item[] {
   const text = question.slice(0, MAX_QUESTION)
+  // This name consists of stop words.
+  if (wordsOf(text).join('') === 'whatif') return index.items.filter(({ title }) => title.startsWith('What if…'))
   const terms = termsOf(corrected(index, text))
   const hits = ranked(index, terms, scope)
   const found = isOnSubject(index, text, terms, hits) ? varied(withLessonsRaised(hits)) : []
