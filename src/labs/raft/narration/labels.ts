@@ -55,13 +55,16 @@ const LABELS: Record<Message['type'], string> = {
   JoinReply: 'join reply',
 }
 
+/** The notation of a change of the members: `+n4`, `joint: −n1 +n4`. */
+const CHANGE = /^(\w+: )?[−+]/
+
 /** A command's text as the stage and the caption show it: `x = 5`. Only a change of the members names servers. */
 export const plainText = (text: string): string =>
-  /[←=→]|^(read|delete) /.test(text) ? text.replace(' ← … ', ' += ').replace(' ← ', ' = ') : nameIds(text)
+  CHANGE.test(text) ? nameIds(text) : text.replace(' ← … ', ' += ').replace(' ← ', ' = ')
 
 /** The same, with a change of the members in words: `remove n3`. */
 export const entryText = (text: string): string =>
-  plainText(/^(\w+: )?[−+]/.test(text) ? text.replaceAll('−', 'remove ').replaceAll('+', 'add ') : text)
+  CHANGE.test(text) ? nameIds(text.replaceAll('−', 'remove ').replaceAll('+', 'add ')) : plainText(text)
 
 /** Why a voter has refused this candidate, if that is its latest decision. */
 export function refusalWords(decided: DecidedView | null, candidate: ProcessId): string | null {
