@@ -1,12 +1,12 @@
-import type { ProcessId, Situation, World } from '../../../kit/index.ts'
-import type { Gossip } from '../types.ts'
-import { followedIn, type Subject, subjectOf } from '../view-model/subject.ts'
-import type { GossipView } from '../view-model/view-types.ts'
-import type { PartProps } from './picture-props.ts'
-import { layoutOf } from './stage/layout.ts'
-import { marksOf } from './stage/marks.ts'
-import { remarksOf, sideSigns } from './stage/sign-words.ts'
-import { tallyOf } from './stage/sky-words.ts'
+import type { ProcessId, Situation, World } from '../../../../kit/index.ts'
+import type { Gossip } from '../../../../labs/gossip/types.ts'
+import { followedIn, type Subject, subjectOf } from '../../../../labs/gossip/view-model/subject.ts'
+import type { GossipView } from '../../../../labs/gossip/view-model/view-types.ts'
+import type { PartProps } from '../../../../labs/gossip/view/picture-props.ts'
+import { layoutOf } from '../../../../labs/gossip/view/stage/layout.ts'
+import { marksOf } from '../../../../labs/gossip/view/stage/marks.ts'
+import { remarksOf, sideSigns } from '../../../../labs/gossip/view/stage/sign-words.ts'
+import { tallyOf } from '../../../../labs/gossip/view/stage/sky-words.ts'
 
 /** The headlines that need one subject on the stage. */
 const HEADLINES: Partial<Record<Subject, RegExp>> = {
