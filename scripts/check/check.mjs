@@ -1,6 +1,6 @@
 // `npm test`: types, lint, the page's build, the script budget, quick unit tests, and the journeys through the page.
 // `npm test -- --lab kafka`: only what concerns one lab.
-// `npm run test:full`: every other deterministic test. `--all` runs both, on one build.
+// `npm run test:full`: the slower tests. `--all` runs both, on one build.
 // `npm test -- --part page,lessons [--shard 1/3] [--built]`: some parts, or a share of their tests. `--built` builds nothing.
 // A browser is installed if there is none. The last lines name the slowest files, give each part's time and count the tests.
 import { once } from 'node:events'
@@ -23,7 +23,7 @@ const LESSONS = 'every-lesson\\.spec'
 /** For two cores: a page test often waits for a frame or for playback. */
 const SPARE_WORKER = '--workers=3'
 
-/** In the order in which they run. Together they hold every deterministic test once. */
+/** In the order in which they run. With `EXHAUSTIVE=1` they hold every deterministic test once. */
 const PARTS = {
   source: () => Promise.all([checkTypes(), buildPage().then(checkStyle), step('lock file', node, [CHECK_LOCK])]),
   unit: () => unitTests('unit', [...(parts.includes('long') ? ['--mode=unsampled'] : []), ...shardArgs]),
