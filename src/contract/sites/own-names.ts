@@ -68,7 +68,8 @@ export const isInName = (names: readonly string[], text: string, index: number, 
 
 /** Splits a list at commas and spaces, but not inside a name of several words. The longest name wins. */
 export function splitNames(run: Sited, list: string): string[] {
-  const longest = Math.max(1, ...ownNames(run).map((name) => name.split(' ').length))
+  const known = [...ownNames(run), ...namedIds(run).map(([, name]) => name)]
+  const longest = Math.max(1, ...known.map((name) => name.split(' ').length))
   return list.split(',').flatMap((part) => {
     const [words, names] = [part.match(/\S+/g) ?? [], [] as string[]]
     for (let from = 0, to = 0; from < words.length; from = to) {
