@@ -168,7 +168,7 @@ function buildPage() {
 /** Patterns for the other labs' own page tests, which `check:long` runs. Each lab keeps its journey in `every-lab.spec.ts`. */
 function ofOtherLabs() {
   if (process.env.EXHAUSTIVE === '1') return []
-  return labs.filter((name) => !MAIN_LABS.includes(name)).flatMap((name) => [`labs.${name}\\.spec`, `@${name}\\b`])
+  return labs.flatMap((name) => (MAIN_LABS.includes(name) ? [] : [`labs.${name}\\.spec`, `@${name}\\b`]))
 }
 
 /** Playwright loads every file that it is not told to leave out, which takes longer than the journeys. */
