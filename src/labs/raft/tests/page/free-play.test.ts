@@ -126,7 +126,7 @@ it('a long entry keeps its key, except in a narrow cell', () => {
   const last = (text: string, width: number) => cellWords(text, false, width).at(-1)
   expect([128, 40].map((width) => last('pet = hippopotamus', width))).toEqual(['pet = hippopotamus', 'hippopotamus'])
   expect(last('temperature = 21', 128)).toBe('temp… = 21')
-  expect(last('add n6 (learner)', 128)).toBe('learner')
+  expect(cellWords('add n6 (learner)', false, 128).slice(1)).toEqual(['learner n6', 'learner', '(n6)'])
 })
 
 it('the size control shrinks the cluster to one server and grows it to nine, without an election or a loss', () => {
