@@ -120,7 +120,9 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
     openTrial(trial)
     onClose()
   }
-  useEffect(() => void (variation && trials[0] && open(trials[0])))
+  useEffect(() => {
+    if (variation && trials[0]) open(trials[0])
+  })
   return (
     <div className="what-if-trials" aria-busy={isBusy}>
       {listed.map((trial) => {
