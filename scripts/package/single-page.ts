@@ -15,9 +15,11 @@ import { scenarioIndex } from '../vite/scenario-index.ts'
 import { pageNotices } from './package-notices.ts'
 import { askIndex } from '../vite/ask-index.ts'
 
-/** For the line that shows until the styles are unpacked. */
-const LOADING_STYLE =
-  '.loading{position:absolute;inset:0;display:grid;place-content:center}:where(body){font-family:system-ui}'
+/** The rules of `app.css` for the line that shows until the styles are unpacked, or if they never are. */
+const LOADING_STYLE = `:where(body){font-family:system-ui}
+.loading{position:absolute;inset:0;display:grid;place-content:center;text-align:center}
+.late{animation:late 0s .5s backwards}@keyframes late{from{visibility:hidden}}
+@media (scripting:none){#root{display:none}}`
 
 const packed = (id: string, text: string): string =>
   `<script type="text/plain" id="${id}">${deflateSync(text, { level: 9 }).toString('base64')}</script>`
