@@ -13,7 +13,7 @@ const STEPS_PER_WALK = 200
 test.use({ ownContext: true })
 
 for (let seed = FIRST_SEED; seed < FIRST_SEED + STEPS / STEPS_PER_WALK; seed++) {
-  test(`${STEPS_PER_WALK} random steps from seed ${seed} do not break the page`, async ({ lab, page }) => {
+  test(`${STEPS_PER_WALK} random steps from seed ${seed} do not break the page @long`, async ({ lab, page }) => {
     const random = new Random(stream(seed, 'walk'))
     page.on('popup', (popup) => void popup.close())
     page.on('filechooser', () => {})

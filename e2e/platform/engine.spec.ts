@@ -140,7 +140,7 @@ test('fetches nothing from anywhere but its own address', async ({ lab, page }) 
   expect(foreign).toEqual([])
 })
 
-test('comes back each time when its worker is ended at forty random moments', async ({ lab, page }) => {
+test('comes back each time when its worker is ended at forty random moments @long', async ({ lab, page }) => {
   await holdWorkers(page)
   // The run matters here, and a small picture is quicker to draw.
   await page.setViewportSize({ width: 480, height: 320 })

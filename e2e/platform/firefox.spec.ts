@@ -36,7 +36,7 @@ async function linkOf(id: string): Promise<{ link: string; fingerprint: string }
   return { link: await writeLink(lab, shared), fingerprint }
 }
 
-test('a link of each lab comes in this browser to the fingerprint that it has in Node @firefox', async ({
+test('a link of each lab comes in this browser to the fingerprint that it has in Node @firefox @long', async ({
   lab,
   page,
 }) => {

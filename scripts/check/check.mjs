@@ -33,7 +33,7 @@ const PARTS = {
   page: () =>
     pageTests('page', [
       SPARE_WORKER,
-      `--grep-invert=${['@journey', '@timed', LEGIBLE, LESSONS, ...ofOtherLabs()].join('|')}`,
+      `--grep-invert=${['@journey', '@timed', LEGIBLE, LESSONS, ...leftToLongCheck()].join('|')}`,
     ]),
   legible: () => pageTests('legibility', [SPARE_WORKER, `--grep=${LEGIBLE}`]),
   lessons: () => pageTests('lesson', [`--grep=${LESSONS}`]),
@@ -165,10 +165,11 @@ function buildPage() {
   ))
 }
 
-/** Patterns for the other labs' own page tests, which `check:long` runs. Each lab keeps its journey in `every-lab.spec.ts`. */
-function ofOtherLabs() {
+/** Patterns for stress tests, and for the other labs' own page tests. Each lab keeps its journey in `every-lab.spec.ts`. */
+function leftToLongCheck() {
   if (process.env.EXHAUSTIVE === '1') return []
-  return labs.flatMap((name) => (MAIN_LABS.includes(name) ? [] : [`labs.${name}\\.spec`, `@${name}\\b`]))
+  const ofOthers = labs.flatMap((name) => (MAIN_LABS.includes(name) ? [] : [`labs.${name}\\.spec`, `@${name}\\b`]))
+  return ['@long', ...ofOthers]
 }
 
 /** Playwright loads every file that it is not told to leave out, which takes longer than the journeys. */
