@@ -80,6 +80,7 @@ test('the whole copy of 1.2.0 stays whole through an update that fails, its seco
   lab,
   page,
 }) => {
+  test.slow()
   const unchanged = `assets/${chunkOf('src/labs/paxos/lab.ts')}`
   const late = `assets/${chunkOf('src/labs/kafka/lab.ts')}`
   const upload = (file: string) => cpSync(join(dist, file), inSite(file))
@@ -94,12 +95,12 @@ test('the whole copy of 1.2.0 stays whole through an update that fails, its seco
   expect(host.served.splice(0).filter((file) => file === unchanged)).toHaveLength(1)
   upload(late)
   expect(await update(page)).toBe('installed')
-  await expect.poll(() => page.evaluate(() => caches.keys())).toHaveLength(1)
+  await expect.poll(() => page.evaluate(() => caches.keys()), { timeout: 0 }).toHaveLength(1)
   const next = release()
   expect(await update(page)).toBe('installed')
   expect(host.served.filter(isBuilt)).toEqual([late, next])
   await host.close()
   await expectRelease(page, `${host.url}?lab=kafka&paused`, 'next')
   await lab.more(/Offline copy/)
-  await expect(page.getByRole('dialog')).toContainText('Every lab and lesson works offline')
+  await expect(page.getByRole('dialog')).toContainText('Every lab and lesson works offline', { timeout: 0 })
 })

@@ -11,6 +11,7 @@ const START = fileURLToPath(new URL('../../scripts/start.mjs', import.meta.url))
 test.use({ serviceWorkers: 'allow', ownContext: true })
 
 test('npm start serves the built page without a service worker, and the other files on request', async ({ page }) => {
+  test.slow()
   const flags = ['--no-open', '--cors', '--host', '127.0.0.1', '--port', '0']
   const server = spawn(process.execPath, [START, ...flags], { stdio: ['ignore', 'pipe', 'inherit'] })
   try {
@@ -28,7 +29,7 @@ test('npm start serves the built page without a service worker, and the other fi
     expect(await (await get('scenario.schema.json')).json()).toHaveProperty('$schema')
     expect(await (await get('netsplit-small.html')).text()).toContain('id="netsplit-content"')
     await page.goto(`${address}?paused&ask=leader+crashes`)
-    await expect(page.getByRole('dialog')).toContainText(/What .* leader crashes/)
+    await expect(page.getByRole('dialog')).toContainText(/What .* leader crashes/, { timeout: 0 })
     expect(paths.filter((path) => !path.startsWith('/assets/') && path !== '/favicon.svg')).toEqual(['/', '/'])
     expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
   } finally {

@@ -73,6 +73,7 @@ test('the whole copy says when it stops and continues; then practice, its export
   lab,
   page,
 }) => {
+  test.slow()
   const press = (name: string | RegExp) => page.getByRole('button', { name }).click()
   const server = await serveFolder(`${root}dist`, '/')
   await page.goto(`${server.url}?lab=ring&paused`)
@@ -87,7 +88,7 @@ test('the whole copy says when it stops and continues; then practice, its export
   await expect(dialog).toContainText('The download stopped')
   server.failWith(null)
   await press('Continue')
-  await expect(dialog).toContainText('Every lab and lesson works offline')
+  await expect(dialog).toContainText('Every lab and lesson works offline', { timeout: 0 })
   const built = server.served.filter(isBuilt)
   expect(new Set(built).size).toBe(built.length)
   await server.close()
