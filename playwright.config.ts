@@ -47,7 +47,7 @@ const chromium = {
 const ON_ONE_PAGE = [
   'access/{access,zoom}',
   'labs/{every-lab,gossip,logs,membership,raft,ring}',
-  'page/{branches,first-minute,flights,help,names,paused-script,settings,size,space-time,switch-lab,time,why}',
+  'page/{branches,first-minute,flights,help,names,paused-script,settings,size,switch-lab,time,why}',
   'sandbox/{fault-tags,pace,phone,raft-pictures,verbs}',
   'teaching/{calculators,consistent-cuts,lessons,wrong-moves}',
 ].map((files) => `${files}.spec.ts`)
