@@ -48,7 +48,7 @@ const ON_ONE_PAGE = [
   'access/{access,zoom}',
   'labs/{every-lab,gossip,logs,membership,raft,ring}',
   'page/{branches,first-minute,flights,help,names,paused-script,settings,size,switch-lab,time,why}',
-  'sandbox/{fault-tags,pace,phone,raft-pictures,verbs}',
+  'sandbox/{fault-tags,pace,phone,raft-pictures}',
   'teaching/{calculators,consistent-cuts,lessons,wrong-moves}',
 ].map((files) => `${files}.spec.ts`)
 
