@@ -76,7 +76,11 @@ function writeDeck(slides: readonly string[]): string {
   return pathToFileURL(inFolder('deck.html')).href
 }
 
-test('three runs played by hand make a deck that needs no server @firefox', async ({ lab, page, browserName }) => {
+test('three runs played by hand make a deck that needs no server @firefox @long', async ({
+  lab,
+  page,
+  browserName,
+}) => {
   const server = await serveFolder(`${root}dist`, '/')
   const talks = []
   try {

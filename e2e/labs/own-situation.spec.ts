@@ -13,7 +13,7 @@ async function drag(page: Page, from: Locator, dx: number, dy: number) {
 const faultsOf = async (page: Page) =>
   (await axeOf(page).include('dialog').analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)
 
-test('a typed and drawn diagram gets its stamps and cuts, and travels in a link', async ({ lab, page }) => {
+test('a typed and drawn diagram gets its stamps and cuts, and travels in a link @clocks', async ({ lab, page }) => {
   await lab.open('?lab=clocks')
   await lab.more('Start from your own state')
   const dialog = page.getByRole('dialog')

@@ -36,7 +36,7 @@ for (const name of labsOnPage) {
     if (browserName === 'chromium') await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.setViewportSize({ width: 1280, height: 720 })
     await lab.open(`?lab=${name}`)
-    for (const { id, path } of oneIn(isTestedInFull(name) ? 2 : 12, builtIn(name, 'scenarios'))) {
+    for (const { id, path } of oneIn(isTestedInFull(name) ? 4 : 12, builtIn(name, 'scenarios'))) {
       // JSON is YAML, too.
       const file = parse(readFileSync(path, 'utf8')) as { until: string }
       const result = await runScenario(file, { strict: true })

@@ -2,7 +2,7 @@ import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { linkOf } from '../support/sandbox.ts'
 
-test('tries every order, can be cancelled, and tells a counterexample step by step', async ({ lab, page }) => {
+test('tries every order, can be cancelled, and tells a counterexample step by step @paxos', async ({ lab, page }) => {
   await page.goto('./?lab=paxos&topic=value&experiment')
   await page.getByRole('button', { name: 'Propose purple', exact: true }).first().waitFor()
   await lab.suggested('Try every order')
@@ -44,7 +44,7 @@ test('tries every order of a program inside a sandbox', async ({ lab, page }) =>
   await expect(lab.caption).toContainText('The search starts here.')
 })
 
-test('a beat is reached, and states its result, only when its search is drawn', async ({ lab, page }) => {
+test('a beat is reached, and states its result, only when its search is drawn @paxos', async ({ lab, page }) => {
   await lab.open('?scenario=paxos/every-order&step=3')
   const finished = page.getByRole('group', { name: '1000 random runs, of which 0 broke a rule' })
   const signs = [
@@ -54,7 +54,7 @@ test('a beat is reached, and states its result, only when its search is drawn', 
   expect(await Promise.all(signs.map((sign) => sign.then(() => finished.count())))).toEqual([1, 1])
 })
 
-test('random runs whose worker dies show the error, and no count', async ({ page }) => {
+test('random runs whose worker dies show the error, and no count @paxos', async ({ page }) => {
   await page.addInitScript(`{
     const post = Worker.prototype.postMessage
     Worker.prototype.postMessage = function (message) {

@@ -48,7 +48,7 @@ for (const screen of SCREENS) {
   })
 }
 
-test('beside a lesson the rows keep inside at every width, at both sizes', async ({ lab, page }) => {
+test('beside a lesson the rows keep inside at every width, at both sizes @long', async ({ lab, page }) => {
   await lab.open('?scenario=raft/elections&step=3&tools=all')
   for (const size of ['desk', 'projector']) {
     await expect(page.locator('html')).toHaveAttribute('data-size', size)

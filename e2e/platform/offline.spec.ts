@@ -69,7 +69,7 @@ test('offline, a visited lab opens under a path that redirects, and a missing pa
   await expectPolicy(lab, page)
 })
 
-test('the whole copy says when it stops and continues; then practice, its export and Be the server work offline', async ({
+test('the whole copy says when it stops and continues; then practice, its export and Be the server work offline @long', async ({
   lab,
   page,
 }) => {

@@ -14,7 +14,10 @@ const dockBoxes = (page: Page) =>
   )
 
 for (const viewport of [LAPTOP, PHONE]) {
-  test(`the unfolded dock keeps every box while a story is left, at ${viewport.width} px`, async ({ lab, page }) => {
+  test(`the unfolded dock keeps every box while a story is left, at ${viewport.width} px @kafka`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize(viewport)
     await lab.open('?scenario=kafka/intro')
     await lab.seek(880)

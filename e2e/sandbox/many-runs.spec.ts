@@ -5,6 +5,7 @@ import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { lessonOf } from '../teaching/lesson-card.ts'
+import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 const chartOf = (page: Page) => page.getByRole('main', { name: 'Many runs' })
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
@@ -46,7 +47,7 @@ const SHOWS: Record<string, (lab: LabPage, value: number) => Promise<void>> = {
   'ring/balance': (lab, value) => expect(lab.page.getByRole('main', { name: 'Stage' })).toContainText(`${value} %`),
 }
 
-for (const [name, shows] of Object.entries(SHOWS)) {
+for (const [name, shows] of oneIn(2, Object.entries(SHOWS))) {
   test(`a dot of ${name} opens as a run that shows its value`, async ({ lab }) => {
     await lab.open(`?survey=${name}&survey.runs=20`)
     for (const which of ['least', 'greatest']) {
@@ -237,7 +238,7 @@ test('Q over a chart gives the chart’s link', async ({ lab, page }) => {
   expect(await results(lab)).toBe(table)
 })
 
-test('a run that is too long for a link outlasts a reload of its HTML file, and has no QR code', async ({
+test('a run that is too long for a link outlasts a reload of its HTML file, and has no QR code @long', async ({
   lab,
   page,
 }) => {

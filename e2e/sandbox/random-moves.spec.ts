@@ -9,7 +9,7 @@ import { clickAny, type Move } from '../support/walk-moves.ts'
 import { IS_EXHAUSTIVE } from '../../src/kit/testing/exhaustive.testing.ts'
 
 /** `MOVES=40 MOVES_SEED=2 npx playwright test random-moves -g raft` makes a shorter walk, or another. */
-const MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 200 : 25))
+const MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 200 : 12))
 const TOPIC_MOVES = Number(process.env['MOVES'] ?? (IS_EXHAUSTIVE ? 12 : 4))
 const SEED = Number(process.env['MOVES_SEED'] ?? 1)
 

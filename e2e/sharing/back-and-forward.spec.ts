@@ -52,7 +52,7 @@ test('Back, Forward and a reload return to each mode of a run', async ({ lab, pa
   ])
 })
 
-test('Back, Forward and a reload return to each page', async ({ lab, page }) => {
+test('Back, Forward and a reload return to each page @long', async ({ lab, page }) => {
   test.slow()
   const isRun = () => noDialog(page).then(() => expect(lab.server('a1')).toBeVisible())
   const close = (name: string): Stop => [`the run after ${name}`, () => page.keyboard.press('Escape'), isRun]

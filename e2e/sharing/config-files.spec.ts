@@ -4,7 +4,10 @@ import { expect, test } from '../support/lab-page.ts'
 
 const SAMPLES = join(import.meta.dirname, '../../src/labs/kafka/config-file/samples')
 
-test('files of Spring, Compose, Kubernetes, Strimzi and kafka-topics.sh open the Kafka lab', async ({ lab, page }) => {
+test('files of Spring, Compose, Kubernetes, Strimzi and kafka-topics.sh open the Kafka lab @kafka', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=ping')
   const drop = async (name: string): Promise<void> => {
     const dataTransfer = await page.evaluateHandle(

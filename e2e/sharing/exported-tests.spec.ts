@@ -16,7 +16,7 @@ type Files = Record<string, { source: string; verdict: unknown }>
 const [SEEDS, MOVES] = IS_EXHAUSTIVE ? [12, 5] : [1, 3]
 
 for (let seed = 1; seed <= SEEDS; seed++)
-  test(`exported tests pass, and fail without an action or at a changed expectation, with seed ${seed}`, async () => {
+  test(`exported tests pass, and fail without an action or at a changed expectation, with seed ${seed} @long`, async () => {
     const files: Files = seed === 1 ? await rareForms() : {}
     for (const id of ['raft', 'gossip', 'ring', 'kafka', 'crdt']) Object.assign(files, await versionsOf(id, seed))
     const all = Object.entries(files)

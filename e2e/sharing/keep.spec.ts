@@ -106,7 +106,10 @@ test('a run that is too long for a link is there again after a reload, too', asy
   expect((await lab.state()).commands).toEqual(commands)
 })
 
-test('a reload keeps the run in other modes of a lab, and the coffee shop can be shared', async ({ lab, page }) => {
+test('a reload keeps the run in other modes of a lab, and the coffee shop can be shared @kafka', async ({
+  lab,
+  page,
+}) => {
   for (const address of [
     '?scenario=paxos/duel',
     '?scenario=kafka/all-or-nothing',

@@ -1,7 +1,9 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, test } from '../support/lab-page.ts'
 
-test('an acceptor that errs sees what follows, keeps its game, and ends with the missed rules', async ({ page }) => {
+test('an acceptor that errs sees what follows, keeps its game, and ends with the missed rules @paxos', async ({
+  page,
+}) => {
   await page.goto('/?be=acceptor.1')
   const game = page.getByRole('dialog', { name: 'Be the server' })
   const button = (name: string | RegExp) => game.getByRole('button', { name })

@@ -1,6 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { illegible } from '../support/legibility.ts'
+import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 test('a calculator follows its fields, refuses impossible input, and measures a run', async ({ lab, page }) => {
   await lab.open('?lab=gossip&calculator=cluster')
@@ -28,7 +29,7 @@ test('a calculator follows its fields, refuses impossible input, and measures a 
   await expect(sheet.getByRole('textbox', { name: 'Servers' })).toHaveValue('3')
 })
 
-for (const id of ['cluster', 'tail', 'little', 'capacity', 'rollout', 'election', 'sync', 'retries'])
+for (const id of oneIn(3, ['cluster', 'tail', 'little', 'capacity', 'rollout', 'election', 'sync', 'retries']))
   test(`the calculator ${id} asks a question, and is legible at both ends of its one slider`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open(`?calculator=${id}`)

@@ -281,7 +281,7 @@ test('the last lesson moves between labs, forwards and back', async ({ lab, page
   await lessonOf(page).at(6)
 })
 
-test('the last lesson counts the sales of its Kafka run, and shares that run', async ({ lab, page }) => {
+test('the last lesson counts the sales of its Kafka run, and shares that run @kafka', async ({ lab, page }) => {
   await lab.open('?scenario=raft/end-to-end&step=14')
   for (const name of [/: all, .*Sales: 7$/, /: by offset, .*Sales: 4$/, /: by key, .*Sales: 3$/])
     await expect(page.getByRole('img', { name })).toBeVisible()

@@ -62,7 +62,7 @@ test('a fresh run of two sides has its own setup and picture, and the clicker go
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
 })
 
-test('the story about acks has six beats for the clicker', async ({ lab, page }) => {
+test('the story about acks has six beats for the clicker @kafka', async ({ lab, page }) => {
   const { beat, nextBeat } = lessonOf(page)
   await lab.open('?scenario=acks/intro')
   const steps = []
@@ -111,7 +111,7 @@ test('a fresh run at the same instant is reached only when its own picture is th
   expect(await page.locator('.shell[data-sides] [data-server="n5"]').count()).toBe(2)
 })
 
-test('the comparison of acks ends with both outcomes in large words', async ({ lab, page }) => {
+test('the comparison of acks ends with both outcomes in large words @kafka', async ({ lab, page }) => {
   await lab.open('?scenario=acks/same-crash&step=3')
   await expect(page.getByRole('group', { name: 'acks=1 answers' })).toContainText('Acknowledged, then LOST')
   await expect(page.getByRole('group', { name: 'acks=all answers' })).toContainText('Acknowledged, safe')
@@ -127,7 +127,7 @@ test('a comparison shows how long clients waited, and which write was lost', asy
   await expect(page.getByRole('group', { name: 'Last write wins keeps' })).toContainText('x = 1 is gone')
 })
 
-test('the client whose write the bully erased says so', async ({ lab, page }) => {
+test('the client whose write the bully erased says so @election', async ({ lab, page }) => {
   await lab.open('?scenario=bully-and-raft/intro&step=99')
   await expect(page.getByRole('group', { name: 'Bully answers' }).first()).toContainText('My $2 is lost')
 })

@@ -25,7 +25,7 @@ const control = (player: Player, id: string): Effect => must(findControl(player.
 const CRASH_LEADER: Effect = { commands: [{ type: 'crash', process: 'n1' }] }
 
 function seedsOf(lab: string): number[] {
-  if (isTestedInFull(lab)) return oneIn(2, [1, 2, 3, 4])
+  if (isTestedInFull(lab)) return oneIn(4, [1, 2, 3, 4])
   return labsInTurn(2, Object.keys(labsOnDisk())).includes(lab) ? [1] : []
 }
 

@@ -4,7 +4,7 @@ import { SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import type { Effect } from '../../../contract/controls/control.ts'
 import { Random, stream } from '../../../kit/index.ts'
-import { IS_EXHAUSTIVE, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { exportFindings } from './export-findings.testing.ts'
 import { findingsOf, isEndPromised } from './findings.testing.ts'
@@ -32,7 +32,7 @@ const topics = await Promise.all(
 
 describe.each(topics.flat())('free play in $id', ({ lab, topic, check }) => {
   const seeds = Array.from({ length: SEEDS }, (_, i) => i + 1)
-  it.each(oneIn(3, seeds, lab.id))('has true headlines and a way out, seed %i', async (seed) => {
+  it.each(oneIn(isTestedInFull(lab.id) ? 2 : 6, seeds))('has true headlines and a way out, seed %i', async (seed) => {
     const player = await Player.open(lab, topic)
     const random = new Random(stream(seed, 'moves'))
     const patience = check.patience(topic.id)
