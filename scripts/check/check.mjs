@@ -17,6 +17,7 @@ process.env.GOGC ??= '300'
 
 const CHECK_LOCK = 'scripts/check/check-lock.mjs'
 const MAIN_LABS = ['raft', 'gossip', 'ring']
+const IS_EXHAUSTIVE = process.env.EXHAUSTIVE === '1'
 const LINT = ['-c', 'oxlint.config.mjs', '--deny-warnings']
 const LEGIBLE = 'legible(-everywhere)?\\.spec'
 const LESSONS = 'every-lesson\\.spec'
@@ -29,7 +30,7 @@ const PARTS = {
   unit: () => unitTests('unit', [...(parts.includes('long') ? ['--mode=unsampled'] : []), ...shardArgs]),
   journeys: () => pageTests('journey', ['--grep=@journey', ...journeyFiles()]),
   package: () => Promise.all([findUnusedCode().then(() => lintWithTypes()), buildAll().then(checkPackage)]),
-  long: () => unitTests('long', ['--mode=long', ...shardArgs]),
+  long: () => unitTests('long', ['--mode=long', ...withoutOtherLabs(), ...shardArgs]),
   page: () =>
     pageTests('page', [
       SPARE_WORKER,
@@ -52,6 +53,7 @@ const { lab, part, shard, full, all, built } = parseArgs({
   },
 }).values
 const labs = readdirSync(`${root}src/labs`).filter((name) => existsSync(`${root}src/labs/${name}/lab.ts`))
+const otherLabs = labs.filter((name) => !MAIN_LABS.includes(name))
 const names = Object.keys(PARTS)
 const parts = part?.split(',') ?? names.filter((name) => all || QUICK.includes(name) !== Boolean(full))
 const shardArgs = shard === undefined ? [] : [`--shard=${shard}`]
@@ -167,9 +169,14 @@ function buildPage() {
 
 /** Patterns for stress tests, and for the other labs' own page tests. Each lab keeps its journey in `every-lab.spec.ts`. */
 function leftToLongCheck() {
-  if (process.env.EXHAUSTIVE === '1') return []
-  const ofOthers = labs.flatMap((name) => (MAIN_LABS.includes(name) ? [] : [`labs.${name}\\.spec`, `@${name}\\b`]))
-  return ['@long', ...ofOthers]
+  return IS_EXHAUSTIVE ? [] : ['@long', ...otherLabs.flatMap((name) => [`labs.${name}\\.spec`, `@${name}\\b`])]
+}
+
+/** Options that leave the other labs' own slow tests to the long check, except those of released versions and programs. */
+function withoutOtherLabs() {
+  const any = `{${otherLabs.filter((name) => name !== 'workbench').join()}}`
+  const files = [`src/labs/${any}/**/!(earlier-versions)`, `src/tests/labs/free-play/claims/${any}`]
+  return IS_EXHAUSTIVE ? [] : files.map((file) => `--exclude=${file}.long.test.ts`)
 }
 
 /** Playwright loads every file that it is not told to leave out, which takes longer than the journeys. */
