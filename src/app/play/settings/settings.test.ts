@@ -104,7 +104,7 @@ describe('settings', () => {
   test('the lab opens with one of its presets, and the others differ from it', () => {
     const like = (lab.presets ?? []).filter((preset) => isPreset(preset as never, world)).map(({ name }) => name)
     expect(like).toEqual(['lecture'])
-    for (const preset of lab.presets ?? []) expect(presetCommands(preset as never)).toHaveLength(3)
+    expect(lab.presets?.map((preset) => presetCommands(preset as never).length)).toEqual([3, 3, 3, 3, 3, 1])
   })
 
   test('mistakes are switched one by one', () => {

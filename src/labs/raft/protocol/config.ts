@@ -29,6 +29,8 @@ export interface RaftConfig {
   configTakesEffect: 'append' | 'apply'
   /** A new voter stays a learner until it has all committed entries. */
   catchUpFirst: boolean
+  /** The leader refuses a change of members that endangers the majority, as etcd does. */
+  strictReconfigCheck: boolean
   /** The leader sends before its own sync is done, and counts itself only after it (thesis §10.2.1). */
   leaderSendsBeforeSync: boolean
   /** A server asks whether it could win before it raises its term (thesis §9.6). */
@@ -41,6 +43,8 @@ export interface RaftConfig {
   clockDriftBound: number
   /** How a non-leader handles a client request. */
   notLeader: 'redirect' | 'forward'
+  /** A server that knows no leader keeps a request until it knows one, instead of refusing it. */
+  waitForLeader: boolean
   /** A client asks again after this long without an answer. */
   clientRetry: Micros
   /** A client gives up after this long. The operation's outcome is then unknown. */
@@ -103,12 +107,14 @@ export const DEFAULT_CONFIG: RaftConfig = {
   initialVoters: 0,
   configTakesEffect: 'append',
   catchUpFirst: true,
+  strictReconfigCheck: false,
   leaderSendsBeforeSync: true,
   preVote: false,
   checkQuorum: false,
   readMode: 'log',
   clockDriftBound: 10,
   notLeader: 'redirect',
+  waitForLeader: false,
   clientRetry: ms(250),
   clientTimeout: ms(600),
   schemaChange: '',

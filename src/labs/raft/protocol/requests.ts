@@ -12,6 +12,11 @@ import type { Command } from './store.ts'
 /** Handles a client's request, direct or forwarded. The leader logs it and answers when it is applied. */
 export function onClientRequest(self: ServerState, from: ProcessId, request: ClientRequest, env: Env<Raft>): void {
   const { client, serial, command } = request
+  if (env.config.waitForLeader && self.leaderId === null && from === client && request.read !== 'dirty') {
+    const others = self.held.filter((one) => one.request.client !== client)
+    self.held = [...others, { request, until: env.elapsed() + env.config.clientTimeout }]
+    return
+  }
   if (command.type === 'get' && request.read !== 'log' && request.read !== null) {
     if (!onRead(self, request, command.key, env)) refuse(self, client, serial, env)
     return
@@ -28,6 +33,14 @@ export function onClientRequest(self: ServerState, from: ProcessId, request: Cli
   const isLogged = seen && !env.config.mistakes.noDeduplication
   if (isLogged) env.trace?.('request.logged', true, request)
   else propose(self, client, serial, command, env)
+}
+
+/** Handles the requests that waited for a leader, if one is known. */
+export function resumeHeld(self: ServerState, env: Env<Raft>): void {
+  const { held } = self
+  if (held.length === 0 || self.leaderId === null) return
+  self.held = []
+  for (const { request, until } of held) if (env.elapsed() < until) onClientRequest(self, request.client, request, env)
 }
 
 /** Puts a command in the leader's log and sends it out. */

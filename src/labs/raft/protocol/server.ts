@@ -14,7 +14,7 @@ import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './members
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
 import { broadcastHeartbeat, onAppendEntriesReply, onLeaderSync } from './replication.ts'
-import { onClientRequest, propose } from './requests.ts'
+import { onClientRequest, propose, resumeHeld } from './requests.ts'
 import { adoptTerm, messagesFrom, resetElectionTimer } from './role.ts'
 import { onInstallSnapshot, onInstallSnapshotReply } from './snapshots/install.ts'
 import { compactIfSynced } from './snapshots/snapshot.ts'
@@ -47,7 +47,7 @@ export const server: Process<Raft, ServerState> = {
       case 'AppendEntries':
         onAppendEntries(self, from, message, env)
         if (self.parked.length > 0) answerParked(self, env)
-        return
+        return resumeHeld(self, env)
       case 'AppendEntriesReply':
         onAnswered(self, from, message.term, message.round)
         onAppendEntriesReply(self, from, message, env)
@@ -108,6 +108,7 @@ export const server: Process<Raft, ServerState> = {
       onLeaderSync(self, write, env)
       if (self.reads.length > 0) answerReads(self, env)
       advanceMembership(self, env)
+      resumeHeld(self, env)
     } else if (self.role === 'candidate' && write >= self.ownVote) countOwnVote(self, env)
   },
 

@@ -3,7 +3,7 @@ import { type Entry, EntryLog } from './log/entry.ts'
 import { copyProgress, type Progress } from './log/progress.ts'
 import type { ClusterConfig, JoinAs } from './membership/conf-change.ts'
 import { type PlacedConfig, placedConfigs } from './membership/placed-configs.ts'
-import type { ReadMode } from './messages.ts'
+import type { ClientRequest, ReadMode } from './messages.ts'
 import type { Operation, Outcome } from './operations.ts'
 import { decode, type PartialSnapshot, type Snapshot } from './snapshots/snapshot-value.ts'
 import { copyStore, emptyStore, type Store } from './store.ts'
@@ -63,6 +63,8 @@ export interface ServerState {
   reads: readonly PendingRead[]
   /** Reads that a follower will answer itself. Immutable. */
   parked: readonly ParkedRead[]
+  /** Requests that wait until this server knows a leader, and when their clients give up. Immutable. */
+  held: readonly { readonly request: ClientRequest; readonly until: Micros }[]
 
   // Contact between leader and followers (thesis §4.2.3, §6.2). Times are on the server's own clock.
   /** Until this time, it considers its leader current. */
@@ -163,6 +165,7 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     owed: new Map(),
     reads: [],
     parked: [],
+    held: [],
     transfer: null,
     timeoutNowSent: false,
     leaseVoid: false,
@@ -223,6 +226,7 @@ function makeState(of: ServerState): ServerState {
     owed: of.owed,
     reads: of.reads,
     parked: of.parked,
+    held: of.held,
     transfer: of.transfer,
     timeoutNowSent: of.timeoutNowSent,
     leaseVoid: of.leaseVoid,

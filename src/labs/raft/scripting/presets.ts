@@ -1,5 +1,6 @@
 import { ms, type NetworkSettings, type Preset } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
+import { ETCD_RULES, etcdTimeouts } from './etcd.ts'
 
 const LECTURE_CONFIG = { electionTimeoutMin: ms(150), electionTimeoutMax: ms(300), heartbeatInterval: ms(60) }
 const LECTURE_DISK = { sync: { type: 'uniform', min: ms(2), max: ms(6) } } as const
@@ -55,5 +56,12 @@ export const presets: readonly Preset<Raft>[] = [
     config: LECTURE_CONFIG,
     network: network(20, 30),
     disk: { sync: { type: 'uniform', min: ms(20), max: ms(60) } },
+  },
+  {
+    name: 'etcd',
+    label: 'etcd',
+    says: 'etcd’s defaults: pre-vote, check-quorum, forwarding, elections after 1–2 s, and requests that fail after 7 s.',
+    source: 'etcd 3.5',
+    config: { ...ETCD_RULES, ...etcdTimeouts() },
   },
 ]

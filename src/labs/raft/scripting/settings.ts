@@ -118,6 +118,14 @@ export const SETTINGS: readonly Setting<Raft>[] = [
     live: true,
   },
   {
+    key: 'strictReconfigCheck',
+    label: 'Refuse risky changes of members',
+    says: 'While a voter is silent, the leader adds no member, and removes none that the majority needs.',
+    source: 'etcd, --strict-reconfig-check',
+    kind: toggle,
+    live: true,
+  },
+  {
     key: 'leaderSendsBeforeSync',
     label: 'Leader sends before its own sync',
     says: 'Its disk works while the messages fly; it counts itself only when its disk is done.',
@@ -166,6 +174,14 @@ export const SETTINGS: readonly Setting<Raft>[] = [
     says: 'It names the leader that it knows, or forwards the request to it and answers itself.',
     source: 'Raft thesis §6.2',
     kind: choice(['redirect', 'forward']),
+    live: true,
+  },
+  {
+    key: 'waitForLeader',
+    label: 'Requests wait for a leader',
+    says: 'A server that knows no leader keeps a request until it knows one, or until the client gives up.',
+    source: 'etcd raft, Node.Propose',
+    kind: toggle,
     live: true,
   },
   {

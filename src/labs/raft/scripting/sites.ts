@@ -1,11 +1,14 @@
 import type { Lab } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
+import { etcdTimeouts, isEtcd } from './etcd.ts'
 
 export const sites: NonNullable<Lab<Raft>['sites']> = {
   survey: async () => (await import('../surveys/sites.ts')).siteSurvey,
   hasLeader: true,
-  // etcd's “Tuning”: a heartbeat about every round trip, and an election timeout of at least ten.
+  // etcd's “Tuning”: a heartbeat about every round trip, and an election timeout of at least ten. etcd itself
+  // leaves that to its operator.
   config(roundTrip, usual, given) {
+    if (isEtcd(usual) || isEtcd({ ...usual, ...given })) return etcdTimeouts(given.electionTimeoutMin)
     const suited = Math.max(usual.electionTimeoutMin, 10 * roundTrip, 2 * (given.heartbeatInterval ?? 0))
     const min = given.electionTimeoutMin ?? Math.min(suited, Math.ceil((given.electionTimeoutMax ?? Infinity) / 2))
     const max = given.electionTimeoutMax ?? 2 * min

@@ -3,6 +3,7 @@ import { since4 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { advanceCommit } from '../commit.ts'
 import { lastIndex, makeEntry, termAt } from '../log/entry.ts'
+import { isMajority } from '../quorum.ts'
 import { append, broadcastEntries, broadcastHeartbeat } from '../replication.ts'
 import { becomeFollower } from '../role.ts'
 import type { ServerState } from '../state.ts'
@@ -30,7 +31,28 @@ export function changeRefusal(self: ServerState, request: ConfigRequest, place: 
   const unknown = request.changes?.find(({ id }) => !known.includes(id))
   if (unknown !== undefined) return `there is no server called ${unknown.id}`
   const outcome = applyConfChange(last.config, request, lastIndex(self.log))
-  return 'error' in outcome ? outcome.error : null
+  if ('error' in outcome) return outcome.error
+  return config.strictReconfigCheck ? healthRefusal(self, outcome.config, place) : null
+}
+
+/** The voters that have not answered this leader for an election timeout. */
+export const silentVoters = ({ config, answered, round }: ServerState, place: Pick<Place<Raft>, 'self' | 'config'>) =>
+  config.voters.filter(
+    (id) => id !== place.self && round - (answered[id] ?? -Infinity) > place.config.electionTimeoutMin,
+  )
+
+/** etcd's `mayAddMember` and `mayRemoveMember`. A silent voter may always be removed, and a learner promoted. */
+function healthRefusal(self: ServerState, next: ClusterConfig, place: Place<Raft>): string | null {
+  const silent = silentVoters(self, place)
+  if (silent.length === 0) return null
+  const unhealthy = `unhealthy cluster (no answer from ${silent.join(', ')})`
+  const members = membersOf(self.config)
+  if (membersOf(next).some((id) => !members.includes(id))) return `${unhealthy}; remove dead members before adding one`
+  const losesLiveVoter = self.config.voters.some((id) => !silent.includes(id) && !next.voters.includes(id))
+  const live = next.voters.filter((id) => !silent.includes(id))
+  return losesLiveVoter && !isMajority(live.length, next.voters.length)
+    ? `${unhealthy}; no majority would be left`
+    : null
 }
 
 /** Logs a change of the configuration and sends it out. A new voter may have to catch up as a learner first. */

@@ -1,0 +1,30 @@
+import { ms } from '../../../kit/index.ts'
+import type { RaftConfig } from '../protocol/config.ts'
+
+/** How etcd 3.5 and later differ from the paper. */
+export const ETCD_RULES = {
+  preVote: true,
+  checkQuorum: true,
+  notLeader: 'forward',
+  waitForLeader: true,
+  readMode: 'followerRead',
+  configTakesEffect: 'apply',
+  backtracking: 'hint',
+  catchUpFirst: false,
+  strictReconfigCheck: true,
+} as const satisfies Partial<RaftConfig>
+
+export const isEtcd = (config: RaftConfig): boolean =>
+  Object.entries(ETCD_RULES).every(([key, value]) => config[key as keyof RaftConfig] === value)
+
+/** What etcd derives from `--election-timeout`. A request fails after `ReqTimeout`, and its client does not repeat it. */
+export function etcdTimeouts(election = ms(1_000)) {
+  const request = ms(5_000) + 2 * election
+  return {
+    electionTimeoutMin: election,
+    electionTimeoutMax: 2 * election,
+    heartbeatInterval: ms(100),
+    clientRetry: request,
+    clientTimeout: request,
+  }
+}

@@ -1,0 +1,16 @@
+import { DEFAULT_CONFIG, type RaftConfig } from '../../protocol/config.ts'
+import { ETCD_RULES, etcdTimeouts } from '../../scripting/etcd.ts'
+import { Cluster } from '../cluster.testing.ts'
+
+export const ETCD: RaftConfig = { ...DEFAULT_CONFIG, ...ETCD_RULES, ...etcdTimeouts() }
+
+/** A cluster with the preset `etcd`, which n1 leads. */
+export function etcd(servers: number, change: Partial<RaftConfig> = {}): Cluster {
+  const cluster = new Cluster(servers, { config: { ...ETCD, ...change } })
+  cluster.sim.apply({ type: 'fire', process: 'n1', timer: 'election' })
+  return cluster.run(500)
+}
+
+export const put = (value: string, key = 'x') => ({ type: 'put', key, value }) as const
+
+export const refusals = ({ events }: Cluster): string[] => events.flatMap((e) => (e.type === 'refused' ? [e.why] : []))

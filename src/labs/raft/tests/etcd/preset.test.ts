@@ -1,0 +1,48 @@
+import { expect, it } from 'vitest'
+import { ms } from '../../../../base/units.ts'
+import type { ConfigChange } from '../../protocol/membership/conf-change.ts'
+import { sites } from '../../scripting/sites.ts'
+import { ETCD, etcd, put, refusals } from './etcd.testing.ts'
+
+it.each<[number, ConfigChange['type'], string, string | null]>([
+  [3, 'addVoter', 'n6', 'remove dead members before adding one'],
+  [3, 'addLearner', 'n6', 'remove dead members before adding one'],
+  [3, 'remove', 'n2', 'no majority would be left'],
+  [3, 'remove', 'n1', 'no majority would be left'],
+  [3, 'remove', 'n3', null],
+  [5, 'remove', 'n2', null],
+])('with n3 of %i down, %s %s: %s', (initialVoters, type, id, why) => {
+  const cluster = etcd(6, { initialVoters })
+  cluster.sim.apply({ type: 'crash', process: 'n3' })
+  const action = { type: 'changeConfig', op: 'simple', changes: [{ type, id }] } as const
+  cluster.run(1_200).sim.apply({ type: 'act', process: 'n1', action })
+  expect(refusals(cluster)).toEqual(why === null ? [] : [expect.stringContaining(`(no answer from n3); ${why}`)])
+  expect(cluster.ask('c1', put('1')).run(500).outcome('c1')?.type).toBe('ok')
+})
+
+it('a write that is forwarded to a dead leader fails after 7 s, and is not repeated', () => {
+  const cluster = etcd(3)
+  cluster.sim.apply({ type: 'crash', process: 'n1' })
+  expect(cluster.ask('c2', put('1')).run(6_990).outcome('c2')).toBeNull()
+  expect(cluster.run(1_000).outcome('c2')?.type).toBe('unknown')
+  expect(cluster.server(cluster.elect()).store.values.size).toBe(0)
+})
+
+it.each([
+  [1_000, 'ok', 1],
+  [7_500, 'unknown', 0],
+])('a write that waits %i ms for a majority ends as %s', (wait, outcome, keys) => {
+  const cluster = etcd(3)
+  for (const process of ['n1', 'n3']) cluster.sim.apply({ type: 'crash', process })
+  cluster.run(2_500).ask('c2', put('1')).run(wait).sim.apply({ type: 'restart', process: 'n3' })
+  expect(cluster.run(5_000).outcome('c2')?.type).toBe(outcome)
+  expect(cluster.server(cluster.elect()).store.values.size).toBe(keys)
+})
+
+it('the timeouts follow the election timeout, and not the distances', () => {
+  expect(ETCD).toMatchObject(sites.config(ms(400), ETCD, {}))
+  expect(sites.config(ms(2), ETCD, { electionTimeoutMin: ms(5_000) })).toMatchObject({
+    electionTimeoutMax: ms(10_000),
+    clientTimeout: ms(15_000),
+  })
+})
