@@ -35,17 +35,19 @@ export async function wordsOfFailed(
   lab: AnyLab,
   scenario: Scenario,
   done: ScenarioRun,
-  options: { config?: string | undefined; strict?: boolean | undefined } = {},
+  options: { config?: string | undefined; strict?: boolean | undefined; isOther?: true } = {},
   seed = done.result.seed,
 ): Promise<FailedWords> {
   const failed = done.runs?.find((one) => one.done.result.outcome === 'failed')
   if (failed !== undefined)
     return await wordsOfFailed(file, failed.lab, failed.scenario, failed.done, options, done.result.seed)
-  const { config, strict } = options
+  const other = done.failedOther
+  if (other) return await wordsOfFailed(file, lab, other.scenario, other.done, { ...options, isOther: true }, seed)
+  const { config, strict, isOther } = options
   const failures = failuresOf(scenario, done)
   const lines: string[] = []
   for (const { at, text, why } of failures) {
-    lines.push(`failed    ${text}`, `          ${why}`)
+    lines.push(`failed    ${isOther ? `${scenario.title}: ` : ''}${text}`, `          ${why}`)
     const before = done.stories.filter((story) => story.at <= at).slice(-BEFORE)
     for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${story.text}`)
     const { found = [] } = done.result.findings?.find((one) => one.text === text) ?? {}
@@ -58,10 +60,10 @@ export async function wordsOfFailed(
   const [first] = failures
   if (first === undefined) return { lines, link: null }
   // The page's own scenario has other settings.
-  const id = config === undefined ? pageId(file) : null
+  const isAsWritten = config === undefined && !isOther
+  const id = isAsWritten ? pageId(file) : null
   const link = await linkAt(lab, scenario, id ?? '', first.at)
-  const opens =
-    config === undefined && file !== STDIN && scenario.source?.beats === undefined && first.at <= scenario.until
+  const opens = isAsWritten && file !== STDIN && scenario.source?.beats === undefined && first.at <= scenario.until
   const serve = `${home.call} serve ${shellWord(file)} --seed ${seed} --at ${Math.round(first.at) / MS}ms`
   const command = opens ? ['to open this moment, run', `  ${serve}`] : []
   return { lines: [...lines, '', ...pageLines(link, id, seed, first.at), ...command], link }

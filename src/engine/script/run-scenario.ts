@@ -52,6 +52,8 @@ export interface ScenarioRun {
   lost: readonly WrongAnswer[]
   /** Each run of a lesson that has several, as a scenario of its own. */
   runs?: readonly { lab: AnyLab; scenario: Scenario; done: ScenarioRun }[]
+  /** The first other run of its evidence that failed, if all else passed. */
+  failedOther?: { scenario: Scenario; done: ScenarioRun }
 }
 
 /** Optional hooks for aborting and for yielding to the event loop. */
@@ -91,7 +93,7 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
     })
   }
   const { done: first } = runs[0] as (typeof runs)[number]
-  if (runs.length === 1) return first
+  if (runs.length === 1) return await withOtherRuns(home, scenario, first, host)
   const results = runs.map(({ done }) => done.result)
   const result: ScenarioResult = {
     ...first.result,
@@ -103,6 +105,30 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
     runs: results,
   }
   return { ...first, result, runs }
+}
+
+/** Adds what the other runs of the evidence expect, under their labels. Their violations are not the scenario's. */
+async function withOtherRuns(lab: AnyLab, { otherRuns = [] }: Scenario, own: ScenarioRun, host: RunOptions) {
+  let all = own
+  for (const scenario of otherRuns) {
+    const done = await runToEnd(lab, scenario, host)
+    const { expectations, violations, warnings = [], findings = [], outcome } = done.result
+    const label = (text: string) => `${scenario.title}: ${text}`
+    const labelled = <Told extends { text: string }>(one: Told): Told => ({ ...one, text: label(one.text) })
+    const broken = (scenario.expectsViolation ? [] : violations).map(({ monitor, atMs }) => ({
+      text: `no violation of ${monitor}`,
+      ok: false,
+      atMs,
+    }))
+    const result: ScenarioResult = {
+      ...all.result,
+      expectations: [...all.result.expectations, ...[...expectations, ...broken].map(labelled)],
+      ...remarksOf([all.result, { warnings: warnings.map(label), findings: findings.map(labelled) }]),
+      ...(outcome === 'failed' && { outcome }),
+    }
+    all = { ...all, result, ...(result.outcome !== all.result.outcome && { failedOther: { scenario, done } }) }
+  }
+  return all
 }
 
 /** Names the ids in what quotes the file's commands. Its expectations stay as they are written. */

@@ -17,24 +17,37 @@ export function contentProblem(lab: AnyLab, besideLab: AnyLab, data: SharedData)
     (scenario !== undefined && 'script' in scenario
       ? planProblem(lab, scenario as Pick<SharedPlan, 'script' | 'expectations'>)
       : null) ??
+    firstProblem(stillsOf(data), ({ other }, i) =>
+      other ? otherProblem(lab, other, [], `scenario.stills[${i}].other`) : null,
+    ) ??
     firedProblem(fired) ??
     branchesProblem(lab, branches, commands) ??
-    (beside === undefined ? null : besideProblem(besideLab, beside, commands))
+    (beside === undefined ? null : otherProblem(besideLab, beside, commands, 'beside'))
   )
 }
 
-function besideProblem(
+export const stillsOf = ({ scenario }: SharedData) => (scenario && 'script' in scenario && scenario.stills) || []
+
+function otherProblem(
   lab: AnyLab,
-  { setup, shares = 0, commands = [], fired = [], expectations = [], script = [] }: NonNullable<SharedData['beside']>,
+  {
+    setup,
+    shares = 0,
+    commands = [],
+    fired = [],
+    expectations = [],
+    script = [],
+  }: Partial<NonNullable<SharedData['beside']>>,
   shown: NonNullable<SharedData['commands']>,
+  place: string,
 ): string | null {
-  if (shares > shown.length) return `beside.shares: expected at most ${shown.length}, found ${shares}`
+  if (shares > shown.length) return `${place}.shares: expected at most ${shown.length}, found ${shares}`
   const problem =
     (setup === undefined ? null : setupProblem(lab, setup)) ??
     commandsProblem(lab, [...shown.slice(0, shares), ...commands], shares) ??
     planProblem(lab, { script, expectations } as Pick<SharedPlan, 'script' | 'expectations'>) ??
     firedProblem(fired)
-  return problem === null ? null : `beside.${problem}`
+  return problem === null ? null : `${place}.${problem}`
 }
 
 function branchesProblem(

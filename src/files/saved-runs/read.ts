@@ -7,7 +7,7 @@ import { completeSetup } from '../../contract/definition/planned-run.ts'
 import { labAt } from '../../contract/definition/rules.ts'
 import type { Fired } from '../../contract/script/script.ts'
 import type { Branch } from '../../contract/run/branch.ts'
-import { contentProblem } from './content-problem.ts'
+import { contentProblem, stillsOf } from './content-problem.ts'
 import { issueText } from './issue-text.ts'
 import { FORMATS, headShape, isShallow, type SharedData, sharedShape } from './shape.ts'
 import {
@@ -80,6 +80,8 @@ export async function readShared(
       ? other
       : (contentProblem(lab, other, shape.output) ??
         (await startProblem(lab, shape.output.setup, 'setup')) ??
+        (await startProblem(lab, stillsOf(shape.output)[0]?.other?.setup, 'scenario.stills[0].other.setup')) ??
+        (await startProblem(lab, stillsOf(shape.output)[1]?.other?.setup, 'scenario.stills[1].other.setup')) ??
         (await startProblem(other, shape.output.beside?.setup, 'beside.setup')))
   if (problem !== null || typeof other === 'string') {
     const why = doubts.length > 0 ? ` ${doubts.join(' ')}` : ''
@@ -129,7 +131,7 @@ async function assemble(
   known: string[],
 ): Promise<SharedRead> {
   const doubts = known.slice()
-  const plan = await planOf(data, find, doubts)
+  const plan = await planOf(lab, data, find, doubts)
   const { panel = null, selected = null, speed = Number.POSITIVE_INFINITY, auto, picture } = data.view ?? {}
   const isDrawn =
     picture !== undefined &&
@@ -221,15 +223,21 @@ function versionDoubts(lab: AnyLab, engine: string, labVersion: string, what: st
   ]
 }
 
-async function planOf(data: SharedData, find: FindScenario, doubts: string[]): Promise<SharedPlan | null> {
-  const { scenario } = data
+async function planOf(lab: AnyLab, data: SharedData, find: FindScenario, doubts: string[]): Promise<SharedPlan | null> {
+  const { scenario, engine, labVersion } = data
   if (scenario === undefined) return null
   if (!('id' in scenario)) {
-    const { question, conclusion, evidence, stage, ...own } = scenario
+    const { question, conclusion, evidence, stills: kept, stage, ...own } = scenario
+    const stills = kept?.map(({ other, ...still }) => {
+      if (other === undefined) return still
+      const { setup, commands, ...rest } = other
+      const run = { format: 1, engine, lab: lab.id, labVersion, setup: setupOf(lab, setup), commands }
+      return { ...still, other: { run, ...rest } }
+    }) as Scenario['stills']
     return {
       id: '',
       ...own,
-      ...answerOfPlan({ question, conclusion, evidence, stage: stage as Scenario['stage'] }),
+      ...answerOfPlan({ question, conclusion, evidence, stills, stage: stage as Scenario['stage'] }),
     } as SharedPlan
   }
   const plan = await find(scenario.id, scenario.digest)

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { ON_STAGE } from '../scenario/answer-fields.ts'
 import { MOST_BRANCHES } from '../../contract/run/branch.ts'
 import { MOST_CHARACTERS, MOST_COMMANDS_OF_PART, MOST_EXPECTATIONS, MOST_PARTS } from '../scenario/limits.ts'
 
@@ -205,13 +206,30 @@ const part = fields({
 })
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)
+const stage = fields({ picture: v.optional(text(40)), parts: v.record(text(40), v.boolean()) })
+const still = fields({
+  label: text(40),
+  at: micros,
+  stage,
+  highlight: list(v.pipe(text(100), v.regex(ON_STAGE, 'expected something on the stage')), 12),
+  other: v.optional(
+    fields({
+      setup,
+      commands: list(timedCommand, MOST_COMMANDS),
+      script: list(part, MOST_PARTS),
+      expectations,
+      until: micros,
+    }),
+  ),
+})
 const ownScenario = fields({
   title: text(MOST_CHARACTERS),
   about: text(MOST_CHARACTERS),
   question: v.optional(text(MOST_CHARACTERS)),
   conclusion: v.optional(text(MOST_CHARACTERS)),
   evidence: v.optional(micros),
-  stage: v.optional(fields({ picture: v.optional(text(40)), parts: v.record(text(40), v.boolean()) })),
+  stills: v.optional(v.strictTuple([still, still], 'expected two pictures')),
+  stage: v.optional(stage),
   until: micros,
   script: list(part, MOST_PARTS),
   expectations,

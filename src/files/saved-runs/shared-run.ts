@@ -115,7 +115,7 @@ export function dataOf(newest: AnyLab, shared: SharedRun, whole = false, other: 
     labVersion,
     setup: setupData(lab, run.setup, whole),
     ...(run.commands.length > 0 && { commands: run.commands as never }),
-    ...(plan !== null && { scenario: planData(plan, whole) }),
+    ...(plan !== null && { scenario: planData(lab, plan, whole) }),
     ...(fired.length > 0 && { fired: fired as never }),
     moment,
     view: viewData(view),
@@ -205,11 +205,16 @@ export function digestOf({ script, expectations, until }: SharedPlan): string {
   return (hashString(canonical([script, expectations, until])) >>> 0).toString(16).padStart(8, '0')
 }
 
-function planData(plan: SharedPlan, whole: boolean): SharedData['scenario'] {
+function planData(lab: AnyLab, plan: SharedPlan, whole: boolean): SharedData['scenario'] {
   const { id, steps: _, recap: _recap, beats: _beats, scene, challenge: __, together: ___, ...own } = plan
   if (id !== '' && !whole) return { id, digest: digestOf(plan) }
   const { answers: _answers, ...words } = answerOfPlan(scene ?? {}).scene ?? {}
-  return { ...own, ...words } as never
+  const stills = scene?.stills?.map(({ other, ...still }) => {
+    if (other === undefined) return still
+    const { run, ...rest } = other
+    return { ...still, other: { setup: setupData(lab, run.setup, whole), commands: run.commands, ...rest } }
+  })
+  return { ...own, ...words, ...(stills && { stills }) } as never
 }
 
 /** The part of a plan that holds a conclusion, its question and its picture. Empty without a conclusion. */

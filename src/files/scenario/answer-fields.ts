@@ -1,5 +1,21 @@
 import type { Micros } from '../../base/units.ts'
 import type { StageChoice } from '../../contract/definition/pictures.ts'
+import type { Expectation, Script } from '../../contract/script/script.ts'
+import type { Run } from '../../kernel/run.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+
+/** One of the two labelled pictures of an answer. */
+export interface Still {
+  label: string
+  at: Micros
+  stage: StageChoice
+  highlight: readonly string[]
+  /** Its run, unless that is the scenario's own. */
+  other?: { run: Run<LabTypes>; script: Script; expectations: readonly Expectation[]; until: Micros }
+}
+
+/** What a still can point at. */
+export const ON_STAGE = /^((part|message|entry) )?[\w-]+$/
 
 /** A scenario's question and its answer. */
 export interface AnswerFields {
@@ -9,6 +25,8 @@ export interface AnswerFields {
   conclusion?: string
   /** The instant whose picture the answer shows. */
   evidence?: Micros
+  /** The two pictures that it shows instead. */
+  stills?: readonly Still[]
   /** The picture and its parts until then. */
   stage?: StageChoice
 }
@@ -18,7 +36,7 @@ type Field = keyof AnswerFields
 /** The same fields, where any of them may be set to undefined. */
 export type LooseAnswerFields = { [F in Field]?: AnswerFields[F] | undefined }
 
-const FIELDS: readonly Field[] = ['question', 'conclusion', 'evidence', 'stage']
+const FIELDS: readonly Field[] = ['question', 'conclusion', 'evidence', 'stills', 'stage']
 
 /** Those of the fields that a file, a scenario or a plan has. */
 export const answerFieldsOf = <From extends { [F in Field]?: unknown }>(from: From) =>

@@ -36,8 +36,7 @@ export const reasonOf = ({ error, path }: Refused): string => error.slice(refuse
 
 /** Refuses a conclusion or its evidence that would never be shown. */
 export function conclusionProblem(
-  file: Partial<Record<'conclusion' | 'beats' | 'steps' | 'challenge' | 'answers', unknown>> & {
-    evidence?: string | undefined
+  file: Partial<Record<'conclusion' | 'evidence' | 'beats' | 'steps' | 'challenge' | 'answers', unknown>> & {
     until: string
     script?: readonly { next?: unknown; button?: unknown }[] | undefined
   },
@@ -45,7 +44,7 @@ export function conclusionProblem(
   const { evidence, until } = file
   if (evidence !== undefined && file.conclusion === undefined)
     return refuse(['evidence'], 'expected it only beside a conclusion')
-  if (evidence !== undefined && micros(evidence) > micros(until))
+  if (typeof evidence === 'string' && micros(evidence) > micros(until))
     return refuse(['evidence'], `expected a time up to the end, ${until}, found “${evidence}”`)
   const waits =
     (['beats', 'steps', 'challenge', 'answers'] as const).find((field) => file[field] !== undefined) ??

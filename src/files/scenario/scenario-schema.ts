@@ -3,7 +3,7 @@ import { isMapping } from '../../contract/start/rows.ts'
 import { checkWith, fields, type Shaped } from '../shape/shape.ts'
 import { languageFields } from './language/schema.ts'
 import { MOST_EXPECTATIONS, MOST_PARTS } from './limits.ts'
-import { beat } from './schema/beats.ts'
+import { beat, still } from './schema/beats.ts'
 import { course, difficulty, keywords, listed } from './schema/catalogue.ts'
 import { challenge } from './schema/challenge.ts'
 import { answer, done, expectation, heading, part, speed } from './schema/script.ts'
@@ -12,6 +12,11 @@ import { drawn, recap, step } from './schema/steps.ts'
 import { count, described, duration, list, seed, sentence, text } from './schema/values.ts'
 
 export const evidence = described(duration, 'The time whose picture is shown with the conclusion.')
+
+const stills = v.pipe(
+  v.array(still, 'expected a time, or a list of two pictures'),
+  v.length(2, ({ received }) => `expected two pictures, found ${received}`),
+)
 
 export const conclusion = described(
   sentence,
@@ -38,7 +43,11 @@ export const scenarioSchema = fields({
   about: v.optional(text),
   question: v.optional(heading),
   conclusion,
-  evidence,
+  evidence: described(
+    // A union would hide which field a picture lacks. The JSON Schema, which has no input, gets one.
+    v.lazy((said) => (said === undefined ? v.union([duration, stills]) : typeof said === 'object' ? stills : duration)),
+    'The time whose picture is shown with the conclusion, or two labelled pictures.',
+  ),
   listed,
   keywords,
   seed,

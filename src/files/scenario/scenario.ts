@@ -38,6 +38,7 @@ import { readWrongMoves } from './beats/wrong-moves.ts'
 import { asStory } from './beats/pause-beats.ts'
 import { didYouMean } from '../../base/did-you-mean.ts'
 import type { AnswerFields } from './answer-fields.ts'
+import { readStills, stillsIn } from './evidence.ts'
 
 /** A parsed scenario: run, script, text and expectations. */
 export interface Scenario extends AnswerFields {
@@ -70,6 +71,8 @@ export interface Scenario extends AnswerFields {
   runs?: readonly LessonRun[]
   /** The labs of those runs that are not in the lesson's own. */
   otherLabs?: readonly AnyLab[]
+  /** The runs of its stills, apart from its own. Each has its label as the title. */
+  otherRuns?: readonly Scenario[]
   /** What the reader of a given state has assumed, each with its field. */
   notes?: readonly string[]
   /** The file, for the editor and for slides. */
@@ -155,8 +158,15 @@ export async function readScenario(
     return refuse(['pace'], 'expected steps to play at this pace, found none')
   const ending = whole.beats === undefined ? endingProblem({ ...whole, beats: whole.steps }) : null
   if (ending !== null) return ending
-  if (whole.setup?.start !== undefined) await loadStart(lab)
-  const scenario = whole.beats === undefined ? interpret(used, whole) : await interpretBeats(used, labs, whole)
+  if ([whole, ...stillsIn(whole).map(({ run }) => run)].some((one) => one?.setup?.start !== undefined))
+    await loadStart(lab)
+  // The pictures are about the file's own seed and settings.
+  const hasStills = stillsIn(whole).length > 0 && whole.seed === shape.value.seed && (configFile ?? input) === undefined
+  const scenario = whole.beats
+    ? await interpretBeats(used, labs, whole)
+    : hasStills
+      ? readStills(used, whole, interpret)
+      : interpret(used, whole)
   return scenario.ok ? done({ lab, scenario: { source: whole, ...scenario.value } }) : scenario
 }
 
@@ -267,7 +277,11 @@ function placedInRun(refused: Refused, { path, beats }: RunFile, lesson: Scenari
 }
 
 /** `parts` replaces the file's script. */
-function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Read<Scenario> {
+function interpret(
+  lab: AnyLab,
+  file: ScenarioFile,
+  parts?: readonly Said[],
+): Read<Scenario & Pick<Known, 'processes'>> {
   const notes: string[] = []
   const setup = readSetup(lab, file, notes)
   if (!setup.ok) return setup
@@ -314,8 +328,9 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
     run,
     fixedSeed,
     ...defined({ speed: file.speed, picture: file.picture, question: file.question, conclusion: file.conclusion }),
-    ...(file.evidence !== undefined && { evidence: micros(file.evidence) }),
+    ...(typeof file.evidence === 'string' && { evidence: micros(file.evidence) }),
     ...staged.value,
+    processes,
     script,
     orders,
     answers: answers.value,

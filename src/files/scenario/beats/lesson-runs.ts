@@ -95,7 +95,7 @@ async function freshRun(lesson: Context, said: FreshRunFile, path: Path): Promis
   const context = await inLab(lesson, said.lab, path)
   if (!context.ok) return context
   const { lab, labs, base: head } = context.value
-  const { topic, script = [], setup, ...own } = said
+  const { topic, script = [], ...own } = said
   let base = head
   if (topic !== undefined) {
     const topics = lab.topics ?? []
@@ -107,10 +107,14 @@ async function freshRun(lesson: Context, said: FreshRunFile, path: Path): Promis
     const { setup: _, servers: __, ...rest } = head
     base = { ...rest, ...defined({ setup: story.value.setup, servers: story.value.servers, speed: story.value.speed }) }
   }
-  const config = { ...base.setup?.config, ...setup?.config }
-  const file = { ...base, ...defined(own), setup: { ...base.setup, ...setup, config } }
   const before = script.map((part, k) => ({ part, path: [...path, 'script', k] }))
-  return done({ lab, file, path, before, beats: [], isStory: false })
+  return done({ lab, file: changedRun(base, own), path, before, beats: [], isStory: false })
+}
+
+/** Settings change one by one. Any other field is replaced. */
+export function changedRun(base: ScenarioFile, { setup, ...own }: Omit<FreshRunFile, 'topic'>): ScenarioFile {
+  const config = { ...base.setup?.config, ...setup?.config }
+  return { ...base, ...defined(own), setup: { ...base.setup, ...setup, config } }
 }
 
 async function addStory(runs: RunFile[], context: Context, own: BeatFile, at: Path): Promise<Refused | null> {

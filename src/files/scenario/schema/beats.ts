@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { CUT_KINDS } from '../../../contract/cuts/cut-beat.ts'
 import { fields } from '../../shape/shape.ts'
-import { MOST_EXPECTATIONS } from '../limits.ts'
+import { MOST_EXPECTATIONS, MOST_PARTS } from '../limits.ts'
 import { commands, expectation, heading, part, reason, speed } from './script.ts'
 import { setup } from './setup.ts'
 import { among, choices, stage } from './steps.ts'
@@ -18,6 +18,26 @@ const freshRun = fields({
   expect: v.optional(list(expectation, MOST_EXPECTATIONS, 'expectations')),
   until: v.optional(duration),
 })
+
+const stillFields = fields({
+  label,
+  at: duration,
+  stage: v.optional(stage),
+  run: described(
+    fields({
+      ...v.pick(freshRun, ['seed', 'servers', 'setup', 'until']).entries,
+      script: described(list(part, MOST_PARTS, 'parts'), 'Replaces the file’s script.'),
+      expect: v.pipe(
+        list(expectation, MOST_EXPECTATIONS, 'expectations'),
+        v.minLength(1, 'expected what this run must show, found nothing'),
+      ),
+    }),
+    'Another run. What it leaves out is as at the top of the file.',
+  ),
+})
+
+export type StillFile = v.InferOutput<typeof stillFields>
+export const still: v.GenericSchema<StillFile> = stillFields
 
 const otherWords = fields({
   when: condition,
