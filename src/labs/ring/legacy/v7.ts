@@ -5,7 +5,7 @@ import { placementOf } from '../protocol/placement.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Item } from '../protocol/store/shelf.ts'
 import type { Member, RingView } from '../protocol/store/view.ts'
-import { sendParcel } from '../protocol/streaming.ts'
+import { sendParcel } from '../protocol/rebalance/streaming.ts'
 import type { Ring } from '../types.ts'
 
 /** Up to version 7, a server that is joining or leaving overrides its own removal. */

@@ -13,7 +13,7 @@ import { endCheckOf } from './rebalance/cleanup.ts'
 import { onCopiesStored } from './rebalance/new-copies.ts'
 import type { ParcelPurpose, ServerState } from './state.ts'
 import { type Item, items } from './store/shelf.ts'
-import { sendParcel } from './streaming.ts'
+import { sendParcel } from './rebalance/streaming.ts'
 
 /** Data transfer for hinted handoff and range streaming. */
 type HandOff = Extract<ReplicaMessage, { type: 'HandOff' }>

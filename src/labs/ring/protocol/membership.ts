@@ -9,7 +9,7 @@ import { placementOf } from './placement.ts'
 import type { Moving, ServerState } from './state.ts'
 import { type Item, items } from './store/shelf.ts'
 import { afterMove, comingCircle, hasLostMember, type Member, type MemberStatus, tokensFor } from './store/view.ts'
-import { sendParcel } from './streaming.ts'
+import { sendParcel } from './rebalance/streaming.ts'
 
 /**
  * Joining, leaving and moving a token take three phases: announce the change, so that writes go to current and future

@@ -9,7 +9,7 @@ import type { Leftover, ServerState } from '../state.ts'
 import { items, lookUp } from '../store/shelf.ts'
 import { descends } from '../store/versions.ts'
 import { isChanging } from '../store/view.ts'
-import { isStreamingTo, sendParcel } from '../streaming.ts'
+import { isStreamingTo, sendParcel } from './streaming.ts'
 
 /**
  * With `dropMoved`, a server drops a copy that it does not own once every owner has confirmed that it holds all of it.

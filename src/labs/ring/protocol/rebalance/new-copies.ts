@@ -8,7 +8,7 @@ import { distinct } from '../quorum.ts'
 import type { Copying, ServerState } from '../state.ts'
 import { type Item, items } from '../store/shelf.ts'
 import { viewDigest } from '../store/view.ts'
-import { isStreamingTo, sendParcel } from '../streaming.ts'
+import { isStreamingTo, sendParcel } from './streaming.ts'
 
 /**
  * With `streamCopies`, a higher N makes each owner send its keys to their further owners. All owners send, because any

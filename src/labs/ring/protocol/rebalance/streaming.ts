@@ -1,7 +1,7 @@
-import type { Env, ProcessId } from '../../../kit/index.ts'
-import type { Ring } from '../types.ts'
-import type { ParcelPurpose, ServerState } from './state.ts'
-import type { Item } from './store/shelf.ts'
+import type { Env, ProcessId } from '../../../../kit/index.ts'
+import type { Ring } from '../../types.ts'
+import type { ParcelPurpose, ServerState } from '../state.ts'
+import type { Item } from '../store/shelf.ts'
 
 /** Sends the first batch of items. The next batch follows when this one is acknowledged. */
 export function sendParcel(
