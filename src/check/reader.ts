@@ -7,6 +7,8 @@ export interface HistoryReader<What = unknown, Outcome = unknown> {
   readonly model: AnyModel
   /** The consistency level that the store promises. Breaking a stronger level is shown, but is no violation. */
   readonly promises: Level
+  /** The cluster that answered, if an operator can replace one. Nothing is promised between two clusters. */
+  cluster?(outcome: Outcome): number | undefined
   /** The operation as the model's input. */
   input(what: What): unknown
   /** The outcome as the model's output. */

@@ -100,7 +100,9 @@ function judge(lab: JudgedLab, evidence: Evidence, record: OperationRecord): Jud
   const violations = evidence.violations.filter((violation) => violation.seq === seq)
   const proof = said.access?.does === 'read' ? proofOfStale(said.access, onKey(lab, evidence, said.access)) : null
   if (said.access !== null && proof !== null) {
-    const promise = violations.length > 0 || lab.history?.promises === 'linearizable' ? 'broken' : 'allowed'
+    const [own, other] = [record, proof.record].map((one) => lab.history?.cluster?.(one.outcome))
+    const promise =
+      violations.length > 0 || (lab.history?.promises === 'linearizable' && own === other) ? 'broken' : 'allowed'
     const words = staleWords(said.who, said.access, who(proof.record.client), proof)
     return { ...common, verdict: 'stale', promise, ...words, against: proof.record.id }
   }

@@ -50,7 +50,10 @@ const linearizablePredicate: Predicate<LabTypes> = {
   pattern: HISTORY,
   says: 'One order of all operations so far explains every answer. Once it is false it stays so: expect it always.',
   holds: (_world, _args, seen) =>
-    !seen.violations.some((v) => v.monitor === LINEARIZABILITY) && !seen.undecided().includes(LINEARIZABILITY),
+    !seen.violations.some((v) => v.monitor === LINEARIZABILITY) &&
+    !seen.undecided().includes(LINEARIZABILITY) &&
+    // A monitor shows a break that is no violation.
+    seen.shown?.(LINEARIZABILITY) !== true,
 }
 
 /** Any order explains operations that have no result. */

@@ -16,6 +16,8 @@ export interface Sentence {
   actor?: string
   /** The accepted write that this event loses, as `outcomeText` names it. */
   loses?: string
+  /** Harm that no later calm undoes, in the few words that every export carries: `New cluster forced`. */
+  damage?: string
   /** One of the lab's `defineFacts`, by which its situation finds this event. Users of the library read it too. */
   fact?: string
   /** The stored keys that the event concerns. */

@@ -10,13 +10,15 @@ export interface Damage {
   /** The first violation of each rule. */
   broken: readonly Violation[]
   wiped: readonly ProcessId[]
+  /** In the lab's words. */
+  other?: readonly string[]
 }
 
 export const NO_DAMAGE: Damage = { broken: [], wiped: [] }
 
 interface Known {
   commands: readonly TimedCommand<LabTypes>[]
-  stories: readonly (Pick<Sentence, 'kind' | 'command' | 'about'> & { seq: number; at: Micros })[]
+  stories: readonly (Pick<Sentence, 'kind' | 'command' | 'about' | 'damage'> & { seq: number; at: Micros })[]
   violations: readonly Violation[]
 }
 
@@ -40,14 +42,15 @@ export function damageOf({ commands, stories, violations }: Known, seq: number, 
     const isDone = lines.length === 0 ? at < now : lines.some((line) => line.seq <= seq && !isRefused(line))
     return isDone ? command.process : []
   })
-  return { broken: firstViolations(violations, seq), wiped: [...new Set(wiped)] }
+  const other = [...new Set(stories.flatMap((line) => (line.seq <= seq && line.damage) || []))]
+  return { broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
 }
 
 /** `6 rules broken, 3 disks wiped`, or empty. */
-export function damageText({ broken, wiped }: Damage): string {
+export function damageText({ broken, wiped, other = [] }: Damage): string {
   const rules = broken.length > 1 ? `${broken.length} rules broken` : broken[0] && `Rule “${broken[0].monitor}” broken`
   const disks = wiped.length > 0 && `${wiped.length} ${wiped.length > 1 ? 'disks' : 'disk'} wiped`
-  return [rules, disks].filter(Boolean).join(', ')
+  return [...other, rules, disks].filter(Boolean).join(', ')
 }
 
 export const brokenText = ({ at, monitor, text }: Violation): string =>

@@ -1,5 +1,5 @@
 import { nameIn } from './narration/names.ts'
-import { hasSites, isInSite, type Lab, linearizable, ms, serversWithClients } from '../../kit/index.ts'
+import { hasSites, isInSite, type Lab, ms, serversWithClients } from '../../kit/index.ts'
 import { history } from './checks/history-model.ts'
 import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
@@ -109,7 +109,7 @@ export const lab: Lab<Raft> = {
   contents,
   sites,
   history,
-  monitors: [...monitors, linearizable(history)],
+  monitors,
   metrics,
   jumps: [
     { id: 'election', label: 'Election', says: 'A server has won its term.', notes: ['becameLeader'] },

@@ -27,6 +27,8 @@ export type Action =
   | ({ type: 'changeConfig' } & ConfigRequest)
   /** A server that is not in the configuration asks to join. */
   | { type: 'askToJoin'; as: JoinAs }
+  /** Makes this server the only voter, and gives up what it does not know to be committed. */
+  | { type: 'forceNewCluster' }
 
 /** The types of this lab, under one name. */
 export type Raft = {

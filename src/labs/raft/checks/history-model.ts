@@ -7,6 +7,7 @@ import type { Result } from '../protocol/store.ts'
 export const history: HistoryReader<Operation, Outcome> = {
   model: models.keyValue,
   promises: 'linearizable',
+  cluster: (outcome) => (outcome.type === 'ok' ? outcome.cluster : undefined),
   input: ({ command }) => (command.type === 'noop' ? { type: 'get', key: '' } : command),
   answer: (outcome) => answers[outcome.type](outcome as never),
   describe: operationText,

@@ -15,7 +15,8 @@ const leadership = (world: World<Raft>) => [
 ]
 
 const changesMembers = (command: Command<Raft>): boolean =>
-  command.type === 'join' || (command.type === 'act' && ['changeConfig', 'askToJoin'].includes(command.action.type))
+  command.type === 'join' ||
+  (command.type === 'act' && ['changeConfig', 'askToJoin', 'forceNewCluster'].includes(command.action.type))
 
 export const outcomes: LabOutcomes<Raft> = (world, { servers, keys, commands, word }) => {
   const all = world.ids('server')
@@ -26,6 +27,7 @@ export const outcomes: LabOutcomes<Raft> = (world, { servers, keys, commands, wo
     ['a majority is connected'],
     leadership(world),
     ['there is a stale leader'],
+    ['two clusters take writes'],
     ...keys.map((key) =>
       ['everywhere', 'on a majority'].flatMap((where) =>
         valuesOf(key).map((value) => `key ${word(key)} is ${word(value)} ${where}`),

@@ -92,11 +92,12 @@ const ONLY_PROGRESS =
   'This mistake only keeps a leader from being elected, and a search does not check progress. Use a hunt.'
 const MEMBERSHIP = 'This mistake needs changes of membership, which a search does not make. Use a hunt.'
 
-function refusal({ preVote, checkQuorum, readMode, mistakes }: RaftConfig): string | null {
+function refusal({ preVote, checkQuorum, waitForLeader, readMode, mistakes }: RaftConfig): string | null {
   const timed = [
     readMode === 'lease' && 'lease reads',
     preVote && 'pre-vote',
     checkQuorum && 'check-quorum',
+    waitForLeader && 'requests that wait for a leader',
     mistakes.readLocalClock && 'the mistake readLocalClock',
   ].filter((name) => name !== false)
   if (timed.length === 0) return null
@@ -172,11 +173,12 @@ export const model: SearchModel<Raft> = {
     const { ownVote, writing, compaction, log } = state
     return {
       ...state,
+      savedCommit: 0,
       ownVote: Math.max(0, ownVote - synced),
       writing: writing.map(({ write, lastIndex }) => [write - synced, lastIndex]),
       compaction: compaction && [compaction.write - synced, compaction.upTo],
       termBefore: log.termBefore,
     }
   },
-  diskKey: (stable) => [stable, stable.log.termBefore],
+  diskKey: (stable) => [{ ...stable, commit: 0 }, stable.log.termBefore],
 }

@@ -13,7 +13,7 @@ export type Fact =
   | { type: 'refusedVote'; term: number; why: Why; pre: boolean }
   /** A leader is deposed by a higher term. It resigns if it loses its quorum or its membership. */
   | { type: 'deposed' | 'resigned'; term: number }
-  | { type: 'handsOver' | 'keptLead' }
+  | { type: 'handsOver' | 'keptLead' | 'forcedCluster' | 'expelled' }
   | { type: 'retried' | 'redirected' | 'ended' | 'askedIndex' | 'heldRead' | 'gaveIndex'; operation: string }
   | { type: 'servedRead'; operation: string; mode: ReadMode }
   | { type: 'logged'; operation: string; index: number; term: number }
@@ -71,7 +71,9 @@ export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | nu
       return { type: 'erased', term: note.term, writes }
     }
     case 'installedSnapshot':
-      return { type: 'installedSnapshot' }
+    case 'forcedCluster':
+    case 'expelled':
+      return { type: note.type }
     case 'asksToJoin':
       return note
     case 'configProposed':

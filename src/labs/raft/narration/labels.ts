@@ -53,6 +53,7 @@ const LABELS: Record<Message['type'], string> = {
   InstallSnapshotReply: 'snapshot reply',
   JoinRequest: 'join',
   JoinReply: 'join reply',
+  Removed: 'removed',
 }
 
 /** The notation of a change of the members: `+n4`, `joint: −n1 +n4`. */

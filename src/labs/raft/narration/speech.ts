@@ -38,6 +38,8 @@ export function says(message: Message): string {
         : 'I do not have the whole snapshot.'
     case 'JoinRequest':
       return 'Please add me to the cluster.'
+    case 'Removed':
+      return 'You have been removed from the cluster for good.'
     case 'JoinReply':
       return message.accepted ? 'I accept your request to join.' : 'I cannot add you now.'
   }

@@ -57,6 +57,7 @@ export const isTold = (event: Event<Raft>, world: World<Raft>): boolean => tellM
 export function actionText(action: Action, on: ProcessId): string {
   if (action.type === 'propose') return `proposed ${shownText(action.command)} to ${who(on)}`
   if (action.type === 'campaign') return `let ${who(on)} campaign`
+  if (action.type === 'forceNewCluster') return `forced a new cluster from ${who(on)}`
   if (action.type === 'transfer') return `asked ${who(on)} to hand over to ${who(action.to)}`
   if (action.type === 'askToJoin') return `let ${who(on)} ask to join as a ${action.as}`
   if (action.type === 'changeConfig')
@@ -86,6 +87,14 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
       const text = `${who(id)} votes for ${who(note.candidate)} in term ${note.term}`
       return withOutcome(splitVoteText(world, id, note.term), text, [id, note.candidate])
     }
+    case 'forcedCluster': {
+      const text = `${who(id)} restarts as the only voter: it keeps ${plural(note.kept, 'entry', 'entries')} that it knows to be committed, and discards ${note.discarded || 'none'}`
+      return { ...turn(say(text, [id], 'bad')), damage: 'New cluster forced' }
+    }
+    case 'expelled':
+      return turn(say(`${who(id)} stops: ${who(note.by)} says that it was removed for good`, [id, note.by], 'bad'))
+    case 'startedEmpty':
+      return say(`${who(id)} gives up its old data, and enters the new cluster with an empty disk`, [id])
     default:
       return tellNote(id, note)
   }

@@ -8,6 +8,7 @@ import { type AppendPlan, planAppend } from './log/log-matching.ts'
 import { onConfigLogged, onConfigsTruncated } from './membership/configuration.ts'
 import { type AppendEntries, type AppendEntriesReply, BEFORE_SYNC } from './messages.ts'
 import { becomeFollower, messagesFrom, resetElectionTimer } from './role.ts'
+import { withHeader } from './recovery/cluster.ts'
 import { type ServerState, stableOf } from './state.ts'
 import { commandText } from './store.ts'
 
@@ -17,14 +18,14 @@ export function onAppendEntries(self: ServerState, from: ProcessId, request: App
   // 1. Reply false if term < currentTerm.
   const isOld = request.term < self.currentTerm
   env.trace?.('append.term', isOld, { request, theirs: request.term, mine: self.currentTerm })
-  if (isOld) return env.send(from, reply(self, request, false, 0, null))
+  if (isOld) return env.send(from, withHeader(reply(self, request, false, 0, null), self))
   followLeader(self, from, request.leaderId, env)
   const plan = planFor(self, request, env)
   // 2. Reply false if the log has no entry at prevLogIndex with prevLogTerm.
   env.trace?.('append.prevLog', plan === null, { request, found: self.log.termOf(prevLogIndex) })
   if (plan === null) {
     const conflict = conflictIn(self.log, env.config.backtracking, prevLogIndex, prevLogTerm)
-    return env.send(from, reply(self, request, false, 0, conflict))
+    return env.send(from, withHeader(reply(self, request, false, 0, conflict), self))
   }
   // 3. and 4. Delete conflicting entries, and append the new ones.
   if (plan.conflict !== 0) storeEntries(self, plan.conflict, request, env)
@@ -43,7 +44,7 @@ export function onAppendEntries(self: ServerState, from: ProcessId, request: App
   applyCommitted(self, env)
   const how = env.config.mistakes.acknowledgeBeforeSync ? BEFORE_SYNC : undefined
   env.trace?.('append.reply', true, { matchIndex: lastNew, isEarly: how !== undefined })
-  env.send(from, reply(self, request, true, lastNew, null), how)
+  env.send(from, withHeader(reply(self, request, true, lastNew, null), self), how)
 }
 
 /** Accepts the sender of a current AppendEntries or InstallSnapshot as leader (§5.2). */

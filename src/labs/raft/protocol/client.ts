@@ -1,7 +1,9 @@
-import { type Env, homeServer, leaderClient } from '../../../kit/index.ts'
+import { type Env, homeServer, leaderClient, type ProcessId } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
+import { keepsToItsSite } from './config.ts'
 import type { ReadMode } from './messages.ts'
 import type { Operation } from './operations.ts'
+import { headerOf } from './recovery/cluster.ts'
 import type { ClientState } from './state.ts'
 import { commandText } from './store.ts'
 
@@ -16,7 +18,7 @@ export const client = leaderClient<Raft, ClientState>({
 
   firstServer(what, env) {
     const mode = readModeOf(what, env)
-    return what.via ?? (mode === null || goesToLeader(mode, env) ? null : homeServer(env))
+    return what.via ?? (mode === null || goesToLeader(mode, env) || keepsToItsSite(env.config) ? null : homeServer(env))
   },
 
   request({ id: operation, serial, what }, env) {
@@ -28,7 +30,8 @@ export const client = leaderClient<Raft, ClientState>({
     if (message.type === 'NotLeader') return { type: 'redirect', serial: message.serial, leader: message.leaderHint }
     if (message.type !== 'ClientReply') return null
     const { serial, result, served } = message
-    const outcome = { type: 'ok', result, from, served } as const
+    const { cluster } = headerOf(message)
+    const outcome = { type: 'ok', result, from, served, ...(cluster && { cluster: cluster.id }) } as const
     return { type: 'answer', serial, outcome, fromLeader: goesToLeader(served.mode, env) }
   },
 
@@ -43,7 +46,8 @@ export const client = leaderClient<Raft, ClientState>({
   onAnswer(self, { what }, outcome) {
     if (outcome.type === 'ok') self.last = { what, outcome }
   },
-  onEnd(self, { what }, outcome, env) {
+  onEnd(self, { what, asked }, outcome, env) {
+    if (outcome.type === 'unknown' && keepsToItsSite(env.config)) self.leader = nextAtSite(asked, env)
     self.ended = { what, answered: outcome.type === 'ok', at: env.now() }
   },
   onRedirect: ({ id, asked }, to, env) => env.note({ type: 'redirected', operation: id, from: asked, to }),
@@ -59,4 +63,9 @@ function readModeOf({ command, read }: Operation, env: Env<Raft>): ReadMode | nu
 /** Whether reads in this mode go to the known leader rather than the nearest server. */
 function goesToLeader(mode: ReadMode, env: Env<Raft>): boolean {
   return mode !== 'dirty' && mode !== 'followerRead' && env.config.notLeader === 'redirect'
+}
+
+function nextAtSite(asked: ProcessId, env: Env<Raft>): ProcessId | null {
+  const near = env.peers('server').filter((id) => env.siteOf?.(id) === env.siteOf?.(env.self))
+  return near[(near.indexOf(asked) + 1) % near.length] ?? null
 }

@@ -64,6 +64,10 @@ export interface RaftConfig {
   mistakes: Readonly<Record<MistakeName, boolean>>
 }
 
+/** Whether any server takes any request. A client then uses one at its site, and the next after a request has failed. */
+export const keepsToItsSite = ({ waitForLeader, notLeader }: RaftConfig): boolean =>
+  waitForLeader && notLeader === 'forward'
+
 /** Deliberate bugs. `checks/mistakes.ts` describes each one and names the monitor that catches it. */
 export const MISTAKES = [
   'voteTwice',

@@ -10,6 +10,7 @@ import { BEFORE_SYNC, type PreVote, type RequestVote, type RequestVoteReply } fr
 import type { Occasion, Why } from './notes.ts'
 import { append, broadcastHeartbeat } from './replication.ts'
 import { isOldReply, messagesFrom, resetElectionTimer, VOTES } from './role.ts'
+import { withHeader } from './recovery/cluster.ts'
 import { type ServerState, stableOf } from './state.ts'
 import { hasQuorum, votersOf } from './voters.ts'
 
@@ -33,7 +34,7 @@ export function startElection(self: ServerState, env: Env<Raft>, after: Occasion
     lastLogTerm: lastTerm(self.log),
     transfer: after === 'transfer',
   }
-  for (const peer of votersOf(self)) if (peer !== env.self) env.send(peer, request)
+  for (const peer of votersOf(self)) if (peer !== env.self) env.send(peer, withHeader(request, self))
 }
 
 /** A candidate counts its own vote when that vote is on disk. */
@@ -54,7 +55,7 @@ export function onRequestVote(self: ServerState, from: ProcessId, request: Reque
     env.note({ type: 'refusedVote', term, candidate: request.candidateId, why, votedFor, pre: false })
   }
   const how = env.config.mistakes.voteBeforeSync ? BEFORE_SYNC : undefined
-  env.send(from, { type: 'RequestVoteReply', term: self.currentTerm, voteGranted: why === null }, how)
+  env.send(from, withHeader({ type: 'RequestVoteReply', term: self.currentTerm, voteGranted: why === null }, self), how)
 }
 
 /**

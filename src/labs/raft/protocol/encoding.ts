@@ -28,6 +28,7 @@ export function size(message: Message): number {
       return 32
     case 'JoinRequest':
     case 'JoinReply':
+    case 'Removed':
       return 16
     case 'InstallSnapshot':
       return 56 + message.data.length
@@ -83,6 +84,8 @@ export function digest(message: Message): number {
       const h = mix(mix(mix(34, message.term), message.lastIncludedIndex), message.offset)
       return mix(mix(h, message.matchIndex), message.round)
     }
+    case 'Removed':
+      return 35
     case 'JoinRequest':
       return mixString(31, message.as)
     case 'JoinReply':

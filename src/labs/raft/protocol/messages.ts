@@ -22,6 +22,7 @@ export type Message =
   | InstallSnapshotReply
   | JoinRequest
   | JoinReply
+  | Removed
 
 /** How a read is served. `log` replicates it like a write. */
 export const READ_MODES = ['log', 'readIndex', 'lease', 'followerRead', 'dirty'] as const
@@ -180,6 +181,11 @@ export interface JoinReply {
   /** Whether the leader accepted the request. The configuration entry confirms the join. */
   readonly accepted: boolean
   readonly leaderHint: ProcessId | null
+}
+
+/** The answer of a forced cluster to a server of an earlier one. */
+interface Removed {
+  readonly type: 'Removed'
 }
 
 /** Sends a message at once. Normally it waits until the sender's earlier writes are on disk. */

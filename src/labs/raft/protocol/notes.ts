@@ -56,6 +56,11 @@ export type Note =
   /** This server uses another configuration from now on. */
   | { type: 'configInEffect'; term: number; config: ClusterConfig }
   | { type: 'asksToJoin'; as: JoinAs }
+  /** The server is the only voter of a new cluster. The numbers count its entries. */
+  | { type: 'forcedCluster'; kept: number; discarded: number }
+  /** A server of an earlier cluster exits, or gives up its data to join the new one. */
+  | { type: 'expelled'; by: ProcessId }
+  | { type: 'startedEmpty' }
   /** A snapshot covers the entries up to `index`. */
   | { type: 'tookSnapshot'; index: number; term: number; bytes: number }
   | { type: 'sendsSnapshot'; to: ProcessId; index: number; bytes: number }

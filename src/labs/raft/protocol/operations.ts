@@ -14,7 +14,14 @@ export interface Operation {
 
 /** The result for the client. With `unknown`, the operation may have taken effect, may do so later, or never. */
 export type Outcome =
-  | { readonly type: 'ok'; readonly result: Result; readonly from: ProcessId; readonly served: Served }
+  /** `cluster` is the id of the forced cluster that answered. */
+  | {
+      readonly type: 'ok'
+      readonly result: Result
+      readonly from: ProcessId
+      readonly served: Served
+      readonly cluster?: number
+    }
   /**
    * Definitely had no effect: a read that every contacted server refused, or a direct request that was redirected to
    * `leader`. Not used for other writes, because an earlier copy could still reach a server that has become leader.

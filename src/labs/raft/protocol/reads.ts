@@ -5,6 +5,7 @@ import { sendEarly } from './leadership/send-early.ts'
 import { holdsLease, quorumRound } from './leadership/contact.ts'
 import type { ClientRequest, ReadIndex, ReadIndexReply, ReadMode } from './messages.ts'
 import { broadcastHeartbeat } from './replication.ts'
+import { withHeader } from './recovery/cluster.ts'
 import type { PendingRead, ServerState } from './state.ts'
 
 /** Handles a read that bypasses the log. Returns false if it needs the leader instead of this server. */
@@ -23,7 +24,10 @@ export function onRead(self: ServerState, request: ClientRequest, key: string, e
   const asksLeader = mode === 'followerRead' || env.config.notLeader === 'forward'
   if (!asksLeader || self.leaderId === null) return false
   self.parked = [...self.parked.filter((read) => read.client !== client), { client, serial, key, index: null }]
-  env.send(self.leaderId, { type: 'ReadIndex', term: self.currentTerm, client, serial, lease: mode === 'lease' })
+  env.send(
+    self.leaderId,
+    withHeader({ type: 'ReadIndex', term: self.currentTerm, client, serial, lease: mode === 'lease' }, self),
+  )
   return true
 }
 

@@ -10,6 +10,7 @@ import { acknowledge, maySend, type Progress, reject, sent } from './log/progres
 import { type AppendEntries, type AppendEntriesReply, BEFORE_SYNC } from './messages.ts'
 import { isOldReply } from './role.ts'
 import { beginSnapshot, sendChunkAgain } from './snapshots/snapshot.ts'
+import { withHeader } from './recovery/cluster.ts'
 import { type ServerState, stableOf } from './state.ts'
 
 /* The leader's side of log replication (§5.3). The follower's side is in `append-entries.ts`. */
@@ -97,7 +98,7 @@ function transmit(self: ServerState, to: ProcessId, progress: Progress, until: n
     round: self.round,
   }
   sent(progress, until)
-  env.send(to, request, env.config.leaderSendsBeforeSync ? BEFORE_SYNC : undefined)
+  env.send(to, withHeader(request, self), env.config.leaderSendsBeforeSync ? BEFORE_SYNC : undefined)
 }
 
 /** The last index of a batch that starts at `next`. A batch has at least one entry, even above the byte limit. */

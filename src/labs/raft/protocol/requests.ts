@@ -6,6 +6,7 @@ import { lastIndex, makeEntry } from './log/entry.ts'
 import type { ClientRequest } from './messages.ts'
 import { onRead } from './reads.ts'
 import { append, broadcastEntries } from './replication.ts'
+import { withHeader } from './recovery/cluster.ts'
 import type { ServerState } from './state.ts'
 import type { Command } from './store.ts'
 
@@ -74,7 +75,7 @@ function forwardOrRedirect(self: ServerState, request: ClientRequest, env: Env<R
   self.owed.set(client, serial)
   env.trace?.('request.leader', true, { leader: leaderId, forwards: true })
   env.note({ type: 'forwarded', client, to: leaderId })
-  env.send(leaderId, request)
+  env.send(leaderId, withHeader(request, self))
 }
 
 /**

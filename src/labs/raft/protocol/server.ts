@@ -13,6 +13,8 @@ import { firstConfig, switchConfig } from './membership/configuration.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
+import { clusterIdOf, headerOf } from './recovery/cluster.ts'
+import { admits, forceNewCluster } from './recovery/force.ts'
 import { broadcastHeartbeat, onAppendEntriesReply, onLeaderSync } from './replication.ts'
 import { onClientRequest, propose, resumeHeld } from './requests.ts'
 import { adoptTerm, messagesFrom, resetElectionTimer } from './role.ts'
@@ -27,7 +29,7 @@ export const server: Process<Raft, ServerState> = {
 
   start(durable, env, restarted) {
     const kept = restarted && env.config.mistakes.emptyDisk ? null : durable
-    const self = freshState(kept, firstConfig(env))
+    const self = freshState(kept, firstConfig(env, kept?.cluster))
     switchConfig(self, env)
     if (kept !== durable) env.persist(stableOf(self))
     // It may have promised a leader a lease just before it crashed (thesis §6.4.1).
@@ -41,6 +43,7 @@ export const server: Process<Raft, ServerState> = {
   },
 
   receive(self, from, message, env) {
+    if (clusterIdOf(headerOf(message)) !== clusterIdOf(self) && !admits(self, from, message, env)) return
     if (message.type === 'RequestVote' && ignoresVote(self, message, env)) return
     if ('term' in message && isNewTerm(self, message.term, env)) adoptTerm(self, message.term, from, env)
     switch (message.type) {
@@ -84,6 +87,7 @@ export const server: Process<Raft, ServerState> = {
         return onJoinReply(self, from, message, env)
       case 'ClientReply':
       case 'NotLeader':
+      case 'Removed':
         return
       default:
         unreachable(message)
@@ -124,6 +128,8 @@ export const server: Process<Raft, ServerState> = {
         return changeConfig(self, action, env)
       case 'askToJoin':
         return askToJoin(self, action.as, env)
+      case 'forceNewCluster':
+        return forceNewCluster(self, env)
       case 'damageDisk':
         return damageDisk(self, action.keeps, env)
       case 'setElectionTimer':
@@ -137,6 +143,7 @@ export const server: Process<Raft, ServerState> = {
     const leads = self.role === 'leader'
     if (action.type === 'changeConfig') return changeRefusal(self, action, place)
     if (action.type === 'askToJoin') return leads ? 'a leader is in the configuration' : null
+    if (action.type === 'forceNewCluster') return null
     if (action.type === 'transfer') return transferRefusal(self, action.to)
     if (action.type === 'propose') {
       if (!leads) return 'only a leader takes proposals'

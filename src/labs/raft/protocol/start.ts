@@ -35,6 +35,8 @@ export function givenDisk(env: Place<Raft> & Pick<Env<Raft>, 'founders'>): Stabl
     log: new EntryLog(start.logs[env.self]?.map((term, i) => makeEntry(i + 1, term, { type: 'noop' }))),
     snapshot: null,
     appliedConfig: 0,
+    commit: 0,
+    cluster: null,
   }
 }
 

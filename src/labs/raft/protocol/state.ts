@@ -5,6 +5,7 @@ import type { ClusterConfig, JoinAs } from './membership/conf-change.ts'
 import { type PlacedConfig, placedConfigs } from './membership/placed-configs.ts'
 import type { ClientRequest, ReadMode } from './messages.ts'
 import type { Operation, Outcome } from './operations.ts'
+import type { ForcedCluster } from './recovery/cluster.ts'
 import { decode, type PartialSnapshot, type Snapshot } from './snapshots/snapshot-value.ts'
 import { copyStore, emptyStore, type Store } from './store.ts'
 
@@ -18,6 +19,9 @@ export interface Stable {
   readonly snapshot: Snapshot | null
   /** The index of the last applied configuration if configurations take effect on apply; otherwise 0. */
   readonly appliedConfig: number
+  /** The commit index at this write. As in etcd, it causes no write of its own. Only a forced recovery reads it. */
+  readonly commit: number
+  readonly cluster: ForcedCluster | null
 }
 
 /** A server's memory. The first four groups are “State” of Figure 2; the others serve the extensions. */
@@ -111,6 +115,11 @@ export interface ServerState {
   joining: JoinAs | null
   joiningSince: Micros
 
+  // Forced recovery
+  cluster: ForcedCluster | null
+  /** The disk's commit index at the start. */
+  savedCommit: number
+
   /** The writes that a leader replaced last. Only the stage reads it. */
   erased: Erased | null
 }
@@ -153,6 +162,8 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     settledConfig: 0,
     joining: null,
     joiningSince: 0,
+    cluster: stable?.cluster ?? null,
+    savedCommit: stable?.commit ?? 0,
     syncedIndex: 0,
     writing: [],
     proposed: new Map(),
@@ -214,6 +225,8 @@ function makeState(of: ServerState): ServerState {
     settledConfig: of.settledConfig,
     joining: of.joining,
     joiningSince: of.joiningSince,
+    cluster: of.cluster,
+    savedCommit: of.savedCommit,
     syncedIndex: of.syncedIndex,
     writing: of.writing,
     proposed: of.proposed,
@@ -235,9 +248,13 @@ function makeState(of: ServerState): ServerState {
 }
 
 export function stableOf(self: ServerState): Stable {
-  const { currentTerm, votedFor, snapshot, appliedConfig } = self
-  return { currentTerm, votedFor, log: self.log.copy(), snapshot, appliedConfig }
+  const { currentTerm, votedFor, snapshot, appliedConfig, cluster } = self
+  return { currentTerm, votedFor, log: self.log.copy(), snapshot, appliedConfig, commit: knownCommit(self), cluster }
 }
+
+/** The last entry that a server knows to be committed, from its leader or from its disk. */
+export const knownCommit = ({ commitIndex, savedCommit, log }: ServerState): number =>
+  Math.min(log.length, Math.max(commitIndex, savedCommit))
 
 export interface Answered {
   readonly what: Operation

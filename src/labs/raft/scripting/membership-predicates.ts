@@ -1,5 +1,7 @@
-import type { Predicate, ProcessId, World } from '../../../kit/index.ts'
-import { isQuorum } from '../checks/monitors/memory.ts'
+import { type Predicate, type ProcessId, shownBy, type World } from '../../../kit/index.ts'
+import { writingLeaders } from '../checks/takes-writes.ts'
+import { keptPromises } from '../checks/monitors/kept-promises.ts'
+import { clusterAt, isQuorum } from '../checks/monitors/memory.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
 import { isVoter, membersOf } from '../protocol/membership/config-entry.ts'
 import type { Raft } from '../types.ts'
@@ -37,6 +39,16 @@ export const membershipPredicates: readonly Predicate<Raft>[] = [
     holds: (world) => world.ids('server').some((id) => reachesMajority(world, id)),
   },
   {
+    pattern: 'two clusters take writes',
+    says: 'A forced cluster and an earlier one each have a leader that reaches its majority.',
+    holds: (world) => new Set(writingLeaders(world).map((id) => clusterAt(world, id))).size > 1,
+  },
+  {
+    pattern: 'NUMBER writes are given up',
+    says: 'Forcing a new cluster has lost exactly this many acknowledged writes.',
+    holds: (_world, [count], seen) => (shownBy(seen, keptPromises)?.givenUp.length ?? 0) === Number(count),
+  },
+  {
     pattern: 'the configuration is joint',
     says: 'The leader’s configuration has two sets of voters.',
     holds: (world) => ofLeader(world, ({ outgoing }) => outgoing.length > 0),
@@ -61,7 +73,11 @@ export const membershipPredicates: readonly Predicate<Raft>[] = [
 function reachesMajority(world: World<Raft>, id: ProcessId): boolean {
   const state = serverState(world, id)
   const reaches = (other: ProcessId) =>
-    world.has(other) && world.status(other) === 'up' && !world.isCut(id, other) && !world.isCut(other, id)
+    world.has(other) &&
+    world.status(other) === 'up' &&
+    clusterAt(world, other) === clusterAt(world, id) &&
+    !world.isCut(id, other) &&
+    !world.isCut(other, id)
   return state !== null && reaches(id) && isVoter(state.config, id) && isQuorum(state, reaches)
 }
 

@@ -83,6 +83,13 @@ export const membershipVerbs: readonly Verb<Raft>[] = [
     options: [],
     read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'askToJoin', as: 'voter' })),
   },
+  {
+    name: 'forceNewCluster',
+    says: 'A running server becomes the only voter. It keeps only the entries that it knows to be committed.',
+    example: { forceNewCluster: 'n4' },
+    options: [],
+    read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'forceNewCluster' })),
+  },
 ]
 
 function simple(

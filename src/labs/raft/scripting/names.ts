@@ -20,6 +20,7 @@ const MESSAGES: Record<Message['type'], true> = {
   InstallSnapshotReply: true,
   JoinRequest: true,
   JoinReply: true,
+  Removed: true,
 }
 
 /** The message and timer names that scenarios can use. */
@@ -38,6 +39,7 @@ export const requests: Requests<Action['type'], Command['type']> = {
     transfer: ['to'],
     changeConfig: [],
     askToJoin: ['as'],
+    forceNewCluster: [],
   },
   operations: {
     put: ['key', 'value'],

@@ -3,7 +3,7 @@ import type { RaftConfig } from '../protocol/config.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'
 import type { Action } from '../types.ts'
 import { whyNot } from './membership-actions.ts'
-import { hasMajority, latestConfig, reachedBy } from './reach.ts'
+import { hasMajority, reachedBy } from './reach.ts'
 import { moveTo, regularsOf } from './requests.ts'
 import type { RaftView, ServerView } from './view-types.ts'
 
@@ -13,8 +13,7 @@ const MOST_SERVERS = 9
 
 /** The members, and the servers that are asking to join. */
 export function clusterOf(view: RaftView): ProcessId[] {
-  const config = latestConfig(view)
-  const members = config && membersOf(config)
+  const members = view.members && membersOf(view.members)
   return view.servers.flatMap(({ id, isJoining }) => (isJoining || (members?.includes(id) ?? true) ? id : []))
 }
 
@@ -39,8 +38,10 @@ export function sizeControl(view: RaftView, world: WorldView): ChoiceControl {
 /** A new server starts with its client, and asks to join. One that stands outside the cluster goes first. */
 function addServer(view: RaftView, world: WorldView): Change {
   const cluster = clusterOf(view)
-  const spare = view.servers.find(({ id }) => !cluster.includes(id))
+  const spare = view.servers.find(({ id }) => !cluster.includes(id) && !view.recovery.former.includes(id))
   if (spare !== undefined) return takeIn(spare, view)
+  if (view.recovery.former[0] && view.servers.length >= MOST_SERVERS)
+    return { disabled: 'add a removed server from its menu' }
   const number = Math.max(0, ...view.servers.map(({ id }) => Number(id.slice(1)) || 0)) + 1
   const id = `n${number}`
   return {

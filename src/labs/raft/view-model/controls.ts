@@ -85,8 +85,8 @@ const serverChoice = ({ servers }: RaftView, client: Regular): ChoiceControl => 
   options: servers.map(({ id }) => ({ value: id, label: who(id), commands: moveTo(client, id) })),
 })
 
-/** A lease needs check-quorum, so the two come and go together. */
-const readRule = ({ readMode }: RaftConfig): ChoiceControl => ({
+/** A lease needs check-quorum, so the two come and go together, except that etcd always has it. */
+const readRule = ({ readMode, strictReconfigCheck }: RaftConfig): ChoiceControl => ({
   type: 'menu',
   id: 'reads',
   label: 'Read mode',
@@ -96,7 +96,10 @@ const readRule = ({ readMode }: RaftConfig): ChoiceControl => ({
     value,
     label,
     title,
-    ...configures({ readMode: value, ...([value, readMode].includes('lease') && { checkQuorum: value === 'lease' }) }),
+    ...configures({
+      readMode: value,
+      ...((value === 'lease' || (readMode === 'lease' && !strictReconfigCheck)) && { checkQuorum: value === 'lease' }),
+    }),
   })),
 })
 

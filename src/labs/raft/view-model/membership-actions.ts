@@ -28,6 +28,7 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
     disabled: of('transfer'),
     command: act(view.leader ?? id, { type: 'transfer', to: id }),
   }
+  if (view.recovery.former.includes(id)) return [addAgain(view, id)]
   switch (partOf(view.membership, id)) {
     case 'voter':
       return [lead, change('addLearner', 'Make a learner of it'), change('remove', 'Remove from the cluster')]
@@ -35,6 +36,34 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
       return [lead, change('addVoter', 'Promote to a voter'), change('remove', 'Remove from the cluster')]
     case 'outside':
       return [lead, change('addVoter', 'Add as a voter'), change('addLearner', 'Add as a learner')]
+  }
+}
+
+/** Takes a server of an earlier cluster into the forced one. */
+export function addAgain(view: RaftView, id: ProcessId): MenuAction {
+  const add = changeConfig(view, { op: 'simple', changes: [{ type: 'addVoter', id }] })
+  const isDown = view.servers.some((one) => one.id === id && one.status === 'down')
+  return {
+    id: 'addVoter',
+    label: `Add ${who(id)} with an empty disk`,
+    primary: true,
+    disabled: whyNot(view, view.membership?.servers[id]?.addVoter),
+    ...(isDown ? { command: { type: 'restart', process: id }, also: [add] } : { command: add }),
+  }
+}
+
+/** It opens a list of the writes that would be lost. */
+export function forceAction({ recovery, servers }: RaftView, id: ProcessId): MenuAction {
+  const isOffered = recovery.survivors.some((one) => one.id === id)
+  const status = servers.find((one) => one.id === id)?.status
+  return {
+    id: 'force',
+    label: 'Force a new cluster…',
+    primary: isOffered,
+    disabled: isOffered ? null : status === 'up' ? 'a majority is left' : `${who(id)} is ${status}`,
+    command: act(id, { type: 'forceNewCluster' }),
+    asksFirst: true,
+    inputs: { force: id },
   }
 }
 

@@ -1,8 +1,10 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
+import { newestCluster } from '../checks/monitors/memory.ts'
 import { transferRefusal } from '../protocol/leadership/transfer.ts'
-import type { ConfigChange, ConfigRequest } from '../protocol/membership/conf-change.ts'
+import type { ClusterConfig, ConfigChange, ConfigRequest } from '../protocol/membership/conf-change.ts'
 import { changeRefusal } from '../protocol/membership/membership.ts'
-import type { PlacedConfig } from '../protocol/membership/placed-configs.ts'
+import { type PlacedConfig, placedConfigs } from '../protocol/membership/placed-configs.ts'
+import { decode } from '../protocol/snapshots/snapshot-value.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import type { MembershipView } from './view-types.ts'
@@ -31,4 +33,22 @@ export function membershipOf(world: World<Raft>, leader: ProcessId, state: Serve
     enterJoint: why({ op: 'enterJoint', changes: [] }),
     leaveJoint: why({ op: 'leaveJoint' }),
   }
+}
+
+/** The latest configuration that one of these servers uses. If none runs, their disks tell it. */
+export function membersAmong(world: World<Raft>, ids: readonly ProcessId[]): ClusterConfig | undefined {
+  const since = newestCluster(world)?.since ?? 0
+  const used = ids.flatMap((id) => {
+    const state = world.state(id) as ServerState | null
+    return state?.configs.find(({ config, index }) => config === state.config && index >= since) ?? []
+  })
+  const all = used[0] ? used : ids.flatMap((id) => configsOnDisk(world, id))
+  return all.toSorted((a, b) => b.index - a.index)[0]?.config
+}
+
+function configsOnDisk(world: World<Raft>, id: ProcessId): readonly PlacedConfig[] {
+  const { log = null, snapshot } = world.durable(id) ?? {}
+  const voters = world.ids('server').slice(0, world.config.initialVoters || undefined)
+  const first = { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false }
+  return placedConfigs(log, { index: snapshot?.index ?? 0, config: snapshot ? decode(snapshot.data).config : first })
 }

@@ -10,7 +10,7 @@ import type { Command } from '../protocol/store.ts'
 import { READS } from '../narration/labels.ts'
 import { askAt, draftOf } from './requests.ts'
 import type { RaftView, ServerView } from './view-types.ts'
-import { membershipActions } from './membership-actions.ts'
+import { forceAction, membershipActions } from './membership-actions.ts'
 import { upgradeActions } from './upgrade-actions.ts'
 
 /** The lab-specific items of a server's menu. */
@@ -18,6 +18,7 @@ export const menu: ProcessMenu<RaftView> = (view, id, world, inputs) => [
   raftActions(view, id, world, inputs),
   membershipActions(view, id),
   upgradeActions(view, id),
+  view.servers.some((one) => one.id === id) ? [forceAction(view, id)] : [],
 ]
 
 /** Actions for a server and its client. */

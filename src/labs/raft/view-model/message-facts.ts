@@ -44,6 +44,7 @@ const REPLIES: ReadonlySet<string> = new Set<Message['type']>([
   'InstallSnapshotReply',
   'ReadIndexReply',
   'JoinReply',
+  'Removed',
   'ClientReply',
   'NotLeader',
 ])

@@ -19,8 +19,9 @@ import { commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { viewVersions } from '../wire/observe.ts'
 import { awaitedBy, clashOf, forkOf, highestWritten, kindOf, snapshotOf } from './log-view.ts'
-import { membershipOf } from './membership-view.ts'
+import { membersAmong, membershipOf } from './membership-view.ts'
 import { hasRead, viewNetwork } from './network-view.ts'
+import { viewRecovery } from './recovery-view.ts'
 import { distinctHues } from './term-hue.ts'
 import type {
   AnswerView,
@@ -32,6 +33,7 @@ import type {
   SessionView,
 } from './view-types.ts'
 import { electionSafety } from '../checks/monitors/election-safety.ts'
+import { newestCluster } from '../checks/monitors/memory.ts'
 import { monotonicState } from '../checks/monitors/monotonic-state.ts'
 
 /** Maximum entries per window, and maximum keys or sessions per store. */
@@ -71,8 +73,11 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   const reigns = shownBy(past, electionSafety) ?? []
   // A leader stays replaced when its successor crashes.
   const latestTerm = Math.max(leading?.currentTerm ?? 0, ...reigns.map(([term]) => term))
+  const recovery = viewRecovery(world, past)
+  const current = ids.filter((id) => !recovery.former.includes(id))
+  const membership = leader === null || leading === null ? null : membershipOf(world, leader, leading)
   return {
-    servers: ids.map((id) => viewServer(world, id, latestTerm, shown)),
+    servers: ids.map((id) => viewServer(world, id, current.includes(id) ? latestTerm : 0, shown)),
     clients: world.ids('client').map((id) => viewClient(world, id)),
     leader,
     firstIndex,
@@ -80,7 +85,9 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
     fork,
     hasClash: clash !== null,
     settings: { electionTimeoutMax, heartbeatInterval, readMode, mistakes: made },
-    membership: leader === null || leading === null ? null : membershipOf(world, leader, leading),
+    membership,
+    members: membership?.config ?? membersAmong(world, current),
+    recovery,
     versions: viewVersions(world),
     network: viewNetwork(world, past?.history),
     isGiven,
@@ -92,12 +99,13 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
   }
 }
 
-/** The leader of the highest term that has one. */
+/** The leader of the highest term that has one, in the newest cluster. */
 export function currentLeader(world: World<Raft>): ProcessId | null {
+  const newest = newestCluster(world)?.id
   let best: { id: ProcessId; term: number } | null = null
   for (const id of world.ids('server')) {
     const state = serverState(world, id)
-    if (state?.role === 'leader' && (best === null || state.currentTerm > best.term))
+    if (state?.role === 'leader' && state.cluster?.id === newest && (best === null || state.currentTerm > best.term))
       best = { id, term: state.currentTerm }
   }
   return best?.id ?? null

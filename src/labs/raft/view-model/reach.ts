@@ -45,20 +45,34 @@ export const isLonely = ({ id, role, status, term }: ServerView, { servers }: Ra
   !servers.some((one) => one.role === 'leader' && one.status === 'up' && one.term >= term && !isCut(world, one.id, id))
 
 /** Whether it runs, votes and reaches a majority. */
-export const canLead = (server: ServerView, { servers }: RaftView, world: WorldView): boolean =>
+export const canLead = (server: ServerView, { servers, recovery }: RaftView, world: WorldView): boolean =>
   server.status === 'up' &&
+  !recovery.former.includes(server.id) &&
   server.configuration !== null &&
   isVoter(server.configuration, server.id) &&
   hasMajority(server, servers, world)
 
 /** The leader that can commit: it reaches a majority, in which no voter has gone on to a later term. */
-export function workingLeader({ servers }: RaftView, world: WorldView): ServerView | undefined {
+export const workingLeader = (view: RaftView, world: WorldView): ServerView | undefined =>
+  leaderAmong(
+    view.servers.filter(({ id }) => !view.recovery.former.includes(id)),
+    world,
+  )
+
+function leaderAmong(servers: readonly ServerView[], world: WorldView): ServerView | undefined {
   return servers.find((leader) => {
     if (leader.role !== 'leader' || leader.status !== 'up') return false
     const loyal = servers.filter(({ term }) => term <= leader.term)
     return hasMajority(leader, loyal, world)
   })
 }
+
+/** The leader of an earlier cluster that can commit beside a forced one. */
+export const formerLeader = (view: RaftView, world: WorldView): ServerView | undefined =>
+  leaderAmong(
+    view.servers.filter(({ id }) => view.recovery.former.includes(id)),
+    world,
+  )
 
 /** The leader whose heartbeats still reach all of these servers that run, so that none of them calls an election. */
 export const followedBy = (some: readonly ServerView[], { servers }: RaftView, world: WorldView) =>
@@ -73,15 +87,8 @@ export const followedBy = (some: readonly ServerView[], { servers }: RaftView, w
 export const hasLed = ({ reigns }: RaftView, id: ProcessId, term: number): boolean =>
   reigns.some((one) => one.term === term && one.leaders.includes(id))
 
-/** The leader's configuration, or else the latest that a running server has. */
-export const latestConfig = ({ servers, membership }: RaftView) =>
-  membership?.config ??
-  servers.flatMap(({ configuration }) => configuration ?? []).toSorted((a, b) => b.index - a.index)[0]
-
-export function votersIn(view: RaftView): readonly ProcessId[] {
-  const config = latestConfig(view)
-  return view.servers.flatMap(({ id }) => (config === undefined || isVoter(config, id) ? id : []))
-}
+export const votersIn = ({ servers, members }: RaftView): ProcessId[] =>
+  servers.flatMap(({ id }) => (members === undefined || isVoter(members, id) ? id : []))
 
 const SAME_ENTRY = ['index', 'term', 'text', 'client', 'serial'] as const
 

@@ -12,6 +12,7 @@ import {
   type WorldView,
 } from '../../../kit/index.ts'
 import { nameOf } from '../narration/names.ts'
+import { keepsToItsSite, type RaftConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { Command } from '../protocol/store.ts'
 import { homeOf, isCut } from './reach.ts'
@@ -33,10 +34,12 @@ export function regularsOf({ processes, sites }: WorldView): Regular[] {
   return all.filter(({ id }, i) => i === 0 || id === (all[3] ?? all.at(-1))?.id)
 }
 
-/** A client asks its own server. While that has stopped, it asks the leader that it remembers (thesis §6.2). */
+/** A client asks its own server. While that has stopped, it asks a neighbour (etcd) or the leader that it remembers (thesis §6.2). */
 export function firstAskedBy(client: ProcessId, { servers, clients }: RaftView, world: WorldView): ProcessId {
   const home = homeOf(world, client)
   if (servers.some(({ id, status }) => id === home && status === 'up')) return home
+  const near = servers.find(({ id, status }) => status === 'up' && siteOf(world, id) === siteOf(world, home))
+  if (near && keepsToItsSite(world.config as RaftConfig)) return near.id
   const leader = clients.find(({ id }) => id === client)?.leader
   return servers.find(({ id }) => id === leader)?.id ?? home
 }

@@ -17,13 +17,17 @@ export function outsidersOf(view: RaftView): ProcessId[] {
   const { servers, leader } = view
   const followers = servers.find(({ id }) => id === leader)?.followers
   const cluster = followers ? [leader, ...followers.map(({ id }) => id)] : clusterOf(view)
-  // Without a leader, a running server shows what it takes itself for.
-  return servers.flatMap(({ id, status }) => (cluster.includes(id) || (!followers && status !== 'down') ? [] : id))
+  // Without a leader, or in an earlier cluster, a running server shows what it takes itself for.
+  return servers.flatMap(({ id, status }) =>
+    cluster.includes(id) || ((!followers || view.recovery.former.includes(id)) && status !== 'down') ? [] : id,
+  )
 }
 
-/** The servers that are removed and switched off. They leave the stage, unless a cut is drawn only around them. */
+/** The servers that are removed and switched off. They leave the stage, unless a cut is drawn only around them, or their cluster may return. */
 export function retiredOf(view: RaftView, world: WorldView): ProcessId[] {
-  const off = outsidersOf(view).filter((id) => view.servers.some((one) => one.id === id && one.status === 'down'))
+  const off = outsidersOf(view).filter(
+    (id) => !view.recovery.former.includes(id) && view.servers.some((one) => one.id === id && one.status === 'down'),
+  )
   if (off.length === 0) return off
   return sidesOf(world).flatMap((side) =>
     side.every((id) => off.includes(id)) ? [] : side.filter((id) => off.includes(id)),

@@ -28,6 +28,9 @@ export interface RaftView {
   }
   /** The available membership changes; null without a leader. */
   membership: MembershipView | null
+  /** The leader's latest configuration, or else the latest of a running server, or else of a disk. */
+  members: ClusterConfig | undefined
+  recovery: RecoveryView
   /** Each server's version of the message schema. Empty in a run with a single version. */
   versions: readonly VersionView[]
   network: NetworkView
@@ -43,6 +46,25 @@ export interface RaftView {
   lastCommits: Readonly<Record<ProcessId, number>>
   /** The latest terms that had a leader. */
   reigns: readonly { term: number; hue: number; leaders: readonly ProcessId[] }[]
+}
+
+export interface RecoveryView {
+  /** The server from which the newest cluster was forced, if any. */
+  founder: ProcessId | null
+  /** The servers of earlier clusters. */
+  former: readonly ProcessId[]
+  /** The number of acknowledged writes that are lost with them. */
+  givenUp: number
+  /** While no majority is left: the running servers, the one that lacks the least first. */
+  survivors: readonly SurvivorView[]
+}
+
+/** The acknowledged writes that are lost if a new cluster is forced from this server. */
+export interface SurvivorView {
+  id: ProcessId
+  count: number
+  /** With `isHeld`, it has the entry but does not know that it is committed. */
+  latest: readonly (Pick<EntryView, 'client' | 'serial' | 'text'> & { isHeld: boolean })[]
 }
 
 /** A server's latest decision of its term other than a heartbeat, and the message that it is about. */

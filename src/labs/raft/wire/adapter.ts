@@ -10,7 +10,8 @@ export type SentMessage =
   | Exclude<Message, AppendEntries>
   | { [Key in keyof AppendEntries]: Key extends 'entries' ? readonly SentEntry[] : AppendEntries[Key] }
 
-export function toWire(message: Message): SentMessage {
+export function toWire(headed: Message & { cluster?: unknown }): SentMessage {
+  const { cluster: _header, ...message } = headed
   if (message.type !== 'AppendEntries' || !Array.isArray(message.entries)) return message
   const entries = message.entries.map(({ bytes: _bytes, digest: _digest, ...sent }: Entry) => sent)
   return { ...message, entries }

@@ -21,6 +21,7 @@ export const schema: Schema = {
     { name: "InstallSnapshotReply", number: 14, type: "InstallSnapshotReply" },
     { name: "JoinRequest", number: 15, type: "JoinRequest" },
     { name: "JoinReply", number: 16, type: "JoinReply" },
+    { name: "Removed", number: 17, type: "Removed" },
   ] },
   RequestVote: { kind: "record", tag: "RequestVote", fields: [
     { name: "term", number: 1, type: "int64" },
@@ -115,6 +116,8 @@ export const schema: Schema = {
   JoinReply: { kind: "record", tag: "JoinReply", fields: [
     { name: "accepted", number: 1, type: "bool" },
     { name: "leaderHint", number: 2, type: "string", absent: "null" },
+  ] },
+  Removed: { kind: "record", tag: "Removed", fields: [
   ] },
   Entry: { kind: "record", fields: [
     { name: "index", number: 1, type: "int64" },

@@ -14,6 +14,7 @@ import {
 } from '../../../kit/wire.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
+import { headerOf, withHeader } from '../protocol/recovery/cluster.ts'
 import type { Raft } from '../types.ts'
 import { fromWire, schema, type SentMessage, toWire } from './adapter.ts'
 
@@ -65,7 +66,7 @@ export function translated(message: Message, from: string, to: string, config: R
   const both = { from: versionFor(from, schemaChange), to: versionFor(to, schemaChange) }
   const read = translate(schema, sent, both, { format, strict: wireReader === 'strict' })
   if (typeof read === 'string') return read
-  const result = fromWire(read.message as SentMessage)
+  const result = withHeader(fromWire(read.message as SentMessage), headerOf(message))
   if (read.unknown.length > 0 && config.unknownFields === 'keep')
     unknownFields.set(result, { format, bytes: read.unknown })
   return result

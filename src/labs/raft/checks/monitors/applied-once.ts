@@ -1,5 +1,6 @@
 import { HANDLED, Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import { type Entry, entryAt } from '../../protocol/log/entry.ts'
+import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
@@ -31,6 +32,7 @@ export const appliedOnce = monitor<Raft, Memory>({
     const { lastApplied, store, log } = at.state
     if (lastApplied === 0 || (memory.upTo.get(at.id) === lastApplied && event.type !== 'started')) return null
     memory.upTo.set(at.id, lastApplied)
+    if (memory.executed.length === 0 && at.state.cluster !== null) inherit(memory, at.state)
     while (memory.executed.length < lastApplied) {
       const entry = entryAt(log, memory.executed.length + 1)
       if (entry === undefined) return null
@@ -45,6 +47,15 @@ export const appliedOnce = monitor<Raft, Memory>({
     }
   },
 })
+
+/** A forced cluster starts from its founder's store, whose entries may be compacted. */
+function inherit(memory: Memory, { store, lastApplied }: ServerState): void {
+  for (const [client, { serial }] of store.sessions) memory.serials.set(client, serial)
+  while (memory.executed.length < lastApplied) {
+    memory.executed.append(store.executed)
+    memory.repeated.append(null)
+  }
+}
 
 function count(memory: Memory, entry: Entry): void {
   const { client, serial } = entry

@@ -37,7 +37,9 @@ export const changes = gate<Raft, Map<ProcessId, Seen>>({
       servers.set(id, seenOf(state))
       return true
     }
-    return differs(seen, state) ? take(seen, state) : event.type === 'started'
+    return differs(seen, state)
+      ? take(seen, state)
+      : event.type === 'started' || (state.cluster !== null && event.type === 'synced')
   },
 })
 

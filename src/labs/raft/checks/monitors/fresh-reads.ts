@@ -6,6 +6,7 @@ import type { Raft } from '../../types.ts'
 /** An acknowledged write. Immutable. */
 interface Written {
   readonly index: number
+  readonly cluster: number
   readonly command: Command
   readonly client: ProcessId
 }
@@ -42,14 +43,15 @@ function settle(memory: Memory, { operation, outcome, process }: EventOf<Raft, '
   memory.asked.delete(operation)
   if (asked === undefined || outcome.type !== 'ok') return null
   const { index, term, mode } = outcome.served
+  const { cluster = 0 } = outcome
   const known = memory.written.get(asked.key)
   if (asked.write) {
     const changed = outcome.result.type !== 'swapped' || outcome.result.swapped
-    if (changed && index > (known?.index ?? 0))
-      memory.written.set(asked.key, { index, command: asked.command, client: process })
+    if (changed && (cluster - (known?.cluster ?? 0) || index - (known?.index ?? 0)) > 0)
+      memory.written.set(asked.key, { index, cluster, command: asked.command, client: process })
     return null
   }
-  if (asked.floor === null || index >= asked.floor.index) return null
+  if (asked.floor?.cluster !== cluster || index >= asked.floor.index) return null
   return {
     text: `${who(outcome.from)} answered ${who(process)} as of entry ${index} in term ${term} (${mode}), though ${who(asked.floor.client)} had been told of ${shownText(asked.floor.command)}, entry ${asked.floor.index}, before`,
     nodes: [outcome.from, process],

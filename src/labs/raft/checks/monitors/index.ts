@@ -2,6 +2,7 @@ import { appliedOnce } from './applied-once.ts'
 import { durableCommit } from './durable-commit.ts'
 import { electionSafety } from './election-safety.ts'
 import { equalStores } from './equal-stores.ts'
+import { inNewestCluster, linearizableUntilForced } from './forced-recovery.ts'
 import { freshReads } from './fresh-reads.ts'
 import { keptPromises } from './kept-promises.ts'
 import { leaderAppendOnly } from './leader-append-only.ts'
@@ -18,19 +19,20 @@ import { undisturbedLeader } from './undisturbed-leader.ts'
  * The five properties of thesis Figure 3.2 come first. The others check Raft's assumptions and its promises to clients.
  */
 export const monitors = [
-  electionSafety,
-  leaderAppendOnly,
-  logMatching,
-  leaderCompleteness,
-  stateMachineSafety,
-  oneVotePerTerm,
-  durableCommit,
-  monotonicState,
-  equalStores,
-  appliedOnce,
+  ...[
+    electionSafety,
+    leaderAppendOnly,
+    logMatching,
+    leaderCompleteness,
+    stateMachineSafety,
+    oneVotePerTerm,
+    durableCommit,
+    monotonicState,
+    equalStores,
+    appliedOnce,
+  ].map(inNewestCluster),
   keptPromises,
   freshReads,
-  leaderElected,
-  undisturbedLeader,
-  oneChangeAtATime,
+  ...[leaderElected, undisturbedLeader, oneChangeAtATime].map(inNewestCluster),
+  linearizableUntilForced,
 ]

@@ -5,6 +5,7 @@ import {
   HANDLED,
   Log,
   monitor,
+  plural,
   type ProcessId,
   serialOf,
   who,
@@ -12,20 +13,24 @@ import {
   type WrongAnswer,
 } from '../../../../kit/index.ts'
 import { entryAt } from '../../protocol/log/entry.ts'
-import type { ServerState } from '../../protocol/state.ts'
+import { clusterIdOf, type ForcedCluster, inherits } from '../../protocol/recovery/cluster.ts'
+import type { ClientState, ServerState } from '../../protocol/state.ts'
+import type { Command } from '../../protocol/store.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
-import { actor } from './memory.ts'
+import { actor, clusterAt, isBetweenClusters } from './memory.ts'
 
 /** A request acknowledged to a client at this log index. */
-interface Promised {
+export interface Promised {
   readonly index: number
   readonly client: ProcessId
   readonly serial: number
   /** The term and server of the acknowledgement. */
   readonly inTerm: number
   readonly by: ProcessId
-  readonly isWrite: boolean
+  readonly cluster: number
+  /** Undefined for a read. */
+  readonly write: Command | undefined
 }
 
 interface Memory {
@@ -33,21 +38,36 @@ interface Memory {
   leaders: Map<ProcessId, number>
   /** The latest lost writes. The list is replaced. */
   lost: readonly WrongAnswer[]
+  /** The newest forced cluster. Only its leaders are checked. */
+  cluster: ForcedCluster | null
+  /** The writes that it lacks. Those that an earlier cluster takes later are `doomed` until its last server stops. */
+  givenUp: readonly Promised[]
+  doomed: readonly Promised[]
 }
 
-export const keptPromises = monitor<Raft, Memory>({
+export const keptPromises = monitor<Raft, Memory, Pick<Memory, 'promised' | 'givenUp'>>({
   name: 'Kept Promises',
   says: 'What a client was told to be done is in the log of every leader of a later term.',
   source: 'Raft paper §8; Leader Completeness as a client sees it',
-  on: [...HANDLED, 'completed'],
+  on: [...HANDLED, 'completed', 'crashed'],
   gate: changes,
-  begin: () => ({ promised: new Log(), leaders: new Map(), lost: [] }),
-  copy: ({ promised, leaders, lost }) => ({ promised: promised.copy(), leaders: new Map(leaders), lost }),
+  begin: () => ({ promised: new Log(), leaders: new Map(), lost: [], cluster: null, givenUp: [], doomed: [] }),
+  copy: (memory) => ({ ...memory, promised: memory.promised.copy(), leaders: new Map(memory.leaders) }),
+  shows: (memory) => memory,
+  upshot: ({ givenUp: { length } }) =>
+    length === 0 ? null : { held: false, text: `The new cluster lacks ${plural(length, 'acknowledged write')}` },
+  unpromised: ({ givenUp }) => (givenUp[0] ? 'Forcing it gave them up. All other writes are still checked.' : null),
   wrongAnswers: ({ lost }) => lost,
   watch(memory, event, world) {
     if (event.type === 'completed') return remember(memory, event, world)
+    if (memory.doomed.length > 0) giveUpDoomed(memory, event, world)
     const at = actor(event, world)
-    if (at === null || at.state.role !== 'leader' || memory.leaders.get(at.id) === at.state.currentTerm) return null
+    if (at === null || isBetweenClusters(at, world) || clusterIdOf(at.state) < clusterIdOf(memory)) return null
+    if (clusterIdOf(at.state) > clusterIdOf(memory)) {
+      Object.assign(memory, { cluster: at.state.cluster, leaders: new Map(), givenUp: [], doomed: [] })
+      giveUp(memory, writesLacking(memory.cluster, memory.promised), event)
+    }
+    if (at.state.role !== 'leader' || memory.leaders.get(at.id) === at.state.currentTerm) return null
     memory.leaders.set(at.id, at.state.currentTerm)
     let first: Finding | null = null
     for (const promise of memory.promised) {
@@ -70,9 +90,14 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
     serial: serialOf(operation),
     inTerm,
     by: outcome.from,
-    isWrite: outcome.result.type !== 'value',
+    cluster: outcome.cluster ?? 0,
+    write: outcome.result.type === 'value' ? undefined : (world.state(client) as ClientState).last?.what.command,
   }
   memory.promised.append(promise)
+  if (promise.cluster < clusterIdOf(memory)) {
+    memory.doomed = [...memory.doomed, ...writesLacking(memory.cluster, [promise])]
+    giveUpDoomed(memory, event, world)
+  }
   for (const id of memory.leaders.keys()) {
     const state = world.state(id)
     if (state?.kind !== 'server' || state.role !== 'leader') continue
@@ -84,17 +109,37 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
   return null
 }
 
-const MOST_LOST = 8
+export const writesLacking = (cluster: ForcedCluster | null, promised: Iterable<Promised>): Promised[] =>
+  [...promised].filter((one) => one.write && !inherits(cluster, one.cluster, one.index))
 
-function lose(memory: Memory, { client, serial, isWrite }: Promised, { seq, at }: Event<Raft>): void {
-  const operation = `${client}#${serial}`
-  if (!isWrite || memory.lost.some((lost) => lost.operation === operation)) return
-  memory.lost = [...memory.lost.slice(1 - MOST_LOST), { operation, verdict: 'lost', promised: true, seq, at }]
+function giveUpDoomed(memory: Memory, event: Event<Raft>, world: World<Raft>): void {
+  const running = world.ids('server').flatMap((id) => (world.status(id) === 'down' ? [] : clusterAt(world, id)))
+  const ended = memory.doomed.filter(({ cluster }) => !running.includes(cluster))
+  if (ended.length === 0) return
+  memory.doomed = memory.doomed.filter(({ cluster }) => running.includes(cluster))
+  giveUp(memory, ended, event)
 }
 
-function brokenBy(id: ProcessId, { currentTerm: term, log }: ServerState, promise: Promised): Finding | null {
+function giveUp(memory: Memory, writes: readonly Promised[], event: Event<Raft>): void {
+  memory.givenUp = [...memory.givenUp, ...writes]
+  for (const write of writes.slice(-MOST_GIVEN_UP)) lose(memory, write, event, false)
+}
+
+const MOST_LOST = 8
+const MOST_GIVEN_UP = 100
+
+function lose(memory: Memory, { client, serial, write }: Promised, { seq, at }: Event<Raft>, promised = true): void {
+  const operation = `${client}#${serial}`
+  if (!write || memory.lost.some((lost) => lost.operation === operation)) return
+  memory.lost = [
+    ...memory.lost.slice(1 - (promised ? MOST_LOST : MOST_GIVEN_UP)),
+    { operation, verdict: 'lost', promised, seq, at },
+  ]
+}
+
+function brokenBy(id: ProcessId, { currentTerm: term, log, cluster }: ServerState, promise: Promised): Finding | null {
   const { index, client, serial, inTerm, by } = promise
-  if (term <= inTerm || index <= log.first) return null
+  if (term <= inTerm || index <= log.first || !inherits(cluster, promise.cluster, index)) return null
   const entry = entryAt(log, index)
   if (entry?.client === client && entry.serial === serial) return null
   return {

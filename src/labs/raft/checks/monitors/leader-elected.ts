@@ -15,10 +15,11 @@ import {
 } from '../../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../../protocol/log/entry.ts'
 import { isUpToDate } from '../../protocol/log/log-matching.ts'
+import { mayCampaign } from '../../protocol/membership/configuration.ts'
 import { votersOf } from '../../protocol/voters.ts'
 import type { Raft } from '../../types.ts'
 import { serverState } from '../../view-model/observe.ts'
-import { actor, isQuorum } from './memory.ts'
+import { actor, clusterAt, isQuorum, newestCluster } from './memory.ts'
 
 /** The start of the current period with no leader and no new fault. */
 interface Memory {
@@ -41,7 +42,8 @@ export const leaderElected = monitor<Raft, Memory>({
     const waited = event.at - memory.since
     if (waited <= 20 * world.config.electionTimeoutMax + SECOND) return null
     memory.since = event.at
-    const up = upServers(world).filter((id) => syncsInTime(world, id))
+    const newest = newestCluster(world)?.id ?? 0
+    const up = upServers(world).filter((id) => syncsInTime(world, id) && clusterAt(world, id) === newest)
     if (!canElect(world, up) || !inTouch(world, up)) return null
     const isSlow =
       Math.max(2 * sample(world.network.latency, 0.5), longestRoundTrip(world)) > world.config.electionTimeoutMax
@@ -79,7 +81,7 @@ export function canElect(world: World<Raft>, up: readonly string[]): boolean {
   const logs = new Map(up.map((id) => [id, serverState(world, id)?.log]))
   return up.some((id) => {
     const state = serverState(world, id)
-    if (state === null || !votersOf(state).includes(id)) return false
+    if (state === null || !votersOf(state).includes(id) || !mayCampaign(state, id)) return false
     return isQuorum(state, (other) => {
       const log = logs.get(other)
       return log !== undefined && isUpToDate(log, lastIndex(state.log), lastTerm(state.log))

@@ -1,5 +1,6 @@
 import type { Event, ProcessId, World } from '../../../../kit/index.ts'
 import { isMajority } from '../../protocol/quorum.ts'
+import { clusterIdOf, type ForcedCluster } from '../../protocol/recovery/cluster.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
 
@@ -35,6 +36,28 @@ export function isQuorum({ config }: Pick<ServerState, 'config'>, has: (id: Proc
   if (!isMajority(voters.filter(has).length, voters.length)) return false
   return outgoing.length === 0 || isMajority(outgoing.filter(has).length, outgoing.length)
 }
+
+function keptBy(world: World<Raft>, id: ProcessId) {
+  const state = world.state(id)
+  return state?.kind === 'server' ? state : world.durable(id)
+}
+
+/** The id of a server's cluster. */
+export const clusterAt = (world: World<Raft>, id: ProcessId): number => clusterIdOf(keptBy(world, id))
+
+/** The cluster that was forced last, if any. */
+export function newestCluster(world: World<Raft>): ForcedCluster | null {
+  let newest: ForcedCluster | null = null
+  for (const id of world.ids('server')) {
+    const cluster = keptBy(world, id)?.cluster
+    if (cluster && cluster.id > (newest?.id ?? 0)) newest = cluster
+  }
+  return newest
+}
+
+/** Until its new cluster is on disk, a crash takes a server back to the old one. */
+export const isBetweenClusters = ({ id, state }: Actor, world: World<Raft>): boolean =>
+  state.cluster !== null && state.cluster.id !== clusterIdOf(world.durable(id))
 
 /** Caches the last result, because all monitors ask about the same event in turn. */
 const asked: { event: Event<Raft> | null; world: World<Raft> | null; actor: Actor | null } = {

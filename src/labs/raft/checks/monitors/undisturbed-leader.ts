@@ -8,7 +8,7 @@ import {
   who,
 } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
-import { isQuorum } from './memory.ts'
+import { clusterAt, isQuorum } from './memory.ts'
 
 /** A server's leader, and the start and latest time of their uninterrupted contact. */
 interface Heard {
@@ -83,6 +83,7 @@ function judge(
   for (const leader of world.ids('server')) {
     const state = world.state(leader)
     if (leader === candidate || state?.kind !== 'server' || state.role !== 'leader') continue
+    if (clusterAt(world, leader) !== clusterAt(world, candidate)) continue
     const followers = world.ids('server').filter((id) => {
       const heard = memory.heard.get(id)
       if (id === candidate || heard?.leader !== leader || heard.term !== state.currentTerm) return false

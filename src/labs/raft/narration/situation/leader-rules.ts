@@ -50,6 +50,21 @@ export const LEADER_RULES = [
     },
   }),
   rule({
+    id: 'join-refused',
+    when: ({ join, config, away, view }) =>
+      config.strictReconfigCheck &&
+      away[0] &&
+      join &&
+      !join.isListed &&
+      !view.members?.learners.includes(join.id) &&
+      join.id,
+    say: ({ world, away }, id) =>
+      calm(`${who(id)} asks to join. The leader adds no member while ${who(away[0])} is silent.`, WHY.strict, {
+        tone: 'allowed',
+        suggestions: repairs(world, away),
+      }),
+  }),
+  rule({
     id: 'joins',
     claim: true,
     when: ({ join }) => !join?.isDone && join,

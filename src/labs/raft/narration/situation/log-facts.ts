@@ -1,4 +1,3 @@
-import { latestConfig } from '../../view-model/reach.ts'
 import type { EntryView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf, operationOf } from '../facts.ts'
 import type { ClusterFacts } from './cluster-facts.ts'
@@ -54,7 +53,7 @@ function erasureOf({ lines, leader }: ClusterFacts, followed: string | undefined
 
 /** The servers that are joining, or have joined since the last action. The phases follow `id`, the next to finish. */
 function joinOf({ view, lines, context, voters }: ClusterFacts) {
-  const config = latestConfig(view)
+  const config = view.members
   // No server joins during a joint configuration.
   if (config === undefined || config.outgoing.length > 0) return undefined
   const [asks, commits] = [linesOf(context.events, 'asksToJoin'), linesOf(context.events, 'changeCommitted')]

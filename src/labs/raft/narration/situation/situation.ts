@@ -7,12 +7,14 @@ import { type Facts, factsOf } from './facts.ts'
 import { LEADER_RULES } from './leader-rules.ts'
 import { withNews } from './news.ts'
 import { phasesOf } from './phases.ts'
+import { RECOVERY_RULES, recoverySteps } from './recovery-rules.ts'
 import { REQUEST_RULES } from './request-rules.ts'
 import { STUCK_RULES } from './stuck-rules.ts'
 import { longerTimeouts, nextSteps } from './suggestions.ts'
 
-/** The first rule that applies gives the headline: what is stuck, then the user's request, then the cluster. */
+/** The first rule that applies gives the headline: a forced recovery, what is stuck, then the user's request, then the cluster. */
 export const RULES = [
+  ...RECOVERY_RULES,
   ...STUCK_RULES,
   ...REQUEST_RULES,
   ...ELECTION_RULES,
@@ -41,7 +43,7 @@ export const situate: Situate<RaftView> = (view, context) => {
     ...withNews(headline, facts),
     state,
     phases: state === 'calm' && context.last === undefined && !view.isGiven ? [] : phases,
-    suggestions: suggestions.filter((one) => one && !restartsOutsider(one, cluster)),
+    suggestions: [...recoverySteps(facts), ...suggestions.filter((one) => one && !restartsOutsider(one, cluster))],
   }
 }
 

@@ -44,7 +44,7 @@ export const STUCK_RULES = [
       // Confirmations from before the fault may still commit a request.
       const text = joinSentences(request?.fate, up === 0 ? 'No voter is running.' : few, !request && 'Nothing commits.')
       const intact = about.filter((id) => !context.wiped?.empty.includes(id))
-      return stuck(text, `${WHY.majority} ${WHY.disks}`, { about, suggestions: repairs(world, intact) })
+      return stuck(text, `${WHY.majority} ${WHY.disks}\n${WHY.force}`, { about, suggestions: repairs(world, intact) })
     },
   }),
   rule({

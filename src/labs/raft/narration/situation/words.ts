@@ -25,6 +25,12 @@ export function named(command: string): string {
 /** The answers to *Why?*. They state Raft's rules, which hold under any fault. */
 export const WHY = {
   majority: 'Electing a leader and committing a write each take a majority of the voters, connected both ways.',
+  force: 'If the majority is gone for good, a survivor’s menu can force a new cluster. That may lose writes.',
+  forced:
+    'A forced cluster keeps only what its first server knew to be committed. The other servers can join it with empty disks.',
+  former:
+    'The old servers do not know that they were removed. They stop when they reach the new cluster, and whatever they saved meanwhile is lost.',
+  strict: 'A new member raises the majority, so etcd adds none while a voter is silent. Restart or remove that voter.',
   disks: 'A crashed server restarts with whatever is on its disk.',
   loss: 'Raft relies on every disk. Servers that lack a committed entry can elect a leader without it if they are a majority.',
   clash: 'Raft compares only indexes and terms, and never expects committed entries to differ.',

@@ -5,6 +5,7 @@ import { lastIndex, lastTerm } from '../log/entry.ts'
 import type { PreVote, PreVoteReply } from '../messages.ts'
 import type { Why } from '../notes.ts'
 import { resetElectionTimer, VOTES } from '../role.ts'
+import { withHeader } from '../recovery/cluster.ts'
 import type { ServerState } from '../state.ts'
 import { hasQuorum, votersOf } from '../voters.ts'
 import { leaderIsCurrent, nextRound } from './contact.ts'
@@ -27,7 +28,7 @@ export function startPreVote(self: ServerState, env: Env<Raft>): void {
     lastLogTerm: lastTerm(self.log),
     round: nextRound(self, env),
   }
-  for (const peer of votersOf(self)) if (peer !== env.self) env.send(peer, request)
+  for (const peer of votersOf(self)) if (peer !== env.self) env.send(peer, withHeader(request, self))
   tallyPreVotes(self, env)
 }
 
@@ -36,7 +37,7 @@ export function onPreVote(self: ServerState, from: ProcessId, request: PreVote, 
   const { currentTerm: term, votedFor } = self
   if (why === null) env.trace?.('preVote.grant', true, { request })
   else env.note({ type: 'refusedVote', term, candidate: from, why, votedFor, pre: true })
-  env.send(from, { type: 'PreVoteReply', term, voteGranted: why === null, round: request.round })
+  env.send(from, withHeader({ type: 'PreVoteReply', term, voteGranted: why === null, round: request.round }, self))
 }
 
 export function onPreVoteReply(self: ServerState, from: ProcessId, reply: PreVoteReply, env: Env<Raft>): void {

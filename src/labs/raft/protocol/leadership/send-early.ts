@@ -2,6 +2,7 @@ import type { Env, ProcessId } from '../../../../kit/index.ts'
 import { since5 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { BEFORE_SYNC } from '../messages.ts'
+import { withHeader } from '../recovery/cluster.ts'
 import type { ServerState } from '../state.ts'
 
 /**
@@ -10,5 +11,5 @@ import type { ServerState } from '../state.ts'
  */
 export function sendEarly(self: ServerState, to: ProcessId, message: Raft['message'], env: Env<Raft>): void {
   const early = self.role === 'leader' && env.config.leaderSendsBeforeSync && since5.answersBeforeSync(env)
-  env.send(to, message, early ? BEFORE_SYNC : undefined)
+  env.send(to, withHeader(message, self), early ? BEFORE_SYNC : undefined)
 }

@@ -3,6 +3,7 @@ import { since4 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { lastIndex } from '../log/entry.ts'
 import { probe } from '../log/progress.ts'
+import type { ForcedCluster } from '../recovery/cluster.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import type { ClusterConfig } from './conf-change.ts'
 import { isVoter, membersOf } from './config-entry.ts'
@@ -10,10 +11,10 @@ import { type PlacedConfig, placedConfigs } from './placed-configs.ts'
 
 /* Which configuration a server uses. How a leader changes it is in `membership.ts`. */
 
-/** The initial configuration: the first `initialVoters` servers, or all servers if that is 0. */
-export function firstConfig(env: Env<Raft>): ClusterConfig {
+/** The initial configuration: the first `initialVoters` servers, or all servers if that is 0, or a forced cluster's founder. */
+export function firstConfig(env: Env<Raft>, cluster?: ForcedCluster | null): ClusterConfig {
   const { initialVoters } = env.config
-  const founders = env.founders('server')
+  const founders = cluster ? [cluster.founder] : env.founders('server')
   const voters = initialVoters === 0 ? founders : founders.slice(0, initialVoters)
   return { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false }
 }
@@ -62,6 +63,9 @@ export function switchConfig(self: ServerState, env: Env<Raft>): void {
  * its log may be needed (thesis §4.2.2).
  */
 export function mayCampaign(self: ServerState, id: ProcessId): boolean {
+  // A new member of a forced cluster copies old configurations too, which give it no vote.
+  if (self.cluster && (self.configs.at(-1) as PlacedConfig).index <= self.cluster.since)
+    return self.cluster.founder === id && lastIndex(self.log) >= self.cluster.since
   if (isVoter(self.config, id)) return true
   const [before, last] = self.configs.slice(-2)
   return last !== undefined && before !== undefined && last.index > self.commitIndex && isVoter(before.config, id)

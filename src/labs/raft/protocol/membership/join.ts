@@ -3,6 +3,7 @@ import { since4, since6 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { sendEarly } from '../leadership/send-early.ts'
 import type { JoinReply, JoinRequest } from '../messages.ts'
+import { withHeader } from '../recovery/cluster.ts'
 import type { ServerState } from '../state.ts'
 import { votersOf } from '../voters.ts'
 import type { JoinAs } from './conf-change.ts'
@@ -44,8 +45,13 @@ export function onJoinReply(self: ServerState, from: ProcessId, { leaderHint }: 
 
 function ask(self: ServerState, server: ProcessId, env: Env<Raft>): void {
   if (self.joining === null) return
-  if (server !== env.self) env.send(server, { type: 'JoinRequest', as: self.joining })
-  env.setTimer('join', env.config.clientRetry, { types: ['JoinReply'], asked: ['JoinRequest'] })
+  if (server !== env.self) env.send(server, withHeader({ type: 'JoinRequest', as: self.joining }, self))
+  const { clientRetry, electionTimeoutMin, waitForLeader } = env.config
+  // Where requests wait, clients repeat them late or never.
+  env.setTimer('join', waitForLeader ? Math.min(clientRetry, electionTimeoutMin) : clientRetry, {
+    types: ['JoinReply'],
+    asked: ['JoinRequest'],
+  })
 }
 
 /**

@@ -9,6 +9,7 @@ import { onConfigRestored } from '../membership/configuration.ts'
 import type { InstallSnapshot, InstallSnapshotReply } from '../messages.ts'
 import { sendAll } from '../replication.ts'
 import { isOldReply } from '../role.ts'
+import { withHeader } from '../recovery/cluster.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import { decode, type PartialSnapshot, type Snapshot } from './snapshot-value.ts'
 import { sendChunk } from './snapshot.ts'
@@ -94,5 +95,5 @@ function reply(
   env: Env<Raft>,
 ): void {
   const { currentTerm: term } = self
-  env.send(to, { type: 'InstallSnapshotReply', term, lastIncludedIndex, offset, matchIndex, round })
+  env.send(to, withHeader({ type: 'InstallSnapshotReply', term, lastIncludedIndex, offset, matchIndex, round }, self))
 }

@@ -4,6 +4,7 @@ import { lastIndex, termAt } from '../log/entry.ts'
 import { becomeSnapshot, type Progress } from '../log/progress.ts'
 import type { PlacedConfig } from '../membership/placed-configs.ts'
 import type { InstallSnapshot } from '../messages.ts'
+import { withHeader } from '../recovery/cluster.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import { encode } from './snapshot-value.ts'
 
@@ -70,5 +71,5 @@ function sendPart(self: ServerState, to: ProcessId, progress: Progress, bytes: n
     done: bytes > 0 && offset + data.length >= snapshot.data.length,
     round: self.round,
   }
-  env.send(to, chunk, { beforeSync: env.config.leaderSendsBeforeSync })
+  env.send(to, withHeader(chunk, self), { beforeSync: env.config.leaderSendsBeforeSync })
 }

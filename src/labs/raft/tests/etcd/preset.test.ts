@@ -46,3 +46,9 @@ it('the timeouts follow the election timeout, and not the distances', () => {
     clientTimeout: ms(15_000),
   })
 })
+
+it('a client whose server is dead goes on to the next one after a failed request', () => {
+  const cluster = etcd(3)
+  cluster.sim.apply({ type: 'crash', process: 'n2' })
+  expect(cluster.ask('c2', put('1')).ask('c2', put('2')).run(7_500).outcome('c2')).toMatchObject({ from: 'n3' })
+})

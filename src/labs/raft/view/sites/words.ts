@@ -1,5 +1,5 @@
 import { isSiteDown, type WorldView } from '../../../../kit/index.ts'
-import { canLead, isLonely, lacks, reachedBy, votersIn } from '../../view-model/reach.ts'
+import { canLead, formerLeader, isLonely, lacks, reachedBy, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { tag } from '../stage/tags.ts'
 
@@ -17,6 +17,7 @@ export function lagOf(server: ServerView, view: RaftView, world: WorldView) {
 
 /** Why no server can lead, or why one still can while a site is down. */
 export function shortfallOf(view: RaftView, world: WorldView): string[] | null {
+  if (formerLeader(view, world) && workingLeader(view, world)) return ['Two clusters take writes', 'Two clusters']
   const works = view.servers.some((server) => canLead(server, view, world))
   if (works && !world.sites?.some((_, site) => isSiteDown(world, site))) return null
   const voters = votersIn(view)

@@ -10,11 +10,22 @@ const RowsStage = onDemand(async () => (await import('../rows/RowsStage.tsx')).R
 const CircleStage = onDemand(async () => (await import('../circle/CircleStage.tsx')).CircleStage)
 const SitesStage = onDemand(async () => (await import('../sites/SitesStage.tsx')).SitesStage)
 const NetworkStage = onDemand(async () => (await import('../network/NetworkStage.tsx')).NetworkStage)
+const ForceDialog = onDemand(async () => (await import('./ForceDialog.tsx')).ForceDialog)
 
 /** Under a workload from this speed on, bubbles and notes would change too quickly to be read, so they are left out. */
 const READABLE_SPEED = 0.3
 
-export function RaftStage(all: LabProps<RaftView>) {
+export function RaftStage(props: LabProps<RaftView>) {
+  const survivor = useInputs((inputs) => inputs['force'])
+  return (
+    <>
+      <Picture {...props} />
+      {survivor !== undefined && <ForceDialog {...props} id={survivor} />}
+    </>
+  )
+}
+
+function Picture(all: LabProps<RaftView>) {
   const { view, world, playing, speed = 0, bare } = all
   const [named, chosen] = [usePicture(), useInputs((inputs) => inputs['picture'])]
   const isFree = useIsFree(all)

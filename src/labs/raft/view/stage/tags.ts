@@ -23,7 +23,9 @@ export const stateTags = (server: ServerView, view: RaftView, faults: Suggestion
     ({ kind, about, mark = [] }) =>
       about.includes(server.id) && tag(kind === 'wipe' && server.lastIndex === 0 ? 'loss' : 'fault', [...mark, '']),
   ),
-  !votersIn(view).includes(server.id) && tag('state', ['no vote', ''], 'var(--ink)'),
+  view.recovery.former.includes(server.id)
+    ? server.status !== 'down' && tag('fault', ['old cluster', 'old'])
+    : !votersIn(view).includes(server.id) && tag('state', ['no vote', ''], 'var(--ink)'),
 ]
 
 /** Where no majority can be reached, the candidate's tally says enough. */

@@ -1,0 +1,46 @@
+import { linearizable, monitor } from '../../../../kit/index.ts'
+import { clusterIdOf } from '../../protocol/recovery/cluster.ts'
+import type { Raft } from '../../types.ts'
+import { history } from '../history-model.ts'
+import { actor, isBetweenClusters, newestCluster } from './memory.ts'
+
+type Monitor = ReturnType<typeof monitor<Raft, unknown>>
+
+/** Raft's properties hold within one cluster. When one is forced, the monitor starts afresh and watches only that. */
+export const inNewestCluster = (inner: Monitor): Monitor =>
+  monitor<Raft, { cluster: number; own: unknown }>({
+    ...inner,
+    begin: () => ({ cluster: 0, own: inner.begin() }),
+    copy: ({ cluster, own }) => ({ cluster, own: inner.copy(own) }),
+    shows: ({ own }) => inner.shows?.(own),
+    watch(memory, event, world) {
+      const at = actor(event, world)
+      if (at !== null && (at.state.cluster !== null || memory.cluster > 0)) {
+        const cluster = clusterIdOf(at.state)
+        if (cluster < memory.cluster || isBetweenClusters(at, world)) return null
+        if (cluster > memory.cluster) Object.assign(memory, { cluster, own: inner.begin() })
+      }
+      return inner.watch(memory.own, event, world)
+    },
+  })
+
+const whole = linearizable<Raft>(history)
+
+/** It judges the whole history, but what breaks it after a forced recovery is no violation. It then `shows` true. */
+export const linearizableUntilForced = monitor<Raft, { isBroken: boolean; own: unknown }>({
+  ...whole,
+  begin: () => ({ isBroken: false, own: whole.begin() }),
+  copy: ({ isBroken, own }) => ({ isBroken, own: whole.copy(own) }),
+  key: ({ own }) => whole.key?.(own),
+  undecided: ({ own }, isExact) => whole.undecided?.(own, isExact) ?? null,
+  shows: ({ isBroken }) => isBroken,
+  unpromised: ({ isBroken }) => (isBroken ? 'Forcing a new cluster gives up this promise.' : null),
+  upshot: ({ isBroken }) =>
+    isBroken ? { held: false, text: 'No order of all operations explains the answers' } : null,
+  watch(memory, event, world) {
+    const found = whole.watch(memory.own, event, world)
+    if (found === null || newestCluster(world) === null) return found
+    memory.isBroken = true
+    return null
+  },
+})

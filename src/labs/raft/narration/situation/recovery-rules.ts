@@ -1,0 +1,97 @@
+import {
+  type Headline,
+  joinSentences,
+  listOf,
+  namesBySite,
+  plural,
+  rulesOver,
+  siteOf,
+  type Suggestion,
+  who,
+} from '../../../../kit/index.ts'
+import { addAgain } from '../../view-model/membership-actions.ts'
+import { formerLeader, isCut } from '../../view-model/reach.ts'
+import { linesOf } from '../facts.ts'
+import type { Facts } from './facts.ts'
+import { busy, calm, WHY } from './words.ts'
+
+const rule = rulesOver<Facts>()
+
+/** `Frankfurt and n5 have stopped.`, and the same without names. */
+function ofServers({ world }: Facts, ids: readonly string[], one: string, many: string): string[] {
+  const names = namesBySite(world, ids)
+  return [
+    `${listOf(names, { max: 3 })} ${names[1] ? many : one}.`,
+    `${plural(ids.length, 'server')} ${ids[1] ? many : one}.`,
+  ]
+}
+
+/** Bad news first: the writes that were given up since the last action, or else what became of the user's request. */
+function withLoss({ context, lines, request, view }: Facts, text: string[], why: string, otherwise?: string): Headline {
+  const lost = context.answers.filter(({ verdict, promise }) => verdict === 'lost' && promise === 'allowed')
+  const tells = lost.findLast(({ seq }) => seq >= (lines[0]?.seq ?? Infinity))
+  if (request?.wrong && request.wrong.verdict !== 'lost') return calm(request.wrong.text, why, { tells: request.wrong })
+  const { givenUp } = view.recovery
+  const count = `${plural(givenUp, 'acknowledged write')} ${givenUp === 1 ? 'is' : 'are'} lost.`
+  const first = tells ? (givenUp === 1 ? [tells.text, count] : [count]) : otherwise ? [otherwise] : request?.fate
+  const wordings = text.flatMap((one) => first?.map((news) => `${news} ${one}`) ?? one)
+  return (request?.isOpen ? busy : calm)(joinSentences(wordings), why, { tells, tone: 'allowed' })
+}
+
+/** From forcing a new cluster until no server of the old one runs. */
+export const RECOVERY_RULES = [
+  rule({
+    id: 'two-clusters',
+    when: ({ view, world, leader }) => leader && formerLeader(view, world),
+    say(facts, old) {
+      const both = `Two clusters take writes: ${who(facts.leader?.id)} leads the new one, ${who(old.id)} the old.`
+      return withLoss(facts, [both, 'Two clusters take writes.'], WHY.former)
+    },
+  }),
+  rule({
+    id: 'cluster-forced',
+    when: ({ lines, view, voters, stopped }) =>
+      linesOf(lines, 'forcedCluster')[0] && voters.length === 1 && !stopped[0] && view.recovery.founder,
+    say(facts, id) {
+      const { leader, view, election } = facts
+      const text = [`${who(id)} ${leader ? 'leads' : 'starts'} a new cluster of one.`, 'A new cluster is forced.']
+      const isWhole = leader !== undefined && view.recovery.givenUp === 0
+      const told = withLoss(facts, text, WHY.forced, isWhole ? 'No acknowledged write is lost.' : undefined)
+      return { ...told, ...(!leader && { state: 'busy', ...election.waits }), about: [id] }
+    },
+  }),
+  rule({
+    id: 'old-servers-run',
+    when({ view: { servers, recovery } }) {
+      const ids = servers.flatMap(({ id, status }) => (status === 'up' && recovery.former.includes(id) ? id : []))
+      return ids[0] && ids
+    },
+    say(facts, ids) {
+      const text = ofServers(facts, ids, 'still belongs to the old cluster', 'still belong to the old cluster')
+      const stuck = !facts.leader && !facts.electable[0] ? 'The new cluster has no majority.' : undefined
+      return withLoss(facts, text, WHY.former, stuck)
+    },
+  }),
+  rule({
+    id: 'old-servers-stopped',
+    when({ lines, leader }) {
+      const ids = [...new Set(linesOf(lines, 'expelled').flatMap(({ about }) => about.slice(0, 1)))]
+      return leader && ids[0] && ids.toSorted()
+    },
+    say(facts, ids) {
+      const deed = 'reached the new cluster, and stopped'
+      return withLoss(facts, ofServers(facts, ids, deed, deed), WHY.former)
+    },
+  }),
+]
+
+/** Forcing a new cluster from the best survivor, or else adding the nearest old server to it. */
+export function recoverySteps({ view, world, leader, voters }: Facts): Suggestion[] {
+  const [best] = view.recovery.survivors
+  if (best) return [{ label: 'Force a new cluster…', inputs: { force: best.id }, more: true }]
+  if (!leader || formerLeader(view, world)) return []
+  const able = view.recovery.former.filter((id) => !voters.includes(id) && !isCut(world, leader.id, id))
+  const near = able.find((id) => siteOf(world, id) === siteOf(world, leader.id))
+  const add = near === undefined ? undefined : addAgain(view, near)
+  return add?.disabled === null ? [{ label: add.label, commands: [add.command, ...(add.also ?? [])] }] : []
+}

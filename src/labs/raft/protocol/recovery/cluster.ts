@@ -1,0 +1,31 @@
+import type { ProcessId } from '../../../../kit/index.ts'
+import type { Message } from '../messages.ts'
+
+/** A cluster that an operator has forced. Null stands for the original one. Immutable. */
+export interface ForcedCluster {
+  /** A later cluster has a higher id. The original one has 0. */
+  readonly id: number
+  readonly founder: ProcessId
+  /** The index of the entry that made the founder its only voter. The earlier entries are those of `parent`. */
+  readonly since: number
+  readonly parent: ForcedCluster | null
+}
+
+/** A server's memory or disk, or a message. */
+interface InCluster {
+  readonly cluster?: ForcedCluster | null
+}
+
+export const clusterIdOf = (of: InCluster | null): number => of?.cluster?.id ?? 0
+
+/** The sender's cluster travels in a header of the transport, so the messages' schema does not have it. */
+export const headerOf = (message: Message): InCluster => message as InCluster
+
+export const withHeader = (message: Message, { cluster }: InCluster): Message =>
+  cluster ? Object.assign({ cluster }, message) : message
+
+/** Whether a cluster has the entry that the cluster with the id `from` committed at this index. */
+export function inherits(cluster: ForcedCluster | null, from: number, index: number): boolean {
+  if (from === (cluster?.id ?? 0)) return true
+  return cluster !== null && index < cluster.since && inherits(cluster.parent, from, index)
+}

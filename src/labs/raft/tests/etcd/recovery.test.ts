@@ -1,0 +1,99 @@
+import { expect, it } from 'vitest'
+import { writingLeaders } from '../../checks/takes-writes.ts'
+import { noMistakes } from '../../protocol/config.ts'
+import { observe } from '../../view-model/observe.ts'
+import type { Cluster } from '../cluster.testing.ts'
+import { etcd, put } from './etcd.testing.ts'
+
+const OLD = ['n1', 'n2', 'n3']
+
+function each(cluster: Cluster, type: 'crash' | 'restart', ids: string[]): Cluster {
+  for (const process of ids) cluster.sim.apply({ type, process })
+  return cluster
+}
+
+function force(cluster: Cluster): Cluster {
+  cluster.sim.apply({ type: 'act', process: 'n4', action: { type: 'forceNewCluster' } })
+  return cluster
+}
+
+function add(cluster: Cluster, id: string): Cluster {
+  const action = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] } as const
+  each(cluster, 'restart', [id]).sim.apply({ type: 'act', process: 'n4', action })
+  return cluster.run(1_000)
+}
+
+const links = OLD.flatMap((a) =>
+  ['n4', 'n5'].flatMap((b) => [
+    { from: a, to: b },
+    { from: b, to: a },
+  ]),
+)
+const viewOf = ({ sim, watch }: Cluster) => observe(sim, {}, { shown: (name) => watch.shown(name) })
+const lostIn = ({ watch }: Cluster) =>
+  watch.wrongAnswers().flatMap((all = []) => all.map((one) => [one.operation, one.promised]))
+
+/** n4 knows that x = 1 is committed, holds x = 2 without knowing it, and never gets x = 3. */
+function disaster(change = {}): Cluster {
+  const cluster = etcd(5, change).ask('c1', put('1')).run(500).ask('c1', put('2'))
+  cluster.until(() => cluster.server('n4').log.length === 3, 'x = 2').sim.apply({ type: 'cut', links })
+  return each(cluster.ask('c1', put('3')).run(500), 'crash', OLD)
+}
+
+it.each([false, true])('loses exactly the writes that it listed beforehand (restarted: %s)', (isRestarted) => {
+  const cluster = disaster()
+  if (isRestarted) each(each(cluster, 'crash', ['n4']), 'restart', ['n4'])
+  expect(viewOf(cluster).recovery.survivors[0]).toMatchObject({
+    id: 'n4',
+    latest: [
+      { text: 'x ← 2', isHeld: true },
+      { text: 'x ← 3', isHeld: false },
+    ],
+  })
+  force(cluster).ask('c4', { type: 'get', key: 'x' }).run(2_500)
+  expect(cluster.outcome('c4')).toMatchObject({ result: { value: '1' } })
+  expect(lostIn(cluster)).toEqual([
+    ['c1#2', false],
+    ['c1#3', false],
+  ])
+  expect(cluster.watch.shown('Linearizability')).toBe(true)
+  expect(cluster.watch.violations).toEqual([])
+})
+
+it.each([0, 2])(
+  'the old majority takes writes behind a cut, stops, and joins again (snapshots: %i)',
+  (snapshotThreshold) => {
+    const cluster = each(force(disaster({ snapshotThreshold })), 'restart', OLD).run(5_000)
+    cluster.ask('c1', put('old')).ask('c4', put('new')).run(500)
+    expect(writingLeaders(cluster.sim)).toHaveLength(2)
+    expect(lostIn(cluster)).toHaveLength(2)
+    cluster.sim.apply({ type: 'mend', links })
+    expect(cluster.run(5_000).servers.filter((id) => cluster.sim.status(id) === 'up')).toEqual(['n4'])
+    expect(lostIn(cluster).at(-1)).toEqual(['c1#4', false])
+    each(add(add(cluster, 'n1'), 'n5'), 'crash', ['n4'])
+    expect(cluster.server(cluster.elect()).store.values.get('x')).toBe('new')
+    expect(cluster.watch.violations).toEqual([])
+  },
+)
+
+it('a crash before the sync undoes it', () => {
+  const cluster = each(each(force(disaster()), 'crash', ['n4']), 'restart', [...OLD, 'n4']).run(5_000)
+  expect([viewOf(cluster).recovery.founder, lostIn(cluster), cluster.watch.violations]).toEqual([null, [], []])
+})
+
+it('the monitors find a bug in the new cluster', () => {
+  const cluster = add(force(disaster()).run(3_000), 'n5')
+  cluster.sim.apply({ type: 'configure', config: { mistakes: { ...noMistakes, halfQuorum: true } } })
+  each(cluster, 'crash', ['n5']).ask('c4', put('4')).run(500)
+  each(each(cluster, 'crash', ['n4']), 'restart', ['n5']).run(3_000)
+  expect(cluster.watch.violations.map(({ monitor }) => monitor)).toEqual(
+    expect.arrayContaining(['Durable Commit', 'Leader Completeness', 'Kept Promises']),
+  )
+})
+
+it('the disks tell the members while all servers are down', () => {
+  const cluster = etcd(3)
+  const action = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addLearner', id: 'n3' }] } as const
+  cluster.sim.apply({ type: 'act', process: 'n1', action })
+  expect(viewOf(each(cluster.run(500), 'crash', OLD)).members).toMatchObject({ voters: ['n1', 'n2'], learners: ['n3'] })
+})
