@@ -15,7 +15,7 @@ import { messageCommand, senderOf } from './network/message-command.ts'
 import { transmit } from './network/network.ts'
 import { distributionRefusal, linkRefusal, moveRefusal, unknownProcess } from './refusal.ts'
 import { forgetOwnHolds, releaseTray } from './network/tray-commands.ts'
-import type { DiskSettings, LabTypes, Link, LinkSettings, ProcessId, World } from './types.ts'
+import type { ConfigChange, DiskSettings, LabTypes, Link, LinkSettings, ProcessId, World } from './types.ts'
 import type { TimedCommand } from './run.ts'
 import { setWorkload } from './workload.ts'
 import { setDistances } from './network/distances.ts'
@@ -374,16 +374,17 @@ function reinstall<T extends LabTypes>(
 
 function configure<T extends LabTypes>(
   core: Core<T>,
-  change: Partial<T['config']>,
+  change: ConfigChange<T>,
   process: ProcessId | undefined,
   cause: number,
 ): string | null {
-  if (process === undefined) core.config = { ...core.config, ...change }
+  const after = (config: T['config']) => core.engine.protocol.configure?.(config, change) ?? { ...config, ...change }
+  if (process === undefined) core.config = after(core.config)
   const touched = process === undefined ? core.machines.filter((m) => m.config !== null) : [core.find(process)]
   for (const found of touched) {
     if (found === null) return unknownProcess(process as ProcessId)
     const m = core.own(found.index)
-    m.config = { ...(m.config ?? core.config), ...change }
+    m.config = after(m.config ?? core.config)
   }
   return changed(core, 'config', cause)
 }

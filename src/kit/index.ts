@@ -276,6 +276,7 @@ export * as u64 from '../base/murmur/u64.ts'
 export * as utf8 from '../base/murmur/utf8.ts'
 export { type Hint, hintText, tryThis } from '../contract/narration/hint.ts'
 export {
+  copiesOf,
   hasSites,
   longestRoundTrip,
   namesBySite,

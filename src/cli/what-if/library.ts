@@ -21,7 +21,7 @@ export async function whatIfOf(
   const whole = (one: GivenRun) => playedBy({ ...freshRun<LabTypes>(lab, one.setup), ...one }, at)
   const run = whole(given)
   if ('twin' in other) {
-    const until = horizonOf(await lab.whatIf?.(), run, at)
+    const until = horizonOf({ lab, model: await lab.whatIf?.() }, run, at)
     return await firstReport(lab, { sides: [unscripted(run), unscripted(whole(other.twin))], until })
   }
   const variation = readVariation(lab, run, other.change)

@@ -5,6 +5,7 @@ import type { AnyLab } from '../definition/definition.ts'
 import { serverCount, withConfig, withUsualServers } from '../definition/setup.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import type { NewRun } from './control.ts'
+import { configured } from '../definition/config.ts'
 
 /** The run that a control begins, and the instant from which it is shown. */
 export function newRunOf(
@@ -16,7 +17,7 @@ export function newRunOf(
   const current = replay && fromFirstSettings ? run.setup : setupNow(lab, run.setup, world)
   // The replayed commands add the servers that joined.
   const now = replay ? { ...current, processes: run.setup.processes } : current
-  const changed = { ...now.config, ...config }
+  const changed = configured(lab, now.config, config)
   const next = withConfig<LabTypes>(lab, now, changed)
   const done = run.commands
     .filter((one) => replay && one.at <= at)

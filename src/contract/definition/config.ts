@@ -3,11 +3,32 @@ import { formatDuration, parseDuration } from '../../base/units.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { AnyLab, Mistake, Setting } from './definition.ts'
 
+/** The configuration after a change, as a `configure` command makes it. */
+export const configured = <C extends object>(lab: Pick<AnyLab, 'protocol'>, config: C, change: object = {}): C =>
+  lab.protocol.configure?.(config, change) ?? { ...config, ...change }
+
+/** A configuration as people type it: a count that was given as a word has that word. */
+export function typedConfig(lab: AnyLab, config: object): Record<string, unknown> {
+  const typed: Record<string, unknown> = { ...config }
+  for (const { key, words } of lab.settings) {
+    if (words === undefined) continue
+    if (typed[words.keptIn]) typed[key] = typed[words.keptIn]
+    delete typed[words.keptIn]
+  }
+  return typed
+}
+
+/** The word of this setting that a value spells, in any letter case. */
+export const wordOf = ({ words }: Setting<never>, value: unknown): string | undefined =>
+  typeof value === 'string' ? words?.among.find((word) => word === value.toUpperCase()) : undefined
+
+export const orWords = ({ words }: Setting<never>): string => (words ? ` or one of ${words.among.join(', ')}` : '')
+
 /** Validates these fields and mistakes and applies them to the lab's default configuration. */
 export function readConfig(lab: AnyLab, fields: Record<string, unknown>, mistakes: readonly string[]): Result<object> {
   const set = readFields(lab, fields)
   if (!set.ok) return fail(`setup.config.${set.error}`)
-  const config: Record<string, unknown> = { ...lab.defaults.config, ...set.value }
+  const config: Record<string, unknown> = configured(lab, lab.defaults.config, set.value)
   for (const name of mistakes) {
     const mistake = lab.mistakes.find((candidate) => candidate.name === name)
     if (mistake === undefined) {
@@ -27,7 +48,7 @@ export function readConfig(lab: AnyLab, fields: Record<string, unknown>, mistake
  * settings, which a saved run may have.
  */
 export function changeRefusal(lab: AnyLab, now: object, change: object): string | null {
-  const next = { ...now, ...change }
+  const next = configured(lab, now, change)
   const isChanged = ({ key }: Setting<LabTypes>): boolean => Object.hasOwn(change, key)
   const wrong = (lab.settings as readonly Setting<LabTypes>[]).filter(
     (setting) => refusalOf(setting, next) !== null && (isChanged(setting) || refusalOf(setting, now) === null),
@@ -99,7 +120,8 @@ export function readFields(lab: AnyLab, fields: object): Result<Record<string, u
 
 /** Reads one value for a setting, as a file, an address or a form gives it. */
 function readSetting(setting: Setting<never>, value: unknown): Result<unknown> {
-  const { kind } = setting
+  const [{ kind }, word] = [setting, wordOf(setting, value)]
+  if (word !== undefined) return ok(word)
   switch (kind.type) {
     case 'duration': {
       const read = readDuration(value)
@@ -110,7 +132,9 @@ function readSetting(setting: Setting<never>, value: unknown): Result<unknown> {
     case 'count':
       if (typeof value === 'number' && Number.isInteger(value) && value >= kind.min && value <= kind.max)
         return ok(value)
-      return fail(`expected a whole number from ${kind.min} to ${kind.max}, found ${JSON.stringify(value)}`)
+      return fail(
+        `expected a whole number from ${kind.min} to ${kind.max}${orWords(setting)}, found ${JSON.stringify(value)}`,
+      )
     case 'switch':
       if (value === 'on' || value === 'off') return ok(value === 'on')
       return typeof value === 'boolean' ? ok(value) : fail(`expected true or false, found ${JSON.stringify(value)}`)

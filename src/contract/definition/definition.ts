@@ -125,6 +125,8 @@ interface Places<T extends LabTypes> {
   readonly sites?: {
     /** Whether a plan may choose the site of the first leader. */
     readonly hasLeader?: boolean
+    /** Whether a plan may give each site's copies, which a run keeps as the text `config.copies`. */
+    readonly hasCopies?: boolean
     survey(): Promise<SiteSurvey<T>>
     /** The defaults that suit the longest round trip, and agree with the settings that are `given`. */
     config(roundTrip: Micros, usual: T['config'], given: Partial<T['config']>): Partial<T['config']>
@@ -341,6 +343,8 @@ export interface Setting<T extends LabTypes> {
     | { type: 'choice'; among: readonly string[] }
     /** Up to `max` characters. Set by a scenario or the lab's tools; it has no field in the settings. */
     | { type: 'text'; max: number }
+  /** Words that a count also takes. `protocol.configure` keeps the word in the field `keptIn`, and the count a number. */
+  words?: { among: readonly string[]; keptIn: keyof T['config'] & string }
   /** Whether it can change during a run. Other settings need a new run. */
   live: boolean
   /** Whether it has an effect in this configuration. If not, the page hides it and the command line warns. */

@@ -2,6 +2,7 @@ import type { Distribution } from '../../base/random.ts'
 import type { Commands } from '../../kernel/simulation.ts'
 import type {
   ClockSettings,
+  ConfigChange,
   DiskSettings,
   LabTypes,
   NetworkSettings,
@@ -14,8 +15,9 @@ import type { Lab } from './definition.ts'
 import { defaultSetup, serverCountProblem } from './setup.ts'
 import { isSwitches } from './switches.ts'
 import { PLAN_FIELDS, type PlanFields, readPlan, serversProblem } from '../sites/plan-fields.ts'
-import { defaultsAt, layoutOf } from '../sites/plan.ts'
+import { defaultsFor, layoutOf } from '../sites/plan.ts'
 import { layoutProblem } from '../sites/plan-problem.ts'
+import { changeRefusal, configured, readFields } from './config.ts'
 
 /** A partial run. Omitted fields use the lab's defaults. */
 export interface PlannedRun<T extends LabTypes> {
@@ -35,7 +37,7 @@ export interface PlannedSetup<T extends LabTypes> extends Omit<PlanFields, 'site
   processes?: readonly ProcessSetup[]
   /** As in a scenario file. A list, as a whole setup has it, goes with `processes`. */
   sites?: PlanFields['sites'] | readonly Site[]
-  config?: Partial<T['config']>
+  config?: ConfigChange<T>
   network?: Planned<NetworkSettings>
   disk?: Planned<DiskSettings>
   clocks?: Partial<ClockSettings>
@@ -70,25 +72,16 @@ export function completeSetup<T extends LabTypes>(lab: Lab<T>, planned: PlannedS
   if (problem !== null) throw new RangeError(`setup.servers: ${problem}`)
   if (planned.processes) throw new RangeError('setup.processes: setup.sites gives the processes; leave them out')
   const layout = layoutOf(lab, plan)
-  return { ...overDefaults({ ...lab, defaults: defaultsAt(lab, layout, config) }, planned), ...layout }
+  return { ...overDefaults({ ...lab, defaults: defaultsFor(lab, plan, config) }, planned), ...layout }
 }
 
 const isList = (sites: unknown): sites is readonly Site[] =>
   Array.isArray(sites) && sites.every((one?: Site) => typeof one?.name === 'string' && Array.isArray(one.roundTrips))
 
 function overDefaults<T extends LabTypes>(lab: Lab<T>, planned: PlannedSetup<T>): Setup<T> {
-  const {
-    seed = 1,
-    servers = lab.defaults.servers,
-    processes,
-    config,
-    network,
-    disk,
-    clocks,
-    workload = null,
-  } = planned
+  const { seed = 1, servers = lab.defaults.servers, processes, network, disk, clocks, workload = null } = planned
   expectKnown('setup', FIELDS, planned)
-  const settings = merge('config', lab.defaults.config, config)
+  const settings = completeConfig(lab, planned)
   const problem = processes === undefined ? serverCountProblem(lab, servers, settings) : null
   if (problem !== null) throw new RangeError(`setup.servers: ${problem}`)
   if (!(Number.isInteger(seed) && seed >= 0 && seed < 2 ** 32)) {
@@ -106,6 +99,21 @@ function overDefaults<T extends LabTypes>(lab: Lab<T>, planned: PlannedSetup<T>)
     ...(clocks && { clocks: merge('clocks', base.clocks ?? EXACT_CLOCKS, clocks) }),
     workload: workload && merge('workload', lab.defaults.workload, workload),
   }
+}
+
+/** Only words and copies are checked against the other settings, because a saved run may have numbers that conflict. */
+function completeConfig<T extends LabTypes>(lab: Lab<T>, { config = {}, copies, sites }: PlannedSetup<T>): T['config'] {
+  const [merged, given] = [merge('config', lab.defaults.config, config), definedIn(config)]
+  if (lab.sites?.hasCopies && !isList(sites) && given.some(([key, value]) => key === 'copies' && value !== ''))
+    throw new RangeError('setup.config.copies: expected it as setup.copies, beside setup.sites')
+  const isWord = (key: string, value: unknown) =>
+    typeof value === 'string' && lab.settings.some((one) => one.key === key && one.words)
+  const words = given.filter(([key, value]) => isWord(key, value))
+  const read = readFields(lab, Object.fromEntries(words))
+  if (!read.ok) throw new RangeError(`setup.config.${read.error}`)
+  const why = words.length > 0 || copies !== undefined ? changeRefusal(lab, lab.defaults.config, merged) : null
+  if (why !== null) throw new RangeError(`setup.config.${why}`)
+  return configured(lab, merged, read.value)
 }
 
 function expectKnown(path: string, known: readonly string[], given: object): void {

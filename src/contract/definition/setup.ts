@@ -2,6 +2,8 @@ import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { Run } from '../../kernel/run.ts'
 import type { Lab, LabBase } from './definition.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
+import { configured } from './config.ts'
+import { copiesOf } from '../sites/sites.ts'
 
 /** The server count, as passed to `LabBase.processes`. Other roles do not count. */
 export const serverCount = (processes: readonly { readonly role: string }[]): number =>
@@ -51,8 +53,10 @@ export function withConfig<T extends LabTypes>(
 
 /** The lab's usual cluster of this size, without sites. */
 export function withUsualServers<T extends LabTypes>(lab: LabBase<T>, setup: Setup<T>, servers: number): Setup<T> {
-  const { sites: _sites, ...rest } = setup
-  return { ...rest, processes: lab.processes(servers, setup.config) }
+  const { sites, ...rest } = setup
+  const config =
+    sites && copiesOf(setup.config).length > 0 ? configured(lab, setup.config, { copies: '' }) : setup.config
+  return { ...rest, config, processes: lab.processes(servers, config) }
 }
 
 /** A run of this setup with no commands. */

@@ -2,14 +2,15 @@ import { onPage } from '../../base/names.ts'
 import type { Distribution } from '../../base/random.ts'
 import { formatDuration, type Micros } from '../../base/units.ts'
 import type { DiskSettings, LabTypes, LinkSettings, Workload } from '../../kernel/types.ts'
-import { hasMistake } from '../definition/config.ts'
+import { hasMistake, typedConfig } from '../definition/config.ts'
 import type { AnyLab, Mistake, Setting } from '../definition/definition.ts'
 
 /**
  * Describes a settings change as text that follows “You”: `changed “Heartbeat every” from 60 ms to 45 ms`. Omits
  * unchanged fields and unknown old values. Returns null if nothing changed.
  */
-export function configChange(lab: AnyLab, before: object, change: object): string | null {
+export function configChange(lab: AnyLab, config: object, change: object): string | null {
+  const before = typedConfig(lab, config)
   const after = { ...before, ...change }
   const isOn = (mistake: Mistake<LabTypes>) => hasMistake(lab, after, mistake)
   const mistakes = lab.mistakes.filter((mistake) => hasMistake(lab, before, mistake) !== isOn(mistake))

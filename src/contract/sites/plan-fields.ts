@@ -23,12 +23,16 @@ export interface PlanFields {
   clients?: Readonly<Record<string, string>> | undefined
   /** The site of the first leader. */
   leaderIn?: string | undefined
+  /** The copies of a key at each site, by site or as one number for each. */
+  copies?: number | Readonly<Record<string, number>> | undefined
 }
 
-export const PLAN_FIELDS = ['sites', 'roundTrips', 'clients', 'leaderIn'] as const
+export const PLAN_FIELDS = ['sites', 'roundTrips', 'clients', 'leaderIn', 'copies'] as const
 
 export const SITES_FORM = 'expected each site with its servers, as in { Dublin: 2, Paris: [par-1] }'
 export const SERVERS_FORM = `expected 1 to ${MOST_SERVERS} servers, or their names, as in [par-1, par-2]`
+export const COPIES_FORM =
+  'expected one number for each site, as in 3, or numbers by site, as in { Dublin: 3, Paris: 2 }'
 export const CLIENTS_FORM = 'expected names by site or by id, as in { Dublin: shop }'
 
 /** The valid plan that these fields give, or the first problem. Null if they give none. */
@@ -57,7 +61,9 @@ export function readPlan(lab: AnyLab, fields: PlanFields, config: object): SiteP
   if (leaderIn === -1) return oneOf(['leaderIn'], names, fields.leaderIn)
   const roundTrips = readRoundTrips(sites, fields.roundTrips)
   if ('path' in roundTrips) return roundTrips
-  const plan = { sites, roundTrips, clients, leaderIn }
+  const copies = fields.copies === undefined ? undefined : readCopies(names, fields.copies)
+  if (copies && 'path' in copies) return copies
+  const plan = { sites, roundTrips, clients, leaderIn, ...(copies && { copies }) }
   return planProblem(lab, plan, config) ?? plan
 }
 
@@ -79,6 +85,21 @@ function readServers(said: unknown): (string | null)[] | string {
   if (/[,;]/.test(text) || !text.includes(' ')) return text.split(/[,;]/).map(tidyName).filter(Boolean)
   const shown = text.slice(0, 130)
   return `“${shown}” may be several servers or one; write [${shown.replaceAll(' ', ', ')}] or [${shown}]`
+}
+
+function readCopies(sites: readonly string[], said: unknown): number[] | PlanProblem {
+  if (typeof said === 'number') return sites.map(() => said)
+  if (!isMapping(said)) return { path: ['copies'], text: `${COPIES_FORM}, ${foundText(said)}` }
+  const copies: number[] = []
+  for (const [name, count] of Object.entries(said)) {
+    const [site, path] = [findName(sites, name), ['copies', name]]
+    if (site < 0) return oneOf(path, sites, name)
+    if (site in copies) return { path, text: `${sites[site]} is named twice; keep one number` }
+    if (typeof count !== 'number') return { path, text: `expected a number, ${foundText(count)}` }
+    copies[site] = count
+  }
+  const missing = sites.find((_, site) => !(site in copies))
+  return missing ? { path: ['copies'], text: `expected a number for ${missing} too; write 0 for no copies` } : copies
 }
 
 function readClients(lab: AnyLab, plan: SitePlan, said: unknown): (string | null)[] | PlanProblem {
@@ -106,7 +127,7 @@ export function serversProblem({ sites }: SitePlan, said: number | undefined): s
 }
 
 /** The inverse of `readPlan`. */
-export function fieldsOf({ sites, roundTrips, clients, leaderIn }: SitePlan) {
+export function fieldsOf({ sites, roundTrips, clients, leaderIn, copies }: SitePlan) {
   let count = 0
   const servers = sites.map(({ name, servers: own }): [string, number | string[]] => {
     const names = own.map((one, i) => one ?? `n${count + i + 1}`)
@@ -120,5 +141,6 @@ export function fieldsOf({ sites, roundTrips, clients, leaderIn }: SitePlan) {
     ...(times.length > 0 && { roundTrips: Object.fromEntries(times) }),
     ...(named.length > 0 && { clients: Object.fromEntries(named) }),
     ...(leaderIn !== null && { leaderIn: sites[leaderIn]?.name ?? '' }),
+    ...(copies && { copies: Object.fromEntries(sites.map(({ name }, site) => [name, copies[site] ?? 0])) }),
   }
 }

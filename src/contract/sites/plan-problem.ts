@@ -4,7 +4,7 @@ import { startText } from '../start/start-of.ts'
 import { nameProblem } from './name-problem.ts'
 import { layoutOf, planOf, type SitePlan } from './plan.ts'
 import { same } from '../../check/plain.ts'
-import type { Sited } from './sites.ts'
+import { copiesOf, type Sited } from './sites.ts'
 
 export const MOST_SITES = 4
 export const MOST_SERVERS = 9
@@ -38,9 +38,9 @@ export const pairsOf = (sites: readonly { name: string }[]): { a: number; b: num
 
 /** Why this lab cannot run this plan with these settings, or null. */
 export const planProblem = (lab: AnyLab, plan: SitePlan, config: object): PlanProblem | null =>
-  sitesProblem(lab, plan, config) ?? tripsProblem(plan)
+  sitesProblem(lab, plan, config) ?? tripsProblem(plan) ?? copiesProblem(lab, plan)
 
-/** The same without the round trips. */
+/** The same without the round trips and the copies. */
 export function sitesProblem(lab: AnyLab, plan: SitePlan, config: object): PlanProblem | null {
   const text = labProblem(lab, config, plan.sites.length) ?? sizeProblem(plan)
   if (text !== null) return { path: ['sites'], text }
@@ -83,6 +83,23 @@ function namesProblem(lab: AnyLab, plan: SitePlan): PlanProblem | null {
   return null
 }
 
+function copiesProblem(lab: AnyLab, { sites, copies }: SitePlan): PlanProblem | null {
+  if (copies === undefined) return null
+  const path = ['copies']
+  if (!lab.sites?.hasCopies)
+    return { path, text: `in the lab ${lab.id}, every server has a copy; leave this field out` }
+  if (copies.length !== sites.length) return { path, text: `expected a number for each site, ${foundText(copies)}` }
+  for (const [site, { name, servers }] of sites.entries()) {
+    const count = copies[site] ?? 0
+    if (!Number.isInteger(count) || count < 0 || count > servers.length)
+      return {
+        path: [...path, name],
+        text: `expected 0 to ${servers.length}, at most one copy for each server, found ${count}`,
+      }
+  }
+  return copies.some(Boolean) ? null : { path, text: 'expected at least one copy at some site' }
+}
+
 function tripsProblem({ sites, roundTrips }: SitePlan): PlanProblem | null {
   for (const { a, b, key } of pairsOf(sites)) {
     const [time = 0, path] = [roundTrips[a]?.[b], ['roundTrips', key]]
@@ -97,7 +114,9 @@ function tripsProblem({ sites, roundTrips }: SitePlan): PlanProblem | null {
 
 /** Why the sites and processes of a whole setup are not those of a valid plan, or null. It begins with the field. */
 export function layoutProblem(lab: AnyLab, { sites, processes }: Sited, config: object): string | null {
-  const plan = planOf({ sites, processes })
+  const plan = planOf({ sites, processes, config })
+  if (plan === null && lab.sites && copiesOf(config).length > 0)
+    return 'setup.sites: expected this field, because there are copies for each site'
   if (plan === null)
     return processes.some(({ site, name }) => (site ?? name) !== undefined)
       ? 'setup.sites: expected this field, because a process has a site or a name'

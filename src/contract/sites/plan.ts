@@ -1,9 +1,9 @@
 import type { Micros } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
 import type { LabTypes, ProcessSetup, Setup, Site } from '../../kernel/types.ts'
-import { changeRefusal } from '../definition/config.ts'
+import { changeRefusal, configured } from '../definition/config.ts'
 import type { AnyLab, Defaults, Lab } from '../definition/definition.ts'
-import { hasSites, longestRoundTrip, type Sited } from './sites.ts'
+import { copiesOf, hasSites, longestRoundTrip, type Sited } from './sites.ts'
 
 /** Where servers stand, and what they are called. Null stands for a process without a name of its own. */
 export interface SitePlan {
@@ -14,22 +14,26 @@ export interface SitePlan {
   readonly clients: readonly (string | null)[]
   /** The site of the first leader, or null for any. */
   readonly leaderIn: number | null
+  /** How many copies of a key each site keeps. Without it, the lab spreads them. */
+  readonly copies?: readonly number[] | undefined
 }
 
 /** The one-way time within a site: 0.5 ms, but no longer than that to another site. */
 const withinASite = ({ sites = [] }: Pick<Sited, 'sites'>): Micros =>
   Math.round(Math.min(1000, ...sites.flatMap(({ roundTrips }) => roundTrips.filter(Boolean))) / 2)
 
-export function planOf({ sites, processes }: Sited): SitePlan | null {
+export function planOf({ sites, processes, config }: Sited): SitePlan | null {
   if (sites === undefined) return null
   const names = (role: string, site?: number) =>
     processes.filter((one) => one.role === role && one.site === (site ?? one.site)).map(({ name }) => name ?? null)
   const leaderIn = sites.findIndex(({ leads }) => leads)
+  const copies = copiesOf(config)
   return {
     sites: sites.map(({ name }, site) => ({ name, servers: names('server', site) })),
     roundTrips: sites.map(({ roundTrips }) => roundTrips),
     clients: names('client'),
     leaderIn: leaderIn < 0 ? null : leaderIn,
+    ...(copies.length > 0 && { copies }),
   }
 }
 
@@ -70,6 +74,15 @@ export function defaultsAt<T extends LabTypes>(
   }
 }
 
+/** The defaults for a new run with this plan. */
+export function defaultsFor<T extends LabTypes>(lab: Lab<T>, plan: SitePlan, given?: object): Defaults<T> {
+  const defaults = defaultsAt(lab, layoutOf(lab, plan), given)
+  return { ...defaults, config: withCopies(lab, defaults.config, plan) }
+}
+
+const withCopies = <C extends object>(lab: AnyLab, config: C, { copies = [] }: SitePlan): C =>
+  lab.sites?.hasCopies ? configured(lab, config, { copies: copies.join(' ') }) : config
+
 /** The setup with another plan, which must be valid. Settings that are at their defaults follow the new distances. */
 export function withPlan<T extends LabTypes>(lab: Lab<T>, setup: Setup<T>, plan: SitePlan): Setup<T> {
   const layout = layoutOf(lab, plan)
@@ -80,7 +93,7 @@ export function withPlan<T extends LabTypes>(lab: Lab<T>, setup: Setup<T>, plan:
   return {
     ...setup,
     ...layout,
-    config: changeRefusal(lab, setup.config, config) === null ? config : setup.config,
+    config: withCopies(lab, changeRefusal(lab, setup.config, config) === null ? config : setup.config, plan),
     network: { ...after.network, ...changesOf(setup.network, before.network) },
   }
 }

@@ -13,6 +13,12 @@ export interface Sited {
 /** Whether there are two sites or more. A single site only gives names. */
 export const hasSites = (run: Partial<Sited>): boolean => (run.sites?.length ?? 0) > 1
 
+/** How many copies of a key each site keeps. Empty unless the plan says so. */
+export function copiesOf(config: unknown): number[] {
+  const text = (config as { copies?: unknown } | undefined)?.copies
+  return typeof text === 'string' && text !== '' ? text.split(' ').map(Number) : []
+}
+
 export const serversAt = ({ processes }: Sited, site: number): ProcessId[] =>
   processes.filter((one) => one.site === site && one.role === 'server').map(({ id }) => id)
 

@@ -4,7 +4,7 @@ import { fail, ok, type Result } from '../../base/result.ts'
 import { type Micros, SECOND, toMs } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
-import { changeRefusal, readFields } from '../definition/config.ts'
+import { changeRefusal, configured, readFields, typedConfig } from '../definition/config.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { serverCount, serverCountProblem, withConfig } from '../definition/setup.ts'
 import { whyUnused } from '../definition/unused-settings.ts'
@@ -47,7 +47,7 @@ export function withSettings(lab: AnyLab, setup: Setup<LabTypes>, settings: Surv
       `latency: expected a time of up to 60 s, as in “20ms”, or a rising range, as in “20ms..30ms”, found “${latency}”`,
     )
   const network = { ...setup.network, loss: share, latency: delay }
-  const next = withConfig<LabTypes>(lab, { ...setup, network }, { ...setup.config, ...change.value })
+  const next = withConfig<LabTypes>(lab, { ...setup, network }, configured(lab, setup.config, change.value))
   return servers === undefined ? ok(next) : withServers(lab, next, servers)
 }
 
@@ -72,7 +72,8 @@ const SWITCH = new Map(Object.entries({ on: true, off: false, true: true, false:
 /** The value that a file would have for this text. */
 function valueOf(lab: AnyLab, key: string, text: string): string | number | boolean {
   const kind = kindOf(lab, key)
-  if (isCount(lab, key)) return parseWhole(text, Number.MIN_SAFE_INTEGER) ?? text
+  const words = lab.settings.find((one) => one.key === key)?.words?.among ?? []
+  if (isCount(lab, key)) return parseWhole(text, Number.MIN_SAFE_INTEGER) ?? inCaseOf(text, words)
   if (kind?.type === 'switch') return SWITCH.get(text.toLowerCase()) ?? text
   return kind?.type === 'choice' ? inCaseOf(text, kind.among) : text
 }
@@ -113,7 +114,7 @@ export function settingText(lab: AnyLab, { processes, network, config }: Setup<L
     if (latency.type === 'uniform') return `${timeText(latency.min)}..${timeText(latency.max)}`
     return latency.type === 'constant' ? timeText(latency.value) : latency.type
   }
-  const value = (config as Record<string, string | number | boolean>)[key]
+  const value = typedConfig(lab, config)[key] as string | number | boolean
   if (typeof value === 'boolean') return value ? 'on' : 'off'
   return kindOf(lab, key)?.type === 'duration' ? timeText(value as Micros) : `${value}`
 }

@@ -10,6 +10,7 @@ import { whyUnused } from '../definition/unused-settings.ts'
 import { isSetting } from '../pace/played.ts'
 import { tidied, withSettings } from '../survey/settings.ts'
 import type { Variation } from './model.ts'
+import { typedConfig } from '../definition/config.ts'
 
 /** The run without what was done after this instant. */
 export const playedBy = (run: Run<LabTypes>, at: Micros): Run<LabTypes> => ({
@@ -22,9 +23,9 @@ export const lastDeedAt = ({ commands }: Run<LabTypes>): Micros =>
   commands.findLast((one) => !isSetting(one) && one.within !== undefined)?.at ?? Infinity
 
 /** The run's setup with the settings of an instant. */
-export function setupAt(run: Run<LabTypes>, at = lastDeedAt(run)): Setup<LabTypes> {
+export function setupAt(lab: AnyLab, run: Run<LabTypes>, at = lastDeedAt(run)): Setup<LabTypes> {
   const end = { at, command: { type: 'workload', workload: null } } as const
-  return { ...run.setup, ...settingsBefore({ ...run, commands: [...playedBy(run, at).commands, end] }, end) }
+  return { ...run.setup, ...settingsBefore(lab, { ...run, commands: [...playedBy(run, at).commands, end] }, end) }
 }
 
 function changesTo<T extends object>(before: T, after: T): Partial<T> | undefined {
@@ -33,8 +34,9 @@ function changesTo<T extends object>(before: T, after: T): Partial<T> | undefine
 }
 
 /** The variation that turns one setup into the other. */
-export function variationTo(before: Setup<LabTypes>, after: Setup<LabTypes>, label: string): Variation {
-  const [config, network] = [changesTo(before.config, after.config), changesTo(before.network, after.network)]
+export function variationTo(lab: AnyLab, before: Setup<LabTypes>, after: Setup<LabTypes>, label: string): Variation {
+  const config = changesTo(typedConfig(lab, before.config), typedConfig(lab, after.config))
+  const network = changesTo(before.network, after.network)
   const setup = changesTo(before, {
     ...after,
     config: before.config,
@@ -58,7 +60,7 @@ export type WhatIfChange = Readonly<Record<string, string | number | boolean>>
 export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange): Result<Variation> {
   const entries = typeof change === 'object' && change !== null && !Array.isArray(change) ? Object.entries(change) : []
   if (entries.length === 0) return fail('change: expected at least one setting, as in { servers: 3 }')
-  const before = setupAt(run)
+  const before = setupAt(lab, run)
   const { seed = before.seed, ...given } = change
   if (typeof seed !== 'number' || !Number.isInteger(seed) || seed < 0 || seed >= 2 ** 32)
     return fail(`seed: expected a whole number from 0 to 4294967295, found ${JSON.stringify(seed)}`)
@@ -71,5 +73,5 @@ export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfCha
   }
   const label = entries.map(([key, value]) => `${key} = ${value}`).join(' and ')
   if (same(before, after.value)) return fail(`change: the run already has ${label}; choose another value`)
-  return ok(variationTo(before, after.value, label))
+  return ok(variationTo(lab, before, after.value, label))
 }

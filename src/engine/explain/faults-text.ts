@@ -20,7 +20,7 @@ export function faultsText(
   const commands = run.commands.filter((_, index) => places.includes(index))
   const all = commands.map((timed) => ({
     isScripted: timed.scripted === true,
-    text: deedOf(lab, timed, world, settingsBefore(run, timed)),
+    text: deedOf(lab, timed, world, settingsBefore(lab, run, timed)),
     victim: victimOf(lab, timed, world),
   }))
   const told = all.filter(({ text }, i) => all.findLastIndex((one) => one.text === text) === i)

@@ -21,7 +21,7 @@ export function* tellAction(
   const acted = commands.at(-1)?.at ?? at
   yield* seek(timeline, acted)
   const { lab, chronicle, world } = timeline
-  const before = { ...settingsBefore(run, must(commands[0], 'a command')), sites: world.sites }
+  const before = { ...settingsBefore(lab, run, must(commands[0], 'a command')), sites: world.sites }
   const textOf = (command: Command<LabTypes>) =>
     command.type === 'mend' && world.cuts().length === 0
       ? 'healed the network'

@@ -25,12 +25,12 @@ export function candidatesOf(
   const valid = (by: Micros, all: readonly Variation[]) =>
     all.filter((one) => fits(lab, run, one, by)).map((variation) => ({ variation, by }))
   const [last, failedAt] = [lastDeedAt(run), wrong?.at ?? Infinity]
-  const { config } = setupAt(run, failedAt)
+  const { config } = setupAt(lab, run, failedAt)
   const fixes = fixesOf(lab, config)
   // A mistake that is only a bad setting comes last, because the lab has better words for it.
   const isBug = (fix: Variation) => 'mistakes' in (fix.config ?? {})
   const actions = actionsIn(run).map(({ command }) => command)
-  const own = (model?.variations(setupAt(run), actions) ?? []).filter((one) => one !== false)
+  const own = (model?.variations(setupAt(lab, run), actions) ?? []).filter((one) => one !== false)
   const cured = ((wrong && cures?.(config, wrong)) ?? []).map((cure) => own.find((one) => isAlike(one, cure)) ?? cure)
   return [
     ...valid(failedAt, [...fixes.filter(isBug), ...cured]),
@@ -50,7 +50,7 @@ const isAlike = (a: Variation, b: Variation): boolean =>
   a.label === b.label || (a.config !== undefined && JSON.stringify(a.config) === JSON.stringify(b.config))
 
 function fits(lab: AnyLab, run: Run<LabTypes>, { config: change = {}, servers }: Variation, by: Micros): boolean {
-  const { config, sites } = setupAt(run, by)
+  const { config, sites } = setupAt(lab, run, by)
   if (changeRefusal(lab, config, change) !== null) return false
   if (sites && lab.sites?.refusal?.({ ...config, ...change }, sites.length)) return false
   if (servers === undefined) return true

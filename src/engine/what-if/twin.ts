@@ -1,5 +1,5 @@
 import type { Micros } from '../../base/units.ts'
-import { changeRefusal } from '../../contract/definition/config.ts'
+import { changeRefusal, configured } from '../../contract/definition/config.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { settingsBefore } from '../../contract/definition/run-settings.ts'
 import { withConfig } from '../../contract/definition/setup.ts'
@@ -40,9 +40,9 @@ export function twinOf(
   })
   if (place >= 0) return { ...run, commands }
   // A change may be valid only with settings that the user made later.
-  const base = changeRefusal(lab, run.setup.config, config) === null ? run.setup : setupAt(run, by)
+  const base = changeRefusal(lab, run.setup.config, config) === null ? run.setup : setupAt(lab, run, by)
   const setup = { ...run.setup, network: { ...run.setup.network, ...network }, ...variation.setup }
-  const twin = { ...run, setup: withConfig<LabTypes>(lab, setup, { ...base.config, ...config }), commands }
+  const twin = { ...run, setup: withConfig<LabTypes>(lab, setup, configured(lab, base.config, config)), commands }
   return servers === undefined ? twin : resized(lab, twin, servers)
 }
 
@@ -60,7 +60,11 @@ function placeFor(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by: Mic
   )
   return run.commands.findIndex((one, i) => {
     if (i < own || isPreparation(one)) return false
-    const config = { ...settingsBefore(run, one).config, ...(one.command.type === 'configure' && one.command.config) }
+    const config = configured(
+      lab,
+      settingsBefore(lab, run, one).config,
+      one.command.type === 'configure' ? one.command.config : {},
+    )
     return changeRefusal(lab, config, variation.config ?? {}) === null
   })
 }

@@ -31,11 +31,11 @@ export const unscripted = (value: Run<LabTypes>): ComparedSide => ({ value, scri
 const AFTERMATH = 5 * SECOND
 
 /** The instant up to which both runs are played, if the user has seen theirs up to `at`. */
-export function horizonOf(model: ModelledLab['model'], run: Run<LabTypes>, at: Micros): Micros {
+export function horizonOf({ lab, model }: ModelledLab, run: Run<LabTypes>, at: Micros): Micros {
   if (model === undefined) return at + AFTERMATH
   const actions = actionsIn(run)
   const wait = model.settlesIn(
-    setupAt(run).config,
+    setupAt(lab, run).config,
     actions.map(({ command }) => command),
   )
   return Math.max(at, (actions.at(-1)?.at ?? at) + Math.round(wait))
@@ -43,7 +43,7 @@ export function horizonOf(model: ModelledLab['model'], run: Run<LabTypes>, at: M
 
 function* trials(lab: ModelledLab, cures: Cures<LabTypes> | undefined, job: TrialJob): Reporting {
   const run = playedBy(job.run, job.at)
-  const until = horizonOf(lab.model, run, job.at)
+  const until = horizonOf(lab, run, job.at)
   const own = yield* outcomeOf(lab, unscripted(run), until)
   const all = job.variation
     ? [{ variation: job.variation, by: lastDeedAt(run) }]

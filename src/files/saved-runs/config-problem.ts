@@ -1,6 +1,7 @@
 import { same } from '../../check/plain.ts'
 import type { AnyLab, Setting } from '../../contract/definition/definition.ts'
 import { isSwitches } from '../../contract/definition/switches.ts'
+import { orWords, wordOf } from '../../contract/definition/config.ts'
 
 /**
  * Validates a run's configuration fields. Returns an error prefixed with its path, or null. Combinations are not
@@ -14,6 +15,8 @@ export function configProblem(lab: AnyLab, config: Record<string, unknown>, wher
     }
     if (key === 'start' && lab.start !== undefined && where !== 'setup.config')
       return `${where}.start: a run cannot change the state that it started from`
+    if (key === 'copies' && lab.sites?.hasCopies && where !== 'setup.config')
+      return `${where}.copies: it cannot change while a run goes on`
     const why = valueProblem(lab, key, value, usual[key])
     if (why !== null) return `${where}.${key}${why}`
   }
@@ -22,9 +25,13 @@ export function configProblem(lab: AnyLab, config: Record<string, unknown>, wher
 
 function valueProblem(lab: AnyLab, key: string, value: unknown, usual: unknown): string | null {
   if (isSwitches(usual)) return switchesProblem(value, usual as Record<string, unknown>)
-  if (typeof value !== typeof usual || (value === null) !== (usual === null))
-    return `: expected ${typeText(usual)}, found ${JSON.stringify(value)?.slice(0, 60)}`
   const setting = lab.settings.find((one) => one.key === key)
+  if (setting && wordOf(setting, value)) return null
+  if (typeof value !== typeof usual || (value === null) !== (usual === null))
+    return `: expected ${typeText(usual)}${setting ? orWords(setting) : ''}, found ${JSON.stringify(value)?.slice(0, 60)}`
+  const words = lab.settings.find((one) => one.words?.keptIn === key)?.words?.among
+  if (words && value !== '' && !words.includes(value as string))
+    return `: expected one of ${words.join(', ')}, found ${JSON.stringify(value).slice(0, 60)}`
   if (setting === undefined || isOffered(lab, key, value)) return null
   const range = rangeText(setting, value)
   return range === null ? null : `: expected ${range}, found ${JSON.stringify(value).slice(0, 60)}`

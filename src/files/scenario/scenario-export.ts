@@ -4,7 +4,7 @@ import { MS, SECOND, type Micros } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { Run } from '../../kernel/run.ts'
-import { hasMistake } from '../../contract/definition/config.ts'
+import { hasMistake, typedConfig } from '../../contract/definition/config.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { firstDifference } from '../../contract/narration/event-words.ts'
 import { labAt } from '../../contract/definition/rules.ts'
@@ -16,7 +16,7 @@ import { serverCount } from '../../contract/definition/setup.ts'
 import { loadStart, writeStart } from '../../contract/start/read-start.ts'
 import { defined } from './scenario-read.ts'
 import { fieldsOf } from '../../contract/sites/plan-fields.ts'
-import { defaultsAt, planOf } from '../../contract/sites/plan.ts'
+import { defaultsFor, planOf } from '../../contract/sites/plan.ts'
 
 /** The fields that a scenario needs in addition to the run. */
 export interface ScenarioExportOptions {
@@ -93,7 +93,8 @@ async function whatIsLost(lab: AnyLab, file: ScenarioFile, setup: Setup<LabTypes
 
 function setupFile(lab: AnyLab, setup: Setup<LabTypes>): Pick<ScenarioFile, 'setup'> {
   const { config, network, disk, clocks, workload } = setup
-  const [usual, plan] = [defaultsAt(lab, setup), planOf(setup)]
+  const plan = planOf(setup)
+  const usual = plan ? defaultsFor(lab, plan) : lab.defaults
   const chosen = differences(config, usual.config)
   const { latency, ...links } = differences(network, usual.network)
   const { sync, ...rest } = differences(disk, usual.disk)
@@ -101,7 +102,7 @@ function setupFile(lab: AnyLab, setup: Setup<LabTypes>): Pick<ScenarioFile, 'set
   const parts = {
     ...(plan && fieldsOf(plan)),
     // With sites, one timeout's default depends on the others.
-    config: configFile(lab, same(defaultsAt(lab, setup, chosen), usual) ? chosen : config),
+    config: configFile(lab, !plan || same(defaultsFor(lab, plan, chosen), usual) ? chosen : config),
     start: writeStart(lab, config),
     mistakes,
     network: { ...links, ...(latency !== undefined && { latency: distributionFile(latency) }) },
@@ -116,8 +117,9 @@ function setupFile(lab: AnyLab, setup: Setup<LabTypes>): Pick<ScenarioFile, 'set
 /** Some settings, as a file gives them. */
 export function configFile(lab: AnyLab, config: object): Record<string, unknown> {
   const said: Record<string, unknown> = {}
+  const typed = typedConfig(lab, config)
   for (const { key, kind } of lab.settings) {
-    const value = (config as Record<string, unknown>)[key]
+    const value = typed[key]
     if (value !== undefined) said[key] = kind.type === 'duration' ? timeText(value as Micros) : value
   }
   return said

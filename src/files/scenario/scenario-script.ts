@@ -17,6 +17,7 @@ import { commandProblem } from '../saved-runs/shape.ts'
 import type { Said } from './steps.ts'
 import type { Sited } from '../../contract/sites/sites.ts'
 import { commandWithIds } from '../../contract/sites/named-command.ts'
+import { configured } from '../../contract/definition/config.ts'
 
 export interface ParsedScript extends Sited {
   script: Script
@@ -111,7 +112,8 @@ export function readCommands(
     const known = command as unknown as Command<LabTypes>
     const wrong = within === undefined ? writtenProblem(lab, known, met) : recordedProblem(lab, known)
     if (wrong !== null) return refuse(['commands', i, 'command'], wrong)
-    if (known.type === 'configure' && known.process === undefined) Object.assign(met.config, known.config)
+    if (known.type === 'configure' && known.process === undefined)
+      met.config = configured(lab, met.config, known.config)
     if (known.type === 'join') met.processes.push(known.process)
     commands.push({ at, ...(within !== undefined && { within }), command: known, ...(scripted && { scripted }) })
   }

@@ -12,7 +12,7 @@ import { defaultSetup, serverCountProblem } from '../../contract/definition/setu
 import { assumptionsOf, readStart } from '../../contract/start/read-start.ts'
 import { same } from '../../check/plain.ts'
 import { readPlan, serversProblem } from '../../contract/sites/plan-fields.ts'
-import { defaultsAt, layoutOf } from '../../contract/sites/plan.ts'
+import { defaultsFor, layoutOf } from '../../contract/sites/plan.ts'
 
 /** `notes` receives what the reader of the given state has assumed. */
 export function readSetup(lab: AnyLab, file: ScenarioFile, notes: string[]): Read<Setup<LabTypes>> {
@@ -35,7 +35,7 @@ function readWithSites(lab: AnyLab, file: ScenarioFile, notes: string[]): Read<S
   const problem = serversProblem(plan, file.servers)
   if (problem !== null) return refuse(['servers'], problem)
   const layout = layoutOf(lab, plan)
-  const read = readOverDefaults({ ...lab, defaults: defaultsAt(lab, layout, given.value) }, file, notes)
+  const read = readOverDefaults({ ...lab, defaults: defaultsFor(lab, plan, given.value) }, file, notes)
   return read.ok ? done({ ...read.value, ...layout }) : read
 }
 

@@ -16,6 +16,7 @@ import { actionText, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { size } from './protocol/encoding.ts'
+import { configure } from './protocol/levels.ts'
 import { server } from './protocol/server.ts'
 import { messageTypes, requests, timerNames } from './scripting/names.ts'
 import { predicates } from './scripting/predicates.ts'
@@ -50,7 +51,7 @@ const common: CommonParts<Ring> = {
     says: 'Which servers store a key? Consistent hashing, quorums and eventual consistency.',
     subject: 'Membership and placement',
   },
-  protocol: { size },
+  protocol: { size, configure },
   defaults: {
     servers: 6,
     minServers: 1,

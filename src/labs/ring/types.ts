@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../kit/index.ts'
-import type { RingConfig } from './protocol/config.ts'
+import type { Level, RingConfig } from './protocol/config.ts'
 import type { Message, RequestId } from './protocol/messages.ts'
 import type { Rules } from './protocol/rules.ts'
 import type { Note } from './protocol/notes.ts'
@@ -12,6 +12,7 @@ import type { ChordView } from './view-model/chord/view-types.ts'
 /** The types of this lab, under one name. */
 export type Ring = {
   config: RingConfig
+  words: Record<'w' | 'r', number | Level | Lowercase<Level>>
   state: ServerState | ClientState | ChordState
   durable: Durable
   message: Message | ChordMessage

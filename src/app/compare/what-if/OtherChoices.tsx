@@ -68,7 +68,7 @@ export function RunChoices({ own, onChoose, onClose }: ChoicesProps & { onClose(
 }
 
 export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
-  const setup = useMemo(() => setupAt(run), [run])
+  const setup = useMemo(() => setupAt(lab, run), [lab, run])
   const groups = useMemo(() => changeables(lab, setup), [lab, setup])
   const all = groups.flatMap(({ fields }) => fields)
   const [id, setId] = useState(all[0]?.id ?? '')
@@ -86,7 +86,7 @@ export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
       onBegin={() =>
         change.ok &&
         onChoose({
-          ...variationTo(setup, changedSetup(setup, change.value), nameOf(field, text)),
+          ...variationTo(lab, setup, changedSetup(lab, setup, change.value), nameOf(field, text)),
           was: nameOf(field, String(field.value)),
         })
       }

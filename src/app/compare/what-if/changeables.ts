@@ -1,6 +1,6 @@
 import type { Result } from '../../../base/result.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
-import { hasMistake, withMistake } from '../../../contract/definition/config.ts'
+import { configured, hasMistake, withMistake } from '../../../contract/definition/config.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { serverCount } from '../../../contract/definition/setup.ts'
 import { type Change, type Field, BUILT_IN_SOURCE, type SwitchField } from '../../play/settings/settings-field.ts'
@@ -47,12 +47,12 @@ function mistakeField(lab: AnyLab, config: object, mistake: AnyLab['mistakes'][n
 }
 
 /** Applies a change to the setup, even if it is normally a runtime command. */
-export function changedSetup(setup: Setup<LabTypes>, change: Change): Setup<LabTypes> {
+export function changedSetup(lab: AnyLab, setup: Setup<LabTypes>, change: Change): Setup<LabTypes> {
   if ('setup' in change) return change.setup(setup)
   const { command } = change
   switch (command.type) {
     case 'configure':
-      return { ...setup, config: { ...setup.config, ...command.config } }
+      return { ...setup, config: configured(lab, setup.config, command.config) }
     case 'network':
       return { ...setup, network: { ...setup.network, ...command.settings } }
     case 'disk': {

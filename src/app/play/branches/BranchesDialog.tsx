@@ -112,7 +112,7 @@ function useWords({ commands }: Branch): string {
   if (own.length === 0) return `${parts} nothing was done.`
   const said = own.slice(0, MOST_SAID).map((timed) => {
     const { at: when, command, scripted } = timed
-    const before = settingsBefore({ ...run, commands }, timed)
+    const before = settingsBefore(lab, { ...run, commands }, timed)
     const actor = scripted === true ? 'the scenario' : 'you'
     return `${actor} ${commandText(lab, command, run.setup.processes, before)} (${formatInstant(when)})`
   })

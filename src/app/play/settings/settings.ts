@@ -20,6 +20,7 @@ import {
   share,
   type SwitchField,
 } from './settings-field.ts'
+import { configured, typedConfig } from '../../../contract/definition/config.ts'
 
 /** The editable fields, with their current values. */
 export function fieldsOf(
@@ -110,14 +111,23 @@ export function isPreset({ config, network, disk }: Preset<LabTypes>, world: Wor
 function labField(lab: AnyLab, setting: Setting<LabTypes>, config: object): Field | null {
   const { label, says, source, live, kind } = setting
   const key: string = setting.key
-  const now = (config as Record<string, unknown>)[key]
+  const now = typedConfig(lab, config)[key]
   const common = { id: `config-${key}`, label, says, source, live }
   const change = (value: unknown): Result<Change> => {
-    const why = setting.refusal?.({ ...config, [key]: value }) ?? null
+    const why = setting.refusal?.(configured(lab, config, { [key]: value })) ?? null
     if (why !== null) return fail(why)
     if (live) return ok({ command: { type: 'configure', config: { [key]: value } } })
     return ok({ setup: (setup) => withConfig(lab, setup, { ...setup.config, [key]: value }) })
   }
+  const choice = (among: readonly string[]) =>
+    ({
+      ...common,
+      kind: 'choice',
+      value: now as string,
+      among: among.map((value) => ({ value, label: value })),
+      change,
+    }) as const
+  if (setting.words && typeof now === 'string') return choice(setting.words.among)
   switch (kind.type) {
     case 'duration':
       return {
@@ -136,13 +146,7 @@ function labField(lab: AnyLab, setting: Setting<LabTypes>, config: object): Fiel
     case 'switch':
       return { ...common, kind: 'switch', value: now as boolean, change }
     case 'choice':
-      return {
-        ...common,
-        kind: 'choice',
-        value: now as string,
-        among: kind.among.map((value) => ({ value, label: value })),
-        change,
-      }
+      return choice(kind.among)
     case 'text':
       return null
   }

@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { parseDelay, parseShare } from '../../../base/typed/amounts.ts'
 import { DELAY_PATTERN, SHARE_PATTERN } from '../../../base/typed/patterns.ts'
-import { CLIENTS_FORM, SERVERS_FORM, SITES_FORM } from '../../../contract/sites/plan-fields.ts'
+import { CLIENTS_FORM, COPIES_FORM, SERVERS_FORM, SITES_FORM } from '../../../contract/sites/plan-fields.ts'
 import { TRIPS_FORM } from '../../../contract/sites/round-trips.ts'
 import { pathText } from '../../shape/path.ts'
 import { checkWith, fields } from '../../shape/shape.ts'
@@ -81,6 +81,12 @@ const siteFields = {
     v.pipe(
       v.record(v.string(), text, CLIENTS_FORM),
       v.description('With sites: the clients’ names, by site or by id.'),
+    ),
+  ),
+  copies: v.optional(
+    v.pipe(
+      v.union([v.number(), v.record(v.string(), v.number())], COPIES_FORM),
+      v.description('The ring with sites: the copies of a key at each site. Their sum is n.'),
     ),
   ),
   leaderIn: v.optional(v.pipe(text, v.description('Raft with sites: the site of the first leader.'))),

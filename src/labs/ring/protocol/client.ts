@@ -78,6 +78,7 @@ function outcomeOf(message: Ring['message'], via: ProcessId): Outcome | null {
     case 'PutReply':
       return { type: 'written', dot: message.dot, values: valuesOf(message.versions), via, acks: message.acks }
     case 'Refusal':
+      if (message.unavailable) return { type: 'failed', why: message.why, unavailable: message.unavailable }
       return { type: message.maybe ? 'unknown' : 'failed', why: message.why }
     default:
       return null

@@ -12,6 +12,9 @@ export type Layout =
   /** A token ring with N copies. */
   | 'ring'
 
+/** Cassandra's consistency levels. */
+export type Level = 'ONE' | 'LOCAL_ONE' | 'QUORUM' | 'LOCAL_QUORUM' | 'EACH_QUORUM' | 'ALL'
+
 export interface RingConfig {
   /** A Dynamo-style store, in which every server knows the whole ring, or Chord's lookups. */
   protocol: 'dynamo' | 'chord'
@@ -36,6 +39,11 @@ export interface RingConfig {
   r: number
   /** Acknowledgements that a write waits for. */
   w: number
+  /** The copies at each site, such as `3 2`, or empty. Their sum is `n`. */
+  copies: string
+  /** The levels that `r` and `w` were given as, or empty. Those then hold the fewest answers that meet the level. */
+  readLevel: Level | ''
+  writeLevel: Level | ''
   /** Tokens of each server. */
   tokens: number
   hash: HashName
@@ -121,6 +129,9 @@ export const DEFAULT_CONFIG: RingConfig = {
   n: 3,
   r: 2,
   w: 2,
+  copies: '',
+  readLevel: '',
+  writeLevel: '',
   tokens: 8,
   hash: 'murmur3',
   placementSeed: 0,
@@ -154,7 +165,10 @@ export const acksNeeded = ({ layout, w, mistakes }: RingConfig): number =>
 /** Whether the last write wins. */
 export const isLastWrite = ({ versions, mistakes }: RingConfig): boolean =>
   versions === 'lastWrite' || mistakes.lastWriteIsSafe
-/** Whether stand-ins count towards the quorum. There are none if the coordinator keeps the hints. */
-export const isSloppy = ({ sloppyQuorum, hints }: RingConfig): boolean => sloppyQuorum && hints === 'next'
+export const hasLevel = ({ layout, readLevel, writeLevel }: RingConfig): boolean =>
+  layout === 'ring' && Boolean(readLevel || writeLevel)
+/** Whether stand-ins count towards the quorum. There are none with a level, or if the coordinator keeps the hints. */
+export const isSloppy = (config: RingConfig): boolean =>
+  config.sloppyQuorum && config.hints === 'next' && !hasLevel(config)
 export const isHealingOn = ({ mistakes }: RingConfig): boolean => !mistakes.noHealing
 export const isStreamingCopies = ({ layout, streamCopies }: RingConfig): boolean => layout === 'ring' && streamCopies

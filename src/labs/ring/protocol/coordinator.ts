@@ -10,10 +10,11 @@ import type { ClientMessage, Put, ReplicaMessage, RequestId } from './messages.t
 import { keyPlace, type Placement, placementOf } from './placement.ts'
 import { distinct, includesReplica, targetsOf } from './quorum.ts'
 import { ask, askOwner, mayStandIn, replanWrites } from './replica-selection.ts'
-import { open, progress, refuse } from './request.ts'
+import { open, progress, quotasHere, refuse, refusesAsUnavailable } from './request.ts'
 import type { Asked, Forwarded, GetRequest, PutRequest, ServerState } from './state.ts'
 import { put } from './store/shelf.ts'
 import { NOTHING, sameWrite, type Version, type Versions, write, writeLast, writeWithoutDot } from './store/versions.ts'
+import { isLocal, levelOf, type Use } from './levels.ts'
 
 type Get = Extract<ClientMessage, { type: 'Get' }>
 type Stored = Extract<ReplicaMessage, { type: 'ReplicaStored' }>
@@ -22,7 +23,8 @@ type Stored = Extract<ReplicaMessage, { type: 'ReplicaStored' }>
 export function coordinateGet(self: ServerState, { operation, client, key }: Get, env: Env<Ring>): void {
   const place = keyPlace(env.config, key)
   const { owners } = placementOf(env, self.disk.view, key, place)
-  const readers = env.config.layout === 'replicas' ? [env.self] : distinct(owners)
+  if (refusesAsUnavailable(self, { operation, client }, 'r', owners, env)) return
+  const readers = env.config.layout === 'replicas' ? [env.self] : inScope(distinct(owners), 'r', env)
   const request: GetRequest = {
     type: 'get',
     operation,
@@ -33,6 +35,7 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
     asked: [],
     judged: 0,
     replied: false,
+    quotas: quotasHere('r', env),
     answers: new Map(),
   }
   env.trace?.('get.ask', true, { key, readers })
@@ -44,13 +47,17 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
 /**
  * An owner of the key coordinates a write, because the new dot counts that server's events on the key. Other servers
  * forward to one owner after another, until one accepts (Riak, `riak_kv_put_fsm`). If none does, they stand in if allowed.
+ * With a level, any member coordinates (Cassandra, `StorageProxy`).
  */
 export function coordinatePut(self: ServerState, from: ProcessId, message: Put, env: Env<Ring>): void {
   const { key, attempt } = message
   const place = keyPlace(env.config, key)
   const where = placementOf(env, self.disk.view, key, place)
   const owners = coordinatorsOf(where, env)
+  if (!message.passedOn && refusesAsUnavailable(self, message, 'w', where.owners, env)) return
   const isMine = owners.includes(env.self)
+  if (!isMine && !message.passedOn && levelOf(env.config, 'w') && !isDeparting(self, env))
+    return begin(self, message, place, where, null, env)
   env.trace?.('put.owner', !isMine, { key, owners })
   if (isMine) {
     if (attempt !== undefined) env.send(from, { type: 'PutAccepted', request: attempt.request }, { beforeSync: true })
@@ -143,7 +150,13 @@ function begin(
   const { operation, client, key, value, context } = message
   const forgetful = env.config.mistakes.noTombstones && value === null
   if (value === null) env.trace?.('put.tombstone', !forgetful, { key })
-  const { versions, made } = newVersion(self, message, place, inSteadOf !== null, env)
+  const keepsCopy = inSteadOf === null && coordinatorsOf(where, env).includes(env.self)
+  const { versions, made } = newVersion(
+    self,
+    message,
+    keepsCopy ? ownCopy(self, key, place, env) : noCopy(self, env),
+    env,
+  )
   const request: PutRequest = {
     type: 'put',
     operation,
@@ -158,9 +171,10 @@ function begin(
     asked: [],
     judged: 0,
     replied: false,
+    quotas: quotasHere('w', env),
     acks: [],
   }
-  if (inSteadOf === null && !forgetful) save(self, { shelf: put(self.disk.shelf, key, place, versions) }, env)
+  if (keepsCopy && !forgetful) save(self, { shelf: put(self.disk.shelf, key, place, versions) }, env)
   if (forgetful) erase(self, key, env)
   const strict = inSteadOf === null && !isSloppy(env.config) && where.coming === null
   env.note({
@@ -183,17 +197,36 @@ function begin(
   progress(self, id, request, env)
 }
 
-/** Adds the new version to the object. A stand-in uses a fresh actor id, because it drops its data after handoff. */
+/** The object that a write changes, and the actor whose events its dot counts. */
+interface Base {
+  actor: string
+  current: Versions
+}
+
+const ownCopy = (self: ServerState, key: string, place: number, env: Env<Ring>): Base => ({
+  actor: actorFor(self.disk, key),
+  current: localVersions(self, key, place, env),
+})
+
+/**
+ * A server without a copy uses a fresh actor id, so that the write covers none of its earlier ones. With a level that
+ * happens all the time, so where only timestamps decide, one id keeps the vectors short.
+ */
+function noCopy(self: ServerState, env: Env<Ring>): Base {
+  const count = self.disk.standIns
+  save(self, { standIns: count + 1 }, env)
+  if (!levelOf(env.config, 'w') || !isLastWrite(env.config))
+    return { actor: `${self.disk.actor}~${count + 1}`, current: NOTHING }
+  const actor = `${self.disk.actor}~0`
+  return { actor, current: { clock: { [actor]: count }, siblings: [] } }
+}
+
 function newVersion(
   self: ServerState,
-  { key, value, context, attempt }: Put,
-  place: number,
-  standsIn: boolean,
+  { value, context, attempt }: Put,
+  { actor, current }: Base,
   env: Env<Ring>,
 ): { versions: Versions; made: Version } {
-  const actor = standsIn ? `${self.disk.actor}~${self.disk.standIns + 1}` : actorFor(self.disk, key)
-  if (standsIn) save(self, { standIns: self.disk.standIns + 1 }, env)
-  const current = standsIn ? NOTHING : localVersions(self, key, place, env)
   const stamp = attempt?.stamp ?? stampOf(self, env)
   const versions = written(current, context, value, actor, stamp, env)
   const made = versions.siblings.find((v) => v.dot.by === actor && v.dot.n === versions.clock[actor])
@@ -229,5 +262,11 @@ function written(
 
 /** The servers that may coordinate a write: the leader of read replicas, or else the present and future owners. */
 function coordinatorsOf({ owners, coming }: Placement, env: Env<Ring>): ProcessId[] {
-  return env.config.layout === 'replicas' ? owners.slice(0, 1) : distinct([...owners, ...(coming ?? [])])
+  return env.config.layout === 'replicas'
+    ? owners.slice(0, 1)
+    : inScope(distinct([...owners, ...(coming ?? [])]), 'w', env)
 }
+
+/** With a local level, only the servers at this site. */
+const inScope = (ids: ProcessId[], use: Use, env: Env<Ring>): ProcessId[] =>
+  isLocal(levelOf(env.config, use)) ? ids.filter((id) => env.siteOf?.(id) === env.siteOf?.(env.self)) : ids

@@ -6,6 +6,7 @@ import { save } from './disk.ts'
 import { suspect } from './failure-detection.ts'
 import type { ServerState } from './state.ts'
 import { isNewer, isRemoved, type Member, mergeViews, type RingView } from './store/view.ts'
+import { hasLevel } from './config.ts'
 
 /** Sends the ring view to one random member, and schedules the next round (Dynamo §4.8.1). */
 export function gossip(self: ServerState, env: Env<Ring>): void {
@@ -17,6 +18,10 @@ export function gossip(self: ServerState, env: Env<Ring>): void {
   self.gossipedTo = peer
   env.send(peer, { type: 'Gossip', view: self.disk.view, answer: false })
   env.setTimer('gossipAnswer', env.config.replicaTimeout, { from: peer, types: ['Gossip'], asked: ['Gossip'] })
+  // A refused request cannot find out that a server is back, so gossip does (Cassandra, `maybeGossipToUnreachableMember`).
+  if (hasLevel(env.config))
+    for (const id of others)
+      if (id !== peer && self.suspects.has(id)) env.send(id, { type: 'Gossip', view: self.disk.view, answer: false })
 }
 
 /** Handles gossip. Returns whether the local ring view changed. */

@@ -5,7 +5,7 @@ import { acksNeeded, isSloppy } from './config.ts'
 import { save } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
 import { broadcastView } from './gossip.ts'
-import { placementOf } from './placement.ts'
+import { placementOf, siteRack } from './placement.ts'
 import type { Moving, ServerState } from './state.ts'
 import { type Item, items } from './store/shelf.ts'
 import { afterMove, comingCircle, hasLostMember, type Member, type MemberStatus, tokensFor } from './store/view.ts'
@@ -165,9 +165,9 @@ export const newcomer = (host: string, env: Env<Ring>): Member => ({
   ...(since8.shutsOutRemoved(env) && { host }),
 })
 
-/** Sites are racks, by number because their names are only labels. Without sites, racks are assigned round-robin. */
+/** Without sites, racks are assigned round-robin. */
 export function rackOf(index: number, env: Place<Ring>): string | null {
-  if (hasSites(env)) return `site ${(env.siteOf?.(env.peers('server')[index] ?? '') ?? 0) + 1}`
+  if (hasSites(env)) return siteRack(env.siteOf?.(env.peers('server')[index] ?? '') ?? 0)
   return env.config.racks > 0 ? `rack ${(index % env.config.racks) + 1}` : null
 }
 

@@ -2,6 +2,7 @@ import type { ProcessId } from '../../../kit/index.ts'
 import type { Item } from './store/shelf.ts'
 import type { Versions, VersionVector } from './store/versions.ts'
 import type { RingView } from './store/view.ts'
+import type { Unavailable } from './levels.ts'
 
 /** Identifies a request by its coordinator's boot id and a counter. */
 export type RequestId = string
@@ -47,7 +48,13 @@ export type ClientMessage =
       readonly acks: readonly ProcessId[]
     }
   /** With `maybe`, the write may have reached a replica and may appear later. */
-  | { readonly type: 'Refusal'; readonly operation: string; readonly why: string; readonly maybe: boolean }
+  | {
+      readonly type: 'Refusal'
+      readonly operation: string
+      readonly why: string
+      readonly maybe: boolean
+      readonly unavailable?: Unavailable
+    }
 
 export type Put = Extract<ClientMessage, { type: 'Put' }>
 

@@ -1,5 +1,6 @@
 import type { ProcessId } from '../../../kit/index.ts'
 import type { Dot, Versions } from './store/versions.ts'
+import type { Unavailable } from './levels.ts'
 
 /** A client operation. `via` overrides the server to ask. */
 export type Operation =
@@ -36,6 +37,6 @@ export type Outcome =
       readonly acks: readonly ProcessId[]
     }
   | { readonly type: 'found'; readonly keys: readonly string[]; readonly from: readonly ProcessId[] }
-  | { readonly type: 'failed'; readonly why: string }
+  | { readonly type: 'failed'; readonly why: string; readonly unavailable?: Unavailable }
   /** The operation may have taken effect, may do so later, or never. */
   | { readonly type: 'unknown'; readonly why: string }

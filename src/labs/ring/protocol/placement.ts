@@ -1,4 +1,4 @@
-import type { Env, ProcessId } from '../../../kit/index.ts'
+import { copiesOf, type Env, type ProcessId } from '../../../kit/index.ts'
 import type { Versioned } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import type { RingConfig } from './config.ts'
@@ -66,7 +66,21 @@ function copies(at: PlacementRules, circle: Circle, place: number): readonly Pro
   const { n, mistakes } = at.config
   if (mistakes.moduloPlacement) return byModulo(circle, hashAt(place, givenRing(at.config)?.size), n)
   if (mistakes.tokensNotServers) return nextTokens(circle, place, n)
-  return clockwise(circle, place, n, at)
+  return at.config.copies ? bySite(at, circle, place) : clockwise(circle, place, n, at)
+}
+
+/** Sites are racks, by number because their names are only labels. */
+export const siteRack = (site: number): string => `site ${site + 1}`
+
+/** Walks clockwise, and takes each server whose site still lacks a copy (Cassandra, `NetworkTopologyStrategy`). */
+function bySite(at: PlacementRules, circle: Circle, place: number): ProcessId[] {
+  const lacking = new Map(copiesOf(at.config).map((count, site) => [siteRack(site), count]))
+  return clockwise(circle, place, circle.servers.length, at).filter((id) => {
+    const rack = circle.servers.find(({ name }) => name === id)?.rack ?? siteRack(0)
+    const count = lacking.get(rack) ?? 0
+    lacking.set(rack, count - 1)
+    return count > 0
+  })
 }
 
 /** Deliberate bug: picks the server by position modulo the server count, with replicas on the next servers. */

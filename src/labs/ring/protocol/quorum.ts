@@ -1,23 +1,24 @@
 import type { ProcessId } from '../../../kit/index.ts'
-import type { Asked, GetRequest, PutRequest, Request } from './state.ts'
-
-/** Counts a request's answers towards R and W. */
-
-/** How many of the owners a read has heard from. */
-export function answered({ asked, answers, owners }: GetRequest): number {
-  return counted(
-    asked.filter(({ server }) => answers.has(server)),
-    owners,
-  )
-}
+import type { Asked, Request } from './state.ts'
+import { acksNeeded, answersNeeded, type RingConfig } from './config.ts'
+import { type SiteOf, totalOf, within } from './levels.ts'
 
 /**
- * The number of owners that stored a write. While the ring changes, both current and future owners must reach W, so the
- * smaller count applies (ScyllaDB, `docs/dev/topology-over-raft.md`).
+ * Counts a request's answers towards each of its quotas. While the ring changes, both current and future owners must
+ * reach a write's quota, so the smaller count applies (ScyllaDB, `docs/dev/topology-over-raft.md`).
  */
-export function acknowledged({ acks, owners, coming }: PutRequest): number {
-  const present = counted(acks, owners)
-  return coming === null ? present : Math.min(present, counted(acks, coming))
+export function countOf(request: Request, config: RingConfig, siteOf: SiteOf) {
+  const isRead = request.type === 'get'
+  const heard = isRead ? request.asked.filter(({ server }) => request.answers.has(server)) : request.acks
+  const rings = isRead || request.coming === null ? [request.owners] : [request.owners, request.coming]
+  const wanted = request.quotas ?? [{ need: isRead ? answersNeeded(config) : acksNeeded(config) }]
+  const quotas = wanted.map((quota) => ({
+    ...quota,
+    got: Math.min(...rings.map((owners) => counted(heard, within(quota, owners, siteOf)))),
+  }))
+  // Spare answers at one site do not make up for those that another lacks.
+  const got = quotas.reduce((sum, one) => sum + (quotas.length > 1 ? Math.min(one.got, one.need) : one.got), 0)
+  return { got, need: totalOf(quotas), quotas }
 }
 
 /** The servers that a request goes to: the owners and, for a write, the future owners. */

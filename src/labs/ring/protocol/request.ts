@@ -1,12 +1,46 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
-import { acksNeeded, answersNeeded, isHealingOn, isLastWrite } from './config.ts'
+import { isHealingOn, isLastWrite } from './config.ts'
 import { mergeItems, reconcile } from './disk.ts'
 import type { RequestId } from './messages.ts'
-import { acknowledged, answered, distinct, includesReplica } from './quorum.ts'
+import { countOf, distinct, includesReplica } from './quorum.ts'
 import type { GetRequest, PutRequest, Request, ServerState } from './state.ts'
 import { NOTHING, sameVersions, type Versions } from './store/versions.ts'
 import { isRemoved, viewDigest } from './store/view.ts'
+import { levelOf, type Quota, quotasOf, type SiteOf, unmet, type Use } from './levels.ts'
+
+export const sitesIn =
+  (env: Env<Ring>): SiteOf =>
+  (id) =>
+    env.siteOf?.(id)
+
+/** What the level asks of a request that this server coordinates. Null without a level. */
+export const quotasHere = (use: Use, env: Env<Ring>): Quota[] | null =>
+  levelOf(env.config, use) ? quotasOf(env.config, use, env.siteOf?.(env.self)) : null
+
+/**
+ * Refuses a request whose level cannot be met (Cassandra, `ReplicaPlans.assureSufficientLiveReplicas`). An owner counts
+ * as down from the time that it is late until it is heard from.
+ */
+export function refusesAsUnavailable(
+  self: ServerState,
+  { operation, client }: Pick<Request, 'operation' | 'client'>,
+  use: Use,
+  owners: readonly ProcessId[],
+  env: Env<Ring>,
+): boolean {
+  const level = levelOf(env.config, use)
+  if (!level) return false
+  const short = unmet(
+    quotasHere(use, env) ?? [],
+    owners.filter((id) => !self.suspects.has(id)),
+    sitesIn(env),
+  )
+  if (short === undefined) return false
+  const why = `Unavailable at ${level}: ${short.need} needed, ${short.alive} alive`
+  env.send(client, { type: 'Refusal', operation, why, maybe: false, unavailable: { level, ...short } })
+  return true
+}
 
 /** Opens a request on its coordinator. It is answered when it reaches a quorum, and closed later. */
 export function open(self: ServerState, request: Request, env: Env<Ring>): RequestId {
@@ -36,8 +70,7 @@ export function progress(self: ServerState, id: RequestId, request: Request, env
 }
 
 function hasReadQuorum(request: GetRequest, env: Env<Ring>): boolean {
-  const got = answered(request)
-  const need = answersNeeded(env.config)
+  const { got, need } = countOf(request, env.config, sitesIn(env))
   env.trace?.('get.quorum', got >= need, {
     got,
     need,
@@ -49,8 +82,7 @@ function hasReadQuorum(request: GetRequest, env: Env<Ring>): boolean {
 }
 
 function hasWriteQuorum(request: PutRequest, env: Env<Ring>): boolean {
-  const got = acknowledged(request)
-  const need = acksNeeded(env.config)
+  const { got, need } = countOf(request, env.config, sitesIn(env))
   env.trace?.('put.quorum', got >= need, { got, need, servers: distinct(request.acks.map(({ server }) => server)) })
   return got >= need
 }
@@ -59,10 +91,7 @@ export function onRequestTimeout(self: ServerState, id: RequestId, env: Env<Ring
   const request = self.open.get(id)
   if (request === undefined) return
   if (!request.replied) {
-    const [got, need] =
-      request.type === 'get'
-        ? [answered(request), answersNeeded(env.config)]
-        : [acknowledged(request), acksNeeded(env.config)]
+    const { got, need } = countOf(request, env.config, sitesIn(env))
     env.trace?.('request.timeout', true, { got, need })
     const what = request.type === 'get' ? 'answers' : 'acknowledgements'
     refuse(request.operation, request.client, `${got} of ${need} ${what} in time`, request.type === 'put', env)

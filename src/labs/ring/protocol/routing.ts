@@ -4,6 +4,7 @@ import { keyPlace } from './placement.ts'
 import type { ClientState } from './state.ts'
 import { clockwise, presentCircle, ringOf } from './store/view.ts'
 import type { KeyOperation } from './operations.ts'
+import { hasLevel } from './config.ts'
 
 /** Picks the coordinator. Routing by key saves a hop but can create a hot spot. */
 export function route(self: ClientState, { type, key }: KeyOperation, env: Env<Ring>): ProcessId {
@@ -11,7 +12,7 @@ export function route(self: ClientState, { type, key }: KeyOperation, env: Env<R
   if (routing === 'inTurn' && (layout === 'ring' || layout === 'replicas'))
     return type === 'get' ? inTurn(self, env) : beside(self, env)
   if (routing === 'beside' || layout !== 'ring') return beside(self, env)
-  const around = onRing(key, env)
+  const around = usable(onRing(key, env), env)
   const turned = [...around.slice(self.shift % around.length), ...around.slice(0, self.shift % around.length)]
   if (routing === 'owner') return turned[0] as ProcessId
   return turned.find((id) => hasRoom(self, id, around.length, env)) ?? (turned[0] as ProcessId)
@@ -20,13 +21,17 @@ export function route(self: ClientState, { type, key }: KeyOperation, env: Env<R
 /** The client's home server: `c2` uses the second. After a timeout it moves to the next server, unless it was given one. */
 export function beside(self: ClientState, env: Env<Ring>): ProcessId {
   if (env.hasMoved === true && env.beside !== undefined) return env.beside
-  const servers = env.peers('server')
+  const servers = usable(env.peers('server'), env)
   return servers[(servers.indexOf(homeServer(env)) + self.shift) % servers.length] as ProcessId
 }
 
+/** With a level, a client keeps to its own site, as Cassandra's drivers do. */
+const usable = (servers: readonly ProcessId[], env: Env<Ring>): readonly ProcessId[] =>
+  hasLevel(env.config) ? servers.filter((id) => env.siteOf?.(id) === env.siteOf?.(homeServer(env))) : servers
+
 /** Reads go round all servers. The clients begin equally far apart. */
 function inTurn(self: ClientState, env: Env<Ring>): ProcessId {
-  const [servers, clients] = [env.peers('server'), env.peers('client')]
+  const [servers, clients] = [usable(env.peers('server'), env), env.peers('client')]
   const first = Math.floor((clients.indexOf(env.self) * servers.length) / clients.length)
   return servers[(first + self.turn++) % servers.length] as ProcessId
 }

@@ -12,7 +12,7 @@ import {
   onReplicaValue,
 } from './coordinator.ts'
 import { clearSuspicion } from './failure-detection.ts'
-import { gossip, learnView, onGossip, onGossipTimeout, sendView } from './gossip.ts'
+import { broadcastView, gossip, learnView, onGossip, onGossipTimeout, sendView } from './gossip.ts'
 import { handHintsBack, loseParcels, onHandOff, onHandOffStored } from './handoff.ts'
 import {
   announce,
@@ -36,6 +36,7 @@ import { copyServer, type Durable, type ServerState } from './state.ts'
 import { EMPTY_SHELF } from './store/shelf.ts'
 import { afterMove, isRemoved, type Member, ringOf } from './store/view.ts'
 import { givenDisk } from './given-disk.ts'
+import { hasLevel } from './config.ts'
 
 /** A server of the store. It coordinates requests, stores replicas and maintains the ring. */
 export const server: Process<Ring, ServerState> = {
@@ -44,6 +45,7 @@ export const server: Process<Ring, ServerState> = {
   start(durable, env) {
     const self = boot(durable ?? firstDisk(env), env)
     if (durable === null) env.persist(self.disk)
+    else if (hasLevel(env.config)) broadcastView(self, env)
     setTimers(env)
     sendNewCopies(self, env)
     const { status, movingTo } = self.disk.view[env.self] as Member

@@ -4,6 +4,7 @@ import type { Operation, Outcome } from './operations.ts'
 import type { Item, Shelf } from './store/shelf.ts'
 import type { Dot, Version, Versions, VersionVector } from './store/versions.ts'
 import type { RingView } from './store/view.ts'
+import type { Quota } from './levels.ts'
 
 /** A server's state on disk. Immutable. */
 export interface Durable {
@@ -90,6 +91,8 @@ interface RequestBase {
   asked: Asked[]
   /** The number of entries in `asked` whose timeout has passed. */
   judged: number
+  /** With a level: what it asked for when the request began. */
+  readonly quotas: readonly Quota[] | null
   replied: boolean
 }
 

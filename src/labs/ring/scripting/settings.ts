@@ -1,5 +1,6 @@
 import {
   choice,
+  copiesOf,
   count,
   duration,
   formatDuration,
@@ -10,12 +11,36 @@ import {
   text,
   toggle,
 } from '../../../kit/index.ts'
-import type { RingConfig } from '../protocol/config.ts'
+import { hasLevel, type RingConfig } from '../protocol/config.ts'
 import { hashFunctions } from '../protocol/hash/functions.ts'
 import type { Ring } from '../types.ts'
+import { isBySite, LEVEL_FIELDS, LEVELS, type Use } from '../protocol/levels.ts'
 
 const isRing = ({ layout }: RingConfig): boolean => layout === 'ring'
 const hasReplicas = ({ layout }: RingConfig): boolean => layout === 'ring' || layout === 'replicas'
+
+function copiesRefusal(config: RingConfig): string | null {
+  const { n, r, w, copies } = config
+  const sum = copiesOf(config).reduce((a, b) => a + b, 0)
+  if (copies && n !== sum) return `The copies at the sites add up to ${sum}, so change those instead.`
+  return n < Math.max(r, w) ? `N must be at least R and W, ${Math.max(r, w)}.` : null
+}
+
+/** What R and W have in common. */
+const quorum = (key: Use) => ({
+  key,
+  told: (value: number | string) => `set ${key.toUpperCase()} to ${value}`,
+  source: 'Dynamo §4.5; Cassandra, ConsistencyLevel',
+  kind: count(1, 9),
+  words: { among: LEVELS, keptIn: LEVEL_FIELDS[key] },
+  live: true,
+  applies: isRing,
+  refusal(config: RingConfig) {
+    const level = config[LEVEL_FIELDS[key]]
+    if (isBySite(level) && !config.copies) return `The level ${level} needs sites, and copies for each (setup.copies).`
+    return config[key] > config.n ? `${key.toUpperCase()} must not be above N, ${config.n}.` : null
+  },
+})
 
 export const PROTOCOL: Setting<Ring> = {
   key: 'protocol',
@@ -37,29 +62,17 @@ export const SETTINGS: readonly Setting<Ring>[] = [
     kind: count(1, 9),
     live: true,
     applies: isRing,
-    refusal: ({ n, r, w }) => (n < Math.max(r, w) ? `N must be at least R and W, ${Math.max(r, w)}.` : null),
+    refusal: copiesRefusal,
   },
   {
-    key: 'r',
+    ...quorum('r'),
     label: 'R: answers to a read',
-    told: (r: number) => `set R to ${r}`,
-    says: 'A read waits for this many replicas. If R + W > N, it meets every acknowledged write.',
-    source: 'Dynamo §4.5',
-    kind: count(1, 9),
-    live: true,
-    applies: isRing,
-    refusal: ({ n, r }) => (r > n ? `R must not be above N, ${n}.` : null),
+    says: 'A read waits for this many replicas, or for a level such as QUORUM. If R + W > N, it meets every acknowledged write.',
   },
   {
-    key: 'w',
+    ...quorum('w'),
     label: 'W: acknowledgements of a write',
-    told: (w: number) => `set W to ${w}`,
-    says: 'A write waits until this many replicas have it on disk.',
-    source: 'Dynamo §4.5',
-    kind: count(1, 9),
-    live: true,
-    applies: isRing,
-    refusal: ({ n, w }) => (w > n ? `W must not be above N, ${n}.` : null),
+    says: 'A write waits until this many replicas have it on disk, or for a level such as LOCAL_QUORUM.',
   },
   {
     key: 'layout',
@@ -107,7 +120,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
     source: 'Dynamo §4.6',
     kind: toggle,
     live: true,
-    applies: ({ hints }) => hints === 'next',
+    applies: (config) => config.hints === 'next' && !hasLevel(config),
   },
   {
     key: 'hints',

@@ -5,6 +5,7 @@ import type { Ring } from '../types.ts'
 const USUAL_ROUND_TRIP = ms(50)
 
 export const sites: NonNullable<Lab<Ring>['sites']> = {
+  hasCopies: true,
   survey: async () => (await import('../surveys/sites.ts')).siteSurvey,
   config(roundTrip, usual) {
     const scaled = (time: number) =>

@@ -2,7 +2,7 @@ import { ms, seconds } from '../../../base/units.ts'
 import { Watch } from '../../../check/monitor.ts'
 import { eventSet } from '../../../kernel/event.ts'
 import { Simulation } from '../../../kernel/simulation.ts'
-import type { ProcessId } from '../../../kernel/types.ts'
+import type { ProcessId, Setup } from '../../../kernel/types.ts'
 import { labAt } from '../../../contract/definition/rules.ts'
 import { defaultSetup } from '../../../contract/definition/setup.ts'
 import { durableCopies } from '../checks/monitors/copies.ts'
@@ -20,7 +20,10 @@ export function quietRing(servers: number, change: Partial<RingConfig>, version?
   const engine = labAt(lab, version)
   const base = defaultSetup(engine, 1, servers, { ...engine.defaults.config, ...change })
   const network = { ...base.network, latency: { type: 'uniform', min: ms(10), max: ms(10) } } as const
-  const setup = { ...base, network, workload: null }
+  return ringWith({ ...base, network, workload: null }, engine)
+}
+
+export function ringWith(setup: Setup<Ring>, engine = lab) {
   const watch = new Watch(lab.monitors)
   const told: string[] = []
   const refused: string[] = []

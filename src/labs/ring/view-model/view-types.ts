@@ -4,6 +4,7 @@ import type { Operation } from '../protocol/operations.ts'
 import type { Dropped, Receipt, RingChange, Search } from '../protocol/state.ts'
 import type { Versions, VersionVector, KnownWrite } from '../protocol/store/versions.ts'
 import type { MemberStatus } from '../protocol/store/view.ts'
+import type { Quota } from '../protocol/levels.ts'
 
 /** The view data, bounded by the number of servers and the key window. */
 export interface RingLabView {
@@ -267,6 +268,7 @@ export interface Omission {
 
 /** What a coordinator has counted, by its own ring and settings. */
 export interface Tally {
+  quotas: readonly (Quota & { got: number })[]
   coordinator: ProcessId
   owners: readonly ProcessId[]
   coming: readonly ProcessId[] | null

@@ -65,6 +65,7 @@ export const schema: Schema = {
     { name: "operation", number: 1, type: "string" },
     { name: "why", number: 2, type: "string" },
     { name: "maybe", number: 3, type: "bool" },
+    { name: "unavailable", number: 4, type: "Unavailable", absent: "undefined" },
   ] },
   ReadReplica: { kind: "record", tag: "ReadReplica", fields: [
     { name: "request", number: 1, type: "string" },
@@ -184,6 +185,13 @@ export const schema: Schema = {
     { name: "by", number: 1, type: "string" },
     { name: "n", number: 2, type: "int64" },
   ] },
+  Unavailable: { kind: "record", fields: [
+    { name: "level", number: 1, type: "UnavailableLevel" },
+    { name: "alive", number: 2, type: "int64" },
+    { name: "site", number: 3, type: "int64", absent: "undefined" },
+    { name: "need", number: 4, type: "int64" },
+  ] },
+  UnavailableLevel: { kind: "enum", values: ["ALL", "EACH_QUORUM", "LOCAL_ONE", "LOCAL_QUORUM", "ONE", "QUORUM"] },
   ViewEntry: { kind: "entry", fields: [
     { name: "key", number: 1, type: "string" },
     { name: "value", number: 2, type: "Member" },

@@ -1,4 +1,4 @@
-import { type Event, monitor, brokenByLie, who, type World, nameIds } from '../../../../kit/index.ts'
+import { type Event, monitor, brokenByLie, siteOf, who, type World, nameIds } from '../../../../kit/index.ts'
 import { since8 } from '../../legacy/versions.ts'
 import { acksNeeded, isLastWrite } from '../../protocol/config.ts'
 import { keyPlace } from '../../protocol/placement.ts'
@@ -10,6 +10,7 @@ import { durableCopies, durableShelves, durableVersions, replacedKeys, type Shel
 import { confirm, copyLostWrites, findLosses, type LostWrites, noLostWrites } from './lost-writes.ts'
 import { completedKey, type OpenKeys } from './open-keys.ts'
 import { copyWrites, follows, learn, type Writes } from './writes.ts'
+import { isBySite, levelOf, quotasOf, unmet } from '../../protocol/levels.ts'
 
 /** What both monitors must know to judge an acknowledgement. */
 interface Promises {
@@ -26,6 +27,8 @@ interface Promises {
 interface Terms {
   /** The lowest W since the operation began. */
   readonly w: number
+  /** The level of writes, unless it has changed since. */
+  readonly level: string
   /** The losses of disks that came before it, and so cannot excuse its own loss. */
   readonly earlierLosses: number
 }
@@ -54,10 +57,19 @@ const copyPromises = ({ keys, open, diskLosses, lostDisks, removed }: Promises):
 function track(memory: Promises, event: Event<Ring>, world: World<Ring>): (Terms & { key: string }) | null {
   const { open } = memory
   trackDisks(memory, event, world)
-  const present = { w: needed(world), earlierLosses: since8.ignoresEarlierLosses(world) ? memory.diskLosses : 0 }
+  const present = {
+    w: needed(world),
+    level: levelOf(world.config, 'w'),
+    earlierLosses: since8.ignoresEarlierLosses(world) ? memory.diskLosses : 0,
+  }
   if (event.type === 'invoked') open.set(event.operation, present)
   if (event.type === 'changed')
-    for (const [id, terms] of open) open.set(id, { ...terms, w: Math.min(terms.w, present.w) })
+    for (const [id, terms] of open)
+      open.set(id, {
+        ...terms,
+        w: Math.min(terms.w, present.w),
+        level: terms.level === present.level ? terms.level : '',
+      })
   const key = completedKey(memory.keys, event)
   if (event.type !== 'completed') return null
   const terms = open.get(event.operation) ?? present
@@ -81,7 +93,7 @@ function trackDisks(memory: Promises, event: Event<Ring>, world: World<Ring>): v
 /** An acknowledged write is on at least W disks. */
 export const onEnoughDisks = monitor<Ring, Promises>({
   name: 'Acknowledged by W disks',
-  says: 'When a client is told that its write is stored, at least W servers have it, or what followed it, on disk.',
+  says: 'When a client is told that its write is stored, at least W servers have it, or what followed it, on disk. With a level, they are at the sites that it names.',
   source: 'DeCandia et al. 2007 §4.5',
   on: ['noted', 'invoked', 'completed', 'wiped', 'changed'],
   begin: noPromises,
@@ -99,9 +111,14 @@ export const onEnoughDisks = monitor<Ring, Promises>({
     )
     // A server may lose its disk while its acknowledgement is on the way.
     for (const server of event.outcome.acks) if (memory.lostDisks.has(server)) holders.add(server)
-    const need = Math.min(w, world.ids('server').length)
-    if (holders.size >= need) return null
-    const text = `${who(event.process)} was told that ${key} (${nameIds(dotText(dot))}) is stored; it is on ${holders.size} disks, and W is ${need}`
+    const quotas = isBySite(request.level)
+      ? quotasOf(world.config, 'w', siteOf(world, event.outcome.via))
+      : [{ need: Math.min(w, world.ids('server').length) }]
+    const short = unmet(quotas, [...holders], (id) => siteOf(world, id))
+    if (short === undefined) return null
+    const rule =
+      short.site === undefined ? ', and W is' : ` in ${world.sites?.[short.site]?.name}, and ${request.level} needs`
+    const text = `${who(event.process)} was told that ${key} (${nameIds(dotText(dot))}) is stored; it is on ${short.alive} disks${rule} ${short.need}`
     return { text, nodes: [...holders, ...event.outcome.acks] }
   },
 })

@@ -1,27 +1,33 @@
-import { brokenByLie, monitor, type World, who, whoAll, nameIds } from '../../../../kit/index.ts'
-import { isLastWrite, isSloppy } from '../../protocol/config.ts'
+import { brokenByLie, monitor, siteOf, type World, who, whoAll, nameIds } from '../../../../kit/index.ts'
+import { hasLevel, isLastWrite, isSloppy } from '../../protocol/config.ts'
 import { covers, type Dot, dotText, isLater, type Version, type VersionVector } from '../../protocol/store/versions.ts'
 import { isChanging } from '../../protocol/store/view.ts'
 import type { Ring } from '../../types.ts'
 import { copyOn, diskOf } from '../../view-model/cluster.ts'
 import { completedKey, type OpenKeys } from './open-keys.ts'
+import { overlaps } from '../../protocol/levels.ts'
+
+/** A write, with the site of its coordinator. */
+interface Write extends Dot {
+  readonly site: number | undefined
+}
 
 interface ReadMemory {
   keys: OpenKeys
   /** The acknowledged writes of each key. */
-  acknowledged: Map<string, Dot[]>
+  acknowledged: Map<string, Write[]>
   /** The writes that were acknowledged before each open read began. */
-  begun: Map<string, Dot[]>
+  begun: Map<string, Write[]>
   /** The N, W and strictness under which these were made, and the R of the open reads. */
   quorum: string
-  r: number
+  r: number | string
   lie: string | null
 }
 
 /** The guarantee of `R + W > N`. Checked only while the ring is stable and quorums are strict. */
 export const readsMeetWrites = monitor<Ring, ReadMemory>({
   name: 'Reads meet acknowledged writes',
-  says: 'With R + W > N, strict quorums and a ring that does not change, a read that begins after an acknowledged write has seen it.',
+  says: 'With R + W > N or levels that overlap, strict quorums and a ring that does not change, a read that begins after an acknowledged write has seen it.',
   source: 'DeCandia et al. 2007 §4.5; Gifford 1979',
   on: ['invoked', 'completed', 'crashed', 'changed'],
   begin: () => ({ keys: new Map(), acknowledged: new Map(), begun: new Map(), quorum: '', r: 0, lie: null }),
@@ -37,11 +43,12 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
   watch(memory, event, world) {
     memory.lie ??= brokenByLie(event, world)
     // Quorums under different settings need not overlap.
-    const quorum = `${world.config.n} ${world.config.w} ${isSloppy(world.config)}`
+    const quorum = `${world.config.n} ${world.config.writeLevel || world.config.w} ${isSloppy(world.config)}`
+    const r = world.config.readLevel || world.config.r
     if (memory.quorum !== quorum) for (const known of [memory.keys, memory.acknowledged]) known.clear()
-    if (memory.quorum !== quorum || memory.r !== world.config.r) memory.begun.clear()
+    if (memory.quorum !== quorum || memory.r !== r) memory.begun.clear()
     memory.quorum = quorum
-    memory.r = world.config.r
+    memory.r = r
     const key = completedKey(memory.keys, event)
     if (event.type === 'invoked') {
       if (event.what.type === 'get') {
@@ -55,11 +62,15 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
     memory.begun.delete(event.operation)
     const { outcome } = event
     if (outcome.type === 'written') {
-      memory.acknowledged.set(key, [...(memory.acknowledged.get(key) ?? []), outcome.dot].slice(-WATCHED))
+      const write = { ...outcome.dot, site: siteOf(world, outcome.via) }
+      memory.acknowledged.set(key, [...(memory.acknowledged.get(key) ?? []), write].slice(-WATCHED))
       return null
     }
     if (outcome.type !== 'read' || due === undefined || memory.lie !== null || !promised(world)) return null
-    const unseen = due.find((dot) => !covers(outcome.versions.clock, dot))
+    // `weakQuorum` claims the guarantee without meeting it.
+    const isDue = ({ site }: Write) =>
+      world.config.mistakes.weakQuorum || overlaps(world.config, site, siteOf(world, outcome.via))
+    const unseen = due.find((write) => !covers(outcome.versions.clock, write) && isDue(write))
     if (unseen === undefined) return null
     const text = `${who(event.process)} reads ${key} from ${whoAll(outcome.from).join(', ')}; none of them had ${nameIds(dotText(unseen))}, which was acknowledged before the read began`
     return { text, nodes: [event.process, ...outcome.from] }
@@ -69,12 +80,12 @@ export const readsMeetWrites = monitor<Ring, ReadMemory>({
 /** The most writes remembered per key. Later writes cover what their coordinators had seen. */
 const WATCHED = 16
 
-/** Whether the guarantee applies. `weakQuorum` claims it without meeting it. */
+/** Whether the guarantee applies to quorums that overlap. */
 function promised(world: World<Ring>): boolean {
-  const { layout, n, r, w, mistakes } = world.config
-  if (layout !== 'ring' || isSloppy(world.config) || isLastWrite(world.config)) return false
+  const { layout, mistakes } = world.config
+  if (layout !== 'ring' || isSloppy(world.config) || (isLastWrite(world.config) && !hasLevel(world.config)))
+    return false
   if (mistakes.noTombstones) return false
-  if (!mistakes.weakQuorum && r + w <= n) return false
   return world.ids('server').every((id) => {
     const view = diskOf(world, id)?.view
     return view === undefined || (!isChanging(view) && Object.values(view).every(({ version }) => version === 1))

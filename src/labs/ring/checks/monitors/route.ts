@@ -1,6 +1,5 @@
-import type { Event, EventOf, ProcessId, Status, World } from '../../../../kit/index.ts'
-import { acksNeeded, answersNeeded } from '../../protocol/config.ts'
-import { acknowledged, answered } from '../../protocol/quorum.ts'
+import { type Event, type EventOf, type ProcessId, siteOf, type Status, type World } from '../../../../kit/index.ts'
+import { countOf } from '../../protocol/quorum.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { serverState } from '../../view-model/cluster.ts'
@@ -56,12 +55,9 @@ function withTally(route: RequestRoute, coordinator: ProcessId, world: World<Rin
   const open = [...(serverState(world, coordinator)?.open.values() ?? [])]
   const request = open.find(({ operation }) => operation === route.operation)
   if (request === undefined) return route
-  const config = world.configOf(coordinator)
-  const count =
-    request.type === 'get'
-      ? { coming: null, got: answered(request), need: answersNeeded(config) }
-      : { coming: request.coming, got: acknowledged(request), need: acksNeeded(config) }
-  return { ...route, tally: { coordinator, owners: request.owners, ...count } }
+  const count = countOf(request, world.configOf(coordinator), (id) => siteOf(world, id))
+  const coming = request.type === 'put' ? request.coming : null
+  return { ...route, tally: { coordinator, owners: request.owners, coming, ...count } }
 }
 
 function withLeg(
