@@ -1,5 +1,5 @@
 // Measurements: `npm run bench [-- --json] [--only=engine,page]`. With --json a line per figure, { name, value, unit }. The
-// machine's own speed stands before them as `reference.…`: compare ratios to it, not figures of two machines.
+// machine's own speed stands before them as `reference.mix`: compare ratios to it, not figures of two machines.
 import { diagramFigures } from './page/diagram.ts'
 import { embedFigures } from './page/embed.ts'
 import { engineParts } from './engine-parts.ts'

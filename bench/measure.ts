@@ -1,5 +1,5 @@
 import { type Figure } from './figures.ts'
-import { referenceFigures } from './reference.ts'
+import { referenceFigure } from './reference.ts'
 
 /** A part of the measurements; it is run when it is asked for. */
 export type Part = () => readonly Figure[] | Promise<readonly Figure[]> | AsyncIterable<Figure>
@@ -20,7 +20,7 @@ export async function measure(parts: Readonly<Record<string, Part>>, args: reado
     process.exit(2)
   }
   const print = (figure: Figure): void => console.log(json ? JSON.stringify(figure) : lineOf(figure))
-  for (const figure of referenceFigures()) print(figure)
+  print(referenceFigure())
   for (const [name, part] of Object.entries(parts)) {
     if (only !== undefined && !only.includes(name)) continue
     for await (const figure of await part()) print(figure)
