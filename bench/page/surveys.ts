@@ -34,10 +34,12 @@ export const surveyFigures = (): Promise<Figure[]> =>
 export const siteFigures = (): Promise<Figure[]> =>
   inBrowser(async (browser) => {
     const figures: Figure[] = []
-    for (const lab of ['raft', 'ring']) {
+    for (const [lab, system] of Object.entries({ raft: 'etcd', ring: 'Cassandra' })) {
       const page = await labPage(browser, `?lab=${lab}&topic=sites&sandbox`)
       await page.locator('.outages [aria-busy="false"]').waitFor()
       figures.push(...(await tableFigures(page, `sites.${lab}`, changeDistance)))
+      const choose = (form: Locator) => form.getByRole('button', { name: system, exact: true }).click()
+      figures.push(...(await tableFigures(page, `sites.${lab}.${system.toLowerCase()}`, choose)))
       figures.push(...(await tableFigures(page, `sites.${lab}.largest`, growToLargest)))
       await page.close()
     }
@@ -55,7 +57,7 @@ async function growToLargest(form: Locator): Promise<void> {
 }
 
 async function tableFigures(page: Page, name: string, change: (form: Locator) => Promise<void>): Promise<Figure[]> {
-  await page.getByRole('button', { name: 'Names and distances…' }).click()
+  await page.getByRole('button', { name: 'System and sites…' }).click()
   await change(page.getByRole('dialog'))
   const { whole, busy, idle } = await page.getByRole('button', { name: 'Apply', exact: true }).evaluate(timeTable)
   return [

@@ -81,6 +81,7 @@ export const COMMANDS: readonly CommandEntry[] = [
       '--set <SETTING=A>': 'change a setting in all rows, or take a preset: preset=lan; may be repeated',
       '--seeds <A..B>': 'the seeds of each row; 1..100 by default, 1..20 for sites',
       '--metric <NAME>': 'for a scenario: what to measure',
+      '--all-failures': 'for sites: also fail each cable and each server',
       '--csv <FILE>': 'write a line for each run',
       ...JOBS,
       ...JSON_OUTPUT,

@@ -184,6 +184,8 @@ export interface PageState extends ModeViews {
     | 'hunt'
     | 'search'
     | 'sites'
+    | 'ownSites'
+    | 'plans'
     | 'start'
     | 'survey'
     | 'history'

@@ -28,6 +28,7 @@ const ShareDialog = onDemand(async () => (await import('./share/ShareDialog.tsx'
 const HistoryEditor = onDemand(async () => (await import('../learn/histories/HistoryEditor.tsx')).HistoryEditor)
 const HuntDialog = onDemand(async () => (await import('../inspect/hunt/HuntDialog.tsx')).HuntDialog)
 const PlanDialog = onDemand(async () => (await import('../play/sites/PlanDialog.tsx')).PlanDialog)
+const TwoPlans = onDemand(async () => (await import('../play/sites/TwoPlans.tsx')).TwoPlans)
 const OfflineDialog = onDemand(async () => (await import('../frame/offline/OfflineDialog.tsx')).OfflineDialog)
 const PracticePage = onDemand(async () => (await import('../learn/practice/PracticePage.tsx')).PracticePage)
 const RunsDialog = onDemand(async () => (await import('../share/sharing/RunsDialog.tsx')).RunsDialog)
@@ -53,6 +54,8 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   manual: ManualPage,
   offline: OfflineDialog,
   sites: PlanDialog,
+  ownSites: PlanDialog,
+  plans: TwoPlans,
   practice: PracticePage,
   role: BeTheServer,
   runs: RunsDialog,

@@ -18,6 +18,7 @@ import { labOfSiteSurvey, planSites } from './sites.ts'
 
 type Options = Partial<Record<'vary' | 'compare' | 'set' | 'seeds' | 'metric' | 'csv' | 'jobs', string>> & {
   json?: boolean
+  allFailures?: boolean
 }
 
 /** `survey NAME|SCENARIO`. The results do not depend on `--jobs`. */
@@ -45,7 +46,7 @@ export async function surveyCommand([target, ...more]: readonly string[], option
       print(report.title, report.about, report.basis, '')
       printTable(head, rows)
       print('', report.headline, ...report.warnings.map((text) => `Warning: ${text}`))
-      if (sites) print('', ...plan.question.why)
+      if (sites) print(...sites.notes, '', ...plan.question.why)
     }
     if (options.csv !== undefined) await writeOutput(options.csv, '--csv', sites?.csv() ?? surveyCsv(plan, dots))
     return 0
@@ -55,7 +56,7 @@ export async function surveyCommand([target, ...more]: readonly string[], option
 async function planOf(
   target: string,
   sitesFile: string | undefined,
-  { vary, set, seeds, compare, metric }: Options,
+  { vary, set, seeds, compare, metric, allFailures }: Options,
 ): Promise<SurveyPlan> {
   const choices = {
     vary: vary === undefined ? undefined : readVary(vary),
@@ -63,12 +64,14 @@ async function planOf(
     seeds: seeds === undefined ? undefined : readSeeds(seeds),
     compare,
     metric,
+    allFailures,
   }
   const sited = await labOfSiteSurvey(target)
   if (sited) {
     const given = sitesFile === undefined ? undefined : await read(fileOf(sitesFile))
     return checked(await planSites(sited, choices, given?.scenario.run))
   }
+  if (allFailures) throw new BadInput('--all-failures: only raft/sites and ring/sites take it; leave it out')
   const file = fileOf(target)
   const isFile = file === STDIN || extname(file) !== '' || existsSync(file)
   // A survey and a built-in scenario may share a name. Only the scenario takes a metric.

@@ -18,8 +18,16 @@ export interface SurveyOptions extends SurveyChoices {
 /** The library's `survey`. */
 export async function surveyTarget(target: unknown, options: SurveyOptions): Promise<SurveyReport> {
   const problem =
-    optionsProblem('survey', options, ['vary', 'compare', 'set', 'seeds', 'metric', 'signal', 'scenario']) ??
-    shapeProblem(options)
+    optionsProblem('survey', options, [
+      'vary',
+      'compare',
+      'set',
+      'seeds',
+      'metric',
+      'signal',
+      'scenario',
+      'allFailures',
+    ]) ?? shapeProblem(options)
   if (problem !== null) throw new RangeError(problem)
   const plan = await planOf(target, options)
   if (!plan.ok) throw new RangeError(plan.error)
@@ -30,12 +38,20 @@ export async function surveyTarget(target: unknown, options: SurveyOptions): Pro
 
 const isRecord = (value: unknown): boolean => typeof value === 'object' && value !== null && !Array.isArray(value)
 
-function shapeProblem({ vary = {}, set = {}, seeds, metric = '', compare }: SurveyOptions): string | null {
+function shapeProblem({
+  vary = {},
+  set = {},
+  seeds,
+  metric = '',
+  compare,
+  allFailures = false,
+}: SurveyOptions): string | null {
   if (!isRecord(vary) || !Object.values(vary).every(Array.isArray))
     return 'vary: expected a list for each setting, as in { servers: [3, 5] }'
   if (!isRecord(set)) return 'set: expected a value for each setting, as in { servers: 3 }'
   if (typeof metric !== 'string') return 'metric: expected its name, as in “messages”'
   if (typeof (compare ?? '') !== 'string') return 'compare: expected its name, as in “loss”'
+  if (typeof allFailures !== 'boolean') return 'allFailures: expected true or false'
   return optionsProblem('seeds', seeds, ['first', 'last'])
 }
 
@@ -46,6 +62,7 @@ async function planOf(target: unknown, { scenario, ...choices }: SurveyOptions):
     return given?.ok === false ? given : await planSites(sited, choices, given?.value.scenario.run)
   }
   if (scenario !== undefined) return fail('scenario: only raft/sites and ring/sites take one; leave it out')
+  if (choices.allFailures) return fail('allFailures: only raft/sites and ring/sites take it; leave it out')
   if (typeof target === 'string') return await planNamed(target, choices)
   const read = await readScenario(labsWithPrograms(), target)
   return read.ok ? await planScenario(read.value, choices) : read

@@ -20,6 +20,8 @@ export interface SurveyChoices {
   seeds?: SeedRange | undefined
   /** For a scenario: what to measure. */
   metric?: string | undefined
+  /** For `raft/sites` and `ring/sites`: also fails each cable and each server. */
+  allFailures?: boolean | undefined
 }
 
 const SEEDS = { first: 1, last: 100 }

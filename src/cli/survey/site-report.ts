@@ -2,11 +2,30 @@ import { formatDuration } from '../../base/units.ts'
 import { pairsOf } from '../../contract/sites/plan-problem.ts'
 import { serversAt } from '../../contract/sites/sites.ts'
 import type { SeedRange, SurveyPlan } from '../../contract/survey/plan.ts'
-import { cellText, siteRows, siteVerdict } from '../../contract/survey/site-table.ts'
+import {
+  allUp,
+  areAll,
+  mayLose,
+  middleOf,
+  outagesOf,
+  type SiteRow,
+  siteRows,
+} from '../../contract/survey/site-table.ts'
+import {
+  cellText,
+  delaysOf,
+  failsText,
+  MAY_LOSE,
+  pauseText,
+  rowName,
+  siteVerdict,
+} from '../../contract/survey/site-words.ts'
 import type { Dot } from '../../contract/survey/survey.ts'
 import { surveyCsv } from '../../files/survey/survey-csv.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { reportOf, type SurveyReport } from './report.ts'
+
+export const plannedOutages = (setup: Setup<LabTypes>) => outagesOf(allUp(setup), 'All are up')
 
 export function planText(setup: Setup<LabTypes>, { first, last }: SeedRange): string {
   const { sites = [] } = setup
@@ -19,17 +38,20 @@ export function planText(setup: Setup<LabTypes>, { first, last }: SeedRange): st
 /** The outputs of *If a site fails*, or null for another survey. In the report and the CSV, each cell is a row. */
 export function siteOutputs(plan: SurveyPlan, dots: readonly (readonly Dot[])[]) {
   const job = plan.rows[0]?.job
-  if (job?.failedSite === undefined) return null
+  if (job?.outage === undefined) return null
   const names = job.run.setup.sites?.map(({ name }) => name) ?? []
-  const rows = siteRows(job.run.setup, dots)
-  const cells = rows.flatMap(({ name, failed }, row) =>
+  const rows = siteRows(plannedOutages(job.run.setup).slice(0, plan.rows.length), dots)
+  const cells = rows.flatMap((row, i) =>
     [...names.entries()]
-      .filter(([site]) => site !== failed)
+      .filter(([site]) => row.cells[site])
       .map(([site, from]) => ({
-        name: `${name}, from ${from}`,
-        settings: { fails: names[failed ?? -1] ?? '', from },
+        name: `${rowName(row.outages)}, from ${from}`,
+        settings: { fails: i === 0 ? '' : (row.outages[0]?.name ?? ''), from },
         job,
-        runs: (dots[row] ?? []).map((dot) => ({ ...dot, value: dot.costs[site] ?? null, costs: [dot.value] })),
+        runs: row.runs.map((dot) => {
+          const costs = [dot.value, dot.outage?.newLeader ?? null, dot.outage?.failedAfter ?? null]
+          return { ...dot, value: dot.costs[site] ?? null, costs: costs.slice(0, plan.question.costs.length) }
+        }),
       })),
   )
   const byCell = [{ ...plan, rows: cells }, cells.map(({ runs }) => runs)] as const
@@ -38,8 +60,29 @@ export function siteOutputs(plan: SurveyPlan, dots: readonly (readonly Dot[])[])
     report,
     table: [
       ['', ...names.map((name) => `from ${name}`), 'after the outage'],
-      ...rows.map((row) => [row.name, ...row.cells.map((cell) => (cell ? cellText(cell) : 'down')), row.pause]),
+      ...rows.map((row, i) => [
+        rowName(row.outages),
+        ...row.cells.map((cell) => (cell ? cellText(cell) : 'down')),
+        i === 0 ? '' : pausesText(row),
+      ]),
     ],
+    notes: rows.flatMap((row) => {
+      const notes = [...(mayLose(row) ? [MAY_LOSE] : []), ...delaysOf(row).map(({ text }) => text)]
+      return notes.length === 0 ? [] : `If ${failsText(row.outages)}: ${notes.join('; ')}.`
+    }),
     csv: () => surveyCsv(...byCell),
   }
+}
+
+function pausesText(row: SiteRow): string {
+  if (areAll('none', row)) return ''
+  const [{ runs }, areAllSaved] = [row, areAll('all', row)]
+  const pauses = runs.flatMap(({ value }) => value || []).toSorted((a, b) => a - b)
+  if (pauses.length === 0) return areAllSaved ? 'writes go on at once' : 'only some go on, at once'
+  const [median, longest] = [middleOf(pauses), pauses.at(-1)].map((time = 0) => pauseText(time))
+  const times =
+    pauses.length === runs.length
+      ? `pause: median ${median}, longest of ${runs.length}: ${longest}`
+      : `pause in ${pauses.length} of ${runs.length}: median ${median}, longest ${longest}`
+  return areAllSaved ? times : `only some go on; ${times}`
 }

@@ -5,9 +5,10 @@ import { whyUnused } from '../../contract/definition/unused-settings.ts'
 import { findName } from '../../contract/sites/own-names.ts'
 import { planOf, withPlan } from '../../contract/sites/plan.ts'
 import { hasSites } from '../../contract/sites/sites.ts'
-import { type SurveyPlan, workProblem } from '../../contract/survey/plan.ts'
+import { healthy, type SurveyPlan, workProblem } from '../../contract/survey/plan.ts'
 import { basisText, withSettings } from '../../contract/survey/settings.ts'
-import { SITE_QUESTION, SITE_SEEDS, siteJobs, siteReasons, siteRows } from '../../contract/survey/site-table.ts'
+import { SITE_SEEDS, siteJobs } from '../../contract/survey/site-table.ts'
+import { rowName, siteReasons } from '../../contract/survey/site-words.ts'
 import type { Question } from '../../contract/survey/survey.ts'
 import { sandboxRun } from '../../files/survey/sandbox.ts'
 import type { Run } from '../../kernel/run.ts'
@@ -16,11 +17,11 @@ import { labsOnDisk } from '../loaders.ts'
 import { changesOf } from './changes.ts'
 import { underPreset } from './preset.ts'
 import type { SurveyChoices } from './request.ts'
-import { planText } from './site-report.ts'
+import { plannedOutages, planText } from './site-report.ts'
 
 const QUESTION: Question = {
   id: 'sites',
-  title: SITE_QUESTION,
+  title: 'What if one site failed?',
   does: 'a site fails, and the other sites’ clients write',
   axis: 'ms until a write is saved',
   unit: 'ms',
@@ -29,6 +30,15 @@ const QUESTION: Question = {
   comparisons: [],
   why: [],
   look: { dot: 'var(--blue)' },
+}
+
+const ALL_FAILURES = {
+  title: 'What if one site, cable or server failed?',
+  costs: [
+    ...QUESTION.costs,
+    { id: 'newLeaderMs', label: 'new leader', unit: 'ms' },
+    { id: 'failedAfterMs', label: 'failed write', unit: 'ms' },
+  ],
 }
 
 /** The lab of `raft/sites` or `ring/sites`. */
@@ -62,11 +72,16 @@ export async function planSites(
   const changed = withChanges(lab, start.value.run.setup, start.value.set)
   if (!changed.ok) return changed
   const [setup, { seeds = SITE_SEEDS }] = [changed.value, choices]
-  const names = siteRows(setup, []).map(({ name }) => name)
-  const rows = siteJobs(lab, { ...run, setup }).map((job, row) => ({ name: names[row] ?? '', settings: {}, job }))
+  const outages = plannedOutages(setup).filter(({ kind }) => choices.allFailures || kind === 'none' || kind === 'site')
+  const jobs = siteJobs({ ...run, setup: healthy(lab, setup), commands: [] }, outages, false)
+  const rows = jobs.map((job, row) => ({ name: rowName(outages.slice(row, row + 1)), settings: {}, job }))
   const problem = workProblem(rows, seeds)
   if (problem !== null) return fail(problem)
-  const question = { ...QUESTION, why: siteReasons(await must(lab.sites, 'sites').survey(), setup) }
+  const question = {
+    ...QUESTION,
+    ...(choices.allFailures && ALL_FAILURES),
+    why: siteReasons(await must(lab.sites, 'sites').survey(), setup),
+  }
   const changes = given ? 'Only the file’s setup is used.' : 'The round trips are examples.'
   const basis = basisText(lab, [setup], start.value.preset)
   return ok({ question, basis, does: planText(setup, seeds), changes, warnings: [], rows, seeds })

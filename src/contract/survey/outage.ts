@@ -1,88 +1,123 @@
 import { sample } from '../../base/random.ts'
 import { type Micros, toMs } from '../../base/units.ts'
-import type { LabTypes, ProcessId, Setup } from '../../kernel/types.ts'
+import type { Command } from '../../kernel/command.ts'
+import type { LabTypes, ProcessId, Setup, World } from '../../kernel/types.ts'
 import { longestRoundTrip, serversAt } from '../sites/sites.ts'
+import type { SiteSystem } from './site-system.ts'
 import type { Measurement, SurveyRun } from './survey.ts'
 
-/** A lab's part of the table *If a site fails*. */
+/** A lab's part of the table *If a site fails*, and of the plan's form. */
 export interface SiteSurvey<T extends LabTypes = LabTypes> {
-  /** A write by this site's client. No two sites of a run may share a key. */
-  write(site: number, value: string, seed: number): T['operation']
+  /** A write by this site's client. */
+  write(site: number, value: string, seed: number, world: World<T>): T['operation']
   isSaved(outcome: T['outcome']): boolean
-  /** After `retry`, a request goes to another server. After `giveUp`, it ends. */
-  timeouts(config: T['config']): { retry: Micros; giveUp: Micros }
+  /** The only servers that surely have a saved write, if writes can go on without all of them. */
+  holders?(outcome: T['outcome']): readonly ProcessId[]
+  /** The type of the note that tells of a new leader. */
+  readonly elected?: T['note']['type']
+  /** `beat` is a few round trips or heartbeats, and no longer than any retry. After `giveUp`, a request ends. */
+  timeouts(config: T['config']): { beat: Micros; giveUp: Micros }
   /** The theory and the timeouts, in paragraphs. */
   why(setup: Setup<T>): readonly string[]
+  /** The first is proposed for a user's own plan. The last accepts any configuration. */
+  readonly systems: readonly SiteSystem<T>[]
 }
 
-export const TRIES = 3
 /** Multiples of this number spread evenly between two whole numbers. */
 const GOLDEN_RATIO = 1.618_033_988_75
 
 export const clientAt = (site: number): ProcessId => `c${site + 1}`
 
+const liveSites = (world: World<LabTypes>): number[] =>
+  [...(world.sites ?? []).keys()].filter((site) => serversAt(world, site).some((id) => world.status(id) !== 'down'))
+
+/** A client's tries of one write. Times are from its first try. */
+interface Tries {
+  first: Micros
+  saved?: Micros
+  holders?: readonly ProcessId[] | undefined
+}
+
+export type Writes = ReadonlyMap<number, Tries>
+
+/** The clients find their servers. The outage then falls anywhere between two heartbeats. */
+export function warmUp(run: SurveyRun<LabTypes>, survey: SiteSurvey): Writes {
+  const writes = writer(run, survey, run.prepare, 0).write(liveSites(run.world))
+  run.wait(survey.timeouts(run.world.config).beat * (1 + ((run.setup.seed * GOLDEN_RATIO) % 1)))
+  return writes
+}
+
 /**
- * Loses a site, or none, and times a write from each other site once the cluster has settled. `costs` has these times
+ * Causes an outage, and times a write from each site that is left once the cluster has settled. `costs` has these times
  * by site, null for a write that was not saved. `value` is the time for which writes stopped, null if none went on.
  */
-export function playOutage(run: SurveyRun<LabTypes>, survey: SiteSurvey, failed: number | null): Measurement {
-  const { setup, world } = run
-  const all = [...(setup.sites ?? []).keys()]
-  const left = all.filter((site) => site !== failed)
-  const { retry } = survey.timeouts(setup.config)
-  const write = writer(run, survey)
-  // The clients find their servers. The outage then falls anywhere between two heartbeats.
-  write(all, TRIES, run.prepare)
-  run.wait(retry * (1 + ((setup.seed * GOLDEN_RATIO) % 1)))
-  if (failed !== null) run.act(...serversAt(world, failed).map((process) => ({ type: 'crash', process }) as const))
-  const failedAt = world.now
-  const first = write(failed === null ? [] : left, TRIES, run.act)
-  const settled = all.map((site) => {
-    if (site === failed) return undefined
-    run.wait(2 * longestRoundTrip(setup))
-    const time = write([site], 1, run.act).get(site)?.time
-    if (failed !== null && time !== undefined && !first.has(site))
-      first.set(site, { time: world.now - failedAt, hasFailed: true })
+export function playOutage(
+  run: SurveyRun<LabTypes>,
+  survey: SiteSurvey,
+  outage: readonly Command<LabTypes>[],
+  before: Writes,
+): Measurement {
+  const { world } = run
+  const { write, seen } = writer(run, survey, run.act, before.size)
+  run.act(...outage)
+  const [failedAt, left] = [world.now, liveSites(world)]
+  const early = write(outage.length === 0 ? [] : left)
+  const settled = (world.sites ?? []).map((_, site) => {
+    if (!left.includes(site)) return undefined
+    run.wait(2 * longestRoundTrip(world))
+    const [time, tries] = [write([site], 1).get(site)?.saved, early.get(site)]
+    if (tries && time !== undefined) tries.saved ??= world.now - failedAt
     return time
   })
   // A first try that is about as quick as a later write has waited for no timeout.
-  const slack = Math.min(retry / 2, usualSpread(setup))
-  const stops = [...first].map(([site, { time, hasFailed }]) =>
-    hasFailed || time - (settled[site] ?? 0) > slack ? time : 0,
+  const slack = Math.min(survey.timeouts(world.config).beat / 2, usualSpread(world))
+  const paused = [...early].flatMap(([site, { first, saved = 0 }]) =>
+    saved > first || saved - (settled[site] ?? 0) > slack ? { first, saved } : [],
   )
+  const failed = paused.filter(({ first, saved }) => saved > first)
   const costs = settled.map((time) => (time === undefined ? null : toMs(time)))
-  return { value: costs.every((time) => time === null) ? null : toMs(Math.max(0, ...stops)), costs }
+  return {
+    value: costs.every((time) => time === null) ? null : toMs(Math.max(0, ...paused.map(({ saved }) => saved))),
+    costs,
+    outage: {
+      left,
+      newLeader: seen.electedAt === null ? null : toMs(seen.electedAt - failedAt),
+      failedAfter: failed.length === 0 ? null : toMs(Math.max(...failed.map(({ first }) => first))),
+      mayLose: [...before.values()].some(({ holders }) => holders?.every((id) => world.status(id) === 'down')),
+    },
+  }
 }
 
 /** How much two writes may differ without a timeout: by two round trips, each with a slow disk. */
-const usualSpread = (setup: Setup<LabTypes>): Micros =>
-  2 * (longestRoundTrip(setup) + 2 * sample(setup.network.latency, 0.999) + sample(setup.disk.sync, 0.999))
+const usualSpread = (world: World<LabTypes>): Micros =>
+  2 * (longestRoundTrip(world) + 2 * sample(world.network.latency, 0.999) + sample(world.disk.sync, 0.999))
 
-interface Saved {
-  time: Micros
-  /** An earlier try was not saved. */
-  hasFailed: boolean
-}
-
-/** Makes these sites' clients write at once, and returns how long each took until a write was saved. */
-function writer({ setup, world, until }: SurveyRun<LabTypes>, survey: SiteSurvey) {
-  const { giveUp } = survey.timeouts(setup.config)
-  let count = 0
-  return (sites: readonly number[], tries: number, give: SurveyRun<LabTypes>['prepare']): Map<number, Saved> => {
-    const [start, times] = [world.now, new Map<number, Saved>()]
-    for (let round = 0; round < tries && times.size < sites.length; round++) {
-      const open = new Map(sites.filter((site) => !times.has(site)).map((site) => [clientAt(site), site]))
+/** `write` makes these sites' clients write at once, and again until each has a write saved. */
+function writer(run: SurveyRun<LabTypes>, survey: SiteSurvey, give: SurveyRun<LabTypes>['prepare'], written: number) {
+  const { setup, world } = run
+  const seen = { count: written, electedAt: null as Micros | null }
+  const patience = 2 * survey.timeouts(world.config).giveUp
+  // A client may spend a try on each server of its site that is down.
+  const enough = (site: number) =>
+    Math.max(3, 1 + serversAt(world, site).filter((id) => world.status(id) !== 'up').length)
+  function write(sites: readonly number[], tries = Math.max(0, ...sites.map(enough))): Writes {
+    const [start, writes] = [world.now, new Map<number, Tries>()]
+    for (let round = 0; round < tries; round++) {
+      const open = new Map(sites.filter((site) => !writes.get(site)?.saved).map((site) => [clientAt(site), site]))
+      if (open.size === 0) break
       for (const [client, site] of open)
-        give({ type: 'invoke', client, operation: survey.write(site, `${++count}`, setup.seed) })
-      until(['completed'], 2 * giveUp, (event) => {
+        give({ type: 'invoke', client, operation: survey.write(site, `${++seen.count}`, setup.seed, world) })
+      run.until(survey.elected ? ['completed', 'noted'] : ['completed'], patience, (event) => {
+        if (event.type === 'noted' && event.note.type === survey.elected) seen.electedAt ??= world.now
         if (event.type !== 'completed') return false
-        const site = open.get(event.process)
-        if (site !== undefined && survey.isSaved(event.outcome))
-          times.set(site, { time: world.now - start, hasFailed: round > 0 })
+        const [site, time] = [open.get(event.process), world.now - start]
+        const saved = survey.isSaved(event.outcome) && { saved: time, holders: survey.holders?.(event.outcome) }
+        if (site !== undefined) writes.set(site, { first: time, ...writes.get(site), ...saved })
         open.delete(event.process)
         return open.size === 0
       })
     }
-    return times
+    return writes
   }
+  return { write, seen }
 }

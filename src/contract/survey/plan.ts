@@ -1,6 +1,7 @@
 import { fail, ok, type Result } from '../../base/result.ts'
 import { formatDuration, type Micros, SECOND } from '../../base/units.ts'
 import { same } from '../../check/plain.ts'
+import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run } from '../../kernel/run.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
@@ -35,8 +36,10 @@ export interface SurveyJob {
   measure: { survey: string } | { metric: string; script: Script; until: Micros }
   /** The chosen comparison, which may have a script of its own. */
   compare?: string | undefined
-  /** Makes it a row of *If a site fails*. With null, all sites stay up. */
-  failedSite?: number | null
+  /** Makes it a row of *If a site fails*. */
+  outage?: readonly Command<LabTypes>[]
+  /** That row continues the run, instead of starting afresh with each seed. */
+  goesOn?: boolean
 }
 
 export interface SurveyRequest extends SurveyJob {

@@ -130,6 +130,16 @@ export interface Measurement {
   requests?: number
   /** Why its first refused command was refused. */
   refusal?: string
+  /** In *If a site fails*. Times are in milliseconds from the outage. */
+  outage?: {
+    /** The sites that are not down. */
+    left: readonly number[]
+    newLeader: number | null
+    /** When a write that was sent at the outage failed, though a later one was saved. */
+    failedAfter: number | null
+    /** Only servers that failed had confirmed an earlier write. */
+    mayLose: boolean
+  }
 }
 
 /** One finished run. */

@@ -3,37 +3,30 @@ import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { labAt } from '../../contract/definition/rules.ts'
 import { askedBy } from '../../contract/survey/comparisons.ts'
-import { playOutage } from '../../contract/survey/outage.ts'
 import { seeded, type SurveyJob } from '../../contract/survey/plan.ts'
 import { REPORTED, runMetrics } from '../../contract/survey/run-metrics.ts'
-import type { Dot, Measurement, Survey } from '../../contract/survey/survey.ts'
-import { eventSet } from '../../kernel/event.ts'
-import type { TimedCommand } from '../../kernel/run.ts'
+import type { Dot, Measurement } from '../../contract/survey/survey.ts'
 import { Simulation } from '../../kernel/simulation.ts'
-import type { LabTypes, Setup } from '../../kernel/types.ts'
+import type { LabTypes } from '../../kernel/types.ts'
 import { measured } from '../metrics/measured.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { driverOf } from './driver.ts'
+import { outagePlayer } from './outage-player.ts'
 
 /** Returns the function that plays and measures one run of a row. */
-export async function surveyPlayer(
-  newest: AnyLab,
-  { run, measure, compare, failedSite }: SurveyJob,
-): Promise<(seed: number) => Dot> {
+export async function surveyPlayer(newest: AnyLab, job: SurveyJob): Promise<(seed: number) => Dot> {
+  const { run, measure, compare } = job
   const lab = labAt(newest, run.labVersion)
-  if (failedSite !== undefined) {
-    const survey = await must(lab.sites, 'a lab with sites').survey()
-    const play: Survey['play'] = (played) => {
-      played.wait(lab.defaults.opensAt)
-      return playOutage(played, survey, failedSite)
-    }
-    return (seed) => playScript(lab, { play }, { ...run.setup, seed })
-  }
+  if (job.outage) return await outagePlayer(lab, job)
   if ('survey' in measure) {
     const found = (await lab.surveys?.())?.find(({ id }) => id === measure.survey)
     const survey = askedBy(must(found, `a survey called ${measure.survey}`), compare)
-    return (seed) => playScript(lab, survey, seeded(run.setup, seed, survey))
+    return (seed) => {
+      const driver = driverOf(new Simulation<LabTypes>(lab, { setup: seeded(run.setup, seed, survey), commands: [] }))
+      return { seed, ...survey.play(driver), commands: driver.commands }
+    }
   }
   const { metric, script, until } = measure
   const column = runMetrics(lab).findIndex(({ name }) => name === metric)
@@ -76,39 +69,4 @@ function failuresOf(timeline: Timeline): Pick<Measurement, 'failures' | 'request
     requests: (all?.count ?? 0) + failed + unanswered,
     ...(refusal !== undefined && { refusal }),
   }
-}
-
-/** Plays without monitors, and only as far as the script asks. */
-function playScript(lab: AnyLab, survey: Pick<Survey, 'play'>, setup: Setup<LabTypes>): Dot {
-  const world = new Simulation<LabTypes>(lab, { setup, commands: [] })
-  const commands: TimedCommand<LabTypes>[] = []
-  function give(timed: TimedCommand<LabTypes>): void {
-    // A replay gives the command after all other steps of its instant.
-    if (!timed.joined) world.advanceTo(timed.at)
-    commands.push(timed.scripted ? timed : { ...timed, within: world.stepsHere })
-    world.apply(timed.command)
-  }
-  const measurement = survey.play({
-    setup,
-    world,
-    prepare: (command) => give({ at: world.now, command, scripted: true }),
-    act(...all) {
-      for (const [i, command] of all.entries()) give({ at: world.now, command, ...(i > 0 && { joined: true }) })
-    },
-    wait: (time) => world.advanceTo(world.now + Math.round(time)),
-    until(types, limit, isDone) {
-      const end = world.now + limit
-      const seen = { isDone: false }
-      world.observer = {
-        wants: eventSet(types),
-        causes: false,
-        ids: false,
-        observe: (event) => void (seen.isDone ||= isDone(event)),
-      }
-      while (!seen.isDone && world.step(end));
-      world.observer = null
-      return seen.isDone
-    },
-  })
-  return { seed: setup.seed, ...measurement, commands }
 }

@@ -7,6 +7,7 @@ import { useStore } from '../../core/store.ts'
 import { halt } from '../../core/time/playback.ts'
 import { useBackdropClick } from '../../frame/controls/Modal.tsx'
 import { useModal } from '../../frame/controls/use-modal.ts'
+import { usePreviousPlan } from '../../play/sites/previous-plan.ts'
 import { askTwins, jobOf, type RunSoFar, runSoFar } from './ask-twins.ts'
 import { sortTrials } from './listed.ts'
 import { openTrial } from './open-twins.ts'
@@ -125,6 +126,7 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
   })
   return (
     <div className="what-if-trials" aria-busy={isBusy}>
+      {!variation && <PreviousPlan />}
       {listed.map((trial) => {
         const { names, verdict } = trial
         const tone = toneOf(verdict, 1)
@@ -162,6 +164,16 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
       <Names title="Also different" trials={further} onOpen={open} />
       <Names title="No difference in this run" trials={same} onOpen={open} />
     </div>
+  )
+}
+
+function PreviousPlan() {
+  return (
+    usePreviousPlan() && (
+      <button type="button" className="what-if-trial" onClick={() => actions.openDialog('plans')}>
+        <strong>With the previous plan</strong> <small>Both tables, side by side.</small>
+      </button>
+    )
   )
 }
 

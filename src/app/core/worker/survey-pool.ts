@@ -20,7 +20,7 @@ const poolSize = (): number => Math.max(1, Math.min(6, (navigator.hardwareConcur
 
 /** The requests to the engines. Rows take turns, so that all of them fill together. */
 function* batches(jobs: readonly SurveyJob[], { first, last }: SeedRange) {
-  const size = jobs.some(({ run }) => serverCount(run.setup.processes) > 100) ? 1 : 5
+  const size = jobs.some(({ run }) => serverCount(run.setup.processes) > 100) ? 1 : jobs[0]?.outage ? last : 5
   for (let from = first; from <= last; from += size)
     for (const [row, job] of jobs.entries()) yield { row, job, from, to: Math.min(last + 1, from + size) }
 }

@@ -6,19 +6,25 @@ import { namerOf } from '../../../contract/narration/namer.ts'
 import { nameWarnings } from '../../../contract/sites/name-problem.ts'
 import { MOST_SITES } from '../../../contract/sites/plan-problem.ts'
 import { layoutOf, planOf } from '../../../contract/sites/plan.ts'
+import { longestRoundTrip } from '../../../contract/sites/sites.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
+import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
+import { hasExampleTrips } from '../../../ui/stage/sites/site-state.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import type { PageState } from '../../core/state.ts'
+import { useStore } from '../../core/store.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { changePlan, isRenaming } from './change-plan.ts'
-import { type Draft, draftOf, EXAMPLES, readDraft, withNewSite } from './draft.ts'
-import { SiteFields, TripFields, whyNoMoreServers } from './PlanFields.tsx'
-import { type StageRun, useStageRun } from './stage-run.ts'
+import { type Draft, draftOf, EXAMPLES, withNewSite } from './draft.ts'
+import { SiteFields, SystemFields, TripFields, whyNoMoreServers } from './PlanFields.tsx'
+import { type StageRun, useSiteSurvey, useStageRun } from './stage-run.ts'
+import { readForm, type SystemDraft } from './system-draft.ts'
 import './plan-dialog.css'
 
 /** What was typed, by the plan that it began from. Escape and a click beside the form keep it. */
-const useDrafts = create<Record<string, Draft>>()(() => ({}))
+const useDrafts = create<Record<string, { draft: Draft; chosen: SystemDraft }>>()(() => ({}))
 
 /** The user's own plan that was applied last, so that the other lab can have it too. */
 const useApplied = create<{ draft?: Draft }>()(() => ({}))
@@ -30,61 +36,79 @@ function close(): void {
 
 export function PlanDialog() {
   const stage = useStageRun()
+  const survey = useSiteSurvey(stage?.lab)
+  if (!stage || !survey) return null
   return (
-    <Modal title="Names and distances" className="plan-dialog">
-      {stage && <Form {...stage} />}
+    <Modal title="System and sites" className="plan-dialog">
+      <Form stage={stage} systems={survey.systems} />
     </Modal>
   )
 }
 
-function useForm(stage: StageRun) {
-  const { setup } = stage.run
-  const first = draftOf(must(planOf(setup), 'a plan'))
-  const key = JSON.stringify(first)
-  const draft = useDrafts((drafts) => drafts[key]) ?? first
+/** *Your own servers and sites* proposes the real system, as long as the stage has only an example. */
+const isProposing = ({ dialog, frame }: PageState): boolean =>
+  dialog === 'ownSites' && (frame === null || hasExampleTrips(frame.world)) && !useApplied.getState().draft
+
+function useForm(stage: StageRun, systems: readonly SiteSystem[]) {
+  const { setup } = stage
+  const system = (useStore(isProposing) && systems[0]) || systemOf(systems, setup.config)
+  const key = JSON.stringify(setup)
+  const { draft, chosen } = useDrafts((drafts) => drafts[key]) ?? {
+    draft: draftOf(must(planOf(setup), 'a plan')),
+    chosen: { system, typed: {} },
+  }
   const [[hasTried, setTried], problemId] = [useState(false), useId()]
-  const { plan, problem } = readDraft(stage.lab, draft, setup.config)
+  const { plan, next, problem } = readForm(stage, systems, draft, chosen)
   const shown = hasTried ? problem : null
   const marks = (name: string) => ({
     name,
     ...(shown?.field === name && { 'aria-invalid': true, 'aria-describedby': problemId }),
   })
-  const onChange = (next: Draft) => useDrafts.setState({ [key]: next })
+  const onChange = (sites: Draft) => useDrafts.setState({ [key]: { draft: sites, chosen } })
+  const choose = (other: SystemDraft) => useDrafts.setState({ [key]: { draft, chosen: other } })
   function submit(event: SyntheticEvent<HTMLFormElement>): void {
     event.preventDefault()
     setTried(true)
     if (problem !== null) return focus(event.currentTarget, problem.field)
     if (!Object.values(EXAMPLES).includes(draft)) useApplied.setState({ draft })
     close()
-    willOpen(changePlan(stage, plan))
+    willOpen(changePlan(stage, next))
   }
-  return { fields: { draft, onChange, marks }, plan, shown, problemId, submit }
+  return { fields: { draft, onChange, marks }, chosen, choose, next, plan, shown, problemId, submit }
 }
 
 function focus(form: HTMLFormElement | null, field: string): void {
   form?.querySelector<HTMLElement>(`[name="${field}"]`)?.focus()
 }
 
-function Form(stage: StageRun) {
-  const { fields, plan, shown, problemId, submit } = useForm(stage)
+function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSystem[] }) {
+  const { fields, chosen, choose, next, plan, shown, problemId, submit } = useForm(stage, systems)
   const { draft, onChange } = fields
   const form = useRef<HTMLFormElement>(null)
   const usual = namerOf(stage.lab, { ...stage.run.setup, ...layoutOf(stage.lab, { ...plan, clients: [] }) })
-  function setSites(next: Draft): void {
-    flushSync(() => onChange(next))
-    focus(form.current, `site ${next.length - 1}`)
+  function setSites(sites: Draft): void {
+    flushSync(() => onChange(sites))
+    focus(form.current, `site ${sites.length - 1}`)
   }
-  const [warning] = nameWarnings(layoutOf(stage.lab, plan))
+  const [warning = chosen.system.warning(next.config, longestRoundTrip(next))] = nameWarnings(layoutOf(stage.lab, plan))
   const whyNoMore = draft.length < MOST_SITES ? whyNoMoreServers(draft) : `${MOST_SITES} sites is the most`
   return (
-    <form ref={form} onSubmit={submit}>
+    <form data-first="" ref={form} onSubmit={submit}>
+      <SystemFields
+        {...{ systems, chosen }}
+        lab={stage.lab}
+        config={next.config}
+        marks={fields.marks}
+        onChange={choose}
+      />
       <Examples {...fields} />
-      <div className="plan-sites" data-first="">
+      <div className="plan-sites">
         {draft.map((site, place) => (
           <SiteFields
             key={site.id}
             {...fields}
             site={site}
+            hasCopies={chosen.system.hasCopies === true}
             usualClient={usual(clientAt(place))}
             onRemove={() => setSites(draft.toSpliced(place, 1))}
           />
@@ -92,14 +116,14 @@ function Form(stage: StageRun) {
       </div>
       <TripFields {...fields} />
       <footer>
-        <p id={problemId} role="alert">
-          {shown?.text ?? (warning && `${warning}.`)}
+        <p id={problemId} role="alert" data-warns={!shown || undefined}>
+          {shown?.text ?? (warning && `Warning: ${warning}.`)}
         </p>
         <Tool disabled={whyNoMore} onClick={() => setSites(withNewSite(draft))}>
           Add a site
         </Tool>
         <span className="dim" aria-live="polite">
-          {isRenaming(stage, plan) ? 'New names keep your run.' : 'This plan starts the run again.'}
+          {isRenaming(stage.setup, next) ? 'New names keep your run.' : 'This plan starts the run again.'}
         </span>
         <Tool onClick={close}>Cancel</Tool>
         <Tool className="button primary" submits>

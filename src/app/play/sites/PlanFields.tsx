@@ -1,9 +1,13 @@
+import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { MOST_SERVERS, pairsOf } from '../../../contract/sites/plan-problem.ts'
+import type { SiteSystem } from '../../../contract/survey/site-system.ts'
+import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Stepper } from '../../../ui/controls/Stepper.tsx'
 import { TextField } from '../../../ui/controls/TextField.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
-import { type Draft, type DraftSite, serversIn, tripText } from './draft.ts'
+import { copiesAt, type Draft, type DraftSite, serversIn, tripText } from './draft.ts'
+import { fieldText, type SystemDraft } from './system-draft.ts'
 
 interface FieldsProps {
   draft: Draft
@@ -15,7 +19,56 @@ interface FieldsProps {
 export const whyNoMoreServers = (draft: Draft): string | null =>
   serversIn(draft) < MOST_SERVERS ? null : `${MOST_SERVERS} servers in all is the most`
 
-export function SiteFields(props: FieldsProps & { site: DraftSite; usualClient: string; onRemove(): void }) {
+interface SystemProps extends Pick<FieldsProps, 'marks'> {
+  systems: readonly SiteSystem[]
+  chosen: SystemDraft
+  lab: AnyLab
+  config: object
+  onChange(chosen: SystemDraft): void
+}
+
+export function SystemFields({ systems, chosen: { system, typed }, lab, config, onChange, marks }: SystemProps) {
+  const type = (key: string, text: string) => onChange({ system, typed: { ...typed, [key]: text } })
+  return (
+    <fieldset className="plan-trips" aria-label="System and its settings">
+      <div className="plan-system">
+        <Segments
+          label="System"
+          options={systems.map(({ name }, value) => ({ value, label: name }))}
+          value={systems.indexOf(system)}
+          onChange={(place) => onChange({ system: systems[place] ?? system, typed })}
+        />
+        <span className="dim">{system.says}</span>
+      </div>
+      {system.fields.map((one) => {
+        const [{ key, label, among }, usual] = [one, fieldText(lab, config, one)]
+        const field = { value: typed[key] ?? usual, ...marks(key) }
+        return among ? (
+          <div key={key} className="text-field">
+            <label htmlFor={`plan-${key}`}>{label}</label>
+            <select id={`plan-${key}`} className="input" {...field} onChange={({ target }) => type(key, target.value)}>
+              {[...new Set([...among, usual])].map((choice) => (
+                <option key={choice}>{choice}</option>
+              ))}
+            </select>
+          </div>
+        ) : (
+          <TextField
+            key={key}
+            label={`${label} in ms`}
+            inputMode="decimal"
+            {...field}
+            onChange={(text) => type(key, text)}
+          />
+        )
+      })}
+    </fieldset>
+  )
+}
+
+export function SiteFields(
+  props: FieldsProps & { site: DraftSite; usualClient: string; hasCopies: boolean; onRemove(): void },
+) {
   const { draft, site, marks } = props
   const place = draft.indexOf(site)
   const change = (part: Partial<DraftSite>) => props.onChange(draft.with(place, { ...site, ...part }))
@@ -42,6 +95,15 @@ export function SiteFields(props: FieldsProps & { site: DraftSite; usualClient: 
         onChange={(client) => change({ client })}
         {...marks(`client ${place}`)}
       />
+      {props.hasCopies && (
+        <Stepper
+          label="Copies"
+          value={copiesAt(site)}
+          min={0}
+          max={site.count}
+          onChange={(copies) => change({ copies })}
+        />
+      )}
       <Stepper
         label="Servers"
         value={site.count}
@@ -72,7 +134,7 @@ export function TripFields({ draft, onChange, marks }: FieldsProps) {
     )
   return (
     <fieldset className="plan-trips">
-      <legend>Round trips in ms, as ping gives them. Long ones raise the default timeouts.</legend>
+      <legend>Round trips in ms, as ping gives them</legend>
       {pairsOf(draft).map(({ a, b, key }) => (
         <TextField
           key={`${a} ${b}`}

@@ -1,83 +1,126 @@
-import { cellText, SITE_QUESTION, type SiteRow } from '../../../contract/survey/site-table.ts'
+import { folded, mayLose, type SiteCell, type SiteRow } from '../../../contract/survey/site-table.ts'
+import { cellText, delaysOf, MAY_LOSE, rowName, timesText } from '../../../contract/survey/site-words.ts'
 import type { StageRun } from './stage-run.ts'
-import { watchPause, watchWrite } from './watch.ts'
+import { watchDelay, watchWrite } from './watch.ts'
 import './site-panel.css'
 
-const SIGNS = { all: '✓ ', some: '', none: '✕ ' }
+export const SITE_QUESTION = 'What can I still afford to lose?'
 
 interface Props {
   stage: StageRun
-  rows: readonly SiteRow[]
-  isBusy: boolean
-  /** The site whose row is marked. */
-  down?: number | undefined
+  /** Null until all runs have ended. */
+  rows: readonly SiteRow[] | null
+  system?: string | undefined
+  mayWatch?: boolean
+  /** The outage that is on the stage in place of the user's run. */
+  watched?: string | undefined
 }
 
-export function SiteTable({ stage, rows, isBusy, down }: Props) {
+export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Props) {
+  const { sites = [] } = stage.setup
   return (
-    <table aria-label={SITE_QUESTION} aria-busy={isBusy} data-rows={rows.length}>
+    <table aria-label={SITE_QUESTION} aria-busy={rows === null} data-sites={sites.length}>
+      <caption>Writes{system && ` in ${system}`}</caption>
       <thead>
         <tr>
-          {stage.run.setup.sites?.map(({ name }) => (
+          {sites.map(({ name }) => (
             <th key={name} scope="col">
-              <span>write from</span> {name}
+              <span>from</span> {name}
             </th>
           ))}
         </tr>
       </thead>
-      {rows.map((row) => (
-        <tbody key={row.name} aria-current={row.failed === down || undefined}>
-          <Heading {...{ stage, row }} />
-          <Cells {...{ stage, row }} />
+      {rows === null && (
+        <tbody>
+          <tr>
+            <td colSpan={sites.length}>
+              <span className="outages-cell">Trying each site, cable and server…</span>
+            </td>
+          </tr>
         </tbody>
-      ))}
+      )}
+      {folded(rows ?? []).map((row, i) => {
+        const isRest = i > 0 && row.effect === 'nothing' && row.outages.length > 2
+        const name = isRest
+          ? 'Any other site, cable or server fails'
+          : i === 0 && watched
+            ? 'Your own run'
+            : rowName(row.outages, stage.outages)
+        return (
+          <tbody key={row.outages[0]?.name} aria-current={row.outages.some((one) => one.name === watched) || undefined}>
+            <Heading {...{ stage, row, name, mayWatch }} />
+            <Cells {...{ stage, row, name, mayWatch }} />
+          </tbody>
+        )
+      })}
     </table>
   )
 }
 
+interface RowProps {
+  stage: StageRun
+  row: SiteRow
+  name: string
+  mayWatch: boolean
+}
+
 /** It has a line of its own, so that four sites fit on a phone. */
-function Heading({ stage, row }: { stage: StageRun; row: SiteRow }) {
-  const { name, pause, slowest, cells } = row
+function Heading({ stage, row, name, mayWatch }: RowProps) {
+  const delays = delaysOf(row)
+  const last = delays.at(-1)
   return (
     <tr>
-      <th scope="rowgroup" colSpan={cells.length}>
-        <div>
-          <strong>{name}</strong>{' '}
-          {slowest ? (
-            <button
-              type="button"
-              className="outages-pause"
-              title="Watch the longest pause"
-              onClick={() => watchPause(stage, row, slowest)}
-            >
-              {pause}
-            </button>
-          ) : (
-            <span>{pause}</span>
-          )}
-        </div>
+      <th scope="rowgroup" colSpan={row.cells.length}>
+        <strong title={rowName(row.outages)}>{name}</strong> {mayLose(row) && <em>{MAY_LOSE}</em>}
+        {last && (
+          <button
+            type="button"
+            className="outages-pause"
+            disabled={!mayWatch}
+            title={`The median and the worst of the runs.${mayWatch ? ' Watch the worst' : ''}`}
+            onClick={() => watchDelay(stage, last.worst, last.ofWorst)}
+          >
+            {delays.map(({ text }) => (
+              <span key={text}>{text} </span>
+            ))}
+          </button>
+        )}
       </th>
     </tr>
   )
 }
 
-function Cells({ stage, row }: { stage: StageRun; row: SiteRow }) {
+const markOf = ({ saved, times, runs }: SiteCell): string =>
+  ({ all: '✓', some: `${runs - times.length} of ${runs} fail`, none: '✕ stopped' })[saved]
+
+function Cells({ stage, row, name, mayWatch }: RowProps) {
+  if (row.cells.every((cell) => cell === null))
+    return (
+      <tr>
+        <td colSpan={row.cells.length}>
+          <span className="outages-cell" data-saved="none">
+            <strong>✕ all are down</strong>
+          </span>
+        </td>
+      </tr>
+    )
   return (
     <tr>
-      {stage.run.setup.sites?.map(({ name }, site) => {
+      {stage.setup.sites?.map(({ name: from }, site) => {
         const cell = row.cells[site]
-        if (!cell) return <td key={name}>{site === row.failed ? 'down' : <span className="outages-cell">…</span>}</td>
+        if (!cell) return <td key={from}>down</td>
         return (
-          <td key={name}>
+          <td key={from}>
             <button
               type="button"
               className="outages-cell"
+              disabled={!mayWatch}
               data-saved={cell.saved}
-              aria-label={`${row.name}, from ${name}: ${cellText(cell)}`}
-              title={cell.saved === 'all' ? 'Watch a typical run' : 'Watch a run in which the write fails'}
-              onClick={() => watchWrite(stage, row, cell.example, site)}
+              aria-label={`${name}, from ${from}: ${cellText(cell)}`}
+              title={cellText(cell)}
+              onClick={() => watchWrite(stage, cell.example, site)}
             >
-              <strong>{SIGNS[cell.saved] + cell.outcome}</strong> {cell.times}
+              <strong>{markOf(cell)}</strong> {cell.saved === 'all' && timesText(cell.times)}
             </button>
           </td>
         )

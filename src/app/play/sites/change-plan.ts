@@ -1,28 +1,28 @@
 import { same } from '../../../check/plain.ts'
 import { experimentRun } from '../../../contract/definition/experiment.ts'
-import { layoutOf, type SitePlan, withPlan } from '../../../contract/sites/plan.ts'
-import type { LabTypes } from '../../../kernel/types.ts'
 import { captureRun, offerUndo } from '../../core/address/left-runs.ts'
 import { modes } from '../../core/mode-actions.ts'
 import { startAfresh } from '../../core/open/afresh.ts'
 import { useStore } from '../../core/store.ts'
 import { client, displayedMoment } from '../../core/time/playback.ts'
 import { lastFrame } from '../../core/worker/wait-for-frame.ts'
+import { keepPreviousPlan } from './previous-plan.ts'
 import { type StageRun, withoutNames } from './stage-run.ts'
 import { backToOwnRun } from './watch.ts'
 
-export const isRenaming = ({ lab, run: { setup } }: StageRun, plan: SitePlan): boolean =>
-  same(withoutNames(setup), withoutNames({ ...setup, ...layoutOf(lab, plan) }))
+type Setup = StageRun['setup']
 
-/** Gives the user's own run a valid plan. New names keep the run; anything else starts it again. */
-export async function changePlan(stage: StageRun, plan: SitePlan): Promise<void> {
+export const isRenaming = (before: Setup, after: Setup): boolean => same(withoutNames(before), withoutNames(after))
+
+/** Gives the user's own run a valid plan and its settings. New names keep the run; anything else starts it again. */
+export async function changePlan(stage: StageRun, next: Setup): Promise<void> {
   backToOwnRun()
   if (useStore.getState().frame === null) await lastFrame()
   const [{ lab }, { run, tree, scenario, playing }, moment] = [stage, useStore.getState(), displayedMoment()]
   const topic = lab.topics?.find(({ id }) => id === 'sites')
   if (run?.lab !== lab.id || moment === null || topic === undefined) return
-  if (isRenaming({ lab, run }, plan)) {
-    const setup = { ...run.setup, ...layoutOf(lab, plan) }
+  if (isRenaming(stage.setup, next)) {
+    const setup = { ...run.setup, sites: next.sites ?? [], processes: next.processes }
     if (same(setup, run.setup)) return
     // A scenario's script and words have the old names.
     if (scenario !== null) modes.leaveGuide(null, undefined, playing)
@@ -32,7 +32,8 @@ export async function changePlan(stage: StageRun, plan: SitePlan): Promise<void>
     })
   }
   const left = captureRun()
-  const setup = withPlan<LabTypes>(lab, { ...stage.run.setup, seed: run.setup.seed }, plan)
+  const setup = { ...next, seed: run.setup.seed }
+  keepPreviousPlan(stage.setup, setup)
   const { commands } = experimentRun(lab, topic, setup)
   startAfresh(setup, commands, lab.defaults.opensAt + (topic.experiment?.headStart ?? 0))
   if (left?.hasActed) offerUndo(left)

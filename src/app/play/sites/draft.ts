@@ -16,6 +16,8 @@ export interface DraftSite {
   /** To each earlier site, by its id. */
   trips: Readonly<Record<number, string>>
   leads: boolean
+  /** Of each key, in a system with copies per site. */
+  copies?: number | undefined
 }
 
 export type Draft = readonly DraftSite[]
@@ -26,7 +28,7 @@ export interface DraftProblem {
   text: string
 }
 
-export const draftOf = ({ sites, roundTrips, clients, leaderIn }: SitePlan): Draft =>
+export const draftOf = ({ sites, roundTrips, clients, leaderIn, copies }: SitePlan): Draft =>
   sites.map(({ name, servers }, id) => ({
     id,
     name,
@@ -35,6 +37,7 @@ export const draftOf = ({ sites, roundTrips, clients, leaderIn }: SitePlan): Dra
     client: clients[id] ?? '',
     trips: roundTrips[id]?.map((time) => `${toMs(time)}`) ?? [],
     leads: id === leaderIn,
+    copies: copies?.[id],
   }))
 
 const example = (...sites: [name: string, count: number, ...trips: string[]][]): Draft =>
@@ -53,16 +56,23 @@ export function withNewSite(draft: Draft): Draft {
 
 export const serversIn = (draft: Draft): number => draft.reduce((sum, { count }) => sum + count, 0)
 
+export const copiesAt = ({ copies = 3, count }: DraftSite): number => Math.min(copies, count)
+
 export const tripText = (draft: Draft, a: number, b: number): string =>
   draft[Math.max(a, b)]?.trips[draft[Math.min(a, b)]?.id ?? -1] ?? ''
 
-function timeOf(text: string): number | null {
+export function timeOf(text: string): number | null {
   const time = Math.round(readMicros(text, MS))
   return time >= 0 ? time : null
 }
 
 /** The plan as far as it can be read, and its first problem. */
-export function readDraft(lab: AnyLab, draft: Draft, config: object): { plan: SitePlan; problem: DraftProblem | null } {
+export function readDraft(
+  lab: AnyLab,
+  draft: Draft,
+  config: object,
+  hasCopies = false,
+): { plan: SitePlan; problem: DraftProblem | null } {
   const trip = (a: number, b: number) => (a === b ? 0 : timeOf(tripText(draft, a, b).trim()))
   const leader = lab.sites?.hasLeader ? draft.findIndex(({ leads }) => leads) : -1
   const plan = {
@@ -73,6 +83,7 @@ export function readDraft(lab: AnyLab, draft: Draft, config: object): { plan: Si
     roundTrips: [...draft.keys()].map((a) => draft.map((_, b) => trip(a, b) ?? 0)),
     clients: draft.map(({ client }) => tidyName(client) || null),
     leaderIn: leader < 0 ? null : leader,
+    ...(hasCopies && { copies: draft.map(copiesAt) }),
   }
   const unread = pairsOf(plan.sites).find(({ a, b }) => trip(a, b) === null)
   const problem =
@@ -84,6 +95,7 @@ export function readDraft(lab: AnyLab, draft: Draft, config: object): { plan: Si
 
 function located({ sites }: SitePlan, { path: [part, key, place], text }: PlanProblem): DraftProblem {
   const at = (field: string, label: string) => ({ field, text: `${label}: ${text}.` })
+  if (part === 'copies') return at('', 'Copies')
   const pair = pairsOf(sites).find((one) => one.key === key)
   if (part === 'roundTrips' && pair) return at(`trip ${pair.a} ${pair.b}`, pair.key)
   const site = part === 'clients' ? Number(`${key}`.slice(1)) - 1 : sites.findLastIndex(({ name }) => name === key)

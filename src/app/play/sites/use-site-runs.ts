@@ -1,33 +1,34 @@
 import { useEffect, useMemo } from 'react'
 import { create } from 'zustand'
-import type { AnyLab } from '../../../contract/definition/definition.ts'
 import type { SurveyJob } from '../../../contract/survey/plan.ts'
-import { SITE_SEEDS, siteJobs } from '../../../contract/survey/site-table.ts'
-import type { AnyRun } from '../../../engine/messages.ts'
-import { NOT_STARTED, runSurvey, type SurveyProgress } from '../../core/worker/survey-pool.ts'
-import { withoutNames } from './stage-run.ts'
+import { SITE_SEEDS, siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
+import { runSurvey, type SurveyProgress } from '../../core/worker/survey-pool.ts'
+import { type StageRun, withoutNames } from './stage-run.ts'
 
-/** The last whole table. It outlasts the panel, which a tab or a small stage may hide. */
-const useLast = create<SurveyProgress & { key: string }>()(() => ({ ...NOT_STARTED, key: '' }))
+const KEPT = 6
 
-/** The runs of the table, once all have ended. Names and the stage's seed change none of them. */
-export function useSiteRuns(lab: AnyLab, run: AnyRun): SurveyProgress {
+/** The last whole tables, newest first. They outlast the panel, which a tab or a small stage may hide. */
+const useTables = create<{ all: (SurveyProgress & { key: string })[] }>()(() => ({ all: [] }))
+
+/** The table's rows, once all runs have ended. Names change none of the runs. */
+export function useSiteRuns({ run, outages }: StageRun) {
   const key = useMemo(
-    () => JSON.stringify(siteJobs(lab, { ...run, setup: { ...withoutNames(run.setup), seed: 0 } })),
-    [lab, run],
+    () => JSON.stringify(siteJobs({ ...run, setup: withoutNames(run.setup) }, outages, true)),
+    [run, outages],
   )
+  const table = useTables(({ all }) => all.find((one) => one.key === key))
+  const isKnown = table?.problem === null
   useEffect(() => {
-    const known = useLast.getState()
-    if (known.key === key && known.problem === null) return undefined
+    if (isKnown) return undefined
     let isWanted = true
     const stop = runSurvey(JSON.parse(key) as SurveyJob[], SITE_SEEDS, (progress) => {
-      if (isWanted && !progress.isBusy) useLast.setState({ ...progress, ...(progress.problem && { dots: [] }), key })
+      if (isWanted && !progress.isBusy)
+        useTables.setState(({ all }) => ({ all: [{ ...progress, key }, ...all].slice(0, KEPT) }))
     })
     return () => {
       isWanted = false
       stop()
     }
-  }, [key])
-  const last = useLast()
-  return last.key === key ? last : NOT_STARTED
+  }, [key, isKnown])
+  return { rows: isKnown ? siteRows(outages, table.dots) : null, problem: table?.problem ?? null }
 }

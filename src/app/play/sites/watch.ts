@@ -1,8 +1,7 @@
 import { SECOND } from '../../../base/units.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
-import { healthy } from '../../../contract/survey/plan.ts'
-import { pauseText, type SiteRow } from '../../../contract/survey/site-table.ts'
-import type { Dot } from '../../../contract/survey/survey.ts'
+import type { OutageRun } from '../../../contract/survey/site-table.ts'
+import { rowName } from '../../../contract/survey/site-words.ts'
 import { openRunOf } from '../../core/address/address.ts'
 import { leaveLink, queryNow } from '../../core/address/entries.ts'
 import { captureRun } from '../../core/address/left-runs.ts'
@@ -12,7 +11,7 @@ import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
 import { isByUser } from '../../core/time/next-stop.ts'
 import { client } from '../../core/time/playback.ts'
-import type { StageRun } from './stage-run.ts'
+import { type StageRun, useWatched } from './stage-run.ts'
 
 /** A run is shown from this much playback before its action. */
 const LEAD = 0.6 * SECOND
@@ -27,29 +26,38 @@ export function backToOwnRun(): void {
 }
 
 /** Plays the write that a cell has timed. The outage is earlier in the same run. */
-export function watchWrite(stage: StageRun, row: SiteRow, dot: Dot, site: number): void {
+export function watchWrite(stage: StageRun, dot: OutageRun, site: number): void {
   const last = dot.commands.findLastIndex(
     ({ command }) => command.type === 'invoke' && command.client === clientAt(site),
   )
   const time = dot.costs[site] ?? null
   const outcome = time === null ? 'not saved' : `saved in ${Math.round(time)} ms`
-  const about = `${row.name}, and a write from ${stage.run.setup.sites?.[site]?.name} is ${outcome}.`
+  const about = `a write from ${stage.run.setup.sites?.[site]?.name} is ${outcome}.`
   watch(stage, { ...dot, commands: dot.commands.slice(0, last + 1) }, last, about)
 }
 
-export function watchPause(stage: StageRun, row: SiteRow, dot: Dot): void {
-  watch(stage, dot, dot.commands.findIndex(isByUser), `${row.name}, and writes pause for ${pauseText(dot.value ?? 0)}.`)
-}
+export const watchDelay = (stage: StageRun, dot: OutageRun, about: string): void =>
+  watch(stage, dot, dot.commands.findIndex(isByUser), `${about}.`)
 
-function watch({ run }: StageRun, { seed, commands }: Dot, action: number, about: string): void {
+function watch(stage: StageRun, { seed, commands, of }: OutageRun, action: number, about: string): void {
+  const { run } = stage
   const { lab, speed: ownSpeed, usualSpeed, isAuto } = useStore.getState()
   if (lab === null) return
   const [query, { hash }] = [queryNow(), location]
   if (!isWatching()) restore = captureRun()?.resume ?? (() => willOpen(openRunOf(query, hash)))
   const speed = isAuto ? ownSpeed : (usualSpeed ?? lab.engine.defaults.speed)
-  const cameFrom = { label: 'Back to my run', about: `Run ${seed}: ${about}`, open: backToOwnRun }
+  const cameFrom = {
+    label: 'Back to my run',
+    about: `Run ${seed}: ${of.kind === 'none' ? '' : `${rowName([of])}; `}${about}`,
+    open: backToOwnRun,
+  }
   leaveLink()
-  enterLab(lab, { mode: EXPERIMENT, playing: true, speed, cameFrom }, { topic: 'sites', seed, sandbox: '' })
+  enterLab(
+    lab,
+    { mode: EXPERIMENT, playing: true, speed, cameFrom },
+    { topic: 'sites', seed: run.setup.seed, sandbox: '' },
+  )
   const from = Math.max(0, Math.round((commands[action]?.at ?? 0) - LEAD * speed))
-  client.open({ ...run, setup: { ...healthy(lab.engine, run.setup), seed }, commands }, [], [], from)
+  useWatched.setState({ from: stage, outage: of.name, lastAt: commands.at(-1)?.at })
+  client.open({ ...run, commands: [...run.commands, ...commands] }, [], [], from)
 }

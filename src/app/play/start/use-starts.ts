@@ -13,7 +13,7 @@ function startUsual(): void {
 function openSitePlan(): void {
   const { run } = useStore.getState()
   if (run !== null && !hasSites(run.setup)) goToExperiment(run.lab, 'sites')
-  openInTurn(() => actions.openDialog('sites'))
+  openInTurn(() => actions.openDialog('ownSites'))
 }
 
 /** The ways to start a new run, for *Settings* and *More*. A lesson, a challenge and a comparison keep theirs. */

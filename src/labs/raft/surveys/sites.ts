@@ -1,15 +1,22 @@
-import { formatDuration, rangeText, serversOf, type SiteSurvey } from '../../../kit/index.ts'
+import { formatDuration, rangeText, type SiteSurvey } from '../../../kit/index.ts'
+import { isEtcd } from '../scripting/etcd.ts'
 import type { Raft } from '../types.ts'
+import { systems } from './systems.ts'
 
 export const siteSurvey: SiteSurvey<Raft> = {
   write: (site, value) => ({ command: { type: 'put', key: 'xyzw'.charAt(site), value } }),
   isSaved: ({ type }) => type === 'ok',
-  timeouts: ({ clientRetry, clientTimeout }) => ({ retry: clientRetry, giveUp: clientTimeout }),
-  why({ config, processes }) {
-    const { length } = serversOf(processes)
-    return [
-      `A write needs a majority: ${(length >> 1) + 1} of the ${length} servers. It takes the round trip to the leader, plus the leader’s round trip to its nearest majority, plus the disks.`,
-      `If the leader’s site fails, writes pause for an election, whose timeout is ${rangeText(config.electionTimeoutMin, config.electionTimeoutMax)} here; etcd’s default is 1 s. Any other site may win it, so the times vary. A client tries another server after ${formatDuration(config.clientRetry)}, and gives up after ${formatDuration(config.clientTimeout)}.`,
-    ]
-  },
+  elected: 'becameLeader',
+  timeouts: (config) => ({
+    beat: Math.min(config.clientRetry, 5 * config.heartbeatInterval),
+    giveUp: config.clientTimeout,
+  }),
+  systems,
+  why: ({ config }) => [
+    'A write needs a majority of all voters, whether they are up or down. It takes the round trip to the leader, plus the leader’s round trip to its nearest majority, plus the disks.',
+    `If the leader fails, writes pause for an election, whose timeout is ${rangeText(config.electionTimeoutMin, config.electionTimeoutMax)}. Any other voter may win it, so the times vary.`,
+    isEtcd(config)
+      ? `As in etcd, a write that was passed on to a dead leader fails after ${formatDuration(config.clientTimeout)}. Each client uses only its own site. etcd’s Go client takes turns among all endpoints that it is given, so a silent one also fails its share of the writes.`
+      : `A client tries another server after ${formatDuration(config.clientRetry)}, and gives up after ${formatDuration(config.clientTimeout)}. These are not etcd’s settings: by default it keeps its leader when a cable breaks, and fails a write after 7 s.`,
+  ],
 }

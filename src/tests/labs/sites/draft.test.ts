@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { type Draft, draftOf, type DraftSite, EXAMPLES, readDraft, withNewSite } from '../../../app/play/sites/draft.ts'
+import { readForm } from '../../../app/play/sites/system-draft.ts'
 import { must } from '../../../base/assert.ts'
 import { ms } from '../../../base/units.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
@@ -8,6 +9,9 @@ import { type SitePlan, withPlan } from '../../../contract/sites/plan.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { viewWorld } from '../../../engine/worker/world-view.ts'
 import { lab } from '../../../labs/raft/lab.ts'
+import { systems } from '../../../labs/raft/surveys/systems.ts'
+import { lab as ring } from '../../../labs/ring/lab.ts'
+import { systems as stores } from '../../../labs/ring/surveys/systems.ts'
 import { hasExampleTrips } from '../../../ui/stage/sites/site-state.ts'
 
 const read = (draft: Draft) => readDraft(lab, draft, lab.defaults.config)
@@ -42,4 +46,47 @@ it.each<[Partial<DraftSite>, string, string]>([
 ])('finds the field of %j', (change, field, text) => {
   const { problem } = read(REGIONS.map((site) => (site.id === 1 ? { ...site, ...change } : site)))
   expect(problem).toEqual({ field, text: expect.stringContaining(text) })
+})
+
+const PAPER = withPlan(lab, completeSetup(lab, {}), read(REGIONS).plan)
+const ETCD = must(systems[0], 'etcd')
+const asEtcd = (typed = {}) => readForm({ lab, setup: PAPER }, systems, REGIONS, { system: ETCD, typed })
+
+it('gives etcd its preset, derives its timeouts, and finds the way back to the paper', () => {
+  expect(asEtcd().next.config).toMatchObject(
+    must(lab.presets?.find(({ name }) => name === 'etcd')?.config, 'the preset'),
+  )
+  const { next } = asEtcd({ electionTimeoutMin: '2.5 s', heartbeatInterval: '250' })
+  expect(next.config).toMatchObject({
+    electionTimeoutMax: ms(5000),
+    heartbeatInterval: ms(250),
+    clientTimeout: ms(10_000),
+  })
+  const again = systems.map((system) => readForm({ lab, setup: next }, systems, REGIONS, { system, typed: {} }).next)
+  expect(again).toEqual([next, PAPER])
+})
+
+it('warns of a timeout below ten round trips, and names one that it cannot use', () => {
+  const config = { ...PAPER.config, ...ETCD.config }
+  expect([100, 150].map((trip) => ETCD.warning(config, ms(trip)))).toEqual([
+    null,
+    expect.stringContaining('at least 1.5 s'),
+  ])
+  for (const heartbeatInterval of ['', 'soon', '0', '99999'])
+    expect(asEtcd({ heartbeatInterval }).problem?.text).toMatch(/^Heartbeat: expected/)
+})
+
+it('gives Cassandra copies per site and levels, and takes them away for Dynamo', () => {
+  const [cassandra, dynamo] = [must(stores[0], 'Cassandra'), must(stores[1], 'Dynamo')]
+  const setup = withPlan(ring, completeSetup(ring, {}), { ...read(REGIONS).plan, leaderIn: null })
+  const { next, problem } = readForm({ lab: ring, setup }, stores, REGIONS, {
+    system: cassandra,
+    typed: { w: 'QUORUM' },
+  })
+  expect(problem).toBeNull()
+  expect(next.config).toMatchObject({ copies: '2 2 1', n: 5, w: 3, writeLevel: 'QUORUM', readLevel: 'LOCAL_QUORUM' })
+  expect(readForm({ lab: ring, setup: next }, stores, REGIONS, { system: dynamo, typed: {} })).toMatchObject({
+    next: setup,
+    problem: null,
+  })
 })

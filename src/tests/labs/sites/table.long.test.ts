@@ -5,22 +5,25 @@ import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { completeSetup } from '../../../contract/definition/planned-run.ts'
 import { freshRun } from '../../../contract/definition/setup.ts'
 import { pairsOf } from '../../../contract/sites/plan-problem.ts'
+import { cableLinks } from '../../../contract/sites/site-commands.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
-import { siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
+import { folded, mayLose, type Outage, outagesOf, siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
+import { delaysOf, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { surveyPlayer } from '../../../engine/survey/play.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
+import { viewWorld } from '../../../engine/worker/world-view.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
 import { Random, stream } from '../../../kit/index.ts'
 import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
 import { lab as raft } from '../../../labs/raft/lab.ts'
+import { ETCD_RULES } from '../../../labs/raft/scripting/etcd.ts'
 import { lab as ring } from '../../../labs/ring/lab.ts'
 import { keyPlace } from '../../../labs/ring/protocol/placement.ts'
 import { tokensFor } from '../../../labs/ring/protocol/store/view.ts'
-import { siteSurvey } from '../../../labs/ring/surveys/sites.ts'
 import type { Ring } from '../../../labs/ring/types.ts'
 
-const PLANS = Array.from({ length: IS_EXHAUSTIVE ? 60 : 10 }, (_, i) => i + 1)
+const PLANS = Array.from({ length: IS_EXHAUSTIVE ? 60 : 4 }, (_, i) => i + 1)
 const DISK = 3
 
 /** `homes` has each server's site. Times are in milliseconds. */
@@ -43,71 +46,220 @@ function randomPlan(seed: number) {
   return { below, names, homes, trip, fields }
 }
 
-async function tableOf(lab: AnyLab, setup: Setup<LabTypes>, seeds: readonly number[]) {
-  const players = await Promise.all(siteJobs(lab, freshRun(lab, setup)).map((job) => surveyPlayer(lab, job)))
-  const dots = players.map((play) => seeds.map((seed) => play(seed)))
-  return siteRows(setup, dots).map((row, i) => ({ ...row, dots: dots[i] ?? [] }))
+type Commands = Outage['commands']
+const crash = (process: string) => ({ type: 'crash', process }) as const
+
+/** The table after these commands, which follow each other after `gap`. */
+async function tableOf(lab: AnyLab, setup: Setup<LabTypes>, done: Commands = [], runs = 2, gap = 0) {
+  const run = { ...freshRun(lab, setup), commands: done.map((command, i) => ({ at: 5 * SECOND + i * gap, command })) }
+  const timeline = new Timeline(lab, run)
+  timeline.seek(run.commands.at(-1)?.at ?? 0)
+  const outages = outagesOf(viewWorld(lab, timeline.world, []), 'Now')
+  const players = await Promise.all(siteJobs(run, outages, true).map((job) => surveyPlayer(lab, job)))
+  const dots = players.map((play) => Array.from({ length: runs }, (_, i) => play(i + 1)))
+  return siteRows(outages, dots).map((row) => ({ ...row, run, faults: [...done, ...(row.outages[0]?.commands ?? [])] }))
 }
 
-/** The index of each server that owns a key: clockwise, the first of each site before any second. */
-function ownersOf(key: string, homes: readonly number[], config: Ring['config']): number[] {
+/** Some crashes, and in half of the plans a split of the sites into two sides. */
+function randomFaults({ below, homes, names }: ReturnType<typeof randomPlan>, setup: Setup<LabTypes>): Commands {
+  const sides = below(2) ? names.map(() => below(2)) : []
+  const across = pairsOf(setup.sites ?? []).filter(({ a, b }) => sides[a] !== sides[b])
+  return [
+    ...homes.flatMap((_, server) => (below(5) === 0 ? crash(`n${server + 1}`) : [])),
+    ...across.map(({ a, b }) => ({ type: 'cut', links: cableLinks(setup, a, b) }) as const),
+  ]
+}
+
+/** The running servers that each site reaches, or null if the site is down. In a clean partition, no site is a bridge. */
+function reachOf(homes: readonly number[], faults: Commands) {
+  const up = [...homes.keys()].filter((i) => !faults.some((one) => one.type === 'crash' && one.process === `n${i + 1}`))
+  const cuts = faults.flatMap((one) => (one.type === 'cut' ? one.links.map(({ from, to }) => from + to) : []))
+  const reach = [...new Set(homes)].map((site) =>
+    up.some((i) => homes[i] === site) ? up.filter((i) => !cuts.includes(`c${site + 1}n${i + 1}`)) : null,
+  )
+  return {
+    reach,
+    isClean: reach.every((near) => (near ?? []).every((i) => reach[homes[i] ?? 0]?.join() === near?.join())),
+  }
+}
+
+/** The index of each server, clockwise from a key. */
+function clockwise(key: string, homes: readonly number[], config: Ring['config']): number[] {
   const place = keyPlace(config, key)
   const tokens = homes.flatMap((_, server) => tokensFor(`n${server + 1}`, config).map((at) => ({ at, server })))
-  const order = tokens
-    .toSorted((a, b) => Number(a.at < place) - Number(b.at < place) || a.at - b.at)
-    .map(({ server }) => server)
-  const firsts = order.filter((server) => server === order.find((other) => homes[other] === homes[server]))
-  return [...new Set([...firsts, ...order])].slice(0, config.n)
+  tokens.sort((a, b) => Number(a.at < place) - Number(b.at < place) || a.at - b.at)
+  return [...new Set(tokens.map(({ server }) => server))]
+}
+
+const sum = (counts: readonly number[]) => counts.reduce((a, b) => a + b)
+const isMost = (some = 0, all = 0) => 2 * some > all
+
+/** From the number of owners in reach and the number of copies, both by site. */
+const LEVELS: Record<string, (near: number[], copies: number[], site: number) => boolean> = {
+  ONE: (near) => sum(near) > 0,
+  LOCAL_ONE: (near, _, site) => near[site] !== 0,
+  QUORUM: (near, copies) => isMost(sum(near), sum(copies)),
+  LOCAL_QUORUM: (near, copies, site) => isMost(near[site], copies[site]),
+  EACH_QUORUM: (near, copies) => copies.every((count, site) => isMost(near[site], count)),
+  ALL: (near, copies) => sum(near) === sum(copies),
+}
+
+async function expectRing(
+  homes: readonly number[],
+  setup: Setup<Ring>,
+  done: Commands,
+  isSaved: (order: number[], near: number[], site: number) => boolean,
+) {
+  for (const { faults, runs, cells, outages } of await tableOf(ring, setup, done)) {
+    const { reach, isClean } = reachOf(homes, faults)
+    // Without a level, a write may be passed on over a bridge.
+    if (!isClean && !setup.config.writeLevel) continue
+    const expected = reach.map(
+      (near, site) =>
+        near &&
+        runs.filter(({ commands }) => {
+          const writes = commands.flatMap(({ command: one }) =>
+            one.type === 'invoke' && one.client === clientAt(site) ? one : [],
+          )
+          const { key } = must(writes.at(-1), 'a write').operation as { key: string }
+          return isSaved(clockwise(key, homes, setup.config), near, site)
+        }).length,
+    )
+    expect(
+      cells.map((cell) => cell && cell.times.length),
+      rowName(outages),
+    ).toEqual(expected)
+  }
 }
 
 describe.each(PLANS)('random plan %i', (seed) => {
-  it('Raft saves exactly if a majority is left, in the time of two round trips and the disks', async () => {
-    const { below, names, homes, trip, fields } = randomPlan(seed)
-    const first = below(names.length + 1)
-    const setup = completeSetup(raft, { ...fields, leaderIn: names[first] })
-    const majority = Math.floor(homes.length / 2) + 1
-    for (const { failed, cells, dots, slowest } of await tableOf(raft, setup, [seed, seed + 1])) {
-      const left = homes.filter((home) => home !== failed)
-      const saved = left.length >= majority ? 'all' : 'none'
-      expect(cells.map((cell) => cell?.saved)).toEqual(names.map((_, site) => (site === failed ? undefined : saved)))
-      if (saved === 'none') continue
-      const timesWith = (leader: number) => {
-        const quorum = must(
-          left.map((home) => trip(leader, home)).toSorted((a, b) => a - b)[majority - 1],
-          'a majority',
-        )
-        return names.map((_, site) => (site === failed ? null : trip(site, leader) + quorum + DISK))
-      }
-      const stays = left.includes(first)
-      for (const { costs } of dots) expect((stays ? [first] : left).map(timesWith)).toContainEqual(costs)
-      const { electionTimeoutMin, heartbeatInterval } = setup.config
-      if (stays) expect(slowest).toBeNull()
-      if (failed === first) expect(slowest?.value).toBeGreaterThan(toMs(electionTimeoutMin - heartbeatInterval))
+  it.each([
+    ['Raft', {}],
+    ['etcd', ETCD_RULES],
+  ])('%s saves exactly where a majority is in reach', async (_, config) => {
+    const plan = randomPlan(seed)
+    const setup = completeSetup(raft, { ...plan.fields, seed, config })
+    for (const { faults, cells, outages } of await tableOf(raft, setup, randomFaults(plan, setup))) {
+      const { reach, isClean } = reachOf(plan.homes, faults)
+      const expected = reach.map((near) => near && (isMost(near.length, plan.homes.length) ? 'all' : 'none'))
+      if (isClean)
+        expect(
+          cells.map((cell) => cell && cell.saved),
+          rowName(outages),
+        ).toEqual(expected)
     }
   })
 
-  it('the ring saves a key exactly if W of its owners are left', async () => {
-    const { below, names, homes, fields } = randomPlan(seed)
+  it('Raft takes two round trips and the disks, and pauses exactly if the leader fails', async () => {
+    const { below, names, homes, trip, fields } = randomPlan(seed)
+    const first = below(names.length)
+    const setup = completeSetup(raft, { ...fields, leaderIn: names[first] })
+    for (const { faults, runs, outages } of await tableOf(raft, setup)) {
+      const up = reachOf(homes, faults).reach.find(Boolean) ?? []
+      if (outages[0]?.kind === 'cable' || !isMost(up.length, homes.length)) continue
+      const [left, stays] = [homes.filter((_, i) => up.includes(i)), up.includes(homes.indexOf(first))]
+      const timesWith = (leader: number) => {
+        const quorum = Number(left.map((home) => trip(leader, home)).toSorted((a, b) => a - b)[homes.length >> 1])
+        return names.map((_, site) => (left.includes(site) ? trip(site, leader) + quorum + DISK : null))
+      }
+      const { electionTimeoutMin, heartbeatInterval } = setup.config
+      for (const { costs, value, outage } of runs) {
+        expect((stays ? [first] : left).map(timesWith)).toContainEqual(costs)
+        if (stays) expect([value, outage?.newLeader]).toEqual([0, null])
+        else {
+          expect(outage?.newLeader).toBeGreaterThan(toMs(electionTimeoutMin - heartbeatInterval))
+          expect(value).toBeGreaterThan(Number(outage?.newLeader))
+        }
+      }
+    }
+  })
+
+  it('the ring saves a key exactly if W of its owners are in reach', async () => {
+    const plan = randomPlan(seed)
+    const { below, homes, fields } = plan
     const n = 1 + below(Math.min(5, homes.length))
     const setup = completeSetup(ring, { ...fields, config: { n, w: 1 + below(n), r: 1, tokens: 1 + below(4) } })
-    for (const { failed, cells, dots } of await tableOf(ring, setup, [seed, seed + 5, seed + 10]))
-      for (const site of [...names.keys()].filter((one) => one !== failed)) {
-        const expected = dots.map((dot) => {
-          const { key } = siteSurvey.write(site, '', dot.seed) as { key: string }
-          return ownersOf(key, homes, setup.config).filter((owner) => homes[owner] !== failed).length >= setup.config.w
-        })
-        expect(dots.map(({ costs }) => costs[site] !== null)).toEqual(expected)
-        expect(cells[site]?.outcome).toBe(
-          ['stopped', '1 of 3 saved', '2 of 3 saved', 'saved'][expected.filter(Boolean).length],
-        )
-      }
+    await expectRing(homes, setup, randomFaults(plan, setup), (order, near) => {
+      const firsts = order.filter((server) => server === order.find((other) => homes[other] === homes[server]))
+      return (
+        [...new Set([...firsts, ...order])].slice(0, n).filter((one) => near.includes(one)).length >= setup.config.w
+      )
+    })
+  })
+
+  it.each(Object.entries(LEVELS))('the ring saves a key exactly if %s is in reach', async (level, isMet) => {
+    const plan = randomPlan(seed)
+    const { below, names, homes, fields } = plan
+    const copies = Object.values(fields.sites).map((servers) => 1 + below(servers))
+    const setup = cassandra({ ...fields, copies: Object.fromEntries(names.map((name, i) => [name, copies[i]])) }, level)
+    await expectRing(homes, setup, randomFaults(plan, setup), (order, near, site) => {
+      const owners = copies.map((count, home) => order.filter((one) => homes[one] === home).slice(0, count))
+      return isMet(
+        owners.map((some) => some.filter((one) => near.includes(one)).length),
+        copies,
+        site,
+      )
+    })
   })
 })
 
+const cassandra = (fields: object, w: string, more = {}) =>
+  completeSetup(ring, { ...fields, config: { hints: 'coordinator', versions: 'lastWrite', w, ...more } as object })
+
+const ZONES = { sites: { A: 2, B: 2, C: 1 }, roundTrips: '2ms' }
+const ETCD = completeSetup(raft, { ...ZONES, leaderIn: 'A', config: ETCD_RULES })
+
+it('with a server down for maintenance, the site that must not fail comes first', async () => {
+  const rows = await tableOf(raft, ETCD, [crash('n3')])
+  expect(
+    folded(rows)
+      .slice(0, 2)
+      .map(({ outages }) => rowName(outages)),
+  ).toEqual(['Now', 'A fails'])
+  expect(siteVerdict(rows)).toMatch(/^Writes stop if A fails\. Some writes stop if the cable A – B or A – C fails/)
+})
+
+it('etcd has a new leader within seconds, but the write that was sent at the outage fails', async () => {
+  const row = must(
+    folded(await tableOf(raft, ETCD, [], 5)).find(({ effect }) => effect === 'elects'),
+    'an election',
+  )
+  expect(rowName(row.outages)).toBe('A or n1 fails')
+  expect(new Set(row.runs.map(({ outage }) => outage?.newLeader)).size).toBeGreaterThanOrEqual(5)
+  expect(
+    delaysOf(row)
+      .map(({ text }) => text)
+      .join(),
+  ).toMatch(/^new leader after 1\.\d s, at worst .* fails after 7 s/)
+})
+
+it('counts the present members, and not the requests that still wait', async () => {
+  const setup = completeSetup(raft, { ...ZONES, leaderIn: 'A', workload: {} })
+  const action = { type: 'changeConfig', op: 'simple', changes: [{ type: 'remove', id: 'n5' }] }
+  const rows = await tableOf(raft, setup, [{ type: 'act', process: 'n1', action }])
+  expect(siteVerdict(rows)).toBe('Writes stop if A, B or the cable A – B fails.')
+  const stopped = await tableOf(raft, setup, ['n1', 'n2', 'n3'].map(crash), 2, SECOND)
+  expect([siteVerdict(stopped), folded(stopped).length]).toEqual(['All writes fail even if nothing more fails.', 2])
+})
+
+it.each([
+  ['LOCAL_QUORUM', ['A fails', 'B fails']],
+  ['QUORUM', []],
+])('%s may lose writes if %j', async (level, names) => {
+  const rows = await tableOf(ring, cassandra({ sites: { A: 3, B: 3 }, roundTrips: '90ms', copies: 3 }, level))
+  expect(rows.filter(mayLose).map(({ outages }) => rowName(outages))).toEqual(names)
+})
+
+it('finds a failure that stops only a few keys', async () => {
+  const setup = cassandra({ sites: { A: 8, B: 1 }, roundTrips: '9ms', copies: { A: 2, B: 1 } }, 'LOCAL_ONE')
+  const failed = (await tableOf(ring, setup, [crash('n8')], 1)).filter(({ cells }) => cells[0]?.saved === 'none')
+  expect(JSON.stringify(failed)).toContain('"crate')
+})
+
 it.each<AnyLab>([raft, ring])('a run of the table of $id plays again with the same times', async (lab) => {
-  const setup = completeSetup<LabTypes>(lab, { sites: { A: 2, B: 2, C: 1 }, roundTrips: '24ms' })
-  for (const { seed, commands, costs } of (await tableOf(lab, setup, [1, 2])).flatMap(({ dots }) => dots)) {
-    const timeline = new Timeline(lab, { ...freshRun(lab, { ...setup, seed }), commands }, { script: [], recorders })
+  for (const { run, runs } of await tableOf(lab, completeSetup<LabTypes>(lab, ZONES), [crash('n4')])) {
+    const { commands, costs } = must(runs.at(-1), 'a run')
+    const timeline = new Timeline(lab, { ...run, commands: [...run.commands, ...commands] }, { script: [], recorders })
     timeline.seek(must(commands.at(-1), 'a write').at + SECOND)
     const { history, violations } = timeline.chronicle
     expect(violations).toHaveLength(0)

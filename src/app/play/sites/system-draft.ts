@@ -1,0 +1,52 @@
+import { toMs } from '../../../base/units.ts'
+import { changeRefusal, configured, readFields, typedConfig } from '../../../contract/definition/config.ts'
+import { withPlan } from '../../../contract/sites/plan.ts'
+import { longestRoundTrip } from '../../../contract/sites/sites.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
+import type { LabTypes, Setup } from '../../../kernel/types.ts'
+import { type Draft, type DraftProblem, readDraft, timeOf } from './draft.ts'
+
+export interface SystemDraft {
+  system: SiteSystem
+  /** By setting. The others follow the system and the distances. */
+  typed: Readonly<Record<string, string>>
+}
+
+export function fieldText(lab: AnyLab, config: object, { key, among }: SiteSystem['fields'][number]): string {
+  const value = typedConfig(lab, config)[key]
+  return String(among ? value : toMs(Number(value)))
+}
+
+/** The setup that the form gives, as far as it can be read, and its first problem. */
+export function readForm(
+  { lab, setup }: { lab: AnyLab; setup: Setup<LabTypes> },
+  systems: readonly SiteSystem[],
+  draft: Draft,
+  { system, typed }: SystemDraft,
+) {
+  const { plan, problem } = readDraft(lab, draft, setup.config, system.hasCopies)
+  const planned = withPlan<LabTypes>(lab, setup, plan)
+  let { config } = planned
+  if (system !== systemOf(systems, setup.config)) {
+    const suited = lab.sites?.config(longestRoundTrip(planned), lab.defaults.config, {})
+    config = configured(lab, config, { ...suited, ...system.config })
+  }
+  const problems: DraftProblem[] = []
+  for (const field of system.fields) {
+    const { key, label, among } = field
+    const text = typed[key]?.trim()
+    if (text === undefined || text === fieldText(lab, config, field)) continue
+    const time = timeOf(text)
+    const read = among || time !== null ? readFields(lab, { [key]: among ? text : `${toMs(time ?? 0)}ms` }) : null
+    if (read?.ok) config = configured(lab, config, { ...field.also?.(time ?? 0, config), ...read.value })
+    else
+      problems.push({
+        field: key,
+        text: `${read?.error.replace(key, label) ?? `${label}: expected a number of milliseconds`}.`,
+      })
+  }
+  const refusal = changeRefusal(lab, setup.config, config)
+  if (refusal !== null && problem === null) problems.push({ field: '', text: `${refusal}.` })
+  return { plan, next: { ...planned, config }, problem: problems[0] ?? problem }
+}

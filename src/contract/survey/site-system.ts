@@ -1,0 +1,27 @@
+import type { Micros } from '../../base/units.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+
+/** A real system that the plan's form offers. */
+export interface SiteSystem<T extends LabTypes = LabTypes> {
+  readonly name: string
+  readonly says: string
+  readonly hasCopies?: true
+  /** The first system of a lab that accepts a configuration names it. */
+  accepts(config: T['config']): boolean
+  /** The settings that choosing it changes, beside the timeouts that suit the distances. */
+  readonly config: object
+  readonly fields: readonly SystemField<T>[]
+  warning(config: T['config'], longestRoundTrip: Micros): string | null
+}
+
+/** A setting in the form: a time, unless it has choices. */
+interface SystemField<T extends LabTypes> {
+  readonly key: string
+  readonly label: string
+  readonly among?: readonly string[]
+  /** The settings that follow this time. */
+  also?(time: Micros, config: T['config']): Partial<T['config']>
+}
+
+export const systemOf = (systems: readonly SiteSystem[], config: object): SiteSystem =>
+  systems.find((one) => one.accepts(config)) as SiteSystem

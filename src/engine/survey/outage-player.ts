@@ -1,0 +1,71 @@
+import { must } from '../../base/assert.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { playOutage, type SiteSurvey, warmUp, type Writes } from '../../contract/survey/outage.ts'
+import type { SurveyJob } from '../../contract/survey/plan.ts'
+import type { Dot } from '../../contract/survey/survey.ts'
+import type { Run } from '../../kernel/run.ts'
+import { type Checkpoint, Simulation } from '../../kernel/simulation.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import { driverOf } from './driver.ts'
+
+/** A run just before its outage. */
+interface Start {
+  checkpoint: Checkpoint<LabTypes>
+  commands: Dot['commands']
+  writes: Writes
+}
+
+/** The rows of a table come as separate jobs, and share their starts. */
+let shared: { key: string; startOf(seed: number): Start } | undefined
+
+/** Plays the runs of one row of *If a site fails*. */
+export async function outagePlayer(
+  lab: AnyLab,
+  { run, outage = [], goesOn }: SurveyJob,
+): Promise<(seed: number) => Dot> {
+  const [survey, key] = [await must(lab.sites, 'a lab with sites').survey(), JSON.stringify([run, goesOn])]
+  if (shared?.key !== key) shared = { key, startOf: (goesOn ? laterStarts : freshStarts)(lab, survey, run) }
+  const starts = shared
+  return (seed) => {
+    const { checkpoint, commands, writes } = starts.startOf(seed)
+    const driver = driverOf(Simulation.from<LabTypes>(lab, checkpoint), seed, commands)
+    return { seed, ...playOutage(driver, survey, outage, writes), commands: driver.commands }
+  }
+}
+
+function startFrom(driver: ReturnType<typeof driverOf>, survey: SiteSurvey): Start {
+  const writes = warmUp(driver, survey)
+  return { writes, checkpoint: driver.world.checkpoint(), commands: driver.commands }
+}
+
+function freshStarts(lab: AnyLab, survey: SiteSurvey, { setup }: Run<LabTypes>) {
+  return (seed: number): Start => {
+    const driver = driverOf(new Simulation<LabTypes>(lab, { setup: { ...setup, seed }, commands: [] }))
+    driver.wait(lab.defaults.opensAt)
+    return startFrom(driver, survey)
+  }
+}
+
+/** Another seed would change the run's past. So each start is a little later in the same run, with other timers. */
+function laterStarts(lab: AnyLab, survey: SiteSurvey, run: Run<LabTypes>) {
+  const idle = driverOf(new Simulation<LabTypes>(lab, run))
+  const { world } = idle
+  idle.wait(run.commands.at(-1)?.at ?? 0)
+  const { beat, giveUp } = survey.timeouts(world.config)
+  if (world.workload) idle.prepare({ type: 'workload', workload: null })
+  idle.wait(giveUp)
+  // A client that still waits for answers would hold up the writes that are timed.
+  for (const process of world.ids('client')) {
+    if (world.timers(process).length > 0) idle.prepare({ type: 'crash', process })
+    if (world.status(process) === 'down') idle.prepare({ type: 'restart', process })
+  }
+  const starts: Start[] = []
+  return (seed: number): Start => {
+    while (starts.length < seed) {
+      const copy = Simulation.from<LabTypes>(lab, world.checkpoint())
+      starts.push(startFrom(driverOf(copy, starts.length + 1, idle.commands), survey))
+      idle.wait(2 * beat)
+    }
+    return must(starts[seed - 1], 'a seed from 1 on')
+  }
+}
