@@ -1,7 +1,6 @@
 import type { Distribution } from '../base/random.ts'
 import type { Micros } from '../base/units.ts'
 import type {
-  ConfigChange,
   LabTypes,
   Link,
   LinkSettings,
@@ -63,5 +62,5 @@ export type Command<T extends LabTypes> =
   /** During a partition, it starts on the side of `sideOf`, if the protocol places newcomers. */
   | { type: 'join'; process: ProcessSetup; sideOf?: ProcessId }
   /** With `restart`, the process is also killed and started again, as in an upgrade. */
-  | { type: 'configure'; config: ConfigChange<T>; process?: ProcessId; restart?: boolean }
+  | { type: 'configure'; config: Partial<T['config']>; process?: ProcessId; restart?: boolean }
   | { type: 'workload'; workload: Workload | null }

@@ -15,7 +15,7 @@ import { messageCommand, senderOf } from './network/message-command.ts'
 import { transmit } from './network/network.ts'
 import { distributionRefusal, linkRefusal, moveRefusal, unknownProcess } from './refusal.ts'
 import { forgetOwnHolds, releaseTray } from './network/tray-commands.ts'
-import type { ConfigChange, DiskSettings, LabTypes, Link, LinkSettings, ProcessId, World } from './types.ts'
+import type { DiskSettings, LabTypes, Link, LinkSettings, ProcessId, World } from './types.ts'
 import type { TimedCommand } from './run.ts'
 import { setWorkload } from './workload.ts'
 import { setDistances } from './network/distances.ts'
@@ -374,7 +374,7 @@ function reinstall<T extends LabTypes>(
 
 function configure<T extends LabTypes>(
   core: Core<T>,
-  change: ConfigChange<T>,
+  change: Partial<T['config']>,
   process: ProcessId | undefined,
   cause: number,
 ): string | null {

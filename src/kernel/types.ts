@@ -89,7 +89,7 @@ export interface Protocol<T extends LabTypes> {
   /** The message as its receiver decodes it, or null if it cannot. `sender` is the sender's configuration. */
   read?(message: T['message'], from: ProcessId, sender: T['config'], env: Env<T>): T['message'] | null
   /** The configuration after a change, where some settings follow from others. By default the change only replaces fields. */
-  configure?(config: T['config'], change: ConfigChange<T>): T['config']
+  configure?(config: T['config'], change: Partial<T['config']>): T['config']
   /** Whether messages between these two processes have no latency. */
   isLocal?(from: ProcessId, to: ProcessId): boolean
   /** The latency that the run's configuration gives this link, in place of the network's. A `link` command overrides it. */
@@ -99,11 +99,6 @@ export interface Protocol<T extends LabTypes> {
   /** Why no such process can be added now, or the links that are cut when it starts. By default, all are whole. */
   admit?(id: ProcessId, world: World<T>, sideOf?: ProcessId): { refusal: string } | { cuts: readonly Link[] }
 }
-
-/** Some settings. A lab's type `words` lists those that also take a word, which its `configure` turns into a number. */
-export type ConfigChange<T extends LabTypes> =
-  | Partial<T['config']>
-  | (T extends { words: infer W } ? Partial<Omit<T['config'], keyof W> & W> : never)
 
 export type Channel = 'datagram' | 'stream'
 

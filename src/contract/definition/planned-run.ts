@@ -2,7 +2,6 @@ import type { Distribution } from '../../base/random.ts'
 import type { Commands } from '../../kernel/simulation.ts'
 import type {
   ClockSettings,
-  ConfigChange,
   DiskSettings,
   LabTypes,
   NetworkSettings,
@@ -37,13 +36,16 @@ export interface PlannedSetup<T extends LabTypes> extends Omit<PlanFields, 'site
   processes?: readonly ProcessSetup[]
   /** As in a scenario file. A list, as a whole setup has it, goes with `processes`. */
   sites?: PlanFields['sites'] | readonly Site[]
-  config?: ConfigChange<T>
+  config?: Partial<T['config']> | Worded<T>
   network?: Planned<NetworkSettings>
   disk?: Planned<DiskSettings>
   clocks?: Partial<ClockSettings>
   /** Without it, clients do only what commands tell them. */
   workload?: Partial<Workload> | null
 }
+
+/** A lab's type `words` has the settings that also take a word. */
+type Worded<T extends LabTypes> = T extends { words: infer W } ? Partial<Omit<T['config'], keyof W> & W> : never
 
 type Planned<V> = { [K in keyof V]?: V[K] extends Distribution ? Partial<Distribution> : V[K] }
 

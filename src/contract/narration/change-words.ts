@@ -9,8 +9,8 @@ import type { AnyLab, Mistake, Setting } from '../definition/definition.ts'
  * Describes a settings change as text that follows “You”: `changed “Heartbeat every” from 60 ms to 45 ms`. Omits
  * unchanged fields and unknown old values. Returns null if nothing changed.
  */
-export function configChange(lab: AnyLab, config: object, change: object): string | null {
-  const before = typedConfig(lab, config)
+export function configChange(lab: AnyLab, config: object, given: object): string | null {
+  const [before, change] = [typedConfig(lab, config), typedConfig(lab, given)]
   const after = { ...before, ...change }
   const isOn = (mistake: Mistake<LabTypes>) => hasMistake(lab, after, mistake)
   const mistakes = lab.mistakes.filter((mistake) => hasMistake(lab, before, mistake) !== isOn(mistake))

@@ -13,14 +13,15 @@ import {
   who,
   type WhyNot,
   type World,
+  siteOf,
 } from '../../../kit/index.ts'
-import { acksNeeded, answersNeeded } from '../protocol/config.ts'
-import { distinct } from '../protocol/quorum.ts'
+import { countOf, heardBy } from '../protocol/quorum.ts'
 import type { ClientState, Request } from '../protocol/state.ts'
 import type { Ring } from '../types.ts'
 import { copyOn, keyOfLast, serverState } from '../view-model/cluster.ts'
 import { missedBy } from './stand-ins.ts'
 import { whyWrong } from './why-wrong.ts'
+import { inSite } from './level-words.ts'
 
 /** *Why?* for the ring: explains how a key reached a server, and what a request is waiting for. */
 export const explainer: Explainer<Ring> = { item, rule, whyNot, wrongAnswer: whyWrong }
@@ -103,9 +104,9 @@ function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operat
 
 /** Lists which replicas have answered the coordinator, and what blocks the others. */
 function ofRequest(world: World<Ring>, id: ProcessId, request: Request): Reason[] {
-  const config = world.configOf(id)
-  const answered = request.type === 'get' ? [...request.answers.keys()] : distinct(request.acks.map((it) => it.server))
-  const need = request.type === 'get' ? answersNeeded(config) : acksNeeded(config)
+  const answered = heardBy(request)
+  const { need, quotas } = countOf(request, world.configOf(id), (server) => siteOf(world, server))
+  const where = quotas.flatMap((quota) => (quota.site === undefined ? [] : `, ${quota.need}${inSite(world, quota)}`))
   const silent = request.asked.map(({ server }) => server).filter((it) => !answered.includes(it))
   const what = request.type === 'get' ? 'answers' : 'acknowledgements'
   const got = answered.length === 0 ? 'nobody has sent one' : `${verb(answered, 'has', 'have')} sent theirs`
@@ -113,7 +114,7 @@ function ofRequest(world: World<Ring>, id: ProcessId, request: Request): Reason[
   const slow: Reason[] = free.length === 0 ? [] : [{ text: `${names(free)}: it is on its way.`, about: free }]
   return [
     {
-      text: `${who(id)} needs ${need} ${what} of ${request.owners.length} owners (${names(request.owners)}); ${got}.`,
+      text: `${who(id)} needs ${need} ${what} of ${request.owners.length} owners (${names(request.owners)})${where.join('')}; ${got}.`,
       about: [id],
     },
     ...reasons,

@@ -1,5 +1,6 @@
+import { copiesOf, hasSites, type Sited } from '../../../kit/index.ts'
 import type { Level, RingConfig } from '../protocol/config.ts'
-import { levelOf, type Use } from '../protocol/levels.ts'
+import { levelOf, overlaps, type Quota, type Use } from '../protocol/levels.ts'
 
 const RULES: Record<Level, string> = {
   ONE: 'any one copy',
@@ -14,4 +15,18 @@ const RULES: Record<Level, string> = {
 export function levelRule(config: RingConfig, use: Use): string {
   const level = levelOf(config, use)
   return level ? RULES[level] : `${config[use]} of the copies`
+}
+
+export const levelsText = (config: RingConfig): string =>
+  `A write waits for ${levelRule(config, 'w')}, and a read for ${levelRule(config, 'r')}.`
+
+/** ` in Dublin`, or nothing if answers from anywhere count. */
+export const inSite = (run: Sited, { site }: Pick<Quota, 'site'>): string =>
+  site === undefined || !hasSites(run) ? '' : ` in ${run.sites?.[site]?.name}`
+
+/** What the levels promise, over all sites that have copies. */
+export function overlapText(config: RingConfig): string {
+  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
+  if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return 'every read meets the last saved write'
+  return `a read can miss ${sites.every((site) => overlaps(config, site, site)) ? 'only other sites’ writes' : 'a saved write'}`
 }

@@ -5,6 +5,7 @@ import { covers } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
 import { values } from './labels.ts'
 import { standsFor } from './stand-ins.ts'
+import { levelOf } from '../protocol/levels.ts'
 
 type Written = Extract<Outcome, { type: 'written' }>
 
@@ -22,7 +23,7 @@ export function whyWrong(found: WrongCase<Ring>): readonly Reason[] | null {
     earlier.type === 'written'
       ? confirmedText(found, earlier)
       : `${who(other.client)} read ${values(earlier.values)} from ${names(holders)} before all copies had it.`
-  const r = world.config.layout === 'ring' ? ` (R = ${answersNeeded(world.config)})` : ''
+  const r = world.config.layout === 'ring' ? ` (R = ${levelOf(world.config, 'r') || answersNeeded(world.config)})` : ''
   const heard = `${who(asked.client)}’s read heard only from ${names(from)}${r}`
   const last =
     earlier.type === 'written' && isLastWrite(world.config) && covers(versions.clock, earlier.dot)
@@ -38,7 +39,7 @@ function confirmedText({ asked, other, then }: WrongCase<Ring>, { acks }: Writte
   const { client, what } = other ?? asked
   if (what.type === 'find') return ''
   const write = what.type === 'put' ? `${what.key} = ${what.value}` : `deletion of ${what.key}`
-  const w = then.config.layout === 'ring' ? ` (W = ${acksNeeded(then.config)})` : ''
+  const w = then.config.layout === 'ring' ? ` (W = ${levelOf(then.config, 'w') || acksNeeded(then.config)})` : ''
   const standIns = acks.filter((id) => standsFor(then, what.key, id).length > 0)
   const owners = [...new Set(standIns.flatMap((id) => standsFor(then, what.key, id)))]
   const sloppy =

@@ -52,8 +52,12 @@ const copiesAt = (config: RingConfig): number[] => (config.copies ? copiesOf(con
 /** What a request waits for, if it is coordinated at the site `home`. */
 export function quotasOf(config: RingConfig, use: Use, home = 0): Quota[] {
   const level = levelOf(config, use)
-  return level ? levelQuotas(level, config, home) : [{ need: use === 'w' ? acksNeeded(config) : answersNeeded(config) }]
+  return level ? levelQuotas(level, config, home) : numberQuotas(config, use)
 }
+
+export const numberQuotas = (config: RingConfig, use: Use): Quota[] => [
+  { need: use === 'w' ? acksNeeded(config) : answersNeeded(config) },
+]
 
 export const totalOf = (quotas: readonly Quota[]): number => quotas.reduce((sum, { need }) => sum + need, 0)
 

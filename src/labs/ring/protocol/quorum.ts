@@ -1,7 +1,7 @@
 import type { ProcessId } from '../../../kit/index.ts'
 import type { Asked, Request } from './state.ts'
-import { acksNeeded, answersNeeded, type RingConfig } from './config.ts'
-import { type SiteOf, totalOf, within } from './levels.ts'
+import type { RingConfig } from './config.ts'
+import { numberQuotas, type SiteOf, totalOf, within } from './levels.ts'
 
 /**
  * Counts a request's answers towards each of its quotas. While the ring changes, both current and future owners must
@@ -11,7 +11,7 @@ export function countOf(request: Request, config: RingConfig, siteOf: SiteOf) {
   const isRead = request.type === 'get'
   const heard = isRead ? request.asked.filter(({ server }) => request.answers.has(server)) : request.acks
   const rings = isRead || request.coming === null ? [request.owners] : [request.owners, request.coming]
-  const wanted = request.quotas ?? [{ need: isRead ? answersNeeded(config) : acksNeeded(config) }]
+  const wanted = request.quotas ?? numberQuotas(config, isRead ? 'r' : 'w')
   const quotas = wanted.map((quota) => ({
     ...quota,
     got: Math.min(...rings.map((owners) => counted(heard, within(quota, owners, siteOf)))),
@@ -20,6 +20,10 @@ export function countOf(request: Request, config: RingConfig, siteOf: SiteOf) {
   const got = quotas.reduce((sum, one) => sum + (quotas.length > 1 ? Math.min(one.got, one.need) : one.got), 0)
   return { got, need: totalOf(quotas), quotas }
 }
+
+/** The servers that have answered, whether they count or not. */
+export const heardBy = (request: Request): ProcessId[] =>
+  request.type === 'get' ? [...request.answers.keys()] : distinct(request.acks.map(({ server }) => server))
 
 /** The servers that a request goes to: the owners and, for a write, the future owners. */
 export function targetsOf(request: Request): ProcessId[] {

@@ -12,12 +12,15 @@ import {
   type WhatIfModel,
   who,
 } from '../../../kit/index.ts'
-import { isSloppy, type RingConfig } from '../protocol/config.ts'
+import { hasLevel, isSloppy, type RingConfig } from '../protocol/config.ts'
 import type { Ring } from '../types.ts'
 import { balancesOf } from '../view-model/table/balance.ts'
 import type { RingLabView } from '../view-model/view-types.ts'
+import { levelOf } from '../protocol/levels.ts'
 
 type Variations = (Variation<Ring> | false)[]
+
+const LEVELS_TO_TRY = ['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ONE']
 
 const copies = (n: number): string => plural(n, 'copy', 'copies')
 const positions = (tokens: number): string => (tokens === 1 ? 'one position each' : `${tokens} virtual nodes each`)
@@ -28,9 +31,14 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Varia
   const majority = Math.floor(otherN / 2) + 1
   const placement = !start && { label: positions(otherTokens), was: positions(tokens), config: { tokens: otherTokens } }
   const quorums = (['w', 'r'] as const).flatMap((key) =>
-    [config[key] - 1, config[key] + 1].map((to) => {
-      const [label = '', was = ''] = [to, config[key]].map((value) => `${key.toUpperCase()} = ${value}`)
-      return to >= 1 && to <= n && { label, was, config: { [key]: to } }
+    (config.copies || hasLevel(config)
+      ? LEVELS_TO_TRY
+      : [config[key] - 1, config[key] + 1].filter((to) => to >= 1 && to <= n)
+    ).map((to) => {
+      const [label = '', was = ''] = [to, levelOf(config, key) || config[key]].map(
+        (value) => `${key.toUpperCase()} = ${value}`,
+      )
+      return label !== was && { label, was, config: { [key]: to } }
     }),
   )
   return [
@@ -39,7 +47,7 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Varia
     otherN !== n && { label: copies(otherN), was: copies(n), config: { n: otherN, r: majority, w: majority } },
     isSloppy(config)
       ? { label: 'a strict quorum', config: { sloppyQuorum: false } }
-      : { label: 'a sloppy quorum', config: { sloppyQuorum: true, hints: 'next' } },
+      : !hasLevel(config) && { label: 'a sloppy quorum', config: { sloppyQuorum: true, hints: 'next' } },
     !start &&
       (versions === 'siblings'
         ? { label: 'last write wins', config: { versions: 'lastWrite' } }

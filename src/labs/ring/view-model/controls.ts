@@ -11,10 +11,11 @@ import {
   type ProcessId,
   processOptions,
   requestControls,
+  siteOf,
   who,
   type WorldView,
 } from '../../../kit/index.ts'
-import type { RingConfig } from '../protocol/config.ts'
+import { hasLevel, type RingConfig } from '../protocol/config.ts'
 import type { KeyOperation } from '../protocol/operations.ts'
 import { draftOf, inputsAfter } from './draft.ts'
 import { settingControls } from './setting-controls.ts'
@@ -33,10 +34,20 @@ export const controls = (view: RingLabView, context: ControlContext): Controls =
 export const homeOf = ({ processes }: WorldView, client: ProcessId): ProcessId | undefined =>
   processes.find(({ id }) => id === client)?.beside ?? undefined
 
+/** With a level, a client passes over the servers of its site that are down, as Cassandra's drivers do. */
+function coordinatorOf(world: WorldView, client: ProcessId): ProcessId | undefined {
+  const home = homeOf(world, client)
+  if (home === undefined || !hasLevel(world.config as RingConfig)) return home
+  const near = world.processes.filter(
+    (one) => one.role === 'server' && one.site === siteOf(world, home) && one.status !== 'down',
+  )
+  return near.some(({ id }) => id === home) ? home : (near[0]?.id ?? home)
+}
+
 /** A request goes to the server that the picture names, unless clients route by key. The stage then follows its key. */
 export function requestBy(world: WorldView, client: ProcessId, operation: KeyOperation): Effect {
   const { routing, layout } = world.config as RingConfig
-  const via = operation.via ?? (routing === 'beside' || layout === 'ranges' ? homeOf(world, client) : undefined)
+  const via = operation.via ?? (routing === 'beside' || layout === 'ranges' ? coordinatorOf(world, client) : undefined)
   return { ...asks(client, via ? { ...operation, via } : operation), inputs: { ...inputsAfter(operation), client } }
 }
 

@@ -1,6 +1,15 @@
-import { elapsed, type ProcessId, type Seen, shownBy, type Window, type World } from '../../../kit/index.ts'
+import {
+  elapsed,
+  hasSites,
+  type ProcessId,
+  type Seen,
+  shownBy,
+  siteOf,
+  type Window,
+  type World,
+} from '../../../kit/index.ts'
 import { rootOf } from '../protocol/anti-entropy.ts'
-import { acksNeeded, answersNeeded, isLastWrite, isSloppy } from '../protocol/config.ts'
+import { acksNeeded, answersNeeded, hasLevel, isLastWrite, isSloppy } from '../protocol/config.ts'
 import { EMPTY_SHELF, items } from '../protocol/store/shelf.ts'
 import {
   comingCircle,
@@ -26,6 +35,7 @@ import { NO_ACTIVITY } from '../checks/monitors/activity.ts'
 import { NO_DELIVERIES } from '../checks/monitors/deliveries.ts'
 import { siblingsAreConcurrent } from '../checks/monitors/versions.ts'
 import { givenRing, ringSize } from '../protocol/store/positions.ts'
+import { levelOf, quotasOf } from '../protocol/levels.ts'
 
 const KEYS_SHOWN = 200
 
@@ -37,7 +47,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
   const firstKey = Math.max(0, Math.min(window['firstKey'] ?? 0, views.length - KEYS_SHOWN))
   const shown = views.slice(firstKey, firstKey + KEYS_SHOWN)
   const { config } = world
-  const { layout, n, r, w } = config
+  const { layout } = config
   const onCircle = layout === 'ring' && !config.mistakes.moduloPlacement
   const circle = onCircle ? viewCircle(presentCircle(view), ids) : null
   const servers = viewServers(world, view, views, circle)
@@ -51,10 +61,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     layout,
     size: ringSize(config),
     givenSize: givenRing(config)?.size,
-    n,
-    r,
-    w,
-    needs: { r: answersNeeded(config), w: acksNeeded(config) },
+    ...viewQuorums(world),
     lastWrite: isLastWrite(config),
     rules: world.rules,
     sloppy: isSloppy(config),
@@ -86,6 +93,24 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     clients: world.ids('client').map((id) => viewClient(world, id)),
     trees: viewTrees(world, window, (id) => diskOf(world, id)),
     tokens: selected?.movingTo ?? selected?.tokens ?? [],
+  }
+}
+
+function viewQuorums(world: World<Ring>) {
+  const { config, sites = [] } = world
+  const { n, r, w } = config
+  const viewSite = (site: number) => ({
+    servers: world.ids('server').filter((id) => siteOf(world, id) === site),
+    r: quotasOf(config, 'r', site),
+    w: quotasOf(config, 'w', site),
+  })
+  return {
+    n,
+    r,
+    w,
+    needs: { r: answersNeeded(config), w: acksNeeded(config) },
+    levels: { r: levelOf(config, 'r'), w: levelOf(config, 'w') },
+    sites: hasSites(world) && config.copies && hasLevel(config) ? [...sites.keys()].map(viewSite) : null,
   }
 }
 

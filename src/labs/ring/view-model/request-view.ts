@@ -1,5 +1,5 @@
 import type { Micros, World } from '../../../kit/index.ts'
-import { distinct } from '../protocol/quorum.ts'
+import { distinct, heardBy } from '../protocol/quorum.ts'
 import type { Search } from '../protocol/state.ts'
 import type { RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
@@ -15,13 +15,12 @@ export function viewRequests(world: World<Ring>, view: RingView, keys: readonly 
   for (const coordinator of world.ids('server')) {
     // The newest first: an older request may still wait for a replica that is down.
     for (const request of [...(serverState(world, coordinator)?.open.values() ?? [])].toReversed()) {
-      const isRead = request.type === 'get'
       open.push({
-        type: isRead ? 'read' : 'write',
+        type: request.type === 'get' ? 'read' : 'write',
         key: request.key,
         client: request.client,
         coordinator,
-        answered: isRead ? [...request.answers.keys()] : distinct(request.acks.map(({ server }) => server)),
+        answered: heardBy(request),
         replied: request.replied,
       })
     }

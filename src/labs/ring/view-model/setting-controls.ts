@@ -9,7 +9,7 @@ import {
   ms,
   numberOptions,
 } from '../../../kit/index.ts'
-import type { RingConfig } from '../protocol/config.ts'
+import { hasLevel, type RingConfig } from '../protocol/config.ts'
 import { givenRing } from '../protocol/store/positions.ts'
 import { addServerAt } from './add-server.ts'
 import { pictureOf } from './pictures.ts'
@@ -17,6 +17,7 @@ import { notePlaces } from './shares.ts'
 import { removeServer } from './table/remove-server.ts'
 import { inputsWithTokens, restocker } from './table/restock.ts'
 import type { RingLabView } from './view-types.ts'
+import { isBySite, LEVEL_FIELDS, LEVELS, type Use } from '../protocol/levels.ts'
 
 const RUSH = { rate: 60, readShare: 0.8, keys: 24, distribution: 'uniform' } as const
 /** One copy of each key, and no stand-ins. With few tokens, the shares would be as uneven as the ranges. */
@@ -103,21 +104,18 @@ const replayWith = (config: object, at: Micros, inputs = {}): Effect => ({
 })
 
 /** Lowering N takes R and W along. Where new copies are sent at once, any change of N sets both to a majority. */
-function quorumChoices({ n, r, w, servers }: RingLabView, { streamCopies }: RingConfig): Control[] {
-  const choice = (id: string, value: number, title: string, max: number, change: (to: number) => object): Control => ({
-    type: 'select',
-    id,
-    label: `${id.toUpperCase()}: ${title}`,
-    setting: true,
-    value: `${value}`,
-    disabled: n === 1 ? 'W and R apply from two copies on.' : null,
-    options: numberOptions(1, max, (to) => ({ ...configures(change(to)), label: `${id.toUpperCase()} ${to}` })),
-  })
+function quorumChoices({ n, r, w, servers }: RingLabView, config: RingConfig): Control[] {
+  const { streamCopies, copies } = config
+  const quorums = [
+    quorumChoice('w', 'the servers that must confirm a write', config),
+    quorumChoice('r', 'the servers that must answer a read', config),
+  ]
+  if (copies) return quorums
   const withCopies = (to: number) => {
     const majority = Math.floor(to / 2) + 1
-    return streamCopies
+    return streamCopies && !hasLevel(config)
       ? { n: to, r: majority, w: majority }
-      : { n: to, ...(r > to && { r: to }), ...(w > to && { w: to }) }
+      : { n: to, ...(r > to && !config.readLevel && { r: to }), ...(w > to && !config.writeLevel && { w: to }) }
   }
   const most = Math.min(9, Math.max(n, servers.filter(({ member }) => member !== 'left').length))
   return [
@@ -130,9 +128,27 @@ function quorumChoices({ n, r, w, servers }: RingLabView, { streamCopies }: Ring
       value: `${n}`,
       options: numberOptions(1, most, (to) => ({ ...configures(withCopies(to)), label: `N ${to}` })),
     },
-    choice('w', w, 'the servers that must confirm a write', n, (to) => ({ w: to })),
-    choice('r', r, 'the servers that must answer a read', n, (to) => ({ r: to })),
+    ...quorums,
   ]
+}
+
+/** With copies at each site, the levels take the place of the numbers. */
+function quorumChoice(id: Use, title: string, config: RingConfig): Control {
+  const { n, copies } = config
+  const [name, value] = [id.toUpperCase(), config[LEVEL_FIELDS[id]] || config[id]]
+  const values =
+    copies || hasLevel(config)
+      ? new Set([...LEVELS.filter((level) => copies || !isBySite(level)), value])
+      : Array.from({ length: n }, (_, i) => i + 1)
+  return {
+    type: 'select',
+    id,
+    label: `${name}: ${title}`,
+    setting: true,
+    value: `${value}`,
+    disabled: n === 1 && !copies ? 'W and R apply from two copies on.' : null,
+    options: [...values].map((to) => ({ value: `${to}`, label: `${name} ${to}`, ...configures({ [id]: to }) })),
+  }
 }
 
 /** Each running member compares its copies with the next one's. Otherwise anti-entropy begins up to a second later. */
@@ -154,7 +170,7 @@ function switches(view: RingLabView, { world, at }: ControlContext): Controls {
   const { readRepair, antiEntropyInterval } = world.config as RingConfig
   const isComparing = antiEntropyInterval > 0
   return [
-    {
+    !hasLevel(world.config as RingConfig) && {
       ...toggle('sloppy', 'Sloppy quorum', 'Other servers stand in for unreachable owners, and keep hints', sloppy),
       setting: true,
       ...configures(sloppy ? { sloppyQuorum: false } : { sloppyQuorum: true, hints: 'next' }),

@@ -1,14 +1,58 @@
-import { obstacle, type ProcessId, type WorldView } from '../../../kit/index.ts'
+import { obstacle, type ProcessId, siteOf, type WorldView } from '../../../kit/index.ts'
 import type { KeyView, Leg, RequestRoute, RingLabView } from './view-types.ts'
+import { type Quota, unmet, type Use, within } from '../protocol/levels.ts'
 
 /** What the running servers of one side of a cut can do with a key. */
-export function quorumOn(side: readonly ProcessId[], key: KeyView, { servers, sloppy, needs, layout }: RingLabView) {
+export function quorumOn(side: readonly ProcessId[], key: KeyView, view: RingLabView) {
+  const { servers, sloppy, needs, layout, sites } = view
   const up = servers.filter(({ id, status }) => side.includes(id) && status === 'up')
   const copies = up.filter(({ id }) => key.owners.includes(id)).length
   const spare = up.filter(({ id, member }) => member === 'normal' && !key.owners.includes(id)).length
   const answers = sloppy && layout === 'ring' ? Math.min(key.owners.length, copies + spare) : copies
-  return { copies, standIns: answers - copies, canRead: answers >= needs.r, canWrite: answers >= needs.w }
+  const ids = up.map(({ id }) => id)
+  const can = (use: Use) => (sites ? ids.some((id) => !shortfallAt(id, use, ids, key, view)) : answers >= needs[use])
+  return { copies, canRead: can('r'), canWrite: can('w') }
 }
+
+const siteIn =
+  ({ sites }: RingLabView) =>
+  (id: ProcessId) =>
+    sites?.findIndex(({ servers }) => servers.includes(id)) ?? 0
+
+/** The quota of its level that a coordinator cannot meet with these servers. */
+const shortfallAt = (coordinator: ProcessId, use: Use, ids: readonly ProcessId[], key: KeyView, view: RingLabView) =>
+  unmet(
+    view.sites?.[siteIn(view)(coordinator)]?.[use] ?? [],
+    key.owners.filter((id) => ids.includes(id)),
+    siteIn(view),
+  )
+
+/** Each site with a running server, and what it lacks if none of them reaches enough of the key's owners. */
+export function reachOfSites(key: KeyView, use: Use, view: RingLabView, world: WorldView) {
+  const up = view.servers.flatMap(({ id, status, member }) => (status === 'up' && member !== 'left' ? id : []))
+  const isCut = (a: ProcessId, b: ProcessId) => world.cuts.some(({ from, to }) => from === a && to === b)
+  return (view.sites ?? []).flatMap(({ servers }, site) => {
+    const shortfalls = up
+      .filter((id) => servers.includes(id))
+      .map((id) =>
+        shortfallAt(
+          id,
+          use,
+          up.filter((other) => !isCut(id, other) && !isCut(other, id)),
+          key,
+          view,
+        ),
+      )
+    return shortfalls.length === 0 ? [] : { site, lacks: shortfalls.every(Boolean) ? shortfalls[0] : undefined }
+  })
+}
+
+/** For each quota of a request, the servers whose answers have counted towards it. */
+export const countedBy = (
+  { quotas, heard }: RequestRoute,
+  world: WorldView,
+): (Quota & { servers: readonly ProcessId[] })[] =>
+  quotas.map((quota) => ({ ...quota, servers: within(quota, heard, (id) => siteOf(world, id)) }))
 
 /** Where each key has one copy: the servers whose keys the first client cannot get. */
 export const unreachableShards = ({ servers, clients, layout, n }: RingLabView, world: WorldView): ProcessId[] =>

@@ -4,7 +4,8 @@ import type { Operation } from '../protocol/operations.ts'
 import type { Dropped, Receipt, RingChange, Search } from '../protocol/state.ts'
 import type { Versions, VersionVector, KnownWrite } from '../protocol/store/versions.ts'
 import type { MemberStatus } from '../protocol/store/view.ts'
-import type { Quota } from '../protocol/levels.ts'
+import type { Quota, Use } from '../protocol/levels.ts'
+import type { Level } from '../protocol/config.ts'
 
 /** The view data, bounded by the number of servers and the key window. */
 export interface RingLabView {
@@ -18,6 +19,9 @@ export interface RingLabView {
   w: number
   /** The effective R and W, given the layout and enabled mistakes. */
   needs: { r: number; w: number }
+  levels: Record<Use, Level | ''>
+  /** With a level and copies at several sites: each site's servers, and what a request that begins there needs. */
+  sites: readonly ({ servers: readonly ProcessId[] } & Record<Use, readonly Quota[]>)[] | null
   lastWrite: boolean
   /** The run's lab version, which determines tie-breaking under last write wins. */
   rules: number
@@ -252,12 +256,16 @@ export interface RequestRoute {
   isRead: boolean
   /** Whether the coordinator has replied. */
   isDecided: boolean
+  isRefused?: boolean
   isDone: boolean
   legs: readonly Leg[]
   /** The messages that did not arrive and, once it is done, the silent servers that were stopped. */
   omissions: readonly Omission[]
   /** Null until a server coordinates it. */
   tally: Tally | null
+  /** What its coordinator waits for, and the servers that it had heard from by its reply. */
+  quotas: readonly Quota[]
+  heard: readonly ProcessId[]
 }
 
 export interface Omission {
@@ -268,6 +276,7 @@ export interface Omission {
 
 /** What a coordinator has counted, by its own ring and settings. */
 export interface Tally {
+  hasLevel: boolean
   quotas: readonly (Quota & { got: number })[]
   coordinator: ProcessId
   owners: readonly ProcessId[]

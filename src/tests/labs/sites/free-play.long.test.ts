@@ -3,7 +3,7 @@ import { must } from '../../../base/assert.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
-import { completeSetup } from '../../../contract/definition/planned-run.ts'
+import { completeSetup, type PlannedSetup } from '../../../contract/definition/planned-run.ts'
 import { freshRun } from '../../../contract/definition/setup.ts'
 import { topicOf } from '../../../contract/definition/topics.ts'
 import { readScriptCommands } from '../../../contract/script/script-command.ts'
@@ -21,6 +21,8 @@ import { type Move, moveOf } from '../free-play/offered-moves.testing.ts'
 import { Player } from '../free-play/player.testing.ts'
 import { randomMove } from '../free-play/random-move.testing.ts'
 import { failingStep, stepsOf } from '../free-play/run-exported.testing.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
+import { LEVELS } from '../../../labs/ring/protocol/levels.ts'
 
 const SITES = ['Frankfurt', 'São Paulo', 'us-east-1', 'Johannesburg']
 const SHAPES = [[1, 1], [3, 2], [2, 2, 1], [3, 3, 3], [2, 1, 1, 1], [3]]
@@ -38,7 +40,20 @@ function planFor(seed: number, random: Random): PlanFields {
   }
 }
 
-async function open(lab: AnyLab, plan: PlanFields, seed = 1): Promise<Player> {
+/** Any number of copies at each site, but at least one in Frankfurt, and any two levels. */
+function levelsFor(seed: number, random: Random): PlannedSetup<LabTypes> {
+  const copies = (SHAPES[seed % SHAPES.length] ?? []).map((size, i) => [
+    SITES[i],
+    size - random.int(size + Math.sign(i)),
+  ])
+  const versions = random.pick(['lastWrite', 'siblings'])
+  return {
+    copies: Object.fromEntries(copies),
+    config: { w: random.pick(LEVELS), r: random.pick(LEVELS), versions, hints: 'coordinator' },
+  }
+}
+
+async function open(lab: AnyLab, plan: PlannedSetup<LabTypes>, seed = 1): Promise<Player> {
   const setup = completeSetup(lab, { ...plan, seed, ...(lab.sites?.hasLeader && { leaderIn: 'Frankfurt' }) })
   const timeline = new Timeline(lab, freshRun(lab, setup), { recorders: pageRecorders })
   return new Player(lab, must(topicOf(lab, setup), 'a topic'), timeline, must(await lab.situation?.(), 'headlines'), 1)
@@ -68,9 +83,17 @@ describe.each(['raft', 'ring'])('free play of %s with sites and own names', asyn
   const file = new URL(`../../../labs/${name}/checks/situation.testing.ts`, import.meta.url)
   const { check } = (await import(file.href)) as { check: SituationCheck }
 
-  it.each(SEEDS)('keeps its promises, and its words stay right, with seed %i', async (seed) => {
+  const cases = ['plain', ...(lab.sites?.hasCopies ? ['levels'] : [])].flatMap((kind) =>
+    SEEDS.map((seed) => [seed, kind] as const),
+  )
+
+  it.each(cases)('keeps its promises, and its words stay right, with seed %i (%s)', async (seed, kind) => {
     const random = new Random(stream(seed, 'sites'))
-    const player = await open(lab, planFor(seed, random), seed)
+    const player = await open(
+      lab,
+      { ...planFor(seed, random), ...(kind === 'levels' && levelsFor(seed, random)) },
+      seed,
+    )
     const log: string[] = []
     for (let i = 0; i < MOVES; i++) {
       const move = (random.chance(0.4) && siteMove(player, random)) || randomMove(player, random, check)
@@ -121,4 +144,21 @@ describe.each(['raft', 'ring'])('free play of %s with sites and own names', asyn
     ).toEqual(steps.map(() => true))
     expect(await failingStep(lab, source), source).toBeNull()
   })
+})
+
+it('exports a test with the ring’s copies and levels', async () => {
+  const lab = await must(labsOnDisk()['ring'], 'the ring')()
+  const player = await open(lab, {
+    sites: { Frankfurt: 3, Dublin: 2 },
+    roundTrips: '24ms',
+    copies: 2,
+    config: { w: 'LOCAL_QUORUM' },
+  })
+  for (const said of [{ crash: 'Dublin' }, { write: 'x = 1' }, { configure: { w: 'ALL' } }, { write: 'x = 2' }]) {
+    player.press(must(verb(player, said), 'a move'))
+    player.wait(2 * SECOND)
+  }
+  const source = await exportedTest(player, 'Levels')
+  expect(source).toMatch(/copies[^]*LOCAL_QUORUM[^]*w: 'ALL'/)
+  expect(await failingStep(lab, source), source).toBeNull()
 })

@@ -1,9 +1,10 @@
 import { type Event, type EventOf, type ProcessId, siteOf, type Status, type World } from '../../../../kit/index.ts'
-import { countOf } from '../../protocol/quorum.ts'
+import { countOf, heardBy } from '../../protocol/quorum.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { serverState } from '../../view-model/cluster.ts'
 import type { Leg, Omission, RequestRoute } from '../../view-model/view-types.ts'
+import { numberQuotas, quotasOf } from '../../protocol/levels.ts'
 
 export const ROUTE_EVENTS = ['invoked', 'sent', 'delivered', 'lost', 'completed', 'commanded'] as const
 
@@ -22,6 +23,8 @@ export function routeAfter(route: RequestRoute | null, event: Event<Ring>, world
       legs: [],
       omissions: [],
       tally: null,
+      quotas: [],
+      heard: [],
     }
   }
   if (route === null || route.operation === null) return route
@@ -57,7 +60,12 @@ function withTally(route: RequestRoute, coordinator: ProcessId, world: World<Rin
   if (request === undefined) return route
   const count = countOf(request, world.configOf(coordinator), (id) => siteOf(world, id))
   const coming = request.type === 'put' ? request.coming : null
-  return { ...route, tally: { coordinator, owners: request.owners, coming, ...count } }
+  return {
+    ...route,
+    quotas: count.quotas,
+    heard: heardBy(request),
+    tally: { coordinator, owners: request.owners, coming, hasLevel: request.quotas !== null, ...count },
+  }
 }
 
 function withLeg(
@@ -78,8 +86,18 @@ function withLeg(
     ],
   })
   if (message.type === 'Get' || message.type === 'Put') return message.operation === route.operation ? add(null) : route
-  if (message.type === 'GetReply' || message.type === 'PutReply' || message.type === 'Refusal')
-    return message.operation === route.operation ? { ...route, isDecided: true } : route
+  if (message.type === 'GetReply' || message.type === 'PutReply' || message.type === 'Refusal') {
+    if (message.operation !== route.operation || route.isDecided) return route
+    const heard = message.type === 'GetReply' ? message.from : message.type === 'PutReply' ? message.acks : route.heard
+    const [config, use] = [world.configOf(from), route.isRead ? 'r' : 'w'] as const
+    // A request keeps the level that it began with, but follows a change of the number.
+    const quotas = route.tally?.hasLevel
+      ? route.quotas
+      : route.tally
+        ? numberQuotas(config, use)
+        : quotasOf(config, use, siteOf(world, from))
+    return { ...route, isDecided: true, isRefused: message.type === 'Refusal', quotas, heard }
+  }
   if (message.type !== 'ReadReplica' && (message.type !== 'WriteReplica' || message.repair)) return route
   const state = world.state(from)
   return state?.kind === 'server' && state.open.get(message.request)?.operation === route.operation

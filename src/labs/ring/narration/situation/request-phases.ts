@@ -11,9 +11,12 @@ import {
 import type { KeyOperation, Operation, Outcome } from '../../protocol/operations.ts'
 import { linesOf } from '../facts.ts'
 import { list, type StoreContext } from './words.ts'
+import { countedBy } from '../../view-model/sides.ts'
+import type { RequestRoute } from '../../view-model/view-types.ts'
+import { inSite } from '../level-words.ts'
 
 /** How far a read or a write has come. The client's earlier requests may still be under way. */
-function progressOf({ view, world, events }: StoreContext, { client, cause, answeredAt }: Request, what: KeyOperation) {
+function progressOf({ world, events }: StoreContext, { client, cause, answeredAt }: Request, what: KeyOperation) {
   const isOpen = answeredAt === undefined
   const isSending = isOpen && world.flights.some(({ from }) => from === client)
   const lines = events.filter(
@@ -23,14 +26,7 @@ function progressOf({ view, world, events }: StoreContext, { client, cause, answ
   const value = what.type === 'put' ? what.value : null
   const wrote = linesOf(lines, 'wrote').findLast(({ details }) => details.values?.[0] === value)
   const passed = linesOf(lines, 'passedOn').findLast(({ about }) => about[0] === (what.via ?? about[0]))
-  const hasBegun = isOpen && !isSending && (what.type === 'get' || wrote !== undefined)
-  const [type, answer] = what.type === 'get' ? ['read', 'GetReply'] : ['write', 'PutReply']
-  const open = view.requests
-    .filter((one) => hasBegun && one.coordinator !== null && !one.replied)
-    .find((one) => one.client === client && one.type === type && one.key.key === what.key)
-  const replies = hasBegun && open === undefined ? world.flights.filter(({ to }) => to === client) : []
-  const refusedBy = replies.find((one) => one.type === 'Refusal')?.from
-  return { isSending, passed, wrote, open, refusedBy, isAnswering: replies.some((one) => one.type === answer) }
+  return { isSending, passed, wrote }
 }
 
 /** The way of a request from its client to the key's servers, and back. */
@@ -45,8 +41,7 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
       : undefined
   if (what.type === 'find')
     return [phase('ask', `${who(client)} asks every server`, cause), failure ?? phase('answer', 'each answers', end)]
-  const progress = progressOf(now, request, what)
-  const { isSending, passed, wrote } = progress
+  const { isSending, passed, wrote } = progressOf(now, request, what)
   const asking = now.view.clients.find(({ id }) => id === client)?.asking
   const route = now.view.lastRoute?.operation === request.id ? now.view.lastRoute : null
   const via = outcome === undefined ? asking?.server : 'via' in outcome ? outcome.via : route?.legs[0]?.to
@@ -57,10 +52,10 @@ export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
     wrote &&
       phase(
         'store',
-        `${who(wrote.about[0])} writes ${what.type === 'delete' && !now.config.mistakes.noTombstones ? 'a tombstone' : 'it'}`,
+        `${who(wrote.about[0])} ${route?.tally?.hasLevel ? 'sends' : 'writes'} ${what.type === 'delete' && !now.config.mistakes.noTombstones ? 'a tombstone' : 'it'}`,
         wrote,
       ),
-    failure === undefined && quorumPhase(now, what, outcome, progress),
+    failure === undefined && quorumPhase(now, what, outcome, route),
     failure ?? phase('answer', `answer to ${who(client)}`, end),
   ]
 }
@@ -74,22 +69,37 @@ function silenceText({ view: { route } }: StoreContext, { cause }: Request): str
   return silent.length === 0 ? undefined : `no answer from ${list([...new Set(silent)])}`
 }
 
+/** Under a workload no route is recorded, so only the answer has a count. */
 function quorumPhase(
-  { view, last }: StoreContext,
+  { view, world }: StoreContext,
   what: KeyOperation,
   outcome: Outcome | undefined,
-  { open, isAnswering, refusedBy }: ReturnType<typeof progressOf>,
+  route: RequestRoute | null,
 ): Phase {
-  const [needed, did, noun] =
-    what.type === 'get'
-      ? ([view.needs.r, 'answered', 'answer'] as const)
-      : ([view.needs.w, 'confirmed', 'confirmation'] as const)
-  if (refusedBy !== undefined) return failedPhase('quorum', `too few ${did}`)
-  if (isAnswering) return phase('quorum', `enough have ${did}`, true)
-  const heard = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : undefined
-  // The user may have changed R or W after the coordinator had counted.
-  if (heard)
-    return phase('quorum', `${heard.length} ${did}${last?.type === 'invoke' ? `, ${needed} needed` : ''}`, true)
-  if (open === undefined) return phase('quorum', `${plural(needed, noun)} needed`)
-  return phase('quorum', `${open.answered.length} ${did}, ${needed} needed`)
+  const [use, did, noun] =
+    what.type === 'get' ? (['r', 'answered', 'answer'] as const) : (['w', 'confirmed', 'confirmation'] as const)
+  if (route?.isRefused) return failedPhase('quorum', route.tally ? `too few ${did}` : 'refused')
+  const [first, ...others] = route ? countedBy(route, world) : []
+  if (!route || !first) {
+    const heard = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : undefined
+    return phase(
+      'quorum',
+      heard ? `${heard.length} ${did}` : `${view.levels[use] || plural(view.needs[use], noun)} needed`,
+      Boolean(heard),
+    )
+  }
+  if (!route.isDecided) {
+    const { got, need, ...quota } = route.tally?.quotas.find((one) => one.got < one.need) ?? {
+      ...first,
+      got: first.servers.length,
+    }
+    return phase('quorum', `${got} ${did}${inSite(world, quota)}, ${need} needed`)
+  }
+  return phase(
+    'quorum',
+    others[0]
+      ? `a majority ${did} at each site`
+      : `${first.servers.length} ${did}${inSite(world, first)}, ${first.need} needed`,
+    true,
+  )
 }

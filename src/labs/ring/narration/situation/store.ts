@@ -27,6 +27,7 @@ import { LOAD_RULES, SHARD_OUTAGE_RULES } from './rules/shards.ts'
 import { isAnswerShown, storeFacts } from './store-facts.ts'
 import { EXPERIMENTS, forRing, forShards } from './suggestions.ts'
 import { deedsText, type StoreContext } from './words.ts'
+import { LEVELS_SET, SITES_IN_REACH, UNAVAILABLE } from './rules/levels.ts'
 
 /** The first rule that applies gives the headline: what the user has begun, and then how the store stands. */
 export const STORE_RULES = [
@@ -34,6 +35,7 @@ export const STORE_RULES = [
   NO_SERVER,
   ...OPEN_REQUEST_RULES,
   ...REPLAY_RULES,
+  UNAVAILABLE,
   ...FAILURE_RULES,
   PREPARED_VALUE_REPLACED,
   ...ANSWER_RULES,
@@ -44,7 +46,9 @@ export const STORE_RULES = [
   ...SHARD_OUTAGE_RULES,
   EARLIER_WRITE,
   ...COPY_RULES,
+  SITES_IN_REACH,
   ...OUTAGE_RULES,
+  LEVELS_SET,
   ...RESTING_RULES,
   ...LOAD_RULES,
 ]

@@ -7,6 +7,7 @@ import {
   repairs,
   sidesOf,
   siteFaults,
+  siteOf,
   who,
 } from '../../../../kit/index.ts'
 import { rankOf } from '../../protocol/placement.ts'
@@ -16,6 +17,7 @@ import { draftOf } from '../../view-model/draft.ts'
 import { busiestOf, newRanges } from '../../view-model/shards/load.ts'
 import type { KeyView, Tally } from '../../view-model/view-types.ts'
 import { isAtLiveSite, letAsk, type StoreContext, type Suggestions } from './words.ts'
+import { configure, quotasOf, unmet, type Use } from '../../protocol/levels.ts'
 
 /** These need settings and faults of their own, so each opens a short story that ends in free play. */
 export const EXPERIMENTS = [
@@ -97,11 +99,12 @@ export function requestsAcross(now: StoreContext, { key, agreed }: KeyView, serv
 
 /** The tour of the market lowers R once in a cut, which leads to a stale read. */
 export function waysToQuorum(
-  { view, world, done, config }: StoreContext,
+  now: StoreContext,
   { coordinator, owners, got }: Omit<Tally, 'need'>,
   key: KeyView | undefined,
   setting: 'r' | 'w',
 ): Suggestions {
+  const { view, world, done, config } = now
   const side = sidesOf(world).find((ids) => ids.includes(coordinator))
   const ownersOnSide = owners.filter((id) => side?.includes(id))
   const lower = got > 0 && { control: `${setting}=${got}`, label: `Lower ${setting.toUpperCase()} to ${got}` }
@@ -109,7 +112,26 @@ export function waysToQuorum(
   return [
     config.streamCopies && setting === 'r' && key?.agreed === false && !hasSetR && lower,
     ...repairs(world, ownersOnSide).slice(0, 1),
-    lower,
+    view.levels[setting] ? weakerLevel(now, coordinator, key, setting) : lower,
     !view.sloppy && view.layout === 'ring' && { control: 'sloppy', label: 'Use a sloppy quorum' },
   ]
+}
+
+/** The strongest level that the owners in this coordinator's reach are enough for. */
+export function weakerLevel(
+  { config, world, view }: StoreContext,
+  coordinator: ProcessId,
+  key: KeyView | undefined,
+  use: Use,
+) {
+  const owners =
+    key?.owners.filter((id) => !obstacle(world, coordinator, id) && !obstacle(world, id, coordinator)) ?? []
+  const siteIn = (id: ProcessId) => siteOf(world, id)
+  const level = ['QUORUM', ...(view.sites ? ['LOCAL_QUORUM'] : []), 'ONE'].find(
+    (to) => !unmet(quotasOf(configure(config, { [use]: to }), use, siteIn(coordinator)), owners, siteIn),
+  )
+  return (
+    level !== undefined &&
+    level !== view.levels[use] && { control: `${use}=${level}`, label: `Set ${use.toUpperCase()} to ${level}` }
+  )
 }

@@ -126,8 +126,8 @@ it('keeps a client at its site', () => {
 
 it('has monitors that catch a coordinator which counts the wrong site', () => {
   const ring = cassandra('EACH_QUORUM')
-  ring.world.apply({ type: 'configure', config: { r: 'LOCAL_QUORUM' } })
-  ring.world.apply({ type: 'configure', process: 'n1', config: { w: 'LOCAL_QUORUM' } })
+  ring.world.apply({ type: 'configure', config: { readLevel: 'LOCAL_QUORUM' } })
+  ring.world.apply({ type: 'configure', process: 'n1', config: { writeLevel: 'LOCAL_QUORUM' } })
   ring.cable('cut')
   ring.write('x', '1', 'n1')
   ring.read('x', 'n5')

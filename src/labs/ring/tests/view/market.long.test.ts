@@ -216,7 +216,7 @@ it.each([
   const { player, play } = await market()
   for (const move of ['n=3', control, order('crash', 'n2')]) play(move)
   expect(play(order('crash', 'n3'))).toBe(`n2 and n3 are down. Too few owners of mango are up${lack}.`)
-  expect(noQuorumText(player.look<RingLabView>().view.needs)).toBe(legend)
+  expect(noQuorumText(player.look<RingLabView>().view)).toBe(legend)
 })
 
 it('compares W + R with the copies', async () => {

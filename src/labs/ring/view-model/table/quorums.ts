@@ -68,7 +68,8 @@ export function overlapOf(view: RingLabView) {
 }
 
 /** A write that was confirmed under a lower W, and that R of its key's owners still lack, although W + R > N. */
-export function weakWriteOf({ clients, keys, needs, n }: RingLabView) {
+export function weakWriteOf({ clients, keys, needs, n, sites }: RingLabView) {
+  if (sites) return undefined
   return clients
     .flatMap(({ written }) => {
       const key = keys.find((one) => written && 'key' in written.what && one.key === written.what.key)

@@ -1,5 +1,7 @@
 import { type LabProps, Tool } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
+import { levelsText, overlapText } from '../../narration/level-words.ts'
+import type { RingConfig } from '../../protocol/config.ts'
 
 type Names = 'n' | 'r' | 'w'
 const SAYS: Record<Names, string> = {
@@ -10,7 +12,14 @@ const SAYS: Record<Names, string> = {
 const MOST = 9
 
 /** Live controls for N, R and W, with a diagram of the quorum overlap. */
-export function Quorum({ view, dispatch }: LabProps<RingLabView>) {
+export function Quorum({ view, world, dispatch }: LabProps<RingLabView>) {
+  const config = world.config as RingConfig
+  if (config.copies)
+    return (
+      <p className="section ring-says">
+        {levelsText(config)} {view.sloppy ? caveat(view) : `So ${overlapText(config)}.`}
+      </p>
+    )
   return (
     <div className="section ring-quorum">
       <div className="ring-steppers">
@@ -116,7 +125,7 @@ function Bracket(props: { from: number; to: number; y: number; up: boolean; text
 }
 
 /** Explains in one sentence whether read and write quorums overlap. */
-export function sentence({ n, needs: { r, w } }: RingLabView): string {
+function sentence({ n, needs: { r, w } }: RingLabView): string {
   const shared = r + w - n
   if (shared > 0) {
     return `R + W = ${r + w} > ${n}: a read that begins after an acknowledged write meets it on at least ${shared === 1 ? 'one replica' : `${shared} replicas`}.`

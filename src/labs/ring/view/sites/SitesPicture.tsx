@@ -1,5 +1,5 @@
 import { greatest } from 'd3'
-import { cableLinks, crashSite, isSiteDown, restartSite, siteOf } from '../../../../kit/index.ts'
+import { cableLinks, crashSite, isSiteDown, restartSite, siteOf, type WorldView } from '../../../../kit/index.ts'
 import {
   type LabProps,
   SiteClient,
@@ -15,6 +15,9 @@ import { type Subject, useSubject } from '../picture/subject.ts'
 import { timeOf, useWords } from '../stage/Client.tsx'
 import { errandLookOf } from '../stage/messages.ts'
 import { SpokenTable } from '../table/SpokenTable.tsx'
+import { inSite } from '../../narration/level-words.ts'
+import { reachOfSites } from '../../view-model/sides.ts'
+import { Counts } from './Counts.tsx'
 import { Holders } from './Holders.tsx'
 import { SiteStores } from './SiteStores.tsx'
 import '../picture/picture.css'
@@ -35,15 +38,16 @@ export function SitesPicture(props: LabProps<RingLabView>) {
         className="ring-sites"
         commands={{ cableLinks, crashSite, restartSite }}
         shows={{ clients: useShows('clients'), distances: useShows('distances'), record: useShows('record', false) }}
-        stuck={useShows('needs') ? shortfallOf(subject) : null}
+        stuck={useShows('needs') ? (view.sites ? levelShortfallOf(subject, world) : shortfallOf(subject)) : null}
         tabs={TABS}
         record={(card) => <SiteStores {...{ card, subject, world }} />}
-        settings={SETTINGS}
+        settings={view.sites ? { ...SETTINGS, width: 350 } : SETTINGS}
         message={errandLookOf}
       >
         {(layout) => (
           <>
             <Holders subject={subject} detail={layout.detail} />
+            <Counts {...{ subject, layout, world }} />
             {layout.islands.flatMap((island) => {
               const here = view.clients.filter(({ id }) => island.clients.some((one) => one.id === id))
               const speaker = subject.isBusy ? undefined : greatest(here, timeOf)
@@ -80,6 +84,22 @@ function shortfallOf({ view: { servers, needs, sloppy }, chosen, sides }: Subjec
     `${share} ${count === 1 ? 'is' : 'are'} ${count < up.length ? 'in reach' : 'up'}, ${need}`,
     `${share}, ${need}`,
   ]
+}
+
+/** The same for a level, which one site may lack and another not. */
+function levelShortfallOf({ view, chosen }: Subject, world: WorldView): string[] | null {
+  for (const use of ['w', 'r'] as const) {
+    const lacks = chosen && reachOfSites(chosen, use, view, world).find((one) => one.lacks)?.lacks
+    if (!lacks) continue
+    const needs = `needs ${lacks.need}${inSite(world, lacks)}`
+    const request = `A ${use === 'w' ? 'write' : 'read'}`
+    return [
+      `${view.levels[use] || request} ${needs}, ${lacks.alive} in reach`,
+      `${request} ${needs}, gets ${lacks.alive}`,
+      `${request} ${needs}`,
+    ]
+  }
+  return null
 }
 
 /** Distance is the subject, so an answer has its time in a story too. */

@@ -64,6 +64,7 @@ export function useWords(
       ...shortOf(fault.verdict, fault === lost ? written : receipt),
       ...((fault.verdict === 'unknown' || (fault.verdict === 'refused' && receipt.what.type === 'get')) &&
         silenceOf(receipt)),
+      ...(fault === judged && unavailableOf(receipt)),
       mood: 'worried',
     }
     // A loss comes after the answer, so the answer's time would mislead.
@@ -132,6 +133,10 @@ function answerOf({ what, outcome }: Receipt): Pick<Words, 'title' | 'short' | '
       return { title: 'No answer', text: nameIds(outcome.why) }
   }
 }
+
+const unavailableOf = ({ outcome, what }: Receipt) =>
+  outcome.type === 'failed' &&
+  outcome.unavailable && { title: 'Unavailable', text: what.type === 'get' ? 'too few are up' : 'nothing written' }
 
 const silenceOf = ({ what, isReply }: Receipt) => ({
   text: isReply ? `too few ${what.type === 'get' ? 'answered' : 'confirmed'}` : 'no reply in time',

@@ -36,7 +36,7 @@ export function SpokenTable({ subject }: { subject: Subject }) {
             <SpokenRow
               key={name}
               name={name}
-              hash={loss || lacksQuorum ? `${hash}; ${loss?.[0] ?? noQuorumText(view.needs)}` : hash}
+              hash={loss || lacksQuorum ? `${hash}; ${loss?.[0] ?? noQuorumText(view)}` : hash}
               cells={cells.map((cell) => [
                 cell.server,
                 describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : ''),

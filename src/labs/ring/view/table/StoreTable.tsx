@@ -85,12 +85,12 @@ function useScroll({ litKeys, keys, chosen, isBusy }: Subject) {
 }
 
 /** The columns that are left out, and the meaning of the marks in view. */
-function noteOn(rows: readonly Row[], grid: Columns, servers: number, { needs }: Subject['view']): string {
+function noteOn(rows: readonly Row[], grid: Columns, servers: number, view: Subject['view']): string {
   const marked = rows
     .flatMap(({ cells }) => cells)
     .filter((cell) => cell.kind !== 'empty' && cellText(cell, grid).split(' ').includes(KINDS[cell.kind][0]))
   const legend = new Set(marked.map(({ kind }) => KINDS[kind].join(' ')))
-  if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} ${noQuorumText(needs)}`)
+  if (rows.some(({ lacksQuorum }) => lacksQuorum)) legend.add(`${NO_QUORUM} ${noQuorumText(view)}`)
   if (grid.right - grid.left > 420 && marked.some(({ stamp }) => stamp)) legend.add('the later timestamp t wins')
   return [...(servers > grid.count ? [plural(servers - grid.count, 'more server')] : []), ...legend].join(' · ')
 }

@@ -1,6 +1,7 @@
 import type { Cell, CellKind } from '../../view-model/table/cells.ts'
 import type { Quorum } from '../../view-model/table/quorums.ts'
 import { who } from '../../../../kit/index.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
 
 /** Each kind's mark, for a cell without room for its value, and its name. */
 export const KINDS: Readonly<Record<CellKind, readonly [mark: string, name: string]>> = {
@@ -71,8 +72,8 @@ export function describeCell(cell: Cell): string {
 export const NO_QUORUM = '⚠\uFE0E'
 
 /** A key with too few owners loses the larger quorum first, and may still have the other. */
-export const noQuorumText = ({ r, w }: { r: number; w: number }): string =>
-  `no ${w > r ? 'write ' : r > w ? 'read ' : ''}quorum`
+export const noQuorumText = ({ needs: { r, w }, sites }: RingLabView): string =>
+  `no ${sites ? '' : w > r ? 'write ' : r > w ? 'read ' : ''}quorum`
 
 export const REPLIES = { write: 'confirmed', read: 'answered' }
 

@@ -1,4 +1,4 @@
-import type { ProcessId, World } from '../../../../kit/index.ts'
+import { type ProcessId, siteOf, type World } from '../../../../kit/index.ts'
 import { items } from '../../../../labs/ring/protocol/store/shelf.ts'
 import { valuesOf } from '../../../../labs/ring/protocol/store/versions.ts'
 import { isChanging } from '../../../../labs/ring/protocol/store/view.ts'
@@ -6,10 +6,11 @@ import type { Ring } from '../../../../labs/ring/types.ts'
 import { allKnowOneRing, commonView, copyOn, diskOf, serverState } from '../../../../labs/ring/view-model/cluster.ts'
 import { followedOf, isChangeNews } from '../../../../labs/ring/view-model/focus.ts'
 import { viewKey } from '../../../../labs/ring/view-model/key-view.ts'
-import { legsOnStage } from '../../../../labs/ring/view-model/sides.ts'
+import { countedBy, legsOnStage } from '../../../../labs/ring/view-model/sides.ts'
 import { counterOf } from '../../../../labs/ring/view-model/table/counter.ts'
 import type { RingLabView } from '../../../../labs/ring/view-model/view-types.ts'
 import type { Player, Screen } from '../player.testing.ts'
+import type { Outcome } from '../../../../labs/ring/protocol/operations.ts'
 
 type Now = Screen<RingLabView>
 
@@ -28,6 +29,7 @@ export const stageFindings = (player: Player, now: Now) => [
   ...subjectFindings(now),
   ...moveFindings(player, now),
   ...lossFindings(player, now),
+  ...quorumFindings(worldOf(player), now),
   ...markFindings(worldOf(player), now),
 ]
 
@@ -83,6 +85,31 @@ function moveFindings(player: Player, now: Now) {
     `${counter.counted.length} of ${counter.total}`,
   ]
   return [...findings, real !== shown && `${real} moved, not ${shown}`]
+}
+
+/** The quorum's chip and ticks, against the client's answer or the coordinator's open request. */
+function quorumFindings(world: World<Ring>, { view, situation, context }: Now) {
+  const chip = situation.phases?.find(({ id }) => id === 'quorum')?.text ?? ''
+  const [, got, name, need] = /^(\d+) \w+(?: in (.+))?, (\d+) needed/.exec(chip) ?? []
+  const outcome = context.request?.outcome as Outcome | undefined
+  const open = world
+    .ids('server')
+    .flatMap((id) => [...(serverState(world, id)?.open.values() ?? [])])
+    .find(({ operation, replied }) => operation === context.request?.id && !replied)
+  const told = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : undefined
+  const heard = told ?? (open?.type === 'get' ? [...open.answers.keys()] : open?.acks.map(({ server }) => server))
+  if (got === undefined || heard === undefined || view.lastRoute === null) return []
+  const here = new Set(heard.filter((id) => !name || world.sites?.[siteOf(world, id) ?? 0]?.name === name))
+  const ticks = countedBy(view.lastRoute, context.world).flatMap(({ servers }) => servers)
+  // While the ring changes or servers stand in, an answer may not count.
+  const isExact = told !== undefined || (isSettled(world) && !view.sloppy)
+  return [
+    (isExact ? Number(got) !== here.size : Number(got) > here.size) && `“${chip}”, but ${here.size} did`,
+    context.last?.type !== 'configure' &&
+      Number(got) >= Number(need) !== (told !== undefined) &&
+      `“${chip}” does not fit the answer`,
+    ticks.some((id) => !heard.includes(id)) && 'a silent server has a tick',
+  ]
 }
 
 /** The keys that had a value at the previous look. */

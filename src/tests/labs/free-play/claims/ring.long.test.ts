@@ -4,7 +4,7 @@ import { findControl } from '../../../../contract/controls/find-control.ts'
 import { linksBetween } from '../../../../contract/script/script-command.ts'
 import type { Command } from '../../../../kernel/command.ts'
 import type { LabTypes } from '../../../../kernel/types.ts'
-import { type AnyLab, asks, cutOff, ms, type ProcessId, seconds } from '../../../../kit/index.ts'
+import { type AnyLab, asks, cutOff, ms, type ProcessId, seconds, siteOf } from '../../../../kit/index.ts'
 import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { check } from '../../../../labs/ring/checks/situation.testing.ts'
 import { lab } from '../../../../labs/ring/lab.ts'
@@ -110,6 +110,7 @@ const writes = (client: ProcessId, via: ProcessId, value: string) =>
 const LONG = ms(600)
 const market = (...steps: Step<RingLabView>[]) => ({ sandbox: 'market', steps })
 const threeCopies = (...steps: Step<RingLabView>[]) => market('n=3', LONG, ...steps)
+const cassandra = (...steps: Step<RingLabView>[]) => ({ sandbox: 'sites', steps })
 const LINK = [
   { from: 'n4', to: 'n2' },
   { from: 'n2', to: 'n4' },
@@ -300,6 +301,62 @@ const tests: RuleTests<RingLabView> = {
       'w=3',
     ),
   },
+  unavailable: {
+    play: cassandra(
+      'crash n1 n2',
+      'write',
+      seconds(2),
+      'write',
+      ms(20),
+      'restart n1',
+      'w=EACH_QUORUM',
+      'cut n4 n5 n6',
+      'write',
+      seconds(2),
+      'write',
+      ms(20),
+      heal,
+      'write',
+      ms(20),
+    ),
+  },
+  'sites-in-reach': {
+    holds(copy, now) {
+      const [, named = '', use, key = ''] =
+        /\. ([^.]*) reach(?:es)? enough owners to (\w+) (\w+)/.exec(now.situation.text) ?? []
+      const { world } = later(copy).context
+      const able = ableServers(copy, now, (via) => (use === 'read' ? get : put)(key, via)).map((id) =>
+        siteOf(world, id),
+      )
+      return (world.sites ?? []).every(
+        ({ name }, site) => able.includes(site) === (named === 'Each site' || named.includes(name)),
+      )
+    },
+    play: cassandra(
+      'crash n4',
+      'crash n5',
+      'w=QUORUM',
+      'r=QUORUM',
+      'w=EACH_QUORUM',
+      'r=ONE',
+      'w=LOCAL_ONE',
+      'cut n1 n2 n3',
+    ),
+  },
+  'levels-set': {
+    holds(copy, { situation: { text } }) {
+      copy.press({ commands: [{ type: 'workload', workload: null }] })
+      copy.press(cut('n1', 'n2', 'n3')(copy.look()))
+      if (successes(copy, 'c1', [put('fresh', 'n1')]) === 0) return true
+      const isMissed = (client: string, via: string) =>
+        outcomes(copy, client, [get('fresh', via)]).some((one) => one.type === 'read' && one.values.length === 0)
+      return (
+        text.includes('a saved write') ||
+        (!isMissed('c1', 'n2') && isMissed('c2', 'n4') === text.includes('other sites'))
+      )
+    },
+    play: cassandra('w=EACH_QUORUM', 'w=LOCAL_QUORUM', 'r=ALL', 'r=ONE'),
+  },
   'only-holder-down': { play: market('crash n2', 'n=3', LONG) },
   lossy: { play: market({ type: 'network', settings: { loss: 0.3 } }) },
   'link-cut': { play: market({ type: 'cut', links: LINK }) },
@@ -326,8 +383,13 @@ const tests: RuleTests<RingLabView> = {
 
 const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULES].includes(rule))
 
-testRules(lab as AnyLab, check as SituationCheck, rules, tests, {
-  sandboxes: ['hashing', 'market', 'copies'],
+/** The data centres run with Cassandra's levels. */
+const topics = lab.topics?.map((topic) =>
+  topic.id === 'sites' ? { ...topic, experiment: { ...topic.experiment, setupOf: 'local-quorum' } } : topic,
+)
+
+testRules({ ...lab, topics } as AnyLab, check as SituationCheck, rules, tests, {
+  sandboxes: ['hashing', 'market', 'copies', 'sites'],
   stage: stageFindings,
 })
 

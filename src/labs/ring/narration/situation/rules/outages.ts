@@ -15,7 +15,7 @@ export const NO_SERVER = rule({
 })
 
 /** A cut and a crash each put keys out of reach. */
-function faultText({ stopped, context }: StoreFacts, { isCut, sides }: Outage): string {
+export function faultText({ stopped, context }: StoreFacts, { isCut, sides }: Outage): string {
   if (!isCut) return stoppedText(stopped, context.world)
   const news = siteNews(context)
   if (stopped.length === 0 && sides.length === 2 && news?.away.length === cutOffServers(context.world).length)
@@ -48,7 +48,7 @@ export const OUTAGE_RULES = [
       const isGone =
         copies.length > 0 &&
         copies.every(({ server }) => view.removed.includes(server) || stopped.some(({ id }) => id === server))
-      return (outage?.able.length === 0 || !(isRetimed || isGone)) && outage
+      return !view.sites && (outage?.able.length === 0 || !(isRetimed || isGone)) && outage
     },
     say(facts, outage) {
       const { view, context } = facts

@@ -1,4 +1,4 @@
-import { type Headline, joinSentences, listOf, plural, repairs, who } from '../../../../../kit/index.ts'
+import { type Headline, joinSentences, listOf, plural, repairs, siteOf, who } from '../../../../../kit/index.ts'
 import { mergesOf } from '../../../view-model/draft.ts'
 import { isLost } from '../../../view-model/standing.ts'
 import { isUnconfirmed, rule, type StoreFacts } from '../store-facts.ts'
@@ -18,6 +18,8 @@ import {
   valueAt,
   warning,
 } from '../words.ts'
+import { unmet } from '../../../protocol/levels.ts'
+import { inSite, levelRule } from '../../level-words.ts'
 
 type Request = NonNullable<StoreFacts['answer']>
 
@@ -25,12 +27,14 @@ const NOUNS = { get: 'read', put: 'write', delete: 'delete', find: 'search' }
 const SEARCH = 'A search by value names no key, so any shard may have a match.'
 const TOMBSTONE = 'Without a tombstone, a copy that missed the delete would bring the value back.'
 
-const whose = ({ name, what }: Request): string => `${name}’s ${NOUNS[what.type]}`
+export const whose = ({ name, what }: Request): string => `${name}’s ${NOUNS[what.type]}`
 const fails = (request: Request, read = 'failed'): string =>
   `${whose(request)} ${request.what.type === 'get' || request.what.type === 'find' ? read : 'is not confirmed'}`
-const only = (count: number): string => (count === 0 ? 'none' : `only ${count}`)
+export const only = (count: number): string => (count === 0 ? 'none' : `only ${count}`)
 
-function quorumText({ view: { n, needs } }: StoreFacts, { what }: Request): string {
+function quorumText({ view: { n, needs, levels }, config }: StoreFacts, { what }: Request): string {
+  const use = what.type === 'get' ? 'r' : 'w'
+  if (levels[use]) return `At ${levels[use]}, a ${NOUNS[what.type]} waits for ${levelRule(config, use)}.`
   if (n === 1) return 'Every server knows the ring, so it can work out from a key’s hash whom to ask.'
   return what.type === 'get'
     ? `A read waits for R = ${plural(needs.r, 'answer')}, and returns the newest value among them.`
@@ -38,9 +42,9 @@ function quorumText({ view: { n, needs } }: StoreFacts, { what }: Request): stri
 }
 
 /** The owners whose answer a coordinator still has a chance of. It sends no message twice. */
-const attainable = ({ tally, causes }: Request): number =>
-  tally?.owners.filter((id) => id === tally.coordinator || !causes.some(({ from, to }) => to === id || from === id))
-    .length ?? 0
+const attainable = ({ tally, causes }: Request) =>
+  tally?.owners.filter((id) => id === tally.coordinator || !causes.some(({ from, to }) => to === id || from === id)) ??
+  []
 
 function waits({ givesUpAt }: Request, text: string): Headline {
   const why = 'A sender is not told that its message did not arrive, so only a timeout ends the wait.'
@@ -60,13 +64,14 @@ export const OPEN_REQUEST_RULES = [
   rule({
     id: 'short-of-quorum',
     claim: true,
-    when: ({ waiting, view }) =>
-      waiting?.tally && !view.sloppy && attainable(waiting) < waiting.tally.need && { ...waiting, ...waiting.tally },
-    say(_, request) {
-      const { what, need, coordinator } = request
-      const needs = plural(need, what.type === 'get' ? 'answer' : 'confirmation')
-      const gets = `${who(coordinator)} can get ${only(attainable(request))}`
-      return waits(request, `${whose(request)} needs ${needs}, and ${gets}.`)
+    when({ waiting, view, context: { world } }) {
+      const short = waiting?.tally && unmet(waiting.tally.quotas, attainable(waiting), (id) => siteOf(world, id))
+      return !view.sloppy && short && { ...waiting, ...short }
+    },
+    say({ context }, request) {
+      const { what, need, alive, tally } = request
+      const needs = `${plural(need, what.type === 'get' ? 'answer' : 'confirmation')}${inSite(context.world, request)}`
+      return waits(request, `${whose(request)} needs ${needs}, and ${who(tally?.coordinator)} can get ${only(alive)}.`)
     },
   }),
   rule({
@@ -123,11 +128,15 @@ export const FAILURE_RULES = [
   }),
   rule({
     id: 'future-owner-silent',
-    when({ failure }) {
-      const { owners = [], coming, need = 0 } = failure?.tally ?? {}
+    when({ failure, context }) {
+      const { owners = [], quotas = [], coming, need = 0 } = failure?.tally ?? {}
       const heir = failure?.silent.find((id) => coming?.includes(id) && !owners.includes(id))
       const stored = owners.filter((id) => !failure?.silent.includes(id))
-      return failure && heir && stored.length >= need && { ...failure, heir, stored, need }
+      return (
+        failure &&
+        heir &&
+        !unmet(quotas, stored, (id) => siteOf(context.world, id)) && { ...failure, heir, stored, need }
+      )
     },
     say(facts, request) {
       const { heir, stored, need, keyName } = request
@@ -138,17 +147,20 @@ export const FAILURE_RULES = [
   rule({
     id: 'too-few-answered',
     when({ failure }) {
-      const { owners = [], got = 0, need = 0 } = failure?.tally ?? {}
-      return failure?.tally && got < need && (owners.length > 1 || need > 1) && { ...failure, ...failure.tally }
+      if (!failure?.tally) return false
+      const { owners, quotas } = failure.tally
+      const short = quotas.find(({ got, need }) => got < need)
+      return short && (owners.length > 1 || short.need > 1) && { ...failure, ...failure.tally, ...short }
     },
     say(facts, request) {
       const { what, key, keyName, owners, need, got, causes } = request
       const clauses = [...new Set(causes.map(({ clause }) => clause))]
       const why = `${keyName} belongs on ${list(owners)}${clauses[0] ? `, but ${listOf(clauses, { max: 3 })}` : ''}.`
+      const site = inSite(facts.context.world, request)
       const text =
-        clauses[0] && causes.every(({ isOfLink }) => isOfLink)
+        clauses[0] && !site && causes.every(({ isOfLink }) => isOfLink)
           ? `${fails(request)}: ${clauses[0]}, so ${only(got)} of ${need} answered.`
-          : `${fails(request, 'is refused')}: ${plural(need, 'owner')} of ${keyName} must answer, and ${only(got)} did.`
+          : `${fails(request, 'is refused')}: ${plural(need, 'owner')}${site || ` of ${keyName}`} must answer, and ${only(got)} did.`
       const ways = waysToQuorum(facts.context, request, key, what.type === 'get' ? 'r' : 'w')
       return failed(facts, request, text, why, ...ways)
     },
@@ -256,16 +268,18 @@ export const ANSWER_RULES = [
       const [{ view }, [value], loss] = [facts, values, missedLoss(facts, request)]
       const r = view.n - (acks?.length ?? view.w) + 1
       const got = `${name} ${value === undefined ? `found no ${keyName}` : `got the old ${clip(value)}`}`
-      const write = acks && acks.length < view.needs.w ? `The write, made with W = ${acks.length},` : 'The write'
+      const write =
+        acks && !view.sites && acks.length < view.needs.w ? `The write, made with W = ${acks.length},` : 'The write'
       const text =
         isUsersKey && acks?.every((id) => !from.includes(id))
           ? `${got}. ${write} reached ${list(acks)}, but the read only ${list(from)}.`
           : `${got}: ${list(from)} answered, without the newest value that was stored.`
       // Without words of its own, *Why?* traces the answer back to the fault that caused it.
       const why = isUsersKey ? undefined : 'A read asks only the key’s present owners.'
-      const told = loss
-        ? warning(`${got}: ${loss}.`, why)
-        : warning(text, why, view.r < r && { control: `r=${r}`, label: `Raise R to ${r}` })
+      const raise = view.sites
+        ? view.levels.r !== 'ALL' && { control: 'r=ALL', label: 'Read at ALL' }
+        : view.r < r && { control: `r=${r}`, label: `Raise R to ${r}` }
+      const told = loss ? warning(`${got}: ${loss}.`, why) : warning(text, why, raise)
       return { ...told, tells: stale?.promise === 'broken' ? undefined : stale }
     },
   }),

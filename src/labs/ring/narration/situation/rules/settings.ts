@@ -1,4 +1,4 @@
-import { hasSites, plural, capitalize } from '../../../../../kit/index.ts'
+import { copiesOf, hasSites, listOf, plural, capitalize } from '../../../../../kit/index.ts'
 import { positionOf } from '../../../protocol/store/positions.ts'
 import { plainCircle, shownShares } from '../../../view-model/shares.ts'
 import { copyOf } from '../../../view-model/standing.ts'
@@ -6,6 +6,7 @@ import { weakWriteOf } from '../../../view-model/table/quorums.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
 import { MANY_TOKENS } from '../suggestions.ts'
 import { calm, clip, list, valueAt, verb, warning } from '../words.ts'
+import { inSite, levelsText } from '../../level-words.ts'
 
 /** The change that began the run again, in place of its phases. */
 export function replayCauses({ replayed = '', view, config }: StoreFacts) {
@@ -46,7 +47,7 @@ export const REPLAY_RULES = [
   }),
 ]
 
-const hasSet = ({ last }: StoreFacts, ...keys: string[]): boolean =>
+export const hasSet = ({ last }: StoreFacts, ...keys: string[]): boolean =>
   last?.type === 'configure' && keys.some((key) => key in last.config)
 
 /** Follows a change of W or R at once, even during a cut. */
@@ -60,16 +61,18 @@ export const EARLIER_WRITE = rule({
     ),
 })
 
-const isAtRest = ({ shards, faults }: StoreFacts): boolean => !shards && faults.length === 0
+export const isAtRest = ({ shards, faults }: StoreFacts): boolean => !shards && faults.length === 0
 
-const isCopied = ({ view: { keys, n, circle, lost } }: StoreFacts): boolean =>
+export const isCopied = ({ view: { keys, n, circle, lost } }: StoreFacts): boolean =>
   lost.length === 0 &&
   circle !== null &&
   keys.length > 0 &&
   keys.every((key) => key.agreed && key.owners.filter((id) => copyOf(key, id)).length === n)
 
-const quorumsText = ({ view: { needs } }: StoreFacts): string =>
-  `A write waits for W = ${plural(needs.w, 'confirmation')}, and a read for R = ${plural(needs.r, 'answer')}.`
+const quorumsText = ({ view: { needs, sites }, config }: StoreFacts): string =>
+  sites
+    ? levelsText(config)
+    : `A write waits for W = ${plural(needs.w, 'confirmation')}, and a read for R = ${plural(needs.r, 'answer')}.`
 
 const nextText = (n: number): string => `the next ${n === 1 ? 'server' : `${n} servers`} clockwise from its hash`
 
@@ -109,11 +112,16 @@ export const RESTING_RULES = [
     id: 'placement',
     claim: true,
     when: isAtRest,
-    say({ view: { n, circle, size }, key, members, context }) {
+    say({ view: { n, circle, size }, key, members, context, config }) {
       if (n > members.length) return calm(`N = ${n} needs ${n} servers, and the ring has ${members.length}.`)
       if (circle === null) return calm('A key’s server is its hash modulo the number of servers.')
       const isMap = hasSites(context.world)
-      const why = isMap ? 'A key’s copies go to different sites where possible.' : `A key is stored on ${nextText(n)}.`
+      const copies = copiesOf(config).map((count, site) => `${count}${inSite(context.world, { site })}`)
+      const why = isMap
+        ? copies[0]
+          ? `Copies: ${listOf(copies)}.`
+          : 'A key’s copies go to different sites where possible.'
+        : `A key is stored on ${nextText(n)}.`
       if (!key?.owners[0]) return calm(why)
       const isStored = key.owners.every((id) => !['–', '†'].includes(valueAt(key, id)))
       const does = isStored ? verb(key.owners, 'stores', 'store') : verb(key.owners, 'owns', 'own')
