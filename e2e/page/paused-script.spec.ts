@@ -163,7 +163,7 @@ test('a script with pauses keeps its step numbers, its later parts and its other
   await expect(lab.server('a1')).toHaveAttribute('data-status', 'down')
 })
 
-for (const id of ['raft/empty-disk', 'election/two-leaders', 'cap/one-cut'])
+for (const id of ['raft/stale-read-lease', 'election/two-leaders', 'cap/one-cut'])
   test(`${id} stops on its answer, and goes on in free play`, async ({ lab, page }) => {
     const named = (name: string) => page.getByRole('button', { name, exact: true })
     const dots = page.getByRole('slider', { name: 'Step' })
@@ -175,7 +175,7 @@ for (const id of ['raft/empty-disk', 'election/two-leaders', 'cap/one-cut'])
     await lab.settled()
     const [answer, print] = [await lab.caption.textContent(), await lab.fingerprint()]
     await expect(page.getByRole('button', { name: /^(Rule “.*”|\d+ rules) broken/ })).toHaveCount(
-      Number(id === 'raft/empty-disk'),
+      Number(id === 'raft/stale-read-lease'),
     )
     await named('Back').click()
     await expect(lab.caption).not.toHaveText(answer ?? '')

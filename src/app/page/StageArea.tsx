@@ -10,6 +10,7 @@ import { useArmed, VerbsContext } from '../../ui/stage/verbs/armed.ts'
 import { onDemand } from '../../ui/later.ts'
 import type { PageState } from '../core/state.ts'
 import { answersOf, markedFaultsOf } from '../core/answers/answers.ts'
+import { comingStills, isAtStills } from '../core/time/cues.ts'
 import { arrivalOf } from '../core/time/next-stop.ts'
 import { ServerPlace } from '../inspect/server/ServerPlace.tsx'
 import { messageReader } from '../frame/stage/message-reader.ts'
@@ -35,7 +36,7 @@ export const StageArea = memo(function StageArea() {
   const embedded = useStore((s) => s.embedded)
   const heading = useStore(headingOf)
   const watching = useStore(narratorOf) === 'cues'
-  const isMarked = useStore(marksDamage)
+  const [isMarked, showsStills] = [useStore(marksDamage), useShowsStills()]
   const armed = useArmed()
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
@@ -61,7 +62,7 @@ export const StageArea = memo(function StageArea() {
         )}
       </div>
       <SettingsStrip />
-      {isMarked && <DamageMark />}
+      {isMarked && !showsStills && <DamageMark />}
       <ServerPlace of="beat" />
     </main>
   )
@@ -86,14 +87,26 @@ function Slot() {
   const shown = useKept(useShown())
   const example = useStore(exampleOf)
   const tool = useStore(toolOf)
+  const [stills, generation] = [useStore(comingStills), useStore((s) => s.generation)]
+  const showsStills = useShowsStills()
   if (shown === null) return <Loading />
   if (tool !== undefined) return <ToolStage thing={tool} />
-  return example === undefined ? (
-    <LabStage shown={shown} />
-  ) : (
-    <ExampleStage key={example} shown={shown} name={example} />
+  if (example !== undefined) return <ExampleStage key={example} shown={shown} name={example} />
+  return (
+    <>
+      {!showsStills && <LabStage shown={shown} />}
+      {stills && <Stills key={generation} stills={stills} shown={showsStills ? shown : null} />}
+    </>
   )
 }
+
+/** *Inspect* and a tool in the hand need the run's own stage. */
+function useShowsStills(): boolean {
+  const armed = useArmed()
+  return useStore((s) => isAtStills(s) && !s.details) && armed === null
+}
+
+const Stills = onDemand(async () => (await import('../compare/evidence/Stills.tsx')).Stills)
 
 const ExampleStage = onDemand(async () => (await import('../frame/stage/ExampleStage.tsx')).ExampleStage, Loading)
 

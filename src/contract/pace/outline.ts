@@ -1,4 +1,5 @@
 import type { Micros } from '../../base/units.ts'
+import type { Place } from '../run/moment.ts'
 import type { Script, ScriptPart } from '../script/script.ts'
 
 /** A caption of a scenario, and the instant at which it appears. */
@@ -11,6 +12,10 @@ export interface Cue {
   isTitle?: boolean
   /** The earlier instant that an answer looks back to. */
   backTo?: Micros
+  /** Where *Next* stops, after the effect of its commands. A caption without commands is about its own instant. */
+  rest?: Place
+  /** An answer that shows two pictures. */
+  hasStills?: true
 }
 
 /** The course of a scenario, found by playing it in advance. */
@@ -28,6 +33,8 @@ export interface ScenarioWords {
   about: string
   conclusion?: string | undefined
   evidence?: Micros | undefined
+  /** The answer's two pictures. Those without `other` show this run. */
+  stills?: readonly { at: Micros; other?: unknown }[] | undefined
 }
 
 export const hasWords = ({ title, say }: ScriptPart): boolean => (title ?? say) !== null
@@ -53,7 +60,10 @@ export function cueIndexAt({ cues }: Outline, at: Micros, wanted: number): numbe
 
 /** Two runs under one script end when both have their outcome. */
 export const jointOutline = (a: Outline, b: Outline): Outline => ({
-  cues: (endOf(b) > endOf(a) ? b : a).cues,
+  cues: (endOf(b) > endOf(a) ? b : a).cues.map((cue, i) => {
+    const rest = cue.rest ?? a.cues[i]?.rest ?? b.cues[i]?.rest
+    return rest && a.cues[i]?.at === b.cues[i]?.at ? { ...cue, rest } : cue
+  }),
   events: [...a.events, ...b.events].toSorted((x, y) => x - y),
   breaksRule: a.breaksRule || b.breaksRule,
 })

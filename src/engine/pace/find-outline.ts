@@ -39,29 +39,36 @@ function* findOutline(
   const outcome = yield* findEnd(timeline, asked)
   if (outcome === null) return { type: 'outline', outline: null }
   const words: ScenarioWords = hasFailed(timeline, asked.until) ? { title: asked.words.title, about: '' } : asked.words
-  const { evidence = outcome } = words
+  const stills = words.stills?.flatMap(({ at, other }) => (other ? [] : at))
+  const { evidence = stills?.length ? Math.max(...stills) : outcome } = words
   const lastPart = timeline.fired[script.findLastIndex(hasWords)] ?? timeline.fired.at(-1)
   const end = evidence < (lastPart?.at ?? 0) ? outcome : evidence
   yield* seek(timeline, Math.max(end, timeline.moment.at))
   const lines = newsOf(timeline).filter(({ at }) => at <= end)
   const events = [...[...lines, ...timeline.fired].map(({ at }) => at), ...answersOf(timeline).map((at) => at ?? end)]
+  const { lab, world } = timeline
   const named = <T extends Omit<Cue, 'at'>>(cue: T): T =>
-    withNames(namerOf(timeline.lab, timeline.world), () => ({
+    withNames(namerOf(lab, world), () => ({
       ...cue,
       text: nameIds(cue.text),
       hint: nameIds(cue.hint),
     }))
   const told = script.some(hasWords)
-    ? captionsOf(timeline, script).map(named)
+    ? (yield* captionsOf(timeline, script, end)).map(named)
     : yield* headlinesOf(timeline, lines, narrator)
-  const passing = told[0]?.at === 0 ? told : [named({ at: 0, text: words.title, hint: '', isTitle: true }), ...told]
+  const passing: Cue[] =
+    told[0]?.at === 0 ? told : [named({ at: 0, text: words.title, hint: '', isTitle: true }), ...told]
   const concluded = answerOf(words, timeline)
-  const answer = { ...(concluded ? named(concluded) : must(passing.at(-1), 'a caption')), at: end }
+  const { rest: _, ...last } = must(passing.at(-1), 'a caption')
+  const answer = { ...(concluded ? named(concluded) : last), at: end }
   const back = evidence < end && {
     backTo: evidence,
     hint: answer.hint ? `Looking back: ${answer.hint}` : 'Looking back.',
   }
-  const cues = [...passing.filter(({ at }) => at <= end), { ...answer, ...back }]
+  const cues = [
+    ...passing.filter(({ at }) => at <= end),
+    { ...answer, ...(stills ? { hasStills: true as const } : back) },
+  ]
   const breaksRule = timeline.chronicle.violations.some(({ at }) => at <= end)
   return { type: 'outline', outline: { cues, breaksRule, events: events.toSorted((a, b) => a - b) } }
 }
@@ -109,12 +116,25 @@ function* findEnd(timeline: Timeline, { script, until, speed }: Asked): Work<Mic
 
 const SLICE = 200
 
-function captionsOf({ fired }: Timeline, script: Script): Cue[] {
-  return fired.flatMap(({ index, at }) => {
-    const { title = null, say = null, why } = script[index] ?? {}
-    const text = title ?? say
-    return text === null ? [] : { at, text, hint: title === null ? '' : (say ?? ''), why }
-  })
+function* captionsOf(timeline: Timeline, script: Script, end: Micros): Work<Cue[]> {
+  const { commands } = timeline.run()
+  const parts = timeline.fired.map((fired) => ({ ...must(script[fired.index], 'its part'), ...fired }))
+  const told = parts.filter(hasWords)
+  const cues: Cue[] = []
+  for (const [i, { index, at, title, say, why }] of told.entries()) {
+    const next = told[i + 1]
+    const cue: Cue = { at, text: title ?? say ?? '', hint: title === null ? '' : (say ?? ''), why }
+    cues.push(cue)
+    const until = Math.min(end, next?.at ?? end)
+    if (until <= at || parts.slice(index, next?.index).every((part) => part.do.length === 0)) continue
+    cue.rest = { at: until - 1 }
+    // The event that the next commands wait for is often the very effect.
+    const waiting = next?.at === until && next.when !== null && commands.find((command) => command.at === until)
+    if (!waiting || !waiting.within) continue
+    yield* seek(timeline, until - 1)
+    cue.rest = { at: until, steps: timeline.moment.steps + waiting.within }
+  }
+  return cues
 }
 
 const WEIGHTS: Record<EventLine['tone'], number> = { bad: 3, user: 2, good: 1, plain: 0 }

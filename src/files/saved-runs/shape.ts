@@ -207,7 +207,7 @@ const part = fields({
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)
 const stage = fields({ picture: v.optional(text(40)), parts: v.record(text(40), v.boolean()) })
-const still = fields({
+const stillFields = fields({
   label: text(40),
   at: micros,
   stage,
@@ -222,6 +222,8 @@ const still = fields({
     }),
   ),
 })
+/** The whole type of that schema is too deep for the compiler. */
+const still: v.GenericSchema<v.InferOutput<typeof stillFields>> = stillFields
 const ownScenario = fields({
   title: text(MOST_CHARACTERS),
   about: text(MOST_CHARACTERS),

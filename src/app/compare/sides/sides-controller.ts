@@ -80,10 +80,11 @@ async function findOutline(plan: SidesPlan, sides: Pair<SideShown>, until: Micro
   useSides.setState({ outline })
 }
 
-/** Goes to the beginning of a cue. */
-export function showSidesCue(cue: number): void {
+/** Goes to the beginning of a cue, or to where it rests. */
+export function showSidesCue(cue: number, atRest = false): void {
   useSides.setState({ cue })
-  seekSides(instantOf(useSides.getState().outline?.cues[cue]) ?? 0)
+  const wanted = useSides.getState().outline?.cues[cue]
+  seekSides((atRest ? wanted?.rest?.at : undefined) ?? instantOf(wanted) ?? 0)
 }
 
 /** Real time that has passed while the engines were working. */
@@ -106,9 +107,13 @@ function followCues(elapsedMs: number): boolean {
   const steady = { at, cue: at < endOf(outline) ? shown : last }
   const next = speed === plan?.pacedSpeed ? cuePacer.advance(player.now, cue, owedMs) : steady
   owedMs = 0
-  if (next.cue !== cue) useSides.setState({ cue: next.cue })
-  move(outline.cues[next.cue]?.backTo ?? next.at)
-  if (next.cue === last) playSides(false)
+  if (next.cue === last || next.at >= (outline.cues[autoplay.lastCue + 1]?.at ?? Infinity)) {
+    showSidesCue(Math.min(last, autoplay.lastCue), true)
+    playSides(false)
+  } else {
+    if (next.cue !== cue) useSides.setState({ cue: next.cue })
+    move(next.at)
+  }
   return true
 }
 

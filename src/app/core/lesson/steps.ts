@@ -2,6 +2,7 @@ import type { Micros } from '../../../base/units.ts'
 import type { Fired } from '../../../engine/messages.ts'
 import type { Script } from '../../../contract/script/script.ts'
 import { actions } from '../actions.ts'
+import { isAtRest } from '../time/cues.ts'
 import { nextStop } from '../time/next-stop.ts'
 import { client, markCue } from '../time/playback.ts'
 import type { PageState } from '../state.ts'
@@ -23,9 +24,10 @@ export function stepWithin(state: PageState, step: number): number {
 }
 
 /** The step that is on screen, counted from 1. */
-export function displayedStep({ scenario, step, script, fired, frame }: PageState): number {
+export function displayedStep(state: PageState): number {
+  const { scenario, step, script, fired, frame } = state
   if (scenario?.playback.stops === 'steps') return step + 1
-  const at = frame?.moment.at ?? 0
+  const at = (frame?.moment.at ?? 0) - Number(isAtRest(state))
   return Math.max(1, stepsOf(script).filter((part) => cameAt(fired, part) <= at).length)
 }
 

@@ -9,6 +9,8 @@ export const autoplay = {
   linkedRun: -1,
   /** A program has started playback. */
   isByProgram: false,
+  /** The cue of a scenario after which playback waits for the speaker. */
+  lastCue: Infinity,
 }
 
 /** Where playback stops now. A program that has started it keeps its speed, and runs past a scenario's answer. */

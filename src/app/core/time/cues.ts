@@ -8,9 +8,16 @@ type Known = Pick<PageState, 'scenario' | 'run' | 'frame' | 'outline' | 'cue'>
 export const outlineOf = (state: Known): Outline | undefined =>
   (narratorOf(state) === 'cues' && state.outline) || undefined
 
+/** Whether *Next* has stopped within the instant of the following cue, before its commands. */
+export function isAtRest(state: Known): boolean {
+  const [rest, now] = [outlineOf(state)?.cues[state.cue]?.rest, state.frame?.moment]
+  return rest !== undefined && rest.at === now?.at && rest.steps === now.steps
+}
+
 /** The index of the cue on screen, or -1. */
 export function cueIndexOf(state: Known): number {
   const outline = outlineOf(state)
+  if (isAtRest(state)) return state.cue
   return outline ? cueIndexAt(outline, state.frame?.moment.at ?? 0, state.cue) : -1
 }
 
@@ -22,3 +29,13 @@ export function cueOf(state: Known): Cue | undefined {
 }
 
 export const isAtAnswer = (state: Known): boolean => cueIndexOf(state) + 1 === state.outline?.cues.length
+
+/** The two pictures of the answer, from the caption before it on. */
+export function comingStills(state: Known) {
+  const cues = outlineOf(state)?.cues
+  return cues?.at(-1)?.hasStills && cueIndexOf(state) + 2 >= cues.length ? state.scenario?.stills : undefined
+}
+
+/** A run that goes on from its answer has its own stage again. */
+export const isAtStills = (state: PageState): boolean =>
+  !state.playing && cueOf(state)?.hasStills === true && cueOf(state)?.at === state.frame?.moment.at

@@ -86,12 +86,12 @@ client.onFrame(() => {
 async function findOutline({ scenario, script, generation, lab, ...state }: PageState): Promise<void> {
   if (scenario === null || lab === null) return
   outlined = generation
-  const { title, about, conclusion, evidence, until } = scenario
+  const { title, about, conclusion, evidence, stills, until } = scenario
   const speed = scenario.source?.speed ?? (state.isAuto ? state.speed : lab.engine.defaults.speed)
   const asked = {
     script,
     expectations: client.expectations,
-    words: { title, about, conclusion, evidence },
+    words: { title, about, conclusion, evidence, stills },
     until,
     speed,
   }
@@ -105,13 +105,15 @@ async function findOutline({ scenario, script, generation, lab, ...state }: Page
 /** Chooses among the cues of one instant. */
 export const markCue = (cue: number): void => update({ cue })
 
-/** Goes to the beginning of a cue. */
-export function showCue(cue: number): void {
-  const at = instantOf(useStore.getState().outline?.cues[cue])
+/** Goes to the beginning of a cue, or to where it rests. */
+export function showCue(cue: number, atRest = false): void {
+  const wanted = useStore.getState().outline?.cues[cue]
+  const { at = instantOf(wanted), steps } = (atRest && wanted?.rest) || {}
   if (at === undefined) return
   markCue(cue)
   moveCursor(at)
-  client.show(at, true)
+  if (steps === undefined) client.show(at, true)
+  else client.showMoment({ at, steps })
 }
 
 /** Plays a scenario towards its answer, and stops there. */
@@ -126,8 +128,9 @@ function followCues(state: PageState, elapsedMs: number): void {
   const next = isAuto
     ? cuePacer.advance(player.now, cue, elapsedMs)
     : { at: steadily, cue: steadily < endOf(outline) ? Math.min(shown, last - 1) : last }
-  if (next.cue === last && awaitedPart() === undefined) {
-    showCue(last)
+  const isThrough = next.at >= (outline.cues[autoplay.lastCue + 1]?.at ?? Infinity)
+  if (isThrough || (next.cue === last && awaitedPart() === undefined)) {
+    showCue(Math.min(last, autoplay.lastCue), true)
     // The user's first action plays on.
     autoplay.isHeldBack = true
     return halt()

@@ -1,6 +1,7 @@
 import { memo, type ReactNode, useMemo, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { judgeAnswers } from '../../../check/answers/judge-answers.ts'
+import type { StageChoice } from '../../../contract/definition/pictures.ts'
 import { markedFaults } from '../../../contract/situation/marked-faults.ts'
 import type { AnyRun, Frame } from '../../../engine/messages.ts'
 import type { Pair } from '../../../files/comparison/comparison.ts'
@@ -8,6 +9,7 @@ import { Segments } from '../../../ui/controls/Segments.tsx'
 import type { LabProps } from '../../../ui/lab-view.ts'
 import { AnswersContext } from '../../../ui/stage/answers.ts'
 import { MarkedFaultsContext } from '../../../ui/stage/figures/FaultBadges.tsx'
+import { StageChoiceContext } from '../../../ui/stage/parts.tsx'
 import { VerbsContext } from '../../../ui/stage/verbs/armed.ts'
 import type { PageState } from '../../core/state.ts'
 import { Part } from '../controls/Part.tsx'
@@ -19,9 +21,13 @@ export interface StagedRun extends Pick<PageState, 'stories' | 'operations' | 'v
   name: string
   value: AnyRun
   frame: Frame | null
+  choice?: StageChoice
+  /** For a run that has its own clock and engine. */
+  own?: Pick<LabProps<unknown>, 'cursor' | 'setWindow'>
 }
 
-interface Shared extends Pick<LabProps<unknown>, 'cursor' | 'playing' | 'speed' | 'scale'> {
+interface Shared extends Pick<LabProps<unknown>, 'cursor' | 'playing' | 'speed' | 'scale' | 'guide'> {
+  study?: LabProps<unknown>['study']
   lab: NonNullable<PageState['lab']>
 }
 
@@ -40,7 +46,7 @@ export function TwoStages({ runs, tools, results, cover, ...shared }: TwoStagesP
   const options = runs.map(({ name }, i) => ({ value: `${i}`, label: name }))
   return (
     <div className="two-stages">
-      <div className="two-stages-switch" data-picture="none">
+      <div className="two-stages-switch">
         <Segments label="Stage" options={options} value={front} onChange={(one) => setFront(one)} />
       </div>
       {([0, 1] as const).map((i) => {
@@ -93,7 +99,9 @@ const Stage = memo(function Stage({ lab, run, frame, ...props }: Shared & { run:
           <AnswersContext value={answers}>
             <VerbsContext value={NO_VERBS}>
               <MarkedFaultsContext value={markedFaults(lab.engine, world, run.value, at)}>
-                <lab.view.Stage {...{ view, world, at }} {...props} {...IDLE} />
+                <StageChoiceContext value={run.choice}>
+                  <lab.view.Stage {...{ view, world, at }} {...IDLE} {...props} {...run.own} />
+                </StageChoiceContext>
               </MarkedFaultsContext>
             </VerbsContext>
           </AnswersContext>

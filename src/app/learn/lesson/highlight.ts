@@ -2,23 +2,27 @@
 const sheet = typeof CSSStyleSheet === 'undefined' ? null : new CSSStyleSheet()
 
 /** Replaces the highlights. `leader` is the current leader. */
-export function highlight(things: readonly string[], leader: string | null): void {
+export const highlight = (things: readonly string[], leader: string | null): void => highlightEach([{ things, leader }])
+
+/** The same for several stages. `within` selects each. */
+export function highlightEach(stages: { things: readonly string[]; leader: string | null; within?: string }[]): void {
   if (sheet === null) return
   if (!document.adoptedStyleSheets.includes(sheet)) document.adoptedStyleSheets.push(sheet)
-  sheet.replaceSync(things.map((thing) => rule(thing, leader)).join('\n'))
+  sheet.replaceSync(
+    stages.flatMap(({ things, leader, within }) => things.map((thing) => rule(thing, leader, within))).join('\n'),
+  )
 }
 
-function rule(thing: string, leader: string | null): string {
+function rule(thing: string, leader: string | null, within = ''): string {
+  const stage = within || ':is(.stage-area, .sides-stage)'
   const [kind = '', name = ''] = thing.split(' ')
-  if (kind === 'message')
-    return `:is(.stage-area, .sides-stage) [data-type="${name}"] rect { stroke: var(--ink); stroke-width: 2; }`
-  if (kind === 'part')
-    return `:is(.stage-area, .sides-stage) [data-stage-part="${name}"] { ${OUTLINE} outline-offset: 6px; }`
-  if (kind === 'entry') return `[data-entry$=":${name}"] { ${OUTLINE} }`
+  if (kind === 'message') return `${stage} [data-type="${name}"] rect { stroke: var(--ink); stroke-width: 2; }`
+  if (kind === 'part') return `${stage} [data-stage-part="${name}"] { ${OUTLINE} outline-offset: 6px; }`
+  if (kind === 'entry') return `${within} [data-entry$=":${name}"] { ${OUTLINE} }`
   if (['panel', 'scenario', 'calculator', 'bytes', 'history', 'latency', 'review', 'search'].includes(kind)) return ''
   const server = kind === 'leader' ? leader : kind
   if (server === null) return ''
-  return `[data-server="${server}"] .server-focus { ${RING} }`
+  return `${within} [data-server="${server}"] .server-focus { ${RING} }`
 }
 
 const OUTLINE =

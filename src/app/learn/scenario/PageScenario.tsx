@@ -3,7 +3,7 @@ import { modes } from '../../core/mode-actions.ts'
 import { useStore } from '../../core/store.ts'
 import { mayAutoplay } from '../../core/time/autoplay.ts'
 import { cueIndexOf } from '../../core/time/cues.ts'
-import { client, displayedMoment, showCue } from '../../core/time/playback.ts'
+import { client, cursor, displayedMoment, showCue } from '../../core/time/playback.ts'
 import { ScenarioDock, ScenarioWays, type Watched } from './ScenarioWays.tsx'
 
 /** The steps of the page's scenario: as its dock, or else beside the caption. */
@@ -13,6 +13,7 @@ export function PageScenario({ isDock = false }: { isDock?: boolean }) {
     cues: useStore((s) => s.outline?.cues) ?? [],
     index: useStore(cueIndexOf),
     playing: useStore((s) => s.playing),
+    now: cursor.now,
     play: (playing) => (playing ? actions.play() : actions.pause()),
     toCue: showCue,
     leave,

@@ -1,6 +1,7 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useEffect } from 'react'
 import type { Cue } from '../../../contract/pace/outline.ts'
 import { useStore } from '../../core/store.ts'
+import { autoplay, isMotionReduced } from '../../core/time/autoplay.ts'
 import { useLeading } from '../../frame/caption/beat.ts'
 import { BackButton, NextButton } from '../../frame/caption/BeatButtons.tsx'
 import { useLabels } from '../../frame/caption/language.ts'
@@ -20,8 +21,9 @@ export interface Watched {
   cues: readonly Cue[]
   index: number
   playing: boolean
+  now(): number
   play(playing: boolean): void
-  toCue(index: number): void
+  toCue(index: number, atRest?: boolean): void
   /** Goes on from this run in free play. */
   leave(): void
 }
@@ -30,7 +32,17 @@ const isAtEnd = ({ cues, index }: Watched): boolean => cues.length > 0 && index 
 
 function stopAt({ play, toCue }: Watched, index: number): void {
   play(false)
-  toCue(index)
+  toCue(index, true)
+}
+
+/** A clicker has no button for *Play*, so it plays one caption. Pressed meanwhile, it skips to that caption's end. */
+function playOneCue(watched: Watched): void {
+  const { cues, index, playing, now, play, toCue } = watched
+  const cue = now() < (cues[index]?.rest?.at ?? 0) ? index : index + 1
+  if (playing || cues[cue]?.rest === undefined || isMotionReduced()) return stopAt(watched, cue)
+  if (cue > index) toCue(cue)
+  autoplay.lastCue = cue
+  play(true)
 }
 
 /** The dock of a scenario: only playback and its steps. */
@@ -58,19 +70,19 @@ export function ScenarioDock({ watched }: { watched: Watched }) {
 
 /** *Back* and *Next*, for the pointer, the keys and the clicker. `children` stand between them. */
 export function ScenarioWays({ watched, children }: { watched: Watched; children?: ReactNode }) {
-  const { cues, index, playing, play, toCue, leave } = watched
+  const { cues, index, playing, toCue, leave } = watched
   const say = useLabels()
   const isPresenting = useStore((s) => s.presenting !== null)
   const leavesArrows = useStore((s) => s.timeline || s.embedded)
   const isEnd = isAtEnd(watched)
   const back = () => stopAt(watched, Math.max(0, index - 1))
   const next = () => {
-    if (isEnd) return
-    // A clicker has no button for Play.
-    if (isPresenting && !playing) play(true)
-    else if (index + 2 === cues.length) stopAt(watched, index + 1)
-    else toCue(index + 1)
+    if (isEnd || cues.length === 0) return
+    if (isPresenting) playOneCue(watched)
+    else if (playing && index + 2 < cues.length) toCue(index + 1)
+    else stopAt(watched, index + 1)
   }
+  useEffect(() => (playing ? () => void (autoplay.lastCue = Infinity) : undefined), [playing])
   const tryYourself = () => {
     leave()
     requestAnimationFrame(() => document.querySelector<HTMLElement>('.dock-play')?.focus())

@@ -9,6 +9,8 @@ import './stamp.css'
 /** The broken rules and wiped disks so far, of the page's run or of both sides. Empty if there are none. */
 export function damageOnPage(): string {
   const state = useStore.getState()
+  // Each picture of an answer has its own.
+  if (document.querySelector('.stills')) return ''
   if (state.mode.type !== 'comparison') return damageText(damageNow(state))
   const texts = (useSides.getState().sides ?? []).flatMap((side) => {
     const text = damageText(damageNow(side))

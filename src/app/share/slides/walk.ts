@@ -8,6 +8,8 @@ import { lessonSteps } from '../../core/open/open-step.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { playSides, showSidesCue, standing } from '../../compare/sides/sides-controller.ts'
 import { useSides } from '../../compare/sides/sides-state.ts'
+import { sidesCueIndex } from '../../compare/sides/story.ts'
+import { cueIndexOf } from '../../core/time/cues.ts'
 import { useStore } from '../../core/store.ts'
 import type { ShownBeat } from '../../core/test-api.ts'
 import { paintOf } from '../image-export/color.ts'
@@ -98,9 +100,20 @@ async function* beats(): AsyncGenerator<Pick<ShownBeat, 'kind' | 'step' | 'steps
   const { steps, seek } = await lessonSteps()
   for (let step = 1; step <= steps; step++) {
     await seek(step - 1)
+    await loadedStage()
+    showEffect()
     yield { kind: 'tell', step, steps }
   }
   if (showConclusion()) yield { kind: 'tell', step: steps, steps, isAnswer: true }
+}
+
+/** Goes on to where *Next* stops. */
+function showEffect(): void {
+  const [page, sides] = [useStore.getState(), useSides.getState()]
+  const [{ outline }, cue, show] = isComparing()
+    ? [sides, sidesCueIndex(sides), showSidesCue]
+    : [page, cueIndexOf(page), showCue]
+  if (outline?.cues[cue]?.rest) show(cue, true)
 }
 
 /** Returns false if the scenario has none. */

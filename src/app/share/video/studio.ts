@@ -10,6 +10,8 @@ import type { FilmWords } from './film-set.ts'
 import { filmSet } from './page-set.ts'
 import { SETTLE_MS, TransitionClock } from './transition-clock.ts'
 import { panels } from '../../core/panels.ts'
+import { useStore } from '../../core/store.ts'
+import { isAtStills } from '../../core/time/cues.ts'
 import './studio.css'
 
 /** The page's stage at 1280 × 720 with a caption, whatever the window. */
@@ -53,9 +55,9 @@ export async function inStudio<T>(own: string | undefined, work: (studio: Studio
     return await work({
       async show(at, ms, title) {
         await set.seek(at)
+        // A change of settings starts the table's runs again, and an answer has runs of its own.
+        if (root.querySelector(BUSY_TABLE) || isAtStills(useStore.getState())) await finished(() => root)
         await restamp()
-        // A change of settings starts the table's runs again.
-        if (root.querySelector(BUSY_TABLE)) await finished(() => root)
         await clock.advance(ms)
         caption.retitle(title)
         caption.advance(ms)

@@ -1,4 +1,7 @@
 import { expect, test } from 'vitest'
+import { must } from '../../../base/assert.ts'
+import { labsOnDisk } from '../../../cli/loaders.ts'
+import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { cueIndexAt } from '../../../contract/pace/outline.ts'
 import { playbackOf, wordsForSeed } from '../../../files/scenario/playback.ts'
 import { watchScenario } from '../support/watch-scenario.testing.ts'
@@ -29,6 +32,22 @@ test('stops at its evidence, or looks back to it after the last caption', async 
   expect(stoppedAt).toBe((await watch({})).stoppedAt)
   expect(cues.at(-1)).toMatchObject({ backTo: 50_000, hint: 'Looking back: Twice.' })
   expect([0, 2].map((wanted) => cueIndexAt({ cues, events: [], breaksRule: false }, 50_000, wanted))).toEqual([0, 2])
+})
+
+test('rests after the effect of a caption’s commands, and before the next ones', async () => {
+  const crash = { when: 'put succeeded', title: 'It crashes.', do: { crash: 'leader' } }
+  const { cues, scenario } = await watch({ script: [WRITE, crash, { at: '2s', title: 'Look.' }] })
+  expect(cues.map(({ rest }) => rest?.at)).toEqual([undefined, cues[2]?.at, 1_999_999, undefined, undefined])
+  const timeline = new Timeline(await must(labsOnDisk()['raft'], 'Raft')(), scenario.run, scenario)
+  timeline.seek(2_000_000)
+  expect(cues[1]?.rest?.steps).toBe(must(timeline.fired[1], 'the crash').steps - 1)
+})
+
+test('stops at the later of its own two pictures, and does not look back', async () => {
+  const answerWith = async (...times: string[]) =>
+    (await watch({ evidence: times.map((at) => ({ label: at, at })) })).cues.at(-1)
+  expect(await answerWith('2s', '1ms')).toMatchObject({ at: 2_000_000, hasStills: true })
+  expect(await answerWith('1ms', '2ms')).toEqual({ ...(await watch({})).cues.at(-1), hasStills: true })
 })
 
 test('refuses evidence that would never be shown', async () => {

@@ -1,5 +1,5 @@
 import { ScenarioDock, ScenarioWays, type Watched } from '../../../learn/scenario/ScenarioWays.tsx'
-import { playSides, showSidesCue } from '../sides-controller.ts'
+import { playSides, showSidesCue, sidesCursor } from '../sides-controller.ts'
 import { useSides } from '../sides-state.ts'
 import { sidesCueIndex } from '../story.ts'
 
@@ -11,6 +11,7 @@ export function SidesScenario({ isDock = false }: { isDock?: boolean }) {
     cues,
     index: useSides(sidesCueIndex),
     playing: useSides((s) => s.playing),
+    now: sidesCursor.now,
     play: playSides,
     toCue: showSidesCue,
     leave: () => useSides.setState({ isFree: true }),

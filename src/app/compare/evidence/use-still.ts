@@ -1,0 +1,64 @@
+import { useEffect, useState } from 'react'
+import { nameIds } from '../../../base/names.ts'
+import { same } from '../../../check/plain.ts'
+import { damageText } from '../../../contract/run/damage.ts'
+import type { Still } from '../../../files/scenario/answer-fields.ts'
+import type { Cursor } from '../../../ui/lab-view.ts'
+import { tracked } from '../../../ui/unsettled.ts'
+import { useStore } from '../../core/store.ts'
+import { damageNow } from '../../frame/stage/damage-now.ts'
+import type { StagedRun } from '../../frame/stage/TwoStages.tsx'
+import { NOTHING_TOLD, SideEngine } from '../side-engine.ts'
+
+const nothing = (): void => undefined
+
+const cursorAt = (at: number): Cursor => ({
+  now: () => at,
+  subscribe(listener) {
+    listener(at)
+    return nothing
+  },
+})
+
+/** Plays a still's run in an engine of its own. `problem` is its bad news. */
+export function useStill(still: Still): { run: StagedRun | undefined; problem: string | undefined } {
+  const [[run, setRun], [problem, setProblem]] = [useState<StagedRun>(), useState<string>()]
+  useEffect(() => {
+    const { label: name, at, stage: choice, other } = still
+    const { run: value, script, fired } = other ? { ...other, fired: [] } : useStore.getState()
+    if (value === null) return undefined
+    let arrived = nothing
+    const wait = () => {
+      arrived()
+      void tracked(new Promise<void>((resolve) => (arrived = resolve)))
+    }
+    const setWindow = (change: Record<string, number>) => {
+      const window = Object.fromEntries(Object.entries({ ...engine.window, ...change }).filter(([, n]) => n >= 0))
+      if (same(window, engine.window)) return
+      engine.window = window
+      wait()
+      engine.show({ at })
+    }
+    const own = { cursor: cursorAt(at), setWindow }
+    const side = { ...NOTHING_TOLD, run: value, script, fired, expected: other?.expectations ?? [] }
+    const engine: SideEngine = new SideEngine(side, { at }, other ? other.until + 1 : null, {
+      put(told, isWanted) {
+        const missed = told.expectations.find(({ ok }) => ok === false)
+        setProblem(missed ? `This run fails its expectation: ${missed.text}.` : damageText(damageNow(told)))
+        setRun({ ...told, name: nameIds(name), value: told.run, choice, own })
+        if (isWanted) arrived()
+      },
+      failed(why) {
+        setProblem(`This run stopped: ${why}.`)
+        setRun({ ...NOTHING_TOLD, name, value })
+        arrived()
+      },
+    })
+    wait()
+    return () => {
+      engine.close()
+      arrived()
+    }
+  }, [still, setRun, setProblem])
+  return { run, problem }
+}
