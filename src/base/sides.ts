@@ -91,6 +91,20 @@ export function linksToMend({ processes, cuts }: Network, pairs: readonly Link[]
 export const linksToCut = ({ processes, cuts }: Network, pairs: readonly Link[]): Link[] =>
   without(withClients(processes, pairs), cuts)
 
+/** The links to cut so that a new process starts on the side of the server `host`. Clients have no links to each other. */
+export function cutsOfNewcomer(network: Network, { id, beside }: Processes[number], host: string): Link[] {
+  const { processes, cuts } = network
+  if (cuts.length === 0) return []
+  const side = new Set(sidesOf(network).find((ids) => ids.includes(host)))
+  const beyond = new Set(
+    processes.flatMap((one) => (side.has(one.beside ?? one.id) || (beside && one.beside) ? [] : one.id)),
+  )
+  return [
+    ...cuts.filter(({ from, to }) => from === host && beyond.has(to)).map(({ to }) => ({ from: id, to })),
+    ...cuts.filter(({ from, to }) => to === host && beyond.has(from)).map(({ from }) => ({ from, to: id })),
+  ]
+}
+
 /** Expands server-to-server links to include those of their clients. */
 export function withClients(processes: Processes, pairs: readonly Link[]): Link[] {
   const clients = new Map<string, string[]>()
