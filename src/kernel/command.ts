@@ -59,7 +59,7 @@ export type Command<T extends LabTypes> =
   | { type: 'draw'; process: ProcessId; values: readonly number[] }
   | { type: 'act'; process: ProcessId; action: T['action'] }
   | { type: 'invoke'; client: ProcessId; operation: T['operation'] }
-  /** During a partition, it starts on the side of `sideOf`, if the protocol places newcomers. */
+  /** During a partition, it starts on the side of `sideOf`. */
   | { type: 'join'; process: ProcessSetup; sideOf?: ProcessId }
   /** With `restart`, the process is also killed and started again, as in an upgrade. */
   | { type: 'configure'; config: Partial<T['config']>; process?: ProcessId; restart?: boolean }

@@ -1,4 +1,5 @@
 import { mixValue } from '../base/hash.ts'
+import { cutsOfNewcomer } from '../base/sides.ts'
 import type { Micros } from '../base/units.ts'
 import { elapsed, resetClock, trueSpan } from './clock.ts'
 import type { Command } from './command.ts'
@@ -191,13 +192,15 @@ function join<T extends LabTypes>(
   if (core.indexOf.has(process.id)) return `there is already a process called ${process.id}`
   if (core.engine.protocol.roles[process.role] === undefined) return `there is no role ${process.role}`
   if (core.machines.length >= MAX_PROCESSES) return `a run holds at most ${MAX_PROCESSES} processes`
-  if (sideOf !== undefined && !core.engine.protocol.admit) return 'this lab cannot choose a side: leave out sideOf'
   if (sideOf !== undefined && !core.indexOf.has(sideOf)) return unknownProcess(sideOf)
   const site = process.site ?? (core.sites?.length === 1 ? 0 : core.find(process.beside ?? '')?.setup.site)
   const neighbour = core.sites && core.machines.find(({ setup }) => setup.site === site)
   if (neighbour === undefined && (core.sites ?? site) !== undefined)
     return `${process.id} must join one of the run’s sites`
-  const admission = core.engine.protocol.admit?.(process.id, world, sideOf) ?? { cuts: [] }
+  const admission = core.engine.protocol.admit?.(process.id, world, sideOf) ?? {
+    cuts:
+      sideOf === undefined ? [] : cutsOfNewcomer({ processes: world.processes, cuts: world.cuts() }, process, sideOf),
+  }
   if ('refusal' in admission) return admission.refusal
   const machine = core.addMachine(site === undefined ? process : { ...process, site })
   if (neighbour !== undefined) joinSite(core, machine, neighbour, cause)

@@ -231,6 +231,7 @@ export {
   pairsAcross,
   serversOf,
   sidesOf,
+  cutsOfNewcomer,
 } from '../base/sides.ts'
 export { linksBetween } from '../contract/script/script-command.ts'
 export type { ScriptCommand } from '../contract/script/script.ts'
@@ -281,6 +282,7 @@ export {
   longestRoundTrip,
   namesBySite,
   newServer,
+  newServersSide,
   type Sited,
   siteOf,
 } from '../contract/sites/sites.ts'

@@ -1,5 +1,6 @@
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId, ProcessSetup, Site } from '../../kernel/types.ts'
+import { mainSide, sidesOf } from '../../base/sides.ts'
 import { who } from '../../base/names.ts'
 
 /** Where the processes stand. A setup, a world and a frame's world all have it. */
@@ -40,6 +41,13 @@ export function namesBySite(run: Sited, ids: readonly ProcessId[]): string[] {
   const whole = wholeSites(run, ids)
   const rest = ids.filter((id) => !whole.includes(siteOf(run, id) ?? -1))
   return [...whole.map((site) => run.sites?.[site]?.name ?? ''), ...rest.map((id) => who(id))]
+}
+
+/** Without sites, a server that joins by a button starts on the main side of a partition, so as not to bridge it. */
+export function newServersSide(world: Sited & Parameters<typeof sidesOf>[0]): { sideOf?: ProcessId } {
+  const sides = hasSites(world) || world.cuts.length === 0 ? [] : sidesOf(world)
+  const sideOf = sides[1] && mainSide(sides)?.at(-1)
+  return sideOf ? { sideOf } : {}
 }
 
 /** A server that joins by a button. With sites, it goes to the smallest. */
