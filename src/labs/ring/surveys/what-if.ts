@@ -43,6 +43,13 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Varia
   )
   return [
     isReshaped && placement,
+    isReshaped &&
+      !start &&
+      !config.mistakes.moduloPlacement && {
+        label: 'modulo instead of the ring',
+        was: 'the ring',
+        config: { mistakes: { ...config.mistakes, moduloPlacement: true } },
+      },
     ...quorums,
     otherN !== n && { label: copies(otherN), was: copies(n), config: { n: otherN, r: majority, w: majority } },
     isSloppy(config)
@@ -91,7 +98,7 @@ export const whatIf: WhatIfModel<Ring> = {
   figures(run) {
     const { view, world } = run
     if (view.layout === 'chord') return lookups(run)
-    const figures = [reach(view), agreement(view), ...balance(view, world.config)]
+    const figures = [reach(view), agreement(view), ...moves(view, world.config), ...balance(view, world.config)]
     return figures.map((one) => ({ ...one, at: world.now }))
   },
 }
@@ -126,6 +133,15 @@ const agreement = ({ disputed }: RingLabView): Observation =>
         says: `the copies of ${plural(disputed, 'key')} still differ`,
       }
 
+function moves({ change }: RingLabView, { n, mistakes }: RingConfig): Observation[] {
+  if (!change) return []
+  const value = change.transfers.length
+  const amount = { title: 'Copies that move', value, unit: n > 1 && value > 1 ? 'copies' : 'keys', margin: 2 }
+  // The count says more than the name of the rule that modulo breaks.
+  const weight = mistakes.moduloPlacement ? 95 : 26
+  return [{ id: 'moves', weight, ...amountOf('the servers must move', amount) }]
+}
+
 /** The load, and what the last join moved. */
 function balance(view: RingLabView, config: RingConfig): Observation[] {
   const { circle, change, servers } = view
@@ -149,7 +165,7 @@ function balance(view: RingLabView, config: RingConfig): Observation[] {
   const newcomer = change?.type === 'join' ? loads.find(({ id }) => id === change.server) : undefined
   if (newcomer === undefined) return [fullest, { ...busiest, weight: change ? 36 : 14 }]
   const { length } = newcomer.took
-  const says = `${who(newcomer.id)} takes ${Math.round(100 * newcomer.share)} % of the ring from ${length === 1 ? 'a single server' : `${length} servers`}`
+  const says = `${who(newcomer.id)} takes its share from ${length === 1 ? 'a single server' : `${length} servers`}`
   return [
     fullest,
     busiest,
