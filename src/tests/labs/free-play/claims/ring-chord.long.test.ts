@@ -10,6 +10,7 @@ import { isLookupOutdated, latestLookup, liveIds, nodeState } from '../../../../
 import type { ChordView } from '../../../../labs/ring/view-model/chord/view-types.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
 import { testRules } from './rules.testing.ts'
+import { fingerTable, outdatedTable, ownerTable } from '../../../../labs/ring/view/chord/tables.ts'
 
 type Now = Screen<ChordView>
 
@@ -45,6 +46,33 @@ function findsOwners(copy: Player, { view: { size } }: Now): boolean {
   })
 }
 
+/** The tables and chips, against the nodes' own fingers and a walk round the ring. */
+function stage(player: Player, { view, situation }: Now) {
+  const [world, live, { size }] = [worldOf(player), liveIds(worldOf(player)), view]
+  const ownerAt = (id: number): number => (live.includes(id % size) ? id % size : ownerAt(id + 1))
+  const numbersIn = ({ rows }: ReturnType<typeof ownerTable>) =>
+    rows.map(({ cells }) => cells.flatMap((cell) => `${[Object(cell).text].flat()[0]}`.match(/\d+/g) ?? []).map(Number))
+  const fingersOf = (id: number) =>
+    Array.from({ length: Math.ceil(Math.log2(size)) }, (_, i) =>
+      [id, 2 ** i, (id + 2 ** i) % size, nodeState(world, nameOf(id))?.fingers[i] ?? []].flat(),
+    )
+  const outdated = live.flatMap(fingersOf).filter(([, , start = 0, to]) => to !== ownerAt(start))
+  const chip = situation.phases?.find(({ id }) => id === 'fingers')?.text
+  return [
+    ...view.nodes.map(
+      (node) =>
+        `${numbersIn(fingerTable(node, undefined, true))}` !== `${fingersOf(node.id)}` &&
+        `${node.name} has other fingers`,
+    ),
+    `${numbersIn(outdatedTable(view))}` !== `${outdated.slice(0, 7)}` && 'other fingers are outdated',
+    ...numbersIn(ownerTable(view)).map(
+      ([id, first = 0]) =>
+        (ownerAt(first) !== id || !live.includes((first + size - 1) % size)) && `n${id} owns other ids`,
+    ),
+    chip && (Number.parseInt(chip, 10) || 0) !== new Set(outdated.map(([id]) => id)).size && `“${chip}” is miscounted`,
+  ]
+}
+
 const crash = (process: string) => ({ type: 'crash', process }) as const
 const lookUp = acts('n2', { type: 'lookup', id: 54 })
 const inHalves = ({ context }: Now) => cutOff(['n2', 'n9', 'n17', 'n24'], context.world)
@@ -74,7 +102,7 @@ testRules<ChordView>(
     'chord-outdated': { play: { steps: [crash('n58')] } },
     'chord-stable': { holds: findsOwners, play: { steps: [ms(1), 'fingers'] } },
   },
-  { sandboxes: ['chord'] },
+  { sandboxes: ['chord'], stage },
 )
 
 async function stabilising(): Promise<Player> {

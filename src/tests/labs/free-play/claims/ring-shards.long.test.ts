@@ -10,6 +10,9 @@ import { newRanges } from '../../../../labs/ring/view-model/shards/load.ts'
 import type { RingLabView } from '../../../../labs/ring/view-model/view-types.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
 import { testRules } from './rules.testing.ts'
+import { namesByServer } from '../../../../labs/ring/view/shards/ranges.ts'
+import { commonView, serverState } from '../../../../labs/ring/view-model/cluster.ts'
+import { keyPlace, placement } from '../../../../labs/ring/protocol/placement.ts'
 
 type Now = Screen<RingLabView>
 
@@ -56,6 +59,33 @@ function judgesLoad(copy: Player, now: Now): boolean {
   return (named === undefined || sizeOf(named) === most) && isRight && unreadable(copy, now) === 0
 }
 
+/** The piles against the clients' answers and the servers' own counters, and the shelves against the placement. */
+function stage({ timeline }: Player, { view }: Now) {
+  const world = timeline.world as World<Ring>
+  const ended = timeline.chronicle.history.records
+    .filter((one) => (one.return ?? Infinity) <= world.now)
+    .toSorted((a, b) => (a.returnSeq ?? 0) - (b.returnSeq ?? 0))
+    .slice(-60)
+  const failed = ended.filter(({ outcome }) => 'why' in (outcome as Outcome)).length
+  const ownersOf = (key: string) =>
+    placement(world, commonView(world), world.ids('server'), key, keyPlace(world.config, key)).owners
+  const shelves = namesByServer(view, view.ranges)
+  const hasCounters = timeline.run().commands.every(({ command }) => command.type !== 'restart')
+  return [
+    view.recent.length !== ended.length && `${ended.length} requests have ended`,
+    view.recent.filter(({ servers }) => servers.length === 0).length !== failed && `${failed} requests have failed`,
+    ...view.servers.slice(0, view.layout === 'single' ? 1 : undefined).flatMap(({ id }, i) => {
+      const reads = view.recent.filter((one) => !one.isWrite && one.key && one.servers.includes(id)).length
+      return [
+        hasCounters && reads > (serverState(world, id)?.reads ?? reads) && `${id} has not served ${reads} reads`,
+        ...view.keys.map(
+          ({ key }) => shelves[i]?.includes(key) !== ownersOf(key).includes(id) && `${key} is on the wrong shelf`,
+        ),
+      ]
+    }),
+  ]
+}
+
 const crash = (process: string) => ({ type: 'crash', process }) as const
 const ranges = (splitAt: string) => (now: Now) => newRanges(splitAt, now.context.at)
 const cutN1 = ({ context }: Now) => cutOff(['n1'], context.world)
@@ -82,7 +112,7 @@ testRules<RingLabView>(
       play: { steps: ['layout=single', 'layout=replicas', { begin: {} }] },
     },
   },
-  { sandboxes: ['shards'] },
+  { sandboxes: ['shards'], stage },
 )
 
 it('says that a moved boundary replays the run, and calls half of the work on one of three uneven', async () => {
