@@ -37,9 +37,9 @@ script:
     do: { write: drink = tea, client: Frankfurt, as: tea }
 
 evidence:
-  - { label: 'EACH_QUORUM: Unavailable', at: 1335ms }
+  - { label: 'EACH_QUORUM: Unavailable', at: 1380ms }
   - label: 'LOCAL_QUORUM: saved'
-    at: 1335ms
+    at: 1380ms
     run:
       setup: { config: { w: LOCAL_QUORUM } }
       expect: [mocha was written, tea was written within 1335ms, always no violation]

@@ -3,7 +3,7 @@ format: 1
 lab: ring
 title: LOCAL_QUORUM against QUORUM
 question: What does LOCAL_QUORUM give up, compared with QUORUM?
-conclusion: Fresh reads at the other site. LOCAL_QUORUM never waits for the cable, so Ben reads the old latte. QUORUM needs 4 of the 6 copies, so he gets mocha, but every request takes a round trip.
+conclusion: A read can miss the other site’s latest write. LOCAL_QUORUM never waits for the cable, so Ben reads the old latte. QUORUM needs 4 of the 6 copies, so he gets mocha, a round trip later.
 about: Cassandra keeps three copies in each of two data centres. The consistency level decides whose answers count. The round trip is an example.
 keywords: [Cassandra consistency levels, LOCAL_ONE, NetworkTopologyStrategy, replication factor per datacenter]
 topic: data centres
@@ -33,7 +33,7 @@ script:
     do: { read: drink, client: Virginia, as: after }
 
 evidence:
-  - { label: 'LOCAL_QUORUM: quick, but old', at: 140ms }
+  - { label: 'LOCAL_QUORUM: quick, but old', at: 150ms }
   - label: 'QUORUM: fresh, but slow'
     at: 320ms
     run:

@@ -6,7 +6,7 @@ import type { Ring } from '../types.ts'
 import { viewCircle } from './circle-view.ts'
 import { clientStates } from './client-view.ts'
 import { serverState } from './cluster.ts'
-import { copiesToRestore, moduloTransfers, transfersBetween } from './table/transfers.ts'
+import { copiesToRestore, transfersBetween } from './table/transfers.ts'
 import type { Activity, ChangeView, KeyView } from './view-types.ts'
 
 /** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
@@ -44,7 +44,7 @@ export function viewChange(
   const parts = [...deliveries.changes.filter((one) => one.server !== server && !isRemoved(view, one.server)), change]
   const rings = [parts.reduce(undone, view), view] as const
   const [before, after] = [comingCircle(rings[0]), comingCircle(view)]
-  const members = [before, after].map(({ servers }) => ids.filter((id) => servers.some(({ name }) => name === id)))
+  const modulo = { ...world.config, mistakes: { ...world.config.mistakes, moduloPlacement: true } }
   const held = type === 'leave' ? deliveries.held : null
   const transfers = held ? copiesToRestore(world, view, keys, held) : transfersBetween(world, rings, ids, keys)
   const isDead = (id: ProcessId) => view[id]?.status === 'normal' && world.status(id) === 'down'
@@ -63,7 +63,7 @@ export function viewChange(
     byModulo:
       parts.some((one) => one.type === 'move') || held || isReplacement
         ? null
-        : moduloTransfers(world.config, members, keys),
+        : transfersBetween({ rules: world.rules, config: modulo }, rings, ids, keys),
   }
 }
 

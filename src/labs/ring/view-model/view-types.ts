@@ -1,11 +1,10 @@
 import type { Micros, ProcessId, Status } from '../../../kit/index.ts'
-import type { Layout } from '../protocol/config.ts'
+import type { Layout, Level } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { Dropped, Receipt, RingChange, Search } from '../protocol/state.ts'
 import type { Versions, VersionVector, KnownWrite } from '../protocol/store/versions.ts'
 import type { MemberStatus } from '../protocol/store/view.ts'
 import type { Quota, Use } from '../protocol/levels.ts'
-import type { Level } from '../protocol/config.ts'
 
 /** The view data, bounded by the number of servers and the key window. */
 export interface RingLabView {
@@ -125,7 +124,7 @@ export interface ChangeView extends Pick<RingChange, 'type' | 'server'> {
   transfers: readonly Transfer[]
   /** The number of copies that `keys` then need. Lost keys are in no count. */
   total: number
-  /** The transfers if modulo divided the hashes that the table shows. Null for a token's move and for a repair. */
+  /** The transfers under modulo placement. Null for a token's move and for a repair. */
   byModulo: readonly Transfer[] | null
 }
 export interface Transfer {

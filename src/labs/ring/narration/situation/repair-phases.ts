@@ -71,5 +71,10 @@ function duePhase(now: StoreContext, key: KeyView, repaired: readonly ProcessId[
   )
   const willCompare = isAntiEntropyOn(now) && differingOwners(now, key).length > 0
   if (hint === undefined) return willCompare ? [phase('repair', 'waiting for anti-entropy')] : []
-  return [phase('repair', `waiting for ${who(hint.server)}’s hint${willCompare ? ', or anti-entropy' : ''}`)]
+  return [
+    phase(
+      'repair',
+      `${who(hint.hintFor ?? '')} waits for ${who(hint.server)}’s hint${willCompare ? ', or anti-entropy' : ''}`,
+    ),
+  ]
 }

@@ -97,10 +97,10 @@ it('does not credit a read with a conflict that was settled before it', async ()
   expect(play('read')).toMatch(/^Ada reads mango = 4kg: .* answered\.$/)
 })
 
-it('gives the modulo count that a check with the table’s hashes finds', async () => {
-  const { play } = await market()
-  const hashes = [4, 14, 31, 47, 53, 60, 68, 74, 83, 97]
-  for (let servers = 4; servers < 11; servers++) {
+it('gives the modulo count that a check with the whole hashes finds', async () => {
+  const { player, play } = await market()
+  const hashes = player.look<RingLabView>().view.keys.map(({ place }) => place)
+  for (let servers = 4; servers < 9; servers++) {
     const byHand = hashes.filter((hash) => hash % servers !== hash % (servers + 1)).length
     expect(play('add-server')).toContain(`Modulo would move ${byHand} keys.`)
   }

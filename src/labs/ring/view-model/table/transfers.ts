@@ -1,9 +1,7 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import { type Deliveries } from '../../checks/monitors/deliveries.ts'
-import type { RingConfig } from '../../protocol/config.ts'
 import { placement, type PlacementRules } from '../../protocol/placement.ts'
 import { distinct } from '../../protocol/quorum.ts'
-import { positionOf, ringSize } from '../../protocol/store/positions.ts'
 import type { RingView } from '../../protocol/store/view.ts'
 import { copyOf } from '../standing.ts'
 import type { KeyView, RingLabView, Transfer } from '../view-types.ts'
@@ -20,22 +18,8 @@ export function transfersBetween(
       const { owners, coming } = placement(rules, ring, ids, key, place)
       return distinct(coming ?? owners)
     })
-    return transfersOf(key, before, after)
-  })
-}
-
-/** The same under modulo placement, as one works it out by hand from whole positions and two lists of members. */
-export function moduloTransfers(
-  config: RingConfig,
-  members: readonly (readonly ProcessId[])[],
-  keys: readonly KeyView[],
-): Transfer[] {
-  return keys.flatMap(({ key, place }) => {
-    const [before = [], after = []] = members.map((ids) => {
-      const first = positionOf(place, ringSize(config)) % ids.length
-      return [...ids.slice(first), ...ids.slice(0, first)].slice(0, config.n)
-    })
-    return transfersOf(key, before, after)
+    const former = before.filter((id) => !after.includes(id))
+    return after.filter((id) => !before.includes(id)).map((to, i) => ({ key, from: former[i], to }))
   })
 }
 
@@ -53,11 +37,6 @@ export function copiesToRestore(
     const { owners, coming } = placement(rules, ring, ids, key, place)
     return distinct(coming ?? owners).flatMap((to) => (holders.includes(to) ? [] : { key, from: undefined, to }))
   })
-}
-
-function transfersOf(key: string, before: readonly ProcessId[], after: readonly ProcessId[]): Transfer[] {
-  const former = before.filter((id) => !after.includes(id))
-  return after.filter((id) => !before.includes(id)).map((to, i) => ({ key, from: former[i], to }))
 }
 
 /** The transfers of the latest change whose copy is on its new server's disk. */

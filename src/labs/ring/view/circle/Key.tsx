@@ -11,15 +11,20 @@ const DRAWN = 20
 /** A key on a plate whose rim has its first owner's colour. */
 export function Plate({ name, size, color }: { name: string; size: number; color: string }) {
   if (size < DRAWN) return <circle r={size / 2} style={{ fill: color, stroke: 'var(--panel)' }} />
-  // Keys such as k17 differ in their numbers.
-  const letters = /^\d{1,4}$|^\w\d$|\d\d?$/.exec(name)?.[0] ?? name.slice(0, size >= 34 ? 3 : 2)
+  // Keys such as k17 differ in their numbers, which alone would read as hashes.
+  const letters = /^\d{1,4}$|^\w\d\d?$|\d\d?$/.exec(name)?.[0] ?? name.slice(0, size >= 34 ? 3 : 2)
   return (
     <>
       <circle r={size / 2} fill="#fffaf0" strokeWidth={size / 11} style={{ stroke: color }} />
       {isProduce(name) ? (
         <Produce name={name} size={size * 0.7} />
       ) : (
-        <Label text={letters} size={size * (letters.length > 2 ? 0.38 : 0.46)} weight={700} color="#3c2d1c" />
+        <Label
+          text={letters}
+          size={size * (letters.length > 2 && !/^\D\d+$/.test(letters) ? 0.38 : 0.46)}
+          weight={700}
+          color="#3c2d1c"
+        />
       )}
     </>
   )

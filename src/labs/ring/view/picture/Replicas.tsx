@@ -2,10 +2,11 @@ import { memo } from 'react'
 import type { WorldView } from '../../../../kit/index.ts'
 import { clamp, Label, middleOf, SideSign, sideSign, sideTint, StagePart, Tag, useShows } from '../../../../ui/index.ts'
 import { cellOf } from '../../view-model/table/cells.ts'
+import { Produce } from '../circle/Produce.tsx'
 import { ownerColor } from '../colours.ts'
 import { NAMED, Robot } from '../stage/Robot.tsx'
 import { describeCell } from '../table/cell-words.ts'
-import { type Stack, useStacks } from './cards.ts'
+import { FRUIT, type Stack, useStacks } from './cards.ts'
 import type { RingLayout } from './layout.ts'
 import { numbersOf } from './numbers.ts'
 import { Route } from './Route.tsx'
@@ -75,7 +76,7 @@ const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; st
         <path
           d={`M${spot.x} ${spot.y}L${clamp(spot.x, box.x + 8, box.x + box.width - 8)} ${clamp(spot.y, box.y + 8, box.y + box.height - 8)}`}
         />
-        {lines.map(({ kind, text, width }, i) => (
+        {lines.map(({ kind, text, width, fruit }, i) => (
           <g
             key={`${kind} ${text}`}
             className="ring-cell"
@@ -84,7 +85,12 @@ const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; st
             transform={`translate(${clamp(spot.x, box.x + width / 2, box.x + box.width - width / 2)} ${box.y + pitch * (i + 0.5)})`}
           >
             <rect x={-width / 2} y={1 - pitch / 2} width={width} height={pitch - 2} rx={pitch / 2 - 1} />
-            <Label {...{ text, size }} weight={640} />
+            {fruit && (
+              <g transform={`translate(${pitch / 2 + 2 - width / 2} 0)`}>
+                <Produce name={fruit} size={size + 3} />
+              </g>
+            )}
+            <Label {...{ text, size }} x={fruit ? FRUIT / 2 : 0} weight={640} />
           </g>
         ))}
       </g>

@@ -1,5 +1,5 @@
 import { type SyntheticEvent, useCallback, useRef, useState } from 'react'
-import type { ProcessId, WorldView } from '../../../../kit/index.ts'
+import type { Flying, ProcessId, WorldView } from '../../../../kit/index.ts'
 import {
   Cloud,
   Label,
@@ -155,10 +155,14 @@ function Parts({
   const { view, chosen, flights, isBusy, isOneKey, isStory } = subject
   const drawn = { layout, subject }
   const isServer = (id: ProcessId) => view.servers.some((one) => one.id === id)
+  const passesMiddle = ({ from, to }: Flying) => {
+    const { x, y } = layout.route?.(from, to)?.(0.5) ?? layout.centre
+    return Math.hypot(x - layout.centre.x, y - layout.centre.y) < layout.clearing
+  }
   const isCrossed =
     !isBusy &&
     (props.playing || !isStory) &&
-    flights.some((one) => isServer(one.from) && isServer(one.to) && errandLookOf(one)?.text)
+    flights.some((one) => isServer(one.from) && isServer(one.to) && errandLookOf(one)?.text && passesMiddle(one))
   return (
     <>
       <StagePart name="walk">

@@ -19,6 +19,7 @@ import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { angleOf } from '../arcs.ts'
+import { isProduce } from '../circle/Produce.tsx'
 import { conditionOf, hintCount } from '../describe.ts'
 import { NAMED } from '../stage/Robot.tsx'
 import { cellWordings, valueText } from '../table/cell-words.ts'
@@ -37,6 +38,8 @@ interface Card {
   text: readonly string[]
   /** Whether it may be wider than usual, so that a value or its timestamp is not cut off. */
   isWide?: boolean
+  /** The key's picture, without which a value would read as a count. */
+  fruit?: string | undefined
 }
 
 /** One server's cards, in their place. */
@@ -49,6 +52,7 @@ export interface Stack {
 
 const WIDTHS = { roomy: 140, tight: 90, narrow: 76 }
 const WIDEST = 170
+export const FRUIT = 24
 
 /** Each server's cards, unless they would cover something. Placing is slow, so it is repeated only for other content. */
 export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly Box[]): Stack[] {
@@ -113,7 +117,8 @@ function stackOf(
         least: size,
         font: 640,
       }).lines.join(' ')
-      return { ...card, text, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) }
+      const fruit = most === WIDTHS.roomy ? card.fruit : undefined
+      return { ...card, text, fruit, width: textWidth(text, size, 640) + (isLarge ? 22 : 12) + (fruit ? FRUIT : 0) }
     })
     const width = Math.max(...lines.map((line) => line.width))
     const box = placer.beside(spots.get(id) ?? centre, robot / 2 + 5, width, lines.length * (isLarge ? 32 : 23))
@@ -151,11 +156,12 @@ function cardsOf(
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
   const got = balances || (subject.isStory && place[0]) ? [] : gotCard(id, subject)
   // A narrow stage folds the bars away, so the servers carry their shares.
-  const hasShare = balances && isNamed && layout.kind === 'narrow'
+  const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
+    ...ranked('subject', plain(isNamed && condition)),
     ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copyCard(drawn, id))]),
-    ...ranked('subject', plain(isNamed && condition), got, hintCard(server, subject)),
+    ...ranked('subject', got, hintCard(server, subject)),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]
@@ -167,7 +173,8 @@ const differs = ({ kind, stamp }: Cell): boolean => kind === 'old' || kind === '
 function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
   const { chosen, view, flights, sides, isBusy, isOneKey } = subject
   if (chosen === null || (isLost(chosen, view) && !isOneKey)) return []
-  const cell = cellOf(chosen, id, view, flights)
+  // The envelope shows a hint.
+  const cell = { ...cellOf(chosen, id, view, flights), hints: [] }
   const [{ kind, stamp }, value] = [cell, valueText(cell)]
   if (['empty', 'leftover', 'moved', 'hint'].includes(kind)) return []
   const isShown =
@@ -176,8 +183,8 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
     (!isBusy && (sides.length > 1 || chosen.owners.some((owner) => differs(cellOf(chosen, owner, view, flights)))))
   const text = stamp ? [`${kind === 'unconfirmed' ? '? ' : ''}${value} ${stamp}`, `${value} *`] : cellWordings(cell)
   const own = !stamp && hasStamps(subject) ? copyOf(chosen, id)?.siblings[0] : undefined
-  const isWide = kind === 'fresh' || Boolean(stamp ?? own ?? cell.hints[0])
-  return isShown ? [{ kind, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
+  const [fruit, isWide] = [isProduce(chosen.key) ? chosen.key : undefined, kind === 'fresh' || Boolean(stamp ?? own)]
+  return isShown ? [{ kind, fruit, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
 }
 
 /** The cards show the timestamps that have decided, unless the middle does. */

@@ -118,7 +118,12 @@ function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings
   const config = world.config as RingConfig
   const [tab, noted] = [useInputs((inputs) => inputs['record']), useInputs((inputs) => inputs['plainPlaces'])]
   const isSplit = config.tokens > 1 && view.givenSize === undefined
-  const isSubject = isSplit && guide === undefined && view.activity.about === 'ring' && world.workload === null
+  const isSubject =
+    isSplit &&
+    guide === undefined &&
+    view.activity.about === 'ring' &&
+    world.workload === null &&
+    (view.change === null || isChangeNews(view, world, 0))
   const isWanted = tab === undefined || guide === 'beats' ? !hasKeys || isSubject : tab === 'load'
   const [isOpen, hasBoard] = [useShows('shares', isWanted), useShows('board')]
   const about = isOpen && hasBoard ? JSON.stringify([config, noted, rings.map(({ digest }) => digest)]) : null

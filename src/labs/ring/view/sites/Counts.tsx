@@ -16,7 +16,7 @@ export function Counts({ subject, layout, world }: { subject: Subject; layout: S
     const isMet = quota !== undefined && quota.servers.length >= quota.need
     const awaited = quota && !isMet ? servers.filter((one) => chosen.owners.includes(one.id) && !got.includes(one)) : []
     const words = !quota
-      ? ['does not count', 'not counted', 'no say']
+      ? ['not counted', 'ignored']
       : quota.site === undefined
         ? [`gives ${got.length} of ${quota.need}`, `${got.length} of ${quota.need}`]
         : [`has ${got.length}, needs ${quota.need}`, `${Math.min(got.length, quota.need)} of ${quota.need}`]

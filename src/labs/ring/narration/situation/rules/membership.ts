@@ -30,6 +30,7 @@ const DUTIES = {
 const FETCHES = 'Each key comes from the owner that gives it up, because the others may have missed its latest write.'
 const MOVES =
   'On a ring, a key moves only if its next servers clockwise change. With modulo, the remainder of hash ÷ servers picks the server, and most remainders change.'
+const WHOLE = 'Modulo divides the whole hash, of which the ring shows only the position.'
 const SMALL =
   'With few servers or keys, modulo may move less. With more servers, the ring moves an ever smaller share, and modulo nearly all.'
 const RESTORES =
@@ -91,7 +92,10 @@ export const MEMBERSHIP_RULES = [
     id: 'changed',
     when: ({ changed }) => changed,
     say: (facts, change) => ({
-      ...calm(changeText(facts, change), isModuloBetter(change) ? `${MOVES} ${SMALL}` : MOVES),
+      ...calm(
+        changeText(facts, change),
+        change.byModulo ? `${MOVES} ${isModuloBetter(change) ? SMALL : WHOLE}` : MOVES,
+      ),
       about: [change.server],
       phases: membershipPhases(facts.context, change),
     }),

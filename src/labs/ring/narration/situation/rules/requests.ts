@@ -248,13 +248,15 @@ export const ANSWER_RULES = [
     id: 'saved',
     when: ({ answer }) => answer?.outcome?.type === 'written' && { ...answer, ...answer.outcome },
     say(facts, request) {
-      const { name, client, what, keyName, acks, values } = request
+      const { name, client, what, keyName, acks, values, tally } = request
       const other =
         facts.view.clients.find(({ id }) => id !== client && isAtLiveSite(facts.context.world, id))?.id ?? client
       const read = 'key' in what && letAsk(facts.context, other, { type: 'get', key: what.key })
       const confirmed = `${list(acks)} confirmed it.`
       const written = what.type === 'put' && `${name}’s ${keyName} = ${clip(what.value)}`
-      if (written) return good(`${written} is saved: ${confirmed}`, quorumText(facts, request), read)
+      const more = tally?.coming && acks.length > tally.need ? ['Its next owners needed a quorum too.', ''] : false
+      if (written)
+        return good(joinSentences(`${written} is saved: ${confirmed}`, more), quorumText(facts, request), read)
       const hasTombstone = values.length === 0 && !facts.config.mistakes.noTombstones
       const did = hasTombstone ? `${list(acks)} stored a tombstone in its place.` : confirmed
       return good(`${name} has deleted ${keyName}: ${did}`, TOMBSTONE, read)
