@@ -7,6 +7,7 @@ import { type AskList, closeAsk, useAsk } from '../../core/pages/open-ask.ts'
 import { useStore } from '../../core/store.ts'
 import { findLeftOut } from '../gallery/left-out-subjects.ts'
 import { destinationOf } from './destination.ts'
+import { WHILE_LOADING } from './load-index.ts'
 import { Questions } from './Questions.tsx'
 import { Results } from './Results.tsx'
 import type { Item } from './search/item.ts'
@@ -30,7 +31,11 @@ export function Answers({ text, list, isEntered, onList }: AnswersProps) {
   const index = useIndex()
   // Nobody has chosen the welcome's lab.
   const lab = useStore((s) => (s.welcome ? undefined : comparisonOf(s)?.id.split('/')[0] || s.lab?.engine.id))
-  const found = useMemo(() => (index === null ? [] : shortlist(find(index, text, { lab }))), [index, text, lab])
+  const open = useStore((s) => (s.scenario ?? s.detour?.scenario)?.id)
+  const found = useMemo(
+    () => (index === null ? [] : shortlist(find(index, text, { lab, open }))),
+    [index, text, lab, open],
+  )
   const [backToTalk] = useState(wayBackToTalk)
   const onOpen = (item: Item) => {
     closeAsk()
@@ -47,7 +52,7 @@ export function Answers({ text, list, isEntered, onList }: AnswersProps) {
   return (
     <>
       <div role="status">
-        {index === null && <p className="ask-note">Loading…</p>}
+        {index === null && <p className="ask-note">{WHILE_LOADING}</p>}
         {leftOut && <p className="ask-note">Netsplit leaves out {leftOut.name}.</p>}
         {unknown && <p className="ask-note">No result mentions “{unknown}”.</p>}
         {index !== null && !best && !leftOut && !isOnlyBegun(text) && (

@@ -2,6 +2,11 @@ import type { Item } from './search/item.ts'
 import type { PackedTerms } from './search/packing.ts'
 import { SearchIndex } from './search/search-index.ts'
 
+export const WHILE_LOADING =
+  import.meta.env.MODE === 'start'
+    ? 'Waiting for the search index. After a fresh “npm start”, building it can take half a minute.'
+    : 'Loading…'
+
 let loading: Promise<SearchIndex> | undefined
 
 async function load(): Promise<SearchIndex> {

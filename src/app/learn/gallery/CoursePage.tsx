@@ -11,7 +11,7 @@ import { CourseFrame } from './CourseFrame.tsx'
 import { Definition, Glossary } from './Definitions.tsx'
 import { findLeftOut } from './left-out-subjects.ts'
 import { LeftOut, LeftOutNote } from './LeftOut.tsx'
-import { loadIndex } from '../ask/load-index.ts'
+import { loadIndex, WHILE_LOADING } from '../ask/load-index.ts'
 import { MAX_QUESTION } from '../ask/search/rank.ts'
 import { openEntry } from './open-entry.ts'
 import { Contents, Overview, SectionSummary } from './Overview.tsx'
@@ -161,6 +161,7 @@ function Answer({ text, results, sections }: AnswerProps) {
         {text.length > MAX_QUESTION && (
           <p className="course-note">Only the first {MAX_QUESTION} characters are searched.</p>
         )}
+        {!isSearch && text.trim() !== '' && <p className="course-note">{WHILE_LOADING}</p>}
         {leftOut && <LeftOutNote subject={leftOut} />}
         {found.length === 0 && isSearch && !leftOut && (
           <p className="course-none">No lesson, lab, scenario or challenge is listed for these words.</p>

@@ -56,6 +56,32 @@ test.each<[string, Partial<Source>]>([
   expect(ids(index, 'quorum', 'raft')).toEqual(['first', 'second'])
 })
 
+test('a question that names no system prefers the open lab', () => {
+  const index = indexOf(source('raft', 'Quorums'), source('kafka', 'Quorums', { lab: 'kafka', kind: 'practice' }))
+  expect(['quorum', 'etcd quorum'].map((question) => ids(index, question, 'kafka')[0])).toEqual(['kafka', 'raft'])
+})
+
+test.each([
+  ['leader', 'word'],
+  ['what is a leader?', 'word'],
+  ['where should the leader be?', 'answer'],
+])('“%s” finds the %s first', (question, id) => {
+  const index = indexOf(source('word', 'leader', { kind: 'term' }), source('answer', 'Is a far leader slow?'))
+  expect(ids(index, question)[0]).toBe(id)
+})
+
+test('the lesson being given comes after a direct answer', () => {
+  const index = indexOf(source('lesson', 'Quorums', { kind: 'lesson' }), source('answer', 'Do quorums overlap?'))
+  expect([undefined, 'lesson'].map((open) => find(index, 'quorum', { open })[0]?.id)).toEqual(['lesson', 'answer'])
+})
+
+test('“busy” is not “business”, and “unplugged” is not any cut', () => {
+  const index = indexOf(
+    ...['Business leader', 'Slow leader', 'Cut link', 'Unplugged link'].map((one) => source(one, one)),
+  )
+  expect([ids(index, 'busy leader')[0], ids(index, 'unplug a link')[0]]).toEqual(['Slow leader', 'Unplugged link'])
+})
+
 test('a product points to its lab, not to the item that mentions it', () => {
   const index = indexOf(
     source('mention', 'etcd'),

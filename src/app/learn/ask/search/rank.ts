@@ -75,6 +75,13 @@ const withLessonsRaised = (hits: readonly Hit[]): Hit[] =>
     return { item, score: score + LENT * Math.max(0, (best?.score ?? 0) - score) }
   })
 
+/** If a question names no system, the open lab's best result counts as if it had been named. */
+function withOpenLabRaised(hits: Hit[], terms: readonly string[], { lab }: Scope): Hit[] {
+  const best = labsOf(terms).length === 0 && hits.find(({ item }) => isOfLab(item, lab))
+  const factor = FACTORS.namedLab / FACTORS.openLab
+  return hits.map((hit) => (hit === best ? { ...hit, score: hit.score * factor } : hit)).toSorted(byScore)
+}
+
 /** Like results tend to be wrong together, so each counts for less after one or two of its kind. */
 function varied(hits: readonly Hit[]): Hit[] {
   const seen = new Map<Item['kind'], number>()
@@ -142,7 +149,21 @@ function isOnSubject(index: SearchIndex, text: string, terms: readonly string[],
 interface Scope {
   /** The open lab. */
   lab?: string | undefined
+  /** The id of the open scenario or lesson. */
+  open?: string | undefined
   only?(this: void, item: Item): boolean
+}
+
+/** Whether a text is a glossary word alone, or asks what it means. */
+const asksMeaning = (text: string, { title }: Item): boolean =>
+  !/\b(where|when|why|who|which|how|if|should|can)\b/i.test(text) && termsOf(text).length <= termsOf(title).length + 1
+
+/** A glossary word and the lesson being given come after the best direct answer. */
+function answerFirst(items: Item[], text: string, { open }: Scope): Item[] {
+  const answer = items.find((item) =>
+    item.kind === 'term' ? asksMeaning(text, item) : item.kind !== 'lesson' || item.id !== open,
+  )
+  return answer === undefined ? items : [...new Set([answer, ...items])]
 }
 
 /** The items that fit a question, the best first. A question off the subject has none. */
@@ -152,8 +173,11 @@ export function find(index: SearchIndex, question: string, scope: Scope = {}): I
   if (wordsOf(text).join('') === 'whatif') return index.items.filter(({ title }) => title.startsWith('What if…'))
   const terms = termsOf(corrected(index, text))
   const hits = ranked(index, terms, scope)
-  const found = isOnSubject(index, text, terms, hits) ? varied(withLessonsRaised(hits)) : []
-  const items = found.filter(({ score }) => score >= LEAST_SHARE * (found[1]?.score ?? 0)).map(({ item }) => item)
+  const found = isOnSubject(index, text, terms, hits)
+    ? varied(withLessonsRaised(withOpenLabRaised(hits, terms, scope)))
+    : []
+  const fit = found.filter(({ score }) => score >= LEAST_SHARE * (found[1]?.score ?? 0)).map(({ item }) => item)
+  const items = answerFirst(fit, text, scope)
   // A setting has too few words to compete with the lessons on it.
   const setting = found.find(
     ({ item }) => item.kind === 'setting' && terms.every((term) => index.scores(term).has(item)),

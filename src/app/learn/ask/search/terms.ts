@@ -9,7 +9,8 @@ export const wordsOf = (text: string): string[] =>
     .toLowerCase()
     .match(/[\p{L}\p{N}]+/gu) ?? []
 
-const stems = new Map<string, string>()
+/** The stemmer would give “busy” the stem of “business”. */
+const stems = new Map([['busy', 'busy']])
 
 /** The stemmer knows only American endings. */
 function stemOf(word: string): string {
