@@ -37,6 +37,8 @@ export interface RaftConfig {
   preVote: boolean
   /** A leader that hears from no quorum steps down, and servers that hear a leader vote for no other (thesis §6.2, §4.2.3). */
   checkQuorum: boolean
+  /** That leader checks once in each minimum election timeout, as etcd's does, instead of timing the silence. */
+  periodicQuorumCheck: boolean
   /** The default read mode. */
   readMode: ReadMode
   /** The maximum drift between two clocks, in per cent. Leases are shortened accordingly. */
@@ -115,6 +117,7 @@ export const DEFAULT_CONFIG: RaftConfig = {
   leaderSendsBeforeSync: true,
   preVote: false,
   checkQuorum: false,
+  periodicQuorumCheck: false,
   readMode: 'log',
   clockDriftBound: 10,
   notLeader: 'redirect',

@@ -5,6 +5,7 @@ import type { RaftConfig } from '../protocol/config.ts'
 export const ETCD_RULES = {
   preVote: true,
   checkQuorum: true,
+  periodicQuorumCheck: true,
   notLeader: 'forward',
   waitForLeader: true,
   readMode: 'followerRead',

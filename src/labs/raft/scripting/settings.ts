@@ -150,6 +150,15 @@ export const SETTINGS: readonly Setting<Raft>[] = [
     live: true,
   },
   {
+    key: 'periodicQuorumCheck',
+    label: 'Check the quorum periodically',
+    says: 'The leader checks once in each minimum election timeout, so it steps down after one to two of them.',
+    source: 'etcd raft, tickHeartbeat',
+    kind: toggle,
+    live: true,
+    applies: ({ checkQuorum }) => checkQuorum,
+  },
+  {
     key: 'readMode',
     label: 'Reads are answered',
     told: (mode: ReadMode) => `chose to answer reads ${READS[mode][0]}`,

@@ -46,14 +46,15 @@ export function watchQuorum(self: ServerState, env: Env<Raft>): void {
     awaitQuorum(self, contactTimeout(env), env)
 }
 
-/** Steps down if no quorum has answered for an election timeout. Otherwise waits for the remaining time. */
+/** Steps down if no quorum has answered for an election timeout. Otherwise waits for the next check. */
 export function checkQuorum(self: ServerState, env: Env<Raft>): void {
   self.watchesQuorum = false
   if (!env.config.checkQuorum || self.role !== 'leader') return
   const left = Math.max(quorumRound(self, env), self.ledSince) + contactTimeout(env) - env.elapsed()
   const isAlone = left <= 0
   env.trace?.('leader.quorum', isAlone, { timeout: contactTimeout(env) })
-  if (!isAlone) return awaitQuorum(self, Math.min(left, contactTimeout(env)), env)
+  const wait = env.config.periodicQuorumCheck ? contactTimeout(env) : Math.min(left, contactTimeout(env))
+  if (!isAlone) return awaitQuorum(self, wait, env)
   self.leaderId = null
   becomeFollower(self, env.self, env)
 }
@@ -63,7 +64,8 @@ function awaitQuorum(self: ServerState, after: Micros, env: Env<Raft>): void {
   env.setTimer('quorum', after, FOLLOWER_REPLIES)
 }
 
-const contactTimeout = (env: Env<Raft>): Micros => env.config.electionTimeoutMax
+const contactTimeout = ({ config }: Env<Raft>): Micros =>
+  config.periodicQuorumCheck ? config.electionTimeoutMin : config.electionTimeoutMax
 
 const FOLLOWER_REPLIES: Awaited = Object.freeze({
   types: ['AppendEntriesReply', 'InstallSnapshotReply'],

@@ -52,3 +52,10 @@ it('a client whose server is dead goes on to the next one after a failed request
   cluster.sim.apply({ type: 'crash', process: 'n2' })
   expect(cluster.ask('c2', put('1')).ask('c2', put('2')).run(7_500).outcome('c2')).toMatchObject({ from: 'n3' })
 })
+
+it.each([0, 400])('a leader that is left alone %i ms later steps down at the same periodic check', (delay) => {
+  const cluster = etcd(3).run(delay)
+  const { ledSince } = cluster.server('n1')
+  for (const process of ['n2', 'n3']) cluster.sim.apply({ type: 'crash', process })
+  expect(cluster.until(() => cluster.leader === null, 'the step down').sim.now - ledSince).toBe(ms(2_000))
+})
