@@ -46,6 +46,9 @@ export const plan: FaultPlan<Raft> = {
   stream: 'chaos',
   harsh: { mayWipe: () => false, failedSeeds: [20270250] },
   script,
+  exempt: {
+    'act:forceNewCluster': 'It gives up linearizability. `tests/etcd/recovery.long.test.ts` makes it at random.',
+  },
   minCoverage: {
     'a linearizable history': { counter: 'linearizable', share: 0.999 },
     'a leader change': { counter: 'becameLeader', times: 2, share: 0.5 },

@@ -42,6 +42,9 @@ export function canSpare(world: World<Raft>, gone: ProcessId): boolean {
 export function unrecovered(simulation: Simulation<Raft>): string | null {
   simulation.apply({ type: 'network', settings: { loss: 0, duplication: 0 } })
   simulation.apply({ type: 'workload', workload: null })
+  // It rightly keeps a newcomer out while a voter is gone.
+  if (simulation.config.strictReconfigCheck)
+    simulation.apply({ type: 'configure', config: { strictReconfigCheck: false } })
   // A server unaware of its removal would disrupt the others forever (thesis §4.2.3).
   if (simulation.ids('server').some((id) => wasChanged(simulation, id)))
     simulation.apply({ type: 'configure', config: { preVote: true, checkQuorum: true } })

@@ -4,6 +4,8 @@ import { quorumVote } from '../protocol/quorum.ts'
 import type { Raft } from '../types.ts'
 import { menu } from '../view-model/menu.ts'
 import { serverState } from '../view-model/observe.ts'
+import { clusterAt, newestCluster } from './monitors/memory.ts'
+import { writingLeaders } from './takes-writes.ts'
 
 const canTalk = (world: World<Raft>, a: ProcessId, b: ProcessId): boolean =>
   world.status(a) === 'up' && world.status(b) === 'up' && !world.isCut(a, b) && !world.isCut(b, a)
@@ -34,8 +36,18 @@ export const check: SituationCheck<Raft> = {
   patience: () => seconds(6),
   contradiction({ id = '', text }, world) {
     const servers = world.ids('server')
-    const quorate = servers.filter((one) => isQuorate(world, one))
-    if (WITHOUT_MAJORITY.includes(id) ? quorate.some((one) => !isOusted(world, one)) : quorate.length === 0)
+    const newest = newestCluster(world)?.id ?? 0
+    const quorate = servers.filter((one) => clusterAt(world, one) === newest && isQuorate(world, one))
+    const leaders = writingLeaders(world)
+    if (
+      leaders.some((one) => clusterAt(world, one) === newest) &&
+      leaders.some((one) => clusterAt(world, one) < newest) &&
+      id !== 'two-clusters'
+    )
+      return 'it hides that two clusters take writes'
+    const isSilent = id === 'old-servers-run' && !text.includes('no majority')
+    const saysNone = WITHOUT_MAJORITY.includes(id) || text.includes('new cluster has no majority')
+    if (saysNone ? quorate.some((one) => !isOusted(world, one)) : quorate.length === 0 && !isSilent)
       return 'it is wrong about whether a server reaches a majority'
     const [, leader, term] = /(n\d+) leads term (\d+)/.exec(text) ?? []
     const leading = serverState(world, leader ?? servers[0] ?? '')

@@ -29,6 +29,7 @@ export function userMove(random: Random, world: World<Raft>, hasLeases: boolean)
 }
 
 function isUnsafe(command: Command<Raft>): boolean {
+  if (command.type === 'act') return command.action.type === 'forceNewCluster'
   return readModeOf(command) === 'dirty' || (command.type === 'configure' && command.config.mistakes !== undefined)
 }
 

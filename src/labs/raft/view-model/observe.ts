@@ -33,7 +33,7 @@ import type {
   SessionView,
 } from './view-types.ts'
 import { electionSafety } from '../checks/monitors/election-safety.ts'
-import { newestCluster } from '../checks/monitors/memory.ts'
+import { clusterAt, newestCluster } from '../checks/monitors/memory.ts'
 import { monotonicState } from '../checks/monitors/monotonic-state.ts'
 
 /** Maximum entries per window, and maximum keys or sessions per store. */
@@ -153,6 +153,7 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
   return {
     id,
     status: world.status(id),
+    cluster: clusterAt(world, id),
     role: state?.role ?? null,
     stale: state?.role === 'leader' && state.currentTerm < latestTerm,
     isJoining: state !== null && state.joining !== null,

@@ -131,6 +131,8 @@ export interface VersionView {
 export interface ServerView {
   id: ProcessId
   status: Status
+  /** The id of its cluster: 0 unless one was forced. */
+  cluster: number
   /** Null while the server is down. */
   role: Role | null
   /** Whether it is a leader that has unknowingly been replaced in a later term. */

@@ -1,6 +1,6 @@
 import { divide, listOf, sidesOf, who, whoAll, type WorldView } from '../../../../kit/index.ts'
 import { goBetweenOf } from '../../view-model/go-between.ts'
-import { canLead, followedBy, oneWay, votersIn, workingLeader } from '../../view-model/reach.ts'
+import { canLead, followedBy, formerLeader, oneWay, votersIn, workingLeader } from '../../view-model/reach.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
 const SAYS = {
@@ -12,13 +12,23 @@ const SAYS = {
   stuck: ['no majority: nothing commits', 'no majority', 'stuck'],
 }
 
+interface Side {
+  ids: readonly string[]
+  count: string
+  unit: string
+  says: string[]
+  tone: 'good' | 'plain' | 'allowed' | 'bad'
+}
+
 /** For each side, how many voters run there and what they can do. A whole cluster that runs has no banner. */
 export function sideWords(view: RaftView, world: WorldView) {
   const [voters, leader] = [votersIn(view), workingLeader(view, world)]
   const isSilent = (world.network.loss === 1 || world.network.hold) && voters.length > 1
-  return sidesOf(world).flatMap((ids) => {
+  return sidesOf(world).flatMap((ids): Side | [] => {
     const members = view.servers.filter(({ id }) => ids.includes(id) && voters.includes(id))
     const up = members.filter(({ status }) => status === 'up').length
+    if (members.length === 0 && ids.includes(formerLeader(view, world)?.id ?? ''))
+      return { ids, count: 'Old cluster', unit: '', says: ['takes writes too', ''], tone: 'bad' }
     if (members.length === 0 || (up === voters.length && (leader !== undefined || world.cuts.length === 0))) return []
     const isAble = members.some((server) => canLead(server, view, world))
     const can =
@@ -28,7 +38,7 @@ export function sideWords(view: RaftView, world: WorldView) {
     const says = followed ? [`still following ${followed}`, `follow ${followed}`, 'stuck'] : SAYS[way ?? can]
     const tone = can === 'commits' ? 'good' : can === 'elects' && !followed ? 'plain' : 'allowed'
     const unit = `${voters.length < view.servers.length ? ' voters' : ''}${up < members.length ? ' up' : ''}`
-    return { ids, count: `${up} of ${voters.length}`, unit, says, tone } as const
+    return { ids, count: `${up} of ${voters.length}`, unit, says, tone }
   })
 }
 

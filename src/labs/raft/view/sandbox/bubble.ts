@@ -18,9 +18,10 @@ export function bubbleOf(
   if (asked !== undefined) return openWords(client, asked, first ?? asked, view, world)
   const words = answerWords(client, answer)
   if (words === null || answer === undefined || ended === null) return words
-  const entries = view.servers.flatMap(({ recent }) =>
-    recent.filter(({ committed, kind }) => committed && kind === 'write'),
-  )
+  const { cluster } = view.servers.find((one) => one.id === (ended.answered ? last?.from : home)) ?? {}
+  const entries = view.servers
+    .filter((one) => one.cluster === cluster)
+    .flatMap(({ recent }) => recent.filter(({ committed, kind }) => committed && kind === 'write'))
   const isOwn = (one: { client: string; serial: number }) => `${one.client}#${one.serial}` === answer.operation
   if (answer.verdict === 'right') {
     const isOutdated = entries.some(

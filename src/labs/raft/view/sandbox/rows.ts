@@ -55,17 +55,20 @@ export interface DataWords {
  */
 export function dataWords(servers: readonly ServerView[], docked: string, compares: boolean) {
   const running = servers.filter(({ status }) => status !== 'down')
-  const [ahead] = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
+  const byProgress = running.toSorted((a, b) => b.lastApplied - a.lastApplied)
+  const aheadOf = ({ cluster }: ServerView) => byProgress.find((one) => one.cluster === cluster)
   const keys = [...new Set(running.flatMap(({ store }) => store.map(([name]) => name)))]
-  const differs = (server: ServerView, name: string) => compares && valueAt(server, name) !== valueAt(ahead, name)
+  const differs = (server: ServerView, name: string) =>
+    compares && valueAt(server, name) !== valueAt(aheadOf(server), name)
   const disputed = keys.filter((name) => running.some((server) => differs(server, name)))
   const choices = disputed.length > 0 ? disputed : keys
   const key = choices.includes(docked) ? docked : choices.at(-1)
-  // Reads and no-ops change no data.
-  const lastWrite =
-    ahead?.recent.findLast(({ applied, kind }) => applied && kind === 'write')?.index ?? ahead?.snapshot?.index ?? 0
   return (server: ServerView): DataWords => {
     if (server.status === 'down') return { lines: [], lag: null }
+    const ahead = aheadOf(server)
+    // Reads and no-ops change no data.
+    const lastWrite =
+      ahead?.recent.findLast(({ applied, kind }) => applied && kind === 'write')?.index ?? ahead?.snapshot?.index ?? 0
     const value = valueAt(server, key ?? '')
     const none = server.store.length === 0 ? ['empty', '–'] : [`${key}: none`, `no ${key}`, 'none']
     const first = value === undefined ? none : [`${key} = ${value}`, `${key}=${value}`, value]

@@ -5,10 +5,9 @@ import { tag } from '../stage/tags.ts'
 
 /** How many committed entries a server has missed while it is down or cut off. */
 export function lagOf(server: ServerView, view: RaftView, world: WorldView) {
-  const committed = Math.max(0, ...Object.values(view.lastCommits))
-  const missed = view.servers
-    .find(({ id }) => view.lastCommits[id] === committed)
-    ?.recent.find((one) => lacks(server, one))
+  const peers = view.servers.filter(({ cluster }) => cluster === server.cluster)
+  const committed = Math.max(0, ...peers.map(({ id }) => view.lastCommits[id] ?? 0))
+  const missed = peers.find(({ id }) => view.lastCommits[id] === committed)?.recent.find((one) => lacks(server, one))
   const lag = committed - Math.min(server.lastIndex, (missed?.index ?? Infinity) - 1)
   const isAway = server.status === 'down' || isLonely(server, view, world)
   if (lag <= 0 || !isAway || !votersIn(view).includes(server.id)) return null
@@ -22,6 +21,7 @@ export function shortfallOf(view: RaftView, world: WorldView): string[] | null {
   if (works && !world.sites?.some((_, site) => isSiteDown(world, site))) return null
   const voters = votersIn(view)
   const up = view.servers.filter(({ id, status }) => status === 'up' && voters.includes(id))
+  if (works && up.length === voters.length) return null
   const needed = Math.floor(voters.length / 2) + 1
   const isCut = !works && up.length >= needed
   const count = isCut ? Math.max(...up.map(({ id }) => reachedBy(id, up, world).length)) : up.length

@@ -37,6 +37,8 @@ export interface Headlines<V> {
   plays: Readonly<Record<string, Play<V>>>
   judge: Judge<V>
   stage?: StageCheck<V> | undefined
+  /** Further states from which random moves start, by name. */
+  openings?: Readonly<Record<string, Play<V>>> | undefined
   /** Defaults to all of the lab's. */
   sandboxes?: readonly string[] | undefined
 }
@@ -166,6 +168,9 @@ export function testHeadlines<V>(lab: AnyLab, check: SituationCheck, headlines: 
       return [run(id, playAtRandom), ...(check.menu ? [run(`${id} with overlapping moves`, playOverlapping)] : [])]
     }).flat(),
   )
+  for (const [id, play] of Object.entries(headlines.openings ?? {}))
+    for (let seed = 1; seed <= SEEDS; seed++)
+      runs.push({ id, seed, read: once(async () => playAtRandom(await playScript(lab, play, headlines), seed, check)) })
   const scripts = Object.entries(plays).map(([name, play]) => ({
     name,
     read: once(() => playScript(lab, play, headlines)),

@@ -1,6 +1,7 @@
 import type { World } from '../../../../kit/index.ts'
 import { isBroken } from '../findings.testing.ts'
 import type { Player, Screen } from '../player.testing.ts'
+import { newestCluster } from '../../../../labs/raft/checks/monitors/memory.ts'
 import { check } from '../../../../labs/raft/checks/situation.testing.ts'
 import { entryText } from '../../../../labs/raft/narration/labels.ts'
 import type { Entry } from '../../../../labs/raft/protocol/log/entry.ts'
@@ -20,7 +21,11 @@ type Now = Screen<RaftView>
 type Engine = World<Raft>
 
 const votersBy = ({ config }: ServerState) => [...new Set([...config.voters, ...config.outgoing])]
-const statesOf = (world: Engine) => world.ids('server').flatMap((id) => serverState(world, id) ?? [])
+const statesOf = (world: Engine, id = newestCluster(world)?.id ?? 0) =>
+  world
+    .ids('server')
+    .flatMap((one) => serverState(world, one) ?? [])
+    .filter(({ cluster }) => (cluster?.id ?? 0) === id)
 const needs = ({ config }: ServerState) => (config.voters.length >> 1) + 1
 const numbersIn = (text = '') => (text.match(/\b\d+/g) ?? []).map(Number)
 
@@ -32,7 +37,7 @@ function stores(world: Engine, id: string, { index, digest }: Entry): boolean {
 /** The numbers and marks of the stage and the phases that the engine's state contradicts. */
 export function stageFindings(player: Player, now: Now): string[] {
   const world = player.timeline.world as unknown as Engine
-  if (isBroken(player, check)) return []
+  if (isBroken(player, { ...check, breaking: {} })) return []
   const ofServers = now.view.servers.flatMap((server) =>
     [votes, copies, data, lag].flatMap((find) => find(world, now, server)).map((one) => one && `${server.id}: ${one}`),
   )
@@ -73,7 +78,7 @@ function data(world: Engine, { view }: Now, server: ServerView) {
   if (state === null) return []
   const words = dataWords(view.servers, 'x', true)(server)
   const [key = '', value] = words.lines[0]?.[0]?.split(' = ') ?? []
-  const ahead = statesOf(world).filter(({ lastApplied }) => lastApplied > state.lastApplied)
+  const ahead = statesOf(world, server.cluster).filter(({ lastApplied }) => lastApplied > state.lastApplied)
   const missed = ahead.flatMap(({ log, lastApplied }) => log.slice(state.lastApplied, lastApplied))
   const missesWrite = missed.some(({ command }) => 'key' in command && command.type !== 'get')
   return [
@@ -84,7 +89,9 @@ function data(world: Engine, { view }: Now, server: ServerView) {
 
 function lag(world: Engine, { view, context }: Now, server: ServerView) {
   const [count] = numbersIn(lagOf(server, view, context.world)?.text[0])
-  const best = statesOf(world).find(({ commitIndex }) => commitIndex === Math.max(...Object.values(view.lastCommits)))
+  const best = statesOf(world, server.cluster).find(
+    ({ commitIndex }) => commitIndex === Math.max(...Object.values(view.lastCommits)),
+  )
   if (count === undefined || best?.log.first !== 0) return []
   const missed = best.log.slice(0, best.commitIndex).filter((entry) => !stores(world, server.id, entry))
   return [missed.length !== count && `${count} behind, not ${missed.length}`]
@@ -95,7 +102,9 @@ function voters(world: Engine, { view, context }: Now) {
   const leader = currentLeader(world)
   const states = leader === null ? statesOf(world) : [serverState(world, leader) as ServerState]
   const marked = view.servers.flatMap((one) =>
-    stateTags(one, view, []).some((tag) => tag && tag.text[0] === 'no vote') ? [] : one.id,
+    view.recovery.former.includes(one.id) || stateTags(one, view, []).some((tag) => tag && tag.text[0] === 'no vote')
+      ? []
+      : one.id,
   )
   const up = marked.filter((id) => world.status(id) === 'up')
   const [shortfall] = shortfallOf(view, context.world) ?? []
@@ -109,6 +118,7 @@ function voters(world: Engine, { view, context }: Now) {
     ...sideWords(view, context.world).map(({ ids, count, tone, says }) => {
       const here = up.filter((id) => ids.includes(id))
       const leads = ids.some((id) => serverState(world, id)?.role === 'leader')
+      if (count === 'Old cluster') return !leads && count
       return (count !== `${here.length} of ${marked.length}` || (tone === 'good' && !leads)) && `${count}, ${says[0]}`
     }),
   ]

@@ -4,6 +4,7 @@ import { cutOff, type Effect, ms, seconds, type World } from '../../../../kit/in
 import { check } from '../../../../labs/raft/checks/situation.testing.ts'
 import { lab } from '../../../../labs/raft/lab.ts'
 import { RULES } from '../../../../labs/raft/narration/situation/situation.ts'
+import { ETCD } from '../../../../labs/raft/tests/etcd/etcd.testing.ts'
 import type { Raft } from '../../../../labs/raft/types.ts'
 import { currentLeader, serverState } from '../../../../labs/raft/view-model/observe.ts'
 import type { RaftView } from '../../../../labs/raft/view-model/view-types.ts'
@@ -14,9 +15,8 @@ import { type RuleTests, testRules } from './rules.testing.ts'
 
 type Now = Screen<RaftView>
 
-const LONG = seconds(3)
-
 const worldOf = ({ timeline }: Player) => timeline.world as unknown as World<Raft>
+const patienceOf = (copy: Player) => Math.max(seconds(3), 5 * worldOf(copy).config.electionTimeoutMax)
 const stateOf = (copy: Player, id?: string) => (id === undefined ? null : serverState(worldOf(copy), id))
 const serversOf = (copy: Player) => worldOf(copy).ids('server')
 /** The servers that a headline names, in its order. */
@@ -24,7 +24,7 @@ const namedIn = ({ situation }: Now): string[] => situation.text.match(/\bn\d+/g
 
 /** Plays on until the condition holds, and tells whether it did. */
 function comes(copy: Player, holds: () => boolean): boolean {
-  for (let waited = 0; waited < LONG && !holds(); waited += ms(20)) copy.wait(ms(20))
+  for (let waited = 0; waited < patienceOf(copy) && !holds(); waited += ms(20)) copy.wait(ms(20))
   return holds()
 }
 
@@ -106,8 +106,17 @@ const STALE_CANDIDATE = play(
 )
 const ONE_LINK = play(cutLinks('n1>n3', 'n3>n1'), seconds(1), seconds(2))
 const REMOVAL = play(remove('n3'), ms(200), seconds(1))
+const AS_ETCD = [{ begin: { config: ETCD } }, seconds(3)]
+const FORCE = act('n4', { type: 'forceNewCluster' })
+const FORCED = [cut('n4', 'n5'), 'write', ms(300), 'crash n1 n2 n3', FORCE, seconds(1)]
+const RETURNED = [...FORCED, 'restart n1 n2 n3', seconds(1), 'write', ms(400)]
 
 const TESTS: RuleTests<RaftView> = {
+  'two-clusters': { play: play(...RETURNED) },
+  'cluster-forced': { play: play(...FORCED) },
+  'old-servers-run': { play: play(...FORCED, 'restart n1') },
+  'old-servers-stopped': { play: play(...RETURNED, 'heal', seconds(1)) },
+  'join-refused': { play: play(...AS_ETCD, 'crash n5', seconds(3), 'servers=6', seconds(2)) },
   'too-few-up': { holds: commitsNothing, play: play(crashes('n3', 'n4', 'n5')) },
   'no-majority': { holds: commitsNothing, play: play(cut('n1', 'n2'), crashes('n3')) },
   'deaf-leader': {
@@ -126,7 +135,7 @@ const TESTS: RuleTests<RaftView> = {
     holds(copy, { context, situation }) {
       const [, name] = /(\w+)’s/.exec(situation.text) ?? []
       const own = context.requests.find(({ cause }) => cause.text.startsWith(`${name} `))
-      copy.wait(LONG)
+      copy.wait(patienceOf(copy))
       const { outcome } = copy.timeline.chronicle.outcome((own?.ahead ?? own)?.id ?? '')
       return own !== undefined && (outcome as { type: string } | null)?.type !== 'ok'
     },
@@ -188,7 +197,20 @@ const TESTS: RuleTests<RaftView> = {
   leads: { play: play(loss(0.1)) },
 }
 
-testRules(lab, check, RULES, TESTS, { stage: stageFindings })
+testRules(lab, check, RULES, TESTS, {
+  stage: stageFindings,
+  openings: {
+    etcd: { sandbox: 'sites', steps: AS_ETCD },
+    'a forced cluster': play(...RETURNED),
+    'wiped disks': play(
+      'write',
+      ms(200),
+      'crash n1 n2 n3',
+      ...['n1', 'n2', 'n3'].map((process) => ({ type: 'wipe', process }) as const),
+      'restart n1 n2 n3',
+    ),
+  },
+})
 
 it.each<[string, (now: Now) => Effect[]]>([
   ['too-few-up', () => [crashes('n3', 'n4', 'n5')]],

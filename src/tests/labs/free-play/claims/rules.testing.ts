@@ -28,7 +28,7 @@ export function testRules<V>(
   check: SituationCheck,
   rules: Rules,
   tests: RuleTests<V>,
-  options: Pick<Headlines<V>, 'sandboxes' | 'stage'> = {},
+  options: Pick<Headlines<V>, 'sandboxes' | 'stage' | 'openings'> = {},
 ): void {
   it(`each rule of ${lab.id} has its own id, and each claim a test`, () => {
     expect(tableFindings(rules, tests)).toEqual([])

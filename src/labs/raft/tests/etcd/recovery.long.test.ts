@@ -1,0 +1,66 @@
+import { expect, it } from 'vitest'
+import { Random, stream } from '../../../../kit/index.ts'
+import { IS_EXHAUSTIVE } from '../../../../kit/testing/exhaustive.testing.ts'
+import { userMove } from '../../checks/user-moves.testing.ts'
+import { DEFAULT_CONFIG } from '../../protocol/config.ts'
+import { observe } from '../../view-model/observe.ts'
+import { Cluster } from '../cluster.testing.ts'
+import { ETCD, put } from './etcd.testing.ts'
+
+const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 300 : 16 }, (_, i) => i + 1)
+
+/** The acknowledged writes that are in no session of this server, by the clients' history. */
+function missingAt(cluster: Cluster, id: string): number {
+  const { sessions } = cluster.server(id).store
+  return cluster.events.filter((event) => {
+    if (event.type !== 'completed' || event.outcome.type !== 'ok' || event.outcome.result.type === 'value') return false
+    return Number(event.operation.split('#')[1]) > (sessions.get(event.process)?.serial ?? 0)
+  }).length
+}
+
+function disturb(cluster: Cluster, random: Random): void {
+  const { sim, servers, leader } = cluster
+  const [process, id] = [random.pick(servers), random.pick(servers)]
+  const links = servers.flatMap((from) => (from === process ? [] : { from, to: process }))
+  const add = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] } as const
+  cluster.ask(random.pick(sim.ids('client')), put(`${sim.now}`))
+  for (const command of userMove(random, sim, false)) sim.apply(command)
+  sim.apply({ type: random.chance(0.15) ? 'crash' : 'restart', process })
+  if (random.chance(0.3)) sim.apply(sim.cuts()[0] ? { type: 'mend', links: sim.cuts() } : { type: 'cut', links })
+  if (leader !== null && random.chance(0.4)) {
+    sim.apply({ type: 'restart', process: id })
+    sim.apply({ type: 'act', process: leader, action: add })
+  }
+  cluster.run(random.pick([1, 60, 400, 1_200]))
+}
+
+it('random moves around forced recoveries break no rule, and the first loses what was listed', () => {
+  const seen = { lost: 0, expelled: 0, added: 0 }
+  for (const seed of SEEDS) {
+    const random = new Random(stream(seed, 'recovery'))
+    const cluster = new Cluster(5, { seed, config: seed % 2 ? ETCD : DEFAULT_CONFIG }).run(2_500)
+    const { sim, watch } = cluster
+    const force = (process: string) => sim.apply({ type: 'act', process, action: { type: 'forceNewCluster' } })
+    for (let i = 0; i < 10; i++) disturb(cluster, random)
+    const id = random.pick(cluster.servers)
+    for (const process of cluster.servers) sim.apply({ type: process === id ? 'restart' : 'crash', process })
+    const [listed] = observe(sim, {}, { shown: (name) => watch.shown(name) }).recovery.survivors
+    force(id)
+    if (listed) expect(listed.count, `seed ${seed}`).toBe(missingAt(cluster, id))
+    for (let i = 0; i < 30; i++) {
+      disturb(cluster, random)
+      if (random.chance(0.05)) force(random.pick(cluster.servers))
+    }
+    // Held messages and tiny bandwidths may keep any leader from being elected.
+    expect
+      .soft(
+        watch.violations.filter(({ monitor }) => monitor !== 'A Leader Is Elected'),
+        `seed ${seed}`,
+      )
+      .toEqual([])
+    seen.lost += listed?.count ?? 0
+    seen.expelled += cluster.notes('expelled').length
+    seen.added += cluster.notes('startedEmpty').length
+  }
+  expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(0)
+})
