@@ -3,13 +3,19 @@ format: 1
 lab: raft
 title: Acknowledged before it was on disk
 question: What if servers, by mistake, confirm a write before it is on disk?
-conclusion: With this mistake, a power failure can lose a confirmed write. Ada was told that x = 5 was saved, but a later read finds nothing.
+conclusion: With this mistake, a power failure can lose a confirmed write. x = 5 was only in memory when the followers confirmed it, so a later read finds nothing.
+evidence:
+  - { label: "Confirmed, but on no disk", at: 990ms, stage: { hide: [clients, settings] } }
+  - label: "After the power failure: x = 5 is gone"
+    at: 3410ms
+    stage: { picture: logs, hide: [applied, banners, settings, countdowns] }
 about: Two followers acknowledge a write before their fsync, and lose power. The acknowledged write is gone.
 keywords: [disable fsync, unsafe-no-fsync, NoSync, asynchronous WAL flush, durability, persist before replying, data loss after power off]
 topic: durability
 listed: 24
 seed: 1
 servers: 3
+stage: { picture: disks, hide: [countdowns] }
 setup:
   mistakes: [acknowledgeBeforeSync]
   disk: { sync: 200ms }
@@ -18,7 +24,7 @@ setup:
 script:
   - at: 0ms
     title: These followers confirm a write before it is on disk.
-    say: That is a planted mistake. Their disks take 200 ms.
+    say: That is a planted mistake. Their disks take 200 ms, so even the leader’s first, empty entry breaks the rule.
     do: { timeout: n1 }
 
   - when: n1 is leader and entry 1 is committed everywhere
@@ -27,14 +33,14 @@ script:
     do: { write: x = 5, via: n1, as: write }
 
   - when: n1 has committed 2 entries
-    title: n1 commits the write just as n2 and n3 lose power.
+    title: n2 and n3 have confirmed the write, and lose power.
     say: It had not reached their disks.
     do:
       - crash: n2
       - crash: n3
 
   - when: write succeeded
-    title: Ada is told that x = 5 is saved.
+    title: Ada was told that x = 5 was saved.
     say: Now n1 crashes, and n2 and n3 restart without the write.
     do:
       - crash: n1

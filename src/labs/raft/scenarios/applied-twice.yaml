@@ -4,12 +4,25 @@ lab: raft
 title: One request, carried out twice
 question: What if a client retries, and the servers by mistake do not notice?
 conclusion: "With this mistake, the write is applied twice: x is “aa” instead of “a”. Correct servers recognise a retry by its serial number."
+evidence:
+  - { label: "With the mistake: applied twice", at: 560ms, stage: { hide: [messages] } }
+  - label: "Correct servers: applied once"
+    at: 560ms
+    run:
+      setup: { mistakes: [] }
+      script:
+        - { at: 0ms, do: { timeout: n1 } }
+        - { when: n1 is leader and entry 1 is committed everywhere, do: [{ cut: n1 > c1 }, { append: x = a, via: n1, as: append }] }
+        - { when: key x is a everywhere, do: { heal: all } }
+      expect: [append succeeded within 560ms, { expect: always key x is a everywhere, after: 250ms }]
+    stage: { hide: [messages] }
 about: An answer is lost, and the client retries. Without deduplication, a write that is not idempotent is applied twice instead of exactly once.
 keywords: [duplicate command, idempotent, exactly once, deduplicate, request id, client session, retry after timeout, executed more than once]
 topic: clients
 listed: 22
 seed: 1
 servers: 3
+stage: { picture: rows, show: [sessions], hide: [next-index, match-index, commit-index, checks] }
 setup:
   mistakes: [noDeduplication]
   config: { clientTimeout: 5s }
@@ -22,14 +35,14 @@ script:
 
   - when: n1 is leader and entry 1 is committed everywhere
     title: Ada appends “a” to x.
-    say: Her request reaches n1, but the answer will be lost.
+    say: Her request reaches n1, but the answer is lost.
     do:
       - cut: n1 > c1
       - { append: x = a, via: n1, as: append }
 
   - when: key x is a everywhere
-    title: All three servers have x = a, but Ada does not know.
-    say: After 250 ms without an answer, she sends her request again.
+    title: After 250 ms without an answer, Ada sends her request again.
+    say: She cannot know that all three servers had already applied it.
     do: { heal: all }
 
   - when: key x is aa on a majority

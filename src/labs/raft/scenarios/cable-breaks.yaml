@@ -4,11 +4,15 @@ lab: raft
 title: One cable breaks
 question: What if the cable between two of three data centres breaks?
 conclusion: Writes go on, but only those that can reach the leader. Its majority now needs the far site. Pre-vote keeps the servers behind the break from unseating it.
+evidence:
+  - { label: "Before: Ada waits 27 ms", at: 278ms }
+  - { label: "After: Ada waits 93 ms, and Ben gives up", at: 4454ms }
 about: The link between two sites fails, and both still reach the third. Pre-vote is on, and the network does not route around the break. Followers here redirect clients. In etcd they forward requests, so Ben could write through Virginia. The round trips are examples.
 keywords: [WAN link down, partial partition between sites]
 topic: data centres
 listed: 35
 seed: 1
+stage: { hide: [terms, countdowns] }
 setup:
   sites: { Frankfurt: 2, Dublin: 2, Virginia: 1 }
   roundTrips: { Frankfurt - Dublin: 24ms, Dublin - Virginia: 70ms, Frankfurt - Virginia: 90ms }
@@ -17,7 +21,7 @@ setup:
 
 script:
   - at: 0ms
-    title: Five servers at three sites elect a leader.
+    title: Five servers at three sites are about to elect a leader.
     say: "They use pre-vote: before an election, a server asks whether it could win."
 
   - at: 250ms

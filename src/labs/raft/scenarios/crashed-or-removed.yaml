@@ -3,8 +3,10 @@ format: 1
 lab: raft
 title: A crashed server counts, a removed one does not
 question: Does a crashed server still count towards the size of the majority?
-conclusion: Yes, until it is removed. With three of five members down, a write still needs three, so Ada gets no answer.
-evidence: 800ms
+conclusion: Yes, until it is removed. Two running servers are no majority of five members. Once n4 and n5 are removed, the same two are a majority of three.
+evidence:
+  - { label: "Only crashed: 2 of 5 members are up", at: 800ms }
+  - { label: "n4 and n5 removed: 2 of 3 are up", at: 1240ms }
 about: The quorum depends on the list of members, not on who is up. That is why a server that leaves Consul gracefully differs from one that fails.
 keywords: [quorum size calculation, dead peer stays in the configuration, automatically remove failed nodes, autopilot cleanup, RemoveServer, force-leave, shrink the cluster, scale down, leader keeps contacting a dead node, failed to heartbeat]
 topic: membership

@@ -3,13 +3,22 @@ format: 1
 lab: raft
 title: A leader that hears nobody
 question: What if the leader can send messages, but not receive them?
-conclusion: Nothing commits, and nobody replaces the leader. The setting check-quorum, which is off here, would make it step down.
+conclusion: Nothing commits, and nobody replaces the leader. With the setting check-quorum, a leader that hears no majority steps down, and the others elect a new one.
+evidence:
+  - { label: "Without check-quorum: n1 is stuck", at: 1s, stage: { hide: [clients, settings] } }
+  - label: "With check-quorum: a new leader"
+    at: 1s
+    run:
+      setup: { config: { checkQuorum: true } }
+      expect: [there is a leader and not n1 thinks it leads and key x is 5 on a majority within 1s]
+    stage: { hide: [clients, settings] }
 about: In a one-way (asymmetric) partition, the leader’s heartbeats arrive but the replies do not. Nobody starts an election, and no write commits.
 keywords: [asymmetric partition, one-way network failure, inbound traffic blocked, iptables, leader does not step down, no re-election]
 topic: partitions
 listed: 21
 seed: 1
 servers: 5
+stage: { picture: logs, hide: [applied] }
 
 script:
   - at: 0ms
@@ -24,7 +33,7 @@ script:
   - when: n1 is leader and not nothing is cut
     delay: 100ms
     title: Ada writes x = 5.
-    say: n1 can send it to the others, but will never hear their replies.
+    say: n1 can send it to the others, but never hears their replies.
     do: { write: x = 5, via: n1, as: write }
 
   - when: write is unknown

@@ -3,8 +3,15 @@ format: 1
 lab: raft
 title: An election without end
 question: What if, by mistake, election timeouts are not random?
-conclusion: With this mistake, servers that start together never elect a leader. Each votes for itself, term after term.
-evidence: 3080ms
+conclusion: With this mistake, servers that start together never elect a leader. Each votes for itself, term after term. With random timeouts, one of them asks first.
+evidence:
+  - { label: "Equal timeouts: no leader in 20 terms", at: 3080ms }
+  - label: "Random timeouts: a leader in term 1"
+    at: 3080ms
+    run:
+      setup: { mistakes: [] }
+      script: []
+      expect: [there is a leader in term 1, always not some server has reached term 2]
 about: With identical timeouts all servers campaign at once, in every term, and nobody ever wins.
 keywords: [randomized election timeout, stuck as candidate, endless elections, livelock, identical timeouts]
 topic: elections

@@ -4,12 +4,16 @@ lab: raft
 title: Rejoining with an empty disk
 question: What if a server loses its disk and, by mistake, rejoins as if it had not?
 conclusion: "With this mistake, a committed write can be lost: the new leader lacks x = 5. Remove such a server, and add it again as a new member."
+evidence:
+  - { label: "Before: n1 and n2 hold x = 5", at: 245.5ms }
+  - { label: "n2 lost its disk, and elected n3", at: 326ms }
 about: A server loses its data and rejoins under its old name. It helps to elect a leader that lacks a committed write.
 keywords: [data directory deleted, wiped data dir, lost persistent volume, tocommit is out of range, log corrupted or truncated, rejoin with the same id, in-memory store, member has already been bootstrapped, amnesia]
 topic: durability
 listed: 25
 seed: 1
 servers: 3
+stage: { picture: logs, hide: [applied, banners, countdowns] }
 setup:
   mistakes: [emptyDisk]
   config: { electionTimeoutMin: 8s, electionTimeoutMax: 16s }

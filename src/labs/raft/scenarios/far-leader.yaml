@@ -4,11 +4,15 @@ lab: raft
 title: A far leader
 question: What does a leader in a far region cost?
 conclusion: "Two long round trips for each write: to the leader, and on to its majority. With these example distances, Ada waits over 160 ms, against about 30 ms with the leader at her site."
+evidence:
+  - { label: "Leader in Frankfurt: 27 ms", at: 228ms }
+  - { label: "Leader in Virginia: 165 ms", at: 724ms }
 about: Write latency across sites depends on where the leader is. It moves from Frankfurt to Virginia, as with etcd’s move-leader. The round trips are examples.
 keywords: [cross-region latency, leader placement, slow writes over a WAN, geographically distributed]
 topic: data centres
 listed: 34
 seed: 1
+stage: { hide: [terms, countdowns, votes] }
 setup:
   sites: { Frankfurt: 2, Dublin: 2, Virginia: 1 }
   roundTrips: { Frankfurt - Dublin: 24ms, Dublin - Virginia: 70ms, Frankfurt - Virginia: 90ms }
@@ -16,7 +20,7 @@ setup:
 
 script:
   - at: 0ms
-    title: Five servers at three sites elect a leader.
+    title: Five servers at three sites are about to elect a leader.
     say: The times on the cables are example round trips.
 
   - at: 200ms

@@ -4,6 +4,9 @@ lab: raft
 title: "Figure 7: six logs to repair"
 question: What does a new leader do with logs that differ from its own?
 conclusion: It overwrites them from the first entry that differs. All seven logs now equal the leader’s, and only uncommitted entries were erased.
+evidence:
+  - { label: "Before: six logs differ from n1’s", at: 1ms, stage: { hide: [notes, messages, checks] } }
+  - { label: "After: all seven are equal", at: 400ms, stage: { hide: [notes, messages, checks] } }
 about: A new leader finds where each follower’s log agrees with its own, and replaces the rest.
 keywords: [conflicting entries, truncate uncommitted entries, divergent logs, follower has extra entries, clearing log suffix, log mismatch, AppendEntries rejected]
 topic: replication

@@ -3,14 +3,17 @@ format: 1
 lab: raft
 title: Handing over
 question: Can a leader hand over to another server, say for maintenance?
-conclusion: Yes, it brings that server up to date and has it start an election at once. n3 has caught up on x = 5, and n1, still the leader, tells it to take over.
-evidence: 375ms
+conclusion: Yes, it brings that server up to date and has it start an election at once. n3 gets the missing x = 5, and wins without waiting for a timeout.
+evidence:
+  - { label: n1 tells n3 to take over, at: 375ms }
+  - { label: "n3 leads, and saves the next write", at: 595ms }
 about: In a leadership transfer, the leader brings a follower up to date and has it start an election. A client that asks a follower is redirected.
 keywords: [transfer leadership, move-leader, TimeoutNow, graceful leader shutdown, step down voluntarily, force a specific node to be leader, preferred leader, manually change leader, restart the leader without downtime]
 topic: elections
 listed: 12
 seed: 1
 servers: 5
+stage: { picture: logs, hide: [applied, banners] }
 
 script:
   - at: 0ms
@@ -25,7 +28,7 @@ script:
 
   - when: first succeeded
     title: The network heals, and n1 is told to hand over to n3.
-    say: It will send n3 the missing write, and then tell it to start an election.
+    say: It sends n3 the missing write, and then tells it to start an election.
     do:
       - heal: all
       - transfer: n3

@@ -3,7 +3,17 @@ format: 1
 lab: raft
 title: A link is down between two of three
 question: What if only the link between the leader and one follower fails?
-conclusion: Without pre-vote, the two unseat each other until a server that reaches both wins. n3 now leads, several elections later.
+conclusion: Without pre-vote, the two unseat each other until a server that reaches both wins. With pre-vote, n3 does not support n2, so n1 stays the leader.
+evidence:
+  - { label: "Without pre-vote: four more elections", at: 1300ms }
+  - label: "With pre-vote: still term 1"
+    at: 1300ms
+    run:
+      setup: { config: { preVote: true } }
+      script:
+        - { at: 0ms, do: { timeout: n1 } }
+        - { when: n1 is leader and entry 1 is committed everywhere, do: { cut: n1 | n2 } }
+      expect: [n1 is leader, always not some server has reached term 2]
 about: In a partial partition, two servers cannot reach each other, but both reach the third. Without pre-vote, the leader changes until the third wins.
 keywords: [partial network partition, leader flapping, leadership flips back and forth, follower cannot reach the leader, flaky connection between two nodes, frequent elections]
 topic: partitions

@@ -4,13 +4,16 @@ lab: raft
 title: A server that rejoins disrupts
 question: What if an isolated server returns, and pre-vote is skipped by mistake?
 conclusion: With this mistake, its higher term forces a healthy leader to step down. Writes must wait for a needless election. Pre-vote, an optional addition to Raft, prevents that.
+evidence:
+  - { label: "Cut off, n1 raises its term", at: 990ms }
+  - { label: "n1 returns, and n5 steps down", at: 1035ms }
 about: An isolated follower raises its term again and again. Without pre-vote, it returns with a higher term and unseats a healthy leader.
 keywords: [term keeps increasing, partitioned follower rejoins, unnecessary election, received a message with higher term, disruptive server, reconnect triggers a leader change, newer term]
 topic: partitions
 listed: 18
 seed: 1
 servers: 5
-stage: { picture: logs, hide: [applied, clients] }
+stage: { picture: timers, show: [terms, banners], hide: [explanation] }
 setup:
   mistakes: [skipPreVote]
 

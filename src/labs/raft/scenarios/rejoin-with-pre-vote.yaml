@@ -3,14 +3,22 @@ format: 1
 lab: raft
 title: A server that rejoins, with pre-vote
 question: Does asking first (pre-vote) stop a returning server from unseating the leader?
-conclusion: Yes, a server starts no election unless a majority says that it could win. The cut-off n2 only asks, and stays in term 1, so its return disturbs nobody.
-evidence: 1680ms
+conclusion: Yes, a server starts no election unless a majority says that it could win. So n2 returns in term 1 and disturbs nobody. Without pre-vote, its higher term unseats n1.
+evidence:
+  - label: "Without pre-vote: n2 unseats n1"
+    at: 1790ms
+    stage: { picture: timers, show: [terms], hide: [explanation] }
+    run:
+      setup: { config: { preVote: false } }
+      expect: [{ expect: n1 is in term 7 and not there is a leader, after: 1790ms, within: 0ms }]
+  - { label: "With pre-vote: n2 follows n1", at: 1790ms, stage: { picture: timers, show: [terms], hide: [explanation] } }
 about: With pre-vote, an isolated follower does not raise its term, so the leader stays when it returns.
 keywords: [enable PreVote, pre-candidate, avoid term inflation, flaky follower, rejoin without an election, stable leader]
 topic: partitions
 listed: 19
 seed: 1
 servers: 5
+stage: { picture: logs, hide: [applied] }
 setup:
   config: { preVote: true }
 
@@ -28,7 +36,7 @@ script:
   - when: there is a leader and not nothing is cut
     delay: 1500ms
     title: The network heals.
-    say: n2 will hear the leader again, and follow it.
+    say: n2 hears the leader again, and follows it.
     do: { heal: all }
 
   - when: there is a leader and nothing is cut

@@ -3,14 +3,25 @@ format: 1
 lab: raft
 title: Replacing a dead server safely
 question: What is the right order to replace a dead server?
-conclusion: Remove the dead server first, and then add the new one. The majority stays at two, and once n4 has joined, the cluster survives another crash.
+conclusion: Remove the dead server first, and then add the new one. The majority stays at two. Adding n4 first raises it to three for as long as n3 is a member.
+evidence:
+  - { label: "n3 removed first: 2 of 3 are up", at: 680ms }
+  - label: "n3 not removed yet: 2 of 4 are up"
+    at: 1100ms
+    run:
+      script:
+        - { at: 0ms, do: { timeout: n1 } }
+        - { at: 136ms, do: { crash: n3 } }
+        - { at: 236ms, do: { addServer: n4 } }
+        - { at: 480ms, do: [{ crash: n2 }, { write: x = 6, via: n1, as: write }] }
+      expect: [write is unknown and 2 of 4 voters are down within 1100ms]
 about: A failed member is removed before its replacement is added, as etcd’s manual advises. The quorum never grows.
 keywords: [replace a failed member, add first or remove first, swap a broken machine, unhealthy cluster rejects member add, strict-reconfig-check]
 topic: membership
 listed: 28
 seed: 1
 servers: 4
-stage: { picture: logs, hide: [notes] }
+stage: { picture: voters, show: [outsiders], hide: [countdowns, settings] }
 setup:
   config: { initialVoters: 3 }
 

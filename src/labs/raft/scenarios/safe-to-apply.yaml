@@ -4,6 +4,9 @@ lab: raft
 title: Which entries are safe to apply?
 question: Is an entry safe as soon as a majority has it?
 conclusion: No, not if it is from an earlier leader’s term and still uncommitted. Three of five servers had the entries of term 2, and now only the crashed n1 does.
+evidence:
+  - { label: "Before: three logs hold term 2", at: 1ms, stage: { hide: [messages] } }
+  - { label: "After: n4 has overwritten two of them", at: 300ms, stage: { hide: [messages] } }
 about: Entries 2 and 3 are on a majority, and a server without them still wins and replaces them.
 keywords: [replicated but not committed, previous term, Figure 8, leader crashes before commit, entry overwritten]
 topic: replication

@@ -4,12 +4,19 @@ lab: raft
 title: A site catches up
 question: Does a data centre catch up by itself after an outage?
 conclusion: Yes, if its servers return with their disks. The leader sends Dublin the three writes that it missed, and new writes are quick again.
+evidence:
+  - label: Dublin (n3 and n4) misses three writes
+    at: 500ms
+    stage: { picture: rows, hide: [next-index, match-index, commit-index, notes, checks, messages] }
+  - label: "Back again, it has them all"
+    at: 790ms
+    stage: { picture: rows, hide: [next-index, match-index, commit-index, notes, checks, messages] }
 about: A site loses power, misses three writes, and recovers. After a long outage, the leader may have to send a snapshot instead. The round trips are examples.
 keywords: [resync, failback]
 topic: data centres
 listed: 36
 seed: 1
-stage: { show: [record] }
+stage: { show: [record], hide: [terms, countdowns, votes] }
 setup:
   sites: { Frankfurt: 2, Dublin: 2, Virginia: 1 }
   roundTrips: { Frankfurt - Dublin: 24ms, Dublin - Virginia: 70ms, Frankfurt - Virginia: 90ms }

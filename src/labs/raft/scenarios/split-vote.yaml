@@ -3,15 +3,17 @@ format: 1
 lab: raft
 title: Split vote
 question: What if two servers start an election at the same moment?
-conclusion: The vote can split, and then they try again after a random wait. n1 and n2 each have only their own vote, and need two.
-evidence: 160ms
+conclusion: The vote can split, and then they try again after a random wait. In term 1, each has only its own vote. Then n1’s timer runs out first, and it wins term 2.
+evidence:
+  - { label: "Term 1: each votes for itself", at: 160ms, stage: { show: [ballots] } }
+  - { label: "Term 2: n1 asks first, and wins", at: 345ms, stage: { show: [ballots] } }
 about: Two servers campaign at the same moment, nobody gets a majority, and a later term has a winner.
 keywords: [tie, several candidates, equal votes, simultaneous election, no winner, election timeout reached restarting election]
 topic: elections
 listed: 9
 seed: 1
 servers: 3
-stage: { picture: logs, hide: [applied, clients] }
+stage: { picture: timers, show: [terms], hide: [explanation] }
 
 script:
   - at: 0ms

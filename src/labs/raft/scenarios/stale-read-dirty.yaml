@@ -4,12 +4,27 @@ lab: raft
 title: "A stale read: asking whoever is near"
 question: Can a read be stale if the leader, by mistake, answers without checking?
 conclusion: "Yes: with this mistake, a replaced leader answers 5 after 7 was saved. A correct leader first asks a majority whether it still leads."
+evidence:
+  - { label: "Without checking: n5 answers 5", at: 930ms }
+  - label: "Checking first: n5 cannot answer"
+    at: 930ms
+    stage: { show: [check] }
+    run:
+      setup: { mistakes: [], config: { readMode: readIndex } }
+      script:
+        - { at: 0ms }
+        - { when: there is a leader and entry 1 is committed everywhere, do: { write: x = 5, via: leader, as: first } }
+        - { when: key x is 5 everywhere, delay: 40ms, do: { isolate: leader } }
+        - { when: there is a stale leader, delay: 60ms, do: { write: x = 7, via: leader, as: second } }
+        - { when: second succeeded, delay: 20ms, do: { read: x, via: stale, as: read } }
+      expect: [second succeeded within 930ms, always not read succeeded]
 about: A replaced leader answers a read from its own data, without asking a majority (ReadIndex), and returns an old value.
 keywords: [serializable or linearizable read, local read from the FSM, VerifyLeader, consistent mode, partitioned leader returns old data, why reads need a quorum]
 topic: clients
 listed: 4
 seed: 1
 servers: 5
+stage: { picture: reads, hide: [countdowns] }
 setup:
   mistakes: [dirtyReads]
 
@@ -25,7 +40,7 @@ script:
   - when: key x is 5 everywhere
     delay: 40ms
     title: The leader is cut off, together with its client.
-    say: The other four will elect a new leader.
+    say: The other four elect a new leader.
     do: { isolate: leader }
 
   - when: there is a stale leader

@@ -3,7 +3,7 @@ format: 1
 lab: raft
 title: "A stale read: a lease on a slow clock"
 question: Are lease reads safe if, by mistake, they ignore clock drift?
-conclusion: "No: with this mistake, a leader with a slow clock answers 5 after 7 was saved. A lease must end early enough to allow for clock drift."
+conclusion: "No: with this mistake, a leader with a slow clock answers 5 after 7 was saved. n1 and n5 both hold a lease. A lease must end early enough to allow for clock drift."
 about: A leader with a slow clock still trusts its lease after the others have elected a new leader, and returns a stale read.
 keywords: [leader lease, ReadOnlyLeaseBased, clock skew, default consistency mode]
 topic: clients
@@ -12,6 +12,7 @@ seed: 1
 # With other seeds, split votes can outlast the lease.
 fixedSeed: true
 servers: 5
+stage: { picture: reads, show: [lease], hide: [countdowns, settings] }
 setup:
   mistakes: [leaseIgnoresDrift]
   config: { heartbeatInterval: 20ms, clockDriftBound: 500 }

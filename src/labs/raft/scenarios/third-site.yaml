@@ -4,11 +4,15 @@ lab: raft
 title: One server at a third site
 question: Is one server at a third site enough to survive a data centre outage?
 conclusion: Yes. With 2 + 2 + 1 servers, any one site can fail. But writes pause for an election if it had the leader, and they may have to wait for a farther site.
+evidence:
+  - { label: "Dublin fails: writes wait for Virginia", at: 570ms }
+  - { label: "Frankfurt fails: a new leader", at: 2020ms }
 about: Each of three sites fails in turn, and a quorum is always left. The single server is a tiebreaker, but unlike a witness or arbiter it stores all data and can lead. The round trips are examples.
 keywords: [tiebreaker, witness, arbiter, three availability zones]
 topic: data centres
 listed: 33
 seed: 1
+stage: { hide: [terms] }
 setup:
   sites: { Frankfurt: 2, Dublin: 2, Virginia: 1 }
   roundTrips: { Frankfurt - Dublin: 24ms, Dublin - Virginia: 70ms, Frankfurt - Virginia: 90ms }

@@ -3,12 +3,16 @@ format: 1
 lab: raft
 title: Two sites are not enough
 question: Are two data centres or availability zones enough?
-conclusion: No. Writes stopped while the site with three of the five servers was down. They went on when it returned with its disks, and no saved write was lost.
+conclusion: No, because losing the larger one leaves no majority. Writes go on without Dublin’s two servers. Without Frankfurt’s three, they stop until it returns.
+evidence:
+  - { label: "Dublin fails: writes go on", at: 110ms }
+  - { label: "Frankfurt fails: writes stop", at: 2200ms }
 about: An etcd or Consul cluster is stretched over two sites, which may be racks, zones or regions. However you divide the servers, one site holds at least half, and the other has no quorum without it. The round trip is an example.
 keywords: [stretched cluster, active-passive, disaster recovery, primary site fails]
 topic: data centres
 listed: 32
 seed: 1
+stage: { hide: [terms] }
 setup:
   sites: { Frankfurt: 3, Dublin: 2 }
   roundTrips: 24ms

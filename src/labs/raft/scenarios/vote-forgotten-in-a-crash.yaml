@@ -4,13 +4,16 @@ lab: raft
 title: A vote forgotten in a crash
 question: What if a server, by mistake, votes before saving its vote to disk?
 conclusion: With this mistake, one election can have two winners. n3 forgot its vote in a crash and voted again, so n1 and n2 both lead term 1.
+evidence:
+  - { label: "n3 votes for n1, but only in memory", at: 128ms }
+  - { label: "After its crash, it votes for n2", at: 340ms }
 about: A vote that goes out before it is on disk is given twice, and two servers lead the same term.
 keywords: [persist votedFor, currentTerm, HardState, StableStore, votes again after a restart, two leaders in the same term]
 topic: durability
 listed: 26
 seed: 1
 servers: 3
-stage: { picture: logs, hide: [applied, clients] }
+stage: { picture: disks, show: [terms], hide: [countdowns, clients, settings] }
 setup:
   mistakes: [voteBeforeSync]
   config: { electionTimeoutMin: 8s, electionTimeoutMax: 16s, heartbeatInterval: 1s }
@@ -27,7 +30,7 @@ script:
   - when: n3 has voted for n1
     delay: 10ms
     title: n3 has voted for n1, and crashes.
-    say: The vote is on its way, but not on its disk.
+    say: The vote makes n1 the leader, but never reaches n3’s disk.
     do: { crash: n3 }
 
   - when: n3 is down

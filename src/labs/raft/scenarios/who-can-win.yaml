@@ -4,14 +4,16 @@ lab: raft
 title: Who can win with these logs?
 question: Does the server with the longest log win the election?
 conclusion: "Not always: voters compare the term of the last entry first, and only then the length. n5’s long log ended in term 2, and n3 won with a short one that ended in term 3."
-evidence: 204ms
+evidence:
+  - { label: "n5 asks, with last term 2: it loses", at: 60ms }
+  - { label: "n3 asks, with last term 3: it wins", at: 204ms }
 about: The longest log loses the election, and a shorter one from a later term wins.
 keywords: [up-to-date log, election restriction, which node becomes leader, rejecting vote request, lastLogTerm, lastLogIndex, lagging follower elected]
 topic: elections
 listed: 11
 seed: 1
 servers: 5
-stage: { picture: rows, hide: [next-index, match-index, commit-index, messages, notes, checks, commits] }
+stage: { picture: rows, hide: [next-index, match-index, commit-index, messages, checks, commits] }
 speed: 0.03
 # Nobody campaigns unless the script says so.
 setup:

@@ -4,6 +4,9 @@ lab: ring
 title: An unconfirmed deletion spreads
 question: Can a write or delete that timed out still take effect?
 conclusion: Yes, because nobody undoes it. Too few servers confirmed Ada’s deletion in time, yet the drink is now deleted on all three.
+evidence:
+  - { label: "W = 3, but only two can confirm", at: 730ms, stage: { hide: [settings] } }
+  - { label: "After the timeout, n3 deletes it too", at: 1200ms, stage: { hide: [settings] } }
 about: With W = 3, like Cassandra’s consistency level ALL, writes fail while one of three nodes is down. A deletion times out, and spreads anyway.
 keywords: [WriteTimeoutException, failed write is visible, no rollback, partial write, quorum not met but data stored, error but applied]
 topic: quorums
@@ -24,7 +27,7 @@ script:
     do: [{ crash: n3 }, { delete: drink, via: n1, as: deletion }]
   - when: deletion is unknown
     title: Ada’s request times out, and n3 restarts.
-    say: n1 and n2 keep the deletion. n3 will get it when the servers compare their copies.
+    say: n1 and n2 keep the deletion. n3 gets it when the servers compare their copies.
     do: { restart: n3 }
 
 expect:

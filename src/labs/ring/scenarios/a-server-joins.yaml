@@ -23,7 +23,7 @@ script:
 
   - when: there are 60 keys
     title: n6 asks to join the ring.
-    say: It takes 64 places too, and fetches the keys just before them.
+    say: It takes 64 places too. The keys just before them are marked, and move to n6.
     do:
       - workload: { rate: 20, readShare: 0.5, keys: 60 }
       - join: n6

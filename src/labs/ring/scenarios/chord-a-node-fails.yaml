@@ -27,10 +27,10 @@ script:
     do: { crash: n130 }
   - at: 200ms
     title: The nodes start to check their neighbours and fingers.
-    say: This stabilisation will replace n130 with the next node, n180.
+    say: This stabilisation replaces n130 with the next node, n180.
     do: { configure: { stabilizeInterval: 60ms } }
   - when: all fingers are right
-    title: After the repair n92 joins, so some fingers are wrong again.
+    title: After the repair n92 joins, and the fingers are corrected again.
     say: It takes over the ids 46 to 92 from n96.
     do: { join: n92 }
   - when: the successor of n45 is n92 and all fingers are right

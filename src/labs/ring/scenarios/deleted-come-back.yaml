@@ -3,7 +3,10 @@ format: 1
 lab: ring
 title: The deleted come back
 question: Why is it a mistake to delete without a tombstone?
-conclusion: Because a server that missed the deletion brings the value back. With this mistake, Ada deleted x, yet all three servers have 5 again.
+conclusion: Because a server that missed the deletion brings the value back. With this mistake, n1 and n2 keep no record that Ada deleted x, so they copy the 5 from n3.
+evidence:
+  - { label: The deletion looks like a missed write, at: 800ms }
+  - { label: So n3 gives its 5 to the others, at: 2110ms }
 about: These servers delete without a tombstone. A replica that was down returns with the old value, and repair brings the deleted data back. Cassandra risks the same once its tombstones expire (gc_grace_seconds).
 keywords: [deleted data reappears, resurrected rows, zombie data, gc_grace_seconds, delete_mode, deleted keys come back, node down during a delete, purge tombstones]
 topic: repair
@@ -32,7 +35,7 @@ script:
   - when: deletion was written
     delay: 500ms
     title: n3 restarts, and still has x = 5.
-    say: To n1 and n2, that looks like a write that they missed.
+    say: To n1 and n2, that looks like a write that they missed, so they copy it.
     do: { restart: n3 }
 
   - when: n1 holds x = 5

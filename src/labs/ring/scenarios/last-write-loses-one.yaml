@@ -23,13 +23,13 @@ script:
 
   - at: 3s
     title: Ada writes x = first through n1.
-    say: Its timestamp comes from n1’s clock, which is now 1.5 seconds ahead.
+    say: Its timestamp comes from n1’s clock, which is now over 1.5 seconds ahead.
     do: { write: x = first, via: n1, client: c1, as: first }
 
   - when: first was written
     delay: 300ms
-    title: Ben reads x, and will then write x = second through n2.
-    say: n2’s clock is right, so his write will get an earlier timestamp.
+    title: Ben reads x, and then writes x = second through n2.
+    say: n2’s clock is right, so his write gets an earlier timestamp.
     do: { read: x, via: n2, client: c2, as: seen }
 
   - when: seen read first

@@ -4,6 +4,15 @@ lab: ring
 title: Modulo moves nearly all
 question: Why is it a mistake to place keys by hash modulo N?
 conclusion: Because one new server moves nearly all keys. With this mistake, a sixth server moves 53 of 60 keys. On a ring it moves about one in six.
+evidence:
+  - { label: "Modulo: 53 of 60 keys move", at: 5500ms }
+  - label: "A ring: 10 of 60 keys move"
+    at: 5500ms
+    stage: { hide: [followed, board, numbers] }
+    run:
+      setup: { mistakes: [] }
+      expect:
+        - n6 is in the ring and the join of n6 moves at least 16 percent of the keys and the join of n6 moves at most 17 percent of the keys within 5500ms
 about: A key’s server is its hash modulo the number of servers. When a sixth node joins, rehashing moves about five keys in six.
 keywords: [mod N, rehash all keys, why consistent hashing, cache misses after adding or removing a server, number of buckets changes, resharding]
 topic: placement

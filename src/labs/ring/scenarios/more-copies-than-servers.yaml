@@ -4,6 +4,9 @@ lab: ring
 title: More copies than servers
 question: What if the replication factor is higher than the number of servers?
 conclusion: You get only one copy per server, as in Cassandra. With N = 3 on two servers, a majority needs both, so after one crash no write with W = 2 is confirmed.
+evidence:
+  - { label: "N = 3, but only two copies", at: 100ms, stage: { hide: [settings] } }
+  - { label: "One crash: too few for W = 2", at: 790ms, stage: { hide: [settings] } }
 about: The replication factor is 3 on two nodes. As in Cassandra, each stores one copy, and a quorum needs both. Riak would put two copies on one node.
 keywords: [n_val larger than the cluster, not enough replicas, cannot achieve consistency level, UnavailableException, single node, fewer nodes than replicas]
 topic: quorums

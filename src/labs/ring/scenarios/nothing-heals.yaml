@@ -4,6 +4,11 @@ lab: ring
 title: Nothing heals
 question: Does a replica catch up if repair is turned off by mistake?
 conclusion: "No: with this mistake, n3 still has no copy long after its restart. It needs hints, read repair or anti-entropy to get a write that it missed."
+evidence:
+  - { label: "Without repair: no copy after 10 s", at: 10s }
+  - label: "With repair: n3 has caught up"
+    at: 10s
+    run: { setup: { mistakes: [] }, expect: [n3 holds x = 5 within 1s] }
 about: Without hints, read repair or anti-entropy, a node that missed a write has nothing for that key after its restart.
 keywords: [never run repair, hinted handoff disabled, replicas stay inconsistent, data missing on one node, is repair necessary]
 topic: repair

@@ -4,6 +4,9 @@ lab: ring
 title: W = 1 loses a write
 question: Can I lose a write that only one of five copies confirmed (W = 1)?
 conclusion: Yes, if the one server that confirmed it loses its disk before passing it on. Ada’s mocha was confirmed, yet all five copies say latte.
+evidence:
+  - { label: "Mocha is confirmed, but only on n1", at: 190ms, stage: { hide: [settings, sets] } }
+  - { label: "n1 lost its disk: mocha is gone", at: 2370ms, stage: { hide: [settings, sets] } }
 about: The replication factor is 5, but one confirmation is enough, as at Cassandra’s consistency level ONE. That server loses its disk before any other has the write.
 keywords: [consistency level ONE, durability, acknowledged write lost, crash before replication, dw]
 topic: quorums
@@ -19,7 +22,7 @@ setup:
 
 script:
   - at: 0ms
-    title: Ada writes latte, and five servers will store it.
+    title: Ada writes latte, and five servers store it.
     say: With W = 1, her write succeeds as soon as one of them has it.
     do: { write: drink = latte, via: n1, client: c1, as: latte }
 

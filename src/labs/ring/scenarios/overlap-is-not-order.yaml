@@ -36,7 +36,7 @@ script:
 
   - when: n1 holds x = new
     title: Only n1 has the new value, and Ada reads x.
-    say: n1 and n2 will answer, and the newer value wins.
+    say: n1 and n2 answer, and the newer value wins.
     do: { read: x, via: n1, client: c1, as: early }
 
   - when: ReadReplica from n1 to n2 is held
@@ -46,7 +46,7 @@ script:
   - when: early read new
     delay: 100ms
     title: Cleo reads next, while Ada’s write still waits.
-    say: n2 and n3 will answer her, and both hold the old value.
+    say: n2 and n3 answer her, and both hold the old value.
     do: { read: x, via: n3, client: c3, as: late }
 
   - when: late read old

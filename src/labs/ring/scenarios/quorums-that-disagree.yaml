@@ -3,7 +3,18 @@ format: 1
 lab: ring
 title: A larger read sees more
 question: Can I read an old value if other servers stand in (a sloppy quorum)?
-conclusion: Yes, because stand-ins count towards W. n1 and n2 both still have latte, so a read of those two missed tea. It took R = 3 to find it.
+conclusion: Yes, because stand-ins count towards W. n3 and the stand-in n4 confirmed tea. Ada’s read of n1 and n2 met neither, although R + W > N.
+evidence:
+  - { label: n4 and n5 stand in for n1 and n2, at: 179ms, stage: { hide: [settings] } }
+  - label: "n1 and n2 return, and answer latte"
+    at: 241ms
+    stage: { hide: [settings] }
+    run:
+      script:
+        - { at: 0ms, do: { read: drink, via: n3, as: first } }
+        - { when: first read latte, do: [{ crash: n1 }, { crash: n2 }, { write: drink = tea, via: n3, as: tea }] }
+        - { when: tea was written, do: [{ restart: n1 }, { restart: n2 }, { slow: n3 x 15 }, { read: drink, via: n1, as: two }] }
+      expect: [tea was written and two read latte within 241ms]
 about: In a sloppy quorum, stand-ins confirm a write for two crashed servers. When those return, R = 2 reads the old value and R = 3 the new one.
 keywords: [sloppy or strict quorum, PR and PW, fallback vnode, primary replicas down, stale read despite quorum, notfound]
 topic: quorums
@@ -34,7 +45,7 @@ setup:
 
 script:
   - at: 0ms
-    title: Cleo reads latte, and will write tea while n1 and n2 are down.
+    title: Cleo reads latte, and writes tea while n1 and n2 are down.
     say: In a sloppy quorum, n4 and n5 stand in for them.
     do: { read: drink, via: n3, as: first }
   - when: first read latte
@@ -44,8 +55,8 @@ script:
     say: Ada reads with R = 2, while n3 is slow.
     do: [{ restart: n1 }, { restart: n2 }, { slow: n3 x 15 }, { read: drink, via: n1, as: two }]
   - when: two read latte
-    title: Ada got the old latte from n1 and n2.
-    say: She reads again with R = 3, which waits for n3 too.
+    title: That was the old value, so Ada reads again with R = 3.
+    say: This read waits for n3 too, and finds tea.
     do: [{ configure: { r: 3 } }, { read: drink, via: n1, as: three }]
 
 expect:

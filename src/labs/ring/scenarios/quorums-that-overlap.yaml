@@ -4,6 +4,9 @@ lab: ring
 title: Quorums that overlap, and quorums that do not
 question: Why must read and write quorums overlap (R + W > N)?
 conclusion: Then every read of a strict quorum hears from a server that confirmed the write. With R = W = 2 of N = 3, that server is n2, so Cleo gets 6. With R = W = 1, she got nothing.
+evidence:
+  - { label: "R = W = 1: the read misses the write", at: 220ms, stage: { hide: [settings, replies] } }
+  - { label: "R = W = 2: they overlap at n2", at: 1895ms, stage: { hide: [settings, replies] } }
 about: With three copies and R = W = 1, a read is stale and returns nothing. With R = W = 2, Cassandra’s consistency level QUORUM, it finds the write.
 keywords: [hash ring quorums, QUORUM reads and writes, choose a consistency level, read your writes, strong consistency, n_val, latest value, one replica down]
 topic: quorums

@@ -4,6 +4,21 @@ lab: ring
 title: "Coffee shop: read replicas"
 question: Do read replicas help with writes too?
 conclusion: No, they share only the reads. Each of the three servers answers about a third of the reads, but must store every write.
+evidence:
+  - label: "60 reads: the servers share them"
+    at: 1s
+    run:
+      script:
+        - { at: 0ms, do: { workload: { rate: 200, readShare: 1, keys: 24 } } }
+        - { when: clients have sent 60 requests, do: { workload: "off" } }
+      expect: [always not the busiest server has served 26 requests]
+  - label: "60 writes: each server does all 60"
+    at: 1s
+    run:
+      script:
+        - { at: 0ms, do: { workload: { rate: 200, readShare: 0, keys: 24 } } }
+        - { when: clients have sent 60 requests, do: { workload: "off" } }
+      expect: [n1 has served 60 writes and n2 has served 60 writes and n3 has served 60 writes within 1s]
 about: A leader and two read replicas share the reads, but each of them must store every write.
 keywords: [scale writes, master slave, replication or sharding, write throughput]
 topic: scaling
@@ -13,6 +28,7 @@ fixedSeed: true
 servers: 3
 speed: 0.5
 picture: shards
+stage: { hide: [shelf, clients] }
 setup:
   config: { layout: replicas, sampleData: customers, antiEntropyInterval: 0s, versions: lastWrite }
   network: { latency: 2ms }
@@ -21,7 +37,7 @@ setup:
 script:
   - at: 0ms
     title: A coffee shop has a leader and two read replicas.
-    say: Its clients send 300 requests, and any server may answer a read.
+    say: Any server may answer a read. The piles show the last 60 requests.
     do: { workload: { rate: 200, readShare: 0.8, keys: 24, distribution: uniform } }
 
   - when: clients have sent 300 requests
@@ -29,7 +45,7 @@ script:
 
   - when: clients have sent 300 requests
     delay: 50ms
-    title: All three servers have done the same number of writes.
+    title: Each read went to one server, but each write to all three.
     pause: true
 
 expect:

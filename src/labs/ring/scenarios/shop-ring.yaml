@@ -3,7 +3,17 @@ format: 1
 lab: ring
 title: "Coffee shop: shards by hash"
 question: Does sharding by hash spread the load evenly?
-conclusion: Yes, roughly, if all keys are equally popular. Each of the three servers stores only its own customers, and serves about a third of the requests.
+conclusion: Yes, roughly, if all keys are equally popular. Each server then has about a third of the requests. But all requests for one key go to one server.
+evidence:
+  - { label: 24 equally popular keys, at: 1750ms, stage: { hide: [shelf] } }
+  - label: Everybody wants the same key
+    at: 1s
+    run:
+      script:
+        - { at: 0ms, do: { workload: { rate: 200, readShare: 0.8, keys: 1 } } }
+        - { when: clients have sent 60 requests, do: { workload: "off" } }
+      expect: [the busiest server has served 60 requests within 1s]
+    stage: { hide: [shelf] }
 about: Placed by their hashes, the customers spread evenly over three servers, and so does the load.
 keywords: [key distribution, load balancing, hash partitioner, unbalanced shards]
 topic: scaling
@@ -13,6 +23,7 @@ fixedSeed: true
 servers: 3
 speed: 0.5
 picture: shards
+stage: { hide: [clients] }
 setup:
   config: { layout: ring, n: 1, r: 1, w: 1, tokens: 16, hash: md5, sampleData: customers, antiEntropyInterval: 0s, versions: lastWrite }
   network: { latency: 2ms }
@@ -21,7 +32,7 @@ setup:
 script:
   - at: 0ms
     title: The hash of a customer’s name picks one of three servers.
-    say: Clients send 300 requests for 24 customers.
+    say: There are 24 customers. The piles show the last 60 requests.
     do: { workload: { rate: 200, readShare: 0.8, keys: 24, distribution: uniform } }
 
   - when: clients have sent 300 requests

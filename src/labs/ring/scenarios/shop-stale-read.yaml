@@ -19,7 +19,7 @@ setup:
 script:
   - at: 0ms
     title: Ada saves latte as the favourite drink of Ann, a customer.
-    say: The leader, n1, will copy it to both replicas.
+    say: The leader, n1, copies it to both replicas.
     do: { write: ann = latte, via: n1, as: first }
 
   - when: first was written

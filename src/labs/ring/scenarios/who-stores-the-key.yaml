@@ -4,11 +4,15 @@ lab: ring
 title: Who stores the key?
 question: Which server stores a key in consistent hashing?
 conclusion: The first server clockwise from the key. Key 60 belonged to n2, at position 75. Since n2 moved back to 50, the key belongs to n3.
+evidence:
+  - { label: "n2 at 75: key 60 is on n2", at: 0ms, stage: { hide: [clients, board, followed, walk] } }
+  - { label: "n2 at 50: key 60 is on n3", at: 300ms, stage: { hide: [clients, board, followed, walk] } }
 about: A ring of 256 positions, with servers and keys placed by number. One server moves, and hands a key over.
 keywords: [key owner, locate the node for a key, token range, preference list, replica placement, getendpoints, wrap around, next N nodes, partitioner, map keys to nodes]
 topic: placement
 listed: 1
 seed: 1
+stage: { hide: [settings] }
 speed: 0.05
 setup:
   config: { n: 1, r: 1, w: 1, gossipInterval: 20ms, antiEntropyInterval: 0s }

@@ -4,6 +4,9 @@ lab: ring
 title: A write is lost with its site
 question: With a copy in each data centre, can W = 1 still lose a write?
 conclusion: Yes, if its site is destroyed before the write gets out. W = 1 is quick because it waits for no other site. The latte, written with W = 2, has survived.
+evidence:
+  - { label: "Mocha is saved, but only in Frankfurt", at: 170ms }
+  - { label: "Frankfurt is destroyed: latte is left", at: 295ms }
 about: The replication factor is 3, with one copy in each rack, zone or region. W = 2 and W = 1 are like Cassandra’s consistency levels QUORUM and ONE. The round trips are examples.
 keywords: [asynchronous cross-region replication, consistency level ONE, RPO]
 topic: data centres
