@@ -50,13 +50,19 @@ export function watchQuorum(self: ServerState, env: Env<Raft>): void {
 export function checkQuorum(self: ServerState, env: Env<Raft>): void {
   self.watchesQuorum = false
   if (!env.config.checkQuorum || self.role !== 'leader') return
-  const left = Math.max(quorumRound(self, env), self.ledSince) + contactTimeout(env) - env.elapsed()
+  const left = Math.max(lastContact(self, env), self.ledSince) + contactTimeout(env) - env.elapsed()
   const isAlone = left <= 0
   env.trace?.('leader.quorum', isAlone, { timeout: contactTimeout(env) })
   const wait = env.config.periodicQuorumCheck ? contactTimeout(env) : Math.min(left, contactTimeout(env))
   if (!isAlone) return awaitQuorum(self, wait, env)
   self.leaderId = null
   becomeFollower(self, env.self, env)
+}
+
+/** etcd counts a new member as active at first. Otherwise a check could come before its first answer. */
+function lastContact(self: ServerState, env: Env<Raft>): Micros {
+  if (!env.config.periodicQuorumCheck) return quorumRound(self, env)
+  return quorumValue(self, env, (id) => Math.max(self.answered[id] ?? 0, self.progress.get(id)?.since ?? Infinity))
 }
 
 function awaitQuorum(self: ServerState, after: Micros, env: Env<Raft>): void {
