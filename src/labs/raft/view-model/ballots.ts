@@ -30,6 +30,10 @@ export function votersOf(server: ServerView, { servers }: RaftView, world: World
   }
 }
 
+/** Its votes in its term, also those that came after it had won. */
+export const votesCastFor = ({ id, term, wonWith }: ServerView, all: readonly ServerView[]): number =>
+  Math.max(wonWith, all.filter((one) => one.term === term && one.votedFor === id).length)
+
 /** A follower's vote, until it knows that an entry of its term is committed. With `lasts`, until that term's first command. */
 export function voteOf({ role, term, votedFor, recent, lastTerm }: ServerView, lasts: boolean): ProcessId | null {
   if (role !== 'follower') return null

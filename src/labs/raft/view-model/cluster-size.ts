@@ -1,4 +1,12 @@
-import { type ChoiceControl, hasSites, newServer, type ProcessId, type WorldView, who } from '../../../kit/index.ts'
+import {
+  type ChoiceControl,
+  hasSites,
+  newServer,
+  newServersSide,
+  type ProcessId,
+  type WorldView,
+  who,
+} from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'
 import type { Action } from '../types.ts'
@@ -47,10 +55,16 @@ function addServer(view: RaftView, world: WorldView): Change {
   return {
     title: `Add a server, ${who(id)}`,
     commands: [
-      { type: 'join', process: newServer(world, id) },
+      { type: 'join', process: newServer(world, id), ...newServersSide(world) },
       ...(hasSites(world)
         ? []
-        : [{ type: 'join', process: { id: `c${number}`, role: 'client', beside: id } } as const]),
+        : [
+            {
+              type: 'join',
+              process: { id: `c${number}`, role: 'client', beside: id },
+              ...newServersSide(world),
+            } as const,
+          ]),
       act(id, { type: 'askToJoin', as: 'voter' }),
     ],
   }

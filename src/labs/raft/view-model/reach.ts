@@ -24,8 +24,9 @@ export function hasMajority(
   { id, configuration }: ServerView,
   servers: readonly ServerView[],
   world: WorldView,
+  also: readonly ProcessId[] = [],
 ): boolean {
-  const reached = reachedBy(id, servers, world)
+  const reached = [...reachedBy(id, servers, world), ...also]
   const sets = [configuration?.voters ?? [], configuration?.outgoing ?? []]
   return sets.every((set) => set.length === 0 || set.filter((one) => reached.includes(one)).length > set.length / 2)
 }

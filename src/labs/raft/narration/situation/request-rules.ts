@@ -147,13 +147,9 @@ export const REQUEST_RULES = [
     when: ({ request, leader, election }) =>
       request?.isUnderWay && request.mode !== 'dirty' && (leader === undefined || election.won) && request,
     say({ election: { absence, waits }, leader }, { name, what, entry }) {
-      const text = absence
-        ? joinSentences(
-            [what, 'request'].map(
-              (it) => `${absence}, so ${name}’s ${it} depends on the leader that the others elect.`,
-            ),
-          )
-        : `${name}’s ${what} depends on the winner of an election.`
+      const text = joinSentences(
+        [what, 'request'].map((it) => `${absence ? `${absence}, so ` : ''}${name}’s ${it} depends on a new leader.`),
+      )
       return busy(text, entry && entry.term !== leader?.term ? WHY.oldEntry : WHY.inheritance, waits)
     },
   }),

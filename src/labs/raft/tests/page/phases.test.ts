@@ -59,10 +59,7 @@ it.each([
 ])('says what became of a write whose leader crashed after %i ms', async (time, outcome) => {
   const { play } = await sandbox()
   play('write', time)
-  expect(play(fault('crash', 'n1'), 700)).toEqual([
-    'n1 is down, so Ada’s x = 1 depends on the leader that the others elect.',
-    outcome,
-  ])
+  expect(play(fault('crash', 'n1'), 700)).toEqual(['n1 is down, so Ada’s x = 1 depends on a new leader.', outcome])
 })
 
 it('tells the lost copy, the election and the new leader’s own entry that an inherited write meets', async () => {

@@ -47,12 +47,25 @@ function State(
 ) {
   const { term, votedFor, recent, width, height, isDisk } = props
   const votes = votedFor === null ? ['no vote'] : [`voted for ${who(votedFor)}`, `vote ${who(votedFor)}`]
-  const [size, y, pitch] = [Math.min(19, height * 0.21, width * 0.1), height * 0.17, Math.min(78, width / 2 - 4)]
+  // A low strip has room for one line: the entries, or else the vote.
+  const isLow = height < 46
+  const [size, y, pitch] = [
+    Math.min(19, height * 0.21, width * 0.1),
+    isLow ? 0 : height * 0.17,
+    Math.min(78, width / 2 - 4),
+  ]
   return (
     <>
       <Casing width={Math.min(width, 230)} height={height - 6} isDisk={isDisk === true} />
-      <Label text={votes.map((vote) => `term ${term}, ${vote}`)} y={-height * 0.19} weight={620} {...{ size, width }} />
-      {recent.length === 0 && <Label text="empty log" color="var(--dim)" {...{ y, size }} />}
+      {!(isLow && recent[0]) && (
+        <Label
+          text={votes.map((vote) => `term ${term}, ${vote}`)}
+          y={isLow ? 0 : -height * 0.19}
+          weight={620}
+          {...{ size, width }}
+        />
+      )}
+      {recent.length === 0 && !isLow && <Label text="empty log" color="var(--dim)" {...{ y, size }} />}
       {recent.slice(-2).map(({ index, text, hue, synced }, i) => (
         <Tag
           key={index}

@@ -65,7 +65,7 @@ export function layOutRows(
   const pitch = Math.min(128, (height - RULER - foot) / ids.length)
   const top = RULER + (height - RULER - foot - pitch * ids.length) / 2
   const robot = Math.round(isWide ? clamp(pitch * 0.68, 26, 68) : clamp(pitch * 0.52, 26, 40))
-  const lane = isWide ? clamp((width - 760) * 0.2, 30, 70) : 10
+  const lane = isWide ? clamp((width - 760) * 0.2, 30, 70) : width > 520 ? 18 : 10
   const bandAt = (place: number) => ({ x: 4, y: top + place * pitch + 2, width: width - 8, height: pitch - 4 })
   const rowAt = (place: number) => (isWide ? wideRow : stackedRow)(bandAt(place), lane, robot, { hasMarkers, hasNotes })
   const spotAt = (place: number) => {
@@ -125,7 +125,8 @@ function wideRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes 
 
 function stackedRow(band: Box, lane: number, robot: number, { hasMarkers, hasNotes }: Parts): RowBoxes {
   const more = roomForNames(13)
-  const id = robot < 34 || more > 0 ? { ...band, x: lane + robot + 1, width: 22 + more } : null
+  const id =
+    robot < (band.width > 520 ? 44 : 34) || more > 0 ? { ...band, x: lane + robot + 1, width: 22 + more } : null
   const x = lane + robot + (id ? 27 + more : 12)
   const lines = !hasNotes ? 0 : clamp(Math.floor((band.height - 46) / LINE), band.height > 42 ? 1 : 0, 3)
   const gap = band.height > 60 ? 4 : 0

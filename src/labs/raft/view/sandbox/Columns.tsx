@@ -61,7 +61,9 @@ export const Columns = memo(function Columns(props: Props) {
   const chosen = useRemarks(all)
   const namesVotes = useShows('votes', false)
   // A lesson may compare the notes of several servers.
-  const notes = parts.isStaged ? all.filter(({ rank, votes }) => !(namesVotes && votes && rank === 'detail')) : chosen
+  const notes = parts.isStaged
+    ? all.filter(({ rank, votes }) => !(namesVotes && votes && rank === 'detail'))
+    : [...chosen, ...all.filter(({ isAside }) => isAside && pier)]
   return (
     <g className="raft-logs">
       {pier && <Key {...{ pier, bands, hasTerms, hidden, isOpen }} />}
@@ -113,7 +115,7 @@ function Log({
           <Cell isStaged={layout.parts.isStaged} row={row} {...log} />
         </g>
       ))}
-      {note && <Footnote note={withEntry(note)} y={topOf(note, log.server, rows, log.grid)} grid={log.grid} />}
+      {note && <Footnote note={withEntry(note)} y={topOf(note, log.server, rows)} grid={log.grid} />}
     </g>
   )
 }
@@ -124,9 +126,9 @@ const withEntry = (note: Note): Note =>
     : { ...note, head: [...note.head.slice(0, -1).map((count) => `${note.entry}: ${count}`), ...note.head] }
 
 /** A leader's tally hangs on its entry. Other notes stand below all rows. */
-function topOf(note: Note, { role, lastIndex }: ServerView, rows: readonly LogRow[], grid: Grid): number {
-  const { y = 0, height = 0 } = rows.findLast(({ from }) => from <= lastIndex) ?? {}
-  return role === 'leader' && note.votes !== undefined ? y + height : grid.most * grid.rowStep
+function topOf(note: Note, { role, lastIndex }: ServerView, rows: readonly LogRow[]): number {
+  const { y = 0, height = 0 } = rows.findLast(({ from }) => from <= lastIndex || role !== 'leader' || !note.votes) ?? {}
+  return y + height
 }
 
 /** The paper of one log. Dots stand where rows are left out. */

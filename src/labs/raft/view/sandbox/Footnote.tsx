@@ -2,11 +2,11 @@ import { hueColor, Label, memoByValue } from '../../../../ui/index.ts'
 import type { Note } from '../stage/notes.ts'
 import type { Grid } from './grid.ts'
 
-/** The words below a log, from `y` on: two lines, or one on a low stage. */
+/** The words below a log, from `y` on: two lines, or one where the rows leave no room. */
 export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note: Note; y: number; grid: Grid }) {
-  const { paper, font, foot } = grid
+  const { paper, font, foot, most, rowStep } = grid
   const size = font > 14 ? font + 2 : font
-  const [isLow, isErased] = [foot < 2 * font, note.rank === 'loss']
+  const [isLow, isErased] = [foot < 2 * font && foot + most * rowStep - y < 3.2 * font, note.rank === 'loss']
   const head = y + 1 + size * 0.85
   const color = isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
   const [first, second] = [note.head, note.line].map((wordings) => wordings[1] ?? wordings[0])
@@ -20,7 +20,7 @@ export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note:
         text={isLow ? oneLine : note.head}
         y={head}
         size={size}
-        width={paper}
+        width={isErased ? paper - 6 : paper}
         weight={700}
         color="currentColor"
       />

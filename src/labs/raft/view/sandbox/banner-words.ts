@@ -37,7 +37,7 @@ export function sideWords(view: RaftView, world: WorldView) {
     const followed = can === 'elects' && who(followedBy(members, view, world))
     const says = followed ? [`still following ${followed}`, `follow ${followed}`, 'stuck'] : SAYS[way ?? can]
     const tone = can === 'commits' ? 'good' : can === 'elects' && !followed ? 'plain' : 'allowed'
-    const unit = `${voters.length < view.servers.length ? ' voters' : ''}${up < members.length ? ' up' : ''}`
+    const unit = `${voters.length < view.servers.length ? ' voters' : ''}${up < members.length && members.length === voters.length ? ' up' : ''}`
     return { ids, count: `${up} of ${voters.length}`, unit, says, tone }
   })
 }

@@ -4,6 +4,7 @@ import { entryText, plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { isVoter } from '../../protocol/membership/config-entry.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
+import { votersOf, votesCastFor } from '../../view-model/ballots.ts'
 import { campaigns, hasMajority, lacks, reachedBy } from '../../view-model/reach.ts'
 import { hasCommand, votesOf } from '../describe.ts'
 
@@ -18,6 +19,8 @@ export interface Note extends Remark {
   entry?: string
   /** It counts an election or an entry that is settled. */
   isPast?: boolean
+  /** A wide stage shows it beside the one note that free play has chosen. */
+  isAside?: boolean
 }
 
 /** A candidate counts its votes, and a leader the copies of its newest write. Others explain their log or their vote. */
@@ -28,13 +31,16 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
   if (votes?.yes === 0 && server.disk.term < server.term)
     return { rank: 'detail', head: ['saves its vote', 'saving', 'disk'], line: ['not on disk yet', 'to disk', ''], hue }
   if (votes !== null) {
-    const isLost = 2 * (votes.no ?? 0) >= votes.of || !hasMajority(server, view.servers, world)
+    // A vote counts even if its server has crashed since.
+    const { granted = [], coming = [] } = votersOf(server, view, world) ?? {}
+    const isLost = 2 * (votes.no ?? 0) >= votes.of || !hasMajority(server, view.servers, world, [...granted, ...coming])
     const outlook = isLost ? ['it cannot win', 'too few', 'few'] : ['it needs a majority', 'so far']
     const old = oldVotersLine(server, view)
     return {
       rank: old[0] ? 'state' : 'detail',
       head: countWords(votes, 'votes'),
       line: [...old, ...outlook],
+      isAside: isLost,
       votes,
       hue,
     }
@@ -55,7 +61,9 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
       line: [`ends at entry ${lastIndex}`, `at ${lastIndex}`],
     }
   if (status === 'down')
-    return lastIndex > 0 ? { rank: 'detail', head: ['kept on disk', 'on disk', 'disk'], line: [''] } : null
+    return lastIndex > 0
+      ? { rank: 'detail', head: ['kept on disk', 'on disk', 'disk'], line: [''], isAside: true }
+      : null
   if (role !== 'leader') return refusalNote(server, view) ?? restartNote(server, view)
   const note = leaderNote(server, view, world)
   return note && { ...note, isPast: isSettled(server, view, world) }
@@ -153,7 +161,9 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
   if (old !== undefined)
     return counted(holdersOf(old).length, 'copies', [`of ${plainText(old.text)}: committed`, 'saved'])
   if (!hasCommand(last.kind))
-    return term > 1 && wonWith > 0 ? counted(wonWith, 'votes', ['a majority: elected', 'elected', 'won']) : null
+    return term > 1 && wonWith > 0
+      ? counted(votesCastFor(server, voters), 'votes', ['a majority: elected', 'elected', 'won'])
+      : null
   const copies = holdersOf(last).length
   const line = last.committed
     ? ['a majority: committed', 'committed', 'saved']

@@ -1,6 +1,7 @@
 import { who } from '../../../../kit/index.ts'
 import { hueColor } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
+import { votesCastFor } from '../../view-model/ballots.ts'
 import { campaigns } from '../../view-model/reach.ts'
 import { hasCommand } from '../describe.ts'
 
@@ -26,11 +27,11 @@ export const lastTermSign: SignOf = ({ status, lastTerm, recent }) =>
 
 /** A candidate's or leader's votes, or else how this server voted in its term, and why. */
 export const ballotSign: SignOf = (server, all) => {
-  const { id, term, role, status, votedFor, hue } = server
+  const { term, role, status, votedFor, hue } = server
   if (status !== 'up') return null
   const peers = all.filter((one) => one.term === term)
   if (role === 'leader' || campaigns(server)) {
-    const votes = Math.max(server.wonWith, peers.filter((one) => one.votedFor === id).length)
+    const votes = votesCastFor(server, all)
     const count = `${votes} of ${all.length}`
     const isEnough = role === 'leader' || 2 * votes > all.length
     const line = isEnough ? ['a majority', 'wins'] : votes === 1 ? ['only its own', 'its own'] : ['too few']
