@@ -93,7 +93,7 @@ test('the slides of an outage have its phases, notes and own names, the table, a
     /Result: writes stopped for \d.*Not running at the end: etcd-_fra_-1/s,
   )
   await page.getByRole('checkbox', { name: 'If a site fails' }).uncheck()
-  await button('PDF').click()
+  await Promise.all([page.waitForEvent('download'), button('PDF').click()])
   await expect(page.getByRole('dialog')).toContainText('4 slides')
 
   const [html] = await Promise.all([page.waitForEvent('download'), button('HTML file').click()])

@@ -25,3 +25,12 @@ interface SystemField<T extends LabTypes> {
 
 export const systemOf = (systems: readonly SiteSystem[], config: object): SiteSystem =>
   systems.find((one) => one.accepts(config)) as SiteSystem
+
+/** Timeouts, counts and levels are the user's to choose. Other rules make it another system. */
+export function systemName(systems: readonly SiteSystem[], config: object): string {
+  const { name, config: rules } = systemOf(systems, config)
+  const isChanged = Object.entries(config).some(
+    ([key, value]) => typeof value !== 'number' && key in rules && value !== rules[key as keyof object],
+  )
+  return isChanged ? `${name}, with your changes` : name
+}

@@ -7,7 +7,7 @@ import type { LabTypes } from '../../kernel/types.ts'
 /** Plays without monitors, and only as far as a script asks. It adds the script's commands to those `given` earlier. */
 export function driverOf(
   world: Simulation<LabTypes>,
-  seed = world.setup.seed,
+  seed = world.run.setup.seed,
   given: Dot['commands'] = [],
 ): SurveyRun<LabTypes> & { world: Simulation<LabTypes>; commands: Dot['commands'] } {
   const commands = [...given]
@@ -18,7 +18,7 @@ export function driverOf(
     world.apply(timed.command)
   }
   return {
-    setup: { ...world.setup, seed },
+    setup: { ...world.run.setup, seed },
     commands,
     world,
     prepare: (command) => give({ at: world.now, command, scripted: true }),

@@ -1,7 +1,7 @@
 import { memo, useState } from 'react'
 import { must } from '../../../base/assert.ts'
 import { layoutOf, planOf } from '../../../contract/sites/plan.ts'
-import { systemOf } from '../../../contract/survey/site-system.ts'
+import { systemName } from '../../../contract/survey/site-system.ts'
 import { SITE_SEEDS } from '../../../contract/survey/site-table.ts'
 import { siteReasons, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -25,7 +25,7 @@ function Panel(stage: StageRun) {
   const [{ rows, problem }, survey] = [useSiteRuns(stage), useSiteSurvey(lab)]
   const [showsWhy, showWhy] = useState(false)
   const [isWatching, { outage }] = [useStore(isTableRun), useWatched()]
-  const system = survey && systemOf(survey.systems, setup.config).name
+  const system = survey && systemName(survey.systems, setup.config)
   const hasPrevious = usePreviousPlan() !== null
   return (
     <section className="outages" aria-label="If a site fails">

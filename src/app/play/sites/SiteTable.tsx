@@ -18,6 +18,7 @@ interface Props {
 
 export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Props) {
   const { sites = [] } = stage.setup
+  const shown = folded(rows ?? [])
   return (
     <table aria-label={SITE_QUESTION} aria-busy={rows === null} data-sites={sites.length}>
       <caption>Writes{system && ` in ${system}`}</caption>
@@ -39,7 +40,7 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
           </tr>
         </tbody>
       )}
-      {folded(rows ?? []).map((row, i) => {
+      {shown.map((row, i) => {
         const isRest = i > 0 && row.effect === 'nothing' && row.outages.length > 2
         const name = isRest
           ? 'Any other site, cable or server fails'
@@ -53,9 +54,19 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
           </tbody>
         )
       })}
+      {shown.some((row) => row.cells.some((cell) => isPartly(row, cell))) && (
+        <tfoot>
+          <tr>
+            <td colSpan={sites.length}>* unless that site itself fails</td>
+          </tr>
+        </tfoot>
+      )}
     </table>
   )
 }
+
+/** One of the row's outages takes the cell's client with it. */
+const isPartly = (row: SiteRow, cell: SiteCell | null): boolean => cell?.saved === 'all' && cell.runs < row.runs.length
 
 interface RowProps {
   stage: StageRun
@@ -121,6 +132,7 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               onClick={() => watchWrite(stage, cell.example, site)}
             >
               <strong>{markOf(cell)}</strong> {cell.saved === 'all' && timesText(cell.times)}
+              {isPartly(row, cell) && '*'}
             </button>
           </td>
         )

@@ -1,7 +1,7 @@
 import { flushSync } from 'react-dom'
 import { createRoot } from 'react-dom/client'
 import { must } from '../../../base/assert.ts'
-import { systemOf } from '../../../contract/survey/site-system.ts'
+import { systemName } from '../../../contract/survey/site-system.ts'
 import { SITE_SEEDS, siteJobs, type SiteRow, siteRows } from '../../../contract/survey/site-table.ts'
 import { siteReasons, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { useStore } from '../../core/store.ts'
@@ -26,7 +26,7 @@ export async function tableSlide(): Promise<Slide> {
   if (problem !== null) throw new Error(`the runs of “If a site fails” have stopped: ${problem}`)
   const rows = siteRows(stage.outages, dots)
   const [title = '', ...more] = siteVerdict(rows).split(/(?<=\.) (?=Writes|Some|Saved|The longest)/)
-  const about = `${systemOf(survey.systems, stage.setup.config).name}, ${SITE_SEEDS.last} simulated runs of each failure; others may take longer.`
+  const about = `${systemName(survey.systems, stage.setup.config)}, ${SITE_SEEDS.last} simulated runs of each failure; others may take longer.`
   return {
     kind: 'tell',
     above: 'At the end of this run: what if one more thing failed?',

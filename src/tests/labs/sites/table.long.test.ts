@@ -250,6 +250,12 @@ it.each([
   expect(rows.filter(mayLose).map(({ outages }) => rowName(outages))).toEqual(names)
 })
 
+it('after a forced recovery, all depends on the survivor', async () => {
+  const force = { type: 'act', process: 'n5', action: { type: 'forceNewCluster' } } as const
+  const rows = await tableOf(raft, ETCD, [...['n1', 'n2', 'n3', 'n4'].map(crash), force])
+  expect(siteVerdict(rows)).toBe('Writes stop if C fails.')
+})
+
 it('finds a failure that stops only a few keys', async () => {
   const setup = cassandra({ sites: { A: 8, B: 1 }, roundTrips: '9ms', copies: { A: 2, B: 1 } }, 'LOCAL_ONE')
   const failed = (await tableOf(ring, setup, [crash('n8')], 1)).filter(({ cells }) => cells[0]?.saved === 'none')
