@@ -152,6 +152,15 @@ export const READS: Readonly<Record<ReadMode, readonly [name: string, says: stri
   dirty: ['unchecked', 'A dirty read: any server answers at once from its own copy, which may be stale.'],
 }
 
+/** How a read was served. */
+export const READ_NAMES: Record<ReadMode, string> = {
+  log: 'through the log',
+  readIndex: 'by ReadIndex',
+  lease: 'by its lease',
+  followerRead: 'by a follower with the leader’s ReadIndex',
+  dirty: 'a dirty read',
+}
+
 /** `entry 4` or `entries 4 to 6`. */
 export const entriesText = (from: number, to: number): string =>
   to <= from ? `entry ${from}` : `entries ${from} to ${to}`

@@ -10,12 +10,11 @@ import {
   type World,
 } from '../../../kit/index.ts'
 import { changeText, requestText } from '../protocol/membership/config-entry.ts'
-import type { ReadMode } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Action, Raft } from '../types.ts'
 import { factOf, withFact } from './facts.ts'
-import { configText, operationText, plainText, resultText, shownText } from './labels.ts'
+import { configText, entriesText, operationText, plainText, READ_NAMES, resultText, shownText } from './labels.ts'
 import { tellCommit, tellProgress } from './progress.ts'
 import { tellRepair } from './repair.ts'
 import { splitVoteText, tooFewText, votesText } from './votes.ts'
@@ -185,16 +184,11 @@ function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
         [id, note.from],
         'good',
       )
-    case 'restored':
-      if (note.snapshot > 0)
-        return say(
-          `${who(id)} is back with a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries} and term ${note.term} from its disk`,
-          [id],
-        )
-      return say(
-        `${who(id)} is back with ${plural(note.entries, 'entry', 'entries')} and term ${note.term} from its disk`,
-        [id],
-      )
+    case 'restored': {
+      const both = `a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries}`
+      const log = note.snapshot > 0 ? both : plural(note.entries, 'entry', 'entries')
+      return say(`${who(id)} is back with ${log} and term ${note.term} from its disk`, [id])
+    }
     case 'configProposed':
       return say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)])
     case 'configCommitted':
@@ -223,8 +217,7 @@ function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): stri
   const asked = note.entries.filter((entry) => entry.client !== '')
   const terms = new Set(note.entries.map(({ term }) => `term ${term}`))
   const lost = (asked.length === 0 ? [...terms] : asked.map((entry) => plainText(entry.text))).join(', ')
-  const where =
-    note.entries.length === 1 ? `entry ${note.from}` : `entries ${note.from} to ${note.from + note.entries.length - 1}`
+  const where = entriesText(note.from, note.from + note.entries.length - 1)
   const one = note.entries.length === 1
   const wrong = Object.values(world.config.mistakes).includes(true) || world.disk.lying
   const why = wrong
@@ -293,14 +286,6 @@ const CAMPAIGNS: Record<Extract<Note, { type: 'becameCandidate' }>['after'], str
 /** Describes how a read was served: mode, log index and term. */
 function servedText({ served: { mode, index, term } }: Extract<Outcome, { type: 'ok' }>): string {
   return ` (${READ_NAMES[mode]}, as of entry ${index}, in term ${term})`
-}
-
-const READ_NAMES: Record<ReadMode, string> = {
-  log: 'through the log',
-  readIndex: 'by ReadIndex',
-  lease: 'by its lease',
-  followerRead: 'by a follower with the leader’s ReadIndex',
-  dirty: 'a dirty read',
 }
 
 const via = (what: Operation): string => (what.via === undefined ? ' a server' : ` ${who(what.via)}`)

@@ -9,8 +9,7 @@ import {
 } from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'
-import type { Action } from '../types.ts'
-import { whyNot } from './membership-actions.ts'
+import { act, addAgain, whyNot } from './membership-actions.ts'
 import { hasMajority, reachedBy } from './reach.ts'
 import { moveTo, regularsOf } from './requests.ts'
 import type { RaftView, ServerView } from './view-types.ts'
@@ -71,17 +70,10 @@ function addServer(view: RaftView, world: WorldView): Change {
 }
 
 /** The leader is asked directly: a removed server may still count itself a voter, and campaign while it looks for one. */
-function takeIn({ id, status }: ServerView, view: RaftView): Change {
-  const leader = runningLeader(view)
-  if (leader === undefined) return { disabled: `only a running leader can take ${who(id)} in` }
-  return {
-    title: `Add a server, ${who(id)}`,
-    disabled: whyNot(view, view.membership?.servers[id]?.addVoter),
-    commands: [
-      ...(status === 'down' ? [{ type: 'restart', process: id } as const] : []),
-      act(leader.id, { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] }),
-    ],
-  }
+function takeIn({ id }: ServerView, view: RaftView): Change {
+  if (runningLeader(view) === undefined) return { disabled: `only a running leader can take ${who(id)} in` }
+  const { disabled, command, also = [] } = addAgain(view, id)
+  return { title: `Add a server, ${who(id)}`, disabled, commands: [command, ...also] }
 }
 
 /**
@@ -114,5 +106,3 @@ function removeServer(view: RaftView, world: WorldView): Change {
 
 const runningLeader = ({ servers, leader }: RaftView) =>
   servers.find(({ id, status }) => id === leader && status === 'up')
-
-const act = (process: ProcessId, action: Action) => ({ type: 'act', process, action }) as const

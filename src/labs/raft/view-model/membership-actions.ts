@@ -39,7 +39,7 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
   }
 }
 
-/** Takes a server of an earlier cluster into the forced one. */
+/** Takes a removed server in, and starts it if it is down. */
 export function addAgain(view: RaftView, id: ProcessId): MenuAction {
   const add = changeConfig(view, { op: 'simple', changes: [{ type: 'addVoter', id }] })
   const isDown = view.servers.some((one) => one.id === id && one.status === 'down')
@@ -79,17 +79,12 @@ export function partOf(membership: MembershipView | null, id: ProcessId): Part {
 export function whyNot(view: RaftView, refusal: string | null | undefined): string | null {
   const leader = view.servers.find(({ id }) => id === view.leader)
   if (leader === undefined) return 'nobody leads'
-  return leader.status === 'up'
-    ? refusal
-      ? nameIds(refusal)
-      : null
-    : `the leader, ${who(leader.id)}, is ${leader.status}`
+  if (leader.status !== 'up') return `the leader, ${who(leader.id)}, is ${leader.status}`
+  return refusal ? nameIds(refusal) : null
 }
 
 /** A change of the configuration, asked of the leader. */
 export const changeConfig = (view: RaftView, request: ConfigRequest): KernelCommand<LabTypes> =>
   act(view.leader ?? '', { type: 'changeConfig', ...request })
 
-function act(process: ProcessId, action: Action): KernelCommand<LabTypes> {
-  return { type: 'act', process, action }
-}
+export const act = (process: ProcessId, action: Action): KernelCommand<LabTypes> => ({ type: 'act', process, action })

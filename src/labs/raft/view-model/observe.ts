@@ -14,7 +14,7 @@ import { leaseEnd } from '../protocol/leadership/contact.ts'
 import { type Entry, EntryLog, lastIndex, lastTerm } from '../protocol/log/entry.ts'
 import { isVoter } from '../protocol/membership/config-entry.ts'
 import type { Start } from '../protocol/start.ts'
-import type { Answered, ServerState } from '../protocol/state.ts'
+import type { Answered, ClientState, ServerState } from '../protocol/state.ts'
 import { commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { viewVersions } from '../wire/observe.ts'
@@ -269,24 +269,16 @@ const sessionsOf = ({ store }: ServerState): SessionView[] =>
     .map(([client, { serial, index, result }]) => ({ client, serial, index, result: resultText(result) }))
 
 function viewClient(world: World<Raft>, id: ProcessId): ClientView {
-  const state = world.state(id)
-  if (state === null || state.kind !== 'client')
-    return {
-      id,
-      leader: null,
-      asking: null,
-      text: null,
-      serial: 0,
-      reads: null,
-      waiting: 0,
-      mode: null,
-      last: null,
-      ended: null,
-    }
-  const { current, waiting, last, ended } = state
+  const {
+    leader = null,
+    current = null,
+    waiting = [],
+    last = null,
+    ended,
+  } = (world.state(id) as ClientState | null) ?? {}
   return {
     id,
-    leader: state.leader,
+    leader,
     asking: current?.asked ?? null,
     text: current === null ? null : operationText(current.what),
     serial: current?.serial ?? 0,

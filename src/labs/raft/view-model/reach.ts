@@ -54,13 +54,8 @@ export const canLead = (server: ServerView, { servers, recovery }: RaftView, wor
   hasMajority(server, servers, world)
 
 /** The leader that can commit: it reaches a majority, in which no voter has gone on to a later term. */
-export const workingLeader = (view: RaftView, world: WorldView): ServerView | undefined =>
-  leaderAmong(
-    view.servers.filter(({ id }) => !view.recovery.former.includes(id)),
-    world,
-  )
-
-function leaderAmong(servers: readonly ServerView[], world: WorldView): ServerView | undefined {
+export function workingLeader(view: RaftView, world: WorldView, isFormer = false): ServerView | undefined {
+  const servers = view.servers.filter(({ id }) => view.recovery.former.includes(id) === isFormer)
   return servers.find((leader) => {
     if (leader.role !== 'leader' || leader.status !== 'up') return false
     const loyal = servers.filter(({ term }) => term <= leader.term)
@@ -69,11 +64,7 @@ function leaderAmong(servers: readonly ServerView[], world: WorldView): ServerVi
 }
 
 /** The leader of an earlier cluster that can commit beside a forced one. */
-export const formerLeader = (view: RaftView, world: WorldView): ServerView | undefined =>
-  leaderAmong(
-    view.servers.filter(({ id }) => view.recovery.former.includes(id)),
-    world,
-  )
+export const formerLeader = (view: RaftView, world: WorldView) => workingLeader(view, world, true)
 
 /** The leader whose heartbeats still reach all of these servers that run, so that none of them calls an election. */
 export const followedBy = (some: readonly ServerView[], { servers }: RaftView, world: WorldView) =>

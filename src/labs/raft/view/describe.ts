@@ -2,7 +2,7 @@ import { bySides, type ProcessId, sidesOf, type Status, who, type WorldView } fr
 import { type Votes } from '../../../ui/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
 import type { Part } from '../view-model/membership-actions.ts'
-import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
+import { isVoter } from '../protocol/membership/config-entry.ts'
 import type { Role } from '../protocol/state.ts'
 import { campaigns, homeOf } from '../view-model/reach.ts'
 import { regularsOf } from '../view-model/requests.ts'
@@ -23,21 +23,13 @@ export type Condition = Exclude<Status, 'up'> | Role | 'starting' | 'stale' | Ex
 /** A server's role or status. */
 export function standingOf({ status, role, stale, configuration, id }: ServerView): Condition {
   if (status !== 'up' || role === null) return status === 'up' ? 'starting' : status
-  const part = role === 'follower' ? partIn(configuration, id) : 'voter'
-  return stale ? 'stale' : part === 'voter' ? role : part
+  if (role !== 'follower' || configuration === null || isVoter(configuration, id)) return stale ? 'stale' : role
+  return configuration.learners.includes(id) ? 'learner' : 'outside'
 }
 
 const NAMES: Partial<Record<Condition, string>> = { ...ROLE_NAMES, stale: 'leader (stale)', outside: 'not a member' }
 
 export const conditionOf = (server: ServerView): string => NAMES[standingOf(server)] ?? standingOf(server)
-
-/** A server's role in a configuration. In a joint one, both sets count. */
-function partIn(configuration: ClusterConfig | null, id: ProcessId): Part {
-  if (configuration === null) return 'voter'
-  const { voters, outgoing, learners } = configuration
-  if (voters.includes(id) || outgoing.includes(id)) return 'voter'
-  return learners.includes(id) ? 'learner' : 'outside'
-}
 
 /** `2 of 3`: the votes that a candidate has and needs, for each set of voters. */
 export function tallyOf({ configuration, votesGranted }: Pick<ServerView, 'configuration' | 'votesGranted'>): string {

@@ -160,7 +160,7 @@ function Foot({ view, world, layout, isFast, isBare }: Parts & { isFast: boolean
   const words =
     useShows('clients', !isFast) &&
     client &&
-    (requestWords(client, false, 0) ?? timedWords(answerWords(client, answer), client, answer, since))
+    (requestWords(client) ?? timedWords(answerWords(client, answer), client, answer, since))
   const said = client && words && `${who(client.id)}${hasSerial ? `, request ${client.serial}` : ''}: ${words.title}`
   const y = box.y + box.height / 2
   return (

@@ -82,10 +82,7 @@ export const Columns = memo(function Columns(props: Props) {
               tear={torn?.y}
               hasEarlier={(first?.from ?? 1) > 1}
             />
-            <Log
-              {...{ view, layout, server, rows, grid, hasTerms }}
-              note={notes.find(({ beside }) => beside === server.id)}
-            />
+            <Log {...{ view, layout, server, rows, grid, hasTerms, notes }} />
           </g>
         ))}
       </Marks>
@@ -102,12 +99,8 @@ interface LogProps {
   hasTerms: boolean
 }
 
-function Log({
-  layout,
-  rows,
-  note,
-  ...log
-}: LogProps & { layout: SandboxLayout; rows: LogRow[]; note: Note | undefined }) {
+function Log({ layout, rows, notes, ...log }: LogProps & { layout: SandboxLayout; rows: LogRow[]; notes: Note[] }) {
+  const note = notes.find(({ beside }) => beside === log.server.id)
   return (
     <g transform={`translate(0 ${layout.bands.logs.y})`}>
       {rows.map((row) => (
@@ -164,8 +157,11 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   const { index } = entry ?? row
   const { id, snapshot } = server
   const [width, height] = [grid.cell.width, Math.min(row.height, grid.cell.height)]
-  if (entry === undefined)
-    return index <= (snapshot?.compactedTo ?? 0) && <Compacted {...{ id, index, width, height }} />
+  if (entry === undefined) {
+    const label = `${who(id)}, entry ${index}: in its snapshot`
+    if (index > (snapshot?.compactedTo ?? 0)) return null
+    return <LogCell id={label} text={['snapshot', 'snap']} hue={0} committed {...{ label, width, height }} />
+  }
   const { term, kind, hue } = entry
   const committed = looksCommitted(entry, server, view)
   const text = entryText(entry.text)
@@ -202,11 +198,6 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
       )}
     </>
   )
-}
-
-function Compacted({ id, index, ...size }: Grid['cell'] & { id: string; index: number }) {
-  const label = `${who(id)}, entry ${index}: in its snapshot`
-  return <LogCell id={label} text={['snapshot', 'snap']} label={label} hue={0} committed {...size} />
 }
 
 const Indexes = memoByValue(function Indexes(props: { rows: LogRow[]; x: number; y: number }) {

@@ -40,10 +40,9 @@ export function Corner(props: Pick<LabProps<RaftView>, 'view' | 'world' | 'guide
 }
 
 function Rules({ view, world }: Pick<LabProps<RaftView>, 'view' | 'world'>) {
-  const unusual = rulesOf(view, world).filter(({ isUsual }) => !isUsual)
   return (
     <div className="raft-rules" data-stage-part="settings">
-      {unusual.map(({ name, value, isRisky }) => (
+      {rulesOf(view, world).map(({ name, value, isRisky }) => (
         <p key={name} data-setting={name} data-risky={isRisky || undefined}>
           {isRisky && '⚠\uFE0E '}
           {name}

@@ -32,11 +32,8 @@ export function bubbleOf(
       last.from !== home &&
       words.text?.includes(who(last.from)) === true &&
       hasLed(view, last.from, last.term)
-    return isOutdated
-      ? null
-      : isPassedOn
-        ? { ...words, text: `from the leader ${who(last.from)}`, brief: `from ${who(last.from)}` }
-        : words
+    if (isOutdated) return null
+    return isPassedOn ? { ...words, text: `from the leader ${who(last.from)}`, brief: `from ${who(last.from)}` } : words
   }
   if (answer.verdict !== 'unknown') return words
   if (ended.isRead) return { ...words, brief: 'no answer' }
@@ -65,10 +62,10 @@ function openWords(client: ClientView, asked: ServerView, first: ServerView, vie
   }
   const [text, brief] = status()
   return {
-    ...(requestWords(client, isStuck, 0) as Words),
+    ...(requestWords(client) as Words),
     text: client.waiting > 0 ? `${client.waiting} more after this` : text,
     brief,
-    ...(isStuck && { color: 'var(--warn)' }),
+    ...(isStuck && { color: 'var(--warn)', mood: 'worried' }),
   }
 }
 

@@ -54,7 +54,7 @@ export function useParts(props: LabProps<RaftView>) {
     banners: useShows('banners', isFree) && !bare && !shown.includes(true),
     clients: useShows('clients', !WITHOUT_CLIENTS.has(picture)) && !bare,
     applied: useShows('applied', isFree) && !bare,
-    rules: useShows('settings') && !hasTwin && !bare && rulesOf(view, world).some(({ isUsual }) => !isUsual),
+    rules: useShows('settings') && !hasTwin && !bare && rulesOf(view, world).length > 0,
   }
   return { parts, picture, signs: playing ? undefined : SIGNS[shown.indexOf(true)] }
 }

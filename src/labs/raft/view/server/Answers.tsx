@@ -1,15 +1,6 @@
 import { who } from '../../../../kit/index.ts'
-import { plainText } from '../../narration/labels.ts'
-import type { ReadMode } from '../../protocol/messages.ts'
+import { plainText, READ_NAMES } from '../../narration/labels.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-
-const HOW: Readonly<Record<ReadMode, string>> = {
-  log: 'through the log',
-  readIndex: 'by ReadIndex',
-  lease: 'by its lease',
-  followerRead: 'by a follower with the leader’s ReadIndex',
-  dirty: 'dirty, from what it held',
-}
 
 /** Each client's last answer, if it came from this server, with its read mode and log index. */
 export function Answers({ view, server }: { view: RaftView; server: ServerView }) {
@@ -25,7 +16,7 @@ export function Answers({ view, server }: { view: RaftView; server: ServerView }
               {who(id)}, {plainText(text)}: <strong>{result}</strong>
             </span>
             <small>
-              {HOW[mode]}, as of entry {index}, in term {term}
+              {READ_NAMES[mode]}, as of entry {index}, in term {term}
             </small>
           </li>
         ))}

@@ -1,5 +1,5 @@
 import { greatest } from 'd3'
-import { cableLinks, crashSite, isSiteDown, restartSite, who } from '../../../../kit/index.ts'
+import { cableLinks, crashSite, isSiteDown, restartSite } from '../../../../kit/index.ts'
 import {
   type LabProps,
   NextPaint,
@@ -10,7 +10,6 @@ import {
   useAnswers,
   useMarkedFaults,
   useShows,
-  withDuration,
 } from '../../../../ui/index.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
 import type { ClientView, RaftView } from '../../view-model/view-types.ts'
@@ -18,6 +17,7 @@ import { Record } from '../circle/Record.tsx'
 import { bubbleOf } from '../sandbox/bubble.ts'
 import { cornerStand } from '../sandbox/layout.ts'
 import { Servers } from '../sandbox/Servers.tsx'
+import { timedWords } from '../stage/client-words.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 import { lookOf } from '../stage/links.tsx'
 import { Options, settingsOf } from '../stage/Options.tsx'
@@ -98,13 +98,10 @@ function Clients({ view, world, isFast, layout }: Props & { layout: SiteLayout }
   const [answers, since = 0] = [useAnswers(), useMarkedFaults()?.since]
   const wordsOf = (client: ClientView): SiteWords | null => {
     const answer = answers.findLast((one) => one.client === client.id)
-    const words = bubbleOf(client, answer, view, world)
+    const words = timedWords(bubbleOf(client, answer, view, world), client, answer, since)
     if (words === null) return null
-    const said = { title: [words.title, ...words.short], color: words.color, mood: words.mood }
-    if (words.verdict !== 'right' || answer === undefined || client.last === null)
-      return { ...said, text: [words.text ?? [], words.brief ?? []].flat(), took: undefined }
-    const text = withDuration([`from ${who(client.last.from)}`], answer)
-    return answer.at < since ? null : { ...said, text, took: text[1] }
+    const [text, { color, mood, verdict }] = [[words.text ?? [], words.brief ?? []].flat(), words]
+    return { title: [words.title, ...words.short], color, mood, text, took: verdict === 'right' ? text[1] : undefined }
   }
   return layout.islands.flatMap((island) => {
     const here = view.clients.filter(({ id }) => island.clients.some((one) => one.id === id))

@@ -23,11 +23,7 @@ const shorten = (text: string): string => (text.length > MOST_LETTERS ? `${text.
 /** `config = v41`, `config=v41`, `v41`: the key gives way before the value does. */
 const keepingValue = (text: string): string[] => [text, text.replace(' = ', '='), text.replace(/^\w+ = /, '')]
 
-export function requestWords(
-  { text: request, reads, asking }: ClientView,
-  isStuck: boolean,
-  others: number,
-): Words | null {
+export function requestWords({ text: request, reads, asking }: ClientView): Words | null {
   if (request === null) return null
   const what = shorten(
     reads ?? keepingValue(plainText(request)).find((one) => one.length <= MOST_LETTERS) ?? plainText(request),
@@ -35,8 +31,8 @@ export function requestWords(
   return {
     title: reads === null ? `Save ${what}` : `What is ${what}?`,
     short: reads === null ? keepingValue(plainText(request)) : [`${what}?`],
-    text: others > 0 ? `${others + 1} clients wait` : isStuck ? 'I am still waiting.' : `I asked ${who(asking)}.`,
-    mood: isStuck ? 'worried' : 'calm',
+    text: `I asked ${who(asking)}.`,
+    mood: 'calm',
   }
 }
 

@@ -143,7 +143,7 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
     recent.findLast(({ committed, kind }) => !committed && hasCommand(kind)) ??
     recent.at(-1)
   if (last === undefined || configuration === null) return null
-  const voters = servers.filter(({ id }) => configuration.voters.includes(id) || configuration.outgoing.includes(id))
+  const voters = servers.filter(({ id }) => isVoter(configuration, id))
   const isStuck = !hasMajority(server, servers, world)
   const counted = (yes: number, what: keyof typeof SINGULAR, line: readonly string[]): Note => {
     const votes = { yes, of: voters.length }

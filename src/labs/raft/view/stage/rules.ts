@@ -6,12 +6,11 @@ import type { RaftView } from '../../view-model/view-types.ts'
 interface Rule {
   name: string
   value: string
-  isUsual?: boolean
   /** It allows wrong answers. */
   isRisky?: boolean
 }
 
-/** The settings that decide what a client is told. A request's own read mode takes the place of the setting. */
+/** The unusual ones of the settings that decide what a client is told. A request's own read mode takes the place of the setting. */
 export function rulesOf({ settings, clients }: RaftView, world: WorldView): Rule[] {
   const { mistakes, preVote, checkQuorum } = world.config as RaftConfig
   const latest = clients.toSorted((a, b) => (b.ended?.at ?? 0) - (a.ended?.at ?? 0))[0]
@@ -21,16 +20,16 @@ export function rulesOf({ settings, clients }: RaftView, world: WorldView): Rule
   const [first = '', ...more] = isEarly && settings.mistakes.length === 1 ? [] : settings.mistakes
   const all: Rule[] = [
     { name: 'Mistake', value: more.length > 0 ? `${more.length + 1} switched on` : first.toLowerCase(), isRisky: true },
-    { name: 'Reads', value: READS[mode][0], isUsual: mode === 'log', isRisky: mode === 'dirty' },
-    { name: 'Confirm', value: isEarly ? 'at once' : 'after a majority', isUsual: !isEarly, isRisky: isEarly },
+    { name: 'Reads', value: mode === 'log' ? '' : READS[mode][0], isRisky: mode === 'dirty' },
+    { name: 'Confirm', value: isEarly ? 'at once' : '', isRisky: true },
     { name: 'With', value: extras.join(', ') },
   ]
   return all.filter(({ value }) => value !== '')
 }
 
-/** The unusual ones in words, amber if any is risky. */
+/** The same in words, amber if any is risky. */
 export function unusualRules(view: RaftView, world: WorldView) {
-  const rules = rulesOf(view, world).filter(({ isUsual }) => !isUsual)
+  const rules = rulesOf(view, world)
   const texts = rules.map(({ name, value, isRisky }) => `${isRisky ? '⚠\uFE0E ' : ''}${name}: ${value}`)
   const color = rules.some(({ isRisky }) => isRisky) ? 'var(--warn)' : undefined
   return { texts, color }
