@@ -11,7 +11,7 @@ evidence:
     run:
       setup: { start: { size: 100, servers: 10 35 58, keys: "apple: 22, mango: 70" } }
       expect: [always n1 owns mango and n2 owns apple, mango read 1]
-about: Two runs look up the same keys, with and without one server. Clients that hash for themselves disagree in this way if one has an outdated list.
+about: Two runs look up the same keys, with and without one server. Each run stores them by its own list. In one shared cluster, a client with an outdated list would ask the wrong server.
 keywords: [clients disagree, memcached server list, same key on different nodes, outdated list, inconsistent configuration, client-side hashing, cache miss]
 topic: placement
 listed: 20
