@@ -13,15 +13,11 @@ export const clientStates = (world: World<Ring>): ClientState[] =>
 
 export function viewClient(world: World<Ring>, id: ProcessId): ClientView {
   const state = world.state(id)
-  if (state?.kind !== 'client')
-    return { id, open: 0, text: null, asking: null, receipt: null, written: null, seen: null }
+  if (state?.kind !== 'client') return { id, open: 0, asking: null, receipt: null, written: null, seen: null }
   const { open, receipt, written, sentAt } = state
-  const seen = state.seen.get(state.last?.key ?? '') ?? null
   const newest = [...open.values()].at(-1)
-  if (newest === undefined) return { id, open: 0, text: null, asking: null, receipt, written, seen }
-  const { what, server } = newest
-  const text = `${'key' in what ? what.key : what.value} → ${server}`
-  return { id, open: open.size, text, asking: { what, server, at: sentAt }, receipt, written, seen }
+  const asking = newest ? { what: newest.what, server: newest.server, at: sentAt } : null
+  return { id, open: open.size, asking, receipt, written, seen: state.seen.get(state.last?.key ?? '') ?? null }
 }
 
 export function sentByLetter(world: World<Ring>): { reads: number; writes: number }[] {

@@ -6,6 +6,7 @@ import { isRemoved, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { commonView, diskOf } from './cluster.ts'
 import type { KeyView } from './view-types.ts'
+import { copyOf } from './standing.ts'
 
 /** One key's position, owners and copies. */
 export function viewKey(
@@ -29,16 +30,7 @@ export function viewKeys(world: World<Ring>, view: RingView): KeyView[] {
 }
 
 /** All stored keys, sorted by name. */
-export function allKeys(world: World<Ring>): string[] {
-  const keys = new Set<string>()
-  for (const id of world.ids('server')) {
-    const disk = diskOf(world, id)
-    if (disk === null) continue
-    for (const { key } of items(disk.shelf)) keys.add(key)
-    for (const hint of Object.values(disk.hints)) for (const { key } of items(hint)) keys.add(key)
-  }
-  return [...keys].toSorted()
-}
+export const allKeys = (world: World<Ring>): string[] => [...copiesByKey(world).keys()].toSorted()
 
 export function lostKeys(world: World<Ring>, view: RingView, stored: readonly KeyView[], wiped: readonly string[]) {
   const isTaken = ({ server, versions }: Copy) => isRemoved(view, server) && valuesOf(versions).length > 0
@@ -60,16 +52,11 @@ export function allAgree(world: World<Ring>): boolean {
 
 /** Whether all owners of all keys hold a copy. */
 export const ownersHoldAllKeys = (world: World<Ring>): boolean =>
-  viewKeys(world, commonView(world)).every(({ owners, copies }) =>
-    owners.every((id) => copies.some(({ server, hintFor }) => server === id && hintFor === null)),
-  )
+  viewKeys(world, commonView(world)).every((key) => key.owners.every((id) => copyOf(key, id)))
 
 /** The number of keys that differ between the leader and a replica. */
-export function behind(keys: readonly KeyView[], leader: ProcessId, replica: ProcessId): number {
-  const state = (key: KeyView, id: ProcessId): string =>
-    stateText(key.copies.find(({ server, hintFor }) => server === id && hintFor === null)?.versions)
-  return keys.filter((key) => state(key, leader) !== state(key, replica)).length
-}
+export const behind = (keys: readonly KeyView[], leader: ProcessId, replica: ProcessId): number =>
+  keys.filter((key) => stateText(copyOf(key, leader)) !== stateText(copyOf(key, replica))).length
 
 type Copy = KeyView['copies'][number]
 
@@ -93,7 +80,5 @@ function copiesByKey(world: World<Ring>): Map<string, Copy[]> {
 }
 
 /** Equal for copies that hold the same versions. After a lying disk, a server may use one dot for two values. */
-const stateText = (versions: Versions | undefined): string =>
-  versions === undefined
-    ? ''
-    : versions.siblings.map(({ dot, value }) => `${dot.by}:${dot.n}=${JSON.stringify(value)}`).join()
+const stateText = (versions?: Versions | null): string =>
+  versions?.siblings.map(({ dot, value }) => `${dot.by}:${dot.n}=${JSON.stringify(value)}`).join() ?? ''

@@ -13,8 +13,7 @@ export interface Move {
 export interface Moves {
   type: 'join' | 'leave' | 'move'
   server: ProcessId
-  /** Null for a token's move. */
-  byRemainder: readonly Move[] | null
+  byRemainder: readonly Move[]
 }
 
 /** A token on its way to another place. */
@@ -34,7 +33,7 @@ export function moduloMoves(view: RingLabView): Moves | null {
   if (view.change === null) return null
   const { type, server, before, after } = view.change
   const owners = (place: number) => [before, after].map((ids) => ids[hashAt(place, view.givenSize) % ids.length])
-  return { type, server, byRemainder: type === 'move' ? null : movesUnder(view, owners) }
+  return { type, server, byRemainder: movesUnder(view, owners) }
 }
 
 /** The moves of the drag in progress. A server still joining is compared with the ring without it. */

@@ -102,7 +102,6 @@ export interface EndedRequest {
 export interface ClientView {
   id: ProcessId
   open: number
-  text: string | null
   /** Its newest open request, and the server that it went to. */
   asking: { what: Operation; server: ProcessId; at: Micros } | null
   receipt: Receipt | null

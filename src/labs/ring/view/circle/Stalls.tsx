@@ -79,7 +79,7 @@ export function Stalls(props: LabProps<RingLabView>) {
           <StagePart name="keys">
             <Stock {...{ layout, view, moves }} followed={focus?.key.key} />
           </StagePart>
-          {moves?.byRemainder && view.servers.length <= 8 && (
+          {moves && view.servers.length <= 8 && (
             <Removals layout={layout} moves={moves.byRemainder} server={moves.server} />
           )}
           <Around {...{ layout, view, world, focus, moves }} />
@@ -171,7 +171,7 @@ function Awning({ width, top, eave, color }: Record<'width' | 'top' | 'eave', nu
 function Stock(props: { layout: StallsLayout; view: RingLabView; moves: Moves | null; followed: string | undefined }) {
   const { layout, view, moves, followed } = props
   const colorOf = useColors()
-  const moveOf = (one: KeyView) => moves?.byRemainder?.find(({ key }) => key === one.key)
+  const moveOf = (one: KeyView) => moves?.byRemainder.find(({ key }) => key === one.key)
   const byStall = group(view.keys, (one) => moveOf(one)?.from ?? one.owners[0])
   const most = Math.max(1, ...Array.from(byStall.values(), (keys) => keys.length))
   return (

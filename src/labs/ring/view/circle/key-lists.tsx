@@ -83,7 +83,7 @@ export function MovesList({ box, moves, total }: { box: Box; moves: Moves; total
   return (
     <>
       <Heading box={box} text={`${who(moves.server)} ${moves.type}s`} />
-      <Count moved={moves.byRemainder ?? []} total={total} box={below(box)} />
+      <Count moved={moves.byRemainder} total={total} box={below(box)} />
     </>
   )
 }

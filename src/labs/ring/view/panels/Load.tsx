@@ -51,15 +51,12 @@ function Ladder({ view, begin }: LabProps<RingLabView>) {
 const MOST_BARS = 24
 
 function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
-  const measures = view.servers.map((server, i) => ({ server, i, share: server.share, keys: server.keys }))
   const total = view.servers.reduce((sum, { keys }) => sum + keys, 0)
   const present = view.servers.filter(({ member }) => member === 'normal' || member === 'leaving').length
   const most = Math.max(1, ...view.servers.map(({ keys }) => keys))
   const even = total / Math.max(1, present)
-  const shown =
-    measures.length <= MOST_BARS
-      ? measures
-      : measures.toSorted((a, b) => b.keys - a.keys || a.i - b.i).slice(0, MOST_BARS)
+  const isCut = view.servers.length > MOST_BARS
+  const shown = isCut ? view.servers.toSorted((a, b) => b.keys - a.keys).slice(0, MOST_BARS) : view.servers
   const busiest = even === 0 ? 0 : most / even
   return (
     <section className="section">
@@ -70,7 +67,7 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
         </span>
       </div>
       <ul className="ring-bars-list">
-        {shown.map(({ server, i }) => (
+        {shown.map((server) => (
           <li key={server.id}>
             <button
               type="button"
@@ -82,7 +79,12 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
                 {who(server.id)}
               </span>
               <span className="bar" aria-hidden="true">
-                <i style={{ width: `${(server.keys / most) * 100}%`, background: ownerColor(i) }} />
+                <i
+                  style={{
+                    width: `${(server.keys / most) * 100}%`,
+                    background: ownerColor(view.servers.indexOf(server)),
+                  }}
+                />
                 {total > 0 && <b style={{ left: `${Math.min(100, (even / most) * 100)}%` }} />}
               </span>
               <span className="dim tabular">
@@ -97,7 +99,7 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
         {view.circle === null
           ? 'The bar is the copies that each holds; the line is the mean.'
           : 'The bar is the copies that each holds, the line the mean; the per cent are its share of the circle.'}
-        {measures.length > MOST_BARS && ` The ${MOST_BARS} with most of ${measures.length} are shown.`}
+        {isCut && ` The ${MOST_BARS} with most of ${view.servers.length} are shown.`}
       </p>
     </section>
   )

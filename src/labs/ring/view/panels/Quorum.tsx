@@ -1,15 +1,13 @@
-import { type LabProps, Tool } from '../../../../ui/index.ts'
+import { type LabProps, Stepper } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { levelsText, overlapText } from '../../narration/level-words.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 
-type Names = 'n' | 'r' | 'w'
-const SAYS: Record<Names, string> = {
+const SAYS = {
   n: 'copies of each key',
   r: 'answers to a read',
   w: 'acknowledgements of a write',
 }
-const MOST = 9
 
 /** Live controls for N, R and W, with a diagram of the quorum overlap. */
 export function Quorum({ view, world, dispatch }: LabProps<RingLabView>) {
@@ -22,56 +20,21 @@ export function Quorum({ view, world, dispatch }: LabProps<RingLabView>) {
     )
   return (
     <div className="section ring-quorum">
-      <div className="ring-steppers">
-        {(['n', 'r', 'w'] as const).map((name) => (
-          <Stepper key={name} view={view} name={name} set={(value) => dispatch(configure({ [name]: value }))} />
-        ))}
-      </div>
+      {(['n', 'r', 'w'] as const).map((name) => (
+        <p key={name} className="ring-says">
+          <Stepper
+            label={name.toUpperCase()}
+            value={view[name]}
+            min={name === 'n' ? Math.max(view.r, view.w) : 1}
+            max={name === 'n' ? 9 : view.n}
+            onChange={(value) => dispatch({ type: 'configure', config: { [name]: value } })}
+          />{' '}
+          <span className="dim">{SAYS[name]}</span>
+        </p>
+      ))}
       <Overlap view={view} />
     </div>
   )
-}
-
-const configure = (config: object) => ({ type: 'configure', config }) as const
-
-function Stepper({ view, name, set }: { view: RingLabView; name: Names; set(value: number): void }) {
-  const value = view[name]
-  const less = whyNot(view, name, value - 1)
-  const more = whyNot(view, name, value + 1)
-  const label = name.toUpperCase()
-  return (
-    <div className="ring-stepper" role="group" aria-label={`${label}: ${SAYS[name]}`}>
-      <strong>{label}</strong>
-      <Tool
-        className="icon-button small"
-        label={`${label}: one less`}
-        title={`${label} = ${value - 1}`}
-        disabled={less}
-        onClick={() => set(value - 1)}
-      >
-        −
-      </Tool>
-      <output aria-label={`${label} is`}>{value}</output>
-      <Tool
-        className="icon-button small"
-        label={`${label}: one more`}
-        title={`${label} = ${value + 1}`}
-        disabled={more}
-        onClick={() => set(value + 1)}
-      >
-        +
-      </Tool>
-      <span className="dim">{SAYS[name]}</span>
-    </div>
-  )
-}
-
-function whyNot({ layout, n, r, w }: RingLabView, name: Names, value: number): string | null {
-  if (layout !== 'ring') return 'This layout has no quorums'
-  if (value < 1) return 'At least 1'
-  if (value > MOST) return `At most ${MOST}`
-  if (name === 'n') return value < Math.max(r, w) ? `N must be at least R and W, ${Math.max(r, w)}` : null
-  return value > n ? `Not above N, ${n}` : null
 }
 
 const STEP = 38
@@ -133,8 +96,7 @@ function sentence({ n, needs: { r, w } }: RingLabView): string {
   return `R + W = ${r + w} ≤ ${n}: a read may ask ${r === 1 ? 'a replica' : 'replicas'} that the last write has not reached, and be stale.`
 }
 
-function caveat({ r, w, needs, sloppy, layout }: RingLabView): string {
-  if (layout !== 'ring') return 'Outside of the ring one answer and one acknowledgement are enough.'
+function caveat({ r, w, needs, sloppy }: RingLabView): string {
   if (needs.r !== r || needs.w !== w) return 'A mistake is on: one answer and one acknowledgement count as enough.'
   if (sloppy)
     return 'Not linearizable: while a write is under way one read may meet it and the next not. Where stand-ins count, a read may miss it altogether.'

@@ -1,17 +1,5 @@
-import type { Layout } from '../../protocol/config.ts'
-
-/** One step from a single server to the ring: a layout, the problem it solves and the problem it introduces. */
-export interface Rung {
-  layout: Layout
-  title: string
-  /** The full description. */
-  about: string
-  servers: number
-  solves: string
-  brings: string
-}
-
-export const LADDER: readonly Rung[] = [
+/** The steps from a single server to the ring: each a layout, the problem it solves and the problem it brings. */
+export const LADDER = [
   {
     layout: 'single',
     title: 'One server',

@@ -128,12 +128,7 @@ function siblingsOf({ receipt }: ClientView, key: KeyView): readonly string[] {
 }
 
 /** A bubble names its key, and counts the answers to an open request. */
-function withKey(
-  words: Words,
-  { id, asking, receipt }: ClientView,
-  view: RingLabView,
-  siblings: readonly string[],
-): Words {
+function withKey(words: Words, { asking, receipt }: ClientView, view: RingLabView, siblings: readonly string[]): Words {
   const what = (asking ?? receipt)?.what
   if (what === undefined || what.type === 'find') return words
   if (siblings.length > 1)
@@ -146,12 +141,9 @@ function withKey(
     }
   const short = words.short ?? words.title
   if (asking !== null) {
-    const open = view.requests.find(({ client, coordinator }) => client === id && coordinator !== null)
-    const needed = what.type === 'get' ? view.needs.r : view.needs.w
+    const tally = view.route?.at === asking.at && !view.route.isDecided ? view.route.tally : null
     const title = what.type === 'put' ? `Write ${what.key} = ${what.value}` : words.title
-    const count =
-      open &&
-      `${Math.min(needed, open.answered.length)} of ${plural(needed, what.type === 'get' ? 'answer' : 'confirmation')}`
+    const count = tally && `${tally.got} of ${plural(tally.need, what.type === 'get' ? 'answer' : 'confirmation')}`
     return { ...words, title, short, text: count ?? words.text }
   }
   const outcome = receipt?.outcome
