@@ -6,6 +6,7 @@ import { doubleSpend, trial } from '../studies/attacks.ts'
 import { overtakes, SAFE, safeDepth } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { observe } from '../view-model/observe.ts'
+import { depthsOf } from '../view/mine/branches.ts'
 import { periodsOf } from '../view/sheets/periods.ts'
 
 const LINKS = [
@@ -14,9 +15,13 @@ const LINKS = [
 ]
 const wait = (run: Simulation<Chain>, time: number) => run.advanceTo(run.now + seconds(time))
 
-function split(first: number, second: number): Simulation<Chain> {
+function split(first: number, second: number, pays = false): Simulation<Chain> {
   const run = trial(lab, 1, 2, { hashrate: 0 })
   run.apply({ type: 'cut', links: LINKS })
+  if (pays) {
+    run.apply({ type: 'invoke', client: 'c1', operation: { type: 'pay', amount: 10 } })
+    wait(run, 1)
+  }
   for (const process of [...Array(first).fill('n1'), ...Array(second).fill('n2')] as string[]) {
     run.apply({ type: 'fire', process, timer: 'mine' })
     wait(run, 1)
@@ -40,6 +45,10 @@ it('draws very long branches in groups that add up to their length and work', ()
     expect(blocks.reduce((sum, { span }) => sum + span, 0)).toBe(length)
     expect(blocks.reduce((sum, block) => sum + block.span * block.work, 0)).toBeCloseTo(work)
   }
+})
+
+it('counts confirmations from the payment’s own block in a branch of groups', () => {
+  expect(depthsOf(observe(split(67, 111, true)))).toMatchObject([{ holder: { height: 1 }, tip: 67 }])
 })
 
 it.each([0.05, 0.1, 0.3, 0.45])('finds the first depth with odds below 0.1 %% for a share of %f', (share) => {

@@ -141,12 +141,14 @@ function viewBlocks({ world, payment, span }: Scope, head: Entry, floor: number)
     (found, self) => found ?? spendOf(self, payment?.coin ?? '', head),
     undefined,
   )
+  const paidAt = spend?.entry.block.height ?? floor
   const views: BlockView[] = []
   for (let at = head, height = head.block.height; height > floor; ) {
     const { id, parent, miner, nonce, payments } = at.block
-    const below = Math.max(floor, span * (Math.ceil(height / span) - 1))
+    // A group ends at the payment's block, because confirmations count from its height.
+    const below = Math.max(paidAt < height ? paidAt : floor, floor, span * (Math.ceil(height / span) - 1))
     const before = ancestor(at, below)
-    const holds = spend !== undefined && spend.entry.block.height > below && spend.entry.block.height <= height
+    const holds = spend !== undefined && paidAt === height
     views.push({
       id,
       parent,
