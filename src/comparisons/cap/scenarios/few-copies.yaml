@@ -5,6 +5,7 @@ about: One ring has a replication factor of five, the other of three. With a slo
 keywords: [notfound for an existing key, notfound_ok, empty result, fallback replica, sloppy quorum]
 question: Can a partition make a stored key seem missing?
 conclusion: Yes, if a server without a copy may stand in for one that is cut off. With three copies, Ben was told that x does not exist.
+evidence: 6s
 listed: 6
 topic: consistency and availability
 # Which servers own x, and who answers first, is chance.

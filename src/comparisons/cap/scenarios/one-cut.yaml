@@ -4,7 +4,8 @@ title: "CAP: one cut, two stores"
 about: The CAP theorem in one network partition. **Raft** (CP, like etcd) stops answering on the smaller side. The **ring** (AP, like Dynamo) answers everywhere, and some answers are stale.
 keywords: [CAP theorem, CP or AP, partition tolerance, minority unavailable, strong or eventual consistency]
 question: Can a store stay consistent and available in a partition?
-conclusion: No, it must give up one of the two. Raft left two requests unanswered; the ring answered all, but with two stale reads and a conflict.
+conclusion: No, it must give up one of the two. On the smaller side, Raft gives Ada no answer, and the ring gives her a stale 1 after Ben wrote 2.
+evidence: 8900ms
 listed: 1
 topic: consistency and availability
 seed: 1

@@ -7,6 +7,7 @@ about: |
 keywords: [difference between Paxos and Raft, compare Multi-Paxos]
 question: Do Paxos and Raft answer differently when the leader is cut off?
 conclusion: No, in this run clients got the same answers from both. The majority chose a new leader and stored x = 3, while the old leader could not commit x = 2.
+evidence: 3900ms
 listed: 1
 topic: consensus
 seed: 1
@@ -38,7 +39,7 @@ script:
     do: { write: x = 3, via: n3, client: c3, as: largeSide }
   - at: 4s
     title: The network heals.
-    say: n1 will learn of the new leader, and copy its log.
+    say: n1 learns of the new leader, and copies its log.
     do: { heal: all }
   - { at: 6s, do: { read: x, via: n1, client: c1, as: after } }
 expect:

@@ -4,6 +4,7 @@ lab: broadcast
 title: Causal is not total
 question: Is causal order enough to keep replicas the same?
 conclusion: "No, not if the order of concurrent updates matters. Both began at 100: n1 added 10 first and has 220, but n2 doubled first and has 210."
+stage: { picture: chats, hide: [vectors] }
 about: n1 adds 10 while n2 doubles. Causal broadcast does not order concurrent messages, so each applies its own first, and the replicas diverge.
 keywords: [causal or total order, replicas diverge]
 listed: 3

@@ -3,7 +3,10 @@ format: 1
 lab: broadcast
 title: Counting with markers
 question: How does a snapshot count money that is still in flight?
-conclusion: Each server records its balance, and then what arrives on each link before a marker. The balances add up to 390, and n1 records the other 10 coins on the link from n2.
+conclusion: Each server records its balance, and then what arrives on each link before a marker. The recorded balances add up to 390, and n1 records the other 10 coins on the link from n2.
+evidence:
+  - { label: The coins travel ahead of the marker, at: 190ms }
+  - { label: n1 has recorded them on the link, at: 345ms }
 about: In a Chandy–Lamport snapshot, the balances add up to 390, and n1 records the other 10 coins on a link.
 keywords: [Chandy-Lamport, channel state, messages in transit, checkpoint barrier]
 listed: 5

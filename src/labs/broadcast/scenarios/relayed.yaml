@@ -4,6 +4,10 @@ lab: broadcast
 title: A message outlives its sender
 question: What if the sender crashes halfway through a broadcast?
 conclusion: The others still get the message, if a receiver relays it. Only n2 heard from n1, and it passed the message on to n3 and n4.
+stage: { picture: chats, hide: [vectors, count, settings] }
+evidence:
+  - { label: "Only n2 got it, and relays it", at: 60ms }
+  - { label: n3 and n4 have it too, at: 200ms }
 about: The sender crashes, and only n2 gets its message. In reliable broadcast, n2 relays it to the others.
 keywords: [reliable broadcast, best effort, rebroadcast, all or none deliver]
 listed: 6

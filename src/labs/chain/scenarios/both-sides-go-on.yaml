@@ -4,7 +4,9 @@ lab: chain
 title: Both sides go on
 question: What happens to a blockchain in a network partition?
 conclusion: Both sides keep mining, and the branch with less work is dropped afterwards. n1 and n2 give up 67 blocks, so the payment on their side loses all its confirmations.
-evidence: 1204s
+evidence:
+  - { label: During the partition, at: 1200s }
+  - { label: After it heals, at: 1204s }
 about: The small side of a network partition confirms a payment many times. After healing, a reorganisation removes all those confirmations.
 keywords: [internet split, country disconnected, chain reorganisation, reorg]
 listed: 5

@@ -4,6 +4,7 @@ lab: chain
 title: Longest is not heaviest
 question: Does the longest chain always win?
 conclusion: No, the chain with the most work wins. n6 mined far more blocks than the others, but they were easy ones, so its branch lost.
+stage: { picture: forks, hide: [payment, merchant] }
 about: A lone miner builds the longest chain out of easy blocks. It has less proof of work, and loses.
 keywords: [cumulative difficulty, chainwork, heaviest chain, fork choice]
 listed: 6
@@ -13,7 +14,7 @@ fixedSeed: true
 speed: 100
 setup: { config: { power: 20 } }
 script:
-  - { at: 1ms, title: "The attacker n6 mines alone, and fakes its blocks’ times.", say: "Mining then seems slow, so its difficulty will fall.", do: [{ isolate: n6 }, { strategy: n6 warp }] }
+  - { at: 1ms, title: "The attacker n6 mines alone, and fakes its blocks’ times.", say: "Mining then seems slow, so its difficulty falls.", do: [{ isolate: n6 }, { strategy: n6 warp }] }
   - { at: 1750s, title: "The attacker’s branch is now the longest. Will it win?", say: Compare the work of the two branches. }
   - { at: 2500s, title: The cut heals., do: { heal: all } }
   - { at: 2505s, title: "The longest chain loses: it has more blocks, but less work.", say: "Nodes add up work, because easy blocks are cheap.", pause: true }

@@ -4,6 +4,9 @@ lab: chain
 title: An attacker with most of the hash power
 question: Do more confirmations stop a 51 % attack?
 conclusion: No, an attacker with most of the hash power outgrows the honest chain in the end. With 70 %, n6 undid a payment that had 20 confirmations.
+evidence:
+  - { label: n6 is far ahead in secret, at: 470s }
+  - { label: It publishes its branch, at: 478s, stage: { picture: attacks, hide: [power] } }
 about: With 70 % of the hash power, an attacker undoes even 20 confirmations.
 keywords: [majority hashrate, rewrite history, 51 percent]
 listed: 4

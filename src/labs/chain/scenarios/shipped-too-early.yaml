@@ -4,6 +4,7 @@ lab: chain
 title: Shipped too early
 question: Can a payment be undone after one confirmation?
 conclusion: Yes, if an attacker mines a longer branch in secret. With 30 % of the hash power and some luck, n6 replaced the payment’s block after the merchant had shipped.
+stage: { picture: attacks, hide: [power] }
 about: "The merchant waits for one confirmation, and an attacker with 30 % of the hash power takes the coin back: a double spend."
 keywords: [double spend, reverse a confirmed transaction, reorg]
 listed: 2

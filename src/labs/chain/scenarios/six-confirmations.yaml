@@ -4,6 +4,12 @@ lab: chain
 title: Six confirmations
 question: Why wait for six confirmations?
 conclusion: An attacker with a minority of the hash power tends to fall further behind. Here n6, with 30 %, gives up, and the merchant stays paid. A luckier attacker could still win.
+stage: { picture: attacks, hide: [power] }
+evidence:
+  - label: Shipping after 1 confirmation
+    at: 10s
+    run: { setup: { config: { confirmations: 1 } }, until: 10s, expect: [the merchant lost a payment] }
+  - { label: Shipping after 6 confirmations, at: 453s }
 about: The merchant waits for six confirmations. An attacker with 30 % of the hash power tries a double spend, falls 20 blocks behind and gives up.
 keywords: [finality, probability of reversal, how many confirmations]
 listed: 3

@@ -3,7 +3,13 @@ format: 1
 lab: chain
 title: Blocks that come too fast
 question: Why not make blocks much faster?
-conclusion: Much of the mining is wasted if blocks are found as fast as they spread. With a block every 300 ms, the chain keeps forking, and at least 50 blocks go stale within a minute.
+conclusion: Much of the mining is wasted if blocks are found as fast as they spread. With a block every 300 ms, the chain keeps forking, and only one branch of each fork will count.
+stage: { picture: forks, hide: [payment, merchant, power] }
+evidence:
+  - label: "A block every 10 s: one chain"
+    at: 60s
+    run: { setup: { config: { spacing: 10s } }, expect: [n1 has 6 blocks, always not n1 has 1 stale blocks] }
+  - { label: "Every 300 ms: rival branches", at: 33300ms }
 about: The block time is as short as the network delay, so about two blocks in five are stale.
 keywords: [block time, ten minutes, block interval, orphan rate, propagation delay]
 listed: 8

@@ -3,7 +3,15 @@ format: 1
 lab: clocks
 title: A space-time diagram with named events
 question: Can Lamport clocks tell which events are concurrent, as vector clocks can?
-conclusion: No, a lower Lamport time does not prove that one event led to another. Event e has 2 and c has 3, but no path of messages links them. Their vectors, [0,2] and [3,1], would show that.
+conclusion: No, a lower Lamport time does not prove that one event led to another. Event e has 2 and c has 3, but no path of messages links them. Their vectors, [0,2] and [3,1], show that.
+stage: { picture: logical, hide: [order] }
+evidence:
+  - { label: "Lamport: e seems to come before c", at: 4100ms }
+  - label: "Vectors: e and c are concurrent"
+    at: 4100ms
+    run:
+      setup: { config: { shown: vector, picked: e c } }
+      expect: ["event e has vector 0,2 and event c has vector 3,1"]
 about: Two processes and two messages that cross. “Change the diagram” also lists the consistent cuts.
 keywords: [difference between Lamport and vector clocks, detect concurrency, partial order, happened before]
 listed: 1

@@ -3,7 +3,8 @@ format: 1
 lab: clocks
 title: The last write wins, and Thursday is lost
 question: Can “last write wins” lose the newest write?
-conclusion: Yes, if an earlier writer’s clock is fast. Dave chose Thursday 300 ms after Ben chose Tuesday, but Ben’s clock is 400 ms ahead, so Tuesday wins without an error.
+conclusion: Yes, if an earlier writer’s clock is fast. Dave’s Thursday came 300 ms after Ben’s Tuesday, but Ben’s clock is 400 ms ahead, so Tuesday wins.
+evidence: 440ms
 about: Four friends plan a dinner, and the highest timestamp wins. With 400 ms of clock skew, Dave’s decision comes last, is acknowledged, and is lost.
 keywords: [clock skew, order by timestamp, unsynchronised clocks]
 listed: 2
@@ -28,7 +29,7 @@ script:
     do: [{ decide: Tuesday, by: dave }, { tell: ben, by: dave }]
   - at: 300ms
     title: Cathy proposes Thursday and tells Dave.
-    say: Her timestamp is below Ben’s, so Dave will drop her plan.
+    say: Her timestamp is below Ben’s, so Dave drops her plan.
     do: [{ decide: Thursday, by: cathy }, { tell: dave, by: cathy }]
   - at: 400ms
     title: Dave chooses Thursday, 300 ms after Ben’s write.

@@ -4,6 +4,31 @@ lab: clocks
 title: Commit wait outlasts the uncertainty
 question: Why does Spanner wait before it confirms a write?
 conclusion: The wait gives every later write a higher timestamp. Clocks here may be 300 ms off, so Alice waited 600 ms, and Ben’s write ranks after hers. Spanner’s clocks are only a few ms off.
+evidence:
+  - label: "No wait: the later write ranks lower"
+    at: 1600ms
+    stage: { picture: conflicts }
+    run:
+      servers: 2
+      setup: { config: { keep: lastWrite, commitWait: false } }
+      script:
+        - { at: 0ms, do: { clock: alice +299ms } }
+        - { at: 100ms, do: { decide: Tuesday, by: alice, as: first } }
+        - { when: first succeeded, delay: 100ms, do: { decide: Thursday, by: ben, as: second } }
+        - { when: second succeeded, do: { tell: alice, by: ben } }
+      expect: [wall clocks put second before first]
+  - label: "With the wait: it ranks higher"
+    at: 1700ms
+    stage: { picture: conflicts, show: [waits] }
+    run:
+      servers: 2
+      setup: { config: { keep: lastWrite } }
+      script:
+        - { at: 0ms, do: { clock: alice +299ms } }
+        - { at: 100ms, do: { decide: Tuesday, by: alice, as: first } }
+        - { when: first succeeded, delay: 100ms, do: { decide: Thursday, by: ben, as: second } }
+        - { when: second succeeded, do: { tell: alice, by: ben } }
+      expect: [wall clocks put first before second]
 about: |
   Nobody’s clock is more than 300 ms off, and everybody knows that. Alice stamps her decision with the latest possible time,
   and answers when that is certainly past, 600 ms later. Any later decision gets a higher timestamp.
@@ -21,7 +46,7 @@ script:
     do: [{ clock: alice +299ms }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }]
   - at: 100ms
     title: A client asks Alice to write Tuesday.
-    say: She will confirm only when its timestamp is certainly in the past.
+    say: She confirms only when its timestamp is certainly in the past.
     do: { decide: Tuesday, by: alice, client: c1, as: first }
   - when: first succeeded
     delay: 100ms

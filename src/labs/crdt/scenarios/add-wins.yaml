@@ -3,7 +3,10 @@ format: 1
 lab: crdt
 title: Add wins
 question: What if one person removes an item while another adds it?
-conclusion: The item stays, in an add-wins set. Ada removed only the add that she had seen, so Ben’s new add keeps the milk on both lists.
+conclusion: The item stays, in an add-wins set. Each add has its own tag. Ada removed only the tag that she had seen, 1A, so Ben’s new 1B keeps the milk on both lists.
+evidence:
+  - { label: "Ada removes 1A, and Ben adds 1B", at: 1300ms }
+  - { label: "Merged: 1B keeps the milk", at: 1545ms }
 about: Ada removes the milk while Ben adds it again. In an observed-remove set (OR-Set), her tombstone does not cover his add, so the milk stays.
 keywords: [OR-set, concurrent add and delete, removed element reappears, observed remove]
 listed: 4

@@ -4,6 +4,9 @@ lab: crdt
 title: Likes across a cut
 question: Can a counter keep counting during a network partition?
 conclusion: Yes, if each device keeps its own count, and the total is their sum. Ada’s 3 likes and Ben’s 2 merge to 5 on both devices.
+evidence:
+  - { label: During the partition, at: 750ms }
+  - { label: After it heals, at: 1118ms }
 about: Both sides of a cut count likes. After healing all show the sum, although messages arrive twice.
 keywords: [G-counter, PN-counter, distributed counter, concurrent increments]
 listed: 3

@@ -4,6 +4,15 @@ lab: crdt
 title: Positions shift
 question: How can two people edit the same text at the same time?
 conclusion: Each edit names the character it follows, instead of a position. Ada’s A shifted the text, but Ben’s D still lands after C, so both have ABCD.
+stage: { picture: text, show: [ids] }
+evidence:
+  - label: "By position: the texts differ"
+    at: 259ms
+    run:
+      setup: { mistakes: [sendPositions] }
+      script: [{ at: 100ms, do: [{ insert: A, via: n1, position: "0" }, { insert: D, via: n2 }] }]
+      expect: [n1 shows ABDC and n2 shows ABCD, 'violation of "Same Updates, Same Value"']
+  - { label: "By character: both have ABCD", at: 259ms }
 about: In collaborative editing of the text BC, Ada puts A first while Ben puts D last. Each character has an id, so both land in the right place.
 keywords: [collaborative editing, concurrent insert, index shifts]
 listed: 1

@@ -4,6 +4,9 @@ lab: crdt
 title: Writes to two different fields
 question: Do offline edits to different fields overwrite each other?
 conclusion: No, a CRDT map merges each field separately. Both devices end with Ada’s title and Ben’s time, and there is no conflict.
+evidence:
+  - { label: "Cut off, each edits one field", at: 750ms }
+  - { label: "Merged: both edits stay", at: 1314ms }
 about: One changes the title, and the other the time. Both changes survive.
 keywords: [merge JSON documents, offline sync, different properties]
 listed: 6

@@ -4,6 +4,7 @@ lab: crdt
 title: Words stay whole
 question: Do letters get mixed up when two people type at the same place?
 conclusion: No, not in this CRDT, if both type forwards. Each character follows the one typed before it, so both devices show “Hello Charlie Alice!”
+stage: { picture: text, show: [ids] }
 about: Two people type at the same place. Each character follows the one before it, so the words do not mix.
 keywords: [interleaving, concurrent inserts at the same position, order of insertions]
 listed: 7

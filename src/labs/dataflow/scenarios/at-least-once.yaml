@@ -4,6 +4,10 @@ lab: dataflow
 title: A lost word, at least once
 question: Can at-least-once processing count something twice?
 conclusion: Yes, if a replay repeats work that was already done. One word was lost, so Storm replayed its whole line, and counted “nevermore” 12 times instead of 11.
+stage: { picture: storm, hide: [others, crew] }
+evidence:
+  - { label: “raven” of line 48 is lost, at: 12900ms }
+  - { label: "After the replay: one too many", at: 27300ms }
 about: The tuple “raven” of line 48 is lost. The replay counts the other three words twice.
 keywords: [duplicate tuples, replay after timeout, overcounting]
 listed: 3

@@ -3,7 +3,7 @@ format: 1
 lab: dataflow
 title: One slow worker
 question: Can one slow worker hold up a whole job?
-conclusion: Yes, unless backup tasks repeat its work. The reducers need every map’s output, and w4 is ten times slower than the rest, so the maps took 100 s instead of 10.
+conclusion: Yes, because the reducers need every map’s output. w4 is ten times slower than the rest, and no backup task repeats its work, so the maps took 100 s instead of 10.
 about: Each map takes 10 s, but one worker, a straggler, is ten times slower. The whole job waits 100 s for it.
 keywords: [last task takes forever, job stuck at 99%, reduce waits for mappers]
 listed: 4

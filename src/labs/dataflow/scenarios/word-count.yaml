@@ -3,7 +3,7 @@ format: 1
 lab: dataflow
 title: A poem is counted
 question: How does MapReduce count words on many machines?
-conclusion: Map tasks each read one block of the text, and reducers add up each word’s counts. Here 18 maps and 3 reducers count 1,090 words, and “the” leads with 56.
+conclusion: Map tasks each read one block of the text, and reducers add up each word’s counts. Here 18 maps and 3 reducers count a poem’s words, and find “raven” 10 times.
 about: 18 maps and 3 reducers count the 1,090 words of the poem.
 keywords: [shuffle and sort, mapper and reducer, input split]
 listed: 1
@@ -12,7 +12,7 @@ seed: 1
 setup:
   config: { system: mapreduce }
 script:
-  - { at: 0ms, say: "A poem is stored in 18 blocks, and the workers will run one map task for each block." }
+  - { at: 0ms, say: "A poem is stored in 18 blocks, and the workers run one map task for each block." }
 expect:
   - the count is finished
   - the result is exact

@@ -4,6 +4,8 @@ lab: discovery
 title: DNS without a leader
 question: Does DNS still work when a registry such as Consul loses its quorum?
 conclusion: Yes, if stale reads are allowed. The last server answers lookups from its own copy, so no call to the service fails. But a write to the registry gets no answer.
+stage: { picture: street, hide: [plot, agents, countdown] }
+evidence: 14300ms
 listed: 7
 topic: registry failures
 about: "Two of three registry servers stop. Writes fail, but the last server goes on answering DNS from its own copy."

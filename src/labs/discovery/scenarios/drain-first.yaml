@@ -3,8 +3,16 @@ format: 1
 lab: discovery
 title: Deregister, wait, stop
 question: How do I shut down an instance without failing requests?
-conclusion: Deregister it, wait longer than the DNS TTL, and only then stop it. f2 still runs, but its address, 10.0.0.12, has left both callers’ caches, so it is safe to stop.
-evidence: 6900ms
+conclusion: Deregister it, wait longer than the DNS TTL, and only then stop it. By then f2’s address, 10.0.0.12, has left both callers’ caches.
+stage: { picture: street, hide: [servers, strip] }
+evidence:
+  - label: "Stopped at once: requests fail"
+    at: 7500ms
+    run:
+      script: [{ at: 1s, do: { stop: f2 } }]
+      until: 7500ms
+      expect: [20 requests failed and c1 has a stale address]
+  - { label: "Deregistered first: none fails", at: 7500ms }
 listed: 2
 topic: deployments
 about: "An instance that deregisters and outlives the DNS TTL can stop without one failed request."

@@ -4,6 +4,7 @@ lab: discovery
 title: Grey failure
 question: Can an instance pass its health check and still fail requests?
 conclusion: Yes, this is called a grey failure. The registry lists f1, f2 and f3 as passing, while they answer real requests with errors. Only the callers notice.
+stage: { picture: street, hide: [plot, servers] }
 listed: 8
 topic: health checks
 about: "Three instances pass their checks and fail requests. Only callers notice, and each ejects just one."

@@ -4,6 +4,7 @@ lab: discovery
 title: A machine dies
 question: How long does the registry take to notice a dead machine?
 conclusion: About 7 s here, and requests to f2 failed meanwhile. The agent that checks f2 died with the machine, so the registry could only notice its silence.
+stage: { picture: street, hide: [plot, servers] }
 listed: 3
 topic: health checks
 about: "No health check fails, because the agent died too. The registry notices the silence after 5 to 8 s."

@@ -4,6 +4,7 @@ lab: discovery
 title: The registry is cut off
 question: Can services still call each other if the registry is unreachable?
 conclusion: Yes, if callers keep their last list of addresses and those instances stay up. No request fails, but the callers do not learn of the new f3.
+stage: { picture: street, hide: [agents, servers, strip] }
 listed: 4
 topic: registry failures
 about: "Callers keep their lists, so no request fails. A new instance stays unknown to them."

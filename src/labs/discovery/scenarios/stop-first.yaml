@@ -4,6 +4,10 @@ lab: discovery
 title: Stop without warning
 question: Why do requests still go to an instance that has stopped?
 conclusion: Callers keep its address until a health check fails and their DNS cache expires. Here f2 stopped without deregistering, and requests to it failed for about 10 s.
+stage: { picture: street, show: [agents], hide: [servers] }
+evidence:
+  - { label: "f2 is dead, but still in both caches", at: 7500ms, stage: { hide: [strip, agents] } }
+  - { label: Ada’s cache keeps it for 10 s, at: 11500ms, stage: { show: [history] } }
 listed: 1
 topic: deployments
 about: An instance stops without deregistering from a registry such as Consul. Requests to it fail until its health check fails and the DNS TTL ends.

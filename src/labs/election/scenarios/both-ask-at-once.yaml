@@ -4,6 +4,7 @@ lab: election
 title: "Both ask at once"
 question: Who gets the lock in Ricart–Agrawala if two servers ask at once?
 conclusion: The lower timestamp goes first, and the lower id breaks a tie. Both have timestamp 1, so n1 is inside while n3 waits for its reply.
+stage: { picture: room, hide: [counter] }
 evidence: 100ms
 listed: 3
 about: n1 and n3 ask with equal timestamps. The lower id goes first, and both entries take 16 messages.

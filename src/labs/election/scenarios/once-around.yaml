@@ -4,6 +4,9 @@ lab: election
 title: "Once around the ring"
 question: How many messages does a ring election (Chang–Roberts) take?
 conclusion: 10 to 14 among five servers, if just one starts. With n servers, it takes 2n if the highest one starts, and 3n − 1 if the one after it does.
+evidence:
+  - { label: "n5 starts: 10 messages", at: 110ms }
+  - { label: "n1 starts: 14 messages", at: 297ms }
 listed: 2
 about: The highest server starts, which takes 10 messages. Then its successor starts, which takes 14.
 keywords: [message complexity, LCR, worst case]

@@ -4,6 +4,9 @@ lab: election
 title: "The bully’s worst and best case"
 question: How many messages does a bully election take?
 conclusion: 19 among five servers, if the highest is down and the lowest starts. It takes only 4 if n4, the highest running server, starts. Either way, n4 wins.
+evidence:
+  - { label: "n1 starts: 19 messages", at: 125ms }
+  - { label: "n4 starts: 4 messages", at: 318ms }
 listed: 1
 about: n5 is down. If n1 starts, the election takes 19 messages. If n4 starts, it takes 4.
 keywords: [message complexity, highest id, best and worst case]

@@ -4,6 +4,10 @@ lab: election
 title: The bully’s winner dies too
 question: What if the winner crashes during a bully election?
 conclusion: The others time out and start again, and the highest running server wins. With n4 and n5 down, that is n3.
+stage: { picture: bully, hide: [counter] }
+evidence:
+  - { label: The others wait for n4, at: 250ms, stage: { hide: [trails] } }
+  - { label: "They time out, and n3 wins", at: 445ms }
 listed: 7
 about: n4 answers “ok” and crashes. A second timeout starts the election again.
 keywords: [coordinator fails during the election]

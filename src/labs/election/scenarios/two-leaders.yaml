@@ -4,6 +4,7 @@ lab: election
 title: "Two leaders"
 question: Can the bully algorithm elect two leaders (split brain)?
 conclusion: Yes, during a network partition, because a winner needs no majority. n2 and n5 both lead until the network heals.
+stage: { picture: bully, hide: [counter, trails] }
 evidence: 900ms
 listed: 4
 about: A cut gives each side its own leader. After it heals, the higher one is left.

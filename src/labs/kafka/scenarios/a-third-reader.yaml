@@ -2,7 +2,10 @@ format: 1
 lab: kafka
 title: A third reader
 question: What happens when a consumer joins a consumer group?
-conclusion: The group rebalances, and with classic eager rebalancing all consumers stop meanwhile. Here three of six partitions moved, and each consumer now has two.
+conclusion: The group rebalances, and with classic eager rebalancing all consumers stop meanwhile. Then each of the three gets two of the six partitions.
+evidence:
+  - { label: "During the rebalance: nobody reads", at: 700ms }
+  - { label: "Afterwards: two partitions each", at: 830ms }
 listed: 4
 about: Two consumers share six partitions, and a third one joins. With classic eager rebalancing all of them stop for a moment, and three partitions change hands.
 keywords: [add a consumer, partitions revoked and reassigned, stop the world, scale consumers]
@@ -14,8 +17,8 @@ setup:
 script:
   - when: c1 reads 3 partitions and c2 reads 3 partitions
     delay: 150ms
-    title: Cleo joins Ada and Ben, who read three partitions each.
-    say: They will hear of her at their next heartbeat.
+    title: Cleo joins Ada and Ben, who had three partitions each.
+    say: They hear of her at their next heartbeat.
     do: { subscribe: c3 }
   - when: 6 partitions have no reader
     title: Ada and Ben have given up their partitions, so nobody reads.

@@ -3,6 +3,10 @@ lab: kafka
 title: acks=1 loses a record without a crash
 question: Can Kafka lose a message that it has acknowledged?
 conclusion: Yes, with acks=1, even if no broker crashes. The new leader never got m0, so it is lost. With acks=all, m1 was sent again and survived.
+stage: { picture: replication, hide: [settings, inSync, watermark, controller] }
+evidence:
+  - { label: "Only Broker 1 has m0, and replies", at: 60ms }
+  - { label: "Broker 2 leads, and m0 is gone", at: 250ms }
 listed: 1
 about: With acks=1 the leader acknowledges alone. A planned leader change is enough to lose the message.
 keywords: [data loss, missing messages after a leader change, acks=1, log truncation]

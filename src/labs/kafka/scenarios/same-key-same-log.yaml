@@ -2,7 +2,8 @@ format: 1
 lab: kafka
 title: Same key, same log
 question: Do messages with the same key always stay in order?
-conclusion: No, not if you add a partition. Kafka keeps order only within one partition. The key abc moved to Partition 3, so Ada read a8 before a7.
+conclusion: No, not if you add a partition. Kafka keeps order only within one. The same key sent a7 to Partition 0 and a8 to Partition 3, and the consumer has read a8 but not a7.
+stage: { picture: replication, hide: [settings, inSync, watermark, controller] }
 listed: 2
 about: A key decides the partition, and order holds within one partition. Adding a partition moves keys, and their order is gone.
 keywords: [ordering guarantee, increase partitions, out of order, partitioner, order across partitions]
@@ -25,7 +26,7 @@ script:
       - { send: 'abc: a7' }
   - when: a7 is in p0
     title: The topic gets a fourth partition.
-    say: Ada, a slow consumer, has yet to read the records in Partition 0.
+    say: The slow consumer has yet to read the records in Partition 0.
     do: { addPartition: lines }
   - when: a7 is in p0
     delay: 150ms

@@ -2,7 +2,11 @@ format: 1
 lab: kafka
 title: 'Saved after the work: processed twice'
 question: Why does my consumer process the same message twice?
-conclusion: A consumer that crashes before committing its offset repeats its work. Ada had processed m1 and m2, and started again at m1. This is at-least-once delivery.
+conclusion: A consumer that crashes before committing its offset repeats its work. Ada had processed m1 and m2, but her bookmark was still at m1. This is at-least-once delivery.
+stage: { picture: offsets, hide: [settings] }
+evidence:
+  - { label: "At the crash: nothing is committed", at: 466.3ms }
+  - { label: "After the restart: m1 and m2 twice", at: 960ms }
 listed: 3
 about: A consumer takes five records, and crashes after two. Its position is saved when all are done, so it begins again.
 keywords: [duplicates after a restart or rebalance, at least once, redelivered, manual commit, reads old messages again]

@@ -2,7 +2,11 @@ format: 1
 lab: kafka
 title: 'Saved before the work: never processed'
 question: Can a consumer skip messages after a crash?
-conclusion: Yes, if it commits its offset before doing the work. m3, m4 and m5 are in the log, but Ada never processes them. This is at-most-once delivery.
+conclusion: Yes, if it commits its offset before doing the work. Ada’s bookmark was already past m5, so she never processes m3, m4 and m5. This is at-most-once delivery.
+stage: { picture: offsets, hide: [settings] }
+evidence:
+  - { label: "Before the crash: all five committed", at: 563ms }
+  - { label: "After the restart: three are skipped", at: 1200ms }
 listed: 7
 about: A consumer takes five records, saves its position, and crashes after two. Nobody will ever process the other three.
 keywords: [enable.auto.commit, at most once, unprocessed messages lost]
@@ -33,7 +37,7 @@ script:
   - when: c1 is up
     delay: 10ms
     title: Ada restarts and joins her group again.
-    say: She will continue from her saved position, after m5.
+    say: She continues from her saved position, after m5.
     do: { subscribe: c1 }
 expect:
   - { expect: c1 reads 3 partitions and c1 has read 0 records, after: 1200ms }

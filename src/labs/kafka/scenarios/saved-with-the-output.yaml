@@ -14,7 +14,7 @@ setup:
 script:
   - at: 10ms
     title: The producer sends five records, m1 to m5.
-    say: Ada will copy each one in capitals to the partition “out”.
+    say: Ada copies each one in capitals to the partition “out”.
     do: [{ send: m1 }, { send: m2 }, { send: m3 }, { send: m4 }, { send: m5, as: m5 }]
   - when: m5 succeeded
     do: { subscribe: c1 }
@@ -24,7 +24,7 @@ script:
     do: { crash: c1 }
   - when: c1 is down
     delay: 100ms
-    title: Ada restarts, so Kafka will abort her open transaction.
+    title: Ada restarts, so Kafka aborts her open transaction.
     say: She must repeat m1 and m2, including any email or payment outside Kafka.
     do: [{ restart: c1 }, { subscribe: c1 }]
   - when: M5 is visible

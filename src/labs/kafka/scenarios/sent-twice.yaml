@@ -3,6 +3,13 @@ lab: kafka
 title: Sent twice
 question: Can a producer’s retry duplicate a message if idempotence is off?
 conclusion: Yes, m0 is in the log twice. The mistake here is to send no sequence numbers. An idempotent producer sends them, so the broker recognises a retry.
+stage: { picture: replication, hide: [settings, inSync, watermark, controller] }
+evidence:
+  - label: "With sequence numbers: stored once"
+    at: 450ms
+    stage: { show: [sequences] }
+    run: { setup: { mistakes: [] }, expect: [m0 succeeded and m0 is on b1 once] }
+  - { label: "Without them: stored twice", at: 450ms }
 listed: 6
 about: The answer to a write is lost, and the producer sends the record again. Without sequence numbers, the broker appends it twice.
 keywords: [enable.idempotence, duplicate records, producer timeout, resend]
@@ -15,7 +22,7 @@ setup:
 script:
   - at: 20ms
     title: The producer sends m0 without a sequence number.
-    say: The broker’s acknowledgement will be lost on the way back.
+    say: The broker’s acknowledgement is lost on the way back.
     do:
       - { hold: b1 > w1 }
       - { send: 'note: m0', as: m0 }

@@ -3,6 +3,17 @@ lab: paxos
 title: What ends a duel
 question: What happens when two servers propose at the same time?
 conclusion: The higher ballot wins, if the other proposer waits long enough before it retries. Here n1 backed off, and nobody had voted for its blue, so n2’s orange was chosen.
+stage: { picture: value, show: [ballots] }
+evidence:
+  - label: "Retrying at once: nothing is chosen"
+    at: 40ms
+    stage: { hide: [mistakes] }
+    run:
+      setup: { mistakes: [retryAtOnce] }
+      script: [{ at: 0ms, do: { begin: n1, value: blue } }, { at: 5ms, do: { begin: n2, value: orange } }]
+      until: 100ms
+      expect: [round 3 was begun, always not a value is chosen]
+  - { label: "n1 waits: orange is chosen", at: 60ms }
 listed: 3
 about: Two proposers compete, and the beaten one waits for a random time. This backoff lets the other finish, and avoids a livelock.
 keywords: [duelling proposers, livelock, backoff, competing proposals, contention]

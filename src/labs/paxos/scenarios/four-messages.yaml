@@ -3,6 +3,9 @@ lab: paxos
 title: Four messages
 question: How does Paxos agree on a value?
 conclusion: A value is chosen once a majority votes for it in one round, as for blue here. The proposer asks first for promises and then for votes, which takes two round trips.
+evidence:
+  - { label: "First round trip: promises", at: 75ms }
+  - { label: "Second round trip: votes", at: 170ms }
 listed: 1
 about: One proposer, nobody against it. Prepare, Promise, Accept, Accepted, and the value is chosen.
 keywords: [prepare promise accept, why two phases, basic Paxos]

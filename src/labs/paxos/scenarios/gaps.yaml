@@ -3,6 +3,10 @@ lab: paxos
 title: Gaps in the log
 question: What does a new Multi-Paxos leader do with gaps in the log?
 conclusion: It fills them with no-ops, commands that do nothing, if no promise reports a vote there. With slots 2 and 3 filled, the servers can execute slot 4.
+stage: { picture: log, hide: [home, costs, promises] }
+evidence:
+  - { label: n1 leaves gaps in slots 2 and 3, at: 300ms }
+  - { label: n3 fills them with no-ops, at: 430ms }
 listed: 7
 about: The leader’s requests for two slots are lost, and it crashes. The new leader fills the gap with no-ops, so that later slots can be executed.
 keywords: [holes in the log, missing slots, leader change]
@@ -15,7 +19,7 @@ script:
   - { when: n1 is leader, delay: 20ms, do: { write: a = 1, via: n1, client: c1, as: first } }
   - when: first succeeded
     title: n1’s messages to the others are now lost.
-    say: It will put two writes in slots 2 and 3, and nobody else will see them.
+    say: It puts two writes in slots 2 and 3, and nobody else sees them.
     do:
       - { cut: n1 > n2 n3 }
       - { write: b = 1, via: n1, client: c1, as: lost }

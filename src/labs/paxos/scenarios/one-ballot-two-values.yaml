@@ -3,6 +3,9 @@ lab: paxos
 title: "Mistake: a reused ballot chooses two values"
 question: What if a restarted proposer reuses a ballot number by mistake?
 conclusion: With this mistake, two values can be chosen, here orange and then blue. Correct Paxos saves each ballot number on disk before using it.
+evidence:
+  - { label: Ballot 1.3 has two values, at: 110ms }
+  - { label: Ballot 2.1 chooses blue as well, at: 320ms }
 listed: 8
 about: n3 uses ballot 1.3 for blue, and after a crash for orange. A later proposer cannot tell which of the two was chosen.
 keywords: [unique proposal numbers, same proposal id]

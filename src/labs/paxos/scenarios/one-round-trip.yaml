@@ -3,6 +3,7 @@ lab: paxos
 title: One round trip per write
 question: Does Multi-Paxos need both phases for every write?
 conclusion: No, a stable leader needs just one round trip per write. n1 ran the Prepare phase once for the whole log, and each write needs only the Accept phase.
+stage: { picture: log, hide: [home] }
 listed: 4
 about: A Multi-Paxos leader runs the Prepare phase once, and then commits a hundred writes with one round trip each.
 keywords: [skip the prepare phase, basic or Multi-Paxos, distinguished proposer]

@@ -3,8 +3,14 @@ format: 1
 lab: ping
 title: A server crashes
 question: How does a server notice that another one has crashed?
-conclusion: It only notices that its pings get no answer in time. a1 has missed an answer from a2, and a broken link would look the same.
-evidence: 2100ms
+conclusion: It only notices that its pings get no answer in time. a1 has missed an answer from a2, and a broken link looks the same.
+evidence:
+  - label: "A broken link: a1 misses an answer"
+    at: 2100ms
+    run:
+      script: [{ when: a1 has counted 2 answers, do: { cut: a1 | a2 } }]
+      expect: [a1 has missed 1 answers within 2100ms]
+  - { label: "A crash: a1 sees the same", at: 2100ms }
 about: "a2 crashes and restarts. a1 is never told: its pings just time out."
 keywords: [ping timeout]
 listed: 1

@@ -3,7 +3,15 @@ format: 1
 lab: ping
 title: "Mistake: count every pong"
 question: Why is it a mistake to assume that each reply arrives only once?
-conclusion: The network can deliver one reply twice. With this planted mistake, a server counts it twice, so it records more answered and missed pings than it has sent.
+conclusion: "The network can deliver one reply twice. With this planted mistake, a3 counts it twice: it has sent 10 pings, but records 9 answered and 2 missed."
+evidence:
+  - label: "a3 ignores the duplicate: 8 pongs"
+    at: 5200ms
+    run:
+      setup: { mistakes: [] }
+      until: 5200ms
+      expect: [a3 has counted 8 answers, always not a3 has counted 9 answers]
+  - { label: "a3 counts it: 9 pongs", at: 5200ms }
 about: The network doubles a message now and then, and the servers take the double for one more answer.
 keywords: [duplicate packets]
 listed: 2

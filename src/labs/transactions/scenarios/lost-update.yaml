@@ -3,6 +3,7 @@ lab: transactions
 title: Lost update
 question: Can two transactions overwrite each other’s update?
 conclusion: Yes, at read committed, if each reads a value and writes back its own result. They added 20 and 30 to 100, but x is 130 instead of 150.
+stage: { picture: timeline, hide: [sum] }
 listed: 1
 topic: isolation
 about: Two sessions read the same number, add to it, and write it back. At read committed, one update is lost.

@@ -3,6 +3,12 @@ lab: transactions
 title: A phantom
 question: What is a phantom read?
 conclusion: A transaction repeats a query and finds a new row, here z. Repeatable read allows this if it only locks existing rows, as here. PostgreSQL’s repeatable read uses a snapshot, and prevents it.
+stage: { picture: isolation, hide: [arrows] }
+evidence:
+  - label: "With a snapshot: T1 finds only y"
+    at: 155ms
+    run: { setup: { config: { method: versions } }, expect: [after returned "y = 20"] }
+  - { label: "With row locks: T1 also finds z", at: 155ms }
 listed: 7
 topic: isolation
 about: Repeatable read by locks. A row that was found stays as it is, but nothing keeps a new one from appearing.

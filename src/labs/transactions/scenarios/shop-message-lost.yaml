@@ -3,6 +3,11 @@ lab: transactions
 title: Commit, crash, no message
 question: Why is it a mistake to commit and then send a message, without an outbox?
 conclusion: With this mistake, a crash between the two loses the message. Ada has paid, but the bar never hears of her order. An outbox saves the message in the same transaction.
+evidence:
+  - label: "With an outbox: Ada is served"
+    at: 2030ms
+    run: { setup: { mistakes: [] }, expect: [coffee was served within 2s] }
+  - { label: "Without: paid, but never made", at: 2030ms }
 listed: 6
 topic: outbox
 about: The stock commits and crashes before it notifies the bar. Ada has paid and the beans are taken, but no coffee is made.

@@ -3,6 +3,10 @@ lab: transactions
 title: Two transfers that deadlock
 question: What happens when two transactions deadlock?
 conclusion: The database aborts one of them, so that the other can finish. Here T2 fails and T1 commits. Locking the rows in the same order avoids this deadlock.
+stage: { picture: timeline, hide: [sum] }
+evidence:
+  - { label: T1 waits for T2’s lock, at: 95ms }
+  - { label: "T2 would wait for T1, and is aborted", at: 125ms }
 listed: 5
 topic: isolation
 about: In SQL. Each transfer locks one account and then waits for the other. The database aborts the one that closes the cycle.

@@ -2,7 +2,13 @@ format: 1
 lab: transactions
 title: Write skew
 question: Can two withdrawals both check the balance, and still overdraw it?
-conclusion: "Yes, under snapshot isolation (repeatable read): this is called write skew. Each saw a total of 100 and took 90, so both accounts end at −40, which serializable isolation would prevent."
+conclusion: "Yes, under snapshot isolation (repeatable read): this is called write skew. Each saw a total of 100 and took 90, so both accounts end at −40, which serializable isolation prevents."
+stage: { picture: timeline, hide: [arrows] }
+evidence:
+  - label: "Serializable: T2 is aborted"
+    at: 145ms
+    run: { setup: { config: { level: serializable } }, expect: [one succeeded and other was aborted] }
+  - { label: "Snapshot isolation: both commit", at: 145ms }
 listed: 2
 topic: isolation
 about: Two withdrawals each check the total of two accounts in their own snapshot, as at PostgreSQL’s repeatable read. Both commit, and the total falls below zero.
@@ -13,7 +19,7 @@ setup:
 script:
   - { at: 20ms, title: "T1 and T2 each read both accounts, which total 100.", say: The bank’s rule is that the total must not fall below zero., do: [{ T1: begin; find all }, { T2: begin; find all }] }
   - { at: 80ms, title: T1 asks to take 90 from y and commit., do: { T1: write y = -40; commit, as: one } }
-  - { at: 120ms, title: "T2 still sees a total of 100, and asks for 90 from x.", say: "They write different rows, so the database will stop neither.", do: { T2: write x = -40; commit, as: other } }
+  - { at: 120ms, title: "T2 still sees a total of 100, and asks for 90 from x.", say: "They write different rows, so the database stops neither.", do: { T2: write x = -40; commit, as: other } }
 expect:
   - one succeeded and other succeeded
   - x + y is below 0

@@ -4,6 +4,7 @@ lab: zookeeper
 title: A minority is silent
 question: Can I still read from ZooKeeper after it loses its quorum?
 conclusion: No, not once the remaining servers notice. Two of five are no majority, so by default they drop their clients and serve neither reads nor writes.
+stage: { picture: zab, hide: [phases, ballots, rule] }
 listed: 4
 topic: Zab
 seed: 1

@@ -4,6 +4,8 @@ lab: zookeeper
 title: A paused holder
 question: What if my lock expires while my code believes it still holds it?
 conclusion: Another client gets the lock, so the storage must refuse your late writes. Ben has the lock now, and the file refused Ada’s write for its old fencing token.
+stage: { picture: locks, hide: [scissors, watches] }
+evidence: 14550ms
 listed: 2
 topic: locks
 seed: 1

@@ -4,7 +4,10 @@ lab: zookeeper
 title: The queue for a lock
 question: How does a distributed lock work in ZooKeeper?
 conclusion: Each client creates a numbered znode, and the lowest number holds the lock. Each waiter watches only the znode before its own, so a release wakes just one.
-evidence: 2900ms
+stage: { picture: locks, hide: [file, rule, scissors, sessions] }
+evidence:
+  - { label: "Ada holds the lock, and four wait", at: 2900ms }
+  - { label: Her release wakes only Ben, at: 3400ms }
 listed: 1
 topic: locks
 seed: 1

@@ -68,14 +68,15 @@ const Figure = memoByValue(function Figure({ id, status, label, trouble, mood, s
 
 /** What a client says: what it waits for, or the verdict on its latest answer. */
 export function wordsOf(
-  { asks, isAhead, server, seen }: ClientView,
+  { asks, isAhead, server, seen, session }: ClientView,
   answer: JudgedAnswer | undefined,
   letters = 17,
 ): Omit<BubbleProps, 'to'> | null {
   if (isAhead)
     return { title: `${server} turns me away`, text: `I have seen write ${counterOf(seen)}`, color: 'var(--warn)' }
   if (asks !== null) return { title: 'Waiting', text: shorten(asks, 30) }
-  if (answer === undefined) return null
+  // A saved znode may have gone with the session.
+  if (answer === undefined || (session === 'expired' && answer.verdict === 'right')) return null
   const { title, text, color } = answerBubble(answer)
   // A path and its value do not fit a title.
   const [head = '', ...rest] = title.length > letters ? title.split(/: | (?=is )/) : [title]

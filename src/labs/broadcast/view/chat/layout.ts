@@ -31,7 +31,7 @@ export const layOutChats = (room: Room, processes: readonly Standing[]): ChatLay
 export const layOutNetwork = (room: Room, processes: readonly Standing[]): ChatLayout => layout(room, processes, 172)
 
 function layout({ width, height, narrow }: Room, processes: readonly Standing[], most: number): ChatLayout {
-  const rows = narrow && processes.length > 3 ? 2 : 1
+  const rows = narrow && processes.length > (width < 580 ? 3 : 4) ? 2 : 1
   const across = Math.ceil(processes.length / rows)
   const pitch = Math.min(470, (width - (narrow ? 6 : 2 * MARGIN)) / across)
   const isLow = most < height && rows === 1
