@@ -20,6 +20,7 @@ export const LOOPBACK = '127.0.0.1'
 export class Sandbox {
   readonly folder: string
   readonly #servers: { child: ChildProcess; stopWith: NodeJS.Signals }[] = []
+  #isClosed = false
 
   private constructor(folder: string) {
     this.folder = folder
@@ -31,6 +32,7 @@ export class Sandbox {
 
   /** Starts a program that `close` stops. `output` returns the end of what it has printed. */
   start(program: string, args: readonly string[], options: SpawnOptions & { stopWith?: NodeJS.Signals } = {}) {
+    if (this.#isClosed) throw new Error(`${program} cannot start, because the suite has ended`)
     const child = spawn(program, args, { cwd: this.folder, stdio: ['ignore', 'pipe', 'pipe'], ...options })
     let output = ''
     const keep = (text: unknown): void => {
@@ -43,6 +45,7 @@ export class Sandbox {
   }
 
   async close(): Promise<void> {
+    this.#isClosed = true
     const running = this.#servers.filter(({ child }) => child.exitCode === null && child.signalCode === null)
     const stopped = running.filter(({ child, stopWith }) => child.kill(stopWith))
     await Promise.all(stopped.map(({ child }) => once(child, 'exit')))
@@ -50,10 +53,15 @@ export class Sandbox {
   }
 }
 
+const givenPorts = new Set<number>()
+
+/** Never gives a port twice, because a stopped server may need its own again. */
 export async function freePort(): Promise<number> {
   const server = createServer().listen(0, LOOPBACK)
   await once(server, 'listening')
   const { port } = server.address() as AddressInfo
   await once(server.close(), 'close')
+  if (givenPorts.has(port)) return freePort()
+  givenPorts.add(port)
   return port
 }
