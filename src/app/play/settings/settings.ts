@@ -20,7 +20,7 @@ import {
   share,
   type SwitchField,
 } from './settings-field.ts'
-import { configured, typedConfig } from '../../../contract/definition/config.ts'
+import { changeRefusal, configured, typedConfig } from '../../../contract/definition/config.ts'
 
 /** The editable fields, with their current values. */
 export function fieldsOf(
@@ -71,10 +71,11 @@ export function fieldsOf(
 /** Number of lab settings that are always visible, next to the built-in ones. */
 const AT_HAND = 3
 
-/** The lab's presets, without those for another variant, which would change nothing. */
+/** The lab's presets, without those for another variant, which would change nothing, or at odds with the sites. */
 export function presetsOf(lab: AnyLab, world: WorldView): Preset<LabTypes>[] {
   const applies = (key: string) => lab.settings.find((one) => one.key === key)?.applies?.(world.config) ?? true
   return ((lab.presets ?? []) as readonly Preset<LabTypes>[]).filter(({ config = {} }) => {
+    if (world.sites && changeRefusal(lab, world.config, config) !== null) return false
     const keys = Object.keys(config).filter((key) => key !== lab.variantSetting)
     return keys.length === 0 || keys.some(applies)
   })

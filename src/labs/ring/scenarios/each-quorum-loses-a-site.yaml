@@ -37,9 +37,9 @@ script:
     do: { write: drink = tea, client: Frankfurt, as: tea }
 
 evidence:
-  - { label: 'EACH_QUORUM: Unavailable', at: 1380ms }
+  - { label: 'EACH_QUORUM: Unavailable', at: 1450ms }
   - label: 'LOCAL_QUORUM: saved'
-    at: 1380ms
+    at: 1450ms
     run:
       setup: { config: { w: LOCAL_QUORUM } }
       expect: [mocha was written, tea was written within 1335ms, always no violation]

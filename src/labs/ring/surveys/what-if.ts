@@ -118,7 +118,7 @@ function reach({ keys, lost, servers }: RingLabView): Observation {
       ...counted('the store loses', 'Lost keys', lost.length),
     }
   if (away === 0) return { id: 'keys', state: 'kept', weight: 5, says: 'every key is on a running server' }
-  const amount = counted('no running server has a copy of', 'Keys out of reach', away)
+  const amount = counted('clients cannot reach', 'Keys out of reach', away)
   return { id: 'keys', state: 'away', harm: 1, weight: 50, generally: 'keys are out of reach', ...amount }
 }
 

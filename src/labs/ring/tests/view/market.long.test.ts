@@ -428,8 +428,8 @@ it('prefers a restart to a removal that loses keys, and keeps the lost keys in v
 
 it('says why modulo may move less', async () => {
   const { play } = await market()
-  for (const move of ['n=3', 'remove-server=n2']) play(move)
-  expect(play('add-server')).toMatch(/9 of 30 copies moved.* At this small size, modulo would move 7\.$/)
+  for (const move of ['remove-server=n2', 'remove-server=n1', 'n=2']) play(move)
+  expect(play('add-server')).toMatch(/7 of 20 copies moved.* At this small size, modulo would move 6\.$/)
 })
 
 it('does not blame a cut alone for keys that a crash has put out of reach', async () => {

@@ -15,11 +15,12 @@ export function Counts({ subject, layout, world }: { subject: Subject; layout: S
     const got = servers.filter(({ id }) => quota?.servers.includes(id))
     const isMet = quota !== undefined && quota.servers.length >= quota.need
     const awaited = quota && !isMet ? servers.filter((one) => chosen.owners.includes(one.id) && !got.includes(one)) : []
-    const words = !quota
-      ? ['not counted', 'ignored']
-      : quota.site === undefined
-        ? [`gives ${got.length} of ${quota.need}`, `${got.length} of ${quota.need}`]
-        : [`has ${got.length}, needs ${quota.need}`, `${Math.min(got.length, quota.need)} of ${quota.need}`]
+    const words =
+      !quota || (isMet && got.length === 0)
+        ? ['not counted', 'ignored']
+        : quota.site === undefined
+          ? [`gives ${got.length} of ${quota.need}`, `${got.length} of ${quota.need}`]
+          : [`has ${got.length}, needs ${quota.need}`, `${Math.min(got.length, quota.need)} of ${quota.need}`]
     const x = land.x + (land.width + textWidth(name, detail.title, 700)) / 2 + 10
     const room = land.x + land.width - x - 8
     return (
@@ -42,7 +43,7 @@ export function Counts({ subject, layout, world }: { subject: Subject; layout: S
             anchor="start"
             size={14}
             width={room}
-            color={isMet ? 'var(--ok)' : quota && route.isRefused ? 'var(--warn)' : 'var(--dim)'}
+            color={isMet && got[0] ? 'var(--ok)' : quota && route.isRefused ? 'var(--warn)' : 'var(--dim)'}
             hollow
           />
         )}

@@ -94,7 +94,7 @@ function levelShortfallOf({ view, chosen }: Subject, world: WorldView): string[]
     const needs = `needs ${lacks.need}${inSite(world, lacks)}`
     const request = `A ${use === 'w' ? 'write' : 'read'}`
     return [
-      `${view.levels[use] || request} ${needs}, ${lacks.alive} in reach`,
+      `${(use === 'w' && view.levels.w) || request} ${needs}, ${lacks.alive} in reach`,
       `${request} ${needs}, gets ${lacks.alive}`,
       `${request} ${needs}`,
     ]
