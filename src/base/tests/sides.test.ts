@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import {
   bySides,
+  cutsOfNewcomer,
   divide,
   keyOf,
   linksAround,
@@ -90,4 +91,12 @@ test('groups are cut from each other and whole inside', () => {
 test('also cuts a server off from a client that is beside no server', () => {
   const processes = [{ id: 'n1' }, { id: 'c1', role: 'client' }]
   expect(keys(linksAround(processes, 'n1'))).toEqual(['c1>n1', 'n1>c1'])
+})
+
+test('a new server and its client get the cuts that they would have had from the start', () => {
+  const [server, client] = [process('n4', null), process('c4', 'n4')]
+  const cuts = withClients(cluster, pairsAcross([['n1'], ['n2', 'n3']]))
+  cuts.push(...cutsOfNewcomer({ processes: cluster, cuts }, server, 'n3'))
+  cuts.push(...cutsOfNewcomer({ processes: [...cluster, server], cuts }, client, 'n3'))
+  expect(keys(cuts)).toEqual(keys(withClients([...cluster, server, client], pairsAcross([['n1'], ['n2', 'n3', 'n4']]))))
 })

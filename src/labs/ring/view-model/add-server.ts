@@ -1,4 +1,4 @@
-import { type Control, type ControlContext, newServer, who } from '../../../kit/index.ts'
+import { type Control, type ControlContext, newServer, newServersSide, who } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import { placeOfPosition, positionOf } from '../protocol/store/positions.ts'
 import { tokensFor } from '../protocol/store/view.ts'
@@ -12,7 +12,7 @@ const CROWDED = 0.03
 /** A newcomer stands at the typed position, or else at its hash. If that is crowded, or the ring lopsided, it halves the longest arc. */
 function nextServer({ servers, coming, size, givenSize }: RingLabView, { world, inputs }: ControlContext) {
   const id = `n${1 + Math.max(0, ...servers.map((server) => Number(/^n(\d+)$/.exec(server.id)?.[1] ?? 0)))}`
-  const join = { type: 'join', process: newServer(world, id) } as const
+  const join = { type: 'join', process: newServer(world, id), ...newServersSide(world) } as const
   const config = world.config as RingConfig
   if (coming === null || config.tokens > 1) return { id, commands: [join], position: null, problem: null }
   const [token = 0] = tokensFor(id, config)

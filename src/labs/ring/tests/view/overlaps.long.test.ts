@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { must } from '../../../../base/assert.ts'
 import { findControl } from '../../../../contract/controls/find-control.ts'
-import { type AnyLab, asks, crashSite, cutOff, type Effect, ms } from '../../../../kit/index.ts'
+import { type AnyLab, asks, crashSite, cutOff, type Effect, ms, sidesOf } from '../../../../kit/index.ts'
 import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../../lab.ts'
 import { actionOf, followedOf } from '../../view-model/focus.ts'
@@ -48,6 +48,16 @@ it('tells and counts two joins together, and a later one alone', async () => {
     chips: expect.arrayContaining(['handover of 4 keys']),
   })
   expect(play('add-server').text).toMatch(/^n7 has joined/)
+})
+
+it('adds a server on one side of a cut', async () => {
+  const play = await sandbox('market')
+  const links = ['n2', 'n3', 'n4'].flatMap((id) => [
+    { from: 'n1', to: id },
+    { from: id, to: 'n1' },
+  ])
+  play({ commands: [{ type: 'cut', links }] })
+  expect(sidesOf(play('add-server').world)).toEqual([['n1'], ['n2', 'n3', 'n4', 'n5']])
 })
 
 it('tells a join that ends during a request', async () => {
