@@ -46,6 +46,14 @@ it('draws a one-way cut as arrows, without a wall', () => {
   expect([arrowsOf(partition).length, partition.lines.length, partition.labels.length]).toEqual([3, 0, 1])
 })
 
+it('draws a few arrows and no wall for a one-way cut of many links', () => {
+  const many = Array.from({ length: 15 }, (_, i) => `g${i}`)
+  const row = new Map(many.map((id, i) => [id, { x: 40 * i, y: 100, r: 10 }]))
+  const cuts = many.slice(0, 7).flatMap((from) => many.slice(7).map((to) => ({ from, to })))
+  const partition = partitionOf(divide(many, cuts), { spots: row }, geometry)
+  expect([arrowsOf(partition).length, partition.lines.length]).toEqual([7, 0])
+})
+
 it('draws no cross for a cut that has healed', () => {
   const lost = ['cut', 'loss'].map((why) => ({ from: 'n1', to: 'n2', why }) as Fallen)
   expect(lossesToDraw({ lost, cuts: cutsOf('n1 | n2') })).toEqual(lost)

@@ -63,10 +63,12 @@ const isSquare = ([a, b]: Line): boolean => Math.min(Math.abs(a.x - b.x), Math.a
 const splits = (line: Line, spots: readonly Spot[]): boolean =>
   spots.some((spot) => crossingShare(spots[0] ?? spot, spot, [line]) !== null)
 
-/** The links between the sides that are cut one way, unless they are too many to draw. */
+/** The links between the sides that are cut one way. If they are too many to draw, each server has at most one. */
 export function arrowsOf(division: Division): Division['between'] {
   const oneWay = division.between.filter(({ ab, ba }) => ab !== ba)
-  return oneWay.length <= 2 * MOST_WITH_LINKS ? oneWay : []
+  if (oneWay.length <= 2 * MOST_WITH_LINKS) return oneWay
+  const used = new Set<ProcessId>()
+  return oneWay.filter(({ a, b }) => !used.has(a) && !used.has(b) && used.add(a).add(b)).slice(0, MOST_WITH_LINKS)
 }
 
 export function partitionOf(division: Division, layout: Layout, geometry: StageGeometry): Partition {
@@ -97,7 +99,7 @@ export function partitionOf(division: Division, layout: Layout, geometry: StageG
   const hasLetters = layout.hasSideLetters === true || (walls === null && layout.cutLines === undefined)
   const islands = hasLetters ? [] : islandsOf(groups, layout, geometry)
   // A wall would say that nothing passes.
-  const isOneWay = division.between.length > 0 && arrowsOf(division).length === division.between.length
+  const isOneWay = division.between.length > 0 && division.between.every(({ ab, ba }) => ab !== ba)
   const lines = isOneWay ? [] : (layout.cutLines ?? [...(walls?.values() ?? [])])
   return { ...division, lines, hasLetters, islands, labels }
 }
