@@ -54,8 +54,10 @@ export const pictures: readonly Picture[] = [
       probes: 'the paths of the ping and of the helpers’ pings',
       beliefs: 'what each server believes about the suspect',
       pings: 'pings that are answered',
+      arrows: 'the calls that have just arrived or failed',
       rule: 'the line that says how rumours spread',
       count: 'how many servers have heard',
+      stamps: 'the timestamps of two rival values; `show` keeps them after one has won',
       record: 'the record beside the servers',
       tabs: 'the record’s tabs',
       waste: 'the record’s rows of calls and wasted calls',
@@ -65,6 +67,7 @@ export const pictures: readonly Picture[] = [
       copies: 'how many copies of the rumour each server has left (usually hidden)',
     },
   },
+  { id: 'record', says: 'The record alone: who told whom, or who seems alive. Up to 60 servers.', parts: {} },
   {
     id: 'table',
     says: 'The first server’s member table, the news on its way there, and how it compared the latest. Up to 12 servers.',
@@ -75,7 +78,7 @@ export const pictures: readonly Picture[] = [
     says: 'How many servers knew each of the latest rumours, round by round.',
     parts: {
       tenfold: 'for a single rumour, a logarithmic scale (usually hidden)',
-      missing: 'for a single rumour, the servers that do not know (usually hidden)',
+      missing: 'the servers that do not know the latest rumour (usually hidden)',
       factors: 'each count divided by the one before',
     },
   },
@@ -92,7 +95,7 @@ export const pictures: readonly Picture[] = [
   {
     id: 'counters',
     says: 'With the detector `gossip`: the first server’s heartbeat table, and the latest table that it has received.',
-    parts: {},
+    parts: { received: 'the received table, and the rows that it raised' },
   },
   {
     id: 'heartbeats',

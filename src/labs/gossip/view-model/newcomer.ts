@@ -9,18 +9,17 @@ const REPAIRS = new Set<Command<Gossip>['type']>(['mend', 'restart', 'resume', '
 /** Adds an event to the trail. */
 export function followJoin(trail: JoinTrail | null, event: Event<Gossip>, world: World<Gossip>): JoinTrail | null {
   if (event.type === 'commanded') {
-    const { command } = event
+    const { command, at } = event
+    const overlaps = trail?.isDone === false ? [...trail.overlaps.slice(-1), trail.id] : []
     if (command.type === 'join' && world.config.detector === 'swim')
-      return { id: command.process.id, begunAt: event.at, spreadAt: event.at, isDone: false, calls: [], listed: null }
+      return { id: command.process.id, overlaps, begunAt: at, spreadAt: at, isDone: false, calls: [], listed: null }
     return REPAIRS.has(command.type) && !trail?.isDone ? trail : null
   }
   if (trail === null || event.type === 'invoked' || event.type === 'refused') return null
   if (event.type === 'noted' && event.note.type === 'believes' && event.note.node === trail.id) {
     if (trail.isDone || event.note.before !== 'unknown') return trail
-    const isDone = world
-      .ids('server')
-      .every((id) => !holdsBeliefs(world.state(id)) || beliefOf(world, id, trail.id) !== 'unknown')
-    return { ...trail, spreadAt: event.at, isDone }
+    const knows = (id: ProcessId) => !holdsBeliefs(world.state(id)) || beliefOf(world, id, trail.id) !== 'unknown'
+    return { ...trail, spreadAt: event.at, isDone: world.ids('server').every(knows) }
   }
   return event.type === 'delivered' || event.type === 'lost' ? followMessage(trail, event, world) : trail
 }
@@ -49,8 +48,9 @@ const STAYS = 5 * SECOND
 
 export function viewNewcomer(trail: JoinTrail | null, world: World<Gossip>): NewcomerView | null {
   if (trail === null || (trail.isDone && world.now - trail.spreadAt > STAYS)) return null
-  const { id } = trail
-  const others = world.ids('server').filter((one) => one !== id && holdsBeliefs(world.state(one)))
-  const knownTo = others.filter((one) => beliefOf(world, one, id) !== 'unknown')
-  return { ...trail, seeds: seedsIn(world, id), knownTo, of: others.length }
+  const knowersOf = (id: ProcessId) => {
+    const all = world.ids('server').filter((one) => one !== id && holdsBeliefs(world.state(one)))
+    return { id, knownTo: all.filter((one) => beliefOf(world, one, id) !== 'unknown'), of: all.length }
+  }
+  return { ...trail, ...knowersOf(trail.id), seeds: seedsIn(world, trail.id), others: trail.overlaps.map(knowersOf) }
 }

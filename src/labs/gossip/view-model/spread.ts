@@ -46,10 +46,13 @@ export function rumoursOf(world: World<Gossip>): RumourView[] {
   })
   const ranked = all.toSorted((x, y) => y.rank - x.rank || (x.rumour.id < y.rumour.id ? 1 : -1))
   const written = new Map<string, number>()
-  const named = ranked.toReversed().map(({ rumour }, hue) => {
+  // News keeps its colour when a later write gets a lower timestamp.
+  const byAge = ranked.toReversed().toSorted((x, y) => x.rumour.begunAt - y.rumour.begunAt)
+  const hues = new Map(byAge.map(({ rumour }, hue) => [rumour, hue]))
+  const named = ranked.toReversed().map(({ rumour }) => {
     const before = written.get(rumour.text) ?? 0
     written.set(rumour.text, before + 1)
-    return { ...rumour, hue, name: numbered(rumour.text, before) }
+    return { ...rumour, hue: hues.get(rumour) ?? 0, name: numbered(rumour.text, before) }
   })
   return named.toReversed()
 }

@@ -18,7 +18,7 @@ const did = ({ lastMove }: GossipView, ...types: string[]): boolean => types.inc
 const isJustLost = (view: GossipView): boolean =>
   did(view, 'crash') && (view.lostWrite?.lostAt ?? -1) >= (view.lastMove?.at ?? 0)
 
-const stoppedIn = ({ servers }: GossipView) =>
+export const stoppedIn = ({ servers }: GossipView) =>
   servers.filter(({ status, phase }) => status !== 'up' && phase !== 'left')
 
 /** The servers on those sides of a partition that lack the newest news altogether. */

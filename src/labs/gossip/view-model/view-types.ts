@@ -328,6 +328,8 @@ export interface Call {
 /** How the latest added server became known. Immutable. */
 export interface JoinTrail {
   readonly id: ProcessId
+  /** Up to two servers whose joins were still under way when it began. */
+  readonly overlaps: readonly ProcessId[]
   readonly begunAt: Micros
   /** When the latest server learned of it, and whether that was the last. */
   readonly spreadAt: Micros
@@ -338,6 +340,7 @@ export interface JoinTrail {
   readonly listed: Pick<Call, 'from' | 'at'> | null
 }
 export interface NewcomerView extends JoinTrail {
+  others: readonly Pick<NewcomerView, 'id' | 'knownTo' | 'of'>[]
   seeds: readonly ProcessId[]
   /** The servers that have a row for it, of all others that hold a member list. */
   knownTo: readonly ProcessId[]

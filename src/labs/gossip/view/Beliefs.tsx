@@ -1,3 +1,4 @@
+import { groups } from 'd3'
 import { Facts, type LabProps, PanelDrawing } from '../../../ui/index.ts'
 import type { GossipView } from '../view-model/view-types.ts'
 import { truthText } from './describe.ts'
@@ -44,22 +45,11 @@ const MAX_LINES = 12
 /** Lists the servers that the others disagree about. */
 function Disagreements({ view, matrix }: { view: GossipView; matrix: readonly string[] }) {
   const lines = view.servers.flatMap(({ id }, j) => {
-    const held = new Map<string, string[]>()
-    for (const [i, row] of matrix.entries()) {
-      const letter = row[j] as string
-      if (i === j || letter === '-') continue
-      held.set(letter, [...(held.get(letter) ?? []), view.servers[i]?.id ?? ''])
-    }
-    if (held.size < 2) return []
-    const [most] = [...held].toSorted((x, y) => y[1].length - x[1].length)
-    const rest = [...held].filter(([letter]) => letter !== most?.[0])
-    return [
-      {
-        id,
-        words: rest.map(([letter, who]) => `${words(letter)} to ${names(who)}`).join(', '),
-        most: words(most?.[0] ?? 'a'),
-      },
-    ]
+    const holders = view.servers.map((one, i) => ({ id: one.id, letter: i === j ? '-' : (matrix[i]?.[j] ?? '-') }))
+    const held = groups(holders, ({ letter }) => letter).filter(([letter]) => letter !== '-')
+    const [most, ...rest] = held.toSorted((x, y) => y[1].length - x[1].length)
+    const few = rest.map(([letter, who]) => `${words(letter)} to ${names(who.map((one) => one.id))}`)
+    return most && few[0] ? { id, words: few.join(', '), most: words(most[0]) } : []
   })
   if (lines.length === 0) return <p className="dim">Nowhere: all that run believe the same.</p>
   return (

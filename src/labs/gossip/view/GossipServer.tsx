@@ -74,7 +74,6 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
   return (
     <>
       <section className="section">
-        <Health score={focus.score} most={focus.maxHealth} />
         <Facts facts={facts} />
       </section>
       <Suspicions focus={focus} at={at} />
@@ -82,16 +81,6 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
       <Members focus={focus} at={at} />
       <Strangers focus={focus} unknown={unknown} />
     </>
-  )
-}
-
-function Health({ score, most }: { score: number; most: number }) {
-  return (
-    <p className="gossip-health" aria-hidden="true">
-      {Array.from({ length: Math.min(16, most - 1) }, (_, i) => (
-        <i key={i} data-on={i < score || undefined} />
-      ))}
-    </p>
   )
 }
 

@@ -17,7 +17,7 @@ export function truthOf(server: ServerView | undefined): 'there' | 'gone' | 'ope
 export function conditionOf({ status, phase, score }: ServerView): string {
   if (status !== 'up' && phase !== 'left') return status
   if (phase !== 'member') return phase
-  return score > 0 ? `health ${score}` : 'member'
+  return score > 0 ? 'doubting itself' : 'member'
 }
 
 /** How many others believe it dead or suspect; empty if none do. */

@@ -17,6 +17,7 @@ export interface PartProps extends PictureProps {
   /** A story or a scenario plays, so the stage has no settings. */
   isCalm: boolean
   hasClients: boolean
+  hidesArrows?: boolean
   pointed: ProcessId | null
   subject: Subject
   /** The probe that is drawn. */

@@ -11,7 +11,7 @@ import {
 import type { GossipConfig } from '../../protocol/config.ts'
 import type { Action } from '../../types.ts'
 import type { GossipView, Inquiry, RumourView, ServerView } from '../../view-model/view-types.ts'
-import { followedIn, type Subject, subjectOf } from '../../view-model/subject.ts'
+import { followedIn, stoppedIn, type Subject, subjectOf } from '../../view-model/subject.ts'
 
 /** All that the rules may read. */
 export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext, 'at' | 'actedAt' | 'last' | 'events'> {
@@ -70,7 +70,7 @@ export function factsOf(view: GossipView, context: SuggestionContext): Facts {
     hasWritten,
     config: world.config as GossipConfig,
     action: lastAction(context),
-    stopped: servers.filter(({ status, phase }) => status !== 'up' && phase !== 'left'),
+    stopped: stoppedIn(view),
     doubted: servers.filter(isDoubted).map(({ id }) => id),
     news: rumours[0],
     isNewsRecent: (rumours[0]?.at.at(-1) ?? -1) >= actedAt,

@@ -123,9 +123,11 @@ export const SPREADING_RULES = [
   }),
 ]
 
-function obstacleText({ servers, hasCut, isRepeated, outlook }: Facts): string | false {
+function obstacleText({ servers, hasCut, isRepeated, outlook, last }: Facts): string | false {
   if (servers.every(({ knows, status }) => !knows || status !== 'up')) return 'No running server has it.'
-  return hasCut ? 'Some links are cut.' : !isRepeated && !outlook && 'Nobody is passing it on any more.'
+  const over =
+    last?.type === 'mend' ? 'The cut has healed, but the gossip is over.' : 'Nobody is passing it on any more.'
+  return hasCut ? 'Some links are cut.' : !isRepeated && !outlook && over
 }
 
 /** The newest news has not reached everyone, and is not on its way. */
@@ -167,9 +169,11 @@ export const STUCK_RULES = [
       const behind = facts.servers.filter(({ knows, status }) => !knows && status !== 'down')
       const still = ['paused', 'stalled'].find((status) => behind.every((one) => one.status === status))
       const who = serversThat(behind, still ? `is ${still}` : 'lacks it', still ? `are ${still}` : 'lack it')
+      const restart =
+        facts.last?.type === 'restart' && facts.joiner?.news === null && `${facts.joiner.id} has restarted with no news`
       const isOpen = (facts.isRepeated && !still) || facts.hasOtherFault
       const end = !still && obstacleText(facts)
-      return ofNews(facts, isOpen ? 'calm' : 'stuck', withRemark(`${reached(news)}. ${who}.`, end))
+      return ofNews(facts, isOpen ? 'calm' : 'stuck', withRemark(`${reached(news)}. ${restart || who}.`, end))
     },
   }),
 ]

@@ -59,7 +59,7 @@ export function newsPhases(facts: Facts): Phase[] {
     const [from, until] = [endOfRound(present - 1, begunAt, pace), endOfRound(present, begunAt, pace)]
     const result = (at.at(-1) ?? 0) > from ? know(at.length) : now < until ? 'calling' : 'nobody new'
     const pacing = { speed: settings.pace.round / ROUND_LASTS, stopsAt: nextStop(facts, rumour) }
-    const text = `${name(present)}: ${result}`
+    const text = `${inRounds || now >= until ? name(present) : 'now'}: ${result}`
     return [...phases, { id: last, text, state: 'now', ...pacing }, phase('all', 'all know')]
   }
   // After a crash, those who still know are not those who knew then.

@@ -6,6 +6,7 @@ import {
   Table,
   type TableData,
   type TableRow,
+  useShows,
 } from '../../../../ui/index.ts'
 import { isRise } from '../../protocol/counters.ts'
 import { type Counter, MAX_TABLE } from '../../protocol/state.ts'
@@ -19,7 +20,7 @@ function layoutOf({ width, height, narrow }: Room) {
   const [own, other] = narrow
     ? [{ height: all.height * 0.54 }, { y: all.y + all.height * 0.56, height: all.height * 0.44 }]
     : [{ width: all.width * 0.62 }, { x: all.x + all.width * 0.64, width: all.width * 0.36 }]
-  return { spots: new Map(), own: { ...all, ...own }, other: { ...all, ...other } }
+  return { spots: new Map(), all, own: { ...all, ...own }, other: { ...all, ...other } }
 }
 
 const TAKEN = 'var(--gossip-ping)'
@@ -30,9 +31,10 @@ export function CounterTables(props: LabProps<GossipView>) {
   const servers = view.servers.slice(0, MAX_TABLE)
   const place = Math.min(useHolder(props), servers.length - 1)
   const [holder = '', table = null] = [servers[place]?.id, view.counters?.[place]]
+  const hasBoth = useShows('received')
   const least = (narrow: boolean) => ({
     width: narrow ? 330 : 700,
-    height: (narrow ? 2 : 1) * (90 + 26 * servers.length),
+    height: (narrow && hasBoth ? 2 : 1) * (90 + 26 * servers.length),
   })
   const rows = servers.map((server): TableRow => {
     const row = table?.rows[server.id]
@@ -45,22 +47,22 @@ export function CounterTables(props: LabProps<GossipView>) {
         { text: isKept ? timeText(row.at) : '', room: [3.2, 0] },
         ...(table === null ? ['', ''] : server.id === holder ? ['itself', ''] : stateOf(row, server)),
       ],
-      lit: isKept && row.at === table?.merged?.at && TAKEN,
+      lit: (hasBoth ? isKept && row.at === table?.merged?.at : server.status === 'down') && TAKEN,
     }
   })
   const part = servers.length < view.servers.length ? ` (first ${servers.length} rows)` : ''
   return (
     <PlainScene {...props} label={`${holder}’s heartbeat table`} layout={layoutOf} least={least} cuts="none">
-      {({ own, other }) => (
+      {({ all, own, other }) => (
         <>
           <Table
-            box={own}
+            box={hasBoth ? own : all}
             size={20}
             title={table ? `${holder}’s table at ${(table.now / 1e6).toFixed(1)} s${part}` : `${holder} is down`}
             heads={['', { text: ['Member', ''] }, 'Counter', { text: ['Last rise', 'Rose'] }, 'State', 'Until']}
             rows={rows}
           />
-          {table && <Table box={other} size={20} {...receivedTable(table, servers)} />}
+          {table && hasBoth && <Table part="received" box={other} size={20} {...receivedTable(table, servers)} />}
         </>
       )}
     </PlainScene>

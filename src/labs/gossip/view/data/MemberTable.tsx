@@ -1,4 +1,4 @@
-import { useState } from 'react'
+import { useCallback, useState } from 'react'
 import type { ProcessId } from '../../../../kit/index.ts'
 import {
   type Cell,
@@ -25,10 +25,13 @@ import { Arriving } from './Arriving.tsx'
 
 type Props = LabProps<GossipView>
 
-function layoutOf({ width, height, narrow }: Room) {
+/** On a narrow stage, the news on its way takes this height. */
+const INBOX = 110
+
+function layoutOf({ width, height, narrow }: Room, inbox: number) {
   const all = inset({ x: 0, y: 0, width, height }, narrow ? 8 : Math.max(16, (width - 1100) / 2), 0)
   const right = narrow ? all : { x: all.x + all.width * 0.49, width: all.width * 0.51 }
-  const [top, tall] = narrow ? [height - 246, 128] : [48, Math.min(220, Math.max(124, (height - 60) * 0.55))]
+  const [top, tall] = narrow ? [height - 136 - inbox, 128] : [48, Math.min(220, Math.max(124, (height - 60) * 0.55))]
   return {
     spots: new Map(),
     table: { ...all, y: 48, width: all.width * (narrow ? 1 : 0.46), height: narrow ? top - 54 : height - 58 },
@@ -48,9 +51,11 @@ export function MemberTable(props: Props) {
   const comparison = table?.compared.find(({ news }) => news.node === pointed) ?? table?.compared.at(-1)
   const [showsCard, picture] = [useShows('comparison'), usePicture()]
   const hasCard = showsCard && (comparison !== undefined || picture === undefined)
+  const foot = useShows('arriving') ? INBOX : 0
+  const layout = useCallback((room: Room) => layoutOf(room, foot), [foot])
   const least = (narrow: boolean) => ({
     width: narrow ? 330 : 700,
-    height: Math.max(290, (narrow ? 336 : 100) + 23 * view.servers.length),
+    height: Math.max(290, (narrow ? 226 + foot : 100) + 23 * view.servers.length),
   })
   const rows = view.servers.map((server, i): TableRow => {
     const [{ id }, row] = [server, table?.rows[i]]
@@ -63,7 +68,7 @@ export function MemberTable(props: Props) {
     }
   })
   return (
-    <PlainScene {...props} label={`${holder}’s member table`} layout={layoutOf} least={least} cuts="none">
+    <PlainScene {...props} label={`${holder}’s member table`} layout={layout} least={least} cuts="none">
       {({ table: box, card, inbox }) => (
         <>
           <Label
@@ -102,10 +107,10 @@ const stateOf = (row: Row | undefined, text: string): Cell => ({
 function comparisonTable(comparison: Comparison | undefined, holder: ProcessId): TableData {
   if (comparison === undefined) return { title: 'No news has differed from a row yet', rows: [] }
   const { from, news, before } = comparison
-  const { steps, result, isTaken } = comparisonWords(comparison, holder)
+  const { steps, result, color } = comparisonWords(comparison, holder)
   return {
     heads: [`News from ${from}`, `${holder}’s row before`],
     rows: [{ cells: [rowIn(news), before].map((row) => stateOf(row, `${news.node} ${rowText(row)}`)) }],
-    foot: { text: [...steps, result].join('\n'), color: isTaken ? 'var(--gossip-ping)' : undefined },
+    foot: { text: [...steps, result].join('\n'), color },
   }
 }

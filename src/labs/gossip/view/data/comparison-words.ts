@@ -12,10 +12,13 @@ const RANKS = { alive: 0, suspect: 1, dead: 2, left: 2 }
 export function comparisonWords({ news, before, after }: Comparison, holder: ProcessId) {
   const isTaken = after?.standing !== before?.standing || after?.incarnation !== before?.incarnation
   const taken = news.node === holder ? `${holder} refutes with` : 'The row becomes'
+  const isWrong = isTaken && before !== undefined && after !== undefined && after.incarnation < before.incarnation
   return {
-    isTaken,
+    color: isWrong ? 'var(--gossip-lost)' : isTaken ? 'var(--gossip-ping)' : undefined,
     steps: before === undefined ? [`${holder} had no row for ${news.node}`] : stepsOf(rowIn(news), before),
-    result: isTaken ? `✓ ${taken} ${rowText(after)}` : `✕ The row stays ${rowText(after)}`,
+    result: isTaken
+      ? `${isWrong ? '! The row wrongly becomes' : taken} ${rowText(after)}`
+      : `The row stays ${rowText(after)}`,
   }
 }
 

@@ -45,10 +45,10 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
     rows.flatMap(({ cells }, i) =>
       cells.flatMap((cell, j) => (cell === verdict && i !== j ? `M${width * (j + 0.5)} ${20 * i + 10}` : [])),
     )
-  const shown = VERDICTS.filter((verdict, i) => (i < 4 && !newcomer && box.width > 380) || movesOf(verdict).length > 0)
+  const shown = VERDICTS.filter((verdict) => movesOf(verdict).length > 0)
   const legend = wrap(shown, (verdict) => textWidth(LOOKS[verdict][0], 14, 400) + 22, box.width, 12)
   const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
-  const cell = Math.min(46, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
+  const cell = Math.min(58, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
   const pitch = Math.min(Math.max(cell, NAMED), (box.width - NAMES) / rows.length)
   const [width, height, units] = [pitch * rows.length, cell * rows.length, (20 * pitch) / cell]
   const [x, y] = [box.x + (box.width + NAMES - width) / 2, box.y + HEAD]

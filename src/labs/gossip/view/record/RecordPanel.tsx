@@ -15,18 +15,21 @@ export function RecordPanel(props: PartProps) {
   const { view, layout, pointed, picture } = props
   const { record: panel, room, isCanvas, isSheet } = layout
   const isTiny = room.narrow && !isSheet && picture !== 'rounds'
-  const hasTabs = useShows('tabs') && !isTiny && !isCanvas && picture !== 'rounds'
+  const [isBare, isMissing] = [layout.sky.height === 0, useShows('missing', false)]
+  const hasBars = isMissing || (view.rumours.length === 1 && props.guide === 'beats')
+  const hasTabs = useShows('tabs', !isBare && !isMissing) && !isTiny && !isCanvas && picture !== 'rounds'
   const [tab, choose] = useTab(props)
+  const hasMatrix = (hasTabs || isBare) && tab === 'alive'
   const head = { ...inset(panel, 10, 8), height: 28 }
   const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footHeight(props)]
   const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
   const hasTree = view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup
   const tabs = tabsOf(props, hasTree)
   if (isTiny && (view.record === null || props.subject !== 'news')) return null
-  if (picture === 'rounds' && view.rumours.length === 1 && props.guide === 'beats') return <RoundBars {...props} />
+  if (picture === 'rounds' && hasBars) return <RoundBars {...props} />
   return (
     <g className="gossip-record" role="group" aria-label="The record" data-drag>
-      <rect className="gossip-card" {...panel} rx={16} />
+      <rect className="gossip-card" {...panel} rx={isBare ? 0 : 16} />
       {hasTabs &&
         row(head, tabs.length).map(
           (cell, i) =>
@@ -34,7 +37,7 @@ export function RecordPanel(props: PartProps) {
         )}
       {!hasTabs && !isTiny && (
         <Label
-          text={titleOf(props, hasTree)}
+          text={hasMatrix ? 'Who seems alive' : titleOf(props, hasTree)}
           width={box.width}
           anchor="start"
           x={box.x}
@@ -50,7 +53,7 @@ export function RecordPanel(props: PartProps) {
           box={buttonBox('All servers', head.x + head.width, middleOf(head).y)}
         />
       )}
-      {hasTabs && tab === 'alive' ? (
+      {hasMatrix ? (
         <Matrix rows={verdictRows(view)} newcomer={view.newcomer?.id} {...{ box, pointed }} />
       ) : view.record === null ? (
         <NoNews box={box} isTold={props.guide === 'beats'} />

@@ -49,12 +49,12 @@ interface Props {
 
 const MISSING = 'var(--gossip-named)'
 
-/** A bar for each round, and its factor over the round before. For the missing servers, the early rounds are left out. */
+/** A bar for each round, and its factor over the round before. A linear scale of missing servers skips the early rounds. */
 function Bars({ counts, all, color, box, size }: Props) {
   const [isLog, isMissing] = [useShows('tenfold', false), useShows('missing', false)]
   const values = counts.map((n) => (isMissing ? all - n : n))
   const half = counts.findLastIndex((n) => n < all / 2)
-  const first = isMissing ? Math.max(0, Math.min(half, counts.length - 7)) : 0
+  const first = isMissing && !isLog ? Math.max(0, Math.min(half, counts.length - 7)) : 0
   const bars = [...values.entries()].slice(first).slice(-Math.floor(box.width / (size * 2.7)))
   const most = Math.max(1, ...bars.map(([, n]) => n))
   const base = box.y + box.height - size * 3.4

@@ -117,7 +117,7 @@ export function Tellings(props: Props) {
         )}
         {tall > 0 && !isTiny && (
           <Label
-            text={layout.isCanvas || all.some((of) => of !== view.rumours[0]?.of) ? 'all' : `all ${all[0]}`}
+            text={layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'then'} ${all[0]}`}
             className="note"
             anchor="start"
             x={box.x}
@@ -169,9 +169,15 @@ const nodesOf = (view: GossipView, record: RecordView, axis: Axis) =>
     hasForgotten: !serverOf(view, one.id)?.knows || all.findLastIndex(({ id }) => id === one.id) > i,
   }))
 
-const headRow = ({ inRounds, interval }: RecordView, rounds: readonly number[]): NumberRow => ({
+const headRow = ({ inRounds, interval, round, doneIn }: RecordView, rounds: readonly number[]): NumberRow => ({
   title: inRounds ? 'round' : 'time',
-  cells: rounds.map((i) => (inRounds || i === 0 ? `${i}` : `${Number(((i * interval) / 1e6).toFixed(3))} s`)),
+  cells: rounds.map((i) =>
+    inRounds || i === 0
+      ? `${i}`
+      : i === round && doneIn === null
+        ? 'now'
+        : `${Number(((i * interval) / 1e6).toFixed(3))} s`,
+  ),
   color: 'var(--ink)',
 })
 

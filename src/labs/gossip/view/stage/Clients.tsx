@@ -70,9 +70,9 @@ export const Onlookers = ({ layout }: Pick<PartProps, 'layout'>) =>
     />
   ))
 
-/** Without room for a bubble, the answer to a read is a sign in the nearest free place. */
+/** Without room for a bubble, the answer to a read is a sign in the nearest free place. It gives way to a traced path. */
 export function answerSigns(props: PartProps, inputs: Inputs, faultAt: Micros | undefined): Sign[] {
-  if (!props.hasClients) return []
+  if (!props.hasClients || props.pointed !== null) return []
   return clientsOf(props, inputs, faultAt).flatMap(({ id, name, box, speech, bubble }): Sign[] => {
     if (speech === null || speech.isWrite || bubble) return []
     const [head, middle] = [{ x: middleOf(box).x, y: box.y - 22 }, middleOf(props.layout.field)]
@@ -82,15 +82,8 @@ export function answerSigns(props: PartProps, inputs: Inputs, faultAt: Micros | 
       `${name}: ${fitLine(title, 160, 14, 700)}\n${speech.text.at(-1)}`,
       `${name}\n${fitLine(title, 74, 14, 500)}`,
     ]
-    return [
-      {
-        kind: 'answer',
-        id,
-        at: [...at, { ...middle, y: middle.y - 30 }],
-        words,
-        tone: speech.tone === 'ok' ? 'right' : 'wrong',
-      },
-    ]
+    const tone = speech.tone === 'ok' ? 'right' : 'wrong'
+    return [{ kind: 'answer', id, at: [...at, { ...middle, y: middle.y - 30 }], words, tone }]
   })
 }
 
@@ -109,36 +102,20 @@ function speechOf(
   const bare = answer === null ? 'nothing' : nameIn(rumours, answer)
   const value = answer === null ? bare : `“${bare}”`
   const isRival = isWrite && answer === record?.loser?.id
-  if (isRival && server.knows)
-    return { title: [`⚠\uFE0E ${value}`], bare, text: ['overwritten'], tone: 'warn', isWrite }
-  if (!holds && !isRival && now - at > STAYS) return null
-  if (isWrite)
-    return {
-      title: [`✓ Wrote ${value}`, `✓ ${value}`],
-      bare,
-      text: [`${server.id} has it`],
-      tone: 'ok',
-      isWrite,
-    }
-  const title = [`⚠\uFE0E Got ${value}`, `⚠\uFE0E ${value}`]
-  if (missing === null && lostWrite !== null && at >= lostWrite.at)
-    return { title, bare, text: [`“${lostWrite.name}” is lost`, 'a write is lost'], tone: 'warn' }
-  if (missing === null)
-    return {
-      title: [`✓ Got ${value}`, `✓ ${value}`],
-      bare,
-      text: [answer === null ? 'no news yet' : 'the newest news'],
-      tone: 'ok',
-    }
-  return {
-    title,
-    bare,
-    text:
-      answer === null
-        ? [`${server.id} has not heard yet`, 'not heard yet']
-        : [`“${nameIn(rumours, missing)}” ${isTie(answer, missing) ? 'wins the tie' : 'is newer'}`, 'out of date'],
-    tone: 'warn',
+  const says = (tone: 'ok' | 'warn', ...text: string[]): Speech => {
+    const sign = tone === 'ok' ? '✓' : '⚠\uFE0E'
+    const verbs = !isWrite ? ['Got ', ''] : tone === 'ok' ? ['Wrote ', ''] : ['']
+    return { title: verbs.map((verb) => `${sign} ${verb}${value}`), bare, text, tone, isWrite }
   }
+  if (isRival && server.knows) return says('warn', 'overwritten')
+  if (!holds && !isRival && now - at > STAYS) return null
+  if (isWrite) return says('ok', `${server.id} has it`)
+  if (missing === null && lostWrite !== null && at >= lostWrite.at)
+    return says('warn', `“${lostWrite.name}” is lost`, 'a write is lost')
+  if (missing === null) return says('ok', answer === null ? 'no news yet' : 'the newest news')
+  if (answer === null) return says('warn', `${server.id} has not heard yet`, 'not heard yet')
+  const reason = isTie(answer, missing) ? 'wins the tie' : 'is newer'
+  return says('warn', `“${nameIn(rumours, missing)}” ${reason}`, 'out of date')
 }
 
 function Answer({ id, speech: { title, bare, text, tone }, within }: { id: string; speech: Speech; within: Box }) {

@@ -44,10 +44,8 @@ export const Dusk = memo(function Dusk({ width, height, horizon }: Record<'width
 })
 
 /** The light around a server that has heard. */
-export const LIGHT = 'gossip-light'
-
-export const Light = ({ colour }: { colour: string }) => (
-  <radialGradient id={LIGHT} style={{ color: `var(${colour})` }}>
+export const Light = ({ id, colour }: { id: string; colour: string }) => (
+  <radialGradient id={id} style={{ color: `var(${colour})` }}>
     <stop offset={0.2} stopColor="currentColor" stopOpacity={0.5} />
     <stop offset={0.55} stopColor="currentColor" stopOpacity={0.14} />
     <stop offset={1} stopColor="currentColor" stopOpacity={0} />

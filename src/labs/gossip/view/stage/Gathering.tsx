@@ -11,6 +11,7 @@ import {
   type Standing,
   useInputs,
   useIsFreePlay,
+  usePicture,
   usePointed,
   useShows,
   useSize,
@@ -47,7 +48,7 @@ export function Gathering(props: PictureProps) {
   const stageWidth = useSize(stage)?.width
   const showsPings = useShows('pings')
   const isCanvas = view.matrix === null
-  const isSheet = picture === 'record' && !isCanvas && !isTold
+  const isSheet = picture === 'record' && !isCanvas
   const inquiry = isTold && view.newcomer === null ? view.inquiry : followedIn(view)
   // A story or a scenario that has news is about that.
   const subject = tools.isCalm && view.rumours[0] && !view.newcomer ? 'news' : inquiry ? 'probe' : subjectOf(view)
@@ -81,7 +82,7 @@ export function Gathering(props: PictureProps) {
         {(layout) => (
           <>
             {!isCanvas && !isSheet && <Figures {...partsOf(layout)} isFleeting={isFleeting} />}
-            <Sky {...partsOf(layout)} />
+            {layout.sky.height > 0 && <Sky {...partsOf(layout)} />}
             {tools.hasClients
               ? !isSheet && <Clients {...partsOf(layout)} />
               : isCanvas && <Onlookers layout={layout} />}
@@ -97,13 +98,14 @@ export function Gathering(props: PictureProps) {
 }
 
 /** While a scenario plays, its clients appear only once they have made a request. */
-function useTools({ guide, view }: PictureProps): Pick<PartProps, 'isCalm' | 'hasClients'> {
+function useTools({ guide, view }: PictureProps): Pick<PartProps, 'isCalm' | 'hasClients' | 'hidesArrows'> {
   const isTold = guide === 'beats'
   const isWatched = !useIsFreePlay() && guide === 'script'
   const hasClient = useInputs(({ client }) => client !== undefined)
   // With the clients on the stage, the dock's requests are theirs.
   useEffect(() => void (hasClient || isTold || setInputs({ client: 'c1' })), [hasClient, isTold])
   return {
+    hidesArrows: !useShows('arrows'),
     isCalm: isTold || isWatched,
     hasClients: isWatched ? view.answers.some(({ client }) => client !== null) : !isTold,
   }
@@ -113,6 +115,7 @@ type LayerProps = PartProps & { isFleeting: boolean }
 
 function Floor(props: LayerProps) {
   const { view, world, layout, inquiry, guide, isFleeting } = props
+  const hasWall = layout.isCanvas && !view.sides.some(({ isHeard }) => isHeard)
   // Once all know the verdict, free play clears the stage for the next news.
   const isSettled =
     guide !== 'beats' &&
@@ -122,7 +125,7 @@ function Floor(props: LayerProps) {
   return (
     <>
       {layout.clearing && <Clearing {...layout.clearing} />}
-      {layout.isCanvas && layout.cutLines.map((line) => <Wall key={line[0].x} line={line} />)}
+      {hasWall && layout.cutLines.map((line) => <Wall key={line[0].x} line={line} />)}
       {view.lossyLinks.map(({ from, to }) => {
         const route = routeIn(layout, from, to)
         return route && <path key={`${from} ${to}`} className="gossip-lossy" d={pathOf(route)} />
@@ -149,22 +152,16 @@ const Figures = (props: LayerProps) => (
 )
 
 function useLayout({ view, picture }: PictureProps, isSheet: boolean) {
-  const sides = view.sides.map(({ ids }) => ids.join()).join(' ')
+  const sides = JSON.stringify(view.sides.map(({ ids }) => ids))
   const seats = view.matrix === null ? '[]' : JSON.stringify(view.seatedAfter)
   const size = useShows('record') ? (picture === 'rounds' ? 'wide' : 'usual') : 'none'
+  const isChosen = usePicture() !== undefined
   return useCallback(
     (room: Room, processes: readonly Standing[]) => {
-      const layout = layoutOf(
-        room,
-        seatOrder(
-          processes.map(({ id }) => id),
-          JSON.parse(seats),
-        ),
-        sides === '' ? [] : sides.split(' ').map((side) => side.split(',')),
-        size,
-      )
-      return isSheet ? asSheet(layout) : layout
+      const ids = processes.map(({ id }) => id)
+      const layout = layoutOf(room, seatOrder(ids, JSON.parse(seats)), JSON.parse(sides), size)
+      return isSheet ? asSheet(layout, isChosen) : layout
     },
-    [sides, seats, size, isSheet],
+    [sides, seats, size, isSheet, isChosen],
   )
 }

@@ -1,4 +1,4 @@
-import { memo } from 'react'
+import { memo, useId } from 'react'
 import type { Micros, ProcessId } from '../../../../kit/index.ts'
 import { Arc, FaultBadges, Server, SideSign, useShows } from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
@@ -6,7 +6,7 @@ import type { ServerView } from '../../view-model/view-types.ts'
 import { beliefColour, litBelief, newestColour } from '../colours.ts'
 import { describeServer } from '../describe.ts'
 import type { PartProps } from '../picture-props.ts'
-import { LIGHT, Light } from './Dusk.tsx'
+import { Light } from './Dusk.tsx'
 import { letterX } from './layout.ts'
 import { marksOf, type ServerMark } from './marks.ts'
 import { Departed, type Face, Glyph, Seat } from './Seat.tsx'
@@ -30,10 +30,10 @@ function heardBy({ id, knows, news }: ServerView, { view, subject }: PartProps, 
 export function Servers(props: PartProps) {
   const { view, layout, inquiry } = props
   const [belief, marks] = [litBelief(props), marksOf(props)]
-  const showsCopies = useShows('copies', false)
+  const [showsCopies, light] = [useShows('copies', false), useId()]
   return (
     <>
-      <Light colour={belief ? beliefColour(belief) : newestColour(view)} />
+      <Light id={light} colour={belief ? beliefColour(belief) : newestColour(view)} />
       {view.servers.map((server, i) => {
         const { id, status, phase, news, knows, reputed } = server
         const r = layout.places.get(id)?.r ?? 0
@@ -42,7 +42,7 @@ export function Servers(props: PartProps) {
         return (
           <Robot
             key={id}
-            {...{ id, status, phase, reputed, r }}
+            {...{ id, status, phase, reputed, r, light }}
             label={describeServer(view, id)}
             name={showsCopies && knows ? `${server.copiesLeft}` : nameOf(id, r)}
             news={news === null ? undefined : valueIn(news)}
@@ -69,6 +69,8 @@ interface RobotProps extends Face, ServerMark {
   phase: string
   reputed: string
   news: string | undefined
+  /** The id of the glow's gradient. */
+  light: string
   isRobot: boolean
   /** The index of its side, if that needs a letter; otherwise −1. */
   side: number
@@ -78,25 +80,13 @@ interface RobotProps extends Face, ServerMark {
   full: Micros
 }
 
-const Robot = memo(function Robot({
-  id,
-  label,
-  phase,
-  reputed,
-  news,
-  glows,
-  isRobot,
-  side,
-  signX,
-  dueAt,
-  full,
-  ...face
-}: RobotProps) {
+const Robot = memo(function Robot(props: RobotProps) {
+  const { id, label, phase, reputed, news, glows, light, isRobot, side, signX, dueAt, full, ...face } = props
   const { r, status } = face
   const Figure = phase === 'left' ? Departed : Seat
   return (
     <Server {...{ id, label, status }} data={{ 'data-believed': reputed, 'data-phase': phase, 'data-news': news }}>
-      {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${LIGHT})`} />}
+      {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${light})`} />}
       {dueAt !== null && <Arc radius={r * 1.3 + 4} {...{ dueAt, full }} color="var(--orange)" />}
       {isRobot ? <Figure {...face} /> : <Glyph {...face} />}
       <FaultBadges id={id} size={2 * r} />

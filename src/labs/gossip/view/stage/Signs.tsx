@@ -29,7 +29,7 @@ import { remarksOf, sideSigns, type Sign } from './sign-words.ts'
 /** The words among the servers. Each takes the first free place, so none covers another, or a server's name. */
 export function Signs(props: PartProps) {
   const marked = useMarkedFaults()
-  const shows = { accuser: useShows('accuser', false), beliefs: useShows('beliefs') }
+  const shows = { accuser: useShows('accuser', false), beliefs: useShows('beliefs'), probes: useShows('probes') }
   const remarks = useRemarks(remarksOf(props, shows, marked?.faults))
   const isUrgent = ({ rank, kind }: (typeof remarks)[number]) =>
     kind === 'value' || rank === 'loss' || rank === 'subject'
@@ -60,16 +60,10 @@ const isLarge = ({ kind, words: [value = ''] }: Sign, { field }: GossipLayout): 
 
 const weightOf = (line: number): number => (line === 0 ? 700 : 500)
 
+type PlacedProps = { signs: readonly Sign[] } & Pick<PartProps, 'layout' | 'hasClients'>
+
 const Placed = memo(
-  function Placed({
-    signs,
-    layout,
-    hasClients,
-  }: {
-    signs: readonly Sign[]
-    layout: GossipLayout
-    hasClients: boolean
-  }) {
+  function Placed({ signs, layout, hasClients }: PlacedProps) {
     const usual = layout.room.narrow ? 13 : layout.places.size <= 8 && layout.field.width > 700 ? 16 : 14
     const taken = textsOf(layout, hasClients)
     const bodies = bodiesOf(layout)

@@ -14,17 +14,17 @@ const Steps = onDemand(async () => (await import('../inquiry/Steps.tsx')).Steps)
 /** The count, and beside it one remark. A story about a probe has its steps here, because its caption has none. */
 export function Sky(props: PartProps) {
   const { view, layout, inquiry, guide, at, picture } = props
-  const { sky } = layout
+  const [{ sky }, hasRecord] = [layout, useShows('record')]
   const Note = useShows('totals', false) && view.sides.length === 0 ? Totals : Remark
   const isProbing = inquiry !== null || (view.rumours.length === 0 && view.servers.length <= FEW)
-  if (useShows('steps') && guide === 'beats' && isProbing) return <Steps view={view} now={at} box={sky} />
+  if (useShows('steps', guide === 'beats') && isProbing) return <Steps view={view} now={at} box={sky} />
   const isStacked = layout.room.narrow
   const width = isStacked || picture === 'rounds' ? sky.width : Math.max(sky.width * 0.45, 170)
   const rest = isStacked
     ? { ...sky, y: sky.y + 28, height: 36 }
     : { ...sky, x: sky.x + width + 6, width: sky.width - width - 6 }
   const { isSheet, isCanvas, record } = layout
-  const hasSwitch = isSheet || (isStacked && !isCanvas && guide !== 'beats' && picture !== 'rounds')
+  const hasSwitch = isSheet || (isStacked && !isCanvas && guide !== 'beats' && picture !== 'rounds' && hasRecord)
   const button = buttonBox('Servers', isStacked ? sky.x + sky.width : record.x + record.width, sky.y + 12)
   return (
     <>
@@ -98,7 +98,8 @@ function Remark(props: PartProps & { box: Box }) {
   const { view, selected, pointed, inquiry, guide, layout, box, onFollow } = props
   const [right, { y }] = [box.x + box.width, middleOf(box)]
   const chosen = serverOf(view, selected)
-  const rivals = props.subject === 'news' ? rivalsOf(view) : []
+  const keepsStamps = useShows('stamps', false)
+  const rivals = useShows('stamps') && props.subject === 'news' ? rivalsOf(view, keepsStamps) : []
   const showsPings = useShows('pings') && !layout.isSheet
   const inner = { x: box.x + 10, width: box.width - 20, anchor: 'start', size: layout.room.narrow ? 13 : 15 } as const
   const key = layout.isGroup ? 0 : 18
@@ -113,7 +114,7 @@ function Remark(props: PartProps & { box: Box }) {
     )
   if (rivals.length > 0)
     return (
-      <g className="gossip-rivals">
+      <g className="gossip-rivals" data-stage-part="stamps">
         {plate}
         {rivals.map(({ rumour, words }, i) => (
           <g key={rumour.id} transform={`translate(${inner.x + key / 3} ${y + (i - 0.5) * box.height * 0.44})`}>

@@ -45,6 +45,7 @@ const unansweredPings = ({ view, guide }: PartProps): CallArrow[] =>
 /** The calls of the present round, the useful ones on top, and the path of the news to the pointed server. */
 export function arrowsOf(props: PartProps): CallArrow[] {
   const { view, layout, pointed, picture, inquiry } = props
+  if (props.hidesArrows) return []
   if (view.newcomer !== null) return joinCalls(view.newcomer, props)
   const calls =
     picture === 'calls'

@@ -57,7 +57,9 @@ function regionsOf({ width, height, narrow }: Room, count: number, size: RecordS
       ? [6, height * 0.56]
       : [CLIENT - 8, height < TALL_PHONE && count <= MAX_MATRIX ? 52 : 90]
     const record = { x: edge, y: height - tall - 6, width: width - 2 * edge, height: tall }
-    return { sky, record, field: { x: 0, y: sky.height + 8, width, height: record.y - sky.height - 10 } }
+    // Many servers take a hidden record's row, unless a phone's clients need it.
+    const foot = size === 'none' && width > 500 && count > FEW && count <= MAX_MATRIX ? height : record.y
+    return { sky, record, field: { x: 0, y: sky.height + 8, width, height: foot - sky.height - 10 } }
   }
   const across =
     size === 'none' ? 0 : isChart ? width * 0.64 : clamp(width * (count > MAX_MATRIX ? 0.42 : 0.38), 300, 560)
@@ -120,11 +122,12 @@ export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], size: Reco
   }
 }
 
-/** A phone has no room for the whole record beside the servers, so it shows one or the other. */
-export function asSheet(layout: GossipLayout): GossipLayout {
-  const { room, field } = layout
-  const record = { x: 6, y: field.y + 4, width: room.width - 12, height: room.height - field.y - 10 }
-  return { ...layout, record, isSheet: true, gaps: [], cutLines: [] }
+/** A phone has no room for the whole record beside the servers, so it shows one or the other. A bare sheet has no sky. */
+export function asSheet(layout: GossipLayout, isBare: boolean): GossipLayout {
+  const { room, sky, field } = layout
+  const [x, y] = isBare ? [0, 0] : [6, field.y + 4]
+  const record = { x, y, width: room.width - 2 * x, height: room.height - y - x }
+  return { ...layout, record, sky: isBare ? { ...sky, height: 0 } : sky, isSheet: true, gaps: [], cutLines: [] }
 }
 
 /** A server holds the letter of its side opposite its power button. */

@@ -45,7 +45,7 @@ const MOST_TROUBLED = 4
 /** All that could be said about single servers, links and calls. */
 export function remarksOf(
   props: PartProps,
-  shows: Record<'accuser' | 'beliefs', boolean>,
+  shows: { accuser: boolean; beliefs: boolean; probes?: boolean },
   faults: readonly Fault[] = [],
 ): Said[] {
   const { view, inquiry, layout, at, guide, pointed } = props
@@ -60,7 +60,9 @@ export function remarksOf(
     originTag(props),
     ...lossSigns(props),
     ...troubleTags(props),
-    ...(inquiry ? witnessTags(inquiry, props, shows.beliefs) : []),
+    ...(inquiry
+      ? witnessTags(shows.probes === false ? { ...inquiry, witness: null } : inquiry, props, shows.beliefs)
+      : []),
     ...valueTags(props),
     ...outcomeSigns(props),
     ...faults.flatMap(({ about, mark = [], kind }) =>
@@ -110,12 +112,14 @@ function witnessTags(inquiry: Inquiry, { view, guide }: PartProps, showsBeliefs:
   ]
 }
 
-/** The newcomer, and its seeds until one has answered. */
+/** The newcomers, and the last one's seeds until one has answered. */
 function newcomerTags({ newcomer }: GossipView): Said[] {
   if (newcomer === null) return []
-  const { id, seeds, listed } = newcomer
+  const { id, overlaps, seeds, listed } = newcomer
   return [
-    { ...tag('subject', id, 'value', `${id} is new`), colour: '--gossip-new' },
+    ...[id, ...overlaps].map(
+      (one): Said => ({ ...tag('subject', one, 'value', `${one} is new`), colour: '--gossip-new' }),
+    ),
     ...seeds.slice(0, MOST_TROUBLED).map((seed) => tag(listed ? 'detail' : 'subject', seed, 'plain', `seed ${seed}`)),
   ]
 }
@@ -147,7 +151,8 @@ function valueTags(props: PartProps): Said[] {
   const agreed = view.sides.flatMap((side) => (sharedBy(props, side) ? side.ids : []))
   return (layout.isGroup ? view.servers : []).flatMap(({ id, news, status }) => {
     const plate =
-      (status !== 'up' || !agreed.includes(id)) && plateOf(props, news, layout.field.width > 600 ? [90, 60, 42] : [42])
+      (status !== 'up' || !agreed.includes(id)) &&
+      plateOf(props, news, [90, 60, 52, 42].slice(layout.field.width > 600 ? 0 : 2))
     return plate ? { ...tag('state', id, 'value'), ...plate, kind: 'value' } : []
   })
 }
@@ -155,6 +160,7 @@ function valueTags(props: PartProps): Said[] {
 /** One title for each side of a cut: its value while news is the subject, and otherwise what it believes. */
 export function sideSigns(props: PartProps): Sign[] {
   const { view, layout, subject, isCalm } = props
+  const allRun = view.sides.every(({ ids, running }) => running === ids.length)
   return view.sides.flatMap((side, i): Sign[] => {
     const [point, [id = '', second]] = [layout.banners[i], side.ids]
     if (point === undefined) return []
@@ -163,7 +169,7 @@ export function sideSigns(props: PartProps): Sign[] {
     // Under a one-way cut, the headline counts who suspects whom.
     if (layout.clearing && !isCalm && (subject !== 'servers' || view.sides.some(({ isHeard }) => isHeard))) return []
     const at = props.guide === 'script' && second === undefined ? id : near(point)
-    return [{ kind: 'banner', id, at, words: bannerOf(side), tone: side.dead > 0 ? 'suspect' : 'plain' }]
+    return [{ kind: 'banner', id, at, words: bannerOf(side, allRun), tone: side.dead > 0 ? 'suspect' : 'plain' }]
   })
 }
 
@@ -211,8 +217,8 @@ function outcomeSigns(props: PartProps): Said[] {
   })
 }
 
-function bannerOf({ ids, running, believers, dead, doubted, forgotten }: SideView): string[] {
-  const title = running < ids.length ? `${running} running` : plural(running, 'server')
+function bannerOf({ running, believers, dead, doubted, forgotten }: SideView, allRun: boolean): string[] {
+  const title = allRun ? plural(running, 'server') : `${running} running`
   const [s, isAll] = [running === 1 ? 's' : '', believers === running]
   const says = (...wordings: string[]) => wordings.map((words) => `${title}\n${words}`)
   if (running === 0) return ['all stopped']
@@ -229,15 +235,9 @@ function bannerOf({ ids, running, believers, dead, doubted, forgotten }: SideVie
 
 function answerTag({ server: id, answer, missing }: AnswerView): Said {
   const said = answer === null ? 'no news' : `“${valueIn(answer)}”`
-  return missing === null
-    ? tag('subject', id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${id}: ${said}`)
-    : tag(
-        'subject',
-        id,
-        'wrong',
-        `! Stale read: ${said}\n${id} had not heard “${valueIn(missing)}”`,
-        `! ${id} is stale`,
-      )
+  if (missing === null) return tag('subject', id, 'right', `${id}: ${said}\n✓ up to date`, `✓ ${id}: ${said}`)
+  const full = `! Stale read: ${said}\n${id} did not know “${valueIn(missing)}”`
+  return tag('subject', id, 'wrong', full, `! ${id} is stale`)
 }
 
 function targetTag(inquiry: Inquiry, now: Micros): Said {

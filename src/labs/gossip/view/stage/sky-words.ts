@@ -26,43 +26,40 @@ export function tallyOf(props: PartProps) {
 }
 
 /** The newest value and the one that it beats, each with its timestamp. Empty once the older one is gone. A tie stays until a server stops. */
-export function rivalsOf({ rumours, servers }: GossipView): { rumour: RumourView; words: string[] }[] {
+export function rivalsOf({ rumours, servers }: GossipView, isKept = false): { rumour: RumourView; words: string[] }[] {
   const [newest, ...older] = rumours
   const allRun = servers.every(({ status }) => status === 'up')
   const rival = older.find(
-    ({ id }) => (allRun && isTie(id, newest?.id ?? null)) || servers.some(({ news }) => news === id),
+    ({ id }) => isKept || (allRun && isTie(id, newest?.id ?? null)) || servers.some(({ news }) => news === id),
   )
   if (newest === undefined || rival === undefined) return []
   const timeOf = ({ id, begunAt }: RumourView, digits: number) => ((stampOf(id) ?? begunAt) / 1e6).toFixed(digits)
   const digits = [1, 3, 6].find((n) => timeOf(newest, n) !== timeOf(rival, n))
-  const verdicts = digits
-    ? [
-        ['newer, so it wins', 'newer'],
-        ['older', 'older'],
-      ]
-    : [
-        ['sorts last, so it wins the tie', 'wins the tie'],
-        ['a tie', 'a tie'],
-      ]
+  const long = digits ? ['newer, so it wins', 'older'] : ['sorts last, so it wins the tie', 'a tie']
+  const short = digits ? ['newer', 'older'] : ['wins the tie', 'a tie']
   return [newest, rival].map((rumour, i) => {
-    const [[long, short] = [], time] = [verdicts[i], `${timeOf(rumour, digits ?? 3)} s`]
+    const time = `${timeOf(rumour, digits ?? 3)} s`
     const named = (width: number) => `“${fitLine(rumour.text, width, 14, 640)}${rumour.name.slice(rumour.text.length)}”`
     return {
       rumour,
       words: [
-        `${named(200)} stamped ${time}: ${long}`,
-        `${named(120)} at ${time}: ${long}`,
-        `${named(56)} ${time}: ${short}`,
+        `${named(200)} stamped ${time}: ${long[i]}`,
+        `${named(120)} at ${time}: ${long[i]}`,
+        `${named(56)} ${time}: ${short[i]}`,
       ],
     }
   })
 }
 
+const knowText = ({ length }: readonly unknown[], of: number, what: string): string =>
+  `${countText(length)} of ${countText(of)} know${length === 1 ? 's' : ''} ${what}`
+
 /** How news spreads here, or what the held calls of this round will do. Wordings, from the longest. */
 export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   const { view, picture, inquiry } = props
-  const { mode } = view.settings.pace
-  if (view.newcomer !== null) return ['']
+  const [{ mode }, news] = [view.settings.pace, view.rumours[0]]
+  if (view.newcomer)
+    return [view.newcomer.others.map(({ id, knownTo, of }) => knowText(knownTo, of, `of ${id}`)).join(', ')]
   if (picture === 'calls') {
     const calls = heldCalls(props)
     const useful = calls.filter(({ isUseful }) => isUseful).length
@@ -76,6 +73,7 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   if (retries?.byHelper) return ['A ping with no ack is retried through helpers', 'Helpers retry lost pings']
   if (showsPings && inquiry === null && hasPingDots(view))
     return ['The small dots are pings and their acks: servers check who is alive', 'The dots are pings']
+  if (news && props.subject === 'servers') return [knowText(news.at, news.of, `“${news.name}”`)]
   return inquiry !== null || props.subject !== 'news' ? [''] : spreadingRule(props)
 }
 

@@ -6,7 +6,7 @@ import type { PartProps } from '../../../../labs/gossip/view/picture-props.ts'
 import { layoutOf } from '../../../../labs/gossip/view/stage/layout.ts'
 import { marksOf } from '../../../../labs/gossip/view/stage/marks.ts'
 import { remarksOf, sideSigns } from '../../../../labs/gossip/view/stage/sign-words.ts'
-import { tallyOf } from '../../../../labs/gossip/view/stage/sky-words.ts'
+import { ruleOf, tallyOf } from '../../../../labs/gossip/view/stage/sky-words.ts'
 
 /** The headlines that need one subject on the stage. */
 const HEADLINES: Partial<Record<Subject, RegExp>> = {
@@ -89,6 +89,7 @@ export function stageFindings(world: World<Gossip>, view: GossipView, situation:
   const { count, all, verb, what } = tallyOf(props)
   const texts = [
     `${count} of ${all}${verb} ${what[0]}`,
+    ...(ruleOf(props, false)[0] ?? '').split(', '),
     ...remarksOf(props, { accuser: false, beliefs: true }).map(({ words }) => words[0] ?? ''),
     ...[situation, ...(situation.phases ?? [])].map(({ text }) => text),
   ]
