@@ -5,7 +5,10 @@ about: Each server gossips a table of heartbeat counters. A row that stops risin
 keywords: [dead node still in the member list, remove failed members, reap, cleanup timeout, gossip-style heartbeat counter, stale entry never removed, gossipinfo]
 question: When does a crashed server disappear from a heartbeat table?
 conclusion: 24 s after its counter last rose, with these settings. g1 marked g4 as failed after 8 s, and removed its row after a cleanup time of 16 s.
-evidence: 27012ms
+stage: { picture: counters, hide: [received] }
+evidence:
+  - { label: "8 s after the last rise: failed", at: 11012ms }
+  - { label: "16 s later: removed", at: 27012ms }
 listed: 18
 topic: failure detection
 seed: 1

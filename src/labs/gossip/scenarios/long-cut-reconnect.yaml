@@ -4,14 +4,23 @@ title: Serf’s reconnect merges two clusters
 about: Serf, which Consul uses, remembers failed members and tries to reconnect every 30 s. So a split brain ends by itself after the network partition heals.
 keywords: [automatic reconnect, recover after a network outage, partition heals, reconnect_timeout, failed members rejoin, split brain, connectivity restored]
 question: Does a cluster merge again by itself after a long partition?
-conclusion: Yes, if servers keep calling the members that they lost, as Serf and Consul do. After a cut of 90 s, one such call merged the two halves.
+conclusion: Yes, if servers keep calling the members that they lost, as Serf and Consul do. Otherwise the halves stay apart after the heal, because they have forgotten each other.
+stage: { show: [totals] }
+evidence:
+  - label: "Without reconnects: two clusters"
+    at: 98510ms
+    stage: { picture: record }
+    run:
+      setup: { config: { reconnectInterval: 0s } }
+      script: [{ at: 2s, do: { cut: g1 g2 g3 g4 g5 | g6 g7 g8 g9 g10 } }, { at: 92s, do: { heal: all } }]
+      expect: [{ expect: always there are 2 clusters, after: 92s }]
+  - { label: "With reconnects: one cluster", at: 98510ms, stage: { picture: record } }
 listed: 3
 topic: partitions
 seed: 1
 servers: 10
 setup:
   config: { reconnectInterval: 30s }
-stage: { show: [totals] }
 script:
   - at: 2s
     title: The network is cut in two for 90 s.

@@ -4,8 +4,11 @@ title: Indirect probes save a lossy link
 about: Packet loss makes g2 nearly unreachable, but only for g1. SWIM’s indirect probes go around that link; without them, both servers flap between suspected and alive.
 keywords: [indirect probe, IndirectChecks, two nodes cannot reach each other, UDP packet loss, firewall blocks a port, partial connectivity, no acks received, flapping, full mesh, asymmetric link]
 question: Can one bad link make a healthy server look dead?
-conclusion: It can get the server suspected, if no others help to ping it. g1 and g2 then suspected each other, but neither was declared dead. With three helpers, nobody was suspected.
-evidence: 24720ms
+conclusion: It can get the server suspected, if no others help to ping it. Helpers use their own links, so with them nobody was suspected.
+stage: { hide: [beliefs, record, rule] }
+evidence:
+  - { label: "With helpers: the ack gets through", at: 3400ms, stage: { show: [steps] } }
+  - { label: "Without helpers: a false suspicion", at: 24620ms, stage: { show: [steps] } }
 listed: 5
 topic: failure detection
 seed: 1
@@ -15,7 +18,6 @@ servers: 8
 setup:
   config: { streamProbe: false, probeInterval: 500ms, probeTimeout: 200ms }
   network: { latency: { uniform: [5ms, 15ms] } }
-stage: { hide: [beliefs] }
 script:
   - at: 1s
     title: The link between g1 and g2 loses 95% of its messages.

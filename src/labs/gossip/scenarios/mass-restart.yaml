@@ -4,8 +4,11 @@ title: Half of the servers restart at once
 about: A rack loses power, and its servers are declared dead. They come back with empty member lists, and rejoin through their seed nodes.
 keywords: [all nodes restart, seed nodes, retry_join, bootstrap, discover peers at startup, initial join, auto rejoin after reboot]
 question: Do servers rejoin by themselves after a power failure?
-conclusion: Yes, if they can reach a seed, a server whose address they know at the start. Each announces that it is alive, and within a second no red cross is left.
-evidence: 32300ms
+conclusion: Yes, if they can reach a seed, a server whose address they know at the start. Each gets its member list from there, and announces that it is alive.
+stage: { hide: [count, probes, rule, pings] }
+evidence:
+  - { label: "At the restart: eight know nobody", at: 32s, stage: { picture: record } }
+  - { label: "0.7 s later: all know each other", at: 32700ms, stage: { picture: record } }
 listed: 9
 topic: failure detection
 seed: 1

@@ -5,7 +5,11 @@ about: g1 hears from two servers whose tables differ from its own. Incarnation a
 keywords: [inconsistent member lists, different views of membership, conflicting status, merge state, push/pull sync, alive message ignored, incarnation number]
 question: When two servers disagree about a third, which news wins?
 conclusion: The higher incarnation number (#), a version number, wins. In a tie, dead beats suspect and suspect beats alive, so g1 now lists g4 as dead.
-evidence: 800ms
+evidence:
+  - label: "Different numbers: the higher wins"
+    at: 200ms
+    stage: { picture: table, hide: [arriving] }
+  - { label: "Equal numbers: dead beats alive", at: 800ms, stage: { picture: table, hide: [arriving] } }
 listed: 14
 topic: failure detection
 seed: 1

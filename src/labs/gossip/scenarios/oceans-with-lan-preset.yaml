@@ -4,8 +4,17 @@ title: Over oceans with the LAN preset
 about: memberlist’s LAN settings run on a network with high latency and 2% packet loss. They find a crash quickly, but healthy servers flap between alive and suspected.
 keywords: [flapping, high latency, WAN, across regions, no acks received, probe timeout, false positive, nodes marked failed then rejoin, randomly up and down, DefaultLANConfig, round-trip time]
 question: Why do healthy servers keep being suspected on a slow network?
-conclusion: The timeouts are too short for the network, so late answers look like crashes. All 12 servers are running, yet g6 is suspected, after 3 earlier false alarms.
-evidence: 29780ms
+conclusion: The timeouts are too short for the network, so late answers look like crashes. After 3 false alarms in 30 s, g6 is the next suspect. With longer timeouts there were none.
+stage: { show: [totals], hide: [record, pings] }
+evidence:
+  - label: Waiting 3 s for an answer (WAN)
+    at: 29780ms
+    run:
+      setup: { config: { probeInterval: 5s, probeTimeout: 3s, gossipInterval: 500ms, gossipNodes: 4, suspicionMult: 6, pushPullInterval: 60s, gossipToTheDead: 60s } }
+      script: []
+      until: 30s
+      expect: [always nobody suspects anybody]
+  - { label: Waiting 0.5 s for an answer (LAN), at: 29780ms }
 listed: 12
 topic: failure detection
 seed: 1
@@ -15,7 +24,6 @@ servers: 12
 setup:
   config: { probeInterval: 1s, probeTimeout: 500ms, gossipInterval: 200ms, gossipNodes: 3, suspicionMult: 4, pushPullInterval: 30s, gossipToTheDead: 30s }
   network: { latency: { logNormal: { median: 180ms, sigma: 0.7 } }, loss: 0.02 }
-stage: { show: [totals] }
 script:
   - at: 1s
     title: These servers are far apart, but use timeouts for one data centre.

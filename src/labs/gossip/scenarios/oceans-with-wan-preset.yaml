@@ -4,7 +4,16 @@ title: Over oceans with the WAN preset
 about: memberlist’s WAN settings run on a network with high latency and 2% packet loss. They avoid false alarms, but take longer to detect a crash.
 keywords: [tune gossip timing, DefaultWANConfig, LAN or WAN profile, SuspicionMult, probe interval, slow to detect a failed node, configurable timeout, high latency]
 question: What is the cost of longer failure detection timeouts?
-conclusion: "A real crash takes longer to find: over 30 s with these WAN settings. In return, no healthy server was suspected on this slow network."
+conclusion: "A real crash takes longer to find: 38 s instead of 7 s here. In return, no healthy server was suspected on this slow network."
+stage: { show: [totals], hide: [record, pings, probes, arrows] }
+evidence:
+  - label: Short timeouts, 30 s after the crash
+    at: 60s
+    run:
+      setup: { config: { probeInterval: 1s, probeTimeout: 500ms, gossipInterval: 200ms, gossipNodes: 3, suspicionMult: 4, pushPullInterval: 30s, gossipToTheDead: 30s } }
+      until: 60s
+      expect: [11 servers believe g12 is dead within 36700ms, 3 accusations were refuted]
+  - { label: "Long timeouts, 30 s after the crash", at: 60s }
 listed: 13
 topic: failure detection
 seed: 1
@@ -12,7 +21,6 @@ servers: 12
 setup:
   config: { probeInterval: 5s, probeTimeout: 3s, gossipInterval: 500ms, gossipNodes: 4, suspicionMult: 6, pushPullInterval: 60s, gossipToTheDead: 60s }
   network: { latency: { logNormal: { median: 180ms, sigma: 0.7 } }, loss: 0.02 }
-stage: { show: [totals] }
 script:
   - at: 1s
     title: These servers are far apart, and use long timeouts.

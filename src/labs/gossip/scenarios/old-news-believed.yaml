@@ -4,7 +4,16 @@ title: "Mistake: old news is believed"
 about: An old “alive” replaces a newer row, so a crashed server counts as alive again.
 keywords: [dead node reappears as alive, ghost member, removed node keeps coming back, stale alive message, generation number, out-of-order gossip]
 question: What if servers ignore incarnation numbers by mistake?
-conclusion: "With this planted mistake, old gossip makes a crashed server seem alive. A correct g1 would keep “dead #2”, because its number is higher."
+conclusion: "With this planted mistake, old gossip makes a crashed server seem alive. A correct g1 keeps “dead #2”, because its number is higher."
+evidence:
+  - label: A correct g1 keeps “dead”
+    at: 200ms
+    stage: { picture: table, hide: [arriving] }
+    run:
+      setup: { mistakes: [] }
+      script: [{ at: 0ms, do: [{ crash: g3 }, { fire: g2 gossip }] }]
+      expect: [g1 last compared news from g2, always g1 holds g3 as dead in incarnation 2]
+  - { label: "With the mistake, g3 seems alive", at: 200ms, stage: { picture: table, hide: [arriving] } }
 listed: 15
 topic: failure detection
 seed: 1

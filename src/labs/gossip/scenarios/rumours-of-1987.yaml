@@ -2,9 +2,13 @@ format: 1
 lab: gossip
 title: Push, pull and push-pull
 about: The classic ways to spread a rumour (Demers et al. 1987), one partner per cycle of 200 ms, each tried on the same sixty servers.
-keywords: [anti-entropy or rumour mongering, push/pull, epidemic algorithms, Demers]
-question: "Which spreads news fastest: push, pull or both?"
-conclusion: "Both together: push-pull reached all 60 servers within 1 s in this run. Pull took 1.4 s, and push died out before it had reached everyone."
+keywords: [anti-entropy or rumour mongering, push/pull, push-pull, fastest way to spread, epidemic algorithms, Demers]
+question: "Which gets news to every server sooner: push or pull?"
+conclusion: Pull, because the last servers ask for the news themselves. It reached all 60 in 7 rounds. Push must hit them by chance, and gave up with 2 still missing.
+stage: { picture: rounds, show: [missing, tenfold], hide: [factors] }
+evidence:
+  - { label: "Push: the last few are hard to find", at: 15900ms }
+  - { label: "Pull: the last few ask for themselves", at: 17400ms }
 listed: 7
 topic: rumours
 seed: 1
@@ -16,27 +20,27 @@ setup:
   network: { latency: { uniform: [1ms, 5ms] } }
 script:
   - at: 1s
-    title: "First push: each server that knows tells one other every 0.2 s."
-    say: It stops after one call to a server that already knew.
+    title: "First push: each server that knows tells one other in each round."
+    say: It stops after one wasted call, so we call this rumour “push1”.
     do: { tell: push1, to: g1 }
   - at: 8s
-    title: That rumour died out before all had heard it.
-    say: We push another, and each server stops only after four wasted calls.
+    title: That left some out, so “push4” gets more tries.
+    say: Each server stops only after four calls to servers that already knew.
     do: [{ configure: { rumourInterest: 4 } }, { tell: push4, to: g1 }]
   - when: rumour push4 has reached 58 servers
     title: This one reaches nearly all.
     say: Push is slow at the end, because most calls go to servers that already know.
   - at: 16s
-    title: "Now pull: every server asks one other for news every 0.2 s."
+    title: "Now pull: every server asks one other for news in each round."
     do: [{ configure: { rumourMode: pull } }, { tell: pull4, to: g1 }]
   - when: rumour pull4 has reached everyone
-    title: Pull reaches all 60 in 1.4 s.
+    title: Pull reaches all 60 in 7 rounds.
     say: But servers keep asking even when there is no news.
   - at: 24s
     title: "Now push-pull: each call both tells and asks."
     do: [{ configure: { rumourMode: push-pull } }, { tell: both, to: g1 }]
   - when: rumour both has reached everyone
-    title: Push-pull reaches all 60 within 1 s.
+    title: Push-pull reaches all 60 in 5 rounds.
 expect:
   - { text: Push with k = 1 leaves some out, expect: always not rumour push1 has reached everyone }
   - { text: Push with k = 4 reaches nearly all, expect: rumour push4 has reached 58 servers, after: 8s, within: 4s }

@@ -5,6 +5,17 @@ about: Lifeguard reduces flapping in memberlist and Consul. An overloaded server
 keywords: [local health awareness, health score, AwarenessMaxMultiplier, nack, reduce false positives, CPU starvation, high load]
 question: Can a slow server be kept from declaring others dead (Lifeguard)?
 conclusion: "Yes, if the stall is short enough: in 20 s, g5 declared nobody dead. With Lifeguard, a server that gets no answers doubts itself, pings less often and waits longer."
+stage: { show: [accuser], hide: [rule] }
+evidence:
+  - label: "Plain SWIM: g5 holds all 11 dead"
+    at: 21900ms
+    stage: { picture: record }
+    run:
+      setup: { config: { localHealth: false, dynamicSuspicion: false, buddySystem: false } }
+      script: [{ at: 2s, do: { stall: g5 } }]
+      until: 21900ms
+      expect: [g5 has declared 11 deaths]
+  - { label: "Lifeguard: g5 only suspects three", at: 21900ms, stage: { picture: record } }
 listed: 11
 topic: failure detection
 seed: 1
@@ -13,7 +24,6 @@ fixedSeed: true
 servers: 12
 setup:
   network: { latency: { uniform: [1ms, 5ms] } }
-stage: { show: [accuser], hide: [rule] }
 script:
   - at: 2s
     title: g5 is overloaded, and stops reading its messages.

@@ -5,6 +5,8 @@ about: In plain SWIM, a server that is short of CPU reads its messages too late.
 keywords: [high CPU load, one bad node destabilises the cluster, flapping, false positive, marks others as failed, resource exhaustion, swapping, blocked message handler]
 question: Can one overloaded server declare healthy servers dead?
 conclusion: "Yes, in plain SWIM: g5 declared all 11 others dead. It was too slow to read their answers, and each had to tell the cluster that it is alive."
+stage: { show: [accuser], hide: [rule, count, probes] }
+evidence: 21900ms
 listed: 10
 topic: failure detection
 seed: 1
@@ -14,7 +16,6 @@ servers: 12
 setup:
   config: { localHealth: false, dynamicSuspicion: false, buddySystem: false }
   network: { latency: { uniform: [1ms, 5ms] } }
-stage: { show: [accuser], hide: [rule] }
 script:
   - at: 2s
     title: g5 is overloaded, and stops reading its messages.

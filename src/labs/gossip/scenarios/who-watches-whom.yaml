@@ -5,6 +5,11 @@ about: Each server watches one neighbour. That finds any single crash, but not t
 keywords: [ring heartbeating, all-to-all, simultaneous failures, undetected failure, monitoring topology]
 question: Is it enough if each server watches one neighbour?
 conclusion: No, not if two neighbours crash together. g5 noticed g4’s crash, but nobody notices g3’s, because only g4 watched it.
+evidence:
+  - label: One crash is noticed
+    at: 5s
+    run: { script: [{ at: 1500ms, do: { crash: g3 } }], expect: [g4 believes g3 is dead within 5s] }
+  - { label: g3’s only watcher crashes too, at: 5s }
 listed: 16
 topic: failure detection
 seed: 1

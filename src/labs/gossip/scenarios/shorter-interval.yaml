@@ -1,0 +1,32 @@
+format: 1
+lab: gossip
+title: A shorter gossip interval
+about: Each server repeats news a fixed number of times, whatever the interval. A shorter one sends those copies sooner, so the peak load on network and CPU rises.
+keywords: [GossipInterval, gossip_interval, lower the interval, gossip more often, gossip frequency, bandwidth, network overhead, traffic, faster convergence]
+question: What does a shorter gossip interval cost?
+conclusion: More messages on the network at once. News arrives sooner, because each server makes the same eight calls in much less time.
+stage: { hide: [record, stamps, pings] }
+evidence:
+  - { label: "Every 0.4 s: all know after 0.8 s", at: 1821ms, stage: { hide: [rule, arrows] } }
+  - { label: "Every 0.1 s: all know after 0.5 s", at: 6519ms, stage: { hide: [rule, arrows] } }
+listed: 19
+topic: rumours
+seed: 1
+# The outcome depends on whom the servers pick at random.
+fixedSeed: true
+servers: 16
+setup:
+  config: { gossipInterval: 400ms }
+  network: { latency: 100ms }
+script:
+  - { at: 1s, title: Each server that knows the news calls three others every 0.4 s., do: { tell: slow, to: g1 } }
+  - { when: nobody repeats slow, title: Each has stopped after eight calls. }
+  - { at: 5s, title: We shorten the interval to 0.1 s., do: { configure: { gossipInterval: 100ms } } }
+  - { at: 6s, title: The next news spreads faster., do: { tell: fast, to: g1 } }
+  - { when: nobody repeats fast, title: Again each server has made eight calls. }
+expect:
+  - rumour slow has reached everyone within 1821ms
+  - always not rumour slow has reached everyone within 1800ms
+  - rumour fast has reached everyone within 6519ms
+  - always no violation
+until: 8s
