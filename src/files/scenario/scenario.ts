@@ -320,8 +320,6 @@ function interpret(
   const answers = readAnswers(lab, file, run, known)
   if (!answers.ok) return answers
   const { title, about = '', fixedSeed = false, recap = [] } = file
-  const orders = ordersOf(said, file)
-  const challenge = readChallenge(file, expectations.value.expectations)
   return done({
     title,
     about,
@@ -332,11 +330,11 @@ function interpret(
     ...staged.value,
     processes,
     script,
-    orders,
+    orders: ordersOf(said, file),
     answers: answers.value,
     steps: file.ending === 'free-play' ? asStory(steps.value) : steps.value,
     recap,
-    challenge,
+    challenge: readChallenge(file, expectations.value.expectations),
     until,
     ...expectations.value,
     ...(notes.length > 0 && { notes }),

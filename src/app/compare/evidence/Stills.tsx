@@ -29,7 +29,7 @@ interface PicturesProps {
 }
 
 function Pictures({ stills, shown, runs, problems }: PicturesProps) {
-  const { cursor, speed = 1, guide, study, scale: wanted } = useLabProps(shown)
+  const { cursor, speed = 1, guide, study, scale: wanted = 1 } = useLabProps(shown)
   const root = useRef<HTMLDivElement>(null)
   const scale = Math.min(wanted, Math.max(1, (useSize(root)?.width ?? 0) / LEAST_WIDTH))
   useEffect(() => {
@@ -44,7 +44,13 @@ function Pictures({ stills, shown, runs, problems }: PicturesProps) {
   }, [stills, runs])
   return (
     <div ref={root} className="stills">
-      <TwoStages {...{ runs, cursor, speed, guide, study, scale }} lab={shown.lab} playing={false} results={problems} />
+      <TwoStages
+        {...{ runs, cursor, speed, guide, study, scale }}
+        lab={shown.lab}
+        playing={false}
+        results={problems}
+        opensOn={stills[1]?.other && !stills[0]?.other ? 0 : 1}
+      />
     </div>
   )
 }

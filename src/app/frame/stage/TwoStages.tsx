@@ -38,11 +38,13 @@ interface TwoStagesProps extends Shared {
   results?: Pair<ReactNode>
   /** Hides the second stage. */
   cover?: ReactNode
+  /** The stage to open with, where only one fits. */
+  opensOn?: 0 | 1
 }
 
 /** Two runs of one lab on stages of the same size, to look at. Where only one fits, a switch flips between them. */
-export function TwoStages({ runs, tools, results, cover, ...shared }: TwoStagesProps) {
-  const [front, setFront] = useState('1')
+export function TwoStages({ runs, tools, results, cover, opensOn = 1, ...shared }: TwoStagesProps) {
+  const [front, setFront] = useState(`${opensOn}`)
   const options = runs.map(({ name }, i) => ({ value: `${i}`, label: name }))
   return (
     <div className="two-stages">
