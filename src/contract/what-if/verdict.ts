@@ -48,7 +48,7 @@ export const isOfAmounts = ({ sides: [a, b] }: Contrast): boolean => a.state ===
 
 export function shownAt({ sides }: Contrast): Micros {
   const instants = sides.flatMap(({ at }) => at ?? [])
-  return sides[0].isRace && instants.length > 0 ? Math.min(...instants) : Math.max(0, ...instants)
+  return sides.every(({ isRace }) => isRace) && instants.length > 0 ? Math.min(...instants) : Math.max(0, ...instants)
 }
 
 /** What happens in the twin: `n1 stays leader, and Ada waits 100 ms, not 275 ms`. */

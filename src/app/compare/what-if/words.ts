@@ -48,7 +48,11 @@ export function luckText(main: Contrast, luck: Luck): string {
   if (amount && isOfAmounts(main)) {
     const [own, twin] = [0, 1].map((i) => median(runs, ({ sides }) => sides[i]?.amount?.value ?? Number.MAX_VALUE) ?? 0)
     const text = (value = 0) => (value > Number.MAX_SAFE_INTEGER ? 'no result' : amountWords({ ...amount, value }))
-    return `It is ${main.gain > 0 ? 'better' : 'worse'} in ${agreeing(main, luck)} ${of}. The median is ${text(twin)}, against ${text(own)} as played.`
+    const medians =
+      text(twin) === text(own)
+        ? `Yet both have the median ${text(own)}`
+        : `The median is ${text(twin)}, against ${text(own)} as played`
+    return `It is ${main.gain > 0 ? 'less' : 'more'} in ${agreeing(main, luck)} ${of}. ${medians}.`
   }
   const [own = 0, twin = 0] = [0, 1].map((i) => runs.filter(({ sides }) => sides[i]?.state === state).length)
   if (Math.abs(own - twin) === runs.length && agreeing(main, luck) > 0) return `The same in ${runs.length} ${of}.`

@@ -17,10 +17,15 @@ import type { Gossip } from '../types.ts'
 
 type Variations = (Variation<Gossip> | false)[]
 
-const MODES = { pull: 'pull', push: 'push', 'push-pull': 'push and pull' } as const
+/** These call one server a round, whatever the fan-out. */
+const MODES = {
+  pull: 'pull from 1 server',
+  push: 'push to 1 server',
+  'push-pull': 'push and pull with 1 server',
+} as const
 
 function ofSpreading({ rumourMode: now, gossipNodes, pushPullRumours }: GossipConfig): Variations {
-  const was = now === 'memberlist' ? `push with fan-out ${gossipNodes}` : MODES[now]
+  const was = now === 'memberlist' ? `push to ${plural(gossipNodes, 'server')}` : MODES[now]
   const fanOuts = now === 'memberlist' ? [2 * gossipNodes, Math.floor(gossipNodes / 2)] : []
   return [
     ...(Object.keys(MODES) as (keyof typeof MODES)[]).map(
@@ -136,10 +141,20 @@ function spread({ view: { record, rumours, lostWrite }, world }: Replayed<Gossip
       state: 'all',
       ...amountOf(all, { title: 'Rounds until all know', value: doneIn, unit: 'rounds', margin: 1 }),
       weight: 42,
+      isRace: true,
       ...common,
     },
-    { id: 'spread time', ...timeOf(all, 'Time until all know', rumour.lastAt - rumour.begunAt), weight: 21, ...common },
-    { id: 'waste', ...amountOf('the servers waste', waste), weight: 15, ...common },
+    {
+      id: 'spread time',
+      ...timeOf(all, 'Time until all know', rumour.lastAt - rumour.begunAt),
+      weight: 21,
+      isRace: true,
+      ...common,
+    },
+    // Lost calls are not counted, so loss would seem to save some.
+    ...(world.network.loss > 0
+      ? []
+      : [{ id: 'waste', ...amountOf('the servers waste', waste), weight: 15, ...common }]),
   ]
 }
 

@@ -11,6 +11,7 @@ import {
   type WhatIfModel,
   who,
 } from '../../../kit/index.ts'
+import { isQuorum } from '../checks/monitors/memory.ts'
 import { takesWrites } from '../checks/takes-writes.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Raft } from '../types.ts'
@@ -98,19 +99,30 @@ function majority({ world }: Replayed<Raft>): Observation {
     return { id, state: 'led', weight: 10, says: `${who(leading)} leads a majority, and can commit`, subject }
   }
   const process = leading ?? world.ids('server').find((one) => world.status(one) === 'up')
-  const says = 'no leader has a majority, and nothing commits'
+  const isPassing = canElect(world)
   return {
     id,
     state: 'none',
     harm: 1,
-    weight: 50,
-    says,
+    // An election that happens to be under way says less than a client's wait.
+    weight: isPassing ? 19 : 50,
+    says: isPassing ? 'the run ends without a working leader' : 'no majority is left, so no more writes commit',
     at: world.now,
     subject: process === undefined ? undefined : { type: 'process', process },
   }
 }
 
-function leader({ world, notes }: Replayed<Raft>): Observation | false {
+function canElect(world: Replayed<Raft>['world']): boolean {
+  const up = world.ids('server').filter((id) => world.status(id) === 'up')
+  return up.some((id) => {
+    const self = serverState(world, id)
+    return self && isQuorum(self, (to) => up.includes(to) && !world.isCut(id, to) && !world.isCut(to, id))
+  })
+}
+
+function leader({ world, notes: all }: Replayed<Raft>): Observation | false {
+  // The first election unseats nobody.
+  const notes = all.filter(({ note }) => note.type === 'becameLeader' && note.term > 1)
   const [last, process] = [notes.at(-1), currentLeader(world)]
   if (process === null || !takesWrites(world)) return false
   const common = { id: 'leader', weight: 40, lasts: true }

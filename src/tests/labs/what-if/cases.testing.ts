@@ -68,7 +68,7 @@ export const CASES: Record<string, { lab: string; topic: string; moves: Move[]; 
   'news spreads': {
     lab: 'gossip',
     topic: 'membership',
-    twin: 'With pull',
+    twin: 'With pull from 1 server',
     moves: [act('g1', { type: 'write', value: 'deploy', client: 'c1' }), 1500],
   },
   'a broken link': {
@@ -94,6 +94,12 @@ export const CASES: Record<string, { lab: string; topic: string; moves: Move[]; 
     lab: 'ring',
     topic: 'hashing',
     twin: 'With 64 virtual nodes each',
+    moves: [{ type: 'join', process: { id: 'n5', role: 'server' } }, 600],
+  },
+  'a join by modulo': {
+    lab: 'ring',
+    topic: 'hashing',
+    twin: 'With modulo instead of the ring',
     moves: [{ type: 'join', process: { id: 'n5', role: 'server' } }, 600],
   },
   'copies are raised after a loss': {

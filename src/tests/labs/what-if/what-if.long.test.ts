@@ -56,10 +56,28 @@ it.each([
   ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s alice = Oslo is saved$/],
-  ['a join', /^n5 takes \d+ % of the ring from 4 servers$/],
+  ['a join', /^n5 takes its share from 4 servers$/],
+  ['a join by modulo', /^the servers must move 8 keys, not 2$/],
   ['copies are raised after a loss', /^Ben reads corn = 6kg$/],
 ])('the menu answers: %s', async (name, says) => {
   expect(clauseOf((await tried(name)).trial.verdict)).toMatch(says)
+})
+
+it('does not take an election at the end for the outcome', async () => {
+  const [, , , , write] = must(CASES['two crashes'], 'a case').moves
+  const crashes = ['n2', 'n3'].map((process) => ({ type: 'crash', process }) as const)
+  const trials = await trialsOf((await played(labOf('raft'), 'consensus', [40, ...crashes, write ?? 0])).timeline)
+  const { verdict } = must(
+    trials.find(({ group }) => group === 'loss'),
+    'a lossy twin',
+  )
+  expect(verdict.outcomes[1]).toContainEqual(expect.objectContaining({ id: 'majority', state: 'none' }))
+  expect(clauseOf(verdict)).toMatch(/^Ada waits/)
+})
+
+it('opens on news when the faster run has spread it', async () => {
+  const { at, told } = (await tried('news spreads')).trial.verdict
+  expect(at).toBeLessThan(told[0]?.sides[1].at ?? 0)
 })
 
 describe('a fair twin', () => {
@@ -78,9 +96,7 @@ describe('a fair twin', () => {
 
   it('says “In this run” if other seeds disagree', async () => {
     const { trial } = await tried('news spreads')
-    expect(sentenceOf(trial.names[1], trial.verdict, await luckOf('gossip', trial))).toMatch(
-      /^In this run, with pull, /,
-    )
+    expect(sentenceOf(trial.names[1], trial.verdict, await luckOf('gossip', trial))).toMatch(/^In this run, with pull /)
   })
 
   it('names a stand-in', async () => {
