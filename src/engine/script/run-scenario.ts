@@ -109,7 +109,7 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
 
 /** Adds what the other runs of the evidence expect, under their labels. Their violations are not the scenario's. */
 async function withOtherRuns(lab: AnyLab, { otherRuns = [] }: Scenario, own: ScenarioRun, host: RunOptions) {
-  let all = own
+  const all = { ...own }
   for (const scenario of otherRuns) {
     const done = await runToEnd(lab, scenario, host)
     const { expectations, violations, warnings = [], findings = [], outcome } = done.result
@@ -126,7 +126,8 @@ async function withOtherRuns(lab: AnyLab, { otherRuns = [] }: Scenario, own: Sce
       ...remarksOf([all.result, { warnings: warnings.map(label), findings: findings.map(labelled) }]),
       ...(outcome === 'failed' && { outcome }),
     }
-    all = { ...all, result, ...(result.outcome !== all.result.outcome && { failedOther: { scenario, done } }) }
+    if (result.outcome !== all.result.outcome) all.failedOther = { scenario, done }
+    all.result = result
   }
   return all
 }

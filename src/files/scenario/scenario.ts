@@ -276,12 +276,10 @@ function placedInRun(refused: Refused, { path, beats }: RunFile, lesson: Scenari
   return index < inherited ? refused : refuse([...path, field, index - inherited], reasonOf(refused))
 }
 
+type Interpreted = Scenario & Pick<Known, 'processes'>
+
 /** `parts` replaces the file's script. */
-function interpret(
-  lab: AnyLab,
-  file: ScenarioFile,
-  parts?: readonly Said[],
-): Read<Scenario & Pick<Known, 'processes'>> {
+function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Read<Interpreted> {
   const notes: string[] = []
   const setup = readSetup(lab, file, notes)
   if (!setup.ok) return setup
