@@ -5,10 +5,10 @@ title: "A stale read: asking whoever is near"
 question: Can a read be stale if the leader, by mistake, answers without checking?
 conclusion: "Yes: with this mistake, a replaced leader answers 5 after 7 was saved. A correct leader first asks a majority whether it still leads."
 evidence:
-  - { label: "Without checking: n5 answers 5", at: 930ms }
+  - { label: "Without checking: n5 answers 5", at: 930ms, stage: { picture: reads, hide: [countdowns] } }
   - label: "Checking first: n5 cannot answer"
     at: 930ms
-    stage: { show: [check] }
+    stage: { picture: reads, show: [check], hide: [countdowns] }
     run:
       setup: { mistakes: [], config: { readMode: readIndex } }
       script:
@@ -24,7 +24,7 @@ topic: clients
 listed: 4
 seed: 1
 servers: 5
-stage: { picture: reads, hide: [countdowns] }
+stage: { picture: logs, hide: [countdowns] }
 setup:
   mistakes: [dirtyReads]
 
