@@ -17,7 +17,7 @@ setup:
   config: { poem: false, consumers: 1, members: 0, group: classic, saves: before, workTime: 20ms, firstRebalance: 10ms }
 script:
   - at: 10ms
-    title: The producer sends five records, m1 to m5.
+    title: Five records arrive, and Ada starts to process them.
     do:
       - { send: 'note: m1' }
       - { send: 'note: m2' }

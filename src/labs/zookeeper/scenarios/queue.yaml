@@ -15,7 +15,7 @@ about: Five clients queue for a lock. Each watches only the znode before its own
 keywords: [lock recipe, InterProcessMutex, ephemeral sequential, fair lock, release]
 setup: { config: { clients: 5 } }
 script:
-  - { at: 3s, title: "Ada releases the lock by deleting her numbered ticket, a znode.", say: "Four clients are waiting, but only Ben watches her ticket.", do: { unlock: c1 } }
+  - { at: 3s, title: "Ada releases the lock by deleting her numbered ticket, a znode.", say: "Of the four who waited, only Ben watched her ticket.", do: { unlock: c1 } }
   - { at: 4s, do: { unlock: c2 } }
   - { at: 5s, do: { unlock: c3 } }
   - { at: 6s, do: { unlock: c4 } }
