@@ -148,12 +148,15 @@ function settingsSchema(lab: AnyLab, settings: AnyLab['settings']): Schema {
   return { type: 'object', properties: Object.fromEntries(properties) as Schema, additionalProperties: false }
 }
 
-function settingSchema({ kind }: Setting<never>, usual: unknown): Schema {
+function settingSchema({ kind, words }: Setting<never>, usual: unknown): Schema {
   switch (kind.type) {
     case 'duration':
       return { type: 'string', pattern: TIME_PATTERN.source, default: formatDuration(usual as number) }
-    case 'count':
-      return { type: 'integer', minimum: kind.min, maximum: kind.max, default: usual }
+    case 'count': {
+      const number = { type: 'integer', minimum: kind.min, maximum: kind.max }
+      const spellings = words?.among.flatMap((word) => [word, word.toLowerCase()])
+      return { ...(spellings ? { anyOf: [number, { enum: spellings }] } : number), default: usual }
+    }
     case 'switch':
       return { enum: [true, false, 'on', 'off'], default: usual }
     case 'choice':

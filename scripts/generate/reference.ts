@@ -245,13 +245,13 @@ const sentences = (predicates: readonly Pick<Predicate<never>, 'pattern' | 'says
 const row = ({ signature, says }: { signature: string; says: string }): string[] => [code(signature), says]
 
 /** The default, and what else it may be. */
-function valueText({ defaults }: AnyLab, { key, kind }: Setting<never>): string {
+function valueText({ defaults }: AnyLab, { key, kind, words }: Setting<never>): string {
   const value = (defaults.config as Record<string, unknown>)[key]
   switch (kind.type) {
     case 'duration':
       return `${formatDuration(value as number)} (${formatDuration(kind.min)} to ${formatDuration(kind.max)})`
     case 'count':
-      return `${String(value)} (${kind.min} to ${kind.max})`
+      return `${String(value)} (${[`${kind.min} to ${kind.max}`, ...(words?.among.map(code) ?? [])].join(', ')})`
     case 'switch':
       return value === true ? 'on' : 'off'
     case 'choice':

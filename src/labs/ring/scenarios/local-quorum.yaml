@@ -33,7 +33,7 @@ script:
     do: { read: drink, client: Virginia, as: after }
 
 evidence:
-  - { label: 'LOCAL_QUORUM: quick, but old', at: 142ms }
+  - { label: 'LOCAL_QUORUM: quick, but old', at: 143ms }
   - label: 'QUORUM: fresh, but slow'
     at: 320ms
     run:
