@@ -137,7 +137,7 @@ function linesOf(holdings: readonly (Holding & { key: KeyView })[], stampOf: Ret
 
 const LAGS = {
   old: ['old value', 'old'],
-  missing: ['missed the write', 'missed it', 'none'],
+  missing: ['has no copy', 'no copy', 'none'],
   conflict: ['in conflict', 'differs'],
   unconfirmed: ['stored, but by too few', 'too few have it', 'unsure'],
 }
