@@ -80,13 +80,13 @@ test('a link keeps the circle, also in a presentation', async ({ lab, page }) =>
   await expect(page.locator('[data-presenting] .raft-circle')).toContainText('not sure yet')
 })
 
-test('a server that is added during a cut is shown to reach both sides', async ({ lab, page }) => {
+test('a server that is added during a cut stands on one side', async ({ lab, page }) => {
   await open(lab)
   await lab.dispatch({ cut: 'n4 n5 | others' })
   await button(lab, 'Servers: one more').click()
   await lab.advance(20)
-  await expect(page.locator('.side-banner')).toContainText('n6 reaches both')
-  await expect(page.locator('.cut-wall')).toHaveCount(0)
+  await expect(page.locator('.side-banner')).toHaveCount(2)
+  await expect(page.locator('.cut-wall').first()).toBeAttached()
 })
 
 for (const servers of [1, 6, 9])
@@ -151,4 +151,20 @@ test('a short phone shows power buttons and scissors when they are asked for, an
   await expect(page.locator('.raft-logs')).not.toContainText('on disk')
   await lab.server('n3').hover()
   await expect(page.locator('.raft-logs')).toContainText('on disk')
+})
+
+test('a survivor lists the lost writes before it forces a new cluster', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  await lab.dispatch({ cut: 'n4 n5 | others' })
+  await lab.write()
+  await lab.advance(300)
+  for (const id of ['n1', 'n2', 'n3']) await lab.dispatch({ crash: id })
+  await page.getByRole('button', { name: /^n4, (follower|candidate)/ }).click()
+  await page.getByRole('menuitem', { name: 'Force a new cluster…' }).click()
+  const dialog = page.getByRole('dialog', { name: 'Force a new cluster from n4?' })
+  await expect(dialog).toContainText('Ada’s x = 1')
+  await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused()
+  await dialog.getByRole('button', { name: 'Force it' }).click()
+  await lab.advance(600)
+  await expect(lab.caption).toContainText('but it is lost. n4 leads a new cluster of one.')
 })

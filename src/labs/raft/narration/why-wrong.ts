@@ -1,4 +1,5 @@
 import { between, type Reason, who, type WrongCase } from '../../../kit/index.ts'
+import { newestCluster } from '../checks/monitors/memory.ts'
 import type { ReadMode } from '../protocol/messages.ts'
 import type { Raft } from '../types.ts'
 import { operationText, plainText, resultText } from './labels.ts'
@@ -6,6 +7,16 @@ import { operationText, plainText, resultText } from './labels.ts'
 /** Explains a stale read or a lost write: what the leader did, and what the other server did not know. */
 export function whyWrong(found: WrongCase<Raft>): readonly Reason[] | null {
   const { answer, asked, other, then } = found
+  const forced = answer.promise === 'allowed' && newestCluster(then)
+  if (forced)
+    return [
+      {
+        text: `A new cluster was forced from ${who(forced.founder)}, with only what it knew to be committed.`,
+        about: [forced.founder],
+        because: [found.event.seq],
+      },
+      { text: 'The old and the new cluster share no later write.' },
+    ]
   if (answer.verdict === 'lost') return whyLost(found)
   if (asked.outcome.type !== 'ok' || other?.outcome.type !== 'ok') return null
   const { from: reader, served } = asked.outcome

@@ -117,8 +117,7 @@ export const schema: Schema = {
     { name: "accepted", number: 1, type: "bool" },
     { name: "leaderHint", number: 2, type: "string", absent: "null" },
   ] },
-  Removed: { kind: "record", tag: "Removed", fields: [
-  ] },
+  Removed: { kind: "record", tag: "Removed", fields: [] },
   Entry: { kind: "record", fields: [
     { name: "index", number: 1, type: "int64" },
     { name: "term", number: 2, type: "int64" },

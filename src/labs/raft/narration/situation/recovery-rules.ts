@@ -93,5 +93,7 @@ export function recoverySteps({ view, world, leader, voters }: Facts): Suggestio
   const able = view.recovery.former.filter((id) => !voters.includes(id) && !isCut(world, leader.id, id))
   const near = able.find((id) => siteOf(world, id) === siteOf(world, leader.id))
   const add = near === undefined ? undefined : addAgain(view, near)
-  return add?.disabled === null ? [{ label: add.label, commands: [add.command, ...(add.also ?? [])] }] : []
+  return add?.disabled === null
+    ? [{ label: `Add ${who(near)} again`, title: add.label, commands: [add.command, ...(add.also ?? [])] }]
+    : []
 }

@@ -50,7 +50,7 @@ export const WHY = {
     'If the next leader has the entry, it commits it with one of its own term. If not, only a retry can save it.',
   durable:
     'A majority has stored it. A later leader needs a vote from one of them, so it has the entry too, if disks keep it.',
-  retry: 'A client that gets no answer tries the next server, until its own timeout.',
+  retry: 'A client that gets no answer tries the next server, unless its own timeout comes first.',
   duplicate:
     'A retry keeps its serial number. Servers remember each client’s latest number and result, and answer a duplicate from that (thesis §6.3).',
   unknown: 'A client without an answer cannot know whether its write counts. It may be committed later, or erased.',

@@ -206,16 +206,23 @@ it('says that too few voters are up, while a removed server campaigns in vain', 
   expect(told.at(-1)).toMatch(/^Only 2 of 4 voters are up, and Raft needs 3/)
 })
 
-it('says that a server added during a cut reaches both sides', async () => {
+const BRIDGING_JOIN = {
+  commands: [
+    { type: 'join', process: { id: 'n6', role: 'server' } },
+    { type: 'act', process: 'n6', action: { type: 'askToJoin', as: 'voter' } },
+  ],
+} as const
+
+it('says that a server that joins no side of a cut reaches both', async () => {
   const { play, cut } = await sandbox()
   play(cut('n4', 'n5'), 20)
-  expect(play('servers=6', 600).join(' ')).toContain('n6 reaches both sides of the cut.')
+  expect(play(BRIDGING_JOIN, 600).join(' ')).toContain('n6 reaches both sides of the cut.')
 })
 
 it('expects no election from a follower that still hears its old leader', async () => {
   const { play, cut } = await sandbox()
   play(cut('n1', 'n2'), 900)
-  const told = play('servers=6', 600)
+  const told = play(BRIDGING_JOIN, 600)
   expect(told.join(' ')).not.toContain('calls an election')
   expect(told.at(-1)).toBe('n6 has joined. n6 reaches both sides of the cut.')
 })
