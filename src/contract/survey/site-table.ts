@@ -134,5 +134,5 @@ const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   (one.effect !== 'elects' || (one.outages[0]?.kind === 'cable') === (other.outages[0]?.kind === 'cable')) &&
   one.cells.every((cell, site) => {
     const theirs = other.cells[site]
-    return cell?.saved === theirs?.saved || (!(cell && theirs) && one.effect !== 'stopsSome' && one.effect !== 'loses')
+    return cell?.saved === theirs?.saved || (!(cell && theirs) && one.effect !== 'stopsSome')
   })
