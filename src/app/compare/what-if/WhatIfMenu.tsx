@@ -75,7 +75,9 @@ const focus = (element: HTMLElement | null): void => element?.focus()
 function abovePressed(): Record<string, string> {
   const boxes = [...document.querySelectorAll('[data-what-if]')].map((one) => one.getBoundingClientRect())
   const { right = innerWidth / 2 + 200, top = innerHeight - 80 } = boxes.find(({ width }) => width > 0) ?? {}
-  return { '--right': `${innerWidth - right - 40}px`, '--bottom': `${innerHeight - top + 6}px` }
+  const words = document.querySelector('.what-if-words, .caption')?.getBoundingClientRect().top ?? 0
+  const above = words > innerHeight / 2 ? Math.min(top, words) : top
+  return { '--right': `${innerWidth - right - 40}px`, '--bottom': `${innerHeight - above + 6}px` }
 }
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
