@@ -46,6 +46,8 @@ export const client = requestClient<Ring, ClientState>({
     const outcome = message.type === 'Found' ? gather(self, from, message) : outcomeOf(message, from)
     if (outcome === null) return null
     self.receipt = { operation: request.id, what: request.what, outcome, isReply: true, at: env.elapsed() }
+    // Another coordinator may reach more owners.
+    if ('unavailable' in outcome) self.shift++
     if (outcome.type === 'written') self.written = self.receipt
     if (request.what.type === 'find') return { id: request.id, outcome }
     const { key } = request.what

@@ -54,7 +54,8 @@ export function coordinatePut(self: ServerState, from: ProcessId, message: Put, 
   const place = keyPlace(env.config, key)
   const where = placementOf(env, self.disk.view, key, place)
   const owners = coordinatorsOf(where, env)
-  if (!message.passedOn && refusesAsUnavailable(self, message, 'w', where.owners, env)) return
+  const refuses = (ring: Placement['coming']) => ring !== null && refusesAsUnavailable(self, message, 'w', ring, env)
+  if (!message.passedOn && (refuses(where.owners) || refuses(where.coming))) return
   const isMine = owners.includes(env.self)
   if (!isMine && !message.passedOn && levelOf(env.config, 'w') && !isDeparting(self, env))
     return begin(self, message, place, where, null, env)

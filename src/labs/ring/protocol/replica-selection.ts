@@ -1,7 +1,7 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since4, since5, since7, since8 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
-import { isSloppy } from './config.ts'
+import { hasLevel, isSloppy } from './config.ts'
 import { keepHint, localVersions, mergeItems } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
 import { hasLeft } from './membership.ts'
@@ -84,7 +84,7 @@ function keepHintHere(self: ServerState, request: Request, owner: ProcessId, env
   const { hints, layout, mistakes } = env.config
   if (request.type !== 'put' || request.erase || layout !== 'ring' || mistakes.dropHints) return
   if (hasLeft(self, env) && since8.passesHintsOn(env)) return
-  if (hints === 'coordinator' || (mayStandIn(env) && since4.keepsHintWithoutStandIn(env))) {
+  if (hints === 'coordinator' || hasLevel(env.config) || (mayStandIn(env) && since4.keepsHintWithoutStandIn(env))) {
     env.trace?.('hint.keep', true, { key: request.key, owner })
     keepHint(self, owner, request.key, request.versions, env)
   }

@@ -126,7 +126,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
     key: 'hints',
     label: 'Who keeps a hint',
     told: (keeper: string) => `let ${keeper === 'next' ? 'the next server' : 'the coordinator'} keep hints`,
-    says: 'next: the stand-in of a sloppy quorum; where no such server is left, the coordinator. coordinator: it always does, nobody stands in, and quorums are strict.',
+    says: 'next: the stand-in of a sloppy quorum; with a level, or where no such server is left, the coordinator. coordinator: it always does, nobody stands in, and quorums are strict.',
     source: 'next: Dynamo §4.6; coordinator: Cassandra, StorageProxy',
     kind: choice(['next', 'coordinator']),
     live: true,
@@ -152,7 +152,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
   },
   {
     key: 'tokens',
-    label: 'Tokens of each server',
+    label: 'Virtual nodes (tokens)',
     says: 'Virtual nodes: more of them spread the keys more evenly.',
     source: 'Dynamo §4.2; Cassandra 4: 16, before it 256',
     kind: count(1, 256),

@@ -136,3 +136,29 @@ it('has monitors that catch a coordinator which counts the wrong site', () => {
     expect.stringContaining('acknowledged before the read began'),
   ])
 })
+
+it('keeps hints at the coordinator, whatever the setting', () => {
+  const ring = cassandra('QUORUM', { config: { w: 'QUORUM' } })
+  ring.crash(ring.far.slice(0, 1))
+  ring.write('x', '1', 'n1')
+  expect(ring.hints('x')).toEqual([`n1 for ${ring.far[0]}`])
+})
+
+it('lets a client leave a coordinator that answers Unavailable', () => {
+  const ring = cassandra('LOCAL_QUORUM')
+  ring.world.apply({ type: 'cut', links: FRANKFURT.slice(1).map((from) => ({ from, to: 'n1' })) })
+  for (let i = 0; i < 3; i++) {
+    ring.world.apply({ type: 'invoke', client: 'c1', operation: { type: 'get', key: 'x' } })
+    ring.wait(seconds(1))
+  }
+  expect(ring.outcomes.slice(1)).toMatchObject([{ unavailable: { need: 2 } }, { via: 'n2' }])
+})
+
+it('is unavailable if too few of the future owners are up', () => {
+  const ring = cassandra('ALL')
+  ring.crash([ring.spare])
+  ring.leave(ring.near[0] ?? '')
+  ring.wait(seconds(1))
+  ring.write('x', '1', 'n5')
+  expect(ring.write('x', '2', 'n5')).toMatchObject({ unavailable: { need: 5, alive: 4 } })
+})
