@@ -1,4 +1,4 @@
-import type { Env, ProcessId } from '../../../kit/index.ts'
+import { type Env, ms, type ProcessId } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 import { sendEarly } from './leadership/send-early.ts'
 import { answerApplied } from './commit.ts'
@@ -12,12 +12,15 @@ import type { Command } from './store.ts'
 
 /** Handles a client's request, direct or forwarded. The leader logs it and answers when it is applied. */
 export function onClientRequest(self: ServerState, from: ProcessId, request: ClientRequest, env: Env<Raft>): void {
+  if (!env.config.waitForLeader || from !== request.client || request.read === 'dirty')
+    return handle(self, from, request, env)
+  const others = self.held.filter((one) => one.request.client !== from)
+  self.held = [...others, { request, due: 0, until: env.elapsed() + env.config.clientTimeout }]
+  resumeHeld(self, env)
+}
+
+function handle(self: ServerState, from: ProcessId, request: ClientRequest, env: Env<Raft>): void {
   const { client, serial, command } = request
-  if (env.config.waitForLeader && self.leaderId === null && from === client && request.read !== 'dirty') {
-    const others = self.held.filter((one) => one.request.client !== client)
-    self.held = [...others, { request, until: env.elapsed() + env.config.clientTimeout }]
-    return
-  }
   if (command.type === 'get' && request.read !== 'log' && request.read !== null) {
     if (!onRead(self, request, command.key, env)) refuse(self, client, serial, env)
     return
@@ -36,12 +39,17 @@ export function onClientRequest(self: ServerState, from: ProcessId, request: Cli
   else propose(self, client, serial, command, env)
 }
 
-/** Handles the requests that waited for a leader, if one is known. */
+/** etcd's `readIndexRetryTime`. */
+const READ_RETRY = ms(500)
+
+/** Handles the held requests, if a leader is known. A read that bypasses the log stays held until it is answered. */
 export function resumeHeld(self: ServerState, env: Env<Raft>): void {
-  const { held } = self
-  if (held.length === 0 || self.leaderId === null) return
-  self.held = []
-  for (const { request, until } of held) if (env.elapsed() < until) onClientRequest(self, request.client, request, env)
+  if (self.held.length === 0 || self.leaderId === null) return
+  const now = env.elapsed()
+  const ready = self.held.filter(({ due, until }) => due <= now && now < until)
+  const reads = ready.filter(({ request: { read } }) => read !== null && read !== 'log')
+  self.held = [...self.held.filter(({ due }) => due > now), ...reads.map((one) => ({ ...one, due: now + READ_RETRY }))]
+  for (const { request } of ready) handle(self, request.client, request, env)
 }
 
 /** Puts a command in the leader's log and sends it out. */

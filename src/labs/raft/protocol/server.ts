@@ -9,6 +9,7 @@ import { checkQuorum, heardFromLeader, onAnswered } from './leadership/contact.t
 import { onPreVote, onPreVoteReply } from './leadership/prevote.ts'
 import { abortTransfer, handOver, onTimeoutNow, startTransfer, transferRefusal } from './leadership/transfer.ts'
 import { lastIndex } from './log/entry.ts'
+import { membersOf } from './membership/config-entry.ts'
 import { firstConfig, switchConfig } from './membership/configuration.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
@@ -104,6 +105,7 @@ export const server: Process<Raft, ServerState> = {
     if (self.role !== 'leader') return
     env.trace?.('leader.heartbeat', true, { commitIndex: self.commitIndex })
     broadcastHeartbeat(self, env)
+    resumeHeld(self, env)
   },
 
   synced(self, write, env) {
@@ -143,7 +145,7 @@ export const server: Process<Raft, ServerState> = {
     const leads = self.role === 'leader'
     if (action.type === 'changeConfig') return changeRefusal(self, action, place)
     if (action.type === 'askToJoin') return leads ? 'a leader is in the configuration' : null
-    if (action.type === 'forceNewCluster') return null
+    if (action.type === 'forceNewCluster') return membersOf(self.config).includes(place.self) ? null : 'it is no member'
     if (action.type === 'transfer') return transferRefusal(self, action.to)
     if (action.type === 'propose') {
       if (!leads) return 'only a leader takes proposals'

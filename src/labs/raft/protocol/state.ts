@@ -67,8 +67,8 @@ export interface ServerState {
   reads: readonly PendingRead[]
   /** Reads that a follower will answer itself. Immutable. */
   parked: readonly ParkedRead[]
-  /** Requests that wait until this server knows a leader, and when their clients give up. Immutable. */
-  held: readonly { readonly request: ClientRequest; readonly until: Micros }[]
+  /** Requests to handle from `due` on, once a leader is known, and when their clients give up. Immutable. */
+  held: readonly { readonly request: ClientRequest; readonly due: Micros; readonly until: Micros }[]
 
   // Contact between leader and followers (thesis §4.2.3, §6.2). Times are on the server's own clock.
   /** Until this time, it considers its leader current. */

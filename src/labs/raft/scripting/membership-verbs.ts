@@ -34,7 +34,7 @@ export const membershipVerbs: readonly Verb<Raft>[] = [
   },
   {
     name: 'promote',
-    says: 'The leader makes a learner a voter, whether it has caught up or not.',
+    says: 'The leader makes a learner a voter, even one that lags, unless `strictReconfigCheck` is on.',
     example: { promote: 'n4' },
     options: ['via'],
     namesProcesses: true,

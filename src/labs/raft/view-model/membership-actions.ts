@@ -60,7 +60,11 @@ export function forceAction({ recovery, servers }: RaftView, id: ProcessId): Men
     id: 'force',
     label: 'Force a new cluster…',
     primary: isOffered,
-    disabled: isOffered ? null : status === 'up' ? 'a majority is left' : `${who(id)} is ${status}`,
+    disabled: isOffered
+      ? null
+      : status === 'up'
+        ? 'only for a member, when no majority is left'
+        : `${who(id)} is ${status}`,
     command: act(id, { type: 'forceNewCluster' }),
     asksFirst: true,
     inputs: { force: id },

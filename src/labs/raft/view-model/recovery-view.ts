@@ -2,7 +2,7 @@ import { type ProcessId, type Seen, shownBy, type World } from '../../../kit/ind
 import { keptPromises, type Promised, writesLacking } from '../checks/monitors/kept-promises.ts'
 import { clusterAt, isQuorum, newestCluster } from '../checks/monitors/memory.ts'
 import { entryAt } from '../protocol/log/entry.ts'
-import { isVoter } from '../protocol/membership/config-entry.ts'
+import { isVoter, membersOf } from '../protocol/membership/config-entry.ts'
 import { knownCommit, type ServerState } from '../protocol/state.ts'
 import { type Command, commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
@@ -25,9 +25,13 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     isQuorum(stateOf(id), (one) => up.includes(one) && !world.isCut(id, one) && !world.isCut(one, id))
   const view = { founder: newest?.founder ?? null, former, givenUp: givenUp.length, survivors: [] }
   if (up.some(hasMajority)) return view
+  const members = up.filter((id) => membersOf(stateOf(id).config).includes(id))
   const gone = new Set(givenUp)
   const kept = [...promised].filter((one) => !gone.has(one))
-  return { ...view, survivors: up.map((id) => lossAt(id, stateOf(id), kept)).toSorted((a, b) => a.count - b.count) }
+  return {
+    ...view,
+    survivors: members.map((id) => lossAt(id, stateOf(id), kept)).toSorted((a, b) => a.count - b.count),
+  }
 }
 
 function lossAt(founder: ProcessId, state: ServerState, promised: readonly Promised[]): SurvivorView {

@@ -1,5 +1,5 @@
 import { linearizable, monitor } from '../../../../kit/index.ts'
-import { clusterIdOf } from '../../protocol/recovery/cluster.ts'
+import { clusterIdOf, inherits } from '../../protocol/recovery/cluster.ts'
 import type { Raft } from '../../types.ts'
 import { history } from '../history-model.ts'
 import { actor, isBetweenClusters, newestCluster } from './memory.ts'
@@ -26,11 +26,21 @@ export const inNewestCluster = (inner: Monitor): Monitor =>
 
 const whole = linearizable<Raft>(history)
 
-/** It judges the whole history, but what breaks it after a forced recovery is no violation. It then `shows` true. */
-export const linearizableUntilForced = monitor<Raft, { isBroken: boolean; own: unknown }>({
+interface Memory {
+  own: unknown
+  /** By cluster: the highest index in an answer. Infinity if it has answered after a later cluster. */
+  served: Map<number, number>
+  isBroken: boolean
+}
+
+/**
+ * It judges the whole history. If clients have seen something that a forced cluster lacks, a break is no violation, and
+ * it `shows` true.
+ */
+export const linearizableUntilForced = monitor<Raft, Memory>({
   ...whole,
-  begin: () => ({ isBroken: false, own: whole.begin() }),
-  copy: ({ isBroken, own }) => ({ isBroken, own: whole.copy(own) }),
+  begin: () => ({ isBroken: false, served: new Map(), own: whole.begin() }),
+  copy: ({ isBroken, served, own }) => ({ isBroken, served: new Map(served), own: whole.copy(own) }),
   key: ({ own }) => whole.key?.(own),
   undecided: ({ own }, isExact) => whole.undecided?.(own, isExact) ?? null,
   shows: ({ isBroken }) => isBroken,
@@ -39,7 +49,13 @@ export const linearizableUntilForced = monitor<Raft, { isBroken: boolean; own: u
     isBroken ? { held: false, text: 'No order of all operations explains the answers' } : null,
   watch(memory, event, world) {
     const found = whole.watch(memory.own, event, world)
-    if (found === null || newestCluster(world) === null) return found
+    const { served } = memory
+    if (event.type === 'completed' && event.outcome.type === 'ok') {
+      const { cluster = 0 } = event.outcome
+      const index = Math.max(...served.keys()) > cluster ? Infinity : event.outcome.served.index
+      served.set(cluster, Math.max(served.get(cluster) ?? 0, index))
+    }
+    if (found === null || [...served].every((one) => inherits(newestCluster(world), ...one))) return found
     memory.isBroken = true
     return null
   },

@@ -1,7 +1,17 @@
 import { shownText } from '../../narration/labels.ts'
-import { type EventOf, type Finding, monitor, type OperationId, type ProcessId, who } from '../../../../kit/index.ts'
+import {
+  type EventOf,
+  type Finding,
+  monitor,
+  type OperationId,
+  type ProcessId,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { type Command } from '../../protocol/store.ts'
 import type { Raft } from '../../types.ts'
+import { inherits } from '../../protocol/recovery/cluster.ts'
+import { newestCluster } from './memory.ts'
 
 /** An acknowledged write. Immutable. */
 interface Written {
@@ -27,8 +37,8 @@ export const freshReads = monitor<Raft, Memory>({
   on: ['invoked', 'completed'],
   begin: () => ({ written: new Map(), asked: new Map() }),
   copy: ({ written, asked }) => ({ written: new Map(written), asked: new Map(asked) }),
-  watch(memory, event) {
-    if (event.type === 'completed') return settle(memory, event)
+  watch(memory, event, world) {
+    if (event.type === 'completed') return settle(memory, event, world)
     if (event.type !== 'invoked' || !('key' in event.what.command)) return null
     const { command } = event.what
     const { key, type } = command
@@ -38,7 +48,11 @@ export const freshReads = monitor<Raft, Memory>({
   },
 })
 
-function settle(memory: Memory, { operation, outcome, process }: EventOf<Raft, 'completed'>): Finding | null {
+function settle(
+  memory: Memory,
+  { operation, outcome, process }: EventOf<Raft, 'completed'>,
+  world: World<Raft>,
+): Finding | null {
   const asked = memory.asked.get(operation)
   memory.asked.delete(operation)
   if (asked === undefined || outcome.type !== 'ok') return null
@@ -51,7 +65,10 @@ function settle(memory: Memory, { operation, outcome, process }: EventOf<Raft, '
       memory.written.set(asked.key, { index, cluster, command: asked.command, client: process })
     return null
   }
-  if (asked.floor?.cluster !== cluster || index >= asked.floor.index) return null
+  if (asked.floor === null || index >= asked.floor.index) return null
+  const forced = newestCluster(world)
+  const isInherited = forced?.id === cluster && inherits(forced, asked.floor.cluster, asked.floor.index)
+  if (asked.floor.cluster !== cluster && !isInherited) return null
   return {
     text: `${who(outcome.from)} answered ${who(process)} as of entry ${index} in term ${term} (${mode}), though ${who(asked.floor.client)} had been told of ${shownText(asked.floor.command)}, entry ${asked.floor.index}, before`,
     nodes: [outcome.from, process],

@@ -41,8 +41,14 @@ const silentVoters = ({ config, answered, round }: ServerState, place: Pick<Plac
     (id) => id !== place.self && round - (answered[id] ?? -Infinity) > place.config.electionTimeoutMin,
   )
 
-/** etcd's `mayAddMember` and `mayRemoveMember`. A silent voter may always be removed, and a learner promoted. */
+/** The share of the leader's log that a learner needs for its promotion. */
+const READY = 0.9
+
+/** etcd's `isLearnerReady`, `mayAddMember` and `mayRemoveMember`. A silent voter may always be removed. */
 function healthRefusal(self: ServerState, next: ClusterConfig, place: Place<Raft>): string | null {
+  const promoted = self.config.learners.filter((id) => next.voters.includes(id))
+  const lagging = promoted.find((id) => (self.progress.get(id)?.match ?? 0) < READY * self.commitIndex)
+  if (lagging !== undefined) return `the learner ${lagging} has not caught up`
   const silent = silentVoters(self, place)
   if (silent.length === 0) return null
   const unhealthy = `unhealthy cluster (no answer from ${silent.join(', ')})`

@@ -59,3 +59,22 @@ it.each([0, 400])('a leader that is left alone %i ms later steps down at the sam
   for (const process of ['n2', 'n3']) cluster.sim.apply({ type: 'crash', process })
   expect(cluster.until(() => cluster.leader === null, 'the step down').sim.now - ledSince).toBe(ms(2_000))
 })
+
+it('reads that were sent at the leader’s crash are answered after the election', () => {
+  const cluster = etcd(3)
+  cluster.sim.apply({ type: 'crash', process: 'n1' })
+  for (const client of ['c2', 'c3']) cluster.ask(client, { type: 'get', key: 'x' })
+  cluster.elect()
+  expect([cluster.run(700).outcome('c2')?.type, cluster.outcome('c3')?.type]).toEqual(['ok', 'ok'])
+})
+
+it('refuses a new cluster from a non-member, and a vote for a learner without the log', () => {
+  const cluster = etcd(2, { initialVoters: 1 })
+  cluster.sim.apply({ type: 'act', process: 'n2', action: { type: 'forceNewCluster' } })
+  cluster.sim.apply({ type: 'crash', process: 'n2' })
+  for (const type of ['addLearner', 'addVoter'] as const) {
+    const action = { type: 'changeConfig', op: 'simple', changes: [{ type, id: 'n2' }] } as const
+    cluster.run(100).sim.apply({ type: 'act', process: 'n1', action })
+  }
+  expect(refusals(cluster).join()).toMatch(/no member.*n2 has not caught up/)
+})

@@ -91,6 +91,13 @@ it('the monitors find a bug in the new cluster', () => {
   )
 })
 
+it('a stale read of a write that the new cluster kept is a violation', () => {
+  const cluster = force(each(etcd(5).ask('c1', put('1')).run(500), 'crash', OLD)).run(500)
+  const operation = { command: { type: 'get', key: 'x' }, read: 'dirty' } as const
+  each(each(cluster, 'crash', ['n4']), 'restart', ['n4']).sim.apply({ type: 'invoke', client: 'c4', operation })
+  expect(cluster.run(200).watch.violations.map(({ monitor }) => monitor)).toEqual(['Fresh Reads', 'Linearizability'])
+})
+
 it('the disks tell the members while all servers are down', () => {
   const cluster = etcd(3)
   const action = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addLearner', id: 'n3' }] } as const
