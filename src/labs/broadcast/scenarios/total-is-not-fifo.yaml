@@ -6,7 +6,7 @@ question: Does total order keep messages in the order they were sent?
 conclusion: No, it only promises the same order everywhere. Ben’s second message reached the sequencer n1 first, so every server shows it first.
 evidence:
   - { label: Ben sends “Knock knock” first, at: 35ms }
-  - { label: Every server shows it second, at: 185ms }
+  - { label: Every server shows “It’s me!” first, at: 185ms }
 about: Ben’s second message reaches the sequencer first, so all servers deliver his two messages in reverse order.
 keywords: [does total order imply FIFO or causal order]
 listed: 8

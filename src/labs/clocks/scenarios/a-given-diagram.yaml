@@ -6,7 +6,7 @@ question: Can Lamport clocks tell which events are concurrent, as vector clocks 
 conclusion: No, a lower Lamport time does not prove that one event led to another. Event e has 2 and c has 3, but no path of messages links them. Their vectors, [0,2] and [3,1], show that.
 stage: { picture: logical, hide: [order] }
 evidence:
-  - { label: "Lamport: e seems to come before c", at: 4100ms }
+  - { label: "Lamport: e has a lower time than c", at: 4100ms }
   - label: "Vectors: e and c are concurrent"
     at: 4100ms
     run:

@@ -7,7 +7,7 @@ conclusion: Yes, if a replay repeats work that was already done. One word was lo
 stage: { picture: storm, hide: [others, crew] }
 evidence:
   - { label: “raven” of line 48 is lost, at: 12900ms }
-  - { label: "After the replay: one too many", at: 27300ms }
+  - { label: "In the end: one “nevermore” too many", at: 27300ms }
 about: The tuple “raven” of line 48 is lost. The replay counts the other three words twice.
 keywords: [duplicate tuples, replay after timeout, overcounting]
 listed: 3

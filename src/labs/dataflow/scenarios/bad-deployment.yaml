@@ -3,7 +3,7 @@ format: 1
 lab: dataflow
 title: Repairing a bad deployment
 question: How does the Lambda architecture repair counts after a bug?
-conclusion: It counts everything again from the raw log, once the code is fixed. The bug missed “And” with a capital, and a new batch run corrects the count for “and” from 30 to 38.
+conclusion: It counts everything again from the raw log, once the code is fixed. The bug counted “And” separately, and a new batch run corrects the count for “and” from 30 to 38.
 evidence:
   - { label: "With the bug: 30", at: 15600ms }
   - { label: "Counted again from the log: 38", at: 21500ms }

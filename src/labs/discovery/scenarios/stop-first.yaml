@@ -7,7 +7,7 @@ conclusion: Callers keep its address until a health check fails and their DNS ca
 stage: { picture: street, show: [agents], hide: [servers] }
 evidence:
   - { label: "f2 is dead, but still in both caches", at: 7500ms, stage: { hide: [strip, agents] } }
-  - { label: Ada’s cache keeps it for 10 s, at: 11500ms, stage: { show: [history] } }
+  - { label: "5 s to notice, then 5 s in Ada’s cache", at: 11500ms, stage: { show: [history] } }
 listed: 1
 topic: deployments
 about: An instance stops without deregistering from a registry such as Consul. Requests to it fail until its health check fails and the DNS TTL ends.

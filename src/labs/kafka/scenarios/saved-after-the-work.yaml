@@ -5,7 +5,7 @@ question: Why does my consumer process the same message twice?
 conclusion: A consumer that crashes before committing its offset repeats its work. Ada had processed m1 and m2, but her bookmark was still at m1. This is at-least-once delivery.
 stage: { picture: offsets, hide: [settings] }
 evidence:
-  - { label: "At the crash: nothing is committed", at: 466.3ms }
+  - { label: "At the crash: no offset is committed", at: 466.3ms }
   - { label: "After the restart: m1 and m2 twice", at: 960ms }
 listed: 3
 about: A consumer takes five records, and crashes after two. Its position is saved when all are done, so it begins again.

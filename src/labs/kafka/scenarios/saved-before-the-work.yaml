@@ -5,7 +5,7 @@ question: Can a consumer skip messages after a crash?
 conclusion: Yes, if it commits its offset before doing the work. Ada’s bookmark was already past m5, so she never processes m3, m4 and m5. This is at-most-once delivery.
 stage: { picture: offsets, hide: [settings] }
 evidence:
-  - { label: "Before the crash: all five committed", at: 563ms }
+  - { label: "Before the crash: offset 5 is committed", at: 563ms }
   - { label: "After the restart: three are skipped", at: 1200ms }
 listed: 7
 about: A consumer takes five records, saves its position, and crashes after two. Nobody will ever process the other three.

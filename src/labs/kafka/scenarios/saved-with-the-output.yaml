@@ -14,7 +14,7 @@ setup:
 script:
   - at: 10ms
     title: The producer sends five records, m1 to m5.
-    say: Ada copies each one in capitals to the partition “out”.
+    say: Ada’s job is to copy each one in capitals to the partition “out”.
     do: [{ send: m1 }, { send: m2 }, { send: m3 }, { send: m4 }, { send: m5, as: m5 }]
   - when: m5 succeeded
     do: { subscribe: c1 }

@@ -4,10 +4,10 @@ title: 'Mistake: announce a commit before logging it'
 question: Why is it a mistake for a 2PC coordinator to announce a commit before logging it?
 conclusion: With this mistake, a crash can erase a decision that others act on. The desk announced “commit”, but its log has no record of it. A correct coordinator logs first.
 evidence:
-  - label: "Logging first: nobody has acted yet"
+  - label: "Logging first: blocked, but safe"
     at: 560ms
     run: { setup: { mistakes: [] }, expect: [{ expect: always everything is locked, after: 500ms }] }
-  - { label: "Announcing first: all have committed", at: 560ms }
+  - { label: "Announcing first: an unlogged commit", at: 560ms }
 listed: 8
 topic: two-phase commit
 about: The desk sends “commit” before the decision is in its write-ahead log (WAL), then loses power. The participants commit, but the desk has no record of it.

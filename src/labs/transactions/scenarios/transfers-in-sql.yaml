@@ -30,7 +30,7 @@ script:
     do: { T1: "UPDATE accounts SET balance = balance + 100 WHERE owner = 'Ben'; COMMIT", as: first }
   - at: 100ms
     title: T2 wants to pay Ann, whose row T1 has locked.
-    say: Each would wait for the other for ever, so the database refuses T2.
+    say: Each would wait for the other for ever, so the database aborts T2.
     do: { T2: "UPDATE accounts SET balance = balance + 49.50 WHERE owner = 'Ann'; COMMIT", as: second }
 expect:
   - first succeeded
