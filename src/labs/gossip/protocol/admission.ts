@@ -1,4 +1,4 @@
-import { cutsOfNewcomer, type Link, type ProcessId, type World } from '../../../kit/index.ts'
+import { cutsOfNewcomer, type ProcessId, type World } from '../../../kit/index.ts'
 import { since7 } from '../legacy/versions.ts'
 import type { Gossip } from '../types.ts'
 import type { GossipConfig } from './config.ts'
@@ -12,7 +12,7 @@ export function admit(
   id: ProcessId,
   world: World<Gossip>,
   sideOf = world.ids('server')[0] ?? '',
-): { refusal: string } | { cuts: Link[] } {
+): { refusal: string } | { cuts: ReturnType<typeof cutsOfNewcomer> } {
   if (!since7.admitsNewcomers(world)) return { cuts: [] }
   const refusal = whyFixed(world.config)
   if (refusal !== null) return { refusal }

@@ -5,10 +5,10 @@ about: Each server repeats news a fixed number of times, whatever the interval. 
 keywords: [GossipInterval, gossip_interval, lower the interval, gossip more often, gossip frequency, bandwidth, network overhead, traffic, faster convergence]
 question: What does a shorter gossip interval cost?
 conclusion: More messages on the network at once. News arrives sooner, because each server makes the same eight calls in much less time.
-stage: { hide: [record, stamps, pings] }
+stage: { hide: [record, stamps, pings, rule, arrows] }
 evidence:
-  - { label: "Every 0.4 s: all know after 0.8 s", at: 1821ms, stage: { hide: [rule, arrows] } }
-  - { label: "Every 0.1 s: all know after 0.5 s", at: 6519ms, stage: { hide: [rule, arrows] } }
+  - { label: "Every 0.4 s: all know after 0.8 s", at: 1821ms }
+  - { label: "Every 0.1 s: all know after 0.5 s", at: 6519ms }
 listed: 19
 topic: rumours
 seed: 1
@@ -20,10 +20,10 @@ setup:
   network: { latency: 100ms }
 script:
   - { at: 1s, title: Each server that knows the news calls three others every 0.4 s., do: { tell: slow, to: g1 } }
-  - { when: nobody repeats slow, title: Each has stopped after eight calls. }
+  - { when: rumour slow has reached everyone, title: All know it after 0.8 s., say: Each server stops after eight calls. }
   - { at: 5s, title: We shorten the interval to 0.1 s., do: { configure: { gossipInterval: 100ms } } }
-  - { at: 6s, title: The next news spreads faster., do: { tell: fast, to: g1 } }
-  - { when: nobody repeats fast, title: Again each server has made eight calls. }
+  - { at: 6s, title: The next news fills the network with messages., do: { tell: fast, to: g1 } }
+  - { when: rumour fast has reached everyone, title: All know it after 0.5 s., say: The grey messages go to servers that know already. }
 expect:
   - rumour slow has reached everyone within 1821ms
   - always not rumour slow has reached everyone within 1800ms

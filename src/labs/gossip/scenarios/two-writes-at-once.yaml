@@ -5,7 +5,7 @@ about: Gossip only carries values, so the application must settle conflicts. Her
 keywords: [concurrent updates, conflicting writes, simultaneous writes, conflict resolution, same time, last write wins, clock skew, overwritten]
 question: Who wins if two gossip servers take a write at once?
 conclusion: The write with the higher timestamp wins everywhere, and the other is lost. Each server uses its own clock, so one that is ahead lets the earlier write win.
-stage: { show: [stamps], hide: [record, pings, rule] }
+stage: { show: [stamps], hide: [record, pings, rule, arrows] }
 evidence:
   - { label: "True clocks: Ben’s later “sushi” wins", at: 3s }
   - label: "g1’s clock is ahead: Ada’s “pizza” wins"

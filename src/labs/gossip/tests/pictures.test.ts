@@ -18,7 +18,8 @@ it('a pull is useful only if the partner knew before the round', () => {
 
 it('counts finished rounds, until all servers know', () => {
   const spread = { text: 'r', at: [5, 15, 20, 21], of: 4 }
-  expect(countsByRound(spread, 10, 24)).toEqual([1, 2])
+  expect(countsByRound({ ...spread, of: 5 }, 10, 24)).toEqual([1, 2])
+  expect(countsByRound(spread, 10, 24)).toEqual([1, 2, 4])
   expect(countsByRound(spread, 10, 900)).toEqual([1, 2, 4])
 })
 

@@ -1,4 +1,4 @@
-import { least, polygonHull } from 'd3'
+import { least, polygonHull, sort } from 'd3'
 import { type Division, mainSide } from '../../../base/sides.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { add, between, type Box, clamp, type Point, steps, unit } from '../geometry.ts'
@@ -67,8 +67,11 @@ const splits = (line: Line, spots: readonly Spot[]): boolean =>
 export function arrowsOf(division: Division): Division['between'] {
   const oneWay = division.between.filter(({ ab, ba }) => ab !== ba)
   if (oneWay.length <= 2 * MOST_WITH_LINKS) return oneWay
-  const used = new Set<ProcessId>()
-  return oneWay.filter(({ a, b }) => !used.has(a) && !used.has(b) && used.add(a).add(b)).slice(0, MOST_WITH_LINKS)
+  const [used, ids] = [new Set<ProcessId>(), division.groups.flat()]
+  // Pairing the nearest first keeps the arrows from crossing.
+  return sort(oneWay, ({ a, b }) => Math.abs(ids.indexOf(a) - ids.indexOf(b)))
+    .filter(({ a, b }) => !used.has(a) && !used.has(b) && used.add(a).add(b))
+    .slice(0, MOST_WITH_LINKS)
 }
 
 export function partitionOf(division: Division, layout: Layout, geometry: StageGeometry): Partition {

@@ -170,7 +170,7 @@ export const STUCK_RULES = [
       const still = ['paused', 'stalled'].find((status) => behind.every((one) => one.status === status))
       const who = serversThat(behind, still ? `is ${still}` : 'lacks it', still ? `are ${still}` : 'lack it')
       const restart =
-        facts.last?.type === 'restart' && facts.joiner?.news === null && `${facts.joiner.id} has restarted with no news`
+        facts.last?.type === 'restart' && facts.joiner?.news === null && `${facts.joiner.id} restarted empty`
       const isOpen = (facts.isRepeated && !still) || facts.hasOtherFault
       const end = !still && obstacleText(facts)
       return ofNews(facts, isOpen ? 'calm' : 'stuck', withRemark(`${reached(news)}. ${restart || who}.`, end))

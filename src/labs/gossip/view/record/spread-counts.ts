@@ -7,10 +7,9 @@ import { durationOf } from '../../view-model/words.ts'
 /** How many servers knew at the start and after each finished round. A spread that is stuck ends soon after. */
 export function countsByRound(spread: SpreadView, round: Micros, now: Micros): number[] {
   const start = spread.at[0] ?? 0
-  const last = Math.ceil(durationOf(spread) / round) + (spread.at.length < spread.of ? 3 : 0)
-  return range(Math.min(last, Math.floor((now - start) / round)) + 1).map((i) =>
-    bisectRight(spread.at, start + i * round),
-  )
+  const took = Math.ceil(durationOf(spread) / round)
+  const last = spread.at.length < spread.of ? Math.min(took + 3, Math.floor((now - start) / round)) : took
+  return range(last + 1).map((i) => bisectRight(spread.at, start + i * round))
 }
 
 /** The pushes and pulls in flight. Only the first call that brings a server the rumour is useful. */

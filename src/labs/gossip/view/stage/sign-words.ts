@@ -225,6 +225,7 @@ function bannerOf({ running, believers, dead, doubted, forgotten }: SideView, al
   if (dead + doubted === 0) return says(`see${s} no cut yet`, 'unaware')
   if (dead === 0) return says(isAll ? `suspect${s} ${plural(doubted, 'other')}` : 'begin to suspect', 'in doubt')
   if (!isAll) return says(`most think\n${dead} ${dead === 1 ? 'is' : 'are'} dead`, `most: ${dead} dead`)
+  if (forgotten === dead) return says(`know${s} nothing\nof ${plural(dead, 'other')}`, `${dead} unknown`)
   if (forgotten > 0) return says(`gave up ${plural(dead, 'other')}`, `gave up ${dead}`)
   return says(
     `wrongly think${s}\n${dead} ${dead === 1 ? 'other is' : 'others are'} dead`,
