@@ -61,7 +61,7 @@ export const StageArea = memo(function StageArea() {
           </Part>
         )}
       </div>
-      <SettingsStrip />
+      {!showsStills && <SettingsStrip />}
       {isMarked && !showsStills && <DamageMark />}
       <ServerPlace of="beat" />
     </main>

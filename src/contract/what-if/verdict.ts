@@ -59,7 +59,7 @@ export function clauseOf({ told }: Pick<TwinVerdict, 'told'>): string {
       ? `${says}, not ${amountWords(['ms', '%'].includes(amount.unit) ? amount : { ...amount, unit: '' })}`
       : says
   })
-  return clauses.join(isTradeOff(told) ? ', but ' : ', and ') || 'the outcome is the same'
+  return clauses.join(isTradeOff(told) ? ', but ' : ', and ') || 'no answer or rule comes out differently'
 }
 
 export const isTradeOff = ([first, second]: readonly Contrast[]): boolean =>

@@ -132,7 +132,7 @@ function Conclusion({ isCovered }: { isCovered: boolean }) {
       {!isCovered && verdict && (
         <p>
           {verdict.caveats.length > 0 && <strong>With the change: {verdict.caveats.slice(0, 2).join(' ')} </strong>}
-          {main === undefined && 'No answer, rule or main figure differs clearly. Timeline has every difference.'}
+          {main === undefined && 'The runs may still differ on the way. Timeline has every difference.'}
           {main && (luck ? luckText(main, luck) : isJudging && 'Was it luck? Trying other seeds…')}{' '}
           {luck && luck.runs.length > 0 && (
             <button type="button" className="what-if-link" data-picture="none" onClick={openChart}>

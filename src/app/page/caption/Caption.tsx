@@ -21,6 +21,7 @@ import { TimeLeft } from './TimeLeft.tsx'
 import { cueIndexOf, isAtAnswer } from '../../core/time/cues.ts'
 import { useScenarioWays } from '../../frame/dock/folding.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
+import { isPreparation } from '../../../kernel/run.ts'
 import './free-caption.css'
 
 /** How often the caption is chosen during playback. */
@@ -61,6 +62,7 @@ function CueCaption() {
         // On a slide, no question stands above the stage.
         above={'slide' in document.documentElement.dataset && isAtAnswer(state) && question && nameIds(question)}
         guide={useScenarioWays() === 'caption' && <PageScenario />}
+        after={!embedded && isAtAnswer(state) && WHAT_IF}
         onWhy={embedded ? undefined : explainer(told, free)}
       />
       <Spoken text={text} reason={hint} />
@@ -90,7 +92,7 @@ function RunCaption({ step }: CaptionProps) {
   const hasTools = isFreePlay(state)
   const phases =
     (hasTools || step) && hint === '' ? (free?.phases.filter((phase) => `${phase.text}.` !== text) ?? []) : []
-  const whatIf = !step && mayChange(state) && (wrong !== undefined || state.run?.commands.some(isByUser)) && WHAT_IF
+  const whatIf = !step && mayChange(state) && (wrong !== undefined || hasActions(state)) && WHAT_IF
   const left = (until ?? 0) - (frame?.moment.at ?? 0)
   return (
     <div ref={forceLayout} className="caption-place" {...marksOf(state, hasTools && !step)}>
@@ -255,6 +257,10 @@ function useCurrent(state: PageState, free: FreePlay | null): CaptionWords {
 /** A challenge or a lesson sets the settings, and an embed may have no controls. */
 const mayChange = ({ scenario, welcome }: PageState): boolean =>
   !scenario?.playback.isLocked && !welcome && (document.documentElement.dataset['controls'] ?? 'all') === 'all'
+
+/** In free play after a scenario, its commands count too. */
+const hasActions = ({ run, scenario, detour }: PageState) =>
+  run?.commands.some((one) => ((scenario ?? detour) ? isByUser(one) : !isPreparation(one)))
 
 /** A scenario opens with its title, which already stands above the stage. */
 const withoutHeading = (told: CaptionWords, state: PageState): CaptionWords =>

@@ -91,6 +91,9 @@ const awayWords = (server: ProcessId): Words => ({
   mood: 'calm',
 })
 
+/** Where the bridge is full, a client stands on a cloud. The path starts at its feet. */
+const CLOUD = 'm-28 39a14 14 0 0 1 -4 -27a14 14 0 0 1 18 -12a22 22 0 0 1 28 0a14 14 0 0 1 18 12a14 14 0 0 1 -4 27z'
+
 const Regular = memoByValue(function Regular({ id, end, words: own, guest, asks, tries, side, sizes }: RegularProps) {
   const words = own ?? (side === undefined ? null : awayWords(asks))
   const { person, font, width, shelf } = sizes
@@ -109,9 +112,7 @@ const Regular = memoByValue(function Regular({ id, end, words: own, guest, asks,
       data-verdict={verdict}
       data-active={(own !== null && !verdict) || undefined}
     >
-      {!isOnBridge && (
-        <rect className="raft-plank" x={end === 0 ? -12 : width - 74} y={y - 1} width={86} height={41} rx={10} />
-      )}
+      {!isOnBridge && <path d={`M${x} ${y}${CLOUD}`} fill="var(--scene-cloud)" />}
       <Client
         {...{ id, facing, asks, tries, side, drop }}
         name={who(id)}
