@@ -64,13 +64,16 @@ export const FILMS: readonly Film[] = [
     ],
   },
   {
-    name: 'many-runs',
+    name: 'what-if',
     address: '?lab=raft&sandbox',
-    stepMs: 30,
+    stepMs: 20,
     script: [
-      { click: button('Many runs'), until: '.survey[aria-busy="false"] .survey-dots path' },
-      'role=group[name="150–300 ms"] >> .survey-plot',
-      /(wins|leads) term [3-9]/,
+      button('Crash n2'),
+      button('Crash n3'),
+      button('Write'),
+      /is committed/,
+      { click: button('What if…'), until: '.what-if-trials[aria-busy="false"]' },
+      { click: 'role=button[name=/^With 4 servers/]', until: '.what-if-words button' },
     ],
   },
   {
