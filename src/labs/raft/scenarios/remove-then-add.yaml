@@ -3,7 +3,7 @@ format: 1
 lab: raft
 title: Replacing a dead server safely
 question: What is the right order to replace a dead server?
-conclusion: Remove the dead server first, and then add the new one. The majority stays at two. Adding n4 first raises it to three for as long as n3 is a member.
+conclusion: Remove the dead server first, and then add the new one. The majority stays at two. Adding n4 first raises it to three until n3 is removed. Halfway, neither order survives another crash.
 evidence:
   - { label: "n3 removed first: 2 of 3 are up", at: 680ms }
   - label: "n3 not removed yet: 2 of 4 are up"

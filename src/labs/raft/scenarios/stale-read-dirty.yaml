@@ -7,7 +7,7 @@ conclusion: "Yes: with this mistake, a replaced leader answers 5 after 7 was sav
 evidence:
   - { label: "Without checking: n5 answers 5", at: 930ms, stage: { picture: reads, hide: [countdowns] } }
   - label: "Checking first: n5 cannot answer"
-    at: 930ms
+    at: 1100ms
     stage: { picture: reads, show: [check], hide: [countdowns] }
     run:
       setup: { mistakes: [], config: { readMode: readIndex } }
@@ -17,7 +17,7 @@ evidence:
         - { when: key x is 5 everywhere, delay: 40ms, do: { isolate: leader } }
         - { when: there is a stale leader, delay: 60ms, do: { write: x = 7, via: leader, as: second } }
         - { when: second succeeded, delay: 20ms, do: { read: x, via: stale, as: read } }
-      expect: [second succeeded within 930ms, always not read succeeded]
+      expect: [second succeeded within 930ms, read is unknown, always not read succeeded]
 about: A replaced leader answers a read from its own data, without asking a majority (ReadIndex), and returns an old value.
 keywords: [serializable or linearizable read, local read from the FSM, VerifyLeader, consistent mode, partitioned leader returns old data, why reads need a quorum]
 topic: clients

@@ -11,7 +11,7 @@ evidence:
       script:
         - { at: 0ms, do: { workload: { rate: 200, readShare: 1, keys: 24 } } }
         - { when: clients have sent 60 requests, do: { workload: "off" } }
-      expect: [always not the busiest server has served 26 requests]
+      expect: [clients have sent 60 requests within 1s, always not the busiest server has served 26 requests]
   - label: "60 writes: each server does all 60"
     at: 1s
     run:

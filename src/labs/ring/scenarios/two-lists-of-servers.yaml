@@ -5,8 +5,8 @@ title: Two lists of servers
 question: Why do two different lists of servers send one key to different places?
 conclusion: Each list makes its own ring. The mango is at 70 on both, but without n4 the next server clockwise is n1. Only the keys in n4’s arc differ.
 evidence:
-  - { label: "A list with n4: the mango goes to n4", at: 300ms }
-  - label: "A list without n4: it goes to n1"
+  - { label: "A cluster with n4: the mango goes to n4", at: 300ms }
+  - label: "A cluster without n4: it goes to n1"
     at: 300ms
     run:
       setup: { start: { size: 100, servers: 10 35 58, keys: "apple: 22, mango: 70" } }
