@@ -26,3 +26,17 @@ it('a forced recovery is judged as allowed, marked as damage, and exported as a 
   expect(source).toContain("forceNewCluster: 'n5'")
   expect(await failingStep(lab, source), source).toBeNull()
 })
+
+it('the suggestions lead from a forced cluster back to three voters', async () => {
+  const { player, look } = await sandbox()
+  for (const id of ['n1', 'n2', 'n3']) player.press(fault('crash', id))
+  player.press(act('n4', { type: 'forceNewCluster' }))
+  for (const label of ['Add n5 again', 'Add a new server']) {
+    player.wait(ms(1_000))
+    const [offer = {}] = look().offers
+    expect(offer).toMatchObject({ label })
+    player.press(offer)
+  }
+  player.wait(ms(3_000))
+  expect(look().view.members?.voters).toEqual(['n4', 'n5', 'n6'])
+})

@@ -2,13 +2,13 @@ import {
   type Headline,
   joinSentences,
   listOf,
-  namesBySite,
   plural,
   rulesOver,
-  siteOf,
   type Suggestion,
   who,
+  whoAll,
 } from '../../../../kit/index.ts'
+import { clusterOf } from '../../view-model/cluster-size.ts'
 import { addAgain } from '../../view-model/membership-actions.ts'
 import { formerLeader, isCut } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
@@ -17,9 +17,9 @@ import { busy, calm, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
-/** `Frankfurt and n5 have stopped.`, and the same without names. */
-function ofServers({ world }: Facts, ids: readonly string[], one: string, many: string): string[] {
-  const names = namesBySite(world, ids)
+/** `n1 and n5 have stopped.`, and the same without names. */
+function ofServers(ids: readonly string[], one: string, many: string): string[] {
+  const names = whoAll(ids)
   return [
     `${listOf(names, { max: 3 })} ${names[1] ? many : one}.`,
     `${plural(ids.length, 'server')} ${ids[1] ? many : one}.`,
@@ -67,7 +67,7 @@ export const RECOVERY_RULES = [
       return ids[0] && ids
     },
     say(facts, ids) {
-      const text = ofServers(facts, ids, 'still belongs to the old cluster', 'still belong to the old cluster')
+      const text = ofServers(ids, 'still belongs to the old cluster', 'still belong to the old cluster')
       const stuck = !facts.leader && !facts.electable[0] ? 'The new cluster has no majority.' : undefined
       return withLoss(facts, text, WHY.former, stuck)
     },
@@ -79,21 +79,32 @@ export const RECOVERY_RULES = [
       return leader && ids[0] && ids.toSorted()
     },
     say(facts, ids) {
-      const deed = 'reached the new cluster, and stopped'
-      return withLoss(facts, ofServers(facts, ids, deed, deed), WHY.former)
+      const told = (whose: string) => `shut down on hearing of ${whose} removal`
+      return withLoss(facts, ofServers(ids, told('its'), told('their')), WHY.former)
     },
   }),
 ]
 
-/** Forcing a new cluster from the best survivor, or else adding the nearest old server to it. */
-export function recoverySteps({ view, world, leader, voters }: Facts): Suggestion[] {
-  const [best] = view.recovery.survivors
+/** The fewest voters that survive a failure. */
+const SAFE_SIZE = 3
+
+/** Forcing a new cluster from the best survivor. Then adding the other survivors, and new servers until it is safe. */
+export function recoverySteps({ view, world, context, leader, voters, join }: Facts): Suggestion[] {
+  const {
+    survivors: [best],
+    founder,
+    former,
+  } = view.recovery
   if (best) return [{ label: 'Force a new cluster…', inputs: { force: best.id }, more: true }]
-  if (!leader || formerLeader(view, world)) return []
-  const able = view.recovery.former.filter((id) => !voters.includes(id) && !isCut(world, leader.id, id))
-  const near = able.find((id) => siteOf(world, id) === siteOf(world, leader.id))
-  const add = near === undefined ? undefined : addAgain(view, near)
-  return add?.disabled === null
-    ? [{ label: `Add ${who(near)} again`, title: add.label, commands: [add.command, ...(add.also ?? [])] }]
-    : []
+  if (!founder || !leader || join?.open[0] || formerLeader(view, world)) return []
+  const hasSurvived = (id: string) =>
+    view.servers.some((one) => one.id === id && one.status === 'up') ||
+    linesOf(context.events, 'expelled').some(({ about }) => about[0] === id)
+  const id = former.find((one) => hasSurvived(one) && !voters.includes(one) && !isCut(world, leader.id, one))
+  if (id === undefined)
+    return voters.length < SAFE_SIZE
+      ? [{ control: `servers=${clusterOf(view).length + 1}`, label: 'Add a new server' }]
+      : []
+  const { label: title, command, also = [], disabled } = addAgain(view, id)
+  return disabled ? [] : [{ label: `Add ${who(id)} again`, title, commands: [command, ...also] }]
 }

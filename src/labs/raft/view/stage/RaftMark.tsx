@@ -90,7 +90,7 @@ const WORDS: Partial<Record<Condition, string>> = {
   outside: 'non-member',
 }
 
-const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', stale: 'old' }
+const SHORT: Partial<Record<Condition, string>> = { follower: '', down: 'down', stale: 'old', outside: 'out' }
 
 const RETIRED = { color: 'var(--dim)', face: 'asleep', status: 'up' } as const
 
