@@ -10,7 +10,7 @@ evidence:
     run:
       setup: { config: { preVote: false, checkQuorum: false } }
       script: [{ at: 1s, do: { cut: Frankfurt | Dublin } }]
-      expect: [{ expect: some server has reached term 4, after: 8100ms, within: 0ms }]
+      expect: [leader is in Dublin, { expect: leader is in Virginia, after: 8100ms, within: 0ms }]
   - { label: "etcd: n1 still leads term 1", at: 8100ms }
 about: Two of three sites lose their link, and both still reach the third. etcd has pre-vote and check-quorum, which the Raft paper lacks. Both runs have etcd’s timeouts. The round trips are examples.
 keywords: [etcd defaults, etcd preset, etcd versus the Raft paper]
@@ -30,11 +30,11 @@ script:
 
   - at: 1s
     title: The cable between Frankfurt and Dublin breaks, and Ben tries to write.
-    say: Dublin’s servers miss the leader, and ask whether they could win. Virginia says no.
+    say: Dublin’s servers miss the leader, and ask whether they could win. Virginia does not agree.
     do: [{ cut: Frankfurt | Dublin }, { write: y = 1, client: Dublin, as: stuck }]
 
   - at: 7500ms
-    title: Ada’s write is saved, and Ben’s fails after 7 s.
+    title: Ada’s write is saved, and Ben’s times out after 7 s.
     say: Frankfurt and Virginia are a majority. Ben’s server cannot reach the leader.
     do: { write: x = 1, client: Frankfurt, as: saved }
 

@@ -34,7 +34,7 @@ script:
 
   - at: 1s
     title: Zone B fails, and Ada’s x = 2 gets no answer.
-    say: Two servers are left. The leader steps down, and the request fails after 7 s.
+    say: Two servers are left. The leader steps down, and the request times out after 7 s.
     do: [{ crash: Zone B }, { write: x = 2, client: Zone A, as: stuck }]
 
 expect:
