@@ -81,6 +81,7 @@ export function playOutage(
     costs,
     outage: {
       left,
+      delayed: paused.length,
       newLeader: seen.electedAt === null ? null : toMs(seen.electedAt - failedAt),
       failedAfter: failed.length === 0 ? null : toMs(Math.max(...failed.map(({ first }) => first))),
       mayLose: [...before.values()].some(({ holders }) => holders?.every((id) => world.status(id) === 'down')),

@@ -130,8 +130,8 @@ export function folded(rows: readonly SiteRow[]): SiteRow[] {
 const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   one.effect === other.effect &&
   mayLose(one) === mayLose(other) &&
-  // Behind a cut, the old leader still runs, so that election is another matter.
-  (one.effect !== 'elects' || (one.outages[0]?.kind === 'cable') === (other.outages[0]?.kind === 'cable')) &&
+  // Other servers can win after a site's failure than after a server's or a cable's.
+  (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
   one.cells.every((cell, site) => {
     const theirs = other.cells[site]
     return cell?.saved === theirs?.saved || (!(cell && theirs) && one.effect !== 'stopsSome')

@@ -43,6 +43,9 @@ export const MAY_LOSE = 'its newest saved writes may be lost'
 
 /** A row's two times, each as the median and the worst of the runs that have it. A failed write is worse than any other. */
 export function delaysOf({ runs, outages }: SiteRow) {
+  const isLocal = runs.every(
+    ({ of, outage }) => of.kind === 'server' && outage?.delayed === 1 && outage.failedAfter && !outage.newLeader,
+  )
   function delay(
     subject: string,
     timeOf: (run: OutageRun) => number | null | undefined,
@@ -64,7 +67,7 @@ export function delaysOf({ runs, outages }: SiteRow) {
       () => 'after',
     ),
     ...delay(
-      'the first write',
+      isLocal ? 'its client’s first write' : 'the first write',
       ({ outage, value }) => outage?.failedAfter ?? value,
       ({ outage }) => (outage?.failedAfter ? FAILS : 'takes'),
     ),
@@ -91,6 +94,39 @@ export function siteVerdict([now, ...rows]: readonly SiteRow[]): string {
   const pause = longest > 0 ? `, after a pause. The longest in ${runs} was ${pauseText(longest)}` : ''
   const kinds = orList([...new Set(all.map(({ kind }) => kind))])
   return harms.filter(Boolean).join(' ') || `Writes go on if any one ${kinds} fails${pause}.`
+}
+
+/** The harms that a change of plan brings, and then those that it ends. */
+export function harmsChanged(before: readonly SiteRow[], after: readonly SiteRow[]): string[] {
+  const stops = (row: SiteRow) => !areAll('all', row)
+  function tell(what: string, test: (is: SiteRow, was?: SiteRow) => boolean | undefined) {
+    const some = after
+      .filter((is) =>
+        test(
+          is,
+          before.find((was) => was.outages[0]?.name === is.outages[0]?.name),
+        ),
+      )
+      .flatMap(({ outages }) => outages)
+    if (some.length === 0) return []
+    return [
+      `${what} ${
+        some[0]?.kind === 'none'
+          ? 'as things are'
+          : `if ${failsText(
+              some,
+              after.flatMap(({ outages }) => outages),
+            )}`
+      }.`,
+    ]
+  }
+  return [
+    ...tell('✕ Worse: writes stop', (is, was) => areAll('none', is) && !(was && areAll('none', was))),
+    ...tell('✕ Worse: some writes stop', (is, was) => stops(is) && !areAll('none', is) && !(was && stops(was))),
+    ...tell('✕ Worse: saved writes may be lost', (is, was) => mayLose(is) && !(was && mayLose(was))),
+    ...tell('✓ Better: writes go on', (is, was) => was && stops(was) && !stops(is)),
+    ...tell('✓ Better: saved writes survive', (is, was) => was && mayLose(was) && !mayLose(is)),
+  ]
 }
 
 /** The lab's theory, the disk's time, and what each run does. */

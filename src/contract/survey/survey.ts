@@ -134,6 +134,8 @@ export interface Measurement {
   outage?: {
     /** The sites that are not down. */
     left: readonly number[]
+    /** The number of clients whose write was delayed. */
+    delayed: number
     newLeader: number | null
     /** When a write that was sent at the outage failed, though a later one was saved. */
     failedAfter: number | null

@@ -34,11 +34,11 @@ function Panel(stage: StageRun) {
         {hasPrevious && (
           <Tool
             className="link-button"
-            label="What if I had kept the previous plan?"
+            label="Compare with the previous plan"
             popup="dialog"
             onClick={() => actions.openDialog('plans')}
           >
-            What if…
+            Compare
           </Tool>
         )}
         <Tool

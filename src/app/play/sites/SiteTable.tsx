@@ -21,7 +21,7 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
   const shown = folded(rows ?? [])
   return (
     <table aria-label={SITE_QUESTION} aria-busy={rows === null} data-sites={sites.length}>
-      <caption>Writes{system && ` in ${system}`}</caption>
+      <caption>Writes{system && ` in ${system}`}; reads are not tried</caption>
       <thead>
         <tr>
           {sites.map(({ name }) => (
@@ -57,7 +57,7 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
       {shown.some((row) => row.cells.some((cell) => isPartly(row, cell))) && (
         <tfoot>
           <tr>
-            <td colSpan={sites.length}>* unless that site itself fails</td>
+            <td colSpan={sites.length}>* unless that site or its last server fails</td>
           </tr>
         </tfoot>
       )}
@@ -101,8 +101,12 @@ function Heading({ stage, row, name, mayWatch }: RowProps) {
   )
 }
 
-const markOf = ({ saved, times, runs }: SiteCell): string =>
-  ({ all: '✓', some: `${runs - times.length} of ${runs} fail`, none: '✕ stopped' })[saved]
+const markOf = ({ saved, times, runs }: SiteCell, { lab }: StageRun): string =>
+  ({
+    all: '✓',
+    some: `✕ ${Math.ceil((100 * (runs - times.length)) / runs)}% of ${lab.sites?.hasCopies ? 'keys' : 'runs'}`,
+    none: '✕ stopped',
+  })[saved]
 
 function Cells({ stage, row, name, mayWatch }: RowProps) {
   if (row.cells.every((cell) => cell === null))
@@ -131,7 +135,7 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               title={cellText(cell)}
               onClick={() => watchWrite(stage, cell.example, site)}
             >
-              <strong>{markOf(cell)}</strong> {cell.saved === 'all' && timesText(cell.times)}
+              <strong>{markOf(cell, stage)}</strong> {cell.saved === 'all' && timesText(cell.times)}
               {isPartly(row, cell) && '*'}
             </button>
           </td>

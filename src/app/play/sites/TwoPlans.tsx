@@ -1,10 +1,11 @@
 import { type ReactNode, useMemo } from 'react'
 import { formatDuration } from '../../../base/units.ts'
+import { same } from '../../../check/plain.ts'
 import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { copiesOf, serversAt } from '../../../contract/sites/sites.ts'
 import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
 import { allUp, isSlower, middleOf, outagesOf } from '../../../contract/survey/site-table.ts'
-import { siteVerdict, timesText } from '../../../contract/survey/site-words.ts'
+import { harmsChanged, siteVerdict, timesText } from '../../../contract/survey/site-words.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
@@ -19,25 +20,38 @@ import { useSiteRuns } from './use-site-runs.ts'
 type Setup = StageRun['setup']
 type Side = ReturnType<typeof useSide>
 
-/** The tables of the previous plan and the present one, both with all servers up. */
+/** The tables of the previous plan and the present one. */
 export function TwoPlans() {
   const [stage, previous] = [useStageRun(), usePreviousPlan()]
   return (
-    <Modal title="What if I had kept the previous plan?" className="two-plans">
+    <Modal title="This plan against the previous one" className="two-plans">
       {stage && previous && <Both {...{ stage, previous }} />}
     </Modal>
   )
 }
 
 function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
-  const [before, after] = [useSide(stage, previous), useSide(stage, stage.setup)]
+  // Crashes and cuts mean the same in both plans only if these have the same members.
+  const hasFaults =
+    same(previous.processes, stage.setup.processes) &&
+    !stage.run.commands.some(({ command }) => command.type === 'join' || command.type === 'act')
+  const [before, after] = [useSide(stage, previous, hasFaults), useSide(stage, stage.setup, hasFaults)]
   function goBack(): void {
     actions.openDialog(null)
     willOpen(changePlan(stage, previous))
   }
   return (
     <>
-      <p role="status">{timesChanged(before, after)}</p>
+      <div role="status">
+        {before.rows &&
+          after.rows &&
+          harmsChanged(before.rows, after.rows).map((text) => (
+            <p key={text}>
+              <strong>{text}</strong>
+            </p>
+          ))}
+        <p>{timesChanged(before, after)}</p>
+      </div>
       <div className="two-tables">
         <Plan title="Previous plan" side={before} other={after}>
           <Tool className="link-button" onClick={goBack}>
@@ -50,11 +64,14 @@ function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
   )
 }
 
-function useSide({ lab, run }: StageRun, setup: Setup) {
-  const stage = useMemo(
-    () => ({ lab, setup, run: { ...run, setup, commands: [] }, outages: outagesOf(allUp(setup), 'All are up') }),
-    [lab, run, setup],
-  )
+const FAULTS = new Set(['crash', 'restart', 'pause', 'resume', 'cut', 'mend'])
+
+function useSide({ lab, run, outages }: StageRun, setup: Setup, hasFaults: boolean) {
+  const stage = useMemo(() => {
+    const commands = run.commands.filter(({ command }) => hasFaults && FAULTS.has(command.type))
+    const left = commands.length > 0 ? outages : outagesOf(allUp(setup), 'All are up')
+    return { lab, setup, run: { ...run, setup, commands }, outages: left }
+  }, [lab, run, outages, setup, hasFaults])
   const survey = useSiteSurvey(lab)
   return { stage, facts: survey ? factsOf(stage, systemOf(survey.systems, setup.config)) : [], ...useSiteRuns(stage) }
 }

@@ -1,6 +1,6 @@
-import { formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
+import { copiesOf, formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
-import { LEVELS } from '../protocol/levels.ts'
+import { LEVELS, overlaps } from '../protocol/levels.ts'
 import type { Ring } from '../types.ts'
 
 const timeouts = (time: Micros) => ({ requestTimeout: time, clientTimeout: 2 * time })
@@ -10,6 +10,12 @@ const warning = ({ requestTimeout }: RingConfig, roundTrip: Micros): string | nu
   requestTimeout < 2 * roundTrip
     ? `the request timeout is too short for a round trip of ${formatDuration(roundTrip)}; use at least ${formatDuration(2 * roundTrip)}`
     : null
+
+function oldReads(config: RingConfig): string | null {
+  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
+  if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return null
+  return `at these levels, a read can miss a saved write${sites.every((a) => overlaps(config, a, a)) ? ' from another site' : ''}`
+}
 
 export const systems: SiteSurvey<Ring>['systems'] = [
   {
@@ -29,7 +35,7 @@ export const systems: SiteSurvey<Ring>['systems'] = [
       { key: 'r', label: 'Read level', among: LEVELS },
       TIMEOUT,
     ],
-    warning,
+    warning: (config, roundTrip) => warning(config, roundTrip) ?? oldReads(config),
   },
   {
     name: 'Dynamo',

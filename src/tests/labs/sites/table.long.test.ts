@@ -8,7 +8,7 @@ import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { cableLinks } from '../../../contract/sites/site-commands.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
 import { folded, mayLose, type Outage, outagesOf, siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
-import { delaysOf, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
+import { delaysOf, harmsChanged, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { surveyPlayer } from '../../../engine/survey/play.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
@@ -210,7 +210,9 @@ const ZONES = { sites: { A: 2, B: 2, C: 1 }, roundTrips: '2ms' }
 const ETCD = completeSetup(raft, { ...ZONES, leaderIn: 'A', config: ETCD_RULES })
 
 it('with a server down for maintenance, the site that must not fail comes first', async () => {
-  const rows = await tableOf(raft, ETCD, [crash('n3')])
+  const [healthy, rows] = [await tableOf(raft, ETCD), await tableOf(raft, ETCD, [crash('n3')])]
+  expect(harmsChanged(healthy, rows)).toEqual(['✕ Worse: writes stop if A fails.'])
+  expect(harmsChanged(rows, healthy)).toEqual(['✓ Better: writes go on if A fails.'])
   expect(
     folded(rows)
       .slice(0, 2)
@@ -224,7 +226,7 @@ it('etcd has a new leader within seconds, but the write that was sent at the out
     folded(await tableOf(raft, ETCD, [], 5)).find(({ effect }) => effect === 'elects'),
     'an election',
   )
-  expect(rowName(row.outages)).toBe('A or n1 fails')
+  expect(rowName(row.outages)).toBe('A fails')
   expect(new Set(row.runs.map(({ outage }) => outage?.newLeader)).size).toBeGreaterThanOrEqual(5)
   expect(
     delaysOf(row)
