@@ -205,13 +205,14 @@ test('push and pull are compared in rounds on one run, and many servers are mark
   await lab.write('tea')
   await lab.until('rumour tea has reached everyone', 9_000)
   await expect(page.locator('.caption')).toContainText(/after \d+ rounds. With fan-out 2, it took \d rounds/)
+  await page.getByRole('button', { name: 'Compare rumours' }).click()
+  await expect(page.locator('.gossip-record [data-key]')).toHaveCount(2)
   await lab.open('?scenario=gossip/rumours-of-1987')
   await lab.seek(27_000)
   await expect(page.locator('[data-server] .gossip-glyph')).toHaveCount(60)
   await lab.server('g7').hover()
   await expect(page.locator('[data-tag="g7"]')).toHaveText('g7: “both”')
-  await page.getByRole('button', { name: 'Compare rumours' }).click()
-  await expect(page.locator('.gossip-record [data-key]')).toHaveCount(4)
+  await expect(page.locator('.gossip-stage')).toContainText('Push-pull: servers still missing')
 })
 
 /** Draws a line that passes between the two of each pair. */

@@ -12,7 +12,7 @@ evidence:
     run:
       setup: { config: { probeInterval: 5s, probeTimeout: 3s, gossipInterval: 500ms, gossipNodes: 4, suspicionMult: 6, pushPullInterval: 60s, gossipToTheDead: 60s } }
       script: []
-      until: 30s
+      until: 150s
       expect: [always nobody suspects anybody]
   - { label: Waiting 0.5 s for an answer (LAN), at: 29780ms }
 listed: 12

@@ -47,7 +47,7 @@ expect:
   - { text: Pull reaches all, expect: rumour pull4 has reached everyone, after: 16s, within: 4s }
   - { text: Push-pull reaches all within 2 s, expect: rumour both has reached everyone, after: 24s, within: 2s }
   - always no violation
-  - { text: Push with k = 4 also leaves somebody out, expect: always not rumour push4 has reached everyone within 16s }
+  - { text: Push with k = 4 leaves two out, expect: always not rumour push4 has reached 59 servers within 16s }
   - { text: Pull needs more than 1.3 s, expect: always not rumour pull4 has reached everyone within 17.3s }
   - { text: Push-pull needs at most 0.9 s, expect: rumour both has reached everyone within 24.9s }
 until: 28s

@@ -4,7 +4,7 @@ title: Two writes at once
 about: Gossip only carries values, so the application must settle conflicts. Here each server stamps a write with its own clock, and all keep the highest stamp (last write wins).
 keywords: [concurrent updates, conflicting writes, simultaneous writes, conflict resolution, same time, last write wins, clock skew, overwritten]
 question: Who wins if two gossip servers take a write at once?
-conclusion: The write with the higher timestamp wins everywhere, and the other is lost. Each server uses its own clock, so one that is ahead lets the earlier write win.
+conclusion: The write with the higher timestamp wins everywhere, and the other is lost. Each server uses its own clock, so one that is ahead can let the earlier write win.
 stage: { show: [stamps], hide: [record, pings, rule, arrows] }
 evidence:
   - { label: "True clocks: Ben’s later “sushi” wins", at: 3s }
