@@ -23,6 +23,7 @@ setup:
   config: { reconnectInterval: 30s }
 script:
   - at: 2s
+    shownAfter: 0ms
     title: The network is cut in two for 90 s.
     do: { cut: g1 g2 g3 g4 g5 | g6 g7 g8 g9 g10 }
   - when: there are 2 clusters

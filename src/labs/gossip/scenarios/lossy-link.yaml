@@ -27,6 +27,7 @@ script:
     title: g1 gets no answer from g2, so it asks three helpers.
     say: They ping g2 over their own links.
   - at: 20s
+    shownAfter: 0ms
     title: Thanks to the helpers, nobody has been suspected.
     say: Now we turn the helpers off.
     do: { configure: { indirectChecks: 0 } }

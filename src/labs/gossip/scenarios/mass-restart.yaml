@@ -17,11 +17,13 @@ fixedSeed: true
 servers: 16
 script:
   - at: 2s
+    shownAfter: 0ms
     title: Eight of the 16 servers lose power at once.
     do: [{ crash: g9 }, { crash: g10 }, { crash: g11 }, { crash: g12 }, { crash: g13 }, { crash: g14 }, { crash: g15 }, { crash: g16 }]
   - when: g1 believes g9 is dead and g1 believes g10 is dead and g1 believes g11 is dead and g1 believes g12 is dead and g1 believes g13 is dead and g1 believes g14 is dead and g1 believes g15 is dead and g1 believes g16 is dead
     title: g1 now believes that all eight are dead.
   - at: 32s
+    shownAfter: 0ms
     title: The eight restart with empty member lists.
     say: Each calls its seeds g1, g2 and g3, whose addresses are in its settings.
     do: [{ restart: g9 }, { restart: g10 }, { restart: g11 }, { restart: g12 }, { restart: g13 }, { restart: g14 }, { restart: g15 }, { restart: g16 }]

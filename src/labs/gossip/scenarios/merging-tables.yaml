@@ -26,9 +26,9 @@ setup:
       g3: g4 dead 3, g5 alive 3
 fixedSeed: true
 script:
-  - { at: 0ms, title: g2 sends g1 its news about three servers., say: "Each piece has a state and a version number (#), the incarnation.", do: { fire: g2 gossip } }
+  - { at: 0ms, shownAfter: 100ms, title: g2 sends g1 its news about three servers., say: "Each piece has a state and a version number (#), the incarnation.", do: { fire: g2 gossip } }
   - { at: 200ms, title: "g1 accepts only “g6 suspect #0”.", say: "At the same number, suspect beats alive." }
-  - { at: 600ms, title: g3 sends g1 its news about two servers., do: { fire: g3 gossip } }
+  - { at: 600ms, shownAfter: 100ms, title: g3 sends g1 its news about two servers., do: { fire: g3 gossip } }
   - { at: 800ms, title: g1 accepts both., say: "“g4 dead #3” wins by its state, and “g5 alive #3” by its higher number." }
 expect:
   - g1 holds g4 as alive in incarnation 3 and g1 holds g5 as suspect in incarnation 2 and g1 holds g6 as suspect in incarnation 0

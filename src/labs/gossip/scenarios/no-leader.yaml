@@ -19,7 +19,7 @@ setup:
   config: { dynamicSuspicion: false }
 script:
   - { at: 1s, title: Suppose that the first live server in the member list leads., say: "All five lists agree, so all would pick g1." }
-  - { at: 2s, title: The network is cut in two., do: { cut: g1 g2 | g3 g4 g5 } }
+  - { at: 2s, shownAfter: 0ms, title: The network is cut in two., do: { cut: g1 g2 | g3 g4 g5 } }
   - when: g3 believes g1 is dead and g3 believes g2 is dead
     title: g3 believes that g1 and g2 are dead, so it would lead.
     say: But g1 is running, and is still first in its own list.

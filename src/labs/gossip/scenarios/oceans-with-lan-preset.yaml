@@ -32,6 +32,7 @@ script:
     title: A healthy server is suspected, because no answer came in time.
     say: It must refute that, by announcing that it is alive.
   - at: 30s
+    shownAfter: 0ms
     title: Now g12 really crashes.
     do: { crash: g12 }
   - when: 11 servers believe g12 is dead

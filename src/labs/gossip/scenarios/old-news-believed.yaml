@@ -28,7 +28,7 @@ setup:
   start:
     tables: { g1: g3 dead 2, g2: g3 alive 1 }
 script:
-  - { at: 0ms, title: "g1 knows that g3 has crashed, but g2 gossips older news.", say: "By mistake, these servers ignore its version number (#), the incarnation.", do: [{ crash: g3 }, { fire: g2 gossip }] }
+  - { at: 0ms, shownAfter: 100ms, title: "g1 knows that g3 has crashed, but g2 gossips older news.", say: "By mistake, these servers ignore its version number (#), the incarnation.", do: [{ crash: g3 }, { fire: g2 gossip }] }
   - { when: g1 holds g3 as alive in incarnation 1, title: "g1 replaces “dead #2” with the older “alive #1”." }
 expect:
   - violation of "Incarnations never go back"

@@ -15,6 +15,7 @@ setup:
   network: { latency: { uniform: [200us, 1ms] } }
 script:
   - at: 2s
+    shownAfter: 0ms
     title: g1 hears the rumour “r1”.
     say: Each server that knows it tells three random others every 0.2 s.
     do: { tell: r1, to: g1 }

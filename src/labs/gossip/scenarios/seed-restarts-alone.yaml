@@ -20,6 +20,7 @@ setup:
   config: { seeds: 1 }
 script:
   - at: 2s
+    shownAfter: 0ms
     title: g1, the only seed, crashes.
     say: A seed is a server that the others call when they start.
     do: { crash: g1 }
