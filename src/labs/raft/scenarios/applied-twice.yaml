@@ -41,6 +41,7 @@ script:
       - { append: x = a, via: n1, as: append }
 
   - when: key x is a everywhere
+    shownAfter: 152ms
     title: After 250 ms without an answer, Ada sends her request again.
     say: She cannot know that all three servers had already applied it.
     do: { heal: all }

@@ -22,6 +22,7 @@ stage: { picture: logs, hide: [applied] }
 
 script:
   - at: 0ms
+    shownAfter: 12ms
     title: n1 asks for votes, to become the leader.
     do: { timeout: n1 }
 

@@ -24,6 +24,7 @@ setup:
 
 script:
   - at: 0ms
+    shownAfter: 12ms
     title: These servers ask whether they could win before they start an election.
     say: That is called pre-vote. n1 asks first.
     do: { timeout: n1 }

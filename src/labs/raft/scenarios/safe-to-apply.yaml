@@ -31,6 +31,7 @@ script:
     say: Both are from an earlier election round, term 2, and not committed.
     do: { crash: n1 }
   - at: 80ms
+    shownAfter: 12ms
     title: n4 lacks both, and asks for votes.
     say: Its log ends in a later term than the voters’ logs, so it can win.
     do: { timeout: n4 }

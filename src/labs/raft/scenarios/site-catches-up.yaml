@@ -38,6 +38,7 @@ script:
 
   - when: third succeeded
     delay: 30ms
+    shownAfter: 12ms
     title: Dublin’s servers restart with their old logs.
     say: The leader has kept trying to reach them, and finds out where their logs end.
     do: { restart: Dublin }

@@ -29,7 +29,7 @@ script:
     say: "Each entry shows its term: the election round of the leader that wrote it."
     do: { timeout: n5 }
   - { at: 60ms, title: Only n4 votes for n5., say: The other three logs end in a later term. }
-  - { at: 160ms, title: n3 asks for votes., say: "Its log is short, but ends in term 3.", do: { timeout: n3 } }
+  - { at: 160ms, shownAfter: 12ms, title: n3 asks for votes., say: "Its log is short, but ends in term 3.", do: { timeout: n3 } }
   - when: n3 is leader
     title: n3 wins with the votes of n4 and n5.
     say: "Its log need not be the best, only as good as those of a majority."
