@@ -6,7 +6,7 @@ import { type Focus, focusOf, holdingOf, isBusy, type Sets, setsOf, updatedSince
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { useFollowed } from '../selection.ts'
 import { copyLookOf } from '../stage/messages.ts'
-import { Connection, Customer } from './Customer.tsx'
+import { Connection, Customer, useIsThere } from './Customer.tsx'
 import { type Cast, type CopiesLayout, layoutOf } from './layout.ts'
 import { QuorumBoard } from './QuorumBoard.tsx'
 import { Replica } from './Replica.tsx'
@@ -91,6 +91,7 @@ function useCast(view: RingLabView, focus: Focus | null, comparison: Comparison 
     versioning: hasVersions && !hasClocks ? (view.lastWrite ? 'stamps' : 'vectors') : null,
     hasClocks,
     hasClients: useShows('clients'),
+    present: view.clients.filter(useIsThere()).map(({ id }) => id),
     isCentred: useShows('centred', false),
     hasReplies: useShows('replies'),
     lines: hasAllKeys || holdings.some(({ versions, dropped }) => versions.length > 1 || dropped !== null) ? 2 : 1,

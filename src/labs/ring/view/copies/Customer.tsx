@@ -32,7 +32,7 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
   const { client, layout, view, world, dispatch } = props
   const words = withSeen(useWords(client, view), client, layout, view)
   const isFree = usePicture() === undefined
-  const [isThere, hasBubble] = [useIsThere(client), useShows('bubbles')]
+  const [isThere, hasBubble] = [useIsThere()(client), useShows('bubbles')]
   const mayAsk = useForbidden('ask') === null
   const { key, value, badKey, badValue } = draftOf(view, world, useInputs())
   const { id } = client
@@ -77,16 +77,16 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
   )
 }
 
-function useIsThere({ id, asking, receipt }: ClientView): boolean {
+export function useIsThere(): (client: ClientView) => boolean {
   const [hasIdle, hasCleo] = [useShows('idle-clients'), useShows('cleo', false)]
-  return hasIdle || (hasCleo && id === 'c3') || (asking ?? receipt) !== null
+  return ({ id, asking, receipt }) => hasIdle || (hasCleo && id === 'c3') || (asking ?? receipt) !== null
 }
 
 /** The line to a client's server. It shows another server's answer, or how far an unanswered read gets. */
 export function Connection({ client, world, layout }: { client: ClientView; world: WorldView; layout: CopiesLayout }) {
   const { id, asking, receipt } = client
   const home = homeOf(world, id) ?? ''
-  if (!useIsThere(client)) return null
+  if (!useIsThere()(client)) return null
   const to = asking?.server ?? viaOf(client) ?? receipt?.what.via ?? home
   const isSilent = asking === null && receipt?.what.type === 'get' && receipt.outcome.type === 'unknown'
   const obstacle = isSilent && obstacleOf(world, id, to)

@@ -24,6 +24,8 @@ export interface Cast {
   versioning: Versioning
   hasClocks: boolean
   hasClients: boolean
+  /** The clients that are drawn. The others keep their room, but a cut frames none of them. */
+  present: readonly ProcessId[]
   /** Whether the first client stands below the middle of the row. */
   isCentred: boolean
   /** Messages in flight take a new look only with a new layout. */
@@ -130,7 +132,7 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room, processes:
     }),
   )
   for (const [id, { x, y: foot, size }] of stands)
-    spots.set(id, { x, y: foot - size / 2, width: size / 2, height: size })
+    if (cast.present.includes(id)) spots.set(id, { x, y: foot - size / 2, width: size / 2, height: size })
   // A cut's label stands above the bands' own.
   const area = { ...main, y: main.y + 2, height: (isAligned ? height - 6 : y + tall + 14) - main.y - 2 }
   const route = routesIn(spots, columns, robot)
