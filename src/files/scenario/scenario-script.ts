@@ -48,6 +48,8 @@ export function readScript(
       (field) => part[field] !== undefined && part.pause !== true,
     )
     if (needsPause !== undefined) return refuse([...path, needsPause], 'expected “pause: true” beside it, found none')
+    if (part.shownAfter !== undefined && (path[0] !== 'script' || (part.title ?? part.say) === undefined))
+      return refuse([...path, 'shownAfter'], 'expected it only beside a caption of the file’s script')
     const at = part.at === undefined ? null : micros(part.at)
     const why = at === null ? null : timeProblem(at, last, end.until, end.text)
     if (why !== null) return refuse([...path, 'at'], `${part.at} ${why}`)
@@ -75,11 +77,12 @@ export function readScript(
   return done({ ...run.setup, script: parts, processes: world.processes })
 }
 
-const pauseOf = ({ pause, next, control, button = control, why }: Said['part']): Partial<ScriptPart> => ({
+const pauseOf = ({ pause, next, control, button = control, why, shownAfter }: Said['part']): Partial<ScriptPart> => ({
   ...(pause === true && { pause }),
   ...(next !== undefined && { next }),
   ...(button !== undefined && { button }),
   ...(why !== undefined && { why }),
+  ...(shownAfter !== undefined && { shownAfter: micros(shownAfter) }),
 })
 
 /** Later commands and conditions are checked against the processes and settings that these leave. */
