@@ -51,7 +51,7 @@ export function noteOf(server: ServerView, view: RaftView, world: WorldView, fir
       found === null
         ? [`has no entry ${index}`, `no entry ${index}`]
         : [`entry ${index}: term ${found} ≠ ${prevLogTerm}`, `term ${found} ≠ ${prevLogTerm}`]
-    return { rank: 'subject', head: ['rejects entries', 'rejects', 'no'], line: [...line, ''] }
+    return { rank: 'subject', head: ['rejects entries', 'rejects', 'no'], line: [...line, ''], isAside: true }
   }
   if (first > 1 && lastIndex < first)
     return {
