@@ -219,7 +219,10 @@ function tellMembership(id: string, note: Ring['note'], world: World<Ring>): Sen
 function tellJoined(id: string, received: number, world: World<Ring>): Sentence {
   const disk = diskOf(world, id)
   const keys = disk === null ? [] : viewKeys(world, disk.view)
-  const moved = keys.filter(({ owners }) => owners[0] === id).map(({ key }) => key)
+  // Another newcomer may be about to take some of them.
+  const moved = keys
+    .filter(({ owners, coming }) => owners[0] === id && (coming ?? owners)[0] === id)
+    .map(({ key }) => key)
   const first = moved.length
   const names = first > 0 && first <= 2 ? `, ${moved.join(' and ')}` : ''
   const stored = disk?.shelf.size ?? received

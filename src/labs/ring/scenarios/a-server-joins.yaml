@@ -22,6 +22,7 @@ script:
     do: { workload: { rate: 200, readShare: 0, keys: 60 } }
 
   - when: there are 60 keys
+    shownAfter: 100ms
     title: n6 asks to join the ring.
     say: It takes 64 places too. The keys just before them are marked, and move to n6.
     do:

@@ -32,6 +32,7 @@ script:
     do: { workload: { rate: 200, readShare: 0, keys: 60 } }
 
   - when: there are 60 keys
+    shownAfter: 100ms
     title: n6 asks to join.
     say: With six servers, every hash must be divided by 6.
     do:

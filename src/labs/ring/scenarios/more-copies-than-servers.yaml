@@ -31,6 +31,7 @@ script:
     say: As in Cassandra, no server stores a key twice. In Riak, one would.
 
   - at: 150ms
+    shownAfter: 100ms
     title: n2 crashes, and Ada writes mocha.
     say: n1 waits for a second confirmation. Cassandra would refuse at once, if it already knew of the crash.
     do: [{ crash: n2 }, { write: drink = mocha, via: n1, client: c1, as: mocha }]

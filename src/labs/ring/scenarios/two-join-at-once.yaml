@@ -24,6 +24,7 @@ script:
     say: Each key belongs to the next server clockwise.
 
   - at: 100ms
+    shownAfter: 100ms
     title: n4 and n5 ask to join in the same instant.
     say: They learn of each other only by gossip.
     do: [{ join: n4 }, { join: n5 }]
