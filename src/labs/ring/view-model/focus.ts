@@ -112,7 +112,7 @@ export function holdingOf(key: KeyView, id: ProcessId, view: RingLabView): Holdi
     dropped: isRecent ? dropped.lost : null,
     versions: own?.siblings ?? [],
     isOwner,
-    lag: isOwner && !isSame ? lagOf(key, id, view) : null,
+    lag: (isOwner || (own !== null && key.coming?.includes(id))) && !isSame ? lagOf(key, id, view) : null,
     hints: key.copies.flatMap(({ server, hintFor, versions }) =>
       server === id && hintFor !== null
         ? [{ for: hintFor, value: valuesText(versions), versions: versions.siblings }]

@@ -155,13 +155,17 @@ function cardsOf(
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
   const got = balances || (subject.isStory && place[0]) ? [] : gotCard(id, subject)
+  const copies = (balances ? [] : copyCard(drawn, id)).map((card) =>
+    condition
+      ? { ...card, isWide: true, text: [...card.text.map((text) => `${condition}: ${text}`), ...card.text] }
+      : card,
+  )
   // A narrow stage folds the bars away, so the servers carry their shares.
   const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
-    ...ranked('subject', plain(isNamed && condition)),
-    ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copyCard(drawn, id))]),
-    ...ranked('subject', got, hintCard(server, subject)),
+    ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copies)]),
+    ...ranked('subject', plain(isNamed && !copies[0] && condition), got, hintCard(server, subject)),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]
