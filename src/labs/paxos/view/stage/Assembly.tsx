@@ -3,6 +3,7 @@ import type { PaxosView } from '../../view-model/view-types.ts'
 import { describeServer } from '../describe.ts'
 import type { Frame } from './frame.ts'
 import { Legislator, type Pose } from './Legislator.tsx'
+import { useIsSwapped } from './Petitioner.tsx'
 import { type Speech, Speeches } from './Speeches.tsx'
 
 export interface SceneProps extends Pick<LabProps<PaxosView>, 'view' | 'world' | 'dispatch'> {
@@ -21,6 +22,8 @@ interface AssemblyProps extends Pick<SceneProps, 'view' | 'world' | 'frame'> {
 
 /** The row of servers, and what they say. */
 export function Assembly({ view, world, frame, poses, speeches }: AssemblyProps) {
+  const isSwapped = useIsSwapped(view, world, frame)
+  const margin = view.clients.some(({ request }) => request !== null) ? frame.side : 6
   return (
     <>
       {view.servers.map(({ id, status }, i) => (
@@ -36,11 +39,7 @@ export function Assembly({ view, world, frame, poses, speeches }: AssemblyProps)
         />
       ))}
       {speeches && (
-        <Speeches
-          frame={frame}
-          all={speeches}
-          left={view.clients.some(({ request }) => request !== null) ? frame.side : 6}
-        />
+        <Speeches frame={frame} all={speeches} left={isSwapped ? 6 : margin} right={isSwapped ? margin : 6} />
       )}
     </>
   )

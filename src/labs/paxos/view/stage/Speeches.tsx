@@ -22,13 +22,14 @@ export interface Speech {
 
 const MOST = 2
 
-/** Bubbles above the servers with most to say. Where they would touch, the lesser loses its second line, or is left out. None begins before `left`. */
+/** Bubbles above the servers with most to say. Where they would touch, the lesser loses its second line, or is left out. `left` and `right` are margins. */
 export const Speeches = memoByValue(function Speeches(props: {
   frame: Frame
   all: readonly (Speech | null)[]
   left: number
+  right: number
 }) {
-  const { frame, all, left } = props
+  const { frame, all, left, right } = props
   const size = frame.isTight ? 14 : frame.step >= 270 ? 18 : 16
   const y = frame.speechY
   const taken: Box[] = []
@@ -37,7 +38,7 @@ export const Speeches = memoByValue(function Speeches(props: {
     .toSorted((a, b) => (b.rank ?? 0) - (a.rank ?? 0))
     .slice(0, MOST)
     .flatMap(({ title, text, hue, column, x }) => {
-      const within = { x: left - x, y: -y, width: frame.width - left - 6, height: y }
+      const within = { x: left - x, y: -y, width: frame.width - left - right, height: y }
       const base = { to: { x: 0, y: 0 }, title: fitLine(title, 300, size * 1.17), size, within, hue }
       const boxOf = (bubble: BubbleProps) => {
         const box = bubbleBox(bubble)

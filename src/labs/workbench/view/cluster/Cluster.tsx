@@ -38,7 +38,11 @@ type ClusterProps = LabProps<WorkbenchView> & {
 /** The servers that run the program. `replay` is the test's run that this is, if any. */
 export function Cluster(props: ClusterProps) {
   const { view, selected, replay } = props
-  const { server, exchange } = focusOf(view, selected, replay !== null)
+  const { server, exchange } = focusOf(
+    view,
+    selected,
+    replay !== null || (props.guide === 'script' && props.world.workload === null),
+  )
   const focus = server?.id ?? ''
   const { exercise } = view
   const layout = useCallback(

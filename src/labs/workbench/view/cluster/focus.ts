@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../../kit/index.ts'
 import type { Exchange, ServerView, WorkbenchView } from '../../view-model/view-types.ts'
 
 /**
- * The server whose inside is shown: the selected one, or one that is down, or in a test's run the one that was asked
+ * The server whose inside is shown: the selected one, or one that is down, or in a test or script the one asked
  * last. With it comes its request to show: the last one that it answered before a crash, or else its latest.
  * If no server stands out, the request is the latest of all, which is the one that the caption tells.
  */

@@ -117,14 +117,16 @@ export function speechOf(view: PaxosView, server: ServerView, column: number, sl
 }
 
 function leaderSpeech({ id, attempt }: ServerView, slots: readonly Slot[]): Speech {
-  const open = slots.find(({ state }) => state === 'open')
+  // A leader knows nothing of an older round's votes, unless a promise reported them.
+  const own = roundIn(attempt?.ballot ?? '0.0')
+  const open = slots.find(({ state, round, isRecovered }) => state === 'open' && (isRecovered || round >= own))
   if (open !== undefined && slots.some(({ state, slot }) => state === 'chosen' && slot > open.slot))
     return { title: `Slot ${open.slot} is a gap.`, text: 'Later commands must wait.', hue: OPEN_HUE }
   const filled = slots.findLast(({ state, isRecovered }) => state === 'chosen' && !isRecovered)
   if (open === undefined && filled?.isNoOp)
     return { title: `I filled slot ${filled.slot}.`, text: 'Nobody reported a vote there.', hue: CHOSEN_HUE }
   const chosen = slots.filter(({ state }) => state === 'chosen')
-  const slot = open ?? chosen.findLast(({ round }) => round === roundIn(attempt?.ballot ?? '0.0')) ?? chosen.at(-1)
+  const slot = open ?? chosen.findLast(({ round }) => round === own) ?? chosen.at(-1)
   if (slot === undefined) return { title: 'I am the leader.', text: 'I decide the order.' }
   const witness = attempt?.reports.find((report) => report.slot === slot.slot && report.text === slot.text)?.from
   const hasRival = attempt?.reports.some((report) => report.slot === slot.slot && report.text !== slot.text)
