@@ -29,6 +29,8 @@ export interface ScriptPart {
   button?: string
   /** At a pause, the reason in plain words, for *Why?*. */
   why?: string
+  /** How long after this part *Next* stops for its caption. */
+  shownAfter?: Micros
 }
 
 /** The index of the part at which a story hands over to the user: its first pause without `next`. -1 if it has none. */

@@ -121,16 +121,18 @@ function* captionsOf(timeline: Timeline, script: Script, end: Micros): Work<Cue[
   const parts = timeline.fired.map((fired) => ({ ...must(script[fired.index], 'its part'), ...fired }))
   const told = parts.filter(hasWords)
   const cues: Cue[] = []
-  for (const [i, { index, at, title, say, why }] of told.entries()) {
+  for (const [i, { index, at, title, say, why, shownAfter }] of told.entries()) {
     const next = told[i + 1]
     const cue: Cue = { at, text: title ?? say ?? '', hint: title === null ? '' : (say ?? ''), why }
     cues.push(cue)
     const until = Math.min(end, next?.at ?? end)
-    if (until <= at || parts.slice(index, next?.index).every((part) => part.do.length === 0)) continue
-    cue.rest = { at: until - 1 }
+    const acts = parts.slice(index, next?.index).some((part) => part.do.length > 0)
+    const wanted = at + (shownAfter ?? (acts ? Infinity : 0))
+    if (Math.min(until, wanted) <= at) continue
+    cue.rest = { at: Math.min(until - 1, wanted) }
     // The event that the next commands wait for is often the very effect.
     const waiting = next?.at === until && next.when !== null && commands.find((command) => command.at === until)
-    if (!waiting || !waiting.within) continue
+    if (wanted < until || !waiting || !waiting.within) continue
     yield* seek(timeline, until - 1)
     cue.rest = { at: until, steps: timeline.moment.steps + waiting.within }
   }

@@ -198,6 +198,7 @@ const part = fields({
   say: v.nullable(text(MOST_CHARACTERS)),
   do: list(v.custom<Record<string, unknown>>(isRecord, 'expected a command'), MOST_COMMANDS_OF_PART),
   unless: v.optional(text(MOST_CHARACTERS)),
+  shownAfter: v.optional(micros),
   standsIn: v.optional(v.literal(true)),
   pause: v.optional(v.literal(true)),
   next: v.optional(text(40)),

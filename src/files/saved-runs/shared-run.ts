@@ -202,7 +202,8 @@ function branchData({ id, name, commands, fired, reached }: Branch, shown: Branc
 
 /** 8 hexadecimal digits over what a scenario does and expects. */
 export function digestOf({ script, expectations, until }: SharedPlan): string {
-  return (hashString(canonical([script, expectations, until])) >>> 0).toString(16).padStart(8, '0')
+  const parts = script.map(({ shownAfter: _, ...part }) => part)
+  return (hashString(canonical([parts, expectations, until])) >>> 0).toString(16).padStart(8, '0')
 }
 
 function planData(lab: AnyLab, plan: SharedPlan, whole: boolean): SharedData['scenario'] {

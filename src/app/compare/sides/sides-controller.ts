@@ -107,7 +107,7 @@ function followCues(elapsedMs: number): boolean {
   const steady = { at, cue: at < endOf(outline) ? shown : last }
   const next = speed === plan?.pacedSpeed ? cuePacer.advance(player.now, cue, owedMs) : steady
   owedMs = 0
-  if (next.cue === last || next.at >= (outline.cues[autoplay.lastCue + 1]?.at ?? Infinity)) {
+  if (next.cue === last || next.at >= (outline.cues[autoplay.lastCue]?.rest?.at ?? Infinity)) {
     showSidesCue(Math.min(last, autoplay.lastCue), true)
     playSides(false)
   } else {

@@ -128,7 +128,7 @@ function followCues(state: PageState, elapsedMs: number): void {
   const next = isAuto
     ? cuePacer.advance(player.now, cue, elapsedMs)
     : { at: steadily, cue: steadily < endOf(outline) ? Math.min(shown, last - 1) : last }
-  const isThrough = next.at >= (outline.cues[autoplay.lastCue + 1]?.at ?? Infinity)
+  const isThrough = next.at >= (outline.cues[autoplay.lastCue]?.rest?.at ?? Infinity)
   if (isThrough || (next.cue === last && awaitedPart() === undefined)) {
     showCue(Math.min(last, autoplay.lastCue), true)
     // The user's first action plays on.

@@ -49,6 +49,7 @@ export const part = fields({
   control: v.optional(control),
   button: v.optional(button),
   why: v.optional(reason),
+  shownAfter: v.optional(v.pipe(duration, v.description('How long after this part Next stops for its caption.'))),
   do: v.optional(commands),
   unless: v.optional(unless),
   optional: v.optional(optional),

@@ -17,6 +17,7 @@ setup:
 script:
   - when: c1 reads 3 partitions and c2 reads 3 partitions
     delay: 150ms
+    shownAfter: 12ms
     title: Cleo joins Ada and Ben, who had three partitions each.
     say: They hear of her at their next heartbeat.
     do: { subscribe: c3 }

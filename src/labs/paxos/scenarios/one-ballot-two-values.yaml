@@ -26,6 +26,7 @@ script:
     say: Only n1, now cut off, has voted for blue.
     do: [{ crash: n3 }, { restart: n3 }, { cut: n1 | n2 n3 }, { begin: n3, value: orange }]
   - at: 120ms
+    shownAfter: 10ms
     title: Orange is chosen, n3 crashes, and n1 starts a new ballot.
     say: n1 and n2 hold votes for different values, both from ballot 1.3.
     do: [{ crash: n3 }, { heal: all }, { begin: n1, value: green }]

@@ -32,6 +32,7 @@ script:
       - { write: x = 5, via: n1, as: write }
 
   - when: write succeeded and key x is 5 on n2
+    shownAfter: 12ms
     title: n2 restarts with an empty disk, and n1 crashes.
     say: n3 is connected again, and asks for votes.
     do:

@@ -24,10 +24,12 @@ stage: { picture: logs, hide: [applied, clients] }
 
 script:
   - at: 0ms
+    shownAfter: 12ms
     title: n1 asks for votes, to become the leader.
     do: { timeout: n1 }
 
   - when: n1 is leader and entry 1 is committed everywhere
+    shownAfter: 130ms
     title: The link between n1 and n2 fails.
     say: n3 still reaches both.
     do: { cut: n1 | n2 }

@@ -34,6 +34,7 @@ script:
 
   - when: deletion was written
     delay: 500ms
+    shownAfter: 5ms
     title: n3 restarts, and still has x = 5.
     say: To n1 and n2, that looks like a write that they missed, so they copy it.
     do: { restart: n3 }

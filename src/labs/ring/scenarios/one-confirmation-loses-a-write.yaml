@@ -42,6 +42,7 @@ script:
     do: [{ crash: n1 }, { wipe: n1 }]
 
   - at: 250ms
+    shownAfter: 5ms
     title: The network heals, and n1 rejoins with an empty disk.
     say: It copies what the others have. In Cassandra, an operator must replace the server.
     do: [{ heal: all }, { restart: n1 }]

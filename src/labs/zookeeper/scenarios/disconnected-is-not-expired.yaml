@@ -20,7 +20,7 @@ script:
     title: Ada and Ben lose their connections to all servers.
     say: Ada owns the ephemeral znode /one, and Ben owns /two.
     do: [{ cut: c1 | n1 n2 n3 }, { cut: c2 | n1 n2 n3 }, { moveTo: n1, client: c1 }, { moveTo: n2, client: c2 }]
-  - { at: 5s, title: Ada can reach the servers again after 3 s., say: That is within the session timeout of 6 s. Ben stays cut off for longer., do: [{ heal: all }, { cut: c2 | n1 n2 n3 }] }
+  - { at: 5s, shownAfter: 2s, title: Ada can reach the servers again after 3 s., say: That is within the session timeout of 6 s. Ben stays cut off for longer., do: [{ heal: all }, { cut: c2 | n1 n2 n3 }] }
   - { at: 14s, title: Ben can reach them again after 12 s., say: "His session has expired, and /two was deleted with it.", do: { heal: all } }
 expect:
   - { expect: always /one exists everywhere and not c1 is expired, after: 2s }

@@ -43,6 +43,12 @@ test('rests after the effect of a caption’s commands, and before the next ones
   expect(cues[1]?.rest?.steps).toBe(must(timeline.fired[1], 'the crash').steps - 1)
 })
 
+test('rests where a caption says, but not beyond the next', async () => {
+  const script = ['0ms', '30ms', '9s', '0ms'].map((shownAfter, i) => ({ at: `${i}s`, title: 'Look.', shownAfter }))
+  const { cues } = await watch({ script })
+  expect(cues.slice(0, 3).map(({ rest }) => rest?.at)).toEqual([undefined, 1_030_000, 2_999_999])
+})
+
 test('stops at the later of its own two pictures, and does not look back', async () => {
   const answerWith = async (...times: string[]) =>
     (await watch({ evidence: times.map((at) => ({ label: at, at })) })).cues.at(-1)
