@@ -29,7 +29,8 @@ function doubtsText({ running, split }: Facts): string {
   ] as const
   const [[first, ...more], word] = doubts.find(([some]) => some.length > 0) ?? doubts[0]
   if (!first) return split ? 'Some running servers have forgotten each other.' : 'No running server is suspected.'
-  return `${more.length > 0 ? `${more.length + 1} running servers are` : `${first.id} is`} wrongly ${word}.`
+  const rest = doubts[1][0].length - more.length - 1
+  return `${more.length > 0 ? `${more.length + 1} running servers are` : `${first.id} is`} wrongly ${word}${rest > 0 ? `, and ${rest} more by some` : ''}.`
 }
 
 const hasFalseDeath = ({ running, split }: Facts): boolean => split !== null || running.some(({ deadTo }) => deadTo > 0)

@@ -117,7 +117,7 @@ export function Tellings(props: Props) {
         )}
         {tall > 0 && !isTiny && (
           <Label
-            text={layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'then'} ${all[0]}`}
+            text={layout.isCanvas ? 'all' : `${all[0] === view.rumours[0]?.of ? 'all' : 'of'} ${all[0]}`}
             className="note"
             anchor="start"
             x={box.x}

@@ -112,12 +112,12 @@ function witnessTags(inquiry: Inquiry, { view, guide }: PartProps, showsBeliefs:
   ]
 }
 
-/** The newcomers, and the last one's seeds until one has answered. */
-function newcomerTags({ newcomer }: GossipView): Said[] {
+/** The newcomers, and the last one's seeds until one has answered. A second tag could land across a cut. */
+function newcomerTags({ newcomer, sides }: GossipView): Said[] {
   if (newcomer === null) return []
   const { id, overlaps, seeds, listed } = newcomer
   return [
-    ...[id, ...overlaps].map(
+    ...[id, ...(sides[0] ? [] : overlaps)].map(
       (one): Said => ({ ...tag('subject', one, 'value', `${one} is new`), colour: '--gossip-new' }),
     ),
     ...seeds.slice(0, MOST_TROUBLED).map((seed) => tag(listed ? 'detail' : 'subject', seed, 'plain', `seed ${seed}`)),

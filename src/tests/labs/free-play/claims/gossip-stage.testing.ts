@@ -67,6 +67,10 @@ function claimsOf(world: World<Gossip>, { ids, present, up, knowers, held, holdi
     ],
     [/(g\d+) (?:crashed|has left)$/, (id) => world.status(id) === 'down'],
     [/(g\d+) (?:is )?(paused|stalled)$/, (id, status) => world.status(id) === status],
+    [
+      /(?:(\d+) running servers are|g\d+ is) wrongly believed dead(?:, and (\d+) more)?/,
+      (n = '1', more = '0') => Number(n) + Number(more) === up.filter((id) => holding(id, /dead/)[0]).length,
+    ],
     [/^(g\d+) suspected$/, (id) => holding(id, /suspect/).length > 0],
     [/^(g\d+) declared dead$/, (id) => holding(id, /dead/).length > 0 && !present.includes(id)],
     [/^(g\d+) wrongly held dead$/, (id) => holding(id, /dead/).length > 0 && present.includes(id)],
