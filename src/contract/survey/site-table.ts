@@ -132,7 +132,5 @@ const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   mayLose(one) === mayLose(other) &&
   // Other servers can win after a site's failure than after a server's or a cable's.
   (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
-  one.cells.every((cell, site) => {
-    const theirs = other.cells[site]
-    return cell?.saved === theirs?.saved || (!(cell && theirs) && one.effect !== 'stopsSome')
-  })
+  ((areAll('none', one) && areAll('none', other)) ||
+    one.cells.every((cell, site) => cell?.saved === other.cells[site]?.saved))

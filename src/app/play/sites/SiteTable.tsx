@@ -18,7 +18,6 @@ interface Props {
 
 export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Props) {
   const { sites = [] } = stage.setup
-  const shown = folded(rows ?? [])
   return (
     <table aria-label={SITE_QUESTION} aria-busy={rows === null} data-sites={sites.length}>
       <caption>Writes{system && ` in ${system}`}; reads are not tried</caption>
@@ -40,13 +39,8 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
           </tr>
         </tbody>
       )}
-      {shown.map((row, i) => {
-        const isRest = i > 0 && row.effect === 'nothing' && row.outages.length > 2
-        const name = isRest
-          ? 'Any other site, cable or server fails'
-          : i === 0 && watched
-            ? 'Your own run'
-            : rowName(row.outages, stage.outages)
+      {folded(rows ?? []).map((row, i) => {
+        const name = i === 0 && watched ? 'Your own run' : nameOf(row, stage)
         return (
           <tbody key={row.outages[0]?.name} aria-current={row.outages.some((one) => one.name === watched) || undefined}>
             <Heading {...{ stage, row, name, mayWatch }} />
@@ -54,19 +48,16 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
           </tbody>
         )
       })}
-      {shown.some((row) => row.cells.some((cell) => isPartly(row, cell))) && (
-        <tfoot>
-          <tr>
-            <td colSpan={sites.length}>* unless that site or its last server fails</td>
-          </tr>
-        </tfoot>
-      )}
     </table>
   )
 }
 
-/** One of the row's outages takes the cell's client with it. */
-const isPartly = (row: SiteRow, cell: SiteCell | null): boolean => cell?.saved === 'all' && cell.runs < row.runs.length
+function nameOf({ effect, outages }: SiteRow, stage: StageRun): string {
+  const [first] = outages
+  if (effect === 'nothing' && outages.length > 2) return 'Anything else fails'
+  const isLastServer = outages.length === 1 && first?.kind === 'site' && first.commands.length === 1
+  return isLastServer ? `${first.name} or its only running server fails` : rowName(outages, stage.outages)
+}
 
 interface RowProps {
   stage: StageRun
@@ -136,7 +127,6 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               onClick={() => watchWrite(stage, cell.example, site)}
             >
               <strong>{markOf(cell, stage)}</strong> {cell.saved === 'all' && timesText(cell.times)}
-              {isPartly(row, cell) && '*'}
             </button>
           </td>
         )

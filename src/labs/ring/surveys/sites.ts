@@ -15,21 +15,29 @@ const KEYS = [
 
 const MORE_KEYS = Array.from({ length: 300 }, (_, i) => `crate${i + 1}`)
 
+let placed = { ring: '', sets: new Map<string, { key: string; owners: readonly string[] }>() }
+
+/** The first key of each set of owners. All rows of a table ask about the same ring. */
+function ownerSets(world: World<Ring>) {
+  const view = commonView(world)
+  const ring = JSON.stringify([view, world.config, world.rules])
+  if (placed.ring !== ring) {
+    placed = { ring, sets: new Map() }
+    for (const key of [...KEYS, ...MORE_KEYS]) {
+      const { owners } = placement(world, view, world.ids('server'), key, keyPlace(world.config, key))
+      const set = owners.toSorted().join()
+      if (!placed.sets.has(set)) placed.sets.set(set, { key, owners })
+    }
+  }
+  return [...placed.sets.values()]
+}
+
 /** A key with too few owners in reach, if the usual keys would all miss that. */
 function rareKey(world: World<Ring>, site: number): string | undefined {
-  const [{ config }, view, servers] = [world, commonView(world), world.ids('server')]
-  const near = servers.filter((id) => world.status(id) === 'up' && !world.isCut(`c${site + 1}`, id))
-  if (near.length === servers.length) return undefined
-  const quotas = quotasOf(config, 'w', site)
-  function isShort(key: string) {
-    const { owners } = placement(world, view, servers, key, keyPlace(config, key))
-    return unmet(
-      quotas,
-      owners.filter((id) => near.includes(id)),
-      (id) => siteOf(world, id),
-    )
-  }
-  return KEYS.some(isShort) ? undefined : MORE_KEYS.find(isShort)
+  const isNear = (id: string) => world.status(id) === 'up' && !world.isCut(`c${site + 1}`, id)
+  const quotas = quotasOf(world.config, 'w', site)
+  const short = ownerSets(world).find(({ owners }) => unmet(quotas, owners.filter(isNear), (id) => siteOf(world, id)))
+  return short && !KEYS.includes(short.key) ? short.key : undefined
 }
 
 export const siteSurvey: SiteSurvey<Ring> = {
