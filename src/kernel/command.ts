@@ -59,8 +59,8 @@ export type Command<T extends LabTypes> =
   | { type: 'draw'; process: ProcessId; values: readonly number[] }
   | { type: 'act'; process: ProcessId; action: T['action'] }
   | { type: 'invoke'; client: ProcessId; operation: T['operation'] }
-  /** During a partition, it starts on the side of `sideOf`. */
-  | { type: 'join'; process: ProcessSetup; sideOf?: ProcessId }
+  /** During a partition, it starts on the side of `cutLike`. `sideOf` is only for protocols that place newcomers. */
+  | { type: 'join'; process: ProcessSetup; sideOf?: ProcessId; cutLike?: ProcessId }
   /** With `restart`, the process is also killed and started again, as in an upgrade. */
   | { type: 'configure'; config: Partial<T['config']>; process?: ProcessId; restart?: boolean }
   | { type: 'workload'; workload: Workload | null }

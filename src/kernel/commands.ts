@@ -185,21 +185,23 @@ function actUnlessRefused<T extends LabTypes>(
 function join<T extends LabTypes>(
   core: Core<T>,
   env: KernelEnv<T>,
-  { process, sideOf }: Extract<Command<T>, { type: 'join' }>,
+  { process, sideOf, cutLike }: Extract<Command<T>, { type: 'join' }>,
   cause: number,
   world: World<T>,
 ): string | null {
   if (core.indexOf.has(process.id)) return `there is already a process called ${process.id}`
   if (core.engine.protocol.roles[process.role] === undefined) return `there is no role ${process.role}`
   if (core.machines.length >= MAX_PROCESSES) return `a run holds at most ${MAX_PROCESSES} processes`
-  if (sideOf !== undefined && !core.indexOf.has(sideOf)) return unknownProcess(sideOf)
+  if (sideOf !== undefined && !core.engine.protocol.admit) return 'this lab cannot choose a side: leave out sideOf'
+  if (sideOf !== undefined && cutLike !== undefined) return 'give either sideOf or cutLike'
+  const host = sideOf ?? cutLike
+  if (host !== undefined && !core.indexOf.has(host)) return unknownProcess(host)
   const site = process.site ?? (core.sites?.length === 1 ? 0 : core.find(process.beside ?? '')?.setup.site)
   const neighbour = core.sites && core.machines.find(({ setup }) => setup.site === site)
   if (neighbour === undefined && (core.sites ?? site) !== undefined)
     return `${process.id} must join one of the run’s sites`
-  const admission = core.engine.protocol.admit?.(process.id, world, sideOf) ?? {
-    cuts:
-      sideOf === undefined ? [] : cutsOfNewcomer({ processes: world.processes, cuts: world.cuts() }, process, sideOf),
+  const admission = core.engine.protocol.admit?.(process.id, world, host) ?? {
+    cuts: host === undefined ? [] : cutsOfNewcomer({ processes: world.processes, cuts: world.cuts() }, process, host),
   }
   if ('refusal' in admission) return admission.refusal
   const machine = core.addMachine(site === undefined ? process : { ...process, site })

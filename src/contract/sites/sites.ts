@@ -44,10 +44,10 @@ export function namesBySite(run: Sited, ids: readonly ProcessId[]): string[] {
 }
 
 /** Without sites, a server that joins by a button starts on the main side of a partition, so as not to bridge it. */
-export function newServersSide(world: Sited & Parameters<typeof sidesOf>[0]): { sideOf?: ProcessId } {
+export function newServersSide(world: Sited & Parameters<typeof sidesOf>[0]): { cutLike?: ProcessId } {
   const sides = hasSites(world) || world.cuts.length === 0 ? [] : sidesOf(world)
-  const sideOf = sides[1] && mainSide(sides)?.at(-1)
-  return sideOf ? { sideOf } : {}
+  const cutLike = sides[1] && mainSide(sides)?.at(-1)
+  return cutLike ? { cutLike } : {}
 }
 
 /** A server that joins by a button. With sites, it goes to the smallest. */
