@@ -9,7 +9,7 @@ import { serversAt, type Sited } from './sites.ts'
 
 /* Commands from files and programs get their ids here, before they are validated. Runs hold only ids. */
 
-const PROCESS_FIELD = /\.(?:process|client|beside|sideOf|from|to|via|server|id|before)$/
+const PROCESS_FIELD = /\.(?:process|client|beside|sideOf|cutLike|from|to|via|server|id|before)$/
 /** Here a word need not be a process of the run. */
 const FREE_FIELD = /\.(?:id|before|message|replace|action\.client)\b/
 /** A whole word, or each end in a message's id such as `n1>n2#3`. */

@@ -44,3 +44,14 @@ it('a scenario waits for what becomes of a server that its script adds', async (
   expect(result.outcome).toBe('passed')
   expect(result.expectations[0]).toMatchObject({ ok: true, atMs: 500 })
 })
+
+it.each([
+  ['raft', 'f36e15fdf38d4ee9'],
+  ['ring', 'c2f2c36b7e40a907'],
+])('%s refuses a join with sideOf, with the fingerprint of release 1.3.0', async (name, fingerprint) => {
+  const lab = await (labs[name] as () => ReturnType<(typeof labs)[string]>)()
+  const world = new Simulation<LabTypes>(lab, { setup: defaultSetup(lab, 1, 3), commands: [] })
+  world.apply({ type: 'join', process: { id: 'n4', role: 'server' }, sideOf: 'n1' })
+  world.advanceTo(1_000_000)
+  expect([world.has('n4'), world.fingerprint()]).toEqual([false, fingerprint])
+})
