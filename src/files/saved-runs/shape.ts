@@ -134,7 +134,7 @@ export const commandShape = v.variant(
     fields({ type: v.literal('draw'), process: processId, values: v.array(v.number()) }),
     fields({ type: v.literal('act'), process: processId, action: typed }),
     fields({ type: v.literal('invoke'), client: processId, operation: plain }),
-    fields({ type: v.literal('join'), process, sideOf: v.optional(processId) }),
+    fields({ type: v.literal('join'), process, sideOf: v.optional(processId), cutLike: v.optional(processId) }),
     fields({
       type: v.literal('configure'),
       config: record,

@@ -202,7 +202,10 @@ function branchData({ id, name, commands, fired, reached }: Branch, shown: Branc
 
 /** 8 hexadecimal digits over what a scenario does and expects. */
 export function digestOf({ script, expectations, until }: SharedPlan): string {
-  const parts = script.map(({ shownAfter: _, ...part }) => part)
+  const parts = script.map((part) => {
+    const { shownAfter: _, ...rest } = part
+    return rest
+  })
   return (hashString(canonical([parts, expectations, until])) >>> 0).toString(16).padStart(8, '0')
 }
 
