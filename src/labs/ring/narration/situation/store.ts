@@ -71,9 +71,10 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
   }
 }
 
-/** A join or departure that has ended under another headline is told with it. */
+/** A join or departure that has ended under another headline is told with it, unless that tells two things already. */
 function withChanges(told: Headline, { events, actedAt }: StoreContext): Headline {
-  const ends = told.phases ? [] : linesOf(events, 'joined', 'left').filter(({ at }) => at > actedAt)
+  const ends =
+    told.phases || told.id === 'caught-up' ? [] : linesOf(events, 'joined', 'left').filter(({ at }) => at > actedAt)
   const deeds = deedsText(ends.map(({ about, details }) => ({ server: about[0] ?? '', did: details.type })))
   return { ...told, text: joinSentences(told.text, ends[0] && [`${deeds}.`, '']) }
 }

@@ -143,6 +143,7 @@ const silenceOf = ({ what, isReply }: Receipt) => ({
 })
 
 function shortOf(verdict: string, receipt: Receipt | null): Pick<Words, 'short'> {
+  if (verdict === 'unknown' && receipt?.what.type === 'put') return { short: 'Saved?' }
   if (verdict === 'lost' && receipt?.what.type === 'put') return { short: `Lost: ${receipt.what.value}` }
   return verdict === 'stale' && receipt?.outcome.type === 'read'
     ? { short: `Old: ${receipt.outcome.values.join(', ') || 'none'}` }

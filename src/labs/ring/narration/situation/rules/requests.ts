@@ -108,13 +108,13 @@ export const FAILURE_RULES = [
       copies.key.agreed && { failure, ...copies },
     say(facts, { failure, key, repaired }) {
       const write = valueAt(key, repaired[0] ?? '') === '†' ? 'delete' : 'latest write'
-      const news = `The ${write} has reached ${list([...new Set(repaired)])}.`
-      const text = joinSentences(news, [`${fails(failure)}: ${failure.causes[0]?.clause}.`, `${fails(failure)}.`])
+      const news = `The ${write} has since reached ${list([...new Set(repaired)])}.`
+      const text = `${fails(failure)}. ${news}`
       return failed(
         facts,
         failure,
         text,
-        'A coordinator sends no message twice, so the end of a fault helps only later requests.',
+        `At that time, ${listOf([...new Set(failure.causes.map(({ clause }) => clause))], { max: 3 })}. A coordinator sends no message twice.`,
       )
     },
   }),
