@@ -25,7 +25,7 @@ const LEVELS_TO_TRY = ['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ONE']
 const copies = (n: number): string => plural(n, 'copy', 'copies')
 const positions = (tokens: number): string => (tokens === 1 ? 'one position each' : `${tokens} virtual nodes each`)
 
-function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Variations {
+function ofRing(config: RingConfig, servers: number, isReshaped: boolean, hasFault: boolean): Variations {
   const { n, tokens, versions, readRepair, antiEntropyInterval, start } = config
   const [otherN, otherTokens] = [n === 1 ? Math.min(3, servers) : 1, tokens === 1 ? 64 : 1]
   const majority = Math.floor(otherN / 2) + 1
@@ -51,7 +51,11 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Varia
         config: { mistakes: { ...config.mistakes, moduloPlacement: true } },
       },
     ...quorums,
-    otherN !== n && { label: copies(otherN), was: copies(n), config: { n: otherN, r: majority, w: majority } },
+    otherN !== n && {
+      label: copies(otherN) + (otherN > 1 ? ` and W = R = ${majority}` : ''),
+      was: copies(n),
+      config: { n: otherN, r: majority, w: majority },
+    },
     isSloppy(config)
       ? { label: 'a strict quorum', config: { sloppyQuorum: false } }
       : !hasLevel(config) && { label: 'a sloppy quorum', config: { sloppyQuorum: true, hints: 'next' } },
@@ -65,7 +69,8 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean): Varia
       isRemoved: antiEntropyInterval > 0,
       config: { antiEntropyInterval: antiEntropyInterval > 0 ? 0 : 0.3 * SECOND },
     },
-    !isReshaped && placement,
+    // Other positions would save a key from a fault only by luck.
+    !isReshaped && !hasFault && placement,
   ]
 }
 
@@ -84,7 +89,9 @@ const ofChord = ({ fingers, successors }: RingConfig): Variations => [
 export const whatIf: WhatIfModel<Ring> = {
   variations({ config, network, processes }, actions) {
     const isReshaped = actions.some((one) => one.type === 'join' || (one.type === 'act' && one.action.type === 'leave'))
-    const store = config.layout === 'ring' ? ofRing(config, serversOf(processes).length, isReshaped) : ofShards(config)
+    const hasFault = actions.some(({ type }) => ['crash', 'pause', 'cut', 'wipe'].includes(type))
+    const store =
+      config.layout === 'ring' ? ofRing(config, serversOf(processes).length, isReshaped, hasFault) : ofShards(config)
     return [...(config.protocol === 'chord' ? ofChord(config) : store), otherLoss(network)]
   },
   slowSettings: ['n', 'successors', 'versions', 'antiEntropyInterval'],
