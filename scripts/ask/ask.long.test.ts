@@ -62,6 +62,9 @@ test.each(['zone', 'AZ', 'region', 'rack', 'data center'])('the scenarios on sit
 test.each([
   ['what happens when the leader crashes', 'raft/leader-crash'],
   ['name my own servers and data centres', 'raft/intro-sites'],
+  ['enter my own etcd cluster', 'raft/intro-sites'],
+  ['What can I not afford to lose?', 'raft/intro-sites'],
+  ['my own Cassandra cluster', 'ring/intro-sites'],
 ])('“%s” finds %s first', (question, id) => expect(firstThree(question)[0]?.id).toBe(id))
 
 test('no subject that the course leaves out is a keyword', () => {

@@ -3,8 +3,8 @@ format: 1
 lab: raft
 title: Five servers at three sites
 question: Do writes go on when a whole data centre fails?
-about: Five servers stand in three data centres. One of these fails, and writes have to wait for a farther one. The round trips are examples.
-keywords: [multi-region cluster, disaster recovery, name my own servers and data centres, rename servers, custom names and distances, my own topology, set up my own cluster, data centres]
+about: One of three example data centres fails. To enter your own etcd, choose More, then “Your own servers and sites”.
+keywords: [multi-region cluster, disaster recovery, name my own servers and data centres, rename servers, custom names and distances, my own topology, set up my own cluster, enter my own etcd cluster, what can I afford to lose, data centres]
 topic: data centres
 seed: 1
 fixedSeed: true

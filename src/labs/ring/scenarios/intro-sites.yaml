@@ -3,8 +3,8 @@ format: 1
 lab: ring
 title: A copy at each site
 question: Can a key be written when a whole data centre fails?
-about: Each key has a copy in each of three data centres. One of these fails, and W decides how long a write waits. The round trips are examples.
-keywords: [multi-datacenter replication, rack awareness, NetworkTopologyStrategy]
+about: One of three example data centres fails. To enter your own Cassandra, choose More, then “Your own servers and sites”.
+keywords: [multi-datacenter replication, rack awareness, NetworkTopologyStrategy, enter my own Cassandra cluster]
 topic: data centres
 seed: 1
 fixedSeed: true
