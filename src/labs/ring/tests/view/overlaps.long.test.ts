@@ -109,7 +109,7 @@ it('tells that a delete has caught up while a read waited, and clears the crosse
   for (const move of [cutOff(['n2'], play({}).world), 'delete']) play(move)
   const { cuts } = play(asks('c2', { type: 'get', key: 'alice' }), ms(40)).world
   const { text, view, world } = play({ commands: [{ type: 'mend', links: cuts }] })
-  expect(text).toMatch(/^The delete has reached n2\. Ben’s read failed/)
+  expect(text).toBe('Ben’s read failed. The delete has since reached n2.')
   expect(legsOnStage(must(view.route, 'a route'), world)).toMatchObject([{ from: 'c2', blocker: null }])
 })
 
