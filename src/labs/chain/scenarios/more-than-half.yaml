@@ -15,6 +15,6 @@ seed: 1
 speed: 10
 setup: { config: { topic: attacks, power: 70, window: 2016, confirmations: 20 } }
 script:
-  - { at: 1s, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
+  - { at: 1s, shownAfter: 400s, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
 expect: [the merchant lost a payment, payment n6p1 lost 20 confirmations]
 until: 1500s

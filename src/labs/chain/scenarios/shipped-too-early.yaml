@@ -14,6 +14,6 @@ fixedSeed: true
 speed: 10
 setup: { config: { topic: attacks, power: 30, window: 2016, confirmations: 1 } }
 script:
-  - { at: 1s, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
+  - { at: 1s, shownAfter: 6300ms, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
 expect: [the merchant lost a payment within 90s]
 until: 120s

@@ -19,6 +19,6 @@ fixedSeed: true
 speed: 10
 setup: { config: { topic: attacks, power: 30, window: 2016, confirmations: 6 } }
 script:
-  - { at: 1s, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
+  - { at: 1s, shownAfter: 13s, title: "The attacker n6 pays the merchant, and secretly mines a branch without that payment.", do: { strategy: n6 doubleSpend } }
 expect: [the merchant shipped and n6 is honest and n6 has left a branch, always not the merchant lost a payment]
 until: 900s

@@ -14,6 +14,6 @@ speed: 2
 setup: { config: { topic: attacks, confirmations: 0 } }
 script:
   - { at: 1s, title: The buyer pays the merchant 10 coins., do: { pay: 10 coins } }
-  - { when: the merchant shipped, title: "The merchant ships, and the buyer spends the coin again.", do: { takeBack: c1 } }
+  - { when: the merchant shipped, shownAfter: 700ms, title: "The merchant ships, and the buyer spends the coin again.", do: { takeBack: c1 } }
 expect: [the merchant lost a payment, always not payment p1 has 1 confirmations on n2]
 until: 60s

@@ -45,11 +45,13 @@ script:
     say: Every clock may be up to 300 ms off, and Alice’s is almost that fast.
     do: [{ clock: alice +299ms }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }]
   - at: 100ms
+    shownAfter: 300ms
     title: A client asks Alice to write Tuesday.
     say: She confirms only when its timestamp is certainly in the past.
     do: { decide: Tuesday, by: alice, client: c1, as: first }
   - when: first succeeded
     delay: 100ms
+    shownAfter: 100ms
     title: Alice has confirmed, after waiting 600 ms.
     say: The client now asks Ben to write Thursday.
     do: { decide: Thursday, by: ben, client: c1, as: second }

@@ -20,7 +20,7 @@ keywords: [graceful shutdown, connection draining, zero-downtime deployment, 502
 seed: 1
 setup: { config: { lookup: dns, dnsTtl: 5s } }
 script:
-  - { at: 1s, title: "The instance f2 deregisters, but goes on serving.", say: "Callers may cache its address for 5 s, the DNS time to live (TTL).", do: { drain: f2 } }
+  - { at: 1s, shownAfter: 1s, title: "The instance f2 deregisters, but goes on serving.", say: "Callers may cache its address for 5 s, the DNS time to live (TTL).", do: { drain: f2 } }
   - { at: 7s, title: "The TTL has passed, so f2 stops.", do: { stop: f2 } }
 expect:
   - always not 1 requests failed

@@ -11,7 +11,7 @@ about: "No health check fails, because the agent died too. The registry notices 
 keywords: [service still passing after its node died, serfHealth, critical check, deregister a dead service]
 seed: 1
 script:
-  - { at: 2s, title: Machine m2 loses power., say: "That stops the instance f2, and also the agent that runs its health checks.", do: [{ crash: m2 }, { crash: f2 }] }
+  - { at: 2s, shownAfter: 1s, title: Machine m2 loses power., say: "That stops the instance f2, and also the agent that runs its health checks.", do: [{ crash: m2 }, { crash: f2 }] }
 expect:
   - always not f2 is listed as critical within 7s
   - f2 is listed as critical within 10200ms

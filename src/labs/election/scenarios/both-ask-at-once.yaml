@@ -16,7 +16,7 @@ speed: 0.04
 setup:
   config: { algorithm: ricartAgrawala }
 script:
-  - { at: 0ms, title: n1 and n3 ask for the lock with equal timestamps., say: Each needs a reply from all four other servers., do: [{ request: n1 }, { request: n3 }] }
+  - { at: 0ms, shownAfter: 5ms, title: n1 and n3 ask for the lock with equal timestamps., say: Each needs a reply from all four other servers., do: [{ request: n1 }, { request: n3 }] }
   - { when: n1 is inside, title: "n1 wins the tie by its lower id, and enters.", say: It holds back its reply to n3. }
   - { when: n3 is inside, title: "n1 has left and replied, so n3 enters." }
 expect:

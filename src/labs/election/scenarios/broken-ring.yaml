@@ -15,7 +15,7 @@ speed: 0.02
 setup:
   config: { algorithm: ring }
 script:
-  - { at: 0ms, title: "n3 is down, and n4 starts an election.", do: [{ crash: n3 }, { elect: n4 }] }
+  - { at: 0ms, shownAfter: 5ms, title: "n3 is down, and n4 starts an election.", do: [{ crash: n3 }, { elect: n4 }] }
   - { at: 45ms, title: "The highest id, 5, is lost at n3.", say: Nobody sends it again. }
 expect:
   - always there are 0 leaders

@@ -17,9 +17,9 @@ speed: 0.02
 setup:
   config: { algorithm: ring }
 script:
-  - { at: 0ms, title: "The highest server, n5, starts an election.", say: "Its id must go around the ring once, and then the news of its win.", do: { elect: n5 } }
+  - { at: 0ms, shownAfter: 5ms, title: "The highest server, n5, starts an election.", say: "Its id must go around the ring once, and then the news of its win.", do: { elect: n5 } }
   - { at: 110ms, title: "n5 leads after two laps, which took 10 messages." }
-  - { at: 150ms, title: Now n1 starts an election., say: "Each server passes on the higher id, and it takes four messages to reach n5.", do: { elect: n1 } }
+  - { at: 150ms, shownAfter: 35ms, title: Now n1 starts an election., say: "Each server passes on the higher id, and it takes four messages to reach n5.", do: { elect: n1 } }
   - { at: 295ms, title: "n5 wins again, this time after 14 messages." }
 expect:
   - the round is over and the round has 10 messages and everyone follows n5 within 110ms

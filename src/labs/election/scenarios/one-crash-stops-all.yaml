@@ -15,7 +15,7 @@ speed: 0.02
 setup:
   config: { algorithm: ricartAgrawala }
 script:
-  - { at: 0ms, title: "n4 is down, and n1 asks for the lock.", do: [{ crash: n4 }, { request: n1 }] }
+  - { at: 0ms, shownAfter: 5ms, title: "n4 is down, and n1 asks for the lock.", do: [{ crash: n4 }, { request: n1 }] }
   - { when: the lock is stuck, title: n1 has three of the four replies that it needs., say: The reply from n4 never comes. }
 expect:
   - the lock is stuck

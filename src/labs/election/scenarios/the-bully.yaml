@@ -17,9 +17,9 @@ speed: 0.03
 setup:
   config: { algorithm: bully, heartbeat: 0ms }
 script:
-  - { at: 0ms, title: "n5 is down, and n1 starts an election.", say: "It asks all higher servers, and each one that answers “ok” does the same.", do: [{ crash: n5 }, { elect: n1 }] }
+  - { at: 0ms, shownAfter: 15ms, title: "n5 is down, and n1 starts an election.", say: "It asks all higher servers, and each one that answers “ok” does the same.", do: [{ crash: n5 }, { elect: n1 }] }
   - { at: 125ms, title: "n4 wins, because no higher server answered it.", say: "That took 10 election, 6 ok and 3 coordinator messages." }
-  - { at: 200ms, title: Now n4 starts an election., say: It has only n5 to ask., do: { elect: n4 } }
+  - { at: 200ms, shownAfter: 5ms, title: Now n4 starts an election., say: It has only n5 to ask., do: { elect: n4 } }
   - { at: 315ms, title: "n4 wins again, after 1 election and 3 coordinator messages." }
 expect:
   - the round has 10 election messages and the round has 6 ok messages and the round has 3 coordinator messages and everyone follows n4 within 125ms

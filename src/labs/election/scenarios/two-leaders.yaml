@@ -17,9 +17,9 @@ setup:
   config: { algorithm: bully }
   network: { latency: 30ms }
 script:
-  - { at: 50ms, title: n1 and n2 are cut off from the others., say: The heartbeats of the leader n5 cannot reach them., do: { cut: n1 n2 | others } }
+  - { at: 50ms, shownAfter: 200ms, title: n1 and n2 are cut off from the others., say: The heartbeats of the leader n5 cannot reach them., do: { cut: n1 n2 | others } }
   - { when: n2 is leader, title: "No higher server answers n2, so it leads.", say: "On the other side, n5 still leads too." }
-  - { at: 1000ms, title: The network heals., do: { heal: all } }
+  - { at: 1000ms, shownAfter: 0ms, title: The network heals., do: { heal: all } }
   - { when: everyone follows n5, title: n2 hears n5’s heartbeat and steps down. }
 expect:
   - n1 follows n2 and n2 is leader and n5 is leader

@@ -14,6 +14,7 @@ setup:
   config: { poem: false, partitions: 1, consumers: 2, members: 0, group: classic, saves: after, workTime: 200ms, rebalanceTimeout: 1s, memberHeartbeatEvery: 100ms, firstRebalance: 50ms }
 script:
   - at: 10ms
+    shownAfter: 600ms
     title: The producer sends eight records, which take 1.6 s to process.
     say: One poll fetches all eight, but these consumers must poll every second.
     do: [{ send: m1 }, { send: m2 }, { send: m3 }, { send: m4 }, { send: m5 }, { send: m6 }, { send: m7 }, { send: m8, as: m8 }]
@@ -26,6 +27,7 @@ script:
     title: Ben takes over and starts at m1, because no position was saved.
     say: He is just as slow.
   - when: c1 has read 12 records
+    shownAfter: 0ms
     title: Ada is processing the same records again.
     say: To break the loop, we lower max.poll.records to 2.
     do: { configure: { pollRecords: 2 } }

@@ -25,6 +25,7 @@ script:
       - { send: 'note: m0', acks: '1', as: one }
       - { send: 'note: m1', acks: all, as: all }
   - when: one succeeded
+    shownAfter: 20ms
     title: Broker 1 has acknowledged m0 without waiting for a copy.
     say: Now Kafka makes Broker 2 the leader, as it does to balance the load.
     do: { hand: p0 to b2 }

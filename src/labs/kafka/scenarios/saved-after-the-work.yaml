@@ -28,6 +28,7 @@ script:
     delay: 100ms
     do: { subscribe: c1 }
   - when: c1 has read 2 records
+    shownAfter: 20ms
     title: The consumer Ada crashes after processing m1 and m2.
     say: She would have saved her position, the committed offset, only after m5.
     do: { crash: c1 }
@@ -36,6 +37,7 @@ script:
     do: { restart: c1 }
   - when: c1 is up
     delay: 10ms
+    shownAfter: 320ms
     title: Ada restarts and joins her group again.
     say: No position is saved, so she must start at m1.
     do: { subscribe: c1 }

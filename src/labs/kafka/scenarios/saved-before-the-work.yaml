@@ -28,6 +28,7 @@ script:
     delay: 100ms
     do: { subscribe: c1 }
   - when: c1 has read 2 records
+    shownAfter: 20ms
     title: The consumer Ada crashes after processing m1 and m2.
     say: She has already saved her position, the committed offset, which points past m5.
     do: { crash: c1 }

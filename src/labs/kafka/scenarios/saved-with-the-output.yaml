@@ -13,6 +13,7 @@ setup:
   config: { poem: false, transactions: true, isolation: read_committed, partitions: 1, members: 0, group: classic, saves: transaction, workTime: 250ms, firstRebalance: 10ms }
 script:
   - at: 10ms
+    shownAfter: 400ms
     title: The producer sends five records, m1 to m5.
     say: Ada’s job is to copy each one in capitals to the partition “out”.
     do: [{ send: m1 }, { send: m2 }, { send: m3 }, { send: m4 }, { send: m5, as: m5 }]
@@ -24,6 +25,7 @@ script:
     do: { crash: c1 }
   - when: c1 is down
     delay: 100ms
+    shownAfter: 200ms
     title: Ada restarts, so Kafka aborts her open transaction.
     say: She must repeat m1 and m2, including any email or payment outside Kafka.
     do: [{ restart: c1 }, { subscribe: c1 }]

@@ -21,6 +21,7 @@ setup:
   mistakes: [noSequences]
 script:
   - at: 20ms
+    shownAfter: 110ms
     title: The producer sends m0 without a sequence number.
     say: The broker’s acknowledgement is lost on the way back.
     do:

@@ -23,7 +23,7 @@ servers: 3
 setup: { config: { ownValues: 0, backoff: 100ms }, network: { latency: 10ms }, disk: { sync: 0ms } }
 script:
   - { at: 0ms, title: "n1 wants blue, and starts an attempt with the ballot number 1.1.", do: { begin: n1, value: blue } }
-  - { at: 5ms, title: "n2 wants orange, and starts the higher ballot 1.2.", do: { begin: n2, value: orange } }
+  - { at: 5ms, shownAfter: 5ms, title: "n2 wants orange, and starts the higher ballot 1.2.", do: { begin: n2, value: orange } }
   - when: a value is chosen
     title: Orange is chosen while n1 waits to retry.
     say: An immediate retry with a higher ballot could have blocked n2.

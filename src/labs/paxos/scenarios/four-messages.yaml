@@ -15,6 +15,7 @@ servers: 5
 setup: { config: { ownValues: 0 } }
 script:
   - at: 10ms
+    shownAfter: 35ms
     title: A client asks n1 to propose blue.
     say: n1 must first send Prepare, which asks each server to promise not to vote in older rounds.
     do: { propose: blue, via: n1, as: blue }

@@ -15,7 +15,7 @@ seed: 1
 servers: 3
 setup: { config: { mode: log }, network: { latency: 10ms }, disk: { sync: 1ms } }
 script:
-  - { at: 1ms, title: n1 starts a round to become the leader., do: { fire: n1 election } }
+  - { at: 1ms, shownAfter: 5ms, title: n1 starts a round to become the leader., do: { fire: n1 election } }
   - { when: n1 is leader, delay: 20ms, do: { write: a = 1, via: n1, client: c1, as: first } }
   - when: first succeeded
     title: n1’s messages to the others are now lost.
@@ -29,7 +29,7 @@ script:
     title: The network heals.
     say: The next write goes to slot 4.
     do: [{ heal: all }, { write: c = 1, via: n1, client: c3, as: behind }]
-  - { when: slot 4 is chosen, title: The leader n1 crashes., say: "Slot 4 is chosen, but cannot be executed before slots 2 and 3.", do: { crash: n1 } }
+  - { when: slot 4 is chosen, shownAfter: 20ms, title: The leader n1 crashes., say: "Slot 4 is chosen, but cannot be executed before slots 2 and 3.", do: { crash: n1 } }
   - when: there is a leader
     title: A new leader takes over.
     say: Its majority reports no votes in slots 2 and 3, so nothing can have been chosen there.

@@ -11,7 +11,7 @@ seed: 1
 servers: 3
 setup: { config: { ownValues: 0 }, network: { latency: 10ms }, disk: { sync: 1ms } }
 script:
-  - { at: 0ms, title: A client asks n1 to propose blue., do: { propose: blue, via: n1, as: blue } }
+  - { at: 0ms, shownAfter: 5ms, title: A client asks n1 to propose blue., do: { propose: blue, via: n1, as: blue } }
   - when: n2 has promised 1.1 and n3 has promised 1.1
     title: From now on, n1’s messages to n3 are lost.
     do: { cut: n1 > n3 }
@@ -21,6 +21,7 @@ script:
     do: { crash: n1 }
   - when: n1 is down
     delay: 50ms
+    shownAfter: 26ms
     title: Another client asks n3 to propose orange.
     say: n3 must first ask a majority how they have voted, and that includes n2.
     do: [{ heal: all }, { propose: orange, via: n3, as: orange }]

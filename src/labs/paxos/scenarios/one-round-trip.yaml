@@ -12,7 +12,7 @@ seed: 1
 servers: 5
 setup: { config: { mode: log }, workload: { rate: 60, readShare: 0, keys: 3 } }
 script:
-  - { at: 1ms, title: "n1 sends Prepare, which asks for promises for all slots of the log at once.", do: { fire: n1 election } }
+  - { at: 1ms, shownAfter: 12ms, title: "n1 sends Prepare, which asks for promises for all slots of the log at once.", do: { fire: n1 election } }
   - { when: n1 is leader, title: "A majority has promised, so n1 leads.", say: "For each write, it only needs to send Accept and count the votes." }
 expect:
   - { text: A hundred slots are executed, expect: 100 slots are executed everywhere }

@@ -14,6 +14,7 @@ servers: 3
 setup: { config: { mode: keys } }
 script:
   - at: 10ms
+    shownAfter: 12ms
     title: Ann and Bob ask for the same name at once, through different servers.
     do: [{ insertIfAbsent: name = ann, via: n1, as: ann }, { insertIfAbsent: name = bob, via: n3, as: bob }]
   - when: ann succeeded or bob succeeded

@@ -15,13 +15,14 @@ script:
   - at: 0ms
     title: n5 is cut off from the other servers.
     do: { cut: n5 | others }
-  - { at: 10ms, title: A client asks n1 to propose blue., do: { propose: blue, via: n1, as: blue } }
+  - { at: 10ms, shownAfter: 12ms, title: A client asks n1 to propose blue., do: { propose: blue, via: n1, as: blue } }
   - when: blue succeeded
     title: Blue is chosen, and the network heals.
     say: n5 has heard nothing about blue.
     do: { heal: all }
   - when: nothing is cut
     delay: 50ms
+    shownAfter: 65ms
     title: Another client asks n5 to propose orange.
     say: n5 first needs promises from a majority, and each promise reports that server’s last vote.
     do: { propose: orange, via: n5, as: orange }

@@ -19,7 +19,7 @@ setup:
 script:
   - { at: 20ms, title: T1 searches for values above 15., say: "Only y matches, and T1 locks that row.", do: { T1: begin; find value > 15, as: before } }
   - { at: 60ms, title: "T2 inserts z = 30, which no lock prevents.", do: { T2: insert z = 30, as: new } }
-  - { at: 100ms, title: T1 repeats its search in the same transaction., say: Now both y and z match., do: { T1: find value > 15, as: after } }
+  - { at: 100ms, shownAfter: 20ms, title: T1 repeats its search in the same transaction., say: Now both y and z match., do: { T1: find value > 15, as: after } }
   - { at: 140ms, do: { T1: commit } }
 expect:
   - new succeeded within 100ms

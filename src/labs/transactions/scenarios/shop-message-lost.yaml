@@ -19,7 +19,7 @@ setup:
   config: { layout: shop, commit: saga, guests: 0, beans: 10, customerPatience: 2s }
 script:
   - { at: 10ms, do: { order: latte, client: c1, as: coffee } }
-  - { when: the stock has 9 beans, delay: 2ms, title: "The stock commits the beans for Ada’s latte, and crashes.", say: "It restarts, but its message to the bar was only in its memory.", do: { crash: stock } }
+  - { when: the stock has 9 beans, delay: 2ms, shownAfter: 50ms, title: "The stock commits the beans for Ada’s latte, and crashes.", say: "It restarts, but its message to the bar was only in its memory.", do: { crash: stock } }
   - { when: stock is down, delay: 100ms, do: { restart: stock } }
 expect:
   - violation of "Told After All"

@@ -13,7 +13,7 @@ keywords: [fast leader election, highest zxid, myid]
 setup: { config: { topic: zab, clients: 1 } }
 script:
   - { at: 1s, do: [{ kill: n2 }, { create: /a = 1, as: write }] }
-  - { at: 2s, title: "The leader n3 is killed, and n2 restarts.", say: "While n2 was down, it missed the write of /a.", do: [{ kill: n3 }, { restart: n2 }] }
+  - { at: 2s, shownAfter: 30ms, title: "The leader n3 is killed, and n2 restarts.", say: "While n2 was down, it missed the write of /a.", do: [{ kill: n3 }, { restart: n2 }] }
   - { when: n1 leads epoch 2, title: "n1 wins, because its last transaction id (zxid) was higher than n2’s.", say: It has sent n2 the missing write. }
 expect: [write succeeded, n1 leads epoch 2, n2 was synced by DIFF and /a exists on n2]
 until: 4s

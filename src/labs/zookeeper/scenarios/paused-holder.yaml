@@ -13,7 +13,7 @@ about: The holder pauses for longer than its session, as in a long garbage colle
 keywords: [fencing token, GC pause, lease or session expired, two lock owners, Redlock, lock TTL]
 speed: 1.5
 script:
-  - { at: 2500ms, title: "Ada pauses while she holds the lock, as in a long garbage collection.", do: { pause: c1 } }
+  - { at: 2500ms, shownAfter: 1s, title: "Ada pauses while she holds the lock, as in a long garbage collection.", do: { pause: c1 } }
   - { when: 2 clients hold /lock, title: "Ada’s session has expired, and Ben holds the lock.", say: Ada still believes that she does. }
   - { at: 14500ms, title: Ada resumes and writes to the file before she notices., do: { resume: c1 } }
   - { when: the store refused c1, title: The file refuses Ada’s write., say: "Each write carries its ticket’s number, a fencing token, and the file has already seen Ben’s higher one." }

@@ -13,9 +13,9 @@ keywords: [sync before read, follower read, sequential consistency, linearizable
 setup: { config: { topic: znodes } }
 script:
   - { at: 1s, do: { create: /a = 0, client: c1 } }
-  - { at: 1500ms, title: Ada changes /a from 0 to 1., say: The leader’s messages to n2 are delayed., do: [{ hold: n3 > n2 }, { set: /a = 1, client: c1, as: write }] }
+  - { at: 1500ms, shownAfter: 160ms, title: Ada changes /a from 0 to 1., say: The leader’s messages to n2 are delayed., do: [{ hold: n3 > n2 }, { set: /a = 1, client: c1, as: write }] }
   - { when: write succeeded, delay: 50ms, do: { get: /a, client: c2, as: early } }
-  - { when: early succeeded, title: "Ben reads 0, although the write of 1 has succeeded.", say: "His server n2 answers from its own copy, which is behind." }
+  - { when: early succeeded, shownAfter: 100ms, title: "Ben reads 0, although the write of 1 has succeeded.", say: "His server n2 answers from its own copy, which is behind." }
   - { when: early succeeded, delay: 500ms, do: [{ sync: /a, client: c2 }, { get: /a, client: c2, as: late }] }
   - { at: 2500ms, do: { release: all } }
   - { when: late succeeded, title: "Ben has called sync, and now reads 1.", say: The sync waited until n2 had caught up with the leader. }
