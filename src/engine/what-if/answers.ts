@@ -19,16 +19,22 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
     const harm = verdict === 'right' ? 0 : answer && isWrong(answer) ? 2 : 1
     const subject = { type: 'operation', id: record.id } as const
     const weight = [30, 60, 100][harm] as number
+    const { named, ...words } = wordsOf(lab, record, verdict)
     const result = {
       id: `answer ${request}`,
-      ...wordsOf(lab, record, verdict),
+      ...words,
       harm,
       weight,
       subject,
       at: answer?.at,
     } as const
     if (harm === 1 || record.return === null) return [result]
-    const wait = timeOf(`${who(client)} waits`, 'Time until the answer', record.return - call)
+    const isOnly = records.every((one) => one === record || one.client !== client)
+    const wait = timeOf(
+      isOnly ? `${who(client)} waits` : `${named} takes`,
+      'Time until the answer',
+      record.return - call,
+    )
     return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return }]
   })
 }
@@ -38,13 +44,19 @@ function wordsOf(lab: AnyLab, record: OperationRecord, verdict: JudgedAnswer['ve
   const access = lab.history && (accessOf(lab.history, record) ?? accessOf(lab.history, { ...record, return: null }))
   const value = access?.values.join(' and ')
   const pair = value ? `${access?.key} = ${value}` : undefined
-  if (access?.does === 'read' && verdict === 'right')
-    return { state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no ${access.key}`}` }
-  if (access?.does === 'read' && verdict === 'stale')
-    return { state: verdict, says: `${name} ${pair ? `reads the old ${pair}` : `misses the saved ${access.key}`}` }
   const isWrite = access?.does === 'write'
   const request =
     access?.does === 'read' ? `read of ${access.key}` : (isWrite && pair) || `“${lab.operationText(record.what)}”`
+  // A client may be named after its owner: “Alice’s client”.
+  const named = `${name.replace(/’s .*/, '')}’s ${request}`
+  if (access?.does === 'read' && verdict === 'right')
+    return { named, state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no ${access.key}`}` }
+  if (access?.does === 'read' && verdict === 'stale')
+    return {
+      named,
+      state: verdict,
+      says: `${name} ${pair ? `reads the old ${pair}` : `misses the saved ${access.key}`}`,
+    }
   const fate = {
     right: isWrite ? 'is saved' : 'succeeds',
     stale: 'gets an old value',
@@ -53,8 +65,7 @@ function wordsOf(lab: AnyLab, record: OperationRecord, verdict: JudgedAnswer['ve
     refused: 'is refused',
     unknown: record.return === null ? 'is still waiting' : isWrite ? 'is not confirmed' : 'gets no answer',
   }[verdict]
-  // A client may be named after its owner: “Alice’s client”.
-  return { state: verdict, says: `${name.replace(/’s .*/, '')}’s ${request} ${fate}` }
+  return { named, state: verdict, says: `${named} ${fate}` }
 }
 
 /** Sums up the requests of a workload, and those that prepared the run. */

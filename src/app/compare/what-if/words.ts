@@ -1,4 +1,3 @@
-import { median } from 'd3'
 import { ownNamesNow } from '../../../base/names.ts'
 import { amountWords } from '../../../contract/what-if/amounts.ts'
 import type { Observation } from '../../../contract/what-if/model.ts'
@@ -40,19 +39,25 @@ export function resultsOf({ told, outcomes }: TwinVerdict, side: 0 | 1): Observa
 /** The side of a difference that other runs are checked for. */
 export const worseOf = ({ sides, gain }: Contrast): Observation => sides[gain < 0 ? 1 : 0]
 
+const middleOf = (values: number[]) => values.toSorted((a, b) => a - b)[Math.ceil(values.length / 2) - 1]
+
 export function luckText(main: Contrast, luck: Luck): string {
   const { runs, tried } = luck
   if (runs.length === 0) return `It may be luck: in none of ${tried} other runs did your actions hit the same roles.`
   const of = `of ${runs.length} other ${runs.length === 1 ? 'run' : 'runs'}`
   const { amount, state, says, generally = says } = worseOf(main)
   if (amount && isOfAmounts(main)) {
-    const [own, twin] = [0, 1].map((i) => median(runs, ({ sides }) => sides[i]?.amount?.value ?? Number.MAX_VALUE) ?? 0)
-    const text = (value = 0) => (value > Number.MAX_SAFE_INTEGER ? 'no result' : amountWords({ ...amount, value }))
+    const [own, twin] = [0, 1].map((i) => middleOf(runs.map(({ sides }) => sides[i]?.amount?.value ?? Infinity)))
+    const text = (value = 0) => (value === Infinity ? 'no result' : amountWords({ ...amount, value }))
     const medians =
       text(twin) === text(own)
         ? `Yet both have the median ${text(own)}`
         : `The median is ${text(twin)}, against ${text(own)} as played`
-    return `It is ${main.gain > 0 ? 'less' : 'more'} in ${agreeing(main, luck)} ${of}. ${medians}.`
+    const [before, after] = [0, 1].map((i) => runs.filter(({ sides }) => sides[i]?.amount === undefined).length)
+    const measured = { ...luck, runs: runs.filter(({ sides }) => sides.every((one) => one?.amount)) }
+    const unfinished =
+      before || after ? `, and ${after || 'none'} did not get that far (${before || 'none'} as played)` : ''
+    return `The figure is ${main.gain > 0 ? 'lower' : 'higher'} in ${agreeing(main, measured)} ${of}${unfinished}. ${medians}.`
   }
   const [own = 0, twin = 0] = [0, 1].map((i) => runs.filter(({ sides }) => sides[i]?.state === state).length)
   if (Math.abs(own - twin) === runs.length && agreeing(main, luck) > 0) return `The same in ${runs.length} ${of}.`

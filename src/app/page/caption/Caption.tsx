@@ -107,6 +107,7 @@ function RunCaption({ step }: CaptionProps) {
             {left > 0
               ? phases.every((phase) => phase.state !== 'now') && <TimeLeft left={left} />
               : !step && maySurvey(state) && <WasThatLuck state={state} />}
+            {whatIf && ' '}
             {whatIf}
           </>
         }

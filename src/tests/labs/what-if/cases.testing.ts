@@ -83,7 +83,12 @@ export const CASES: Record<string, { lab: string; topic: string; moves: Move[]; 
     twin: 'With a shorter suspicion timeout',
     moves: [crash('g2'), 3000],
   },
-  'an owner is down': { lab: 'ring', topic: 'hashing', twin: 'With 3 copies', moves: [crash('n4'), 50, corn, 300] },
+  'an owner is down': {
+    lab: 'ring',
+    topic: 'hashing',
+    twin: 'With 3 copies and W = R = 2',
+    moves: [crash('n4'), 50, corn, 300],
+  },
   'two of three copies are down': {
     lab: 'ring',
     topic: 'copies',
@@ -105,7 +110,7 @@ export const CASES: Record<string, { lab: string; topic: string; moves: Move[]; 
   'copies are raised after a loss': {
     lab: 'ring',
     topic: 'hashing',
-    twin: 'With 3 copies',
+    twin: 'With 3 copies and W = R = 2',
     moves: [
       crash('n4'),
       100,

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { sortTrials } from '../../../app/compare/what-if/listed.ts'
+import { luckText } from '../../../app/compare/what-if/words.ts'
 import { must } from '../../../base/assert.ts'
 import { Random, stream } from '../../../base/random.ts'
 import { ms, SECOND } from '../../../base/units.ts'
@@ -47,7 +48,7 @@ function fingerprintAt(lab: AnyLab, run: Trial['runs'][0], at: number): string {
 }
 
 it.each([
-  ['a follower returns', /^n1 stays leader, and Ada waits \d+ ms, not \d+ ms$/],
+  ['a follower returns', /^n1 stays leader, and Ada’s x = 2 takes \d+ ms, not \d+ ms$/],
   ['a read on a cut-off leader', /^Ada reads the old x = 1/],
   ['two crashes', /^Ada’s x = 1 is not confirmed/],
   ['a write at three sites', /^Ada waits 1\d\d ms, not \d\d ms$/],
@@ -67,9 +68,13 @@ it('does not take an election at the end for the outcome', async () => {
   const [, , , , write] = must(CASES['two crashes'], 'a case').moves
   const crashes = ['n2', 'n3'].map((process) => ({ type: 'crash', process }) as const)
   const trials = await trialsOf((await played(labOf('raft'), 'consensus', [40, ...crashes, write ?? 0])).timeline)
-  const { verdict } = must(
+  const trial = must(
     trials.find(({ group }) => group === 'loss'),
     'a lossy twin',
+  )
+  const { verdict } = trial
+  expect(luckText(must(verdict.told[0], 'a wait'), await luckOf('raft', trial))).toMatch(
+    /8 of 20 other runs, and 8 did not get that far/,
   )
   expect(verdict.outcomes[1]).toContainEqual(expect.objectContaining({ id: 'majority', state: 'none' }))
   expect(clauseOf(verdict)).toMatch(/^Ada waits/)
