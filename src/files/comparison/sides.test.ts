@@ -38,7 +38,7 @@ it.each([
   [{ sides: [good.sides[0], { ...good.sides[0] }] }, /^sides\[1\]\.name: expected another name than “CP”/],
   [{ sides: [good.sides[0], { name: 'AP', lab: 'rings' }] }, /^sides\[1\]\.lab: expected one of .*ring.*found “rings”/],
   [
-    { sides: [good.sides[0], { name: 'AP', lab: 'ring', setup: { config: { w: 'all' } } }] },
+    { sides: [good.sides[0], { name: 'AP', lab: 'ring', setup: { config: { w: 'most' } } }] },
     /^sides\[1\]\.setup\.config\.w: /,
   ],
   [{ seed: -1 }, /^seed: /],

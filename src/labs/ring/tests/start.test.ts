@@ -88,7 +88,7 @@ it.each([
   ['44', 44],
 ])('adds a server at the typed position %s, and never on another', (newcomer, position) => {
   const run = given({ servers: '10 60 70 90', keys: '20 40 50' }, { n: 1, r: 1, w: 1, hash: 'md5' }).run()
-  const context = { world: { config: run.world.config }, inputs: { newcomer } } as unknown as ControlContext
+  const context = { world: { config: run.world.config, cuts: [] }, inputs: { newcomer } } as unknown as ControlContext
   for (const command of addServer(observe(run.world, {}), context).commands) run.world.apply(command)
   run.wait(3_000_000)
   expect([positionOf(run.tokens('n5')[0] ?? 0, 100), run.owners('20'), ownersHoldAllKeys(run.world)]).toEqual([
