@@ -5,12 +5,13 @@ import type { Run } from '../../kernel/run.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { settingsBefore } from '../definition/run-settings.ts'
-import { serverCount } from '../definition/setup.ts'
+import { serverCount, serverCountProblem } from '../definition/setup.ts'
 import { whyUnused } from '../definition/unused-settings.ts'
 import { isSetting } from '../pace/played.ts'
 import { tidied, withSettings } from '../survey/settings.ts'
 import type { Variation } from './model.ts'
-import { typedConfig } from '../definition/config.ts'
+import { startText } from '../start/start-of.ts'
+import { changeRefusal, typedConfig } from '../definition/config.ts'
 
 /** The run without what was done after this instant. */
 export const playedBy = (run: Run<LabTypes>, at: Micros): Run<LabTypes> => ({
@@ -53,6 +54,20 @@ export function variationTo(lab: AnyLab, before: Setup<LabTypes>, after: Setup<L
   }
 }
 
+export const hasFixedServers = ({ setup, commands }: Run<LabTypes>): boolean =>
+  setup.sites !== undefined || startText(setup.config) !== '' || commands.some(({ command }) => command.type === 'join')
+
+/** Why the run can have no twin with this change of the settings at the instant `by`, or null. */
+export function misfitOf(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by?: Micros): string | null {
+  const [{ config, sites }, { config: change = {}, servers }] = [setupAt(lab, run, by), variation]
+  const refusal =
+    changeRefusal(lab, config, change) ?? (sites && lab.sites?.refusal?.({ ...config, ...change }, sites.length))
+  if (refusal || servers === undefined) return refusal ?? null
+  return hasFixedServers(run)
+    ? 'sites, a given state or a join fix the servers of this run; change something else'
+    : serverCountProblem(lab, servers, { ...config, ...change })
+}
+
 /** A lab's settings, `servers`, `loss`, `latency` or `seed`: `{ preVote: true }`, `{ loss: '10%' }`. */
 export type WhatIfChange = Readonly<Record<string, string | number | boolean>>
 
@@ -73,5 +88,7 @@ export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfCha
   }
   const label = entries.map(([key, value]) => `${key} = ${value}`).join(' and ')
   if (same(before, after.value)) return fail(`change: the run already has ${label}; choose another value`)
-  return ok(variationTo(lab, before, after.value, label))
+  const variation = variationTo(lab, before, after.value, label)
+  const misfit = misfitOf(lab, run, variation)
+  return misfit === null ? ok(variation) : fail(`${Object.keys(given).join(', ')}: ${misfit}`)
 }

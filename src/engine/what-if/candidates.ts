@@ -1,14 +1,12 @@
 import { who, whoAll } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
-import { changeRefusal, hasMistake, withMistake } from '../../contract/definition/config.ts'
+import { hasMistake, withMistake } from '../../contract/definition/config.ts'
 import type { Cures } from '../../contract/definition/cures.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { serverCountProblem } from '../../contract/definition/setup.ts'
 import { wholeSites } from '../../contract/sites/sites.ts'
-import { startText } from '../../contract/start/start-of.ts'
 import type { Variation } from '../../contract/what-if/model.ts'
-import { lastDeedAt, setupAt } from '../../contract/what-if/variation.ts'
+import { lastDeedAt, misfitOf, setupAt } from '../../contract/what-if/variation.ts'
 import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
@@ -23,7 +21,7 @@ export function candidatesOf(
   wrong: JudgedAnswer | undefined,
 ): { variation: Variation; by: Micros }[] {
   const valid = (by: Micros, all: readonly Variation[]) =>
-    all.filter((one) => fits(lab, run, one, by)).map((variation) => ({ variation, by }))
+    all.filter((one) => misfitOf(lab, run, one, by) === null).map((variation) => ({ variation, by }))
   const [last, failedAt] = [lastDeedAt(run), wrong?.at ?? Infinity]
   const { config } = setupAt(lab, run, failedAt)
   const fixes = fixesOf(lab, config)
@@ -48,16 +46,6 @@ export function candidatesOf(
 
 const isAlike = (a: Variation, b: Variation): boolean =>
   a.label === b.label || (a.config !== undefined && JSON.stringify(a.config) === JSON.stringify(b.config))
-
-function fits(lab: AnyLab, run: Run<LabTypes>, { config: change = {}, servers }: Variation, by: Micros): boolean {
-  const { config, sites } = setupAt(lab, run, by)
-  if (changeRefusal(lab, config, change) !== null) return false
-  if (sites && lab.sites?.refusal?.({ ...config, ...change }, sites.length)) return false
-  if (servers === undefined) return true
-  const isFixed =
-    sites !== undefined || startText(config) !== '' || run.commands.some(({ command }) => command.type === 'join')
-  return !isFixed && serverCountProblem(lab, servers, config) === null
-}
 
 const fixesOf = (lab: AnyLab, config: object): Variation[] =>
   lab.mistakes

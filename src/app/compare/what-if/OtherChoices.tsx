@@ -2,7 +2,7 @@ import { type FormEvent, type ReactNode, useId, useMemo, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { fail, type Result } from '../../../base/result.ts'
 import type { Variation } from '../../../contract/what-if/model.ts'
-import { setupAt, variationTo } from '../../../contract/what-if/variation.ts'
+import { misfitOf, setupAt, variationTo } from '../../../contract/what-if/variation.ts'
 import { formatNumber, numberIn, readNumber } from '../../../ui/controls/number-text.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import type { RunSoFar } from './ask-twins.ts'
@@ -69,7 +69,7 @@ export function RunChoices({ own, onChoose, onClose }: ChoicesProps & { onClose(
 
 export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
   const setup = useMemo(() => setupAt(lab, run), [lab, run])
-  const groups = useMemo(() => changeables(lab, setup), [lab, setup])
+  const groups = useMemo(() => changeables(lab, run), [lab, run])
   const all = groups.flatMap(({ fields }) => fields)
   const [id, setId] = useState(all[0]?.id ?? '')
   const field = all.find((each) => each.id === id)
@@ -77,19 +77,20 @@ export function SettingChoice({ own: { lab, run }, onChoose }: ChoicesProps) {
   const text = typed ?? (field === undefined ? '' : otherValue(field))
   const change = useMemo(() => (field === undefined ? fail('Choose a setting.') : changeTo(field, text)), [field, text])
   if (field === undefined) return null
+  const variation = variationTo(
+    lab,
+    setup,
+    change.ok ? changedSetup(lab, setup, change.value) : setup,
+    change.ok ? nameOf(field, text) : '',
+  )
+  const problem = change.ok ? misfitOf(lab, run, variation) : change.error
   return (
     <Choice
       title="One setting"
       says={field.says}
-      problem={change.ok ? null : change.error}
-      disabled={!change.ok}
-      onBegin={() =>
-        change.ok &&
-        onChoose({
-          ...variationTo(lab, setup, changedSetup(lab, setup, change.value), nameOf(field, text)),
-          was: nameOf(field, String(field.value)),
-        })
-      }
+      problem={problem}
+      disabled={problem !== null}
+      onBegin={() => onChoose({ ...variation, was: nameOf(field, String(field.value)) })}
     >
       <select
         className="select"

@@ -3,6 +3,8 @@ import type { LabTypes, Setup } from '../../../kernel/types.ts'
 import { configured, hasMistake, withMistake } from '../../../contract/definition/config.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { serverCount } from '../../../contract/definition/setup.ts'
+import { hasFixedServers, setupAt } from '../../../contract/what-if/variation.ts'
+import type { Run } from '../../../kernel/run.ts'
 import { type Change, type Field, BUILT_IN_SOURCE, type SwitchField } from '../../play/settings/settings-field.ts'
 import { fieldsOf } from '../../play/settings/settings.ts'
 
@@ -12,14 +14,16 @@ export type Changeable = Exclude<Field, { kind: 'distribution' }>
 /** All changeable settings with their initial values, by group. */
 export function changeables(
   lab: AnyLab,
-  setup: Setup<LabTypes>,
+  run: Run<LabTypes>,
 ): readonly { title: string; fields: readonly Changeable[] }[] {
-  const { config, network, disk } = setup
+  const setup = setupAt(lab, run)
+  const { config } = setup
+  const isOffered = ({ id }: Field) => id !== 'seed' && !(id === 'servers' && hasFixedServers(run))
   const servers = serverCount(setup.processes)
-  const { main, rest } = fieldsOf(lab, { config, network, disk }, { servers, seed: setup.seed })
+  const { main, rest } = fieldsOf(lab, setup, { servers, seed: setup.seed })
   return [
-    { title: 'At hand', fields: main.flatMap(plainly) },
-    ...rest.map(({ title, fields }) => ({ title, fields: fields.filter(({ id }) => id !== 'seed').flatMap(plainly) })),
+    { title: 'At hand', fields: main.filter(isOffered).flatMap(plainly) },
+    ...rest.map(({ title, fields }) => ({ title, fields: fields.filter(isOffered).flatMap(plainly) })),
     { title: 'Mistakes', fields: lab.mistakes.map((mistake) => mistakeField(lab, config, mistake)) },
   ].filter(({ fields }) => fields.length > 0)
 }
