@@ -5,10 +5,10 @@ import { noteInputs } from './seen-inputs.ts'
 import { viewOf } from './shared-view.ts'
 import { useStore } from '../store.ts'
 import { browserStore, keepRun, type KeptRun } from './kept-runs.ts'
+import { isAsOpened } from './opened-runs.ts'
 import { packRun } from './pack-run.ts'
 import { rememberTab } from './tab.ts'
 import { beforeLeaving } from '../open/enter-lab.ts'
-import { autoplay } from '../time/autoplay.ts'
 import { isByUser } from '../time/next-stop.ts'
 import { isPreparation } from '../../../kernel/run.ts'
 import { startText } from '../../../contract/start/start-of.ts'
@@ -37,8 +37,8 @@ export const beforeUnloading = new Set<() => void>()
 
 /** Whether the user has acted in the run on screen, or set it up. The commands of a file or a link are not theirs. */
 export function hasWork(): boolean {
-  const { run, scenario, tree, generation } = useStore.getState()
-  if (run === null || generation === autoplay.linkedRun) return false
+  const { run, scenario, tree } = useStore.getState()
+  if (run === null || isAsOpened(run, tree.branches.length)) return false
   if (scenario === null && (hasOwnSetup || startText(run.setup.config) !== '')) return true
   const isOwn = ({ scripted, at }: (typeof run.commands)[number]) =>
     scripted !== true && !scenario?.recorded?.some((one) => one.at === at)

@@ -21,6 +21,7 @@ import { sayAndOffer } from '../notices.ts'
 import { isFrozen } from '../frozen.ts'
 import { features } from '../features.ts'
 import { autoplay, mayAutoplay } from '../time/autoplay.ts'
+import { noteOpened } from '../keep/opened-runs.ts'
 import { willOpen } from './pending.ts'
 
 /** Opens the run in a URL fragment and reports any problems. Returns true if at least the lab opened. */
@@ -54,8 +55,8 @@ function offer(read: ReadRun): void {
   sayAndOffer({ text, label: 'Play it here', take: () => willOpen(openShared(read)) }, 'bad')
 }
 
-/** A kept run may be the experiment of a topic. */
-type Opened = ReadRun & { experiment?: Topic<LabTypes> | undefined; cluster?: Cluster }
+/** A kept run may be the experiment of a topic, and the user's own work. */
+type Opened = ReadRun & { experiment?: Topic<LabTypes> | undefined; cluster?: Cluster; isOwn?: boolean }
 
 /** Shows a run as it was shared, and checks its fingerprint. */
 export async function openShared(read: Opened, owner?: RunOwner): Promise<boolean> {
@@ -85,6 +86,7 @@ export async function openShared(read: Opened, owner?: RunOwner): Promise<boolea
   enterLab(lab, change, experiment && { topic: experiment.id, ...cluster })
   setInputs({ ...experiment?.experiment?.inputs, picture: view.picture })
   const here = { ...run, engine: ENGINE_VERSION, labVersion: engine.version }
+  noteOpened(here, futures.branches.length, read.isOwn)
   client.open(here, plan?.script ?? [], plan?.expectations ?? [], moment.at, {
     fired,
     steps: moment.steps,
