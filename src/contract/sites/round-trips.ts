@@ -44,7 +44,7 @@ export function readRoundTrips(sites: SitePlan['sites'], said: unknown = {}): Mi
     if (a === b) return { path, text: `expected 0 within a site, ${foundText(time)}; network.latency sets that time` }
     // A small number is hardly meant as microseconds.
     if (typeof micros !== 'number' || (micros === time && micros < MS))
-      return { path, text: `expected a time with its unit, as in “24ms”, ${foundText(time)}` }
+      return { path, text: `expected a time with its unit, as in “24ms” or “0.5ms”, ${foundText(time)}` }
     const [key, known] = [keyOf(a, b), times.get(keyOf(a, b))]
     if (known !== undefined && known !== micros)
       return {
