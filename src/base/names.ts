@@ -104,10 +104,14 @@ export const onPage = (page: string, plain: string): string =>
 /** Unicode reserves these noncharacters for a program's internal use. */
 const BOTH = /\uFDD0([^\uFDD1]*)\uFDD1([^\uFDD2]*)\uFDD2/g
 
-/** The plain wording of a text that carries both, and the page's if it differs. */
+/** The plain wording of a text that carries both, and the page's and a report's if they differ. */
 export function splitWordings(both: string): Worded {
   const text = both.replaceAll(BOTH, '$2')
-  return text === both ? { text } : { text, named: both.replaceAll(BOTH, '$1') }
+  if (text === both) return { text }
+  const reported = both.replaceAll(BOTH, (_, page: string, plain: string) =>
+    plain.replaceAll(ID, (id) => (current?.(id) === page && ownName(id)) || id),
+  )
+  return { text, named: both.replaceAll(BOTH, '$1'), ...(reported !== text && { reported }) }
 }
 
 /** A write: `x = 8` on the page, and `x ← 8` elsewhere. */

@@ -1,4 +1,7 @@
 import { afterEach, expect, it } from 'vitest'
+import { splitWordings, who, withNames } from '../../base/names.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import { forExport } from '../../contract/run/damage.ts'
 import type { PlannedScenario } from './state.ts'
 import { update } from './store.ts'
 import { withPageText, withPlainText } from './names.ts'
@@ -22,4 +25,16 @@ it.each([
 ])('chooses the wording for %s', (_, scenario, text) => {
   update({ mode: guided(withBeats(scenario, [])) })
   expect(withPageText(story).text).toBe(text)
+})
+
+it('exports all damage, and names a server but not a key that looks like its id', () => {
+  const run = {
+    sites: [{ name: 'Frankfurt', roundTrips: [0] }],
+    processes: [{ id: 'n1', role: 'server', name: 'fra-1' }],
+  }
+  const words = withNames(namerOf({} as never, run as never), () => splitWordings(`${who('n1')} reads n1`), true)
+  const broken = [withPageText({ ...words, monitor: 'Reads', nodes: [], at: 0, seq: 1 })]
+  const damage = { broken, wiped: [], other: ['New cluster forced'] }
+  expect(forExport(damage, true)).toMatchObject({ broken: [{ text: 'fra-1 reads n1' }], other: damage.other })
+  expect(forExport(damage, false).broken[0]?.text).toBe('n1 reads n1')
 })

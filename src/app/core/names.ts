@@ -1,4 +1,4 @@
-import { type Namer, type OwnNames, setNames, type Worded, nameIds, ownName } from '../../base/names.ts'
+import { type Namer, type OwnNames, setNames, type Worded, ownName } from '../../base/names.ts'
 import { inBrief, namerOf, ownNamesOf } from '../../contract/narration/namer.ts'
 import type { PageState } from './state.ts'
 import { useStore } from './store.ts'
@@ -39,12 +39,16 @@ export function startNames(): void {
 export function withPageText<T extends Worded>(told: T): T {
   const { named, ...rest } = told
   if (named === undefined) return told
-  const text = keepsIds() ? (told.reported ?? nameIds(told.text)) : named
+  const text = keepsIds() ? (told.reported ?? told.text) : named
   return { ...rest, text, withIds: told.text } as T
 }
 
 /** The reverse, for the API and exports. */
-export const withPlainText = <T extends Worded>({ withIds, ...told }: T): Omit<T, 'withIds'> => ({
+export const withPlainText = <T extends Worded>({
+  withIds,
+  reported: _,
+  ...told
+}: T): Omit<T, 'withIds' | 'reported'> => ({
   ...told,
   text: withIds ?? told.text,
 })

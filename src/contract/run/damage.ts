@@ -46,6 +46,12 @@ export function damageOf({ commands, stories, violations }: Known, seq: number, 
   return { broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
 }
 
+/** The page's damage for a file: with the user's own names, or only with ids. */
+export const forExport = (damage: Damage, hasNames: boolean): Damage => ({
+  ...damage,
+  broken: damage.broken.map((one) => ({ ...one, text: (hasNames && one.reported) || (one.withIds ?? one.text) })),
+})
+
 /** `6 rules broken, 3 disks wiped`, or empty. */
 export function damageText({ broken, wiped, other = [] }: Damage): string {
   const rules = broken.length > 1 ? `${broken.length} rules broken` : broken[0] && `Rule “${broken[0].monitor}” broken`

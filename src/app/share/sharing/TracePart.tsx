@@ -1,7 +1,8 @@
-import { nameIds, ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
+import { ownNamesNow, reportNamer, withNames } from '../../../base/names.ts'
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { forExport } from '../../../contract/run/damage.ts'
 import { mermaid } from '../../../files/trace/mermaid.ts'
 import { traceHead, traceLine } from '../../../files/trace/ndjson.ts'
 import { shiviz } from '../../../files/trace/shiviz.ts'
@@ -68,18 +69,13 @@ async function contentOf(format: Format, lab: AnyLab, shared: SharedRun): Promis
 
 function linesOf(format: Format, lab: AnyLab, shared: SharedRun, events: readonly AnyEvent[]): string[] {
   const state = useStore.getState()
-  const { broken, wiped } = damageNow(state)
-  const worded = broken.map((one) => ({
-    ...one,
-    text: nameIds(one.withIds ?? one.text),
-  }))
-  const [damage, past] = [{ broken: worded, wiped }, upToMoment(events)]
+  const [damage, past] = [forExport(damageNow(state), format !== 'trace'), upToMoment(events)]
   if (format === 'trace') return [`${traceHead(lab, shared, damage)}\n`, ...past.map((e) => `${traceLine(e)}\n`)]
   if (format === 'shiviz') return [shiviz(lab, past, toldNow(), damage)]
   const ids = (state.frame?.world.processes ?? []).map(({ id }) => id)
   const busy = new Set(events.flatMap((event) => ('process' in event ? [event.process] : [])))
   // A note needs a participant, even after a second in which nothing ran.
-  const shown = ids.filter((id, i) => busy.has(id) || wiped.includes(id) || (busy.size === 0 && i === 0))
+  const shown = ids.filter((id, i) => busy.has(id) || damage.wiped.includes(id) || (busy.size === 0 && i === 0))
   return [mermaid(lab, shown, past, toldNow(), damage)]
 }
 
