@@ -28,6 +28,10 @@ export interface Observation {
   id: string
   /** Two runs differ if their states do, or else if their amounts differ clearly. */
   state?: string
+  /** Tells results of the same state apart: the names of the broken rules. */
+  which?: string
+  /** Of an answer: who asks what. By this, two runs that ask at different instants are paired. */
+  request?: string
   amount?: Amount
   /** 0 is fine, 1 is a failure that the settings allow, and 2 is a wrong answer or a broken promise. */
   harm?: 0 | 1 | 2

@@ -36,7 +36,7 @@ export interface Luck {
 export function contrastOf(a: Observation | undefined, b: Observation | undefined): Contrast | undefined {
   if (a === undefined || b === undefined) return undefined
   const common = { sides: [a, b] as const, weight: Math.max(a.weight, b.weight) }
-  if (a.state !== b.state) return { ...common, gain: Math.sign((a.harm ?? 0) - (b.harm ?? 0)) }
+  if (a.state !== b.state || a.which !== b.which) return { ...common, gain: Math.sign((a.harm ?? 0) - (b.harm ?? 0)) }
   if (a.amount === undefined || b.amount === undefined) return undefined
   const saved = a.amount.value - b.amount.value
   return Math.abs(saved) < Math.max(a.amount.margin, b.amount.margin)

@@ -29,3 +29,14 @@ export function targetsOf(command: Command<LabTypes>, servers: readonly ProcessI
   if (command.type === 'join' || command.type === 'restart' || command.type === 'resume') return []
   return 'process' in command ? servers.filter((id) => id === command.process) : []
 }
+
+/** The fields of a command that hold a server's id. */
+export const ID_FIELDS = new Set(['process', 'from', 'to', 'beside', 'via', 'server'])
+
+/** The servers that a command names without hitting them, such as the one that a request goes to. */
+export function namedIn(command: Command<LabTypes>): ProcessId[] {
+  const said: unknown =
+    command.type === 'invoke' ? command.operation : command.type === 'act' ? command.action : command
+  const { beside, via, server, to } = Object(said) as Record<string, unknown>
+  return [beside, via, server, to].filter((id) => typeof id === 'string')
+}

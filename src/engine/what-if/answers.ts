@@ -8,7 +8,7 @@ import type { AnyLab } from '../../contract/definition/definition.ts'
 import { amountOf, timeOf } from '../../contract/what-if/amounts.ts'
 import type { Observation } from '../../contract/what-if/model.ts'
 
-/** The answer to each of these requests, and its wait. A request has the same client and instant in both runs. */
+/** The answer to each of these requests, and its wait. */
 export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], answers: readonly JudgedAnswer[]) {
   return records.flatMap((record, i): Observation[] => {
     const { client, call } = record
@@ -22,6 +22,7 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
     const { named, ...words } = wordsOf(lab, record, verdict)
     const result = {
       id: `answer ${request}`,
+      request: named,
       ...words,
       harm,
       weight,
@@ -37,6 +38,29 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
     )
     return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return }]
   })
+}
+
+type Results = readonly Observation[]
+
+const answersOnlyIn = (these: Results, those: Results) =>
+  these.filter(({ id, request }) => request !== undefined && !those.some((one) => one.id === id))
+
+/** Gives the same requests at other instants the same ids, in order. A wrong answer always gets a counterpart. */
+export function paired(own: Results, twin: Results): readonly [Results, Results] {
+  const [free, ids] = [answersOnlyIn(own, twin), new Map<string, string>()]
+  for (const { id, request } of answersOnlyIn(twin, own)) {
+    const place = free.findIndex((one) => one.request === request)
+    const [same] = place < 0 ? [] : free.splice(place, 1)
+    if (same) ids.set(id, same.id).set(id.replace('answer', 'wait'), same.id.replace('answer', 'wait'))
+  }
+  const other = twin.map((one) => ({ ...one, id: ids.get(one.id) ?? one.id }))
+  const completed = (these: Results, those: Results): Results => [
+    ...these,
+    ...answersOnlyIn(those, these).flatMap(({ id, request, harm }) =>
+      harm === 2 ? { id, state: 'not made', weight: 0, says: `${request} is not made` } : [],
+    ),
+  ]
+  return [completed(own, other), completed(other, own)]
 }
 
 function wordsOf(lab: AnyLab, record: OperationRecord, verdict: JudgedAnswer['verdict']) {
@@ -85,8 +109,22 @@ export function otherAnswers(answers: readonly JudgedAnswer[]): Observation[] {
   ]
 }
 
-export function rules([first]: readonly Violation[]): Observation {
+export function rules(violations: readonly Violation[]): Observation {
+  const [first] = violations
   if (first === undefined) return { id: 'rules', state: 'kept', weight: 0, says: 'no rule breaks' }
-  const [says, subject] = [`the rule “${first.monitor}” breaks`, { type: 'event', seq: first.seq } as const]
-  return { id: 'rules', state: 'broken', harm: 2, weight: 90, says, generally: 'a rule breaks', at: first.at, subject }
+  const names = [...new Set(violations.map(({ monitor }) => `“${monitor}”`))]
+  const others = names.length > 2 ? `${names.length - 1} more` : names[1]
+  const says = others ? `the rules ${names[0]} and ${others} break` : `the rule ${names[0]} breaks`
+  const [which, subject] = [names.toSorted().join(), { type: 'event', seq: first.seq } as const]
+  return {
+    id: 'rules',
+    state: 'broken',
+    which,
+    harm: 2,
+    weight: 90,
+    says,
+    generally: 'a rule breaks',
+    at: first.at,
+    subject,
+  }
 }

@@ -4,14 +4,16 @@ import { type Contrast, contrastOf, type Luck, shownAt, type TwinVerdict } from 
 import type { Pair } from '../../files/comparison/comparison.ts'
 import type { CompareJob } from '../compare/compare-job.ts'
 import type { Work } from '../pace/work.ts'
+import { paired } from './answers.ts'
 import { type Outcome, outcomeOf } from './outcome.ts'
 import type { ModelledLab } from './twin.ts'
 
-const resultIn = ({ results }: Outcome, id: string) => results.find((one) => one.id === id)
+const resultIn = (results: Outcome['results'], id: string) => results.find((one) => one.id === id)
 
 export function verdictOf({ model }: ModelledLab, [own, twin]: Pair<Outcome>, until: Micros): TwinVerdict {
-  const [main, ...others] = own.results
-    .flatMap((one) => contrastOf(one, resultIn(twin, one.id)) ?? [])
+  const outcomes = paired(own.results, twin.results)
+  const [main, ...others] = outcomes[0]
+    .flatMap((one) => contrastOf(one, resultIn(outcomes[1], one.id)) ?? [])
     .toSorted((a, b) => b.weight * boost(b) - a.weight * boost(a) || shownAt(b) - shownAt(a))
   const price = main && others.find((one) => one.gain * main.gain < 0 && isOfRequest(one))
   const beside = main && !price ? others.find((one) => isShownWith(main, one)) : undefined
@@ -20,7 +22,7 @@ export function verdictOf({ model }: ModelledLab, [own, twin]: Pair<Outcome>, un
   const at = main?.sides[0].isRace ? decided : Math.max(decided, Math.min(decided + own.restsIn, next))
   const first = Math.min(decided, ...(main?.sides.flatMap((one) => one.at ?? []) ?? []))
   return {
-    outcomes: [own.results, twin.results],
+    outcomes,
     told: [main, price ?? beside].flatMap((one) => one ?? []),
     from: Math.max(0, ...[...own.actedAt, ...twin.actedAt].filter((one) => one < first)),
     at,
@@ -85,7 +87,8 @@ export function* luckOf(
     tried++
     const own = yield* again(0, seed)
     const twin = own && (yield* again(1, seed))
-    if (own && twin) runs.push({ seed, sides: [resultIn(own, id), resultIn(twin, id)] })
+    const both = own && twin && paired(own.results, twin.results)
+    if (both) runs.push({ seed, sides: [resultIn(both[0], id), resultIn(both[1], id)] })
   }
   return { runs, tried }
 }

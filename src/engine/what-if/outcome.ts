@@ -9,7 +9,7 @@ import { seek, type Work } from '../pace/work.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { Spy } from '../explain/spy.ts'
 import { Timeline } from '../timeline/timeline.ts'
-import { actionsIn, serversIn, targetsOf } from './actions.ts'
+import { actionsIn, namedIn, serversIn, targetsOf } from './actions.ts'
 import { otherAnswers, ownAnswers, rules } from './answers.ts'
 import type { ModelledLab } from './twin.ts'
 
@@ -46,6 +46,8 @@ export function* outcomeOf({ lab, model }: ModelledLab, side: ComparedSide, unti
         name: named(() => who(id)),
         role: roleOf({ lab, model }, world, id),
       })
+    for (const id of namedIn(command))
+      if (world.has(id)) hits.push({ action: `naming ${at}`, name: named(() => who(id)), role: '' })
   }
   yield* seek(timeline, until)
   const actions = actionsIn(timeline.run())

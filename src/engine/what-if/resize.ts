@@ -1,7 +1,7 @@
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import type { Run, TimedCommand } from '../../kernel/run.ts'
+import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
-import { actionsIn, linkCounts, linkKey, serversIn, targetsOf } from './actions.ts'
+import { actionsIn, ID_FIELDS, linkCounts, linkKey, namedIn, serversIn, targetsOf } from './actions.ts'
 
 type Commands = readonly TimedCommand<LabTypes>[]
 
@@ -20,13 +20,11 @@ export function resized(lab: AnyLab, run: Run<LabTypes>, servers: number): Run<L
   return { ...run, setup, commands }
 }
 
-/** The fields of a command that hold a server's id. */
-const ID_FIELDS = new Set(['process', 'from', 'to', 'beside', 'via', 'server'])
-
 /** If an action hits a server that is gone, that server changes places with one that no action hits. */
 function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Commands {
   const servers = serversIn(run.setup)
-  const hit = new Set(actionsIn(run).flatMap(({ command }) => targetsOf(command, servers)))
+  const actions = actionsIn(run).map(({ command }) => command)
+  const hit = new Set([...actions.flatMap((one) => targetsOf(one, servers)), ...actions.flatMap(namedIn)])
   const free = servers.filter((id) => !hit.has(id) && !gone.has(id))
   const swaps = new Map<unknown, ProcessId>()
   for (const id of hit) {
@@ -38,9 +36,13 @@ function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Command
 }
 
 function without(commands: Commands, gone: ReadonlySet<ProcessId>): Commands {
-  return commands.flatMap((timed) => {
+  return commands.flatMap((timed): Commands | Commands[number] => {
     const { command } = timed
-    if (command.type === 'move' && gone.has(command.beside)) return []
+    if (command.type === 'move' && gone.has(command.beside) && isPreparation(timed)) return []
+    // No process can send to a missing server. Given to that server, the command is refused, which makes a caveat.
+    const missing = namedIn(command).find((id) => gone.has(id))
+    if (missing && command.type === 'invoke') return { ...timed, command: { ...command, client: missing } }
+    if (missing && command.type === 'act') return { ...timed, command: { ...command, process: missing } }
     if (!('links' in command)) return timed
     const links = command.links.filter(({ from, to }) => !gone.has(from) && !gone.has(to))
     return links.length === 0 ? timed : { ...timed, command: { ...command, links } }

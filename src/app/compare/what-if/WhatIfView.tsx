@@ -1,10 +1,12 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { damageText } from '../../../contract/run/damage.ts'
 import { sentenceOf } from '../../../contract/what-if/verdict.ts'
 import type { Subject } from '../../../contract/narration/explain.ts'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
 import { useLeading } from '../../frame/caption/beat.ts'
+import { damageNow } from '../../frame/stage/damage-now.ts'
 import { TwoStages } from '../../frame/stage/TwoStages.tsx'
 import { PopoverButton } from '../../play/survey/PopoverButton.tsx'
 import { Arrived } from '../Arrived.tsx'
@@ -85,6 +87,7 @@ function GoOn({ side }: { side: 0 | 1 }) {
 function Result({ side }: { side: 0 | 1 }) {
   const verdict = useCompare((s) => s.verdict)
   const results = useMemo(() => (verdict ? resultsOf(verdict, side) : []), [verdict, side])
+  const damage = useCompare(({ sides }) => sides && damageText(damageNow({ ...sides[side], run: sides[side].value })))
   if (verdict === null) return null
   const [tone, subject] = [toneOf(verdict, side), results.find((one) => one.subject)?.subject]
   return (
@@ -93,6 +96,7 @@ function Result({ side }: { side: 0 | 1 }) {
         <span aria-hidden="true">{MARKS[tone]} </span>
         {results.map(({ says }) => `${capitalized(says)}.`).join(' ')}
       </span>{' '}
+      {damage && !results.some(({ id }) => id === 'rules') && <span data-fared="bad">{damage}. </span>}
       <div data-picture="none">
         <PopoverButton title="Why?" text="Why?" className="link-button">
           {() => <Why {...{ side, subject }} />}

@@ -102,6 +102,7 @@ const reads = ({ lines }: Replayed<Gossip>): Observation[] =>
     const name = read.client === null ? read.server : castName(read.client)
     const common = {
       id: `answer ${read.client ?? read.server} at ${toMs(at)} ms`,
+      request: `${name}’s read`,
       at,
       subject: { type: 'event', seq },
     } as const
