@@ -21,7 +21,7 @@ export abstract class LabRun<T extends LabTypes> implements Cluster {
     const read = readScenarioOf(lab, { format: 1, lab: lab.id, title: 'Trial', until: '1s', ...file })
     if (!read.ok) throw new Error(JSON.stringify(read))
     this.#lab = lab
-    this.world = new Simulation(lab, read.value.scenario.run) as unknown as Simulation<T>
+    this.world = new Simulation(lab, read.value.scenario.run)
     this.world.observer = { wants: eventSet(['noted', 'completed', 'refused']), observe: (event) => this.#keep(event) }
   }
 

@@ -61,10 +61,10 @@ function stage(player: Player, { view, situation }: Now) {
   return [
     ...view.nodes.map(
       (node) =>
-        `${numbersIn(fingerTable(node, undefined, true))}` !== `${fingersOf(node.id)}` &&
+        numbersIn(fingerTable(node, undefined, true)).join() !== fingersOf(node.id).join() &&
         `${node.name} has other fingers`,
     ),
-    `${numbersIn(outdatedTable(view))}` !== `${outdated.slice(0, 7)}` && 'other fingers are outdated',
+    numbersIn(outdatedTable(view)).join() !== outdated.slice(0, 7).join() && 'other fingers are outdated',
     ...numbersIn(ownerTable(view)).map(
       ([id, first = 0]) =>
         (ownerAt(first) !== id || !live.includes((first + size - 1) % size)) && `n${id} owns other ids`,
