@@ -39,7 +39,9 @@ for (const name of labsOnPage) {
     for (const { id, path } of oneIn(isTestedInFull(name) ? 4 : 12, builtIn(name, 'scenarios'))) {
       // JSON is YAML, too.
       const file = parse(readFileSync(path, 'utf8')) as { until: string }
-      const result = await runScenario(file, { strict: true })
+      // The other runs of the evidence have expectations that are not those of the page's run.
+      const own = Object.fromEntries(Object.entries(file).filter(([key]) => key !== 'evidence'))
+      const result = await runScenario(own, { strict: true })
       expect(result.warnings, id).toBeUndefined()
       await open(id)
       // An opening story is measured at its beats, in `page/legible.spec.ts`.

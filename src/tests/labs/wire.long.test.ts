@@ -12,6 +12,9 @@ const wires = await Promise.all(labs.map(async (lab) => ({ name: lab.id, wire: a
 
 const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 
+/** A forced Raft cluster names itself in a header of the transport, which is not encoded. */
+const bodyOf = (lab: string, message: object): object => (lab === 'raft' ? { ...message, cluster: undefined } : message)
+
 /** Damage can give what is decoded but never encoded: NaN, an unknown enum value, or a oneof without a case. */
 const NEVER_SENT = /expected a number|expected one of .*, found -?\d+$|expected an object, found null$/
 
@@ -28,7 +31,7 @@ describe.each(wires.flatMap(({ name, wire }) => (wire ? [[name, wire] as const] 
         const format = FORMATS[i % FORMATS.length] ?? 'json'
         expect(() => encodeWith(wire, message, format), advice).not.toThrow()
         const back = decodeWith(wire, encodeWith(wire, message, format), format)
-        expect(plain([back, toWire(wire, back)])).toEqual(plain([message, toWire(wire, message)]))
+        expect(plain([back, toWire(wire, back)])).toEqual(plain([bodyOf(name, message), toWire(wire, message)]))
       }
     })
 
