@@ -52,10 +52,15 @@ export function MemberTable(props: Props) {
   const [showsCard, picture] = [useShows('comparison'), usePicture()]
   const hasCard = showsCard && (comparison !== undefined || picture === undefined)
   const foot = useShows('arriving') ? INBOX : 0
-  const layout = useCallback((room: Room) => layoutOf(room, foot), [foot])
+  // An answer's picture has half the stage. Side by side, its two tables would be scaled down.
+  const isStacked = foot === 0 && props.guide !== 'beats'
+  const layout = useCallback(
+    (room: Room) => layoutOf({ ...room, narrow: room.narrow || isStacked }, foot),
+    [foot, isStacked],
+  )
   const least = (narrow: boolean) => ({
-    width: narrow ? 330 : 700,
-    height: Math.max(290, (narrow ? 226 + foot : 100) + 23 * view.servers.length),
+    width: narrow || isStacked ? 330 : 700,
+    height: Math.max(290, (narrow || isStacked ? 226 + foot : 100) + 23 * view.servers.length),
   })
   const rows = view.servers.map((server, i): TableRow => {
     const [{ id }, row] = [server, table?.rows[i]]
