@@ -32,7 +32,7 @@ it('exports all damage, and names a server but not a key that looks like its id'
     sites: [{ name: 'Frankfurt', roundTrips: [0] }],
     processes: [{ id: 'n1', role: 'server', name: 'fra-1' }],
   }
-  const words = withNames(namerOf({} as never, run as never), () => splitWordings(`${who('n1')} reads n1`), true)
+  const words = withNames(namerOf({}, run as never), () => splitWordings(`${who('n1')} reads n1`), true)
   const broken = [withPageText({ ...words, monitor: 'Reads', nodes: [], at: 0, seq: 1 })]
   const damage = { broken, wiped: [], other: ['New cluster forced'] }
   expect(forExport(damage, true)).toMatchObject({ broken: [{ text: 'fra-1 reads n1' }], other: damage.other })

@@ -44,14 +44,10 @@ export function withPageText<T extends Worded>(told: T): T {
 }
 
 /** The reverse, for the API and exports. */
-export const withPlainText = <T extends Worded>({
-  withIds,
-  reported: _,
-  ...told
-}: T): Omit<T, 'withIds' | 'reported'> => ({
-  ...told,
-  text: withIds ?? told.text,
-})
+export function withPlainText<T extends Worded>(worded: T): Omit<T, 'withIds' | 'reported'> {
+  const { withIds, reported: _, ...told } = worded
+  return { ...told, text: withIds ?? told.text }
+}
 
 /** Applies the lab's `spell`, for text whose ids `who` has left as they are. */
 export function spelled(text: string, { lab, frame }: Pick<PageState, 'lab' | 'frame'> = useStore.getState()): string {
