@@ -53,7 +53,7 @@ export const server: Process<Raft, ServerState> = {
         if (self.parked.length > 0) answerParked(self, env)
         return resumeHeld(self, env)
       case 'AppendEntriesReply':
-        onAnswered(self, from, message.term, message.round)
+        onAnswered(self, from, message, env)
         onAppendEntriesReply(self, from, message, env)
         resumeReadsAndTransfer(self, env)
         return advanceMembership(self, env)
@@ -78,7 +78,7 @@ export const server: Process<Raft, ServerState> = {
         if (self.parked.length > 0) answerParked(self, env)
         return
       case 'InstallSnapshotReply':
-        onAnswered(self, from, message.term, message.round)
+        onAnswered(self, from, message, env)
         onInstallSnapshotReply(self, from, message, env)
         if (since4.countsSnapshotReplies(env)) resumeReadsAndTransfer(self, env)
         return advanceMembership(self, env)

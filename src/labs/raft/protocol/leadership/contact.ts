@@ -17,9 +17,16 @@ export function nextRound(self: ServerState, env: Env<Raft>): Micros {
 }
 
 /** Records that a follower acknowledged this leader in this round. */
-export function onAnswered(self: ServerState, from: ProcessId, term: number, round: Micros): void {
-  if (self.role === 'leader' && term === self.currentTerm && round > (self.answered[from] ?? 0))
-    self.answered[from] = round
+export function onAnswered(
+  self: ServerState,
+  from: ProcessId,
+  { term, round }: { term: number; round: Micros },
+  env: Env<Raft>,
+): void {
+  if (self.role !== 'leader' || term !== self.currentTerm) return
+  if (round > (self.answered[from] ?? 0)) self.answered[from] = round
+  const progress = env.config.checkQuorum ? self.progress.get(from) : undefined
+  if (progress !== undefined) progress.heardAt = env.elapsed()
 }
 
 /** The latest round that a quorum has answered; the leader itself needs no message. */
@@ -59,10 +66,10 @@ export function checkQuorum(self: ServerState, env: Env<Raft>): void {
   becomeFollower(self, env.self, env)
 }
 
-/** etcd counts a new member as active at first. Otherwise a check could come before its first answer. */
+/** etcd goes by the arrival of a reply (`RecentActive`), so a long round trip does not depose its leader. */
 function lastContact(self: ServerState, env: Env<Raft>): Micros {
   if (!env.config.periodicQuorumCheck) return quorumRound(self, env)
-  return quorumValue(self, env, (id) => Math.max(self.answered[id] ?? 0, self.progress.get(id)?.since ?? Infinity))
+  return quorumValue(self, env, (id) => self.progress.get(id)?.heardAt ?? Infinity)
 }
 
 function awaitQuorum(self: ServerState, after: Micros, env: Env<Raft>): void {

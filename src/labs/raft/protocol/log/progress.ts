@@ -19,6 +19,8 @@ export interface Progress {
   matchedIn: Micros
   /** Replies to this round or earlier ones are stale. */
   since: Micros
+  /** With check-quorum: when the last reply arrived. etcd counts a new member as active at first. */
+  heardAt: Micros
   /** In `probe` mode: whether a message is awaiting its reply. */
   paused: boolean
   /** In `replicate` mode: the last index of each unacknowledged message with entries, in send order. */
@@ -36,6 +38,7 @@ export function probe(next: number, since: Micros = 0): Progress {
     match: 0,
     matchedIn: since,
     since,
+    heardAt: since,
     paused: false,
     inFlight: [],
     snapshot: null,

@@ -78,3 +78,11 @@ it('refuses a new cluster from a non-member, and a vote for a learner without th
   }
   expect(refusals(cluster).join()).toMatch(/no member.*n2 has not caught up/)
 })
+
+it('a leader stays while replies arrive, although a round trip takes almost an election timeout', () => {
+  const cluster = etcd(3)
+  const { currentTerm } = cluster.server('n1')
+  cluster.sim.apply({ type: 'network', settings: { latency: { type: 'constant', value: ms(250) } } })
+  cluster.run(2_000).sim.apply({ type: 'network', settings: { latency: { type: 'constant', value: ms(490) } } })
+  expect(cluster.run(10_000).server('n1')).toMatchObject({ role: 'leader', currentTerm })
+})
