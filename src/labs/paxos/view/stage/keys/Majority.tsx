@@ -10,7 +10,7 @@ interface MajorityProps {
   replicas: KeyView['replicas']
 }
 
-/** Light on the servers that have promised the newest round, if that is a read's and they are enough. */
+/** Highlights the quorum of a serial read, if its ballot is the newest and the servers that promised it are adjacent. */
 export function Majority({ view, frame, replicas }: MajorityProps) {
   const newest = replicas
     .flatMap(({ promised }) => promised ?? [])
