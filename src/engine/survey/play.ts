@@ -12,13 +12,14 @@ import { measured } from '../metrics/measured.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { unhashed } from '../timeline/unhashed.ts'
 import { driverOf } from './driver.ts'
 import { outagePlayer } from './outage-player.ts'
 
 /** Returns the function that plays and measures one run of a row. */
 export async function surveyPlayer(newest: AnyLab, job: SurveyJob): Promise<(seed: number) => Dot> {
   const { run, measure, compare } = job
-  const lab = labAt(newest, run.labVersion)
+  const lab = unhashed(labAt(newest, run.labVersion))
   if (job.outage) return await outagePlayer(lab, job)
   if ('survey' in measure) {
     const found = (await lab.surveys?.())?.find(({ id }) => id === measure.survey)

@@ -9,6 +9,7 @@ import { lastDeedAt, playedBy, setupAt } from '../../contract/what-if/variation.
 import type { Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { CompareJob, ComparedSide } from '../compare/compare-job.ts'
+import { unhashed } from '../timeline/unhashed.ts'
 import { actionsIn } from './actions.ts'
 import { candidatesOf } from './candidates.ts'
 import { luckOf, verdictOf } from './judge.ts'
@@ -20,7 +21,7 @@ import type { TrialJob, WhatIfJob, WhatIfNews } from './what-if-job.ts'
 type Reporting = Generator<number | WhatIfNews, void>
 
 export async function beginWhatIf(newest: AnyLab, job: WhatIfJob): Promise<Reporting> {
-  const lab = labAt(newest, ('run' in job ? job.run : job.sides[0].value).labVersion)
+  const lab = unhashed(labAt(newest, ('run' in job ? job.run : job.sides[0].value).labVersion))
   const [model, cures] = await Promise.all([lab.whatIf?.(), lab.cures?.()])
   return 'run' in job ? trials({ lab, model }, cures, job) : judged({ lab, model }, job)
 }
