@@ -5,7 +5,7 @@ import type { WhatIfJob, WhatIfNews } from '../../../engine/messages.ts'
 import { useStore } from '../../core/store.ts'
 import { cursor } from '../../core/time/playback.ts'
 import { runOwner } from '../../core/worker/filters.ts'
-import { openPort, type Port } from '../../core/worker/port.ts'
+import { type HiredPort, hirePort } from '../../core/worker/spare-ports.ts'
 
 /** Starts a job in an engine of its own. The returned function cancels it. */
 export function askTwins(job: WhatIfJob, hear: (news: WhatIfNews) => void, failed: (why: string) => void): () => void {
@@ -13,12 +13,12 @@ export function askTwins(job: WhatIfJob, hear: (news: WhatIfNews) => void, faile
     port.close()
     failed(why)
   }
-  const port: Port = openPort({
+  const port: HiredPort = hirePort({
     died,
     hear(message) {
       if (message.type === 'broken') died(message.text)
       if (message.type !== 'twins') return
-      if (message.news.type === 'done') port.close()
+      if (message.news.type === 'done') port.release()
       hear(message.news)
     },
   })

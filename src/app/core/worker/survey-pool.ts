@@ -1,7 +1,7 @@
 import { serverCount } from '../../../contract/definition/setup.ts'
 import type { SeedRange, SurveyJob } from '../../../contract/survey/plan.ts'
 import type { Dot } from '../../../contract/survey/survey.ts'
-import { openPort, type Port } from './port.ts'
+import { hirePort, type HiredPort } from './spare-ports.ts'
 
 export interface SurveyProgress {
   /** The finished runs of each row, in order of their seeds. */
@@ -32,7 +32,7 @@ export function runSurvey(
   report: (progress: SurveyProgress) => void,
 ): () => void {
   const waiting = batches(jobs, seeds)
-  const ports = new Set<Port>()
+  const ports = new Set<HiredPort>()
   let dots = jobs.map((): Dot[] => [])
   let timer: ReturnType<typeof setTimeout> | undefined
   let delay = 0
@@ -48,15 +48,17 @@ export function runSurvey(
     ports.clear()
     publish(problem)
   }
-  function askNext(port: Port): void {
+  function askNext(port: HiredPort): void {
     const { done, value } = waiting.next()
     if (!done) return port.post({ type: 'survey', run: value.row, job: value.job, from: value.from, to: value.to })
-    port.close()
+    // The sites' table is played again after each fault and each change of plan.
+    if (jobs[0]?.outage) port.release()
+    else port.close()
     ports.delete(port)
     if (ports.size === 0) publish()
   }
   while (ports.size < poolSize()) {
-    const port: Port = openPort({
+    const port: HiredPort = hirePort({
       hear(message) {
         if (message.type === 'broken') stop(message.text)
         if (message.type !== 'surveyed' || !ports.has(port)) return
