@@ -14,6 +14,7 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   const own = await lab.fingerprint()
 
   await expect(button(/^new leader after \d/).first()).toBeVisible()
+  expect(await page.locator('.outages-body').evaluate((body) => body.scrollHeight - body.clientHeight)).toBe(0)
   expect.soft((await axeOf(page).include('.outages').analyze()).violations).toEqual([])
   await button(/^Now, from Dublin: saved/).click()
   await button(/^Dublin.* fails, from Virginia: saved/).press('Enter')
@@ -42,8 +43,10 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await button('Apply').click()
   await expect(button('Frankfurt fails, from Dublin: stopped')).toBeVisible()
   await expect(button('System and sites…')).toBeFocused()
+  const engines = new Set(page.workers())
   await page.getByRole('combobox', { name: 'First leader' }).selectOption('Dublin')
   await expect(button(/^Now, from Frankfurt: saved in 5\d/)).toBeVisible()
+  expect(page.workers().map((one) => engines.has(one))).toEqual([...engines].map(() => true))
   await page.keyboard.press('Tab')
   await page.keyboard.press('v')
   await button(/^With the previous plan/).click()

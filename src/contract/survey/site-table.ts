@@ -132,5 +132,6 @@ const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   mayLose(one) === mayLose(other) &&
   // Other servers can win after a site's failure than after a server's or a cable's.
   (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
-  ((areAll('none', one) && areAll('none', other)) ||
+  (one.effect === 'nothing' ||
+    (areAll('none', one) && areAll('none', other)) ||
     one.cells.every((cell, site) => cell?.saved === other.cells[site]?.saved))

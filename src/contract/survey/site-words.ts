@@ -57,7 +57,7 @@ export function delaysOf({ runs, outages }: SiteRow) {
     if (!median || !worst || outages[0]?.kind === 'none') return []
     const told = (run: OutageRun) => `${verbOf(run)} ${pauseText(Number(timeOf(run)))}`
     const atWorst = told(worst) === told(median) ? '' : `, at worst ${told(worst).replace(`${verbOf(median)} `, '')}`
-    const text = `${some.length < runs.length ? 'sometimes ' : ''}${subject} ${told(median)}${atWorst}`
+    const text = `${some.length < runs.length ? 'in some runs, ' : ''}${subject} ${told(median)}${atWorst}`
     return [{ text, worst, ofWorst: `${subject} ${told(worst)}` }]
   }
   return [
@@ -67,7 +67,7 @@ export function delaysOf({ runs, outages }: SiteRow) {
       () => 'after',
     ),
     ...delay(
-      isLocal ? 'its client’s first write' : 'the first write',
+      isLocal ? 'its client’s first write' : 'first write',
       ({ outage, value }) => outage?.failedAfter ?? value,
       ({ outage }) => (outage?.failedAfter ? FAILS : 'takes'),
     ),

@@ -14,6 +14,8 @@ import { SITE_QUESTION, SiteTable } from './SiteTable.tsx'
 import { isTableRun, type StageRun, useSiteSurvey, useStageRun, useWatched } from './stage-run.ts'
 import { useSiteRuns } from './use-site-runs.ts'
 
+const HOW = `Each failure is tried in ${SITE_SEEDS.last} runs. Choose a result in the table to watch it.`
+
 /** *If a site fails*. The stage around it renders with every frame. */
 export const SitePanel = memo(function SitePanel() {
   const stage = useStageRun()
@@ -57,16 +59,11 @@ function Panel(stage: StageRun) {
         className="outages-body"
         {...((showsWhy || !rows) && { role: 'region', 'aria-label': 'About this table', tabIndex: 0 })}
       >
-        {showsWhy ? (
-          survey && siteReasons(survey, setup).map((text) => <p key={text}>{text}</p>)
-        ) : (
-          <>
-            {problem === null && (
+        {showsWhy
+          ? survey && [HOW, ...siteReasons(survey, setup)].map((text) => <p key={text}>{text}</p>)
+          : problem === null && (
               <SiteTable {...{ stage, rows, system }} watched={isWatching ? outage : undefined} mayWatch />
             )}
-            <p className="outages-note">{SITE_SEEDS.last} runs each. Choose a result to watch it.</p>
-          </>
-        )}
       </div>
       <footer>
         {lab.sites?.hasLeader && <LeaderIn {...stage} />}

@@ -20,7 +20,6 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
   const { sites = [] } = stage.setup
   return (
     <table aria-label={SITE_QUESTION} aria-busy={rows === null} data-sites={sites.length}>
-      <caption>Writes{system && ` in ${system}`}; reads are not tried</caption>
       <thead>
         <tr>
           {sites.map(({ name }) => (
@@ -41,10 +40,15 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
       )}
       {folded(rows ?? []).map((row, i) => {
         const name = i === 0 && watched ? 'Your own run' : nameOf(row, stage)
+        const isHarmless = i > 0 && row.effect === 'nothing'
+        const note =
+          i === 0
+            ? `writes${system ? ` in ${system}` : ''}; reads are not tried`
+            : isHarmless && 'no worse at any running site'
         return (
           <tbody key={row.outages[0]?.name} aria-current={row.outages.some((one) => one.name === watched) || undefined}>
-            <Heading {...{ stage, row, name, mayWatch }} />
-            <Cells {...{ stage, row, name, mayWatch }} />
+            <Heading {...{ stage, row, name, mayWatch, note }} />
+            {!isHarmless && <Cells {...{ stage, row, name, mayWatch }} />}
           </tbody>
         )
       })}
@@ -67,13 +71,14 @@ interface RowProps {
 }
 
 /** It has a line of its own, so that four sites fit on a phone. */
-function Heading({ stage, row, name, mayWatch }: RowProps) {
+function Heading({ stage, row, name, mayWatch, note }: RowProps & { note: string | false }) {
   const delays = delaysOf(row)
   const last = delays.at(-1)
   return (
     <tr>
       <th scope="rowgroup" colSpan={row.cells.length}>
         <strong title={rowName(row.outages)}>{name}</strong> {mayLose(row) && <em>{MAY_LOSE}</em>}
+        {note && <span>{note}</span>}
         {last && (
           <button
             type="button"

@@ -221,6 +221,13 @@ it('with a server down for maintenance, the site that must not fail comes first'
   expect(siteVerdict(rows)).toMatch(/^Writes stop if A fails\. Some writes stop if the cable A – B or A – C fails/)
 })
 
+it('a site that can be spared shares the row of all that does no harm', async () => {
+  const harmless = folded(await tableOf(raft, ETCD))
+    .slice(1)
+    .filter(({ effect }) => effect === 'nothing')
+  expect(harmless.map(({ outages }) => outages.map(({ name }) => name))).toEqual([expect.arrayContaining(['C', 'n4'])])
+})
+
 it('etcd has a new leader within seconds, but the write that was sent at the outage fails', async () => {
   const row = must(
     folded(await tableOf(raft, ETCD, [], 5)).find(({ effect }) => effect === 'elects'),
