@@ -8,18 +8,16 @@ const WEIGHTY = 25
 const isComparable = ({ group, verdict: { outcomes } }: Trial): boolean =>
   group !== 'fault' || outcomes[0].length === outcomes[1].length
 
+/** A difference that is neither better nor worse has no weight. */
+const weightOf = ({ verdict: { told } }: Trial): number => (told[0]?.gain ? told[0].weight : 0)
+
 /** Sorts trials for the menu. Rows are only ever added, so that none moves under the pointer. */
 export function sortTrials(trials: readonly Trial[], isDone: boolean) {
   const differing = trials.filter(({ verdict }) => verdict.told.length > 0)
-  const weighty = differing.filter(
-    ({
-      verdict: {
-        told: [main],
-      },
-    }) => main && main.gain !== 0 && main.weight >= WEIGHTY,
-  )
+  const weighty = differing.filter((one) => weightOf(one) >= WEIGHTY)
   const firsts = (all: Trial[]) => all.filter(({ group }, i) => all.findIndex((one) => one.group === group) === i)
-  const ranked = [...new Set([...firsts(weighty), ...(isDone ? [...firsts(differing), ...differing] : [])])]
+  const rest = differing.toSorted((a, b) => weightOf(b) - weightOf(a))
+  const ranked = [...new Set([...firsts(weighty), ...(isDone ? [...firsts(rest), ...rest] : [])])]
   return {
     listed: ranked.slice(0, MOST_LISTED),
     further: isDone ? ranked.slice(MOST_LISTED) : [],

@@ -25,6 +25,17 @@ const LEVELS_TO_TRY = ['LOCAL_QUORUM', 'QUORUM', 'EACH_QUORUM', 'ONE']
 const copies = (n: number): string => plural(n, 'copy', 'copies')
 const positions = (tokens: number): string => (tokens === 1 ? 'one position each' : `${tokens} virtual nodes each`)
 
+/** A sloppy quorum cannot do without hints, and no setting keeps a level from using them. */
+function otherHints(config: RingConfig): Variation<Ring> | false {
+  const { hints, mistakes } = config
+  if (isSloppy(config) || mistakes.dropHints) return false
+  const label = 'hints'
+  if (hasLevel(config)) return { label, isRemoved: true, config: { mistakes: { ...mistakes, dropHints: true } } }
+  return hints === 'next'
+    ? { label, config: { hints: 'coordinator' } }
+    : { label, isRemoved: true, config: { hints: 'next', sloppyQuorum: false } }
+}
+
 function ofRing(config: RingConfig, servers: number, isReshaped: boolean, hasFault: boolean): Variations {
   const { n, tokens, versions, readRepair, antiEntropyInterval, start } = config
   const [otherN, otherTokens] = [n === 1 ? Math.min(3, servers) : 1, tokens === 1 ? 64 : 1]
@@ -63,6 +74,7 @@ function ofRing(config: RingConfig, servers: number, isReshaped: boolean, hasFau
       (versions === 'siblings'
         ? { label: 'last write wins', config: { versions: 'lastWrite' } }
         : { label: 'both versions kept', config: { versions: 'siblings' } }),
+    n > 1 && hasFault && otherHints(config),
     n > 1 && { label: 'read repair', isRemoved: readRepair, config: { readRepair: !readRepair } },
     n > 1 && {
       label: 'anti-entropy',
