@@ -4,10 +4,11 @@ import type { Pair, Stride } from '../../files/comparison/comparison.ts'
 import type { Moment } from '../../contract/run/moment.ts'
 import { serverCount } from '../../contract/definition/setup.ts'
 import { MOST_LANES } from '../../ui/lanes/geometry/rows.ts'
+import type { Cursor } from '../../ui/lab-view.ts'
 import type { Interval } from '../../ui/lanes/geometry/window.ts'
 import type { Inputs } from '../../contract/controls/control.ts'
 import type { Subject } from '../../contract/narration/explain.ts'
-import type { Luck, TwinVerdict } from '../../contract/what-if/verdict.ts'
+import { type Luck, stageInstant, type TwinVerdict } from '../../contract/what-if/verdict.ts'
 import { setInputs, useInputs } from '../../ui/controls/row/inputs.ts'
 import { actions } from '../core/actions.ts'
 import { beforeLeaving } from '../core/open/enter-lab.ts'
@@ -51,6 +52,15 @@ const player = new Player<SideEngine>({ isPlaying: () => useCompare.getState().p
 /** The instant that both runs are at. */
 export const compareCursor = player.cursor
 
+/** The instant that one stage draws. */
+export function sideCursor(side: 0 | 1): Cursor {
+  const own = (at: Micros) => stood?.[side].at ?? stageInstant(useCompare.getState().verdict, side, at)
+  return {
+    now: () => own(compareCursor.now()),
+    subscribe: (listener) => compareCursor.subscribe((at) => listener(own(at))),
+  }
+}
+
 /** The moment of each run at which a comparison was shared, and the fingerprints that they had there. */
 export interface Promised {
   moments: Pair<Moment>
@@ -69,14 +79,20 @@ export function startComparing(
   promised = shared ? { ...shared, here: [null, null] } : null
   const horizon = Math.max(...contenders.map(({ reached }) => reached))
   const until = Math.max(1, at, horizon)
-  const staged = (one: Contender): CompareSide => ({ ...one, ...NOTHING_TOLD, lanes: null, counts: null })
-  const sides = [staged(contenders[0]), staged(contenders[1])] as const
+  const staged = (i: 0 | 1): CompareSide => ({
+    ...contenders[i],
+    ...NOTHING_TOLD,
+    own: { cursor: sideCursor(i) },
+    lanes: null,
+    counts: null,
+  })
+  const sides = [staged(0), staged(1)] as const
   useCompare.setState({ sides, until, luck, isJudging: luck === null, window: windowAround(at, until) })
   const [first, second] = [openEngine(0, sides[0], until), openEngine(1, sides[1], until)]
   player.engines = [first, second]
   auto = { clock: new AutoClock(first, (pace) => void (auto &&= { ...auto, pace })), pace: null }
-  move(at, shared?.moments)
   if (verdict) showVerdict(verdict)
+  move(at, shared?.moments)
   if (luck === null) judgeOutcomes(sides, horizon, shared === undefined)
   actions.openDialog('compare')
 }
@@ -120,9 +136,11 @@ export function showTimeline(hasTimeline: boolean): void {
 /** The reason for one side's result, or else for its last main event. */
 export async function explainSide(index: 0 | 1, about: Subject | undefined): Promise<readonly string[]> {
   const { verdict, sides } = useCompare.getState()
-  const at = Math.max(verdict?.at ?? 0, verdict?.told[0]?.sides[index].at ?? 0)
+  const decided = verdict?.told[0]?.sides[index].at ?? 0
+  const at = Math.max(verdict?.at ?? 0, decided)
   playBoth(false)
   seekBoth(at)
+  if (stageInstant(verdict, index, at) < decided) player.engines[index]?.show({ at: decided })
   await player.settled()
   const subject = about ?? { type: 'event', seq: sides?.[index].stories.findLast((one) => one.at <= at)?.seq ?? 0 }
   const answer = await player.engines[index]?.ask({ type: 'why', subject, keepsIds: keepsIds() })
@@ -208,14 +226,14 @@ function move(at: Micros, moments: Pair<Moment> | null = null): void {
   if (moments === null && useCompare.getState().stride !== null) useCompare.setState({ stride: null })
   if (useCompare.getState().end !== null) useCompare.setState({ end: null })
   player.moveCursor(at)
-  const { window, until, playing, sides } = useCompare.getState()
+  const { window, until, playing, sides, verdict } = useCompare.getState()
   if (at < window.from || at > window.to) lookAt(pageAfter(window, at, until))
   for (const i of SIDES) {
     const frame = sides?.[i].frame
     // Between two events, the stage moves with the cursor alone.
     const isCurrent =
       playing && frame && at >= frame.moment.at && (at < frame.until || Math.floor(at) === frame.moment.at)
-    if (!isCurrent) player.engines[i]?.show(moments?.[i] ?? { at: Math.floor(at) })
+    if (!isCurrent) player.engines[i]?.show(moments?.[i] ?? { at: Math.floor(stageInstant(verdict, i, at)) })
   }
 }
 

@@ -43,6 +43,8 @@ export interface Observation {
   generally?: string
   /** When the stage shows it. Something that does not happen has no instant. */
   at?: Micros | undefined
+  /** When its client makes the next request. */
+  replacedAt?: Micros
   /** The stage shows it at all later instants too. */
   lasts?: boolean
   /** Both runs end up alike, so the difference shows when the first gets there. */

@@ -21,6 +21,8 @@ export interface TwinVerdict {
   /** The action that led to it, and the instant that shows it. */
   from: Micros
   at: Micros
+  /** The instant that each stage shows for `at`. It is earlier if a later action or request would hide that side's result. */
+  stills: Two<Micros>
   inputs: Inputs
   window: NonNullable<Observation['window']>
   /** Sentences about actions that are not the same in the twin. */
@@ -51,10 +53,24 @@ export function shownAt({ sides }: Contrast): Micros {
   return sides.every(({ isRace }) => isRace) && instants.length > 0 ? Math.min(...instants) : Math.max(0, ...instants)
 }
 
+/** The instant of one stage, while the clock of both is at `at`. */
+export const stageInstant = (verdict: TwinVerdict | null, side: 0 | 1, at: Micros): Micros =>
+  at === verdict?.at ? verdict.stills[side] : at
+
+/** The clauses of one side. The second does not name the request of the first again. */
+export const saysOf = (results: readonly Observation[]): string[] =>
+  results.map(({ says }, i) => {
+    const named = results[i - 1]?.request
+    return named && says.startsWith(named) && results[i - 1]?.says.startsWith(named)
+      ? `it${says.slice(named.length)}`
+      : says
+  })
+
 /** What happens in the twin: `n1 stays leader, and Ada waits 100 ms, not 275 ms`. */
 export function clauseOf({ told }: Pick<TwinVerdict, 'told'>): string {
-  const clauses = told.map((one) => {
-    const [{ amount }, { says }] = one.sides
+  const words = saysOf(told.map(({ sides }) => sides[1]))
+  const clauses = told.map((one, i) => {
+    const [{ amount }, says] = [one.sides[0], words[i]]
     return amount && isOfAmounts(one)
       ? `${says}, not ${amountWords(['ms', '%'].includes(amount.unit) ? amount : { ...amount, unit: '' })}`
       : says

@@ -8,8 +8,10 @@ import type { AnyLab } from '../../contract/definition/definition.ts'
 import { amountOf, timeOf } from '../../contract/what-if/amounts.ts'
 import type { Observation } from '../../contract/what-if/model.ts'
 
-/** The answer to each of these requests, and its wait. */
-export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], answers: readonly JudgedAnswer[]) {
+type Records = readonly OperationRecord[]
+
+/** The answer to each of these requests, and its wait. `all` also has a workload's requests. */
+export function ownAnswers(lab: AnyLab, records: Records, all: Records, answers: readonly JudgedAnswer[]) {
   return records.flatMap((record, i): Observation[] => {
     const { client, call } = record
     const before = records.slice(0, i).filter((one) => one.client === client && one.call === call).length
@@ -19,6 +21,7 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
     const harm = verdict === 'right' ? 0 : answer && isWrong(answer) ? 2 : 1
     const subject = { type: 'operation', id: record.id } as const
     const weight = [30, 60, 100][harm] as number
+    const replacedAt = all.find((one) => one.client === client && one.call > call)?.call ?? Infinity
     const { named, ...words } = wordsOf(lab, record, verdict)
     const result = {
       id: `answer ${request}`,
@@ -28,6 +31,7 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
       weight,
       subject,
       at: answer?.at,
+      replacedAt,
     } as const
     if (harm === 1 || record.return === null) return [result]
     const isOnly = records.every((one) => one === record || one.client !== client)
@@ -36,7 +40,7 @@ export function ownAnswers(lab: AnyLab, records: readonly OperationRecord[], ans
       'Time until the answer',
       record.return - call,
     )
-    return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return }]
+    return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return, replacedAt }]
   })
 }
 

@@ -20,16 +20,40 @@ export function verdictOf({ model }: ModelledLab, [own, twin]: Pair<Outcome>, un
   const decided = Math.max(0, ...[main, beside].flatMap((one) => (one ? shownAt(one) : []))) || until
   const next = Math.min(until, ...own.actedAt.filter((one) => one > decided).map((one) => one - 1))
   const at = main?.sides[0].isRace ? decided : Math.max(decided, Math.min(decided + own.restsIn, next))
+  const stillOf = (side: 0 | 1, { actedAt }: Outcome): Micros =>
+    main ? Math.min(at, hiddenAt(main, beside, side, actedAt, model !== undefined) - 1) : at
   const first = Math.min(decided, ...(main?.sides.flatMap((one) => one.at ?? []) ?? []))
   return {
     outcomes,
     told: [main, price ?? beside].flatMap((one) => one ?? []),
     from: Math.max(0, ...[...own.actedAt, ...twin.actedAt].filter((one) => one < first)),
     at,
+    stills: [stillOf(0, own), stillOf(1, twin)],
     inputs: { ...model?.inputs, ...main?.sides[0].inputs },
     window: main?.sides.toSorted((a, b) => (b.harm ?? 0) - (a.harm ?? 0))[0]?.window ?? {},
     caveats: caveatsOf(own, twin),
   }
+}
+
+/**
+ * When a later action or request hides one side's answer. The one bubble of a main lab's client gives way even to a
+ * request that is made while the compared one is open.
+ */
+function hiddenAt(
+  main: Contrast,
+  beside: Contrast | undefined,
+  side: 0 | 1,
+  actedAt: readonly Micros[],
+  hasOneBubble: boolean,
+): Micros {
+  const { sides } = beside ?? main
+  const { request, replacedAt = Infinity, at = Infinity } = sides[side]
+  // A write that survives must be shown after the fault that loses it on the other side.
+  if (sides.some(({ state }) => state === 'lost') || (request === undefined && !isOfRequest(beside ?? main)))
+    return Infinity
+  const seen = Math.max(at, main.sides[side].at ?? 0)
+  const next = actedAt.find((one) => one > seen) ?? Infinity
+  return replacedAt > seen || (hasOneBubble && !beside) ? Math.min(next, replacedAt) : next
 }
 
 /** A difference that is neither better nor worse, such as another kind of failure, says little. */

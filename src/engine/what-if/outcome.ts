@@ -64,7 +64,7 @@ export function* outcomeOf({ lab, model }: ModelledLab, side: ComparedSide, unti
     const others = otherAnswers(answers.filter(({ operation }) => !ids.has(operation)))
     return {
       results: [
-        ...ownAnswers(lab, own(), answers),
+        ...ownAnswers(lab, own(), chronicle.history.records, answers),
         ...others,
         rules(chronicle.violations),
         ...figures.flatMap((one) => one || []),

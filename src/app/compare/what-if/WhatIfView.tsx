@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { formatInstant } from '../../../base/units.ts'
 import { damageText } from '../../../contract/run/damage.ts'
-import { sentenceOf } from '../../../contract/what-if/verdict.ts'
+import { saysOf, sentenceOf } from '../../../contract/what-if/verdict.ts'
 import type { Subject } from '../../../contract/narration/explain.ts'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
@@ -88,15 +89,23 @@ function Result({ side }: { side: 0 | 1 }) {
   const verdict = useCompare((s) => s.verdict)
   const results = useMemo(() => (verdict ? resultsOf(verdict, side) : []), [verdict, side])
   const damage = useCompare(({ sides }) => sides && damageText(damageNow({ ...sides[side], run: sides[side].value })))
+  const earlier = useCompare(({ sides, playing }) => {
+    const at = sides?.[side].frame?.moment.at
+    if (playing || verdict === null || at !== verdict.stills[side]) return null
+    return at < Math.max(verdict.at, results[0]?.at ?? 0) && formatInstant(at)
+  })
   if (verdict === null) return null
   const [tone, subject] = [toneOf(verdict, side), results.find((one) => one.subject)?.subject]
   return (
     <div className="what-if-result">
       <span data-fared={tone}>
         <span aria-hidden="true">{MARKS[tone]} </span>
-        {results.map(({ says }) => `${capitalized(says)}.`).join(' ')}
+        {saysOf(results)
+          .map((says) => `${capitalized(says)}.`)
+          .join(' ')}
       </span>{' '}
       {damage && !results.some(({ id }) => id === 'rules') && <span data-fared="bad">{damage}. </span>}
+      {earlier && <small>Shown earlier, at {earlier}. </small>}
       <div data-picture="none">
         <PopoverButton title="Why?" text="Why?" className="link-button">
           {() => <Why {...{ side, subject }} />}

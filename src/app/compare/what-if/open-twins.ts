@@ -10,7 +10,7 @@ import { sayAndOffer } from '../../core/notices.ts'
 import { enterLab } from '../../core/open/enter-lab.ts'
 import { useStore } from '../../core/store.ts'
 import { client, cursor, halt } from '../../core/time/playback.ts'
-import { compareCursor, type Contender, startComparing } from '../compare-controller.ts'
+import { type Contender, sideCursor, startComparing } from '../compare-controller.ts'
 import { SIDES, useCompare } from '../compare-state.ts'
 import { capitalized } from './words.ts'
 
@@ -57,7 +57,7 @@ const BEFORE = 'Before the change'
 
 /** Makes one side the user's own run, at the instant on screen. */
 export function goOnFrom(index: 0 | 1): void {
-  const [side, at] = [useCompare.getState().sides?.[index], Math.floor(compareCursor.now())]
+  const [side, at] = [useCompare.getState().sides?.[index], Math.floor(sideCursor(index).now())]
   actions.openDialog(null)
   const inputs = useInputs.getState()
   const state = useStore.getState()

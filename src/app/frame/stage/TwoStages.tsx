@@ -23,7 +23,7 @@ export interface StagedRun extends Pick<PageState, 'stories' | 'operations' | 'v
   frame: Frame | null
   choice?: StageChoice
   /** For a run that has its own clock and engine. */
-  own?: Pick<LabProps<unknown>, 'cursor' | 'setWindow'>
+  own?: Partial<Pick<LabProps<unknown>, 'cursor' | 'setWindow'>>
 }
 
 interface Shared extends Pick<LabProps<unknown>, 'cursor' | 'playing' | 'speed' | 'scale' | 'guide'> {

@@ -95,6 +95,26 @@ export const CASES: Record<string, { lab: string; topic: string; moves: Move[]; 
     twin: 'With W = 1',
     moves: [crash('n2'), crash('n3'), 50, ask('c1', { type: 'put', key: 'alice', value: 'Oslo' }), 300],
   },
+  'an owner returns': {
+    lab: 'ring',
+    topic: 'copies',
+    twin: 'Without hints',
+    moves: [
+      set({ antiEntropyInterval: 0 }),
+      crash('n3'),
+      50,
+      ask('c1', { type: 'put', key: 'alice', value: 'Oslo' }),
+      300,
+      { type: 'restart', process: 'n3' },
+      300,
+    ],
+  },
+  'a client asks again': {
+    lab: 'ring',
+    topic: 'hashing',
+    twin: 'With 3 copies and W = R = 2',
+    moves: [crash('n4'), 50, corn, 100, ask('c2', { type: 'get', key: 'mango' }), 300],
+  },
   'a join': {
     lab: 'ring',
     topic: 'hashing',

@@ -6,7 +6,7 @@ import { Random, stream } from '../../../base/random.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { reportOf } from '../../../contract/what-if/report.ts'
-import { clauseOf, sentenceOf } from '../../../contract/what-if/verdict.ts'
+import { clauseOf, sentenceOf, stageInstant } from '../../../contract/what-if/verdict.ts'
 import type { Trial } from '../../../engine/messages.ts'
 import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
@@ -14,6 +14,7 @@ import { unscripted } from '../../../engine/what-if/what-if.ts'
 import { labs, Simulation } from '../../../index.ts'
 import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
 import { randomMove } from '../free-play/random-move.testing.ts'
+import { scenariosOf } from '../support/scenarios.testing.ts'
 import { CASES } from './cases.testing.ts'
 import { newsOf, played, trialsOf } from './twins.testing.ts'
 
@@ -57,6 +58,7 @@ it.each([
   ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s alice = Oslo is saved$/],
+  ['an owner returns', /^the copies of 1 key still differ$/],
   ['a join', /^n5 takes its share from 4 servers$/],
   ['a join by modulo', /^the servers must move 8 keys, not 2$/],
   ['copies are raised after a loss', /^Ben reads corn = 6kg$/],
@@ -83,6 +85,27 @@ it('does not take an election at the end for the outcome', async () => {
 it('opens on news when the faster run has spread it', async () => {
   const { at, told } = (await tried('news spreads')).trial.verdict
   expect(at).toBeLessThan(told[0]?.sides[1].at ?? 0)
+})
+
+it('shows each side before a later request takes the place of the compared one', async () => {
+  const { runs, verdict } = (await tried('a client asks again')).trial
+  const shown = runs.map((run, side) => {
+    const stage = new Timeline(labOf('ring'), run)
+    stage.seek(stageInstant(verdict, side as 0 | 1, verdict.at))
+    const asked = stage.chronicle.history.records.filter(({ client }) => client === 'c2')
+    return asked.at(-1)?.what
+  })
+  expect(clauseOf(verdict)).toBe('Ben reads corn = 6kg')
+  expect(shown).toMatchObject([{ key: 'corn' }, { key: 'corn' }])
+})
+
+it('shows a write that survives after the fault that loses it, and names it once', async () => {
+  const { run, script } = must((await scenariosOf('kafka')).get('planned-loss'), 'a scenario')
+  const timeline = new Timeline(labOf('kafka'), run, { script })
+  timeline.seek(SECOND)
+  const { verdict } = must((await trialsOf(timeline))[0], 'a cure')
+  expect(verdict.stills).toEqual([verdict.at, verdict.at])
+  expect(clauseOf(verdict)).toMatch(/succeeds, but it takes \d+ ms/)
 })
 
 describe('a fair twin', () => {
