@@ -33,7 +33,10 @@ export const equalStores = monitor<Raft, Memory>({
     const first = by.at(lastApplied - 1) ?? ''
     if (first === '' || digests.at(lastApplied - 1) === store.digest) return null
     return {
-      text: `${who(at.id)} and ${who(first)} have both applied entry ${lastApplied}, and their stores differ`,
+      text:
+        first === at.id
+          ? `${who(first)} has applied entry ${lastApplied} again, and its store differs from the first time`
+          : `${who(at.id)} and ${who(first)} have both applied entry ${lastApplied}, and their stores differ`,
       nodes: [at.id, first],
     }
   },

@@ -40,7 +40,10 @@ export const logMatching = monitor<Raft, Memory>({
       if (other === null) continue
       const { term } = log.at(index - 1) as Entry
       return {
-        text: `${who(at.id)} and ${who(other.holder)} both hold entry ${index} of term ${term}, but their logs differ up to it`,
+        text:
+          other.holder === at.id
+            ? `${who(at.id)} holds entry ${index} of term ${term} again, but its log up to it has changed`
+            : `${who(at.id)} and ${who(other.holder)} both hold entry ${index} of term ${term}, but their logs differ up to it`,
         nodes: [at.id, other.holder],
       }
     }

@@ -41,7 +41,7 @@ export const stateMachineSafety = monitor<Raft, Memory>({
       else if (first.digest !== entry.digest) {
         const by = memory.by.at(done - 1) as ProcessId
         return {
-          text: `${who(at.id)} applied entry ${done} of term ${entry.term}, where ${who(by)} had applied one of term ${first.term}`,
+          text: `${who(at.id)} applied entry ${done} of term ${entry.term}, where ${by === at.id ? 'it' : who(by)} had applied ${first.term === entry.term ? 'another' : 'one'} of term ${first.term}`,
           nodes: [at.id, by],
         }
       }

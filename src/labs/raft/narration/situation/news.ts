@@ -12,8 +12,11 @@ export function withNews(headline: Headline, facts: Facts): Headline {
   if (tells !== undefined) return headline
   const wordings = [text, text.replace(/\. .*/, '.'), ...(request?.fate ?? [])]
   const loss = clashNews(facts) ?? wipeNews(facts)
-  if (loss)
-    return { ...headline, ...loss, text: joinSentences(loss.text, [...wordings, '']), tone: 'bad', isCertain: true }
+  if (loss) {
+    const { wiped } = context
+    const rest = wordings.filter((one) => !wiped || !one.includes(wiped.clause))
+    return { ...headline, ...loss, text: joinSentences(loss.text, [...rest, '']), tone: 'bad', isCertain: true }
+  }
   if (!join || id === 'joins' || id === 'members-changed' || (id === 'join-stuck' && !join.open[1]))
     return withSiteNews(headline, context)
   const news = join.isDone

@@ -51,6 +51,22 @@ it('tells wipes when they happen, and logs with equal terms but other entries as
   expect(reasons()[0]).toBe('n4’s snapshot holds other data than n1 has')
 })
 
+it('names wiped disks once, and does not compare a wiped server with itself', async () => {
+  const { player, step } = await open()
+  step('write', 300)
+  step(each('crash', 'n1 n2 n3 n4 n5'))
+  step(each('wipe', 'n1 n2 n3'))
+  step({ commands: [{ type: 'configure', config: { readMode: 'readIndex' } }] })
+  step(each('restart', 'n1 n2 n3'))
+  step({ commands: [{ type: 'fire', process: 'n1', timer: 'election' }] }, 300)
+  step('read', 300)
+  expect(step(each('restart', 'n4 n5'), 400).match(/wiped/g)).toHaveLength(1)
+  step('write', 300)
+  const broken = player.timeline.witness.violations.map(({ text }) => text).join('\n')
+  expect(broken).toContain('n1 holds entry 2 of term 1 again')
+  expect(broken).not.toMatch(/n1 (and|applied .* where) n1/)
+})
+
 it('does not count a refused wipe', async () => {
   const { player, step, look } = await open()
   expect(player.press(each('wipe', 'n2'))).toHaveLength(1)
