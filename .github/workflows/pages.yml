@@ -41,11 +41,11 @@ jobs:
           - unit,journeys
           - long --shard 1/2
           - long --shard 2/2
-          - page --shard 1/3
-          - page --shard 2/3
-          - page --shard 3/3
-          - legible
-          - lessons
+          - page --shard 1/5
+          - page --shard 2/5
+          - page --shard 3/5
+          - page --shard 4/5
+          - page --shard 5/5
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6

@@ -1,7 +1,7 @@
 // `npm test`: types, lint, the page's build, the script budget, quick unit tests, and the journeys through the page.
 // `npm test -- --lab kafka`: only what concerns one lab.
 // `npm run test:full`: the slower tests. `--all` runs both, on one build.
-// `npm test -- --part page,lessons [--shard 1/3] [--built]`: some parts, or a share of their tests. `--built` builds nothing.
+// `npm test -- --part long,page [--shard 1/3] [--built]`: some parts, or a share of their tests. `--built` builds nothing.
 // A browser is installed if there is none. The last lines name the slowest files, give each part's time and count the tests.
 import { once } from 'node:events'
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs'
@@ -19,8 +19,6 @@ const CHECK_LOCK = 'scripts/check/check-lock.mjs'
 const MAIN_LABS = ['raft', 'gossip', 'ring']
 const IS_EXHAUSTIVE = process.env.EXHAUSTIVE === '1'
 const LINT = ['-c', 'oxlint.config.mjs', '--deny-warnings']
-const LEGIBLE = 'legible(-everywhere)?\\.spec'
-const LESSONS = 'every-lesson\\.spec'
 /** For two cores: a page test often waits for a frame or for playback. */
 const SPARE_WORKER = '--workers=3'
 
@@ -32,12 +30,7 @@ const PARTS = {
   package: () => Promise.all([findUnusedCode().then(() => lintWithTypes()), buildAll().then(checkPackage)]),
   long: () => unitTests('long', ['--mode=long', ...withoutOtherLabs(), ...shardArgs]),
   page: () =>
-    pageTests('page', [
-      SPARE_WORKER,
-      `--grep-invert=${['@journey', '@timed', LEGIBLE, LESSONS, ...leftToLongCheck()].join('|')}`,
-    ]),
-  legible: () => pageTests('legibility', [SPARE_WORKER, `--grep=${LEGIBLE}`]),
-  lessons: () => pageTests('lesson', [`--grep=${LESSONS}`]),
+    pageTests('page', [SPARE_WORKER, `--grep-invert=${['@journey', '@timed', ...leftToLongCheck()].join('|')}`]),
 }
 const QUICK = ['source', 'unit', 'journeys']
 const UNSHARDED = ['source', 'package']
