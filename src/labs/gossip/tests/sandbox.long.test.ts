@@ -127,7 +127,7 @@ it('gives a crash its own phases after news', async () => {
   press(writes('c1', 'g1', 'pizza'), ms(300))
   for (const process of ['g1', 'g9']) press({ commands: [{ type: 'crash', process }] })
   press({}, ms(1800))
-  expect(look().situation.text).toBe('g1 and g9 have crashed. Not everyone knows about both yet.')
+  expect(look().situation.text).toBe('g1 and g9 have crashed. Not everyone believes them dead yet.')
   expect(JSON.stringify(look().situation.phases)).toContain('of 2 dead to all')
 })
 

@@ -1,7 +1,7 @@
-import type { Command, Micros } from '../../../kit/index.ts'
+import { type Command, listOf, type Micros } from '../../../kit/index.ts'
 import { FEW } from '../scripting/topics.ts'
 import type { Gossip } from '../types.ts'
-import type { GossipView, Inquiry } from './view-types.ts'
+import type { GossipView, Inquiry, NewcomerView } from './view-types.ts'
 import { isFalseDeath } from './words.ts'
 
 /** What the headline, the counter, the highlight and the record are about. */
@@ -27,6 +27,19 @@ export function beyondCut({ sides, servers }: Pick<GossipView, 'sides' | 'server
   const knowers = new Set(servers.filter(({ knows }) => knows).map(({ id }) => id))
   const ids = new Set(sides.flatMap((side) => (side.ids.some((id) => knowers.has(id)) ? [] : side.ids)))
   return servers.filter(({ id, status }) => ids.has(id) && status !== 'down')
+}
+
+/** Joins that overlap are one subject: `knownTo` has the servers that know of all. A cut may keep them apart. */
+export function joinersOf(last: NewcomerView, { sides, servers }: Pick<GossipView, 'sides' | 'servers'>) {
+  const others = last.others.filter(
+    ({ id }) => !sides[0] && servers.some((one) => one.id === id && one.status === 'up'),
+  )
+  const knowers = others.map(({ id, knownTo }) => new Set([id, ...knownTo]))
+  return {
+    names: listOf([...others, last].map(({ id }) => id)),
+    isOne: others.length === 0,
+    knownTo: last.knownTo.filter((id) => knowers.every((some) => some.has(id))),
+  }
 }
 
 export function subjectOf(view: GossipView): Subject {

@@ -16,7 +16,7 @@ export function Beliefs({ view, selected, onSelect }: LabProps<GossipView>) {
           <Doubted view={view} onSelect={onSelect} />
         ) : (
           <>
-            <p className="gossip-read">
+            <p className="gossip-caption">
               {view.sides.length > 0 && 'Lines divide the sides of the cut.'} {truthText(view)}
             </p>
             <PanelDrawing height={360}>

@@ -1,7 +1,7 @@
 import { memo, useContext } from 'react'
 import { formatDuration, formatInstant } from '../../../kit/index.ts'
 import { AskWhy, DataTable, Facts, type LabProps, ServerSelect } from '../../../ui/index.ts'
-import type { FocusView, GossipView, ServerView } from '../view-model/view-types.ts'
+import type { FocusView, GossipView, ServerView, SuspicionView } from '../view-model/view-types.ts'
 import { conditionOf } from './describe.ts'
 
 /** The state of the selected server. */
@@ -61,6 +61,7 @@ function sentenceOf(server: ServerView | undefined, focus: FocusView | null): st
 }
 
 function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unknown: readonly string[] }) {
+  const { suspicions, queue } = focus
   const facts: [string, string][] = [
     ['Incarnation', String(focus.incarnation)],
     [
@@ -76,52 +77,32 @@ function Knowledge({ focus, at, unknown }: { focus: FocusView; at: number; unkno
       <section className="section">
         <Facts facts={facts} />
       </section>
-      <Suspicions focus={focus} at={at} />
-      <Queue focus={focus} />
+      {suspicions.length > 0 && (
+        <section className="section">
+          <h3 className="section-title">Suspicions</h3>
+          <Facts facts={suspicions.map((one) => [one.node, suspicionText(one, at)])} />
+        </section>
+      )}
+      <section className="section">
+        <h3 className="section-title">Still to tell</h3>
+        {queue.length === 0 && <p className="dim">Nothing: it gossips no more until there is news.</p>}
+        <ul className="gossip-lines">
+          {queue.map(({ text, times }) => (
+            <li key={text}>
+              <span className="mono">{text}</span>: told {times} of {focus.limit} times
+            </li>
+          ))}
+        </ul>
+      </section>
       <Members focus={focus} at={at} />
       <Strangers focus={focus} unknown={unknown} />
     </>
   )
 }
 
-function Suspicions({ focus, at }: { focus: FocusView; at: number }) {
-  if (focus.suspicions.length === 0) return null
-  return (
-    <section className="section">
-      <h3 className="section-title">Suspicions</h3>
-      <ul className="gossip-lines">
-        {focus.suspicions.map(({ node, dueAt, confirmations, hopedFor }) => (
-          <li key={node}>
-            <strong>{node}</strong>:{' '}
-            {dueAt === null ? 'no timer' : `${formatDuration(roughly(dueAt - at))} left to refute`}
-            {hopedFor > 0 && `, confirmed by ${confirmations} of ${hopedFor}`}
-          </li>
-        ))}
-      </ul>
-    </section>
-  )
-}
-
-function Queue({ focus }: { focus: FocusView }) {
-  return (
-    <section className="section">
-      <h3 className="section-title">Still to tell</h3>
-      {focus.queue.length === 0 ? (
-        <p className="dim">Nothing: it gossips no more until there is news.</p>
-      ) : (
-        <ul className="gossip-queue">
-          {focus.queue.map(({ text, times }) => (
-            <li key={text}>
-              <span className="mono">{text}</span>
-              <span className="dim">
-                told {times} of {focus.limit} times
-              </span>
-            </li>
-          ))}
-        </ul>
-      )}
-    </section>
-  )
+function suspicionText({ dueAt, confirmations, hopedFor }: SuspicionView, at: number): string {
+  const left = dueAt === null ? 'no timer' : `${formatDuration(roughly(dueAt - at))} left to refute`
+  return hopedFor > 0 ? `${left}, confirmed by ${confirmations} of ${hopedFor}` : left
 }
 
 function Members({ focus, at }: { focus: FocusView; at: number }) {

@@ -38,7 +38,7 @@ export function Spread({ view, at }: LabProps<GossipView>) {
         </section>
       ))}
       <section className="section">
-        <p className="gossip-read">Servers that know, over the time since the first of them.</p>
+        <p className="gossip-caption">Servers that know, over the time since the first of them.</p>
         <Legend serf={rumours.some(({ pace }) => pace?.mode === 'memberlist')} />
       </section>
     </>
@@ -53,7 +53,7 @@ function Legend({ serf }: { serf: boolean }) {
     ...(serf ? [['serf', 'Serf’s estimate, by its simulator'] as [string, string]] : []),
   ]
   return (
-    <ul className="gossip-key">
+    <ul className="gossip-lines dim">
       {entries.map(([kind, text]) => (
         <li key={kind}>
           <svg width={28} height={8} aria-hidden="true" className="gossip-spread">

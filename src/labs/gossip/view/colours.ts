@@ -1,5 +1,6 @@
 import type { ColourName } from '../../../ui/index.ts'
 import type { Standing } from '../protocol/roster.ts'
+import { joinersOf } from '../view-model/subject.ts'
 import type { GossipView, NewsView, RumourView } from '../view-model/view-types.ts'
 import type { PartProps } from './picture-props.ts'
 
@@ -40,9 +41,11 @@ export const shapeOf = (rumour: Pick<RumourView, 'hue'> | undefined): string =>
 type Belief = Pick<NewsView, 'text' | 'standing' | 'holders' | 'of'>
 
 /** The servers light up with what they believe about a newcomer or the probed server. */
-export function litBelief({ view: { newcomer }, inquiry, subject }: PartProps): Belief | null {
-  if (newcomer)
-    return { text: `${newcomer.id} has joined`, standing: 'alive', holders: newcomer.knownTo, of: newcomer.of }
+export function litBelief({ view, inquiry, subject }: PartProps): Belief | null {
+  if (view.newcomer) {
+    const { names, knownTo } = joinersOf(view.newcomer, view)
+    return { text: names, standing: 'alive', holders: knownTo, of: view.newcomer.of }
+  }
   const hasVerdict = inquiry !== null && ['suspected', 'dead', 'cleared'].includes(inquiry.step)
   return hasVerdict && subject === 'probe' ? inquiry.news : null
 }

@@ -134,10 +134,9 @@ export const CLUSTER_RULES = [
       const left = facts.servers.length - facts.running.length - stopped.length
       const isKnown = phases.every(({ state }) => state === 'done')
       const isNoticed = stopped.some(({ suspectedBy, deadTo }) => suspectedBy + deadTo > 0)
-      const all = ['that', 'about both'][stopped.length - 1] ?? 'about all of them'
       const belief = isKnown
         ? `All running servers ${hasCrashed ? 'know that' : `believe ${them} dead`}.`
-        : `${isNoticed ? `Not everyone knows ${all}` : `Nobody suspects ${them}`} yet.`
+        : `${isNoticed ? `Not everyone believes ${them} dead` : `Nobody suspects ${them}`} yet.`
       const text = `${serversThat(stopped, 'has', 'have')} ${hasCrashed ? 'crashed' : 'stopped'}${left > 0 ? `, and ${left} ${left > 1 ? 'have' : 'has'} left` : ''}. ${hasFalseDeath(facts) ? doubtsText(facts) : belief}`
       return { state: isKnown || !facts.matrix ? 'calm' : 'busy', text, why: PROBING, phases }
     },

@@ -1,4 +1,5 @@
 import { failedPhase, type Headline, type Phase, phase, phasesInOrder, plural, SECOND } from '../../../../kit/index.ts'
+import { joinersOf } from '../../view-model/subject.ts'
 import type { NewcomerView } from '../../view-model/view-types.ts'
 import { countText } from '../../view-model/words.ts'
 import { type Facts, rule, seedsText, strandedText, verdictText, withRemark } from './facts.ts'
@@ -12,7 +13,8 @@ const beliefsText = (facts: Facts): string | false =>
   facts.sides.some(({ dead }) => dead > 0) && (verdictText(facts) ?? 'Across it, servers are wrongly declared dead.')
 
 function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase[] {
-  const { id, begunAt, spreadAt, listed, knownTo, of, seeds } = newcomer
+  const { id, begunAt, spreadAt, listed, of, seeds } = newcomer
+  const { knownTo } = joinersOf(newcomer, facts)
   const start = phase('start', `${id} starts`, { at: begunAt })
   if (isStuck && listed === null) return [start, failedPhase('ask', 'no seed answers')]
   const count = `known to ${countText(knownTo.length)} of ${countText(of)}`
@@ -20,7 +22,7 @@ function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase
   const pace = facts.at - spreadAt < 2 * gossipInterval && { speed: gossipInterval / ROUND_LASTS }
   return phasesInOrder([
     start,
-    phase('ask', `asks ${plural(seeds.length, 'seed')}`, knownTo.length > 0),
+    phase('ask', `asks ${plural(seeds.length, 'seed')}`, newcomer.knownTo.length > 0),
     phase(
       'list',
       listed ? `member list from ${listed.from}` : 'gets the member list',
@@ -66,14 +68,18 @@ export const NEWCOMER_RULES = [
   }),
   rule({
     id: 'newcomer-known',
-    when: ({ newcomer }) => newcomer && newcomer.knownTo.length === newcomer.of && newcomer,
+    when: ({ newcomer, ...facts }) => newcomer && joinersOf(newcomer, facts).knownTo.length === newcomer.of && newcomer,
     say(facts, one) {
       const [{ news, servers }, { id, of }] = [facts, one]
       const { knows, heard } = servers.find((server) => server.id === id) ?? {}
-      const fact = `${id} has joined: every ${of < servers.length - 1 ? 'running ' : ''}server knows of it.`
+      const { names, isOne } = joinersOf(one, facts)
+      const [has, it, subject] = isOne ? ['has', 'it', 'It'] : ['have', 'them', id]
+      const fact = `${names} ${has} joined: every ${of < servers.length - 1 ? 'running ' : ''}server knows of ${it}.`
       const old =
         news &&
-        (knows ? `It got “${news.name}” from ${heard?.from ?? 'another server'}.` : `It has not heard “${news.name}”.`)
+        (knows
+          ? `${subject} got “${news.name}” from ${heard?.from ?? 'another server'}.`
+          : `${subject} has not heard “${news.name}”.`)
       return { ...ofNewcomer(facts, one, 'calm', withRemark(fact, old)), tone: 'good' }
     },
   }),
@@ -100,14 +106,14 @@ export const NEWCOMER_RULES = [
     when: ({ newcomer }) => newcomer,
     say(facts, one) {
       const { id, spreadAt, of, knownTo } = one
-      return facts.at - Math.max(spreadAt, facts.actedAt) < PATIENCE
-        ? ofNewcomer(facts, one, 'busy', `${id} has a member list. Servers that know of ${id} pass that on.`)
-        : ofNewcomer(
-            facts,
-            one,
-            'calm',
-            `${id} has joined, but is unknown to ${plural(of - knownTo.length, 'server')}.`,
-          )
+      const { names, isOne } = joinersOf(one, facts)
+      const isMoving = facts.at - Math.max(spreadAt, facts.actedAt) < PATIENCE
+      const text = !isOne
+        ? `${names} are new. ${isMoving ? 'Servers that know of them pass that on' : 'Not every server knows of each'}.`
+        : isMoving
+          ? `${id} has a member list. Servers that know of ${id} pass that on.`
+          : `${id} has joined, but is unknown to ${plural(of - knownTo.length, 'server')}.`
+      return ofNewcomer(facts, one, isMoving ? 'busy' : 'calm', text)
     },
   }),
 ]

@@ -125,7 +125,7 @@ export function cutPhases({ sides, settings, servers, matrix, events }: Facts): 
     phase('cut', 'network cut', { at: cut?.at }),
     { ...phase('ping', 'pings get no ack', dead + sum('doubted') > 0 && { at: first(FACT.suspected) }), ...pace },
     phase('suspect', 'suspects time out', dead > 0 && { at: first(FACT.declared) }),
-    phase('dead', count, dead === all),
+    phase('dead', dead > 0 ? count : 'declared dead', dead === all),
   ])
 }
 

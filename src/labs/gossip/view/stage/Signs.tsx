@@ -137,28 +137,13 @@ function textsOf(layout: GossipLayout, hasClients: boolean): Box[] {
 }
 
 function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, taken: readonly Box[]) {
-  const { field, places, clearing } = layout
-  const isTight = clearing !== null && (places.size > FEW || layout.room.narrow)
+  const { field, places } = layout
   const place = typeof at === 'string' ? places.get(at) : undefined
   for (const lines of words.map((text) => text.split('\n'))) {
     // All digits count alike, so that a countdown keeps its place.
     const width = size + Math.max(...lines.map((line, i) => textWidth(line.replaceAll(/\d/g, '0'), size, weightOf(i))))
     const height = size * (0.3 + 1.25 * lines.length)
-    const outwards = place && clearing ? unit(middleOf(field), place) : { x: 0, y: 1 }
-    const points = place
-      ? kind === 'value' && !hasRoomOutside(layout)
-        ? [
-            { x: place.x, y: place.y + place.r * 0.8 + 2 + height / 2 },
-            ...(clearing ? [0, 0.5, 1] : []).map((rise) => ({
-              x: place.x - Math.sign(outwards.x) * (place.r + 2 + width / 2),
-              y: place.y - Math.sign(outwards.y) * rise * place.r,
-            })),
-          ]
-        : [
-            ...(kind === 'tag' && isTight ? inLine(place, outwards, { width, height }) : []),
-            ...around(kind === 'tag' ? { ...place, r: place.r + 6 } : place, outwards, { width, height }),
-          ]
-      : (at as readonly Point[])
+    const points = place ? placesBy(place, kind, { width, height }, layout) : (at as readonly Point[])
     const box = points
       .map(({ x, y }) => ({
         x: clamp(x - width / 2, 4, field.width - width - 2),
@@ -170,6 +155,24 @@ function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, 
     if (box) return { box, lines }
   }
   return undefined
+}
+
+function placesBy(place: Place, kind: Sign['kind'], size: Size, layout: GossipLayout): Point[] {
+  const { field, places, clearing, room } = layout
+  const outwards = clearing ? unit(middleOf(field), place) : { x: 0, y: 1 }
+  if (kind === 'tag') {
+    const isTight = clearing !== null && (places.size > FEW || room.narrow)
+    // It prefers the side, because above a robot it would sit on the aerial.
+    const beside = around({ ...place, r: place.r + 6 }, { ...outwards, x: 3 * outwards.x }, size)
+    return [...(isTight ? inLine(place, outwards, size) : []), ...beside]
+  }
+  if (kind !== 'value' || hasRoomOutside(layout)) return around(place, outwards, size)
+  const x = place.x - Math.sign(outwards.x) * (place.r + 2 + size.width / 2)
+  const inside = (clearing ? [0, 0.5, 1] : []).map((rise) => ({
+    x,
+    y: place.y - Math.sign(outwards.y) * rise * place.r,
+  }))
+  return [{ x: place.x, y: place.y + place.r * 0.8 + 2 + size.height / 2 }, ...inside]
 }
 
 /** Straight outside or inside a clearing, where a sign's tail crosses no neighbour. */

@@ -157,6 +157,10 @@ function valueTags(props: PartProps): Said[] {
   })
 }
 
+/** The pings of a few servers would cross a banner, so the servers that most others doubt have tags instead. */
+const tagsMinority = ({ view: { servers, sides }, isCalm }: PartProps): boolean =>
+  !isCalm && servers.length <= FEW && sides.some(({ ids }) => 2 * ids.length > servers.length)
+
 /** One title for each side of a cut: its value while news is the subject, and otherwise what it believes. */
 export function sideSigns(props: PartProps): Sign[] {
   const { view, layout, subject, isCalm } = props
@@ -167,7 +171,8 @@ export function sideSigns(props: PartProps): Sign[] {
     const plate = plateOf(props, sharedBy(props, side), [130, 100, 72, 60, 42])
     if (plate) return [{ ...plate, kind: 'shared', id, at: near(point) }]
     // Under a one-way cut, the headline counts who suspects whom.
-    if (layout.clearing && !isCalm && (subject !== 'servers' || view.sides.some(({ isHeard }) => isHeard))) return []
+    const isTold = subject !== 'servers' || view.sides.some(({ isHeard }) => isHeard) || tagsMinority(props)
+    if (layout.clearing && !isCalm && isTold) return []
     const at = props.guide === 'script' && second === undefined ? id : near(point)
     return [{ kind: 'banner', id, at, words: bannerOf(side, allRun), tone: side.dead > 0 ? 'suspect' : 'plain' }]
   })
@@ -218,12 +223,15 @@ function outcomeSigns(props: PartProps): Said[] {
 }
 
 function bannerOf({ running, believers, dead, doubted, forgotten }: SideView, allRun: boolean): string[] {
-  const title = allRun ? plural(running, 'server') : `${running} running`
+  const title = plural(running, allRun ? 'server' : 'running server')
   const [s, isAll] = [running === 1 ? 's' : '', believers === running]
-  const says = (...wordings: string[]) => wordings.map((words) => `${title}\n${words}`)
+  const says = (...wordings: string[]) => [
+    ...wordings.map((words) => `${title}\n${words}`),
+    ...(allRun ? [] : [`${running} up\n${wordings.at(-1)}`]),
+  ]
   if (running === 0) return ['all stopped']
   if (dead + doubted === 0) return says(`see${s} no cut yet`, 'unaware')
-  if (dead === 0) return says(isAll ? `suspect${s} ${plural(doubted, 'other')}` : 'begin to suspect', 'in doubt')
+  if (dead === 0) return says(isAll ? `suspect${s} ${doubted}\nacross the cut` : 'begin to suspect', 'in doubt')
   if (!isAll) return says(`most think\n${dead} ${dead === 1 ? 'is' : 'are'} dead`, `most: ${dead} dead`)
   if (forgotten === dead) return says(`know${s} nothing\nof ${plural(dead, 'other')}`, `${dead} unknown`)
   if (forgotten > 0) return says(`gave up ${plural(dead, 'other')}`, `gave up ${dead}`)
@@ -267,13 +275,15 @@ function beliefTags({ step, target, beliefs }: Inquiry, rank: Remark['rank']): S
   })
 }
 
-/** A robot shows its own state. Under another subject, only the latest fault and servers that hold up news get words. */
-function troubleTags({ view, inquiry, subject, isCalm }: PartProps): Said[] {
+/** Under another subject, only the latest fault and servers that hold up news get words. */
+function troubleTags(props: PartProps): Said[] {
+  const { view, inquiry, subject, isCalm } = props
   const { servers, sides, pastCuts, outlook } = view
   const reviving = servers.filter(({ isReviving, status }) => isReviving && status === 'up' && sides.length === 0)
-  const isCut = sides.length > 0 || (pastCuts.length > 0 && (outlook !== null || reviving.length > 1))
-  const troubled = servers.flatMap((one) => (one.id !== inquiry?.target && troubleTag(one, isCut)) || [])
-  const wanted = troubled.filter(({ tone }) => isCalm || (subject === 'servers' && (tone === 'wrong' || !isCut)))
+  const isCut = sides[0] ? !tagsMinority(props) : pastCuts.length > 0 && (outlook !== null || reviving.length > 1)
+  const hasRoom = !props.layout.room.narrow || servers.length <= FEW
+  const troubled = servers.flatMap((one) => (one.id !== inquiry?.target && troubleTag(one, isCut, hasRoom)) || [])
+  const wanted = isCalm || subject === 'servers' ? troubled : []
   const open = wanted.filter(({ id, tone }) => tone !== 'dead' && serverOf(view, id)?.phase !== 'left')
   const shown = [wanted, open].find(({ length }) => length <= MOST_TROUBLED)
   const stopped = servers.filter(({ id, status }) =>
@@ -291,14 +301,17 @@ function troubleTags({ view, inquiry, subject, isCalm }: PartProps): Said[] {
   ]
 }
 
-/** Across a cut everybody is doubted by somebody, which the banners say. */
-function troubleTag({ id, status, phase, reputed, isAlone }: ServerView, isCut: boolean): Said | null {
+/** Across a cut everybody is doubted, which the banners say. With room, a verdict names the truth too. */
+function troubleTag({ id, status, phase, reputed, isAlone }: ServerView, isCut: boolean, hasRoom = false): Said | null {
   const says = (tone: Sign['tone'], ...words: string[]) => tag('fault', id, tone, ...words.map((one) => `${id} ${one}`))
   if (phase === 'left') return says('plain', 'has left', 'left')
   if (status === 'up' && phase !== 'member') return says('plain', phase)
   if (isAlone && reputed === 'unknown' && !isCut) return says('suspect', 'knows nobody', 'alone')
   if (status === 'up' && (isCut || (reputed !== 'suspect' && reputed !== 'dead'))) return null
-  if (reputed === 'suspect') return says('suspect', 'suspected')
-  if (reputed !== 'dead') return says('plain', status === 'down' ? 'crashed' : status)
-  return status === 'down' ? says('dead', 'declared dead', 'dead') : says('wrong', 'wrongly held dead', 'held dead')
+  const truth = status === 'down' ? 'crashed' : status
+  const judged = (tone: Sign['tone'], verdict: string, ...short: string[]) =>
+    says(tone, ...(status !== 'up' && hasRoom ? [`${truth}, ${verdict}`] : []), verdict, ...short)
+  if (reputed === 'suspect') return judged('suspect', 'suspected')
+  if (reputed !== 'dead') return says('plain', truth)
+  return status === 'down' ? judged('dead', 'declared dead', 'dead') : judged('wrong', 'wrongly held dead', 'held dead')
 }

@@ -19,7 +19,7 @@ export function tallyOf(props: PartProps) {
   const count = (belief?.holders ?? news?.at ?? servers.filter(({ status }) => status === 'up')).length
   const tally = { count, all: countText((belief ?? news)?.of ?? servers.length), verb: '' }
   const s = count === 1 ? 's' : ''
-  if (belief && newcomer) return { ...tally, what: [`know${s} of ${newcomer.id}`], colour: beliefColour(belief) }
+  if (belief && newcomer) return { ...tally, what: [`know${s} of ${belief.text}`], colour: beliefColour(belief) }
   if (belief) return { ...tally, verb: ` believe${s}`, what: [`“${belief.text}”`], colour: beliefColour(belief) }
   if (news) return { ...tally, what: [`know${s} “${news.name}”`], colour: rumourColour(news) }
   return { ...tally, what: ['servers are running', 'are running'], colour: '--ink' }
@@ -51,15 +51,11 @@ export function rivalsOf({ rumours, servers }: GossipView, isKept = false): { ru
   })
 }
 
-const knowText = ({ length }: readonly unknown[], of: number, what: string): string =>
-  `${countText(length)} of ${countText(of)} know${length === 1 ? 's' : ''} ${what}`
-
 /** How news spreads here, or what the held calls of this round will do. Wordings, from the longest. */
 export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   const { view, picture, inquiry } = props
   const [{ mode }, news] = [view.settings.pace, view.rumours[0]]
-  if (view.newcomer)
-    return [view.newcomer.others.map(({ id, knownTo, of }) => knowText(knownTo, of, `of ${id}`)).join(', ')]
+  if (view.newcomer) return ['']
   if (picture === 'calls') {
     const calls = heldCalls(props)
     const useful = calls.filter(({ isUseful }) => isUseful).length
@@ -71,9 +67,13 @@ export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   if (retries?.byTcp)
     return ['A ping with no ack is retried over TCP, which resends lost packets', 'TCP resends lost pings']
   if (retries?.byHelper) return ['A ping with no ack is retried through helpers', 'Helpers retry lost pings']
-  if (showsPings && inquiry === null && hasPingDots(view))
+  const isUntouched = view.sides.length === 0 && view.servers.every(({ status }) => status === 'up')
+  if (showsPings && inquiry === null && isUntouched && hasPingDots(view))
     return ['The small dots are pings and their acks: servers check who is alive', 'The dots are pings']
-  if (news && props.subject === 'servers') return [knowText(news.at, news.of, `“${news.name}”`)]
+  if (news && props.subject === 'servers')
+    return [
+      `${countText(news.at.length)} of ${countText(news.of)} know${news.at.length === 1 ? 's' : ''} “${news.name}”`,
+    ]
   return inquiry !== null || props.subject !== 'news' ? [''] : spreadingRule(props)
 }
 

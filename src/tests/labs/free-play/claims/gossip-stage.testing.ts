@@ -49,8 +49,12 @@ function claimsOf(world: World<Gossip>, { ids, present, up, knowers, held, holdi
     [/^(\d+) left out/, (n) => Number(n) === present.length - knowers.length],
     [/^All (\d+) running servers/, (n) => is(n, up)],
     [
-      /^(\d+) of (\d+) knows? of (g\d+)/,
-      (n, all, id) => is(n, holding(id, /alive|suspect|dead|left/)) && is(all, holding(id, /./)),
+      /^(\d+) of (\d+) knows? of (?:(.*) and )?(g\d+)/,
+      (n, all, others = '', id) => {
+        const knows = (one: ProcessId, about: ProcessId) => one === about || /alive|suspect|dead|left/.test(held(one, about))
+        const knowing = holding(id, /./).filter((one) => [id, ...(others.match(/g\d+/g) ?? [])].every((about) => knows(one, about)))
+        return is(n, knowing) && is(all, holding(id, /./))
+      },
     ],
     [
       /^(\d+) of \d+ believes? “(g\d+) is (\w+)/,
@@ -65,15 +69,15 @@ function claimsOf(world: World<Gossip>, { ids, present, up, knowers, held, holdi
           ids.filter((one) => beliefIn(verb).test(held(id, one))),
         ),
     ],
-    [/(g\d+) (?:crashed|has left)$/, (id) => world.status(id) === 'down'],
-    [/(g\d+) (?:is )?(paused|stalled)$/, (id, status) => world.status(id) === status],
+    [/(g\d+) (?:crashed|has left)(?:$|, [sd][a-z ]+$)/, (id) => world.status(id) === 'down'],
+    [/(g\d+) (?:is )?(paused|stalled)(?:$|, [sw][a-z ]+$)/, (id, status) => world.status(id) === status],
     [
       /(?:(\d+) running servers are|g\d+ is) wrongly believed dead(?:, and (\d+) more)?/,
       (n = '1', more = '0') => Number(n) + Number(more) === up.filter((id) => holding(id, /dead/)[0]).length,
     ],
-    [/^(g\d+) suspected$/, (id) => holding(id, /suspect/).length > 0],
-    [/^(g\d+) declared dead$/, (id) => holding(id, /dead/).length > 0 && !present.includes(id)],
-    [/^(g\d+) wrongly held dead$/, (id) => holding(id, /dead/).length > 0 && present.includes(id)],
+    [/^(g\d+) (?:\w+, )?suspected$/, (id) => holding(id, /suspect/).length > 0],
+    [/^(g\d+) (?:\w+, )?declared dead$/, (id) => holding(id, /dead/).length > 0 && !present.includes(id)],
+    [/^(g\d+) (?:\w+, )?wrongly held dead$/, (id) => holding(id, /dead/).length > 0 && present.includes(id)],
     [/^(g\d+): “I am alive!”\nstill dead to (\d+)/, (id, n) => is(n, holding(id, /dead/))],
     [/^(g\d+): “I am alive!”\nincarnation #(\d+)/, (id, n) => Number(n) <= (world.state(id)?.incarnation ?? 0)],
   ]
@@ -93,7 +97,7 @@ export function stageFindings(world: World<Gossip>, view: GossipView, situation:
   const { count, all, verb, what } = tallyOf(props)
   const texts = [
     `${count} of ${all}${verb} ${what[0]}`,
-    ...(ruleOf(props, false)[0] ?? '').split(', '),
+    ruleOf(props, false)[0] ?? '',
     ...remarksOf(props, { accuser: false, beliefs: true }).map(({ words }) => words[0] ?? ''),
     ...[situation, ...(situation.phases ?? [])].map(({ text }) => text),
   ]
@@ -117,7 +121,7 @@ const bannerFindings = (props: PartProps, world: World<Gossip>, { up, present, h
     const dead = present.filter(
       (one) => !side.includes(one) && live.every((own) => /dead|forgotten/.test(held(own, one))),
     )
-    const [, size = live.length, given = dead.length] = /^(\d+) \w+\n(?:wrongly thinks?\n(\d+))?/.exec(text) ?? []
+    const [, size = live.length, given = dead.length] = /^(\d+) [\w ]+\n(?:wrongly thinks?\n(\d+))?/.exec(text) ?? []
     return (Number(size) !== live.length || Number(given) !== dead.length) && `the banner “${text}” is false`
   })
 
