@@ -11,7 +11,8 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   const leader = await lab.leader()
   await lab.inspect('Server')
   const form = page.getByRole('group', { name: 'Change who takes part' })
-  const set = (name: string) => page.locator(`[data-set="${name}"]`)
+  const set = (name: string) =>
+    page.getByRole('region', { name: 'Configuration' }).locator(`dt:text-is("${name}") + dd`)
 
   // A sixth server starts, asks, learns, and is promoted when it holds what is committed.
   await page.getByRole('button', { name: 'Servers: one more' }).click()
@@ -30,8 +31,8 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   await form.getByLabel('End it automatically').uncheck()
   await form.getByRole('button', { name: 'Joint change' }).click()
   await lab.advance(300)
-  await expect(set('old voters').locator('b')).toHaveCount(6)
-  await expect(set('new voters').locator('b')).toHaveCount(4)
+  await expect(set('old voters')).toHaveText(/^n\d(, n\d){5}$/)
+  await expect(set('new voters')).toHaveText(/^n\d(, n\d){3}$/)
   expect((await axeOf(page).analyze()).violations).toEqual([])
 
   // While it is joint, the menu offers no single change.
@@ -42,7 +43,7 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   await page.keyboard.press('Escape')
   await form.getByRole('button', { name: 'Leave the joint configuration' }).click()
   await lab.advance(100)
-  await expect(set('voters').locator('b')).toHaveCount(4)
+  await expect(set('voters')).toHaveText(/^n\d(, n\d){3}$/)
   await expect(lab.server(one)).toHaveAccessibleName(/learner/)
   await expect(form.getByLabel(`${other} is to be`)).toHaveValue('outside')
   // Nobody tells a server that it is removed: it would campaign before long.
@@ -82,8 +83,7 @@ test('a read is asked for in the way that was chosen, and its answer says where 
   await expect(lab.caption).toContainText(new RegExp(`Ada read x = 1\\..*${leader}`))
   await expect(await lab.inspect()).toContainText(`${leader} answers Ada: 1 (by ReadIndex, as of entry 3, in term 1)`)
   await lab.inspect('Server')
-  const answer = page.locator('[data-mode="readIndex"]')
-  await expect(answer).toContainText('read x: 1')
-  await expect(answer).toContainText('as of entry 3, in term 1')
+  const answers = page.getByRole('region', { name: 'Answers that it gave' })
+  await expect(answers).toContainText('read x: 1 (by ReadIndex, as of entry 3, in term 1)')
   await expect(page.locator('[data-session]')).toContainText('no. 2')
 })

@@ -97,6 +97,7 @@ export const glossary: Glossary = [
   },
   {
     term: 'nextIndex',
+    forms: ['next index'],
     says: 'For each follower, the number of the entry that the leader will send it next.',
     source: 'Raft paper, Figure 2',
   },
@@ -212,11 +213,6 @@ export const glossary: Glossary = [
     term: 'match index',
     forms: ['matchIndex'],
     says: 'The last entry that the leader knows to be on a follower’s disk. It commits an entry of its own term once a majority matches it.',
-    source: 'Raft paper, Figure 2',
-  },
-  {
-    term: 'next index',
-    says: 'The first entry that the leader will send to a follower next.',
     source: 'Raft paper, Figure 2',
   },
   {

@@ -31,25 +31,20 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 
 /** A message in a word or two, for its mark. A refusal says so. */
 export function label(message: Message): string {
-  if ('voteGranted' in message && !message.voteGranted) return `no ${LABELS[message.type]}`
+  const name = LABELS[message.type] ?? message.type
+  if ('voteGranted' in message && !message.voteGranted) return `no ${name}`
   const isRefusal = ('success' in message && !message.success) || ('accepted' in message && !message.accepted)
-  return isRefusal ? 'refusal' : LABELS[message.type]
+  return isRefusal ? 'refusal' : name
 }
 
-const LABELS: Record<Message['type'], string> = {
-  RequestVote: 'RequestVote',
+const LABELS: Partial<Record<Message['type'], string>> = {
   RequestVoteReply: 'vote',
-  AppendEntries: 'AppendEntries',
   AppendEntriesReply: 'ack',
-  PreVote: 'PreVote',
   PreVoteReply: 'pre-vote',
-  TimeoutNow: 'TimeoutNow',
-  ReadIndex: 'ReadIndex',
   ReadIndexReply: 'index',
   ClientRequest: 'request',
   ClientReply: 'answer',
   NotLeader: 'not leader',
-  InstallSnapshot: 'InstallSnapshot',
   InstallSnapshotReply: 'snapshot reply',
   JoinRequest: 'join',
   JoinReply: 'join reply',

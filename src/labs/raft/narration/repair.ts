@@ -44,7 +44,7 @@ function repairText(id: ProcessId, term: number, decided: DecidedView): string |
 /** The comparison of §5.4.1 that a voter has made. */
 export function logsText(
   voter: ProcessId,
-  { message, lastIndex, lastTerm }: Extract<DecidedView, { type: 'vote' }>,
+  { message, lastIndex, lastTerm }: Omit<Extract<DecidedView, { type: 'vote' }>, 'type' | 'why'>,
 ): string {
   return `${who(message.candidateId)}’s log ends with entry ${message.lastLogIndex} of term ${message.lastLogTerm}, and ${who(voter)}’s with entry ${lastIndex} of term ${lastTerm}`
 }

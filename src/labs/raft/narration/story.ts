@@ -108,8 +108,7 @@ function tellStepDown(id: ProcessId, { because, was, term }: Extract<Note, { typ
   if (because === null) return turn(say(`${who(id)} is no longer in the configuration and steps down`, [id]))
   if (was !== 'leader')
     return say(`${who(id)} gives up its candidacy: it heard from ${who(because)} in term ${term}`, [id, because])
-  const told = say(`${who(id)} steps down: ${who(because)} is in term ${term}`, [id, because])
-  return turn(told)
+  return turn(say(`${who(id)} steps down: ${who(because)} is in term ${term}`, [id, because]))
 }
 
 function tellRefusal(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): Sentence {
@@ -122,40 +121,33 @@ function tellRefusal(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>
 const withOutcome = (outcome: string | null, text: string, about: readonly ProcessId[]): Sentence =>
   outcome === null ? say(text, about) : say(`${outcome}. ${text}`, about, 'bad')
 
-type PlainNote = Exclude<Note, { type: 'truncated' | 'becameLeader' | 'becameCandidate' | 'voted' }>
+/** Makes the sentences that begin with this process, and are about it and some others. */
+const sentenceOn =
+  (id: ProcessId) =>
+  (deed: string, others: readonly ProcessId[] = [], tone?: Sentence['tone']): Sentence =>
+    say(`${who(id)} ${deed}`, [id, ...others], tone)
 
-function tellNote(id: ProcessId, note: PlainNote): Sentence | null {
+function tellNote(id: ProcessId, note: Note): Sentence | null {
+  const tell = sentenceOn(id)
   switch (note.type) {
     case 'becamePreCandidate':
-      return say(`${who(id)} timed out and asks whether it could win term ${note.term} (pre-vote)`, [id])
+      return tell(`timed out and asks whether it could win term ${note.term} (pre-vote)`)
     case 'transferBegun':
-      return say(`${who(id)} hands its leadership over to ${who(note.to)}, and takes no requests meanwhile`, [
-        id,
-        note.to,
-      ])
+      return tell(`hands its leadership over to ${who(note.to)}, and takes no requests meanwhile`, [note.to])
     case 'transferAborted':
-      return say(
-        `${who(id)} stays leader: ${who(note.to)} has not taken over within an election timeout`,
-        [id, note.to],
-        'bad',
-      )
+      return tell(`stays leader: ${who(note.to)} has not taken over within an election timeout`, [note.to], 'bad')
     case 'transferGivenUp':
-      return say(`${who(id)} stays leader: ${who(note.to)} is losing its vote`, [id, note.to], 'bad')
+      return tell(`stays leader: ${who(note.to)} is losing its vote`, [note.to], 'bad')
     case 'forgotEntries':
       return say(forgotText(id, note), [note.server, id], 'bad')
     case 'forwarded':
-      return say(`${who(id)} forwards the request of ${who(note.client)} to ${who(note.to)}`, [
-        id,
-        note.client,
-        note.to,
-      ])
+      return tell(`forwards the request of ${who(note.client)} to ${who(note.to)}`, [note.client, note.to])
     case 'steppedDown':
       return tellStepDown(id, note)
     case 'refusedVote':
       return tellRefusal(id, note)
     case 'askedAgain':
-      return say(`${who(id)} has no result from ${who(note.from)} and tries ${who(note.to)}: ${plainText(note.text)}`, [
-        id,
+      return tell(`has no result from ${who(note.from)} and tries ${who(note.to)}: ${plainText(note.text)}`, [
         note.from,
         note.to,
       ])
@@ -169,42 +161,34 @@ function tellNote(id: ProcessId, note: PlainNote): Sentence | null {
 }
 
 /** Notes about snapshots, restarts and membership. */
-function tellLogNote(id: ProcessId, note: PlainNote): Sentence | null {
+function tellLogNote(id: ProcessId, note: Note): Sentence | null {
+  const tell = sentenceOn(id)
   switch (note.type) {
     case 'tookSnapshot':
-      return say(`${who(id)} takes a snapshot of entries 1 to ${note.index}`, [id])
+      return tell(`takes a snapshot of entries 1 to ${note.index}`)
     case 'sendsSnapshot':
-      return say(
-        `${who(id)} sends ${who(note.to)} its snapshot up to entry ${note.index}: the entries that it lacks are gone`,
-        [id, note.to],
-      )
+      return tell(`sends ${who(note.to)} its snapshot up to entry ${note.index}: the entries that it lacks are gone`, [
+        note.to,
+      ])
     case 'installedSnapshot':
-      return say(
-        `${who(id)} installs the snapshot of ${who(note.from)}, up to entry ${note.index}`,
-        [id, note.from],
-        'good',
-      )
+      return tell(`installs the snapshot of ${who(note.from)}, up to entry ${note.index}`, [note.from], 'good')
     case 'restored': {
       const both = `a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries}`
       const log = note.snapshot > 0 ? both : plural(note.entries, 'entry', 'entries')
-      return say(`${who(id)} is back with ${log} and term ${note.term} from its disk`, [id])
+      return tell(`is back with ${log} and term ${note.term} from its disk`)
     }
     case 'configProposed':
       return say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)])
     case 'configCommitted':
       return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
     case 'unreadable':
-      return say(`${who(id)} cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [
-        id,
+      return tell(`cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [note.from])
+    case 'misread':
+      return tell(`reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
         note.from,
       ])
-    case 'misread':
-      return say(
-        `${who(id)} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`,
-        [id, note.from],
-      )
     case 'asksToJoin':
-      return say(`${who(id)} asks to join as a ${note.as}`, [id])
+      return tell(`asks to join as a ${note.as}`)
     default:
       return null
   }

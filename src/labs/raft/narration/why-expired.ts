@@ -14,6 +14,7 @@ import type { Note } from '../protocol/notes.ts'
 import type { Raft } from '../types.ts'
 
 type Expired = EventOf<Raft, 'expired'>
+type Delivered = EventOf<Raft, 'delivered'>
 type Refused = Extract<Note, { type: 'refusedVote' }>
 
 /** Explains the expiry of a timer that awaited a majority of replies. Null for other events. */
@@ -25,10 +26,10 @@ export function majorityMissed(event: Event<Raft>, past: Past<Raft>): Sentence |
   const { granted, refused, silent } = votesOf(event, past)
   const parts = [
     `no majority had voted for it, only ${names([event.process, ...granted])}`,
-    ...refused.map(([why, ids]) => `refused by ${names(ids)}, ${why}`),
+    ...refused.map(({ why, ids }) => `refused by ${names(ids)}, ${why}`),
     ...(silent.length === 0 ? [] : [`no answer from ${names(silent)}`]),
   ]
-  return expirySentence(event, past, parts.join('; '), [...granted, ...refused.flatMap(([, ids]) => ids), ...silent])
+  return expirySentence(event, past, parts.join('; '), [...granted, ...refused.flatMap(({ ids }) => ids), ...silent])
 }
 
 function expirySentence(event: Expired, past: Past<Raft>, missed: string, about: readonly ProcessId[]): Sentence {
@@ -38,16 +39,9 @@ function expirySentence(event: Expired, past: Past<Raft>, missed: string, about:
   return { text, about: [event.process, ...about], tone: 'plain' }
 }
 
-interface Votes {
-  granted: ProcessId[]
-  /** With the reason, in words. */
-  refused: [string, ProcessId[]][]
-  silent: ProcessId[]
-}
-
 /** Collects the votes since the candidacy began, ignoring late pre-vote replies. */
-function votesOf(event: Expired, past: Past<Raft>): Votes {
-  const replies: EventOf<Raft, 'delivered'>[] = []
+function votesOf(event: Expired, past: Past<Raft>) {
+  const replies: Delivered[] = []
   const asked = new Set<ProcessId>()
   const began = earlier(past, event, (now) => {
     if (now.type === 'sent' && REQUESTS.has(now.message.type)) asked.add(now.to)
@@ -56,27 +50,20 @@ function votesOf(event: Expired, past: Past<Raft>): Votes {
   })
   const type = began?.type === 'noted' && began.note.type === 'becameCandidate' ? 'RequestVoteReply' : 'PreVoteReply'
   const counted = replies.filter(({ message }) => message.type === type)
-  const [granted, refused] = [true, false].map((yes) =>
-    counted.filter(({ message }) => 'voteGranted' in message && message.voteGranted === yes),
-  ) as [typeof replies, typeof replies]
-  const heard = new Set(counted.map(({ from }) => from))
+  const granted = counted.filter(({ message }) => 'voteGranted' in message && message.voteGranted)
+  const refusals = counted.filter((one) => !granted.includes(one))
+  const reasons = refusals.map((reply) => reasonOf(reply, past))
   return {
     granted: idsOf(granted),
-    refused: byReason(refused, past),
-    silent: [...asked].filter((id) => !heard.has(id)).toSorted(),
+    refused: [...new Set(reasons)].map((why) => ({ why, ids: idsOf(refusals.filter((_, i) => reasons[i] === why)) })),
+    silent: [...asked].filter((id) => !counted.some(({ from }) => from === id)).toSorted(),
   }
 }
 
-const idsOf = (replies: readonly EventOf<Raft, 'delivered'>[]): ProcessId[] =>
-  [...new Set(replies.map(({ from }) => from))].toSorted()
-
-function byReason(refusals: readonly EventOf<Raft, 'delivered'>[], past: Past<Raft>): Votes['refused'] {
-  const reasons = refusals.map((reply) => reasonOf(reply, past))
-  return [...new Set(reasons)].map((why) => [why, idsOf(refusals.filter((_, i) => reasons[i] === why))])
-}
+const idsOf = (replies: readonly Delivered[]): ProcessId[] => [...new Set(replies.map(({ from }) => from))].toSorted()
 
 /** The reason that the voter noted when it refused. */
-function reasonOf(reply: EventOf<Raft, 'delivered'>, past: Past<Raft>): string {
+function reasonOf(reply: Delivered, past: Past<Raft>): string {
   const sent = past.event(causeOf(reply, 'message') ?? 0)
   const isIt = (now: Event<Raft>) =>
     now.type === 'noted' && now.note.type === 'refusedVote' && now.note.candidate === reply.process

@@ -30,41 +30,25 @@ function reasonsForNone(world: World<Raft>): Reason[] {
   const voters = some === null ? world.ids('server') : votersOf(some)
   const need = majorityOf(voters.length)
   const up = voters.filter((id) => world.has(id) && world.status(id) === 'up')
+  const takes = `An election takes ${need} of ${voters.length} servers`
   if (up.length < need) {
     const gone = voters.filter((id) => world.has(id) && !up.includes(id))
-    return [
-      {
-        text: `An election takes ${need} of ${voters.length} servers, and ${verb(gone, 'does', 'do')} not run.`,
-        about: gone,
-      },
-      ...gone.map((id) => ({ text: `${who(id)} is ${world.status(id)}.`, about: [id], because: [world.stopOf(id)] })),
-    ]
+    const stops = gone.map((id) => ({
+      text: `${who(id)} is ${world.status(id)}.`,
+      about: [id],
+      because: [world.stopOf(id)],
+    }))
+    return [{ text: `${takes}, and ${verb(gone, 'does', 'do')} not run.`, about: gone }, ...stops]
   }
   const groups = up.map((id) => up.filter((other) => other === id || between(world, id, other) === null))
   const largest = groups.reduce((best, group) => (group.length > best.length ? group : best), [])
-  if (largest.length < need) return noMajority(world, largest, up, need, voters.length)
+  if (largest.length < need) {
+    const text = `${takes}, and no server reaches that many: at most ${names(largest)}.`
+    const others = up.filter((id) => !largest.includes(id))
+    return [{ text, about: largest }, ...blocked(world, largest[0] ?? '', others).reasons]
+  }
   const slow = roundTripText(world, world.config)
   return [...(slow === null ? [] : [{ text: `${slow}.` }]), ...underWay(world, up, need), ...silence(world, up)]
-}
-
-function noMajority(
-  world: World<Raft>,
-  largest: readonly ProcessId[],
-  up: readonly ProcessId[],
-  need: number,
-  all: number,
-): Reason[] {
-  const [first] = largest
-  const text = `An election takes ${need} of ${all} servers, and no server reaches that many: at most ${names(largest)}.`
-  if (first === undefined) return [{ text }]
-  return [
-    { text, about: largest },
-    ...blocked(
-      world,
-      first,
-      up.filter((id) => !largest.includes(id)),
-    ).reasons,
-  ]
 }
 
 /** Describes each candidate's received and missing votes. */
@@ -95,20 +79,15 @@ function silence(world: World<Raft>, up: readonly ProcessId[]): Reason[] {
 
 /** Why this server does not lead while another does. */
 export function whyNotLeader(world: World<Raft>, id: ProcessId, leader: ProcessId): WhyNot {
-  const state = serverState(world, id)
-  const leading = serverState(world, leader)
-  const reasons: Reason[] = []
-  if (state !== null && leading !== null) {
-    const heard = state.leaderId === leader && state.currentTerm === leading.currentTerm
-    const text = heard
-      ? `${who(leader)} leads in term ${leading.currentTerm}; each of its AppendEntries sets back the election timer of ${who(id)}.`
-      : `${who(leader)} leads in term ${leading.currentTerm}, and ${who(id)} has not heard of it.`
-    reasons.push({ text, about: [leader, id] })
-    const obstacle = between(world, leader, id)
-    if (obstacle !== null) reasons.push(obstacle)
-    reasons.push(...tooShort(world, id, state))
-  }
-  return { question: `Why does ${who(id)} not lead?`, reasons }
+  const question = `Why does ${who(id)} not lead?`
+  const [state, term] = [serverState(world, id), serverState(world, leader)?.currentTerm]
+  if (state === null) return { question, reasons: [] }
+  const text =
+    state.leaderId === leader && state.currentTerm === term
+      ? `${who(leader)} leads in term ${term}; each of its AppendEntries sets back the election timer of ${who(id)}.`
+      : `${who(leader)} leads in term ${term}, and ${who(id)} has not heard of it.`
+  const reasons = [{ text, about: [leader, id] }, between(world, leader, id) ?? [], tooShort(world, id, state)]
+  return { question, reasons: reasons.flat() }
 }
 
 /** Reports that a majority would refuse this server's log as not up-to-date (§5.4.1). */

@@ -8,12 +8,12 @@ import {
   type World,
   who,
 } from '../../../kit/index.ts'
-import { type Entry, entryAt, type EntryLog, termAt } from '../protocol/log/entry.ts'
+import { type Entry, entryAt, termAt } from '../protocol/log/entry.ts'
 import { majorityOf } from '../protocol/quorum.ts'
 import type { ServerState } from '../protocol/state.ts'
 import { hasQuorum, votersOf } from '../protocol/voters.ts'
 import type { Raft } from '../types.ts'
-import { serverState } from '../view-model/observe.ts'
+import { currentLeader, logOf, serverState } from '../view-model/observe.ts'
 import { whyNobodyLeads } from './why-no-leader.ts'
 
 /** Explains why an entry is not committed: which servers lack it, and what blocks them. */
@@ -26,15 +26,13 @@ export function whyNotCommitted(world: World<Raft>, id: ProcessId, name: string)
   if (knows === undefined)
     return [{ question: `Why is entry ${index} not committed?`, reasons: uncommitted(world, id, entry) }]
   const text = `${who(knows[0])} knows that it is; ${who(id)} hears of it with the leader’s next AppendEntries.`
-  const reasons = [{ text, about: [knows[0], id] }, ...obstacle(world, knows[0], id)]
+  const reasons = [{ text, about: [knows[0], id] }, between(world, knows[0], id) ?? []].flat()
   return [{ question: `Why does ${who(id)} not know that entry ${index} is committed?`, reasons }]
 }
 
 /** The entry at the index `name`, read from disk if the server is down. */
-export function entryOf(world: World<Raft>, id: ProcessId, name: string): Entry | null {
-  const log: EntryLog | undefined = serverState(world, id)?.log ?? world.durable(id)?.log
-  return (log === undefined ? undefined : entryAt(log, Number(name))) ?? null
-}
+export const entryOf = (world: World<Raft>, id: ProcessId, name: string): Entry | null =>
+  entryAt(logOf(world, id), Number(name)) ?? null
 
 /** Explains an uncommitted entry of server `id`, from the view of a leader that has it, if any. */
 export function uncommitted(world: World<Raft>, id: ProcessId, entry: Entry): Reason[] {
@@ -61,51 +59,32 @@ function byLeader(world: World<Raft>, id: ProcessId, leader: ServerState, { inde
     return [{ text, about: [id] }]
   }
   const { reasons, free } = blocked(world, id, lack)
-  return [counted, ...reasons, ...free.map((it) => whyInTransit(world, id, leader, it, index))]
+  return [counted, ...reasons, ...free.map((it) => ({ text: transitText(world, id, leader, it, index), about: [it] }))]
 }
 
 /** Explains the delay for a server that no fault blocks. */
-function whyInTransit(world: World<Raft>, leader: ProcessId, state: ServerState, id: ProcessId, index: number): Reason {
-  if (id === leader) return { text: `${who(id)}’s own disk has not kept it yet.`, about: [id] }
-  const flights = world.flights()
-  const brings = flights.some(
-    ({ from, to, message }) =>
-      from === leader &&
-      to === id &&
-      message.type === 'AppendEntries' &&
-      message.entries.some((it) => it.index === index),
-  )
-  if (brings) return { text: `To ${who(id)} it is on its way.`, about: [id] }
-  const answers = flights.some(
-    ({ from, to, message }) => from === id && to === leader && message.type === 'AppendEntriesReply',
-  )
-  if (answers) return { text: `${who(id)}’s answer is on its way.`, about: [id] }
+function transitText(world: World<Raft>, leader: ProcessId, state: ServerState, id: ProcessId, index: number): string {
+  if (id === leader) return `${who(id)}’s own disk has not kept it yet.`
+  const sent = (a: ProcessId, b: ProcessId) =>
+    world.flights().flatMap(({ from, to, message }) => (from === a && to === b ? [message] : []))
+  if (sent(leader, id).some((one) => one.type === 'AppendEntries' && one.entries.some((it) => it.index === index)))
+    return `To ${who(id)} it is on its way.`
+  if (sent(id, leader).some(({ type }) => type === 'AppendEntriesReply')) return `${who(id)}’s answer is on its way.`
   const progress = state.progress.get(id)
-  if (progress?.mode === 'snapshot') return { text: `${who(id)} is being sent a snapshot first.`, about: [id] }
-  return {
-    text: `${who(id)} is known to agree up to entry ${progress?.match ?? 0}, and is sent the rest from there.`,
-    about: [id],
-  }
+  if (progress?.mode === 'snapshot') return `${who(id)} is being sent a snapshot first.`
+  return `${who(id)} is known to agree up to entry ${progress?.match ?? 0}, and is sent the rest from there.`
 }
 
 /** No leader has the entry: either there is no leader, or the leader's log differs. */
 function withoutLeader(world: World<Raft>, id: ProcessId, { index, term }: Entry): Reason[] {
-  const leader = world
-    .ids('server')
-    .map((it) => ({ it, state: serverState(world, it) }))
-    .find(({ state }) => state?.role === 'leader')
-  if (leader === undefined || leader.state === null) {
+  const leader = currentLeader(world)
+  const state = leader === null ? null : serverState(world, leader)
+  if (leader === null || state === null)
     return [{ text: `Only a leader commits, and nobody leads who has it.` }, ...whyNobodyLeads(world).reasons]
-  }
-  const theirs = termAt(leader.state.log, index)
+  const theirs = termAt(state.log, index)
   const instead = theirs === 0 ? 'has nothing there' : `has an entry of term ${theirs} there`
-  return [
-    {
-      text: `${who(leader.it)} leads in term ${leader.state.currentTerm} and ${instead}: when ${who(id)} hears from it, entry ${index} of term ${term} is dropped.`,
-      about: [leader.it, id],
-    },
-    ...obstacle(world, leader.it, id),
-  ]
+  const text = `${who(leader)} leads in term ${state.currentTerm} and ${instead}: when ${who(id)} hears from it, entry ${index} of term ${term} is dropped.`
+  return [{ text, about: [leader, id] }, between(world, leader, id) ?? []].flat()
 }
 
 /** Reports that a leader has been replaced without knowing it. */
@@ -115,12 +94,7 @@ function isReplaced(world: World<Raft>, id: ProcessId, state: ServerState): Reas
     return other !== null && other.role === 'leader' && other.currentTerm > state.currentTerm
   })
   if (later === undefined) return []
-  return [{ text: `${later} leads in a later term, of which ${who(id)} has not heard.`, about: [later, id] }]
-}
-
-const obstacle = (world: World<Raft>, a: ProcessId, b: ProcessId): Reason[] => {
-  const reason = between(world, a, b)
-  return reason === null ? [] : [reason]
+  return [{ text: `${who(later)} leads in a later term, of which ${who(id)} has not heard.`, about: [later, id] }]
 }
 
 /** The running servers that have this entry. */

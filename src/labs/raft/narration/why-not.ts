@@ -1,19 +1,20 @@
-import { operationText } from './labels.ts'
 import {
   between,
-  names,
   onPage,
   type ProcessId,
   type Reason,
   type Subject,
+  verb,
   who,
   type WhyNot,
   type World,
 } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
+import { operationText } from './labels.ts'
 import { whyNobodyLeads, whyNotLeader } from './why-no-leader.ts'
 import { uncommitted, whyNotCommitted } from './why-not-committed.ts'
+import type { ServerState } from '../protocol/state.ts'
 
 /** Explains what the subject is still waiting for. */
 export function whyNot(world: World<Raft>, subject: Subject): readonly WhyNot[] {
@@ -47,17 +48,14 @@ function waiting(world: World<Raft>, client: ProcessId, id?: string): WhyNot[] {
   const state = world.state(client)
   if (state === null || state.kind !== 'client' || state.current === null) return []
   const { current } = state
+  const what = onPage(`“${operationText(current.what)}”`, current.id)
   if (id !== undefined && current.id !== id) {
     if (!state.waiting.some((it) => it.id === id)) return []
-    const text = `${who(client)} does one thing at a time, and still waits for ${onPage(`“${operationText(current.what)}”`, current.id)}.`
+    const text = `${who(client)} does one thing at a time, and still waits for ${what}.`
     return [{ question: `Why has ${onPage('the request', id)} not begun?`, reasons: [{ text, about: [client] }] }]
   }
-  return [
-    {
-      question: `Why does ${who(client)} wait for ${onPage(`“${operationText(current.what)}”`, current.id)}?`,
-      reasons: whyNoAnswer(world, client, current.asked, current.serial),
-    },
-  ]
+  const reasons = whyNoAnswer(world, client, current.asked, current.serial)
+  return [{ question: `Why does ${who(client)} wait for ${what}?`, reasons }]
 }
 
 function whyNoAnswer(world: World<Raft>, client: ProcessId, asked: ProcessId, serial: number): Reason[] {
@@ -73,7 +71,7 @@ function whyNoAnswer(world: World<Raft>, client: ProcessId, asked: ProcessId, se
     return [first, { text: `${who(asked)} does not lead: it ${known}.`, about: [asked] }, ...noLeader(world)]
   }
   const read = server.reads.find((it) => it.client === client && it.serial === serial)
-  if (read !== undefined) return [first, ...ofRead(world, asked, read)]
+  if (read !== undefined) return [first, ...ofRead(world, asked, server, read)]
   const entry = server.log.slice().findLast((it) => it.client === client && it.serial === serial)
   if (entry === undefined) return [first, { text: `The request has not reached ${who(asked)} yet.`, about: [asked] }]
   return [first, ...uncommitted(world, asked, entry)]
@@ -91,19 +89,12 @@ function ofParkedRead(id: ProcessId, index: number | null, applied: number): Rea
 }
 
 /** A leader confirms that it still leads before it answers a read (thesis §6.4). */
-function ofRead(world: World<Raft>, id: ProcessId, read: { index: number | null; round: number }): Reason[] {
-  const server = serverState(world, id)
-  if (server === null) return []
+function ofRead(world: World<Raft>, id: ProcessId, server: ServerState, read: ServerState['reads'][0]): Reason[] {
   if (read.index === null) {
     const text = `${who(id)} has committed nothing in its own term yet, so it does not know what is committed (thesis §6.4).`
     return [{ text, about: [id] }]
   }
   const silent = server.config.voters.filter((it) => it !== id && (server.answered[it] ?? 0) < read.round)
-  return [
-    {
-      text: `${who(id)} may answer once a majority has confirmed that it still leads (thesis §6.4); ${names(silent)} have not.`,
-      about: [id, ...silent],
-    },
-    ...silent.flatMap((it) => between(world, id, it) ?? []),
-  ]
+  const text = `${who(id)} may answer once a majority has confirmed that it still leads (thesis §6.4); ${verb(silent, 'has', 'have')} not.`
+  return [{ text, about: [id, ...silent] }, ...silent.flatMap((it) => between(world, id, it) ?? [])]
 }

@@ -1,17 +1,10 @@
-import {
-  type Event,
-  formatDuration,
-  headOf,
-  type Past,
-  type Reason,
-  type WhyNot,
-  type World,
-  who,
-} from '../../../kit/index.ts'
+import { type Event, formatDuration, headOf, type Past, type WhyNot, type World, who } from '../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../protocol/log/entry.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
+import { logsText } from './repair.ts'
+import type { PreVote, RequestVote } from '../protocol/messages.ts'
 
 type Refused = Extract<Note, { type: 'refusedVote' }>
 
@@ -19,10 +12,10 @@ type Refused = Extract<Note, { type: 'refusedVote' }>
 export function ruleOfRefusal(event: Event<Raft>, world: World<Raft>, past: Past<Raft>): WhyNot | null {
   if (event.type !== 'noted' || event.note.type !== 'refusedVote') return null
   const { note, process } = event
-  const reasons = [{ text: RULES[note.why] }, ...values(note, process, requestOf(headOf(past, event)), world)]
+  const text = comparedText(note, process, requestOf(headOf(past, event)), world)
   return {
     question: `Why did ${who(process)} refuse ${who(note.candidate)} its ${note.pre ? 'pre-vote' : 'vote'}?`,
-    reasons,
+    reasons: [{ text: RULES[note.why] }, ...(text ? [{ text, about: [process, note.candidate] }] : [])],
   }
 }
 
@@ -35,38 +28,26 @@ const RULES: Record<Refused['why'], string> = {
     'A server that has heard from a leader within the minimum election timeout votes for nobody, and adopts no term (thesis §4.2.3).',
 }
 
-type Request = { term: number; lastLogIndex: number; lastLogTerm: number }
+type Request = (RequestVote | PreVote) & { term: number }
 
-function values(note: Refused, id: string, request: Request | null, world: World<Raft>): Reason[] {
+function comparedText(note: Refused, id: string, message: Request | null, world: World<Raft>): string | null {
   const { candidate, term, votedFor } = note
   const state = serverState(world, id)
-  const about = [id, candidate]
   switch (note.why) {
     case 'alreadyVoted':
-      return [{ text: `In term ${term}, ${who(id)} had voted for ${who(votedFor ?? 'nobody')}.`, about }]
+      return `In term ${term}, ${who(id)} had voted for ${who(votedFor ?? 'nobody')}.`
     case 'oldTerm':
-      return [
-        { text: `${who(candidate)} asked for term ${request?.term ?? '?'}; ${who(id)} is in term ${term}.`, about },
-      ]
-    case 'notUpToDate': {
-      if (request === null || state === null) return []
-      const theirs = `${who(candidate)}’s log ends with entry ${request.lastLogIndex} of term ${request.lastLogTerm}`
-      return [
-        {
-          text: `${theirs}, and ${who(id)}’s with entry ${lastIndex(state.log)} of term ${lastTerm(state.log)}.`,
-          about,
-        },
-      ]
-    }
+      return `${who(candidate)} asked for term ${message?.term ?? '?'}; ${who(id)} is in term ${term}.`
+    case 'notUpToDate':
+      return (
+        message &&
+        state &&
+        `${logsText(id, { message, lastIndex: lastIndex(state.log), lastTerm: lastTerm(state.log) })}.`
+      )
     case 'leaderCurrent': {
-      if (state?.role === 'leader') return [{ text: `${who(id)} leads itself, in term ${term}.`, about }]
-      const least = world.configOf(id).electionTimeoutMin
-      return [
-        {
-          text: `${who(id)} had heard from ${who(state?.leaderId ?? 'a leader')} less than ${formatDuration(least)} ago.`,
-          about,
-        },
-      ]
+      if (state?.role === 'leader') return `${who(id)} leads itself, in term ${term}.`
+      const least = formatDuration(world.configOf(id).electionTimeoutMin)
+      return `${who(id)} had heard from ${who(state?.leaderId ?? 'a leader')} less than ${least} ago.`
     }
   }
 }

@@ -3,6 +3,7 @@ import { newestCluster } from '../checks/monitors/memory.ts'
 import type { ReadMode } from '../protocol/messages.ts'
 import type { Raft } from '../types.ts'
 import { operationText, plainText, resultText } from './labels.ts'
+import { serverState } from '../view-model/observe.ts'
 
 /** Explains a stale read or a lost write: what the leader did, and what the other server did not know. */
 export function whyWrong(found: WrongCase<Raft>): readonly Reason[] | null {
@@ -46,13 +47,7 @@ function whyLost({ asked: { outcome, what }, event, then }: WrongCase<Raft>): Re
   const { from, served } = outcome
   const leader = event.type === 'completed' ? null : event.process
   const servers = then.ids('server')
-  const holders = servers.filter((id) => {
-    const state = then.state(id)
-    return (
-      state?.kind === 'server' &&
-      state.log.slice().some(({ index, term }) => index === served.index && term === served.term)
-    )
-  })
+  const holders = servers.filter((id) => serverState(then, id)?.log.at(served.index - 1)?.term === served.term)
   const because = [...(between(then, from, leader ?? from)?.because ?? []), event.seq]
   const had = `${holders.length} of ${servers.length} servers had it`
   return [

@@ -51,22 +51,11 @@ function addServer(view: RaftView, world: WorldView): Change {
     return { disabled: 'add a removed server from its menu' }
   const number = Math.max(0, ...view.servers.map(({ id }) => Number(id.slice(1)) || 0)) + 1
   const id = `n${number}`
-  return {
-    title: `Add a server, ${who(id)}`,
-    commands: [
-      { type: 'join', process: newServer(world, id), ...newServersSide(world) },
-      ...(hasSites(world)
-        ? []
-        : [
-            {
-              type: 'join',
-              process: { id: `c${number}`, role: 'client', beside: id },
-              ...newServersSide(world),
-            } as const,
-          ]),
-      act(id, { type: 'askToJoin', as: 'voter' }),
-    ],
-  }
+  const client = { id: `c${number}`, role: 'client', beside: id } as const
+  const joins = [newServer(world, id), ...(hasSites(world) ? [] : [client])].map(
+    (process) => ({ type: 'join', process, ...newServersSide(world) }) as const,
+  )
+  return { title: `Add a server, ${who(id)}`, commands: [...joins, act(id, { type: 'askToJoin', as: 'voter' })] }
 }
 
 /** The leader is asked directly: a removed server may still count itself a voter, and campaign while it looks for one. */

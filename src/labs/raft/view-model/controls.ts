@@ -104,7 +104,12 @@ const readRule = ({ readMode, strictReconfigCheck }: RaftConfig): ChoiceControl 
 })
 
 function writeRule({ mistakes }: RaftConfig): ChoiceControl {
-  const answers = (answerBeforeCommit: boolean) => configures({ mistakes: { ...mistakes, answerBeforeCommit } })
+  const option = (value: 'committed' | 'early', label: string, title: string) => ({
+    value,
+    label,
+    title,
+    ...configures({ mistakes: { ...mistakes, answerBeforeCommit: value === 'early' } }),
+  })
   return {
     type: 'menu',
     id: 'confirm',
@@ -112,18 +117,8 @@ function writeRule({ mistakes }: RaftConfig): ChoiceControl {
     short: 'Confirm',
     value: mistakes.answerBeforeCommit ? 'early' : 'committed',
     options: [
-      {
-        value: 'committed',
-        label: 'after a majority',
-        title: 'Raft’s rule: the leader says “ok” once the write is committed.',
-        ...answers(false),
-      },
-      {
-        value: 'early',
-        label: 'at once',
-        title: 'A mistake: the leader says “ok” before anybody else has the write.',
-        ...answers(true),
-      },
+      option('committed', 'after a majority', 'Raft’s rule: the leader says “ok” once the write is committed.'),
+      option('early', 'at once', 'A mistake: the leader says “ok” before anybody else has the write.'),
     ],
   }
 }

@@ -1,6 +1,5 @@
 import type { LaneStyle, ProcessId, World } from '../../../kit/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
-import type { Role } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from './observe.ts'
 import { termHue } from './term-hue.ts'
@@ -10,12 +9,6 @@ export function lane(world: World<Raft>, process: ProcessId): LaneStyle {
   const state = serverState(world, process)
   if (state === null) return { weight: 'thin', hue: null, label: '' }
   const { role, currentTerm } = state
-  return { weight: WEIGHTS[role], hue: termHue(currentTerm), label: `${ROLE_NAMES[role]} in term ${currentTerm}` }
-}
-
-const WEIGHTS: Record<Role, LaneStyle['weight']> = {
-  follower: 'thin',
-  preCandidate: 'dashed',
-  candidate: 'dashed',
-  leader: 'bold',
+  const weight = role === 'leader' ? 'bold' : role === 'follower' ? 'thin' : 'dashed'
+  return { weight, hue: termHue(currentTerm), label: `${ROLE_NAMES[role]} in term ${currentTerm}` }
 }

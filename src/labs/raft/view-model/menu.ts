@@ -27,10 +27,8 @@ function raftActions(view: RaftView, id: ProcessId, world: WorldView, typed: Inp
   if (server === undefined) return []
   const { key, value, badKey, badValue, spent } = draftOf(view, typed)
   const ask = (what: Command, more = {}) => {
-    const {
-      commands: [command, ...also],
-      inputs,
-    } = askAt(view, world, id, what)
+    const { commands, inputs } = askAt(view, world, id, what)
+    const [command, ...also] = commands
     return { command: command as MenuAction['command'], also, inputs: { ...inputs, ...more } }
   }
   const noWrite = (badKey ?? badValue) === null ? null : 'the key or value under Write is not valid'

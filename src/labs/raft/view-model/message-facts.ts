@@ -37,16 +37,5 @@ export function facts(message: Message): MessageFacts | undefined {
 
 export const factsOf = (flight: Flying) => flight.facts as MessageFacts | undefined
 
-const REPLIES: ReadonlySet<string> = new Set<Message['type']>([
-  'RequestVoteReply',
-  'PreVoteReply',
-  'AppendEntriesReply',
-  'InstallSnapshotReply',
-  'ReadIndexReply',
-  'JoinReply',
-  'Removed',
-  'ClientReply',
-  'NotLeader',
-])
-
-export const isReply = ({ type }: Flying): boolean => REPLIES.has(type)
+export const isReply = ({ type }: Flying): boolean =>
+  type.endsWith('Reply') || type === 'Removed' || type === 'NotLeader'

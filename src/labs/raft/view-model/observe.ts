@@ -47,27 +47,23 @@ const IN_A_ROW = 16
 /** `window.firstIndex` and `window.entries` select the visible part of the logs. Defaults to the end. */
 export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>): RaftView {
   const ids = world.ids('server')
-  const longest = Math.max(0, ...ids.map((id) => lastIndex(logOf(world, id))))
+  const logs = ids.map((id) => logOf(world, id))
+  const longest = Math.max(0, ...logs.map((log) => lastIndex(log)))
   const count = Math.min(MAX_ENTRIES, window['entries'] ?? 12)
   const firstIndex = Math.max(1, window['firstIndex'] ?? longest - count + 1)
   const leader = currentLeader(world)
   const { electionTimeoutMax, heartbeatInterval, readMode } = world.config
   const leading = leader === null ? null : serverState(world, leader)
   const isGiven = startOf(world.config) !== null
-  const latest = ids.flatMap((id) => logOf(world, id).slice(Math.max(0, longest - (isGiven ? RECENT_AT_REST : RECENT))))
-  const [logs, lastCommits] = [ids.map((id) => logOf(world, id)), shownBy(past, monotonicState) ?? {}]
+  const latest = logs.flatMap((log) => log.slice(Math.max(0, longest - (isGiven ? RECENT_AT_REST : RECENT))))
+  const lastCommits = shownBy(past, monotonicState) ?? {}
   const broken = [...new Set(past?.violations?.flatMap(({ monitor, at = 0 }) => (at <= world.now ? monitor : [])))]
   const commits = ids.map((id) => lastCommits[id] ?? 0)
   // Comparing whole logs is slow, and finds nothing until a rule is broken.
   const clash = broken.length > 0 ? clashOf(logs, commits) : null
   const fork = clash ?? forkOf(logs)
-  const shown = {
-    first: firstIndex,
-    count,
-    longest,
-    fork,
-    hueOf: huesOf(world, isGiven || world.workload ? latest : entriesInView(world, longest)),
-  }
+  const hueOf = huesOf(world, isGiven || world.workload ? latest : entriesInView(logs, longest))
+  const shown = { first: firstIndex, count, longest, fork, hueOf }
   const switches: Readonly<Record<string, boolean>> = world.config.mistakes
   const made = mistakes.flatMap(({ name, label }) => (switches[name] === true ? label : []))
   const reigns = shownBy(past, electionSafety) ?? []
@@ -93,7 +89,7 @@ export function observe(world: World<Raft>, window: Window, past?: Partial<Seen>
     isGiven,
     hasRead: hasRead(world.now, past?.history),
     lastCommits,
-    reigns: reigns.map(([term, leaders]) => ({ term, hue: shown.hueOf(term), leaders })),
+    reigns: reigns.map(([term, leaders]) => ({ term, hue: hueOf(term), leaders })),
     highest: highestWritten(world, latest),
     broken,
   }
@@ -125,10 +121,9 @@ interface Shown {
 }
 
 /** The bridge folds no-ops, so it reaches further back for commands. */
-const entriesInView = (world: World<Raft>, longest: number): Entry[] =>
-  world
-    .ids('server')
-    .flatMap((id) => logOf(world, id).slice(Math.max(0, longest - RECENT_AT_REST)))
+const entriesInView = (logs: readonly EntryLog[], longest: number): Entry[] =>
+  logs
+    .flatMap((log) => log.slice(Math.max(0, longest - RECENT_AT_REST)))
     .filter(({ index, command }) => index > longest - IN_A_ROW || command.type !== 'noop')
 
 function huesOf(world: World<Raft>, entries: readonly Entry[]): Shown['hueOf'] {
@@ -146,10 +141,10 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
   const state = serverState(world, id)
   const kept = world.durable(id)
   const log = logOf(world, id)
-  const commitIndex = state?.commitIndex ?? 0
-  const lastApplied = state?.lastApplied ?? 0
+  const { commitIndex = 0, lastApplied = 0 } = state ?? {}
   const entries = entriesOf(world, id, hueOf)
-  const term = state?.currentTerm ?? kept?.currentTerm ?? 0
+  const { currentTerm: term = 0, votedFor = null } = state ?? kept ?? {}
+  const campaign = state?.role === 'candidate' || state?.role === 'preCandidate' ? state : null
   return {
     id,
     status: world.status(id),
@@ -159,10 +154,10 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
     isJoining: state !== null && state.joining !== null,
     term,
     hue: hueOf(term),
-    votedFor: state?.votedFor ?? (state === null ? (kept?.votedFor ?? null) : null),
+    votedFor,
     leaderId: state?.leaderId ?? null,
-    votesGranted: asksForVotes(state) ? state.votesGranted.slice() : [],
-    votesRefused: asksForVotes(state) ? state.votesRefused.slice() : [],
+    votesGranted: campaign?.votesGranted.slice() ?? [],
+    votesRefused: campaign?.votesRefused.slice() ?? [],
     wonWith: state?.role === 'leader' ? state.votesGranted.length : 0,
     commitIndex,
     lastApplied,
@@ -242,10 +237,6 @@ function confirmationsOf(self: ProcessId, state: ServerState | null): Pick<Serve
   return { confirmedBy: read === undefined ? null : confirmers.length, confirmers }
 }
 
-function asksForVotes(state: ServerState | null): state is ServerState {
-  return state !== null && (state.role === 'candidate' || state.role === 'preCandidate')
-}
-
 function followersOf(state: ServerState): ServerView['followers'] {
   return [...state.progress].map(([id, { mode, next, match, inFlight, snapshot, snapshotOffset }]) => ({
     id,
@@ -269,13 +260,8 @@ const sessionsOf = ({ store }: ServerState): SessionView[] =>
     .map(([client, { serial, index, result }]) => ({ client, serial, index, result: resultText(result) }))
 
 function viewClient(world: World<Raft>, id: ProcessId): ClientView {
-  const {
-    leader = null,
-    current = null,
-    waiting = [],
-    last = null,
-    ended,
-  } = (world.state(id) as ClientState | null) ?? {}
+  const state = world.state(id) as ClientState | null
+  const { leader = null, current = null, waiting = [], last = null, ended } = state ?? {}
   return {
     id,
     leader,
@@ -286,17 +272,16 @@ function viewClient(world: World<Raft>, id: ProcessId): ClientView {
     waiting: waiting.length,
     mode: (current ?? ended)?.what.read ?? null,
     last: last === null ? null : answerOf(last),
-    ended:
-      ended === undefined
-        ? null
-        : {
-            text: operationText(ended.what),
-            isRead: ended.what.command.type === 'get',
-            answered: ended.answered,
-            at: ended.at,
-          },
+    ended: ended === undefined ? null : endingOf(ended),
   }
 }
+
+const endingOf = ({ what, answered, at }: NonNullable<ClientState['ended']>): ClientView['ended'] => ({
+  text: operationText(what),
+  isRead: what.command.type === 'get',
+  answered,
+  at,
+})
 
 const answerOf = ({ what, outcome: { result, from, served } }: Answered): AnswerView => ({
   text: operationText(what),
@@ -307,7 +292,7 @@ const answerOf = ({ what, outcome: { result, from, served } }: Answered): Answer
 })
 
 /** The log in memory, or on disk while the server is down. */
-function logOf(world: World<Raft>, id: ProcessId): EntryLog {
+export function logOf(world: World<Raft>, id: ProcessId): EntryLog {
   return serverState(world, id)?.log ?? world.durable(id)?.log ?? NO_LOG
 }
 

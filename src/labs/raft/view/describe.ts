@@ -1,5 +1,15 @@
-import { bySides, type ProcessId, sidesOf, type Status, who, type WorldView } from '../../../kit/index.ts'
-import { type Votes } from '../../../ui/index.ts'
+import {
+  bySides,
+  formatDuration,
+  type Micros,
+  MS,
+  type ProcessId,
+  sidesOf,
+  type Status,
+  who,
+  type WorldView,
+} from '../../../kit/index.ts'
+import type { Face, Votes } from '../../../ui/index.ts'
 import { ROLE_NAMES } from '../narration/labels.ts'
 import type { Part } from '../view-model/membership-actions.ts'
 import { isVoter } from '../protocol/membership/config-entry.ts'
@@ -73,7 +83,23 @@ export function endOf(client: ProcessId, { servers, clients: [ada] }: RaftView, 
   return offset < 0 || (offset === 0 && ada?.text === null && ada.ended === null) ? 0 : 1
 }
 
+export const faceOf = (server: Pick<ServerView, 'role' | 'status'>, isWorried: boolean): Face =>
+  server.role === 'leader' ? 'happy' : campaigns(server) ? 'calling' : isWorried ? 'worried' : 'calm'
+
+/** The id, name and data of an entry's mark, and what *Why?* explains about it. */
+export const entryMark = (server: ProcessId, { index, term, text, committed }: EntryFacts) => ({
+  id: `${server}:${index}`,
+  label: `${who(server)}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`,
+  data: { 'data-entry': `${server}:${index}`, 'data-term': term, 'data-committed': committed },
+  why: { type: 'item', process: server, name: String(index) } as const,
+})
+
+type EntryFacts = Pick<EntryView, 'index' | 'term' | 'text' | 'committed'>
+
 export const hasCommand = (kind: EntryView['kind']): boolean => kind !== 'noop' && kind !== 'given'
+
+/** A duration in whole milliseconds. */
+export const roundedTime = (time: Micros): string => formatDuration(Math.max(0, Math.round(time / MS)) * MS)
 
 /** `x = 5, y = 2` */
 export const valuesText = (values: ServerView['store']): string => values.map((pair) => pair.join(' = ')).join(', ')

@@ -4,7 +4,6 @@ import { caption } from './caption.ts'
 import { describeServer } from './describe.ts'
 import { replicas } from './replicas.ts'
 import { RaftStage } from './stage/RaftStage.tsx'
-import './raft.css'
 
 const RaftLogs = onDemand(async () => (await import('./logs/RaftLogs.tsx')).RaftLogs, PanelSkeleton)
 const RaftServer = onDemand(async () => (await import('./server/RaftServer.tsx')).RaftServer, PanelSkeleton)

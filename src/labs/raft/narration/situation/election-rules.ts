@@ -57,21 +57,11 @@ export const ELECTION_RULES = [
   }),
   rule({
     id: 'race',
-    when: ({
-      leader,
-      context,
-      election: {
-        tries: [first, second, third],
-        refusals,
-      },
-    }) =>
-      !leader &&
-      context.last?.type === 'fire' &&
-      !third &&
-      !refusals[0] &&
-      first &&
-      second?.details.term === first.details.term &&
-      second.at === first.at && [first.about[0], second.about[0]],
+    when({ leader, context, election }) {
+      const [first, second, third] = election.tries
+      if (leader || context.last?.type !== 'fire' || !first || third || election.refusals[0]) return false
+      return second?.details.term === first.details.term && second.at === first.at && [first.about[0], second.about[0]]
+    },
     say: ({ election }, [one, other]) =>
       busy(
         `${who(one)} and ${who(other)} race for votes. Each server votes only once per term.`,

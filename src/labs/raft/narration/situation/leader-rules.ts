@@ -212,12 +212,7 @@ export const LEADER_RULES = [
       const ids = stopped.map((one) => one.id)
       // Under a further fault, “without” would suggest that the rest can commit.
       const without = ids[0] && !hasOtherFault ? ` without ${listOf(whoAll(ids), { max: 3 })}` : ''
-      const text = joinSentences(
-        `${who(id)} leads term ${term}${without}.`,
-
-        loneFault,
-      )
-      return calm(text, WHY.timers, { about: [id] })
+      return calm(joinSentences(`${who(id)} leads term ${term}${without}.`, loneFault), WHY.timers, { about: [id] })
     },
   }),
 ]

@@ -52,17 +52,10 @@ export const STUCK_RULES = [
     claim: 'certain',
     when: hasNoMajority,
     say({ request, context }) {
-      if (!context.faults.some(({ kind }) => kind === 'cut'))
-        return stuck(
-          joinSentences(request?.fate, 'No voter reaches a majority both ways.', !request && 'Nothing commits.'),
-          WHY.majority,
-        )
-      return stuck(
-        request
-          ? joinSentences(request.fate, 'No side has a majority.')
-          : 'No side has a majority, so nothing commits.',
-        WHY.majority,
-      )
+      const hasSides = context.faults.some(({ kind }) => kind === 'cut')
+      if (hasSides && !request) return stuck('No side has a majority, so nothing commits.', WHY.majority)
+      const none = hasSides ? 'No side has a majority.' : 'No voter reaches a majority both ways.'
+      return stuck(joinSentences(request?.fate, none, !request && 'Nothing commits.'), WHY.majority)
     },
   }),
   rule({

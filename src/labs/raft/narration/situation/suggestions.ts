@@ -27,21 +27,14 @@ export function nextSteps(view: RaftView, context: SuggestionContext, leader: Se
   const reached = reachedBy(leader.id, servers, world)
   const old = servers.find(({ id, stale, status }) => stale && status === 'up' && !reached.includes(id))
   if (old !== undefined) return twoLeaders(view, context, old, leader)
-  const absent = servers.filter(({ id }) => !reached.includes(id) && leader.configuration?.voters.includes(id))
-  const [away] = absent
+  const absent = servers.flatMap(({ id }) =>
+    !reached.includes(id) && leader.configuration?.voters.includes(id) ? id : [],
+  )
+  const away = servers.find(({ id }) => id === absent[0])
   if (away === undefined) return whileWhole(view, context, leader)
   const isBehind = away.status === 'up' ? valueAt(away, key) !== valueAt(leader, key) : hasMissed(away, leader)
   return [
-    !isBehind &&
-      writeAt(
-        leader,
-        `Write without ${
-          namesBySite(
-            world,
-            absent.map(({ id }) => id),
-          )[0]
-        }`,
-      ),
+    !isBehind && writeAt(leader, `Write without ${namesBySite(world, absent)[0]}`),
     ...(isBehind && away.status === 'up' ? staleRead(view, context, away, who(away.id)) : []),
     ...repairs(world),
     { control: 'crash', label: 'Crash the leader too' },

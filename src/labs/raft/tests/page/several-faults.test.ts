@@ -8,6 +8,7 @@ import { sideWords } from '../../view/sandbox/banner-words.ts'
 import { bubbleOf } from '../../view/sandbox/bubble.ts'
 import { dataWords } from '../../view/sandbox/rows.ts'
 import { noteOf } from '../../view/stage/notes.ts'
+import { voteTag } from '../../view/stage/tags.ts'
 
 const each = (type: 'crash' | 'wipe' | 'restart', ids: string): Effect => ({
   commands: ids.split(' ').map((process) => ({ type, process })),
@@ -122,4 +123,15 @@ it('keeps the answer to a write that a retry has logged twice', async () => {
   expect(view.clients.map((one) => bubbleOf(one, context.answers.at(-1), view, context.world))[0]?.verdict).toBe(
     'right',
   )
+})
+
+it('names a vote on a side without a majority too', async () => {
+  const { step, look, cut } = await open()
+  step(cut('n4', 'n5'))
+  step({ commands: [{ type: 'fire', process: 'n4', timer: 'election' }] }, 80)
+  const { view, context } = look()
+  expect(view.servers.map((one) => voteTag(one, view, context.world, false))[4]).toMatchObject({
+    rank: 'state',
+    text: expect.arrayContaining(['voted for n4']),
+  })
 })

@@ -1,16 +1,15 @@
-import type { WorldView } from '../../../../kit/index.ts'
 import { StagePart } from '../../../../ui/index.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
-import { boxBelow, type Sizes } from '../stage/layout.ts'
+import { boxBelow } from '../stage/layout.ts'
 import { Disks } from './Disks.tsx'
 import { Properties } from './Properties.tsx'
 import { Race } from './Race.tsx'
 import { Reads } from './Reads.tsx'
 import { Roles } from './Roles.tsx'
 import { Voters } from './Voters.tsx'
+import type { BridgeProps } from '../part-props.ts'
 
 /** The pictures below the bridge that only lessons ask for. */
-export function Board({ picture, ...props }: { picture: string; view: RaftView; world: WorldView; sizes: Sizes }) {
+export function Board({ picture, ...props }: BridgeProps & { picture: string }) {
   const { view, sizes } = props
   return (
     <>

@@ -1,14 +1,14 @@
 import { who } from '../../../../kit/index.ts'
 import { hueColor, Label, Tag } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import type { Sizes } from '../stage/layout.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
 import { Strip } from './Strip.tsx'
+import type { BridgeProps } from '../part-props.ts'
 
 const MISSING = { text: 'not yet', color: 'var(--warn)', dashed: true }
 
 /** Each server's term, vote and last two entries, in memory and on disk. */
-export function Disks({ view: { servers }, sizes }: { view: RaftView; sizes: Sizes }) {
+export function Disks({ view: { servers }, sizes }: BridgeProps) {
   const width = sizes.step - 8
   return (
     <>

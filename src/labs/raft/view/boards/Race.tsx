@@ -1,13 +1,12 @@
-import { type Micros, MS, type WorldView, who } from '../../../../kit/index.ts'
+import { type Micros, MS, who } from '../../../../kit/index.ts'
 import { Label, Tag, useShows } from '../../../../ui/index.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
-import type { Sizes } from '../stage/layout.ts'
 import { Strip } from './Strip.tsx'
+import type { BridgeProps } from '../part-props.ts'
 
 const ms = (time: Micros): string => `${Math.round(time / MS)} ms`
 
 /** The requests of two candidates that are in flight: when each left, and how long it takes to each voter. */
-export function Race({ view: { servers }, world, sizes }: { view: RaftView; world: WorldView; sizes: Sizes }) {
+export function Race({ view: { servers }, world, sizes }: BridgeProps) {
   const showsArrivals = useShows('arrivals', false)
   const requests = world.flights.filter(({ type }) => type === 'RequestVote')
   const candidates = [...new Map(requests.map(({ from, sentAt }) => [from, sentAt]))].slice(0, 2)

@@ -12,16 +12,12 @@ import {
   TimeLanes,
 } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import type { Sizes } from '../stage/layout.ts'
-
-interface Props {
-  view: RaftView
-  sizes: Sizes
-}
+import type { ServerView } from '../../view-model/view-types.ts'
+import type { BridgeProps } from '../part-props.ts'
 
 /** Each server's value, over the order of the last two requests or a leader's check that it still leads. */
-export function Reads({ view, sizes }: Props) {
+export function Reads(props: BridgeProps) {
+  const { view, sizes } = props
   const { first, step, floor, shelf, below, font } = sizes
   const tall = Math.min(54, below * 0.26)
   const top = floor + shelf + 8
@@ -48,20 +44,20 @@ export function Reads({ view, sizes }: Props) {
         </g>
       ))}
       <StagePart name="order" usually={false}>
-        <Order {...{ view, sizes, box }} />
+        <Order {...props} box={box} />
       </StagePart>
       <StagePart name="lease" usually={false}>
-        <Leases {...{ view, sizes, box }} />
+        <Leases {...props} box={box} />
       </StagePart>
       <StagePart name="check" usually={false}>
-        <Check {...{ view, sizes, box }} />
+        <Check {...props} box={box} />
       </StagePart>
     </>
   )
 }
 
 /** The last two requests that are over, on one time line. */
-function Order({ view: { network, clients }, box }: Props & { box: Box }) {
+function Order({ view: { network, clients }, box }: BridgeProps & { box: Box }) {
   const waits = network.waits.filter(({ answered }) => answered).slice(-2)
   const lanes = waits.map(({ client, text, isRead, from, to }, i): TimeLane => {
     const result = clients.find(({ id }) => id === client)?.last?.result
@@ -79,7 +75,7 @@ function Order({ view: { network, clients }, box }: Props & { box: Box }) {
 }
 
 /** The leader that was asked last: who has confirmed it, under each server. */
-function Check({ view: { servers, clients }, sizes: { first, step, font }, box }: Props & { box: Box }) {
+function Check({ view: { servers, clients }, sizes: { first, step, font }, box }: BridgeProps & { box: Box }) {
   const latest = clients.toSorted((a, b) => (b.ended?.at ?? 0) - (a.ended?.at ?? 0))[0]
   const answered = latest?.ended?.answered && latest.last?.mode === 'readIndex' ? latest.last.from : null
   const leader: ServerView | undefined =
@@ -116,7 +112,7 @@ function Check({ view: { servers, clients }, sizes: { first, step, font }, box }
 }
 
 /** The time that each server has left by its own clock, as bars on one scale. */
-function Leases({ view: { servers, settings }, box }: Props & { box: Box }) {
+function Leases({ view: { servers, settings }, box }: BridgeProps & { box: Box }) {
   const full = Math.max(settings.electionTimeoutMax / 2, ...servers.map(({ lease }) => lease))
   const rows = servers.map(({ id, role, lease, hue }) => {
     const [held, over] = role === 'leader' ? ['lease', 'no lease'] : ['no vote', 'free to vote']

@@ -1,19 +1,15 @@
-import { type WorldView, who } from '../../../../kit/index.ts'
+import { who } from '../../../../kit/index.ts'
 import { hueColor, hueSoft, Label, Tag, useShows } from '../../../../ui/index.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
 import { reachedBy } from '../../view-model/reach.ts'
-import type { Sizes } from '../stage/layout.ts'
+import type { BridgeProps } from '../part-props.ts'
 
-interface Props {
-  view: RaftView
-  world: WorldView
-  sizes: Sizes
-}
+type Age = 'Old' | 'New' | null
 
 const LEAST_PITCH = 52
 
 /** A band for each set of voters that some member uses, the oldest first. A joint configuration has two. */
-export function Voters({ view, world, sizes }: Props) {
+export function Voters({ view, world, sizes }: BridgeProps) {
   const uses = view.servers.flatMap((server) => {
     const { voters = [], outgoing = [], index = 0 } = server.configuration ?? {}
     const sets = [
@@ -49,16 +45,14 @@ function verdictOf(age: string | null, voters: number, reached: number | null): 
 }
 
 /** The voters that the leader among its users can reach are filled. */
-function Band(
-  props: Props & { pitch: number; age: 'Old' | 'New' | null; voters: readonly string[]; users: readonly ServerView[] },
-) {
+function Band(props: BridgeProps & { pitch: number; age: Age; voters: readonly string[]; users: ServerView[] }) {
   const { view, world, sizes, pitch, age, voters, users } = props
   const speaker = users.find(({ role }) => role === 'leader') ?? users[0]
   const showsMajority = useShows('majorities')
   const namesOutsiders = useShows('outsiders', false) && age === null
   if (!speaker?.configuration) return null
   const { learners, outgoing } = speaker.configuration
-  const noteOn = (id: string) => (learners.includes(id) ? 'no vote' : namesOutsiders ? ['not a member', 'out'] : null)
+  const noteOn = (id: string) => (learners.includes(id) ? 'no vote' : namesOutsiders ? ['not a member', 'out'] : '')
   const { first, step, font } = sizes
   const hue = age === 'New' ? 7 : 0
   const reached = reachedBy(speaker.id, view.servers, world).filter((id) => showsMajority && voters.includes(id))
@@ -85,9 +79,7 @@ function Band(
         voters.includes(id) ? (
           <Tag key={id} text={who(id)} size={r} hollow={!reached.includes(id)} {...{ x, y, color }} />
         ) : (
-          noteOn(id) && (
-            <Label key={id} text={noteOn(id) ?? []} {...{ x, y }} size={font} width={step} className="note" />
-          )
+          <Label key={id} text={noteOn(id)} {...{ x, y }} size={font} width={step} className="note" />
         ),
       )}
       <Label

@@ -1,8 +1,7 @@
 import { useCallback } from 'react'
-import { type Flying, plural, sidesOf, type WorldView, who } from '../../../../kit/index.ts'
+import { type Flying, sidesOf, type WorldView, who } from '../../../../kit/index.ts'
 import {
   Card,
-  Label,
   type LabProps,
   Links,
   type Look,
@@ -25,14 +24,15 @@ import { NETWORK } from '../sandbox/parts.ts'
 import { People } from '../sandbox/People.tsx'
 import { Servers } from '../sandbox/Servers.tsx'
 import { Followings, lookOf } from '../stage/links.tsx'
-import { noteOf } from '../stage/notes.ts'
+import { erasedNames } from '../stage/notes.ts'
 import { Options, settingsOf } from '../stage/Options.tsx'
 import { PictureSwitch } from '../stage/PictureSwitch.tsx'
-import { unusualRules } from '../stage/rules.ts'
+import { rulesOf } from '../stage/rules.ts'
 import { tag } from '../stage/tags.ts'
 import { type CircleLayout, layOutCircle } from './layout.ts'
-import { Record } from './Record.tsx'
-import { RepairPair } from './RepairPair.tsx'
+import { Record, TABS } from './Record.tsx'
+import { RuleLine } from '../sandbox/RuleSign.tsx'
+import type { PartProps } from '../part-props.ts'
 import './circle.css'
 
 const VersionMarks = onDemand(async () => (await import('../upgrade/VersionMarks.tsx')).VersionMarks)
@@ -42,8 +42,7 @@ const least = (narrow: boolean) => ({ width: narrow ? 350 : 680, height: 340, is
 /** The servers in a circle, where each link has its own line, beside their logs. */
 export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
   const { view, world, at, playing, isFast, isFree, guide } = props
-  const { texts, color } = unusualRules(view, world)
-  const [ids, top] = [view.servers.map(({ id }) => id).join(), texts.length > 0 ? 20 : 0]
+  const [ids, top] = [view.servers.map(({ id }) => id).join(), rulesOf(view, world).length > 0 ? 20 : 0]
   const hasNetwork = useIsOnStage(NETWORK) && isFree
   const isRepairing = !isFast && view.servers.some((server) => ofRepair(server, view))
   return (
@@ -56,7 +55,7 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
       island="none"
       message={(flight, layout) => messageOf(flight, view, world, layout as CircleLayout)}
       under={(layout, room) => <Ground {...{ view, world, layout, room }} />}
-      over={(layout, { narrow }) => isFree && <Tools {...{ view, layout, narrow }} isLed={guide === 'beats'} />}
+      over={(layout, { narrow }) => isFree && <Tools {...{ view, world, layout, narrow }} isLed={guide === 'beats'} />}
     >
       {(layout, { narrow }) => (
         <>
@@ -68,24 +67,16 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
             isFree
             bare={false}
             at={playing ? null : at}
-            tagOf={(server) => (isFast ? null : tagOf(server, view, world))}
+            tagOf={(server) => (isFast ? null : tagOf(server, world))}
           />
           <People {...{ view, world, layout, isFast }} isStaged={false} isScripted={guide === 'script'} />
-          <Label
-            text={[texts.join(' · '), texts[0] ?? '']}
-            x={14}
-            y={15}
-            anchor="start"
-            width={layout.area.width - 20}
-            size={14}
-            weight={620}
-            color={color}
-          />
+          <RuleLine {...{ view, world }} x={14} y={15} anchor="start" width={layout.area.width - 20} size={14} />
           {layout.record && (
             <NextPaint defers={isFast}>
               <Card {...layout.record} rx={14} />
               <Record
-                {...{ view, isFast }}
+                {...{ isFast, isPair: layout.isPair }}
+                view={layout.isPair ? repairedPair(view) : view}
                 world={isRepairing ? world : null}
                 box={layout.record}
                 font={narrow ? 13 : 14}
@@ -93,7 +84,6 @@ export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFre
               />
             </NextPaint>
           )}
-          {layout.pair && <RepairPair {...{ view, world }} box={layout.pair} />}
           {view.versions.length > 0 && <VersionMarks {...props} layout={layout} />}
         </>
       )}
@@ -110,17 +100,8 @@ const useLayout = (ids: string, top: number, hasNetwork: boolean, isRepairing: b
     [ids, top, hasNetwork, isRepairing],
   )
 
-function Ground({
-  view,
-  world,
-  layout: { ring, sizes },
-  room: { width, height },
-}: {
-  view: RaftView
-  world: WorldView
-  layout: CircleLayout
-  room: Room
-}) {
+function Ground({ view, world, layout, room }: PartProps<CircleLayout> & { room: Room }) {
+  const [{ ring, sizes }, { width, height }] = [layout, room]
   return (
     <g className="raft-links" aria-hidden="true">
       <Outdoors {...{ width, height }} horizon={sizes.floor} hills={sizes.size} />
@@ -140,56 +121,30 @@ function messageOf(flight: Flying, view: RaftView, world: WorldView, layout: Cir
   return look && route ? { ...look, route: (share) => route(share * 0.5) } : look
 }
 
-/** A follower's erased writes, the leader that it cannot hear, or its part in a repair. */
-function tagOf(server: ServerView, view: RaftView, world: WorldView) {
-  const { id, role, erased, leaderId } = server
-  const names = erased.length > 0 && noteOf(server, view, world, 1)?.head
-  if (names) return tag('loss', [...names.map((name) => `${name} erased`), 'erased'])
+/** The leader and one follower under repair. A conflict or an erasure comes before a mere gap. */
+function repairedPair(view: RaftView): RaftView {
+  const repaired = view.servers.filter((one) => ofRepair(one, view))
+  const follower =
+    repaired.findLast(({ decided }) => decided?.type === 'mismatch' && decided.found !== null) ??
+    repaired.findLast((one) => ofRepair(one, view)?.lost) ??
+    repaired.at(-1)
+  return { ...view, servers: [view.servers.find(({ id }) => id === view.leader), follower].flatMap((one) => one ?? []) }
+}
+
+/** A follower's erased writes, or the leader that it cannot hear. */
+function tagOf({ id, role, erased, leaderId }: ServerView, world: WorldView) {
+  if (erased.length > 0) return tag('loss', [...erasedNames(erased).map((name) => `${name} erased`), 'erased'])
   const isDeaf = role === 'follower' && leaderId !== null && isCut(world, leaderId, id)
-  return isDeaf
-    ? tag('subject', [`cannot hear ${who(leaderId)}`, `misses ${who(leaderId)}`, ''])
-    : repairWords(server, view)
+  return isDeaf ? tag('subject', [`cannot hear ${who(leaderId)}`, `misses ${who(leaderId)}`, '']) : null
 }
 
-function repairWords(server: ServerView, view: RaftView) {
-  const [remark, { decided }] = [ofRepair(server, view), server]
-  if (remark === null) return null
-  if (decided?.type === 'mismatch') {
-    const { prevLogIndex: index, found } = decided
-    const text =
-      found === null
-        ? [`has no entry ${index}`, `lacks ${index}`]
-        : [`has term ${found} at ${index}`, `t${found} at ${index}`]
-    return tag('subject', [...text, ''], 'var(--bad)')
-  }
-  const count = remark.lost?.length
-  return count === undefined
-    ? tag('subject', ['✓ accepted', '✓'], 'var(--ok)')
-    : tag('loss', [`erased ${plural(count, 'entry', 'entries')}`, `${count} erased`, 'erased'])
-}
-
-const TABS = [
-  { value: 'logs', label: 'Logs' },
-  { value: 'data', label: 'Data' },
-]
-
-function Tools({
-  view,
-  layout,
-  narrow,
-  isLed,
-}: {
-  view: RaftView
-  layout: CircleLayout
-  narrow: boolean
-  isLed: boolean
-}) {
+function Tools({ view, layout, narrow, isLed }: PartProps<CircleLayout> & { narrow: boolean; isLed: boolean }) {
   const { record, tools, unfolded } = layout
   const tab = useInputs((inputs) => inputs['record'] ?? 'logs')
   const ids = settingsOf(view)
   const head = (
     <>
-      {record ? (
+      {record && !layout.isPair ? (
         <Segments label="Record" options={TABS} value={tab} onChange={(to) => setInputs({ record: to })} />
       ) : (
         <PictureSwitch to="rows" />

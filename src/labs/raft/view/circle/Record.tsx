@@ -3,7 +3,7 @@ import type { WorldView } from '../../../../kit/index.ts'
 import { type Box, Crown, Label, Marks, useInputs, fitName, roomForNames } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { Check } from '../rows/Check.tsx'
-import { columnsOf, isInView } from '../rows/columns.ts'
+import { columnsOf, entriesInView } from '../rows/columns.ts'
 import { cellWidth, Entries } from '../rows/Entries.tsx'
 import { Key, Progress } from '../rows/Markers.tsx'
 import { ofRepair } from '../rows/remarks.ts'
@@ -22,18 +22,27 @@ interface Props {
   /** Whether the card's first line is taken by its tabs. */
   hasTabs: boolean
   isFast: boolean
+  /** It has only two logs, and no way to their data. */
+  isPair?: boolean
 }
 
-export const RULER = 26
-export const namesWidth = (): number => 54 + roomForNames(14)
+export const TABS = [
+  { value: 'logs', label: 'Logs' },
+  { value: 'data', label: 'Data' },
+]
+
+const RULER = 26
+const namesWidth = (): number => 54 + roomForNames(14)
 const KEY_LINE = 19
-export const REPAIR_LINE = 18
+const REPAIR_LINE = 18
 
 /** The key gives way before the rows get too low to read. */
-function measure({ view, box, hasTabs, isFast }: Props) {
+function measure({ view, box, hasTabs, isFast, isPair }: Props) {
   const { servers } = view
   const top = box.y + (hasTabs ? TOOLS - 2 : 2) + RULER
-  const room = box.y + box.height - top - 6
+  // A row makes room for its own line, so that the others stay still. A pair has the line below both.
+  const [own, spare] = isPair ? [0, REPAIR_LINE - 2] : [REPAIR_LINE - 2, 0]
+  const room = box.y + box.height - top - 6 - spare
   const wanted = box.width < 350 ? 3 : 2
   const keyLines = room - wanted * KEY_LINE >= 27 * servers.length ? wanted : 0
   const pitch = Math.min(box.width / 7, (room - keyLines * KEY_LINE) / servers.length)
@@ -46,9 +55,9 @@ function measure({ view, box, hasTabs, isFast }: Props) {
     height,
   })
   const key = { x: box.x + 8, y: top + room - keyLines * KEY_LINE, width: box.width - 16, height: KEY_LINE }
-  // A row makes room for its own line, so that the others stay still.
-  const repairs = new Map(servers.map((one) => [one.id, height >= 36 && !isFast ? ofRepair(one, view) : null]))
-  const logOf = (id: string): Box => ({ ...cellsOf(id), height: height - (repairs.get(id) ? REPAIR_LINE - 2 : 0) })
+  const hasLines = (isPair === true || height >= 36) && !isFast
+  const repairs = new Map(servers.map((one) => [one.id, hasLines ? ofRepair(one, view) : null]))
+  const logOf = (id: string): Box => ({ ...cellsOf(id), height: height - (repairs.get(id) ? own : 0) })
   return { ruler, cellsOf, repairs, logOf, height, below, key, keyLines }
 }
 
@@ -56,7 +65,7 @@ function measure({ view, box, hasTabs, isFast }: Props) {
 export const Record = memo(function Record(props: Props) {
   const { servers } = props.view
   const { ruler, cellsOf, height } = measure(props)
-  const showsData = useInputs((inputs) => inputs['record'] === 'data')
+  const showsData = useInputs((inputs) => inputs['record'] === 'data') && !props.isPair
   const slots = Math.max(2, Math.floor(ruler.width / (height >= 28 ? 76 : 112)))
   const width = ruler.width / slots
   return (
@@ -73,7 +82,7 @@ export const Record = memo(function Record(props: Props) {
   )
 })
 
-export function RowName({ server: { id, role, status }, cells }: { server: ServerView; cells: Box }) {
+function RowName({ server: { id, role, status }, cells }: { server: ServerView; cells: Box }) {
   const more = roomForNames(14)
   return (
     <g aria-hidden="true" transform={`translate(${cells.x} ${cells.y + cells.height / 2})`}>
@@ -95,17 +104,14 @@ function Logs(props: Props) {
   const [chosen, choose] = useState<number | null>(null)
   const columns = columnsOf(view, ruler, chosen, [height >= 34 ? 46 : 64, Math.max(74, height * 1.5)])
   const followers = view.servers.find(({ id }) => id === view.leader)?.followers
-  const ids = view.servers.flatMap(({ id, recent }) =>
-    recent.flatMap(({ index }) => (isInView(columns, index) ? `${id}:${index}` : [])),
-  )
   const pad = below > 8 ? 4 : 0
   return (
     <>
       <Ruler box={ruler} {...{ font, columns, choose }} />
-      <Marks label="Log entries" ids={ids}>
+      <Marks label="Log entries" ids={entriesInView(view, columns)}>
         {view.servers.map((server) => {
           const [cells, remark] = [logOf(server.id), repairs.get(server.id)]
-          const line = { ...cells, y: cells.y + height + below - REPAIR_LINE, height: REPAIR_LINE }
+          const line = { ...cells, y: cells.y + cells.height + below - 2, height: REPAIR_LINE }
           const markers = { ...cells, y: cells.y + cells.height - 1, height: below - 2 }
           const progress = followers?.find(({ id }) => id === server.id)
           return (

@@ -5,10 +5,9 @@ import type { RaftLayout, Sizes } from '../stage/layout.ts'
 export interface CircleLayout extends RaftLayout {
   /** The ellipse through the servers. */
   ring: { cx: number; cy: number; rx: number; ry: number }
-  /** The card with the logs. A low phone has none. */
+  /** The card with the logs. A low phone has one only during a repair, for the pair of leader and follower. */
   record: Box | null
-  /** In its place during a repair, the card with the leader's log and the follower's. */
-  pair: Box | null
+  isPair: boolean
   /** The line of controls, and how many settings it holds unfolded. */
   tools: Box
   unfolded: number
@@ -24,7 +23,7 @@ const CORNER = 158
 /** With more servers, their words stand beside them. */
 const FEW = 5
 /** The height of the card with two logs, and the height below which the circle is flattened. */
-const PAIR = 102
+const PAIR = 116
 const FLAT = 240
 /** More servers would touch in a flattened circle. */
 const MOST_FLAT = 6
@@ -34,7 +33,7 @@ const MOST_FLAT = 6
  * beside or below them. `top` is kept free for the unusual settings.
  */
 export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number, isRepairing = false): CircleLayout {
-  const { arena, record, pair, tools } = divide(room, ids.length, isRepairing)
+  const { arena, record, isPair, tools } = divide(room, ids.length, isRepairing)
   const hasPeople = arena.height >= 420 && arena.width >= (ids.length > 6 ? 1280 : 640)
   const area = { ...arena, y: top, height: arena.height - top - (hasPeople ? 6 : PORTRAITS) }
   const { ring, size, step, font, places } = arrange(area, ids.length, hasPeople, room.narrow)
@@ -49,7 +48,7 @@ export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number,
     spots,
     ring,
     record,
-    pair,
+    isPair,
     tools,
     area,
     sizes: {
@@ -89,23 +88,19 @@ function divide({ width, height, narrow }: Room, count: number, isRepairing: boo
   if (narrow) {
     const needed = 34 + 26 * count
     const logs = height - TOOLS - needed >= 320 ? Math.max(needed, height - TOOLS - width) : 0
-    const hasPair = isRepairing && logs === 0 && count <= MOST_FLAT
-    const card = hasPair ? PAIR : logs
+    const isPair = isRepairing && logs === 0 && count <= MOST_FLAT
+    const card = isPair ? PAIR : logs
     const arena = { x: 0, y: 0, width, height: height - TOOLS - card }
     const box = { x: 4, y: arena.height, width: width - 8, height: card }
-    return {
-      arena,
-      record: logs > 0 ? box : null,
-      pair: hasPair ? box : null,
-      tools: { x: 0, y: height - TOOLS, width, height: TOOLS },
-    }
+    const tools = { x: 0, y: height - TOOLS, width, height: TOOLS }
+    return { arena, record: card > 0 ? box : null, isPair, tools }
   }
   const x = Math.round(width * 0.57)
   const record = { x, y: 8, width: width - x - 8, height: height - TOOLS - 12 }
   return {
     arena: { x: 0, y: 0, width: x, height },
     record,
-    pair: null,
+    isPair: false,
     tools: { ...record, y: height - 38, height: 38 },
   }
 }

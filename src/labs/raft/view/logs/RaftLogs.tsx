@@ -1,8 +1,9 @@
-import { memo, type RefObject, useCallback, useEffect, useEffectEvent, useRef, useState } from 'react'
-import { clamp, Icon, type LabProps, Logs, NUMBERS, roomForNames, Tool, useSize } from '../../../../ui/index.ts'
+import { type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react'
+import { type LabProps, Logs, NUMBERS, roomForNames, useSize } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { entryText, logsOf } from './logs-of.ts'
 import { LogScrollbar } from './LogScrollbar.tsx'
+import './logs.css'
 
 const NAME_WIDTH = 28
 const PITCH = 45
@@ -12,6 +13,14 @@ const LETTER_WIDTH = 9
 const WIDEST_CELL = 112
 /** Makes the window follow the end of the log. */
 const FOLLOW = -1
+/** The look of each sign in the key. Without one, it is dashed. */
+const KEY = Object.entries({
+  committed: { background: 'var(--dim)' },
+  'not yet': undefined,
+  'on disk': { height: 3, background: 'var(--dim)' },
+  'commit index': { width: 2.5, height: 13, background: 'var(--ink)' },
+  applied: { width: 1, height: 13, background: 'var(--ink)' },
+})
 
 /** The logs of all servers, aligned by index, showing which entries are on disk. */
 export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: LabProps<RaftView>) {
@@ -30,22 +39,24 @@ export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: Lab
     if (width > 0) setWindow({ entries: columns, firstIndex: wanted })
   }, [setWindow, width, columns, wanted])
 
-  const goTo = useCallback((index: number) => setPinned(index >= newest ? null : Math.max(1, index)), [newest])
+  const goTo = (index: number) => setPinned(Math.max(1, index) >= newest ? null : Math.max(1, index))
   // Scroll from the requested position, because the engine's reply may still be pending.
-  const scroll = (by: number) => goTo(clamp((pinned ?? newest) + by, 1, newest))
+  const place = Math.min(pinned ?? newest, newest)
   useWheel(frame, (entries) => {
-    const place = pinned ?? newest
     const inside = entries < 0 ? place > 1 : place < newest
-    if (inside) scroll(entries)
+    if (inside) goTo(place + entries)
     return inside
   })
   const box = { x: 0, y: 0, width: width / scale, height: 22 + PITCH * view.servers.length }
-  const first = view.firstIndex
-  const extent = { first, newest, columns, lastIndex: view.lastIndex }
-  const commitIndex = Math.max(0, ...view.servers.map((server) => server.commitIndex))
+  const { firstIndex: first, lastIndex } = view
+  const [from, to, all] = [first, Math.min(lastIndex, first + columns - 1), lastIndex].map((n) => NUMBERS.format(n))
+  const extent = `${from} to ${to} of ${all}`
   return (
     <section className="section raft-logs" aria-label="Replicated log">
-      <LogsHead {...extent} onScroll={scroll} />
+      <header className="raft-log-line">
+        <h3 className="section-title">Replicated log</h3>
+        <span className="dim tabular">{lastIndex > columns && extent}</span>
+      </header>
       <div ref={frame}>
         <svg width="100%" height={box.height * scale} viewBox={`0 0 ${box.width} ${box.height}`}>
           {width > 0 && (
@@ -59,41 +70,15 @@ export function RaftLogs({ view, selected, scale = 1, onSelect, setWindow }: Lab
           )}
         </svg>
       </div>
-      <LogScrollbar {...extent} commitIndex={commitIndex} onGo={goTo} />
-      <Legend />
-    </section>
-  )
-}
-
-interface LogsHeadProps {
-  first: number
-  newest: number
-  columns: number
-  lastIndex: number
-  /** By this many entries. */
-  onScroll(by: number): void
-}
-
-function LogsHead({ first, newest, columns, lastIndex, onScroll }: LogsHeadProps) {
-  return (
-    <header className="raft-logs-head">
-      <h3 className="section-title">Replicated log</h3>
-      <div className="raft-logs-scroll">
-        <span className="raft-logs-extent tabular">{extentText(first, columns, lastIndex)}</span>
-        <ScrollButton
-          label="Earlier entries"
-          name="chevronLeft"
-          disabled={first <= 1 ? 'the logs begin here' : null}
-          onClick={() => onScroll(1 - columns)}
-        />
-        <ScrollButton
-          label="Later entries"
-          name="chevronRight"
-          disabled={first >= newest ? 'the logs end here' : null}
-          onClick={() => onScroll(columns - 1)}
-        />
+      <LogScrollbar {...{ view, place, newest, columns, extent }} onGo={goTo} />
+      <div className="raft-log-legend">
+        {KEY.map(([text, style]) => (
+          <span key={text}>
+            <i style={style} /> {text}
+          </span>
+        ))}
       </div>
-    </header>
+    </section>
   )
 }
 
@@ -104,13 +89,6 @@ function useCellWidth({ servers }: RaftView): number {
   const needed = Math.min(WIDEST_CELL, CELL_WIDTH + Math.max(0, letters - 5) * LETTER_WIDTH)
   if (needed > widest) setWidest(needed)
   return Math.max(needed, widest)
-}
-
-/** `4,990–4,998 of 5,012`, once not all entries are on screen. */
-function extentText(first: number, columns: number, lastIndex: number): string {
-  if (lastIndex <= columns) return ''
-  const [from, to, all] = [first, Math.min(lastIndex, first + columns - 1), lastIndex].map((n) => NUMBERS.format(n))
-  return `${from}–${to} of ${all}`
 }
 
 /** The scroll distance of one notch on most mouse wheels. */
@@ -134,39 +112,3 @@ function useWheel(frame: RefObject<HTMLElement | null>, onTurn: (entries: number
     return () => element?.removeEventListener('wheel', listen)
   }, [frame])
 }
-
-function ScrollButton(props: {
-  label: string
-  name: 'chevronLeft' | 'chevronRight'
-  disabled: string | null
-  onClick(): void
-}) {
-  const { label, name, disabled, onClick } = props
-  return (
-    <Tool className="icon-button small quiet" label={label} title={label} disabled={disabled} onClick={onClick}>
-      <Icon name={name} size={13} />
-    </Tool>
-  )
-}
-
-const Legend = memo(function Legend() {
-  return (
-    <ul className="raft-log-legend">
-      <li>
-        <i className="key committed" /> committed
-      </li>
-      <li>
-        <i className="key" /> not yet
-      </li>
-      <li>
-        <i className="key disk" /> on disk
-      </li>
-      <li>
-        <i className="key commit" /> commit index
-      </li>
-      <li>
-        <i className="key applied" /> applied
-      </li>
-    </ul>
-  )
-})

@@ -2,6 +2,7 @@ import { who } from '../../../../kit/index.ts'
 import type { Log } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
+import { entryMark } from '../describe.ts'
 
 /** Shortens an entry's text to fit a cell: an append becomes `x+=1`. */
 export const entryText = (text: string): string => text.replaceAll(' ← … ', '+=').replaceAll(' ← ', '=')
@@ -27,7 +28,7 @@ export function logsOf({ servers }: RaftView): Log[] {
           const isKept = status === 'down' && known.get(index) === term
           const state = committed ? 'committed' : isKept ? 'committed elsewhere' : 'not committed'
           return {
-            id: `${id}:${index}`,
+            ...entryMark(id, { index, term, text, committed }),
             place: index,
             text: entryText(text),
             tag: `term ${term}`,
@@ -35,8 +36,6 @@ export function logsOf({ servers }: RaftView): Log[] {
             hue,
             committed: committed || isKept,
             isOnDisk: synced,
-            why: { type: 'item', process: id, name: String(index) },
-            data: { 'data-entry': `${id}:${index}`, 'data-term': term },
           }
         }),
     }

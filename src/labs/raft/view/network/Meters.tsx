@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatDuration, type Micros, ms, who, type WorldView } from '../../../../kit/index.ts'
+import { type Micros, ms, plural, who } from '../../../../kit/index.ts'
 import {
   type Box,
   Card,
@@ -8,6 +8,7 @@ import {
   hueSoft,
   inset,
   Label,
+  middleOf,
   row,
   type TimeLane,
   TimeLanes,
@@ -16,14 +17,13 @@ import {
 import { plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { termHue } from '../../view-model/term-hue.ts'
-import type { NetworkView, RaftView, WaitView } from '../../view-model/view-types.ts'
+import type { WaitView } from '../../view-model/view-types.ts'
 import type { NetworkLayout } from './layout.ts'
 import { piecesOf } from './pieces.ts'
+import { roundedTime } from '../describe.ts'
+import type { PartProps } from '../part-props.ts'
 
-interface Props {
-  layout: NetworkLayout
-  at: Micros
-}
+export type MeterProps = PartProps<NetworkLayout> & { at: Micros }
 
 /** Up to this many requests get a named bar each. More are columns. */
 const MOST_BARS = 2
@@ -31,17 +31,12 @@ const COLUMNS = 40
 const MOST_DOTS = 60
 const MOST_BLOCKS = 24
 
-const rounded = (time: Micros): string => formatDuration(Math.round(time / ms(1)) * ms(1))
 const colorOf = ({ to, answered }: WaitView) => (to === null ? 'var(--dim)' : answered ? 'var(--ok)' : 'var(--warn)')
 
+type CardProps = { layout: NetworkLayout; title: string; color?: string | undefined; children(box: Box): ReactNode }
+
 /** A card with a headline. Its content gets the rest. */
-export function Meter(props: {
-  layout: NetworkLayout
-  title: string
-  color?: string | undefined
-  children(box: Box): ReactNode
-}) {
-  const { layout, title, color, children } = props
+export function Meter({ layout, title, color, children }: CardProps) {
   const { meter, font } = layout
   const { x, y, width, height } = inset(meter, font, font * 0.7)
   const top = font * 1.8
@@ -55,7 +50,8 @@ export function Meter(props: {
 }
 
 /** How long each request took. The longest possible bar is the client's timeout. */
-export function Waits({ waits, latencies, world, layout, at }: Props & NetworkView & { world: WorldView }) {
+export function Waits({ view, world, layout, at }: MeterProps) {
+  const { waits, latencies } = view.network
   const { clientTimeout, clientRetry } = world.config as RaftConfig
   const shareOf = ({ from, to }: WaitView) => Math.min(1, ((to ?? at) - from) / clientTimeout)
   const trip = useShows('distances') ? (latencies[1] ?? null) : null
@@ -92,7 +88,8 @@ export function Waits({ waits, latencies, world, layout, at }: Props & NetworkVi
 /** One request, in the pieces that its time went into. */
 function laneOf(wait: WaitView, at: Micros, trip: Micros | null, retry: Micros): TimeLane {
   const [taken, color] = [(wait.to ?? at) - wait.from, colorOf(wait)]
-  const verdict = wait.to === null ? rounded(taken) : wait.answered ? `✓ ${rounded(taken)}` : '⚠\uFE0E no answer'
+  const verdict =
+    wait.to === null ? roundedTime(taken) : wait.answered ? `✓ ${roundedTime(taken)}` : '⚠\uFE0E no answer'
   return {
     id: `${wait.from}`,
     name: plainText(wait.text),
@@ -107,29 +104,18 @@ function laneOf(wait: WaitView, at: Micros, trip: Micros | null, retry: Micros):
   }
 }
 
-export function Traffic({ sent, layout, at }: Props & { sent: number }) {
-  return (
-    <Meter layout={layout} title={`${sent} messages in ${rounded(at)}`}>
-      {(box) =>
-        grid(box, MOST_DOTS)
-          .slice(0, sent)
-          .map(({ x, y, width, height }) => (
-            <rect
-              key={`${x} ${y}`}
-              {...{ x, y }}
-              width={width - 3}
-              height={height - 3}
-              rx={3}
-              style={{ fill: hueColor(1) }}
-            />
-          ))
-      }
-    </Meter>
-  )
-}
+export const Traffic = ({ view: { network }, layout, at }: MeterProps) => (
+  <Meter layout={layout} title={`${network.sent} messages in ${roundedTime(at)}`}>
+    {(box) =>
+      grid(box, MOST_DOTS)
+        .slice(0, network.sent)
+        .map((dot) => <rect key={`${dot.x} ${dot.y}`} {...inset(dot, 1.5, 1.5)} rx={3} style={{ fill: hueColor(1) }} />)
+    }
+  </Meter>
+)
 
 /** The longest election timeout, and the last server's round trip to its neighbour, on one scale. */
-export function Timeout({ view: { servers, network, settings }, layout }: { view: RaftView; layout: NetworkLayout }) {
+export function Timeout({ view: { servers, network, settings }, layout }: MeterProps) {
   const bars = [
     { name: 'Timeout', time: settings.electionTimeoutMax, color: 'var(--warn)' },
     { name: 'Round trip', time: 2 * (network.latencies.at(-1) ?? 0), color: hueColor(1) },
@@ -138,7 +124,7 @@ export function Timeout({ view: { servers, network, settings }, layout }: { view
   const lanes = bars.map(({ name, time, color }) => ({
     id: name,
     name,
-    spans: [{ from: 0, to: time, color, text: rounded(time), spills: true }],
+    spans: [{ from: 0, to: time, color, text: roundedTime(time), spills: true }],
   }))
   return (
     <Meter layout={layout} title={`${who(servers.at(-1)?.id)}’s longest timeout, and its round trip`}>
@@ -148,28 +134,21 @@ export function Timeout({ view: { servers, network, settings }, layout }: { view
 }
 
 /** Each term begins with an election. */
-export function Elections({ terms, layout, at }: Props & { terms: number }) {
-  const title = `${terms} ${terms === 1 ? 'election' : 'elections'} in ${rounded(at)}`
+export function Elections({ view, layout, at }: MeterProps) {
+  const terms = Math.max(...view.servers.map(({ term }) => term))
+  const title = `${plural(terms, 'election')} in ${roundedTime(at)}`
   return (
     <Meter layout={layout} title={title} color={terms > 1 ? 'var(--warn)' : undefined}>
       {(box) =>
         row(box, Math.max(12, Math.min(terms, MOST_BLOCKS)))
           .slice(0, terms)
-          .map(({ x, y, width, height }, i) => {
-            const style = { fill: hueSoft(termHue(i + 1)), stroke: hueColor(termHue(i + 1)), strokeWidth: 2 }
+          .map((cell, i) => {
+            const [block, hue] = [{ ...cell, width: cell.width * 0.82 }, termHue(i + 1)]
+            const text = cell.width > layout.font * 1.9 ? `${i + 1}` : ''
             return (
-              <g key={x}>
-                <rect {...{ x, y, height, style }} width={width * 0.82} rx={6} />
-                {width > layout.font * 1.9 && (
-                  <Label
-                    text={`${i + 1}`}
-                    x={x + width * 0.41}
-                    y={y + height / 2}
-                    size={layout.font}
-                    width={width * 0.8}
-                    weight={660}
-                  />
-                )}
+              <g key={cell.x}>
+                <rect {...block} rx={6} strokeWidth={2} style={{ fill: hueSoft(hue), stroke: hueColor(hue) }} />
+                <Label text={text} {...middleOf(block)} size={layout.font} width={block.width} weight={660} />
               </g>
             )
           })

@@ -1,5 +1,5 @@
 import { useCallback } from 'react'
-import { type Flying, formatDuration, type Micros, ms, who, type WorldView } from '../../../../kit/index.ts'
+import { type Flying, formatDuration, type Micros, ms, who } from '../../../../kit/index.ts'
 import {
   Bubble,
   hueColor,
@@ -20,23 +20,23 @@ import {
 import { factsOf, isReply } from '../../view-model/message-facts.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 import { campaigns, isLonely } from '../../view-model/reach.ts'
-import { conditionOf, describeServer } from '../describe.ts'
+import { conditionOf, describeServer, faceOf } from '../describe.ts'
 import { HEART, TICK } from '../stage/icons.ts'
 import { Heartbeats } from './Heartbeats.tsx'
-import { Elections, Timeout, Traffic, Waits } from './Meters.tsx'
+import { Elections, type MeterProps, Timeout, Traffic, Waits } from './Meters.tsx'
 import { type NetworkLayout, layOutNetwork } from './layout.ts'
+import type { PartProps } from '../part-props.ts'
 
-interface Props {
-  view: RaftView
-  world: WorldView
-  layout: NetworkLayout
-}
+type Props = PartProps<NetworkLayout>
 
 /** The distance of a link whose latency varies. */
 const USUAL: Micros = ms(25)
 
 /** A message that needs longer than this to arrive is drawn only in its link’s pile. */
 const QUEUED: Micros = ms(150)
+
+/** By the name of the picture's part. */
+const METERS = { waits: Waits, traffic: Traffic, timeout: Timeout, heartbeats: Heartbeats, elections: Elections }
 
 const least = (narrow: boolean) => (narrow ? { width: 320, height: 320 } : { width: 640, height: 280 })
 
@@ -77,24 +77,11 @@ export function NetworkStage(props: LabProps<RaftView>) {
           <StagePart name="distances">
             <Distances {...{ view, world, layout }} />
           </StagePart>
-          <StagePart name="queues" usually={false}>
-            <Queues {...{ view, world, layout, at }} />
-          </StagePart>
-          <StagePart name="waits" usually={false}>
-            <Waits {...view.network} {...{ world, layout, at }} />
-          </StagePart>
-          <StagePart name="traffic" usually={false}>
-            <Traffic sent={view.network.sent} {...{ layout, at }} />
-          </StagePart>
-          <StagePart name="timeout" usually={false}>
-            <Timeout {...{ view, layout }} />
-          </StagePart>
-          <StagePart name="heartbeats" usually={false}>
-            <Heartbeats id={view.servers.at(-1)?.id ?? ''} {...{ world, layout, at }} />
-          </StagePart>
-          <StagePart name="elections" usually={false}>
-            <Elections terms={Math.max(...view.servers.map(({ term }) => term))} {...{ layout, at }} />
-          </StagePart>
+          {Object.entries({ queues: Queues, ...METERS }).map(([name, Part]) => (
+            <StagePart key={name} name={name} usually={false}>
+              <Part {...{ view, world, layout, at }} />
+            </StagePart>
+          ))}
         </>
       )}
     </Scene>
@@ -180,7 +167,7 @@ function Host({ server, view, world, layout }: Props & { server: ServerView }) {
   const isRetired = isDown && view.membership?.config.voters.includes(id) === false
   const condition = isRetired ? 'removed' : isDown ? 'crashed' : conditionOf(server)
   const words = administrator && !isRetired ? `${administrator}’s update` : condition
-  const face = isLeader ? 'happy' : campaigns(server) ? 'calling' : isLonely(server, view, world) ? 'worried' : 'calm'
+  const face = faceOf(server, isLonely(server, view, world))
   return (
     <Server id={id} label={describeServer(view, world, id)} status={status} data={{ 'data-role': role ?? 'none' }}>
       <Machine
@@ -226,7 +213,7 @@ function Distances({ view: { network, servers }, layout: { xs, floor, font } }: 
 }
 
 /** The messages between servers that have not yet got onto their link, as a pile beside it. */
-function Queues({ view: { network, servers }, world, layout, at }: Props & { at: Micros }) {
+function Queues({ view: { network, servers }, world, layout, at }: MeterProps) {
   const { xs, floor, font, size } = layout
   return servers.slice(1).map(({ id }, i) => {
     const [before, latency] = [servers[i]?.id, network.latencies[i + 1] ?? USUAL]

@@ -1,9 +1,9 @@
-import type { WorldView } from '../../../../kit/index.ts'
 import type { Box } from '../../../../ui/index.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
 import { type Columns, isInView, xOf } from './columns.ts'
 import { cellWidth, frameOf } from './Entries.tsx'
 import { incomingOf, isNews } from './messages.ts'
+import type { Moment } from '../part-props.ts'
 
 interface Grid {
   columns: Columns
@@ -11,13 +11,7 @@ interface Grid {
 }
 
 /** Rings the two entries that the consistency check compares: the leader's at prevLogIndex, and this server's. */
-export function Check({
-  server,
-  view,
-  world,
-  cellsOf,
-  columns,
-}: Grid & { server: ServerView; view: RaftView; world: WorldView }) {
+export function Check({ server, view, world, cellsOf, columns }: Grid & Moment & { server: ServerView }) {
   const check = incomingOf(server, world) ?? server.decided
   if (check === null || !('prevLogIndex' in check)) return null
   const progress = view.servers.find(({ id }) => id === check.leader)?.followers.find(({ id }) => id === server.id)

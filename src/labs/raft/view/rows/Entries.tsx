@@ -11,11 +11,12 @@ import {
   Mark,
   memoByValue,
   Presence,
+  type Size,
   useShows,
 } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
-import { looksCommitted, valuesText } from '../describe.ts'
+import { entryMark, looksCommitted, valuesText } from '../describe.ts'
 import { type Columns, isInView, xOf } from './columns.ts'
 
 interface Props {
@@ -79,20 +80,14 @@ function wordingsOf(text: string, { kind, op }: EntryView): string[] {
   return [text, text.replaceAll(' ', ''), ...(kind === 'noop' ? [''] : [])]
 }
 
+type EntryProps = EntryView & Size & { server: string; hasSerial: boolean; isShaded: boolean }
+
 /** Where room is short, the term is a bare number, as in Figure 7 of the paper. */
-const Entry = memoByValue(function Entry(
-  props: EntryView & {
-    hasSerial: boolean
-    server: string
-    isShaded: boolean
-    width: number
-    height: number
-  },
-) {
-  const { server, index, term, kind, hue, committed, isShaded, hasSerial, client, serial, width, height } = props
+const Entry = memoByValue(function Entry(props: EntryProps) {
+  const { server, term, kind, hue, committed, isShaded, hasSerial, client, serial, width, height } = props
   const ask = useContext(AskWhy)
   const text = plainText(props.text)
-  const label = `${who(server)}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`
+  const { why, ...mark } = entryMark(server, { ...props, text })
   const isBelow = kind !== 'given' && height >= 34 && width >= (kind === 'noop' ? 48 : 38)
   const isBeside = kind !== 'given' && !isBelow && width >= 54
   const isSpelled = isBelow ? width >= 56 : width >= SPELLED + (isBeside ? 40 : 0)
@@ -111,13 +106,8 @@ const Entry = memoByValue(function Entry(
     weight: isSpelled ? 680 : 400,
   }
   return (
-    <Mark
-      id={`${server}:${index}`}
-      label={`${label}. Show its causes`}
-      data={{ 'data-entry': `${server}:${index}`, 'data-term': term, 'data-committed': committed }}
-      onPress={() => ask?.({ type: 'item', process: server, name: String(index) })}
-    >
-      <title>{label}</title>
+    <Mark {...mark} label={`${mark.label}. Show its causes`} onPress={() => ask?.(why)}>
+      <title>{mark.label}</title>
       <rect
         className="raft-cell"
         {...frameOf(width, height)}

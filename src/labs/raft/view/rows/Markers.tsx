@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react'
+import { range, sum } from 'd3'
 import { type Box, Label, Move, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
 import type { FollowerView, ServerView } from '../../view-model/view-types.ts'
 import { type Columns, xOf } from './columns.ts'
@@ -24,15 +24,10 @@ const Swatch = ({ term = '', look }: { term?: string; look?: 'solid' | 'dashed' 
 )
 const Bar = ({ from, to }: { from: number; to: number }) => <path className="raft-match" d={`M${from} 5H${to}`} />
 
+type MarkersProps = { server: ServerView; progress: FollowerView | undefined; boxes: RowBoxes; columns: Columns }
+
 /** A server's commitIndex, and the leader's matchIndex and nextIndex for it. */
-export function Markers(props: {
-  server: ServerView
-  progress: FollowerView | undefined
-  boxes: Pick<RowBoxes, 'cells' | 'markers'>
-  columns: Columns
-}) {
-  const { server, progress, columns } = props
-  const { cells, markers } = props.boxes
+export function Markers({ server, progress, boxes: { cells, markers }, columns }: MarkersProps) {
   const commit = xOf(columns, server.commitIndex + 0.5)
   const hasWords = markers.height > 20
   const hasProgress = [useShows('match-index'), useShows('next-index')].includes(true) && progress !== undefined
@@ -59,17 +54,8 @@ export function Markers(props: {
   )
 }
 
-export function Progress({
-  progress,
-  box,
-  columns,
-  hasWords,
-}: {
-  progress: FollowerView
-  box: Box
-  columns: Columns
-  hasWords: boolean
-}) {
+export function Progress(props: { progress: FollowerView; box: Box; columns: Columns; hasWords: boolean }) {
+  const { progress, box, columns, hasWords } = props
   const { id, matchIndex, nextIndex } = progress
   const [match, next] = [xOf(columns, matchIndex + 0.5), xOf(columns, nextIndex)]
   const showsNext = useShows('next-index')
@@ -132,46 +118,18 @@ export function Key(props: {
     isBare && { text: lines > 1 ? 'term' : 'an entry of term 2', sign: <Swatch term="2" /> },
     isShaded && { text: 'not sure yet', sign: <Swatch look="dashed" /> },
   ].filter((item) => item !== false)
-  return <KeyLines {...{ items, box, font, lines }} />
-}
-
-function KeyLines({
-  items,
-  box,
-  font,
-  lines,
-}: {
-  items: { text: string; sign: ReactNode }[]
-  box: Box
-  font: number
-  lines: number
-}) {
-  const edge = (count: number) =>
-    items
-      .slice(0, count)
-      .reduce((sum, { text }) => sum + textWidth(text, font, 400) + (font > 13 && box.height > 20 ? 38 : 30), 0)
-  const shown = items.filter((_, i) => edge(i + 1) <= box.width + 10 && (lines === 1 || i < 2))
-  const line = shown.map(({ text, sign }, i) => (
-    <g
-      key={text}
-      aria-hidden="true"
-      transform={`translate(${box.x + box.width - edge(shown.length) + edge(i) + 16} ${box.y + box.height / 2 - 5})`}
-    >
-      {sign}
-      <Label text={text} x={11} y={5} size={font} anchor="start" color="var(--dim)" />
-    </g>
-  ))
-  return (
-    <>
-      {line}
-      {lines > 1 && (
-        <KeyLines
-          items={items.slice(shown.length)}
-          box={{ ...box, y: box.y + box.height }}
-          font={font}
-          lines={lines - 1}
-        />
-      )}
-    </>
-  )
+  const widthOf = (some: typeof items) =>
+    sum(some, ({ text }) => textWidth(text, font, 400) + (font > 13 && box.height > 20 ? 38 : 30))
+  return range(lines).flatMap((line) => {
+    const most = line < lines - 1 ? 2 : Infinity
+    const fitting = items.filter((_, i) => i < most && widthOf(items.slice(0, i + 1)) <= box.width + 10)
+    const shown = items.splice(0, fitting.length)
+    const [end, y] = [box.x + box.width + 16, box.y + (line + 0.5) * box.height - 5]
+    return shown.map(({ text, sign }, i) => (
+      <g key={text} aria-hidden="true" transform={`translate(${end - widthOf(shown.slice(i))} ${y})`}>
+        {sign}
+        <Label text={text} x={11} y={5} size={font} anchor="start" color="var(--dim)" />
+      </g>
+    ))
+  })
 }

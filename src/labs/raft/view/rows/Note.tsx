@@ -19,15 +19,13 @@ export const Note = memoByValue(function Note({ remark, box, font, isBeside }: P
   const height = Math.min(box.height - 6, remark.data === undefined ? 22 + 24 * remark.lines.length : 92)
   const card = { ...box, y: box.y + (box.height - height) / 2, height }
   const inner = { ...card, x: card.x + 10, width: card.width - 14 }
+  const { color = 'var(--dim)' } = remark
   if (remark.data !== undefined && height >= 54) return <StateMachine {...{ remark, font }} box={card} />
   return (
     <>
-      <g style={{ fill: `color-mix(in srgb, ${remark.color ?? 'var(--dim)'} 9%, var(--panel))` }}>
-        <rect {...card} rx={10} style={{ stroke: remark.color ?? 'var(--dim)' }} />
-        <path
-          d={`M${card.x + 1} ${card.y + height / 2 - 7}l-9 7l9 7`}
-          style={{ stroke: remark.color ?? 'var(--dim)' }}
-        />
+      <g style={{ fill: `color-mix(in srgb, ${color} 9%, var(--panel))`, stroke: color }}>
+        <rect {...card} rx={10} />
+        <path d={`M${card.x + 1} ${card.y + height / 2 - 7}l-9 7l9 7`} />
       </g>
       {remark.sorted && height >= 54 ? (
         <Sorted numbers={remark.sorted} box={inner} font={font} />

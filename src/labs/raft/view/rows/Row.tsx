@@ -1,4 +1,4 @@
-import { type WorldView, who } from '../../../../kit/index.ts'
+import { who } from '../../../../kit/index.ts'
 import {
   type Box,
   hueColor,
@@ -12,8 +12,8 @@ import {
   fitName,
 } from '../../../../ui/index.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { campaigns } from '../../view-model/reach.ts'
-import { describeServer } from '../describe.ts'
+import { holds } from '../../view-model/reach.ts'
+import { describeServer, faceOf } from '../describe.ts'
 import { dataOf, roleWords } from '../stage/RaftMark.tsx'
 import { Check, Ring } from './Check.tsx'
 import type { Columns } from './columns.ts'
@@ -22,12 +22,10 @@ import { Markers } from './Markers.tsx'
 import type { RowsLayout } from './layout.ts'
 import { Note } from './Note.tsx'
 import { type Remark, REMARKS } from './remarks.ts'
+import type { PartProps } from '../part-props.ts'
 
-interface RowProps {
+interface RowProps extends PartProps<RowsLayout> {
   server: ServerView
-  view: RaftView
-  world: WorldView
-  layout: RowsLayout
   columns: Columns
   isFast: boolean
 }
@@ -103,10 +101,10 @@ export function Row(props: RowProps) {
   )
 }
 
-export function Robot({ server, view, world, layout }: Pick<RowProps, 'server' | 'view' | 'world' | 'layout'>) {
+export function Robot({ server, view, world, layout }: Omit<RowProps, 'columns' | 'isFast'>) {
   const { id, status, role, hue, decided } = server
   const leads = role === 'leader'
-  const face = leads ? 'happy' : campaigns(server) ? 'calling' : decided?.type === 'mismatch' ? 'worried' : 'calm'
+  const face = faceOf(server, decided?.type === 'mismatch')
   return (
     <Server {...{ id, status }} label={describeServer(view, world, id)} data={dataOf(server, id === view.leader)}>
       <Figure
@@ -123,17 +121,8 @@ export function Robot({ server, view, world, layout }: Pick<RowProps, 'server' |
 
 const Figure = memoByValue(Machine)
 
-const Name = memoByValue(function Name({
-  words,
-  term,
-  box,
-  font,
-}: {
-  words: readonly string[]
-  term: number
-  box: Box
-  font: number
-}) {
+const Name = memoByValue(function Name(props: { words: readonly string[]; term: number; box: Box; font: number }) {
+  const { words, term, box, font } = props
   const place = { x: box.x, width: box.width, anchor: 'start', size: font } as const
   const [y, rise] = [box.y + box.height / 2, box.height >= 32 ? font * 0.6 : 0]
   return (
@@ -156,7 +145,7 @@ function Overlap({ server, view, box }: Pick<RowProps, 'server' | 'view'> & { bo
   const place = { y: box.y + box.height / 2, width: box.width / 2, size: Math.min(18, box.height - 10) }
   return (
     <>
-      {server.recent.some(({ index, term }) => index === entry.index && term === entry.term) && (
+      {holds(server, entry) && (
         <Tag {...place} x={box.x + box.width * 0.25} text={`stored entry ${entry.index}`} color={hueColor(entry.hue)} />
       )}
       {server.term === leader.term && server.votedFor === leader.id && (

@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { useCallback, useState } from 'react'
-import { who, type WorldView, whoAll } from '../../../../kit/index.ts'
+import { who, whoAll } from '../../../../kit/index.ts'
 import {
   type Box,
   hueColor,
@@ -24,7 +24,7 @@ import { answerWords, requestWords, timedWords } from '../stage/client-words.ts'
 import { PictureSwitch } from '../stage/PictureSwitch.tsx'
 import { rulesOf } from '../stage/rules.ts'
 import { partsOf } from '../stage/Shelf.tsx'
-import { type Columns, columnsOf, isInView, xOf } from './columns.ts'
+import { type Columns, columnsOf, entriesInView, xOf } from './columns.ts'
 import { cellWidth, SPELLED } from './Entries.tsx'
 import { Key } from './Markers.tsx'
 import { Matching } from './Matching.tsx'
@@ -32,13 +32,10 @@ import { lookOf } from './messages.ts'
 import { layOutRows, type RowsLayout } from './layout.ts'
 import { Robot, Row } from './Row.tsx'
 import { Ruler } from './Ruler.tsx'
+import type { Moment, PartProps } from '../part-props.ts'
 import './rows.css'
 
-interface Parts {
-  view: RaftView
-  world: WorldView
-  layout: RowsLayout
-}
+type Parts = PartProps<RowsLayout>
 
 /** The logs as aligned rows, as in Figure 7 of the paper. */
 export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
@@ -71,16 +68,13 @@ export function RowsStage(props: LabProps<RaftView> & { isFast: boolean; isFree:
     >
       {(layout) => {
         const columns = columnsIn(layout)
-        const ids = view.servers.flatMap(({ id, recent }) =>
-          recent.flatMap(({ index }) => (isInView(columns, index) ? `${id}:${index}` : [])),
-        )
         return (
           <>
             <Ruler box={layout.ruler} font={layout.font} {...{ columns, choose }} />
             {view.servers.map((server) => (
               <Robot key={server.id} {...{ server, view, world, layout }} />
             ))}
-            <Marks label="Log entries" ids={ids}>
+            <Marks label="Log entries" ids={entriesInView(view, columns)}>
               {view.servers.map((server) => (
                 <Row key={server.id} {...{ server, view, world, layout, columns, isFast }} />
               ))}
@@ -210,24 +204,13 @@ function Reigns({ view: { reigns }, box }: { view: RaftView; box: Box }) {
 }
 
 /** A property that is broken, or else a mistake that is switched on. */
-function Warning({ view, world, box, font }: Omit<Parts, 'layout'> & { box: Box; font: number }) {
-  const place = {
-    x: box.x,
-    y: box.y + box.height / 2,
-    anchor: 'start',
-    width: box.width,
-    size: font + 3,
-    weight: 660,
-  } as const
-  const risk = rulesOf(view, world).find(({ isRisky }) => isRisky)
-  if (view.broken.length > 0) return <Label {...place} text={`✕ Broken: ${view.broken[0]}`} color="var(--bad)" />
+function Warning({ view, world, box, font }: Moment & { box: Box; font: number }) {
+  const [risk, [broken]] = [rulesOf(view, world).find(({ isRisky }) => isRisky), view.broken]
+  const place = { x: box.x, y: box.y + box.height / 2, anchor: 'start', width: box.width } as const
+  const text = broken
+    ? `✕ Broken: ${broken}`
+    : risk && [`⚠\uFE0E ${risk.name}: ${risk.value}`, '⚠\uFE0E A rule is switched off']
   return (
-    risk && (
-      <Label
-        {...place}
-        text={[`⚠\uFE0E ${risk.name}: ${risk.value}`, '⚠\uFE0E A rule is switched off']}
-        color="var(--warn)"
-      />
-    )
+    text && <Label {...place} text={text} size={font + 3} weight={660} color={broken ? 'var(--bad)' : 'var(--warn)'} />
   )
 }

@@ -39,3 +39,7 @@ export const xOf = ({ first, last, x, step }: Columns, index: number): number =>
   x + clamp(index - first + 0.5, 0, last - first + 1) * step
 
 export const isInView = ({ first, last }: Columns, index: number): boolean => index >= first && index <= last
+
+/** The ids of the entries' marks. */
+export const entriesInView = ({ servers }: RaftView, columns: Columns): string[] =>
+  servers.flatMap(({ id, recent }) => recent.flatMap(({ index }) => (isInView(columns, index) ? `${id}:${index}` : [])))

@@ -42,42 +42,28 @@ export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout:
     return { color, hollow, text: hasRoom ? (flight.payload ?? undefined) : undefined }
   }
   const along = (index: number): Route => {
-    const outward = hollow
-      ? toFollower(b, a, layout, xOf(columns, index))
-      : toFollower(a, b, layout, xOf(columns, index))
+    const outward = toFollower(hollow ? b : a, hollow ? a : b, layout, xOf(columns, index))
     return hollow ? (share) => outward(1 - share) : outward
   }
   if (isCut(world, sender.id, receiver.id) || receiver.status === 'down') return { color, icon: hollow ? TICK : HEART }
+  const way = `${who(sender.id)} → ${who(receiver.id)}`
   switch (facts.type) {
     case 'append': {
       if (!isNews(facts, receiver)) return { color, icon: HEART }
       const { prevLogIndex: index, prevLogTerm } = facts
       const isShort = facts.entries === 1 && !facts.isNoop && (flight.payload?.length ?? 0) <= 10
       const { hue } = sender.recent.find(({ term }) => term === prevLogTerm) ?? sender
-      return {
-        text:
-          index === 0
-            ? 'from 1'
-            : isShort
-              ? `${who(sender.id)} → ${who(receiver.id)}: ${flight.payload}`
-              : `term ${prevLogTerm} at index ${index}?`,
-        color: hueColor(hue),
-        route: along(index + Number(isShort)),
-      }
+      const text =
+        index === 0 ? 'from 1' : isShort ? `${way}: ${flight.payload}` : `term ${prevLogTerm} at index ${index}?`
+      return { text, color: hueColor(hue), route: along(index + Number(isShort)) }
     }
     case 'refused':
       if (facts.index !== null && isSpentRefusal(flight, view, world)) return { color, hollow }
       return { text: 'no', hollow, color: 'var(--bad)', route: facts.index === null ? undefined : along(facts.index) }
     case 'stored': {
       const known = receiver.followers.find(({ id }) => id === sender.id)?.matchIndex ?? Infinity
-      return facts.index > known
-        ? {
-            text: `${who(sender.id)} → ${who(receiver.id)}: yes, up to ${facts.index}`,
-            hollow,
-            color: 'var(--ok)',
-            route: along(facts.index),
-          }
-        : { color, icon: TICK }
+      if (facts.index <= known) return { color, icon: TICK }
+      return { text: `${way}: yes, up to ${facts.index}`, hollow, color: 'var(--ok)', route: along(facts.index) }
     }
     case 'snapshot':
       return flight.payload

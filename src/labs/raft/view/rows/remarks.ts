@@ -103,13 +103,11 @@ function ofLeader(server: ServerView, hasNext: boolean): Remark | null {
   const { role, decided, followers, read, confirmers, wonWith } = server
   if (role !== 'leader') return null
   if (read?.index === null) return waiting(['A read waits', 'my no-op is not committed yet'])
+  const count = `${confirmers.length} of ${followers.length + 1} confirm`
   if (read !== null)
     return waiting(
-      [
-        `A read waits at readIndex ${read.index}`,
-        `${confirmers.length} of ${followers.length + 1} confirm that I lead`,
-      ],
-      `readIndex ${read.index}: ${confirmers.length} of ${followers.length + 1} confirm`,
+      [`A read waits at readIndex ${read.index}`, `${count} that I lead`],
+      `readIndex ${read.index}: ${count}`,
     )
   if (
     hasNext &&
@@ -136,30 +134,22 @@ function ofMajority({ id, configuration, followers, disk, recent, term, commitIn
       [`Does not commit index ${index}`, `its term ${held} is not my term ${term}`],
       `Waits: entry ${index} is of old term ${held}`,
     )
-  const remark = plain(
-    [`commitIndex ${commitIndex}`, `confirmed: ${sorted}`, `by a majority: ${index}`],
-    `Of ${sorted}, a majority has ${index}`,
-  )
-  return {
-    ...remark,
-    sorted: outgoing.length === 0 && numbers.length <= 5 && disk.lastIndex < 1000 ? numbers : undefined,
-  }
+  const lines = [`commitIndex ${commitIndex}`, `confirmed: ${sorted}`, `by a majority: ${index}`]
+  const fits = outgoing.length === 0 && numbers.length <= 5 && disk.lastIndex < 1000
+  return { lines, short: `Of ${sorted}, a majority has ${index}`, sorted: fits ? numbers : undefined }
 }
 
 function ofIncoming(server: ServerView, world: WorldView, hasCommit: boolean): Remark | null {
   const message = incomingOf(server, world)
   // The votes stay in view until the winner's first message arrives.
   if (message === null || server.decided?.type === 'vote') return null
+  const { leader, term } = message
   if (message.type === 'snapshot')
     return plain(
-      [
-        `InstallSnapshot from ${who(message.leader)}`,
-        `lastIncludedIndex ${message.index}`,
-        `lastIncludedTerm ${message.term}`,
-      ],
-      `InstallSnapshot to index ${message.index}, term ${message.term}`,
+      [`InstallSnapshot from ${who(leader)}`, `lastIncludedIndex ${message.index}`, `lastIncludedTerm ${term}`],
+      `InstallSnapshot to index ${message.index}, term ${term}`,
     )
-  const { leader, term, prevLogIndex: index, prevLogTerm, leaderCommit } = message
+  const { prevLogIndex: index, prevLogTerm, leaderCommit } = message
   const check = `prevLogIndex ${index}, prevLogTerm ${prevLogTerm}`
   const load = hasCommit ? `${loadOf(message)}, leaderCommit ${leaderCommit}` : `carries ${loadOf(message)}`
   return toned('var(--accent)')([`AppendEntries from ${who(leader)}, term ${term}`, check, load], check)
@@ -179,15 +169,9 @@ function ofDecision(server: ServerView, decided: DecidedView): Remark | null {
       return bad([`✕ Refused ${who(decided.leader)}`, `its term ${decided.term} < my term ${server.term}`])
     case 'mismatch': {
       const { prevLogIndex: index, prevLogTerm, found } = decided
-      return bad(
-        [
-          '✕ Refuses',
-          found === null ? `I have no entry ${index}` : `my entry ${index} has term ${found}, not ${prevLogTerm}`,
-        ],
-        found === null
-          ? `✕ Refuses: I have no entry ${index}`
-          : `✕ My entry ${index} has term ${found}, not ${prevLogTerm}`,
-      )
+      if (found === null) return bad(['✕ Refuses', `I have no entry ${index}`])
+      const differs = `entry ${index} has term ${found}, not ${prevLogTerm}`
+      return bad(['✕ Refuses', `my ${differs}`], `✕ My ${differs}`)
     }
     case 'stored':
       return ofDeleted(server, decided.deleted) ?? good([`✓ Stored ${entriesText(decided.from, decided.to)}`])

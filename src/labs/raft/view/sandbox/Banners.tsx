@@ -1,12 +1,11 @@
-import { sidesOf, whoAll, type WorldView } from '../../../../kit/index.ts'
+import { sidesOf, whoAll } from '../../../../kit/index.ts'
 import { SideBanner } from '../../../../ui/index.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
 import { linkWords, lossWords, sideWords } from './banner-words.ts'
 import type { SandboxLayout } from './layout.ts'
+import type { PartProps } from '../part-props.ts'
 
 /** One banner over each side, or one for cut links that leave no sides. */
-export function Banners(props: { view: RaftView; world: WorldView; layout: SandboxLayout; isTold: boolean }) {
-  const { view, world, layout, isTold } = props
+export function Banners({ view, world, layout, isTold }: PartProps<SandboxLayout> & { isTold: boolean }) {
   const sides = sidesOf(world)
   const { step, font, stands } = layout.sizes
   // A wide banner ends before Ben's bubble.

@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { type WorldView, who } from '../../../../kit/index.ts'
+import { who } from '../../../../kit/index.ts'
 import {
   type Box,
   Label,
@@ -7,13 +7,14 @@ import {
   Marks,
   memoByValue,
   onDemand,
+  type Point,
   useInputs,
   useRemarks,
   useShows,
 } from '../../../../ui/index.ts'
 import { entryText } from '../../narration/labels.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
-import { hasCommand, looksCommitted } from '../describe.ts'
+import { entryMark, hasCommand, looksCommitted } from '../describe.ts'
 import { type Note, noteOf } from '../stage/notes.ts'
 import { Data } from './Data.tsx'
 import { Footnote } from './Footnote.tsx'
@@ -21,13 +22,7 @@ import { type Grid, gridOf } from './grid.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
 import { cellWords, type LogRow, rowsOf } from './rows.ts'
 import { TermLine } from './TermLine.tsx'
-
-interface Props {
-  view: RaftView
-  world: WorldView
-  layout: SandboxLayout
-  isFast: boolean
-}
+import type { PartProps } from '../part-props.ts'
 
 const Copies = onDemand(async () => (await import('./Copies.tsx')).Copies)
 
@@ -37,7 +32,7 @@ const entriesIn = ({ from, index }: LogRow, { recent, atFork }: ServerView): Ent
 }
 
 /** Below each server, the end of its log and the data that it has applied. Entries of one index are level. */
-export const Columns = memo(function Columns(props: Props) {
+export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & { isFast: boolean }) {
   const { view, world, layout, isFast } = props
   const { sizes, bands, spots, parts } = layout
   const [showsNotes, showsCopies] = [useShows('notes'), useShows('copies', false)]
@@ -171,24 +166,15 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
     return (
       <TermLine server={id} since={entries[0]?.term ?? term} {...{ index, term, hue, committed, width, hasTerms }} />
     )
-  const terms = [`term ${term}`, `t${term}`]
+  const terms = [...(kind === 'noop' ? [`term ${term} begins`] : []), `term ${term}`, `t${term}`]
   return (
     <>
       <LogCell
-        id={`${id}:${index}`}
-        text={
-          hasCommand(kind)
-            ? cellWords(text, kind === 'read', width)
-            : kind === 'noop'
-              ? [`term ${term} begins`, ...terms]
-              : terms
-        }
+        {...entryMark(id, { index, term, text, committed })}
+        text={hasCommand(kind) ? cellWords(text, kind === 'read', width) : terms}
         hasTick={props.isStaged}
         isHeading={props.isStaged && kind === 'noop'}
         tag={isTagged ? `t${term}` : undefined}
-        label={`${who(id)}, entry ${index}: ${text}, term ${term}, ${committed ? '' : 'not '}committed`}
-        why={{ type: 'item', process: id, name: String(index) }}
-        data={{ 'data-entry': `${id}:${index}`, 'data-term': term }}
         {...{ hue, committed, width, height }}
       />
       {isClash && (
@@ -200,25 +186,22 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   )
 }
 
-const Indexes = memoByValue(function Indexes(props: { rows: LogRow[]; x: number; y: number }) {
-  const { rows, x, y } = props
-  return (
-    <g aria-hidden="true">
-      {rows.map(({ index, ...row }) => (
-        <Label
-          key={index}
-          text={`${index}`}
-          className="note"
-          anchor="end"
-          width={x}
-          x={x}
-          y={y + row.y + row.height / 2}
-          size={14}
-        />
-      ))}
-    </g>
-  )
-})
+const Indexes = memoByValue(({ rows, x, y }: Point & { rows: LogRow[] }) => (
+  <g aria-hidden="true" transform={`translate(0 ${y})`}>
+    {rows.map(({ index, y: top, height }) => (
+      <Label
+        key={index}
+        text={`${index}`}
+        className="note"
+        anchor="end"
+        width={x}
+        x={x}
+        y={top + height / 2}
+        size={14}
+      />
+    ))}
+  </g>
+))
 
 /** Names the logs and the data on the left pier, with the two looks of an entry. */
 const Key = memoByValue(function Key(props: {

@@ -1,21 +1,14 @@
-import type { WorldView } from '../../../../kit/index.ts'
 import { Label } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { holds } from '../../view-model/reach.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
 import { hasCommand } from '../describe.ts'
 import type { Grid } from './grid.ts'
 import type { SandboxLayout } from './layout.ts'
 import type { LogRow } from './rows.ts'
+import type { PartProps } from '../part-props.ts'
 
-interface CopiesProps {
-  view: RaftView
-  world: WorldView
-  layout: SandboxLayout
-  rows: readonly LogRow[]
-  grid: Grid
-}
+type CopiesProps = PartProps<SandboxLayout> & { rows: readonly LogRow[]; grid: Grid }
 
 /** Frames every copy of one entry, and counts them: a committed entry that the leader lacks, or the one that it counts. */
 export function Copies({ view: { servers, leader: id }, world, layout, rows, grid }: CopiesProps) {
@@ -40,18 +33,11 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
       : ['not committed', 'var(--ink)']
   const { step, rowStep, paper, foot } = grid
   const size = Math.max(14, Math.min(24, foot * 0.5))
+  const frame = { y: row.y, height: row.height, rx: 10, style: { fill: 'none', stroke: color, strokeWidth: 3.5 } }
   return (
     <g data-stage-part="copies" transform={`translate(0 ${layout.bands.logs.y})`}>
       {(lost ? [] : columns).map((column) => (
-        <rect
-          key={column}
-          x={column - paper / 2}
-          y={row.y}
-          width={paper}
-          height={row.height}
-          rx={10}
-          style={{ fill: 'none', stroke: color, strokeWidth: 3.5 }}
-        />
+        <rect key={column} x={column - paper / 2} width={paper} {...frame} />
       ))}
       <Label
         className="raft-outlined"

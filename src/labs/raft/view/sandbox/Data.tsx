@@ -7,27 +7,13 @@ import { type DataWords, dataWords } from './rows.ts'
 
 const Stores = onDemand(async () => (await import('../stage/Stores.tsx')).Stores)
 
+type Props = { view: RaftView; layout: SandboxLayout; width: number; isOpen: boolean; isFast: boolean }
+
 /** Below each log, the data that its server has applied. A click opens all stores in the place of the logs. */
-export function Data(props: {
-  view: RaftView
-  layout: SandboxLayout
-  width: number
-  isOpen: boolean
-  isFast: boolean
-}) {
-  const {
-    view: { servers },
-    layout,
-    width,
-    isOpen,
-    isFast,
-  } = props
+export function Data({ view: { servers }, layout, width, isOpen, isFast }: Props) {
   const { logs, data } = layout.bands
-  const dataOf = dataWords(
-    servers,
-    useInputs((inputs) => inputs['key'] ?? 'x'),
-    !isFast,
-  )
+  const docked = useInputs((inputs) => inputs['key'] ?? 'x')
+  const dataOf = dataWords(servers, docked, !isFast)
   const xOf = (id: string) => layout.spots.get(id)?.x ?? 0
   const slots = Math.max(2, Math.floor(logs.height / (width < 110 ? 28 : 25)))
   const height = logs.height / slots

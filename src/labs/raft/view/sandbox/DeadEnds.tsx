@@ -1,12 +1,10 @@
-import type { WorldView } from '../../../../kit/index.ts'
 import { Blocked } from '../../../../ui/index.ts'
 import { hasMajority } from '../../view-model/reach.ts'
-import type { RaftView } from '../../view-model/view-types.ts'
-import type { RaftLayout } from '../stage/layout.ts'
 import { partsOf } from '../stage/Shelf.tsx'
+import type { PartProps } from '../part-props.ts'
 
 /** Where no banner says so, a leader without a majority has a link that ends at the nearest cut. */
-export function DeadEnds({ view, world, layout }: { view: RaftView; world: WorldView; layout: RaftLayout }) {
+export function DeadEnds({ view, world, layout }: PartProps) {
   const { sizes, route, area } = layout
   const { servers } = view
   const parts = partsOf(view, world)

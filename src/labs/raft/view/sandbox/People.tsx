@@ -1,4 +1,4 @@
-import { type JudgedAnswer, type ProcessId, sidesOf, who, type WorldView } from '../../../../kit/index.ts'
+import { type JudgedAnswer, type ProcessId, sidesOf, who } from '../../../../kit/index.ts'
 import {
   Bubble,
   Client,
@@ -12,22 +12,17 @@ import {
 } from '../../../../ui/index.ts'
 import { homeOf } from '../../view-model/reach.ts'
 import { firstAskedBy, regularsOf } from '../../view-model/requests.ts'
-import type { ClientView, RaftView } from '../../view-model/view-types.ts'
+import type { ClientView } from '../../view-model/view-types.ts'
 import { endOf } from '../describe.ts'
 import { answerWords, timedWords, type Words } from '../stage/client-words.ts'
-import type { RaftLayout, Sizes } from '../stage/layout.ts'
+import type { Sizes } from '../stage/layout.ts'
 import { bubbleOf } from './bubble.ts'
+import type { PartProps } from '../part-props.ts'
 
 /** Ada and Ben, each with the bubble of their own request. Another client steps up beside one of them while it asks. */
-export function People(props: {
-  view: RaftView
-  world: WorldView
-  layout: RaftLayout
-  isStaged: boolean
-  isFast: boolean
-  isScripted: boolean
-  isTold?: boolean
-}) {
+export function People(
+  props: PartProps & Record<'isStaged' | 'isFast' | 'isScripted', boolean> & { isTold?: boolean },
+) {
   const { view, world, layout, isStaged, isFast, isScripted, isTold = false } = props
   const answers = useAnswers()
   const since = useMarkedFaults()?.since
@@ -143,13 +138,8 @@ const Regular = memoByValue(function Regular({ id, end, words: own, guest, asks,
 })
 
 /** Where a person has no room: a portrait and one line. */
-const Brief = memoByValue(function Brief({
-  id,
-  end,
-  words,
-  asks,
-  sizes,
-}: Pick<RegularProps, 'id' | 'end' | 'words' | 'asks' | 'sizes'>) {
+const Brief = memoByValue(function Brief(props: Omit<RegularProps, 'guest' | 'tries' | 'side'>) {
+  const { id, end, words, asks, sizes } = props
   const { x, y, room } = sizes.stands[end]
   const name = who(id)
   const detail = words?.verdict === 'right' && [words.brief].flat()[0]

@@ -1,17 +1,15 @@
-import { formatDuration, type Micros, MS, type ProcessId, type WorldView } from '../../../../kit/index.ts'
+import type { Micros, ProcessId, WorldView } from '../../../../kit/index.ts'
 import { type Point, useMarkedFaults, useRemarks, useShows } from '../../../../ui/index.ts'
 import { votersOf } from '../../view-model/ballots.ts'
 import { dueAt, isLonely } from '../../view-model/reach.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { describeServer, standingOf } from '../describe.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
+import { describeServer, roundedTime, standingOf } from '../describe.ts'
 import { markOf, RaftMark } from '../stage/RaftMark.tsx'
 import type { RaftLayout } from '../stage/layout.ts'
 import { stateTags, type Tag, voteTag } from '../stage/tags.ts'
+import type { PartProps } from '../part-props.ts'
 
-interface Props {
-  view: RaftView
-  world: WorldView
-  layout: RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }
+interface Props extends PartProps<RaftLayout & { wordsAt?(id: ProcessId): Point | undefined }> {
   isFree: boolean
   /** The picture's own tag for a server. */
   tagOf?(server: ServerView): Tag | null
@@ -72,5 +70,5 @@ export function Servers({ view, world, layout, isFree, tagOf, picture, outside, 
 function timerText({ id, status }: ServerView, world: WorldView, at: Micros | null): string {
   const due = dueAt(world, id, 'election')
   if (due === undefined || status !== 'up') return ''
-  return `, election timer ${at === null ? 'running' : `at ${formatDuration(Math.max(0, Math.round((due - at) / MS)) * MS)}`}`
+  return `, election timer ${at === null ? 'running' : `at ${roundedTime(due - at)}`}`
 }

@@ -54,7 +54,7 @@ function openWords(client: ClientView, asked: ServerView, first: ServerView, vie
       return [`${who(first.id)} is silent, trying ${who(id)}`, `trying ${who(id)}`]
     if (isSilent(asked)) return [`no answer from ${who(id)}`, `${who(id)} is silent`]
     if (role !== 'leader' && leaderId === null && view.settings.readMode !== 'dirty')
-      return [`${who(id)} knows no leader`, 'no leader']
+      return [`${who(id)} knows no leader`, `${who(id)}: no leader`]
     return [
       role === 'leader' && first !== asked ? `passed on to ${who(id)}` : `waiting for ${who(id)}`,
       `asks ${who(id)}`,

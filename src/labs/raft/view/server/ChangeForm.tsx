@@ -1,15 +1,15 @@
 import { useState } from 'react'
 import { type ProcessId, who } from '../../../../kit/index.ts'
 import { type LabProps, Tool } from '../../../../ui/index.ts'
-import type { ConfigChange } from '../../protocol/membership/conf-change.ts'
+import type { ConfigChange, ConfigRequest } from '../../protocol/membership/conf-change.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import { changeConfig, type Part, partOf, whyNot } from '../../view-model/membership-actions.ts'
 
-const PARTS: readonly { part: Part; label: string; change: ConfigChange['type'] }[] = [
+const PARTS = [
   { part: 'voter', label: 'voter', change: 'addVoter' },
   { part: 'learner', label: 'learner', change: 'addLearner' },
   { part: 'outside', label: 'left out', change: 'remove' },
-]
+] as const
 
 /** Edits each server's membership and submits the result to the leader as a simple or joint change. */
 export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' | 'dispatch'>) {
@@ -19,9 +19,16 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
   const single = singleRefusal(view, changes)
   const joint = changes.length === 0 ? NOTHING : whyNot(view, view.membership?.enterJoint)
   const isJoint = (view.membership?.config.outgoing.length ?? 0) > 0
-  const ask = (request: Parameters<typeof changeConfig>[1]) => {
-    dispatch(changeConfig(view, request))
-    setWanted({})
+  const asking = (label: string, why: string | null, request: ConfigRequest) => {
+    const ask = () => {
+      dispatch(changeConfig(view, request))
+      setWanted({})
+    }
+    return (
+      <Tool className="button small" disabled={why} onClick={ask}>
+        {label}
+      </Tool>
+    )
   }
   return (
     <fieldset className="raft-change">
@@ -46,19 +53,14 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
         ))}
       </div>
       <div className="raft-change-actions">
-        <ActionButton label="Change one server" why={single} act={() => ask({ op: 'simple', changes })} />
-        <ActionButton label="Joint change" why={joint} act={() => ask({ op: 'enterJoint', changes, autoLeave })} />
-        <label className="raft-check">
-          <input type="checkbox" checked={autoLeave} onChange={(event) => setAutoLeave(event.target.checked)} />
-          End it automatically
+        {asking('Change one server', single, { op: 'simple', changes })}
+        {asking('Joint change', joint, { op: 'enterJoint', changes, autoLeave })}
+        <label>
+          <input type="checkbox" checked={autoLeave} onChange={(event) => setAutoLeave(event.target.checked)} /> End it
+          automatically
         </label>
-        {isJoint && (
-          <ActionButton
-            label="Leave the joint configuration"
-            why={whyNot(view, view.membership?.leaveJoint)}
-            act={() => ask({ op: 'leaveJoint' })}
-          />
-        )}
+        {isJoint &&
+          asking('Leave the joint configuration', whyNot(view, view.membership?.leaveJoint), { op: 'leaveJoint' })}
       </div>
       <p className="raft-note" role="status">
         {noteOf(changes.length, single, joint)}
@@ -68,14 +70,6 @@ export function ChangeForm({ view, dispatch }: Pick<LabProps<RaftView>, 'view' |
 }
 
 const NOTHING = 'nothing is chosen to change'
-
-function ActionButton({ label, why, act }: { label: string; why: string | null; act(): void }) {
-  return (
-    <Tool className="button small" disabled={why} onClick={act}>
-      {label}
-    </Tool>
-  )
-}
 
 function changesOf(view: RaftView, wanted: Readonly<Record<ProcessId, Part>>): readonly ConfigChange[] {
   return view.servers.flatMap(({ id }) => {

@@ -1,5 +1,5 @@
-import { who } from '../../../../kit/index.ts'
-import { type LabProps } from '../../../../ui/index.ts'
+import { whoAll } from '../../../../kit/index.ts'
+import { Facts, type LabProps } from '../../../../ui/index.ts'
 import type { ConfigurationView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { ChangeForm } from './ChangeForm.tsx'
 
@@ -10,24 +10,26 @@ export function Configuration(props: LabProps<RaftView> & { server: ServerView }
     <section className="section" aria-label="Configuration">
       <h3 className="section-title">Configuration</h3>
       {configuration === null ? (
-        <p className="raft-note first">It is down. When it restarts, it takes the configuration from its log.</p>
+        <p className="raft-note">It is down. When it restarts, it takes the configuration from its log.</p>
       ) : (
-        <Sets configuration={configuration} me={props.server.id} />
+        <Sets {...configuration} />
       )}
       <ChangeForm {...props} />
     </section>
   )
 }
 
-function Sets({ configuration, me }: { configuration: ConfigurationView; me: string }) {
-  const { voters, outgoing, learners, learnersNext, index, committed, autoLeave } = configuration
+function Sets({ voters, outgoing, learners, learnersNext, index, committed, autoLeave }: ConfigurationView) {
   const joint = outgoing.length > 0
+  const sets = Object.entries({
+    'old voters': outgoing,
+    [joint ? 'new voters' : 'voters']: voters,
+    learners,
+    'learners to be': learnersNext,
+  })
   return (
-    <div className="raft-sets" data-joint={joint || undefined}>
-      {joint && <Members name="old voters" ids={outgoing} me={me} kind="voter" />}
-      <Members name={joint ? 'new voters' : 'voters'} ids={voters} me={me} kind="voter" />
-      <Members name="learners" ids={learners} me={me} kind="learner" />
-      <Members name="learners to be" ids={learnersNext} me={me} kind="learner" />
+    <>
+      <Facts facts={sets.filter(([, ids]) => ids[0]).map(([name, ids]) => [name, whoAll(ids).join(', ')])} />
       <p className="raft-note">
         {index === 0
           ? 'The cluster began with it.'
@@ -35,21 +37,6 @@ function Sets({ configuration, me }: { configuration: ConfigurationView; me: str
         {joint &&
           ` Joint: elections and commits need a majority of each set. ${autoLeave ? 'The leader leaves it by itself once it is committed.' : 'It stays until the leader is asked to leave it.'}`}
       </p>
-    </div>
-  )
-}
-
-function Members(props: { name: string; ids: readonly string[]; me: string; kind: 'voter' | 'learner' }) {
-  const { name, ids, me, kind } = props
-  if (ids.length === 0) return null
-  return (
-    <p className="raft-set" data-set={name}>
-      <span>{name}</span>
-      {ids.map((id) => (
-        <b key={id} data-kind={kind} data-me={id === me || undefined}>
-          {who(id)}
-        </b>
-      ))}
-    </p>
+    </>
   )
 }

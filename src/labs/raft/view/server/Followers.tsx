@@ -7,25 +7,13 @@ export function Followers({ server }: { server: ServerView }) {
   return (
     <section className="section">
       <h3 className="section-title">Followers, as {who(server.id)} knows them</h3>
-      <DataTable
-        columns={COLUMNS}
-        rows={server.followers}
-        rowKey={({ id }) => id}
-        rowMarks={({ id, mode }) => ({ 'data-follower': id, 'data-progress': mode })}
-      />
+      <DataTable columns={COLUMNS} rows={server.followers} rowKey={({ id }) => id} />
     </section>
   )
 }
 
 const COLUMNS: readonly Column<FollowerView>[] = [
-  {
-    cell: ({ id, learner }) => (
-      <>
-        {who(id)}
-        {learner && <small className="raft-part">learner</small>}
-      </>
-    ),
-  },
+  { cell: ({ id, learner }) => `${who(id)}${learner ? ' (learner)' : ''}` },
   { title: 'matchIndex', cell: ({ matchIndex }) => matchIndex },
   { title: 'nextIndex', cell: ({ nextIndex }) => nextIndex },
   { title: 'progress', cell: progressOf, marks: ({ mode }) => ({ title: MEANING[mode] }) },

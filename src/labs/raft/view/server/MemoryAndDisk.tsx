@@ -17,13 +17,7 @@ export function MemoryAndDisk({ server }: { server: ServerView }) {
   return (
     <section className="section">
       <h3 className="section-title">What it knows, and what a crash would leave</h3>
-      <DataTable
-        className="raft-state"
-        columns={columnsOf(status !== 'down')}
-        rows={rowsOf(server)}
-        rowKey={({ name }) => name}
-        rowMarks={({ name }) => ({ 'data-row': name })}
-      />
+      <DataTable columns={columnsOf(status !== 'down')} rows={rowsOf(server)} rowKey={({ name }) => name} />
       <p className="raft-note">
         {disk.unsynced === 0
           ? 'Everything that it wrote is on its disk.'

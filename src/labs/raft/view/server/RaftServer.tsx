@@ -1,13 +1,12 @@
-import { formatDuration, type Micros, type TimerView, who } from '../../../../kit/index.ts'
-import { hueColor, type LabProps, ServerSelect } from '../../../../ui/index.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { conditionOf, tallyOf } from '../describe.ts'
-import { Answers } from './Answers.tsx'
+import { type Micros, type TimerView, who } from '../../../../kit/index.ts'
+import { Facts, type LabProps, ServerSelect } from '../../../../ui/index.ts'
+import type { AnswerView, RaftView, ServerView } from '../../view-model/view-types.ts'
+import { conditionOf, roundedTime, tallyOf } from '../describe.ts'
 import { Configuration } from './Configuration.tsx'
-import { Fact } from './Fact.tsx'
 import { Followers } from './Followers.tsx'
 import { MemoryAndDisk } from './MemoryAndDisk.tsx'
 import { Store } from './Store.tsx'
+import { plainText, READ_NAMES } from '../../narration/labels.ts'
 import './server.css'
 
 /** The state of the selected server, or else the leader. */
@@ -17,23 +16,23 @@ export function RaftServer(props: LabProps<RaftView>) {
     view.servers.find((s) => s.id === selected) ?? view.servers.find((s) => s.id === view.leader) ?? view.servers[0]
   if (server === undefined) return null
   const timers = world.processes.find((p) => p.id === server.id)?.timers ?? []
+  const answers = view.clients.flatMap(({ id, last }) => (last?.from === server.id ? [answerFact(id, last)] : []))
   return (
-    <div className="raft-server" data-server-panel={server.id}>
+    <div className="raft-server">
       <section className="section">
-        <div className="raft-server-head">
-          <i className="raft-dot" style={{ background: hueColor(server.hue) }} />
+        <div className="server-head">
           <h3>{who(server.id)}</h3>
           <span className="dim">{conditionOf(server)}</span>
           <ServerSelect className="small" servers={view.servers} value={server.id} onChange={onSelect} />
         </div>
-        <p className="raft-sentence">{sentenceOf(server, view)}</p>
+        <p className="raft-note">{sentenceOf(server, view)}</p>
       </section>
       <MemoryAndDisk server={server} />
-      {timers.length > 0 && <Timers timers={timers} at={at} />}
+      <Listed title="Timers" facts={timers.map((one) => timerFact(one, at))} />
       {server.followers.length > 0 && <Followers server={server} />}
       <Configuration {...props} server={server} />
       <Store server={server} />
-      <Answers view={view} server={server} />
+      <Listed title="Answers that it gave" facts={answers} />
     </div>
   )
 }
@@ -63,18 +62,22 @@ const TIMERS: Readonly<Record<string, string>> = {
   join: 'asks to join again',
 }
 
-function Timers({ timers, at }: { timers: readonly TimerView[]; at: Micros }) {
-  return (
-    <section className="section">
-      <h3 className="section-title">Timers</h3>
-      <dl className="raft-facts">
-        {timers.map(({ timer, dueAt }) => (
-          <Fact key={timer} name={timer}>
-            {TIMERS[timer] ?? 'runs out'}{' '}
-            {dueAt <= at ? 'now' : `in ${formatDuration(Math.round((dueAt - at) / 1000) * 1000)}`}
-          </Fact>
-        ))}
-      </dl>
+type Fact = [name: string, text: string]
+
+const timerFact = ({ timer, dueAt }: TimerView, at: Micros): Fact => [
+  timer,
+  `${TIMERS[timer] ?? 'runs out'} ${dueAt <= at ? 'now' : `in ${roundedTime(dueAt - at)}`}`,
+]
+
+const answerFact = (client: string, { text, result, mode, index, term }: AnswerView): Fact => [
+  who(client),
+  `${plainText(text)}: ${result} (${READ_NAMES[mode]}, as of entry ${index}, in term ${term})`,
+]
+
+const Listed = ({ title, facts }: { title: string; facts: Fact[] }) =>
+  facts.length > 0 && (
+    <section className="section" aria-label={title}>
+      <h3 className="section-title">{title}</h3>
+      <Facts facts={facts} />
     </section>
   )
-}

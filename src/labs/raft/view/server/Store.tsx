@@ -1,29 +1,16 @@
 import { who } from '../../../../kit/index.ts'
-import { type Column, DataTable } from '../../../../ui/index.ts'
+import { type Column, DataTable, Facts } from '../../../../ui/index.ts'
 import type { ServerView, SessionView } from '../../view-model/view-types.ts'
-import { Fact } from './Fact.tsx'
 
 /** Shows the state machine: its keys and its client sessions (thesis §6.3). */
 export function Store({ server: { status, store, sessions } }: { server: ServerView }) {
+  const empty =
+    status === 'down' ? 'Gone with the crash; the log will fill it again.' : 'Empty: no write has been applied yet.'
   return (
     <>
       <section className="section">
         <h3 className="section-title">Key-value store</h3>
-        {store.length === 0 ? (
-          <p className="raft-note first">
-            {status === 'down'
-              ? 'Gone with the crash; the log will fill it again.'
-              : 'Empty: no write has been applied yet.'}
-          </p>
-        ) : (
-          <dl className="raft-facts">
-            {store.map(([key, value]) => (
-              <Fact key={key} name={key}>
-                {value}
-              </Fact>
-            ))}
-          </dl>
-        )}
+        {store.length === 0 ? <p className="raft-note">{empty}</p> : <Facts facts={store} />}
       </section>
       {sessions.length > 0 && (
         <section className="section">

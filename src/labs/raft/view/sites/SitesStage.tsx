@@ -13,7 +13,7 @@ import {
 } from '../../../../ui/index.ts'
 import { outsidersOf } from '../../view-model/retired.ts'
 import type { ClientView, RaftView } from '../../view-model/view-types.ts'
-import { Record } from '../circle/Record.tsx'
+import { Record, TABS } from '../circle/Record.tsx'
 import { bubbleOf } from '../sandbox/bubble.ts'
 import { cornerStand } from '../sandbox/layout.ts'
 import { Servers } from '../sandbox/Servers.tsx'
@@ -24,11 +24,6 @@ import { Options, settingsOf } from '../stage/Options.tsx'
 import { lagOf, shortfallOf } from './words.ts'
 import '../circle/circle.css'
 import '../stage/tools.css'
-
-const TABS = [
-  { value: 'logs', label: 'Logs' },
-  { value: 'data', label: 'Data' },
-]
 
 type Props = LabProps<RaftView> & { isFast: boolean }
 

@@ -14,7 +14,7 @@ import {
 import type { ServerView } from '../../view-model/view-types.ts'
 import type { NamedVotes } from '../../view-model/ballots.ts'
 import { campaigns } from '../../view-model/reach.ts'
-import { type Condition, conditionOf, standingOf, votesOf } from '../describe.ts'
+import { type Condition, conditionOf, faceOf, standingOf, votesOf } from '../describe.ts'
 import type { Sizes } from './layout.ts'
 import { Plate } from './Shelf.tsx'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
@@ -102,7 +102,7 @@ export const RaftMark = memoByValue(function RaftMark(props: RaftMarkProps) {
   const chest = held === null ? id : fitLine([held.join(' = '), held.join('='), held.at(-1) ?? ''], size * 0.74, 14)
   const height = props.voteless && held === null ? Math.max(size * 0.76, Math.min(size, 42)) : size
   const isLeader = role === 'leader'
-  const face = isLeader ? 'happy' : votes !== null ? 'calling' : lonely ? 'worried' : 'calm'
+  const face = faceOf(props, lonely)
   return (
     <Server id={id} label={label} status={status} data={dataOf(props, leads)}>
       <g className="raft-mark" data-voteless={props.voteless || undefined} data-retired={props.isRetired || undefined}>
@@ -156,7 +156,6 @@ function Words(props: RaftMarkProps) {
     <g transform={`translate(${wordsAt?.x ?? 0} ${wordsAt ? wordsAt.y - shelf * 0.56 : size / 2})`}>
       {hasDots && <Tally {...votes} y={shelf * 0.76} r={Math.min(5.5, step / votes.of / 3.3)} color={color} />}
       <Plate
-        top={0}
         sizes={sizes}
         text={isTaken ? fitLine(both, (step < 130 ? step - 2 : width) - (wordsAt ? 0 : 6), font, 660) : words}
         sub={isTaken ? '' : sub}

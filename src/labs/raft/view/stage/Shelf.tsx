@@ -74,11 +74,11 @@ export const Shelf = memoByValue(function Shelf(props: {
   )
 })
 
-/** A name on the shelf, with a smaller line below it unless `sub` is null. `top` is the shelf's upper edge. */
-export function Plate(props: { top: number; sizes: Sizes; text: Wordings; sub: Wordings | null; strong: boolean }) {
-  const { top, sizes, text, sub, strong } = props
+/** A name on the shelf, with a smaller line below it unless `sub` is null. */
+export function Plate(props: { sizes: Sizes; text: Wordings; sub: Wordings | null; strong: boolean }) {
+  const { sizes, text, sub, strong } = props
   const { shelf, font, step } = sizes
-  const [y, width] = [top + shelf * 0.54 + font * 0.05, step - 2]
+  const [y, width] = [shelf * 0.54 + font * 0.05, step - 2]
   return (
     <>
       <Label

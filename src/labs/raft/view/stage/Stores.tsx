@@ -19,6 +19,7 @@ export function Stores({ servers, slots, boxAt }: Props) {
   const size = keys.length > slots ? slots - 1 : slots
   const pages = Math.ceil(keys.length / size)
   const page = turns % Math.max(1, pages)
+  const shown = keys.slice(page * size, (page + 1) * size)
   return servers.map((server) => {
     const { id, status } = server
     const [first, last] = [boxAt(id, 0), boxAt(id, size)]
@@ -28,17 +29,15 @@ export function Stores({ servers, slots, boxAt }: Props) {
         {empty ? (
           <Label className="note" text={empty} {...middleOf(first)} width={first.width} size={14} />
         ) : (
-          keys
-            .slice(page * size, (page + 1) * size)
-            .map((name, slot) => (
-              <Pair
-                key={name}
-                name={name}
-                value={valueAt(server, name)}
-                newest={valueAt(ahead, name)}
-                box={boxAt(id, slot)}
-              />
-            ))
+          shown.map((name, slot) => (
+            <Pair
+              key={name}
+              name={name}
+              value={valueAt(server, name)}
+              newest={valueAt(ahead, name)}
+              box={boxAt(id, slot)}
+            />
+          ))
         )}
         {pages > 1 && !empty && (
           <Mark id={id} label={`Keys, page ${page + 1} of ${pages}. Next page`} onPress={() => setTurns(page + 1)}>
@@ -58,17 +57,9 @@ export function Stores({ servers, slots, boxAt }: Props) {
   })
 }
 
-const Pair = memoByValue(function Pair({
-  name,
-  value,
-  newest,
-  box,
-}: {
-  name: string
-  value: string | undefined
-  newest: string | undefined
-  box: Box
-}) {
+type PairProps = Record<'value' | 'newest', string | undefined> & { name: string; box: Box }
+
+const Pair = memoByValue(function Pair({ name, value, newest, box }: PairProps) {
   const [key, held] = value === undefined ? [`${name}:`, 'none'] : [`${name} =`, value]
   const text = `${key} ${held}`
   const { x, y } = middleOf(box)

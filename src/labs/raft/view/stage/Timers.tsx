@@ -1,22 +1,17 @@
 import { memo } from 'react'
-import { type Micros, MS, type WorldView, who } from '../../../../kit/index.ts'
+import { type Micros, MS, who } from '../../../../kit/index.ts'
 import { Bubble, hueColor, Label, StagePart } from '../../../../ui/index.ts'
-import type { RaftView, ServerView } from '../../view-model/view-types.ts'
+import type { ServerView } from '../../view-model/view-types.ts'
 import { campaigns, dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import type { Sizes } from './layout.ts'
 import { Alarm, Stopwatch } from './Stopwatch.tsx'
-
-interface Props {
-  view: RaftView
-  world: WorldView
-  sizes: Sizes
-}
+import type { BridgeProps } from '../part-props.ts'
 
 const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its server calls an election.'
 const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
-export function Timers(props: Props & { at: Micros; playing: boolean; bare: boolean }) {
+export function Timers(props: BridgeProps & { at: Micros; playing: boolean; bare: boolean }) {
   const { view, world, sizes, at, playing, bare } = props
   if (sizes.below === 0) return <Speech {...{ view, sizes }} />
   const leftOf = (server: string) => {
@@ -109,7 +104,7 @@ const Timer = memo(function Timer(
 })
 
 /** One of the followers that hear no leader says what its timer is for, as long as no election can reach it. */
-export function Complaint({ view, world, sizes }: Props) {
+export function Complaint({ view, world, sizes }: BridgeProps) {
   const { first, step, floor, size, font } = sizes
   const places = view.servers.flatMap((server, place) => {
     const isAsked = view.servers.some((other) => campaigns(other) && !isCut(world, other.id, server.id))
@@ -130,7 +125,7 @@ export function Complaint({ view, world, sizes }: Props) {
 }
 
 /** Where nothing fits below the shelf, a leader or a lone candidate speaks from above, if its messages stay clear. */
-function Speech({ view: { servers }, sizes }: Omit<Props, 'world'>) {
+function Speech({ view: { servers }, sizes }: Omit<BridgeProps, 'world'>) {
   const { first, step, floor, size, font, width } = sizes
   const speakers = servers.filter((one) => campaigns(one) || (one.role === 'leader' && one.status === 'up'))
   const [speaker] = speakers

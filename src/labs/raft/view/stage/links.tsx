@@ -10,9 +10,10 @@ import type { RaftView } from '../../view-model/view-types.ts'
 import { endOf } from '../describe.ts'
 import { HEART, TICK } from './icons.ts'
 import type { RaftLayout } from './layout.ts'
+import type { Moment } from '../part-props.ts'
 
 /** A link from each leader to the members on its side of any cut. It is dashed to one that does not follow it. */
-export function Followings({ view: { servers }, world }: { view: RaftView; world: WorldView }) {
+export function Followings({ view: { servers }, world }: Moment) {
   const leaders = servers.filter(({ role, status }) => role === 'leader' && status !== 'down')
   return leaders.flatMap(({ id: from, hue, followers }) =>
     servers.map(({ id, leaderId, role }) => {

@@ -103,18 +103,19 @@ function isSettled(leader: ServerView, { servers }: RaftView, world: WorldView):
   return !isOpen && (!hasMajority(leader, servers, world) || servers.every(knows))
 }
 
-function erasedNote(erased: ServerView['erased']): Note {
+/** The erased writes, in ever shorter wordings. */
+export function erasedNames(erased: ServerView['erased']): string[] {
   const names = erased.map(({ text }) => plainText(text))
-  const [from, to] = [erased[0]?.index, erased.at(-1)?.index]
-  const rows = from === to ? `index ${from}` : `indexes ${from}–${to}`
   const [name = ''] = names
   const fewer = names.length > 1 ? [`${name} and ${names.length - 1} more`, `${names.length} writes`] : []
-  return {
-    head: [names.join(', '), ...fewer, name.replace(' = ', '=')],
-    line: [`erased from ${rows}`, `erased, ${rows}`, 'erased', '✗'],
-    rank: 'loss',
-    isCallout: false,
-  }
+  return [names.join(', '), ...fewer, name.replace(' = ', '=')]
+}
+
+function erasedNote(erased: ServerView['erased']): Note {
+  const [from, to] = [erased[0]?.index, erased.at(-1)?.index]
+  const rows = from === to ? `index ${from}` : `indexes ${from}–${to}`
+  const line = [`erased from ${rows}`, `erased, ${rows}`, 'erased', '✗']
+  return { rank: 'loss', isCallout: false, head: erasedNames(erased), line }
 }
 
 /** Why it has refused a candidate that still campaigns: the comparison of §5.4.1, or its one vote. */

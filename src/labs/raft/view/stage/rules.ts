@@ -26,11 +26,3 @@ export function rulesOf({ settings, clients }: RaftView, world: WorldView): Rule
   ]
   return all.filter(({ value }) => value !== '')
 }
-
-/** The same in words, amber if any is risky. */
-export function unusualRules(view: RaftView, world: WorldView) {
-  const rules = rulesOf(view, world)
-  const texts = rules.map(({ name, value, isRisky }) => `${isRisky ? '⚠\uFE0E ' : ''}${name}: ${value}`)
-  const color = rules.some(({ isRisky }) => isRisky) ? 'var(--warn)' : undefined
-  return { texts, color }
-}

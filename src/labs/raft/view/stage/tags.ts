@@ -28,16 +28,13 @@ export const stateTags = (server: ServerView, view: RaftView, faults: Suggestion
     : !votersIn(view).includes(server.id) && tag('state', ['no vote', ''], 'var(--ink)'),
 ]
 
-/** Where no majority can be reached, the candidate's tally says enough. */
+/** Where no majority can be reached, a vote gives way to any other tag. */
 export function voteTag(server: ServerView, { servers }: RaftView, world: WorldView, lasts: boolean): Tag | null {
   const vote = voteOf(server, lasts)
   const candidate = servers.find(({ id }) => id === vote)
   if (candidate === undefined) return null
   const name = candidate === server ? 'itself' : who(vote)
-  const matters = server.status === 'up' && candidate.status === 'up' && hasMajority(candidate, servers, world)
-  return tag(
-    matters ? 'subject' : 'detail',
-    [`voted for ${name}`, `voted ${name}`, `for ${name}`, 'voted', '✓'],
-    hueColor(server.hue),
-  )
+  const isLive = server.status === 'up' && candidate.status === 'up'
+  const rank = !isLive ? 'detail' : hasMajority(candidate, servers, world) ? 'subject' : 'state'
+  return tag(rank, [`voted for ${name}`, `voted ${name}`, `for ${name}`, 'voted', '✓'], hueColor(server.hue))
 }

@@ -1,9 +1,11 @@
 import { useEffect, useState } from 'react'
-import type { LabProps } from '../../../../ui/index.ts'
+import { type Column, DataTable, type LabProps, Tool } from '../../../../ui/index.ts'
 import { CHANGES } from '../../wire/changes.ts'
 import type { UpgradeResult } from '../../wire/study.ts'
 
-const COLUMNS = ['JSON', 'Strict JSON', 'TLV', 'Protobuf']
+type Change = Record<'label' | 'change', string>
+
+const FORMATS = ['JSON', 'Strict JSON', 'TLV', 'Protobuf']
 /** An upgrade that fails more writes than this is marked. */
 const HARMLESS = 95
 
@@ -20,6 +22,22 @@ export function UpgradeTable({ study, current }: { study: LabProps<unknown>['stu
   }, [study, running])
   const isOwn = current !== '' && !CHANGES.some(({ change }) => change === current)
   const rows = isOwn ? [...CHANGES, { label: 'Your change', change: current }] : CHANGES
+  const cellOf = ({ label, change }: Change, format: number) => {
+    const [result, isAsked] = [results[change], asked.includes(change)]
+    if (typeof result === 'object') return result[format] && <Share {...result[format]} />
+    if (format > 0) return null
+    return (
+      result ?? (
+        <Tool className="button small" label={`Measure: ${label}`} onClick={() => setAsked([...asked, change])}>
+          {isAsked ? 'Measuring…' : 'Measure'}
+        </Tool>
+      )
+    )
+  }
+  const columns: Column<Change>[] = [
+    { title: 'Change', cell: ({ label }) => label },
+    ...FORMATS.map((title, format) => ({ title, cell: (row: Change) => cellOf(row, format) })),
+  ]
   return (
     <>
       <h3>Which change breaks which format?</h3>
@@ -27,60 +45,14 @@ export function UpgradeTable({ study, current }: { study: LabProps<unknown>['stu
         The share of writes that succeed while five servers are upgraded, one every 10 s. There are no faults, so a
         misread commit index does not show here.
       </p>
-      <table>
-        <thead>
-          <tr>
-            <th>Change</th>
-            {COLUMNS.map((title) => (
-              <th key={title}>{title}</th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ label, change }) => (
-            <tr key={label}>
-              <th scope="row">{label}</th>
-              <Cells
-                label={label}
-                result={results[change]}
-                isAsked={asked.includes(change)}
-                onAsk={() => setAsked([...asked, change])}
-              />
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <DataTable dense {...{ columns, rows }} rowKey={({ label }) => label} />
     </>
   )
 }
 
-function Cells(props: {
-  label: string
-  result: UpgradeResult[] | string | undefined
-  isAsked: boolean
-  onAsk(): void
-}) {
-  const { label, result, isAsked, onAsk } = props
-  if (typeof result === 'object')
-    return result.map(({ led, written }, i) => (
-      <td key={COLUMNS[i]} data-bad={written < HARMLESS || undefined} title={`A leader for ${led}% of the time`}>
-        {written < HARMLESS && '✕ '}
-        {written}%
-      </td>
-    ))
-  return (
-    <td colSpan={COLUMNS.length}>
-      {result ?? (
-        <button
-          type="button"
-          className="button small"
-          aria-label={`Measure: ${label}`}
-          aria-busy={isAsked}
-          onClick={onAsk}
-        >
-          {isAsked ? 'Measuring…' : 'Measure'}
-        </button>
-      )}
-    </td>
-  )
-}
+const Share = ({ led, written }: UpgradeResult) => (
+  <span data-bad={written < HARMLESS || undefined} title={`A leader for ${led}% of the time`}>
+    {written < HARMLESS && '✕ '}
+    {written}%
+  </span>
+)

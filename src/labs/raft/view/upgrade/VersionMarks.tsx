@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { Label, type LabProps, textWidth } from '../../../../ui/index.ts'
+import { type LabProps, Tag } from '../../../../ui/index.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 import type { RaftLayout } from '../stage/layout.ts'
 
@@ -10,7 +10,6 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
   return view.versions.map(({ id, number, trouble }) => {
     const spot = layout.spots.get(id)
     if (spot === undefined) return null
-    const half = textWidth(trouble ?? '', 14) / 2 + 8
     return (
       <g key={id} transform={`translate(${spot.x} ${spot.y})`} pointerEvents="none">
         <g
@@ -21,10 +20,7 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
           <VersionBadge number={number} />
         </g>
         {isSlow && trouble !== null && r >= 36 && (
-          <g transform={`translate(0 ${r - 2})`}>
-            <rect x={-half} y={-11} width={2 * half} height={22} rx={11} fill="var(--bad)" />
-            <Label text={trouble} size={14} weight={600} color="var(--bad-ink)" />
-          </g>
+          <Tag text={trouble} y={r - 2} color="var(--bad)" ink="var(--bad-ink)" />
         )}
       </g>
     )
@@ -32,12 +28,12 @@ export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayo
 }
 
 /** Outlined for the first version, filled for later ones. */
-export function VersionBadge({ number }: { number: number }) {
-  const [fill, ink] = number > 1 ? ['var(--ink)', 'var(--panel)'] : ['var(--panel)', 'var(--ink)']
-  return (
-    <>
-      <rect x={-16} y={-12} width={32} height={24} rx={7} fill={fill} stroke="var(--ink)" />
-      <Label text={`v${number}`} size={14} weight={650} color={ink} />
-    </>
-  )
-}
+export const VersionBadge = ({ number }: { number: number }) => (
+  <Tag
+    text={`v${number}`}
+    width={32}
+    color="var(--ink)"
+    hollow={number === 1}
+    ink={number > 1 ? 'var(--panel)' : undefined}
+  />
+)
