@@ -1,6 +1,7 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
 import { isLastWrite } from '../protocol/config.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
+import { distinct } from '../protocol/quorum.ts'
 import { lookUp } from '../protocol/store/shelf.ts'
 import { covers, isLater, sameDot, type Version, type Versions } from '../protocol/store/versions.ts'
 import type { Ring } from '../types.ts'
@@ -40,7 +41,6 @@ export function missedBy(world: World<Ring>, key: string, read: Versions): Misse
   const version = hints.flatMap(({ versions }) => versions.siblings).find(isNews)
   if (version === undefined) return null
   const its = hints.filter(({ versions }) => versions.siblings.some(({ dot }) => sameDot(dot, version.dot)))
-  const distinct = (ids: readonly ProcessId[]): ProcessId[] => [...new Set(ids)]
   return { version, keepers: distinct(its.map((it) => it.keeper)), owners: distinct(its.map((it) => it.owner)) }
 }
 

@@ -2,6 +2,7 @@ import { type Control, type ControlContext, newServer, newServersSide, who } fro
 import type { RingConfig } from '../protocol/config.ts'
 import { placeOfPosition, positionOf } from '../protocol/store/positions.ts'
 import { tokensFor } from '../protocol/store/view.ts'
+import { act } from './act.ts'
 import { sharesOf } from './circle-view.ts'
 import { middleOfWidestGap, positionProblem } from './free-position.ts'
 import type { RingLabView } from './view-types.ts'
@@ -23,11 +24,7 @@ function nextServer({ servers, coming, size, givenSize }: RingLabView, { world, 
   const isLopsided = givenSize === undefined && Math.max(...sharesOf(coming, servers.length)) > 2 / servers.length
   const position = inputs['newcomer'] ?? `${isCrowded || isLopsided ? middleOfWidestGap(taken, size) : hashed}`
   const problem = positionProblem(position, size, taken)
-  const move = {
-    type: 'act',
-    process: id,
-    action: { type: 'moveToken', token, to: placeOfPosition(Number(position), size) },
-  } as const
+  const move = act(id, { type: 'moveToken', token, to: placeOfPosition(Number(position), size) })
   return { id, position, problem, commands: problem !== null || Number(position) === hashed ? [join] : [join, move] }
 }
 

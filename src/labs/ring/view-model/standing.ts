@@ -6,9 +6,7 @@ import type { KeyView, RingLabView } from './view-types.ts'
  * How a server's copy of a key compares with the others. `behind`: another copy strictly supersedes it. `concurrent`:
  * it and another copy each have a version that the other has not seen.
  */
-export type Standing = 'current' | 'behind' | 'concurrent' | 'missing'
-
-export const STANDING_WORDS = { current: '', behind: 'stale', concurrent: 'concurrent', missing: 'lacks it' } as const
+type Standing = 'current' | 'behind' | 'concurrent' | 'missing'
 
 /** The conflict resolution rule. */
 export type Order = Pick<RingLabView, 'lastWrite' | 'rules'>

@@ -8,6 +8,7 @@ import {
   who,
 } from '../../../../kit/index.ts'
 import type { Operation } from '../../protocol/operations.ts'
+import { distinct } from '../../protocol/quorum.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { type Line, linesOf, receiversOf } from '../facts.ts'
@@ -20,15 +21,13 @@ export const isAntiEntropyOn = ({ config, view }: StoreContext): boolean =>
 export const differingOwners = ({ world }: StoreContext, key: KeyView): ProcessId[] =>
   key.owners.filter((a) => key.owners.some((b) => valueAt(key, a) !== valueAt(key, b) && !obstacle(world, a, b)))
 
-const unique = (ids: readonly ProcessId[]): ProcessId[] => [...new Set(ids)]
-
 /** The hints, transfers and repairs of a key since the user's last action, and the repair that is still due. Under a request, only its own hints. */
 export function repairPhases(now: StoreContext, key: KeyView, what?: Operation): PhaseDraft {
   const lines = now.events.filter(({ at, keys }) => at >= now.actedAt && keys?.includes(key.key))
   const isOwn = ({ details }: Line) =>
     !what || (what.type !== 'get' && details.values?.includes('value' in what ? what.value : null))
   const [kept, sent] = [linesOf(lines, 'keepsHint').filter(isOwn), linesOf(lines, 'repaired')]
-  const keepers = unique(kept.flatMap(({ about }) => about.slice(0, 1)))
+  const keepers = distinct(kept.flatMap(({ about }) => about.slice(0, 1)))
   const repairs = key.owners.flatMap((id) => repairOf(lines, key, id) ?? []).toSorted((a, b) => a.seq - b.seq)
   const isSending = now.world.flights.some(({ facts }: { facts?: Facts | undefined }) => facts?.isRepair)
   const ended = [
@@ -51,7 +50,7 @@ export function repairPhases(now: StoreContext, key: KeyView, what?: Operation):
 }
 
 const summary = (id: string, lines: readonly Line[], textOf: (receivers: ProcessId[]) => string): Phase[] =>
-  lines.length === 0 ? [] : [phase(id, textOf(unique(lines.flatMap(receiversOf))), lines.at(-1))]
+  lines.length === 0 ? [] : [phase(id, textOf(distinct(lines.flatMap(receiversOf))), lines.at(-1))]
 
 /** The repair that brought a server its value. Anti-entropy is noted only if it changes a copy, but a hint always is. */
 function repairOf(lines: readonly ToldEvent[], key: KeyView, id: ProcessId): Line | undefined {

@@ -12,7 +12,8 @@ import {
   who,
 } from '../../../../kit/index.ts'
 import type { KeyOperation } from '../../protocol/operations.ts'
-import type { Action, Ring } from '../../types.ts'
+import type { Ring } from '../../types.ts'
+import { act } from '../act.ts'
 import { draftOf, inputsAfter } from '../draft.ts'
 import { onlyToken } from '../free-position.ts'
 import { clientMoves, removerOf, whyNotLeave, whyNotRemove } from '../table/remove-server.ts'
@@ -23,8 +24,6 @@ import { chordActions } from './chord-menu.ts'
 export const menu: ProcessMenu<Ring['view']> = (view, id, world, inputs) => [
   view.layout === 'chord' ? chordActions(view, id, inputs) : storeActions(view, id, world, inputs),
 ]
-
-const act = (process: ProcessId, action: Action): Command<LabTypes> => ({ type: 'act', process, action })
 
 function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs: Inputs): MenuAction[] {
   const server = view.servers.find((one) => one.id === id)

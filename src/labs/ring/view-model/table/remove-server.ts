@@ -1,5 +1,6 @@
 import { type Control, obstacle, type ProcessId, type WorldView, who } from '../../../../kit/index.ts'
 import { UNDER_WAY } from '../../protocol/membership.ts'
+import { act } from '../act.ts'
 import type { RingLabView, ServerView } from '../view-types.ts'
 
 /** A running server leaves, and a crashed one is removed by another. Its clients turn to a server that stays. */
@@ -17,11 +18,7 @@ export function removeServer(view: RingLabView, world: WorldView): Control {
         disabled: isDown ? whyNotRemove(view, server, by) : whyNotLeave(view, server),
         commands: [
           ...clientMoves(view, world, server),
-          {
-            type: 'act',
-            process: isDown ? (by?.id ?? id) : id,
-            action: isDown ? { type: 'remove', server: id } : { type: 'leave' },
-          } as const,
+          isDown ? act(by?.id ?? id, { type: 'remove', server: id }) : act(id, { type: 'leave' }),
         ],
       }
     })

@@ -1,15 +1,13 @@
-import { type ControlContext, type Effect, ms, type ProcessId } from '../../../../kit/index.ts'
+import { type ControlContext, type Effect, ms } from '../../../../kit/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
-import type { Action } from '../../types.ts'
+import { act } from '../act.ts'
 import { hashedPlace, notePlaces, plainPlace } from '../shares.ts'
 import { standingOf } from '../standing.ts'
 import type { KeyView, RingLabView } from '../view-types.ts'
 
 /** The ring takes its shape first. Then the keys are written, and then the run is shown. */
 const [SHAPED, STOCKED] = [ms(1500), ms(1800)]
-
-const act = (process: ProcessId, action: Action) => ({ type: 'act', process, action }) as const
 
 /** The values that no other copy has replaced. */
 function currentValues(key: KeyView, view: RingLabView): string[] {

@@ -5,26 +5,31 @@ import {
   Arrow,
   type Box,
   clamp,
+  Cloud,
   Label,
   type LabProps,
   Marks,
   middleOf,
+  Outdoors,
   type Placed,
   type Room,
   row,
   Scene,
   type Spot,
   StagePart,
+  Table,
   useShows,
 } from '../../../../ui/index.ts'
-import { actionOf, focusOf, isBurst, isBusy } from '../../view-model/focus.ts'
+import { actionOf, type Focus, focusOf, isBurst, isBusy } from '../../view-model/focus.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { ownerColor, shardColor } from '../colours.ts'
 import { useFollowed } from '../selection.ts'
 import { lookOf } from '../stage/messages.ts'
 import { Robot } from '../stage/Robot.tsx'
 import { Key, Plate } from './Key.tsx'
-import { Around, Backdrop } from './Market.tsx'
+import { boardOf } from './board.ts'
+import { settingsText } from '../describe.ts'
+import { Speaker } from '../stage/Speaker.tsx'
 import { type Move, type Moves, moduloMoves } from '../../view-model/moves.ts'
 import { least, type Market, marketIn } from './layout.ts'
 
@@ -54,9 +59,15 @@ export function Stalls(props: LabProps<RingLabView>) {
       .filter(({ member }) => member !== 'left')
       .map(({ id }) => id)
       .toSorted()
-  const under = ({ stalls }: StallsLayout, room: Room) => (
+  const under = ({ stalls }: StallsLayout, { width, height }: Room) => (
     <>
-      <Backdrop room={room} horizon={([...stalls.values()][0]?.height ?? 0) * 0.85} />
+      <Outdoors
+        {...{ width, height }}
+        horizon={([...stalls.values()][0]?.height ?? 0) * 0.85}
+        hills={70}
+        ground="sand"
+      />
+      {width > 700 && <Cloud x={width * 0.09} y={height * 0.26} size={0.7} />}
       {Array.from(stalls, ([id, box], i) => (
         <Stall key={id} box={box} color={colorOf(i)} remainder={members.indexOf(id)} />
       ))}
@@ -82,10 +93,33 @@ export function Stalls(props: LabProps<RingLabView>) {
           {moves && view.servers.length <= 8 && (
             <Removals layout={layout} moves={moves.byRemainder} server={moves.server} />
           )}
-          <Around {...{ layout, view, world, focus, moves }} />
+          <Around {...{ layout, view, focus, moves }} isQuiet={isBusy(world) || focus === null} />
         </>
       )}
     </Scene>
+  )
+}
+
+/** The settings, the client and the board. */
+function Around(props: {
+  layout: Market
+  view: RingLabView
+  focus: Focus | null
+  moves: Moves | null
+  isQuiet: boolean
+}) {
+  const { layout, view, focus, moves, isQuiet } = props
+  const { board, stand, settings, sharesBoard } = layout
+  const takesBoard = useShows('clients') && sharesBoard && !isQuiet
+  const table = boardOf(view, focus, moves, useColors())
+  return (
+    <>
+      <StagePart name="settings" usually={view.n > 1}>
+        <Label className="ring-settings" {...settings} text={settingsText(view)} anchor="start" weight={700} />
+      </StagePart>
+      {(!sharesBoard || takesBoard) && <Speaker {...{ view, stand }} isQuiet={isQuiet && view.search === null} />}
+      <StagePart name="board">{!takesBoard && <Table {...table} box={board} />}</StagePart>
+    </>
   )
 }
 

@@ -4,8 +4,7 @@ import type { LabProps } from '../../../../ui/index.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { CompareForm } from './CompareForm.tsx'
 import { CompareTable } from './CompareTable.tsx'
-import { Costs } from './Costs.tsx'
-import { Movement } from './Movement.tsx'
+import { Costs } from './Figures.tsx'
 import { Shares } from './Shares.tsx'
 import { begin, cancel, useComparison } from './store.ts'
 import { grouped } from './words.ts'
@@ -42,8 +41,7 @@ export function Compare({ study }: LabProps<RingLabView>) {
           <p role="status">{summary(outcome.results[0]?.loads ?? [], outcome.results.length)}</p>
           <CompareTable outcome={outcome} />
           <Shares outcome={outcome} />
-          <Movement outcome={outcome} />
-          <Costs outcome={outcome} />
+          <Costs results={outcome.results} />
         </div>
       )}
     </section>

@@ -2,12 +2,13 @@ import { Tool } from '../../../../ui/index.ts'
 import type { HashName } from '../../protocol/hash/hash-function.ts'
 import type { PartitionerKind } from '../../protocol/partition/partitioner.ts'
 import { KINDS } from '../../studies/compare/kinds.ts'
-import { Field, FormField } from './Field.tsx'
+import { FormChoice, FormField } from './Field.tsx'
 import type { Form } from './form.ts'
 import { KeysField } from './KeysField.tsx'
 import { change, useComparison } from './store.ts'
 
 const ALL = Object.keys(KINDS) as PartitionerKind[]
+const LEAVERS: Record<Form['leaves'], string> = { last: 'the last server', middle: 'one in the middle' }
 const HASHES: Record<HashName, string> = {
   murmur3: 'murmur3',
   murmur3x86: 'murmur3, 32 bits',
@@ -39,9 +40,9 @@ export function CompareForm({ onBegin, running }: { onBegin(): void; running: bo
         <div className="compare-fields">
           <FormField field="servers" label="Servers" />
           <FormField field="weights" label="Weights" hint="1, 2, 1" />
-          <LeavesField leaves={form.leaves} />
+          <FormChoice field="leaves" label="Who leaves" options={LEAVERS} />
           {rings && <FormField field="tokens" label="Tokens each" />}
-          {open && <HashField hash={form.hash} />}
+          {open && <FormChoice field="hash" label="Hash" options={HASHES} />}
           {form.kinds.includes('bounded') && <FormField field="bound" label="Bound, %" />}
           {form.kinds.includes('maglev') && <FormField field="slots" label="Slots of Maglev" />}
         </div>
@@ -79,34 +80,4 @@ function inWords({ servers, tokens, source, count, file, kinds }: Form): string 
   const keys = source === 'list' ? (file === null ? 'keys of your own' : `keys from ${file.name}`) : `${count} keys`
   const each = kinds.includes('ring') || kinds.includes('bounded') ? `, ${tokens} tokens each` : ''
   return `${servers} servers${each}, ${source === 'zipf' ? `${count} requests by Zipf` : keys}`
-}
-
-/** Picks the leaving server. A partitioner that can only remove the last one shows a reason instead of a result. */
-function LeavesField({ leaves }: Pick<Form, 'leaves'>) {
-  return (
-    <Field label="Who leaves">
-      <select
-        className="input"
-        value={leaves}
-        onChange={(event) => change({ leaves: event.target.value as Form['leaves'] })}
-      >
-        <option value="last">the last server</option>
-        <option value="middle">one in the middle</option>
-      </select>
-    </Field>
-  )
-}
-
-function HashField({ hash }: { hash: HashName }) {
-  return (
-    <Field label="Hash">
-      <select className="input" value={hash} onChange={(event) => change({ hash: event.target.value as HashName })}>
-        {Object.entries(HASHES).map(([name, label]) => (
-          <option key={name} value={name}>
-            {label}
-          </option>
-        ))}
-      </select>
-    </Field>
-  )
 }

@@ -17,7 +17,7 @@ export function CompareTable({ outcome: { results } }: { outcome: Outcome }) {
       <div className="compare-scroll" tabIndex={0} role="region" aria-label="Figures of all rules">
         <DataTable className="compare-table" dense columns={COLUMNS} rows={results} rowKey={({ kind }) => kind} />
       </div>
-      <p className="dim compare-caption">
+      <p className="ring-caption">
         Any rule must move the keys that a new server gets, and those that {leaver} had when it leaves. What moves
         between two others is <em>needless</em>.{[...reasons].map((text) => ` ${text}.`)}
       </p>

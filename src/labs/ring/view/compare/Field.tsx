@@ -1,4 +1,3 @@
-import type { ReactNode } from 'react'
 import { TextField } from '../../../../ui/index.ts'
 import { change, useComparison } from './store.ts'
 
@@ -17,12 +16,24 @@ export function FormField({ field, label, hint }: { field: TextKey; label: strin
   )
 }
 
-export function Field({ label, children }: { label: string; children: ReactNode }) {
+/** One of the form's choices. `options` has the label of each value. */
+export function FormChoice(props: {
+  field: 'leaves' | 'hash' | 'source'
+  label: string
+  options: Record<string, string>
+}) {
+  const { field, label, options } = props
+  const value = useComparison((s) => s.form[field])
   return (
-    // oxlint-disable-next-line jsx-a11y/label-has-associated-control -- the control is the child
     <label className="compare-field">
       <span>{label}</span>
-      {children}
+      <select className="input" value={value} onChange={({ target }) => change({ [field]: target.value })}>
+        {Object.entries(options).map(([name, text]) => (
+          <option key={name} value={name}>
+            {text}
+          </option>
+        ))}
+      </select>
     </label>
   )
 }

@@ -1,5 +1,5 @@
 import { TextField } from '../../../../ui/index.ts'
-import { Field, FormField } from './Field.tsx'
+import { FormChoice, FormField } from './Field.tsx'
 import { type Form, keysOf } from './form.ts'
 import { change, useComparison } from './store.ts'
 import { grouped } from './words.ts'
@@ -14,28 +14,16 @@ const SOURCES: Record<Form['source'], string> = {
 export function KeysField() {
   const source = useComparison((s) => s.form.source)
   return (
-    <div className="compare-keys">
-      <Field label="Keys">
-        <select
-          className="input"
-          value={source}
-          onChange={(event) => change({ source: event.target.value as Form['source'] })}
-        >
-          {Object.entries(SOURCES).map(([name, label]) => (
-            <option key={name} value={name}>
-              {label}
-            </option>
-          ))}
-        </select>
-      </Field>
+    <div className="compare-fields">
+      <FormChoice field="source" label="Keys" options={SOURCES} />
       {source === 'list' ? (
         <OwnKeys />
       ) : (
-        <div className="compare-fields">
+        <>
           <FormField field="count" label={source === 'zipf' ? 'Requests' : 'How many'} />
           {source === 'zipf' && <FormField field="distinct" label="Different keys" />}
           {source === 'zipf' && <FormField field="exponent" label="Exponent" />}
-        </div>
+        </>
       )}
     </div>
   )
@@ -56,7 +44,7 @@ function OwnKeys() {
           onChange={(typed) => change({ text: typed })}
         />
       ) : (
-        <p className="compare-file">
+        <p className="ring-line-up compare-text">
           {grouped(file.keys.length)} keys from {file.name}
           <button type="button" className="button small" onClick={() => change({ file: null })}>
             Type them instead

@@ -2,6 +2,7 @@ import { scaleLinear } from 'd3'
 import { Chart, PanelDrawing } from '../../../../ui/index.ts'
 import type { Compared } from '../../studies/compare/compare.ts'
 import { KINDS } from '../../studies/compare/kinds.ts'
+import { Figure } from './Figures.tsx'
 import type { Outcome } from './store.ts'
 import { grouped, percent } from './words.ts'
 
@@ -17,8 +18,10 @@ export function Shares({ outcome: { request, results } }: { outcome: Outcome }) 
   )
   const names = request.servers.map(({ name }) => name)
   return (
-    <figure className="compare-figure">
-      <figcaption>Load of each server, against its ideal</figcaption>
+    <Figure
+      title="Load of each server, against its ideal"
+      caption="A dot is a server. Shaded: one standard deviation around the ideal, by theory."
+    >
       <PanelDrawing height={height}>
         {(width) => (
           <Chart
@@ -40,21 +43,19 @@ export function Shares({ outcome: { request, results } }: { outcome: Outcome }) 
           </Chart>
         )}
       </PanelDrawing>
-      <p className="dim compare-caption">
-        A dot is a server. Shaded: one standard deviation around the ideal, by theory.
-      </p>
-    </figure>
+    </Figure>
   )
 }
 
 function Strip({ result, names, x }: { result: Compared; names: readonly string[]; x: (value: number) => number }) {
   const { loads, ideal, expectedVariation: sigma, kind } = result
+  const [left, right] = [x(Math.max(0, 1 - (sigma ?? 0))), x(1 + (sigma ?? 0))]
   return (
     <>
       <text className="compare-label" x={EDGE.left} y={11}>
         {KINDS[kind].label}
       </text>
-      {sigma !== null && <Band left={x(Math.max(0, 1 - sigma))} right={x(1 + sigma)} />}
+      {sigma !== null && <rect className="compare-band" x={left} y={15} width={right - left} height={16} rx={3} />}
       {loads.map((load, i) => (
         <circle key={names[i]} className="compare-dot" cx={x(load / (ideal[i] as number))} cy={23} r={3.2}>
           <title>
@@ -64,10 +65,6 @@ function Strip({ result, names, x }: { result: Compared; names: readonly string[
       ))}
     </>
   )
-}
-
-function Band({ left, right }: { left: number; right: number }) {
-  return <rect className="compare-band" x={left} y={15} width={Math.max(1, right - left)} height={16} rx={3} />
 }
 
 const spoken = (results: readonly Compared[]): string =>

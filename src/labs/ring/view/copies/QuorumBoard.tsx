@@ -36,17 +36,12 @@ const copiesText = ({ n, servers: { length } }: RingLabView): string =>
 export function QuorumBoard({ box, view, dispatch }: BoardProps) {
   const { n, needs, sloppy } = view
   const { r, w } = needs
-  const isFixed = useForbidden('setting') !== null
   const isFree = usePicture() === undefined
   const hasPromise = useShows('promise')
-  const setter = (key: 'r' | 'w') =>
-    isFixed ? undefined : (to: number) => dispatch({ type: 'configure', config: { [key]: to } })
   const overlap = r + w > n
-  const pool = poolOf(view)
-  const isSloppy = pool > n
   const sum = `R + W = ${r + w} ${overlap ? '>' : '≤'} N`
   const promises = promisesOf(view, isFree)
-  const color = overlap && !isSloppy ? 'var(--ok)' : 'var(--warn)'
+  const color = overlap && poolOf(view) === n ? 'var(--ok)' : 'var(--warn)'
   const line = { x: box.x + box.width / 2, width: box.width - 16 }
   if (box.height < 100)
     return (
@@ -64,19 +59,10 @@ export function QuorumBoard({ box, view, dispatch }: BoardProps) {
       </g>
     )
   const step = Math.min(isFree ? 88 : 104, (box.height - (isFree ? 112 : 72)) / 3)
-  const bar = { of: pool, most: n, x: box.x + 16, width: box.width - 32 }
-  const rows = [
-    { name: 'N', value: n, says: copiesText(view), color: 'var(--teal)' },
-    { name: 'W', value: w, says: 'must confirm', color: WRITE, onSet: setter('w'), isMirrored: isSloppy },
-    { name: 'R', value: r, says: 'must answer', color: READ, onSet: setter('r'), isMirrored: !isSloppy },
-  ]
   return (
     <g className="ring-settings">
       <Card {...box} />
-      {hasPromise && overlap && !isSloppy && <Overlap {...{ box, step, n, r, w }} />}
-      {rows.map((one, i) => (
-        <Row key={one.name} {...one} {...bar} y={box.y + step * (i + 0.42) + 4} />
-      ))}
+      <QuorumBars {...{ box, step, view, dispatch, hasPromise }} />
       <Label
         {...line}
         text={hasPromise ? sum : ''}
@@ -92,32 +78,47 @@ export function QuorumBoard({ box, view, dispatch }: BoardProps) {
   )
 }
 
-/** W fills its bar from the left and R from the right, so these cells overlap even in the worst case. */
-function Overlap({ box, step, n, r, w }: { box: Box } & Record<'step' | 'n' | 'r' | 'w', number>) {
-  const pitch = Math.min(64, (box.width - 32) / n)
-  const corner = { x: box.x + 14 + (n - r) * pitch, y: box.y + step * 1.42 + 17 }
+/** A bar each for N, W and R. W fills its bar from the left and R from the right, so the marked cells always overlap. */
+export function QuorumBars({
+  box,
+  step,
+  view,
+  dispatch,
+  hasPromise,
+}: BoardProps & { step: number; hasPromise: boolean }) {
+  const [{ n }, { r, w }, pool] = [view, view.needs, poolOf(view)]
+  const isFixed = useForbidden('setting') !== null
+  const setter = (key: 'r' | 'w') =>
+    isFixed ? undefined : (to: number) => dispatch({ type: 'configure', config: { [key]: to } })
+  const bar = { of: pool, most: n, x: box.x + 16, width: box.width - 32 }
+  const [isSloppy, pitch] = [pool > n, Math.min(64, bar.width / pool)]
+  const rows = [
+    { name: 'N', value: n, says: copiesText(view), color: 'var(--teal)' },
+    { name: 'W', value: w, says: 'must confirm', color: WRITE, onSet: setter('w'), isMirrored: isSloppy },
+    { name: 'R', value: r, says: 'must answer', color: READ, onSet: setter('r'), isMirrored: !isSloppy },
+  ]
+  const both = { x: bar.x - 2 + (n - r) * pitch, y: box.y + step * 1.42 + 17, width: (r + w - n) * pitch }
   return (
-    <rect
-      {...corner}
-      width={(r + w - n) * pitch}
-      height={step + 22}
-      rx={8}
-      opacity={0.18}
-      style={{ fill: 'var(--ok)' }}
-    />
+    <>
+      {hasPromise && r + w > n && !isSloppy && (
+        <rect data-in="both" {...both} height={step + 22} rx={8} opacity={0.18} style={{ fill: 'var(--ok)' }} />
+      )}
+      {rows.map((one, i) => (
+        <Row key={one.name} {...one} {...bar} pitch={pitch} y={box.y + step * (i + 0.42) + 4} />
+      ))}
+    </>
   )
 }
 
 interface RowProps
   extends Record<'name' | 'says' | 'color', string>,
-    Record<'value' | 'of' | 'most' | 'x' | 'y' | 'width', number> {
+    Record<'value' | 'of' | 'most' | 'x' | 'y' | 'width' | 'pitch', number> {
   isMirrored?: boolean | undefined
   /** A click on the bar sets the value. The keyboard has the dock's slider. */
   onSet?: ((value: number) => void) | undefined
 }
 
-function Row({ name, value, says, color, of, most, x, y, width, isMirrored, onSet }: RowProps) {
-  const pitch = Math.min(64, width / of)
+function Row({ name, value, says, color, of, most, x, y, width, pitch, isMirrored, onSet }: RowProps) {
   return (
     <g transform={`translate(${x} ${y})`}>
       <Label text={`${name} = ${value}`} anchor="start" size={22} weight={700} color={color} />

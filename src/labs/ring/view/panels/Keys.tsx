@@ -1,9 +1,9 @@
-import { plural, who } from '../../../../kit/index.ts'
+import { plural } from '../../../../kit/index.ts'
 import { DataTable, type LabProps } from '../../../../ui/index.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { actionOf } from '../../view-model/focus.ts'
 import { choose, hover, useFollowed } from '../selection.ts'
-import { copyOf, STANDING_WORDS, standingOf, valuesText } from '../../view-model/standing.ts'
+import { CopyBadge } from './CopyBadge.tsx'
 import { VersionGraph } from './VersionGraph.tsx'
 
 /** Lists all keys with each owner's copy, and highlights disagreements. */
@@ -29,17 +29,13 @@ function Table(props: Pick<LabProps<RingLabView>, 'view' | 'setWindow'> & { pick
   const { view, picked, setWindow } = props
   return (
     <section className="section">
-      <div className="ring-head-line">
-        <h3 className="section-title">Keys and their replicas</h3>
-        <span className="dim">
-          {plural(view.keyCount, 'key')}, {standingOfAll(view)}
-        </span>
-      </div>
+      <h3 className="section-title">
+        {plural(view.keyCount, 'key')}, {standingOfAll(view)}
+      </h3>
       {view.keyCount === 0 ? (
         <p className="dim">Nothing is stored yet. Write a key, or switch the workload on.</p>
       ) : (
         <DataTable
-          className="ring-keys"
           columns={[
             {
               title: 'Key',
@@ -52,10 +48,7 @@ function Table(props: Pick<LabProps<RingLabView>, 'view' | 'setWindow'> & { pick
           ]}
           rows={view.keys}
           rowKey={({ key }) => key}
-          rowMarks={({ key, agreed }) => ({
-            'data-disputed': !agreed || undefined,
-            'data-selected': key === picked || undefined,
-          })}
+          rowMarks={({ key }) => ({ 'data-selected': key === picked || undefined })}
         />
       )}
       {view.keyCount > view.keys.length && <Window view={view} setWindow={setWindow} />}
@@ -72,7 +65,7 @@ function KeyButton({ name, picked, action }: { name: string; picked: boolean; ac
   return (
     <button
       type="button"
-      className="ring-key-button mono"
+      className="button small quiet mono"
       aria-pressed={picked}
       onClick={() => choose(picked ? undefined : name, action)}
       onFocus={() => hover(name)}
@@ -86,42 +79,16 @@ function KeyButton({ name, picked, action }: { name: string; picked: boolean; ac
 }
 
 function Copies({ view, entry }: { view: RingLabView; entry: KeyView }) {
-  const hints = entry.copies.filter(({ hintFor }) => hintFor !== null)
-  return (
-    <>
-      {entry.owners.map((id, i) => (
-        <Copy key={`${id} ${i.toString()}`} view={view} entry={entry} id={id} />
-      ))}
-      {hints.map(({ server, hintFor, versions }) => (
-        <span key={`${server} ${hintFor ?? ''}`} className="ring-copy" data-standing="hint">
-          <b>{who(server)}</b> {valuesText(versions)} <i>for {hintFor && who(hintFor)}</i>
-        </span>
-      ))}
-    </>
-  )
-}
-
-function Copy({ view, entry, id }: { view: RingLabView; entry: KeyView; id: string }) {
-  const standing = standingOf(entry, id, view)
-  const versions = copyOf(entry, id)
-  const down = view.servers.find((server) => server.id === id)?.status === 'down'
-  return (
-    <span
-      className="ring-copy"
-      data-standing={standing}
-      data-siblings={(versions?.siblings.length ?? 0) > 1 || undefined}
-      data-down={down || undefined}
-    >
-      <b>{who(id)}</b> {valuesText(versions)} {standing !== 'current' && <i>{STANDING_WORDS[standing]}</i>}
-      {down && <i> down</i>}
-    </span>
-  )
+  const owners = [...new Set(entry.owners)].map((server) => ({ server, hintFor: null }))
+  return [...owners, ...entry.copies.filter(({ hintFor }) => hintFor !== null)].map(({ server, hintFor }) => (
+    <CopyBadge key={`${server} ${hintFor}`} {...{ view, entry, server, hintFor }} />
+  ))
 }
 
 function Window({ view, setWindow }: Pick<LabProps<RingLabView>, 'view' | 'setWindow'>) {
   const last = view.keyCount - view.keys.length
   return (
-    <p className="ring-window">
+    <p className="ring-line-up">
       <input
         type="range"
         className="slider"

@@ -1,8 +1,9 @@
-import { plural, who } from '../../../../kit/index.ts'
-import { type LabProps, roomForNames, Tool } from '../../../../ui/index.ts'
+import { percent, plural, who } from '../../../../kit/index.ts'
+import { Facts, type LabProps, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
 import { ownerColor } from '../colours.ts'
 import { LADDER } from './ladder.ts'
+import { PanelTable } from './PanelTable.tsx'
 
 /** Shows the layout and the load per server. */
 export function Load(props: LabProps<RingLabView>) {
@@ -19,7 +20,7 @@ function Ladder({ view, begin }: LabProps<RingLabView>) {
   return (
     <section className="section">
       <h3 className="section-title">From one server to the ring</h3>
-      <div className="ring-ladder" role="group" aria-label="Setups; each begins a new run">
+      <div className="ring-line-up" role="group" aria-label="Setups; each begins a new run">
         {LADDER.map(({ layout, title, about, servers }, i) => (
           <Tool
             key={layout}
@@ -33,16 +34,7 @@ function Ladder({ view, begin }: LabProps<RingLabView>) {
           </Tool>
         ))}
       </div>
-      {here !== undefined && (
-        <dl className="ring-rung">
-          <dt>Is</dt>
-          <dd>{here.about}</dd>
-          <dt>Solves</dt>
-          <dd>{here.solves}</dd>
-          <dt>Brings</dt>
-          <dd>{here.brings}</dd>
-        </dl>
-      )}
+      {here && <Facts facts={Object.entries({ Is: here.about, Solves: here.solves, Brings: here.brings })} />}
     </section>
   )
 }
@@ -57,53 +49,25 @@ function Shares({ view, selected, onSelect }: LabProps<RingLabView>) {
   const even = total / Math.max(1, present)
   const isCut = view.servers.length > MOST_BARS
   const shown = isCut ? view.servers.toSorted((a, b) => b.keys - a.keys).slice(0, MOST_BARS) : view.servers
-  const busiest = even === 0 ? 0 : most / even
+  const rowOf = (server: ServerView) => {
+    const { id, keys, share } = server
+    const bar = { share: keys / most, color: ownerColor(view.servers.indexOf(server)) }
+    return {
+      cells: [who(id), { text: `${keys}`, bar }, share === null ? '' : percent(share, 1)],
+      lit: id === selected && 'var(--accent)',
+      press: { label: who(id), selected: id === selected, onPress: () => onSelect(id === selected ? null : id) },
+    }
+  }
   return (
     <section className="section">
-      <div className="ring-head-line">
-        <h3 className="section-title">Copies on each server</h3>
-        <span className="dim tabular">
-          {total === 0 ? 'nothing is stored yet' : `busiest ${busiest.toFixed(2)} × the mean`}
-        </span>
-      </div>
-      <ul className="ring-bars-list">
-        {shown.map((server) => (
-          <li key={server.id}>
-            <button
-              type="button"
-              aria-pressed={server.id === selected}
-              onClick={() => onSelect(server.id === selected ? null : server.id)}
-              aria-label={barWords(server)}
-            >
-              <span className="name" style={{ width: 36 + roomForNames(14, 200) }}>
-                {who(server.id)}
-              </span>
-              <span className="bar" aria-hidden="true">
-                <i
-                  style={{
-                    width: `${(server.keys / most) * 100}%`,
-                    background: ownerColor(view.servers.indexOf(server)),
-                  }}
-                />
-                {total > 0 && <b style={{ left: `${Math.min(100, (even / most) * 100)}%` }} />}
-              </span>
-              <span className="dim tabular">
-                {server.keys}
-                {server.share === null ? '' : ` · ${(server.share * 100).toFixed(1)} %`}
-              </span>
-            </button>
-          </li>
-        ))}
-      </ul>
+      <h3 className="section-title">Copies on each server</h3>
+      <PanelTable heads={['server', 'copies', view.circle ? 'of the circle' : '']} rows={shown.map(rowOf)} />
       <p className="ring-caption">
-        {view.circle === null
-          ? 'The bar is the copies that each holds; the line is the mean.'
-          : 'The bar is the copies that each holds, the line the mean; the per cent are its share of the circle.'}
+        {total === 0
+          ? 'Nothing is stored yet.'
+          : `The mean is ${even.toFixed(1)}, and the busiest server has ${(most / even).toFixed(2)} times that.`}
         {isCut && ` The ${MOST_BARS} with most of ${view.servers.length} are shown.`}
       </p>
     </section>
   )
 }
-
-const barWords = ({ id, keys, share }: ServerView): string =>
-  `${who(id)}: ${keys} copies${share === null ? '' : `, ${(share * 100).toFixed(1)} per cent of the circle`}`

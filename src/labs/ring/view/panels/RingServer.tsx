@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
-import { formatDuration, listOf, plural, readDecimal, who, whoAll } from '../../../../kit/index.ts'
+import { formatDuration, listOf, percent, plural, readDecimal, who, whoAll } from '../../../../kit/index.ts'
 import { Facts, type LabProps, ServerSelect, TextField, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, ServerView } from '../../view-model/view-types.ts'
-import { act } from '../act.ts'
+import { act } from '../../view-model/act.ts'
 import { positionText } from '../arcs.ts'
 import { ownerColor } from '../colours.ts'
 import { conditionOf, hintCount } from '../describe.ts'
@@ -73,7 +73,7 @@ function ServerFacts({ view, server, at }: { view: RingLabView; server: ServerVi
   const facts: [name: string, text: string, isBad?: boolean][] = [
     ['Holds', `${plural(keys, 'key')}${server.first > 0 ? `, first owner of ${server.first}` : ''}`],
   ]
-  if (share !== null) facts.push(['Share', `${(share * 100).toFixed(1)} % of the circle`])
+  if (share !== null) facts.push(['Share', `${percent(share, 1)} of the circle`])
   if (behind !== null)
     facts.push([
       'Lag',
@@ -104,13 +104,7 @@ function Hints({ server }: { server: ServerView }) {
       {server.hints.length === 0 ? (
         <p className="dim">It keeps nothing for others.</p>
       ) : (
-        <ul className="ring-hint-list">
-          {server.hints.map((hint) => (
-            <li key={hint.for}>
-              for <strong>{who(hint.for)}</strong>: <span className="mono">{hint.keys.join(', ')}</span>
-            </li>
-          ))}
-        </ul>
+        <Facts facts={server.hints.map((hint) => [`for ${who(hint.for)}`, hint.keys.join(', ')])} />
       )}
     </section>
   )
@@ -140,7 +134,7 @@ function Tokens({ view, server, dispatch }: LabProps<RingLabView> & { server: Se
     <section className="section">
       <h3 className="section-title">Tokens: {tokens.length}</h3>
       <form
-        className="ring-tokens"
+        className="ring-line-up"
         onSubmit={(event) => {
           event.preventDefault()
           move()

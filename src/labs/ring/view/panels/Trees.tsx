@@ -1,8 +1,9 @@
 import { useEffect, useState } from 'react'
 import { listOf, plural, who } from '../../../../kit/index.ts'
-import { type LabProps, ServerSelect, Tool } from '../../../../ui/index.ts'
+import { type LabProps, PanelDrawing, ServerSelect, Tool } from '../../../../ui/index.ts'
 import type { RingLabView, TreesView } from '../../view-model/view-types.ts'
-import { act } from '../act.ts'
+import { act } from '../../view-model/act.ts'
+import { levelsCompared, MerkleTree } from '../trees/MerkleTree.tsx'
 
 /** Two servers' Merkle trees over their shared keys, showing differences and comparisons in flight. */
 export function Trees(props: LabProps<RingLabView>) {
@@ -33,7 +34,7 @@ export function Trees(props: LabProps<RingLabView>) {
   return (
     <section className="section">
       <h3 className="section-title">Merkle trees over what both should hold</h3>
-      <div className="ring-trees-head">
+      <div className="ring-line-up">
         <ServerSelect
           label="First server"
           className="small"
@@ -63,48 +64,18 @@ export function Trees(props: LabProps<RingLabView>) {
   )
 }
 
-const WIDTH = 384
-const LEVEL = 44
-const TALL = [26, 24, 20, 16]
-
-/** Draws the tree's four levels. Nodes with different hashes are marked, and nodes being compared are framed. */
+/** The first server's tree. It shows how far a comparison has come, and otherwise all that one would find. */
 function TreeDiagram({ trees }: { trees: TreesView }) {
-  const asked = new Set(trees.underWay.flatMap(({ depth, nodes }) => nodes.map((node) => `${depth} ${node}`)))
+  const compared = trees.underWay[0] ? levelsCompared(trees) : trees.differ.length
   return (
     <>
-      <svg className="ring-tree" viewBox={`0 0 ${WIDTH} ${LEVEL * 4}`} role="img" aria-label={wordsOf(trees)}>
-        {trees.differ.map((level, depth) =>
-          level.map((differs, node) => {
-            const width = WIDTH / level.length
-            const x = (node + 0.5) * width
-            const y = depth * LEVEL + 14
-            const w = Math.min(60, width - (depth === 3 ? 1.4 : 4))
-            const tall = TALL[depth] ?? 16
-            const parent = WIDTH / (level.length / 4)
-            return (
-              // oxlint-disable-next-line react/no-array-index-key -- a node is its place in the tree
-              <g key={node} data-differs={differs || undefined} data-asked={asked.has(`${depth} ${node}`) || undefined}>
-                {depth > 0 && (
-                  <path
-                    d={`M${x} ${y - tall / 2}L${(Math.floor(node / 4) + 0.5) * parent} ${y - LEVEL + (TALL[depth - 1] ?? 0) / 2}`}
-                  />
-                )}
-                <rect x={x - w / 2} y={y - tall / 2} width={w} height={tall} rx={2} />
-                {differs && depth < 3 && (
-                  <text x={x} y={y + 4}>
-                    ≠
-                  </text>
-                )}
-                {!differs && depth < 2 && (
-                  <text x={x} y={y + 4}>
-                    =
-                  </text>
-                )}
-              </g>
-            )
-          }),
+      <PanelDrawing height={170}>
+        {(width) => (
+          <g className="drawing" aria-hidden="true">
+            <MerkleTree {...{ trees, compared }} server={trees.a} box={{ x: 0, y: 0, width, height: 170 }} />
+          </g>
         )}
-      </svg>
+      </PanelDrawing>
       <p className="ring-says" aria-live="polite">
         {wordsOf(trees)}
       </p>
@@ -128,6 +99,5 @@ function wordsOf({ a, b, differ, keys, shared }: TreesView): string {
   if (shared.a + shared.b === 0) return `${who(a)} and ${who(b)} have no key in common.`
   if (leaves === 0)
     return `The roots are equal: ${who(a)} and ${who(b)} hold the same ${plural(shared.a, 'key')}. One message shows it.`
-  const named = keys.length > 6 ? `${keys.slice(0, 6).join(', ')} and ${keys.length - 6} more` : listOf(keys)
-  return `${leaves} of 64 leaves ${leaves === 1 ? 'differs' : 'differ'}, with ${named} in ${leaves === 1 ? 'it' : 'them'}.`
+  return `${leaves} of 64 leaves ${leaves === 1 ? 'differs' : 'differ'}, with ${listOf(keys, { max: 7 })} in ${leaves === 1 ? 'it' : 'them'}.`
 }

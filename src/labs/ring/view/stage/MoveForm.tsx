@@ -4,7 +4,7 @@ import { type LabProps, setInputs, TextField } from '../../../../ui/index.ts'
 import { placeOfPosition, positionOf } from '../../protocol/store/positions.ts'
 import { onlyToken, positionProblem } from '../../view-model/free-position.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
-import { act } from '../act.ts'
+import { act } from '../../view-model/act.ts'
 
 /** Asks for a server's new position: the alternative to dragging it. */
 export function MoveForm({ id, view, dispatch }: LabProps<RingLabView> & { id: string }) {

@@ -1,6 +1,7 @@
 import type { RefObject } from 'react'
 import { type LabProps, type Point, useDrag } from '../../../../ui/index.ts'
 import { placeOfPosition } from '../../protocol/store/positions.ts'
+import { act } from '../../view-model/act.ts'
 import type { TokenDrag } from '../../view-model/moves.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { positionAt } from '../arcs.ts'
@@ -18,10 +19,8 @@ export function useTokenDrag(
       return server?.status === 'up' ? { token, server: server.id } : null
     },
     within: () => root.current?.querySelector('.ring-band'),
-    onDrop: ({ subject: { server, token }, to }) => {
-      const action = { type: 'moveToken', token, to: placeOf(to) }
-      dispatch({ type: 'act', process: server, action })
-    },
+    onDrop: ({ subject: { server, token }, to }) =>
+      dispatch(act(server, { type: 'moveToken', token, to: placeOf(to) })),
   })
   return drag && { ...drag.subject, to: placeOf(drag.to) }
 }

@@ -1,5 +1,5 @@
 import { who } from '../../../../kit/index.ts'
-import { memoByValue, sideSign } from '../../../../ui/index.ts'
+import { DataTable, memoByValue, sideSign } from '../../../../ui/index.ts'
 import { keysInView } from '../../view-model/table/excerpt.ts'
 import type { Subject } from '../picture/subject.ts'
 import { describeCell, noQuorumText, quorumWordings, REPLIES } from './cell-words.ts'
@@ -18,35 +18,13 @@ export function SpokenTable({ subject }: { subject: Subject }) {
       .filter(({ servers }) => servers.includes(id))
       .map((one) => `; ${REPLIES[one.type]} ${quorumWordings(one).at(-1)}`)
       .join('')
-  return (
-    <div className="visually-hidden">
-      <table>
-        <caption>Who stores what{isExcerpt && ', in part. The panel Keys lists all'}</caption>
-        <thead>
-          <tr>
-            {['Key', 'Hash', ...columns.map(describeColumn)].map((text) => (
-              <th key={text} scope="col">
-                {text}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ name, hash, lacksQuorum, loss, cells }) => (
-            <SpokenRow
-              key={name}
-              name={name}
-              hash={loss || lacksQuorum ? `${hash}; ${loss?.[0] ?? noQuorumText(view)}` : hash}
-              cells={cells.map((cell) => [
-                cell.server,
-                describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : ''),
-              ])}
-            />
-          ))}
-        </tbody>
-      </table>
-    </div>
-  )
+  const lines = rows.map(({ name, hash, lacksQuorum, loss, cells }) => [
+    name,
+    loss || lacksQuorum ? `${hash}; ${loss?.[0] ?? noQuorumText(view)}` : hash,
+    ...cells.map((cell) => describeCell(cell) + (name === chosen?.key ? repliesOf(cell.server) : '')),
+  ])
+  const caption = `Who stores what${isExcerpt ? ', in part. The panel Keys lists all' : ''}`
+  return <Hidden {...{ caption, lines }} heads={['Key', 'Hash', ...columns.map(describeColumn)]} />
 }
 
 const describeColumn = ({ id, position, status, hasLeft, side }: Column): string =>
@@ -59,18 +37,11 @@ const describeColumn = ({ id, position, status, hasLeft, side }: Column): string
     .filter(Boolean)
     .join(', ')
 
-const SpokenRow = memoByValue(function SpokenRow(props: {
-  name: string
-  hash: string
-  cells: [server: string, text: string][]
-}) {
+const Hidden = memoByValue(function Hidden(props: { caption: string; heads: string[]; lines: string[][] }) {
+  const columns = props.heads.map((title, i) => ({ title, cell: (line: string[]) => line[i] }))
   return (
-    <tr>
-      <th scope="row">{props.name}</th>
-      <td>{props.hash}</td>
-      {props.cells.map(([server, text]) => (
-        <td key={server}>{text}</td>
-      ))}
-    </tr>
+    <div className="visually-hidden">
+      <DataTable caption={props.caption} columns={columns} rows={props.lines} rowKey={([name = '']) => name} />
+    </div>
   )
 })

@@ -1,26 +1,36 @@
 import { who } from '../../../../kit/index.ts'
 import { group, mean } from 'd3'
 import { type Box, clamp, Label, Mark, type Point, useShows } from '../../../../ui/index.ts'
-import type { TreeNode, TreesView } from '../../view-model/view-types.ts'
+import type { TreesView } from '../../view-model/view-types.ts'
 
-interface TreeProps extends Pick<TreesView, 'differ'> {
+interface TreeProps {
   box: Box
-  nodes: readonly (readonly TreeNode[])[]
-  /** The leaves in which either server has a key. Empty branches are not drawn. */
-  leaves: readonly number[]
+  trees: TreesView
   /** How many levels have been compared, from the root down. */
   compared: number
   server: string
   /** The hashes that the reader has uncovered in both trees, each as `depth index`. */
-  uncovered: readonly string[]
-  onUncover(node: string): void
+  uncovered?: readonly string[]
+  onUncover?(node: string): void
 }
 
 const FAN_OUT = 4
 const SIGNS = { same: '=', differs: '≠', open: '', skipped: '' }
 
+/** The leaves in which either server has a key. Empty branches are not drawn. */
+export const leavesOf = ({ nodes: { a, b } }: TreesView) =>
+  (a.at(-1) ?? [])
+    .map(({ keys }, index) => ({ index, keys: [...new Set([...keys, ...(b.at(-1)?.[index]?.keys ?? [])])] }))
+    .filter(({ keys }) => keys.length > 0)
+
+/** How many levels both servers have compared. At rest, equal roots count as compared. */
+export function levelsCompared({ underWay, differ }: TreesView): number {
+  if (underWay.length === 0) return differ[0]?.[0] === true ? 0 : 1
+  return Math.max(...underWay.map(({ depth, hasKeys }) => (hasKeys ? depth + 1 : depth)))
+}
+
 /** A node is `skipped` below a hash that both servers have, and `open` until it is compared. */
-function stateOf({ differ, compared }: TreeProps, depth: number, index: number): keyof typeof SIGNS {
+function stateOf({ trees: { differ }, compared }: TreeProps, depth: number, index: number): keyof typeof SIGNS {
   const above = Math.min(depth, compared) - 1
   if (above >= 0 && differ[above]?.[Math.floor(index / FAN_OUT ** (depth - above))] === false) return 'skipped'
   if (depth >= compared) return 'open'
@@ -34,13 +44,14 @@ const branch = (child: Point, parent: Point, gap: number): string => {
 
 /** One server's tree, with the first digits of each hash. */
 export function MerkleTree(props: TreeProps) {
-  const { box, nodes, leaves } = props
+  const { box, trees, server } = props
+  const [nodes, leaves] = [trees.nodes[server === trees.a ? 'a' : 'b'], leavesOf(trees)]
   const [hasHashes, hasBranches] = [useShows('hashes'), useShows('branches')]
   const isSearch = useShows('write-buttons', false) && !hasHashes
   const hasDifferences = useShows('differences', false)
   const stateAt = (depth: number, index: number): keyof typeof SIGNS => {
-    const differs = props.differ[depth]?.[index] === true
-    if (isSearch && props.uncovered.includes(`${depth} ${index}`)) return differs ? 'differs' : 'same'
+    const differs = trees.differ[depth]?.[index] === true
+    if (isSearch && props.uncovered?.includes(`${depth} ${index}`)) return differs ? 'differs' : 'same'
     if (hasDifferences) return differs ? 'differs' : 'open'
     return stateOf(props, depth, index)
   }
@@ -48,7 +59,9 @@ export function MerkleTree(props: TreeProps) {
   const pitch = box.width / leaves.length
   const levels = nodes.map((level, depth) => {
     if (!hasBranches && depth < nodes.length - 1) return []
-    const below = group(leaves.keys(), (i) => Math.floor((leaves[i] ?? 0) / FAN_OUT ** (nodes.length - 1 - depth)))
+    const below = group(leaves.keys(), (i) =>
+      Math.floor((leaves[i]?.index ?? 0) / FAN_OUT ** (nodes.length - 1 - depth)),
+    )
     return Array.from(below, ([index, columns]) => ({
       index,
       depth,
@@ -69,14 +82,14 @@ export function MerkleTree(props: TreeProps) {
         level.map(({ x, y, depth, index, ...hash }, i) => {
           const node = `${depth} ${index}`
           const face = <Hash {...hash} height={height} isRoot={depth === 0} />
-          const label = `Hash ${i + 1} on level ${depth} of ${who(props.server)}: ${hash.state === 'open' ? 'covered' : hash.state}`
+          const label = `Hash ${i + 1} on level ${depth} of ${who(server)}: ${hash.state === 'open' ? 'covered' : hash.state}`
           return isSearch ? (
             <Mark
               key={node}
-              id={`${props.server} ${node}`}
+              id={`${server} ${node}`}
               label={label}
               at={{ x, y }}
-              onPress={() => props.onUncover(node)}
+              onPress={() => props.onUncover?.(node)}
             >
               {face}
             </Mark>

@@ -19,11 +19,11 @@ import {
 } from '../../../../ui/index.ts'
 import type { Facts } from '../../view-model/facts.ts'
 import { copyOf, valuesText } from '../../view-model/standing.ts'
-import type { RingLabView, TreesView } from '../../view-model/view-types.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
 import { Cup, isDrink } from '../copies/Cup.tsx'
 import { lookOf } from '../stage/messages.ts'
 import { Robot } from '../stage/Robot.tsx'
-import { MerkleTree } from './MerkleTree.tsx'
+import { leavesOf, levelsCompared, MerkleTree } from './MerkleTree.tsx'
 
 interface TreesLayout extends Layout {
   /** Each server's tree, with the row of its keys at the bottom. */
@@ -88,12 +88,6 @@ const messageOf = (flight: Flying): Look | null =>
     ? { color: 'var(--violet)', text: (flight.facts as Facts).depth === 0 ? 'root hash' : 'hashes' }
     : lookOf(flight)
 
-/** How many levels both servers have compared. At rest, equal roots count as compared. */
-function levelsCompared({ underWay, differ }: TreesView): number {
-  if (underWay.length === 0) return differ[0]?.[0] === true ? 0 : 1
-  return Math.max(...underWay.map(({ depth, hasKeys }) => (hasKeys ? depth + 1 : depth)))
-}
-
 /** The Merkle trees of a cluster of two over their keys, as far as anti-entropy has compared them. */
 export function TreesStage(props: LabProps<RingLabView>) {
   const { view } = props
@@ -104,24 +98,20 @@ export function TreesStage(props: LabProps<RingLabView>) {
   const half = ({ halves, robot, keysHeight }: TreesLayout, index: number) => {
     const [box, server] = [halves[index], view.servers[index]]
     if (box === undefined || server === undefined || trees === null) return null
-    const { a, b } = trees.nodes
-    const keys = (a.at(-1) ?? []).map((leaf, i) => [...new Set([...leaf.keys, ...(b.at(-1)?.[i]?.keys ?? [])])])
-    const leaves = keys.flatMap((names, i) => (names.length > 0 ? i : []))
+    const leaves = leavesOf(trees)
     const compared = hasComparison ? levelsCompared(trees) : 0
     const cells = row({ ...box, y: box.y + box.height - keysHeight + 4, height: keysHeight - 4 }, leaves.length)
     return (
       <g key={server.id}>
         <MerkleTree
           box={{ ...box, height: box.height - keysHeight }}
-          nodes={server.id === trees.a ? a : b}
-          differ={trees.differ}
           server={server.id}
           onUncover={(node) => setUncovered([...uncovered, node])}
-          {...{ leaves, compared, uncovered }}
+          {...{ trees, compared, uncovered }}
         />
         <Robot {...{ view, server }} size={robot} color="var(--teal)" />
         {leaves.map((leaf, i) => (
-          <Leaf key={leaf} {...props} server={server.id} names={keys[leaf] ?? []} box={cells[i] as Box} />
+          <Leaf key={leaf.index} {...props} server={server.id} names={leaf.keys} box={cells[i] as Box} />
         ))}
       </g>
     )
