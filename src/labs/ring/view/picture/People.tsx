@@ -73,7 +73,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
   const { routing } = world.config as RingConfig
   const home = homeOf(world, id) ?? ''
   const asks = serverOf(client, world, of)
-  const what = (asking ?? receipt)?.what
+  const [what, tried] = [(asking ?? receipt)?.what, view.route?.legs[0]]
   const isHeard =
     what !== undefined &&
     !isBusy(world) &&
@@ -94,6 +94,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
         id={id}
         name={who(id)}
         asks={asks}
+        tries={words && tried?.from === id && tried.to !== asks ? tried.to : undefined}
         onAsk={ask}
         mood={words?.mood ?? 'calm'}
         facing={isLeft ? 'right' : 'left'}
@@ -155,9 +156,10 @@ function withKey(words: Words, { asking, receipt }: ClientView, view: RingLabVie
     : words
 }
 
+/** Above the bubble, or below a client in an upper corner. */
 const mergeBox = ({ centre }: RingLayout, { x, y, width }: Box, buttons: number): Box => ({
   x: x < centre.x ? x : x + width - 100,
-  y: y - 2 - 29 * buttons,
+  y: y < centre.y / 2 ? y + 200 : y - 2 - 29 * buttons,
   width: 100,
   height: 29 * buttons,
 })

@@ -103,10 +103,14 @@ function Ground({
   pointed,
 }: Drawn & { room: Room; world: WorldView; pointed: ProcessId | undefined }) {
   const { view, circle, chosen, isPlain } = subject
+  const aloft = layout.people.slice(0, 2).filter(({ y }) => y < layout.centre.y)
   return (
     <>
       <Outdoors width={room.width} height={room.height} horizon={layout.horizon} hills={70} ground="sand" />
-      {layout.kind === 'roomy' && isPlain && <Cloud x={76} y={70} size={0.6} />}
+      {layout.kind === 'roomy' && isPlain && aloft.length === 0 && <Cloud x={76} y={70} size={0.6} />}
+      {aloft.map(({ x, y }) => (
+        <Cloud key={x} x={x} y={y + (layout.kind === 'roomy' ? 90 : 76)} size={1.1} />
+      ))}
       {!layout.isUnfolded && (
         <>
           {layout.hasClients && <Wires {...{ view, world }} of={chosen} />}

@@ -10,7 +10,7 @@ export interface Parts {
   toolRows: number
 }
 
-/** The places around the ring. Nothing in the run moves them. */
+/** The places around the ring. Only a cut moves any: those of the clients. */
 export interface Frame {
   /** Only `roomy` shows all settings at once. `narrow` folds them and the table away. */
   kind: 'roomy' | 'tight' | 'narrow'
@@ -25,7 +25,7 @@ export interface Frame {
   horizon: number
   /** Ada, Ben and Cleo. */
   people: readonly Spot[]
-  /** The bubble on the left, and that on the right. */
+  /** Ada’s bubble, which Cleo shares, and Ben’s. */
   speech: readonly [Box, Box]
 }
 

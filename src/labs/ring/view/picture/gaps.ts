@@ -1,6 +1,6 @@
 import { greatest } from 'd3'
 import type { ProcessId } from '../../../../kit/index.ts'
-import type { Box, Gap, Point } from '../../../../ui/index.ts'
+import { type Box, clamp, type Gap, type Point } from '../../../../ui/index.ts'
 import { ahead, CIRCLE, placeAt } from '../arcs.ts'
 
 /** A server's part of the ring, which ends where a wall would stand. */
@@ -14,16 +14,37 @@ export interface Sector {
   sign: Point
 }
 
-/** Each sector ends halfway to the next server, but at most `reach` after its own. */
+/** A client outside the ring, and the side that it belongs on. */
+export interface Visitor {
+  place: number
+  side: number
+}
+
+/** How far a wall keeps from a client. */
+const BERTH = CIRCLE / 20
+
+/**
+ * Each sector ends halfway to the next server, and a wall steps aside to leave a visitor on its own side. It keeps
+ * `margin` from the servers. With `isTight`, it stands at just that distance after a server.
+ */
 export function sectorsOf(
   seats: readonly { id: ProcessId; place: number }[],
   sides: readonly (readonly ProcessId[])[],
-  reach: number,
+  { margin, isTight, visitors }: { margin: number; isTight: boolean; visitors: readonly Visitor[] },
   signAt: (place: number) => Point,
 ): Sector[] {
+  const sideOf = (id = '') => sides.findIndex((side) => side.includes(id))
   const border = (i: number) => {
-    const [a, b] = [seats.at(i - 1)?.place ?? 0, seats[i % seats.length]?.place ?? 0]
-    return ahead(0, a + Math.min(reach, (ahead(a, b) || CIRCLE) / 2))
+    const [a, b] = [seats.at(i - 1), seats[i % seats.length]]
+    const [start, before, after] = [a?.place ?? 0, sideOf(a?.id), sideOf(b?.id)]
+    const gap = ahead(start, b?.place ?? 0) || CIRCLE
+    const wanted = visitors.reduce((at, { place, side }) => {
+      const offset = ahead(start, place)
+      if (offset >= gap || before === after) return at
+      return side === before ? Math.max(at, offset + BERTH) : side === after ? Math.min(at, offset - BERTH) : at
+    }, gap / 2)
+    const nearest = Math.min(margin, gap / 2)
+    return ahead(0, start + (isTight ? nearest : clamp(wanted, nearest, gap - nearest)))
   }
   return seats.map(({ id, place }, i) => ({
     id,
@@ -31,9 +52,17 @@ export function sectorsOf(
     sign: signAt(place),
     from: border(i),
     to: border(i + 1),
-    side: sides.findIndex((side) => side.includes(id)),
+    side: sideOf(id),
   }))
 }
+
+/** The sectors at whose start another side begins. */
+export const bordersOf = (sectors: readonly Sector[]): Sector[] =>
+  sectors.filter((one, i) => one.side !== sectors.at(i - 1)?.side)
+
+/** Whether there is a cut, and each side's servers stand next to each other. */
+export const hasWalls = (sectors: readonly Sector[]): boolean =>
+  bordersOf(sectors).length === new Set(sectors.map(({ side }) => side)).size
 
 /** The side of the cut on which a point lies. */
 export function sideAt({ centre, sectors }: { centre: Point; sectors: readonly Sector[] }, { x, y }: Point): number {

@@ -21,8 +21,9 @@ import {
 } from '../../../../ui/index.ts'
 import { angleOf, CIRCLE } from '../arcs.ts'
 import { type Frame, frameOf, unfolded } from './frame.ts'
-import { healsOf, scissorsOf, type Sector, sectorsOf, sideAt } from './gaps.ts'
+import { bordersOf, hasWalls, healsOf, scissorsOf, type Sector, sectorsOf, sideAt } from './gaps.ts'
 import { seated, type Seating } from './seats.ts'
+import { standOnOwnSides } from './stands.ts'
 
 /** What the layout depends on. */
 export interface Cast extends Seating {
@@ -57,22 +58,29 @@ export interface RingLayout extends Layout, Frame {
 
 export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): RingLayout {
   const { sides, isPlain, isInside, hasClients } = cast
-  const frame = frameOf(room, cast)
-  const { seats, seatAt, ...sizes } = seated(frame, cast)
+  const usual = frameOf(room, cast)
+  const { seats, seatAt, ...sizes } = seated(usual, cast)
   const { centre, robot, band, radius } = sizes
   const plate = clamp(radius * 0.17, 25, 44)
   const keyOrbit = radius - Math.max(isPlain ? robot * 0.56 : 0, band / 2 + 9) - plate / 2
-  const taken = [...(hasClients ? frame.speech : []), ...frame.corners]
-  const beyond = [-20, frame.plaza.width - 4].map((x) => ({ ...frame.plaza, x, width: 24 }))
-  const cornerOf = (seat: Point, way: number) => outerCorner(seat, way, sizes, [...taken, ...beyond])
-  const reach = isPlain && cast.hasFewCopies ? ((robot * 0.6 + 8) / (2 * Math.PI * radius)) * CIRCLE : Infinity
-  const sectors = sectorsOf(seats, sides, reach, (place) => add(seatAt(place), cornerOf(seatAt(place), -1), 1))
+  const beyond = [-20, usual.plaza.width - 4].map((x) => ({ ...usual.plaza, x, width: 24 }))
+  const takenIn = ({ speech, corners }: Frame) => [...(hasClients ? speech : []), ...corners]
+  const cornerOf = (seat: Point, way: number) => outerCorner(seat, way, sizes, [...takenIn(usual), ...beyond])
+  const signAt = (place: number) => add(seatAt(place), cornerOf(seatAt(place), -1), 1)
+  const walls = { margin: ((robot * 0.6 + 8) / (2 * Math.PI * radius)) * CIRCLE, isTight: isPlain && cast.hasFewCopies }
+  const clients = processes.filter(({ beside }) => hasClients && beside !== null)
+  const { sectors, ...stands } = standOnOwnSides(
+    usual,
+    { centre, robots: seats.map(({ place }) => boxAround(seatAt(place), robot * 0.7, robot * 0.7)) },
+    clients.slice(0, 2).map(({ beside }) => sides.findIndex((side) => side.includes(beside ?? ''))),
+    (visitors) => sectorsOf(seats, sides, { ...walls, visitors }, signAt),
+  )
+  const frame = { ...usual, ...stands }
   const inRow = (i: number) => ({ x: centre.x + (i - (seats.length - 1) / 2) * robot * 1.1, y: centre.y })
   const spots = new Map<ProcessId, Spot>(
     sectors.map(({ id, place }, i) => [id, { ...(isInside ? inRow(i) : seatAt(place)), r: robot / 2 }]),
   )
   const hubs = new Map(isInside ? [] : Array.from(spots, ([id, spot]) => [id, edgeOf(spot, centre)]))
-  const clients = processes.filter(({ beside }) => hasClients && beside !== null)
   for (const [i, { id }] of clients.entries()) spots.set(id, frame.people[Math.min(i, 2)] as Spot)
   const route = (from: ProcessId, to: ProcessId) => {
     const [a, b, start, end] = [hubs.get(from), hubs.get(to), spots.get(from), spots.get(to)]
@@ -82,7 +90,7 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
   const ring = { ...frame, ...sizes, spots, sectors, plate, keyOrbit, clearing: keyOrbit - plate / 2 - 2 }
   return {
     ...ring,
-    ...cutsOf(ring, sides, clients, taken),
+    ...cutsOf(ring, sides, clients, takenIn(frame)),
     route,
     healAt: (a, b) => clearOfMiddle(route(a, b), ring),
     hasClients,
@@ -97,8 +105,7 @@ type Ring = Pick<RingLayout, 'centre' | 'radius' | 'band' | 'robot' | 'clearing'
 function cutsOf(ring: Ring, sides: Cast['sides'], clients: readonly Placed[], taken: readonly Box[]) {
   const { centre, radius, band, robot, clearing, plaza, spots, sectors } = ring
   const at = (place: number, r: number) => polar(centre, angleOf(place), r)
-  const borders = sectors.filter((one, i) => one.side !== sectors.at(i - 1)?.side)
-  const cracks = borders.length > sides.length ? [] : borders.map(({ from }) => from)
+  const cracks = hasWalls(sectors) ? bordersOf(sectors).map(({ from }) => from) : []
   const placesOn = (border: number) =>
     [radius + 20, radius + 46, radius, clearing - 26]
       .map((r) => at(border, r))
