@@ -42,8 +42,9 @@ export function membershipPhases(now: StoreContext, own: ChangeView['parts'][num
       `${list(ids)} ${verb(ids, 'tells', 'tell')} the others`,
       moves.every(({ waitsFor }) => waitsFor[0]) && (begin ?? true),
     ),
-    change?.transfers.length !== 0 &&
-      phase('transfer', verb(ids, `${who(id)} ${transfer}`, `handover of ${keys}`), ended),
+    change?.transfers.length === 0
+      ? !ended && phase('transfer', `${list(ids)} ${verb(ids, 'waits', 'wait')} for them`)
+      : phase('transfer', verb(ids, `${who(id)} ${transfer}`, `handover of ${keys}`), ended),
     phase('switch', verb(ids, `it ${last}`, 'the owners switch'), ended),
     ended && drop && phase('drop', 'old copies dropped', drop),
   ])

@@ -8,10 +8,13 @@ import { actionOf, followedOf } from '../../view-model/focus.ts'
 import { legsOnStage } from '../../view-model/sides.ts'
 import { cellOf } from '../../view-model/table/cells.ts'
 import { counterOf } from '../../view-model/table/counter.ts'
+import { quorumsOf } from '../../view-model/table/quorums.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import { cellWordings } from '../../view/table/cell-words.ts'
 
-const order = (type: 'crash' | 'restart' | 'wipe', process: string): Effect => ({ commands: [{ type, process }] })
+const order = (type: 'crash' | 'restart' | 'wipe' | 'pause', process: string): Effect => ({
+  commands: [{ type, process }],
+})
 
 /** Each move returns what the page shows a while later. */
 async function sandbox(name: string) {
@@ -32,6 +35,7 @@ async function sandbox(name: string) {
       world: context.world,
       text: situation.text,
       chips: situation.phases?.map(({ text }) => text),
+      present: situation.phases?.find(({ state }) => state === 'now')?.text,
       followed: followedOf(view, context.inputs),
       counter: counter && `${counter.counted.length} of ${counter.total} ${counter.state}`,
     }
@@ -133,4 +137,26 @@ it('blames no write for the copies that a higher N lacks, and suggests nothing t
   const { text, offers } = play(asks('c2', { type: 'put', key: 'mango', value: '2kg' }), ms(2000))
   expect(text).toContain('is saved')
   expect(offers.map(({ label }) => label).join()).not.toContain('Ada')
+})
+
+it('shows a blocked join that moves no key as waiting, and names each server that blocks it', async () => {
+  const play = await sandbox('market')
+  for (const move of [order('crash', 'n2'), order('pause', 'n3')]) play(move)
+  expect(play({ commands: [{ type: 'join', process: { id: 'n6', role: 'server' } }] })).toMatchObject({
+    text: 'n6 cannot finish joining: n2 is down, and n3 is paused.',
+    counter: '0 of 10 moved',
+    present: 'n6 waits for them',
+  })
+  play(order('crash', 'n1'))
+  const { world } = play('remove-server=n1')
+  expect(play(cutOff(['n4'], world)).text).toMatch(/^n6 cannot finish joining: .* banana, lime and pepper are lost\.$/)
+})
+
+it('ends a failed write with its failure, and drops the confirmations of the write that it replaced', async () => {
+  const play = await sandbox('copies')
+  const { world } = play('write')
+  play(cutOff(['n1'], world))
+  expect(play('write').chips?.slice(-2)).toEqual([expect.stringMatching(/hints/), expect.stringMatching(/^no answer/)])
+  const { view } = play('read')
+  expect(view.keys.flatMap((key) => quorumsOf(key, view)).filter(({ type }) => type === 'write')).toEqual([])
 })

@@ -38,14 +38,15 @@ export function quorumsOf(key: KeyView, view: RingLabView): Quorum[] {
       },
     ]
   }
-  // A read may return a later write that was never confirmed. The confirmed one then explains nothing.
-  const [latest, write] = [receipts[0]?.outcome, receipts.find(({ outcome }) => outcome.type === 'written')?.outcome]
+  // A later write that was never confirmed may have replaced the confirmed one, whose marks would seem to be its own.
+  const write = receipts.find(({ outcome }) => outcome.type === 'written')
+  const dot =
+    request?.type !== 'write' && write !== receipts[0] && write?.outcome.type === 'written' && write.outcome.dot
   const isReplaced =
-    request === null &&
-    latest?.type === 'read' &&
-    write?.type === 'written' &&
-    covers(latest.versions.clock, write.dot) &&
-    !latest.versions.siblings.some(({ dot }) => sameDot(dot, write.dot))
+    dot &&
+    key.copies.some(
+      ({ versions: { clock, siblings } }) => covers(clock, dot) && !siblings.some((one) => sameDot(one.dot, dot)),
+    )
   return [...(isReplaced ? [] : quorum('write', written)), ...quorum('read', read)]
 }
 

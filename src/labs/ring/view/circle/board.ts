@@ -22,7 +22,7 @@ function movesTable({ server, type, byRemainder: { length } }: Moves, total: num
   })
   return {
     title: `${who(server)} ${type}s: ${length} of ${total} move`,
-    rows: [rowOf('move', length, 'var(--warn)'), rowOf('stay', total - length, 'var(--dim)')],
+    rows: [rowOf('move', length, 'var(--warn)'), rowOf('stay', total - length, 'var(--line-strong)')],
   }
 }
 

@@ -19,7 +19,7 @@ export function CopyBadge(props: { view: RingLabView; entry: KeyView; server: Pr
   const notes = [word, isStray && 'no owner', serverOf(view, server)?.status === 'down' && 'down']
   return (
     <span className={`badge ring-badge ${tone}`}>
-      {who(server)} <b>{valuesText(copy?.versions ?? null)}</b> {notes.filter(Boolean).join(', ')}
+      {who(server)}: <b>{valuesText(copy?.versions ?? null)}</b> {notes.filter(Boolean).join(', ')}
     </span>
   )
 }

@@ -76,12 +76,13 @@ const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; st
         <path
           d={`M${spot.x} ${spot.y}L${clamp(spot.x, box.x + 8, box.x + box.width - 8)} ${clamp(spot.y, box.y + 8, box.y + box.height - 8)}`}
         />
-        {lines.map(({ kind, text, width, fruit }, i) => (
+        {lines.map(({ kind, text, width, fruit, isDown }, i) => (
           <g
             key={`${kind} ${text}`}
             className="ring-cell"
             data-kind={kind}
             data-lit
+            data-down={isDown || undefined}
             transform={`translate(${clamp(spot.x, box.x + width / 2, box.x + box.width - width / 2)} ${box.y + pitch * (i + 0.5)})`}
           >
             <rect x={-width / 2} y={1 - pitch / 2} width={width} height={pitch - 2} rx={pitch / 2 - 1} />

@@ -40,6 +40,8 @@ interface Card {
   isWide?: boolean
   /** The key's picture, without which a value would read as a count. */
   fruit?: string | undefined
+  /** A copy on a crashed server is grey, as in the table. */
+  isDown?: boolean
 }
 
 /** One server's cards, in their place. */
@@ -155,17 +157,21 @@ function cardsOf(
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
   const got = balances || (subject.isStory && place[0]) ? [] : gotCard(id, subject)
-  const copies = (balances ? [] : copyCard(drawn, id)).map((card) =>
-    condition
-      ? { ...card, isWide: true, text: [...card.text.map((text) => `${condition}: ${text}`), ...card.text] }
-      : card,
-  )
+  const copies = (balances ? [] : copyCard(drawn, id)).map((card) => ({
+    ...card,
+    isDown: status === 'down',
+    ...(condition && { isWide: true, text: [...card.text.map((text) => `${condition}: ${text}`), ...card.text] }),
+  }))
+  const state =
+    isNamed && !copies[0] && condition
+      ? plain(hasNumbers && token !== undefined ? `${condition} ${place[0]}` : condition, condition)
+      : []
   // A narrow stage folds the bars away, so the servers carry their shares.
   const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
     ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copies)]),
-    ...ranked('subject', plain(isNamed && !copies[0] && condition), got, hintCard(server, subject)),
+    ...ranked('subject', state, got, hintCard(server, subject)),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]

@@ -67,7 +67,9 @@ export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null)
   const name = hovered ?? picked
   const hasChosen = hasKeys && view.change === null && drag === null && (isFollowing || name !== null)
   const key = hasChosen ? (unwrittenKey(view, config, name) ?? keyOnStage(view, world, name)) : null
-  const isHeld = Boolean(guide ?? hovered) || isTyped || isDismissed || sides.length > 1
+  // The headline of a cut is about the key, unless a join or leave is stuck.
+  const isCutTold = sides.length > 1 && view.servers.every(({ moving }) => moving === null)
+  const isHeld = Boolean(guide ?? hovered) || isTyped || isDismissed || isCutTold
   const { chosen, counter } = keyOrCounter(view, key, isHeld)
   const keys = hasKeys ? keysByHash(view, chosen) : []
   const former = drag ? planned : ((hasMoves ? whole.change?.circle : null) ?? circle)

@@ -31,6 +31,8 @@ export function Robot(props: RobotProps) {
   const { view, server, size, color, face = 'calm', lift = 0, token, holds = [], children } = props
   const { id, status, member, keys } = server
   const data = { 'data-member': member ?? 'none', 'data-keys': keys, 'data-hints': hintCount(server) }
+  // A removed server may still take itself for a member.
+  const isRemoved = view.removed.includes(id)
   const only = token === undefined ? undefined : onlyToken(view, id)
   const name = only === undefined ? who(id) : `${who(id)} at ${positionOf(only, view.size)}`
   return (
@@ -41,8 +43,9 @@ export function Robot(props: RobotProps) {
     >
       <g transform={`translate(0 ${-lift})`}>
         <Machine
-          {...{ id, size, face, status }}
-          color={member === 'left' ? 'var(--dim)' : color}
+          {...{ id, size, status }}
+          face={isRemoved ? 'worried' : face}
+          color={member === 'left' || isRemoved ? 'var(--dim)' : color}
           text={size >= NAMED ? id : ''}
           {...(size >= 80 && { fontSize: 20 })}
           crowned={view.layout === 'replicas' && id === view.servers[0]?.id}

@@ -6,7 +6,8 @@ import { clip, keysText, stoppedText, verb, warning } from '../words.ts'
 
 const NO_SOURCE = 'A new copy can only be made from another one.'
 
-const lostText = (keys: readonly { key: string }[]) => `${keysText(keys)} ${verb(keys, 'is', 'are')} lost.`
+export const lostText = (keys: readonly { key: string }[]): string =>
+  `${keysText(keys)} ${verb(keys, 'is', 'are')} lost.`
 
 export const DISK_WIPED = rule({
   id: 'disk-wiped',

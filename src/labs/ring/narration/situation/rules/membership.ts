@@ -20,6 +20,7 @@ import {
   twoQuorums,
   warning,
 } from '../words.ts'
+import { lostText } from './losses.ts'
 
 const DONE = { join: 'joined', leave: 'left', move: 'moved' } as const
 const DUTIES = {
@@ -43,7 +44,11 @@ export const MEMBERSHIP_RULES = [
     when: ({ movers }) => movers.find(({ causes }) => causes.length > 0),
     say({ context, view, members }, { id, blockers, causes, type }) {
       const why = `${who(id)} must ${DUTIES[type]}, but ${listOf(causes, { max: 3 })}.${type === 'leave' ? '' : ` ${FETCHES}`}`
-      const text = `${who(id)} cannot finish ${UNDER_WAY[type]}: ${causes[0]}.`
+      const reasons = [causes.slice(0, causes[2] ? 1 : 2).join(', and '), causes[0]]
+      const text = joinSentences(
+        reasons.map((reason) => `${who(id)} cannot finish ${UNDER_WAY[type]}: ${reason}.`),
+        view.lost[0] && [lostText(view.lost), ''],
+      )
       const dead = members.find((one) => one.status === 'down' && blockers.includes(one.id))?.id
       const isSpare = view.keys.every(
         (key) => isLost(key, view) || members.some((one) => one.status === 'up' && copyOf(key, one.id)),
