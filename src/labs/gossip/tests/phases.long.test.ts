@@ -205,7 +205,8 @@ it('keeps each round’s total when a server crashes', async () => {
 it('tells joins together with the actions that overlap them', async () => {
   const { press, look } = await open(true)
   press(join('g16'), ms(100))
-  expect(press(join('g17'), ms(100))).toMatch(/^g17 .* g16 is new too\.$/)
+  expect(press(join('g17'), ms(10))).toMatch(/^g17 .* g16 is new too\.$/)
+  press({}, ms(90))
   expect(look().view.newcomer).toMatchObject({ id: 'g17', others: [{ id: 'g16', of: 16 }] })
   expect(press(order('crash', 'g8'))).toMatch(/^g8 has crashed.* g16 and g17 are new\.$/)
 })

@@ -37,7 +37,7 @@ export function joinersOf(last: NewcomerView, { sides, servers }: Pick<GossipVie
   const knowers = others.map(({ id, knownTo }) => new Set([id, ...knownTo]))
   return {
     names: listOf([...others, last].map(({ id }) => id)),
-    isOne: others.length === 0,
+    others: others.map(({ id }) => id),
     knownTo: last.knownTo.filter((id) => knowers.every((some) => some.has(id))),
   }
 }

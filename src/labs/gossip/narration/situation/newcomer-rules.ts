@@ -39,7 +39,8 @@ function ofNewcomer(facts: Facts, newcomer: NewcomerView, state: Headline['state
     ? 'Old news comes by anti-entropy.'
     : 'Without anti-entropy, it hears only news that is still being gossiped.'
   const why = `A seed is an ordinary server whose address a new one is given. The two exchange member lists, and both gossip “${newcomer.id} is alive”. ${old}`
-  return { state, text, why, about: [newcomer.id], phases: phasesOf(facts, newcomer, state === 'stuck') }
+  const about = [newcomer.id, ...joinersOf(newcomer, facts).others]
+  return { state, text, why, about, phases: phasesOf(facts, newcomer, state === 'stuck') }
 }
 
 /** The server that was added last, until all know of it. */
@@ -72,8 +73,8 @@ export const NEWCOMER_RULES = [
     say(facts, one) {
       const [{ news, servers }, { id, of }] = [facts, one]
       const { knows, heard } = servers.find((server) => server.id === id) ?? {}
-      const { names, isOne } = joinersOf(one, facts)
-      const [has, it, subject] = isOne ? ['has', 'it', 'It'] : ['have', 'them', id]
+      const { names, others } = joinersOf(one, facts)
+      const [has, it, subject] = others[0] ? ['have', 'them', id] : ['has', 'it', 'It']
       const fact = `${names} ${has} joined: every ${of < servers.length - 1 ? 'running ' : ''}server knows of ${it}.`
       const old =
         news &&
@@ -106,9 +107,9 @@ export const NEWCOMER_RULES = [
     when: ({ newcomer }) => newcomer,
     say(facts, one) {
       const { id, spreadAt, of, knownTo } = one
-      const { names, isOne } = joinersOf(one, facts)
+      const { names, others } = joinersOf(one, facts)
       const isMoving = facts.at - Math.max(spreadAt, facts.actedAt) < PATIENCE
-      const text = !isOne
+      const text = others[0]
         ? `${names} are new. ${isMoving ? 'Servers that know of them pass that on' : 'Not every server knows of each'}.`
         : isMoving
           ? `${id} has a member list. Servers that know of ${id} pass that on.`

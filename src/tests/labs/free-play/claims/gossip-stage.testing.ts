@@ -51,8 +51,11 @@ function claimsOf(world: World<Gossip>, { ids, present, up, knowers, held, holdi
     [
       /^(\d+) of (\d+) knows? of (?:(.*) and )?(g\d+)/,
       (n, all, others = '', id) => {
-        const knows = (one: ProcessId, about: ProcessId) => one === about || /alive|suspect|dead|left/.test(held(one, about))
-        const knowing = holding(id, /./).filter((one) => [id, ...(others.match(/g\d+/g) ?? [])].every((about) => knows(one, about)))
+        const knows = (one: ProcessId, about: ProcessId) =>
+          one === about || /alive|suspect|dead|left/.test(held(one, about))
+        const knowing = holding(id, /./).filter((one) =>
+          [id, ...(others.match(/g\d+/g) ?? [])].every((about) => knows(one, about)),
+        )
         return is(n, knowing) && is(all, holding(id, /./))
       },
     ],

@@ -133,7 +133,7 @@ testRules<GossipView>(
       play: play(...SEEDS.map((id) => fault('pause', id)), 'add-server', seconds(3)),
     },
     'newcomer-known': {
-      holds: (copy, now) => believers(worldOf(copy), targetOf(now), 'unknown').length === 0,
+      holds: (copy, { situation: { about = [] } }) => about.every((id) => !believers(worldOf(copy), id, 'unknown')[0]),
       play: play('write', seconds(2), 'add-server', seconds(2)),
     },
     'newcomer-behind-cut': {
@@ -144,7 +144,7 @@ testRules<GossipView>(
       play: play(cut, seconds(2), 'add-server', seconds(3), heal, seconds(5)),
     },
     'newcomer-spreads': {
-      holds: (copy, now) => believers(worldOf(copy), targetOf(now), 'unknown').length > 0,
+      holds: (copy, { situation: { about = [] } }) => about.some((id) => believers(worldOf(copy), id, 'unknown')[0]),
       play: play(fault('pause', 'g9'), 'add-server', seconds(5)),
     },
     'join-unanswered': {
