@@ -93,6 +93,19 @@ describe('the diagram', () => {
     })
     expect(titles).toEqual(['Concurrent', 'Looks ordered'])
   })
+
+  it.each([
+    [true, ms(1), 'Right order'],
+    [true, -ms(1), 'Looks ordered'],
+    [false, ms(1), 'Looks ordered'],
+  ])('judges concurrent plans by true time under commit wait (%s, %i µs higher)', (commitWait, higher, title) => {
+    const earlier = decision('dave', 'Tuesday')
+    const later = { ...decision('cathy', 'Thursday'), trueAt: earlier.trueAt + ms(700), wall: earlier.wall + higher }
+    const config = { ...lab.defaults.config, commitWait }
+    const subject = subjectOf([earlier, later], config, { events: [], clock: 'wall' }, { ...config, friends: 4 })
+    expect(verdictOf(later, earlier, subject).title).toBe(title)
+    expect(subject.isShaded).toBe(!commitWait)
+  })
 })
 
 it('shades the range that the believed time servers share, and none without a majority', () => {

@@ -30,6 +30,8 @@ export interface Subject {
   clock: ClockName
   /** Whether the timestamps pick the winner. */
   picksWinner: boolean
+  /** Whether commit wait is on. It orders decisions by true time, even without a message between them. */
+  hasCommitWait: boolean
   /** Whether the first event's past and future are shaded. */
   isShaded: boolean
 }
@@ -50,7 +52,8 @@ export function subjectOf(
     lost: new Set(events.flatMap(({ lost }) => lost.map(versionId))),
     clock: shownClock(events, config, selection.clock, shown),
     picksWinner: isLastWrite(config),
-    isShaded: picked.length > 0 || (!isLastWrite(config) && friends !== 2),
+    hasCommitWait: config.commitWait,
+    isShaded: picked.length > 0 || (!isLastWrite(config) && !config.commitWait && friends !== 2),
   }
 }
 

@@ -30,6 +30,9 @@ export function verdictOf(first: EventView, second: EventView, subject: Subject)
   if (winner !== undefined) return { title: `${winner.values.join()} wins`, why: 'it has the higher number' }
   if (said === 'neither' && clock !== 'vector') return { title: 'A tie', why: 'the numbers are equal' }
   if (said === 'neither' && truth === 'neither') return { title: 'Concurrent', why: 'each is ahead somewhere' }
+  const isTimed = subject.hasCommitWait && clock === 'wall' && first.kind === 'decided' && second.kind === 'decided'
+  if (isTimed && said === (second.trueAt > first.trueAt ? 'after' : 'before'))
+    return { title: 'Right order', why: 'the earlier is lower' }
   if (truth === 'neither') return { title: 'Looks ordered', why: 'but they are concurrent', isBad: true }
   if (said !== truth) return { title: 'Wrong order', why: 'the cause looks later', isBad: true }
   if (clock === 'vector') return { title: 'Ordered', why: 'one has seen the other' }
