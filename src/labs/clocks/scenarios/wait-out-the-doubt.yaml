@@ -42,18 +42,19 @@ setup:
   clocks: { offset: 0ms }
 script:
   - at: 0ms
-    say: Every clock may be up to 300 ms off, and Alice’s is almost that fast.
+    title: Every clock may be up to 300 ms off, and Alice’s is almost that fast.
+    say: She starts with three notes to Dave, which do not affect the writes.
     do: [{ clock: alice +299ms }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }, { tell: dave, by: alice, note: lunch }]
   - at: 100ms
     shownAfter: 300ms
-    title: A client asks Alice to write Tuesday.
-    say: She confirms only when its timestamp is certainly in the past.
+    title: Alice writes Tuesday when her clock reads 423 ms.
+    say: Her timestamp is 723, the latest that the true time can be. She waits until that is certainly past.
     do: { decide: Tuesday, by: alice, client: c1, as: first }
   - when: first succeeded
     delay: 100ms
     shownAfter: 100ms
-    title: Alice has confirmed, after waiting 600 ms.
-    say: The client now asks Ben to write Thursday.
+    title: Ben writes Thursday after Alice has waited 600 ms and confirmed.
+    say: His clock reads 881 by then. He adds 300 too, so his timestamp is higher.
     do: { decide: Thursday, by: ben, client: c1, as: second }
 expect:
   - { text: "Alice answers after more than 600 ms", expect: "always not first succeeded within 700ms" }

@@ -27,9 +27,9 @@ setup:
 fixedSeed: true
 script:
   - { at: 0ms, shownAfter: 100ms, title: g2 sends g1 its news about three servers., say: "Each piece has a state and a version number (#), the incarnation.", do: { fire: g2 gossip } }
-  - { at: 200ms, title: "g1 accepts only “g6 suspect #0”.", say: "At the same number, suspect beats alive." }
-  - { at: 600ms, shownAfter: 100ms, title: g3 sends g1 its news about two servers., do: { fire: g3 gossip } }
-  - { at: 800ms, title: g1 accepts both., say: "“g4 dead #3” wins by its state, and “g5 alive #3” by its higher number." }
+  - { at: 200ms, title: "g1 rejects “g4 suspect #2”, because its own row has #3.", say: "It accepts only “g6 suspect #0”: at the same number, suspect beats alive." }
+  - { at: 600ms, shownAfter: 100ms, title: g3 sends g1 its news about the same three., say: "g1 already has “g6 suspect #0”.", do: { fire: g3 gossip } }
+  - { at: 800ms, title: "g1 accepts “g4 dead #3”: at the same number, dead beats alive.", say: "It also accepts “g5 alive #3”, for its higher number." }
 expect:
   - g1 holds g4 as alive in incarnation 3 and g1 holds g5 as suspect in incarnation 2 and g1 holds g6 as suspect in incarnation 0
   - g1 holds g4 as dead in incarnation 3 and g1 holds g5 as alive in incarnation 3

@@ -4,7 +4,7 @@ title: A rumour in a hundred servers
 about: One of 100 servers hears a rumour. Each that knows it tells three others every 200 ms (the fan-out), so it spreads like an epidemic.
 keywords: [convergence time, propagation delay, large cluster, scalability, gossip interval, GossipNodes, broadcast reaches all nodes, user event]
 question: How fast does gossip reach 100 servers?
-conclusion: "It took 0.6 s here, with each server telling three others every 0.2 s. The price is repetition: 1200 calls, of which only 99 brought news."
+conclusion: "It took 0.6 s here, with each server telling three others every 0.2 s. The price is repetition: 489 calls in that time, and 1200 in all. Only 99 brought news."
 listed: 1
 topic: rumours
 seed: 1
@@ -33,7 +33,7 @@ script:
     say: No server can see that, so the calls go on.
   - at: 8s
     title: The gossip has stopped by itself.
-    say: Each server gave up after 12 calls.
+    say: Each server gave up after 12 calls. The chart counts only the calls of the first 0.6 s.
 expect:
   - { text: Half know it after three rounds or so, expect: rumour r1 has reached 50 servers, after: 2s, within: 900ms }
   - { text: All know it within eight rounds, expect: rumour r1 has reached everyone, after: 2s, within: 1600ms }
