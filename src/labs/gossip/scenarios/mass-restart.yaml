@@ -7,8 +7,16 @@ question: Do servers rejoin by themselves after a power failure?
 conclusion: Yes, if they can reach a seed, a server whose address they know at the start. Each gets its member list from there, and announces that it is alive.
 stage: { hide: [count, probes, rule, pings] }
 evidence:
-  - { label: "At the restart: eight know nobody", at: 32s, stage: { picture: record } }
-  - { label: "0.7 s later: all know each other", at: 32700ms, stage: { picture: record } }
+  - label: "Cut off from seeds g1–g3: still alone"
+    at: 32700ms
+    stage: { picture: record }
+    run:
+      script:
+        - { at: 2s, do: [{ crash: g9 }, { crash: g10 }, { crash: g11 }, { crash: g12 }, { crash: g13 }, { crash: g14 }, { crash: g15 }, { crash: g16 }] }
+        - { at: 31999ms, do: { cut: g1 g2 g3 | g9 g10 g11 g12 g13 g14 g15 g16 } }
+        - { at: 32s, do: [{ restart: g9 }, { restart: g10 }, { restart: g11 }, { restart: g12 }, { restart: g13 }, { restart: g14 }, { restart: g15 }, { restart: g16 }] }
+      expect: [{ expect: always g9 is joining and g10 is joining and g11 is joining and g12 is joining and g13 is joining and g14 is joining and g15 is joining and g16 is joining, after: 32001ms, within: 700ms }]
+  - { label: "With the seeds: all back in 0.7 s", at: 32700ms, stage: { picture: record } }
 listed: 9
 topic: failure detection
 seed: 1
@@ -25,11 +33,11 @@ script:
   - at: 32s
     shownAfter: 0ms
     title: The eight restart with empty member lists.
-    say: Each calls its seeds g1, g2 and g3, whose addresses are in its settings.
+    say: Their settings hold only the addresses of g1, g2 and g3, the seeds.
     do: [{ restart: g9 }, { restart: g10 }, { restart: g11 }, { restart: g12 }, { restart: g13 }, { restart: g14 }, { restart: g15 }, { restart: g16 }]
   - when: g16 is in incarnation 2
-    title: Each learns from a seed that it was declared dead.
-    say: It announces that it is alive, and gossip spreads that.
+    title: A seed has told each of them about g1 to g8.
+    say: Those still list the eight as dead, until gossip brings the news that they are alive.
   - when: all live servers agree
     title: All 16 believe each other alive again.
 expect:

@@ -5,6 +5,16 @@ title: A minority is silent
 question: Can I still read from ZooKeeper after it loses its quorum?
 conclusion: No, not once the remaining servers notice. Two of five are no majority, so by default they drop their clients and serve neither reads nor writes.
 stage: { picture: zab, hide: [phases, ballots, rule] }
+evidence:
+  - label: "3 of 5 are a quorum: the read works"
+    at: 4300ms
+    run:
+      script:
+        - { at: 1s, do: { create: /a = 1 } }
+        - { at: 2s, do: [{ kill: n2 }, { kill: n3 }] }
+        - { at: 4200ms, do: { get: /a, as: read } }
+      expect: [read succeeded within 4300ms]
+  - { label: "2 of 5 are not: the read fails", at: 4300ms }
 listed: 4
 topic: Zab
 seed: 1
@@ -15,7 +25,7 @@ speed: 1
 setup: { config: { topic: zab, clients: 1 } }
 script:
   - { at: 1s, do: { create: /a = 1 } }
-  - { at: 2s, title: Three of the five servers are killed., do: [{ kill: n2 }, { kill: n3 }, { kill: n4 }] }
+  - { at: 2s, shownAfter: 100ms, title: Three of the five servers are killed., say: The other two have not stopped serving yet., do: [{ kill: n2 }, { kill: n3 }, { kill: n4 }] }
   - { at: 4200ms, do: { get: /a, as: read } }
   - { when: read failed with ConnectionLoss, title: Ada’s read fails., say: "n1 and n5 still run, but they accept no clients without a majority, or quorum." }
 expect: [{ expect: n1 is looking and n5 is looking, after: 2s, within: 2100ms }, read failed with ConnectionLoss]
