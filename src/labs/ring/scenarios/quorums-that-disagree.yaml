@@ -3,7 +3,7 @@ format: 1
 lab: ring
 title: A larger read sees more
 question: Can I read an old value if other servers stand in (a sloppy quorum)?
-conclusion: Yes, because stand-ins count towards W. n3 and the stand-in n4 confirmed tea. Ada’s read of n1 and n2 met neither, although R + W > N.
+conclusion: Yes, because stand-ins count towards W. n3 and the stand-in n4 confirmed tea. Ada’s read of n1 and n2 met neither, although R + W > N (2 + 2 > 3).
 evidence:
   - { label: n4 and n5 stand in for n1 and n2, at: 179ms, stage: { hide: [settings] } }
   - label: "n1 and n2 return, and answer latte"
@@ -45,8 +45,8 @@ setup:
 
 script:
   - at: 0ms
-    title: Cleo reads latte, and writes tea while n1 and n2 are down.
-    say: In a sloppy quorum, n4 and n5 stand in for them.
+    title: n1, n2 and n3 hold latte, and Cleo reads it.
+    say: Next, n1 and n2 will crash, and she will write tea. In a sloppy quorum, n4 and n5 stand in for them.
     do: { read: drink, via: n3, as: first }
   - when: first read latte
     do: [{ crash: n1 }, { crash: n2 }, { write: drink = tea, via: n3, as: tea }]

@@ -37,7 +37,7 @@ setup:
 script:
   - at: 0ms
     title: A coffee shop has a leader and two read replicas.
-    say: Any server may answer a read. The piles show the last 60 requests.
+    say: Any server may answer a read. Piles will show where the last 60 requests went.
     do: { workload: { rate: 200, readShare: 0.8, keys: 24, distribution: uniform } }
 
   - when: clients have sent 300 requests

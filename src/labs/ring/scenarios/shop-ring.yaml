@@ -32,7 +32,7 @@ setup:
 script:
   - at: 0ms
     title: The hash of a customer’s name picks one of three servers.
-    say: There are 24 customers. The piles show the last 60 requests.
+    say: There are 24 customers. Piles will show where the last 60 requests went.
     do: { workload: { rate: 200, readShare: 0.8, keys: 24, distribution: uniform } }
 
   - when: clients have sent 300 requests
