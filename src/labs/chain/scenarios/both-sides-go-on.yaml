@@ -5,7 +5,7 @@ title: Both sides go on
 question: What happens to a blockchain in a network partition?
 conclusion: Both sides keep mining, and the branch with less work is dropped afterwards. n1 and n2 give up 67 blocks, so the payment on their side loses all its confirmations.
 evidence:
-  - { label: During the partition, at: 1200s }
+  - { label: During the partition, at: 1200999ms }
   - { label: After it heals, at: 1204s }
 about: The small side of a network partition confirms a payment many times. After healing, a reorganisation removes all those confirmations.
 keywords: [internet split, country disconnected, chain reorganisation, reorg]
@@ -15,6 +15,6 @@ seed: 1
 speed: 30
 script:
   - { at: 1s, title: "n1 and n2 are cut off for 20 minutes, and the buyer pays on their side.", do: [{ cut: n1 n2 | others }, { pay: 10 coins, as: paid }] }
-  - { at: 1201s, title: "The network heals, and the nodes compare their branches.", do: { heal: all } }
+  - { at: 1201s, shownAfter: 500ms, title: "The network heals, and the nodes compare their branches.", do: { heal: all } }
 expect: [payment p1 has 6 confirmations on n1 within 1200s, payment p1 lost 6 confirmations, payment p1 has 1 confirmations on n6]
 until: 1500s

@@ -31,12 +31,14 @@ script:
     title: This one reaches nearly all.
     say: Push is slow at the end, because most calls go to servers that already know.
   - at: 16s
+    shownAfter: 730ms
     title: "Now pull: every server asks one other for news in each round."
     do: [{ configure: { rumourMode: pull } }, { tell: pull4, to: g1 }]
   - when: rumour pull4 has reached everyone
     title: Pull reaches all 60 in 7 rounds.
     say: But servers keep asking even when there is no news.
   - at: 24s
+    shownAfter: 430ms
     title: "Now push-pull: each call both tells and asks."
     do: [{ configure: { rumourMode: push-pull } }, { tell: both, to: g1 }]
   - when: rumour both has reached everyone

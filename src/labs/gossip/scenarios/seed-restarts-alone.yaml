@@ -30,6 +30,7 @@ script:
   - when: everyone believes g1 is unknown
     title: After half a minute, they have forgotten g1.
   - at: 60s
+    shownAfter: 0ms
     title: g1 restarts with an empty member list.
     say: The only seed in its settings is g1 itself.
     do: { restart: g1 }

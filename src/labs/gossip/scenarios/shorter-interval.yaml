@@ -19,10 +19,10 @@ setup:
   config: { gossipInterval: 400ms }
   network: { latency: 100ms }
 script:
-  - { at: 1s, title: Each server that knows the news calls three others every 0.4 s., do: { tell: slow, to: g1 } }
+  - { at: 1s, shownAfter: 520ms, title: Each server that knows the news calls three others every 0.4 s., do: { tell: slow, to: g1 } }
   - { when: rumour slow has reached everyone, title: All know it after 0.8 s., say: Each server stops after eight calls. }
   - { at: 5s, title: We shorten the interval to 0.1 s., do: { configure: { gossipInterval: 100ms } } }
-  - { at: 6s, title: The next news fills the network with messages., do: { tell: fast, to: g1 } }
+  - { at: 6s, shownAfter: 330ms, title: The next news fills the network with messages., do: { tell: fast, to: g1 } }
   - { when: rumour fast has reached everyone, title: All know it after 0.5 s., say: The grey messages go to servers that know already. }
 expect:
   - rumour slow has reached everyone within 1821ms

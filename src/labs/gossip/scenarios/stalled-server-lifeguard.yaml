@@ -39,6 +39,7 @@ script:
     title: The others declare g5 dead.
     say: They confirmed each other’s suspicions, so they waited only 4.3 s.
   - at: 22s
+    shownAfter: 200ms
     title: g5 recovers, and has declared nobody dead.
     do: { resume: g5 }
   - when: all live servers agree and not g5 doubts itself

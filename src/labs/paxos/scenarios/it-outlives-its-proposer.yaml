@@ -13,6 +13,7 @@ setup: { config: { ownValues: 0 }, network: { latency: 10ms }, disk: { sync: 1ms
 script:
   - { at: 0ms, shownAfter: 5ms, title: A client asks n1 to propose blue., do: { propose: blue, via: n1, as: blue } }
   - when: n2 has promised 1.1 and n3 has promised 1.1
+    shownAfter: 15ms
     title: From now on, n1’s messages to n3 are lost.
     do: { cut: n1 > n3 }
   - when: n1 votes for blue and n2 votes for blue
@@ -22,7 +23,7 @@ script:
   - when: n1 is down
     delay: 50ms
     shownAfter: 26ms
-    title: Another client asks n3 to propose orange.
+    title: n3 is asked to propose orange.
     say: n3 must first ask a majority how they have voted, and that includes n2.
     do: [{ heal: all }, { propose: orange, via: n3, as: orange }]
 expect:

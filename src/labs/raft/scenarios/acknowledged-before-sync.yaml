@@ -40,6 +40,7 @@ script:
       - crash: n3
 
   - when: write succeeded
+    shownAfter: 30ms
     title: Ada was told that x = 5 was saved.
     say: Now n1 crashes, and n2 and n3 restart without the write.
     do:

@@ -5,7 +5,7 @@ title: One request, carried out twice
 question: What if a client retries, and the servers by mistake do not notice?
 conclusion: "With this mistake, the write is applied twice: x is “aa” instead of “a”. Correct servers recognise a retry by its serial number."
 evidence:
-  - { label: "With the mistake: applied twice", at: 560ms, stage: { hide: [messages] } }
+  - { label: "With the mistake: applied twice", at: 560ms, stage: { hide: [messages], point: [entry 3] } }
   - label: "Correct servers: applied once"
     at: 560ms
     run:
@@ -35,7 +35,7 @@ script:
 
   - when: n1 is leader and entry 1 is committed everywhere
     title: Ada appends “a” to x.
-    say: Her request reaches n1, but the answer is lost.
+    say: All three servers apply it, but no answer reaches her.
     do:
       - cut: n1 > c1
       - { append: x = a, via: n1, as: append }
@@ -47,10 +47,12 @@ script:
     do: { heal: all }
 
   - when: key x is aa on a majority
-    title: The servers have appended “a” a second time.
+    title: Two of the three servers have already appended “a” a second time.
 
   - when: append succeeded
+    shownAfter: 5ms
     title: Ada got one “ok”, and suspects nothing.
+    say: All three servers now hold “aa”.
 
 expect:
   - { text: The append is carried out twice, expect: key x is aa everywhere }

@@ -28,6 +28,7 @@ script:
       - { write: x = 5, via: n1, as: first }
 
   - when: first succeeded
+    shownAfter: 135ms
     title: The network heals, and n1 is told to hand over to n3.
     say: It sends n3 the missing write, and then tells it to start an election.
     do:
@@ -35,6 +36,7 @@ script:
       - transfer: n3
 
   - when: n3 is leader
+    shownAfter: 15ms
     title: n3 leads, without waiting for a timeout.
     say: Ada does not know, and sends x = 7 to n1.
     do: { write: x = 7, via: n1, as: second }

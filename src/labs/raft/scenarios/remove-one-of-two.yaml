@@ -26,6 +26,7 @@ script:
 
   - when: n2 is down
     delay: 50ms
+    shownAfter: 100ms
     title: n1 is asked to remove n2.
     say: It logs the change, but needs a second copy, which only n2 could store.
     do: { removeServer: n2 }

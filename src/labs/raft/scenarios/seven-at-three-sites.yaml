@@ -29,6 +29,7 @@ script:
     say: Every election and every write needs four of the seven.
 
   - at: 400ms
+    shownAfter: 500ms
     title: Frankfurt fails, and the leader with it.
     say: No site has more servers, so this is the worst one to lose.
     do: { crash: Frankfurt }

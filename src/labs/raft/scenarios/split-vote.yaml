@@ -22,6 +22,7 @@ script:
     do: { crash: n3 }
 
   - at: 100ms
+    shownAfter: 12ms
     title: n1 and n2 start an election at the same moment.
     say: Each votes for itself in this round, called term 1.
     do:

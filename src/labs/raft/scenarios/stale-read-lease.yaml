@@ -33,6 +33,7 @@ script:
 
   - when: first succeeded and key x is 5 everywhere
     delay: 300ms
+    shownAfter: 100ms
     title: The leader n5 is cut off, together with Eve.
     do: { isolate: leader }
 

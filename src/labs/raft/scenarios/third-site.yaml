@@ -48,6 +48,7 @@ script:
     do: { restart: Dublin }
 
   - when: key x is 2 everywhere
+    shownAfter: 500ms
     title: Frankfurt fails, and the leader with it.
     say: Nobody can write until an election timer runs out, which takes about a second here.
     do: { crash: Frankfurt }

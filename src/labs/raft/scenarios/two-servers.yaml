@@ -36,6 +36,7 @@ script:
 
   - when: first succeeded and key x is 5 everywhere
     delay: 40ms
+    shownAfter: 150ms
     title: The leader crashes.
     say: n1 cannot tell a crash from a broken link, so it must not go on alone.
     do: { crash: n2 }

@@ -36,6 +36,7 @@ script:
 
   - when: key x is 1 everywhere
     delay: 20ms
+    shownAfter: 200ms
     title: Now Frankfurt fails, and Ben tries to write y = 2.
     do: [{ crash: Frankfurt }, { write: y = 2, client: Dublin, as: stuck }]
 
@@ -45,6 +46,7 @@ script:
 
   - when: stuck is unknown
     delay: 50ms
+    shownAfter: 50ms
     title: Frankfurt returns, with its logs still on disk.
     do: { restart: Frankfurt }
 

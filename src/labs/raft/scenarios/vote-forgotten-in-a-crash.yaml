@@ -35,6 +35,7 @@ script:
 
   - when: n3 is down
     delay: 60ms
+    shownAfter: 10ms
     title: n3 restarts, and has forgotten its vote.
     say: n2 now asks for votes in the same election, term 1.
     do:

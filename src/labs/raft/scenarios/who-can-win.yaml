@@ -25,6 +25,7 @@ setup:
 
 script:
   - at: 10ms
+    shownAfter: 10ms
     title: n5 has the longest log, and asks for votes.
     say: "Each entry shows its term: the election round of the leader that wrote it."
     do: { timeout: n5 }

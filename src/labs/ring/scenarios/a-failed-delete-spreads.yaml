@@ -22,6 +22,7 @@ script:
   - at: 0ms
     do: { write: drink = latte, via: n1, as: latte }
   - when: latte was written
+    shownAfter: 300ms
     title: n3 crashes, and Ada deletes her drink.
     say: With W = 3, all three servers must confirm, but only two can.
     do: [{ crash: n3 }, { delete: drink, via: n1, as: deletion }]

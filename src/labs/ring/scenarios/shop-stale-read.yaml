@@ -24,6 +24,7 @@ script:
 
   - when: first was written
     delay: 30ms
+    shownAfter: 30ms
     title: Ada changes the drink to mocha.
     say: The leader does not wait for its replicas, and its messages to n3 are delayed.
     do:
