@@ -3,7 +3,11 @@ format: 1
 lab: chain
 title: Zero confirmations
 question: Is it safe to accept a payment that is not in a block yet?
-conclusion: No, the buyer can still spend the same coin again with a higher fee. The miners took that second payment, so the merchant has shipped and is not paid.
+conclusion: No, the buyer can still spend the same coin again. The miners took Ada’s second payment, to herself. Ben has shipped and is not paid.
+stage: { picture: attacks, hide: [odds] }
+evidence:
+  - { label: "Ben ships: his coin is in no block yet", at: 1800ms }
+  - { label: Block 1 pays the coin to Ada instead, at: 13300ms }
 about: The merchant ships as soon as it sees the payment. The buyer replaces it with a higher fee.
 keywords: [unconfirmed transaction, 0-conf, replace by fee, RBF, mempool, double spend]
 listed: 7
@@ -13,7 +17,7 @@ fixedSeed: true
 speed: 2
 setup: { config: { topic: attacks, confirmations: 0 } }
 script:
-  - { at: 1s, title: The buyer pays the merchant 10 coins., do: { pay: 10 coins } }
-  - { when: the merchant shipped, shownAfter: 700ms, title: "The merchant ships, and the buyer spends the coin again.", do: { takeBack: c1 } }
+  - { at: 1s, shownAfter: 700ms, title: Ada pays the merchant Ben 10 coins., say: The payment waits in the mempool for a block., do: { pay: 10 coins } }
+  - { when: the merchant shipped, shownAfter: 100ms, title: Ben ships at once., say: "He cannot see yet that Ada has just sent the same coin to herself, with a higher fee.", do: { takeBack: c1 } }
 expect: [the merchant lost a payment, always not payment p1 has 1 confirmations on n2]
 until: 60s

@@ -3,11 +3,11 @@ format: 1
 lab: dataflow
 title: A lost word, at least once
 question: Can at-least-once processing count something twice?
-conclusion: Yes, if a replay repeats work that was already done. One word was lost, so Storm replayed its whole line, and counted “nevermore” 12 times instead of 11.
+conclusion: Yes, if a replay repeats work that was already done. One word was lost, so Storm replayed its whole line, and counted the other three words twice.
 stage: { picture: storm, hide: [others, crew] }
 evidence:
   - { label: “raven” of line 48 is lost, at: 12900ms }
-  - { label: "In the end: one “nevermore” too many", at: 27300ms }
+  - { label: "The replay counts three words again", at: 13165ms }
 about: The tuple “raven” of line 48 is lost. The replay counts the other three words twice.
 keywords: [duplicate tuples, replay after timeout, overcounting]
 listed: 3
