@@ -11,7 +11,7 @@ import {
 } from '../../../kit/index.ts'
 import { hasLevel, type RingConfig } from '../protocol/config.ts'
 import { givenRing } from '../protocol/store/positions.ts'
-import { addServerAt } from './add-server.ts'
+import { addServerAt } from './table/add-server.ts'
 import { pictureOf } from './pictures.ts'
 import { notePlaces } from './shares.ts'
 import { removeServer } from './table/remove-server.ts'

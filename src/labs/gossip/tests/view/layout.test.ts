@@ -1,8 +1,8 @@
 import { cross, range } from 'd3'
 import { expect, it } from 'vitest'
-import { add, distance, overlaps } from '../../../ui/stage/geometry.ts'
-import { outlineOf } from '../view/stage/ground.ts'
-import { layoutOf } from '../view/stage/layout.ts'
+import { add, distance, overlaps } from '../../../../ui/stage/geometry.ts'
+import { outlineOf } from '../../view/stage/ground.ts'
+import { layoutOf } from '../../view/stage/layout.ts'
 
 const ROOMS = [
   { width: 1230, height: 510, narrow: false },

@@ -1,11 +1,11 @@
-import { type Control, type ControlContext, newServer, newServersSide, who } from '../../../kit/index.ts'
-import type { RingConfig } from '../protocol/config.ts'
-import { placeOfPosition, positionOf } from '../protocol/store/positions.ts'
-import { tokensFor } from '../protocol/store/view.ts'
-import { act } from './act.ts'
-import { sharesOf } from './circle-view.ts'
-import { middleOfWidestGap, positionProblem } from './free-position.ts'
-import type { RingLabView } from './view-types.ts'
+import { type Control, type ControlContext, newServer, newServersSide, who } from '../../../../kit/index.ts'
+import type { RingConfig } from '../../protocol/config.ts'
+import { placeOfPosition, positionOf } from '../../protocol/store/positions.ts'
+import { tokensFor } from '../../protocol/store/view.ts'
+import { act } from '../act.ts'
+import { sharesOf } from '../circle-view.ts'
+import { middleOfWidestGap, positionProblem } from '../free-position.ts'
+import type { RingLabView } from '../view-types.ts'
 
 /** Servers closer together than this share of the ring would stand on each other. */
 const CROWDED = 0.03

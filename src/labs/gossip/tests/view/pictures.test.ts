@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import type { Flying } from '../../../kit/index.ts'
-import type { Route } from '../protocol/given-state.ts'
-import { callsOf, countsByRound } from '../view/record/spread-counts.ts'
-import { worstWaits } from '../view/data/worst-waits.ts'
+import type { Flying } from '../../../../kit/index.ts'
+import type { Route } from '../../protocol/given-state.ts'
+import { callsOf, countsByRound } from '../../view/record/spread-counts.ts'
+import { worstWaits } from '../../view/data/worst-waits.ts'
 
 const call = (from: string, to: string, ...rumours: string[]) =>
   ({ type: 'Rumours', from, to, facts: rumours.map((rumour) => ({ type: 'rumour', rumour })) }) as unknown as Flying
