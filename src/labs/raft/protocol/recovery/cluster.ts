@@ -3,7 +3,7 @@ import type { Message } from '../messages.ts'
 
 /** A cluster that an operator has forced. Null stands for the original one. Immutable. */
 export interface ForcedCluster {
-  /** A later cluster has a higher id. The original one has 0. */
+  /** Rises with the founder's clock, so it orders the clusters unless clocks drift. The original one has 0. */
   readonly id: number
   readonly founder: ProcessId
   /** The index of the entry that made the founder its only voter. The earlier entries are those of `parent`. */

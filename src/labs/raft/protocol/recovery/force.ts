@@ -48,6 +48,8 @@ export function admits(self: ServerState, from: ProcessId, message: Message, env
   const { cluster } = headerOf(message)
   if (message.type === 'ClientRequest' && message.client === from) return true
   if (cluster && cluster.id > clusterIdOf(self)) {
+    // A newcomer asks servers at random, and adds none of them.
+    if (message.type === 'JoinRequest') return false
     if (message.type !== 'Removed' || lastIndex(self.log) === 0) return enter(self, cluster, env)
     env.note({ type: 'expelled', by: from })
     env.exit()
