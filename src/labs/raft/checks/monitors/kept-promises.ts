@@ -29,7 +29,7 @@ export interface Promised {
   readonly inTerm: number
   readonly by: ProcessId
   readonly cluster: number
-  /** Undefined for a read. */
+  /** Undefined for a request that changed nothing. */
   readonly write: Command | undefined
 }
 
@@ -40,8 +40,9 @@ interface Memory {
   lost: readonly WrongAnswer[]
   /** The newest forced cluster. Only its leaders are checked. */
   cluster: ForcedCluster | null
-  /** The writes that it lacks. Those that an earlier cluster takes later are `doomed` until its last server stops. */
+  /** Acknowledged writes that the newest cluster lacks. */
   givenUp: readonly Promised[]
+  /** Later writes of an old cluster. They are given up when its last server stops. */
   doomed: readonly Promised[]
 }
 
@@ -84,6 +85,8 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
   const { outcome, process: client, operation } = event
   if (outcome.type !== 'ok' || outcome.served.mode !== 'log') return null
   const { index, term: inTerm } = outcome.served
+  const { result } = outcome
+  const isWrite = result.type === 'swapped' ? result.swapped : result.type !== 'value'
   const promise = {
     index,
     client,
@@ -91,7 +94,7 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
     inTerm,
     by: outcome.from,
     cluster: outcome.cluster ?? 0,
-    write: outcome.result.type === 'value' ? undefined : (world.state(client) as ClientState).last?.what.command,
+    write: isWrite ? (world.state(client) as ClientState).last?.what.command : undefined,
   }
   memory.promised.append(promise)
   if (promise.cluster < clusterIdOf(memory)) {
@@ -131,10 +134,8 @@ const MOST_GIVEN_UP = 100
 function lose(memory: Memory, { client, serial, write }: Promised, { seq, at }: Event<Raft>, promised = true): void {
   const operation = `${client}#${serial}`
   if (!write || memory.lost.some((lost) => lost.operation === operation)) return
-  memory.lost = [
-    ...memory.lost.slice(1 - (promised ? MOST_LOST : MOST_GIVEN_UP)),
-    { operation, verdict: 'lost', promised, seq, at },
-  ]
+  const oldest = memory.lost.filter((one) => one.promised === promised).at(promised ? -MOST_LOST : -MOST_GIVEN_UP)
+  memory.lost = [...memory.lost.filter((one) => one !== oldest), { operation, verdict: 'lost', promised, seq, at }]
 }
 
 function brokenBy(id: ProcessId, { currentTerm: term, log, cluster }: ServerState, promise: Promised): Finding | null {

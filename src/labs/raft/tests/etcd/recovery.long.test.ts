@@ -13,7 +13,9 @@ const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 300 : 16 }, (_, i) => i + 1)
 function missingAt(cluster: Cluster, id: string): number {
   const { sessions } = cluster.server(id).store
   return cluster.events.filter((event) => {
-    if (event.type !== 'completed' || event.outcome.type !== 'ok' || event.outcome.result.type === 'value') return false
+    if (event.type !== 'completed' || event.outcome.type !== 'ok') return false
+    const { result } = event.outcome
+    if (result.type === 'value' || (result.type === 'swapped' && !result.swapped)) return false
     return Number(event.operation.split('#')[1]) > (sessions.get(event.process)?.serial ?? 0)
   }).length
 }
@@ -45,8 +47,10 @@ it('random moves around forced recoveries break no rule, and the first loses wha
     const id = random.pick(cluster.servers)
     for (const process of cluster.servers) sim.apply({ type: process === id ? 'restart' : 'crash', process })
     const [listed] = observe(sim, {}, { shown: (name) => watch.shown(name) }).recovery.survivors
+    const isMajority = cluster.server(id).config.voters.join() === id
     force(id)
-    if (listed) expect(listed.count, `seed ${seed}`).toBe(missingAt(cluster, id))
+    if (!isMajority && cluster.notes('forcedCluster').length > 0)
+      expect(listed, `seed ${seed}`).toMatchObject({ id, count: missingAt(cluster, id) })
     for (let i = 0; i < 30; i++) {
       disturb(cluster, random)
       if (random.chance(0.05)) force(random.pick(cluster.servers))

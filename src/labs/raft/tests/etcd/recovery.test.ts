@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { writingLeaders } from '../../checks/takes-writes.ts'
 import { noMistakes } from '../../protocol/config.ts'
+import { withHeader } from '../../protocol/recovery/cluster.ts'
 import { observe } from '../../view-model/observe.ts'
 import type { Cluster } from '../cluster.testing.ts'
 import { etcd, put } from './etcd.testing.ts'
@@ -103,4 +104,20 @@ it('the disks tell the members while all servers are down', () => {
   const action = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addLearner', id: 'n3' }] } as const
   cluster.sim.apply({ type: 'act', process: 'n1', action })
   expect(viewOf(each(cluster.run(500), 'crash', OLD)).members).toMatchObject({ voters: ['n1', 'n2'], learners: ['n3'] })
+})
+
+it('a newcomer that asks an old server to join leaves that server’s disk alone', () => {
+  const cluster = each(force(disaster()), 'restart', OLD).run(500)
+  const message = withHeader({ type: 'JoinRequest', as: 'voter' }, cluster.server('n4'))
+  cluster.sim.apply({ type: 'inject', from: 'n2', to: 'n1', message })
+  expect(cluster.run(5_000).notes('startedEmpty')).toEqual([])
+  expect(writingLeaders(cluster.sim)).toHaveLength(2)
+})
+
+it('a failed compare-and-swap is no lost write', () => {
+  const cluster = etcd(5)
+  cluster.sim.apply({ type: 'cut', links })
+  cluster.ask('c1', { type: 'cas', key: 'x', expected: '1', value: '2' }).run(500)
+  expect(cluster.outcome('c1')).toMatchObject({ result: { swapped: false } })
+  expect(lostIn(force(each(cluster, 'crash', OLD)).run(2_500))).toEqual([])
 })
