@@ -123,9 +123,14 @@ function answerRead(
   mode: ReadMode,
   env: Env<Raft>,
 ): void {
-  if (self.held.length > 0)
-    self.held = self.held.filter(({ request }) => request.client !== client || request.serial !== serial)
+  release(self, client, serial)
   const served = { mode, index: self.lastApplied, term: self.currentTerm } as const
   const result = { type: 'value', value: self.store.values.get(key) ?? null } as const
   sendEarly(self, client, { type: 'ClientReply', serial, result, served }, env)
+}
+
+/** Stops holding a read that has its answer or its refusal. */
+export function release(self: ServerState, client: ProcessId, serial: number): void {
+  if (self.held.length > 0)
+    self.held = self.held.filter(({ request }) => request.client !== client || request.serial !== serial)
 }

@@ -4,7 +4,7 @@ import { sendEarly } from './leadership/send-early.ts'
 import { answerApplied } from './commit.ts'
 import { lastIndex, makeEntry } from './log/entry.ts'
 import type { ClientRequest } from './messages.ts'
-import { onRead } from './reads.ts'
+import { onRead, release } from './reads.ts'
 import { append, broadcastEntries } from './replication.ts'
 import { withHeader } from './recovery/cluster.ts'
 import type { ServerState } from './state.ts'
@@ -91,6 +91,7 @@ function forwardOrRedirect(self: ServerState, request: ClientRequest, env: Env<R
  */
 function refuse(self: ServerState, client: ProcessId, serial: number, env: Env<Raft>): void {
   const leaderHint = self.role === 'leader' ? null : self.leaderId
+  release(self, client, serial)
   sendEarly(self, client, { type: 'NotLeader', serial, leaderHint }, env)
   env.trace?.('request.leader', true, { leader: leaderHint, successor: self.transfer })
 }

@@ -86,3 +86,10 @@ it('a leader stays while replies arrive, although a round trip takes almost an e
   cluster.run(2_000).sim.apply({ type: 'network', settings: { latency: { type: 'constant', value: ms(490) } } })
   expect(cluster.run(10_000).server('n1')).toMatchObject({ role: 'leader', currentTerm })
 })
+
+it('a follower refuses a held read once', () => {
+  const cluster = etcd(3, { notLeader: 'redirect', readMode: 'readIndex' })
+  cluster.sim.apply({ type: 'invoke', client: 'c2', operation: { command: { type: 'get', key: 'x' }, via: 'n2' } })
+  const sent = cluster.run(3_000).events.filter((one) => one.type === 'sent' && one.message.type === 'NotLeader')
+  expect([sent.length, cluster.outcome('c2')?.type]).toEqual([1, 'ok'])
+})
