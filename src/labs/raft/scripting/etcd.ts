@@ -1,5 +1,5 @@
 import { ms } from '../../../kit/index.ts'
-import type { RaftConfig } from '../protocol/config.ts'
+import { keepsToItsSite, type RaftConfig } from '../protocol/config.ts'
 
 /** How etcd 3.5 and later differ from the paper. */
 export const ETCD_RULES = {
@@ -15,8 +15,8 @@ export const ETCD_RULES = {
   strictReconfigCheck: true,
 } as const satisfies Partial<RaftConfig>
 
-export const isEtcd = (config: RaftConfig): boolean =>
-  Object.entries(ETCD_RULES).every(([key, value]) => config[key as keyof RaftConfig] === value)
+/** By the rules that decide its outages. Another read mode, say, leaves it an etcd. */
+export const isEtcd = (config: RaftConfig): boolean => config.preVote && config.checkQuorum && keepsToItsSite(config)
 
 /** What etcd derives from `--election-timeout`. A request fails after `ReqTimeout`, and its client does not repeat it. */
 export function etcdTimeouts(election = ms(1_000)) {

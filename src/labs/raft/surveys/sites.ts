@@ -1,5 +1,5 @@
 import { formatDuration, rangeText, type SiteSurvey } from '../../../kit/index.ts'
-import { isEtcd } from '../scripting/etcd.ts'
+import { keepsToItsSite } from '../protocol/config.ts'
 import type { Raft } from '../types.ts'
 import { systems } from './systems.ts'
 
@@ -15,7 +15,7 @@ export const siteSurvey: SiteSurvey<Raft> = {
   why: ({ config }) => [
     'A write needs a majority of all voters, whether they are up or down. It takes the round trip to the leader, plus the leader’s round trip to its nearest majority, plus the disks.',
     `If the leader fails, writes pause for an election, whose timeout is ${rangeText(config.electionTimeoutMin, config.electionTimeoutMax)}. Any other voter may win it, so the times vary.`,
-    isEtcd(config)
+    keepsToItsSite(config)
       ? `As in etcd, a write that was passed on to a dead leader fails after ${formatDuration(config.clientTimeout)}. Each client uses only its own site. etcd’s Go client takes turns among all endpoints that it is given, so a silent one also fails its share of the writes.`
       : `A client tries another server after ${formatDuration(config.clientRetry)}, and gives up after ${formatDuration(config.clientTimeout)}. These are not etcd’s settings: by default it keeps its leader when a cable breaks, and fails a write after 7 s.`,
   ],
