@@ -37,7 +37,7 @@ export interface RaftConfig {
   preVote: boolean
   /** A leader that hears from no quorum steps down, and servers that hear a leader vote for no other (thesis §6.2, §4.2.3). */
   checkQuorum: boolean
-  /** That leader checks once in each minimum election timeout, as etcd's does, instead of timing the silence. */
+  /** With check-quorum, the leader checks once per minimum election timeout, as etcd does. */
   periodicQuorumCheck: boolean
   /** The default read mode. */
   readMode: ReadMode

@@ -1,6 +1,6 @@
-import { copiesOf, hasSites, type Sited } from '../../../kit/index.ts'
+import { hasSites, type Sited } from '../../../kit/index.ts'
 import type { Level, RingConfig } from '../protocol/config.ts'
-import { levelOf, overlaps, type Quota, type Use } from '../protocol/levels.ts'
+import { levelOf, overlapOf, type Quota, type Use } from '../protocol/levels.ts'
 
 const RULES: Record<Level, string> = {
   ONE: 'any one copy',
@@ -24,9 +24,11 @@ export const levelsText = (config: RingConfig): string =>
 export const inSite = (run: Sited, { site }: Pick<Quota, 'site'>): string =>
   site === undefined || !hasSites(run) ? '' : ` in ${run.sites?.[site]?.name}`
 
-/** What the levels promise, over all sites that have copies. */
-export function overlapText(config: RingConfig): string {
-  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
-  if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return 'every read meets the last saved write'
-  return `a read can miss ${sites.every((site) => overlaps(config, site, site)) ? 'only other sites’ writes' : 'a saved write'}`
+const OVERLAPS = {
+  all: 'every read meets the last saved write',
+  local: 'a read can miss only other sites’ writes',
+  none: 'a read can miss a saved write',
 }
+
+/** What the levels promise, over all sites that have copies. */
+export const overlapText = (config: RingConfig): string => OVERLAPS[overlapOf(config)]

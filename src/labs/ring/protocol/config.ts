@@ -41,7 +41,7 @@ export interface RingConfig {
   w: number
   /** The copies at each site, such as `3 2`, or empty. Their sum is `n`. */
   copies: string
-  /** The levels that `r` and `w` were given as, or empty. Those then hold the fewest answers that meet the level. */
+  /** The consistency levels, or empty. With a level, `r` and `w` hold the fewest answers that meet it. */
   readLevel: Level | ''
   writeLevel: Level | ''
   /** Tokens of each server. */

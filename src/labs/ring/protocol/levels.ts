@@ -7,7 +7,7 @@ export const LEVELS: readonly Level[] = ['ONE', 'LOCAL_ONE', 'QUORUM', 'LOCAL_QU
 export type Use = 'w' | 'r'
 export type SiteOf = (id: ProcessId) => number | undefined
 
-/** So many of a key's owners must answer: at this site, or anywhere if there is none. */
+/** How many owners must answer. Without `site`, any owner counts. */
 export interface Quota {
   readonly site?: number
   readonly need: number
@@ -76,6 +76,13 @@ export function overlaps(config: RingConfig, writtenAt = 0, readAt = 0): boolean
   const [write, read] = [quotasOf(config, 'w', writtenAt), quotasOf(config, 'r', readAt)]
   const needAt = (site: number) => totalOf([...write, ...read].filter((quota) => quota.site === site))
   return totalOf(write) + totalOf(read) > config.n || copiesOf(config).some((copies, site) => needAt(site) > copies)
+}
+
+/** Whose saved writes every read meets: those of all sites, only those of its own, or none for sure. */
+export function overlapOf(config: RingConfig): 'all' | 'local' | 'none' {
+  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
+  if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return 'all'
+  return sites.every((site) => overlaps(config, site, site)) ? 'local' : 'none'
 }
 
 /** Applies a change. New copies set N. A word for R or W sets its level, and a number ends it. */

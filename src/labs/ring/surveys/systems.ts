@@ -1,6 +1,6 @@
-import { copiesOf, formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
+import { formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
-import { LEVELS, overlaps } from '../protocol/levels.ts'
+import { LEVELS, overlapOf } from '../protocol/levels.ts'
 import type { Ring } from '../types.ts'
 
 const timeouts = (time: Micros) => ({ requestTimeout: time, clientTimeout: 2 * time })
@@ -11,11 +11,9 @@ const warning = ({ requestTimeout }: RingConfig, roundTrip: Micros): string | nu
     ? `the request timeout is too short for a round trip of ${formatDuration(roundTrip)}; use at least ${formatDuration(2 * roundTrip)}`
     : null
 
-function oldReads(config: RingConfig): string | null {
-  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
-  if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return null
-  return `at these levels, a read can miss a saved write${sites.every((a) => overlaps(config, a, a)) ? ' from another site' : ''}`
-}
+const MISSED = 'at these levels, a read can miss a saved write'
+const oldReads = (config: RingConfig): string | null =>
+  ({ all: null, local: `${MISSED} from another site`, none: MISSED })[overlapOf(config)]
 
 export const systems: SiteSurvey<Ring>['systems'] = [
   {

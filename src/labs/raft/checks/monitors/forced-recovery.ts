@@ -37,7 +37,7 @@ interface Memory {
  * It judges the whole history. If clients have seen something that a forced cluster lacks, a break is no violation, and
  * it `shows` true.
  */
-export const linearizableUntilForced = monitor<Raft, Memory>({
+export const linearizableUnlessGivenUp = monitor<Raft, Memory>({
   ...whole,
   begin: () => ({ isBroken: false, served: new Map(), own: whole.begin() }),
   copy: ({ isBroken, served, own }) => ({ isBroken, served: new Map(served), own: whole.copy(own) }),

@@ -2,7 +2,7 @@ import { appliedOnce } from './applied-once.ts'
 import { durableCommit } from './durable-commit.ts'
 import { electionSafety } from './election-safety.ts'
 import { equalStores } from './equal-stores.ts'
-import { inNewestCluster, linearizableUntilForced } from './forced-recovery.ts'
+import { inNewestCluster, linearizableUnlessGivenUp } from './forced-recovery.ts'
 import { freshReads } from './fresh-reads.ts'
 import { keptPromises } from './kept-promises.ts'
 import { leaderAppendOnly } from './leader-append-only.ts'
@@ -34,5 +34,5 @@ export const monitors = [
   keptPromises,
   freshReads,
   ...[leaderElected, undisturbedLeader, oneChangeAtATime].map(inNewestCluster),
-  linearizableUntilForced,
+  linearizableUnlessGivenUp,
 ]

@@ -47,7 +47,7 @@ function ask(self: ServerState, server: ProcessId, env: Env<Raft>): void {
   if (self.joining === null) return
   if (server !== env.self) env.send(server, withHeader({ type: 'JoinRequest', as: self.joining }, self))
   const { clientRetry, electionTimeoutMin, waitForLeader } = env.config
-  // Where requests wait, clients repeat them late or never.
+  // With `waitForLeader`, `clientRetry` may be seconds, which is too long for a join.
   env.setTimer('join', waitForLeader ? Math.min(clientRetry, electionTimeoutMin) : clientRetry, {
     types: ['JoinReply'],
     asked: ['JoinRequest'],
