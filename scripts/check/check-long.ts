@@ -77,14 +77,16 @@ if (one === undefined || one === WORKBENCH) {
 }
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
   await step('Published figures, as many trials as the rarest needs', () => figuresCommand([], { lab: one }))
-if (one !== undefined && !isTestedInFull(one))
-  await step(`The page tests of ${one}, and its part of every sweep`, () => {
-    const [ofLab, env] = [String.raw`\b${one}\b`, { EXHAUSTIVE: '1', BLANK: '1' }]
-    return (
-      failuresOf('vitest', ['run', '--mode=long', '-t', ofLab, 'src/tests/'], env) +
-      failuresOf('npm', ['run', '-s', 'test:e2e', '--', '--grep', ofLab], env)
+if (one !== undefined) {
+  const [ofLab, env] = [String.raw`\b${one}\b`, { EXHAUSTIVE: '1', BLANK: '1' }]
+  await step(`The part of ${one} in every sweep`, () =>
+    failuresOf('vitest', ['run', '--mode=long', '-t', ofLab, 'src/tests/', 'src/search/', 'src/app/'], env),
+  )
+  if (!isTestedInFull(one))
+    await step(`The page tests of ${one}`, () =>
+      failuresOf('npm', ['run', '-s', 'test:e2e', '--', '--grep', ofLab], env),
     )
-  })
+}
 if (one === undefined) {
   await step(`All page tests, and a random walk of ${WALK_STEPS} steps over the page`, () => {
     const walk = { WALK_SEED: String(first), WALK_STEPS: String(WALK_STEPS) }

@@ -10,7 +10,3 @@ export const isTestedInFull = (lab: string): boolean => IS_EXHAUSTIVE || ['raft'
 /** Every n-th case, beginning with the first. An exhaustive check takes all, and so does a lab that is tested in full. */
 export const oneIn = <T>(n: number, cases: readonly T[], lab = ''): T[] =>
   cases.filter((_, i) => isTestedInFull(lab) || i % n === 0)
-
-/** The labs that are tested in full, and a third of the others. Sweeps take different turns, so that each lab is in some. */
-export const labsInTurn = (turn: 0 | 1 | 2, labs: readonly string[]): string[] =>
-  labs.filter((lab, i) => isTestedInFull(lab) || i % 3 === turn)

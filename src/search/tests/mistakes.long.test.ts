@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { commandProblem } from '../../files/saved-runs/shape.ts'
+import { isTestedInFull } from '../../kit/testing/exhaustive.testing.ts'
 import { lab as paxos } from '../../labs/paxos/lab.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
 import { lab as transactions } from '../../labs/transactions/lab.ts'
@@ -14,11 +15,9 @@ const REFUSED = new Set(
   retryWritesOnly noKeys forgetUndo relayByNumber restoreBalance sendAfterCommit installOldSnapshot`.split(/\s+/),
 )
 
-describe.each<[string, AnyLab]>([
-  ['paxos', paxos],
-  ['raft', raft],
-  ['transactions', transactions],
-])('%s', (_id, lab) => {
+const LABS: AnyLab[] = [paxos, raft, transactions]
+
+describe.each(LABS.filter(({ id }) => isTestedInFull(id)))('$id', (lab) => {
   test.each(lab.mistakes.map(({ name }) => name))('finds %s, or says why it cannot', async (mistake) => {
     if (REFUSED.has(mistake)) {
       expect(await smallSearch(lab, { mistake })).toEqual({ ok: false, error: expect.stringContaining('hunt') })

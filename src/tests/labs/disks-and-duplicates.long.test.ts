@@ -4,7 +4,7 @@ import { readFields } from '../../contract/definition/config.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { type FaultOptions, type FaultPlan, type FaultRun, faultRun } from '../../kit/testing/fault-runs.ts'
 import { labsWithFaultPlans, loadFaultPlan, READ_DISKS } from './support/fault-plans.testing.ts'
-import { IS_EXHAUSTIVE, labsInTurn } from '../../kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull } from '../../kit/testing/exhaustive.testing.ts'
 
 interface Condition {
   setup?(usual: Setup<LabTypes>): Partial<Setup<LabTypes>>
@@ -72,7 +72,7 @@ async function runsUnder(name: string, condition: Condition) {
 /** These labs promise nothing once a disk has lied. The others report what the lie breaks. */
 const EXCUSE_LIES = ['broadcast', 'election', 'generals', 'ring']
 
-describe.each(labsInTurn(2, labsWithFaultPlans))('the monitors of the %s lab', { timeout: 120_000 }, (name) => {
+describe.each(labsWithFaultPlans.filter(isTestedInFull))('the monitors of the %s lab', { timeout: 120_000 }, (name) => {
   it.each(Object.entries(CONDITIONS))('raise no alarm with %s', async (_title, condition) => {
     const runs = await runsUnder(name, condition)
     expect(

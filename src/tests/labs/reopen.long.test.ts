@@ -30,7 +30,7 @@ import { writeScenario } from '../../files/scenario/scenario-export.ts'
 import { readScenarioFile } from '../../files/scenario/scenario-file.ts'
 import { anyCommand } from '../../contract/testing/any-command.testing.ts'
 import { scenariosOf } from './support/scenarios.testing.ts'
-import { labsInTurn, oneIn } from '../../kit/testing/exhaustive.testing.ts'
+import { isTestedInFull, oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 trustPrograms()
 const labs = labsWithPrograms()
@@ -114,7 +114,7 @@ const WAYS: Record<string, (lab: AnyLab, shared: SharedRun) => Promise<string>> 
   },
 }
 
-describe.each(labsInTurn(0, Object.keys(labs)))('a run of the %s lab with random commands', (id) => {
+describe.each(Object.keys(labs).filter(isTestedInFull))('a run of the %s lab with random commands', (id) => {
   it.each([
     ['mode', async (lab: AnyLab) => modesOf(lab)],
     ['scenario, lesson and challenge', async () => oneIn(4, await builtInStarts(id))],

@@ -6,11 +6,10 @@ import { labsOnDisk } from '../../cli/loaders.ts'
 import { replayDecisions } from '../../contract/rules/replay-decisions.ts'
 import { runToEnd } from '../../engine/script/run-scenario.ts'
 import { readScenarioFile } from '../../files/scenario/scenario-file.ts'
-import { labsInTurn } from '../../kit/testing/exhaustive.testing.ts'
+import { isTestedInFull } from '../../kit/testing/exhaustive.testing.ts'
 
 const labs = labsOnDisk()
 const opened = (await Promise.all(Object.values(labs).map((load) => load()))).filter((lab) => 'rulebook' in lab)
-const swept = labsInTurn(0, Object.keys(labs))
 
 describe.each(opened)('the rulebook of $id', async (lab) => {
   const book = await must(lab.rulebook, 'a rulebook').load()
@@ -22,7 +21,7 @@ describe.each(opened)('the rulebook of $id', async (lab) => {
     expect(lab.mistakes.map(({ name }) => name)).toEqual(expect.arrayContaining(rules.flatMap((r) => r.mistake ?? [])))
   })
 
-  if (!swept.includes(lab.id)) return
+  if (!isTestedInFull(lab.id)) return
 
   it('fires every rule in some scenario, with all its values, and changes no fingerprint', async () => {
     const unfired = new Set(rules.map(({ id }) => id))

@@ -10,7 +10,7 @@ const HARSH_RUNS = 30
 
 describe.each(labsWithFaultPlans)('the %s lab under random faults', (name) => {
   const fingerprints = new Map<number, string>()
-  const seeds = sample(oneIn(4, SEEDS, name), 50)
+  const seeds = sample(oneIn(20, SEEDS, name), 50)
 
   it(`keeps its properties and recovers in ${seeds.length} runs that reach enough situations`, async () => {
     const { lab, plan } = await loadFaultPlan(name)

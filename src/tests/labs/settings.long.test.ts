@@ -14,7 +14,7 @@ import { readScenarioOf } from '../../files/scenario/scenario.ts'
 import { labsWithFaultPlans, loadFaultPlan } from './support/fault-plans.testing.ts'
 import { scenariosOf } from './support/scenarios.testing.ts'
 import { otherValues, Sample } from './support/setting-effects.testing.ts'
-import { labsInTurn, oneIn } from '../../kit/testing/exhaustive.testing.ts'
+import { isTestedInFull, oneIn } from '../../kit/testing/exhaustive.testing.ts'
 
 const FAULT_SEEDS = Array.from({ length: 12 }, (_, i) => i + 1)
 /** Larger clusters are too slow for a search. */
@@ -111,7 +111,7 @@ function hiddenWithEffect(lab: AnyLab, sample: Sample): string[] {
     .map(({ key }) => `${String(key)} (${sample.name})`)
 }
 
-describe.each(labsInTurn(1, Object.keys(labs)))('the settings of the %s lab', (name) => {
+describe.each(Object.keys(labs).filter(isTestedInFull))('the settings of the %s lab', (name) => {
   const load = async () => {
     const lab = await must(labs[name], name)()
     return { lab, ...(await runsOf(lab)) }
@@ -154,6 +154,6 @@ describe.each(labsInTurn(1, Object.keys(labs)))('the settings of the %s lab', (n
       used.set(mode, (used.get(mode) ?? 0) + 1)
       return (used.get(mode) ?? 0) <= SCENARIOS_PER_MODE
     })
-    expect(oneIn(5, chosen, name).flatMap((one) => hiddenWithEffect(lab, one.sample()))).toEqual([])
+    expect(oneIn(3, chosen).flatMap((one) => hiddenWithEffect(lab, one.sample()))).toEqual([])
   })
 })

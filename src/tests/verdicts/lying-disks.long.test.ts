@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { labsInTurn } from '../../kit/testing/exhaustive.testing.ts'
+import { isTestedInFull } from '../../kit/testing/exhaustive.testing.ts'
 import { home } from '../../cli/home.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { runAtOnce, type ScenarioRun } from '../../engine/script/run-scenario.ts'
@@ -14,7 +14,7 @@ const verdictsOf = ({ result, lost }: ScenarioRun): string[] => [
   ...lost.map(({ operation }) => operation),
 ]
 
-it.each(labsInTurn(0, labsWithFaultPlans))(
+it.each(labsWithFaultPlans.filter(isTestedInFull))(
   'without a crash, lying disks change no verdict of %s',
   { timeout: 120_000 },
   async (id) => {

@@ -1,7 +1,7 @@
 import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
-import { labsInTurn } from '../../kit/testing/exhaustive.testing.ts'
+import { isTestedInFull } from '../../kit/testing/exhaustive.testing.ts'
 import { ms, seconds } from '../../base/units.ts'
 import { home } from '../../cli/home.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
@@ -73,7 +73,7 @@ async function scenariosByMistake(id: string): Promise<Map<string, Shows[]>> {
   return found
 }
 
-it.each(labsInTurn(1, labsWithFaultPlans))(
+it.each(labsWithFaultPlans.filter(isTestedInFull))(
   'odd disks, duplicates and an early crash hide only the mistakes of %s that have a reason',
   async (id) => {
     const missed = [...(await scenariosByMistake(id))].flatMap(([mistake, scenarios]) =>

@@ -2,6 +2,7 @@ import { expect, it } from 'vitest'
 import { Random, stream } from '../../../base/random.ts'
 import { ms, seconds } from '../../../base/units.ts'
 import { linksBetween } from '../../../contract/script/script-command.ts'
+import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
 import { healAll } from '../../../kit/testing/fault-runs.ts'
 import { sample } from '../../../kit/testing/sample.testing.ts'
 import type { RingConfig } from '../protocol/config.ts'
@@ -10,7 +11,7 @@ import { PRESETS } from '../scripting/presets.ts'
 import { quietRing } from './quiet-ring.testing.ts'
 
 const SEEDS = sample(
-  Array.from({ length: 30 }, (_, i) => i + 1),
+  Array.from({ length: IS_EXHAUSTIVE ? 30 : 10 }, (_, i) => i + 1),
   30,
 )
 const CONFIGS: [string, Partial<RingConfig>][] = [

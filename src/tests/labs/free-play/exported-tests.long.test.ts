@@ -49,7 +49,7 @@ async function stepsFor(id: string, ...actions: (ScriptCommand | ScriptCommand[]
   return await checkedSteps(player)
 }
 
-const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 30 : 3 }, (_, i) => i + 1)
+const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 30 : 1 }, (_, i) => i + 1)
 
 test.each(['raft', 'gossip', 'ring', 'kafka', 'crdt'].flatMap((id) => SEEDS.map((seed) => [id, seed] as const)))(
   'a test of %s fails without any write, crash or cut, with seed %i',

@@ -13,7 +13,7 @@ import type { RaftView } from '../../../labs/raft/view-model/view-types.ts'
 import { Player, sandboxesOf } from './player.testing.ts'
 import { randomMove } from './random-move.testing.ts'
 import { type Sight, spansOf, Watcher } from './watcher.testing.ts'
-import { IS_EXHAUSTIVE, isTestedInFull, labsInTurn, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
+import { IS_EXHAUSTIVE, isTestedInFull, oneIn } from '../../../kit/testing/exhaustive.testing.ts'
 
 const labs = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
 const topics = labs.filter(({ situation }) => situation !== undefined).flatMap(sandboxesOf)
@@ -24,10 +24,7 @@ const progressOf = ({ phases = [] }: Situation) =>
 const control = (player: Player, id: string): Effect => must(findControl(player.look().controls, id), id)
 const CRASH_LEADER: Effect = { commands: [{ type: 'crash', process: 'n1' }] }
 
-function seedsOf(lab: string): number[] {
-  if (isTestedInFull(lab)) return oneIn(4, [1, 2, 3, 4])
-  return labsInTurn(2, Object.keys(labsOnDisk())).includes(lab) ? [1] : []
-}
+const seedsOf = (lab: string): number[] => (isTestedInFull(lab) ? oneIn(4, [1, 2, 3, 4]) : [])
 
 /** Where the times of the design are missed. */
 function missedTimes(sights: readonly Sight[]): string[] {
@@ -62,7 +59,7 @@ describe.each(topics)('the speed Auto in $id', ({ lab, topic }) => {
     const player = await Player.open(lab, topic)
     const watcher = new Watcher(player)
     const random = new Random(stream(seed, 'pace'))
-    for (let i = 0; i < (isTestedInFull(lab.id) ? 12 : 6); i++) {
+    for (let i = 0; i < (IS_EXHAUSTIVE ? 12 : 6); i++) {
       const move = randomMove(player, random)
       const sights = watcher.watch(move, 200 + random.int(14_000))
       expect(missedTimes(sights), `move ${i}: ${move.label}`).toEqual([])

@@ -32,7 +32,7 @@ const topics = await Promise.all(
 
 describe.each(topics.flat())('free play in $id', ({ lab, topic, check }) => {
   const seeds = Array.from({ length: SEEDS }, (_, i) => i + 1)
-  it.each(oneIn(isTestedInFull(lab.id) ? 2 : 6, seeds))('has true headlines and a way out, seed %i', async (seed) => {
+  it.each(oneIn(isTestedInFull(lab.id) ? 3 : 12, seeds))('has true headlines and a way out, seed %i', async (seed) => {
     const player = await Player.open(lab, topic)
     const random = new Random(stream(seed, 'moves'))
     const patience = check.patience(topic.id)

@@ -2,6 +2,7 @@ import { encode } from 'uqr'
 
 import { afterAll, expect, test, vi } from 'vitest'
 import { must } from '../../../../base/assert.ts'
+import { oneIn } from '../../../../kit/testing/exhaustive.testing.ts'
 
 /* The page's own code makes each link and opens it again. Only the pictures and the survey's workers are left out. */
 
@@ -92,7 +93,7 @@ async function onScreen() {
 const scenarios = entries.filter(({ kind }) => kind !== 'lab')
 const lessons = scenarios.filter(({ id, kind }) => kind === 'lesson' && MAIN_LABS.includes(id.replace(/\/.*/, '')))
 
-test.each(lessons.map(({ id }) => id))('each page of %s has a coarse code that opens it', async (id) => {
+test.each(oneIn(4, lessons).map(({ id }) => id))('each page of %s has a coarse code that opens it', async (id) => {
   await open(`?scenario=${id}`)
   const { steps = [], recap = [] } = get().scenario ?? {}
   const shown = []

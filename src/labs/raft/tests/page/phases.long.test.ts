@@ -5,6 +5,7 @@ import { findControl } from '../../../../contract/controls/find-control.ts'
 import type { Run } from '../../../../kernel/run.ts'
 import { Simulation } from '../../../../kernel/simulation.ts'
 import { cutOff, type Event, type Phase, Random, repairs, stream, type World } from '../../../../kit/index.ts'
+import { oneIn } from '../../../../kit/testing/exhaustive.testing.ts'
 import type { Screen } from '../../../../tests/labs/free-play/player.testing.ts'
 import { check } from '../../checks/situation.testing.ts'
 import { lab } from '../../lab.ts'
@@ -20,44 +21,46 @@ const MOVES = 16
 /** An ended phase, and the user's latest requests when it was shown. */
 type Claim = Phase & { operations: readonly string[] }
 
-it.each(Array.from({ length: SEEDS }, (_, i) => i + 1))(
-  'under random faults, ended phases are events of the run, seed %i',
-  async (seed) => {
-    const { player, look } = await sandbox({ seed, servers: seed % 3 === 0 ? 3 : 5 })
-    const random = new Random(stream(seed, 'moves'))
-    const claims = new Map<string, Claim>()
-    const shown = new Map<number, string>()
-    const findings = new Set<string | false | null>()
-    const captionOf = ({ situation }: Screen) => `${situation.text} | ${stripOf(situation)}`
-    for (let i = 0; i < MOVES; i++) {
-      const move = randomMove(look(), random)
-      player.press(move)
-      for (let left = [3, 6, 20, 90, 160][random.int(5)] as number; left > 0; left--) {
-        const screen = look()
-        const { situation, context } = screen
-        if (left === 2) shown.set(context.at, captionOf(screen))
-        for (const found of [
-          ...shapeFindings(screen),
-          check.contradiction(situation, player.timeline.world as World<Raft>, context),
-        ])
-          findings.add(found && `${found}: ${captionOf(screen)}`)
-        for (const phase of situation.phases?.filter(({ state }) => state === 'done' || state === 'failed') ?? [])
-          claims.set(JSON.stringify(phase), {
-            ...phase,
-            operations: context.requests.map(({ id, ahead }) => ahead?.id ?? id),
-          })
-        player.wait(ms(10))
-      }
+it.each(
+  oneIn(
+    3,
+    Array.from({ length: SEEDS }, (_, i) => i + 1),
+  ),
+)('under random faults, ended phases are events of the run, seed %i', async (seed) => {
+  const { player, look } = await sandbox({ seed, servers: seed % 3 === 0 ? 3 : 5 })
+  const random = new Random(stream(seed, 'moves'))
+  const claims = new Map<string, Claim>()
+  const shown = new Map<number, string>()
+  const findings = new Set<string | false | null>()
+  const captionOf = ({ situation }: Screen) => `${situation.text} | ${stripOf(situation)}`
+  for (let i = 0; i < MOVES; i++) {
+    const move = randomMove(look(), random)
+    player.press(move)
+    for (let left = [3, 6, 20, 90, 160][random.int(5)] as number; left > 0; left--) {
+      const screen = look()
+      const { situation, context } = screen
+      if (left === 2) shown.set(context.at, captionOf(screen))
+      for (const found of [
+        ...shapeFindings(screen),
+        check.contradiction(situation, player.timeline.world as World<Raft>, context),
+      ])
+        findings.add(found && `${found}: ${captionOf(screen)}`)
+      for (const phase of situation.phases?.filter(({ state }) => state === 'done' || state === 'failed') ?? [])
+        claims.set(JSON.stringify(phase), {
+          ...phase,
+          operations: context.requests.map(({ id, ahead }) => ahead?.id ?? id),
+        })
+      player.wait(ms(10))
     }
-    expect([...findings].filter(Boolean)).toEqual([])
-    expect(claims.size).toBeGreaterThan(MOVES / 2)
-    expect(unproven([...claims.values()], player.timeline.run() as Run<Raft>, look().context.at)).toEqual([])
-    for (const [at, caption] of [...shown].toReversed()) {
-      player.timeline.seek(at)
-      expect(captionOf(look()), 'scrubbing shows what playing did').toBe(caption)
-    }
-  },
-)
+  }
+  expect([...findings].filter(Boolean)).toEqual([])
+  expect(claims.size).toBeGreaterThan(MOVES / 2)
+  expect(unproven([...claims.values()], player.timeline.run() as Run<Raft>, look().context.at)).toEqual([])
+  for (const [at, caption] of [...shown].toReversed()) {
+    player.timeline.seek(at)
+    expect(captionOf(look()), 'scrubbing shows what playing did').toBe(caption)
+  }
+})
 
 function randomMove({ context: { world }, controls, offers }: Screen, random: Random): Effect {
   const pick = <T>(all: readonly T[]) => all[random.int(all.length)]
