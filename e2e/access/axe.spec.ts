@@ -1,4 +1,5 @@
 import type { Page } from '@playwright/test'
+import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 
@@ -12,7 +13,7 @@ const THEMES = ['paper', 'night'] as const
 type Theme = (typeof THEMES)[number]
 
 // One page load for each size: labs, panels and dialogs are opened on it, and the theme is changed by the page's own key.
-for (const size of SIZES) {
+for (const size of oneIn(2, SIZES)) {
   test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window`, async ({
     lab,
     page,

@@ -1,6 +1,7 @@
 import { copyFileSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import type { Page } from '@playwright/test'
+import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { serveFolder } from '../support/static-server.ts'
@@ -164,7 +165,7 @@ test('a story’s file presents by double click, and is the template of the next
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
 })
 
-for (const name of ['gossip-scenario', 'raft-lesson'])
+for (const name of oneIn(2, ['raft-lesson', 'gossip-scenario']))
   test(`the file of the old link ${name} holds that run, from its first step`, async ({ lab, page }) => {
     const saved = readFileSync(`${root}src/files/saved-runs/saved/d7e1d8a/links.json`, 'utf8')
     const { link } = JSON.parse(saved).find((one: { name: string }) => one.name === name)

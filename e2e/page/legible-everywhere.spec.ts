@@ -9,7 +9,7 @@ test.beforeEach(async ({ page }) => {
 })
 
 for (const name of sweptLabs) {
-  test(`each topic of ${name} is legible with its fewest and most servers`, async ({ lab, page }) => {
+  test(`each topic of ${name} is legible with its fewest and most servers @long`, async ({ lab, page }) => {
     test.slow()
     const { topics = [], defaults } = (await labsOnDisk()[name]?.()) ?? {}
     expect(topics).not.toEqual([])

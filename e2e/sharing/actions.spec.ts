@@ -128,7 +128,7 @@ test('Share names an unchecked step, and a run file is refused with the way to a
   await expect(opening).rejects.toThrow(/found a run file.*Playwright test/)
 })
 
-test('a video leaves out the pauses before and between the actions', async ({ lab, page }) => {
+test('a video leaves out the pauses before and between the actions @long', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   for (const crash of ['n2', 'n3']) {
     await lab.advance(5_000)
