@@ -66,7 +66,7 @@ test('two labs answer the same requests under the same cut, live, and the compar
   expect(await other.evaluate(async () => (await window.netsplit.state()).lab)).toBe('ring')
 })
 
-test('two labs are presented, leave their story at an early action, and repeat the read after healing', async ({
+test('two labs are presented, leave their story at an early action, and repeat the read after healing @long', async ({
   lab,
   page,
 }) => {
@@ -160,7 +160,10 @@ test('a comparison does not take the names of the lab that it covers', async ({ 
   expect(await stage.innerHTML()).not.toContain('Consumer')
 })
 
-test('a lesson about two labs asks, and the runs answer; a challenge is judged at its end', async ({ lab, page }) => {
+test('a lesson about two labs asks, and the runs answer; a challenge is judged at its end @long', async ({
+  lab,
+  page,
+}) => {
   await lab.open(await linkTo(IN_STEPS))
   const { lesson, next, turnTo } = lessonOf(page)
   await turnTo(lesson.getByRole('radio'))

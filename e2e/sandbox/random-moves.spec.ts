@@ -161,7 +161,9 @@ for (const size of SIZES) {
       })
 
     for (const name of sweptLabs)
-      test(`${TOPIC_MOVES} random moves in the topics of ${name} move no control and hide no text`, async ({ lab }) => {
+      test(`${TOPIC_MOVES} random moves in the topics of ${name} move no control and hide no text @long`, async ({
+        lab,
+      }) => {
         const { topics = [], defaults } = must(await labsOnDisk()[name]?.(), name)
         const findings: string[] = []
         for (const { id, speed = defaults.speed } of topics) {
