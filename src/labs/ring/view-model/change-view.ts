@@ -41,7 +41,7 @@ export function viewChange(
   const isOwn = (at: number) => world.workload === null && at >= workloadSetAt
   if (clientStates(world).some(({ sentAt }) => isOwn(sentAt) && endsIt(sentAt))) return null
   const { type, server } = change
-  const parts = [...deliveries.changes.filter((one) => one.server !== server && !isRemoved(view, one.server)), change]
+  const parts = [...deliveries.changes.filter((one) => one.server !== server && goesOn(view, one)), change]
   const rings = [parts.reduce(undone, view), view] as const
   const [before, after] = [comingCircle(rings[0]), comingCircle(view)]
   const modulo = { ...world.config, mistakes: { ...world.config.mistakes, moduloPlacement: true } }
@@ -66,6 +66,10 @@ export function viewChange(
         : transfersBetween({ rules: world.rules, config: modulo }, rings, ids, keys),
   }
 }
+
+/** A departure is lost if the only server that knew of it has crashed. */
+const goesOn = (view: RingView, { type, server }: RingChange): boolean =>
+  !isRemoved(view, server) && (type !== 'leave' || view[server]?.status !== 'normal')
 
 function undone(view: RingView, { type, server, tokens }: RingChange): RingView {
   const [member, status] = [view[server], type === 'join' ? 'left' : 'normal'] as const

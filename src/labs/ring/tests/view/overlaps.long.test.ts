@@ -54,6 +54,19 @@ it('tells and counts two joins together, and a later one alone', async () => {
   expect(play('add-server').text).toMatch(/^n7 has joined/)
 })
 
+it('leaves out a removal that was lost with the server that began it', async () => {
+  const play = await sandbox('market')
+  const links = ['n1', 'n3', 'n4'].flatMap((id) => [
+    { from: 'n2', to: id },
+    { from: id, to: 'n2' },
+  ])
+  play({ commands: [{ type: 'cut', links }] }, 0)
+  play('add-server')
+  play({ commands: [{ type: 'act', process: 'n2', action: { type: 'remove', server: 'n3' } }] }, 0)
+  play('add-server', 0)
+  expect(play(order('crash', 'n2')).view.change?.parts.map(({ server }) => server)).toEqual(['n5', 'n6'])
+})
+
 it('adds a server on one side of a cut', async () => {
   const play = await sandbox('market')
   const links = ['n2', 'n3', 'n4'].flatMap((id) => [
