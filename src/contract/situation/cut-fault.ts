@@ -101,7 +101,7 @@ function partialWords(world: Network): Pick<Fault, 'label' | 'clause' | 'about'>
       about,
     }
   const pairs = (links.length + oneWay.length) / 2
-  const ways = oneWay.length === 0 ? '' : oneWay.length === links.length ? ' one way' : ', some one way'
+  const ways = oneWay.length === 0 ? '' : oneWay.length === links.length ? ' one way' : `, ${oneWay.length} one way`
   return pairs === 1
     ? { label: `Cut link: ${namesOf(about)}`, clause: `the link between ${namesOf(about)} is cut`, about }
     : { label: 'Cut links', clause: `${pairs} links are cut${ways}`, about }

@@ -102,7 +102,7 @@ function faultWords(all: readonly Fault[]): string[] {
     joined(all.map(clauseOf)),
     joined(present.map(clauseOf)),
     `${present.length === 1 ? 'Fault' : 'Faults'}: ${present.map(({ label }) => label).join('; ')}.`,
-    `There ${present.length === 1 ? 'is a fault' : `are ${present.length} faults`}.`,
+    present.length === 1 ? 'There is a fault.' : 'There are faults.',
   ]
 }
 
