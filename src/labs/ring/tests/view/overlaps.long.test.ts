@@ -4,6 +4,7 @@ import { findControl } from '../../../../contract/controls/find-control.ts'
 import { type AnyLab, asks, crashSite, cutOff, type Effect, ms, sidesOf } from '../../../../kit/index.ts'
 import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../../lab.ts'
+import { act } from '../../view-model/act.ts'
 import { actionOf, followedOf } from '../../view-model/focus.ts'
 import { legsOnStage } from '../../view-model/sides.ts'
 import { cellOf } from '../../view-model/table/cells.ts'
@@ -62,7 +63,7 @@ it('leaves out a removal that was lost with the server that began it', async () 
   ])
   play({ commands: [{ type: 'cut', links }] }, 0)
   play('add-server')
-  play({ commands: [{ type: 'act', process: 'n2', action: { type: 'remove', server: 'n3' } }] }, 0)
+  play({ commands: [act('n2', { type: 'remove', server: 'n3' })] }, 0)
   play('add-server', 0)
   expect(play(order('crash', 'n2')).view.change?.parts.map(({ server }) => server)).toEqual(['n5', 'n6'])
 })
