@@ -86,7 +86,7 @@ export const FILMS: readonly Film[] = [
     name: 'ring',
     address: '?lab=ring&sandbox=market',
     stepMs: 12,
-    script: [button('Add a server'), /has joined[^]*drops/, button('Write'), /is saved/],
+    script: [button('Add a server'), /has joined[^]*dropped/, button('Write'), /is saved/],
   },
 ]
 
