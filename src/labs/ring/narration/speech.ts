@@ -37,7 +37,7 @@ const SENTENCES: Sentences = {
     `I am up to date on ${message.held.length} of those keys, and need your copy of ${message.missing.length}.`,
   Tree: () => 'Here are hashes from my Merkle tree. Do yours differ?',
   Exchange: ({ items }) => `Where our Merkle trees differ, I have ${plural(items.length, 'key')}.`,
-  FindSuccessor: ({ query }) => `Which node is responsible for ${query.id}?`,
+  FindSuccessor: ({ query }) => `Which node owns ${query.id}?`,
   FoundSuccessor: ({ query, successor }) => `Node ${successor} is responsible for ${query.id}.`,
   GetPredecessor: () => 'Who is your predecessor?',
   Predecessor: ({ predecessor }) =>
