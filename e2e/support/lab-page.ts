@@ -86,8 +86,6 @@ export class LabPage {
     // The offers change while the run plays.
     await this.pause()
     await this.settled()
-    // A cure may arrive at any time and take the button, unless the pointer is on it.
-    if (await offer.isVisible()) await group.getByRole('button').first().hover()
     if (await offer.isVisible()) await offer.click()
     else await menu.click().then(() => group.getByRole('menuitem', { name }).click())
     // The suggestion keeps its words while the pointer is on it.
