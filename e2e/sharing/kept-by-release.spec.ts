@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
 import { runExported } from '../support/exported-tests.ts'
-import { expect, test } from '../support/lab-page.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { delayWorkers } from '../support/lag.ts'
 
 /** The local storage of a browser that used a release, the assignment's link, and the fingerprints of the last runs. */
@@ -23,6 +23,15 @@ function startWith(release: string): Kept {
     await page.evaluate((items) => void Object.assign(localStorage, items), kept.localStorage)
   })
   return kept
+}
+
+async function openLastRun(lab: LabPage, labId: string): Promise<void> {
+  await lab.open('?lab=ping')
+  await lab.more(/Last runs/)
+  await button(lab.page, new RegExp(`^Open ${labId}`))
+    .first()
+    .click()
+  await expect(lab.page.getByText(/The run is back where it was/)).toBeVisible()
 }
 
 async function download(page: Page, name: string): Promise<string> {
@@ -168,10 +177,7 @@ test.describe('254b4121', () => {
     lab,
     page,
   }) => {
-    await lab.open('?lab=ping')
-    await lab.more(/Last runs/)
-    await button(page, /^Open raft/).click()
-    await expect(page.getByText(/The run is back where it was/)).toBeVisible()
+    await openLastRun(lab, 'raft')
     expect(await lab.fingerprint()).toBe(kept.fingerprints['raft'])
     await button(page, 'Share').click()
     await page.getByRole('combobox', { name: 'Continue a draft' }).selectOption({ index: 1 })
@@ -202,11 +208,7 @@ test.describe('393e588d', () => {
   const kept = startWith('393e588d')
 
   test('the last run keeps its sites and names', async ({ lab, page }) => {
-    await lab.open('?lab=ping')
-    await lab.more(/Last runs/)
-    await button(page, /^Open raft/)
-      .first()
-      .click()
+    await openLastRun(lab, 'raft')
     await expect(page.getByRole('img', { name: 'São Paulo: etcd-gru-001' })).toBeVisible()
     await lab.settled()
     expect(await lab.fingerprint()).toBe(kept.fingerprints['raft'])
@@ -215,5 +217,21 @@ test.describe('393e588d', () => {
   test('an exported test of an outage passes unedited', async () => {
     const source = readFileSync(join(SAVED, '393e588d/played/playwright-test.txt'), 'utf8')
     expect(await runExported({ source })).toEqual({ source: 'passed' })
+  })
+})
+
+test.describe('9146edac', () => {
+  const kept = startWith('9146edac')
+  const exported = (name: string) => readFileSync(join(SAVED, `9146edac/played/${name}.txt`), 'utf8')
+
+  for (const [labId, what] of Object.entries({ raft: 'forced recovery', ring: 'copies per site' }))
+    test(`the last run keeps its ${what}`, async ({ lab }) => {
+      await openLastRun(lab, labId)
+      expect(await lab.fingerprint()).toBe(kept.fingerprints[labId])
+    })
+
+  test('the exported tests of both runs pass unedited', async () => {
+    const sources = { raft: exported('forced-recovery'), ring: exported('copies-per-site') }
+    expect(await runExported(sources)).toEqual({ raft: 'passed', ring: 'passed' })
   })
 })

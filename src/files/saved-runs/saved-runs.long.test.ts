@@ -64,6 +64,9 @@ it.each([
   '09dac40a/scenarios/search-raft-vote-twice.json',
   '09dac40a/course/own-lesson.yaml',
   '393e588d/scenarios/two-sites.yaml',
+  '9146edac/scenarios/applied-twice.yaml',
+  '9146edac/scenarios/local-quorum.yaml',
+  '9146edac/scenarios/majority-lost.yaml',
 ])('%s passes', async (file) => {
   expect(await netsplit('run', join(SAVED, file))).toMatchObject({ status: 0, stderr: '' })
 })
