@@ -90,7 +90,7 @@ export const RECOVERY_RULES = [
   }),
   rule({
     id: 'healed-all-know',
-    when: (facts) => isHealed(facts) && facts.isNewsRecent && !isBehind(facts) && facts.news,
+    when: (facts) => isHealed(facts) && facts.subject === 'news' && !isBehind(facts) && facts.news,
     say: (facts, news) => ({ ...allKnow(facts, news), phases: healPhases(facts) }),
   }),
   rule({

@@ -170,6 +170,8 @@ testRules<GossipView>(
     },
     'healed-all-know': { holds: allAnswer, play: play(cut, 'write', seconds(8), heal, seconds(6)) },
     healing: {
+      // All know the news while the stage follows a ping that the cut has lost.
+      play: inFew(({ context }) => cutOff(['g3'], context.world), ms(13), 'write', ms(107), heal, seconds(4)),
       holds: (copy) =>
         worldOf(copy).cuts().length === 0 &&
         (worldOf(copy).config.reconnectInterval === 0 || within(copy, 120, isOneCluster)),
