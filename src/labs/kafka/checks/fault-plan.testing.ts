@@ -51,8 +51,8 @@ export const plan: FaultPlan<Kafka> = {
   // The poem never ends, and the final checks need logs at rest.
   harsh: { notDrawn: ['poem'], mayWipe },
   minCoverage: MIN_COVERAGE,
-  // A slow consumer's next join overtakes its LeaveGroup.
-  failedSeeds: [699221177, 734, 1181],
+  // A slow consumer's next join overtakes its LeaveGroup. In the last, a marker lands between two copies of a write.
+  failedSeeds: [699221177, 734, 1181, 20274387],
   script(draw) {
     // Some mistakes need more than bad luck, and borrow the faults of their hunt.
     const hint = hints.mistakes?.[draw.mistake ?? '']
@@ -60,6 +60,10 @@ export const plan: FaultPlan<Kafka> = {
     const gap = hunted?.gap ?? ms(90)
     const sent = new Map<string, Send>()
     const answers: [Send, Outcome][] = []
+    const duplicated = new Set<string>()
+    // The producer cannot know that the broker appended one copy of its request before it refused the other.
+    const isRefusedCopy = ([{ value }, outcome]: [Send, Outcome]): boolean =>
+      duplicated.has(value) && outcome.type === 'failed' && outcome.why === 'INVALID_PRODUCER_EPOCH'
     return {
       setup: drawSetup(draw, hunted),
       schedule: { from: ms(60), until: seconds(2), gap: { min: Math.round(gap / 4), max: Math.round(gap * 2.25) } },
@@ -68,15 +72,17 @@ export const plan: FaultPlan<Kafka> = {
         run.simulation.apply(nextFault(run.random, run.simulation))
         if (run.simulation.config.transactions) applyHunted({ act: transact }, run)
       },
-      observes: ['invoked', 'completed'],
+      observes: ['invoked', 'completed', 'doubled'],
       observe(event, run) {
         if (event.type === 'noted') countDetails(event.note, run)
+        if (event.type === 'doubled' && event.message.type === 'Produce')
+          for (const { value } of event.message.records) duplicated.add(value)
         if (event.type === 'invoked' && event.what.type === 'send') sent.set(event.operation, event.what)
         if (event.type === 'completed' && sent.has(event.operation))
           answers.push([sent.get(event.operation) as Send, event.outcome])
       },
       heal,
-      afterHealing: (run) => afterHealing(run, answers),
+      afterHealing: (run) => afterHealing(run, answers, isRefusedCopy),
     }
   },
 }
@@ -214,6 +220,7 @@ function replaceFencedProducer(simulation: FaultRun<Kafka>['simulation']): void 
 function afterHealing(
   { simulation, watch, count }: FaultRun<Kafka>,
   answers: readonly [Send, Outcome][],
+  isUncertain: (answer: [Send, Outcome]) => boolean,
 ): string | null {
   simulation.apply({
     type: 'invoke',
@@ -238,5 +245,6 @@ function afterHealing(
   if (!isIntact()) return problem() ?? null
   count('judged')
   count(`judged ${simulation.config.saves}`)
-  return problem() ?? wrongAnswers(simulation, answers)[0] ?? null
+  const certain = answers.filter((answer) => !isUncertain(answer))
+  return problem() ?? wrongAnswers(simulation, certain)[0] ?? null
 }
