@@ -57,6 +57,11 @@ const write: Move = async (page, random) => {
 const takeSuggestion: Move = async (page, random) => {
   const before = await page.evaluate(runOnScreen)
   const move = await clickAny('.suggestion > .button')(page, random)
+  if (move === 'click “What if…”') {
+    await expect(page.getByRole('dialog')).toBeVisible()
+    await page.keyboard.press('Escape')
+    return `suggestion: ${move}`
+  }
   const run = async () => (await page.evaluate(runOnScreen)).run
   await expect.poll(run, { message: `${move} changes the run`, intervals: [10, 50, 200] }).not.toBe(before.run)
   await page.evaluate(() => window.netsplit.advance(0))
