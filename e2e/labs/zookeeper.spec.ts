@@ -41,7 +41,7 @@ test('a read at a delayed server is judged stale, and a sync waits behind the wr
     await lab.advance(250)
   }
   await expect(page.locator('.stage')).toContainText('Old value: 3')
-  await page.getByRole('button', { name: 'Sync, then read' }).click()
+  await lab.suggested('Sync, then read')
   await lab.advance(250)
   await expect(page.locator('[data-type="SYNC"][data-to="n2"]')).toBeVisible()
   await page.getByRole('button', { name: 'End the delay' }).first().click()
