@@ -77,7 +77,8 @@ function statementPhases({ lines, status }: DatabaseView, context: SuggestionCon
   const end = line.answer !== null && (events.findLast(({ at }) => at === request.answeredAt) ?? true)
   if (line.isSkipped)
     return [phase('check', 'the count is too low', end), phase('skip', `${name} sends no ${word}`, end)]
-  const sent = phase('send', `${name} sends ${word}`, request.cause)
+  // With one id for all statements, the pace would take a series of them for a repetition.
+  const sent = phase(`send ${word}`, `${name} sends ${word}`, request.cause)
   const failure = state === 'unknown' ? 'no answer' : state === 'failed' ? 'refused' : line.isLost && 'rolled back'
   if (failure) return phasesInOrder([sent, action, failedPhase('answer', failure, end)])
   const hasRun = state === 'done' || world.flights.some(({ to, type }) => to === session && type === 'Result')
