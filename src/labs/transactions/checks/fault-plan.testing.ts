@@ -26,6 +26,8 @@ export const plan: FaultPlan<Transactions> = {
   stream: 'transactions chaos',
   harsh: { mayWipe: () => false },
   minCoverage: MIN_COVERAGE,
+  // A transaction inserts a key that was deleted after its snapshot, and then searches.
+  failedSeeds: [20271805],
   script(draw) {
     const layout = draw.config.layout ?? (draw.seed % 2 === 0 ? 'shop' : 'database')
     return layout === 'shop' ? shopScript(draw) : databaseScript(draw)

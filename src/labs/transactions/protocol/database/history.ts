@@ -189,11 +189,16 @@ function edgesOfRead(
   const source = found
     ? now
     : versions.slice(0, place + 1).findLast((_, i, all) => i > 0 && isFound(all[i - 1] as Written))
+  // An insert ignores the snapshot, so a reader can see its own new row without seeing the deletion of the old one.
+  const seesOwnInsert =
+    seen?.by === reader && versions[versions.findIndex(({ by }) => by === reader) - 1]?.value === null
   const later = versions.slice(place + 1)
   const onlyExistence = typeof where !== 'string' && where.onlyExistence === true
   const change = found ? later.find(({ value }) => !onlyExistence || value === null) : later.find(isFound)
   return [
-    ...(source === undefined ? [] : [{ from: source.by, to: reader, kind: 'wr', key, since: n } as const]),
+    ...(source === undefined || seesOwnInsert
+      ? []
+      : [{ from: source.by, to: reader, kind: 'wr', key, since: n } as const]),
     ...(change === undefined
       ? []
       : [{ from: reader, to: change.by, kind: 'rw', key, condition: !found, since: Math.max(n, change.n) } as const]),

@@ -67,6 +67,14 @@ describe('a session of the transactions lab', () => {
     expect(reportOf(text).anomaly).toBeNull()
   })
 
+  it('does not take a look at its own new row for a read of the old row’s deletion', () => {
+    const text = `${TABLE}
+      begin; select * from t where id = 1; -- T1
+      begin; delete from t where id = 1; commit; -- T2
+      insert into t (id, n) values (1, 7); select * from t where n = 5; commit; -- T1`
+    expect(reportOf(text, 'repeatable read').anomaly).toMatchObject({ name: 'phantom', final: true })
+  })
+
   it('reports the anomaly that ON CONFLICT DO NOTHING allows at serializable', () => {
     const script = (change: string): string => `${TABLE}
       begin; insert into t (id) values (1), (4) on conflict do nothing; -- T1
