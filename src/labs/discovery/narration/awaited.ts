@@ -63,9 +63,13 @@ function registryStep(view: DiscoveryView, context: SuggestionContext, mismatch:
   const isListed = row !== undefined && (view.lookup === 'balancer' || row.status !== 'critical')
   const able = quorate(view, context.world)
   const leader = view.servers.find(({ id, leads }) => leads && able.includes(id))?.id
-  const copy = isListed === works ? nextCopy(view, context, mismatch, leader) : null
+  // An election holds nothing up until the file is due.
+  const source = leader ?? (view.lookup === 'configured' && holder.refreshAt > context.at ? able[0] : undefined)
+  const copy = isListed === works ? nextCopy(view, context, mismatch, source) : null
   if (copy !== null) return on('list', copy)
   if (able.length === 0) return noMajority(view, context, holder, isListed === works)
+  const unheard = works && !isListed && unheardAgent(context.world, mismatch.instance, leader ? [leader] : able)
+  if (unheard) return unheard
   if (leader !== undefined) return on('check', agentStep(view, context, mismatch, leader))
   const timers = able.flatMap((id) => timerOf(context.world, id, 'election')?.dueAt ?? [])
   return waiting(
@@ -156,6 +160,12 @@ function ownChecks(
   const { world } = context
   if (!works && looksWell(instance, address) && obstacle(world, holder.id, instance.id) === null)
     return undetected(instance, world)
+  if (works && world.network.loss === 1)
+    return stuck(
+      'Every check is lost.',
+      'The load balancer adds an instance only after two checks have passed.',
+      repairs(world),
+    )
   const text = works ? 'two checks must pass' : `${holder.strikes[address]} of ${fall} failed, next check`
   const why = `The load balancer checks each instance every 2 s. It drops one after ${fall} failures in a row, so that one lost check does no harm. A silent instance fails a check only when the next is due.`
   const ends = [holder.id, instance.id]
@@ -166,6 +176,26 @@ function ownChecks(
       ({ type, from, to }) => ['Check', 'CheckReply'].includes(type) && ends.includes(from) && ends.includes(to),
     )
   return waiting(context, isDeciding ? undefined : timerOf(world, holder.id, 'check')?.dueAt, text, why)
+}
+
+const whySilent = (instance: ProcessId, agent: ProcessId, blocked: string): string =>
+  `The registry hears of ${instance} only through the agent ${agent} on its machine, and ${blocked}. After about 7 s of silence, the leader gives up the machine with its instance.`
+
+/** If none of the possible leaders reaches the agent, an election does not help. */
+function unheardAgent(
+  world: WorldView,
+  instance: InstanceView | undefined,
+  leaders: readonly ProcessId[],
+): Step | null {
+  const [[leader], agent] = [leaders, instance?.agent?.id]
+  if (!instance || !agent || !leader) return null
+  const blocked = obstacle(world, leader, agent)
+  if (blocked === null || leaders.some((id) => obstacle(world, id, agent) === null)) return null
+  return stuck(
+    `Its agent is ${blockerOf(world, leader, agent)?.state}, so the registry does not list it.`,
+    whySilent(instance.id, agent, blocked),
+    repairs(world, [agent]),
+  )
 }
 
 function agentStep(
@@ -184,19 +214,8 @@ function agentStep(
     )
   }
   const blocked = obstacle(world, leader, agent.id)
-  if (blocked !== null) {
-    const why = `The registry hears of ${instance.id} only through the agent ${agent.id} on its machine, and ${blocked}. After about 7 s of silence, the leader ${leader} gives up the machine with its instance.`
-    return works
-      ? on(
-          'report',
-          stuck(
-            `Its agent is ${blockerOf(world, leader, agent.id)?.state}, so the registry does not list it.`,
-            why,
-            repairs(world, [agent.id]),
-          ),
-        )
-      : waiting(context, agent.lostAt, 'its silent agent must time out', why)
-  }
+  if (blocked !== null)
+    return waiting(context, agent.lostAt, 'its silent agent must time out', whySilent(instance.id, agent.id, blocked))
   const agentLists = agent.own?.startsWith(`${address},`) === true && agent.check !== 'critical'
   if (agentLists === works) return on('report', reportStep(context, agent.id, leader))
   const isChecked = obstacle(world, agent.id, instance.id) === null
