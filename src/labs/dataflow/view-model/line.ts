@@ -40,12 +40,13 @@ export function lineOf(world: World<Flow>, spout = spoutOf(world), line = focusO
     ...moving.map((message) => ('xor' in message ? message.xor[1] : 'id' in message ? message.id[1] : null)),
     ...store.unflushed.map(({ tuple }) => tuple.id[1]),
   ])
-  const stateOf = (id: number): TupleView['state'] => {
+  const syncing = world.unsynced(STORE) > 0 ? store.added.get(line) : undefined
+  const stateOf = (id: number, word: string): TupleView['state'] => {
     if (!isOpen || tree?.acked.includes(id)) return 'acked'
-    return underWay.has(id) || world.unsynced(STORE) > 0 ? 'open' : 'lost'
+    return underWay.has(id) || syncing?.has(word.toLowerCase()) ? 'open' : 'lost'
   }
   const turn = open && world.timers(hostsInForce(world)['spout'] ?? '').find(({ timer }) => timer === 'rotate')
-  const all = tuples.map(({ word, id, task }) => ({ word, id, task, state: stateOf(id[1]) }))
+  const all = tuples.map(({ word, id, task }) => ({ word, id, task, state: stateOf(id[1], word) }))
   return {
     number: line + 1,
     isOpen,
