@@ -43,6 +43,12 @@ it('names every follower that is cut off from the leader', async () => {
   expect(play(cut('n1', 'n2'), 10)).toEqual(['n1 and n2 are cut off from the leader n5, but have not noticed yet.'])
 })
 
+it('expects no election from a follower that still hears the heartbeats', async () => {
+  const { player, play } = await open('bully')
+  play({ commands: [{ type: 'cut', links: [{ from: 'n2', to: 'n5' }] }] }, 500)
+  expect(player.look().situation.state).toBe('calm')
+})
+
 it('gives the value of n with a formula', async () => {
   const { play, start } = await open('ring')
   play({}, 1000)

@@ -126,7 +126,10 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
     leader === null
       ? null
       : (obstacleBetween(world, id, leader) ?? (holders.includes(leader) ? null : `${leader} leads no more`))
-  const orphans = running.filter((one) => one.leader !== one.id && causeOf(one) !== null)
+  const hearsLeader = ({ id, leader }: ServerView) =>
+    running.some((one) => one.id === leader && holders.includes(leader)) &&
+    !world.cuts.some(({ from, to }) => from === leader && to === id)
+  const orphans = running.filter((one) => one.leader !== one.id && !hearsLeader(one) && causeOf(one) !== null)
   const [first] = orphans
   if (first === undefined) return null
   const news = world.flights.find(
