@@ -145,7 +145,11 @@ export const LEADER_RULES = [
       if (linesOf(lines, 'handsOver').some(({ about }) => about[1] === leader.id))
         return calm(`${who(old)} has handed over. ${leads(leader)}`, WHY.handover)
       const hasWonSince = (election.won?.seq ?? 0) > seq
-      const text = `${who(old)} saw ${who(by)}’s higher term and stepped down. ${hasWonSince ? 'After a new election, ' : ''}${leads(leader)}`
+      const cause = `${who(old)} saw ${who(by)}’s higher term and stepped down.`
+      const text = [
+        `${cause} ${hasWonSince ? 'After a new election, ' : ''}${leads(leader)}`,
+        `${cause} ${leads(leader)}`,
+      ]
       const preVote = hasWonSince &&
         !config.preVote && { label: 'Switch pre-vote on', ...configures({ preVote: true }) }
       return calm(joinSentences(text, fault), preVote ? `${WHY.terms}\n${WHY.preVote}` : WHY.terms, {

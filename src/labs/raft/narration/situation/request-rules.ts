@@ -185,7 +185,7 @@ export const REQUEST_RULES = [
         joinSentences(
           fate,
           blocked ? asSentence(blocked) : fault,
-          isLeftBehind && `The leader ${who(leader.id)} does not have it.`,
+          isLeftBehind && [`The leader ${who(leader.id)} does not have it.`, 'The leader does not have it.'],
         ),
         mode === null ? WHY.unknown : WHY.retry,
         { tone: 'allowed' },

@@ -1,4 +1,4 @@
-import { obstacle, plural, type ProcessId, who } from '../../../../../kit/index.ts'
+import { joinSentences, obstacle, plural, type ProcessId, who } from '../../../../../kit/index.ts'
 import { valuesOf } from '../../../protocol/store/versions.ts'
 import { copyOf, isInConflict, standingOf } from '../../../view-model/standing.ts'
 import type { KeyView } from '../../../view-model/view-types.ts'
@@ -76,9 +76,9 @@ export const COPY_RULES = [
     id: 'copies-differ',
     when: ({ copies }) => copies?.differing[0] && copies,
     say({ config }, { key, differing }) {
-      const text = differenceText(key, differing)
+      const [differ, text] = [`The copies of ${clip(key.key)} differ`, differenceText(key, differing)]
       if (config.antiEntropyInterval > 0 || config.mistakes.noHealing)
-        return warning(`The copies of ${clip(key.key)} differ: ${text}.`, REPAIRS)
+        return warning(joinSentences([`${differ}: ${text}.`, `${differ}.`]), REPAIRS)
       const turnOn = { control: 'anti-entropy', label: 'Turn on anti-entropy' }
       return stuck(`${text}. Anti-entropy is off.`, REPAIRS, turnOn, { control: 'read' })
     },

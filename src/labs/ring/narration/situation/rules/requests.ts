@@ -83,7 +83,8 @@ export const OPEN_REQUEST_RULES = [
       const wish =
         what.type === 'put' ? `write ${keyName} = ${clip(what.value)}` : `${NOUNS[what.type]} the key ${keyName}`
       const where = key?.owners.length ? `, which belongs on ${list(key.owners)}` : ''
-      return busy(`${name} asks ${who(server)} to ${wish}${where}.`, quorumText(facts, request))
+      const asks = `${name} asks ${who(server)} to ${wish}`
+      return busy(joinSentences([`${asks}${where}.`, `${asks}.`]), quorumText(facts, request))
     },
   }),
 ]
