@@ -42,7 +42,7 @@ export const Events = memo(function Events({ placed, subject }: { placed: Placed
             />
             <Labels
               event={event}
-              sheet={sheet}
+              placed={placed}
               reading={stampOf(event, sheet, subject, id === pointed)}
               isLost={lost.has(id)}
             />
@@ -105,15 +105,28 @@ function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: DiagramS
   )
 }
 
-/** The reading goes to the side that the event's arrow leaves free, and the outcome to the other. */
-function Labels(props: { event: EventView; sheet: DiagramSheet; reading: string | null; isLost: boolean }) {
-  const { event, sheet, reading, isLost } = props
-  const { kind, friend, other, holds, values } = event
-  const { friends, radius, look, pitch } = sheet
-  const isBelow = kind !== 'decided' && friends.indexOf(other?.friend ?? friend) < friends.indexOf(friend)
+/** Closer lanes have room for only one label beside a decision. */
+const ROOMY_PITCH = 80
+
+/** A reading goes to the side that the event's arrow leaves free, unless a decision's reading is there. */
+function isReadBelow(event: EventView, { sheet, events, along }: Placed<DiagramSheet>): boolean {
+  const { friends, radius, pitch } = sheet
+  const lane = friends.indexOf(event.friend)
+  if (event.kind === 'decided' || friends.indexOf((event.other ?? event).friend) >= lane) return false
+  const isInTheWay = (one: EventView) =>
+    one.kind === 'decided' && one.friend === friends[lane + 1] && Math.abs(along(one) - along(event)) < radius
+  return pitch >= ROOMY_PITCH || !events.some(isInTheWay)
+}
+
+function Labels(props: { event: EventView; placed: Placed<DiagramSheet>; reading: string | null; isLost: boolean }) {
+  const { event, placed, reading, isLost } = props
+  const { kind, holds, values } = event
+  const { radius, look, pitch } = placed.sheet
+  const isBelow = isReadBelow(event, placed)
   const reach = kind === 'decided' ? radius + (radius > 20 ? 8 : 4) : 10
   const isConflict = kind === 'heard' && holds.length > 1 && values.length === 1
-  const outcome = !look.hasRemarks || pitch < 80 ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
+  const outcome =
+    !look.hasRemarks || pitch < ROOMY_PITCH ? null : isLost ? 'lost' : isConflict ? `${holds.length} plans` : null
   return (
     <>
       {reading !== null && (
