@@ -11,6 +11,8 @@ import type { Flow } from '../types.ts'
 import { isExact, isFinished, masterOf, resultIn, storeOf, workersOf } from '../view-model/states.ts'
 
 const FAULTS_END = seconds(5)
+/** Four attempts of a reducer, with up to 18 failed fetches each. After each, a map waits for locality and runs again. */
+const TIME_TO_GIVE_UP = 4 * 18 * seconds(5)
 
 /** Crashes, pauses and partitions during a count. After healing, the count must finish and keep its promise. */
 export const plan: FaultPlan<Flow> = {
@@ -74,7 +76,8 @@ function jobProblem(run: FaultRun<Flow>): string | null {
   const hasEnded = () => job()?.done === true
   if (random.chance(0.4)) {
     simulation.apply({ type: 'cut', links: lastingCut(run) })
-    if (!reaches(simulation, hasEnded, seconds(180))) return 'the job neither finishes nor fails under a cut that stays'
+    if (!reaches(simulation, hasEnded, TIME_TO_GIVE_UP))
+      return 'the job neither finishes nor fails under a cut that stays'
     healAll(simulation)
   }
   if (!reaches(simulation, hasEnded)) return 'the count does not finish after healing'
