@@ -11,7 +11,7 @@ export const check: SituationCheck<Ring> = {
     topic === 'chord' || topic === 'sites' ? seconds(6) : topic === 'shards' ? seconds(3) : ms(2000),
   menu,
   contradiction({ state, text }, world) {
-    const isFaulty = world.cuts().length > 0 || world.ids('server').some((id) => world.status(id) !== 'up')
+    const isFaulty = world.cuts().length > 0 || world.processes.some(({ id }) => world.status(id) !== 'up')
     const { protocol, stabilizeInterval, antiEntropyInterval } = world.config
     const isRepairOff = (protocol === 'chord' ? stabilizeInterval : antiEntropyInterval) === 0
     if (state === 'stuck' && !isFaulty && !isRepairOff && !text.includes('no full member')) return 'nothing is wrong'

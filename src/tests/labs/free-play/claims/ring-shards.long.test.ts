@@ -99,7 +99,7 @@ testRules<RingLabView>(
       holds: (copy, now) => ableServers(copy, now, { type: 'put', key: 'x', value: 'probe' }) === 0,
       play: { steps: ['layout=replicas', crash('n1')] },
     },
-    'shards-unavailable': { holds: missesThoseKeys, play: { steps: [crash('n2'), 'layout=ring', cutN1] } },
+    'shards-unavailable': { holds: missesThoseKeys, play: { steps: [crash('n2'), 'layout=ring', cutN1, crash('c1')] } },
     'shards-load': {
       holds: judgesLoad,
       play: { steps: [ms(1), ranges('g l'), 'layout=ring', 'layout=ranges', 'rush'] },

@@ -45,6 +45,11 @@ export const SHARD_OUTAGE_RULES = [
     say({ view, context, stopped, isNewFault }, lost) {
       const { keys, keyCount, clients } = view
       const client = clients[0]?.id ?? ''
+      const { status = 'up' } = context.world.processes.find(({ id }) => id === client) ?? {}
+      if (status !== 'up') {
+        const why = 'The servers keep their keys while a client is away.'
+        return { ...stuck(`${who(client)} is ${status}, and can ask no server.`, why), about: [client] }
+      }
       const still = stopped.filter(({ id }) => lost.includes(id))
       const about = still.map(({ id }) => id)
       const cut = lost.filter((id) => !about.includes(id))
