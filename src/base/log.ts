@@ -108,9 +108,7 @@ export class Log<T> {
     return items
   }
 
-  /**
-   * The length of the prefix that is known to equal `other`'s, judged by shared blocks. Dropped items count as equal.
-   */
+  /** The length of the prefix whose items are identical to `other`'s. Dropped items count as equal. */
   sharedPrefix(other: Log<T>): number {
     const shorter = Math.min(this.#length, other.#length)
     if (this.#blocks === other.#blocks) return shorter
@@ -118,7 +116,8 @@ export class Log<T> {
     while (same < shorter) {
       const [here, there] = [same - this.#offset, same - other.#offset]
       const left = BLOCK - (here & WITHIN)
-      if (((here ^ there) & WITHIN) === 0 && this.#blocks[here >> BITS] === other.#blocks[there >> BITS]) same += left
+      const isAligned = ((here ^ there) & WITHIN) === 0
+      if (isAligned && isSameBlock(this.#blocks[here >> BITS] as T[], other.#blocks[there >> BITS] as T[])) same += left
       else if (this.#item(here) !== other.#item(there)) return same
       else same++
     }
@@ -141,6 +140,18 @@ export class Log<T> {
     if (rest > 0) blocks.push((this.#blocks[whole] as T[]).slice(0, rest))
     this.#blocks = blocks
   }
+}
+
+const equalBlocks = new WeakMap<object, WeakSet<object>>()
+
+/** A full block never changes, so two equal ones are compared only once. */
+function isSameBlock<T>(a: readonly T[], b: readonly T[]): boolean {
+  if (a === b) return true
+  if (a.length < BLOCK || b.length < BLOCK) return false
+  if (equalBlocks.get(a)?.has(b)) return true
+  const isEqual = a.every((item, place) => item === b[place])
+  if (isEqual) equalBlocks.set(a, (equalBlocks.get(a) ?? new WeakSet()).add(b))
+  return isEqual
 }
 
 function blocksOf<T>(items: readonly T[]): T[][] {

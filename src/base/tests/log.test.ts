@@ -139,6 +139,19 @@ describe('Log', () => {
     ])
   })
 
+  it('finds a new difference between logs that were built apart and compared before', () => {
+    const items = Array.from({ length: 600 }, (_, position) => position)
+    fc.assert(
+      fc.property(fc.nat(items.length - 1), (changed) => {
+        const [a, b] = [new Log(items), new Log(items)]
+        expect([a.sharedPrefix(b), b.sharedPrefix(a)]).toEqual([items.length, items.length])
+        b.truncate(changed)
+        for (const item of [-1, ...items.slice(changed + 1)]) b.append(item)
+        expect([a.sharedPrefix(b), b.sharedPrefix(a), a.sharedPrefix(b)]).toEqual([changed, changed, changed])
+      }),
+    )
+  })
+
   it('keeps no hold on the array that it was made from', () => {
     const items = [1, 2]
     const log = new Log(items)

@@ -58,7 +58,7 @@ export function forkOf(logs: readonly EntryLog[]): number | null {
 
 /** The first two entries of one index that differ. After a lost disk, equal terms do not imply equal entries. */
 export function firstDifference(a: EntryLog, b: EntryLog): [Entry, Entry] | null {
-  for (let position = Math.max(a.first, b.first); ; position++) {
+  for (let position = a.sharedPrefix(b); ; position++) {
     const [ours, theirs] = [a.at(position), b.at(position)]
     if (ours === undefined || theirs === undefined) return null
     if (ours.digest !== theirs.digest) return [ours, theirs]
