@@ -106,6 +106,7 @@ function useMoreControls(without: readonly ButtonControl[]) {
     .flatMap((control) =>
       pressablesOf([control])
         .filter((one, i, rows) => ![...offered, ...rows.slice(0, i)].some(({ id }) => id === one.id))
+        .filter((one) => !offered.some(({ label }) => label === one.label))
         .map((one) => ({ control, one, disabled: whyDisabled(one, row.mayBegin) })),
     )
   const [usable] = useState(own.flatMap(({ one, disabled }) => (disabled ? [] : one.id)))
