@@ -127,14 +127,15 @@ function spread({ view: { record, rumours, lostWrite }, world }: Replayed<Gossip
     at: rumour.lastAt,
     subject: process === undefined ? undefined : ({ type: 'process', process } as const),
   }
-  const columns = [...rounds, ...late]
   if (doneIn === null) {
-    const { known = 0, of = 0 } = columns.at(-1) ?? {}
+    const [known, of] = [rumour.at.length, rumour.of]
+    if (known === of)
+      return [{ id, state: 'all', weight: 42, says: `all running servers know “${rumour.name}”`, at: world.now }]
     const says = `only ${known} of ${of} servers hear “${rumour.name}”`
     return [{ id, state: 'stuck', harm: 1, weight: 55, says, generally: 'some servers miss the news', at: world.now }]
   }
   const all = `all know “${rumour.name}” after`
-  const wasted = columns.reduce((sum, { repeated }) => sum + repeated, 0)
+  const wasted = [...rounds, ...late].reduce((sum, { repeated }) => sum + repeated, 0)
   const waste = { title: 'Wasted calls', value: wasted, unit: 'calls', margin: Math.max(5, wasted / 4) }
   return [
     {
