@@ -4,7 +4,7 @@ import type { Message } from './messages.ts'
 import type { KeyOperation, Outcome } from './operations.ts'
 import { beside, route } from './routing.ts'
 import { gather, scatter } from './search.ts'
-import type { ClientState } from './state.ts'
+import type { ClientState, Receipt } from './state.ts'
 import { joinClocks, valuesOf, type VersionVector } from './store/versions.ts'
 
 /** A client. It remembers each key's version vector and sends it as the context of writes. */
@@ -25,6 +25,7 @@ export const client = requestClient<Ring, ClientState>({
     searches: [],
     receipt: null,
     written: null,
+    unconfirmed: null,
     sent: new Map(),
   }),
   copy: ({ seen, asked, sent }) => ({ seen: new Map(seen), asked: new Map(asked), sent: new Map(sent) }),
@@ -45,10 +46,9 @@ export const client = requestClient<Ring, ClientState>({
     if (request === undefined) return null
     const outcome = message.type === 'Found' ? gather(self, from, message) : outcomeOf(message, from)
     if (outcome === null) return null
-    self.receipt = { operation: request.id, what: request.what, outcome, isReply: true, at: env.elapsed() }
+    keepReceipt(self, { operation: request.id, what: request.what, outcome, isReply: true, at: env.elapsed() })
     // Another coordinator may reach more owners.
     if ('unavailable' in outcome) self.shift++
-    if (outcome.type === 'written') self.written = self.receipt
     if (request.what.type === 'find') return { id: request.id, outcome }
     const { key } = request.what
     if ('versions' in message) self.seen.set(key, joinClocks(self.seen.get(key) ?? {}, message.versions.clock))
@@ -60,10 +60,21 @@ export const client = requestClient<Ring, ClientState>({
     self.shift++
     const why = what.type === 'find' ? 'not every server answered in time' : `no answer from ${server} in time`
     if (what.type !== 'find') self.last = { operation: id, key: what.key }
-    self.receipt = { operation: id, what, outcome: { type: 'unknown', why }, isReply: false, at: env.elapsed() }
-    return self.receipt.outcome
+    const outcome: Outcome = { type: 'unknown', why }
+    keepReceipt(self, { operation: id, what, outcome, isReply: false, at: env.elapsed() })
+    return outcome
   },
 })
+
+function keepReceipt(self: ClientState, receipt: Receipt): void {
+  const { what, outcome } = receipt
+  self.receipt = receipt
+  if (outcome.type === 'unknown' && what.type === 'put') self.unconfirmed = receipt
+  if (outcome.type !== 'written') return
+  self.written = receipt
+  const earlier = self.unconfirmed?.what
+  if (earlier?.type === 'put' && 'key' in what && earlier.key === what.key) self.unconfirmed = null
+}
 
 function requestOf(self: ClientState, operation: OperationId, what: KeyOperation, env: Env<Ring>): Message {
   const { key } = what

@@ -194,6 +194,8 @@ export interface ClientState {
   /** Its latest answer, and its latest acknowledged write, for the picture. */
   receipt: Receipt | null
   written: Receipt | null
+  /** Its latest write with an unknown outcome, until it has a write of that key acknowledged. */
+  unconfirmed: Receipt | null
   /** How many reads and writes it has sent, by type and the key's first letter: `get a`. */
   sent: Map<string, number>
 }

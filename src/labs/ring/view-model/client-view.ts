@@ -13,11 +13,13 @@ export const clientStates = (world: World<Ring>): ClientState[] =>
 
 export function viewClient(world: World<Ring>, id: ProcessId): ClientView {
   const state = world.state(id)
-  if (state?.kind !== 'client') return { id, open: 0, asking: null, receipt: null, written: null, seen: null }
-  const { open, receipt, written, sentAt } = state
+  if (state?.kind !== 'client')
+    return { id, open: 0, asking: null, receipt: null, written: null, unconfirmed: null, seen: null }
+  const { open, receipt, written, unconfirmed, sentAt } = state
   const newest = [...open.values()].at(-1)
   const asking = newest ? { what: newest.what, server: newest.server, at: sentAt } : null
-  return { id, open: open.size, asking, receipt, written, seen: state.seen.get(state.last?.key ?? '') ?? null }
+  const seen = state.seen.get(state.last?.key ?? '') ?? null
+  return { id, open: open.size, asking, receipt, written, unconfirmed, seen }
 }
 
 export function sentByLetter(world: World<Ring>): { reads: number; writes: number }[] {

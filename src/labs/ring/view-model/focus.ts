@@ -135,13 +135,12 @@ function lagOf(key: KeyView, id: ProcessId, view: RingLabView): Holding['lag'] {
 /** The key's latest write, if its client got no confirmation and a server keeps it all the same. */
 function unconfirmedOf({ clients }: RingLabView, { key, copies }: KeyView) {
   const [latest] = clients
-    .flatMap(({ id, receipt, written }) => [receipt, written].flatMap((one) => (one ? { ...one, client: id } : [])))
+    .flatMap(({ unconfirmed, written }) => [unconfirmed ?? [], written ?? []].flat())
     .filter(({ what }) => what.type === 'put' && what.key === key)
     .toSorted((a, b) => b.at - a.at)
   if (latest?.what.type !== 'put' || latest.outcome.type !== 'unknown') return undefined
   const { value } = latest.what
-  const keepers = copies.flatMap(({ server, versions }) => (valuesText(versions) === value ? server : []))
-  return keepers.length === 0 ? undefined : { client: latest.client, value, keepers, at: latest.at }
+  return copies.some(({ versions }) => valuesText(versions) === value) ? latest.what : undefined
 }
 
 /** Whether later writes have taken the place of a confirmed one in every copy. */

@@ -106,6 +106,7 @@ export interface ClientView {
   asking: { what: Operation; server: ProcessId; at: Micros } | null
   receipt: Receipt | null
   written: Receipt | null
+  unconfirmed: Receipt | null
   /** The vector that it will send with its next write of the key that it used last. */
   seen: VersionVector | null
 }

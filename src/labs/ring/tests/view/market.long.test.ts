@@ -6,7 +6,7 @@ import type { AnyLab } from '../../../../contract/definition/definition.ts'
 import { asks, cutOff, type Effect } from '../../../../kit/index.ts'
 import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../../lab.ts'
-import { lossOf } from '../../view-model/focus.ts'
+import { holdingOf, lossOf } from '../../view-model/focus.ts'
 import { overlapOf, quorumsOf } from '../../view-model/table/quorums.ts'
 import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
@@ -104,6 +104,21 @@ it('gives the modulo count that a check with the whole hashes finds', async () =
     const byHand = hashes.filter((hash) => hash % servers !== hash % (servers + 1)).length
     expect(play('add-server')).toContain(`Modulo would move ${byHand} keys.`)
   }
+})
+
+it('marks a write as unconfirmed until a later one is confirmed, whatever its client reads', async () => {
+  const { player, play } = await market()
+  const marks = () => {
+    const { view } = player.look<RingLabView>()
+    return view.keys.flatMap((key) => key.owners.flatMap((id) => holdingOf(key, id, view).lag ?? []))
+  }
+  for (const move of ['n=3', 'cut-clients', 'write']) play(move)
+  expect(marks()).toEqual(['unconfirmed'])
+  play('read')
+  expect(marks()).toEqual(['unconfirmed'])
+  play({ commands: [{ type: 'configure', config: { w: 1 } }] })
+  play('write')
+  expect(marks()).toEqual(['old', 'old'])
 })
 
 it('says that a failed write is not undone', async () => {

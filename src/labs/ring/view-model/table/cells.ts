@@ -67,11 +67,8 @@ const isPlaceholder = ({ value, stamp }: Version, { givenSize }: RingLabView): b
 
 const isUnconfirmed = ({ key }: KeyView, { value }: Version, { clients }: RingLabView): boolean =>
   clients.some(
-    ({ receipt }) =>
-      receipt?.outcome.type === 'unknown' &&
-      receipt.what.type === 'put' &&
-      receipt.what.key === key &&
-      receipt.what.value === value,
+    ({ unconfirmed }) =>
+      unconfirmed?.what.type === 'put' && unconfirmed.what.key === key && unconfirmed.what.value === value,
   )
 
 function carries(flight: Flying, key: string): boolean {
