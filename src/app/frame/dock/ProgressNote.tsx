@@ -5,12 +5,10 @@ import { useThrottled } from '../controls/use-throttled.ts'
 
 /** Shows the progress of a long seek or search, with a stop button. */
 export function ProgressNote() {
-  const progress = useThrottled(
-    useStore((s) => s.progress),
-    60,
-  )
+  const latest = useStore((s) => s.progress)
+  const progress = useThrottled(latest, 60)
   const loading = useStore((s) => s.loading && s.frame !== null)
-  if (progress === null)
+  if (latest === null || progress === null)
     return loading ? (
       <span className="late dock-note" role="status">
         Loading …
