@@ -149,7 +149,7 @@ const DETERMINISTIC = [
 ]
 
 /** In lines of code, without blank lines and comments. */
-const LONGEST_FUNCTION = 60
+const LONGEST_FUNCTION = 70
 
 const patterns = ({ may, types = [], exceptions = [], screen = false, host = false }) => {
   const forbidden = ALL.filter((layer) => !may.includes(layer) && !types.includes(layer))

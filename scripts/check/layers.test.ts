@@ -85,7 +85,7 @@ const globals = ['window.title', 'document.body', 'console.log', 'setTimeout']
 /** As many lines of code, the first and the last among them. */
 const longFunction = (lines: number): string =>
   `export function count(): number {\n  let n = 0\n${'  n++\n'.repeat(lines - 4)}  return n\n}\n`
-const lengths = [60, 61] as const
+const lengths = [70, 71] as const
 
 /** The violations go into an empty tree with our configuration, where other tests cannot see them. */
 const tree = mkdtempSync(join(tmpdir(), 'netsplit-layers-'))
@@ -181,7 +181,7 @@ describe('the page', () => {
   })
 })
 
-it('the linter takes a function of sixty lines, and none of sixty-one', () => {
+it('the linter takes a function of seventy lines, and none of seventy-one', () => {
   const [fits, tooLong] = lengths.map((lines) => complaints(linted, longFile(lines)))
   expect(fits).not.toContain('max-lines-per-function')
   expect(tooLong).toContain('max-lines-per-function')
