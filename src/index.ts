@@ -130,7 +130,8 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
    * stays as it is. Rejects with a `RangeError` that names the field.
    */
   async whatIf(change: WhatIfChange | Simulation<T>): Promise<WhatIfReport> {
-    const [lab, { run, now }] = [this.#definition, this]
+    const lab = this.#definition
+    const { run, now } = this
     if (change instanceof Simulation && change.#definition.id !== lab.id)
       throw new RangeError(`change: expected a simulation of ${lab.id}, found one of ${change.#definition.id}`)
     const other = change instanceof Simulation ? { twin: change.run } : { change }

@@ -22,7 +22,8 @@ export const practiceFigures = (): Promise<Figure[]> =>
 async function timeQuestions(): Promise<number[]> {
   const all = (selector: string) => [...document.querySelectorAll<HTMLElement>(selector)]
   const timeOf = async (button: HTMLElement | undefined) => {
-    const [[before], start] = [all('.practice-picture'), performance.now()]
+    const [before] = all('.practice-picture')
+    const start = performance.now()
     button?.click()
     while (all('.practice-picture')[0] === before) await new Promise(requestAnimationFrame)
     await new Promise((resolve) => setTimeout(resolve))

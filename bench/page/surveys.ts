@@ -70,7 +70,8 @@ async function tableFigures(page: Page, name: string, change: (form: Locator) =>
 async function timeTable(apply: HTMLElement) {
   const start = performance.now()
   apply.click()
-  let [busy, idle] = [0, 0]
+  let busy = 0
+  let idle = 0
   for (const state of [true, false])
     for (; document.querySelector(`.outages [aria-busy="${state}"]`) === null; busy++)
       await new Promise(requestAnimationFrame)

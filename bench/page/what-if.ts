@@ -3,7 +3,8 @@ import type { Figure } from '../figures.ts'
 import { inBrowser, labPage } from './browser.ts'
 import { framesPerSecond } from './frames.ts'
 
-const [WRITE, READ] = [{ write: 'x = 1' }, { read: 'x' }]
+const WRITE = { write: 'x = 1' }
+const READ = { read: 'x' }
 const ofStore = (id: string) => [
   WRITE,
   READ,

@@ -5,10 +5,8 @@ import { legibilityFindings } from '../support/legibility.ts'
 const SERVERS = ['etcd-fra-001', 'etcd-fra-002', 'etcd-dub-001', 'etcd-dub-002', 'etcd-iad-001']
 const HOME = { sites: { Home: SERVERS }, clients: { c1: 'web-shop-eu1' } }
 const SITES = { ...HOME, sites: { East: SERVERS.slice(0, 3), West: SERVERS.slice(3) }, roundTrips: '2ms' }
-const [DESK, PHONE] = [
-  { width: 1280, height: 720 },
-  { width: 390, height: 664 },
-]
+const DESK = { width: 1280, height: 720 }
+const PHONE = { width: 390, height: 664 }
 
 /** Opens the parts of the page in turn, and collects what is wrong in all of them. */
 class Crawl {

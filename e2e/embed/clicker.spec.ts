@@ -9,7 +9,8 @@ test('the clicker takes fragments and steps in the slide’s order, also beside 
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openDeck(page, ['Title', `<i class="fragment">a</i>${scriptAt()}${STORY}<i class="fragment">b</i>`, 'The end'])
-  const [lab, shown] = [page.locator('netsplit-lab'), page.locator('.fragment.visible')]
+  const lab = page.locator('netsplit-lab')
+  const shown = page.locator('.fragment.visible')
   const press = (key: string) => page.keyboard.press(key)
   await press('End')
   await press('PageUp')
@@ -42,7 +43,8 @@ test('the next slide’s lab loads ahead, and shows its last outcome before the 
   const slide = `${scriptAt()}<netsplit-lab scenario-src="slow.json" clicker></netsplit-lab>`
   const files = { 'slow.json': scenario }
   await openDeck(page, ['Title', slide, 'Words', STORY], { files, hasPlugin: false, transition: 'slide' })
-  const [lab, later] = [page.locator('netsplit-lab').first(), page.locator('netsplit-lab').last()]
+  const lab = page.locator('netsplit-lab').first()
+  const later = page.locator('netsplit-lab').last()
   await waitingAt(lab, 1)
   await expect(lab.locator('iframe')).not.toBeInViewport()
   await expect(later.locator('iframe')).toHaveCount(0)

@@ -168,7 +168,8 @@ async function stroke(page: Page, frame: Frame): Promise<void> {
   const [a, b] = await Promise.all(['n1', 'n2'].map((id) => frame.locator(`[data-server="${id}"]`).boundingBox()))
   if (!a || !b) throw new Error('the servers are not drawn')
   const middle = { x: (a.x + b.x + (a.width + b.width) / 2) / 2, y: (a.y + b.y + (a.height + b.height) / 2) / 2 }
-  const [dx, dy] = [(a.y - b.y) / 6, (b.x - a.x) / 6]
+  const dx = (a.y - b.y) / 6
+  const dy = (b.x - a.x) / 6
   await page.mouse.move(middle.x - dx, middle.y - dy)
   await page.mouse.down()
   await page.mouse.move(middle.x, middle.y, { steps: 4 })

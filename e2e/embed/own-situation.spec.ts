@@ -133,7 +133,8 @@ test('a step closes a server’s menu, and Esc gives the arrow keys back to the 
   const lab = page.locator('netsplit-lab')
   await waitingAt(lab, 1)
   await expect(inside(lab).getByRole('button', { name: 'Next step' })).toBeVisible()
-  const [server, menu] = [inside(lab).locator('[data-server="n2"]'), inside(lab).getByRole('menu')]
+  const server = inside(lab).locator('[data-server="n2"]')
+  const menu = inside(lab).getByRole('menu')
   await server.click()
   await expect(menu).toBeVisible()
   await page.keyboard.press('PageDown')

@@ -14,7 +14,8 @@ interface Client {
 }
 
 test('a host page steps through a comparison of two sides', async ({ page }) => {
-  const [labs, site] = [await serveFolder(examples, '/'), await serveFolder(here, '/')]
+  const labs = await serveFolder(examples, '/')
+  const site = await serveFolder(here, '/')
   await page.goto(`${site.url}embed-client.html?labs=${labs.url}netsplit/&scenario=cap/intro`)
   const ask = (request: object) => page.evaluate((one) => (window as unknown as Client).ask(one), request)
   expect(await page.evaluate(() => (window as unknown as Client).ready)).toMatchObject({ scenario: 'cap/intro' })
@@ -26,7 +27,8 @@ test('a host page steps through a comparison of two sides', async ({ page }) => 
 })
 
 test('a program written against the documented protocol drives a lab of another origin', async ({ page }) => {
-  const [labs, site] = [await serveFolder(examples, '/'), await serveFolder(here, '/')]
+  const labs = await serveFolder(examples, '/')
+  const site = await serveFolder(here, '/')
   await page.goto(`${site.url}embed-client.html?labs=${labs.url}netsplit/`)
   const ask = (request: object) => page.evaluate((one) => (window as unknown as Client).ask(one), request)
 

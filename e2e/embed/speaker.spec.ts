@@ -32,7 +32,8 @@ test('the speaker view shows the audience’s step, and either window takes the 
 
 test('↓ and ↑ take a lab’s steps, except in a vertical stack', async ({ page }) => {
   await openDeck(page, [STORY, `<section>${STORY}</section><section>Below</section>`])
-  const [alone, stacked] = [page.locator('netsplit-lab').first(), page.locator('netsplit-lab').last()]
+  const alone = page.locator('netsplit-lab').first()
+  const stacked = page.locator('netsplit-lab').last()
   await waitingAt(alone, 1)
   await page.keyboard.press('ArrowDown')
   await waitingAt(alone, 2)

@@ -13,10 +13,8 @@ test('two labs answer the same requests under the same cut, live, and the compar
 }) => {
   await lab.open('?scenario=cap/intro')
   const view = page.locator('.shell[data-sides]')
-  const [raft, ring] = [
-    view.getByRole('group', { name: 'The careful store answers' }),
-    view.getByRole('group', { name: 'The eager store answers' }),
-  ]
+  const raft = view.getByRole('group', { name: 'The careful store answers' })
+  const ring = view.getByRole('group', { name: 'The eager store answers' })
   const caption = view.getByRole('region', { name: 'Caption' })
   await view.getByRole('button', { name: 'Cut off n1, raise the price' }).click()
   await lab.readOnTo('no answer, or an old one')

@@ -225,7 +225,8 @@ async function strokeBetween(lab: LabPage, page: Page, ...pairs: [string, string
   )) as [Point, Point]
   // From outside the field to outside of it.
   const beyond = (from: Point, to: Point) => ({ x: to.x + (to.x - from.x) * 0.15, y: to.y + (to.y - from.y) * 0.15 })
-  const [from, to] = [beyond(b, a), beyond(a, b)]
+  const from = beyond(b, a)
+  const to = beyond(a, b)
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
   await page.mouse.move((from.x + to.x) / 2, (from.y + to.y) / 2, { steps: 6 })

@@ -49,9 +49,11 @@ test('what is drawn at a place of the circle is the server that the lookup gives
   const angles = Array.from({ length: 360 }, (_, i) => ((i + 0.5) / 360) * TURN - TURN / 4)
   const drawn = await page.evaluate((angles) => {
     const band = document.querySelector('.ring-band')?.getBoundingClientRect() ?? new DOMRect()
-    const [rx, ry] = [band.width / 2, band.height / 2]
+    const rx = band.width / 2
+    const ry = band.height / 2
     return angles.map((angle) => {
-      const [x, y] = [band.x + rx * (1 + Math.cos(angle) * 0.95), band.y + ry * (1 + Math.sin(angle) * 0.95)]
+      const x = band.x + rx * (1 + Math.cos(angle) * 0.95)
+      const y = band.y + ry * (1 + Math.sin(angle) * 0.95)
       const mark = document.elementsFromPoint(x, y).find((element) => element.closest('.ring-band') !== null)
       return mark?.closest<SVGElement>('[data-owner]')?.dataset['owner']
     })
@@ -173,7 +175,8 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await expect(page.getByRole('button', { name: /^key \w+ at \d+, owned by n5/ })).toHaveCount(2)
   await expect(page.getByRole('button', { name: /^key apples at 4, / })).toBeVisible()
 
-  const [band, server] = [await page.locator('.ring-band').boundingBox(), await lab.place('n5')]
+  const band = await page.locator('.ring-band').boundingBox()
+  const server = await lab.place('n5')
   if (band === null) throw new Error('the ring is not on the page')
   await page.mouse.move(server.x, server.y)
   await page.mouse.down()
@@ -207,7 +210,8 @@ test('the table follows a join, more copies, a typed key and a departure', async
     await lab.advance(400)
     await lab.settled()
   }
-  const [middle, mango] = [page.locator('.ring-middle'), rowOf(page, 'mango').getByRole('cell')]
+  const middle = page.locator('.ring-middle')
+  const mango = rowOf(page, 'mango').getByRole('cell')
   await press('Add a server')
   await expect(middle).toHaveText(/^2 of 10keys movedmodulo would\s?move\s?8$/)
   await expect(mango).toHaveText(['97', '1kg', 'moved to n5', '', '', ''])
@@ -280,7 +284,8 @@ test('a stale read shows one key and its copies, until a click on the ring', asy
 })
 
 test('answers say how long they took, and a lost write shows the timestamps', async ({ lab, page }) => {
-  const [ada, picture] = [page.locator('[data-says="c1"] .ring-speech'), page.locator('.ring-picture')]
+  const ada = page.locator('[data-says="c1"] .ring-speech')
+  const picture = page.locator('.ring-picture')
   const after = async (command: object, time = 250) => {
     await lab.dispatch(command)
     await lab.advance(time)
@@ -469,9 +474,11 @@ test('the lesson on consistent hashing judges a second drag, and labels every vi
   const heading = page.getByRole('region', { name: 'Lesson' }).getByRole('heading')
   const dragTo = async (position: number) => {
     await lab.settled()
-    const [band, server] = [await page.locator('.ring-band').boundingBox(), await lab.place('n5')]
+    const band = await page.locator('.ring-band').boundingBox()
+    const server = await lab.place('n5')
     if (band === null) throw new Error('the ring is not on the page')
-    const [angle, radius] = [((position + 0.2) / 100) * 2 * Math.PI, band.width / 2]
+    const angle = ((position + 0.2) / 100) * 2 * Math.PI
+    const radius = band.width / 2
     await page.mouse.move(server.x, server.y)
     await page.mouse.down()
     await page.mouse.move(band.x + radius * (1 + Math.sin(angle)), band.y + radius * (1 - Math.cos(angle)), {

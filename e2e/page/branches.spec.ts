@@ -52,7 +52,8 @@ test('acting in the past says who won before and who wins now', async ({ lab, pa
   await lab.seek(2_500)
   const futures = page.getByRole('region', { name: 'Before and now' })
   await expect(futures).toHaveCount(0)
-  const [before, old] = [await winner(), await lab.fingerprint()]
+  const before = await winner()
+  const old = await lab.fingerprint()
 
   await lab.seek(710)
   await lab.dispatch({ type: 'crash', process: before as string })

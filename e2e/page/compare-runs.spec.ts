@@ -26,9 +26,11 @@ test('two futures stand beside each other on one axis, and the first event at wh
 
   // One mark over both diagrams, where the axis has that instant; the fault is on one of them.
   await expect(view.locator('[data-diagram="drawn"]')).toHaveCount(2)
-  const [mark, fault] = [view.locator('[data-mark="parting"]'), view.locator('[data-mark="crashed"]')]
+  const mark = view.locator('[data-mark="parting"]')
+  const fault = view.locator('[data-mark="crashed"]')
   await expect(fault).toHaveCount(1)
-  const [at, down] = [await mark.boundingBox(), await fault.boundingBox()]
+  const at = await mark.boundingBox()
+  const down = await fault.boundingBox()
   expect(Math.abs((at?.x ?? 0) - ((down?.x ?? 0) + (down?.width ?? 0) / 2))).toBeLessThan(3)
 
   // From event to event of either, by keys and by buttons: what happens in one alone is said so.

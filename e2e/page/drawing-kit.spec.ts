@@ -79,7 +79,8 @@ test('two fingers zoom the timeline without seeking, and a tap seeks', async ({ 
 test('Escape cancels a stroke, and a finger’s stroke cuts', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(2_000)
-  const [a, b] = [await lab.server('n2').boundingBox(), await lab.server('n3').boundingBox()]
+  const a = await lab.server('n2').boundingBox()
+  const b = await lab.server('n3').boundingBox()
   if (a === null || b === null) throw new Error('no servers')
   const at = (share: number) => ({ x: (a.x + a.width + b.x) / 2, y: a.y + a.height - share * (a.height + 70) })
   await page.mouse.move(at(0).x, at(0).y)

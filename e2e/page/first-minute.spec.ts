@@ -159,7 +159,8 @@ async function stroke(lab: LabPage, page: Page, id: string): Promise<void> {
     x: Math.max(x + 8, p.x),
     y: Math.max(y + 8, Math.min(y + height - 8, p.y)),
   })
-  const [a, b] = [clamp(from), clamp(to)]
+  const a = clamp(from)
+  const b = clamp(to)
   await page.mouse.move(a.x, a.y)
   await page.mouse.down()
   await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2, { steps: 6 })

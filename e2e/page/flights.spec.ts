@@ -35,8 +35,10 @@ test('a hundred messages in flight each have a mark, which is born, moves and go
 test('a stroke that begins on a server cuts, and a press that stays opens its menu', async ({ lab, page }) => {
   await lab.open()
   await lab.until('there is a leader')
-  const [from, over] = [await lab.place('n1'), await lab.place('n3')]
-  const [a, b] = [await lab.place('n2'), await lab.place('n5')]
+  const from = await lab.place('n1')
+  const over = await lab.place('n3')
+  const a = await lab.place('n2')
+  const b = await lab.place('n5')
   await page.mouse.move(from.x, from.y)
   await page.mouse.down()
   await page.mouse.move((from.x + over.x) / 2, (from.y + over.y) / 2 - 90, { steps: 5 })

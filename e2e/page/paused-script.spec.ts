@@ -132,7 +132,8 @@ test('a story goes on in the runs that its controls begin, and Back returns thro
   await expect(lab.caption).toContainText('Three generals are too few')
   await expect(slider).toHaveAttribute('aria-valuetext', /Part (\d) of \1$/)
   await expect(page.getByRole('button', { name: 'Go on with the lesson' })).toBeVisible()
-  const [last, link] = [await lab.fingerprint(), await page.evaluate(() => window.netsplit.link())]
+  const last = await lab.fingerprint()
+  const link = await page.evaluate(() => window.netsplit.link())
   await page.getByRole('button', { name: 'Back', exact: true }).click()
   await expect(lab.caption).toContainText('The lie fails again')
   await page.getByRole('button', { name: 'Back', exact: true }).click()
@@ -173,7 +174,8 @@ for (const id of ['raft/stale-read-lease', 'election/two-leaders', 'cap/one-cut'
     await expect(dots).toHaveAttribute('aria-valuenow', '2')
     await dots.press('End')
     await lab.settled()
-    const [answer, print] = [await lab.caption.textContent(), await lab.fingerprint()]
+    const answer = await lab.caption.textContent()
+    const print = await lab.fingerprint()
     await expect(page.getByRole('button', { name: /^(Rule “.*”|\d+ rules) broken/ })).toHaveCount(
       Number(id === 'raft/stale-read-lease'),
     )

@@ -66,7 +66,8 @@ test('a server is clicked and a link cut where they are seen, at projector size'
   const leader = await lab.leader()
   await lab.choose(leader, 'Pause')
   await expect(lab.server(leader)).toHaveAttribute('data-status', 'paused')
-  const [a, b] = [await lab.place('n1'), await lab.place('n2')]
+  const a = await lab.place('n1')
+  const b = await lab.place('n2')
   const middle = { x: (a.x + b.x) / 2, y: (a.y + b.y) / 2 }
   const across = { x: (b.y - a.y) / 8, y: (a.x - b.x) / 8 }
   await page.mouse.move(middle.x - across.x, middle.y - across.y)

@@ -81,7 +81,8 @@ test('ready-made cuts add up, and each cut heals by itself', async ({ lab, page 
 
 test('a stroke shows its sides before it cuts', async ({ lab, page }) => {
   await openPaused(lab)
-  const [a, b] = [await lab.place('n2'), await lab.place('n3')]
+  const a = await lab.place('n2')
+  const b = await lab.place('n3')
   await page.keyboard.press('x')
   await expect(bar(page)).toBeVisible()
   // Too short to cross a link: the armed scissors go on to the edges.
@@ -97,7 +98,8 @@ test('a stroke shows its sides before it cuts', async ({ lab, page }) => {
 
 test('a cut is one wall, or letters where a side is not together, with one Heal', async ({ lab, page }) => {
   await openPaused(lab, '?lab=paxos&sandbox')
-  const [walls, letters] = [page.locator('.cut-wall'), page.locator('.side-mark')]
+  const walls = page.locator('.cut-wall')
+  const letters = page.locator('.side-mark')
   const heal = page.getByRole('button', { name: /^Heal the cut/ })
   await lab.choose('n1', 'Cut it off')
   await expect(walls).toHaveCount(1)

@@ -120,7 +120,8 @@ test('a reload keeps the run in other modes of a lab, and the coffee shop can be
     const { processes } = (await lab.state()).world as { processes: { id: string }[] }
     await lab.dispatch({ type: 'crash', process: processes[0]?.id })
     await lab.seek(600)
-    const [{ commands }, fingerprint] = [await lab.state(), await lab.fingerprint()]
+    const { commands } = await lab.state()
+    const fingerprint = await lab.fingerprint()
     await page.waitForFunction(
       (query) => {
         const [kept] = JSON.parse(localStorage.getItem('netsplit.runs') ?? '[]') as { query: string; at: number }[]

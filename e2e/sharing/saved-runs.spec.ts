@@ -60,7 +60,8 @@ for (const release of readdirSync(SAVED).filter((name) => existsSync(join(SAVED,
     // What is done in it now, and handed on again, is done by the rules that it had.
     await lab.dispatch({ type: 'crash', process: 'n4' })
     await lab.advance(500)
-    const [fingerprint, link] = [await lab.fingerprint(), await page.evaluate(() => window.netsplit.link())]
+    const fingerprint = await lab.fingerprint()
+    const link = await page.evaluate(() => window.netsplit.link())
     await lab.open(`?again${new URL(link).hash}`)
     await expect(page.getByText(/the moment that was shared/)).toBeVisible()
     expect(await lab.fingerprint()).toBe(fingerprint)

@@ -23,7 +23,8 @@ test('a link opens in another browser at the same moment, with the same picture'
   const other = new LabPage(await context.newPage())
   await other.open(new URL(address).hash)
   await expect(other.page.getByText('This is the moment that was shared')).toBeVisible()
-  const [here, there] = [await lab.state(), await other.state()]
+  const here = await lab.state()
+  const there = await other.state()
   expect(await other.fingerprint()).toBe(await lab.fingerprint())
   for (const part of ['lab', 'seed', 'atMs', 'steps', 'playing', 'world', 'commands', 'stories'] as const)
     expect(there[part]).toEqual(here[part])

@@ -82,7 +82,8 @@ export class LabPage {
   /** Takes the suggestion, or the experiment of that name from the menu behind it. */
   async suggested(name: string): Promise<void> {
     const group = this.page.getByRole('group', { name: 'Things to try' })
-    const [offer, menu] = [group.getByRole('button', { name }), group.getByRole('button', { name: 'More experiments' })]
+    const offer = group.getByRole('button', { name })
+    const menu = group.getByRole('button', { name: 'More experiments' })
     // The offers change while the run plays.
     await this.pause()
     await this.settled()

@@ -142,7 +142,8 @@ function linesOnScreen(): string {
         top: Math.max(top, view.top),
         bottom: Math.min(bottom, view.bottom),
       }
-      const [wide, high] = [seen.right - seen.left, seen.bottom - seen.top]
+      const wide = seen.right - seen.left
+      const high = seen.bottom - seen.top
       const isCut = !view.scrolls && (wide < width - 2 || high < height * 0.75)
       return wide > 1 && high > 1 ? [{ ...about, ...seen, isCut }] : []
     })
@@ -162,7 +163,8 @@ export function coveredByPower(): string[] {
   const covered = buttons.flatMap(({ one, box: a }) =>
     others
       .filter(({ one: other, box: b }) => {
-        const [x, y] = [a.x + a.width / 2, a.y + a.height / 2]
+        const x = a.x + a.width / 2
+        const y = a.y + a.height / 2
         const apart = Math.hypot(Math.max(b.left - x, 0, x - b.right), Math.max(b.top - y, 0, y - b.bottom))
         return other !== one && apart < a.width / 2 - 2
       })

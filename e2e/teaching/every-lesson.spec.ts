@@ -60,7 +60,8 @@ async function findingsOf({ page, said }: LabPage, { name, leastPx }: View): Pro
     all.push(...findings.map((finding) => `${beatName(beat)}: ${finding}`))
     beats.push(beat)
   }
-  const [first, last] = [beats[0], beats.at(-1)?.kind ?? 'nothing']
+  const first = beats[0]
+  const last = beats.at(-1)?.kind ?? 'nothing'
   if (first?.step !== 1 || first.page !== 1) all.push('it does not begin with its first beat')
   if (last !== 'recap') all.push(`it ends with ${last}, not with its recap`)
   return [...all, ...said.splice(0)].map((finding) => `${name}, ${finding}`)

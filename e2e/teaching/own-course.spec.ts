@@ -67,7 +67,9 @@ test('a teacher sets up a week, and a student opens it as a link, a file and a s
   const { lesson, at, next, turnTo } = lessonOf(page)
   await lab.open()
   expect(await setUpWeek(page)).toBe(17)
-  const [mine, theirs, site] = [info.outputPath('mine.yaml'), info.outputPath('theirs.yaml'), info.outputPath('site')]
+  const mine = info.outputPath('mine.yaml')
+  const theirs = info.outputPath('theirs.yaml')
+  const site = info.outputPath('site')
   expect(await download(page, 'Save my copy', mine)).toContain('SECRET')
   expect(await download(page, 'Save for students', theirs)).not.toContain('SECRET')
   expect((await axeOf(page).analyze()).violations).toEqual([])

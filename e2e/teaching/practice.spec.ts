@@ -90,7 +90,8 @@ test('a teacher sets homework, three students hand it in, one of them twice, and
   const link = page.getByLabel('Link for the students')
   await expect(link).toHaveValue(/week-5/)
   await page.goto(await link.inputValue())
-  const [seen, handIns] = [new Set<string>(), [] as Awaited<ReturnType<typeof download>>[]]
+  const seen = new Set<string>()
+  const handIns = [] as Awaited<ReturnType<typeof download>>[]
   const sittings = [
     ['Ben', 1],
     ['Ben', 0],

@@ -10,7 +10,8 @@ test('a site shows a correction at once, also at an old address, and opens while
   page,
 }, info) => {
   test.slow()
-  const [file, site] = [info.outputPath('course.json'), info.outputPath('site')]
+  const file = info.outputPath('course.json')
+  const site = info.outputPath('site')
   const publish = (words: string) => {
     const lesson = {
       format: 1,

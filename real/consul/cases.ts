@@ -55,7 +55,8 @@ const repeated = (name: string, size: number, trial: Trial): Case<number, Agents
     for (let i = 0; i < TRIALS; i++) {
       await cluster.wait(3000 + stagger(i))
       // g1 is Consul's server, through which the others join.
-      const [victim, before] = [`g${2 + (i % (size - 1))}`, cluster.log.length]
+      const victim = `g${2 + (i % (size - 1))}`
+      const before = cluster.log.length
       await trial(cluster, report, size, victim)
       const isWrong = cluster.log
         .slice(before)

@@ -16,7 +16,8 @@ class Consul extends Servers implements Agents {
   }
 
   async open(): Promise<void> {
-    const [began, first] = [this.now(), await freePort()]
+    const began = this.now()
+    const first = await freePort()
     for (const agent of agentsOf(this.#size)) {
       const port = agent === 'g1' ? first : await freePort()
       const config = [

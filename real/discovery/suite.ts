@@ -44,7 +44,8 @@ const encode = (text: string): string => Buffer.from(text).toString('base64')
 const decode = (text: string): string => Buffer.from(text, 'base64').toString()
 
 async function etcd(sandbox: Sandbox): Promise<Answers> {
-  const [url, peer] = [`http://${LOOPBACK}:${await freePort()}`, `http://${LOOPBACK}:${await freePort()}`]
+  const url = `http://${LOOPBACK}:${await freePort()}`
+  const peer = `http://${LOOPBACK}:${await freePort()}`
   const flags = [
     `--listen-client-urls=${url}`,
     `--advertise-client-urls=${url}`,
@@ -108,7 +109,8 @@ async function statusOf(url: string, service: string): Promise<string> {
 
 /** Answers Consul's HTTP checks with these results. Each check first reads what the one before has led to. */
 async function thresholds(url: string, results: readonly Status[]): Promise<string[]> {
-  const [port, statuses] = [await freePort(), [] as string[]]
+  const port = await freePort()
+  const statuses = [] as string[]
   const server = createServer(async (_request, response) => {
     const turn = statuses.push(await statusOf(url, 'flaky')) - 1
     response.writeHead({ passing: 200, warning: 429, critical: 500 }[results[turn] ?? 'passing']).end()
@@ -133,7 +135,9 @@ async function afterSilence(url: string, times: readonly number[]): Promise<stri
 }
 
 async function startConsul(sandbox: Sandbox): Promise<string> {
-  const [http, server, serf] = [await freePort(), await freePort(), await freePort()]
+  const http = await freePort()
+  const server = await freePort()
+  const serf = await freePort()
   const ports = `ports { http=${http} server=${server} serf_lan=${serf} serf_wan=-1 dns=-1 grpc=-1 }`
   const flags = [
     '-bind',

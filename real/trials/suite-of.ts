@@ -69,10 +69,12 @@ async function measure<Plan, C>(system: System<Plan, C>, sandbox: Sandbox) {
   const { program, install } = system
   const version = /\d+\.\d+\.\d+/.exec(spawnSync(program, ['--version'], { encoding: 'utf8' }).stdout)?.[0]
   if (version === undefined) throw new SetupError(`${program} is not on the PATH. Install it (${install}).`)
-  const [trials, waiting] = [new Trials(), [...system.cases]]
+  const trials = new Trials()
+  const waiting = [...system.cases]
   const work = async (): Promise<void> => {
     for (let one = waiting.shift(); one !== undefined; one = waiting.shift()) {
-      const [cluster, report] = [system.servers(sandbox, one.plan), trials.reportOf(one.name)]
+      const cluster = system.servers(sandbox, one.plan)
+      const report = trials.reportOf(one.name)
       try {
         await cluster.open()
         await one.play(cluster, report)

@@ -77,7 +77,8 @@ export function compare(real: Results, lab: Trials) {
     return { text: `${question}: real ${theirs}, lab ${ours}`, agrees: theirs === ours }
   })
   const times = questions('times').map((question) => {
-    const [theirs, ours] = [median(real.times[question]), median(lab.times[question])]
+    const theirs = median(real.times[question])
+    const ours = median(lab.times[question])
     const tolerance = lab.tolerances[question] ?? { ms: 0 }
     const allowed = 'ms' in tolerance ? tolerance.ms : (theirs * tolerance.percent) / 100
     return {

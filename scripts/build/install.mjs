@@ -26,7 +26,8 @@ function reasonToInstall() {
   for (const [folder, locked] of Object.entries(read('package-lock.json').packages)) {
     if (folder === '') continue
     const { version } = locked
-    const [name, found] = [folder.split('node_modules/').at(-1), installedVersion(folder)]
+    const name = folder.split('node_modules/').at(-1)
+    const found = installedVersion(folder)
     if (found === undefined && isNeeded(locked)) return `The package ${name} is missing`
     if (found !== undefined && found !== version) return `${name} is ${found}, but package-lock.json has ${version}`
   }

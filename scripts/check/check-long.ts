@@ -78,7 +78,8 @@ if (one === undefined || one === WORKBENCH) {
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))
   await step('Published figures, as many trials as the rarest needs', () => figuresCommand([], { lab: one }))
 if (one !== undefined) {
-  const [ofLab, env] = [String.raw`\b${one}\b`, { EXHAUSTIVE: '1', BLANK: '1' }]
+  const ofLab = String.raw`\b${one}\b`
+  const env = { EXHAUSTIVE: '1', BLANK: '1' }
   await step(`The part of ${one} in every sweep`, () =>
     failuresOf('vitest', ['run', '--mode=long', '-t', ofLab, 'src/tests/', 'src/search/', 'src/app/'], env),
   )

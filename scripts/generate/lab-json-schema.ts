@@ -11,7 +11,9 @@ type Schema = Readonly<Record<string, unknown>>
 export function labJsonSchemas(lab: AnyLab): Readonly<Record<string, Schema>> {
   const ref = (part: string): Schema => ({ $ref: `#/definitions/${lab.id}.${part}` })
   const sentences = [...lab.predicates, ...commonPredicatesOf(lab)]
-  const [condition, expected, part] = [ref('condition'), ref('expected'), ref('part')]
+  const condition = ref('condition')
+  const expected = ref('expected')
+  const part = ref('part')
   const question = { properties: { when: condition, choices: { items: { properties: { when: condition } } } } }
   const step = { allOf: [part], properties: { then: { items: part }, questions: { items: question } } }
   return {

@@ -39,6 +39,7 @@ async function crashAndSave(scenario: string) {
   const victim = processes.find(({ status }) => status === 'up')
   if (victim) await netsplit.dispatch({ type: 'crash', process: victim.id })
   await netsplit.seek(3_000)
-  const [file, link] = [await netsplit.runFile(), new URL(await netsplit.link()).hash]
+  const file = await netsplit.runFile()
+  const link = new URL(await netsplit.link()).hash
   return { file, link, fingerprint: await netsplit.fingerprint() }
 }

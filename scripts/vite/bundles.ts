@@ -5,7 +5,8 @@ import { normalizePath, type Rolldown } from 'vite'
 import { ModuleGraph } from './module-graph.ts'
 
 const SRC = normalizePath(fileURLToPath(new URL('../../src/', import.meta.url)))
-const [PAGE, WORKER] = [`${SRC}app/main.tsx`, `${SRC}engine/worker.ts`]
+const PAGE = `${SRC}app/main.tsx`
+const WORKER = `${SRC}engine/worker.ts`
 const LAB_START = /src\/labs\/([^/]+)\/(?:lab\.ts|view\/index\.tsx)$/
 const NEEDS_DOCUMENT = /src\/(app|ui|embed|labs\/[^/]+\/view)\/|virtual:/
 

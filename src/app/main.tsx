@@ -87,7 +87,8 @@ async function openPage(): Promise<void> {
 async function startServices(restored: string | null): Promise<void> {
   willOpen(import('./page/keep-focus.ts').then(({ keepFocus }) => keepFocus()))
   if (!embedded) (await keeping).startKeeping(restored)
-  const [question, setting] = [firstAddress.query.get('ask'), firstAddress.query.get('setting')]
+  const question = firstAddress.query.get('ask')
+  const setting = firstAddress.query.get('setting')
   if (setting !== null && !embedded) (await import('./play/settings/open-setting.ts')).openSetting(setting)
   if (question !== null) openAsk(question)
   if (/[?&]dev\b/.test(location.search)) (await import('./play/program/follow-program.ts')).followProgram()

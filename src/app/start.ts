@@ -30,7 +30,9 @@
     const BURST = 30
     const due = new Map<number, FrameRequestCallback>()
     const { port1, port2 } = new MessageChannel()
-    let [requests, frames, isAsked] = [0, 0, false]
+    let requests = 0
+    let frames = 0
+    let isAsked = false
     const run = (): void => {
       isAsked = false
       for (const [id, callback] of new Map(due)) if (due.delete(id)) callback(performance.now())

@@ -93,7 +93,8 @@ export function startMarking(
   }
   const work = async (desk: Desk): Promise<void> => {
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      const [task, student] = [plan.tasks[next.task] as Task, plan.students[next.place] as Student]
+      const task = plan.tasks[next.task] as Task
+      const student = plan.students[next.place] as Student
       const answers = [student, ...student.earlier].map((one) => one.answers.find((own) => own.task === task.key) ?? {})
       const found: TaskMark[] = []
       for (const answer of answers) {

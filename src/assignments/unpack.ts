@@ -62,7 +62,8 @@ interface Listed {
 
 /** Judges a class by its listed sizes, before any hand-in is read. */
 async function limitProblem(listed: AsyncIterable<Listed>): Promise<string | null> {
-  let [files, total] = [0, 0]
+  let files = 0
+  let total = 0
   for await (const { bytes, content } of listed) {
     total += bytes
     if (content !== null && ++files > MAX_FILES) return 'Expected at most 10,000 files, found more'

@@ -19,7 +19,8 @@ function withPoint(text: string): string {
   if (last === undefined) return text
   const isMixed = marks.some((mark) => mark !== last)
   if (!isMixed && isGrouped(text, marks.length, last)) return text.replaceAll(last, '')
-  const [whole, fraction] = [text.slice(0, text.lastIndexOf(last)), text.slice(text.lastIndexOf(last) + 1)]
+  const whole = text.slice(0, text.lastIndexOf(last))
+  const fraction = text.slice(text.lastIndexOf(last) + 1)
   if (marks.length === 1) return `${whole}.${fraction}`
   return GROUPS.test(whole) && !whole.includes(last) ? `${whole.replaceAll(/[.,]/g, '')}.${fraction}` : text
 }

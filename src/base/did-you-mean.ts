@@ -20,6 +20,7 @@ const lettersOf = (word: string): string => word.split('').toSorted().join('')
 
 /** One wrong letter, the wrong case, or letters in the wrong order. `labQueue` is no slip of `labQuery`. */
 export function isSlipOf(word: string, name: string): boolean {
-  const [typed, meant] = [word.toLowerCase(), name.toLowerCase()]
+  const typed = word.toLowerCase()
+  const meant = name.toLowerCase()
   return distance(typed, meant) <= 1 || lettersOf(typed) === lettersOf(meant)
 }

@@ -114,7 +114,8 @@ export class Log<T> {
     if (this.#blocks === other.#blocks) return shorter
     let same = Math.min(shorter, Math.max(this.#first, other.#first))
     while (same < shorter) {
-      const [here, there] = [same - this.#offset, same - other.#offset]
+      const here = same - this.#offset
+      const there = same - other.#offset
       const left = BLOCK - (here & WITHIN)
       const isAligned = ((here ^ there) & WITHIN) === 0
       if (isAligned && isSameBlock(this.#blocks[here >> BITS] as T[], other.#blocks[there >> BITS] as T[])) same += left

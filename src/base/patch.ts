@@ -35,7 +35,8 @@ function diff(before: unknown, now: unknown): Patch | typeof SAME {
   if (typeof now !== 'object' || now === null) return Object.is(before, now) ? SAME : (now as Patch)
   if (Array.isArray(now)) return Array.isArray(before) ? diffList(before, now) : [now]
   if (!isRecord(before) || !isRecord(now)) return [now]
-  const [known, keys] = [Object.keys(before), Object.keys(now)]
+  const known = Object.keys(before)
+  const keys = Object.keys(now)
   if (known.length !== keys.length || keys.some((key, i) => key !== known[i] || key === '__proto__')) return [now]
   let patch: Record<string, Patch> | undefined
   for (const key of keys) {

@@ -149,7 +149,9 @@ const isApart = (cut: ReadonlySet<string>, a: string, b: string): boolean =>
 function cutPairs(ids: Ids, cuts: readonly Link[], cut: ReadonlySet<string>): CutPair[] {
   const places = new Map(ids.map((id, i) => [id, i]))
   return cuts.flatMap(({ from, to }) => {
-    const [i, j, isBoth] = [places.get(from), places.get(to), cut.has(linkKey(to, from))]
+    const i = places.get(from)
+    const j = places.get(to)
+    const isBoth = cut.has(linkKey(to, from))
     if (i === undefined || j === undefined || (i >= j && isBoth)) return []
     return i < j ? { a: from, b: to, ab: true, ba: isBoth } : { a: to, b: from, ab: false, ba: true }
   })

@@ -74,7 +74,8 @@ function quorumTail(share: number, requests: number, needed: number): number {
 function tailBudget(pages: number, requests: number): number {
   demandShare('pages', pages)
   demandWhole('requests', requests, 1)
-  let [low, high] = [0, pages]
+  let low = 0
+  let high = pages
   for (let i = 0; i < 80; i++) {
     const middle = (low + high) / 2
     if (tail(middle, requests) > pages) high = middle

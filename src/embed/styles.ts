@@ -12,7 +12,8 @@ const ALONE_ON_PAGE = '[data-netsplit-deck=""]:not([style])'
 
 /** Whether a stylesheet has overruled the spacer. The width then follows the height, at 16 / 10. */
 export function isSizedByPage(lab: HTMLElement): boolean {
-  const [height, spacer] = [lab.clientHeight, Number.parseFloat(getComputedStyle(lab, '::before').paddingTop)]
+  const height = lab.clientHeight
+  const spacer = Number.parseFloat(getComputedStyle(lab, '::before').paddingTop)
   return height > 0 && spacer > 0 && Math.abs(height - spacer) > 1
 }
 

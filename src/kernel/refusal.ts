@@ -53,7 +53,8 @@ export function moveRefusal(
   server: ProcessId,
   setupOf: (id: ProcessId) => ProcessSetup | undefined,
 ): string | null {
-  const [one, other] = [setupOf(client), setupOf(server)]
+  const one = setupOf(client)
+  const other = setupOf(server)
   if (one === undefined || other === undefined) return unknownProcess(one === undefined ? client : server)
   if (one.role !== 'client' || one.beside === undefined) return `${client} is no client beside a server`
   return other.role === 'client' || other.beside !== undefined ? `${server} is no server` : null

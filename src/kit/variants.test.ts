@@ -93,7 +93,8 @@ function deliver(simulation: Simulation<Both>, message: Both['message']): void {
 
 describe('a lab with variants', () => {
   it('runs and shows the variant that the setting selects', () => {
-    const [adding, listing] = [begin('sum'), begin('list')]
+    const adding = begin('sum')
+    const listing = begin('list')
     deliver(adding, { type: 'Add', by: 3 })
     deliver(listing, { type: 'Push', item: 'a' })
     expect([lab.observe(adding, {}), lab.observe(listing, {})]).toEqual([6, 'a'])

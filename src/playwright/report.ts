@@ -93,7 +93,8 @@ async function attachFrame(frame: Frame): Promise<void> {
     names = {},
   } = await frame.evaluate(async () => {
     const { netsplit } = window as unknown as { netsplit: TestApi }
-    const [file, findings] = [await netsplit.runFile(), await netsplit.findings('no violation')]
+    const file = await netsplit.runFile()
+    const findings = await netsplit.findings('no violation')
     return { text: file, ...findings, ...findings.named }
   })
   if (attached.get(test.info())?.includes(text)) return

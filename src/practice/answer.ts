@@ -57,7 +57,9 @@ export function markQuestion({ parts }: Posed, responses: Responses): { score: n
 /** A set earns its share of the right options less its share of the wrong ones, so choosing all earns nothing. */
 function markPart(part: Part & PartKey, response: string | undefined): PartMark {
   const read = readResponse(part, response)
-  const [given, right, reasons] = [read.ok ? read.value : [], part.right.map(String), [part.why].flat()]
+  const given = read.ok ? read.value : []
+  const right = part.right.map(String)
+  const reasons = [part.why].flat()
   if (part.type !== 'set') {
     const isRight = given.join() === right.join()
     const hops = Math.max(0, rightStart(given, right) - 1) / (Math.max(given.length, right.length) - 1)

@@ -40,7 +40,8 @@ export const stepOf = ({ lessons: [lesson = ''], step, partSteps }: PracticeKind
   partSteps?.[part] ?? ([lesson, step] as const)
 
 export function unknownKindText(name: string, kinds: readonly Kind[]): string {
-  const [short, ids] = [name.slice(0, 60), kinds.map(({ id }) => id)]
+  const short = name.slice(0, 60)
+  const ids = kinds.map(({ id }) => id)
   const near = closest(short.toLowerCase(), ids)
   const advice = distance(short.toLowerCase(), near) <= 3 ? `; did you mean ${near}?` : ''
   return `expected a kind of question (${ids.join(', ')}), found “${short}”${advice}`

@@ -165,7 +165,10 @@ export class Encoder {
 }
 
 const rotate = (word: number, by: number): number => (word << by) | (word >>> (32 - by))
-const [C1, C2, C3, C4] = [0x239b961b, 0xab0e9789 | 0, 0x38b34ae5, 0xa1e38b93 | 0]
+const C1 = 0x239b961b
+const C2 = 0xab0e9789 | 0
+const C3 = 0x38b34ae5
+const C4 = 0xa1e38b93 | 0
 
 /** The low bits of a value's first word tell its type. Small values share the word. */
 const TAG_BITS = 2

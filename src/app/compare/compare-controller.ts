@@ -88,7 +88,8 @@ export function startComparing(
   })
   const sides = [staged(0), staged(1)] as const
   useCompare.setState({ sides, until, luck, isJudging: luck === null, window: windowAround(at, until) })
-  const [first, second] = [openEngine(0, sides[0], until), openEngine(1, sides[1], until)]
+  const first = openEngine(0, sides[0], until)
+  const second = openEngine(1, sides[1], until)
   player.engines = [first, second]
   auto = { clock: new AutoClock(first, (pace) => void (auto &&= { ...auto, pace })), pace: null }
   if (verdict) showVerdict(verdict)
@@ -214,7 +215,8 @@ export async function standOfBoth(): Promise<Promised | null> {
   useCompare.setState({ playing: false })
   await player.settled()
   const { sides } = useCompare.getState()
-  const [a, b] = [sides?.[0].frame, sides?.[1].frame]
+  const a = sides?.[0].frame
+  const b = sides?.[1].frame
   const [one = null, other = null] = await Promise.all(player.engines.map((engine) => engine.fingerprint()))
   return a && b ? { moments: [a.moment, b.moment], fingerprints: [one, other] } : null
 }
@@ -238,7 +240,8 @@ function move(at: Micros, moments: Pair<Moment> | null = null): void {
 }
 
 function advance(elapsedMs: number): void {
-  const [{ until, verdict, sides }, page] = [useCompare.getState(), useStore.getState()]
+  const { until, verdict, sides } = useCompare.getState()
+  const page = useStore.getState()
   const end = verdict !== null && player.now < verdict.at ? verdict.at : until
   if (!player.waiting) answeredAt = performance.now()
   else if (performance.now() - answeredAt > MAX_LEAD_MS) return

@@ -121,7 +121,8 @@ export const actions: PageActions = {
 
 /** The path of every command of the user's: through the filters, and then to the engine. */
 function send(commands: readonly Command<LabTypes>[], skipped?: 'challenge'): void {
-  const [[first, ...also], moment] = [commands, displayedMoment()]
+  const [first, ...also] = commands
+  const moment = displayedMoment()
   if (moment === null || first === undefined) return
   // A program's command leaves the clock alone.
   const leavesLink = skipped === undefined && autoplay.linkedRun === get().generation

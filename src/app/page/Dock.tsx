@@ -38,7 +38,8 @@ export const Dock = memo(function Dock() {
   const open = useStore((s) => s.timeline)
   const lab = useStore((s) => s.lab?.engine.id)
   const hasDozen = useStore((s) => [11, 12].includes(s.frame?.world.processes.length ?? 0))
-  const [watching, ways] = [useStore(dockOf) === 'playback', useScenarioWays()]
+  const watching = useStore(dockOf) === 'playback'
+  const ways = useScenarioWays()
   if (watching && ways === 'dock') return <PageScenario isDock />
   if (welcome) return <DockView {...{ playing, disabled }} onToggle={actions.toggle} />
   const timeline = open && (

@@ -36,7 +36,8 @@ export const StageArea = memo(function StageArea() {
   const embedded = useStore((s) => s.embedded)
   const heading = useStore(headingOf)
   const watching = useStore(narratorOf) === 'cues'
-  const [isMarked, showsStills] = [useStore(marksDamage), useShowsStills()]
+  const isMarked = useStore(marksDamage)
+  const showsStills = useShowsStills()
   const armed = useArmed()
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
@@ -87,7 +88,8 @@ function Slot() {
   const shown = useKept(useShown())
   const example = useStore(exampleOf)
   const tool = useStore(toolOf)
-  const [stills, generation] = [useStore(comingStills), useStore((s) => s.generation)]
+  const stills = useStore(comingStills)
+  const generation = useStore((s) => s.generation)
   const showsStills = useShowsStills()
   if (shown === null) return <Loading />
   if (tool !== undefined) return <ToolStage thing={tool} />

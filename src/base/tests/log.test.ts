@@ -143,7 +143,8 @@ describe('Log', () => {
     const items = Array.from({ length: 600 }, (_, position) => position)
     fc.assert(
       fc.property(fc.nat(items.length - 1), (changed) => {
-        const [a, b] = [new Log(items), new Log(items)]
+        const a = new Log(items)
+        const b = new Log(items)
         expect([a.sharedPrefix(b), b.sharedPrefix(a)]).toEqual([items.length, items.length])
         b.truncate(changed)
         for (const item of [-1, ...items.slice(changed + 1)]) b.append(item)

@@ -129,7 +129,8 @@ describe('the stream of a link', () => {
     const names = Array.from({ length: 40 }, (_, place) => `s${place * place * 11}`)
     for (let i = 0; i < 400; i++) {
       const place = (i * 7) % 40
-      const [from, to] = [names[place] as string, names[(i * i) % 40] as string]
+      const from = names[place] as string
+      const to = names[(i * i) % 40] as string
       expect(streams.of(place, from, to)).toEqual(stream(7, `${from}>${to}`))
     }
   })

@@ -94,7 +94,8 @@ test('also cuts a server off from a client that is beside no server', () => {
 })
 
 test('a new server and its client get the cuts that they would have had from the start', () => {
-  const [server, client] = [process('n4', null), process('c4', 'n4')]
+  const server = process('n4', null)
+  const client = process('c4', 'n4')
   const cuts = withClients(cluster, pairsAcross([['n1'], ['n2', 'n3']]))
   cuts.push(...cutsOfNewcomer({ processes: cluster, cuts }, server, 'n3'))
   cuts.push(...cutsOfNewcomer({ processes: [...cluster, server], cuts }, client, 'n3'))

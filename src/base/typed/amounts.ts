@@ -50,7 +50,8 @@ export function parseWholeRange(text: string, max?: number): { first: number; la
 /** `20ms..30ms` or `20–30 ms`, the smaller first. A single time is both ends. */
 export function parseTimeRange(text: string): { min: Micros; max: Micros } | null {
   const [low = '', high = low, more] = text.trim().split(BETWEEN, 3)
-  const [min, max] = [parseDuration(withUnitOf(low, high)), parseDuration(high)]
+  const min = parseDuration(withUnitOf(low, high))
+  const max = parseDuration(high)
   return more === undefined && min !== null && max !== null && min <= max ? { min, max } : null
 }
 

@@ -54,7 +54,8 @@ export function wordsOf(verdict: JudgedAnswer['verdict'], said: Said): Words {
 
 /** @param other The name of the client of `proof`, the newer operation. */
 export function staleWords(who: string, read: Access, other: string, proof: Access): Words {
-  const [old, value] = [valueOf(read), valueOf(proof)]
+  const old = valueOf(read)
+  const value = valueOf(proof)
   const verb = proof.does === 'read' ? 'read' : proof.does === 'append' ? 'appended' : 'saved'
   const did = proof.values.length === 0 ? `deleted ${read.key}` : `${verb} ${value}`
   const isEmpty = read.values.length === 0

@@ -67,7 +67,8 @@ export class Memo {
   }
 
   #grow(): void {
-    const [slots, hashes] = [this.#slots, this.#hashes]
+    const slots = this.#slots
+    const hashes = this.#hashes
     this.#slots = new Uint32Array(2 * slots.length)
     this.#hashes = new Int32Array(2 * slots.length)
     const mask = this.#slots.length - 1

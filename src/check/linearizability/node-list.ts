@@ -24,7 +24,8 @@ export class NodeList {
   }
 
   take(node: number): void {
-    const [before, after] = [this.#prev[node] as number, this.#next[node] as number]
+    const before = this.#prev[node] as number
+    const after = this.#next[node] as number
     this.#next[before] = after
     this.#prev[after] = before
   }

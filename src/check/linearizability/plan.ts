@@ -109,7 +109,9 @@ function order(ops: readonly { call: number; end: number | null }[], returned: n
   // Compare instead of subtracting, because Infinity − Infinity is NaN.
   ends.sort((x, y) => (endOf(x) < endOf(y) ? -1 : endOf(x) > endOf(y) ? 1 : x - y))
   const nodes = new Int32Array(ops.length + returned)
-  let [call, open, end] = [0, returned, 0]
+  let call = 0
+  let open = returned
+  let end = 0
   for (let i = 0; i < nodes.length; i++) {
     const first = call < returned ? callOf(call) : Number.POSITIVE_INFINITY
     const other = open < ops.length ? callOf(open) : Number.POSITIVE_INFINITY

@@ -47,7 +47,8 @@ export class SameWrites {
   }
 
   #calledBy(time: number): number {
-    let [from, to] = [0, this.#writes.length]
+    let from = 0
+    let to = this.#writes.length
     while (from < to) {
       const middle = (from + to) >>> 1
       if ((this.#writes[middle] as Fact).call <= time) from = middle + 1

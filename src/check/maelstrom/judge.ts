@@ -40,7 +40,8 @@ export function firstWrongAnswer(calls: readonly Call[], demands: Demands): (Wro
   let wrong = judge(calls, demands)
   if (wrong === null) return null
   const ends = calls.flatMap(({ end }) => (end === Infinity ? [] : [end])).toSorted((a, b) => a - b)
-  let [good, bad] = [-1, ends.length - 1]
+  let good = -1
+  let bad = ends.length - 1
   while (bad - good > 1) {
     // Most programs go wrong early, and short histories are quick to judge.
     const probe = Math.min((good + bad) >> 1, 2 * good + 64)

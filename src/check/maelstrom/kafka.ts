@@ -26,7 +26,8 @@ export function checkKafka(calls: readonly Call[]): Wrong | null {
     return known.get(key) as KeyLog
   }
   for (const call of calls) if (call.type === 'send') logs(keyOf(call)).sends.set(call.request['msg'], call)
-  const [sends, polls] = [succeeded(calls, 'send'), succeeded(calls, 'poll')]
+  const sends = succeeded(calls, 'send')
+  const polls = succeeded(calls, 'poll')
   const text = sendsProblem(sends, logs) ?? pollsProblem(polls, logs) ?? skipProblem(polls, logs)
   if (text !== null) return { text }
   const last = polls.findLast(({ final }) => final)
@@ -55,7 +56,8 @@ function sendsProblem(sends: readonly Call[], logs: Logs): string | null {
   const latest = new Map<string, number>()
   for (const send of sends) {
     const { node, client, request } = send
-    const [key, offset] = [keyOf(send), offsetOf(send)]
+    const key = keyOf(send)
+    const offset = offsetOf(send)
     const problem = place(logs(key), key, [offset, request['msg']], node)
     if (problem !== null) return problem
     const before = latest.get(`${client} ${key}`) ?? -Infinity

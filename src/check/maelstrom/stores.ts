@@ -69,7 +69,8 @@ const stepsIn = (txn: unknown): (readonly unknown[])[] => listIn(txn).map(listIn
 /** An answer must repeat the request's steps, with the reads filled in. */
 function changedSteps(calls: readonly Call[], isLists: boolean): Wrong | null {
   const changed = succeeded(calls, 'txn').find(({ request, answer }) => {
-    const [asked, told] = [stepsIn(request['txn']), stepsIn(answer['txn'])]
+    const asked = stepsIn(request['txn'])
+    const told = stepsIn(answer['txn'])
     const fits = ([does, key, value]: readonly unknown[], step: readonly unknown[] = []): boolean =>
       does === 'r'
         ? same(step.slice(0, -1), [does, key]) && (step[2] === null || Array.isArray(step[2]) === isLists)

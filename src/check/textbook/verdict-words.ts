@@ -94,7 +94,8 @@ function conflictLines(history: TextbookHistory, conflict: Conflict): string[] {
 }
 
 function edgeText(history: TextbookHistory, edge: Edge): string {
-  const [from, to] = [nameOf(history, edge.from), nameOf(history, edge.to)]
+  const from = nameOf(history, edge.from)
+  const to = nameOf(history, edge.to)
   switch (edge.type) {
     case 'program':
       return `${from} comes before ${to}, in program order.`

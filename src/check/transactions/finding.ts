@@ -144,7 +144,8 @@ function plainProof(
 ): string {
   if (kind === 'rt' && edge.by === 'session') return `process ${all[edge.from]?.process} ran ${from} before ${to}`
   if (kind === 'rt') {
-    const [ended, began] = [all[edge.from]?.lines[1], all[edge.to]?.lines[0]]
+    const ended = all[edge.from]?.lines[1]
+    const began = all[edge.to]?.lines[0]
     return `${from} had ended (line ${ended}) before ${to} began (line ${began})`
   }
   const isList = all[edge.to]?.steps.some(({ does }) => does === 'append') === true || Array.isArray(after)

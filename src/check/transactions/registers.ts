@@ -190,7 +190,8 @@ function orderVersions(register: Register, order: Order, { all, misreads }: Work
 function versionLinks(versions: readonly Version[]): VersionLink[] {
   return versions.flatMap((version) =>
     [...version.later].map((next): VersionLink => {
-      const [from, to] = [version.writer as number, next.writer as number]
+      const from = version.writer as number
+      const to = next.writer as number
       const [earlier, later] = version.laterByOrder.get(next) ?? [to, to]
       return { from, to, kind: 'ww', before: version.value, after: next.value, earlier, later }
     }),

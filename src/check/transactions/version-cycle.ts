@@ -46,7 +46,8 @@ export function explainVersionCycle(
 /** Skips versions in between, where the order of the outer transactions proves the same. The last link stays. */
 function joinLinks(cycle: readonly VersionLink[], all: readonly Transaction[], order: Order): VersionLink[] {
   const precedes = (a: number, b: number): boolean => {
-    const [first, second] = [all[a] as Transaction, all[b] as Transaction]
+    const first = all[a] as Transaction
+    const second = all[b] as Transaction
     if (order === 'realtime') return first.return < second.call
     return a < b && first.process === second.process && first.outcome === 'committed'
   }

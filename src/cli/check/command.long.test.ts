@@ -86,7 +86,8 @@ it('with --watch checks again after each save, also after one with errors', asyn
 })
 
 it('does not pass while a file cannot be read, also in merged reports', async () => {
-  const [{ folder: checked, file: save }, reports] = [scratch(), scratch().folder]
+  const { folder: checked, file: save } = scratch()
+  const reports = scratch().folder
   save('good.json', JSON.stringify({ ...luck, expect: ['there is a leader'] }))
   const cut = save('cut-short.json', '{ "format": 1,')
   const json = await netsplit('check', checked, '--jobs', '1', '--json', '--report', `${reports}/1.json`)

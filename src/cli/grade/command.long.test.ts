@@ -6,11 +6,14 @@ import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 const EXERCISE = 'exercise: echo\ntask: Echo.\ntests: [{ title: Quiet, faults: quiet, until: 1s }]'
 
 test('grade marks programs in the sandbox, and merged shards give the same table', { timeout: 90_000 }, async () => {
-  const [{ folder, file }, other, reports] = [scratch(), scratch(), scratch().folder]
+  const { folder, file } = scratch()
+  const other = scratch()
+  const reports = scratch().folder
   file('ada.js', 'server({ on: { echo: (self, m) => reply(m, { echo: m.echo }) } })')
   file('bo.json', '{"netsplit": "hand-')
   const grade = ['grade', folder, '--exercise', other.file('mine.yaml', EXERCISE), '--jobs', '1']
-  const [csv, merged] = [join(other.folder, 'marks.csv'), join(other.folder, 'merged.csv')]
+  const csv = join(other.folder, 'marks.csv')
+  const merged = join(other.folder, 'merged.csv')
   const whole = await netsplit(...grade, '--csv', csv)
   expect(whole.status).toBe(0)
   expect(whole.stdout).toMatch(/ada\.js +1 of 1\nbo\.json +unreadable +bo\.json is cut off/)

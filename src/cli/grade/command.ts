@@ -34,7 +34,9 @@ type Options = MarksOptions &
 /** `grade FOLDER`: 0 if the table was written, whatever the marks; 2 if there is none; 130 after Ctrl-C. */
 export async function gradeCommand(given: readonly string[], options: Options): Promise<number> {
   if (given.length === 0) throw new BadInput('grade: expected a FOLDER or a zip with hand-ins')
-  const [shard, jobs, catalogue] = [readShard(options.shard), readJobs(options.jobs), catalogueOnDisk()]
+  const shard = readShard(options.shard)
+  const jobs = readJobs(options.jobs)
+  const catalogue = catalogueOnDisk()
   const assignment = options.assignment === undefined ? null : await assignmentAt(options.assignment, catalogue)
   const plan = await planOf(given, assignment?.tasks ?? null, options, catalogue)
   if (options.feedback !== undefined) await makeFolder(options.feedback, '--feedback')

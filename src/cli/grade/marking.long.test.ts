@@ -219,7 +219,8 @@ test('a copy under another name gets a note, and a second download of one hand-i
 })
 
 test('each ID and name has one row, from the latest hand-in that can be read', async () => {
-  const [empty, at] = ['server({ on: {} })', (hour: number) => `2026-03-01T0${hour}:00:00Z`]
+  const empty = 'server({ on: {} })'
+  const at = (hour: number) => `2026-03-01T0${hour}:00:00Z`
   const files = {
     'a1.json': handIn('Ada', ECHO, 'a 1', at(2)),
     'a2.json': handIn('ada', empty, 'A1', at(1)),

@@ -14,7 +14,8 @@ async function grade(folder: string, ...options: string[]): Promise<Marks> {
 }
 
 test('a program gets the same mark in any class, and a rare bug is found', async () => {
-  const [whole, appeal] = [scratch(), scratch()]
+  const whole = scratch()
+  const appeal = scratch()
   for (let i = 0; i < 10; i++) whole.file(`student-${i}.js`, `// Student ${i}\n${LATE}`)
   appeal.file('again.js', `\uFEFF// Student 3\n${LATE}\n`.replaceAll('\n', '\r\n'))
   const { students } = await grade(whole.folder)

@@ -31,7 +31,8 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   const [file] = files
   if (file === undefined || files.length > 1) throw new BadInput('history: expected one FILE')
   const maxSteps = readSteps(options.maxSteps)
-  const [title, text] = [nameOf(file), await readText(file)]
+  const title = nameOf(file)
+  const text = await readText(file)
   if (isTextbookHistory(text)) return tellTextbookHistory(title, text, options, maxSteps ?? undefined)
   // The kind of history decides which options are valid, so its own faults come first.
   const read = readHistoryFile(text, title)

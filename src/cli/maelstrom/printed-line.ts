@@ -33,7 +33,9 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]/g
 
 /** The text of the object under the top-level key `body`, in valid JSON. */
 function bodyIn(line: string): string | null {
-  let [depth, start, key] = [0, 0, '']
+  let depth = 0
+  let start = 0
+  let key = ''
   let body: string | null = null
   TOKEN.lastIndex = 0
   for (let match = TOKEN.exec(line); match !== null; match = TOKEN.exec(line)) {

@@ -105,7 +105,9 @@ async function play(bridge: Bridge, test: Test, measured: Measured): Promise<Sto
 /** Returns a function that ends the measuring. */
 function beginWork(bridge: Bridge): () => Work {
   const before = new Map([...bridge.programs.values()].map((program) => [program, program.starvedMs]))
-  const [start, sent, lags] = [bridge.now, bridge.traffic.sent, bridge.lags.length]
+  const start = bridge.now
+  const sent = bridge.traffic.sent
+  const lags = bridge.lags.length
   return () => ({
     messageRate: ((bridge.traffic.sent - sent) * 1e6) / (bridge.now - start),
     lags: bridge.lags.slice(lags),

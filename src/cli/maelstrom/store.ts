@@ -22,7 +22,8 @@ export async function newFolder(parent: string): Promise<string> {
 /** Points `latest` at a test's folder, both in the store and in the workload's folder, as Jepsen does. */
 export async function linkLatest(folder: string): Promise<void> {
   for (const parent of [dirname(folder), dirname(dirname(folder))]) {
-    const [link, fresh] = [join(parent, 'latest'), join(parent, `.latest-${process.pid}-${basename(folder)}`)]
+    const link = join(parent, 'latest')
+    const fresh = join(parent, `.latest-${process.pid}-${basename(folder)}`)
     try {
       // Windows lets every user make a junction, but cannot rename one over another.
       await symlink(relative(parent, folder), fresh, 'junction')

@@ -44,7 +44,8 @@ const linKv: MakeWorkload = ({ nodes }, clients, random) => {
       group.operations++
       const { key } = group
       if (client % (2 * nodes.length) < nodes.length) return void (await clients.ask(client, { type: 'read', key }))
-      const [from, to] = [random.int(5), random.int(5)]
+      const from = random.int(5)
+      const to = random.int(5)
       const request = random.int(3) === 0 ? { type: 'write', key, value: to } : { type: 'cas', key, from, to }
       if ((await clients.ask(client, request)).status === 'info') group.unknown++
     },

@@ -29,7 +29,15 @@ function attempt(bytes: Uint8Array, read: (reader: Reader) => unknown): unknown 
 const UNSUPPORTED = new Error('not plain data')
 const VERSION = 5
 const MAX_DEPTH = 100
-const [NULL, UNDEFINED, FALSE, TRUE, INT32, FLOAT64, STRING, OBJECT, ARRAY] = [1, 2, 3, 4, 5, 6, 7, 8, 9]
+const NULL = 1
+const UNDEFINED = 2
+const FALSE = 3
+const TRUE = 4
+const INT32 = 5
+const FLOAT64 = 6
+const STRING = 7
+const OBJECT = 8
+const ARRAY = 9
 
 class Reader {
   readonly #bytes: Uint8Array

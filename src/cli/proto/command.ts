@@ -6,7 +6,8 @@ import { labsOnDisk } from '../loaders.ts'
 /** `proto LAB`: prints the lab's .proto file. */
 export async function protoCommand(args: readonly string[]): Promise<number> {
   const labs = labsOnDisk()
-  const [name, names] = [args.join(' '), Object.keys(labs)]
+  const name = args.join(' ')
+  const names = Object.keys(labs)
   const lab = names.includes(name) ? await labs[name]?.() : undefined
   if (lab === undefined) {
     const found = name === '' ? 'nothing' : `“${name}”${didYouMean(name, names)}`

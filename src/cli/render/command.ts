@@ -87,7 +87,8 @@ async function filmedIn(text: string, file: string): Promise<Filmed> {
 }
 
 function planOf(filmed: Filmed, format: RenderOptions['format'], options: Options) {
-  const [from, end] = [readInstant(options.from, '--from'), readInstant(options.to, '--to')]
+  const from = readInstant(options.from, '--from')
+  const end = readInstant(options.to, '--to')
   if (format === 'png') {
     const at = end ?? from ?? filmed.keyMoment(-1)
     if (options.speed !== undefined || (from !== null && end !== null))

@@ -76,7 +76,8 @@ export function siteOutputs(plan: SurveyPlan, dots: readonly (readonly Dot[])[])
 
 function pausesText(row: SiteRow): string {
   if (areAll('none', row)) return ''
-  const [{ runs }, areAllSaved] = [row, areAll('all', row)]
+  const { runs } = row
+  const areAllSaved = areAll('all', row)
   const pauses = runs.flatMap(({ value }) => value || []).toSorted((a, b) => a - b)
   if (pauses.length === 0) return areAllSaved ? 'writes go on at once' : 'only some go on, at once'
   const [median, longest] = [middleOf(pauses), pauses.at(-1)].map((time = 0) => pauseText(time))

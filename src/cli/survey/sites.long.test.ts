@@ -22,7 +22,8 @@ it('takes the plan of a file, as the library does', async () => {
   const setup = { sites: { Paris: 2, Rome: 2 }, roundTrips: '20ms' }
   const scenario = { format: 1, lab: 'ring', title: 'Two sites', seed: 1, setup, until: '1s' }
   const { folder } = scratch()
-  const [file, csv] = [join(folder, 'plan.json'), join(folder, 'runs.csv')]
+  const file = join(folder, 'plan.json')
+  const csv = join(folder, 'runs.csv')
   writeFileSync(file, JSON.stringify(scenario))
   const { stdout } = await run('ring/sites', file, '--json', '--csv', csv)
   const report = await survey('ring/sites', { scenario })

@@ -71,7 +71,8 @@ export async function planSites(
   if (!start.ok) return start
   const changed = withChanges(lab, start.value.run.setup, start.value.set)
   if (!changed.ok) return changed
-  const [setup, { seeds = SITE_SEEDS }] = [changed.value, choices]
+  const setup = changed.value
+  const { seeds = SITE_SEEDS } = choices
   const outages = plannedOutages(setup).filter(({ kind }) => choices.allFailures || kind === 'none' || kind === 'site')
   const jobs = siteJobs({ ...run, setup: healthy(lab, setup), commands: [] }, outages, false)
   const rows = jobs.map((job, row) => ({ name: rowName(outages.slice(row, row + 1)), settings: {}, job }))

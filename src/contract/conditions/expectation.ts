@@ -121,7 +121,8 @@ class Reader extends LogicReader<Claim> {
 
   /** Accepts `2s` and `2 s`. */
   #duration(): Micros | null {
-    const [number, unit] = [this.#tokens[this.place]?.text ?? '', this.#tokens[this.place + 1]?.text ?? '']
+    const number = this.#tokens[this.place]?.text ?? ''
+    const unit = this.#tokens[this.place + 1]?.text ?? ''
     const words = parseDuration(number) !== null ? 1 : 2
     const found = parseDuration(words === 1 ? number : `${number} ${unit}`)
     if (found !== null) this.place += words

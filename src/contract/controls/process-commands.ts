@@ -21,7 +21,8 @@ export function processCommands({ processes, cuts }: WorldView, id: ProcessId) {
     command: { type, process: id },
   })
   const links = linksAround(processes, id)
-  const [open, cut] = [without(links, cuts), among(links, cuts)]
+  const open = without(links, cuts)
+  const cut = among(links, cuts)
   const mend: ProcessCommand = {
     id: 'mend',
     label: 'Reconnect it',
@@ -34,7 +35,8 @@ export function processCommands({ processes, cuts }: WorldView, id: ProcessId) {
     disabled: links.length === 0 ? `${who(id)} has no links` : null,
     command: { type: 'cut', links: open },
   }
-  const [crash, restart] = [change('crash', `Crash ${who(id)}`, 'C'), change('restart', `Restart ${who(id)}`, 'R')]
+  const crash = change('crash', `Crash ${who(id)}`, 'C')
+  const restart = change('restart', `Restart ${who(id)}`, 'R')
   return {
     crash,
     restart,

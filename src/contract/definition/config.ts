@@ -120,7 +120,8 @@ export function readFields(lab: AnyLab, fields: object): Result<Record<string, u
 
 /** Reads one value for a setting, as a file, an address or a form gives it. */
 function readSetting(setting: Setting<never>, value: unknown): Result<unknown> {
-  const [{ kind }, word] = [setting, wordOf(setting, value)]
+  const { kind } = setting
+  const word = wordOf(setting, value)
   if (word !== undefined) return ok(word)
   switch (kind.type) {
     case 'duration': {

@@ -105,7 +105,8 @@ function overDefaults<T extends LabTypes>(lab: Lab<T>, planned: PlannedSetup<T>)
 
 /** Only words and copies are checked against the other settings, because a saved run may have numbers that conflict. */
 function completeConfig<T extends LabTypes>(lab: Lab<T>, { config = {}, copies, sites }: PlannedSetup<T>): T['config'] {
-  const [merged, given] = [merge('config', lab.defaults.config, config), definedIn(config)]
+  const merged = merge('config', lab.defaults.config, config)
+  const given = definedIn(config)
   if (lab.sites?.hasCopies && !isList(sites) && given.some(([key, value]) => key === 'copies' && value !== ''))
     throw new RangeError('setup.config.copies: expected it as setup.copies, beside setup.sites')
   const isWord = (key: string, value: unknown) =>

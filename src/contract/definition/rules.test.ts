@@ -41,7 +41,8 @@ describe('a lab at an earlier version', () => {
 
 describe('a scenario that names its rules', () => {
   it('follows them, and without any the newest', async () => {
-    const [old, now] = [await read({ rules: 2 }), await read({})]
+    const old = await read({ rules: 2 })
+    const now = await read({})
     if (!old.ok || !now.ok) throw new Error('refused')
     expect(old.value.scenario.run).toMatchObject({ labVersion: '2', setup: { config: { interval: ms(300) } } })
     expect(now.value.scenario.run).toMatchObject({

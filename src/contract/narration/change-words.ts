@@ -10,7 +10,8 @@ import type { AnyLab, Mistake, Setting } from '../definition/definition.ts'
  * unchanged fields and unknown old values. Returns null if nothing changed.
  */
 export function configChange(lab: AnyLab, config: object, given: object): string | null {
-  const [before, change] = [typedConfig(lab, config), typedConfig(lab, given)]
+  const before = typedConfig(lab, config)
+  const change = typedConfig(lab, given)
   const after = { ...before, ...change }
   const isOn = (mistake: Mistake<LabTypes>) => hasMistake(lab, after, mistake)
   const mistakes = lab.mistakes.filter((mistake) => hasMistake(lab, before, mistake) !== isOn(mistake))
@@ -91,7 +92,8 @@ function distributionText(of: Distribution): string {
 
 /** Prints the unit only once if both ends share it. */
 function rangeText(min: Micros, max: Micros): string {
-  const [low, high] = [formatDuration(min), formatDuration(max)]
+  const low = formatDuration(min)
+  const high = formatDuration(max)
   const [number, unit] = low.split(' ')
   return high.endsWith(` ${unit}`) ? `${number}–${high}` : `${low} to ${high}`
 }

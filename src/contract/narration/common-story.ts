@@ -65,9 +65,11 @@ function tellEvent(lab: AnyLab, event: Event<LabTypes>, world: World<LabTypes>, 
 function tellOutage({ command, index }: EventOf<LabTypes, 'commanded'>, world: World<LabTypes>): Sentence | null {
   if (!hasSites(world) || !('commands' in world)) return null
   if (command.type !== 'crash' && command.type !== 'restart') return null
-  const [{ commands }, ids] = [world as Simulation<LabTypes>, [command.process]]
+  const { commands } = world as Simulation<LabTypes>
+  const ids = [command.process]
   for (let i = index; i > 0; i--) {
-    const [earlier, own] = [commands.at(i - 1), commands.at(i)]
+    const earlier = commands.at(i - 1)
+    const own = commands.at(i)
     // A scenario file does not keep `joined`.
     const isTogether = own?.at === earlier?.at && own?.scripted === earlier?.scripted
     if (!isTogether || !same({ ...earlier?.command, process: command.process }, command)) break

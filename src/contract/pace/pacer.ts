@@ -52,7 +52,8 @@ export class Pacer {
   begin(stretch: Stretch, now: Micros, usual: number): { speed: number; isPaced: boolean } {
     const { headline, phases, kind, until } = stretch
     const caption = `${headline}\n${phases}`
-    const [isNewHeadline, isNewPhase] = [headline !== this.#stretch?.headline, phases !== this.#stretch?.phases]
+    const isNewHeadline = headline !== this.#stretch?.headline
+    const isNewPhase = phases !== this.#stretch?.phases
     if (isNewHeadline) this.#headlineMs = 0
     if (isNewPhase) this.#phaseMs = 0
     const showings = (this.#showings.get(caption) ?? 0) + Number(isNewHeadline || isNewPhase)
@@ -69,7 +70,8 @@ export class Pacer {
 
   /** The instant to show after this much more real time. It never passes the beginning of the next stretch. */
   advance(now: Micros, elapsedMs: number): Micros {
-    const [stretch, leftMs] = [this.#stretch, this.#leftMs]
+    const stretch = this.#stretch
+    const leftMs = this.#leftMs
     if (stretch === null || leftMs === null) return now
     this.#headlineMs += elapsedMs
     this.#phaseMs += elapsedMs

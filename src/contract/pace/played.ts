@@ -106,7 +106,8 @@ export function withSettingsJoined({ settings }: AnyLab, commands: Commands): Co
   const joined: Commands[number][] = []
   for (const one of commands) {
     const last = joined.at(-1)
-    const [before, change] = [last?.at === one.at && configOf(last), configOf(one)]
+    const before = last?.at === one.at && configOf(last)
+    const change = configOf(one)
     if (before && change)
       joined.splice(-1, 1, { ...one, command: { type: 'configure', config: { ...before, ...change } } })
     else joined.push(one)

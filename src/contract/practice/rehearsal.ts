@@ -67,7 +67,8 @@ export class Rehearsal<T extends LabTypes> {
 
   /** Adds a beat at this instant, with any other fields of a beat. */
   tell(tell: string, fields: object = {}): this {
-    const [last, script] = [this.#beats.at(-1), this.#script]
+    const last = this.#beats.at(-1)
+    const script = this.#script
     if (last && script.length > 0) Object.assign(last, { then: script })
     this.#beats.push({ ...(!last && { run: { script } }), at: `${this.#now}ms`, tell, ...fields })
     this.#script = []

@@ -112,7 +112,8 @@ function turnsOf(part: Part, book: Rulebook<LabTypes>, run: Run<LabTypes>, arriv
       }
       sim.step()
       sim.observer = watch
-      const [before, after] = [role.sheet(arrival.before, process), clusterOf(role, sim, process)]
+      const before = role.sheet(arrival.before, process)
+      const after = clusterOf(role, sim, process)
       const own = must(
         after.find((one) => one.id === process),
         process,

@@ -19,7 +19,8 @@ export function trimStories<S extends Story>(stories: readonly S[]): readonly S[
 
 /** The two stories between which `trimStories` has left some out, and what it has kept there. */
 export function gapIn<S extends Story>(stories: readonly S[]): { from: S; to: S; kept: string } | undefined {
-  const [from, to] = [stories[FIRST_STORIES - 1], stories.findLast(({ isAfterGap }) => isAfterGap)]
+  const from = stories[FIRST_STORIES - 1]
+  const to = stories.findLast(({ isAfterGap }) => isAfterGap)
   return from && to && { from, to, kept: `the last ${MAX_NOTABLE} commands and failures` }
 }
 

@@ -268,7 +268,8 @@ function readMove(lab: AnyLab, value: unknown, world: World<LabTypes>): Result<C
   if (client === undefined)
     return fail(`move: expected a client and a server, as in “c1 to n3”, found ${JSON.stringify(value)}`)
   const host = siteIn(lab, server, world) < 0 ? server : serverAt(world, server)
-  const [process, beside] = [readProcess(lab, client, world), readProcess(lab, host, world)]
+  const process = readProcess(lab, client, world)
+  const beside = readProcess(lab, host, world)
   if (!process.ok) return fail(`move: ${process.error}`)
   if (!beside.ok) return fail(`move: ${beside.error}`)
   const why = moveRefusal(process.value, beside.value, (id) => world.processes.find((one) => one.id === id))

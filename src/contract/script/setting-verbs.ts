@@ -19,7 +19,8 @@ export function readClock(lab: AnyLab, value: unknown, world: World<LabTypes>): 
   const [name, change] = splitAmount(world, typeof value === 'string' ? value : '')
   const [, sign, amount = ''] = /^(?:([+−-])\s*)?([\d.].*)$/.exec(change) ?? []
   const direction = (sign ?? '+') === '+' ? 1 : -1
-  const [time, percent] = [parseDuration(amount), parsePercent(amount)]
+  const time = parseDuration(amount)
+  const percent = parsePercent(amount)
   if (time !== null)
     return withProcess(lab, 'clock', name, world, (process) => ({ type: 'clock', process, offset: direction * time }))
   if (percent === null)

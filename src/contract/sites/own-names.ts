@@ -71,7 +71,8 @@ export function splitNames(run: Sited, list: string): string[] {
   const known = [...ownNames(run), ...namedIds(run).map(([, name]) => name)]
   const longest = Math.max(1, ...known.map((name) => name.split(' ').length))
   return list.split(',').flatMap((part) => {
-    const [words, names] = [part.match(/\S+/g) ?? [], [] as string[]]
+    const words = part.match(/\S+/g) ?? []
+    const names = [] as string[]
     for (let from = 0, to = 0; from < words.length; from = to) {
       to = Math.min(from + longest, words.length)
       while (to > from + 1 && !isOwnName(run, words.slice(from, to).join(' '))) to--

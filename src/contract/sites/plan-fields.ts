@@ -92,7 +92,8 @@ function readCopies(sites: readonly string[], said: unknown): number[] | PlanPro
   if (!isMapping(said)) return { path: ['copies'], text: `${COPIES_FORM}, ${foundText(said)}` }
   const copies: number[] = []
   for (const [name, count] of Object.entries(said)) {
-    const [site, path] = [findName(sites, name), ['copies', name]]
+    const site = findName(sites, name)
+    const path = ['copies', name]
     if (site < 0) return oneOf(path, sites, name)
     if (site in copies) return { path, text: `${sites[site]} is named twice; keep one number` }
     if (typeof count !== 'number') return { path, text: `expected a number, ${foundText(count)}` }
@@ -109,7 +110,8 @@ function readClients(lab: AnyLab, plan: SitePlan, said: unknown): (string | null
   const sites = plan.sites.map(({ name }) => name)
   const names: (string | null)[] = ids.map(() => null)
   for (const [key, name] of Object.entries(said)) {
-    const [found, path] = [findName([...sites, ...ids], key), ['clients', key]]
+    const found = findName([...sites, ...ids], key)
+    const path = ['clients', key]
     if (found < 0) return oneOf(path, [...sites, ...ids], key)
     if (name === undefined || name === null) continue
     if (typeof name !== 'string') return { path, text: `${CLIENTS_FORM}, ${foundText(name)}` }

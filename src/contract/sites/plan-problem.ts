@@ -8,7 +8,8 @@ import { copiesOf, type Sited } from './sites.ts'
 
 export const MOST_SITES = 4
 export const MOST_SERVERS = 9
-const [SHORTEST_TRIP, LONGEST_TRIP] = [ms(0.1), ms(500)]
+const SHORTEST_TRIP = ms(0.1)
+const LONGEST_TRIP = ms(500)
 
 /** `path` is the field of a file's `setup`. */
 export interface PlanProblem {

@@ -33,7 +33,8 @@ const LONGEST_PAIR = 520
 export function readRoundTrips(sites: SitePlan['sites'], said: unknown = {}): Micros[][] | PlanProblem {
   if (sites.length === 1 && !(isMapping(said) && Object.keys(said).length === 0))
     return { path: [FIELD], text: 'a single site has no round trips; leave them out, or set network.latency' }
-  const [pairs, times] = [pairsOf(sites), new Map<string, Micros>()]
+  const pairs = pairsOf(sites)
+  const times = new Map<string, Micros>()
   const keyOf = (x: number, y: number) =>
     pairs.find(({ a, b }) => a === Math.min(x, y) && b === Math.max(x, y))?.key ?? ''
   for (const cell of cellsOf(sites, said)) {
@@ -45,7 +46,8 @@ export function readRoundTrips(sites: SitePlan['sites'], said: unknown = {}): Mi
     // A small number is hardly meant as microseconds.
     if (typeof micros !== 'number' || (micros === time && micros < MS))
       return { path, text: `expected a time with its unit, as in “24ms” or “0.5ms”, ${foundText(time)}` }
-    const [key, known] = [keyOf(a, b), times.get(keyOf(a, b))]
+    const key = keyOf(a, b)
+    const known = times.get(keyOf(a, b))
     if (known !== undefined && known !== micros)
       return {
         path,
@@ -69,7 +71,8 @@ function* cellsOf(sites: SitePlan['sites'], said: unknown): Generator<Cell | Pla
     for (const [a, row] of said.entries()) yield* rowOf(names, a, row, [FIELD, a])
   } else if (isMapping(said))
     for (const [key, value] of Object.entries(said)) {
-      const [a, path] = [findName(names, key), [FIELD, key]]
+      const a = findName(names, key)
+      const path = [FIELD, key]
       if (typeof value !== 'object' || value === null) yield pairOf(sites, key, value)
       else yield* a < 0 ? [oneOf(path, names, key)] : rowOf(names, a, value, path)
     }
@@ -90,7 +93,8 @@ function rowOf(names: readonly string[], a: number, row: unknown, path: Cell['pa
 
 /** A pair counts if it splits into two sites in only one way. */
 function pairOf(sites: SitePlan['sites'], key: string, time: unknown): Cell | PlanProblem {
-  const [names, path] = [sites.map(({ name }) => name), [FIELD, key]]
+  const names = sites.map(({ name }) => name)
+  const path = [FIELD, key]
   const splits = [...(key.length > LONGEST_PAIR ? '' : key).matchAll(BETWEEN)].map(({ 0: mark, index }) =>
     [key.slice(0, index), key.slice(index + mark.length)].map((end) => findName(names, end.trim())),
   )

@@ -29,7 +29,8 @@ export const restartSite = (world: Running, site: number) =>
 /** In the order of the verb `cut`, so that a click and a script give the same run. */
 function linksOut({ processes }: Sited, site: number, reaches: (other?: number) => boolean): Link[] {
   const all = processes.toSorted((a, b) => Number(a.role === 'client') - Number(b.role === 'client'))
-  const [here, there] = [all.filter((one) => one.site === site), all.filter((one) => reaches(one.site))]
+  const here = all.filter((one) => one.site === site)
+  const there = all.filter((one) => reaches(one.site))
   const eachTo = (froms: typeof all, tos: typeof all) =>
     froms.flatMap((from) => tos.map((to) => ({ from: from.id, to: to.id })))
   return [...eachTo(here, there), ...eachTo(there, here)]

@@ -7,7 +7,8 @@ export function splitSentences(text: string, run: Sited): string[] {
   const sentences: string[] = []
   let from = 0
   for (const { 0: gap, index } of text.matchAll(/(?<=[.?!]”?)\s+/g)) {
-    const [sentence, next] = [text.slice(from, index), index + gap.length]
+    const sentence = text.slice(from, index)
+    const next = index + gap.length
     const endsInName = names.some((name) => nameKey(sentence).endsWith(nameKey(name)))
     if (isInName(names, text, index, 1) || (endsInName && !/\p{Lu}/u.test(text.charAt(next)))) continue
     sentences.push(sentence)

@@ -87,7 +87,8 @@ function flawsOf(settings: Partial<LinkSettings>, normal: LinkSettings, where = 
   const { loss = 0, duplication = 0, latency = normal.latency, bandwidth = 0, hold = false } = settings
   const flaw = (kind: FaultKind, label: string, clause: string, undo: Flaw['undo']) => ({ kind, label, clause, undo })
   const share = (part: number) => (part === 1 ? `all messages${where}` : `${percent(part)} of messages${where}`)
-  const [time, rate] = [roughly(latency), `${bandwidth / 1000} kB/s`]
+  const time = roughly(latency)
+  const rate = `${bandwidth / 1000} kB/s`
   return [
     loss > 0 && flaw('loss', `${percent(loss)} loss`, `packet loss${where} is ${percent(loss)}`, { loss: 0 }),
     duplication > 0 &&
@@ -154,7 +155,8 @@ function diskFaults({ sync, lying }: Partial<DiskSettings>, normal: DiskSettings
 function processFaults(lab: AnyLab, world: WorldView, process: ProcessId, now: Adjustments, normal: Adjustments) {
   const { factor = 1, offset = 0, driftPpm = 0, ...disk } = now.processes.get(process) ?? {}
   const usual = { factor: 1, offset: 0, driftPpm: 0, ...normal.disk, ...normal.processes.get(process) }
-  const [name, clock] = [who(process), `${who(process)}’s clock`]
+  const name = who(process)
+  const clock = `${who(process)}’s clock`
   const pace = `${Number((1 + driftPpm / 1e6).toPrecision(7))}×`
   const error = `${formatDuration(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`
   const ofAll = new Set(diskFaults(world.disk, normal.disk).map(({ kind }) => kind))

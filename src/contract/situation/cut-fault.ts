@@ -83,7 +83,8 @@ function partialWords(world: Network): Pick<Fault, 'label' | 'clause' | 'about'>
     return home === linkKey(from, to) || !cut.has(home)
   })
   const oneWay = links.filter(({ from, to }) => !cut.has(linkKey(to, from)))
-  const [senders, receivers] = [new Set(links.map(({ from }) => from)), new Set(links.map(({ to }) => to))]
+  const senders = new Set(links.map(({ from }) => from))
+  const receivers = new Set(links.map(({ to }) => to))
   const about = [...new Set([...senders, ...receivers])]
   const cables = cutCables(world)
   if (cables.length === 1) return { label: 'Cut cable', clause: `the ${cables[0]} is cut`, about }

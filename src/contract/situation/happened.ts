@@ -45,7 +45,8 @@ export function happened(lab: AnyLab, now: ControlContext, seq: number, known: C
   const end = known.stories.findLastIndex((story) => story.seq <= seq) + 1
   const violations = known.violations.filter((violation) => violation.seq <= seq)
   const faults = activeFaults(lab, now.world, known.run, now.at)
-  const [request, actedAt] = [requests.at(-1), own.at(-1)?.at ?? 0]
+  const request = requests.at(-1)
+  const actedAt = own.at(-1)?.at ?? 0
   // A fault that the user's request has met stays its possible cause, until they do something else.
   const isUnsettled = request !== undefined && request.verdict !== 'ok' && (request.answeredAt ?? Infinity) >= actedAt
   const past = pastFaults(lab, now.world, known.run, now.at, isUnsettled ? request.cause.at : undefined)

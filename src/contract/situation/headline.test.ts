@@ -6,7 +6,8 @@ import type { Situation } from './situation.ts'
 
 const answer = (verdict: string, seq: number, operation = 'c1#1') =>
   ({ operation, verdict, promise: 'allowed', text: `It is ${verdict}`, seq, at: seq }) as JudgedAnswer
-const [LOST, STALE] = [answer('lost', 20), answer('stale', 30, 'c2#1')]
+const LOST = answer('lost', 20)
+const STALE = answer('stale', 30, 'c2#1')
 const violations = [{ monitor: 'One Leader', text: 'two lead', seq: 15, at: 15 }]
 const BROKEN = 'A rule is broken: two lead (One Leader).'
 const refusal = { kind: 'refusal', text: 'Not done: n1 is down', seq: 11, at: 10 }

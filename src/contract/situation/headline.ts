@@ -33,7 +33,8 @@ type BadNews = ShownHeadline & { seq: number; at: Micros }
 export function headlineOf(situation: Situation, context: SuggestionContext): ShownHeadline
 export function headlineOf(situation: Situation | undefined, context: SuggestionContext): ShownHeadline | undefined
 export function headlineOf(situation: Situation | undefined, context: SuggestionContext): ShownHeadline | undefined {
-  const [failure, refusal] = [worstFailure(situation, context), refusalOf(context)]
+  const failure = worstFailure(situation, context)
+  const refusal = refusalOf(context)
   if (refusal !== undefined && refusal.seq > (failure?.seq ?? 0)) return refusal
   if (situation === undefined || (failure !== undefined && !isToldBy(situation, failure))) return failure
   const { text, why, tells, waitsUntil, state } = situation
@@ -65,7 +66,8 @@ function worstFailure(situation: Situation | undefined, context: SuggestionConte
   if (broken === undefined && violation !== undefined) return violationNews(violation)
   const lost = all.filter(({ verdict }) => verdict === 'lost')
   const ofUser = all.filter(({ operation }) => requests.some(({ id }) => id === operation))
-  const [loss, answer] = [ownOrLatest(lost), ownOrLatest(ofUser)]
+  const loss = ownOrLatest(lost)
+  const answer = ownOrLatest(ofUser)
   const lasting = (loss?.seq ?? 0) > (answer?.seq ?? 0) && answer?.verdict !== 'lost' ? loss : answer
   // A workload may get old values all the time. They must not hide the user's request, or that the system is stuck.
   const background = asked === undefined && situation?.state !== 'stuck' ? all.at(-1) : undefined

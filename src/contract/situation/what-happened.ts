@@ -15,7 +15,8 @@ const FEWEST_ANSWERS = 4
 
 /** The lab's situation as the page tells it. A wipe is announced when it happens, also if the lab has no words for it. */
 export function withinLimits(own: Situation, context: SuggestionContext): Situation {
-  const [situation, { wiped, last }] = [trusted(own, context), context]
+  const situation = trusted(own, context)
+  const { wiped, last } = context
   if (!wiped || last?.type !== 'wipe' || situation.tells !== undefined || toneOf(situation) === 'bad') return situation
   const isTold = situation.text.includes(wiped.clause)
   const text = isTold ? situation.text : joinSentences(asSentence(wiped.clause), [situation.text, ''])

@@ -7,7 +7,8 @@ import type { StartModel, StartViolation } from './start-model.ts'
 export function withNames(problem: StartViolation, { names }: Given): StartViolation {
   const seen = new Set<ProcessId>()
   const text = problem.text.replaceAll(/\b[a-z]\d+\b/g, (id) => {
-    const [name, isFirst] = [names.nameOf(id), !seen.has(id)]
+    const name = names.nameOf(id)
+    const isFirst = !seen.has(id)
     seen.add(id)
     return name === undefined ? id : isFirst ? `${name} (${id})` : name
   })

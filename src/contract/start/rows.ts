@@ -109,7 +109,8 @@ function splitAtNames(line: string): string[] {
   const pieces = (gap: string) => splitOutside(text.trim(), new RegExp(`${gap}(?<!(?:${ROLE}) )(?=${label})`, 'giu'))
   const isRows = (all: string[], rest: string) =>
     all.length > 1 && all.every((one) => new RegExp(`^${label} ?${rest}`, 'iu').test(one))
-  const [byCommas, bySpaces] = [pieces(String.raw`[,|/\t] {0,9}`), pieces(String.raw`,?\s`)]
+  const byCommas = pieces(String.raw`[,|/\t] {0,9}`)
+  const bySpaces = pieces(String.raw`,?\s`)
   if (isRows(byCommas, '[^:]*(?:[[({].*)?$')) return byCommas
   return isRows(bySpaces, String.raw` *[\d[(]`) ? bySpaces : [line]
 }
@@ -133,7 +134,9 @@ function splitSideBySide(line: string, form: RowForm, listener: Listener): strin
   const [, nested] = /^[[{]\s*([[(].*[\])])\s*[\]}]$/.exec(text) ?? []
   if (nested !== undefined && !/^[^[]*\]/.test(nested)) return splitOutside(nested, /,\s*|\s+/g)
   const split = (separator: RegExp) => splitOutside(text, separator)
-  const [byGaps, byCommas, bySpaces] = [split(/ {2}/g), split(/, /g), split(/(?<!,) (?!,)/g)]
+  const byGaps = split(/ {2}/g)
+  const byCommas = split(/, /g)
+  const bySpaces = split(/(?<!,) (?!,)/g)
   const found = [
     ...[/\|/g, /\t/g, /\//g, / {3,}/g].map(split),
     // One double space may be a slip, and `4, value 30` is one proposal.

@@ -100,7 +100,8 @@ export class ServerNames {
     const free = servers.slice(first).filter((id) => this.nameOf(id) === undefined)
     const hasLeader = names.some((name) => /^(?:leader|candidate|l)$/i.test(name))
     return names.map((name) => {
-      const [named, known] = [this.#named.get(keyOf(name))?.server, this.#known(name, servers)]
+      const named = this.#named.get(keyOf(name))?.server
+      const known = this.#known(name, servers)
       const id = named ?? free.shift()
       const isId = servers.includes(name)
       if (id === known || (hasLeader && !isId) || !(known !== undefined || /^[gnsp]\d+$/i.test(name))) return id

@@ -109,7 +109,8 @@ function mediansText(question: Question, rows: readonly PlayedRow[]): string {
   const fairOf = ({ job }: PlayedRow) => question.fair?.(job.run.setup) ?? 1
   const scoreOf = (row: PlayedRow, dot = row.summary.median) => rankOf(dot) / fairOf(row)
   const ranked = rows.filter(({ summary }) => summary.median.value !== null).toSorted((a, b) => scoreOf(b) - scoreOf(a))
-  const [high, low] = [ranked[0], ranked.at(-1)]
+  const high = ranked[0]
+  const low = ranked.at(-1)
   if (!high || !low) return ''
   const isRelative = fairOf(high) !== fairOf(low)
   const figure = (row: PlayedRow) =>
@@ -143,7 +144,8 @@ function answersText(question: Question, rows: readonly PlayedRow[]): string {
   const ranked = rows
     .filter(({ summary }) => summary.mean !== null)
     .toSorted((a, b) => Number(b.summary.mean) - Number(a.summary.mean))
-  const [high, low] = [ranked[0], ranked.at(-1)]
+  const high = ranked[0]
+  const low = ranked.at(-1)
   if (!high || !low) return ''
   // Broken rules have been told as failures.
   if (question.id === BROKEN) return high.summary.yes === 0 ? 'No run broke a rule.' : ''
@@ -163,7 +165,8 @@ const MIN_COST_RATIO = 1.25
 /** Names the costs that are higher in the better row. */
 function priceText({ costs }: Question, worse: RowSummary, better: RowSummary): string {
   const risen = costs.flatMap(({ label, unit }, i) => {
-    const [from, to] = [worse.costs[i] ?? Infinity, better.costs[i] ?? 0]
+    const from = worse.costs[i] ?? Infinity
+    const to = better.costs[i] ?? 0
     return to > MIN_COST_RATIO * from
       ? `a ${label} takes ${amountText(to, unit)} instead of ${amountText(from, unit)}`
       : []

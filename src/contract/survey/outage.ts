@@ -60,12 +60,14 @@ export function playOutage(
   const { world } = run
   const { write, seen } = writer(run, survey, run.act, before.size)
   run.act(...outage)
-  const [failedAt, left] = [world.now, liveSites(world)]
+  const failedAt = world.now
+  const left = liveSites(world)
   const early = write(outage.length === 0 ? [] : left)
   const settled = (world.sites ?? []).map((_, site) => {
     if (!left.includes(site)) return undefined
     run.wait(2 * longestRoundTrip(world))
-    const [time, tries] = [write([site], 1).get(site)?.saved, early.get(site)]
+    const time = write([site], 1).get(site)?.saved
+    const tries = early.get(site)
     if (tries && time !== undefined) tries.saved ??= world.now - failedAt
     return time
   })
@@ -102,7 +104,8 @@ function writer(run: SurveyRun<LabTypes>, survey: SiteSurvey, give: SurveyRun<La
   const enough = (site: number) =>
     Math.max(3, 1 + serversAt(world, site).filter((id) => world.status(id) !== 'up').length)
   function write(sites: readonly number[], tries = Math.max(0, ...sites.map(enough))): Writes {
-    const [start, writes] = [world.now, new Map<number, Tries>()]
+    const start = world.now
+    const writes = new Map<number, Tries>()
     for (let round = 0; round < tries; round++) {
       const open = new Map(sites.filter((site) => !writes.get(site)?.saved).map((site) => [clientAt(site), site]))
       if (open.size === 0) break
@@ -111,7 +114,8 @@ function writer(run: SurveyRun<LabTypes>, survey: SiteSurvey, give: SurveyRun<La
       run.until(survey.elected ? ['completed', 'noted'] : ['completed'], patience, (event) => {
         if (event.type === 'noted' && event.note.type === survey.elected) seen.electedAt ??= world.now
         if (event.type !== 'completed') return false
-        const [site, time] = [open.get(event.process), world.now - start]
+        const site = open.get(event.process)
+        const time = world.now - start
         const saved = survey.isSaved(event.outcome) && { saved: time, holders: survey.holders?.(event.outcome) }
         if (site !== undefined) writes.set(site, { first: time, ...writes.get(site), ...saved })
         open.delete(event.process)

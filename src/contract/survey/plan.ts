@@ -200,7 +200,8 @@ export function healthy(lab: AnyLab, setup: Setup<LabTypes>): Setup<LabTypes> {
 
 function rowProblem(lab: AnyLab, question: Question, setup: Setup<LabTypes>, keys: readonly string[]): string | null {
   for (const key of keys) {
-    const [fixed, found] = [question.fixed?.[key], settingText(lab, setup, key)]
+    const fixed = question.fixed?.[key]
+    const found = settingText(lab, setup, key)
     if (fixed !== undefined && fixed !== found)
       return `${key}: expected ${fixed}, which this survey needs, found ${found}`
     if (key === question.seedSetting) return `${key}: each run sets it to its seed; choose other seeds instead`

@@ -88,7 +88,8 @@ export const settingKey = (lab: AnyLab, name: string): string =>
 /** Puts typed names into the lab's case, and counts into plain digits. Times and shares stay as they were typed. */
 export function tidied(lab: AnyLab, settings: Readonly<Record<string, string | number | boolean>>): SurveySettings {
   const pairs = Object.entries(settings).map(([name, typed]) => {
-    const [key, text] = [settingKey(lab, name), `${typed}`.trim()]
+    const key = settingKey(lab, name)
+    const text = `${typed}`.trim()
     const value = valueOf(lab, key, text)
     return [key, typeof value === 'boolean' ? text.toLowerCase() : `${value}`]
   })

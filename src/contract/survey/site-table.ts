@@ -25,7 +25,8 @@ export function outagesOf(world: Running & { cuts: readonly Link[] }, first: str
   const sites = (world.sites ?? []).map(({ name }, site) => ({ name, commands: crashSite(world, site) }))
   const isWhole = ({ from, to }: Link) => !world.cuts.some((cut) => cut.from === from && cut.to === to)
   const cables = pairsOf(sites).flatMap(({ a, b }): Outage[] => {
-    const [links, ends] = [cableLinks(world, a, b).filter(isWhole), [sites[a], sites[b]]]
+    const links = cableLinks(world, a, b).filter(isWhole)
+    const ends = [sites[a], sites[b]]
     return links.length > 0 && ends.every((end) => end?.commands.length)
       ? [{ kind: 'cable', name: ends.map((end) => end?.name).join(' – '), commands: [{ type: 'cut', links }] }]
       : []

@@ -53,7 +53,8 @@ export function delaysOf({ runs, outages }: SiteRow) {
   ) {
     const rank = (run: OutageRun) => Number(timeOf(run)) + (verbOf(run) === FAILS ? 1e9 : 0)
     const some = runs.filter(timeOf).toSorted((a, b) => rank(a) - rank(b))
-    const [median, worst] = [middleOf(some), some.at(-1)]
+    const median = middleOf(some)
+    const worst = some.at(-1)
     if (!median || !worst || outages[0]?.kind === 'none') return []
     const told = (run: OutageRun) => `${verbOf(run)} ${pauseText(Number(timeOf(run)))}`
     const atWorst = told(worst) === told(median) ? '' : `, at worst ${told(worst).replace(`${verbOf(median)} `, '')}`
@@ -131,7 +132,8 @@ export function harmsChanged(before: readonly SiteRow[], after: readonly SiteRow
 
 /** The lab's theory, the disk's time, and what each run does. */
 export function siteReasons(survey: SiteSurvey, setup: Setup<LabTypes>): string[] {
-  const [{ sync }, { loss }] = [setup.disk, setup.network]
+  const { sync } = setup.disk
+  const { loss } = setup.network
   const disk =
     sync.type === 'uniform'
       ? rangeText(sync.min, sync.max)

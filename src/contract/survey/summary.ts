@@ -30,7 +30,9 @@ function meanOf(values: readonly (number | null | undefined)[]): number | null {
 export function summarize(dots: readonly Dot[]): RowSummary | null {
   const started = dots.filter(hasStarted)
   const sorted = (started.length > 0 ? started : dots).toSorted((a, b) => rankOf(a) - rankOf(b) || a.seed - b.seed)
-  const [least, median, greatest] = [sorted[0], sorted[(sorted.length - 1) >> 1], sorted.at(-1)]
+  const least = sorted[0]
+  const median = sorted[(sorted.length - 1) >> 1]
+  const greatest = sorted.at(-1)
   if (!least || !median || !greatest) return null
   return {
     runs: dots.length,

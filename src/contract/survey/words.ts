@@ -74,7 +74,8 @@ export function surveyTable({ question, rows }: SurveyPlan, dots: readonly (read
 /** The medians beside those of a paper, with the headings first. Empty if no row has both. */
 export function publishedTable({ question, rows }: SurveyPlan, dots: readonly (readonly Dot[])[]): string[][] {
   const lines = rows.flatMap((row, i) => {
-    const [theirs, ours] = [question.published?.(row.job.run.setup) ?? null, summarize(dots[i] ?? [])?.median]
+    const theirs = question.published?.(row.job.run.setup) ?? null
+    const ours = summarize(dots[i] ?? [])?.median
     if (theirs === null || ours === undefined) return []
     const gap = ours.value === null ? null : Math.round(100 * (ours.value / theirs - 1))
     const difference = gap === null ? '–' : `${['−', '', '+'][Math.sign(gap) + 1]}${amountText(Math.abs(gap), '%')}`

@@ -12,7 +12,8 @@ interface Shown {
 export function anyCommand(lab: AnyLab, world: Shown, random: Random): Command<LabTypes> {
   const ids = world.processes.map(({ id }) => id)
   const process = random.pick(ids)
-  const [from, to] = [random.pick(ids), random.pick(ids)]
+  const from = random.pick(ids)
+  const to = random.pick(ids)
   const flight = world.flights()[0]
   const all: readonly Command<LabTypes>[] = [
     { type: 'crash', process },

@@ -59,7 +59,8 @@ export const hasFixedServers = ({ setup, commands }: Run<LabTypes>): boolean =>
 
 /** Why the run can have no twin with this change of the settings at the instant `by`, or null. */
 export function misfitOf(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by?: Micros): string | null {
-  const [{ config, sites }, { config: change = {}, servers }] = [setupAt(lab, run, by), variation]
+  const { config, sites } = setupAt(lab, run, by)
+  const { config: change = {}, servers } = variation
   const refusal =
     changeRefusal(lab, config, change) ?? (sites && lab.sites?.refusal?.({ ...config, ...change }, sites.length))
   if (refusal || servers === undefined) return refusal ?? null

@@ -70,7 +70,8 @@ export const saysOf = (results: readonly Observation[]): string[] =>
 export function clauseOf({ told }: Pick<TwinVerdict, 'told'>): string {
   const words = saysOf(told.map(({ sides }) => sides[1]))
   const clauses = told.map((one, i) => {
-    const [{ amount }, says] = [one.sides[0], words[i]]
+    const { amount } = one.sides[0]
+    const says = words[i]
     return amount && isOfAmounts(one)
       ? `${says}, not ${amountWords(['ms', '%'].includes(amount.unit) ? amount : { ...amount, unit: '' })}`
       : says

@@ -57,7 +57,8 @@ function backwards(sides: Pair<Strider>, steps: Pair<number>): Pair<number> | nu
 
 /** The time of the latest step and which run took it: both, if it has the same index within that instant. */
 function latest(sides: Pair<Strider>, steps: Pair<number>): { at: Micros; came: Pair<boolean> } {
-  const [a, b] = [lastStep(sides[0].line, steps[0]), lastStep(sides[1].line, steps[1])]
+  const a = lastStep(sides[0].line, steps[0])
+  const b = lastStep(sides[1].line, steps[1])
   const at = Math.max(a.at, b.at)
   const nth = Math.max(...[a, b].map((one) => (one.at === at ? one.nth : 0)))
   const came = (one: typeof a): boolean => one.at === at && one.nth === nth && nth > 0
@@ -86,7 +87,8 @@ function told(lab: AnyLab, sides: Pair<Strider>, steps: Pair<number>): Stride {
   const a = came[0] ? happenings(lab, sides[0], steps[0]) : []
   const b = came[1] ? happenings(lab, sides[1], steps[1]) : []
   const place = firstApart(a, b)
-  const [one, other] = [a[place] ?? a[0], b[place] ?? b[0]]
+  const one = a[place] ?? a[0]
+  const other = b[place] ?? b[0]
   return {
     at,
     moments: [

@@ -67,7 +67,8 @@ describe('a jump', () => {
   it('stays where it is if there is none, and leaves the run as it was', () => {
     const on = line()
     on.seek(ms(1_000))
-    const [moment, fingerprint] = [on.moment, on.fingerprint()]
+    const moment = on.moment
+    const fingerprint = on.fingerprint()
     for (const by of [1, -1] as const) expect(jump(on, 'violation', by)).toBeNull()
     expect(jump(on, { message: 'Nonsense' }, -1)).toBeNull()
     expect([on.moment, on.fingerprint()]).toEqual([moment, fingerprint])

@@ -108,7 +108,8 @@ function* findEnd(timeline: Timeline, { script, until, speed }: Asked): Work<Mic
   let rest = Math.max(actedAt(), ...[...met, ...answersOf(timeline)].map((at) => at ?? 0))
   const span = (name: keyof typeof SECONDS_TO_REST) => Math.round(SECONDS_TO_REST[name] * speed * SECOND)
   // Without an expectation, nothing tells which event is the outcome.
-  const [latest, lull] = [Math.min(until, rest + span('latest')), awaited.length > 0 ? span('lull') : Infinity]
+  const latest = Math.min(until, rest + span('latest'))
+  const lull = awaited.length > 0 ? span('lull') : Infinity
   yield* seek(timeline, Math.max(latest, timeline.moment.at))
   for (const { at } of newsOf(timeline)) if (at > rest && at <= Math.min(latest, rest + lull)) rest = at
   return Math.min(until, rest + span('effect'))

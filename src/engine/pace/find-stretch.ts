@@ -65,7 +65,8 @@ export function* findStretch(
 /** Plays whole instants until `gap` steps are taken or, if `stopsAtLines`, an event is told. Returns how many. */
 function* playOn(timeline: Timeline, gap: number, end: Micros, stopsAtLines: boolean): Generator<number, number> {
   const { stories } = timeline.chronicle
-  const [goal, line] = [timeline.moment.steps + gap, stories.at(-1)]
+  const goal = timeline.moment.steps + gap
+  const line = stories.at(-1)
   const isTold = () => stopsAtLines && stories.at(-1) !== line && stories.at(-1)?.isRoutine !== true
   let instants = 0
   for (; timeline.moment.steps < goal && !isTold() && timeline.stepForward(end); instants++) {

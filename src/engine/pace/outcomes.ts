@@ -49,7 +49,9 @@ export function* findOutcomes(
   situate: Situate<unknown> | undefined,
   replay: Replay,
 ): Work<Extract<Answer, { type: 'outcomes' }>> {
-  const [{ lab, reached }, run, { speed, removed }] = [shown, shown.run(), replay]
+  const { lab, reached } = shown
+  const run = shown.run()
+  const { speed, removed } = replay
   const all = actionsOf(lab, run.commands, replay)
   const actions = all.filter(({ id }) => !removed.includes(id))
   const commands = keptCommands(lab, run.commands, replay)

@@ -11,7 +11,8 @@ import { inSlices, seek, type Work } from './work.ts'
 
 /** Replays a run to sum it up. Each call of the result does about `steps` steps, and returns null until it is done. */
 export async function lookForSummary(shown: Timeline, until: Micros) {
-  const [{ lab }, run] = [shown, shown.run()]
+  const { lab } = shown
+  const run = shown.run()
   const takesWrites = (await lab.tests?.())?.takesWrites
   function* sumUp(): Work<{ type: 'summary'; summary: RunSummary }> {
     const timeline = new Timeline(lab, run, { recorders: pageRecorders })
@@ -35,7 +36,8 @@ function* stopsOf(
   const stops: RunSummary['stops'][number][] = []
   yield* seek(timeline, from)
   do {
-    const [{ world }, last] = [timeline, stops.at(-1)]
+    const { world } = timeline
+    const last = stops.at(-1)
     if (last?.to !== null && !takesWrites(world)) stops.push({ from: world.now, to: null })
     else if (last?.to === null && takesWrites(world)) last.to = world.now
     yield 1

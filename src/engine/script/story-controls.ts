@@ -68,7 +68,8 @@ export function playAnswer(
   { after, gestures }: StoryAnswer,
 ): { timeline: Timeline; seconds: number } | ControlProblem {
   let timeline = opened(lab, story)
-  let [speed, seconds] = [story.speed ?? lab.defaults.speed, 0]
+  let speed = story.speed ?? lab.defaults.speed
+  let seconds = 0
   if (!reaches(timeline, keyPart(story.script), story.until)) return { timeline, seconds: Infinity }
   for (const [i, said] of after.entries()) {
     const next = story.answers.find((one) => one.gestures.join() === gestures.slice(0, i + 1).join())

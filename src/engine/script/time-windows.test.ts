@@ -21,7 +21,8 @@ it.each<[string, (window: Window) => boolean]>([
   ['eventually n2 is up', (window) => !alwaysDown(window)],
 ])('judges “%s” in every window, with both ends included', async (claim, truth) => {
   const said = WINDOWS.flatMap(({ from, to }) => {
-    const [after, within] = [`${from / 1_000}ms`, `${(to - from) / 1_000}ms`]
+    const after = `${from / 1_000}ms`
+    const within = `${(to - from) / 1_000}ms`
     return [
       { expect: claim, after, within },
       { expect: `${claim} within ${within}`, after },

@@ -23,7 +23,8 @@ export async function outagePlayer(
   lab: AnyLab,
   { run, outage = [], goesOn }: SurveyJob,
 ): Promise<(seed: number) => Dot> {
-  const [survey, key] = [await must(lab.sites, 'a lab with sites').survey(), JSON.stringify([run, goesOn])]
+  const survey = await must(lab.sites, 'a lab with sites').survey()
+  const key = JSON.stringify([run, goesOn])
   if (shared?.key !== key) shared = { key, startOf: (goesOn ? laterStarts : freshStarts)(lab, survey, run) }
   const starts = shared
   return (seed) => {

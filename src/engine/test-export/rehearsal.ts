@@ -86,7 +86,8 @@ export class Rehearsal {
 
   /** Plays an action that the scenario holds, up to `end`. */
   *watch({ at, commands }: UserAction, end: Micros): Work<void> {
-    const [{ lab }, run] = [this.timeline, this.timeline.run()]
+    const { lab } = this.timeline
+    const run = this.timeline.run()
     const others = run.commands.filter((one) => one.scripted === true || commands.every((own) => own.at !== one.at))
     const isAlone = this.now < at && others.every((one) => one.at <= this.now || one.at > end)
     const timeline = isAlone

@@ -29,7 +29,8 @@ export interface Reader {
 
 /** Replays the run without its removed actions, and notes the outcome of each other one. */
 export function* seenActions(shown: Timeline, replay: Replay, { support, situate }: Reader): Work<SeenAction[]> {
-  const [{ lab }, run] = [shown, shown.run()]
+  const { lab } = shown
+  const run = shown.run()
   const { outcomes } = yield* findOutcomes(shown, situate, replay)
   const commands = keptCommands(lab, run.commands, replay)
   const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })

@@ -66,7 +66,8 @@ export async function lookForTest(shown: Timeline, replay: Replay, titles: TestT
 }
 
 function* firstFaithful(job: Job, run: AnyRun, file: ScenarioFile): Work<Result<ExportedTest>> {
-  const [first, last] = [job.actions[0], job.actions.at(-1)]
+  const first = job.actions[0]
+  const last = job.actions.at(-1)
   if (first === undefined || last === undefined) return fail('There is no action to test')
   const { lab, rules, seed, servers, setup, commands = [] } = file
   const seconds = Math.ceil(Math.max(last.outcomeAt, run.commands.at(-1)?.at ?? 0) / SECOND)

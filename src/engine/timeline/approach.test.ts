@@ -31,7 +31,8 @@ function playUpTo(line: Timeline, wait: number, until: number): void {
 }
 
 test('a run waits before a part of its script, and knows nothing of what that part speaks of', () => {
-  const [line, straight] = [open(), open()]
+  const line = open()
+  const straight = open()
   straight.reach(2, ms(5000))
   const [, elected, crashed] = straight.fired.map(({ at }) => at)
   playUpTo(line, 1, ms(400))

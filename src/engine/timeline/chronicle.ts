@@ -250,7 +250,8 @@ function surrounded<T>(kept: readonly T[], stretch: readonly T[], seqOf: (item: 
   const [first] = stretch
   const last = stretch.at(-1)
   if (first === undefined || last === undefined) return kept
-  const [from, to] = [seqOf(first), seqOf(last)]
+  const from = seqOf(first)
+  const to = seqOf(last)
   return [...kept.filter((item) => seqOf(item) < from), ...stretch, ...kept.filter((item) => seqOf(item) > to)]
 }
 

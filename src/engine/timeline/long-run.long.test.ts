@@ -79,7 +79,8 @@ test('who acts at a moment of long ago goes on with what was told before it', ()
     show(at)
     timeline.act(crash)
   }
-  const [after, straight] = [long.show(at + SECOND), short.show(at + SECOND)]
+  const after = long.show(at + SECOND)
+  const straight = short.show(at + SECOND)
   expect(after.stories).toEqual(straight.stories)
   expect(after.operations).toEqual(straight.operations)
   expect(long.timeline.chronicle.answered).toBe(short.timeline.chronicle.answered)

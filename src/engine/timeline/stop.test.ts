@@ -34,7 +34,8 @@ test('playing stops right after the step in which a property breaks, and goes on
 })
 
 test('a jump does not stop, and ends where stopping on the way ends', () => {
-  const [jumped, stopped] = [broken(), broken()]
+  const jumped = broken()
+  const stopped = broken()
   jumped.seek(ms(1500))
   expect(jumped.stoppedAt).toBeNull()
   do stopped.seek(ms(1500), 50, true)

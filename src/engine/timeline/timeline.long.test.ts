@@ -173,7 +173,8 @@ describe('Timeline', () => {
   it('keeps, when somebody acts in the past, what came after as a branch that can be taken up again', () => {
     const line = timeline(9)
     line.seek(LENGTH)
-    const [end, run] = [line.fingerprint(), line.run()]
+    const end = line.fingerprint()
+    const run = line.run()
     line.seek(ms(1_000))
     line.act({ type: 'crash', process: 'n5' }, [], true)
     const { name, branches } = line.branches.tree
@@ -251,7 +252,8 @@ describe('a script', () => {
   it('is as it was in a branch that is taken up again, and after an undo in another engine', () => {
     const line = scripted()
     line.seek(3 * SECOND)
-    const [end, run] = [line.fingerprint(), line.run()]
+    const end = line.fingerprint()
+    const run = line.run()
     line.seek(ms(1_500))
     line.act({ type: 'pause', process: 'n1' }, [], true)
     line.seek(3 * SECOND)

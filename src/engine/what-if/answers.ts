@@ -51,7 +51,8 @@ const answersOnlyIn = (these: Results, those: Results) =>
 
 /** Gives the same requests at other instants the same ids, in order. A wrong answer always gets a counterpart. */
 export function paired(own: Results, twin: Results): readonly [Results, Results] {
-  const [free, ids] = [answersOnlyIn(own, twin), new Map<string, string>()]
+  const free = answersOnlyIn(own, twin)
+  const ids = new Map<string, string>()
   for (const { id, request } of answersOnlyIn(twin, own)) {
     const place = free.findIndex((one) => one.request === request)
     const [same] = place < 0 ? [] : free.splice(place, 1)
@@ -119,7 +120,8 @@ export function rules(violations: readonly Violation[]): Observation {
   const names = [...new Set(violations.map(({ monitor }) => `“${monitor}”`))]
   const others = names.length > 2 ? `${names.length - 1} more` : names[1]
   const says = others ? `the rules ${names[0]} and ${others} break` : `the rule ${names[0]} breaks`
-  const [which, subject] = [names.toSorted().join(), { type: 'event', seq: first.seq } as const]
+  const which = names.toSorted().join()
+  const subject = { type: 'event', seq: first.seq } as const
   return {
     id: 'rules',
     state: 'broken',

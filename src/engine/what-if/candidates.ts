@@ -22,7 +22,8 @@ export function candidatesOf(
 ): { variation: Variation; by: Micros }[] {
   const valid = (by: Micros, all: readonly Variation[]) =>
     all.filter((one) => misfitOf(lab, run, one, by) === null).map((variation) => ({ variation, by }))
-  const [last, failedAt] = [lastDeedAt(run), wrong?.at ?? Infinity]
+  const last = lastDeedAt(run)
+  const failedAt = wrong?.at ?? Infinity
   const { config } = setupAt(lab, run, failedAt)
   const fixes = fixesOf(lab, config)
   // A mistake that is only a bad setting comes last, because the lab has better words for it.

@@ -97,7 +97,8 @@ export function* luckOf(
   id: string,
 ): Work<Luck> {
   const runs: Luck['runs'][number][] = []
-  let [tried, steps] = [0, 0]
+  let tried = 0
+  let steps = 0
   function* again(i: 0 | 1, seed: number): Work<Outcome | undefined> {
     const { value } = sides[i]
     const outcome = yield* outcomeOf(lab, { ...sides[i], value: { ...value, setup: { ...value.setup, seed } } }, until)

@@ -60,7 +60,8 @@ export function* outcomeOf({ lab, model }: ModelledLab, side: ComparedSide, unti
   for (let wait = SECOND / 10; wait < 2 * PATIENCE && own().some((one) => one.return === null); wait *= 2)
     yield* seek(timeline, until + wait)
   return named(() => {
-    const [answers, ids] = [judgeTimeline(timeline, JUDGED), new Set(own().map(({ id }) => id))]
+    const answers = judgeTimeline(timeline, JUDGED)
+    const ids = new Set(own().map(({ id }) => id))
     const others = otherAnswers(answers.filter(({ operation }) => !ids.has(operation)))
     return {
       results: [

@@ -12,8 +12,10 @@ export function resized(lab: AnyLab, run: Run<LabTypes>, servers: number): Run<L
   // A small cluster usually has fewer clients, but their requests are to be repeated.
   const clients = run.setup.processes.filter(({ id, role }) => role === 'client' && !usual.some((one) => one.id === id))
   const setup = { ...run.setup, processes: [...usual, ...clients.map((one) => ({ ...one, beside }))] }
-  const [before, after] = [serversIn(run.setup), serversIn(setup)]
-  const [had, has] = [new Set(before), new Set(setup.processes.map(({ id }) => id))]
+  const before = serversIn(run.setup)
+  const after = serversIn(setup)
+  const had = new Set(before)
+  const has = new Set(setup.processes.map(({ id }) => id))
   const gone = new Set(run.setup.processes.flatMap(({ id }) => (has.has(id) ? [] : id)))
   const added = after.filter((id) => !had.has(id))
   const commands = gone.size > 0 ? without(withStandIns(run, gone), gone) : withWiderCuts(run.commands, before, added)

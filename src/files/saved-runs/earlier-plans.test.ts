@@ -16,7 +16,8 @@ test('a part that several plans share is stored once, however large it is', asyn
   const about = Array.from({ length: 20_000 }, (_, i) => (i * i) % 9_973).join(' ')
   const one = { 'raft/intro': { a: { ...plan('first'), about } } }
   const two = { 'raft/intro': { ...one['raft/intro'], b: { ...plan('second'), about } } }
-  const [alone, both] = [await packPlans(one), await packPlans(two)]
+  const alone = await packPlans(one)
+  const both = await packPlans(two)
   expect(both.length).toBeLessThan(alone.length * 1.05)
   expect(await loadPlans([['1.1.0.json', () => Promise.resolve(both)]])).toEqual(two)
 })

@@ -81,7 +81,9 @@ describe('a link', () => {
   it.each([raft, gossip, ring, ping] as AnyLab[])(
     'brings the run of $id that it is compared with along',
     async (lab) => {
-      const [line, other, seeded] = [anyLine(lab, 2), anyLine(lab, 2), anyLine(lab, 3)]
+      const line = anyLine(lab, 2)
+      const other = anyLine(lab, 2)
+      const seeded = anyLine(lab, 3)
       other.seek(200_000)
       other.act({ type: 'network', settings: { loss: 0.5 } })
       other.seek(300_000)

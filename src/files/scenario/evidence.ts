@@ -19,7 +19,8 @@ export function readStills<Run extends Played>(
 ): Read<Run & { stills: Still[]; otherRuns: Run[] }> {
   const own = interpret(lab, file)
   if (!own.ok) return own
-  const [stills, otherRuns]: [Still[], Run[]] = [[], []]
+  const stills: Still[] = []
+  const otherRuns: Run[] = []
   for (const [i, { label, at, stage = {}, run: change }] of stillsIn(file).entries()) {
     const path = ['evidence', i]
     if (label === stills[0]?.label) return refuse([...path, 'label'], `expected two labels, found “${label}” twice`)

@@ -83,8 +83,10 @@ const treeOf = (text: string): Node => parseTree(withoutPadding(text), [], OPTIO
 export function withoutPadding(text: string): string {
   if (!/[ \t]{64}/.test(text)) return text
   // With `{64,}`, millions of blanks would overflow the stack.
-  const [scanner, padding] = [createScanner(text), /[ \t]{64}[ \t]*/y]
-  let [result, copied] = ['', 0]
+  const scanner = createScanner(text)
+  const padding = /[ \t]{64}[ \t]*/y
+  let result = ''
+  let copied = 0
   for (let at = 0; at < text.length; at = scanner.getPosition()) {
     padding.lastIndex = at
     if (padding.test(text)) {

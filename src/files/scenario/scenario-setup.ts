@@ -97,7 +97,8 @@ function withStart(
   const count = read.servers.length
   if ((file.servers ?? count) !== count)
     return refuse(['servers'], `expected ${count}, as in setup.start, found ${file.servers}`)
-  const [asked, needed] = [config, read.config] as [Record<string, unknown>, Record<string, unknown>]
+  const asked = config as Record<string, unknown>
+  const needed = read.config as Record<string, unknown>
   const key = Object.keys(said).find((one) => !same(asked[one], needed[one]))
   if (key !== undefined)
     return refuse(

@@ -113,7 +113,8 @@ function cutTexts(document: Document, text: string): { why: string; offset: numb
     Scalar(_key, node, path) {
       const fields = fieldsOf(path)
       const depth = fields.length - fields.findLastIndex((name, i) => name === 'start' && fields[i - 1] === 'setup')
-      const [offset, isGiven] = [startOf(node), depth <= fields.length]
+      const offset = startOf(node)
+      const isGiven = depth <= fields.length
       if (
         node.type === 'PLAIN' &&
         (isGiven || PROSE.test(fields.at(-1) ?? '')) &&

@@ -17,7 +17,8 @@ function unknownField(known: readonly string[], key: string): string {
 
 /** In another case, with two letters swapped, or one letter off. */
 function isMisspelling(key: string, name: string): boolean {
-  const [a, b] = [key.slice(0, 60).toLowerCase(), name.toLowerCase()]
+  const a = key.slice(0, 60).toLowerCase()
+  const b = name.toLowerCase()
   const letters = (word: string) => word.split('').toSorted().join('')
   return a === b || (b.length > 3 && distance(a, b) <= (letters(a) === letters(b) ? 2 : 1))
 }

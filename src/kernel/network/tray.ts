@@ -14,7 +14,8 @@ import type { LabTypes } from '../types.ts'
 export function holdsFlight<T extends LabTypes>(core: Core<T>, flight: Flight<T>): boolean {
   if (core.frozen) return true
   if (flight.course.freedBy !== 0) return false
-  const [from, to] = [core.machines[flight.from] as Machine<T>, core.machines[flight.to] as Machine<T>]
+  const from = core.machines[flight.from] as Machine<T>
+  const to = core.machines[flight.to] as Machine<T>
   const own = from.links?.get(flight.to)?.own?.hold
   return own ?? (core.network.hold === true && core.engine.protocol.sharesDevice?.(from.id, to.id, core) !== true)
 }

@@ -64,7 +64,8 @@ export class HarshFaults<T extends LabTypes> {
     const random = this.#random
     const ids = simulation.processes.map(({ id }) => id)
     const target = random.pick(ids)
-    const [share, isOutgoing] = [random.pick([0.3, 1]), random.chance(0.5)]
+    const share = random.pick([0.3, 1])
+    const isOutgoing = random.chance(0.5)
     const links = ids
       .filter((id) => id !== target && random.chance(share))
       .map((id) => (isOutgoing ? { from: target, to: id } : { from: id, to: target }))

@@ -18,7 +18,9 @@ import { type Letterer, LINE } from './lettering.ts'
 import { DROP, hexOf, printFigure } from './print-shapes.ts'
 
 /** A4, in points. */
-const [WIDTH, HEIGHT, MARGIN] = [595, 842, 42]
+const WIDTH = 595
+const HEIGHT = 842
+const MARGIN = 42
 const ROOM = WIDTH - 2 * MARGIN
 
 export interface Block {
@@ -96,7 +98,8 @@ export class Paper {
 
   text(text: string, given: Partial<Style> = {}): Block {
     const style: Style = { size: 10, isBold: false, color: 'ink', before: 5, ...given }
-    const [lines, leading] = [this.#wrap(text, style), style.size * LINE]
+    const lines = this.#wrap(text, style)
+    const leading = style.size * LINE
     const draw: Block['draw'] = async (page, top) => {
       for (const [i, line] of lines.entries())
         await this.#line(page, line, { ...style, x: MARGIN, y: top - style.before - i * leading - style.size })
@@ -107,7 +110,8 @@ export class Paper {
   /** Options in rows, each behind a box to tick. The boxes are round where only one is right. */
   options(options: readonly string[], isRound: boolean): Block {
     const style: Style = { size: 10, isBold: false, color: 'ink', before: 0 }
-    let [right, row] = [0, 0]
+    let right = 0
+    let row = 0
     const placed = options.map((text) => {
       const width = 36 + this.#width(text, style)
       if (right > 0 && right + width > ROOM) [right, row] = [0, row + 1]
@@ -131,7 +135,8 @@ export class Paper {
     // Points for each unit. A diagram needs room for handwriting.
     const [least, most] = figure[0]?.type === 'diagram' ? [0.6, ROOM / WIDE] : [0.45, 0.56]
     const taken = others.reduce((sum, block) => sum + block.height, 5)
-    const [left, whole] = [(this.#pages.at(-1)?.top ?? 0) - MARGIN, HEIGHT - 2 * MARGIN]
+    const left = (this.#pages.at(-1)?.top ?? 0) - MARGIN
+    const whole = HEIGHT - 2 * MARGIN
     const room = left >= taken + least * height ? left : whole
     const scale = Math.min(most, Math.max(least, ((room > 0.8 * whole ? room / 2 : room) - taken) / height))
     const draw: Block['draw'] = async (page, y) => {
@@ -203,7 +208,8 @@ export class Paper {
     const left = (WIDTH - WIDE * scale) / 2
     if (shape.type === 'text') {
       const { text, size, isBold, color } = shape
-      const [x, y] = [left + (shape.x - this.#width(text, shape) / 2) * scale, top - (shape.y + DROP * size) * scale]
+      const x = left + (shape.x - this.#width(text, shape) / 2) * scale
+      const y = top - (shape.y + DROP * size) * scale
       return await this.#line(page, text, { x, y, size: size * scale, isBold, color })
     }
     const { d, fill, stroke, width = 1.5, isDashed } = shape

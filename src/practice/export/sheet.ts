@@ -24,7 +24,8 @@ export async function sheetAndKey(bank: Bank, letterer: Letterer, pause?: Pause)
       return questions.slice(place * count, (place + 1) * count)
     }),
   }))
-  const [sheet, key] = [await Paper.create(bank.title, letterer), await Paper.create(`${bank.title}: key`, letterer)]
+  const sheet = await Paper.create(bank.title, letterer)
+  const key = await Paper.create(`${bank.title}: key`, letterer)
   for (const version of versions) await writeSheet(sheet, bank, version, pause)
   await key.begin(`${bank.title}: key`)
   for (const version of versions) await writeShortKey(key, version)
@@ -93,7 +94,8 @@ async function writeWorked(key: Paper, { name, questions }: Version, pause: Paus
   await key.begin(`${name && `${name}: `}Worked answers`, name && `${name}    `)
   for (const [i, question] of questions.entries()) {
     if (i % 10 === 0) await pause?.()
-    const [below, worked] = [askedBelow(question), workedAnswer(question)]
+    const below = askedBelow(question)
+    const worked = workedAnswer(question)
     const head = [
       key.heading(headingOf(question, i)),
       key.text(variantText(question.variant), { color: 'dim', before: 0 }),

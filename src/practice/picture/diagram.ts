@@ -96,7 +96,8 @@ const field = (part: string, box: Box, hue: number): Shape[] => [
 
 /** Where an arrow meets a mark: anywhere on a circle, or in the middle of a field's side. */
 function edgeOf({ x, y, width, height }: Box, towards: Point): Point {
-  const [dx, dy] = [width === height ? towards.x - x : 0, towards.y - y]
+  const dx = width === height ? towards.x - x : 0
+  const dy = towards.y - y
   const share = (height / 2 + 1) / Math.hypot(dx, dy)
   return { x: x + dx * share, y: y + dy * share }
 }

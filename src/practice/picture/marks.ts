@@ -32,12 +32,14 @@ function around(boxes: readonly Box[]): Box {
       Math.min(...boxes.map((box) => box[axis] - box[size] / 2)) - 2,
       Math.max(...boxes.map((box) => box[axis] + box[size] / 2)) + 2,
     ] as const
-  const [[left, right], [top, bottom]] = [range('x', 'width'), range('y', 'height')]
+  const [left, right] = range('x', 'width')
+  const [top, bottom] = range('y', 'height')
   return { x: (left + right) / 2, y: (top + bottom) / 2, width: right - left, height: bottom - top }
 }
 
 function sideOf({ x, y, width, height }: Box, towards: Point): Point {
-  const [dx, dy] = [towards.x - x, towards.y - y]
+  const dx = towards.x - x
+  const dy = towards.y - y
   const share = Math.min((width / 2 + 1) / Math.abs(dx), (height / 2 + 1) / Math.abs(dy))
   return { x: x + dx * share, y: y + dy * share }
 }

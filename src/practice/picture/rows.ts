@@ -62,7 +62,8 @@ export function drawLogs({ rows, hues, look = hues }: LogsPanel, width: number, 
 export function drawTable({ columns, rows, hasServers, look }: TablePanel, width: number, hasNotes: boolean): Drawing {
   const { right, below, placeOf } = roomForNotes(width, hasNotes)
   const places: Record<string, Place> = {}
-  const [names, pitch] = [68, below + (hasServers || look === 'people' ? PITCH : 44)]
+  const names = 68
+  const pitch = below + (hasServers || look === 'people' ? PITCH : 44)
   const head = columns.some(Boolean) ? HEAD : 8
   const step = Math.min(280, (width - names - right - 4) / (columns.length - 1))
   const all = names + step * (columns.length - 1) + right + 4

@@ -21,7 +21,8 @@ import {
 
 /** A rack for each broker, filled from the floor. */
 export function drawPartition({ rows }: PartitionPanel, width: number): Drawing {
-  const [slots, pitch] = [rows[0]?.records.length ?? 0, 32]
+  const slots = rows[0]?.records.length ?? 0
+  const pitch = 32
   const step = Math.min(130, width / rows.length)
   const floor = 44 + slots * pitch
   const places: Record<string, Place> = {}
@@ -85,7 +86,8 @@ export function drawBlocks({ blocks, until = Infinity }: BlocksPanel, width: num
   })
   const places: Record<string, Place> = {}
   const marks = all.slice(0, until + 1).flatMap((block) => {
-    const [parent, box] = [all[block.parent], square(at(block), size)]
+    const parent = all[block.parent]
+    const box = square(at(block), size)
     places[block.number] = { ...box, spot: { x: box.x, y: box.y + size / 2 + 14 } }
     places[`above ${block.number}`] = box
     const end = parent && { ...at(parent, 1), y: at(parent).y + ((block.lane - parent.lane) * size) / 2 }
@@ -153,7 +155,9 @@ export function drawExchange({ rows }: TablePanel, width: number): Drawing {
     y: row === 0 ? 220 : 84,
   })
   const lanes = rows.flatMap((own, row) => {
-    const [hue, out, { y }] = [row === 0 ? 1 : 3, row === 0 ? 1 : -1, at(row, 0)]
+    const hue = row === 0 ? 1 : 3
+    const out = row === 0 ? 1 : -1
+    const { y } = at(row, 0)
     return [
       name(`${own.name}’s clock, in ms`, { x: width / 2, y: y + out * 64 }, 17, hue),
       ...arrow({ x: 4, y }, { x: width - 4, y }, hue),
@@ -186,7 +190,8 @@ export function drawExchange({ rows }: TablePanel, width: number): Drawing {
 
 /** Each row on a laptop's screen, with its owner below. */
 export function drawLaptops({ rows, columns }: TablePanel, width: number): Drawing {
-  const [step, height] = [width / rows.length, columns.length * 60 - 4]
+  const step = width / rows.length
+  const height = columns.length * 60 - 4
   const shapes = rows.flatMap(({ name: id, cells }, i): Shape[] => {
     const x = (i + 0.5) * step
     return [
@@ -213,7 +218,8 @@ export function drawCopies({ rows }: TablePanel, width: number): Drawing {
   const step = Math.min(110, width / perLine)
   const places: Record<string, Place> = {}
   const shapes = rows.flatMap(({ name: id, cells: [cell = ''] }, i): Shape[] => {
-    const [x, y] = [width / 2 + ((i % perLine) - (perLine - 1) / 2) * step, 108 * Math.floor(i / perLine)]
+    const x = width / 2 + ((i % perLine) - (perLine - 1) / 2) * step
+    const y = 108 * Math.floor(i / perLine)
     const text = cellText(cell)
     places[id] = { ...square({ x, y }, 0), spot: { x, y: y + 2 } }
     return [

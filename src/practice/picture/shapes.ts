@@ -73,7 +73,9 @@ export const line = (points: readonly Point[], look: Look): Path => ({
 })
 
 export function plate({ x, y, width, height }: Box, radius: number, look: Look): Path {
-  const [w, h, r] = [rounded(width - 2 * radius), rounded(height - 2 * radius), rounded(radius)]
+  const w = rounded(width - 2 * radius)
+  const h = rounded(height - 2 * radius)
+  const r = rounded(radius)
   const turn = (dx: number, dy: number) => `a${r} ${r} 0 0 1 ${dx * r} ${dy * r}`
   const d = `M${rounded(x - w / 2)} ${rounded(y - height / 2)}h${w}${turn(1, 1)}v${h}${turn(-1, 1)}h${-w}${turn(-1, -1)}v${-h}${turn(1, -1)}z`
   return { type: 'path', d, ...look }
@@ -94,7 +96,8 @@ export const chip = (
 ]
 
 export function arrow(from: Point, to: Point, color: Paint, width = 2): Shape[] {
-  const [dx, dy] = [to.x - from.x, to.y - from.y]
+  const dx = to.x - from.x
+  const dy = to.y - from.y
   const length = Math.sqrt(dx * dx + dy * dy)
   const base = (side: number) => ({
     x: to.x - (11 * dx + side * dy) / length,

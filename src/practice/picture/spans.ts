@@ -2,7 +2,9 @@ import type { SpansPanel } from '../../contract/practice/figure.ts'
 import { roomForNotes } from './marks.ts'
 import { arrow, card, type Drawing, line, name, note, type Place, type Point, type Shape, square } from './shapes.ts'
 
-const [HEAD, PITCH, NAMES] = [54, 54, 66]
+const HEAD = 54
+const PITCH = 54
+const NAMES = 66
 
 /** A row for each message, with its times to scale. A mark names a time as `ROW TIME`. */
 export function drawSpans(
@@ -13,7 +15,8 @@ export function drawSpans(
   const { right, below, placeOf } = roomForNotes(width, hasNotes)
   const last = Math.max(...rows.flatMap(({ spans }) => spans.map(({ to }) => to)))
   const xOf = (time: number) => NAMES + (time * (width - NAMES - right - 40)) / last
-  const [pitch, places] = [PITCH + below, {} as Record<string, Place>]
+  const pitch = PITCH + below
+  const places = {} as Record<string, Place>
   const legend = kinds.flatMap(({ text, hue }, i) => {
     const x = width / 2 + (i - (kinds.length - 1) / 2) * 150
     return [

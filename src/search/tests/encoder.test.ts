@@ -26,10 +26,8 @@ test('two values have one key exactly if they are equal', () => {
 })
 
 test('the order of fields and entries counts only when asked', () => {
-  const [one, other] = [
-    { a: 1, b: new Set([1, 2]) },
-    { b: new Set([2, 1]), a: 1 },
-  ]
+  const one = { a: 1, b: new Set([1, 2]) }
+  const other = { b: new Set([2, 1]), a: 1 }
   expect(keyOf(one)).not.toBe(keyOf(other))
   expect(keyOf(one, false)).toBe(keyOf(other, false))
   expect(keyOf({ a: 1, b: 2 }, false)).not.toBe(keyOf({ b: 1, a: 2 }, false))

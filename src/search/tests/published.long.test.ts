@@ -128,7 +128,8 @@ function register(servers: number, handler: Handler, keepsIgnored: boolean): Pro
   const post = (env: Env<LabTypes>, letter: Letter): void => env.send('n1', letter)
   const ask = ({ history }: Register, client: number, env: Env<LabTypes>): void => {
     const [own = [], other = []] = [history[client], history[1 - client]]
-    const [from, n] = [servers + client, own.length]
+    const from = servers + client
+    const n = own.length
     own.push({ after: other.filter(({ answer }) => answer !== null).length, answer: null })
     const what = n === 0 ? { type: 'put', value: `v${client}` } : { type: 'get' }
     post(env, { ...what, from, to: (from + n) % servers, request: (n + 1) * from })

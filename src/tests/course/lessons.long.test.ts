@@ -147,7 +147,8 @@ test('a run stands at a step, again after it went on, and its deed is left out w
   const line = new Timeline(lab, run, { script })
   const part = steps[1]?.part as number
   expect(line.reach(0, 3_000_000)).toBe(true)
-  const [first, print] = [line.moment, line.fingerprint()]
+  const first = line.moment
+  const print = line.fingerprint()
   line.reach(part, 3_000_000)
   const down = () => line.world.processes.filter(({ id }) => line.world.status(id) === 'down').length
   expect([line.fired.length, down()]).toEqual([part + 1, 1])

@@ -137,7 +137,8 @@ it('lets the server that was wrongly chosen campaign', async () => {
 })
 
 it('pays for the right hops of a route only from version 2', async () => {
-  const [[old], [newer]] = [await hard('chord-lookup 1', 1), await hard('chord-lookup 2', 1)]
+  const [old] = await hard('chord-lookup 1', 1)
+  const [newer] = await hard('chord-lookup 2', 1)
   const route = old!.parts.at(-1)!.right
   const scoreOf = (question: Question, nodes: readonly unknown[]) =>
     markQuestion(question, { route: nodes.join() }).marks.at(-1)?.score

@@ -62,7 +62,8 @@ export const JUDGES: Record<string, Judge> = {
     return [namesOf(up.filter(({ rank }) => rank >= needed))]
   },
   'raft-commit'(question) {
-    const [all, [term, before = 0]] = [logsOf(question), numbersIn(question.text)]
+    const all = logsOf(question)
+    const [term, before = 0] = numbersIn(question.text)
     const { log } = all.find(({ state }) => state === 'leader')!
     const stored = range(log.length).filter((i) => all.filter((one) => one.log[i] === log[i]).length > all.length / 2)
     return [stored.length, Math.max(before, ...stored.filter((i) => log[i] === term).map((i) => i + 1))].slice(
@@ -196,11 +197,13 @@ export const JUDGES: Record<string, Judge> = {
     )
   },
   'concurrent-events'(question) {
-    const [{ all, pastOf }, marked] = [eventsOf(question), question.parts[0]!.label.at(-2)!]
+    const { all, pastOf } = eventsOf(question)
+    const marked = question.parts[0]!.label.at(-2)!
     return [namesOf(all.filter(({ name }) => !pastOf(name).includes(marked) && !pastOf(marked).includes(name)))]
   },
   'consistent-cut'(question) {
-    const [{ all }, inside] = [eventsOf(question), /Before the cut: (.*)\./.exec(question.alt)![1]!.split(', ')]
+    const { all } = eventsOf(question)
+    const inside = /Before the cut: (.*)\./.exec(question.alt)![1]!.split(', ')
     const crossing = (isSent: boolean) =>
       all
         .filter(({ name, from }) => from && inside.includes(from) === isSent && inside.includes(name) !== isSent)

@@ -156,7 +156,8 @@ it.each(VERSIONS)('My own numbers gives the key of $name, or is not offered', as
       .filter(Boolean)
       .join('\n')
     for (const { id, label, ...part } of question.parts.filter((one) => !NEEDS_EDIT.has(`${kind.id} ${one.id}`))) {
-      const [right, subject] = [part.right.map(String), /n?\d+/.exec(label)?.[0] ?? '']
+      const right = part.right.map(String)
+      const subject = /n?\d+/.exec(label)?.[0] ?? ''
       const answer = reader({ id, label, right, key: right.join(), subject, question, said })
       expect(answer === true ? right : [answer].flat(), `${variantText(question.variant)}: ${label}\n${said}`).toEqual(
         right,

@@ -20,7 +20,8 @@ export const SYSTEM_JUDGES: Readonly<Record<string, Judge>> = {
   'heartbeat-tables'(question) {
     const [now = 0, fail = 0, cleanup = 0] = numbersIn(question.text)
     const rows = rowsOf(question).map(({ name, cells }) => {
-      const [[count = -1, at = 0], [sent = 0]] = [numbersIn(cells[0]), numbersIn(cells[1])]
+      const [count = -1, at = 0] = numbersIn(cells[0])
+      const [sent = 0] = numbersIn(cells[1])
       return { name, rose: sent > count, at: sent > count ? now : at }
     })
     return question.parts.map(({ label }) => {
@@ -72,7 +73,8 @@ export const SYSTEM_JUDGES: Readonly<Record<string, Judge>> = {
       return value ? varint(8 * Number(number)) + (type === 'string' ? 1 + value.length : varint(value)) : 0
     }),
   'zookeeper-lock'(question) {
-    const [queue, woken] = [[] as string[], new Set<string | undefined>()]
+    const queue = [] as string[]
+    const woken = new Set<string | undefined>()
     for (const {
       cells: [name = '', action],
     } of rowsOf(question)) {
@@ -108,7 +110,8 @@ export const SYSTEM_JUDGES: Readonly<Record<string, Judge>> = {
   'chain-forks'(question) {
     const { blocks } = panelOf(question, 'blocks')
     const down = (number: number): number[] => (number === 0 ? [] : [number, ...down(blocks[number - 1]!.parent)])
-    let [tip, switches] = [0, 0]
+    let tip = 0
+    let switches = 0
     for (const { number, parent, isInvalid } of blocks) {
       if (isInvalid || down(number).length <= down(tip).length) continue
       switches += Number(parent !== tip)

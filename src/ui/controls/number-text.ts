@@ -28,7 +28,8 @@ export function readNumber(field: NumberLimits, text: string): Result<number> {
 /** Parses a number in the field's unit, or returns NaN. Accepts a unit suffix and converts between time units. */
 export function numberIn({ unit }: Pick<NumberLimits, 'unit'>, text: string): number {
   if (unit === 'ms') return Number((readMicros(text, MS) / MS).toPrecision(12))
-  const [typed, name] = [text.normalize('NFKC').trim().toLowerCase(), unit.toLowerCase()]
+  const typed = text.normalize('NFKC').trim().toLowerCase()
+  const name = unit.toLowerCase()
   const digits = typed.endsWith(name) ? typed.slice(0, typed.length - name.length) : typed
   return (unit === '%' ? parsePercent(`${digits}%`) : null) ?? readDecimal(digits)
 }

@@ -14,7 +14,8 @@ export const CausalPast = memo(function CausalPast({
   scale: TimeScale
 }) {
   const drawn = hops.flatMap(({ kind, from, to }) => {
-    const [start, end] = [rows.byId.get(from.process)?.y, rows.byId.get(to.process)?.y]
+    const start = rows.byId.get(from.process)?.y
+    const end = rows.byId.get(to.process)?.y
     if (start === undefined || end === undefined) return []
     const d = `M${xOf(scale, from.at).toFixed(1)} ${start}L${xOf(scale, to.at).toFixed(1)} ${end}`
     return [{ kind, d, x: xOf(scale, to.at), y: end }]

@@ -63,7 +63,8 @@ function listen(element: HTMLElement, on: () => GestureHandlers, press: RefObjec
   }
   const move = ({ sourceEvent, transform }: ZoomEvent) => {
     const places = placesOf(sourceEvent)
-    const [x, y] = [mean(places, ({ clientX }) => clientX) ?? 0, places[0]?.clientY ?? 0]
+    const x = mean(places, ({ clientX }) => clientX) ?? 0
+    const y = places[0]?.clientY ?? 0
     const now = sourceEvent instanceof WheelEvent ? null : press.current
     if (now !== null) {
       now.moved ||= places.length > 1 || Math.hypot(x - now.clientX, y - now.clientY) >= STILL

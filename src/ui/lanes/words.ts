@@ -38,7 +38,8 @@ export function tell(found: Found): Tooltip {
 
 function tellColumn({ process, from, to, types }: Column): Tooltip {
   const sum = (fate: 'sent' | 'lost'): number => types.reduce((all, one) => all + one[fate], 0)
-  const [sent, lost] = [sum('sent'), sum('lost')]
+  const sent = sum('sent')
+  const lost = sum('lost')
   const name = process === null ? 'all' : who(process)
   const title = `${name}: ${count(sent)} sent${lost > 0 ? `, ${count(lost)} lost` : ''} in ${formatDuration(to - from)}`
   const kinds = types.filter((one) => one.sent > 0).map((one) => `${one.type} ${count(one.sent)}`)

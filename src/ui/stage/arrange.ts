@@ -39,10 +39,13 @@ export function circle(
 ): Map<string, Point & { r: number }> {
   const first = ids.length === 2 ? Math.PI : -Math.PI / 2
   const units = ids.map((id, i) => ({ id, ...polar({ x: 0, y: 0 }, first + (2 * Math.PI * i) / ids.length, 1) }))
-  const [top, bottom] = [Math.min(...units.map(({ y }) => y)), Math.max(...units.map(({ y }) => y))]
+  const top = Math.min(...units.map(({ y }) => y))
+  const bottom = Math.max(...units.map(({ y }) => y))
   const wide = (box.width / 2 - r) / Math.max(0.5, ...units.map(({ x }) => x))
   const high = (box.height - 2 * r) / Math.max(1, bottom - top)
-  const [rx, ry] = [Math.min(wide, high * stretch), Math.min(high, wide * stretch)]
-  const [cx, cy] = [box.x + box.width / 2, box.y + box.height / 2]
+  const rx = Math.min(wide, high * stretch)
+  const ry = Math.min(high, wide * stretch)
+  const cx = box.x + box.width / 2
+  const cy = box.y + box.height / 2
   return new Map(units.map(({ id, x, y }) => [id, { x: cx + x * rx, y: cy + (y - (top + bottom) / 2) * ry, r }]))
 }

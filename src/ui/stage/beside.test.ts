@@ -8,7 +8,8 @@ it.each([LAPTOP, { width: 390, height: 664 }])('is next to its anchor, in a wind
   for (let x = 10; x < window.width - 50; x += 70)
     for (let y = 10; y < window.height - 50; y += 70) {
       const place = beside({ x, y, width: 40, height: 40 }, SIZE, window)
-      const [right, bottom] = [place.x + place.width, place.y + place.height]
+      const right = place.x + place.width
+      const bottom = place.y + place.height
       expect(Math.min(place.x, place.y, window.width - right, window.height - bottom)).toBeGreaterThanOrEqual(8)
       expect(Math.max(place.x - x - 40, x - right, place.y - y - 40, y - bottom)).toBe(4)
     }

@@ -29,7 +29,8 @@ export function beside(anchor: Box, size: Size, window: Size, wishes: Wishes = {
     const right = side === 'left' ? anchor.x - gap : window.width - EDGE
     const top = side === 'below' ? anchor.y + anchor.height + gap : EDGE
     const bottom = side === 'above' ? anchor.y - gap : window.height - EDGE
-    const [width, height] = [clamp(right - left, 0, size.width), clamp(bottom - top, 0, size.height)]
+    const width = clamp(right - left, 0, size.width)
+    const height = clamp(bottom - top, 0, size.height)
     return [0, 0.5, 1].map((share) => {
       const x = anchor.x + anchor.width / 2 - CORNER - share * (width - 2 * CORNER)
       const y = anchor.y + anchor.height / 2 - CORNER - share * (height - 2 * CORNER)

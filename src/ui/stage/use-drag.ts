@@ -61,7 +61,8 @@ function listen<T>(element: Element, handlers: () => DragHandlers<T>, show: (now
       if (hasMoved) show(press)
     })
     .on('end', ({ sourceEvent }: { sourceEvent: Event }) => {
-      const [done, wasDragged] = [press, hasMoved]
+      const done = press
+      const wasDragged = hasMoved
       stop()
       if (done === null || sourceEvent.type === 'touchcancel') return
       if (wasDragged) handlers().onDrop(done)

@@ -89,7 +89,8 @@ export const tlv: Framing = {
 function protobufItem(bytes: Uint8Array, at: number, end: number, groups: readonly number[] = []): Item {
   const from = varintEnd(bytes, at, end)
   const tag = protobuf.readWhole(bytes, { from: at, to: from } as Item)
-  const [number, wireType] = [Number(tag >> 3n), Number(tag & 7n)]
+  const number = Number(tag >> 3n)
+  const wireType = Number(tag & 7n)
   if (number < 1 || number > MAX_FIELD_NUMBER)
     throw new DecodeError(at, `expected a field number from 1 to ${MAX_FIELD_NUMBER}, found ${tag >> 3n}`)
   if (wireType === VARINT) return { number, wireType, at, from, to: varintEnd(bytes, from, end) }

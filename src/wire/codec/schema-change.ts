@@ -45,7 +45,8 @@ export function changeProblem(schema: Schema, change: string): string | null {
 
 /** The version that has the edits of `installed`. It lacks the fields that `planned` adds later. */
 export function versionOf(schema: Schema, installed: string, planned: string): Result<Version> {
-  const [steps, plan] = [readChange(schema, installed), readChange(schema, planned)]
+  const steps = readChange(schema, installed)
+  const plan = readChange(schema, planned)
   if (!steps.ok) return steps
   const version = new Map<string, readonly VersionField[]>()
   const apply = (edit: Edit): string | null => {

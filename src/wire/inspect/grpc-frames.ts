@@ -36,7 +36,8 @@ export function grpcFrames(bytes: Uint8Array): Frame[] | null {
 function problemAt(view: DataView, at: number): string | null {
   const left = view.byteLength - at - HEADER
   if (left < 0) return 'the bytes end inside the header of a gRPC frame'
-  const [flag, length] = [view.getUint8(at), view.getUint32(at + 1)]
+  const flag = view.getUint8(at)
+  const length = view.getUint32(at + 1)
   if (flag > COMPRESSED && flag !== TRAILERS) return `expected a gRPC frame with the flag 0, 1 or 128, found ${flag}`
   return length > left ? `the gRPC frame announces ${length} bytes, but has ${left}` : null
 }

@@ -34,7 +34,8 @@ interface Row {
 export function readHexDump(text: string): Result<Uint8Array> {
   const rows: Row[] = []
   for (const [i, raw] of text.split(/\r\n|\r|\n/).entries()) {
-    const [line, last] = [raw.trim(), rows.at(-1)]
+    const line = raw.trim()
+    const last = rows.at(-1)
     if (line === '' || line.startsWith('$ ')) continue
     if (line === '*' && last !== undefined) last.repeats = true
     else {
@@ -100,7 +101,8 @@ function join(rows: readonly Row[], radix: number): Result<Uint8Array> {
   const start = Number.parseInt(rows[0]?.offset ?? '0', radix)
   const bytes: number[] = []
   for (const [i, row] of rows.entries()) {
-    const [at, before] = [Number(`${radix === 8 ? '0o' : '0x'}${row.offset}`) - start, rows[i - 1]]
+    const at = Number(`${radix === 8 ? '0o' : '0x'}${row.offset}`) - start
+    const before = rows[i - 1]
     if (at > MAX_BYTES) return fail(`line ${row.line} of the hex dump: a message may take at most ${MAX_BYTES} bytes`)
     if (before?.repeats === true && before.bytes.length > 0) while (bytes.length < at) bytes.push(...before.bytes)
     // The last word of an odd length is filled up with a zero.

@@ -12,7 +12,8 @@ import './stills.css'
 /** The two pictures of a scenario's answer. Their runs are played before they are `shown`. */
 export function Stills({ stills, shown }: { stills: readonly Still[]; shown: Shown | null }) {
   const [first, second] = stills as Pair<Still>
-  const [a, b] = [useStill(first), useStill(second)]
+  const a = useStill(first)
+  const b = useStill(second)
   if (shown === null) return null
   if (!a.run || !b.run) return <Loading />
   return <Pictures {...{ stills, shown }} runs={[a.run, b.run]} problems={[a.problem, b.problem]} />

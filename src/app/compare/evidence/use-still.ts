@@ -22,7 +22,8 @@ const cursorAt = (at: number): Cursor => ({
 
 /** Plays a still's run in an engine of its own. `problem` is its bad news. */
 export function useStill(still: Still): { run: StagedRun | undefined; problem: string | undefined } {
-  const [[run, setRun], [problem, setProblem]] = [useState<StagedRun>(), useState<string>()]
+  const [run, setRun] = useState<StagedRun>()
+  const [problem, setProblem] = useState<string>()
   useEffect(() => {
     const { label: name, at, stage: choice, other } = still
     const { run: value, script, fired } = other ? { ...other, fired: [] } : useStore.getState()

@@ -61,7 +61,8 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
     actions.showDetails(why === undefined)
     setReason(why ?? null)
   }
-  const [isWatching, ways] = [useSides(isWatchingSides), useScenarioWays()]
+  const isWatching = useSides(isWatchingSides)
+  const ways = useScenarioWays()
   const isFolded = isWatching && ways === 'dock'
   const isEdited = useIsEdited(plan.source)
   return (
@@ -95,7 +96,8 @@ function Page({ plan, sides }: { plan: SidesPlan; sides: Pair<SideShown> }) {
 
 function RunCaption({ onWhy, ...shown }: Parameters<typeof sidesWords>[0] & { onWhy(reason?: string): void }) {
   const acted = useSides(useShallow(({ done, isFree, reread, problem }) => ({ done, isFree, reread, problem })))
-  const [isWatching, ways] = [useSides(isWatchingSides), useScenarioWays()]
+  const isWatching = useSides(isWatchingSides)
+  const ways = useScenarioWays()
   const cue = useSides((s) => (s.problem === null ? s.outline?.cues[sidesCueIndex(s)] : undefined))
   const { text = '', hint, tone, why }: Caption = cue ?? sidesWords(shown, acted)
   const { isJustHealed, latest } = shown.situation

@@ -136,7 +136,8 @@ async function failing(condition: string, sides: readonly (0 | 1)[]): Promise<0 
 }
 
 async function findings(...[condition, { side } = {}]: Parameters<RunCalls['findings']>) {
-  const [both, asked] = [await shown(), await chosen(side)]
+  const both = await shown()
+  const asked = await chosen(side)
   const answers = await Promise.all(asked.map((i) => askSide(i, { type: 'findings', condition })))
   const all = answers.map((answer) => answerOf(answer, 'findings').findings)
   const named = (field: 'found' | 'warnings') =>

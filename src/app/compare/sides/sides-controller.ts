@@ -199,7 +199,8 @@ function leaveStory(): void {
   if (plan === null || sides === null) return
   const at = Math.floor(player.now)
   const sofar = (script: SidesPlan['script']) => script.filter((part) => (part.at ?? 0) <= at)
-  const [a, b] = [rewound(sides[0]), rewound(sides[1])]
+  const a = rewound(sides[0])
+  const b = rewound(sides[1])
   const shortened = (side: SideShown) => ({ ...side, script: sofar(side.script), expected: [] })
   startSides({ ...plan, script: sofar(plan.script), together: [] }, [shortened(a), shortened(b)], until, {
     moments: [{ at }, { at }],
@@ -356,7 +357,8 @@ export function openRunAt(step: number, own: SidesState['own']): void {
     const last = lab.engine.id === shown[i].lab.engine.id ? shown[i] : run.sides[i]
     return { ...last, name, lab, run: value, expected, script, fired: [] }
   }
-  const [sides, at] = [[sideOf(0), sideOf(1)] as const, { at: standOf(to) }]
+  const sides = [sideOf(0), sideOf(1)] as const
+  const at = { at: standOf(to) }
   const now = { ...plan, script: sides[0].script, question: run.question }
   startSides(now, sides, run.until, { moments: [at, at], playing: false })
   useSides.setState({ step, own, isStarting: true })

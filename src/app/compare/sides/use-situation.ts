@@ -52,7 +52,8 @@ export function useSituation(sides: Pair<SideShown>): Situation {
   const planned = useSides((s) => s.apart)
   const chosen = useSides((s) => s.via)
   const key = keyOf(a)
-  const [waitOfA, waitOfB] = [meanWait(a, at), meanWait(b, at)]
+  const waitOfA = meanWait(a, at)
+  const waitOfB = meanWait(b, at)
   const healedAt = a.run.commands.findLast((one) => one.at <= at && one.command.type === 'mend')?.at ?? -1
   // In a lesson, the servers keep their places when the cut heals.
   const isLesson = useSides((s) => s.plan?.steps[s.step]?.stage !== undefined)

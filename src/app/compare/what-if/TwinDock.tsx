@@ -17,8 +17,10 @@ const TwoDiagrams = onDemand(async () => (await import('./TwoDiagrams.tsx')).Two
 
 /** One clock for both runs. */
 export function TwinDock({ share }: { share: ReactNode }) {
-  const [playing, hasTimeline] = [useCompare((s) => s.playing), useCompare((s) => s.hasTimeline)]
-  const [embedded, isPresenting] = [useStore((s) => s.embedded), useStore((s) => s.presenting !== null)]
+  const playing = useCompare((s) => s.playing)
+  const hasTimeline = useCompare((s) => s.hasTimeline)
+  const embedded = useStore((s) => s.embedded)
+  const isPresenting = useStore((s) => s.presenting !== null)
   const [isChoosing, setChoosing] = useState(false)
   return (
     <div className="what-if-dock">
@@ -80,8 +82,10 @@ function Step({ by }: { by: 1 | -1 }) {
 }
 
 function Scrubber() {
-  const [until, verdict] = [useCompare((s) => s.until), useCompare((s) => s.verdict)]
-  const [own, twin] = [useCompare((s) => s.sides?.[0].stories), useCompare((s) => s.sides?.[1].stories)]
+  const until = useCompare((s) => s.until)
+  const verdict = useCompare((s) => s.verdict)
+  const own = useCompare((s) => s.sides?.[0].stories)
+  const twin = useCompare((s) => s.sides?.[1].stories)
   const marks = useMemo(() => marksOf([own, twin], verdict), [own, twin, verdict])
   // Little happens before the first action, so that time gets a twentieth of the track.
   const acted = useCompare((s) => s.sides?.[0].value.commands.find(isByUser)?.at ?? 0)

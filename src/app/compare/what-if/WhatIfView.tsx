@@ -59,8 +59,10 @@ const RESULTS = [<Result key={0} side={0} />, <Result key={1} side={1} />] as co
 const TOOLS = [<GoOn key={0} side={0} />, <GoOn key={1} side={1} />] as const
 
 function Stages({ isCovered }: { isCovered: boolean }) {
-  const [runs, playing] = [useCompare((s) => s.sides), useCompare((s) => s.playing)]
-  const [lab, speed] = [useStore((s) => s.lab), useStore((s) => s.speed)]
+  const runs = useCompare((s) => s.sides)
+  const playing = useCompare((s) => s.playing)
+  const lab = useStore((s) => s.lab)
+  const speed = useStore((s) => s.speed)
   if (runs === null || lab === null) return null
   return (
     <TwoStages
@@ -95,7 +97,8 @@ function Result({ side }: { side: 0 | 1 }) {
     return at < Math.max(verdict.at, results[0]?.at ?? 0) && formatInstant(at)
   })
   if (verdict === null) return null
-  const [tone, subject] = [toneOf(verdict, side), results.find((one) => one.subject)?.subject]
+  const tone = toneOf(verdict, side)
+  const subject = results.find((one) => one.subject)?.subject
   return (
     <div className="what-if-result">
       <span data-fared={tone}>
@@ -125,12 +128,11 @@ const openChart = () => willOpen(import('./luck-chart.ts').then(({ openLuckChart
 
 function Conclusion({ isCovered }: { isCovered: boolean }) {
   const names = [useCompare((s) => s.sides?.[0].name ?? ''), useCompare((s) => s.sides?.[1].name ?? '')] as const
-  const [verdict, luck, isJudging] = [
-    useCompare((s) => s.verdict),
-    useCompare((s) => s.luck),
-    useCompare((s) => s.isJudging),
-  ]
-  const [problem, arrival] = [useCompare((s) => s.problem), useCompare((s) => s.arrival)]
+  const verdict = useCompare((s) => s.verdict)
+  const luck = useCompare((s) => s.luck)
+  const isJudging = useCompare((s) => s.isJudging)
+  const problem = useCompare((s) => s.problem)
+  const arrival = useCompare((s) => s.arrival)
   const main = verdict?.told[0]
   const heading = verdict === null ? 'Replaying both runs…' : sentenceOf(names[1], verdict, luck)
   return (

@@ -12,7 +12,8 @@ import { capitalized, worseOf } from './words.ts'
 /** Shows the runs behind the line about luck in *Many runs*. */
 export function openLuckChart(): void {
   const { sides, verdict, luck, until } = useCompare.getState()
-  const [lab, main] = [useStore.getState().lab?.engine, verdict?.told[0]]
+  const lab = useStore.getState().lab?.engine
+  const main = verdict?.told[0]
   if (!lab || !sides || !verdict || !luck || !main) return
   const { id, state, says, generally = says } = worseOf(main)
   const amount = isOfAmounts(main) ? worseOf(main).amount : undefined

@@ -57,7 +57,8 @@ const BEFORE = 'Before the change'
 
 /** Makes one side the user's own run, at the instant on screen. */
 export function goOnFrom(index: 0 | 1): void {
-  const [side, at] = [useCompare.getState().sides?.[index], Math.floor(sideCursor(index).now())]
+  const side = useCompare.getState().sides?.[index]
+  const at = Math.floor(sideCursor(index).now())
   actions.openDialog(null)
   const inputs = useInputs.getState()
   const state = useStore.getState()

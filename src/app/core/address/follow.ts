@@ -175,7 +175,8 @@ async function followEntry(): Promise<void> {
 
 /** A run that was left before a reload is only in the browser's storage. */
 async function returnTo(place: string): Promise<void> {
-  const [query, { hash }] = [queryNow(), location]
+  const query = queryNow()
+  const { hash } = location
   if (hasLink()) return await openRunOf(query, hash)
   const { restoreWork } = await import('../keep/open-kept.ts')
   const left = leftRuns.get(place)

@@ -72,7 +72,9 @@ export function captureAnyRun(state: PageState): LeftRun | undefined {
     return undefined
   const isSetUp = scenario === null && startText(run.setup.config) !== ''
   const hasActed = isSetUp || tree.branches.length > 0 || run.commands.some(({ scripted }) => scripted !== true)
-  const [inputs, id, { expectations }] = [useInputs.getState(), keptId(), client]
+  const inputs = useInputs.getState()
+  const id = keptId()
+  const { expectations } = client
   const view = { speed, isAuto, usualSpeed, playing, panel, selected, mix, program, configFile }
   const resume = (): void => {
     enterLab(lab, { mode: runModeOf(state.mode), question, welcome, ...view }, place)

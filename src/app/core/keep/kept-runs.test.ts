@@ -77,7 +77,8 @@ it('keeps the latest watched run beside ten of the user’s', () => {
 })
 
 it('refuses a watched run that fits only in place of one in which the user has ever acted', () => {
-  const [small, link] = [memory(5_000), 'x'.repeat(3_000)]
+  const small = memory(5_000)
+  const link = 'x'.repeat(3_000)
   keepRun(small, run('own', link))
   keepRun(small, watched('own', link))
   expect(keepRun(small, watched('other', link))).toBe(false)

@@ -26,7 +26,9 @@ export function noteVisit(): Visit | undefined {
   const guide = scenarioBehind(state)
   if (run === null || frame === null || state.scenario?.playback.isLocked || isFrozen(state) || isUntouched(state))
     return undefined
-  const [{ lab }, topic, scenario] = [run, topicIdOf(state), guide?.id]
+  const { lab } = run
+  const topic = topicIdOf(state)
+  const scenario = guide?.id
   const key = scenario ?? experimentKey(lab, topic)
   // A look at a run of a chart or an exercise does not replace the user's own.
   if (cameFrom !== null || givesWayTo(key, state)) return undefined

@@ -39,7 +39,8 @@ export function playOn(): void {
 /** Whether the next step comes later in the run on screen. */
 export function playsToNext(state: PageState): boolean {
   const { scenario, step, frame, aside } = state
-  const [here, next] = [stepOf(state), scenario?.steps[step + 1]]
+  const here = stepOf(state)
+  const next = scenario?.steps[step + 1]
   if (scenario === null || here === undefined || next?.run !== here.run || next === undefined) return false
   const { at, when, delay } = (aside ?? state).script[next.part] ?? {}
   const isSameMoment = next.part === here.part + 1 && at === null && when === null && delay === 0
@@ -102,7 +103,8 @@ async function openRunAt(index: number): Promise<void> {
 /** Makes a wrong move for the reader, and plays to its explanation. */
 export async function playWrong(move: WrongMove): Promise<void> {
   const state = get()
-  const [task, aside] = [taskOf(state), detourOf(state)]
+  const task = taskOf(state)
+  const aside = detourOf(state)
   if (task === undefined) return
   if (move.run === undefined) rewindTo(state, state.step, { script: move.script })
   else client.open(move.run, move.script, [], move.script[0]?.at ?? 0)

@@ -10,7 +10,8 @@ export const outlineOf = (state: Known): Outline | undefined =>
 
 /** Whether *Next* has stopped within the instant of the following cue, before its commands. */
 export function isAtRest(state: Known): boolean {
-  const [rest, now] = [outlineOf(state)?.cues[state.cue]?.rest, state.frame?.moment]
+  const rest = outlineOf(state)?.cues[state.cue]?.rest
+  const now = state.frame?.moment
   return rest !== undefined && rest.at === now?.at && rest.steps === now.steps
 }
 

@@ -120,7 +120,8 @@ export function showCue(cue: number, atRest = false): void {
 function followCues(state: PageState, elapsedMs: number): void {
   const { outline, frame, isAuto, speed, cue } = state
   if (!outline || !cuePacer || frame === null) return
-  const [last, shown] = [outline.cues.length - 1, cueIndexOf(state)]
+  const last = outline.cues.length - 1
+  const shown = cueIndexOf(state)
   const isTurning = (outline.cues[shown + 1]?.at ?? Infinity) <= player.now && player.now > frame.moment.at
   // The time of a caption counts from the frame that shows it.
   if (client.waiting && (isTurning || performance.now() - askedAt > MAX_LEAD_MS)) return

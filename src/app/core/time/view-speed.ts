@@ -5,7 +5,8 @@ import { playAt } from './playback.ts'
 let behind = useStore.getState().speed
 
 useStore.subscribe((state, before) => {
-  const [isCovered, wasCovered] = [state.mode.type === 'comparison', before.mode.type === 'comparison']
+  const isCovered = state.mode.type === 'comparison'
+  const wasCovered = before.mode.type === 'comparison'
   if (state.lab !== before.lab) behind = state.speed
   else if (isCovered && !wasCovered) behind = before.speed
   else if (wasCovered && !isCovered) playAt(behind)

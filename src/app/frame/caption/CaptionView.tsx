@@ -33,7 +33,8 @@ interface CaptionViewProps {
 /** The one narrator: what just happened, then one thing to try. */
 export const CaptionView = memo(function CaptionView(props: CaptionViewProps) {
   const { tone, longest, isPast, onWhy, guide, offer, above, mark, children, isLive, tools, after } = props
-  const [text, hint] = [props.text, hintText(props.hint)]
+  const text = props.text
+  const hint = hintText(props.hint)
   const say = useLabels()
   const why = (
     <button

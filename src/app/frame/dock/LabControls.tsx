@@ -112,7 +112,8 @@ export const SettingsStrip = memo(function SettingsStrip() {
   const claimed = useClaimed()
   const hasNoMenu = useStore((s) => s.scenario?.playback.isLocked === true || narratorOf(s) === 'steps')
   // On a short phone, the dock's *More controls* has the settings.
-  const [isShortPhone, embedded] = [useIsShortPhone(), useStore((s) => s.embedded)]
+  const isShortPhone = useIsShortPhone()
+  const embedded = useStore((s) => s.embedded)
   if (isShortPhone && !hasNoMenu && !embedded) return null
   const controls = onStage.filter(
     ({ id, setting, place }) => !claimed.includes(id) && (place === 'more' ? hasNoMenu : setting),

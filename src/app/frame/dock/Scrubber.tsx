@@ -89,7 +89,8 @@ function DiagramWindow({ end }: { end: Micros }) {
   useEffect(
     () =>
       onDiagramWindow(({ from, to }) => {
-        const [left, right] = [Math.min(1, from / end), Math.min(1, to / end)]
+        const left = Math.min(1, from / end)
+        const right = Math.min(1, to / end)
         box.current?.style.setProperty('transform', `translateX(${100 * left}%) scaleX(${right - left})`)
       }),
     [end],

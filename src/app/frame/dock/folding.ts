@@ -21,7 +21,9 @@ export const keepControls = (): void => useDriven.setState(true)
 
 /** Where a scenario has *Back* and *Next*. An embed has none if its host does the stepping. */
 export function useScenarioWays(): 'dock' | 'caption' | null {
-  const [isUnfolded, isDriven, embedded] = [useUnfolded(), useDriven(), useStore((s) => s.embedded)]
+  const isUnfolded = useUnfolded()
+  const isDriven = useDriven()
+  const embedded = useStore((s) => s.embedded)
   const needsDock = useStore((s) => s.presenting !== null || s.timeline)
   if (!embedded) return isUnfolded || isDriven || needsDock ? 'caption' : 'dock'
   const query = new URLSearchParams(location.search)
@@ -38,7 +40,8 @@ function mayFold({ scenario, step, embedded, presenting, timeline }: PageState):
 
 /** The controls that a story's beat names, while the dock shows no others. Undefined while it shows all. */
 export function useNeededControls(): string[] | undefined {
-  const [isStory, isUnfolded] = [useStore(mayFold), useUnfolded()]
+  const isStory = useStore(mayFold)
+  const isUnfolded = useUnfolded()
   const suggested = useSuggestion((s) => s.name)
   const task = useStore((s) => s.scenario?.steps[s.step]?.task)
   if (!isStory || isUnfolded) return undefined

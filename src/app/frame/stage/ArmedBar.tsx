@@ -105,7 +105,8 @@ interface OfferProps {
 }
 
 function Offer({ pairs, onUse, ...rest }: OfferProps) {
-  const [show, hide] = [() => preview(pairs ?? null), () => preview(null)]
+  const show = () => preview(pairs ?? null)
+  const hide = () => preview(null)
   const use = () => {
     arm(null)
     onUse()

@@ -52,7 +52,8 @@ export function TwoStages({ runs, tools, results, cover, opensOn = 1, ...shared 
         <Segments label="Stage" options={options} value={front} onChange={(one) => setFront(one)} />
       </div>
       {([0, 1] as const).map((i) => {
-        const [run, over] = [runs[i], i === 1 && cover]
+        const run = runs[i]
+        const over = i === 1 && cover
         return (
           <section key={i} aria-label={run.name} data-front={front === `${i}` || undefined}>
             <h3 title={run.name}>{run.name}</h3>

@@ -17,7 +17,8 @@ export const question: { answer?: ((id: ProcessId) => void) | undefined } = {}
 /** A press on a process uses the armed tool on it, or else opens its menu. On the welcome it crashes or restarts. */
 export function pressProcess(id: ProcessId, anchor: { x: number; y: number }): void {
   const { welcome, frame } = useStore.getState()
-  const [tool, world] = [welcome ? 'crash' : useArmed.getState(), frame?.world]
+  const tool = welcome ? 'crash' : useArmed.getState()
+  const world = frame?.world
   if (tool === null || world === undefined) return actions.openMenu(id, anchor)
   actions.select(null)
   if (question.answer) return question.answer(id)

@@ -21,7 +21,8 @@ function invites(state: PageState, verbs: readonly string[]): boolean {
 
 /** Which buttons on the picture are always visible. */
 export function useVerbs() {
-  const [watching, ways] = [useStore(dockOf) === 'playback', useScenarioWays()]
+  const watching = useStore(dockOf) === 'playback'
+  const ways = useScenarioWays()
   const isCalm = watching && ways === 'dock'
   const crash = useStore((s) => !isCalm && invites(s, ['crash', 'restart']))
   const cut = useStore((s) => !isCalm && invites(s, ['cut', 'isolate', 'heal']))

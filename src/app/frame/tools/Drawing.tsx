@@ -11,7 +11,8 @@ export function Drawing(props: { label: string; isStale?: boolean; children(room
   const scale = useScale()
   // Texts are measured again in the real font.
   useFontLoaded()
-  const [width, height] = [(room?.width ?? 0) / scale, (room?.height ?? 0) / scale]
+  const width = (room?.width ?? 0) / scale
+  const height = (room?.height ?? 0) / scale
   return (
     <div ref={place} className="tool-drawing" data-stale={props.isStale || undefined}>
       {width > 0 && height > 0 && (

@@ -24,7 +24,8 @@ export function useReportDrawn(isDrawn: boolean): void {
 
 /** The caption while the current beat's search is still drawing. Its own words would state the result too early. */
 export function useDrawingWords(): string | undefined {
-  const [search, drawn] = [useStore(searchOf), useDrawn((now) => now.search)]
+  const search = useStore(searchOf)
+  const drawn = useDrawn((now) => now.search)
   if (search === undefined || search === drawn) return undefined
   return search.startsWith('search runs') ? 'Trying a thousand random runs…' : 'Trying every order…'
 }

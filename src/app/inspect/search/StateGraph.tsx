@@ -102,7 +102,8 @@ function stateText(graph: SearchGraph, state: number): string {
 }
 
 function curve([x1, y1]: Point, [x2, y2]: Point, isUpright: boolean): string {
-  const [x, y] = [(x1 + x2) / 2, (y1 + y2) / 2]
+  const x = (x1 + x2) / 2
+  const y = (y1 + y2) / 2
   return isUpright ? `M${x1},${y1}C${x1},${y} ${x2},${y} ${x2},${y2}` : `M${x1},${y1}C${x},${y1} ${x},${y2} ${x2},${y2}`
 }
 

@@ -13,7 +13,8 @@ useStore.subscribe(({ presenting }, before) => {
 
 /** The way back to the step on screen, or null if nobody presents. A second question keeps the way of the first. */
 export function wayBackToTalk(): (() => Promise<void>) | null {
-  const [state, { backToTalk }] = [useStore.getState(), useAsk.getState()]
+  const state = useStore.getState()
+  const { backToTalk } = useAsk.getState()
   if (state.presenting === null || backToTalk !== null) return backToTalk
   const resume = covering()?.capture() ?? captureAnyRun({ ...state, playing: false })?.resume
   if (resume === undefined) return null

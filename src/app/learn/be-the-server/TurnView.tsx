@@ -149,7 +149,8 @@ function Verdict({ play, turn, mine }: Props & { mine: number }) {
   const { choices, right, reason, followUp } = turn
   const game = useGame()
   const index = game.turn
-  const [missed, number] = [missedRule(turn, index, game), game.numbers[index]]
+  const missed = missedRule(turn, index, game)
+  const number = game.numbers[index]
   const { rule, why } = missed ?? turn
   const hasSequel = choices[mine]?.sequel !== undefined
   return (

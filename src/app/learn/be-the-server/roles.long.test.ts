@@ -31,7 +31,8 @@ const followerCommit = ({ fields: m, before }: Turn): number =>
 const JUDGES = {
   'raft follower'(turn: Turn) {
     const { fields: m, before, cells, from } = turn
-    const [log, newer] = [logOf(turn), newerBy(turn)]
+    const log = logOf(turn)
+    const newer = newerBy(turn)
     if (turn.type === 'RequestVote') {
       const isFree = newer > 0 || (newer === 0 && ['nobody', from].includes(`${before.facts['votedFor']}`))
       const theirs = numbers(`${m['lastLogTerm']} ${m['lastLogIndex']}`)
@@ -45,7 +46,9 @@ const JUDGES = {
     const { fields, before, from } = turn
     if (newerBy(turn) !== 0) return newerBy(turn) > 0 ? 0 : 1
     if (fields['success'] === 'false') return 2
-    const [log, all, match] = [logOf(turn), before.rows.map(({ label }) => label), Number(fields['matchIndex'])]
+    const log = logOf(turn)
+    const all = before.rows.map(({ label }) => label)
+    const match = Number(fields['matchIndex'])
     if (match <= Math.max(...numbers(all.find((one) => one.startsWith(from))))) return 1
     const n = onMajority(turn)
     return n > Number(before.facts['commitIndex']) && log[n] === before.facts['term'] ? 3 : 4

@@ -244,7 +244,8 @@ type Span = readonly [from: number, to: number] | undefined
 
 function spanOf(pieces: readonly Placed[], chosen: Path | undefined, cell: number): Span {
   const own = chosen === undefined ? [] : pieces.filter(({ path }) => isWithin(path, chosen))
-  const [first, last] = [own[0], own.at(-1)]
+  const first = own[0]
+  const last = own.at(-1)
   return first && last && [first.offset * cell, (last.offset + last.bytes.length) * cell - 2]
 }
 

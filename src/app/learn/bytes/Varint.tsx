@@ -43,7 +43,8 @@ function Bits({ room: { width, height }, bytes, title }: { room: Size; bytes: re
           transform={`translate(${width / 2 + (narrow ? 0 : (i - (columns - 1) / 2) * 8.6 * cell) - 4 * cell} ${top + (narrow ? i * high : 0) + 22})`}
         >
           {range(8).map((place) => {
-            const [bit, hue] = [(byte >> (7 - place)) & 1, place === 0 ? 'orange' : 'blue']
+            const bit = (byte >> (7 - place)) & 1
+            const hue = place === 0 ? 'orange' : 'blue'
             return (
               <g key={place} transform={`translate(${(place + 0.5) * cell} 0)`}>
                 {place > 0 && (

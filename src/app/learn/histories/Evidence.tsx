@@ -65,7 +65,8 @@ function ConflictMarks({ conflict, boxOf }: { conflict: Conflict; boxOf(i: numbe
 
 /** Arrows keep off the labels: within a lane they run below the bars, and between lanes from edge to edge. */
 function wayBetween(a: Box, b: Box) {
-  const [from, to] = [middleOf(a), middleOf(b)]
+  const from = middleOf(a)
+  const to = middleOf(b)
   const edge = a.height / 2 + 2
   if (a.y === b.y) return { from: { x: from.x, y: from.y + edge + 7 }, to: { x: to.x - 12, y: to.y + edge + 7 } }
   const down = Math.sign(b.y - a.y) * edge

@@ -154,7 +154,8 @@ function Canvas(props: {
   const [pen, setPen] = useState<Pen>('write')
   const processes = processesOf(history)
   const lanes = [...processes, firstUnused('P', processes)].slice(0, MAX_PROCESSES)
-  const [{ width, height }, scale] = [leastRoom(history, lanes), useScale()]
+  const { width, height } = leastRoom(history, lanes)
+  const scale = useScale()
   const isTimed = hasTimes(history)
   return (
     <div className="tool-card">

@@ -64,7 +64,8 @@ export function withOperation(
   const key = (own.at(-1) ?? history.operations[0])?.key ?? 'x'
   const values = valuesOf(history, key)
   const place = own.filter(({ time }) => !time || !span || time[0] <= span[0]).length
-  const [free, until] = [own[place - 1]?.time?.[1] ?? 0, own[place]?.time?.[0] ?? Infinity]
+  const free = own[place - 1]?.time?.[1] ?? 0
+  const until = own[place]?.time?.[0] ?? Infinity
   const fit = (time: number) => exact(Math.min(until, Math.max(free, time)))
   const value = type === 'write' ? firstUnused('', values) : (values.at(-1) as string)
   const added: TextbookOperation = { process, type, key, value, time: span && [fit(span[0]), fit(span[1])] }

@@ -20,7 +20,8 @@ interface CurvesProps {
 /** The average and p99 of each second. With an `alert` in ms, the seconds whose p99 exceeds it are marked. */
 export function Curves({ requests, x, y, alert }: CurvesProps) {
   const seconds = bySecond(requests)
-  const [[left = 0], [base = 0, top = 0]] = [x.range(), y.range()]
+  const [left = 0] = x.range()
+  const [base = 0, top = 0] = y.range()
   const wide = x(SECOND) - x(0)
   const last = seconds.at(-1)
   if (last === undefined) return null

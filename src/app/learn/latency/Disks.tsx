@@ -28,7 +28,9 @@ interface DisksProps {
 export function Disks({ room, world, leader, last, showsMajority }: DisksProps) {
   const isTask = useStore((s) => s.scenario?.steps[s.step]?.task !== undefined && s.wrong === null)
   const { lanes, quorum, latency } = lanesOf(world, leader)
-  const [took, decisive, head] = [last?.ms ?? 0, quorum.at(-1), leader ?? '']
+  const took = last?.ms ?? 0
+  const decisive = quorum.at(-1)
+  const head = leader ?? ''
   const trip = (from: string, to: string, at: number, isAwaited = true): TimeArrow => ({
     from,
     to,
@@ -80,7 +82,8 @@ export function Disks({ room, world, leader, last, showsMajority }: DisksProps) 
 
 /** `rank` is the server's place in the earliest majority, or 0. */
 function laneOf({ id, status, start, trip, sync }: Lane, leads: boolean, rank: number, isTask: boolean): TimeLane {
-  const [isSlow, from] = [sync >= SLOW_MS, (start + trip) * MS]
+  const isSlow = sync >= SLOW_MS
+  const from = (start + trip) * MS
   const slow = () => actions.dispatch({ type: 'disk', process: id, sync: { type: 'constant', value: micros(SLOW_MS) } })
   const text = [`sync ${msText(sync)}`, msText(sync), `${Math.round(sync)}`]
   const note = rank > 0 ? [`✓ copy ${rank}`, `✓ ${rank}`] : undefined

@@ -18,7 +18,9 @@ const HEADROOM = 6
 export function Sorted({ room: { width, height }, requests }: { room: Size; requests: readonly Request[] }) {
   const sorted = requests.slice(-100).toSorted((a, b) => a.ms - b.ms)
   const { average } = summaryOf(sorted)
-  const [pitch, base, narrow] = [width / sorted.length, height - 26, isNarrow(width)]
+  const pitch = width / sorted.length
+  const base = height - 26
+  const narrow = isNarrow(width)
   const y = scaleLinear(
     [0, Math.max(HEADROOM * (sorted[sorted.length >> 1]?.ms ?? 0), sorted.at(-1)?.ms ?? 0)],
     [base, 84],

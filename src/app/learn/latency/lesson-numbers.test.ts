@@ -20,7 +20,9 @@ test('the lesson on metrics describes its pictures, and its log points at the cr
     const requests = requestsOf(timeline.chronicle.history.records, until)
     return { requests, ...summaryOf(requests.slice(-100)) }
   }
-  const [before, after, last] = [at(1), at(3), at(4)]
+  const before = at(1)
+  const after = at(3)
+  const last = at(4)
   expect.soft(after.average / before.average).toBeLessThan(1.3)
   expect.soft(after.p99 / before.p99).toBeGreaterThan(2)
   const alerts = (limit: number) =>

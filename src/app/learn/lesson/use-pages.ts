@@ -75,7 +75,9 @@ export function usePages(lesson: PlayedLesson): Paged {
   const told = useMemo(() => withCase(steps, index, chosen, wrong), [steps, index, chosen, wrong])
   const pages = useMemo(() => pagesOf(told, index, recap), [told, index, recap])
   const at = Math.min(pages.length - 1, reading.place.step === index ? reading.place.page : 0)
-  const [page, step, following] = [pages[at] as Page, told[index] as ToldStep, pages[at + 1]]
+  const page = pages[at] as Page
+  const step = told[index] as ToldStep
+  const following = pages[at + 1]
   const { asked } = page
   const isOwn = page.kind === 'reveal' && asked?.by === Number.parseInt(asked?.key ?? '', 10)
   const found = isOwn ? [asked?.answer ?? ''] : reading.found[asked?.key ?? '']

@@ -19,7 +19,9 @@ const SOURCES = Object.keys(
 
 const parsed = new Map(
   DOCUMENTS.map((path) => {
-    const [marked, anchors, links] = [new Marked(), [] as string[], [] as string[]]
+    const marked = new Marked()
+    const anchors = [] as string[]
+    const links = [] as string[]
     void marked.walkTokens(marked.lexer(read(path)), (token) => {
       if (token.type === 'heading') anchors.push(anchorOf(token.text as string))
       if (token.type === 'link' || token.type === 'image') links.push(token.href as string)

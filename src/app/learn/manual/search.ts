@@ -31,7 +31,8 @@ function plain(markdown: string): string {
 export function searchManual(query: string): Hit[] {
   const words = query.toLowerCase().split(/\s+/).filter(Boolean)
   const scored = SECTIONS.flatMap(({ body, ...hit }) => {
-    const [title, text] = [`${hit.page.title} ${hit.heading}`.toLowerCase(), body.toLowerCase()]
+    const title = `${hit.page.title} ${hit.heading}`.toLowerCase()
+    const text = body.toLowerCase()
     if (!words.every((word) => title.includes(word) || text.includes(word))) return []
     const score = words.reduce(
       (sum, word) => sum + (title.includes(word) ? 10 : 0) + Math.min(5, text.split(word).length),

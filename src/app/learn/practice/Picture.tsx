@@ -129,7 +129,8 @@ function Verdicts({ target, marks, side }: { target: Target; marks: readonly Par
   // Only columns have room for the labels of several parts.
   const shown = target.group === 'index' ? fitting : [fitting.find(({ score }) => score < 1) ?? fitting[0] ?? []].flat()
   const badges = shown.flatMap(({ part, given }, line) => {
-    const [isRight, isChosen] = [part.right.map(String).includes(target.value), given.includes(target.value)]
+    const isRight = part.right.map(String).includes(target.value)
+    const isChosen = given.includes(target.value)
     if (!fits(part, target) || !(isRight || isChosen)) return []
     if (part.positions?.every((at) => at !== target.position)) return []
     const verdict = !isRight ? 'wrong' : isChosen ? 'right' : 'missed'

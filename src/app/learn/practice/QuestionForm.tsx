@@ -199,7 +199,8 @@ function Field({
   onEnter(): void
   children: ReactNode
 }) {
-  const [problem, chosen] = [answering.problemOf(part), chosenIn(part, answering)]
+  const problem = answering.problemOf(part)
+  const chosen = chosenIn(part, answering)
   return (
     <fieldset data-type={part.type} data-active={isActive || undefined} onFocus={onEnter}>
       <legend>

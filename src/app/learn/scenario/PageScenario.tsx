@@ -22,7 +22,8 @@ export function PageScenario({ isDock = false }: { isDock?: boolean }) {
 }
 
 function leave(): void {
-  const [{ run, question, tree }, moment] = [useStore.getState(), displayedMoment()]
+  const { run, question, tree } = useStore.getState()
+  const moment = displayedMoment()
   if (run === null || moment === null) return
   const commands = run.commands.filter(({ at }) => at <= moment.at)
   const branches = tree.branches.map((branch) => ({ ...branch, fired: [] }))

@@ -16,7 +16,8 @@ function isOutsideBeats(state: PageState): boolean {
   const { scenario, step, frame, violations, fired } = state
   if (scenario?.converted === undefined) return false
   if (isBeforeBeats(state) || isUnanswered(state)) return true
-  const [now, next] = [frame?.moment.at ?? 0, scenario.steps[step + 1]]
+  const now = frame?.moment.at ?? 0
+  const next = scenario.steps[step + 1]
   if (next?.answer?.isTaken) return next.answer.meanwhile === undefined
   if (next === undefined || next.answer !== undefined) return now > (arrivalOf(state, step)?.at ?? Infinity)
   const told = fired.findLast(({ at }) => at <= now)?.at ?? 0

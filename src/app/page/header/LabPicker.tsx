@@ -16,7 +16,8 @@ export function LabPicker() {
   const id = useStore((s) => s.lab?.engine.id ?? s.run?.lab ?? '')
   const title = useStore((s) => s.lab?.engine.about.title ?? 'Lab')
   const scenario = useStore((s) => s.scenario)
-  const [isWelcome, topics] = [useStore((s) => s.welcome), useTopics()]
+  const isWelcome = useStore((s) => s.welcome)
+  const topics = useTopics()
   const current = isWelcome ? undefined : topics.current
   const { open, close, button } = useMenuButton()
   const comparison = useStore(comparisonOf)

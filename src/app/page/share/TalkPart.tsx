@@ -26,7 +26,8 @@ function PlayedPart() {
   const { draft, isReplaying } = useActionList()
   if (listed === null || listed === 'failed') return <p className="dim">Replaying your actions…</p>
   if (!listed.ok) return <p className="share-caution">Your actions cannot be listed. {listed.error}.</p>
-  const [shown, disabled] = [draft ?? listed.value, isReplaying ? REPLAYING : null]
+  const shown = draft ?? listed.value
+  const disabled = isReplaying ? REPLAYING : null
   const present = (
     <Tool title="Play this list in full screen" disabled={disabled} onClick={() => willOpen(presentList(shown))}>
       Present

@@ -12,7 +12,9 @@ export function WhatIfShare() {
   if (ready === null) return <p className="dim">Both runs are being packed…</p>
   if (ready === 'failed') return <p role="alert">Both are still being played. Close this and try again.</p>
   const { lab, shared, address } = ready
-  const [name, title, { hash }] = [[lab.id, 'what-if'], `What if: ${shared.beside?.names[1]}`, new URL(address)]
+  const name = [lab.id, 'what-if']
+  const title = `What if: ${shared.beside?.names[1]}`
+  const { hash } = new URL(address)
   const content = async () => ({ query: { theme: useStore.getState().theme }, link: hash.slice(1) })
   const saveRuns = () =>
     save(fileName(name, 'run.json'), new Blob([writeRunFile(lab, shared)], { type: 'application/json' }))

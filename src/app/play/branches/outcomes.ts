@@ -38,12 +38,14 @@ const shortened = (text: string): string =>
  */
 export function contrast(one: readonly Outcome[], other: readonly Outcome[]): [Outcome | null, Outcome | null] {
   const least = Math.min(1, one[0]?.weight ?? 0)
-  const [own, others] = [onlyIn(one, other, least), onlyIn(other, one, least)]
+  const own = onlyIn(one, other, least)
+  const others = onlyIn(other, one, least)
   const kinds = new Set(others.map(kindOf))
   const paired = own.find((outcome) => outcome.weight === own[0]?.weight && kinds.has(kindOf(outcome)))
   const partner = paired && others.find((outcome) => kindOf(outcome) === kindOf(paired))
   if (paired !== undefined && partner !== undefined && partner.weight === others[0]?.weight) return [paired, partner]
-  const [a, b] = [lastOf(own), lastOf(others)]
+  const a = lastOf(own)
+  const b = lastOf(others)
   return [a ?? lastOf(one), b ?? (a === null ? lastOf(one) : null)]
 }
 

@@ -102,7 +102,8 @@ const DELAYS = [10, 50, 200].map(ms)
 
 function ChipMenu({ flight, tray, onClose }: { flight: Flying; tray: Tray; onClose(back: boolean): void }) {
   const { id, type, from } = flight
-  const [up, down] = [moved(tray, id, -1), moved(tray, id, 1)]
+  const up = moved(tray, id, -1)
+  const down = moved(tray, id, 1)
   const [wasOpen] = useState(tray.closed === null)
   const place = useRef<HTMLDivElement>(null)
   // The menu's extent is only known after layout.

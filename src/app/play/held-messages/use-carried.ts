@@ -54,7 +54,8 @@ function commandOf(target: Target, tray: Tray, id: MessageId): Command<LabTypes>
 }
 
 function targetAt(onPage: Point, { receiver, waiting }: Tray, id: MessageId): Target | null {
-  const [x, y] = [onPage.x - scrollX, onPage.y - scrollY]
+  const x = onPage.x - scrollX
+  const y = onPage.y - scrollY
   for (const element of document.elementsFromPoint(x, y)) {
     if (element.closest('[data-held-bin]') !== null) return { type: 'drop' }
     const server = element.closest<SVGElement | HTMLElement>('[data-server], [data-held-door]')

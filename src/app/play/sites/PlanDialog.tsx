@@ -57,7 +57,8 @@ function useForm(stage: StageRun, systems: readonly SiteSystem[]) {
     draft: draftOf(must(planOf(setup), 'a plan')),
     chosen: { system, typed: {} },
   }
-  const [[hasTried, setTried], problemId] = [useState(false), useId()]
+  const [hasTried, setTried] = useState(false)
+  const problemId = useId()
   const { plan, next, problem } = readForm(stage, systems, draft, chosen)
   const shown = hasTried ? problem : null
   const marks = (name: string) => ({

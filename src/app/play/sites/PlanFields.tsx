@@ -41,7 +41,8 @@ export function SystemFields({ systems, chosen: { system, typed }, lab, config, 
         <span className="dim">{system.says}</span>
       </div>
       {system.fields.map((one) => {
-        const [{ key, label, among }, usual] = [one, fieldText(lab, config, one)]
+        const { key, label, among } = one
+        const usual = fieldText(lab, config, one)
         const field = { value: typed[key] ?? usual, ...marks(key) }
         return among ? (
           <div key={key} className="text-field">

@@ -24,9 +24,11 @@ export const SitePanel = memo(function SitePanel() {
 
 function Panel(stage: StageRun) {
   const { lab, setup } = stage
-  const [{ rows, problem }, survey] = [useSiteRuns(stage), useSiteSurvey(lab)]
+  const { rows, problem } = useSiteRuns(stage)
+  const survey = useSiteSurvey(lab)
   const [showsWhy, showWhy] = useState(false)
-  const [isWatching, { outage }] = [useStore(isTableRun), useWatched()]
+  const isWatching = useStore(isTableRun)
+  const { outage } = useWatched()
   const system = survey && systemName(survey.systems, setup.config)
   const hasPrevious = usePreviousPlan() !== null
   return (

@@ -22,7 +22,8 @@ type Side = ReturnType<typeof useSide>
 
 /** The tables of the previous plan and the present one. */
 export function TwoPlans() {
-  const [stage, previous] = [useStageRun(), usePreviousPlan()]
+  const stage = useStageRun()
+  const previous = usePreviousPlan()
   return (
     <Modal title="This plan against the previous one" className="two-plans">
       {stage && previous && <Both {...{ stage, previous }} />}
@@ -35,7 +36,8 @@ function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
   const hasFaults =
     same(previous.processes, stage.setup.processes) &&
     !stage.run.commands.some(({ command }) => command.type === 'join' || command.type === 'act')
-  const [before, after] = [useSide(stage, previous, hasFaults), useSide(stage, stage.setup, hasFaults)]
+  const before = useSide(stage, previous, hasFaults)
+  const after = useSide(stage, stage.setup, hasFaults)
   function goBack(): void {
     actions.openDialog(null)
     willOpen(changePlan(stage, previous))

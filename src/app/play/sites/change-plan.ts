@@ -18,7 +18,9 @@ export const isRenaming = (before: Setup, after: Setup): boolean => same(without
 export async function changePlan(stage: StageRun, next: Setup): Promise<void> {
   backToOwnRun()
   if (useStore.getState().frame === null) await lastFrame()
-  const [{ lab }, { run, tree, scenario, playing }, moment] = [stage, useStore.getState(), displayedMoment()]
+  const { lab } = stage
+  const { run, tree, scenario, playing } = useStore.getState()
+  const moment = displayedMoment()
   const topic = lab.topics?.find(({ id }) => id === 'sites')
   if (run?.lab !== lab.id || moment === null || topic === undefined) return
   if (isRenaming(stage.setup, next)) {

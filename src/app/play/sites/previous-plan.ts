@@ -11,6 +11,7 @@ export const keepPreviousPlan = (before: Setup, after: Setup): void => useChange
 
 /** The plan that the one on the stage has replaced. */
 export function usePreviousPlan(): Setup | null {
-  const [{ before = null, after }, setup] = [useChange(), useStore((s) => s.run?.setup)]
+  const { before = null, after } = useChange()
+  const setup = useStore((s) => s.run?.setup)
   return after && setup && same(withoutNames(after), withoutNames(setup)) ? before : null
 }

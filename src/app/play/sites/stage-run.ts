@@ -53,7 +53,8 @@ function runText(state: PageState): string | null {
 
 /** It keeps its value while the next run opens, so that the keyboard's focus stays. */
 export function useStageRun(): StageRun | null {
-  const [text, lab] = [useStore(runText), useStore((s) => s.lab?.engine)]
+  const text = useStore(runText)
+  const lab = useStore((s) => s.lab?.engine)
   const [kept, keep] = useState(text)
   if (text !== null && text !== kept) keep(text)
   return useMemo(() => {

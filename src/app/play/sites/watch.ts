@@ -43,7 +43,8 @@ function watch(stage: StageRun, { seed, commands, of }: OutageRun, action: numbe
   const { run } = stage
   const { lab, speed: ownSpeed, usualSpeed, isAuto } = useStore.getState()
   if (lab === null) return
-  const [query, { hash }] = [queryNow(), location]
+  const query = queryNow()
+  const { hash } = location
   if (!isWatching()) restore = captureRun()?.resume ?? (() => willOpen(openRunOf(query, hash)))
   const speed = isAuto ? ownSpeed : (usualSpeed ?? lab.engine.defaults.speed)
   const cameFrom = {

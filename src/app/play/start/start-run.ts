@@ -74,7 +74,8 @@ export const askNext = (texts: typeof nextAsked): void => void (nextAsked = text
 /** The last draft, unless a run with another state has been opened since; at first, an example. */
 export function firstDraft(subject: Subject): Draft {
   const { lab, model, setup } = subject
-  const [kept, start] = [drafts.get(lab.engine.id), startText(setup.config)]
+  const kept = drafts.get(lab.engine.id)
+  const start = startText(setup.config)
   const asked = nextAsked
   nextAsked = undefined
   if (start === '' || start === kept?.start) return kept?.draft ?? draftOf(subject, model.examples[0] ?? {})

@@ -61,7 +61,8 @@ export const partOf = (parameters: Record<string, string>): string =>
 
 /** The page's query, with the run that only its entry holds. */
 export function wholeQuery(): URLSearchParams {
-  const [query, { part }] = [queryNow(), entryNow()]
+  const query = queryNow()
+  const { part } = entryNow()
   if (part?.startsWith(LINK)) query.set('survey.from', part.slice(LINK.length))
   return query
 }

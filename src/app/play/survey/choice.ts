@@ -88,7 +88,8 @@ function firstRows(lab: AnyLab, question: Question, { run, measure }: SurveyJob,
 function valuesAround(lab: AnyLab, setup: Setup<LabTypes>, key: string): readonly (string | number)[] {
   if (key === 'loss') return ['0%', '10%', '25%']
   if (key === 'latency') return ['5ms..10ms', '20ms..40ms', '80ms..160ms']
-  const [kind, own] = [kindOf(lab, key), amountOf(settingText(lab, setup, key))]
+  const kind = kindOf(lab, key)
+  const own = amountOf(settingText(lab, setup, key))
   if (kind?.type === 'choice') return kind.among
   if (kind?.type === 'switch') return ['off', 'on']
   if (kind?.type === 'duration') return own === 0 ? ['100ms', '1s'] : [`${own / 2}us`, `${own * 2}us`]

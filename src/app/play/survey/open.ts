@@ -39,7 +39,8 @@ export function backToRun(): void {
 /** A survey with the settings on the stage, or the run on the stage with its commands. */
 export function jobOnPage(id: string): SurveyJob {
   const { lab, frame, script, operations, scenario } = get()
-  const [run, { engine }] = [must(get().run, 'a run'), must(lab, 'a lab')]
+  const run = must(get().run, 'a run')
+  const { engine } = must(lab, 'a lab')
   if (id !== MY_RUN) {
     const setup = frame === null ? run.setup : setupNow(engine, run.setup, frame.world)
     return { run: { ...run, setup, commands: [] }, measure: { survey: id } }

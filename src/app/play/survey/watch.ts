@@ -60,7 +60,8 @@ export function watch({ lab: engine, plan: { question } }: Chart, row: PlannedRo
         }
   const action = shown.commands.find(isByUser)?.at
   const from = action === undefined ? engine.defaults.opensAt + headStart : Math.round(action - LEAD * shown.speed)
-  const [query, { hash }] = [queryNow(), location]
+  const query = queryNow()
+  const { hash } = location
   restore = captureRun()?.resume ?? (() => openRunOf(query, hash))
   const about = `Opened run ${dot.seed} with ${row.name}: ${resultText(question, row, dot)}`
   leaveLink()

@@ -57,7 +57,8 @@ async function begin(query: URLSearchParams, firstFrame: Promise<void>): Promise
   const problem = await Promise.race([firstFrame.then(() => null), nothingOpens()])
   if (problem !== null) return problem
   const rewinds = query.has('rewind')
-  const [step, inside] = [query.get('step') ?? (rewinds ? '1' : null), query.get('inside')]
+  const step = query.get('step') ?? (rewinds ? '1' : null)
+  const inside = query.get('inside')
   const isShared = IS_STEPWISE && !rewinds && (await isRun(hash))
   const hold = async (): Promise<void> => {
     await lastFrame()

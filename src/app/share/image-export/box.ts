@@ -68,7 +68,8 @@ const strokeOf = ({ width, color, opacity, dashes }: Edge) => ({
 
 /** The centre line of a border. Sides 0 to 3 are top, right, bottom, left. */
 function lineOf(side: number, { x, y, width, height }: Box, half: number): string {
-  const [right, bottom] = [x + width, y + height]
+  const right = x + width
+  const bottom = y + height
   if (side === 0) return `M${x} ${y + half}H${right}`
   if (side === 1) return `M${right - half} ${y}V${bottom}`
   if (side === 2) return `M${x} ${bottom - half}H${right}`

@@ -28,7 +28,8 @@ export async function drawImage(root: Element, title: string, margin = MARGIN, f
   const { left, top, width: wide, height: high } = root.getBoundingClientRect()
   const sheet = new Sheet(left - margin, top - margin)
   const inside = drawElement(root, sheet) + drawHighlights(root, sheet) + (foot ? drawElement(foot, sheet) : '')
-  const [width, height] = [Math.ceil(wide + 2 * margin), Math.ceil(high + (foot?.clientHeight ?? 0) + 2 * margin)]
+  const width = Math.ceil(wide + 2 * margin)
+  const height = Math.ceil(high + (foot?.clientHeight ?? 0) + 2 * margin)
   const ground = tag('rect', { width, height, fill: groundOf(root) })
   const fonts = await fontFaces(sheet.letters)
   const style = `<style>.${TABULAR}{font-variant-numeric:tabular-nums}${fonts}</style>`
@@ -99,7 +100,8 @@ function partsOf(element: Element, style: CSSStyleDeclaration, box: Box, sheet: 
 function drawAdded(element: Element, which: '::before' | '::after', { x, y }: Box, sheet: Sheet): string {
   const style = getComputedStyle(element, which)
   if (style.content !== '""' || style.position !== 'absolute' || style.display === 'none') return ''
-  const [width, height] = [Number.parseFloat(style.width), Number.parseFloat(style.height)]
+  const width = Number.parseFloat(style.width)
+  const height = Number.parseFloat(style.height)
   const own = getComputedStyle(element)
   const shift = new DOMMatrix(style.transform === 'none' ? '' : style.transform)
   const place = {

@@ -36,7 +36,8 @@ function stopOf(text: string): Stop {
 }
 
 function ramp(angle: number, stops: readonly Stop[], sheet: Sheet): string {
-  const [x, y] = [Math.sin((angle * Math.PI) / 180) / 2, -Math.cos((angle * Math.PI) / 180) / 2]
+  const x = Math.sin((angle * Math.PI) / 180) / 2
+  const y = -Math.cos((angle * Math.PI) / 180) / 2
   const ends = { x1: num(0.5 - x), y1: num(0.5 - y), x2: num(0.5 + x), y2: num(0.5 + y) }
   const inside = stops
     .map(({ color, at }, i) => {
@@ -59,7 +60,8 @@ function stripes(angle: number, stops: readonly Stop[], { x, y }: Box, sheet: Sh
   if (period == null || period <= 0 || places.includes(null)) return null
   const bands = stops
     .map(({ color }, i) => {
-      const [from, to] = [places[i] ?? 0, places[i + 1] ?? 0]
+      const from = places[i] ?? 0
+      const to = places[i + 1] ?? 0
       const paint = paintOf(color)
       if (paint === null || to <= from) return ''
       return tag('rect', {

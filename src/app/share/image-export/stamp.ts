@@ -28,7 +28,8 @@ export const addStamp = (place: Element, textContent = ''): HTMLElement =>
 /** Draws a panel or a table once it is finished, with the damage below it. */
 export async function drawPart(part: Element, title: string): Promise<ExportedImage> {
   await finished(() => part)
-  const [{ left, bottom, width }, damage] = [part.getBoundingClientRect(), damageOnPage()]
+  const { left, bottom, width } = part.getBoundingClientRect()
+  const damage = damageOnPage()
   const stamp = addStamp(document.body, damage && `This run: ${damage}`)
   stamp.style.cssText = `position:fixed;left:${left}px;top:${bottom}px;width:${width}px`
   return await drawImage(part, title, undefined, stamp).finally(() => stamp.remove())

@@ -69,7 +69,8 @@ async function contentOf(format: Format, lab: AnyLab, shared: SharedRun): Promis
 
 function linesOf(format: Format, lab: AnyLab, shared: SharedRun, events: readonly AnyEvent[]): string[] {
   const state = useStore.getState()
-  const [damage, past] = [forExport(damageNow(state), format !== 'trace'), upToMoment(events)]
+  const damage = forExport(damageNow(state), format !== 'trace')
+  const past = upToMoment(events)
   if (format === 'trace') return [`${traceHead(lab, shared, damage)}\n`, ...past.map((e) => `${traceLine(e)}\n`)]
   if (format === 'shiviz') return [shiviz(lab, past, toldNow(), damage)]
   const ids = (state.frame?.world.processes ?? []).map(({ id }) => id)

@@ -126,7 +126,8 @@ const isRow = (paragraph: Paragraph): boolean => paragraph[0]?.column !== undefi
 
 /** Paragraphs and the rows of a table, one below the other from y = 0. */
 function withTable(words: readonly Paragraph[], set: Typesetter): { height: number; shapes: Shape[] } {
-  const [size, pad] = [22, 16]
+  const size = 22
+  const pad = 16
   const cell = (row: Paragraph, i: number) => row.filter(({ column }) => column === i)
   const widthOf = (spans: Paragraph) => spans.reduce((sum, span) => sum + set.measure(span, size) * 1.05, 2 * pad)
   const length = 1 + Math.max(...words.flat().map(({ column = 0 }) => column))
@@ -157,7 +158,9 @@ function stage(png: string | null, y: number, h: number): Shape[] {
 
 /** Numbered cards that all look alike, in rows that end at the bottom. */
 function choiceCards(choices: readonly string[], set: Typesetter): { top: number; shapes: Shape[] } {
-  const [h, gap, inset] = [60, 12, 56]
+  const h = 60
+  const gap = 12
+  const inset = 56
   const wanted = inset + 24 + Math.max(...choices.map((text) => set.measure({ text }, 22))) * 1.04
   // A card has two lines, and its text may shrink a little.
   const most = Math.max(1, Math.floor((WIDE + gap) / (Math.min(wanted, 60 + wanted / 2) + gap)))
@@ -199,7 +202,9 @@ function badge(number: number, x: number, middle: number, set: Typesetter): Shap
 }
 
 function recap({ title, words, damage }: Slide, set: Typesetter): Shape[] {
-  const [left, top, gap] = [120, 170, 26]
+  const left = 120
+  const top = 170
+  const gap = 26
   const box = { x: left + 52, y: 0, w: SLIDE.width - 2 * left - 52, h: Infinity }
   const itemsAt = (size: number) => words.map((item) => set.fit([item], box, { size, color: 'ink', align: 'left' }))
   const total = (items: readonly Words[]) => items.reduce((sum, item) => sum + heightOf(item) + gap, 0)

@@ -33,7 +33,8 @@ export function outcomesOnMap(): (own: Told) => Promise<Omit<Told, 'title'>> {
     const state = useStore.getState()
     summary ??= await summaryOf(state)
     const { phases = [], headline, situation } = (await freePlayReader(state))(state) ?? {}
-    const [from, to] = [stepAt(state, Math.max(0, state.step - 1)), stepAt(state, state.step)]
+    const from = stepAt(state, Math.max(0, state.step - 1))
+    const to = stepAt(state, state.step)
     const deeds = summary.actions
       .filter(({ at }) => at >= from && at < to)
       .map(({ at, text, refusal }) => ({ at, text: shown(`You ${text}${refusal ? ` (not done: ${refusal})` : ''}`) }))

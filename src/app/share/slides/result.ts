@@ -67,12 +67,13 @@ function requestsText(lab: AnyLab, { operations, actions, answers, end }: Ended)
 
 /** The mistakes, and the settings that differ from the lab's defaults. */
 function settingsText(lab: AnyLab, config: object): string {
-  const [now, usual] = [config, lab.defaults.config] as Record<string, never>[]
+  const now = config as Record<string, never>
+  const usual = lab.defaults.config as Record<string, never>
   const texts = [
     ...lab.mistakes.filter((one) => hasMistake(lab, config, one)).map(({ label }) => `the mistake “${label}”`),
     ...lab.settings
-      .filter(({ key, kind }) => kind.type !== 'text' && now?.[key] !== undefined && !same(now[key], usual?.[key]))
-      .map((one) => `“${one.label}” ${settingText(one)(now?.[one.key] as never)}`),
+      .filter(({ key, kind }) => kind.type !== 'text' && now[key] !== undefined && !same(now[key], usual[key]))
+      .map((one) => `“${one.label}” ${settingText(one)(now[one.key] as never)}`),
   ]
   return texts.length === 0 ? '' : `Settings: ${listOf(texts, { max: 10 })}.`
 }

@@ -56,7 +56,8 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
     const words = headline ?? wordsOnPage(kind)
     if (isAnswer) words.above = printable(job.file.question ?? '')
     if (kind === 'recap' && words.words.length === 0) continue
-    const [notes, question] = [notesOf(words.title), useLead.getState().lead?.question]
+    const notes = notesOf(words.title)
+    const question = useLead.getState().lead?.question
     const outcome = kind === 'tell' && (await outcomes?.({ ...words, notes }))
     const link = kind === 'recap' ? null : await links.here()
     const damage = isAuthored || kind === 'recap' ? '' : printable(damageOnPage())
@@ -109,7 +110,8 @@ async function* beats(): AsyncGenerator<Pick<ShownBeat, 'kind' | 'step' | 'steps
 
 /** Goes on to where *Next* stops. */
 function showEffect(): void {
-  const [page, sides] = [useStore.getState(), useSides.getState()]
+  const page = useStore.getState()
+  const sides = useSides.getState()
   const [{ outline }, cue, show] = isComparing()
     ? [sides, sidesCueIndex(sides), showSidesCue]
     : [page, cueIndexOf(page), showCue]
@@ -118,7 +120,8 @@ function showEffect(): void {
 
 /** Returns false if the scenario has none. */
 function showConclusion(): boolean {
-  const [page, sides] = [useStore.getState(), useSides.getState()]
+  const page = useStore.getState()
+  const sides = useSides.getState()
   const [outline, plan] = isComparing() ? [sides.outline, sides.plan] : [page.outline, page.scenario]
   if (!outline || plan?.conclusion === undefined) return false
   const show = isComparing() ? showSidesCue : showCue

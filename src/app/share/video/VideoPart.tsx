@@ -87,7 +87,8 @@ function firstChoice(at: Micros, until: Micros): Typed {
 function readClip(typed: Typed, format: ClipFormat): Result<Clip> {
   // The fields show seconds with three decimals, so “4,236 s” has a decimal comma.
   const timeOf = (text: string) => parseInstant(text.replace(/,(?=\d+\s*s)/, '.'))
-  const [from, to] = [timeOf(typed.from), timeOf(typed.to)]
+  const from = timeOf(typed.from)
+  const to = timeOf(typed.to)
   if (from === null || to === null)
     return fail(`${from === null ? 'From' : 'To'}: expected a time with its unit, such as 1.5 s or 200 ms`)
   const clip = { format, from, to, speed: readFactor(typed.speed) }

@@ -38,7 +38,8 @@ async function* shots(frameMs: number, onProgress: (step: number, steps: number)
   const { steps = [], recorded = [] } = scenario ?? {}
   let from: Micros | undefined
   for (const [i, { part, title, speed }] of steps.entries()) {
-    const [at, left] = [script[part]?.at ?? 0, from ?? Infinity]
+    const at = script[part]?.at ?? 0
+    const left = from ?? Infinity
     const acted = recorded.find((one) => one.at >= left && one.at < at && !one.scripted)?.at
     for await (const now of instants(acted ?? left, at, speed ?? usual, frameMs)) yield { at: now }
     // A step stands before the commands of its instant.

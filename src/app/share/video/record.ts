@@ -45,7 +45,9 @@ export async function record(
   const encoder = await encoderFor(format, pen)
   try {
     await inStudio(caption, async (studio) => {
-      let [done, repeats, last] = [0, 0, '']
+      let done = 0
+      let repeats = 0
+      let last = ''
       for await (const { at, title } of shots) {
         if (done >= mostSeconds * fps)
           throw new Error(`the ${format} would last over ${mostSeconds} s; remove some actions`)

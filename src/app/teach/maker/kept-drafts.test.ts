@@ -20,7 +20,8 @@ it.each([1, 10])('drops runs from Share before any of %i written drafts', (count
   const items = new Map<string, string>()
   for (const name of ['localStorage', 'sessionStorage'])
     vi.stubGlobal(name, { getItem: items.get.bind(items), setItem: items.set.bind(items) })
-  const [written, runs] = [range(count).map((i) => `lesson ${i}`), range(12).map((i) => `run ${i}`)]
+  const written = range(count).map((i) => `lesson ${i}`)
+  const runs = range(12).map((i) => `run ${i}`)
   for (const id of written) keepDraft(draftOf(id))
   for (const id of runs) keepDraft(draftOf(id), false)
   expect(keptDrafts().map(({ id }) => id)).toEqual([...written, ...runs.slice(2 + count)].toReversed())

@@ -70,10 +70,8 @@ export async function makeLesson(): Promise<void> {
   if (steps === null) return complain('This run does not reach every step of the lesson. Open the lesson again first.')
   const run = await runFile(Math.max(get().reached, endOf(steps)), lesson?.about ?? '')
   if (!run.ok) return complain(`${run.error}.`)
-  const [title, recap] = [
-    lesson?.title ?? '',
-    lesson?.recap?.map((line) => line.replaceAll(/\s+/g, ' ')).join('\n') ?? '',
-  ]
+  const title = lesson?.title ?? ''
+  const recap = lesson?.recap?.map((line) => line.replaceAll(/\s+/g, ' ')).join('\n') ?? ''
   const { lang, labels, pace } = lesson?.source ?? {}
   await openDraft({
     id: String(Date.now()),
@@ -134,7 +132,8 @@ async function runFile(until: Micros, about: string): Promise<Result<ScenarioFil
   const { lab, run, violations } = get()
   if (lab === null || run === null) return { ok: false, error: 'No run is open' }
   const broken = [...new Set(violations.filter(({ at }) => at <= until).map(({ monitor }) => monitor))]
-  const [{ title }, { picture }] = [lab.engine.about, viewOf(get())]
+  const { title } = lab.engine.about
+  const { picture } = viewOf(get())
   return await scenarioOfRun(lab.engine, run, { title, about, until, broken, picture, marksScripted: true })
 }
 
@@ -148,7 +147,8 @@ async function keepRun(): Promise<void> {
 }
 
 useStore.subscribe((state, before) => {
-  const [making, { run }] = [makingOf(state), state]
+  const making = makingOf(state)
+  const { run } = state
   if (making === null && makingOf(before) !== null) closeDraft()
   if (making !== 'edit' || run === null || before.run === null || run === before.run) return
   // The engine sends a run back after opening it. That is no change, and must not end an offer to undo.

@@ -83,7 +83,8 @@ it('cuts one direction between a few nodes and the others', () => {
   const random = new Random(stream(1, 'test'))
   const shapes = Array.from({ length: 40 }, () => {
     const links = oneWayOf(NODES, random)
-    const [senders, receivers] = [new Set(links.map(({ from }) => from)), new Set(links.map(({ to }) => to))]
+    const senders = new Set(links.map(({ from }) => from))
+    const receivers = new Set(links.map(({ to }) => to))
     expect(links).toHaveLength(senders.size * receivers.size)
     return `${senders.size} to ${receivers.size} of ${new Set([...senders, ...receivers]).size}`
   })

@@ -15,7 +15,8 @@ export interface HistoryBeat {
 /** Reads what follows `history` in a beat's `point`: `causal no P1: W(x)1; P2: R(x)1 R(x)0`. */
 export function readHistoryBeat(text: string): Result<HistoryBeat> {
   const [first, second, ...rows] = text.split(' ')
-  const [model, mode] = [CONSISTENCY_MODELS.find((one) => one === first), MODES.find((one) => one === second)]
+  const model = CONSISTENCY_MODELS.find((one) => one === first)
+  const mode = MODES.find((one) => one === second)
   if (model === undefined || mode === undefined)
     return fail(`expected one of ${CONSISTENCY_MODELS.join(', ')} after “history”, and then one of ${MODES.join(', ')}`)
   const read = readTextbookHistory(rows.join(' '))

@@ -24,7 +24,8 @@ const head = 'format: 1\nlab: raft\ntitle: T\nseed: 1\nuntil: 2s\n'
 
 describe('a scenario’s text', () => {
   it('says the same in JSON and in YAML', async () => {
-    const [asJson, asYaml] = [await read(json, 'f.json'), await read(yaml)]
+    const asJson = await read(json, 'f.json')
+    const asYaml = await read(yaml)
     expect(asJson).toMatchObject({ ok: true })
     expect(JSON.stringify(asYaml)).toBe(JSON.stringify(asJson))
   })

@@ -39,7 +39,8 @@ export const everyoneDelivers = monitor<Broadcast, Memory, number>({
   unpromised: ({ isWiped }) => (isWiped ? WIPED : null),
   watch(memory, event, world) {
     if (event.type === 'noted' || event.type === 'crashed' || event.type === 'wiped') {
-      const [before, now] = [memory.posted[event.process] ?? 0, chatOf(world, event.process)?.posted ?? 0]
+      const before = memory.posted[event.process] ?? 0
+      const now = chatOf(world, event.process)?.posted ?? 0
       if (forgets(event, world)) memory.forgotten += before - now
       if (now !== before) memory.posted = { ...memory.posted, [event.process]: now }
     }

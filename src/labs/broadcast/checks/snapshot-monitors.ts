@@ -155,7 +155,8 @@ export const moneyAddsUp = snapshotMonitor(
     source: 'Chandy and Lamport 1985',
   },
   (photo, ids) => {
-    const [counted, all] = [totalOf(photo), OPENING_BALANCE * ids.length]
+    const counted = totalOf(photo)
+    const all = OPENING_BALANCE * ids.length
     return counted === all ? null : { text: `the snapshot counts ${counted} coins, but there are ${all}`, nodes: ids }
   },
 )

@@ -72,7 +72,8 @@ function obstacle(world: Run, ids: readonly ProcessId[]): string | null {
 
 /** The number of a sender's message that `holder` has delivered, and `other` has not even received. */
 function unshared(world: Run, sender: ProcessId, holder: ProcessId, other: ProcessId): number | undefined {
-  const [chat, theirs] = [chatOf(world, holder), chatOf(world, other)?.received[sender]]
+  const chat = chatOf(world, holder)
+  const theirs = chatOf(world, other)?.received[sender]
   const own = chat?.received[sender]
   return [(theirs?.upTo ?? 0) + 1, ...(own?.above ?? [])].find(
     (number) =>

@@ -15,7 +15,8 @@ export function observe(world: World<Broadcast>, _window: unknown, past?: Pick<S
   const ids = world.ids('server')
   const common = { slow: slowLinks(world), mistakes, owed: owedPackets(world) }
   if (topic === 'order') return { ...common, ...observeChat(world, past) }
-  const [photo, cut] = [shownBy(past, moneyAddsUp), shownBy(past, consistentCut)]
+  const photo = shownBy(past, moneyAddsUp)
+  const cut = shownBy(past, consistentCut)
   return {
     ...common,
     topic,
@@ -42,7 +43,8 @@ function slowLinks(world: World<Broadcast>): BroadcastView['slow'] {
 
 function owedPackets(world: World<Broadcast>): Owed[] {
   return pairsOf(world.ids('server')).flatMap(({ from, to }) => {
-    const [sender, receiver] = [stateOf(world, from), stateOf(world, to)]
+    const sender = stateOf(world, from)
+    const receiver = stateOf(world, to)
     if (sender === null || receiver === null) return []
     const isLacking = (packet: Packet) =>
       packet.type === 'Post' && receiver.kind === 'chat'

@@ -10,7 +10,8 @@ export const rulebook: Rulebook<Chain> = {
   procedures: [],
   variables(world, id) {
     const { config } = world
-    const [self, durable] = [nodeState(world, id), world.durable(id)]
+    const self = nodeState(world, id)
+    const durable = world.durable(id)
     const stored = (self?.disk ?? (durable !== null && 'blocks' in durable ? durable : null))?.blocks.length ?? 0
     const disk: Variable = { name: 'blocks', value: `${stored}, of all branches`, kept: 'disk' }
     if (self === null) return [disk]

@@ -39,7 +39,8 @@ function play({ blocks, forks }: Exclude<ReturnType<typeof draw>, false>) {
   }
   const steps: { tell: string; chain: number[]; left: number | undefined }[] = []
   for (const { number, lane, height, isInvalid } of blocks) {
-    const [miner, old] = [MINERS[lane], chainOf().at(-1)]
+    const miner = MINERS[lane]
+    const old = chainOf().at(-1)
     for (const i of [0, 2]) if (lane === 1 && forks[i] === height - 1) run.do({ loss: `n3 > ${MINERS[i]} 100%` })
     run.do(isInvalid ? { forge: `${miner} reward` } : { fire: `${miner} mine` }).wait(500)
     const chain = chainOf()

@@ -75,7 +75,8 @@ export const contains = (tip: Entry, { block }: Entry): boolean => ancestor(tip,
 
 /** The last block that two branches share. */
 export function forkOf(a: Entry, b: Entry): Entry {
-  let [x, y] = [ancestor(a, b.block.height), ancestor(b, a.block.height)]
+  let x = ancestor(a, b.block.height)
+  let y = ancestor(b, a.block.height)
   while (x.block.id !== y.block.id && x.parent !== null && y.parent !== null) [x, y] = [x.parent, y.parent]
   return x
 }

@@ -18,7 +18,8 @@ export class Catalogue<T> {
   }
 
   add(item: T): void {
-    const [key, position] = [this.#keyOf(item), this.#items.length]
+    const key = this.#keyOf(item)
+    const position = this.#items.length
     const known = this.#positionsOf(key)
     if (!known.includes(position)) this.#positions.set(key, known.length === 0 ? position : [...known, position])
     this.#items.append(item)

@@ -80,7 +80,8 @@ export function accept(self: NodeState, entries: readonly Entry[], env: Env<Chai
 /** Updates the mempool and the wallet after the tip has moved. */
 export function switchFrom(self: NodeState, old: Entry, env: Env<Chain>): void {
   const { height } = forkOf(old, self.tip).block
-  const [left, joined] = [above(old, height), above(self.tip, height)]
+  const left = above(old, height)
+  const joined = above(self.tip, height)
   for (const payment of joined.flatMap(({ block }) => block.payments)) {
     self.mempool.delete(payment.coin)
     watch(self, payment, env)

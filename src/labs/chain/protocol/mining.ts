@@ -43,7 +43,9 @@ function template(self: NodeState, env: Env<Chain>): Template {
     .slice(0, Math.min(config.blockSize, config.mistakes.ownLimit && self.disk.hasOldLimit ? OLD_LIMIT : Infinity))
   const lies = self.strategy === 'warp' && (height + 1) % config.window !== 0
   const time = Math.max(earliestTime(parent, config), lies ? 0 : clockMs(env))
-  const [bits, nonce, reward] = [ruledBits(parent, config), self.attempts[0]?.block.nonce ?? 0, rewardFor(payments)]
+  const bits = ruledBits(parent, config)
+  const nonce = self.attempts[0]?.block.nonce ?? 0
+  const reward = rewardFor(payments)
   return { version: VERSION, parent: parent.block.id, height, miner: env.self, time, bits, nonce, payments, reward }
 }
 

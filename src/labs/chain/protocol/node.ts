@@ -178,7 +178,7 @@ function onBlocks(self: NodeState, from: ProcessId, blocks: readonly Block[], en
 /** The locator lists the tip, eleven blocks one by one, then blocks in doubling steps, and the first block. */
 function getHeaders(tip: Entry): Message {
   const locator = [tip.block.id]
-  for (let [at, step] = [tip, 1]; at.block.height > 0; step *= locator.length > 11 ? 2 : 1) {
+  for (let at = tip, step = 1; at.block.height > 0; step *= locator.length > 11 ? 2 : 1) {
     at = ancestor(at, Math.max(0, at.block.height - step))
     locator.push(at.block.id)
   }

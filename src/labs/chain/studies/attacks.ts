@@ -39,7 +39,8 @@ export function doubleSpend(lab: Lab<Chain>, seed: number, power: number, confir
   const { disk, tip, left } = must(nodeState(run, 'n3'), 'the attacker')
   // An attacker that has given up has published nothing.
   const isStolen = disk.blocks.slice().some(({ payments }) => payments.some(({ id }) => id === 'n3p1x'))
-  const [kept, dropped] = [tip.block.height, left?.block.height ?? 0]
+  const kept = tip.block.height
+  const dropped = left?.block.height ?? 0
   const [honest, secret] = isStolen ? [dropped, kept] : [kept, dropped]
   return { isStolen, honest, secret, leads: isStolen ? [...leads, [honest, secret - honest]] : leads }
 }

@@ -21,7 +21,8 @@ const MOST_SEARCHED = 2048
 export function safeDepth(share: number): number | null {
   const isSafe = (depth: number): boolean => overtakes(share, depth).ahead < SAFE
   if (!isSafe(MOST_SEARCHED)) return null
-  let [low, high] = [0, MOST_SEARCHED]
+  let low = 0
+  let high = MOST_SEARCHED
   while (low < high) {
     const middle = (low + high) >> 1
     if (isSafe(middle)) high = middle
@@ -48,14 +49,18 @@ export function overtakes(share: number, confirmations: number): { ahead: number
     throw new RangeError(
       `confirmations: expected a whole number from 0 to ${MAX_CONFIRMATIONS}, found ${String(confirmations)}`,
     )
-  const [q, p, z] = [share, 1 - share, confirmations]
+  const q = share
+  const p = 1 - share
+  const z = confirmations
   if (q >= 0.5) return { ahead: 1, level: 1, nakamoto: 1 }
   if (z === 0) return { ahead: q / p, level: 1, nakamoto: 1 }
   if (q === 0) return { ahead: 0, level: 0, nakamoto: 0 }
   // Sums over the attacker's k blocks. All terms are positive and kept as logarithms, so tiny odds stay accurate.
-  const [ratio, mean] = [ln(q / p), (z * q) / p]
+  const ratio = ln(q / p)
+  const mean = (z * q) / p
   const sums = { ahead: 0, level: 0, nakamoto: 0 }
-  let [exact, poisson] = [z * ln(p), -mean]
+  let exact = z * ln(p)
+  let poisson = -mean
   for (let k = 0; k <= 3 * z + 200; k++) {
     sums.ahead += expOrZero(exact + ratio * Math.max(0, z - k + 1))
     sums.level += expOrZero(exact + ratio * Math.max(0, z - k))

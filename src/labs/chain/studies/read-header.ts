@@ -8,7 +8,8 @@ export const GENESIS_HEADER = `01000000${'0'.repeat(64)}3ba3edfd7a7b12b27ac72c3e
 export function readHeader(hex: string) {
   const bytes = headerBytes(hex)
   const at = (offset: number): number => new DataView(bytes.buffer, bytes.byteOffset).getUint32(offset, true)
-  const [hash, bits] = [blockHash(bytes), at(72)]
+  const hash = blockHash(bytes)
+  const bits = at(72)
   const target = toTarget(bits)
   const isTooEasy = target > toTarget(0x1d00ffff)
   return {

@@ -9,7 +9,8 @@ export function lagOf({ nodes, branches }: ChainView, world: WorldView) {
     return null
   const on = (lane: number) => nodes.flatMap(({ id, status, branch }) => (status === 'up' && branch === lane ? id : []))
   const [heavier, lighter] = lower.work > upper.work ? [lower, upper] : [upper, lower]
-  const [ahead, behind] = [on(branches.indexOf(heavier)), on(branches.indexOf(lighter))]
+  const ahead = on(branches.indexOf(heavier))
+  const behind = on(branches.indexOf(lighter))
   const canTalk = sidesOf(world).some((side) => [...ahead, ...behind].every((id) => side.includes(id)))
   return canTalk && ahead.length > 0 && behind.length > 0 ? { heavier, lighter, ahead, behind } : null
 }

@@ -136,7 +136,9 @@ const attackerOf = (world: World<Chain>): ProcessId | undefined =>
 
 /** The blocks above `floor` on the way to `head`, oldest first. */
 function viewBlocks({ world, payment, span }: Scope, head: Entry, floor: number): BlockView[] {
-  const [nodes, attacker, isReal] = [runningNodes(world), attackerOf(world), world.config.topic === 'work']
+  const nodes = runningNodes(world)
+  const attacker = attackerOf(world)
+  const isReal = world.config.topic === 'work'
   const spend = nodes.reduce<Spend | undefined>(
     (found, self) => found ?? spendOf(self, payment?.coin ?? '', head),
     undefined,

@@ -15,7 +15,8 @@ export function rivalsOf({ nodes }: ChainView, attacker: NodeView, world: WorldV
 
 /** An attacker's share of the hash power in that race. */
 export function runningShare(view: ChainView, attacker: NodeView, world: WorldView): number {
-  const [{ share }, rivals] = [attacker, rivalsOf(view, attacker, world)]
+  const { share } = attacker
+  const rivals = rivalsOf(view, attacker, world)
   if (share === 0 || rivals.length === view.nodes.length - 1) return share
   return Math.round((100 * share) / (share + powerOf(rivals))) / 100
 }
@@ -27,7 +28,8 @@ export function chaseOf(view: ChainView, attacker: NodeView, world: WorldView) {
   if (!isRacing || !view.payment?.isShipped || view.payment.atMerchant === 0 || view.payment.from !== attacker.id)
     return null
   if (!own || secret?.state !== 'secret' || secret.length > own.length) return null
-  const [behind, share] = [own.length - secret.length, runningShare(view, attacker, world)]
+  const behind = own.length - secret.length
+  const share = runningShare(view, attacker, world)
   // The gambler's ruin.
   const series = (terms: number): number => (terms <= 0 ? 0 : 1 + ((1 - share) / share) * series(terms - 1))
   return { behind, odds: share === 0 ? 0 : series(GIVES_UP_AT - behind) / series(GIVES_UP_AT + 1) }

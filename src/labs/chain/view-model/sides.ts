@@ -115,7 +115,8 @@ export function straysOf(world: World<Chain>, sides: Sides | null, best: Entry) 
     .ids('server')
     .flatMap((id) => {
       const lane = Number(sides?.second.includes(id) ?? false)
-      const [tip, head] = [nodeState(world, id)?.tip, sides?.heads[lane] ?? best]
+      const tip = nodeState(world, id)?.tip
+      const head = sides?.heads[lane] ?? best
       const isCheat = lane === 1 && (sides?.kind === 'copy' || sides?.kind === 'secret')
       if (tip === undefined || isCheat || tip.block.id === head.block.id) return []
       const fork = forkOf(tip, head).block.height

@@ -38,7 +38,8 @@ const loaded = new WeakMap<object, Entry>()
 
 /** A node's tip or, while it is down, the one that it will load from its disk. */
 export function lastTip(world: World<Chain>, id: ProcessId): Entry | undefined {
-  const [running, disk] = [nodeState(world, id), world.durable(id)]
+  const running = nodeState(world, id)
+  const disk = world.durable(id)
   if (running !== null || disk === null || !('blocks' in disk)) return running?.tip
   if (!loaded.has(disk)) {
     const self = { disk, watched: new Map() } as NodeState

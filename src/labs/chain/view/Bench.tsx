@@ -35,7 +35,8 @@ function layout(room: Room): BenchLayout {
     const heap = { x: 14, y: 338, width: width - 28, height: height - 346 }
     return { ...room, spots, ground: 154, robot: { x: 60, size: 78 }, block, list, heap }
   }
-  const [unit, ground] = [Math.min(width, 1240) / 100, height * 0.72]
+  const unit = Math.min(width, 1240) / 100
+  const ground = height * 0.72
   const left = (width - 100 * unit) / 2
   const tall = Math.min(ground - 36, 280)
   const block = { x: left + 21 * unit, y: ground - tall + 14, width: 25 * unit, height: tall - 14 }
@@ -85,9 +86,11 @@ export function Bench({ search, ...props }: LabProps<ChainView> & { search: Sear
 }
 
 function Candidate({ search: { height, parent, payment, attempts }, box }: { search: SearchView; box: Box }) {
-  const [edge, line] = [box.width / 2 - 14, box.height / 4.4]
+  const edge = box.width / 2 - 14
+  const line = box.height / 4.4
   const size = box.width > 280 ? 24 : box.width > 220 ? 20 : 16
-  const [name, value] = [{ x: -edge, size, anchor: 'start' } as const, { x: edge, size, anchor: 'end' } as const]
+  const name = { x: -edge, size, anchor: 'start' } as const
+  const value = { x: edge, size, anchor: 'end' } as const
   return (
     <g transform={`translate(${box.x + box.width / 2} ${box.y + box.height / 2})`}>
       <Cube
@@ -115,7 +118,9 @@ function Candidate({ search: { height, parent, payment, attempts }, box }: { sea
 }
 
 function Arrow({ layout: { block, list, narrow } }: { layout: BenchLayout }) {
-  const [from, to, y] = [block.x + block.width + 18, list.x - 10, block.y + block.height / 2]
+  const from = block.x + block.width + 18
+  const to = list.x - 10
+  const y = block.y + block.height / 2
   const x = block.x + block.width / 2
   return narrow ? (
     <>
@@ -131,7 +136,9 @@ function Arrow({ layout: { block, list, narrow } }: { layout: BenchLayout }) {
 }
 
 function Hashes({ search: { attempts }, box, goal }: { search: SearchView; box: Box; goal: string }) {
-  const [line, left, right] = [box.height / 5.4, box.x + 18, box.x + box.width - 18]
+  const line = box.height / 5.4
+  const left = box.x + 18
+  const right = box.x + box.width - 18
   const size = box.width > 450 ? 23 : box.width > 380 ? 19 : 15
   return (
     <>

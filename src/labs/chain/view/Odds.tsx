@@ -82,7 +82,8 @@ function Races({ box, races, narrow, depth }: { box: Box; races: Race[] | string
     return <Label {...line} text={races} y={box.y + box.height / 2} lines={3} color="var(--dim)" />
   const sorted = races.toSorted((a, b) => Number(b.isStolen) - Number(a.isStolen))
   const top = narrow ? 48 : 62
-  const [width, height] = [(box.width - 28) / 10, (box.height - top - 10) / 10]
+  const width = (box.width - 28) / 10
+  const height = (box.height - top - 10) / 10
   const stolen = races.filter(({ isStolen }) => isStolen).length
   return (
     <>
@@ -101,7 +102,8 @@ function Races({ box, races, narrow, depth }: { box: Box; races: Race[] | string
         color="var(--dim)"
       />
       {sorted.map(({ isStolen, honest, secret }, i) => {
-        const [x, y] = [box.x + 14 + (i % 10) * width, box.y + top + Math.floor(i / 10) * height]
+        const x = box.x + 14 + (i % 10) * width
+        const y = box.y + top + Math.floor(i / 10) * height
         const unit = (width - 11) / Math.max(honest, secret, 1)
         return (
           <g key={`${x} ${y}`} className="chain-race" data-stolen={isStolen || undefined} strokeWidth={height * 0.2}>
@@ -184,7 +186,8 @@ interface MarksProps extends Record<'depth' | 'now' | 'last' | 'size', number> {
 
 /** The curve, the merchant's place on it, and where it crosses 0.1 %. */
 function Marks({ plot: { x, y, path }, points, depth, now, safe, last, limit, size }: MarksProps) {
-  const [dotX, dotY] = [x(depth), y(Math.max(LOWEST, now))]
+  const dotX = x(depth)
+  const dotY = y(Math.max(LOWEST, now))
   const hasSafe = useShows('safe')
   const isLate = depth > last * 0.55
   const isCrowded = hasSafe && ((isLate && safe !== null) || now < SAFE)

@@ -20,7 +20,8 @@ function layout(room: Room) {
   const width = Math.min(1160, room.width - (room.narrow ? 12 : 36))
   const height = Math.min(440, room.height - 20)
   const card = { x: (room.width - width) / 2, y: (room.height - height) / 2, width, height }
-  const [robot, tall] = [room.narrow ? 0 : Math.min(76, height * 0.2), (height - 86) / 2]
+  const robot = room.narrow ? 0 : Math.min(76, height * 0.2)
+  const tall = (height - 86) / 2
   const left = robot * 1.5 + 14
   const box = (y: number, own: number): Box => ({
     x: card.x + left,
@@ -89,15 +90,18 @@ interface FoundProps extends Record<'kept' | 'stale' | 'most' | 'robot', number>
 /** One square for each block. */
 function Found({ box, name, kept, stale, most, robot, fair }: FoundProps) {
   const isSorted = useShows('earned')
-  const [top, room] = [box.y + 30, box.height - 36]
+  const top = box.y + 30
+  const room = box.height - 36
   const rows = Math.max(1, Math.floor(Math.sqrt((most * room) / box.width)))
   const step = Math.min(room / rows, box.width / Math.ceil(most / rows))
   const squares = (from: number, length: number, side: number) =>
     Array.from({ length }, (_, n) => {
-      const [x, y] = [box.x + Math.floor((from + n) / rows) * step, top + ((from + n) % rows) * step]
+      const x = box.x + Math.floor((from + n) / rows) * step
+      const y = top + ((from + n) % rows) * step
       return `M${x.toFixed(1)} ${y.toFixed(1)}h${side}v${side}h${-side}z`
     }).join('')
-  const [color, solid] = [fair === undefined ? SHARED : ATTACKER, isSorted ? kept : kept + stale]
+  const color = fair === undefined ? SHARED : ATTACKER
+  const solid = isSorted ? kept : kept + stale
   const text = isSorted
     ? [
         `${name}: ${count(kept)} blocks in the chain, ${count(stale)} stale`,
@@ -154,7 +158,8 @@ function Shares({
   kept,
 }: { box: Box; id: string } & Record<'share' | 'found' | 'kept', number>) {
   const [part, of] = useShows('earned') ? [kept, 'the chain'] : [found, 'all found']
-  const [x, bar] = [box.x + box.width * share, { y: box.y + 2, height: 40 }]
+  const x = box.x + box.width * share
+  const bar = { y: box.y + 2, height: 40 }
   const text = [`${id} has ${percent(Math.round(part * 100) / 100)} of ${of}`, percent(Math.round(part * 100) / 100)]
   const width = box.width * Math.min(part, share) - 12
   return (

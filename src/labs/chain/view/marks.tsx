@@ -10,7 +10,9 @@ export type BlockLook = 'valid' | 'secret' | 'stale' | 'invalid'
 /** A block, centred on its front face. */
 export function Cube(props: { width: number; height: number; color: string; look?: BlockLook }) {
   const { width, height, color, look = 'valid' } = props
-  const [x, y, d] = [-width / 2, -height / 2, Math.min(7, width / 9)]
+  const x = -width / 2
+  const y = -height / 2
+  const d = Math.min(7, width / 9)
   return (
     <g
       className="chain-cube"

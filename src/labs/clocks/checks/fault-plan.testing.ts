@@ -115,7 +115,8 @@ function tellAround(simulation: Simulation<Clocks>): void {
   const friends = simulation.ids('server')
   const clients = simulation.ids('client')
   for (let n = 0; n < 2 * friends.length; n++) {
-    const [via, to] = [friends[n % friends.length] as string, friends[(n + 1) % friends.length] as string]
+    const via = friends[n % friends.length] as string
+    const to = friends[(n + 1) % friends.length] as string
     for (const key of ['dinner', 'dinner2']) {
       const client = clients[n % clients.length] as string
       simulation.apply({ type: 'invoke', client, operation: { type: 'tell', key, to, via } })

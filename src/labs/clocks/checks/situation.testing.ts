@@ -9,7 +9,8 @@ const canTalk = (world: World<Clocks>, a: ProcessId, b: ProcessId): boolean =>
 function ofNtp(state: string, text: string, world: World<Clocks>): string | false {
   const isServed = canTalk(world, 'alice', 'ntp1')
   if (isServed === (state === 'stuck')) return isServed ? 'the time server is in reach' : 'no time server is in reach'
-  const [error, bound] = [Math.abs(watchAhead(world, 'alice')), boundOf(world, 'alice')]
+  const error = Math.abs(watchAhead(world, 'alice'))
+  const bound = boundOf(world, 'alice')
   if (text.includes('on time') && error > seconds(0.05)) return 'the clock is wrong'
   return text.includes('only knows') && (bound === null || error > bound) && 'she knows no such bound'
 }

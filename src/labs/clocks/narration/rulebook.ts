@@ -199,7 +199,8 @@ const onRequest: Procedure<Clocks> = {
 }
 
 function timeServerVariables(world: World<Clocks>, id: string): Variable[] {
-  const [state, bound] = [world.state(id), boundOf(world, id)]
+  const state = world.state(id)
+  const bound = boundOf(world, id)
   const stratum = isChained(world.config) ? world.ids('time').indexOf(id) + 1 : 1
   const memory = state?.kind === 'time' && {
     'root delay': time(state.rootDelay),
@@ -211,7 +212,8 @@ function timeServerVariables(world: World<Clocks>, id: string): Variable[] {
 
 function variables(world: World<Clocks>, id: string): Variable[] {
   if (world.ids('time').includes(id)) return timeServerVariables(world, id)
-  const [stored, state] = [storedBy(world, id), friendState(world, id)]
+  const stored = storedBy(world, id)
+  const state = friendState(world, id)
   if (stored === null) return []
   const listed = keptIn('disk', {
     'L (Lamport)': `${stored.lamport}`,

@@ -36,7 +36,8 @@ const CROSSINGS = {
 }
 
 function marksOf(message: string, isOrphan: boolean) {
-  const [tone, [from = '', to = '']] = [isOrphan ? 'bad' : 'ok', message.split('-')] as const
+  const tone = isOrphan ? 'bad' : 'ok'
+  const [from = '', to = ''] = message.split('-')
   return [mark.arrow(tone, from, to), mark.note(tone, from, isOrphan ? 'sent later' : 'in flight')]
 }
 

@@ -76,7 +76,8 @@ const replayOf = (process: string, messages: readonly Message[]) =>
 export const pose: Pose = (dice, difficulty) => {
   const drawn = dice.until(() => draw(dice, difficulty))
   const { lane, senders, times, messages } = drawn
-  const [process, names] = [`P${lane + 1}`, messages.map(({ name }) => name)]
+  const process = `P${lane + 1}`
+  const names = messages.map(({ name }) => name)
   const rows = times.map((row, own) => ({
     name: `P${own + 1}`,
     cells: row.map((at, i) => (senders[i] === own ? { text: `${at}*`, hue: i + 1 } : `${at}`)),

@@ -5,10 +5,13 @@ import { ntpSample } from '../protocol/ntp/arithmetic.ts'
 export const pose: Pose = (dice, difficulty) => dice.until(() => draft(dice, difficulty))
 
 function draft(dice: Dice, difficulty: Difficulty): Posed | false {
-  const [out, back] = [2 * dice.between(3, 25), 2 * dice.between(3, 25)]
+  const out = 2 * dice.between(3, 25)
+  const back = 2 * dice.between(3, 25)
   const [held, ahead] = difficulty === 'easy' ? [0, dice.between(30, 90)] : [dice.between(3, 20), dice.between(-90, 90)]
   const t1 = 10 * dice.between(10, 60)
-  const [t2, t3, t4] = [t1 + out + ahead, t1 + out + ahead + held, t1 + out + held + back]
+  const t2 = t1 + out + ahead
+  const t3 = t1 + out + ahead + held
+  const t4 = t1 + out + held + back
   const { offset, delay } = ntpSample(t1, t2, t3, t4)
   if (offset === 0) return false
   const bounds = {

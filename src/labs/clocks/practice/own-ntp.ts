@@ -33,7 +33,8 @@ const numberText = (fine: number): string => (fine / FINE).toFixed(7).replace(/\
 
 function clockText(fine: number): string {
   const inDay = ((fine % (86_400 * FINE)) + 86_400 * FINE) % (86_400 * FINE)
-  const [minutes, rest] = [Math.floor(inDay / (60 * FINE)), inDay % (60 * FINE)]
+  const minutes = Math.floor(inDay / (60 * FINE))
+  const rest = inDay % (60 * FINE)
   return `${Math.floor(minutes / 60)}:${`${minutes % 60}`.padStart(2, '0')}:${rest < 10 * FINE ? 0 : ''}${numberText(rest)}`
 }
 
@@ -47,7 +48,8 @@ export const ownNtp: OwnNumbers = {
       if (unit !== t1.unit) field.expected(`the same unit as T1, as in “${t1.field.text}”`)
     const time = (fine: number) => `${numberText(fine)} ${t1.unit === 'ms' ? 'ms' : 's'}`
     const stamp = t1.unit === 'clock' ? clockText : time
-    const [waited, held] = [t4.value - t1.value, t3.value - t2.value]
+    const waited = t4.value - t1.value
+    const held = t3.value - t2.value
     if (held < 0) t3.field.expected(`a reply no earlier than T2, as in “${t2.field.text}”`)
     const { offset, delay } = ntpSample(t1.value, t2.value, t3.value, t4.value)
     if (delay < 0)

@@ -1,7 +1,9 @@
 import { type Given, listOf, type OwnNumbers, plural } from '../../../kit/index.ts'
 import { compareVectors } from '../protocol/logical-clocks.ts'
 
-const [MAX_STAMPS, MAX_ENTRIES, MAX_TIME] = [8, 12, 999_999]
+const MAX_STAMPS = 8
+const MAX_ENTRIES = 12
+const MAX_TIME = 999_999
 /** Between `A (2,1), B (4,1)`, and between `a = 3, b = 5`. */
 const NEXT_NAME = /(?<=[)\]>⟩]) ?(?:[,/] ?| and )?(?=\p{L})|(?<=\d), ?(?=\p{L}\w{0,20} ?[:= ] ?\d)/gu
 

@@ -185,7 +185,8 @@ function decisionOf(seen: Seen, id: string | undefined): Decided | undefined {
 }
 
 function isBefore(world: World<Clocks>, clock: string | undefined, first: Decided, second: Decided): boolean {
-  const [a, b] = [first.version, second.version]
+  const a = first.version
+  const b = second.version
   if (clock === 'wall') return a.stamps.wall < b.stamps.wall
   if (clock === 'lamport') return a.stamps.lamport < b.stamps.lamport
   if (clock === 'hybrid') return compareHybrid(a.stamps.hybrid, b.stamps.hybrid) < 0

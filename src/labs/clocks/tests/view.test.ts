@@ -42,7 +42,8 @@ describe('the events of the dinner', () => {
   })
 
   it('have two that neither came first of, which a Lamport clock puts in an order', () => {
-    const [tuesday, thursday] = [decision('ben', 'Tuesday'), decision('cathy', 'Thursday')]
+    const tuesday = decision('ben', 'Tuesday')
+    const thursday = decision('cathy', 'Thursday')
     expect(relationsTo(idOf(tuesday), events).get(idOf(thursday))).toBe('neither')
     expect(orderBy('wall', tuesday, thursday)).toBe('before')
   })

@@ -159,7 +159,8 @@ function plansOf({ friends, dial }: ClocksView): readonly string[] {
 
 /** The plan after the one that was proposed last. */
 export function nextPlan(view: ClocksView): string {
-  const [plans, last] = [plansOf(view), eventsOf(view).findLast(({ kind }) => kind === 'decided')]
+  const plans = plansOf(view)
+  const last = eventsOf(view).findLast(({ kind }) => kind === 'decided')
   return plans[(plans.indexOf(last?.values[0] ?? '') + 1) % plans.length] ?? ''
 }
 
@@ -175,7 +176,8 @@ function requests(view: ClocksView, { world, inputs }: ControlContext): Controls
   })
   const propose = (value: string) => button(`propose-${value.toLowerCase()}`, value, { type: 'decide', value })
   const tell = (to: string) => button(`tell-${to}`, `tells ${capitalize(to)}`, { type: 'tell', to })
-  const [plans, value] = [plansOf(view), nextPlan(view)]
+  const plans = plansOf(view)
+  const value = nextPlan(view)
   const others = friends.flatMap(({ id }) => (id === by ? [] : id))
   const [next = by] = others
   return [

@@ -77,7 +77,8 @@ export function readingOf(
 }
 
 export function eventText({ friend, kind, key, values, holds, other }: EventView): string {
-  const [name, partner] = [capitalize(friend), capitalize(other?.friend ?? '')]
+  const name = capitalize(friend)
+  const partner = capitalize(other?.friend ?? '')
   switch (kind) {
     case 'decided':
       return `${name} proposes ${values.join()}${key === 'dinner' ? '' : ` for ${key}`}`

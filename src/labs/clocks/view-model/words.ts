@@ -25,7 +25,8 @@ function isCutOff(id: string, world: WorldView): boolean {
 /** Like `obstacle`, but a crash does not hide a cut, and the cut-off side is named first. */
 export function obstacles(world: WorldView, from: string, to: string): string | null {
   const [near, far] = isCutOff(to, world) ? [from, to] : [to, from]
-  const [still, cut] = [obstacle({ ...world, cuts: [] }, from, to), obstacle({ ...world, processes: [] }, near, far)]
+  const still = obstacle({ ...world, cuts: [] }, from, to)
+  const cut = obstacle({ ...world, processes: [] }, near, far)
   return still && cut ? `${still}, and the link is cut` : (still ?? cut)
 }
 

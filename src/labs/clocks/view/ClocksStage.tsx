@@ -21,7 +21,8 @@ export function ClocksStage(props: LabProps<ClocksView>) {
     if (isEmpty) selectEvents([])
   }, [isEmpty])
   const config = props.world.config as ClocksConfig
-  const [picture, diagram] = [usePicture(), diagramOf(config)]
+  const picture = usePicture()
+  const diagram = diagramOf(config)
   if (diagram !== null) return <GivenStage {...props} diagram={diagram} />
   if (picture === 'stamps') return <StampsStage {...props} />
   const isChart = picture === 'bounds' || isChained(config)

@@ -46,7 +46,9 @@ function Exchange({ friend, server, sample }: { friend: string; server: string; 
   const { t0, t1, t2, t3, offset, delay } = sample
   // Timestamps wrap around in 2036, so positions come from durations. The offset assumes equal delays.
   const held = Math.max(0, t2 - t1)
-  const [up, down, back] = [delay / 2, delay / 2 + held, delay + held]
+  const up = delay / 2
+  const down = delay / 2 + held
+  const back = delay + held
   const second = (t: number): string => ((t / 1_000_000) % 100).toFixed(3).padStart(6, '0')
   const mark = (name: string, at: number, t: number) => ({ at, text: `${name} ${second(t)}` })
   const lanes = [

@@ -78,7 +78,8 @@ const threadOf = (rows: readonly number[]): string =>
   rows
     .slice(1)
     .map((row, i) => {
-      const [x, y] = [i * COLUMN + COLUMN - 12, 26 + (rows[i] as number) * ROW + 14]
+      const x = i * COLUMN + COLUMN - 12
+      const y = 26 + (rows[i] as number) * ROW + 14
       return `M${x} ${y}L${x + 12} ${26 + row * ROW + 14}`
     })
     .join('')

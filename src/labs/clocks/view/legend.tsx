@@ -2,7 +2,8 @@ import { Pill, type Sign, StatusBadge } from '../../../ui/index.ts'
 import { Watch } from './figures/Watch.tsx'
 import { planColor } from '../view-model/words.ts'
 
-const [TUESDAY, THURSDAY] = [planColor('Tuesday'), planColor('Thursday')]
+const TUESDAY = planColor('Tuesday')
+const THURSDAY = planColor('Thursday')
 
 export const legend: readonly Sign[] = [
   { sign: <circle r={18} fill={TUESDAY} />, says: 'A friend proposes a day. The lane takes that plan’s colour.' },

@@ -63,7 +63,8 @@ export const rulebook: Rulebook<Crdt> = {
   ],
   variables(world, id) {
     const { config } = world
-    const [state, saved] = [replicaState(world, id), savedBy(world, id)]
+    const state = replicaState(world, id)
+    const saved = savedBy(world, id)
     const { seen, totals, tags, writes, chars } = saved
     const stored = {
       counter: { added: totalsText(totals.added), subtracted: totalsText(totals.subtracted) },

@@ -24,10 +24,8 @@ function draw(dice: Dice, difficulty: Difficulty) {
     commands.push({ count: by, via: one.id })
   }
   const pair = dice.some(replicas, 2)
-  const [first, all] = [
-    pair.map(({ totals }) => totals).reduce(merged),
-    replicas.map(({ totals }) => totals).reduce(merged),
-  ]
+  const first = pair.map(({ totals }) => totals).reduce(merged)
+  const all = replicas.map(({ totals }) => totals).reduce(merged)
   const [a = 0, b = 0] = pair.map(({ totals }) => valueOf(totals))
   return (
     ![a, b, a + b, valueOf(all)].includes(valueOf(first)) && {

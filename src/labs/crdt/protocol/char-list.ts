@@ -82,7 +82,8 @@ export class CharList {
 
   /** The block of an index, and its place in there. The end belongs to the last block. */
   #find(index: number): [number, number] {
-    let [block, within] = [0, index]
+    let block = 0
+    let within = index
     for (; block < this.#blocks.length - 1; block++) {
       const { length } = (this.#blocks[block] as Block).chars
       if (within < length) break

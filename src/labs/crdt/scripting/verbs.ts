@@ -70,7 +70,8 @@ export const verbs: readonly Verb<Crdt>[] = [
   onDevice(
     { name: 'erase', says: 'Deletes the first occurrence of a text.', example: { erase: 'Hello', via: 'n1' } },
     (given, device, _options, world) => {
-      const [whole, text] = [savedBy(world, device).chars.text, withLineFeeds(given)]
+      const whole = savedBy(world, device).chars.text
+      const text = withLineFeeds(given)
       const at = whole.includes(text) ? lengthOf(whole.slice(0, whole.indexOf(text))) : NOT_FOUND
       return does(device, { type: 'edit', at, remove: lengthOf(text), insert: '' })
     },

@@ -109,7 +109,8 @@ const PHRASES = [' at noon', ' with cake', ' by the lake', ' for all', ' if it i
 /** A typical update on a device, for its menu and for suggestions. Null if it can take none. */
 export function sampleUpdate({ data, tickets }: CrdtView, device: DeviceView): (Effect & { label: string }) | null {
   const { id, value, made, items } = device
-  const [name, place] = [castName(id), Number(id.slice(1)) - 1]
+  const name = castName(id)
+  const place = Number(id.slice(1)) - 1
   if (device.status !== 'up') return null
   switch (data) {
     case 'counter':

@@ -38,7 +38,8 @@ export function observe(world: World<Crdt>, _window: Window, past?: Pick<Seen, '
 }
 
 function wrongResult(world: World<Crdt>, past?: Pick<Seen, 'shown'>): string | null {
-  const [sum, back] = [shownBy(past, rightCount), shownBy(past, staysRemoved)]
+  const sum = shownBy(past, rightCount)
+  const back = shownBy(past, staysRemoved)
   if (typeof sum === 'number') return `The count should be ${signed(sum)}`
   if (back?.isAddedAgain) return `Removing ${quote(back.item, 14)} left no trace`
   if (back) return `${quote(back.item, 14)} was removed, and is back`

@@ -12,7 +12,9 @@ import { taskName } from './story.ts'
 export const rulebook: Rulebook<Flow> = {
   procedures: [],
   variables(world, id) {
-    const [self, disk, { config }] = [world.state(id), world.durable(id), world]
+    const self = world.state(id)
+    const disk = world.durable(id)
+    const { config } = world
     switch (disk?.kind) {
       case 'master':
         return [

@@ -167,7 +167,8 @@ function streamStory(id: string, note: Note, world: World<Flow>): Sentence | nul
       )
     case 'streamDone': {
       if (world.config.system === 'lambda') return null
-      const [counts, truth] = [resultIn(world), totalOf(corpusOf(world).truth)]
+      const counts = resultIn(world)
+      const truth = totalOf(corpusOf(world).truth)
       const text = `Counted ${totalOf(counts)} words, and the text has ${truth}: ${ranking(world)}`
       return say(text, [id], totalOf(counts) === truth ? 'good' : 'bad')
     }

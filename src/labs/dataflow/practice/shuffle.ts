@@ -66,7 +66,8 @@ function draft(dice: Dice, difficulty: Difficulty): Posed | false {
 }
 
 function marksOf(map: number, block: readonly string[], own: readonly string[], word: string) {
-  const [sent, times] = [block.filter((one) => own.includes(one)), block.filter((one) => one === word).length]
+  const sent = block.filter((one) => own.includes(one))
+  const times = block.filter((one) => one === word).length
   return [
     ...block.flatMap((one, i) => (own.includes(one) ? mark.frame('accent', `${map} ${i + 1}`) : [])),
     mark.note(

@@ -125,7 +125,8 @@ function dropOrReplay({ line, hosts, finished }: FlowView, { world, inputs }: Co
       primary: true,
       ...acts(hosts['spout'] ?? '', { type: 'replay' }),
     }
-  const [id, waits] = [tupleInFlight(world), inputs['drop'] !== undefined]
+  const id = tupleInFlight(world)
+  const waits = inputs['drop'] !== undefined
   return {
     id: 'drop',
     label: 'Drop a word',

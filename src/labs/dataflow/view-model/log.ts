@@ -16,7 +16,9 @@ export const batchCount = ({ batch }: Views, word: string): number =>
 
 /** Each line of Lambda's log, with what its layer has counted of one word. */
 export function logOf(world: World<Flow>, word: string, appended: number): LogLine[] {
-  const [corpus, store, begun] = [corpusOf(world), storeOf(world), linesBegun(world)]
+  const corpus = corpusOf(world)
+  const store = storeOf(world)
+  const begun = linesBegun(world)
   const arriving = arrivingLines(world)
   const missesCapitals = batchCount(store, word) < trueCount(corpus, word, store.batch.lines)
   return corpus.lines.slice(0, Math.max(appended, begun)).map((text, line) => {
@@ -37,7 +39,8 @@ const isDone = (world: World<Flow>, line: number): boolean =>
 
 /** How far a word's count is too high, or too low if negative, apart from words that the stream will still bring. */
 export function errorOf(world: World<Flow>, views: Views, word: string): number {
-  const [corpus, begun] = [corpusOf(world), linesBegun(world)]
+  const corpus = corpusOf(world)
+  const begun = linesBegun(world)
   let error = batchCount(views, word) - trueCount(corpus, word, views.batch.lines)
   for (let line = views.batch.lines; line < begun; line++) {
     const extra = (views.recent.get(`${line} ${word}`)?.count ?? 0) - timesIn(corpus.words[line], word)

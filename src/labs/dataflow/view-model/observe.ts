@@ -50,7 +50,8 @@ export function observe(world: World<Flow>, window: Window = {}, past?: Past): F
   const commonest = expectedIn(world)
     .commonest.slice(0, COMMONEST)
     .map(([word]) => word)
-  const [stream, layers] = [streamOf(world, tally), layersOf(world, followed.word)]
+  const stream = streamOf(world, tally)
+  const layers = layersOf(world, followed.word)
   const { sent, appended } = layers.lambda
   return {
     ...settingsOf(world.config),
@@ -103,7 +104,8 @@ function streamOf(world: World<Flow>, tally: (word: string) => Tally) {
 }
 
 function layersOf(world: World<Flow>, word: string): Pick<FlowView, 'log' | 'lambda'> {
-  const [store, hasLog] = [storeOf(world), world.has(LOG)]
+  const store = storeOf(world)
+  const hasLog = world.has(LOG)
   const log = hasLog ? world.durable(LOG) : null
   const appended = log?.kind === 'log' ? log.lines : 0
   return {
@@ -189,7 +191,8 @@ function timeoutOf(world: World<Flow>, id: string): TimerView | null {
   const timerOf = (owner: string, name: string) =>
     world.status(owner) === 'up' ? (world.timers(owner).find(({ timer }) => timer === name) ?? null) : null
   if (id === MASTER) return world.config.system === 'lambda' ? timerOf(id, 'submit') : null
-  const [peer, tick] = [masterOf(world)?.peers.get(id), timerOf(MASTER, 'tick')]
+  const peer = masterOf(world)?.peers.get(id)
+  const tick = timerOf(MASTER, 'tick')
   const isSilent = world.status(id) !== 'up' || world.isCut(id, MASTER)
   if (!isSilent || peer?.lost !== false || tick === null) return timerOf(id, 'supervise')
   // The master looks at each tick.
@@ -200,7 +203,9 @@ function timeoutOf(world: World<Flow>, id: string): TimerView | null {
 }
 
 function machineOf(world: World<Flow>, id: string): MachineView {
-  const [worker, disk, workers] = [workerOf(world, id), world.durable(id), world.ids('server')]
+  const worker = workerOf(world, id)
+  const disk = world.durable(id)
+  const workers = world.ids('server')
   return {
     id,
     status: world.status(id),

@@ -95,7 +95,8 @@ const expected = new WeakMap<Config, Expected>()
 
 /** The result of the job's two functions on one machine. */
 export function expectedIn(world: World<Flow>): Expected {
-  const [{ config }, corpus] = [world, corpusOf(world)]
+  const { config } = world
+  const corpus = corpusOf(world)
   const known = isWordCount(config) ? corpus : expected.get(config)
   if (known !== undefined) return known
   const truth = reduceRows(config, mapLines(config, corpus))
@@ -109,7 +110,8 @@ export const truthOf = (world: World<Flow>, key: string): number =>
   isBatch(world.config) ? (expectedIn(world).truth.get(key) ?? 0) : trueCount(corpusOf(world), key, linesSent(world))
 
 export function isExact(world: World<Flow>): boolean {
-  const [counts, { truth }] = [resultIn(world), expectedIn(world)]
+  const counts = resultIn(world)
+  const { truth } = expectedIn(world)
   const job = isBatch(world.config) ? masterOf(world)?.job : null
   if (job && since2.addsRows(world) && resultOf(job).length > counts.size) return false
   return counts.size === truth.size && [...truth].every(([word, count]) => counts.get(word) === count)

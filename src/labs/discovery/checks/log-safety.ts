@@ -33,7 +33,8 @@ function checkLeader(memory: Memory, id: ProcessId, self: ServerState): string |
 
 /** State Machine Safety. Logs that agree on an entry's term agree up to it, so the last committed entry is enough. */
 function checkCommit(memory: Memory, id: ProcessId, self: ServerState): string | null {
-  const [at, term] = [self.commit, termAt(self, self.commit)]
+  const at = self.commit
+  const term = termAt(self, self.commit)
   if (term === -1) return `${id} has lost entry ${at}, which it had committed`
   const own = memory.committed.find((one) => one.term === term)
   if (own !== undefined && own.first <= at && at <= own.last) return null

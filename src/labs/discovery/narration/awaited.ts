@@ -187,7 +187,8 @@ function unheardAgent(
   instance: InstanceView | undefined,
   leaders: readonly ProcessId[],
 ): Step | null {
-  const [[leader], agent] = [leaders, instance?.agent?.id]
+  const [leader] = leaders
+  const agent = instance?.agent?.id
   if (!instance || !agent || !leader) return null
   const blocked = obstacle(world, leader, agent)
   if (blocked === null || leaders.some((id) => obstacle(world, id, agent) === null)) return null

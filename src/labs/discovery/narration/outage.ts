@@ -30,7 +30,8 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Sit
   const { outage, failed, piles } = view.toll
   if (!outage?.endedAt || outage.endedAt < context.actedAt || outage.endedAt <= outage.diedAt) return undefined
   const { address, diedAt, noticedAt, endedAt } = outage
-  const [id, took] = [processAt(address), timeText(endedAt - diedAt)]
+  const id = processAt(address)
+  const took = timeText(endedAt - diedAt)
   const told = { state: 'calm', tone: 'good', suggestions: [] } as const
   if (id === address) {
     const later = failed.times.findIndex((at) => at > endedAt)

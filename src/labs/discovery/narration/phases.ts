@@ -20,7 +20,8 @@ type News = Pick<Mismatch, 'holder' | 'address' | 'works'>
 
 /** The way of the news from an instance to a list. A load balancer needs the registry only for new addresses. */
 function legsOf({ lookup, fall }: DiscoveryView, { holder, address, works }: News): [Leg, string][] {
-  const [id, name] = [processAt(address), who(holder.id)]
+  const id = processAt(address)
+  const name = who(holder.id)
   if (lookup === 'hardcoded' || id === address) return [['list', `${name} drops ${id}`]]
   const last: [Leg, string] = ['list', `${name} ${works ? 'adds' : 'drops'} ${id}`]
   if (lookup !== 'balancer')
@@ -55,7 +56,8 @@ export function newsPhases(view: DiscoveryView, news: Mismatch, { leg, state, te
 
 /** The news of the user's last action, once it has reached the lists. */
 export function arrivedPhases(view: DiscoveryView, { last, actedAt }: SuggestionContext): PhaseDraft {
-  const [holder, { outage }] = [[...view.balancers, ...view.callers].find(({ status }) => status === 'up'), view.toll]
+  const holder = [...view.balancers, ...view.callers].find(({ status }) => status === 'up')
+  const { outage } = view.toll
   if (holder === undefined || view.lookup === 'hardcoded') return []
   const done = (address: string, works: boolean, times: Partial<Record<Leg, Micros | null>> = {}) =>
     legsOf(view, { holder, address, works }).map(

@@ -127,7 +127,8 @@ const isUseless = ({ id, list }: ListView, { world }: Context): boolean =>
 function factOf({ instances }: DiscoveryView, context: Context, mismatch: Mismatch): string {
   const { holder, address, instance, works } = mismatch
   const { world } = context
-  const [name, id] = [who(holder.id), processAt(address)]
+  const name = who(holder.id)
+  const id = processAt(address)
   if (works && holder.list.length > 0) return `${id} runs, but ${name} does not call it.`
   if (works) {
     const running = instances.flatMap((one) => (one.running && one.status === 'up' ? one.id : []))
@@ -195,7 +196,8 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
       holder === mismatch.holder && address !== mismatch.address ? processAt(address) : [],
     )
     const also = others.length > 0 ? `Requests to ${listOf(others)} fail too.` : ''
-    const [id, fact] = [processAt(mismatch.address), factOf(view, context, mismatch)]
+    const id = processAt(mismatch.address)
+    const fact = factOf(view, context, mismatch)
     const isCopied =
       view.lookup === 'configured' &&
       !mismatch.works &&

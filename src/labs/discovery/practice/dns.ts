@@ -36,7 +36,8 @@ function play({ calls, ttl, every, dies, failures, lowered }: ReturnType<typeof 
     .at(1000)
     .do({ configure: { dnsTtl: `${ttl}s` } }, { fire: 'm2 check' })
   const caller = () => must(listOf(run.world, 'c1'), 'a caller')
-  let [expires, dropped] = [0, 0]
+  let expires = 0
+  let dropped = 0
   const played = upTo(Math.max(...calls)).flatMap((time) => {
     const before = caller().lookups
     run.at(1000 * time)

@@ -140,7 +140,8 @@ function write(self: InstanceState, id: number, changes: readonly Change[], env:
 /** Registers, deregisters or renews, and tries one server after another until it is answered. */
 function announce(self: InstanceState, env: E): void {
   const { registration } = env.config
-  const [row, lease] = [rowOf(env.self, self.address, 'passing'), self.address]
+  const row = rowOf(env.self, self.address, 'passing')
+  const lease = self.address
   const isKeepAlive = registration === 'lease' && self.confirmed && since2.keepsLeaseServer(env)
   self.isWaiting = true
   env.setTimer('announce', isKeepAlive ? KEEPALIVE_RETRY : seconds(1))

@@ -132,7 +132,8 @@ export const predicates: readonly Predicate<Discovery>[] = [
     'At least this many run at a later address than their first, and are passing.',
     (world, count) =>
       world.ids('instance').filter((id) => {
-        const [self, row] = [stateOf(world, id, 'instance'), rowOf(world, id)]
+        const self = stateOf(world, id, 'instance')
+        const row = rowOf(world, id)
         return self !== null && self.generation > 0 && row?.address === self.address && row.status === 'passing'
       }).length >= Number(count),
   ),

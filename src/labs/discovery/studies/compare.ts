@@ -37,7 +37,8 @@ export function measure(
 ): Comparison {
   const run = quickRun(lab, seed, config)
   const { lookup, instances } = run.config
-  const [machine, fresh] = [`m${instances + 1}`, `f${instances + 1}`]
+  const machine = `m${instances + 1}`
+  const fresh = `f${instances + 1}`
   const holders = run.ids(lookup === 'balancer' ? 'balancer' : 'client')
   const holding = (id: string) =>
     holders.filter((holder) => listOf(run, holder)?.list.some(({ address }) => address === addressOf(id, 0)))

@@ -13,14 +13,16 @@ type W = World<Discovery>
 
 export function observe(world: W, _window?: unknown, past?: Pick<Seen, 'shown'>): DiscoveryView {
   const { lookup, demo, ejection, fileEvery, dnsTtl, checkInterval } = world.config
-  const [catalog, leader] = [catalogOf(world), leaderOf(world)]
+  const catalog = catalogOf(world)
+  const leader = leaderOf(world)
   const inCode = world
     .ids('instance')
     .slice(0, world.config.instances)
     .map((id) => ({ address: addressOf(id, 0), status: 'passing' as const }))
   const rows = lookup === 'hardcoded' ? inCode : catalog === null ? [] : fooRows(catalog)
   const listsOf = (role: string) => world.ids(role).map((id) => viewList(world, id))
-  const [callers, balancers] = [listsOf('client'), listsOf('balancer')]
+  const callers = listsOf('client')
+  const balancers = listsOf('balancer')
   const instances = world.ids('instance').map((id) => viewInstance(world, id))
   return {
     lookup,
@@ -73,7 +75,8 @@ function plotsOf(instances: readonly InstanceView[], lists: readonly ListView[])
 const secondsUntil = (world: W, time: number): number => Math.ceil(Math.max(0, time - world.now) / SECOND)
 
 function viewList(world: W, id: ProcessId): ListView {
-  const [self, caller] = [listOf(world, id), stateOf(world, id, 'caller')]
+  const self = listOf(world, id)
+  const caller = stateOf(world, id, 'caller')
   const { lookup } = world.config
   const copiedAt = self?.copiedAt ?? null
   const period =
@@ -111,7 +114,9 @@ function viewList(world: W, id: ProcessId): ListView {
 }
 
 function viewInstance(world: W, id: ProcessId): InstanceView {
-  const [self, durable, machine] = [stateOf(world, id, 'instance'), world.durable(id), `m${numberOf(id)}`]
+  const self = stateOf(world, id, 'instance')
+  const durable = world.durable(id)
+  const machine = `m${numberOf(id)}`
   return {
     id,
     status: world.status(id),
@@ -132,8 +137,10 @@ function troubleOf(self: InstanceState | null): string | null {
 }
 
 function viewAgent(world: W, id: ProcessId): AgentView {
-  const [self, catalog] = [stateOf(world, id, 'agent'), catalogOf(world)]
-  const [leader, instance] = [leaderOf(world) ?? '', `f${numberOf(id)}`]
+  const self = stateOf(world, id, 'agent')
+  const catalog = catalogOf(world)
+  const leader = leaderOf(world) ?? ''
+  const instance = `f${numberOf(id)}`
   const end = stateOf(world, leader, 'server')?.machineEnds[id]
   const isSilent = (a: ProcessId, b: ProcessId) => world.status(a) !== 'up' || world.isCut(a, b) || world.isCut(b, a)
   const isAwaited = end !== undefined && isSilent(id, leader) && catalog?.lostMachines.includes(id) === false

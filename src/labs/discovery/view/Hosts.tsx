@@ -48,7 +48,8 @@ function layOut(ids: readonly ProcessId[], { width, height, narrow }: Room) {
       spots.set(line[i] ?? '', { x: cell.x + cell.width / 2, y, r: size / 2, cell })
     }
   const route = (from: ProcessId, to: ProcessId) => {
-    const [a, b] = [spots.get(from), spots.get(to)]
+    const a = spots.get(from)
+    const b = spots.get(to)
     if (a === undefined || b === undefined || a.y !== b.y) return undefined
     const rise = Math.min(a.y - size - 8, Math.abs(a.x - b.x) / 5)
     return arcOver({ x: a.x, y: a.y - size * 0.7 }, { x: b.x, y: b.y - size * 0.7 }, rise)
@@ -124,8 +125,10 @@ function linesOf({ id, stage, members, given }: HostView): string[] {
 
 const Host = memoByValue(function Host({ host, size, width }: { host: HostView; size: number; width: number }) {
   const { id, status, stage } = host
-  const [name, lines] = [SERVERS[id] ?? KINDS[id.charAt(0)] ?? id, linesOf(host)]
-  const [isGood, isBad] = [GOOD.includes(stage), BAD.includes(stage)]
+  const name = SERVERS[id] ?? KINDS[id.charAt(0)] ?? id
+  const lines = linesOf(host)
+  const isGood = GOOD.includes(stage)
+  const isBad = BAD.includes(stage)
   const face = isGood ? 'happy' : isBad ? 'worried' : stage === 'asking' ? 'calling' : 'calm'
   const color = isBad ? 'var(--bad)' : isGood ? 'var(--ok)' : undefined
   return (

@@ -10,7 +10,8 @@ const Race = onDemand(async () => (await import('./race/Race.tsx')).Race, Awaite
 const Waits = onDemand(async () => (await import('./race/Waits.tsx')).Waits, Awaited)
 
 export function Stage(props: LabProps<DiscoveryView>) {
-  const [hasWaits, isPressed] = [useShows('waits', false), useInputs(({ race }) => race === 'on')]
+  const hasWaits = useShows('waits', false)
+  const isPressed = useInputs(({ race }) => race === 'on')
   const picture = usePicture()
   const hasHistory = useShows('history', false) && props.view.toll.outage !== null
   const isRacing = useShows('race', false) || isPressed

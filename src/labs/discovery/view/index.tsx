@@ -20,10 +20,8 @@ export const view: LabView<DiscoveryView> = {
   page: { offersOnlyDrawn: true, cutsClients: true },
   subscribe: (listener) => useInputs.subscribe(listener),
   describe({ callers, balancers, instances }, _world, id) {
-    const [book, instance] = [
-      [...callers, ...balancers].find((one) => one.id === id),
-      instances.find((one) => one.id === id),
-    ]
+    const book = [...callers, ...balancers].find((one) => one.id === id)
+    const instance = instances.find((one) => one.id === id)
     return book ? describeList(book) : instance ? describeInstance(instance) : id
   },
   panels: [

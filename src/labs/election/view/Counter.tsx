@@ -154,7 +154,8 @@ const Head = memoByValue(function Head(
   props: WordsProps & { total: number; height: number; about: readonly string[]; instead: string },
 ) {
   const { total, width, height, term, about, instead } = props
-  const [first, second] = [height * 0.41, height * 0.8]
+  const first = height * 0.41
+  const second = height * 0.8
   const right = { x: width, anchor: 'end', width: width - 78 } as const
   return (
     <>
@@ -191,7 +192,8 @@ const Head = memoByValue(function Head(
 
 const RowWords = memoByValue(function RowWords(props: WordsProps & { type: string; count: number; y: number }) {
   const { type, count, y, width, term } = props
-  const [name, size] = [type.toLowerCase(), width > 300 ? 17 : 15]
+  const name = type.toLowerCase()
+  const size = width > 300 ? 17 : 15
   const right = term && equation(term, count)
   const room = width - (right ? textWidth(right.text, 15, 400) + 14 : 0)
   const text =

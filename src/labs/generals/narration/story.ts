@@ -45,7 +45,8 @@ const turn = (sentence: Sentence, brief: string): Sentence => ({ ...sentence, br
 
 /** Of PBFT's votes, only the one that completes a quorum matters. Heartbeats never do. */
 export function arrival(message: Message, from: ProcessId, to: ProcessId, world: World<Generals>): string | null {
-  const [state, text] = [serverState(world, to), payload(message)]
+  const state = serverState(world, to)
+  const text = payload(message)
   if (text === null || message.type === 'Report') return null
   if (message.type === 'PrePrepare') return `${from} proposes “${text}” for line ${message.number} to ${to}`
   if ((message.type !== 'Prepare' && message.type !== 'Commit') || state?.kind !== 'replica')

@@ -16,7 +16,8 @@ const list = (items: readonly (string | number)[]): string => listOf(items.map(S
 
 /** Only replicas have a disk. */
 export function variables(world: World<Generals>, id: ProcessId): Variable[] {
-  const [self, stored] = [serverState(world, id), storedBy(world, id)]
+  const self = serverState(world, id)
+  const stored = storedBy(world, id)
   return [
     ...keptIn('disk', stored === null ? {} : onDisk(stored, world)),
     ...keptIn('memory', self === null ? {} : inMemory(self, world)),

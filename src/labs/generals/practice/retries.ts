@@ -2,7 +2,9 @@ import { type Dice, type Difficulty, listOf, mark, plural, type Pose, Rehearsal,
 import { lab } from '../lab.ts'
 import type { TwoGenerals } from '../types.ts'
 
-const [TIMEOUT, LATENCY, TICK] = [100, 10, 10]
+const TIMEOUT = 100
+const LATENCY = 10
+const TICK = 10
 /** The shop sends its first request at this time of the run. */
 const BEGIN = 210
 const LOST = Infinity
@@ -11,7 +13,8 @@ const LOST = Infinity
 function draw(dice: Dice, difficulty: Difficulty, version: number) {
   const way = (longest: number) => (dice.chance(0.35) ? LOST : TICK * dice.between(2, longest))
   const tries = upTo(difficulty === 'hard' ? 6 : 5).map((number) => {
-    const [sent, out] = [TIMEOUT * (number - 1), way(difficulty === 'hard' ? 28 : 6)]
+    const sent = TIMEOUT * (number - 1)
+    const out = way(difficulty === 'hard' ? 28 : 6)
     const back = out === LOST ? LOST : way(difficulty === 'easy' ? 4 : 28)
     return { number, sent, out, back, arrives: sent + out, answered: sent + out + back }
   })
@@ -52,7 +55,8 @@ function play(tries: Tries) {
       answeredAt = time
       run.tell(`After ${time} ms and ${plural(sent.length, 'request')}, the shop has an answer and stops asking.`)
     }
-    const [next, arrived] = [tries.find((one) => one.sent === time), sent.find((one) => one.arrives === time)]
+    const next = tries.find((one) => one.sent === time)
+    const arrived = sent.find((one) => one.arrives === time)
     // The first message of this link was the generals' letter.
     if (next && answeredAt === 0) send(`A1>A2#${sent.push(next) + 1}`, next.out)
     if (arrived) send(`A2>A1#${charges()}`, arrived.back)

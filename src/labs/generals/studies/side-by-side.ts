@@ -23,7 +23,9 @@ export function playCall(lab: Lab<Generals>, { type, does, retry, isOnce }: Mish
       if (message.type !== 'Deed' && message.type !== 'Done') continue
       start = Math.min(start, run.now)
       const isSpared = isOnce && [...legs.values()].some((leg) => leg.type === type)
-      const [known, now, isHit] = [legs.get(id), run.now - start, message.type === type && !isSpared]
+      const known = legs.get(id)
+      const now = run.now - start
+      const isHit = message.type === type && !isSpared
       if (known === undefined && isHit) run.apply({ type: 'message', id, do: does })
       legs.set(id, { type: message.type, from: known?.from ?? now, to: now + ms(1), isLost: isHit && does === 'drop' })
     }

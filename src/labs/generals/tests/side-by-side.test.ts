@@ -34,7 +34,8 @@ it('L2 cannot tell a lying commander from a lying L1', () => {
 
 it.each([false, true])('L1 cannot tell the two nights apart, and one fails (own order wins a tie: %s)', (own) => {
   const mistakes = { ...NO_MISTAKES, tieGoesToOwnOrder: own }
-  const [first, second] = [playNight(lab, 'L2', mistakes).council, playNight(lab, 'C', mistakes).council]
+  const first = playNight(lab, 'L2', mistakes).council
+  const second = playNight(lab, 'C', mistakes).council
   expect(first.lieutenants[0]).toEqual(second.lieutenants[0])
   expect([first.outcome?.good, second.outcome?.good]).toEqual([own, !own])
 })

@@ -54,7 +54,8 @@ function viewLieutenant(world: World<Generals>, id: ProcessId, state: GeneralSta
   const [commander = '', ...lieutenants] = all
   const { held, decided } = state
   if (state.kind === 'signed') {
-    const [orders, signer] = [Object.values(held), serverState(world, commander)]
+    const orders = Object.values(held)
+    const signer = serverState(world, commander)
     const forged = orders.find(
       (value) => signer?.kind === 'signed' && !signer.signed.includes(signatureOf(commander, value)),
     )

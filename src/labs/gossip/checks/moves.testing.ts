@@ -83,7 +83,8 @@ const membership: Move = (random, world, target) =>
   ]) ?? acting(target, { type: 'leave' })
 
 const request: Move = (random, world, target) => {
-  const [name, client] = [`r${random.int(1000)}`, random.pick(['c1', 'c2'])]
+  const name = `r${random.int(1000)}`
+  const client = random.pick(['c1', 'c2'])
   return random.pick<Command<Gossip>>([
     acting(target, { type: 'tell', rumour: name }),
     acting(target, { type: 'write', value: name, client }),

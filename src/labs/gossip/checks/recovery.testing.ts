@@ -19,7 +19,8 @@ const PATIENCE = 600 * SECOND
  * values, except that push/pull and repeated joins are switched on: memberlist promises nothing without them.
  */
 export function repair({ simulation, random, count }: FaultRun<Gossip>, { config }: Setup<Gossip>): void {
-  const [stays, ids] = [random.chance(0.5), simulation.ids('server')]
+  const stays = random.chance(0.5)
+  const ids = simulation.ids('server')
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.apply({ type: 'network', settings: { loss: 0 } })
   const { pushPullInterval, joinRetry, failTime, cleanupTime } = simulation.config

@@ -119,7 +119,8 @@ function missSentence(id: ProcessId, node: ProcessId, world: World<Gossip>): Sen
 }
 
 function answerSentence(id: ProcessId, world: World<Gossip>): Sentence {
-  const [answer, newest] = [newestRumour(world, [id]), newestRumour(world)]
+  const answer = newestRumour(world, [id])
+  const newest = newestRumour(world)
   const client = world.state(id)?.requests.at(-1)?.client ?? null
   const read = { server: id, client, answer, missing: newest === answer ? null : newest }
   const brief = `${id} ${read.answer === null ? 'had no news' : `answered “${valueIn(read.answer)}”`}`
@@ -252,7 +253,8 @@ function spreadSentence(id: ProcessId, { rumour }: Of<'hears'>, world: World<Gos
   if (!isAll && know !== Math.ceil(live.length / 2)) return null
   // Written news that newer news has replaced still travels, but no server shows it.
   if (stampOf(rumour) !== null && newestRumour(world) !== rumour) return null
-  const [value, reached] = [`“${valueIn(rumour)}”`, `${isAll ? 'all' : `${know} of`} ${live.length}`]
+  const value = `“${valueIn(rumour)}”`
+  const reached = `${isAll ? 'all' : `${know} of`} ${live.length}`
   const sentence = say(`The rumour ${value} has reached ${reached} servers`, [id], isAll ? 'good' : 'plain')
   return { ...sentence, brief: `${value} reached ${isAll ? reached : 'half of the servers'}`, isTurn: isAll }
 }

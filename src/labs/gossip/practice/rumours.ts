@@ -32,7 +32,8 @@ function drawMember(dice: Dice, id: string, rumours: number, isEasy: boolean, ve
     standing: !isEasy && dice.chance(0.2 / rumours) ? 'dead' : dice.pick(['alive', 'suspect'] as const),
     incarnation: lowest + dice.int(rumours + 1),
   })
-  const [first, heard] = [drawRow(), upTo(rumours).map(drawRow)]
+  const first = drawRow()
+  const heard = upTo(rumours).map(drawRow)
   let last = first
   const steps: string[] = []
   for (const news of heard) {

@@ -15,9 +15,11 @@ const rowText = ({ count, at }: Row): string => `${count} at ${at} s`
 
 /** On hard, g1 lacks one row, and others may have failed already. The sender's clock differs from g1's. */
 function draw(dice: Dice, difficulty: Difficulty) {
-  const [now, failTime] = [dice.between(40, 120), dice.between(6, 15)]
+  const now = dice.between(40, 120)
+  const failTime = dice.between(6, 15)
   const times = { failTime, cleanupTime: dice.between(failTime, 2 * failTime) }
-  const [theirClock, isHard] = [now + dice.pick([-1, 1]) * dice.between(3, 20), difficulty === 'hard']
+  const theirClock = now + dice.pick([-1, 1]) * dice.between(3, 20)
+  const isHard = difficulty === 'hard'
   const missing = isHard ? dice.between(2, 5) : 0
   const members = upTo(difficulty === 'easy' ? 4 : 5).map((i) => {
     const count = dice.between(20, 90)
@@ -30,8 +32,10 @@ function draw(dice: Dice, difficulty: Difficulty) {
     const after = rises || own === undefined ? { count: sent.count, at: now } : own
     return { id: `g${i + 1}`, own, sent, rises, after, failsAt: after.at + failTime }
   })
-  const [later, others] = [now + dice.between(2, failTime - 1), members.slice(1)]
-  const [risen, kept] = [others.find(({ rises }) => rises), others.find(({ own, sent }) => own?.count === sent.count)]
+  const later = now + dice.between(2, failTime - 1)
+  const others = members.slice(1)
+  const risen = others.find(({ rises }) => rises)
+  const kept = others.find(({ own, sent }) => own?.count === sent.count)
   const hasTie = members.some(({ own }) => own && [now, later].includes(own.at + failTime))
   const hasTrap = members.some(({ own, rises }) => rises && own && own.at + failTime < later)
   const isMixed = hasTrap && members.some(({ failsAt }) => failsAt < later)

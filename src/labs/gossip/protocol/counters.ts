@@ -34,7 +34,8 @@ const localTime = (env: Env<Gossip>): Micros => clockAtStart(env.self, env.confi
 
 /** A server that restarts has only its own row. */
 export function startCounters(self: ServerState, env: Env<Gossip>): void {
-  const [isFirst, given] = [env.elapsed() === 0, givenState(env.config)?.counters?.tables]
+  const isFirst = env.elapsed() === 0
+  const given = givenState(env.config)?.counters?.tables
   for (const node of groupOf(env.self, env.founders('server'))) {
     const row = !isFirst ? undefined : given ? given[env.self]?.[node] : { count: 0, at: 0 }
     if (row === undefined && node !== env.self) self.members = self.members.without(node)

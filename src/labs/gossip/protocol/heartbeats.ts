@@ -24,7 +24,8 @@ export function groupOf(id: ProcessId, all: readonly ProcessId[]): ProcessId[] {
 
 /** The servers to which `id` sends its heartbeats. */
 export function watchersOf(id: ProcessId, all: readonly ProcessId[], config: GossipConfig): ProcessId[] {
-  const [routes, { detector }] = [givenRoutes(config), config]
+  const routes = givenRoutes(config)
+  const { detector } = config
   if (routes) return routes.flatMap(({ from, to }) => (from === id ? to : []))
   if (detector === 'central') return id === all[0] ? [] : all.slice(0, 1)
   return neighbours(id, all, detector, 1)
@@ -32,7 +33,8 @@ export function watchersOf(id: ProcessId, all: readonly ProcessId[], config: Gos
 
 /** The servers whose heartbeats `id` expects. */
 export function watchedBy(id: ProcessId, all: readonly ProcessId[], config: GossipConfig): ProcessId[] {
-  const [routes, { detector }] = [givenRoutes(config), config]
+  const routes = givenRoutes(config)
+  const { detector } = config
   if (routes) return routes.flatMap(({ from, to }) => (to === id ? from : []))
   if (detector === 'central') return id === all[0] ? all.slice(1) : []
   return neighbours(id, all, detector, -1)

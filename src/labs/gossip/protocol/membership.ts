@@ -148,7 +148,8 @@ export function refute(
   by: ProcessId,
   env: Env<Gossip>,
 ): void {
-  const [refutes, raised] = [!env.config.mistakes.noRefutation, Math.max(self.incarnation, accused) + 1]
+  const refutes = !env.config.mistakes.noRefutation
+  const raised = Math.max(self.incarnation, accused) + 1
   env.trace?.('self.refute', refutes, { standing: of, incarnation: accused, raised })
   if (!refutes) return
   self.incarnation = raised

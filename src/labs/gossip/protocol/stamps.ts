@@ -22,7 +22,8 @@ export function stamped(self: ServerState, value: string, now: Micros): string {
 
 /** The write that wins: by timestamp, and then by text. A bare rumour is no write. */
 export function newerWrite(write: string | null, rumour: string): string | null {
-  const [held, stamp] = [stampOf(write ?? '') ?? -1, stampOf(rumour)]
+  const held = stampOf(write ?? '') ?? -1
+  const stamp = stampOf(rumour)
   return stamp !== null && (stamp > held || (stamp === held && rumour > (write ?? ''))) ? rumour : write
 }
 

@@ -231,7 +231,8 @@ export function agree(world: World<Gossip>): boolean {
 
 /** The first server about which this live server is wrong. */
 export function firstMisjudged(world: World<Gossip>, holder: ProcessId): ProcessId | undefined {
-  const [ids, state] = [world.ids('server'), world.state(holder) as ServerState]
+  const ids = world.ids('server')
+  const state = world.state(holder) as ServerState
   const known = world.config.detector === 'swim' ? ids : watchedBy(holder, ids, world.config)
   return known.find((about) => !isRight(world, state, about))
 }

@@ -63,7 +63,9 @@ export const COUNTER_DIALOG = {
 } as const satisfies Partial<StartModel<Gossip, GivenState>>
 
 export function readCounters(given: Given, servers: readonly ProcessId[]): GivenCounters {
-  const [field, fail, cleanup] = [given.field('counters'), given.field('fail'), given.field('cleanup')]
+  const field = given.field('counters')
+  const fail = given.field('fail')
+  const cleanup = given.field('cleanup')
   const tables = field.perServer(servers, (cell) => readTable(cell, servers))
   if (Object.keys(tables).length === 0) field.expected('a table for some server, such as “g2 14 62, g3 9 58”')
   const latest = (id: ProcessId) => Math.max(0, ...Object.values(tables[id] ?? {}).map(({ at }) => at))
@@ -118,7 +120,8 @@ export function counterFindings(given: GivenCounters, servers: readonly ProcessI
   ]
   const rowsAfter = (sender: ProcessId | null) =>
     servers.flatMap((node) => {
-      const [own, theirs] = [rowOf(holder, node), sender === null ? undefined : rowOf(sender, node)]
+      const own = rowOf(holder, node)
+      const theirs = sender === null ? undefined : rowOf(sender, node)
       const sent = theirs?.state === 'alive' ? theirs.count : null
       const rises = sent !== null && isRise(sent, own)
       const row = rises ? { count: sent, at: now } : own

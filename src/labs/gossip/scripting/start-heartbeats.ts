@@ -31,7 +31,8 @@ const MORE_WATCHERS = /^(?:[ ,&]+[a-z]\w*)*/
 const BOUNDS = /^[ :,=([]*([\d.]+) ?(ms|s)?(?: to | ?[-–—,] ?| )([\d.]+) ?(ms|s)?[)\]]?[.,]?$/
 
 export function readHeartbeats(given: Given, servers: readonly ProcessId[]): GivenHeartbeats | null {
-  const [field, period] = [given.field('heartbeats'), given.field('period')]
+  const field = given.field('heartbeats')
+  const period = given.field('period')
   if (field.isEmpty && period.isEmpty) return null
   const text = Array.isArray(field.value) ? field.value.join('\n') : field.text
   const routes = text
@@ -57,7 +58,8 @@ function readLine(line: Given, servers: readonly ProcessId[]): Route[] {
   const [more = ''] = MORE_WATCHERS.exec(rest) ?? []
   const others = more.match(/\b(?!and\b)\w+/g) ?? []
   if (!oneWay && others.length > 0) line.expected('two servers, or an arrow to several, such as “g1 > g2, g3”')
-  const [from, watchers] = [server(first), [second, ...others].map(server)]
+  const from = server(first)
+  const watchers = [second, ...others].map(server)
   const delay = readBounds(line.part(rest.slice(more.length)))
   if (watchers.includes(from)) line.expected('two different servers')
   return watchers.flatMap((to) => [{ from, to, delay }, ...(oneWay ? [] : [{ from: to, to: from, delay }])])
@@ -95,7 +97,8 @@ function readBounds(given: Given): Route['delay'] {
   const [, low, lowUnit, high, highUnit] =
     BOUNDS.exec(given.text) ?? given.expected('the least and greatest delay, such as “2 to 7”')
   const time = (number = '', unit = '') => readTime(given.part(number + unit), 0)
-  const [least, greatest] = [time(low, lowUnit ?? highUnit), time(high, highUnit ?? lowUnit)]
+  const least = time(low, lowUnit ?? highUnit)
+  const greatest = time(high, highUnit ?? lowUnit)
   return least <= greatest ? [least, greatest] : given.expected('the least delay first')
 }
 

@@ -104,7 +104,8 @@ const SYNONYMS = new Map<string, Standing>([
 function readTable(cell: Given, servers: readonly ProcessId[]): Record<ProcessId, Row> {
   const rows: { node: ProcessId; standing?: Standing; incarnation?: number }[] = []
   for (const word of cell.words(3 * MAX_TABLE, 'words')) {
-    const [row, text] = [rows.at(-1), word.text.toLowerCase()]
+    const row = rows.at(-1)
+    const text = word.text.toLowerCase()
     if (/^inc(arnation)?$/.test(text)) continue
     const isMember = /^\p{L}/u.test(text) && (/^.$|\d$/.test(text) || cell.names.find(text, servers) !== undefined)
     if (row === undefined || isMember) {
@@ -132,7 +133,8 @@ function readTable(cell: Given, servers: readonly ProcessId[]): Record<ProcessId
 function violations(state: GivenState): StartViolation[] {
   return Object.entries(state.tables).flatMap(([holder, table]) =>
     Object.entries(table).flatMap(([node, row]) => {
-      const [path, own] = [['tables', holder], givenRow(state, node, node).incarnation]
+      const path = ['tables', holder]
+      const own = givenRow(state, node, node).incarnation
       if (node === holder && row.standing !== 'alive')
         return {
           path,

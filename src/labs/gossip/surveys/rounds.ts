@@ -58,7 +58,8 @@ export const rounds: Survey<Gossip> = {
     wait(pace.round * 0.75)
     act({ type: 'act', process: 'g1', action: { type: 'write', value: 'news', client: 'c1' } })
     const begunAt = world.now
-    let [unaware, calls] = [world.ids('server').length - 1, 0]
+    let unaware = world.ids('server').length - 1
+    let calls = 0
     const allKnow = until(['noted', 'sent'], endOfRound(MOST_ROUNDS, begunAt, pace) - begunAt, (event) => {
       if (event.type === 'sent' && isCall(event.message, pace)) calls++
       if (event.type === 'noted' && event.note.type === 'hears') unaware--

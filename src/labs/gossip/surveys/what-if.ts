@@ -117,7 +117,8 @@ const reads = ({ lines }: Replayed<Gossip>): Observation[] =>
   })
 
 function spread({ view: { record, rumours, lostWrite }, world }: Replayed<Gossip>): Observation[] {
-  const [id, [rumour]] = ['spread', rumours]
+  const id = 'spread'
+  const [rumour] = rumours
   if (lostWrite)
     return [{ id, state: 'lost', harm: 2, weight: 95, says: `“${lostWrite.name}” is lost`, at: lostWrite.lostAt }]
   if (record === null || rumour === undefined) return []
@@ -128,7 +129,8 @@ function spread({ view: { record, rumours, lostWrite }, world }: Replayed<Gossip
     subject: process === undefined ? undefined : ({ type: 'process', process } as const),
   }
   if (doneIn === null) {
-    const [known, of] = [rumour.at.length, rumour.of]
+    const known = rumour.at.length
+    const of = rumour.of
     if (known === of)
       return [{ id, state: 'all', weight: 42, says: `all running servers know “${rumour.name}”`, at: world.now }]
     const says = `only ${known} of ${of} servers hear “${rumour.name}”`

@@ -38,7 +38,8 @@ export function controls(view: GossipView, context: ControlContext): Controls {
   const rumour = nextRumour(view)
   const config = world.config as GossipConfig
   const faults = [{ ...crashButton(target), disabled }, down !== undefined && restartButton(down)]
-  const [pause, loss] = [pauseButton(servers, target, disabled), lossMenu(world.network.loss, view)]
+  const pause = pauseButton(servers, target, disabled)
+  const loss = lossMenu(world.network.loss, view)
   const add = addButton(view, context)
   if (view.heartbeats !== null)
     return [pause, ...faults, ...detectorControls(config, mayBegin), loss, { ...add, ...MORE }]

@@ -19,7 +19,9 @@ export interface Lead {
 }
 
 /** The ranks of probes: it raised an accusation that stands, it is waiting, or it is over. */
-export const [ACCUSING, WAITING, OVER] = [0, 1, 2]
+export const ACCUSING = 0
+export const WAITING = 1
+export const OVER = 2
 
 export function inquiryOf(world: World<Gossip>, lead: Lead): Inquiry {
   const { target, best } = lead
@@ -86,7 +88,8 @@ function truthOf(world: World<Gossip>, { target, best, cuts }: Lead): Inquiry['t
 function beliefsAbout(world: World<Gossip>, about: ProcessId, standing: Standing): Pick<Inquiry, 'news' | 'beliefs'> {
   const ids = world.ids('server')
   const beliefs: Record<ProcessId, Inquiry['beliefs'][string]> = {}
-  const [holders, at]: [ProcessId[], Micros[]] = [[], []]
+  const holders: ProcessId[] = []
+  const at: Micros[] = []
   let of = 0
   for (const id of ids) {
     const state = world.state(id)

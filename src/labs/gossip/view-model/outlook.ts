@@ -6,7 +6,8 @@ import type { GossipView } from './view-types.ts'
 
 /** How a rumour can still reach a running server that lacks it, if nobody steps in. */
 export function outlookOf(world: World<Gossip>, rumour: string, isFresh: boolean): GossipView['outlook'] {
-  const [tellers, waiting]: [ProcessId[], ProcessId[]] = [[], []]
+  const tellers: ProcessId[] = []
+  const waiting: ProcessId[] = []
   for (const id of world.ids('server'))
     if (isLive(world, id)) (world.state(id)?.rumours.has(rumour) ? tellers : waiting).push(id)
   if (waiting.length === 0) return null
@@ -23,7 +24,8 @@ export function outlookOf(world: World<Gossip>, rumour: string, isFresh: boolean
 
 /** Whether one server may begin a push/pull with another: as a member, as a lost one, or as a seed. */
 function calls(world: World<Gossip>, from: ProcessId, to: ProcessId): boolean {
-  const [state, config] = [world.state(from), world.configOf(from)]
+  const state = world.state(from)
+  const config = world.configOf(from)
   if (config.pushPullInterval > 0 && beliefOf(world, from, to) === 'alive') return true
   if (config.reconnectInterval > 0 && state?.lost.has(to)) return true
   return config.joinRetry > 0 && state?.phase === 'joining' && seedsIn(world, from).includes(to)

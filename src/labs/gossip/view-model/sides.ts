@@ -21,12 +21,15 @@ function viewSide(world: World<Gossip>, side: readonly ProcessId[], ids: readonl
   const own = new Set(side)
   const live = side.filter((id) => isLive(world, id))
   const others = ids.filter((id) => !own.has(id))
-  let [dead, doubted, forgotten] = [0, 0, 0]
+  let dead = 0
+  let doubted = 0
+  let forgotten = 0
   // A side has no opinion of a server that has joined beyond the cut.
   const isStranger = (id: ProcessId) =>
     world.state(id)?.startedAt !== 0 && !live.some((one) => world.state(one)?.members.hasMet(id))
   const living = others.filter((id) => world.status(id) !== 'down' && !isStranger(id))
-  let [accusers, doubters] = [live.length, live.length]
+  let accusers = live.length
+  let doubters = live.length
   for (const other of living) {
     const { accusing, suspecting, unknown, judges } = opinionsOf(world, live, other)
     if (2 * accusing.length > judges) {
@@ -58,8 +61,10 @@ function viewSide(world: World<Gossip>, side: readonly ProcessId[], ids: readonl
 
 /** A newcomer has no opinion of a server that it has never heard of. If none here has, the side has forgotten it. */
 function opinionsOf(world: World<Gossip>, live: readonly ProcessId[], other: ProcessId) {
-  const [accusing, suspecting]: [ProcessId[], ProcessId[]] = [[], []]
-  let [judges, unknown] = [0, 0]
+  const accusing: ProcessId[] = []
+  const suspecting: ProcessId[] = []
+  let judges = 0
+  let unknown = 0
   for (const id of live) {
     const belief = beliefOf(world, id, other)
     if (belief === 'unknown' && !world.state(id)?.members.hasMet(other)) continue

@@ -66,7 +66,8 @@ export function subjectOf(view: GossipView): Subject {
 export function followedIn(view: GossipView): Inquiry | null {
   const { inquiry, isPicked, sides, servers, split, rumours, newcomer, outlook } = view
   if (inquiry === null || isPicked) return inquiry
-  const [stopped, { target, truth }] = [stoppedIn(view), inquiry]
+  const stopped = stoppedIn(view)
+  const { target, truth } = inquiry
   if (newcomer !== null || outlook !== null || sides.length > 0 || did(view, 'leave') || isJustLost(view)) return null
   if (did(view, 'resume') && truth === 'running') return inquiry
   if (split !== null || stopped.length > 1 || (did(view, 'restart', 'join', 'mend') && truth === 'crashed')) return null

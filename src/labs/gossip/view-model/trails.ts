@@ -47,7 +47,8 @@ export const copyTrail = (trail: Trail): Trail => ({
 /** Adds an event to the trails of the latest rumours. */
 export function extendTrails(trails: Trail[], event: Event<Gossip>, world: World<Gossip>): void {
   if (event.type === 'noted' && event.note.type === 'tells') {
-    const [id, { process }] = [event.note.rumour, event]
+    const id = event.note.rumour
+    const { process } = event
     const known = trails.find((one) => one.id === id)
     const trail = known ?? newTrail(id, process, trails, world)
     if (known === undefined && trails.push(trail) > MOST_TRAILS) trails.shift()
@@ -112,7 +113,9 @@ function follow(
 }
 
 function learn(trail: Trail, id: ProcessId, from: ProcessId | null, isSync: boolean, world: World<Gossip>): void {
-  const [ids, at, round] = [world.ids('server'), world.now, roundAt(world.now, trail.begunAt, trail.pace)]
+  const ids = world.ids('server')
+  const at = world.now
+  const round = roundAt(world.now, trail.begunAt, trail.pace)
   trail.holders.add(id)
   count(trail, 'learned', world)
   if (ids.length <= MAX_MATRIX && trail.learners.length < MOST_ROUNDS) {
@@ -120,7 +123,8 @@ function learn(trail: Trail, id: ProcessId, from: ProcessId | null, isSync: bool
     trail.learners = [...trail.learners, { id, teller, at, round, byAntiEntropy: isSync }]
   }
   if (trail.doneIn !== null) return
-  const [was, is] = [trail.pace, paceOf(world.configOf(id))]
+  const was = trail.pace
+  const is = paceOf(world.configOf(id))
   trail.isMixed ||= is.mode !== was.mode || is.fanout !== was.fanout || world.network.loss !== trail.loss
   trail.inRounds &&= is.inStep && is.round === was.round
   if (ids.every((one) => trail.holders.has(one) || world.status(one) === 'down')) trail.doneIn = round

@@ -78,7 +78,8 @@ export function cutRoundsOf(
   { pastCuts, settings }: Pick<GossipView, 'pastCuts' | 'settings'>,
   rumour: RumourView,
 ): [from: number, until: number][] {
-  const [pace, last] = [rumour.pace ?? settings.pace, lastRoundOf(rumour, settings.pace)]
+  const pace = rumour.pace ?? settings.pace
+  const last = lastRoundOf(rumour, settings.pace)
   const start = endOfRound(0, rumour.begunAt, pace)
   const nearest = (time: Micros) => Math.max(0, Math.min(last, Math.round((time - start) / pace.round)))
   return pastCuts.flatMap(([from, until]) => (nearest(from) < nearest(until) ? [[nearest(from), nearest(until)]] : []))

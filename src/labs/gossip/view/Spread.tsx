@@ -77,7 +77,8 @@ function lengthOf(spread: Plotted, round: number): number {
 /** Informed servers over time: actual, and expected with the rumour's own settings. */
 function Curve({ spread, round, rounds, now }: { spread: Plotted; round: number; rounds: number; now: number }) {
   const { pace } = spread
-  const [fanout, stretch] = [pace?.fanout ?? 0, (pace?.round ?? round) / round]
+  const fanout = pace?.fanout ?? 0
+  const stretch = (pace?.round ?? round) / round
   const start = spread.at[0] ?? 0
   const steps = pace === null ? [] : inStep(spread.of, fanout)
   const known = spread.at.map((time, i): [number, number] => [(time - start) / round, i + 1])

@@ -79,7 +79,8 @@ function writes(delay: number): FigureCheck {
     trials: { short: 3, long: 10 },
     prepare: () => (seed) => {
       const setup = quiet(seed, {}, { type: 'constant', value: ms(delay) })
-      const [one, all] = [timesOf(setup, '1'), timesOf(setup, 'all')]
+      const one = timesOf(setup, '1')
+      const all = timesOf(setup, 'all')
       return [one.told / ms(delay), all.told / ms(delay), all.read / ms(delay)]
     },
     figures: [

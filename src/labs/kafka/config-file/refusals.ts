@@ -112,7 +112,8 @@ function* consumerRefusals(said: Effective): Generator<Refusal> {
 function* brokerRefusals(said: Effective): Generator<Refusal> {
   for (const limit of ['replica.lag.time.max.ms', 'replica.socket.timeout.ms'])
     yield* ordered(said, 'replica.fetch.wait.max.ms', '<=', limit, BROKER, 'KafkaConfig')
-  const [heartbeat, session] = ['group.consumer.heartbeat.interval.ms', 'group.consumer.session.timeout.ms']
+  const heartbeat = 'group.consumer.heartbeat.interval.ms'
+  const session = 'group.consumer.session.timeout.ms'
   for (const key of [heartbeat, session]) {
     const bound = (end: string): string => key.replace('consumer.', `consumer.${end}.`)
     yield* ordered(said, bound('min'), '<=', key, BROKER, 'GroupCoordinatorConfig')
@@ -132,7 +133,8 @@ function* ordered(
   who: string,
   source: string,
 ): Generator<Refusal> {
-  const [a, b] = [said.number(small), said.number(large)]
+  const a = said.number(small)
+  const b = said.number(large)
   if (!(relation === '<' ? a >= b : a > b)) return
   const [below, above] = relation === '<' ? ['less than', 'more than'] : ['at most', 'at least']
   yield* said.entry(small) === undefined

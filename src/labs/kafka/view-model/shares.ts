@@ -48,13 +48,15 @@ export const sharesOf = (
       const owner = holder === undefined ? (readers[0] ?? null) : processOf(holder)
       const left =
         readers.length === 0 ? processed.records[partition.id]?.findLast(({ offset }) => offset >= saved) : undefined
-      const [reached, reachedBy] = [left ? left.offset + 1 : read, left?.by.at(-1) ?? readers[0] ?? null]
+      const reached = left ? left.offset + 1 : read
+      const reachedBy = left?.by.at(-1) ?? readers[0] ?? null
       return { partition, readers, next: next ?? null, read, saved, owner, reached, reachedBy }
     })
 
 /** Counts the records that a consumer's crash would repeat or skip. */
 export function afterCrash({ readings }: ConsumerView): { twice: number; never: number } {
-  let [twice, never] = [0, 0]
+  let twice = 0
+  let never = 0
   for (const { done, saved } of readings) {
     twice += Math.max(0, done - (saved ?? 0))
     never += Math.max(0, (saved ?? 0) - done)

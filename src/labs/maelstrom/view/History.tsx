@@ -75,7 +75,8 @@ function State({ age, cell, state }: { age: number; cell: Box; state: StateView 
 export function Sight({ node, states, layout }: { node: NodeView; states: readonly StateView[]; layout: StageLayout }) {
   const { spots, service, size, speech } = layout
   const age = ageOf(node, states)
-  const [board, robot] = [spots.get('seq-kv'), spots.get(node.id)]
+  const board = spots.get('seq-kv')
+  const robot = spots.get(node.id)
   const cell = age === null ? undefined : cellsOf(service, states.length)[age]
   if (age === null || cell === undefined || board === undefined || robot === undefined) return null
   const from = { x: board.x + middleOf(cell).x, y: board.y + cell.y + cell.height }

@@ -51,7 +51,10 @@ function loneProposer(servers: number, delay: number): FigureCheck {
       const setup = base(seed, servers)
       const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
       const config = { ...setup.config, ownValues: 0 }
-      let [sent, chosenAt, knownAt, votes] = [0, 0, 0, 0]
+      let sent = 0
+      let chosenAt = 0
+      let knownAt = 0
+      let votes = 0
       const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
         wants: eventSet(['sent', 'noted']),
         observe(event) {
@@ -129,7 +132,9 @@ function stableLeader(servers: number, delay: number): FigureCheck {
       const setup = base(seed, servers)
       const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
       const config = { ...setup.config, mode: 'log' } as const
-      let [sent, askedAt, knownAt] = [0, 0, 0]
+      let sent = 0
+      let askedAt = 0
+      let knownAt = 0
       const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
         wants: eventSet(['sent', 'noted']),
         observe(event) {
@@ -203,7 +208,8 @@ function quorumWait(quorum: number, expected: number): FigureCheck {
       const config = { ...setup.config, mode: 'log', acceptQuorum: quorum } as const
       // With FIFO links, a heartbeat in flight could delay the Accept.
       const network = { ...setup.network, fifo: false }
-      let [askedAt, waited] = [0, 0]
+      let askedAt = 0
+      let waited = 0
       const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
         wants: eventSet(['noted']),
         observe(event) {

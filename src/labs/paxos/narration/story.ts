@@ -32,7 +32,8 @@ const storyOf =
     if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
     if (event.type !== 'invoked') return null
     const { process: id, what } = event
-    const [name, server] = [claimantOf(what), what.via ?? 'its server']
+    const name = claimantOf(what)
+    const server = what.via ?? 'its server'
     if (name !== null && 'key' in what) return say(`${name} asks ${server} for “${what.key}”`, [id])
     return say(`${who(id, `Client ${id}`)} asks ${server}: ${operationText(what)}`, [id])
   }

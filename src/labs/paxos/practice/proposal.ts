@@ -47,7 +47,8 @@ function draw(dice: Dice, difficulty: Difficulty, trap: Trap) {
   const reached = servers.filter((one) => one === proposer || others.includes(one))
   const willing = reached.filter((one) => promise(one, ballot) !== null)
   const reports = willing.flatMap(({ vote }) => vote ?? [])
-  const [vote, highest] = [safeVote(reports), safeVote(servers.map((one) => one.vote))]
+  const vote = safeVote(reports)
+  const highest = safeVote(servers.map((one) => one.vote))
   const isSet = {
     free: vote === null,
     bound: vote !== null,

@@ -117,11 +117,9 @@ function read(given: Given, context: StartContext<Paxos>): GivenState {
     const rows = given.field(name).perServer(servers, (row, id) => readVote(row, servers, isOwn ? id : null))
     return Object.fromEntries(Object.entries(rows).flatMap(([id, vote]) => (vote === null ? [] : [[id, vote]])))
   }
-  const [prepares, proposes, accepted] = [
-    votesOf('prepares', true),
-    votesOf('proposes', true),
-    votesOf('accepted', false),
-  ]
+  const prepares = votesOf('prepares', true)
+  const proposes = votesOf('proposes', true)
+  const accepted = votesOf('accepted', false)
   const busy = servers.find((id) => id in prepares && id in proposes)
   if (busy !== undefined)
     given.field('proposes').field(busy).refuse(`${busy} also sends Prepare; a proposer is in one phase at a time`)

@@ -79,7 +79,9 @@ export function explore(model: Model): { states: number; depth: number; chosen: 
     accepted: [],
   }
   const seen = new Set([keyOf(first)])
-  let [depth, chosen, votes] = [0, 0, 0]
+  let depth = 0
+  let chosen = 0
+  let votes = 0
   for (let level = [first]; level.length > 0; depth++) {
     const after: State[] = []
     for (const state of level) {

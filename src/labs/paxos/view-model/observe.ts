@@ -75,7 +75,9 @@ function commonView(world: World<Paxos>): PaxosView {
 }
 
 function viewServer(world: World<Paxos>, id: ProcessId): ServerView {
-  const [value, log, disk] = [valueState(world, id), logState(world, id), diskOf(world, id)]
+  const value = valueState(world, id)
+  const log = logState(world, id)
+  const disk = diskOf(world, id)
   const attempt = serverState(world, id)?.attempt ?? null
   const promised = disk?.promised ?? NO_BALLOT
   const vote = disk?.votes.at(0)

@@ -33,7 +33,8 @@ export function registersOf(world: World<Paxos>, id: ProcessId): Registers {
 
 /** The server that leads in the highest ballot. */
 export function currentLeader(world: World<Paxos>): ProcessId | null {
-  let [leader, highest]: [ProcessId | null, number] = [null, NO_BALLOT]
+  let leader: ProcessId | null = null
+  let highest: number = NO_BALLOT
   for (const id of world.ids('server')) {
     const state = logState(world, id)
     const ballot = state?.role === 'leader' ? (state.attempt?.ballot ?? NO_BALLOT) : NO_BALLOT

@@ -55,10 +55,8 @@ export const rulesOfThumb: readonly FigureCheck[] = [
     prepare: () => (seed) =>
       SYNCS.map((sync) => {
         const base = setupOf(seed, 5)
-        const [network, disk] = [
-          { ...base.network, latency: fixed(1) },
-          { ...base.disk, sync: fixed(sync) },
-        ]
+        const network = { ...base.network, latency: fixed(1) }
+        const disk = { ...base.disk, sync: fixed(sync) }
         return slowestFrom(
           measure({ ...base, network, disk, workload: { ...WRITES, rate: 1 } }, 60 * SECOND).latencies,
           0.5,

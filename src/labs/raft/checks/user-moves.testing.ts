@@ -96,7 +96,8 @@ const verb: Move = (random, world) => {
 
 /** A control of the dock or the stage. Half of the time it is the one that adds or removes a server. */
 const control: Move = (random, world) => {
-  const [view, shown] = [observe(world, {}), viewWorld(lab, world, [])]
+  const view = observe(world, {})
+  const shown = viewWorld(lab, world, [])
   const inputs = { key: anyKey(random), value: `d${world.now}` }
   const context = { world: shown, at: world.now, playing: true, selected: null, inputs, mayBegin: false }
   const all = [...pressablesOf(controls(view, context)), ...atOnce(view, shown, world.now)]
@@ -109,7 +110,8 @@ const control: Move = (random, world) => {
 }
 
 const menuItem: Move = (random, world) => {
-  const [view, shown] = [observe(world, {}), viewWorld(lab, world, [])]
+  const view = observe(world, {})
+  const shown = viewWorld(lab, world, [])
   const items = menu(view, anyServer(random, world), shown, { value: `m${world.now}` }).flat()
   const { command, also = [], disabled } = random.pick(items)
   return disabled === null ? ([command, ...also] as Command<Raft>[]) : []

@@ -15,7 +15,8 @@ export function arrival(message: Message, from: ProcessId, to: ProcessId, world:
     case 'ClientRequest':
       return `${who(to)} receives ${who(message.client)}’s request: ${entryText(commandText(message.command))}`
     case 'AppendEntries': {
-      const [{ entries }, log] = [message, serverState(world, to)?.log]
+      const { entries } = message
+      const log = serverState(world, to)?.log
       const last = entries.at(-1)
       if (last === undefined || log?.length !== last.index || log.last()?.term !== last.term) return null
       if (entries.length > 1) return `${who(to)} receives ${entries.length} entries from ${who(from)}`

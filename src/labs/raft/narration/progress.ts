@@ -54,7 +54,8 @@ function tellRequestTaken(id: ProcessId, message: Message, world: World<Raft>): 
   if (message.type !== 'ClientRequest' && message.type !== 'ReadIndex') return null
   const state = serverState(world, id)
   if (state?.role !== 'leader') return null
-  const [operation, name] = [operationOf(message), who(message.client)]
+  const operation = operationOf(message)
+  const name = who(message.client)
   if (state.reads.some((read) => operationOf(read) === operation))
     return withFact(say(`${who(id)} holds ${name}’s read, and checks that it still leads`, [id]), {
       type: 'heldRead',

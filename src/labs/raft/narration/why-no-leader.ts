@@ -80,7 +80,8 @@ function silence(world: World<Raft>, up: readonly ProcessId[]): Reason[] {
 /** Why this server does not lead while another does. */
 export function whyNotLeader(world: World<Raft>, id: ProcessId, leader: ProcessId): WhyNot {
   const question = `Why does ${who(id)} not lead?`
-  const [state, term] = [serverState(world, id), serverState(world, leader)?.currentTerm]
+  const state = serverState(world, id)
+  const term = serverState(world, leader)?.currentTerm
   if (state === null) return { question, reasons: [] }
   const text =
     state.leaderId === leader && state.currentTerm === term
@@ -93,7 +94,8 @@ export function whyNotLeader(world: World<Raft>, id: ProcessId, leader: ProcessI
 /** Reports that a majority would refuse this server's log as not up-to-date (§5.4.1). */
 function tooShort(world: World<Raft>, id: ProcessId, state: ServerState): Reason[] {
   const voters = votersOf(state)
-  const [index, term] = [lastIndex(state.log), lastTerm(state.log)]
+  const index = lastIndex(state.log)
+  const term = lastTerm(state.log)
   const refusing = voters.filter((it) => {
     const other = it === id ? null : serverState(world, it)
     return other !== null && !isUpToDate(other.log, index, term)

@@ -7,7 +7,8 @@ import { decidedAt, tellRepair } from './repair.ts'
 /** Explains a refused AppendEntries, a step back, or deleted entries. */
 export function whyRepaired(event: Event<Raft>, world: World<Raft>, past: Past<Raft>): WhyNot | null {
   if (event.type === 'noted') return whyDropped(event, world, past)
-  const [decided, told] = [decidedAt(event, world), tellRepair(event, world)]
+  const decided = decidedAt(event, world)
+  const told = tellRepair(event, world)
   if (told === null || event.type !== 'delivered') return null
   const { process, from } = event
   const what = { text: `${told.text}.`, about: told.about }

@@ -8,7 +8,8 @@ export function whyUnanswered(event: Event<Raft>, world: World<Raft>): WhyNot | 
   if (event.type !== 'completed' || event.outcome.type !== 'unknown') return null
   const id = event.operation
   const place = id.lastIndexOf('#')
-  const [client, serial] = [id.slice(0, place), Number(id.slice(place + 1))]
+  const client = id.slice(0, place)
+  const serial = Number(id.slice(place + 1))
   for (const server of world.ids('server')) {
     const state = serverState(world, server)
     if (state === null || state.role !== 'leader') continue

@@ -11,7 +11,8 @@ function draw(dice: Dice, difficulty: Difficulty, isOld: boolean) {
     { easy: 1, medium: dice.between(1, 2), hard: dice.between(2, 3) }[difficulty],
   )
   const entries = (term: number, least: number, most: number) => upTo(dice.between(least, most)).map(() => term)
-  const [base, old] = [entries(1, 1, 4), dice.between(1, 3)]
+  const base = entries(1, 1, 4)
+  const old = dice.between(1, 3)
   const term = old + dice.between(2, 3)
   const log = [...base, ...(difficulty === 'easy' ? [] : entries(old, 1, 3)), ...entries(term, 1, 5)]
   const servers = ids.map((id) => {

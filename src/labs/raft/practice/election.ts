@@ -33,7 +33,8 @@ function draw(dice: Dice, difficulty: Difficulty) {
 }
 
 function votesOf(one: Server, running: readonly Server[], wins: boolean) {
-  const [voters, tone] = [idsOf(votersFor(one, running)), wins ? 'ok' : 'bad'] as const
+  const voters = idsOf(votersFor(one, running))
+  const tone = wins ? 'ok' : 'bad'
   return [
     mark.frame('accent', `${one.id} ${one.log.length}`),
     mark.note(tone, one.id, `${wins ? 'wins' : 'loses'} with ${plural(voters.length, 'vote')}`, voters.join(' ')),
@@ -69,7 +70,8 @@ export const pose: Pose = (dice, difficulty) => {
     story(missed) {
       const candidate = must(running.find(({ id }) => id === missed) ?? traps[0], 'a candidate')
       const { id } = candidate
-      const [voters, wins] = [votersFor(candidate, running), winners.includes(candidate)]
+      const voters = votersFor(candidate, running)
+      const wins = winners.includes(candidate)
       const witness = running.find((one) => one !== candidate && voters.includes(one) === wins)
       const beats = [
         {

@@ -82,7 +82,8 @@ function reasonsOf({ servers, old, next, inOld, inNext }: Drawn): Sketch {
 
 /** Each follower is cut off when it has its entries. */
 function storyOf({ servers, old, next, commit }: Drawn, why: string) {
-  const [joining, leaving] = [next.filter((id) => !old.includes(id)), old.filter((id) => !next.includes(id))]
+  const joining = next.filter((id) => !old.includes(id))
+  const leaving = old.filter((id) => !next.includes(id))
   const change = [...joining.map((id) => `+${id}`), ...leaving.map((id) => `-${id}`)].join(' ')
   const founders = old.map((id) => ({ id, log: [1] }))
   const beats = [

@@ -31,10 +31,8 @@ export function drawLogs(dice: Dice, count: number, leaders: number): { servers:
     const voters = idsOf(votersFor(leader, servers))
     let followers = servers.filter((one) => one !== leader && (turn === 1 || dice.chance(0.35)))
     const reached = upTo(dice.between(1, 3)).map(() => {
-      const [holders, log] = [
-        [leader, ...followers],
-        [...leader.log, term],
-      ]
+      const holders = [leader, ...followers]
+      const log = [...leader.log, term]
       for (const holder of holders) holder.log = log
       followers = followers.filter(() => dice.chance(0.65))
       return idsOf(holders)

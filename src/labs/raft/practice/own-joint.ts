@@ -1,7 +1,8 @@
 import { type Given, listOf, type OwnNumbers } from '../../../kit/index.ts'
 import { majorityOf, quorumCommitted } from '../protocol/quorum.ts'
 
-const [MAX_SERVERS, MAX_INDEX] = [20, 999_999]
+const MAX_SERVERS = 20
+const MAX_INDEX = 999_999
 
 function readList(field: Given, ids: readonly string[]): string[] {
   const list = field.words(MAX_SERVERS, 'servers').map((word) => word.oneOf(ids))

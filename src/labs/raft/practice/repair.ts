@@ -33,7 +33,8 @@ type Drawn = Exclude<ReturnType<typeof draw>, false>
 export const pose: Pose = (dice, difficulty) => {
   const drawn = dice.until(() => draw(dice, difficulty))
   const { leader, follower, term, refused, match, deleted } = drawn
-  const [{ id }, next] = [follower, leader.log.length]
+  const { id } = follower
+  const next = leader.log.length
   const found = deleted > 0 ? `term ${follower.log[match]}` : 'no entry'
   return {
     text: `${leader.id} has just won term ${term} in a Raft cluster of five, and has logged an entry at index ${next}. Its nextIndex for the follower ${id} is ${next}. ${LEGEND}`,

@@ -15,8 +15,10 @@ export const timingPredicates: readonly Predicate<Raft>[] = [
     says: 'At least this many succeeded in that time. False until enough operations have ended.',
     noted: true,
     holds(_world, [count, last, limit], seen) {
-      const [all, most] = [records(seen), ms(Number(limit))]
-      let [wanted, spare] = [Number(last), Number(last) - Number(count)]
+      const all = records(seen)
+      const most = ms(Number(limit))
+      let wanted = Number(last)
+      let spare = Number(last) - Number(count)
       for (let i = all.length - 1; i >= wanted - 1 && wanted > 0 && spare >= 0; i--) {
         const one = all[i]
         if (one === undefined || one.return === null) continue

@@ -23,7 +23,8 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     options: [],
     read(text, _options, world) {
       const [name, time] = splitAmount(world, text)
-      const [process, sync] = [idOf(world, name), parseDelay(time)]
+      const process = idOf(world, name)
+      const sync = parseDelay(time)
       if (sync === null || (name !== 'all' && !world.has(process))) return expected('n2 50ms', text)
       return { command: { type: 'disk', sync, ...(name !== 'all' && { process }) } }
     },
@@ -35,7 +36,8 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     options: [],
     read(text, _options, world) {
       const [, sender = '', receiver = '', term] = /^([^>]+)>(.*\S)\s+term\s+(\d{1,9})\s*$/.exec(text) ?? []
-      const [from, to] = [idOf(world, sender.trim()), idOf(world, receiver.trim())]
+      const from = idOf(world, sender.trim())
+      const to = idOf(world, receiver.trim())
       if (!world.has(from) || !world.has(to)) return expected('n2 > n1 term 1000', text)
       const fields = { term: Number(term), candidateId: from, lastLogIndex: 0, lastLogTerm: 0, transfer: false }
       return { command: { type: 'inject', from, to, message: { type: 'RequestVote', ...fields } } }

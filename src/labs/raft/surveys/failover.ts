@@ -125,7 +125,8 @@ export const failover: Survey<Raft> = {
   shown({ last, lines }) {
     if (last?.command.type !== 'crash') return null
     const wins = lines.filter(({ isTurn, tone }) => isTurn && tone === 'good')
-    const [before, after] = [wins.findLast(({ at }) => at <= last.at), wins.find(({ at }) => at > last.at)]
+    const before = wins.findLast(({ at }) => at <= last.at)
+    const after = wins.find(({ at }) => at > last.at)
     return after && before?.about[0] === last.command.process ? toMs(after.at - last.at) : null
   },
 }

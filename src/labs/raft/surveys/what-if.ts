@@ -93,7 +93,8 @@ export const whatIf: WhatIfModel<Raft> = {
 }
 
 function majority({ world }: Replayed<Raft>): Observation {
-  const [id, leading] = ['majority', currentLeader(world)]
+  const id = 'majority'
+  const leading = currentLeader(world)
   if (leading !== null && takesWrites(world)) {
     const subject = { type: 'process', process: leading } as const
     return { id, state: 'led', weight: 10, says: `${who(leading)} leads a majority, and can commit`, subject }
@@ -123,7 +124,8 @@ function canElect(world: Replayed<Raft>['world']): boolean {
 function leader({ world, notes: all }: Replayed<Raft>): Observation | false {
   // The first election unseats nobody.
   const notes = all.filter(({ note }) => note.type === 'becameLeader' && note.term > 1)
-  const [last, process] = [notes.at(-1), currentLeader(world)]
+  const last = notes.at(-1)
+  const process = currentLeader(world)
   if (process === null || !takesWrites(world)) return false
   const common = { id: 'leader', weight: 40, lasts: true }
   if (last === undefined)

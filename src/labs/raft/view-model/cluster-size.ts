@@ -73,7 +73,8 @@ function removeServer(view: RaftView, world: WorldView): Change {
   const { servers, membership } = view
   const leader = runningLeader(view)
   if (leader === undefined) return { disabled: 'only a running leader can remove a server' }
-  const [cluster, reached] = [clusterOf(view), reachedBy(leader.id, servers, world)]
+  const cluster = clusterOf(view)
+  const reached = reachedBy(leader.id, servers, world)
   const followers = servers.filter(({ id }) => id !== leader.id && cluster.includes(id))
   const leaving = followers.findLast(({ id }) => !reached.includes(id)) ?? followers.at(-1) ?? leader
   const { id, status } = leaving

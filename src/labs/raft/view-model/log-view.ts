@@ -47,7 +47,8 @@ export function highestWritten(world: World<Raft>, recent: readonly Entry[]): Ra
 /** The first index after all snapshots at which the logs differ. By Log Matching they differ at every later one too. */
 export function forkOf(logs: readonly EntryLog[]): number | null {
   const longest = Math.max(0, ...logs.map(({ length }) => length))
-  let [low, high] = [Math.max(0, ...logs.map(({ first }) => first)) + 1, longest + 1]
+  let low = Math.max(0, ...logs.map(({ first }) => first)) + 1
+  let high = longest + 1
   while (low < high) {
     const middle = (low + high) >> 1
     if (logs.every((log) => log.at(middle - 1)?.term === logs[0]?.at(middle - 1)?.term)) low = middle + 1
@@ -59,7 +60,8 @@ export function forkOf(logs: readonly EntryLog[]): number | null {
 /** The first two entries of one index that differ. After a lost disk, equal terms do not imply equal entries. */
 export function firstDifference(a: EntryLog, b: EntryLog): [Entry, Entry] | null {
   for (let position = a.sharedPrefix(b); ; position++) {
-    const [ours, theirs] = [a.at(position), b.at(position)]
+    const ours = a.at(position)
+    const theirs = b.at(position)
     if (ours === undefined || theirs === undefined) return null
     if (ours.digest !== theirs.digest) return [ours, theirs]
   }

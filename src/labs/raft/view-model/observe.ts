@@ -188,7 +188,9 @@ function viewServer(world: World<Raft>, id: ProcessId, latestTerm: number, shown
 }
 
 function entriesOf(world: World<Raft>, id: ProcessId, hueOf: Shown['hueOf']) {
-  const [state, kept, log] = [serverState(world, id), world.durable(id), logOf(world, id)]
+  const state = serverState(world, id)
+  const kept = world.durable(id)
+  const log = logOf(world, id)
   const synced = state === null || kept === null ? lastIndex(log) : log.sharedPrefix(kept.log)
   return (from: number, to: number): EntryView[] =>
     log.slice(from, to).map((entry) => {

@@ -99,6 +99,7 @@ export function clashIn({ servers, leader, hasClash }: RaftView) {
 
 /** For a link that is cut one way only: whether `id` still hears `other`, or is still heard by it. */
 export function oneWay(world: WorldView, id: ProcessId, other: ProcessId): 'hears' | 'is heard' | null {
-  const [isMute, isDeaf] = [isCut(world, id, other), isCut(world, other, id)]
+  const isMute = isCut(world, id, other)
+  const isDeaf = isCut(world, other, id)
   return isMute === isDeaf ? null : isMute ? 'hears' : 'is heard'
 }

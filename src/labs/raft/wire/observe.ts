@@ -10,7 +10,8 @@ export function viewVersions(world: World<Raft>): VersionView[] {
   return ids.map((id) => {
     const config = world.configOf(id)
     const { installed } = config
-    const [next, before] = [upgraded(config), downgraded(installed)]
+    const next = upgraded(config)
+    const before = downgraded(installed)
     return { id, number: versionNumber(installed), next, before, now: world.now, trouble: troubleOf(world, id) }
   })
 }

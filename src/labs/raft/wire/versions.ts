@@ -24,7 +24,8 @@ export const versionNumber = (installed: string): number => stepsOf(installed).l
 
 /** The edits of the version after this one; null if it is the newest. */
 export function upgraded({ installed, schemaChange }: Pick<RaftConfig, 'installed' | 'schemaChange'>): string | null {
-  const [has, planned] = [stepsOf(installed), stepsOf(schemaChange)]
+  const has = stepsOf(installed)
+  const planned = stepsOf(schemaChange)
   const other = planned.findIndex((step, i) => step !== has[i])
   return other === -1 ? null : planned.slice(0, other + 1).join(' then ')
 }
@@ -92,7 +93,8 @@ export function read(message: Message, from: ProcessId, sender: RaftConfig, env:
   const { config } = env
   if (config.schemaChange === '' && config.installed === sender.installed) return message
   const clients = env.peers('client')
-  const [theirs, own] = [installedOn(from, sender, clients), installedOn(env.self, config, clients)]
+  const theirs = installedOn(from, sender, clients)
+  const own = installedOn(env.self, config, clients)
   const result = received(message, theirs, own, config, [...env.peers('server'), ...clients])
   if (typeof result === 'string') {
     env.note({ type: 'unreadable', from, message: message.type, why: result })
@@ -109,9 +111,11 @@ export function read(message: Message, from: ProcessId, sender: RaftConfig, env:
 const show = (value: unknown): string => JSON.stringify(value)
 
 function readings(sent: Message, got: Message): FieldReading[] {
-  const [before, after] = [toWire(sent) as Plain, toWire(got) as Plain]
+  const before = toWire(sent) as Plain
+  const after = toWire(got) as Plain
   return (compositeOf(schema, sent.type)?.fields ?? []).map((field) => {
-    const [meant, value] = [before[field.name], after[field.name]]
+    const meant = before[field.name]
+    const value = after[field.name]
     const fate = same(meant, value) ? 'kept' : value === defaultOf(schema, field) ? 'lost' : 'misread'
     return { name: field.name, meant, read: value, fate }
   })

@@ -63,7 +63,8 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
   const hints = version === undefined && new Random(stream(seed, 'ring hints')).chance(0.25) ? 'coordinator' : 'next'
   const dice = new Random(stream(seed, 'ring rebalancing'))
   const rebalancing = version === undefined && { streamCopies: dice.chance(0.4), dropMoved: dice.chance(0.4) }
-  const [operations, receipts] = [new History(), new Receipts()]
+  const operations = new History()
+  const receipts = new Receipts()
   const setup = drawnSetup(seed, random, { hints, ...rebalancing, ...config })
   const isOperated = version === undefined && !EARLY_SEEDS.includes(seed)
   const operator = new Operator(new Random(stream(seed, 'ring operator')))
@@ -72,7 +73,8 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
     schedule: { from: ms(600), until: seconds(10), gap: { min: ms(150), max: ms(850) } },
     injectFaults(run) {
       const { simulation } = run
-      const [target, roll] = [random.pick(simulation.ids('server')), random.unit()]
+      const target = random.pick(simulation.ids('server'))
+      const roll = random.unit()
       const fault: Command<Ring> =
         usualFault<Ring>(random, simulation, target, roll, ODDS) ??
         extraFault(run, target, roll) ??

@@ -263,7 +263,8 @@ function movedBy(before: Partitioner, seed: number): [share: number, elsewhere: 
   let all = 0
   let elsewhere = 0
   for (let i = 0; i < MOVED_KEYS; i++) {
-    const [hi, lo] = [draw(from, 2 * i) | 0, draw(from, 2 * i + 1) | 0]
+    const hi = draw(from, 2 * i) | 0
+    const lo = draw(from, 2 * i + 1) | 0
     const owner = after.value.locate(hi, lo)
     if (owner === before.locate(hi, lo)) continue
     all++

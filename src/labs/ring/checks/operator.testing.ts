@@ -93,7 +93,8 @@ export class Operator {
 
   /** A server that keeps hints is the likeliest to leave. */
   #changeRing(world: World<Ring>): Command<Ring>[] {
-    const [random, members] = [this.#random, this.members(world)]
+    const random = this.#random
+    const members = this.members(world)
     if (members.length === 0) return []
     const keeper = members.find((id) => Object.keys(diskOf(world, id)?.hints ?? {}).length > 0)
     const process = keeper ?? random.pick(members)
@@ -116,7 +117,8 @@ export class Operator {
 
   #poke(world: World<Ring>): Command<Ring> {
     const random = this.#random
-    const [process, server] = [random.pick(world.ids('server')), random.pick(world.ids('server'))]
+    const process = random.pick(world.ids('server'))
+    const server = random.pick(world.ids('server'))
     const client = random.pick(world.ids('client'))
     const value = `b${random.int(1_000_000)}`
     return random.pick<Command<Ring>>([

@@ -83,7 +83,8 @@ export class Receipts {
   stranded(world: World<Ring>): string | null {
     const { config } = world
     if (config.layout !== 'ring') return null
-    const [view, shelves] = [commonView(world), durableShelves(world)]
+    const view = commonView(world)
+    const shelves = durableShelves(world)
     for (const { key, dot, w, losses } of this.#writes) {
       if (!config.dropMoved && this.#losses - losses >= w) continue
       const version = durableVersions(world, key, shelves).find((one) => sameDot(one.dot, dot))

@@ -12,7 +12,9 @@ const REASONS = {
 
 /** Tells the arrival of a message that carries a request, a value or an answer. */
 export function arrival(message: Ring['message'], sender: ProcessId, receiver: ProcessId): string | null {
-  const [from, to, data] = [who(sender), who(receiver), payload(message)]
+  const from = who(sender)
+  const to = who(receiver)
+  const data = payload(message)
   switch (message.type) {
     case 'Get':
     case 'ReadReplica':

@@ -20,7 +20,9 @@ const writtenAt = ({ versions }: Item): number => Math.max(...versions.siblings.
 const list = (words: readonly string[]): string => listOf(words, { max: 3, empty: 'none' })
 
 function storeVariables(world: World<Ring>, id: ProcessId): Variable[] {
-  const [disk, self, { config }] = [diskOf(world, id), serverState(world, id), world]
+  const disk = diskOf(world, id)
+  const self = serverState(world, id)
+  const { config } = world
   if (disk === null) return []
   const onDisk = (name: string, value: string): Variable => ({ name, value, kept: 'disk' })
   const newest = [...items(disk.shelf)].toSorted((a, b) => writtenAt(b) - writtenAt(a)).slice(0, KEYS_LISTED)

@@ -12,8 +12,10 @@ const RINGS = {
 function draw(dice: Dice, difficulty: Difficulty) {
   const { size, nodes, gap, least } = RINGS[difficulty]
   const ids = spread(dice, size, nodes, gap)
-  const [from, key] = [dice.pick(ids), dice.int(size)]
-  const [path, owner] = [lookupPath(from, key, ids, size), successorOf(key, ids)]
+  const from = dice.pick(ids)
+  const key = dice.int(size)
+  const path = lookupPath(from, key, ids, size)
+  const owner = successorOf(key, ids)
   const tempts = difficulty !== 'hard' || path.slice(0, -1).some((id) => fingersOf(id, ids, size).includes(owner))
   return path.length >= least && owner !== from && owner !== key && tempts && { size, ids, from, key, path, owner }
 }

@@ -13,7 +13,8 @@ export const ownQuorums: OwnNumbers = {
   ],
   solve(given) {
     const n = given.field('n').integer(1, MAX_REPLICAS)
-    const [w, r] = [given.field('w').integer(1, n), given.field('r').integer(1, n)]
+    const w = given.field('w').integer(1, n)
+    const r = given.field('r').integer(1, n)
     return {
       findings: [
         {

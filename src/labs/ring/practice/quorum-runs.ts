@@ -30,7 +30,8 @@ const writeBehindCut = (near: readonly string[], far: readonly string[], { fresh
 /** The worst case for a read: only W replicas get the write, and they answer last. The first is n1, beside Ada. */
 export function readRun(setting: Setting, drinks: Drinks, holders: readonly number[]): object {
   const { n, r, w, name } = setting
-  const [near, far] = [ids(holders), ids(without(n, holders))]
+  const near = ids(holders)
+  const far = ids(without(n, holders))
   const drink = r + w > n ? drinks.fresh : drinks.old
   return {
     ...runOf(setting, drinks, writeBehindCut(near, far, drinks), {
@@ -85,7 +86,8 @@ export function downRun(
 export function splitRun(setting: Setting, drinks: Drinks): object {
   const { n, w, name } = setting
   const others = upTo(n - w).map((i) => i + 1)
-  const [near, far] = [ids(without(n, others)), ids(others)]
+  const near = ids(without(n, others))
+  const far = ids(others)
   return {
     ...runOf(setting, drinks, writeBehindCut(near, far, drinks), {
       at: '80ms',

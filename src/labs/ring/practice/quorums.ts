@@ -55,7 +55,8 @@ function poseGiven(dice: Dice, n: number, drinks: Drinks, isEasy: boolean): Pose
   const w = dice.between(2, isEasy ? n - 1 : n - 2)
   const holders = [1, ...dice.some(upTo(n).slice(1), (isEasy ? w : dice.between(w + 1, n - 1)) - 1)]
   const sizes = { n, w, r: n - w + 1 }
-  const [down, majority] = [n - (isEasy ? w : Math.max(w, sizes.r)), Math.floor(n / 2) + 1]
+  const down = n - (isEasy ? w : Math.max(w, sizes.r))
+  const majority = Math.floor(n / 2) + 1
   const parts: Part[] = [
     readPart(sizes, 'What is the smallest R with which every read sees every confirmed write?'),
     {

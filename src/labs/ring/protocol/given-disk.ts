@@ -13,7 +13,8 @@ import { ringOf } from './store/view.ts'
 /** A server's disk in a given situation. A key without given versions has the value 1 on all its owners. */
 export function givenDisk(env: Place<Ring> & Pick<Env<Ring>, 'founders'>): Durable | null {
   const { config, self } = env
-  const [start, servers] = [givenRing(config), env.founders('server')]
+  const start = givenRing(config)
+  const servers = env.founders('server')
   if (start === null || !servers.includes(self)) return null
   const view = ringOf(servers, config, (i) => rackOf(i, env))
   const ownersOf = (key: string) => placement(env, view, servers, key, keyPlace(config, key)).owners
@@ -26,7 +27,8 @@ export function givenDisk(env: Place<Ring> & Pick<Env<Ring>, 'founders'>): Durab
     if (ownersOf(key).includes(self) && !start.versions.some((one) => one.key === key))
       shelf = put(shelf, key, keyPlace(config, key), write(NOTHING, {}, '1', ownersOf(key)[0] ?? self, 0))
   for (const one of start.versions.filter(({ server }) => server === self)) {
-    const [owners, versions] = [ownersOf(one.key), stored(one, start.versions)]
+    const owners = ownersOf(one.key)
+    const versions = stored(one, start.versions)
     if (owners.includes(self) || !since6.hintsGivenVersions(env)) shelf = added(shelf, one.key, versions)
     else for (const owner of owners) hints[owner] = added(hints[owner] ?? EMPTY_SHELF, one.key, versions)
   }

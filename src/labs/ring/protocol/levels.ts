@@ -73,7 +73,8 @@ export const unmet = (quotas: readonly Quota[], ids: readonly ProcessId[], siteO
 
 /** Whether a read at one site must hear from an owner that has confirmed a write at another, or at the same. */
 export function overlaps(config: RingConfig, writtenAt = 0, readAt = 0): boolean {
-  const [write, read] = [quotasOf(config, 'w', writtenAt), quotasOf(config, 'r', readAt)]
+  const write = quotasOf(config, 'w', writtenAt)
+  const read = quotasOf(config, 'r', readAt)
   const needAt = (site: number) => totalOf([...write, ...read].filter((quota) => quota.site === site))
   return totalOf(write) + totalOf(read) > config.n || copiesOf(config).some((copies, site) => needAt(site) > copies)
 }
@@ -91,7 +92,8 @@ export function configure(config: RingConfig, change: Partial<Record<keyof RingC
   const isReplanned = next.copies !== config.copies
   if (isReplanned && next.copies) next.n = copiesOf(next).reduce((sum, copies) => sum + copies)
   for (const use of ['w', 'r'] as const) {
-    const [field, given] = [LEVEL_FIELDS[use], change[use]]
+    const field = LEVEL_FIELDS[use]
+    const given = change[use]
     if (typeof given === 'string') next[field] = levelNamed(given)
     else if (given !== undefined && !(field in change)) next[field] = ''
     if (isReplanned && !next.copies && isBySite(next[field]))

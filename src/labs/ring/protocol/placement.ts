@@ -17,7 +17,8 @@ export interface Placement {
 
 /** The key's position on the 2^32 circle. */
 export function keyPlace(config: RingConfig, key: string): number {
-  const [hashed, start] = [placeOf(hashFunctions[config.hash], key), givenRing(config)]
+  const hashed = placeOf(hashFunctions[config.hash], key)
+  const start = givenRing(config)
   return start === null ? hashed : givenKeyPlace(start, key, hashed)
 }
 

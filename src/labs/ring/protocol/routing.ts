@@ -31,7 +31,8 @@ const usable = (servers: readonly ProcessId[], env: Env<Ring>): readonly Process
 
 /** Reads go round all servers. The clients begin equally far apart. */
 function inTurn(self: ClientState, env: Env<Ring>): ProcessId {
-  const [servers, clients] = [usable(env.peers('server'), env), env.peers('client')]
+  const servers = usable(env.peers('server'), env)
+  const clients = env.peers('client')
   const first = Math.floor((clients.indexOf(env.self) * servers.length) / clients.length)
   return servers[(first + self.turn++) % servers.length] as ProcessId
 }

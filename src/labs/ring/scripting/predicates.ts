@@ -237,7 +237,8 @@ export function keysMovedBy(world: World<Ring>, id: string, owners = Infinity): 
     const changed = { ...view, [id]: { ...member, status } }
     return (key: string) => viewKey(world, changed, key, []).owners.slice(0, owners).join()
   }
-  const [before, after] = [ownersIf('left'), ownersIf('normal')]
+  const before = ownersIf('left')
+  const after = ownersIf('normal')
   return allKeys(world).filter((key) => before(key) !== after(key))
 }
 

@@ -73,7 +73,8 @@ export const balance: Survey<Ring> = {
     return Array.from(at, (place, i) => ({ end: place / placeOfPosition(1, 1), hue: ownerHue(owner[i] ?? 0) }))
   },
   play({ world }) {
-    const [ids, { config }] = [world.ids('server'), world]
+    const ids = world.ids('server')
+    const { config } = world
     const joined = sharesAmong([...ids, `n${ids.length + 1}`], config)
     return { value: Math.max(...sharesAmong(ids, config)), costs: joined.slice(-1) }
   },

@@ -5,7 +5,9 @@ import { keyPlace } from '../protocol/placement.ts'
 import { clockwise, presentCircle, ringOf } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 
-const [KEY, OLD, NEW] = ['mango', '1kg', '2kg']
+const KEY = 'mango'
+const OLD = '1kg'
+const NEW = '2kg'
 const TIMEOUTS = 'timeouts for delays of up to 100 ms'
 
 const write = (value: string) =>

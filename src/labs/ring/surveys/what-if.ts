@@ -38,7 +38,8 @@ function otherHints(config: RingConfig): Variation<Ring> | false {
 
 function ofRing(config: RingConfig, servers: number, isReshaped: boolean, hasFault: boolean): Variations {
   const { n, tokens, versions, readRepair, antiEntropyInterval, start } = config
-  const [otherN, otherTokens] = [n === 1 ? Math.min(3, servers) : 1, tokens === 1 ? 64 : 1]
+  const otherN = n === 1 ? Math.min(3, servers) : 1
+  const otherTokens = tokens === 1 ? 64 : 1
   const majority = Math.floor(otherN / 2) + 1
   const placement = !start && { label: positions(otherTokens), was: positions(tokens), config: { tokens: otherTokens } }
   const quorums = (['w', 'r'] as const).flatMap((key) =>
@@ -203,7 +204,8 @@ function balance(view: RingLabView, config: RingConfig): Observation[] {
 function lookups({ actions, notes }: Replayed<Ring>): Observation[] {
   return actions.flatMap(({ at, command }): Observation[] => {
     if (command.type !== 'act' || command.action.type !== 'lookup') return []
-    const [key, id] = [command.action.id, `lookup at ${toMs(at)} ms`]
+    const key = command.action.id
+    const id = `lookup at ${toMs(at)} ms`
     const end = notes.find(
       (one) => one.at >= at && one.process === command.process && 'query' in one.note && one.note.query.id === key,
     )

@@ -38,7 +38,8 @@ it.each(CONFIGS)('a request succeeds through any server that reaches enough owne
     const random = new Random(stream(seed, 'availability'))
     const ring = quietRing(random.pick([5, 6, 8]), config)
     for (let step = 0; step < 12; step++) {
-      const [running, key] = [breakAnew(ring, random), `k${step}`]
+      const running = breakAnew(ring, random)
+      const key = `k${step}`
       const owners = ring.owners(key)
       const reached = owners.filter((id) => running.includes(id)).length
       for (const via of running) {

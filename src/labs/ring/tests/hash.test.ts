@@ -108,7 +108,8 @@ test('64-bit arithmetic in halves agrees with bigints', () => {
   const from = stream(7, 'u64')
   for (let i = 0; i < 400; i += 4) {
     const [ah, al, bh, bl] = [0, 1, 2, 3].map((j) => draw(from, i + j) | 0) as [number, number, number, number]
-    const [a, b] = [u64.toBigInt(ah, al), u64.toBigInt(bh, bl)]
+    const a = u64.toBigInt(ah, al)
+    const b = u64.toBigInt(bh, bl)
     u64.add(ah, al, bh, bl)
     expect(u64.toBigInt(u64.out.hi, u64.out.lo)).toBe(BigInt.asUintN(64, a + b))
     u64.multiply(ah, al, bh, bl)

@@ -51,7 +51,8 @@ it('finishes a move after a crash', () => {
 })
 
 it.each([1, 2, 3, 4, 5, 6])('loses no key when moves and a join overlap (seed %d)', (seed) => {
-  const [run, random] = [stocked(1), new Random(stream(seed, 'moves'))]
+  const run = stocked(1)
+  const random = new Random(stream(seed, 'moves'))
   run.world.apply({ type: 'join', process: { id: 'n5', role: 'server' } })
   for (let i = 0; i < 6; i++) {
     run.move(random.pick(run.servers()), random.int(4294967296))

@@ -97,7 +97,8 @@ it('a server that owns a dropped key again uses no dot twice', () => {
 })
 
 function disturbance({ world, servers, tokens }: Quiet, random: Random): Command<Ring> {
-  const [process, dice] = [random.pick(servers()), random.unit()]
+  const process = random.pick(servers())
+  const dice = random.unit()
   if (dice < 0.15) return { type: 'configure', config: { n: 1 + random.int(3) } }
   if (dice < 0.2) return { type: 'join', process: { id: `n${servers().length + 1}`, role: 'server' } }
   if (dice < 0.25 && process !== 'n1') return { type: 'act', process, action: { type: 'leave' } }

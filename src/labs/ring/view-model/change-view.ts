@@ -43,7 +43,8 @@ export function viewChange(
   const { type, server } = change
   const parts = [...deliveries.changes.filter((one) => one.server !== server && goesOn(view, one)), change]
   const rings = [parts.reduce(undone, view), view] as const
-  const [before, after] = [comingCircle(rings[0]), comingCircle(view)]
+  const before = comingCircle(rings[0])
+  const after = comingCircle(view)
   const modulo = { ...world.config, mistakes: { ...world.config.mistakes, moduloPlacement: true } }
   const held = type === 'leave' ? deliveries.held : null
   const transfers = held ? copiesToRestore(world, view, keys, held) : transfersBetween(world, rings, ids, keys)
@@ -72,6 +73,7 @@ const goesOn = (view: RingView, { type, server }: RingChange): boolean =>
   !isRemoved(view, server) && (type !== 'leave' || view[server]?.status !== 'normal')
 
 function undone(view: RingView, { type, server, tokens }: RingChange): RingView {
-  const [member, status] = [view[server], type === 'join' ? 'left' : 'normal'] as const
+  const member = view[server]
+  const status = type === 'join' ? 'left' : 'normal'
   return member ? { ...view, [server]: { ...afterMove(member), tokens: tokens ?? member.tokens, status } } : view
 }

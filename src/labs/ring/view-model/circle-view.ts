@@ -61,7 +61,8 @@ export const ownerAt = (circle: CircleView, place: number): number => circle.own
 
 /** The place of the token that gives a key its last owner. */
 export function endOfWalk({ place, owners }: KeyView, circle: CircleView, { servers }: RingLabView): number {
-  const [first, wanted] = [tokenAt(circle, place), new Set(owners)]
+  const first = tokenAt(circle, place)
+  const wanted = new Set(owners)
   for (let step = 0; step < circle.at.length; step++) {
     const index = (first + step) % circle.at.length
     wanted.delete(servers[circle.owner[index] ?? 0]?.id ?? '')

@@ -54,7 +54,8 @@ export function requestBy(world: WorldView, client: ProcessId, operation: KeyOpe
 function requests(view: RingLabView, { world, inputs }: ControlContext): Controls {
   const { key, value, badKey, badValue } = draftOf(view, world, inputs)
   const clients = atLiveSites(world, view.clients).map(({ id }) => ({ id, name: who(id) }))
-  const [client, { via = '' }] = [chosenClient(inputs, clients)?.id, inputs]
+  const client = chosenClient(inputs, clients)?.id
+  const { via = '' } = inputs
   const ask = (operation: KeyOperation, problem: string | null = null) => ({
     ...requestBy(world, client ?? '', via === '' ? operation : { ...operation, via }),
     disabled: client === undefined ? 'There is no client to ask.' : problem,

@@ -49,7 +49,8 @@ export const inputsAfter = (operation: KeyOperation): Inputs => ({
 
 /** The ways to merge siblings: keep one of them, or all. */
 export function mergesOf(values: readonly string[]): { label: string; short: string; value: string }[] {
-  const [all, each] = [values.toSorted().join('+'), values.length > 2 ? 'all' : 'both']
+  const all = values.toSorted().join('+')
+  const each = values.length > 2 ? 'all' : 'both'
   const singles = [...new Set(values)].map((value) => ({ label: `Keep ${value}`, short: value, value }))
   return all.length > 24 ? singles : [...singles, { label: `Keep ${each}`, short: each, value: all }]
 }

@@ -62,7 +62,9 @@ const BATCH: Micros = 500
 
 /** The key with the newest version. Null if it was written in a batch with others. */
 export function latestKey(keys: readonly KeyView[]): string | null {
-  let [latest, newest, second] = [null as string | null, -Infinity, -Infinity]
+  let latest = null as string | null
+  let newest = -Infinity
+  let second = -Infinity
   for (const { key, copies } of keys) {
     let own = -Infinity
     for (const { versions } of copies) for (const { stamp } of versions.siblings) own = Math.max(own, stamp)

@@ -135,7 +135,8 @@ function quorumChoices({ n, r, w, servers }: RingLabView, config: RingConfig): C
 /** With copies at each site, the levels take the place of the numbers. */
 function quorumChoice(id: Use, title: string, config: RingConfig): Control {
   const { n, copies } = config
-  const [name, value] = [id.toUpperCase(), config[LEVEL_FIELDS[id]] || config[id]]
+  const name = id.toUpperCase()
+  const value = config[LEVEL_FIELDS[id]] || config[id]
   const values =
     copies || hasLevel(config)
       ? new Set([...LEVELS.filter((level) => copies || !isBySite(level)), value])

@@ -31,7 +31,8 @@ export function plainPlace(id: ProcessId, { servers }: RingLabView, config: Ring
 
 /** The servers of a circle, with one position each. */
 export function plainCircle({ owner }: CircleView, view: RingLabView, config: RingConfig, noted?: string): CircleView {
-  const [ids, present] = [view.servers.map(({ id }) => id), new Set(owner)]
+  const ids = view.servers.map(({ id }) => id)
+  const present = new Set(owner)
   const members = ids
     .filter((_, i) => present.has(i))
     .map((id): [ProcessId, Member] => [

@@ -36,7 +36,8 @@ const cutHolder: Act = (_random, world) =>
 const crashWhileWriting: Act = (random, world) => {
   const servers = world.ids('server')
   const early = servers.find((id) => {
-    const [self, disk] = [serverState(world, id), world.durable(id)]
+    const self = serverState(world, id)
+    const disk = world.durable(id)
     return (
       self?.role.type === 'learner' &&
       disk?.kind === 'server' &&

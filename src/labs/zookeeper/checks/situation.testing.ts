@@ -13,7 +13,8 @@ const canTalk = (world: World<Zoo>, a: ProcessId, b: ProcessId): boolean =>
 export const check: SituationCheck<Zoo> = {
   patience: () => seconds(96),
   contradiction({ state, text }, world, { requests }) {
-    const [servers, clients] = [world.ids('server'), world.ids('client')]
+    const servers = world.ids('server')
+    const clients = world.ids('client')
     const quorate = servers.filter(
       (id) => 2 * servers.filter((other) => canTalk(world, id, other)).length > servers.length,
     )

@@ -236,7 +236,8 @@ export const rulebook: Rulebook<Zoo> = {
 }
 
 function variables(world: World<Zoo>, id: ProcessId): Variable[] {
-  const [self, state] = [serverState(world, id), world.state(id)]
+  const self = serverState(world, id)
+  const state = world.state(id)
   const disk = state === null || state.kind === 'client' ? world.durable(id) : state
   if (disk?.kind !== 'server')
     return keptIn('disk', {

@@ -203,7 +203,8 @@ export function missedBy(world: World<Zoo>, id: ProcessId) {
 function outcomeSentence(id: ProcessId, outcome: Outcome, world: World<Zoo>): Sentence | null {
   const last = clientState(world, id)?.last ?? null
   if (last === null) return null
-  const [asked, answer] = [operationText(last.operation), resultText(outcome)]
+  const asked = operationText(last.operation)
+  const answer = resultText(outcome)
   const missed = missedBy(world, id)
   if (missed !== null) {
     const newer = shorten(missed.node.data ?? 'it', 20)

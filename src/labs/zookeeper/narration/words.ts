@@ -156,7 +156,8 @@ export function payload(message: Message): string | null {
 
 /** Tells the arrival of a message that carries a request, a vote or a history. */
 export function arrival(message: Message, sender: ProcessId, receiver: ProcessId): string | null {
-  const [from, to] = [who(sender), who(receiver)]
+  const from = who(sender)
+  const to = who(receiver)
   switch (message.type) {
     case 'Notification':
       return `${to} hears that ${from} ${message.state === 'looking' ? 'votes for' : 'has the leader'} ${message.leader}`

@@ -20,7 +20,8 @@ const DEEDS = { lock: 'asks for the lock', unlock: 'unlocks', closeSession: 'end
 
 /** Only the holder unlocks. Above easy, a client leaves from the middle of the queue. */
 function draw(dice: Dice, difficulty: Difficulty) {
-  let [idle, queue] = [CLIENTS, [] as string[]]
+  let idle = CLIENTS
+  let queue = [] as string[]
   let hasGap = false
   const steps: { client: string; verb: keyof typeof DEEDS; queue: string[] }[] = []
   for (const _ of upTo({ easy: 6, medium: 8, hard: 10 }[difficulty])) {

@@ -119,7 +119,8 @@ export const verbs: readonly Verb<Zoo>[] = [
     example: { addClient: 'c4' },
     options: [],
     read(id, _options, world) {
-      const [servers, clients] = [world.ids('server'), world.ids('client')]
+      const servers = world.ids('server')
+      const clients = world.ids('client')
       if (!/^c[1-9]\d?\d?$/.test(id) || world.has(id))
         return { error: `expected a new name such as “c${clients.length + 1}”, found “${id}”` }
       if (clients.length >= MAX_CLIENTS) return { error: `there are already ${MAX_CLIENTS} clients` }

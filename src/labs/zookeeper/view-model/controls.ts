@@ -170,7 +170,8 @@ const firstInQueue = ({ clients, queue }: ZooView): ProcessId | null =>
 function faultsOf(view: ZooView): Controls {
   const first = firstInQueue(view)
   const down = view.clients.find(({ status }) => status === 'down')?.id
-  const [name, disabled] = [who(first ?? 'worker'), first ? null : 'no worker has a znode']
+  const name = who(first ?? 'worker')
+  const disabled = first ? null : 'no worker has a znode'
   return [
     { id: 'cut-line', place: 'cut', label: `Cut ${name} off`, disabled, ...cutsOff(first ?? '', view.servers) },
     { ...crashButton(first ?? '', `Crash ${name}`), disabled },

@@ -35,7 +35,8 @@ export const newestServer = (world: World<Zoo>): ProcessId | null =>
 
 /** Whether the server has promised a higher epoch than the leader's. It cannot join until the next election. */
 export function isLockedOut(world: World<Zoo>, id: ProcessId): boolean {
-  const [self, leader] = [serverState(world, id), serverState(world, leaderOf(world) ?? '')]
+  const self = serverState(world, id)
+  const leader = serverState(world, leaderOf(world) ?? '')
   return self !== null && leader !== null && self.acceptedEpoch > leader.currentEpoch
 }
 

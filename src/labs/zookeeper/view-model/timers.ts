@@ -38,7 +38,8 @@ export function expiryOf(world: World<Zoo>, session: number): Micros | null {
   const leader = leaderOf(world)
   const role = serverState(world, leader ?? '')?.role
   if (leader === null || role?.type !== 'leader') return null
-  const [lease, clock] = [role.leases.get(session), world.clock(leader)]
+  const lease = role.leases.get(session)
+  const clock = world.clock(leader)
   const offset = world.config.mistakes.wallClockSessions ? clock.offset : 0
   return lease === undefined ? 0 : instantAt(clock, lease.expiresAt - offset)
 }

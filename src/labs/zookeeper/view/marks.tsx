@@ -83,7 +83,8 @@ export const SessionClock = memoByValue(function SessionClock({
 }: SessionProps) {
   if (session === null) return null
   const isExpired = session === 'expired'
-  const [color, left] = [colorOf(client), r + 8]
+  const color = colorOf(client)
+  const left = r + 8
   const line = { x: left, y: words === 2 ? 15 : 5 }
   return (
     <g

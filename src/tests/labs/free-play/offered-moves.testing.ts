@@ -71,7 +71,8 @@ function messageMoves({ timeline: { lab, world } }: Player, random: Random): Mov
 
 /** The values to try for each common verb. The menus and settings make the same commands as those without any. */
 function commonVerbs({ timeline: { world } }: Player, random: Random): Record<CommonVerb, unknown[]> {
-  const [a, b] = [random.pick(world.ids('server')), random.pick(world.ids('server'))]
+  const a = random.pick(world.ids('server'))
+  const b = random.pick(world.ids('server'))
   const some = <T>(all: readonly T[]) => (all.length === 0 ? [] : [random.pick(all)])
   return {
     crash: [],

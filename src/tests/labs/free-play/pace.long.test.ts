@@ -101,7 +101,8 @@ describe.each(topics.filter(({ lab }) => lab.id === 'raft').slice(0, 1))('raft',
   it('returns to the topic’s speed when all is done', async () => {
     const player = await open()
     const sights = new Watcher(player).watch(control(player, 'write'), 30_000).filter(({ ms }) => ms >= 10_000)
-    const [first, last] = [must(sights[0], 'a frame'), must(sights.at(-1), 'a frame')]
+    const first = must(sights[0], 'a frame')
+    const last = must(sights.at(-1), 'a frame')
     expect((last.at - first.at) / MS / (last.ms - first.ms)).toBeCloseTo(player.speed, 3)
   })
 

@@ -33,7 +33,8 @@ export interface Screen<V = unknown> {
 /** A lab's topics for `Player.open`. One with a named sandbox comes twice, the second time with that as its sandbox. */
 export const sandboxesOf = (lab: AnyLab) =>
   (lab.topics ?? []).flatMap((topic) => {
-    const [id, sandbox] = [`${lab.id} ${topic.id}`, topic.namedSandbox]
+    const id = `${lab.id} ${topic.id}`
+    const sandbox = topic.namedSandbox
     const named = sandbox ? [{ id: `${lab.id} ${sandbox.name}`, lab, topic: { ...topic, sandbox } }] : []
     return [{ id, lab, topic }, ...named]
   })

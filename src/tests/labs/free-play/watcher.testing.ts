@@ -33,7 +33,8 @@ export class Watcher {
     this.#pacer.interrupt()
     const { timeline, speed } = player
     const sights: Sight[] = []
-    let [now, seq] = [timeline.moment.at, -1]
+    let now = timeline.moment.at
+    let seq = -1
     for (let ms = 0; ms < durationMs; ms += FRAME_MS) {
       const at = Math.floor(now)
       timeline.seek(at)

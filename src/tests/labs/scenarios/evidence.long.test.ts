@@ -54,10 +54,8 @@ test('a saved run keeps both pictures, and their runs are validated', async () =
   const { lab, scenario } = await read(beside({ stage: { point: ['n3'] } }))
   const { run, title, until } = scenario
   const plan = { id: '', title, about: '', until, script: [], expectations: [], ...answerOfPlan(scenario) }
-  const [view, moment] = [
-    { panel: null, selected: null, speed: 1 },
-    { at: 0, steps: 0 },
-  ]
+  const view = { panel: null, selected: null, speed: 1 }
+  const moment = { at: 0, steps: 0 }
   const saved = JSON.stringify(
     dataOf(lab, { run, plan, fired: [], moment, view, fingerprint: null, futures: ONE_FUTURE }),
   )

@@ -35,7 +35,8 @@ describe.for([...new Set(listed.map(({ owner }) => owner))])('the list of %s', (
 
   test.for(own)('$id can be read, and ends on its answer', async ({ id, file }) => {
     const { scenario, cues, stoppedAt, seconds } = await watch(file)
-    const [passing, answer] = [cues.slice(0, -1), cues.at(-1)]
+    const passing = cues.slice(0, -1)
+    const answer = cues.at(-1)
     expect(file.question).toMatch(/\?/)
     expect(file.conclusion).toMatch(/\S/)
     expect(playbackOf({ ...scenario, id }, scenario.script).type).toBe('cues')

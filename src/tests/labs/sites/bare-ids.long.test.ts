@@ -35,7 +35,8 @@ async function toldOf(lab: AnyLab, { run, script, until }: Scenario): Promise<un
   const timeline = new Timeline(lab, { ...run, setup }, { script, recorders: pageRecorders })
   const [situate, speech, book] = await Promise.all([lab.situation?.(), lab.speech?.(), lab.rulebook?.load()])
   const player = new Player(lab, must(topicOf(lab, setup), 'a topic'), timeline, must(situate, 'headlines'), 1)
-  const [names, end] = [namerOf(lab, setup), Math.min(until, 8 * SECOND)]
+  const names = namerOf(lab, setup)
+  const end = Math.min(until, 8 * SECOND)
   timeline.seek(end)
   const { stories, violations } = timeline.chronicle
   const told: unknown[] = [...stories, ...violations].map(({ text, named = text }) => named)
@@ -81,7 +82,8 @@ it.each(['raft', 'ring'])('says no id of a named process in %s', { timeout: 180_
     ({ run: { lab: own, setup } }) =>
       own === id && setup.processes.length < 12 && !JSON.stringify(setup.config).includes('"chord"'),
   )
-  const [bare, kinds] = [new Set<string>(), new Set<string>()]
+  const bare = new Set<string>()
+  const kinds = new Set<string>()
   for (const scenario of scenarios.filter((_, i) => IS_EXHAUSTIVE || i % 8 === 0)) {
     const anyId = new RegExp(
       String.raw`\b(?:${scenario.run.setup.processes.map((one) => one.id).join('|')})\b|Server-\d`,

@@ -77,7 +77,8 @@ it('warns of a timeout below ten round trips, and names one that it cannot use',
 })
 
 it('gives Cassandra copies per site and levels, and takes them away for Dynamo', () => {
-  const [cassandra, dynamo] = [must(stores[0], 'Cassandra'), must(stores[1], 'Dynamo')]
+  const cassandra = must(stores[0], 'Cassandra')
+  const dynamo = must(stores[1], 'Dynamo')
   const setup = withPlan(ring, completeSetup(ring, {}), { ...read(REGIONS).plan, leaderIn: null })
   const { next, problem } = readForm({ lab: ring, setup }, stores, REGIONS, {
     system: cassandra,

@@ -60,7 +60,8 @@ async function open() {
         timeline.act({ type: 'configure', config })
     },
     async result(this: void) {
-      const [{ world, at: end }, operations] = [player.look().context, timeline.chronicle.history.records]
+      const { world, at: end } = player.look().context
+      const operations = timeline.chronicle.history.records
       const { summary } = must((await lookForSummary(timeline, end))(Infinity), 'a summary')
       return resultOf(raft, { ...summary, damage: damage(), world, end, operations, headline: 'Calm' })
     },
@@ -75,7 +76,8 @@ test('settings are an action of their own, also in the instant of a write', asyn
   const { player, timeline, write, setTimeouts } = await open()
   setTimeouts()
   write()
-  const [replay, { commands }] = [replayOf(player), timeline.run()]
+  const replay = replayOf(player)
+  const { commands } = timeline.run()
   const [, settings, written] = await outcomesOf(player, replay)
   expect(settings?.headline).toMatch(ALL_THREE)
   expect(written?.headline).toContain('x = 1')
@@ -139,10 +141,8 @@ test('wipes and broken rules stay in the result and the traces, long after they 
   const rules = [...new Set(timeline.chronicle.violations.map(({ monitor }) => monitor))]
   expect((await result()).title).toBe(`Result: ${rules.length} rules broken, 3 disks wiped`)
   const events = traceOf(timeline, 0, timeline.moment.at)
-  const [diagram, log] = [
-    mermaid(raft, ['n1'], events.slice(-9), new Map(), damage()),
-    shiviz(raft, events, new Map(), damage()),
-  ]
+  const diagram = mermaid(raft, ['n1'], events.slice(-9), new Map(), damage())
+  const log = shiviz(raft, events, new Map(), damage())
   expect(diagram).toContain('Wiped disks: n1, n2, n3.')
   for (const text of [diagram, log]) expect(text.match(/(?<=Rule “)[^”]+(?=” broken at)/g)).toEqual(rules)
   timeline.seek(wipedAt - 1)

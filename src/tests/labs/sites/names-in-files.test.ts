@@ -125,7 +125,8 @@ describe('names are shown', () => {
     const run = freshRun(raft, new Simulation(raft, { setup }).run.setup)
     const timeline = new Timeline(raft, run, {})
     timeline.seek(SECOND / 2)
-    const [{ moment }, events] = [timeline, traceOf(timeline, 0, SECOND / 2)]
+    const { moment } = timeline
+    const events = traceOf(timeline, 0, SECOND / 2)
     const log = inReport(run, () => shiviz(raft, events, new Map()))
     expect(log).toContain('\ndb·b {"db·b":1}\n')
     expect(log).not.toMatch(BARE_ID)

@@ -161,7 +161,8 @@ describe.each(['raft', 'ring'])('%s with sites', (id) => {
 
   it('survives a run file and an exported scenario', async () => {
     const timeline = await play(named)
-    const [{ lab, moment }, run] = [timeline, timeline.run()]
+    const { lab, moment } = timeline
+    const run = timeline.run()
     const view = { panel: null, selected: null, speed: 1 }
     const data = dataOf(lab, { run, plan: null, fired: [], moment, view, fingerprint: null, futures: ONE_FUTURE })
     const reread = (some: object) =>

@@ -157,7 +157,8 @@ describe.each(PLANS)('random plan %i', (seed) => {
     for (const { faults, runs, outages } of await tableOf(raft, setup)) {
       const up = reachOf(homes, faults).reach.find(Boolean) ?? []
       if (outages[0]?.kind === 'cable' || !isMost(up.length, homes.length)) continue
-      const [left, stays] = [homes.filter((_, i) => up.includes(i)), up.includes(homes.indexOf(first))]
+      const left = homes.filter((_, i) => up.includes(i))
+      const stays = up.includes(homes.indexOf(first))
       const timesWith = (leader: number) => {
         const quorum = Number(left.map((home) => trip(leader, home)).toSorted((a, b) => a - b)[homes.length >> 1])
         return names.map((_, site) => (left.includes(site) ? trip(site, leader) + quorum + DISK : null))
@@ -210,7 +211,8 @@ const ZONES = { sites: { A: 2, B: 2, C: 1 }, roundTrips: '2ms' }
 const ETCD = completeSetup(raft, { ...ZONES, leaderIn: 'A', config: ETCD_RULES })
 
 it('with a server down for maintenance, the site that must not fail comes first', async () => {
-  const [healthy, rows] = [await tableOf(raft, ETCD), await tableOf(raft, ETCD, [crash('n3')])]
+  const healthy = await tableOf(raft, ETCD)
+  const rows = await tableOf(raft, ETCD, [crash('n3')])
   expect(harmsChanged(healthy, rows)).toEqual(['✕ Worse: writes stop if A fails.'])
   expect(harmsChanged(rows, healthy)).toEqual(['✓ Better: writes go on if A fails.'])
   expect(

@@ -10,13 +10,15 @@ import { CASES } from './cases.testing.ts'
 import { played } from './twins.testing.ts'
 
 const load = (id: string) => must(labsOnDisk()[id], 'a lab')()
-const [raft, ring] = [await load('raft'), await load('ring')]
+const raft = await load('raft')
+const ring = await load('ring')
 const runOf = async (...how: Parameters<typeof played>) => (await played(...how)).timeline.run()
 const END = 5_000_000
 
 it('tells a stale read from the same read at another instant, and from none', async () => {
   const { moves } = must(CASES['a read on a cut-off leader'], 'a case')
-  const [before, read] = [moves.slice(0, -2), moves.slice(-2)]
+  const before = moves.slice(0, -2)
+  const read = moves.slice(-2)
   const stale = await runOf(raft, 'consensus', [{ type: 'configure', config: { readMode: 'dirty' } }, ...moves])
   const beside = async (rest: typeof moves) =>
     (await whatIfOf(raft, stale, END, { twin: await runOf(raft, 'consensus', [...before, ...rest]) })).sentence

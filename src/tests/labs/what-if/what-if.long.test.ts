@@ -160,7 +160,8 @@ it.each(topics)(
   async (id, topic) => {
     const lab = labOf(id)
     for (const seed of lab.whatIf && IS_EXHAUSTIVE ? [1, 2, 3, 4] : [1]) {
-      const [player, random] = [await played(lab, topic, []), new Random(stream(seed, `what if ${topic}`))]
+      const player = await played(lab, topic, [])
+      const random = new Random(stream(seed, `what if ${topic}`))
       for (let i = 0; i < 5; i++) {
         player.press(randomMove(player, random))
         player.wait(3 * SECOND * player.speed)
@@ -169,7 +170,8 @@ it.each(topics)(
       for (const { runs, verdict } of sortTrials(await trialsOf(player.timeline), true).listed) {
         expect(fingerprintAt(lab, runs[0], at)).toBe(player.timeline.fingerprint())
         expect(clauseOf(verdict)).not.toMatch(/undefined|NaN|null|Infinity/)
-        const [own, twin] = [new Simulation(lab, runs[0]), new Simulation(lab, runs[1])]
+        const own = new Simulation(lab, runs[0])
+        const twin = new Simulation(lab, runs[1])
         own.advanceTo(at)
         expect(await own.whatIf(twin)).toEqual(reportOf('With the other run', verdict))
         const stage = new Timeline(lab, runs[1])

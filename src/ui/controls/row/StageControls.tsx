@@ -55,7 +55,8 @@ export function SettingsGroup({
   if (controls.length === 0) return null
   const groups: { when: string | undefined; members: Control[] }[] = []
   for (const control of controls) {
-    const [last, when] = [groups.at(-1), whenOf(control)]
+    const last = groups.at(-1)
+    const when = whenOf(control)
     if (last && last.when === when) last.members.push(control)
     else groups.push({ when, members: [control] })
   }

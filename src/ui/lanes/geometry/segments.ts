@@ -76,7 +76,10 @@ export function crossesOf(segments: readonly Segment[], size = 2.6): string {
   return segments
     .filter(({ lost }) => lost)
     .map(({ x2, y2 }) => {
-      const [l, r, t, b] = [near(x2 - size), near(x2 + size), near(y2 - size), near(y2 + size)]
+      const l = near(x2 - size)
+      const r = near(x2 + size)
+      const t = near(y2 - size)
+      const b = near(y2 + size)
       return `M${l} ${t}L${r} ${b}M${l} ${b}L${r} ${t}`
     })
     .join('')

@@ -20,7 +20,8 @@ export function placeSlots(slots: readonly Slot[], left: number, right: number, 
   const taken: Slot[] = []
   return slots.map((slot) => {
     const { width, y, height, avoids = [] } = slot
-    const [least, most] = [Math.max(slot.from, left), Math.min(slot.to, right) - width]
+    const least = Math.max(slot.from, left)
+    const most = Math.min(slot.to, right) - width
     if (least > most) return null
     const walls = [{ from: head, to: head }, ...taken.filter((other) => Math.abs(other.y - y) < height)]
     const places = [

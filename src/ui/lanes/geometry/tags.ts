@@ -66,7 +66,9 @@ function roleTags({ lanes, rows, scale, size, lines }: Plot): Tag[] {
   for (const { process, weight, label, hue, ...piece } of lanes.pieces) {
     const row = rows.byId.get(process)
     if (row === undefined || weight !== 'bold' || label === '') continue
-    const [from, to, tag] = [xOf(scale, piece.from) + 10, xOf(scale, piece.to) - 10, sized(label, size)]
+    const from = xOf(scale, piece.from) + 10
+    const to = xOf(scale, piece.to) - 10
+    const tag = sized(label, size)
     // Low lanes in the same state share one label.
     const isRepeated =
       row.height < tag.height && tags.some((one) => one.text === label && one.to > from && one.from < to)

@@ -69,7 +69,8 @@ const Ticks = memoByValue(function Ticks(props: {
 }) {
   const { side, box, grid, ticks } = props
   const root = useRef<SVGGElement>(null)
-  const [isBottom, right] = [side === 'bottom', box.x + box.width]
+  const isBottom = side === 'bottom'
+  const right = box.x + box.width
   // D3 draws the axis, outside React.
   useLayoutEffect(() => {
     const places = Object.assign((place: number) => place, {

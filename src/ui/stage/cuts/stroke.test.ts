@@ -50,7 +50,8 @@ test('a short stroke cuts one link, and its extension leaves two sides', () => {
 test('a stroke above a row cuts only the curved link that it crosses, and one through the row cuts across', () => {
   const row = new Map(['a', 'b', 'c'].map((id, i) => [id, { x: 100 * i, y: 0 }]))
   const arc = (from: string, to: string) => {
-    const [left, right] = [row.get(from)?.x ?? 0, row.get(to)?.x ?? 0]
+    const left = row.get(from)?.x ?? 0
+    const right = row.get(to)?.x ?? 0
     return [
       { x: left, y: 0 },
       { x: (left + right) / 2, y: (left - right) / 2 },

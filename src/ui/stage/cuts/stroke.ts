@@ -34,10 +34,13 @@ const FAR = 6_000
 
 /** An open stroke, continued straight on at both ends and closed outside the stage. */
 export function extended(stroke: readonly Point[]): readonly Point[] {
-  const [first, last] = [stroke[0], stroke.at(-1)]
+  const first = stroke[0]
+  const last = stroke.at(-1)
   if (first === undefined || last === undefined || distance(first, last) < LEAST_GAP || isClosed(stroke)) return stroke
   const way = unit(first, last)
-  const [from, to, aside] = [add(first, way, -FAR), add(last, way, FAR), { x: -way.y, y: way.x }]
+  const from = add(first, way, -FAR)
+  const to = add(last, way, FAR)
+  const aside = { x: -way.y, y: way.x }
   return [from, ...stroke, to, add(to, aside, FAR), add(from, aside, FAR), from]
 }
 

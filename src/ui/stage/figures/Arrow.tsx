@@ -20,7 +20,8 @@ export function Arrow(props: ArrowProps) {
   const end = shareBefore(route, 1, gap)
   // The line ends in the middle of the head's base, however sharply it bends there.
   const neck = shareBefore(route, end, head)
-  const [tip, base] = [route(end), route(neck)]
+  const tip = route(end)
+  const base = route(neck)
   const way = unit(base, tip)
   const side = { x: -way.y, y: way.x }
   return (
@@ -41,7 +42,8 @@ export function Arrow(props: ArrowProps) {
 /** The share of the route that lies `length` before the share `end`, by bisection. */
 function shareBefore(route: Route, end: number, length: number): number {
   const point = route(end)
-  let [far, near] = [0, end]
+  let far = 0
+  let near = end
   for (let i = 0; i < 12; i++) {
     const middle = (far + near) / 2
     if (distance(route(middle), point) > length) far = middle

@@ -54,10 +54,12 @@ export function bubbleBox(props: BubbleProps): Box & { lines: string[] } {
 
 /** One path for the box and its tail, so that no line runs between them. */
 function outline({ x, y, width, height }: Box, to: Point, r: number, half: number): string {
-  const [right, bottom] = [x + width, y + height]
+  const right = x + width
+  const bottom = y + height
   const along = (at: number, from: number, length: number) =>
     length < 2 * (r + half) ? from + length / 2 : clamp(at, from + r + half, from + length - r - half)
-  const [tx, ty] = [along(to.x, x, width), along(to.y, y, height)]
+  const tx = along(to.x, x, width)
+  const ty = along(to.y, y, height)
   const side = to.y > bottom ? 'bottom' : to.y < y ? 'top' : to.x < x ? 'left' : to.x > right ? 'right' : null
   const tail = (on: typeof side, from: string, until: string) =>
     on === side ? `L${from} ${to.x},${to.y} ${until}` : ''

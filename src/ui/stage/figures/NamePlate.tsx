@@ -4,7 +4,8 @@ import { SceneContext } from '../scene/scene-context.ts'
 import { Label, useLeastSize } from '../text/Label.tsx'
 import { textWidth } from '../text/measure.ts'
 
-const [WIDEST, WIDEST_ON_A_PHONE] = [132, 100]
+const WIDEST = 132
+const WIDEST_ON_A_PHONE = 100
 
 /** A robot's own name. The plate may be wider than the robot, and takes two lines between close neighbours. */
 export function NamePlate({ id, name, size, color }: { id: string; name: string; size: number; color: string }) {
@@ -12,7 +13,8 @@ export function NamePlate({ id, name, size, color }: { id: string; name: string;
   const font = Math.max(useLeastSize(), Math.floor(size * Math.min(0.19, 0.7 / textWidth(name, 1, 700))))
   const lines = nameLines(id, room, font, size >= 40 ? 2 : 1)
   const widest = Math.max(...lines.map((line) => textWidth(line, font, 700)))
-  const [width, height] = [Math.max(size * 0.74, widest + 6), Math.max(size * 0.29, lines.length * font * 1.25)]
+  const width = Math.max(size * 0.74, widest + 6)
+  const height = Math.max(size * 0.29, lines.length * font * 1.25)
   const y = Math.min(size * 0.205, (size - height) / 2)
   return (
     <>

@@ -9,7 +9,9 @@ export interface Votes {
 
 /** A dot for each voter: filled for yes, crossed for no, and empty while open. A frame holds a majority. */
 export function Tally({ yes, no = 0, of, y = 0, r, color }: Votes & { y?: number; r: number; color: string }) {
-  const [arm, pitch, pad] = [r * 0.45, r * 2.9, r * 1.55]
+  const arm = r * 0.45
+  const pitch = r * 2.9
+  const pad = r * 1.55
   const needed = Math.floor(of / 2) + 1
   const xOf = (i: number) => (i - (of - 1) / 2) * pitch + (i < needed ? 0 : r * 0.4)
   return (

@@ -54,7 +54,8 @@ type BorderProps = { partition: Partition } & Pick<LabProps<unknown>, 'world'>
 function useLettered({ partition: { groups, hasLetters }, world }: BorderProps) {
   const { spots } = useScene().layout
   const marks = (hasLetters ? world.processes : []).flatMap(({ id, beside }) => {
-    const [spot, side] = [spots.get(id), groups.findIndex((ids) => ids.includes(beside ?? id))]
+    const spot = spots.get(id)
+    const side = groups.findIndex((ids) => ids.includes(beside ?? id))
     if (spot === undefined || side < 0 || (beside && world.cuts.some(({ from, to }) => from === id && to === beside)))
       return []
     return { id, side, box: inset(boxOf(spot), -7) }

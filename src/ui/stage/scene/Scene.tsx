@@ -70,7 +70,8 @@ export function Scene<P extends Layout>(props: SceneProps<P>) {
   const { width, height, narrow } = room
   const processes = useStanding(world.processes)
   // Texts are measured again when the font or the names change.
-  const [hasFont, names] = [useFontLoaded(), JSON.stringify(ownNamesNow())]
+  const hasFont = useFontLoaded()
+  const names = JSON.stringify(ownNamesNow())
   const laid = useMemo(() => {
     if (width === 0 || height === 0) return null
     const space = { width, height, narrow }

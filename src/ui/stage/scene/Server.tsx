@@ -87,7 +87,8 @@ function wordsIn(part: Element): string[] {
 
 function Outline({ spot, className }: { spot: Spot; className: string }) {
   if ('r' in spot) return <circle className={className} r={spot.r + Math.min(13, spot.r * 0.3)} />
-  const [width, height] = [spot.width + 10, spot.height + 10]
+  const width = spot.width + 10
+  const height = spot.height + 10
   return <rect className={className} x={-width / 2} y={-height / 2} width={width} height={height} rx={20} />
 }
 

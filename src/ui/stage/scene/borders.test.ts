@@ -35,7 +35,8 @@ it.each([
   ['n3 n4 | n1 n2', ['n1', 'n2']],
   ['n1 n2 n4 | n3', ['n3']],
 ])('of %s, words and marks call %j cut off', (sides, named) => {
-  const [cuts, processes] = [cutsOf(sides), servers.map((id) => ({ id, role: 'server' }))]
+  const cuts = cutsOf(sides)
+  const processes = servers.map((id) => ({ id, role: 'server' }))
   expect(cutOffServers({ processes, cuts })).toEqual(named)
   expect(cutInBrief(cuts, processes)).toBe(`cut off ${named.join(' and ')}`)
 })

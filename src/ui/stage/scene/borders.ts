@@ -31,7 +31,8 @@ const spotsOf = (ids: readonly ProcessId[], { spots }: Layout) => ids.flatMap((i
 
 export const islandsOf = (groups: Groups, layout: Layout, geometry: StageGeometry): Partition['islands'] =>
   groups.map((ids) => {
-    const [spots, others] = [spotsOf(ids, layout), spotsOf(groups.filter((other) => other !== ids).flat(), layout)]
+    const spots = spotsOf(ids, layout)
+    const others = spotsOf(groups.filter((other) => other !== ids).flat(), layout)
     return islandOf(spots, separate(spots, others, areaOf(layout, geometry))?.gap ?? null)
   })
 
@@ -67,7 +68,8 @@ const splits = (line: Line, spots: readonly Spot[]): boolean =>
 export function arrowsOf(division: Division): Division['between'] {
   const oneWay = division.between.filter(({ ab, ba }) => ab !== ba)
   if (oneWay.length <= 2 * MOST_WITH_LINKS) return oneWay
-  const [used, ids] = [new Set<ProcessId>(), division.groups.flat()]
+  const used = new Set<ProcessId>()
+  const ids = division.groups.flat()
   // Pairing the nearest first keeps the arrows from crossing.
   return sort(oneWay, ({ a, b }) => Math.abs(ids.indexOf(a) - ids.indexOf(b)))
     .filter(({ a, b }) => !used.has(a) && !used.has(b) && used.add(a).add(b))

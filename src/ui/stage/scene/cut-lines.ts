@@ -28,7 +28,8 @@ export function separate(
     const way = polar(ORIGIN, (2 * Math.PI * i) / DIRECTIONS, 1)
     const near = Math.max(...these.map((spot) => dot(spot, way) + reachOf(spot, way)))
     const far = Math.min(...those.map((spot) => dot(spot, way) - reachOf(spot, way)))
-    const [gap, isSquare] = [far - near, i % (DIRECTIONS / 4) === 0]
+    const gap = far - near
+    const isSquare = i % (DIRECTIONS / 4) === 0
     const score = isSquare ? (gap + OVERLAP) * SQUARE_BONUS : gap
     if (score <= best.score) continue
     const scissors = gaps.map(({ at }) => dot(at, way)).find((offset) => offset > near && offset < far)

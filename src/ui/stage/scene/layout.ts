@@ -68,7 +68,8 @@ export interface Layout {
 export function routeIn(layout: Layout, from: ProcessId, to: ProcessId): Route | null {
   const own = layout.route?.(from, to)
   if (own !== undefined) return own
-  const [a, b] = [layout.spots.get(from), layout.spots.get(to)]
+  const a = layout.spots.get(from)
+  const b = layout.spots.get(to)
   return a === undefined || b === undefined || distance(a, b) === 0 ? null : straight(edgeOf(a, b), edgeOf(b, a))
 }
 

@@ -32,7 +32,8 @@ export function SiteSigns({ world, layout: { islands, detail }, commands }: Prop
     const half = textWidth(title, detail.title, 700) / 2
     // Saved pictures have no buttons, so the name leaves the middle only if its button needs the room.
     const aside = hasButtons ? clamp(half + 56 - land.width / 2, 0, 16) : 0
-    const [x, y] = [land.x + land.width / 2 + aside, land.y + land.height - detail.sign / 2 - 1]
+    const x = land.x + land.width / 2 + aside
+    const y = land.y + land.height - detail.sign / 2 - 1
     const label = `${name}${isDown ? ', down' : ''}: ${servers.map(({ id }) => who(id)).join(', ') || 'no servers'}`
     return (
       <g key={site} data-site={name} data-is={isDown ? 'down' : 'up'}>
@@ -62,7 +63,8 @@ export function CableLabels({ world, layout, hasTimes }: Props & { hasTimes: boo
   return (
     <svg className="site-labels drawing" {...{ width, height }} role="group" aria-label="Cables">
       {layout.cables.map(({ a, b, label }) => {
-        const [state, time] = [cableState(world, a, b), roundTripText(world, a, b)]
+        const state = cableState(world, a, b)
+        const time = roundTripText(world, a, b)
         return (
           <g
             key={`${a} ${b}`}
@@ -87,7 +89,8 @@ export function CableLabels({ world, layout, hasTimes }: Props & { hasTimes: boo
 export function CableScissors({ world, layout, commands }: Props & { commands: SiteCommands }) {
   if (!useIsOffered('cut')) return null
   return layout.cables.map(({ a, b, scissors }) => {
-    const [cable, isCut] = [cableName(world, a, b), cableState(world, a, b) === 'cut']
+    const cable = cableName(world, a, b)
+    const isCut = cableState(world, a, b) === 'cut'
     const links = commands.cableLinks(world, Math.min(a, b), Math.max(a, b))
     return (
       <Button
@@ -102,7 +105,8 @@ export function CableScissors({ world, layout, commands }: Props & { commands: S
 }
 
 function useIsOffered(verb: 'crash' | 'cut'): boolean {
-  const [verbs, armed] = [use(VerbsContext), useArmed()]
+  const verbs = use(VerbsContext)
+  const armed = useArmed()
   return verbs !== null && (verbs[verb] || armed === verb)
 }
 
@@ -159,8 +163,10 @@ export function Foot(props: Props & { hasTimes: boolean; stuck: readonly string[
   const { world, layout, hasTimes, stuck, taken } = props
   const { foot } = layout
   const key = `Times are ${hasExampleTrips(world) ? 'example ' : ''}round trips`
-  const [y, room] = [foot.y + foot.height / 2, foot.width - taken]
-  const [keyWidth, signWidth] = [textWidth(key, 14, 400) + 16, stuck ? Math.min(room, tagWidth(stuck[0] ?? '', 17)) : 0]
+  const y = foot.y + foot.height / 2
+  const room = foot.width - taken
+  const keyWidth = textWidth(key, 14, 400) + 16
+  const signWidth = stuck ? Math.min(room, tagWidth(stuck[0] ?? '', 17)) : 0
   const hasKey = hasTimes && (stuck === null || keyWidth + signWidth <= room)
   const x = foot.x + Math.max(hasKey ? keyWidth : 0, Math.min((foot.width - signWidth) / 2, room - signWidth))
   return (

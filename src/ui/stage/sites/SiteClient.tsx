@@ -68,7 +68,9 @@ function Speech({ words: { title, text, took, color }, box, to }: { words: SiteW
     return <Bubble {...lines} {...{ to, size, color }} within={box} />
   }
   const line = fitLine([...(took ? title.map((one) => `${one} ${took}`) : []), ...title], box.width - 16, size)
-  const [half, y, ink] = [tagWidth(line, size) / 2, box.y + size / 2 + 5, color ?? 'var(--ink)']
+  const half = tagWidth(line, size) / 2
+  const y = box.y + size / 2 + 5
+  const ink = color ?? 'var(--ink)'
   return (
     <>
       <path d={`M${to.x - 12} ${y}h24l-12 19z`} style={{ fill: ink }} />

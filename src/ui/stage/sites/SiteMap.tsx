@@ -97,7 +97,8 @@ function useLayout(residents: readonly Residents[], wish: RecordWish, drawsAllCu
   const json = JSON.stringify({ sites: residents, hasFont: useFontLoaded() })
   const { sites, least } = useMemo(() => {
     const known = (JSON.parse(json) as { sites: Residents[] }).sites
-    const [upright, wide] = [leastRoom(known, true), leastRoom(known, false)]
+    const upright = leastRoom(known, true)
+    const wide = leastRoom(known, false)
     return { sites: known, least: (narrow: boolean) => ({ ...(narrow ? upright : wide), isRigid: true }) }
   }, [json])
   const layout = useCallback(

@@ -21,7 +21,8 @@ export const foldWidth = ({ narrow }: Room): number => (narrow ? 66 : 140)
 
 /** The record's tabs, the open one, and the page's panel while that is open. */
 export function useTabs(own: readonly Tab[], isShown: boolean) {
-  const [Panel, chosen] = [use(SitePanelContext), useInputs((inputs) => inputs['tab'])]
+  const Panel = use(SitePanelContext)
+  const chosen = useInputs((inputs) => inputs['tab'])
   const all = Panel && isShown ? [FAILURES, ...own] : own
   const open = all.find(({ value }) => value === chosen) ?? all[0] ?? FAILURES
   return { all, open, Panel: open === FAILURES ? Panel : null }

@@ -98,6 +98,7 @@ export function routeAlong(points: readonly Point[]): Route {
       shares,
       points.map((point) => point[axis]),
     )
-  const [x, y] = [along('x'), along('y')]
+  const x = along('x')
+  const y = along('y')
   return (share) => ({ x: x(share), y: y(share) })
 }

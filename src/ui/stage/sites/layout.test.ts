@@ -53,7 +53,8 @@ test('messages give way to every cable’s label', () => {
 })
 
 test('the record folds away first, and then opens over the map', () => {
-  const [sites, slide] = [sitesOf([2, 2, 1]), { width: 860, height: 380, narrow: false }]
+  const sites = sitesOf([2, 2, 1])
+  const slide = { width: 860, height: 380, narrow: false }
   expect(layOutSites(LAPTOP, sites, 'offered').card).not.toBeNull()
   expect(layOutSites(slide, sites, 'offered').card).toBeNull()
   expect(layOutSites({ ...slide, width: 960, height: 415 }, sites, 'offered').card).toBeNull()

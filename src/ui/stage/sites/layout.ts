@@ -43,7 +43,8 @@ export function layOutSites(room: Room, sites: readonly Residents[], record: Rec
   const { width, height } = shared?.map ?? room
   const placed = shared?.placed ?? islandsIn(sites, room) ?? islandsIn(sites, leastRoom(sites, room.narrow))
   const all = must(placed, 'room for the sites')
-  const [cables, { size }] = [layCables(all), all.detail]
+  const cables = layCables(all)
+  const { size } = all.detail
   const isCovered = shared === null && record === 'unfolded'
   return {
     ...all,

@@ -88,10 +88,13 @@ export function Logs(props: LogsProps) {
 
 /** One log. It scrolls when `first` changes. */
 function Strip({ of, log, layout, origin }: { of: LogsProps; log: Log; layout: LogLayout; origin: Point }) {
-  const [{ first, length, glides }, { direction, cell, step }] = [of, layout]
-  const [clip, isDown] = [useId(), direction === 'down']
+  const { first, length, glides } = of
+  const { direction, cell, step } = layout
+  const clip = useId()
+  const isDown = direction === 'down'
   const at = (cells: number): Point => (isDown ? { x: 0, y: cells * step } : { x: cells * step, y: 0 })
-  const [along, across] = [length * step + 8, 6 * Math.min(cell.width, cell.height) + cell.width]
+  const along = length * step + 8
+  const across = 6 * Math.min(cell.width, cell.height) + cell.width
   const view = isDown
     ? { x: -across / 2, y: -6, width: across, height: along }
     : { x: -6, y: -across / 2, width: along, height: across }

@@ -49,7 +49,8 @@ const spoken = ({ text, note }: Cell): string => `${wordingOf(text)} ${wordingOf
 function Row(props: { table: TableData; layout: TableLayout; row: number; cells: PlacedCell[]; track: number }) {
   const { table, layout, row, cells, track } = props
   const { lit, data, press } = (row < layout.shown && table.rows[row]) || {}
-  const [first, last] = [cells[0]?.box as Box, cells.at(-1)?.box as Box]
+  const first = cells[0]?.box as Box
+  const last = cells.at(-1)?.box as Box
   const box = { ...first, width: last.x + last.width - first.x, height: last.y + last.height - first.y }
   const isStart = (k: number) => {
     const { anchor, bar } = cellOf(table.rows[0]?.cells[k])

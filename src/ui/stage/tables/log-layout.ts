@@ -76,7 +76,8 @@ function layOut(ids: readonly string[], { box, first, length, isHeaded }: LogFra
 /** Places the logs of some servers in a box, with equal indexes level. */
 export function layOutLogs(ids: readonly string[], frame: LogFrame): LogLayout {
   if (frame.direction) return layOut(ids, frame, frame.direction)
-  const [down, right] = [layOut(ids, frame, 'down'), layOut(ids, frame, 'right')]
+  const down = layOut(ids, frame, 'down')
+  const right = layOut(ids, frame, 'right')
   const roomIn = ({ cell }: LogLayout) => Math.min(cell.width / 2.5, cell.height)
   return roomIn(right) > roomIn(down) ? right : down
 }

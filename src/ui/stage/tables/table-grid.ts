@@ -48,7 +48,8 @@ function halvesOf(text: string): string[] {
 }
 
 function measure(cell: Cell, row: number, level: number): Measured {
-  const [text, note] = [wordingOf(cell.text, level), wordingOf(cell.note, level)]
+  const text = wordingOf(cell.text, level)
+  const note = wordingOf(cell.note, level)
   const halves = cell.bar ? [text] : halvesOf(text)
   const around = 2 * PAD + (cell.bar ? LEAST_BAR : 0)
   const widthOf = (lines: string[]) => Math.max(cell.room?.[0] ?? 0, Math.max(...[...lines, note].map(ems)) + around)
@@ -74,7 +75,8 @@ export function linesOf({ heads, rows, breaksAfter }: TableData, way: Arrangemen
 /** Raises the lowest of some widths, each up to its limit, until they add up to `total`. */
 function fill(widths: readonly number[], limits: readonly number[], total: number): number[] {
   const at = (level: number) => widths.map((width, i) => Math.max(width, Math.min(limits[i] ?? 0, level)))
-  let [low, high] = [0, total]
+  let low = 0
+  let high = total
   for (let i = 0; i < 16; i++) {
     const middle = (low + high) / 2
     if (sum(at(middle)) > total) high = middle
@@ -121,7 +123,8 @@ export function gridOf(lines: readonly Line[], box: Box, size: number) {
       cells.map(({ one, width, texts, left }) => {
         const room = (width - 2 * PAD) * size + 0.01
         const cut = (text: string) => (one.least > width ? fitLine(text, room, size, WEIGHT) : text)
-        const [x, y] = [box.x + left * size, box.y + sum(heights.slice(0, i))]
+        const x = box.x + left * size
+        const y = box.y + sum(heights.slice(0, i))
         const at = { x, y, width: width * size, height: heights[i] ?? 0 }
         return { cell: one.cell, row: one.row, box: at, lines: texts.map(cut), note: cut(one.note) }
       }),

@@ -63,7 +63,8 @@ function sentenceOf(text: Wordings | undefined, box: Box, least: number): Senten
 export function layOutTable(table: TableData, box: Box, least: number, largest = LARGEST): TableLayout {
   const pad = Math.min(box.width < 420 ? 5 : 12, box.height / 30)
   const inner = { x: box.x + pad, y: 0, width: box.width - 2 * pad, height: box.height - 2 * pad }
-  const [title, foot] = [sentenceOf(table.title, inner, least), sentenceOf(table.foot?.text, inner, least)]
+  const title = sentenceOf(table.title, inner, least)
+  const foot = sentenceOf(table.foot?.text, inner, least)
   const body = { ...inner, height: inner.height - title.box.height - foot.box.height }
   let shown = table.rows.length
   let grid = bestGrid(table, body, least, largest)

@@ -26,7 +26,8 @@ export function Tag(props: TagProps) {
   const fit = { width: most - PADDING, size: props.size ?? 14, least: useLeastSize() }
   const { lines, size } = fitText(props.text, fit)
   const text = lines.join(' ')
-  const [width, height] = [Math.max(0, Math.min(most, tagWidth(text, size))), size + 10]
+  const width = Math.max(0, Math.min(most, tagWidth(text, size)))
+  const height = size + 10
   const middle = x + { start: width / 2, middle: 0, end: -width / 2 }[anchor]
   return (
     <g className={props.className} {...props.data} transform={`translate(${middle} ${y})`} pointerEvents="none">

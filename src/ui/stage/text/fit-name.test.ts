@@ -40,7 +40,8 @@ it.each([
   ['ip-10-0-1-23 ip-10-0-2-41 ip-10-0-3-7', 2, '23 41 7'],
   ['db.eu.example.com db.us.example.com', 6, 'eu us'],
 ])('shortens %s to what tells them apart in %i letters', (all, letters, short) => {
-  const [names, width] = [all.split(' '), textWidth('x'.repeat(letters), 14)]
+  const names = all.split(' ')
+  const width = textWidth('x'.repeat(letters), 14)
   expect(among(names, () => names.map((_, i) => fitName(`n${i + 1}`, width, 14))).join(' ')).toBe(short)
 })
 

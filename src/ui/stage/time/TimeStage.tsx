@@ -29,7 +29,8 @@ export function TimeStage({ of, label, className = '', part, isBusy, control, ..
     <Scene {...of} {...{ label, className, layout, least }} message={hidden} cuts="none" over={() => control}>
       {(_, { width, height, narrow }) => {
         const card = inset({ x: 0, y: 0, width, height }, narrow ? 4 : Math.max(8, (width - 1400) / 2), 3)
-        const [box, top] = [inset(card, narrow ? 8 : 18, height > 340 ? 10 : 5), control ? 32 : 0]
+        const box = inset(card, narrow ? 8 : 18, height > 340 ? 10 : 5)
+        const top = control ? 32 : 0
         return (
           <g data-stage-part={part} className={isBusy === undefined ? undefined : 'awaited'} aria-busy={isBusy}>
             <Card {...card} rx={14} />

@@ -19,7 +19,8 @@ export function sliceOf({ domain: [first, last], breakAt }: TimeChart, { plot, i
     breakAt === undefined ? scaleLinear([first, end], [0, 1]) : scaleLinear([first, breakAt, end], [0, BEFORE_BREAK, 1])
   ).clamp(true)
   return (box, from, to = from) => {
-    const [start, length] = [share(from), Math.max(0, share(to) - share(from))]
+    const start = share(from)
+    const length = Math.max(0, share(to) - share(from))
     return isDown
       ? { ...box, y: plot.y + start * plot.height, height: length * plot.height }
       : { ...box, x: plot.x + start * plot.width, width: length * plot.width }

@@ -91,7 +91,8 @@ function columnsOf(lanes: readonly TimeLane[], box: Box, room: number, size: num
       lanes.flatMap((lane) => keys.map((key): Style => stylesOf(lane, size)[key])),
       (one) => widthOf(wordingsOf(one.text).at(isNarrow ? -1 : 0), Math.max(least, one.size), one.weight),
     ) ?? 0
-  const [names, results] = [widest('name', 'note'), widest('result', 'outcome')]
+  const names = widest('name', 'note')
+  const results = widest('result', 'outcome')
   const isStacked = isNarrow && names + results > box.width * 0.28 && room >= size * (results > 0 ? 3.8 : 2.6)
   const hasFigures = lanes.some((lane) => lane.figure && !(isNarrow && lane.name))
   const figure = hasFigures ? Math.min(isNarrow ? 42 : 68, room * 0.74) : 0
@@ -122,7 +123,8 @@ export function rowFrame(chart: TimeChart, box: Box, size: number, writer: Write
   const room = Math.max(1, Math.min(free / Math.max(1, lanes.length), size * (chart.arrows ? 4.6 : 6.5)))
   const gap = chart.arrows ? clamp((free - room * lanes.length) / Math.max(1, lanes.length - 1), 0, 160) : 0
   const { figure, indent, names, results, isStacked } = columnsOf(lanes, box, room, size, writer.least)
-  const [x, width] = [box.x + indent + names, Math.max(1, box.width - indent - names - results)]
+  const x = box.x + indent + names
+  const width = Math.max(1, box.width - indent - names - results)
   const top = box.y + Math.max(0, free - (room + gap) * lanes.length + gap) / 2
   let y = top - room - gap
   const bands = lanes.map((lane, i): Band => {
@@ -155,7 +157,9 @@ export function rowFrame(chart: TimeChart, box: Box, size: number, writer: Write
 /** Lanes as columns, with time running down and the axis at the left. */
 export function columnFrame(chart: TimeChart, box: Box, size: number, writer: Writer): Frame {
   const lanes = present(chart.lanes)
-  const [axis, room, head] = [size * 3.4, size * 3.4, size * 4.4]
+  const axis = size * 3.4
+  const room = size * 3.4
+  const head = size * 4.4
   const plot = { x: box.x + axis, y: box.y + head, width: box.width - axis, height: box.height - head - size }
   const pitch = (plot.width - room) / Math.max(1, lanes.length - 1)
   const bands = lanes.map((lane, i): Band => {

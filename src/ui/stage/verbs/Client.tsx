@@ -98,7 +98,8 @@ function choose(client: ProcessId): void {
 
 function Tether({ from, to, side }: { from: Spot; to: Spot | undefined; side: number }) {
   if (to === undefined) return null
-  const [start, end] = [edgeOf(from, to, 12), edgeOf(to, from, 12)]
+  const start = edgeOf(from, to, 12)
+  const end = edgeOf(to, from, 12)
   return (
     <>
       <path

@@ -44,7 +44,8 @@ export function Gaps({ gaps, sides, world, dispatch }: GapsProps) {
   return (
     <Marks label="Gaps between the servers" ids={offered.map(({ id }) => id)}>
       {offered.map(({ gap, id }) => {
-        const [between, isCut] = [`${sideNames(gap.left)} and ${sideNames(gap.right)}`, cut.includes(gap)]
+        const between = `${sideNames(gap.left)} and ${sideNames(gap.right)}`
+        const isCut = cut.includes(gap)
         const isShown = verbs?.cut === true || armed === 'cut'
         const healSign = gap.isNarrow ? <HealCross /> : <Plate text={verbs?.cut ? 'Heal' : 'cut'} />
         // One element for both, so that it keeps the focus.

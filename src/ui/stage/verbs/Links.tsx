@@ -129,7 +129,8 @@ function CutLabel(props: LinkProps) {
   const { a, b, onPress, onMenu } = props
   const place = usePlace(props)
   const isFree = use(VerbsContext)?.cut
-  const [names, data] = [`${who(a)}–${who(b)}`, { 'data-picture': 'none' }]
+  const names = `${who(a)}–${who(b)}`
+  const data = { 'data-picture': 'none' }
   return (
     place && (
       <g className="heal-cross" transform={`translate(${place.x} ${place.y})`}>

@@ -41,17 +41,19 @@ const TONES = { good: 'var(--ok)', allowed: 'var(--warn)', bad: 'var(--bad)', pl
 
 /** Says what one side of a cut can do. */
 export const SideBanner = memoByValue(function SideBanner({ box, tone, title, says, sign }: SideBannerProps) {
-  const [color, least, lead] = [TONES[tone], useLeastSize(), sign === undefined ? 0 : 26]
-  const [room, head] = [box.width - 20 - lead, textWidth(title, 15, 700) + 10]
+  const color = TONES[tone]
+  const least = useLeastSize()
+  const lead = sign === undefined ? 0 : 26
+  const room = box.width - 20 - lead
+  const head = textWidth(title, 15, 700) + 10
   const isStacked = box.height >= 44 && head + textWidth([says].flat()[0] ?? '', 15, 500) > room
   const width = isStacked ? room : room - head
   const { lines, size } = fitText(says, { width, size: isStacked ? least : 15, least, font: 500 })
   const text = lines.join(' ').endsWith('…') || lines.join('').length === 1 ? '' : lines.join(' ')
-  const [x, y] = [box.x + (box.width + lead) / 2, box.y + box.height / 2]
-  const [tail, rise] = [
-    text === '' || isStacked ? 0 : textWidth(text, size, 500) + 10,
-    text !== '' && isStacked ? 9 : 0,
-  ]
+  const x = box.x + (box.width + lead) / 2
+  const y = box.y + box.height / 2
+  const tail = text === '' || isStacked ? 0 : textWidth(text, size, 500) + 10
+  const rise = text !== '' && isStacked ? 9 : 0
   return (
     <g className="side-banner" data-tone={tone} pointerEvents="none">
       <rect

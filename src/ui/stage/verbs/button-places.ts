@@ -97,7 +97,8 @@ function placeLetters(stage: Element): void {
     stage,
     `${TEXT}:not(.side-mark *, .cut-between *), ${OVER}, .status-badge, [data-placed] .verb-face`,
   )
-  const [tints, room] = [boxesIn(stage, '.side-tint'), stage.getBoundingClientRect()]
+  const tints = boxesIn(stage, '.side-tint')
+  const room = stage.getBoundingClientRect()
   const moves = letters.map((letter, i) => {
     const { a: scale = 1 } = letter.getScreenCTM() ?? {}
     const [tint = room, r] = [tints[i], 11 * scale]
@@ -157,7 +158,8 @@ function nudgeSigns(stage: Element): void {
   const signs = [...stage.querySelectorAll<SVGGElement>(`:is(${SIGNS}):not(:hover)`)]
   if (signs.length === 0) return
   for (const { style } of signs) style.translate = ''
-  const [words, heals] = [boxesIn(stage, `${TEXT}:not(.cut-label *)`), boxesIn(stage, '.cut-label rect')]
+  const words = boxesIn(stage, `${TEXT}:not(.cut-label *)`)
+  const heals = boxesIn(stage, '.cut-label rect')
   const arrows = boxesIn(stage, ARROW_ENDS)
   const moves = signs.map((sign) => {
     const box = (

@@ -121,7 +121,8 @@ export function Cluster({ name, side, isSlim, replicas, situation, ...props }: C
 }
 
 function useSeating(situation: Situation, isSlim: boolean) {
-  const [servers, apart] = [situation.servers.join(' '), situation.apart.join(' ')]
+  const servers = situation.servers.join(' ')
+  const apart = situation.apart.join(' ')
   const isSplit = situation.network === 'split'
   return useCallback(
     (room: Room) => {

@@ -9,8 +9,11 @@ type Row = Pick<Seating, 'row' | 'sizes'>
 /** One cable above all servers, with a cord down to each, and each client's way to the nearest server. */
 export const Cables = memoByValue(function Cables({ row, sizes }: Row) {
   const { floor, size, rail, left, width } = sizes
-  const [first, last] = [row[0]?.x ?? 0, row.at(-1)?.x ?? 0]
-  const [aerial, r, low] = [floor + 6 - size * 1.15, Math.min(14, size * 0.1), floor - size * 0.12]
+  const first = row[0]?.x ?? 0
+  const last = row.at(-1)?.x ?? 0
+  const aerial = floor + 6 - size * 1.15
+  const r = Math.min(14, size * 0.1)
+  const low = floor - size * 0.12
   const cords = row.slice(1, -1).map(({ x }) => `M${x} ${rail}V${aerial}`)
   const cable = `M${first} ${aerial}V${rail + r}q0 ${-r} ${r} ${-r}H${last - r}q${r} 0 ${r} ${r}V${aerial}`
   const way = (end: 0 | 1, x: number, side: number) =>
@@ -94,7 +97,8 @@ interface TallyProps extends Row {
 export const Tally = memoByValue(function Tally({ row, sizes, via, reached, needs }: TallyProps) {
   const { rail, font, gap, floor, width: all } = sizes
   const text = `${needs} of ${row.length} ${needs === 1 ? 'is enough' : 'must agree'}`
-  const [words, slot] = [textWidth(text, font, 700) + font * 1.1, font * 2.3]
+  const words = textWidth(text, font, 700) + font * 1.1
+  const slot = font * 2.3
   const width = words + needs * slot + font * 0.5
   const at = row.find(({ id }) => id === via)?.x ?? 0
   // It stays clear of the wall, and of the second client's words.

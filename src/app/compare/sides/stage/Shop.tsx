@@ -14,7 +14,8 @@ interface ShopProps {
 /** A store as a market stall in a hall. Without room for the stall, only its sign and awning remain. */
 export const Shop = memoByValue(function Shop({ side, name, rule, sizes, hasVerdict }: ShopProps) {
   const { width, height, floor, left, font, sign, counter } = sizes
-  const [x, wide] = [font * 1.2, left - font * 1.2]
+  const x = font * 1.2
+  const wide = left - font * 1.2
   const goods = Math.min(wide / 285, (floor - counter - sign - font * 0.6) / 66)
   return (
     <g className="sides-shop" data-side={side} pointerEvents="none">

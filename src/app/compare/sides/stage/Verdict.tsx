@@ -32,7 +32,8 @@ interface VerdictProps {
 /** The notice on a store's counter: which of the two guarantees it has kept. */
 export const Verdict = memoByValue(function Verdict({ name, breaches, sizes, isPast, isWell }: VerdictProps) {
   const { left, font, floor, counter } = sizes
-  const [x, y] = [font * 1.2 + 12, floor + 6 - counter + 11]
+  const x = font * 1.2 + 12
+  const y = floor + 6 - counter + 11
   const row = (counter - 21) / 2
   const hasReason = row > font * 2.4
   const pitch = hasReason ? row * 0.92 : row

@@ -13,7 +13,9 @@ interface WaitProps {
 /** The notice on a store's counter: how long its clients have waited for an answer. */
 export const Wait = memoByValue(function Wait({ mean, longest, sizes: { left, font, floor, counter } }: WaitProps) {
   const x = font * 1.2 + 12
-  const [width, height, pad] = [left - x - 12, counter - 17, font * 0.6]
+  const width = left - x - 12
+  const height = counter - 17
+  const pad = font * 0.6
   return (
     <g className="sides-verdict" transform={`translate(${x} ${floor + 17 - counter})`}>
       <rect {...{ width, height }} rx={6} />

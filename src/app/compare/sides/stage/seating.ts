@@ -111,10 +111,12 @@ function routesOf(sizes: Sizes, row: Seating['row'], apart: readonly ProcessId[]
   ]
   const clientX = (id: ProcessId) => clientPlace(sizes, endOf(id)).x
   const route = (from: ProcessId, to: ProcessId): Route => {
-    const [a, b] = [serverOf(from), serverOf(to)]
+    const a = serverOf(from)
+    const b = serverOf(to)
     if (a !== undefined && b !== undefined) return along([...cord(a.x), ...cord(b.x).toReversed()])
     const [server, client] = a === undefined ? [b, from] : [a, to]
-    const [x, home] = [server?.x ?? 0, clientX(client)]
+    const x = server?.x ?? 0
+    const home = clientX(client)
     const way = Math.sign(home - x)
     const next = left > 0 ? row.at(-endOf(client)) : undefined
     const points =

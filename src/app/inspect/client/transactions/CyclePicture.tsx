@@ -60,7 +60,8 @@ function arrow(
   to: Point,
   bend: number,
 ): { path: string; label: Point & { anchor: 'start' | 'middle' | 'end' } } {
-  const [dx, dy] = [to.x - from.x, to.y - from.y]
+  const dx = to.x - from.x
+  const dy = to.y - from.y
   const middle = { x: (from.x + to.x) / 2, y: (from.y + to.y) / 2 }
   const turn = { x: middle.x + dy * bend, y: middle.y - dx * bend }
   const start = towards(from, turn, MARK)

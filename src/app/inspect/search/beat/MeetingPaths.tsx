@@ -15,7 +15,8 @@ export function MeetingPaths({ paths }: { paths: readonly SearchGraph['edges'][]
           const size = isNarrow(width) ? 14 : 20
           const key = height - labels.length * size * 1.5
           const left = (width - Math.max(...labels.map((label) => textWidth(label, size, 400))) - size * 1.4) / 2
-          const [reach, rise] = [Math.min(260, width / 2 - 50), Math.min(120, key / 2 - 22)]
+          const reach = Math.min(260, width / 2 - 50)
+          const rise = Math.min(120, key / 2 - 22)
           return (
             <>
               <g transform={`translate(${width / 2} ${key / 2})`}>
@@ -57,7 +58,8 @@ function Way({ steps, reach, rise }: { steps: readonly number[]; reach: number; 
   return (
     <>
       {steps.map((step, i) => {
-        const [x, y] = [pitch * (i + 0.5) - reach, (yOf(i) + yOf(i + 1)) / 2]
+        const x = pitch * (i + 0.5) - reach
+        const y = (yOf(i) + yOf(i + 1)) / 2
         const stroke = COLORS[step]
         return (
           <g key={x}>

@@ -9,7 +9,8 @@ const isWatched = (item: Item): boolean => isScenario(item) || item.kind === 'st
 
 function isNearCopy(a: Item, b: Item): boolean {
   if (a.lab !== b.lab || !isWatched(a) || !isWatched(b)) return false
-  const [ours, theirs] = [new Set(termsOf(a.title)), new Set(termsOf(b.title))]
+  const ours = new Set(termsOf(a.title))
+  const theirs = new Set(termsOf(b.title))
   const all = new Set([...ours, ...theirs]).size
   return (ours.size + theirs.size - all) / all >= NEAR_COPY
 }

@@ -60,7 +60,8 @@ function Picture({ values: { rate, work, load }, width, height, set }: PicturePr
   const each = 10 ** Math.max(0, Math.ceil(Math.log10(count / MAX_DRAWN)))
   const drawn = Math.ceil(count / each)
   const { cell, columns } = cellsIn(drawn, left.width, height - 80, 72)
-  const [side, busy] = [cell * 0.84, (rate * work) / count]
+  const side = cell * 0.84
+  const busy = (rate * work) / count
   // Small cells have room only for the bar.
   const bar = cell >= 34 ? 6 : side
   return (

@@ -58,7 +58,8 @@ export const cluster = tool<V>({
   },
   Picture,
   sentence({ servers, up, shared }) {
-    const [own, other] = [minutes(servers, up, shared), minutes(rival(servers), up, shared)]
+    const own = minutes(servers, up, shared)
+    const other = minutes(rival(servers), up, shared)
     const survives = `${counted(servers, 'server')} ${servers === 1 ? 'survives' : 'survive'} ${counted(tolerated(servers), 'failure')}`
     if (servers % 2 === 1 || own <= other) return `${survives}, with ${counted(own, 'minute')} of downtime a year.`
     return `${servers} servers are less safe than ${servers - 1}: they survive no more failures, and are down ${amount(own)} minutes a year instead of ${amount(other)}.`
@@ -106,7 +107,8 @@ function Picture(props: PictureProps<V>) {
 
 /** The cluster with as many servers down as it survives, or during a power cut. */
 function Robots({ servers, height, isDark }: { servers: number; isDark: boolean; height: number }) {
-  const [drawn, width] = [servers > 12 ? 0 : servers, ROBOTS_WIDTH - 50]
+  const drawn = servers > 12 ? 0 : servers
+  const width = ROBOTS_WIDTH - 50
   const columns = drawn > 9 ? 4 : drawn > 4 ? 3 : Math.min(2, drawn)
   const rows = Math.ceil(drawn / columns)
   const cell = Math.min(130, width / columns, (height - 96) / rows)

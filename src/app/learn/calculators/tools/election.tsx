@@ -14,8 +14,10 @@ import { QUESTIONS } from '../questions.ts'
 
 type V = { trip: number; timeout: number; failures: number }
 
-/** The timeout in round trips from which a calm network keeps its leader, and the margin that the thesis asks for. */
-const [ENOUGH, AMPLE] = [1.5, 10]
+/** The timeout, in round trips, from which a calm network keeps its leader. */
+const ENOUGH = 1.5
+/** The margin that the thesis asks for. */
+const AMPLE = 10
 const MONTH = YEAR / 12
 const FAILURE_STOPS = [1, 2, 5, 10, 30, 60, 600, 3600, 6 * 3600, DAY, 7 * DAY, MONTH, 3 * MONTH, YEAR]
 
@@ -91,7 +93,8 @@ function Picture({ values: { trip, timeout }, width, height }: PictureProps<V>) 
   const size = Math.min(isNarrow(width) ? 56 : 96, height * 0.25)
   const left = size + 22
   const x = scaleLinear([0, Math.max(trip, timeout)], [left, width - 14])
-  const [top, bottom] = [height * 0.44, height - size * 0.55 - 6]
+  const top = height * 0.44
+  const bottom = height - size * 0.55 - 6
   const trips = ratio(timeout, trip)
   const { color, face, text } = VERDICTS[trips < ENOUGH ? 0 : trips < AMPLE ? 1 : 2]
   const words = { x: left, anchor: 'start', width: width - left, size: 17, weight: 640 } as const

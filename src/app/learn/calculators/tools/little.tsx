@@ -60,8 +60,11 @@ const ROWS = 25
 function Picture({ values: { rate, time }, width, height }: PictureProps<V>) {
   const total = calculators.inProgress(rate, time)
   const each = roundStops(1, 1e9).find((n) => Number.isInteger(n) && total / n <= 12) ?? Math.ceil(total / 12)
-  const [top, base, now] = [46, height - 30, width / 2]
-  const [row, gap] = [(base - top) / ROWS, width / (ROWS + 12)]
+  const top = 46
+  const base = height - 30
+  const now = width / 2
+  const row = (base - top) / ROWS
+  const gap = width / (ROWS + 12)
   const length = (total / each) * gap
   const bars = range(ROWS).map((i) => ({
     i,

@@ -67,7 +67,9 @@ interface CurveProps {
 
 /** A function's graph with a handle that can be dragged along it. */
 export function Curve({ box, title, axis, ticks, of, at, label, ceiling, onDrag, ...scales }: CurveProps) {
-  const [left, right, base] = [box.x + 8, box.x + box.width - 12, box.y + box.height - 46]
+  const left = box.x + 8
+  const right = box.x + box.width - 12
+  const base = box.y + box.height - 46
   const top = box.y + 66
   const names = new Map(ticks)
   return (

@@ -70,9 +70,11 @@ function Picture({ values: { share, group, other, user }, width, height, set }: 
     .toSorted((a, b) => a.bucket - b.bucket)
   const rows = isNarrow(width) ? 4 : 2
   const top = other === '' ? 38 : 58
-  const [wide, high] = [(width * rows) / users.length, (height - top - 28) / rows]
+  const wide = (width * rows) / users.length
+  const high = (height - top - 28) / rows
   const last = Math.floor(percentage(share))
-  const [on, off] = [`“${group}” is on`, 'still off']
+  const on = `“${group}” is on`
+  const off = 'still off'
   const title = { y: 16, size: 22, weight: 700 }
   const reach = (px: number) => (px < 0 ? 0 : (users[Math.floor(px / wide) * rows + rows - 1]?.bucket ?? 100))
   return (

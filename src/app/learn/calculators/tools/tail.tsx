@@ -112,7 +112,8 @@ function Picture({ values, width, height, facts, isAsking, set }: PictureProps<V
 
 /** The chance of at most `k` slow requests among `n`, quickly enough for each point of the curve. */
 function atMost(k: number, n: number, share: number): number {
-  let [log, sum] = [n * Math.log1p(-share), 0]
+  let log = n * Math.log1p(-share)
+  let sum = 0
   for (let i = 0; i <= k; i++) {
     sum += Math.exp(log) || 0
     log += Math.log(((n - i) / (i + 1)) * (share / (1 - share)))
@@ -199,7 +200,9 @@ function Grid({ box, thrown, limit, awaited, isSmall }: DotsProps) {
 /** The requests at their latencies, in front of all answers of the run. */
 function Histogram({ box, thrown, limit, awaited, isSmall, samples }: DotsProps & { samples: number[] }) {
   const top = max(samples) || 1
-  const [base, room, step] = [box.height - 46, box.height - 112, box.width / BINS]
+  const base = box.height - 46
+  const room = box.height - 112
+  const step = box.width / BINS
   const binOf = (time: number) => Math.min(BINS - 1, Math.floor((time / top) * BINS))
   const counts = (times: number[]) => range(BINS).map((bin) => times.filter((time) => binOf(time) === bin).length)
   const bars = counts(samples)

@@ -23,7 +23,9 @@ import './chart.css'
 export function DotChart({ chart, dots, own }: { chart: Chart; dots: readonly (readonly Dot[])[]; own: Own }) {
   const { question, rows } = chart.plan
   const firstPlot = useRef<HTMLDivElement>(null)
-  const [room, scale, { runs }] = [useSize(firstPlot), useScale(), chart.choice]
+  const room = useSize(firstPlot)
+  const scale = useScale()
+  const { runs } = chart.choice
   const summaries = useMemo(() => dots.map(summarize), [dots])
   const part = question.costs.findIndex(({ isPart }) => isPart)
   const layout = useMemo(() => {

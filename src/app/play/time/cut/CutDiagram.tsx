@@ -89,7 +89,8 @@ function Names({ sheet, history }: { sheet: Sheet; history: CutHistory }) {
   const { isUpright, start, lanePitch, across, point } = sheet
   const isRoomy = !isUpright && lanePitch >= 80
   return history.lanes.map(({ id }, lane) => {
-    const [x, y] = [(start - 12) / 2, across(lane)]
+    const x = (start - 12) / 2
+    const y = across(lane)
     const name = who(id)
     if (isRoomy && name === id && /^n\d$/.test(id))
       return (

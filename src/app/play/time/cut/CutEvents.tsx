@@ -122,7 +122,8 @@ function markersOf(
 ) {
   const recording = (lane: number) => dots.find((dot) => dot.lane === lane && dot.number === own?.cut[lane])?.at
   return (own?.markers ?? []).flatMap((sender, lane) => {
-    const [from, to] = [recording(sender), recording(lane)]
+    const from = recording(sender)
+    const to = recording(lane)
     if (from === undefined || to === undefined) return []
     const at = room(
       [0.75, ...PILL_PLACES]
@@ -180,7 +181,8 @@ function arrowsOf({ sheet, history: { lanes, messages }, columns, cut, isAsked }
     if (ended < first - 1 || sent > first + shown) return []
     const lane = message.from + (message.to - message.from) * (isOpen ? 0.62 : 1)
     const crossing = isAsked ? 'before' : crossingOf(message, cut)
-    const [from, to] = [point(along(sent), across(message.from)), point(along(ended), across(lane))]
+    const from = point(along(sent), across(message.from))
+    const to = point(along(ended), across(lane))
     return [{ key, message, crossing, from, to }]
   })
   return arrows.toSorted((a, b) => LAYERS.indexOf(a.crossing) - LAYERS.indexOf(b.crossing))
@@ -216,7 +218,8 @@ const CROSSING: readonly Crossing[] = ['orphan', 'in flight']
 /** Points along the cut, where it passes from one lane to the next. */
 const bendsOf = ({ point, across }: Sheet, places: readonly number[]): Point[] =>
   places.slice(1).flatMap((to, lane) => {
-    const [a, b] = [point(places[lane] ?? to, across(lane + 0.44)), point(to, across(lane + 0.56))]
+    const a = point(places[lane] ?? to, across(lane + 0.44))
+    const b = point(to, across(lane + 0.56))
     return Array.from({ length: 21 }, (_, i) => between(a, b, i / 20))
   })
 

@@ -90,7 +90,8 @@ export const isShown = ({ first, shown }: Sheet, column: number): boolean => col
 
 /** Hands out room for labels. A label that would touch an earlier one gets none. */
 export function labelRoom({ point, start, end, top, bottom }: Sheet) {
-  const [least, most] = [point(start, top - 6), point(end, bottom)]
+  const least = point(start, top - 6)
+  const most = point(end, bottom)
   const taken: (Point & Size)[] = []
   return (middles: readonly Point[], width: number, height: number): Point | undefined => {
     const found = middles.find(

@@ -30,7 +30,9 @@ export function useHistory(): { loaded: Loaded | null; isStale: boolean } {
   const wanted = useStore(momentOf)
   const [known, setKnown] = useState<(Loaded & { moment: string }) | null>(null)
   useEffect(() => {
-    let [asked, isAsking, isMounted] = ['', false, true]
+    let asked = ''
+    let isAsking = false
+    let isMounted = true
     const look = async (): Promise<void> => {
       const state = useStore.getState()
       const moment = momentOf(state)

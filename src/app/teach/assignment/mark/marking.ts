@@ -155,7 +155,8 @@ export async function saveFeedback(only?: number): Promise<void> {
   const { plan, rows, title } = get()
   if (plan === null) return
   const { feedbackHtml, feedbackNames } = await import('../../../../assignments/feedback.ts')
-  const [names, pages] = [feedbackNames(plan.students), {} as Record<string, string>]
+  const names = feedbackNames(plan.students)
+  const pages = {} as Record<string, string>
   for (const [place, name] of names.entries()) {
     const row = rows.get(place)
     if (row === undefined || row.isUnreadable || place !== (only ?? place)) continue

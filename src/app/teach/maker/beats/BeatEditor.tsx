@@ -15,7 +15,8 @@ export function BeatEditor() {
   const { file, step, problem } = useEditing()
   const [isFinishing, setFinishing] = useState(false)
   if (file === null) return null
-  const [entries, indices] = [entriesOf(file), entryIndices(file)]
+  const entries = entriesOf(file)
+  const indices = entryIndices(file)
   const index = indices[step] ?? 0
   const entry = entries[index]
   return (

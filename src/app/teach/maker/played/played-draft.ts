@@ -72,7 +72,8 @@ async function replay(how: Replay): Promise<Result<{ outcomes: Outcome[]; run: D
     return fail('The run changed while it was replayed. Try again')
   const { outcomes, until, broken } = answer
   const kept = { ...run, commands: keptCommands(lab.engine, run.commands, how) }
-  const [{ title }, { picture }] = [lab.engine.about, viewOf(state)]
+  const { title } = lab.engine.about
+  const { picture } = viewOf(state)
   const file = await scenarioOfRun(lab.engine, kept, { title, about: '', until, broken, picture, marksScripted: true })
   return file.ok ? ok({ outcomes, run: file.value }) : file
 }

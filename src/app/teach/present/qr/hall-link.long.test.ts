@@ -85,7 +85,8 @@ const expectCoarse = (link: string, name = link): void =>
 
 async function onScreen() {
   const answer = await client.ask({ type: 'fingerprint' })
-  const [{ step, frame }, { place }] = [get(), useReading.getState()]
+  const { step, frame } = get()
+  const { place } = useReading.getState()
   const page = place.step === step ? place.page : 0
   return { step, page, moment: frame?.moment, fingerprint: answer.type === 'fingerprint' && answer.fingerprint }
 }
@@ -132,7 +133,8 @@ test.each(labIds)('each sandbox and survey of %s has a coarse code that opens it
   )
   for (const address of [`?lab=${lab}`, `?lab=${lab}&sandbox&seed=7`, ...sandboxes, ...surveys]) {
     await open(address)
-    const [link, seen] = [await linkNow(), [get().run, useSurvey.getState().chart?.choice]]
+    const link = await linkNow()
+    const seen = [get().run, useSurvey.getState().chart?.choice]
     expectCoarse(link, address)
     await open(link)
     expect.soft([get().run, useSurvey.getState().chart?.choice], address).toEqual(seen)
@@ -164,7 +166,8 @@ test.each(['raft/leader-crash', 'cap/one-cut'])('each caption of %s has its own 
 
 test('a packed lesson opens at its question, though earlier steps have the same moment', async () => {
   await open('?scenario=ring/consistent-hashing&step=6')
-  const [seen, shared] = [await onScreen(), await sharedNow()]
+  const seen = await onScreen()
+  const shared = await sharedNow()
   const { hash } = new URL((await addressOf(must(shared, 'a run'))).address)
   await open(`?step=6${hash}`)
   expect(await onScreen()).toEqual(seen)

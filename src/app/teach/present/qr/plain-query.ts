@@ -76,7 +76,8 @@ async function sandboxQuery({ run, place }: PageState): Promise<string | null> {
 /** The run that a place without a scenario opens in a browser that has kept nothing. */
 async function freshAt(lab: AnyLab, place: Place): Promise<{ run: AnyRun; picture: string | undefined } | undefined> {
   const [servers, seed] = [place.servers, place.seed].map((value) => (value === undefined ? value : Number(value)))
-  const [cluster, found] = [clusterOf(place), lab.topics?.find(({ id }) => id === place.topic)]
+  const cluster = clusterOf(place)
+  const found = lab.topics?.find(({ id }) => id === place.topic)
   if (cluster === undefined) {
     const setup = defaultSetup<LabTypes>(lab, seed ?? DEFAULT_SEED, servers ?? lab.defaults.servers)
     return { run: freshRun<LabTypes>(lab, setup), picture: undefined }

@@ -103,7 +103,8 @@ function tell(view: ChatView, world: WorldView): ChatHeadline {
 
 function stuck({ relay }: ChatView, owed: Owed, holds: string | undefined, world: WorldView): ChatHeadline {
   const { from, to, type } = owed
-  const [cause, about] = [blockOf(owed, world), [to, from]]
+  const cause = blockOf(owed, world)
+  const about = [to, from]
   if (type === 'Submit') {
     const why = `Under total order even its writer delivers a message only once the sequencer n1 has numbered it. ${from} keeps it on disk, but cannot get it to n1 while ${cause}. No other server may number it.`
     return {

@@ -64,7 +64,8 @@ export function layOutBank({ width, height, narrow }: Room, processes: readonly 
 function around(ids: readonly ProcessId[], box: Box, card: Size): Cards {
   const angles = ids.map((_, i) => Math.PI * (1.5 + (2 * i - 1) / ids.length))
   const spread = (values: number[], from: number, length: number, size: number) => {
-    const [least, most] = [Math.min(...values), Math.max(...values)]
+    const least = Math.min(...values)
+    const most = Math.max(...values)
     return values.map(
       (value) => from + size / 2 + (length - size) * (most - least < 0.01 ? 0.5 : (value - least) / (most - least)),
     )
@@ -82,7 +83,8 @@ export function leftOf(a: Point, b: Point): Point {
 
 /** Each direction of a link has its own lane. */
 export function laneOf(cards: Cards, from: ProcessId, to: ProcessId): Route | null {
-  const [a, b] = [cards.get(from), cards.get(to)]
+  const a = cards.get(from)
+  const b = cards.get(to)
   if (a === undefined || b === undefined) return null
   const shift = add({ x: 0, y: 0 }, leftOf(a, b), 0.22 * a.height)
   return bent(exit(a, b, shift), exit(b, a, shift), 0.03)

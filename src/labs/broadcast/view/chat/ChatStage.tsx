@@ -49,7 +49,8 @@ const lookWithVector: LookOf = (flight, layout) => {
 
 /** Under FIFO order, a message shows its number among its sender's messages. */
 const lookWithNumber: LookOf = (flight, layout) => {
-  const [plain, facts] = [look(flight, layout), flight.facts as { number: number } | undefined]
+  const plain = look(flight, layout)
+  const facts = flight.facts as { number: number } | undefined
   return plain && facts ? { ...plain, text: `no. ${facts.number}: ${plain.text ?? ''}` } : plain
 }
 
@@ -58,7 +59,8 @@ const lookWithAcks: LookOf = (flight, layout) =>
 
 /** Where each server's messages are counted, they have its colour. */
 const lookBySender: LookOf = (flight, layout) => {
-  const [plain, { hue }] = [look(flight, layout), castOf(flight.from)]
+  const plain = look(flight, layout)
+  const { hue } = castOf(flight.from)
   return plain && { ...plain, color: hueColor(hue), ink: hueInk(hue) }
 }
 

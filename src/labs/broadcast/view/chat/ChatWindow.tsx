@@ -20,7 +20,8 @@ const ROUND = 16
 
 /** A band across the window, rounded where it meets the window's top or bottom. */
 function band(width: number, top: number, bottom: number, height: number): string {
-  const [a, b] = [top <= 0 ? ROUND : 0, bottom >= height - 0.5 ? ROUND : 0]
+  const a = top <= 0 ? ROUND : 0
+  const b = bottom >= height - 0.5 ? ROUND : 0
   const corner = (r: number, dx: number, dy: number) => `a${r},${r} 0 0 1 ${dx * r},${dy * r}`
   return `M0,${top + a}${corner(a, 1, -1)}H${width - a}${corner(a, 1, 1)}V${bottom - b}${corner(b, -1, 1)}H${b}${corner(b, -1, -1)}z`
 }
@@ -177,7 +178,8 @@ function wordsOf(
       ['waits for its number', 'no number'],
     ]
   const entry = awaitedEntry(first)
-  const [needed, has] = [first.vector[entry], vector[entry]]
+  const needed = first.vector[entry]
+  const has = vector[entry]
   if (hasVector && needed !== undefined)
     return [
       [`Held back${count}`, 'Held'],

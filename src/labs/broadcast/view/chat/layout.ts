@@ -70,7 +70,8 @@ function layout({ width, height, narrow }: Room, processes: readonly Standing[],
     labels: [{ x: width / 2, y: height - tall / 2, width, height: tall }],
     mostPills: rows > 1 || (pitch < 200 && processes.length > 3) ? 0 : isLow ? 9 : 6,
     route(from, to) {
-      const [a, b] = [spots.get(from), spots.get(to)]
+      const a = spots.get(from)
+      const b = spots.get(to)
       if (a === undefined || a.y !== b?.y) return undefined
       const ceiling = a.y - robot / 2 - sky + (isLow || (narrow && rows === 1) ? 48 : rows > 1 ? 20 : 26)
       return arc(a, b, { robot, pitch, ceiling, span: pitch * Math.min(3, across - 1) })

@@ -36,7 +36,8 @@ export function ofUnseenRival(
 ): Headline | null {
   if (payment === null || config.topic !== 'attacks') return null
   const lane = branches.findIndex(({ blocks }) => blocks.some((one) => one.payment && one.payment.id !== payment.id))
-  const [rival, other] = [branches[lane], branches[1 - lane]]
+  const rival = branches[lane]
+  const other = branches[1 - lane]
   if (rival?.state !== 'followed' || !other || rival.work <= other.work || nodes[1]?.branch === lane) return null
   const followers = nodes.flatMap(({ id, status, branch }) => (status === 'up' && branch === lane ? id : []))
   const side = bensSide(world)
@@ -79,7 +80,8 @@ function isComing({ payment, nodes }: ChainView, { world }: SuggestionContext): 
 
 /** Why Ben cannot learn of the payment or its confirmations, and whose repair helps; null if he can. */
 function blockage(view: ChainView, context: SuggestionContext) {
-  const [{ payment, nodes }, { world }] = [view, context]
+  const { payment, nodes } = view
+  const { world } = context
   const own = obstacle(world, MERCHANT, 'n2', withOwner)
   if (own !== null) {
     const why = 'Ben knows only what his node n2 reports. However many blocks the others mine, he sees none of them.'
@@ -91,7 +93,8 @@ function blockage(view: ChainView, context: SuggestionContext) {
     return { cause: 'no miner is on his side', why, ids: [] }
   }
   if (payment === null || isComing(view, context)) return null
-  const [payer, home] = [who(payment.from), payment.from === 'c1' ? 'n1' : payment.from]
+  const payer = who(payment.from)
+  const home = payment.from === 'c1' ? 'n1' : payment.from
   const sender = obstacle(world, payment.from, home, withOwner)
   const why = `The payment enters the network at ${home}, and has not reached Ben’s node n2. ${payer} repeats it every 30 s, so it gets through once the way is open.`
   if (sender !== null) return { cause: sender, why, ids: [payment.from, home] }

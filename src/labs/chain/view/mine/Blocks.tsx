@@ -69,7 +69,8 @@ function barsOf(
   isReal: boolean,
 ) {
   return all.map(({ block, x, y, color, look }) => {
-    const [width, height] = [step * block.span, heightOf(block)]
+    const width = step * block.span
+    const height = heightOf(block)
     return (
       <g key={`${block.id} ${y}`} className="chain-bar" data-look={look} style={{ color }}>
         <rect x={x - width / 2} y={y + blockHeight / 2 - height} width={Math.max(0.5, width - 1)} height={height} />

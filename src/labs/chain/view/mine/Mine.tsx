@@ -34,7 +34,9 @@ const look: LookOf = ({ type }) =>
 export function Mine(all: LabProps<ChainView>) {
   const view = useShownView(all.view)
   const props = { ...all, view }
-  const [hasPayment, hasMerchant, hasOdds] = [useShows('payment'), useShows('merchant'), useShows('odds')]
+  const hasPayment = useShows('payment')
+  const hasMerchant = useShows('merchant')
+  const hasOdds = useShows('odds')
   const depths = depthsOf(view)
   const { topic } = view.config
   const cast = JSON.stringify(
@@ -97,7 +99,8 @@ function castOf(view: ChainView, hasStreet: boolean): Cast {
     strays,
     isSplit,
   } = view
-  const [fork, tips] = [forkHeight(view), view.branches.map(({ height }) => height)]
+  const fork = forkHeight(view)
+  const tips = view.branches.map(({ height }) => height)
   return {
     fork,
     tips,
@@ -117,7 +120,8 @@ const LABELS_WIDTH = 200
 
 const Earth = memoByValue(function Earth({ width, height, ground }: Record<'width' | 'height' | 'ground', number>) {
   const pebbles = Array.from({ length: Math.round(width / 26) }, (_, i) => {
-    const [x, y] = [((i * 0.618) % 1) * width, ground + 20 + ((i * i * 0.137) % 1) * (height - ground - 26)]
+    const x = ((i * 0.618) % 1) * width
+    const y = ground + 20 + ((i * i * 0.137) % 1) * (height - ground - 26)
     return x < LABELS_WIDTH ? '' : `M${x.toFixed(0)} ${y.toFixed(0)}h${2 + (i % 4) * 2}`
   })
   return (

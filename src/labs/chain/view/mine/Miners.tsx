@@ -24,7 +24,8 @@ export function Miners({ view, layout }: { view: ChainView; layout: MineLayout }
       (isAttacked && branches[1]?.founder === id) ||
       (config.topic === 'attacks' && config.power > 0 && i === nodes.length - 1)
     const growth = Math.min(1.14, Math.max(0.86, (share * nodes.length) ** 0.3))
-    const [size, isTrying] = [Math.round(2 * spot.r * growth), hasHashes && hash !== null]
+    const size = Math.round(2 * spot.r * growth)
+    const isTrying = hasHashes && hash !== null
     const isInGallery = layout.gallery !== null && view.strays?.ids.includes(id) === true
     return (
       <Move key={id} x={spot.x} y={spot.y + spot.r - size / 2 - (isTrying ? 8 : 0)}>

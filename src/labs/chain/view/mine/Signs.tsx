@@ -46,7 +46,9 @@ function powerText(miners: ChainView['nodes'], sides: readonly string[][]): Word
 
 /** The name of the chain or of each branch, with its size and its share of the hash power. */
 export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: MineLayout }) {
-  const [hasVerdicts, hasPower, hasSecret] = [useShows('verdicts'), useShows('power'), useShows('secret')]
+  const hasVerdicts = useShows('verdicts')
+  const hasPower = useShows('power')
+  const hasSecret = useShows('secret')
   const hasUsers = useShows('payment')
   const sides = useIsFreePlay() ? sidesOf(world) : []
   const { branches, edited, nodes } = view
@@ -67,14 +69,16 @@ export function Signs({ view, world, layout }: LabProps<ChainView> & { layout: M
     return isEven(view) ? [[size + verdict, size], power] : [size, hasVerdicts ? [work + verdict, work] : power]
   }
   return layout.lanes.map(({ sign }, lane) => {
-    const [branch, other] = [branches[lane], branches[1 - lane]]
+    const branch = branches[lane]
+    const other = branches[1 - lane]
     const facts = branch && other ? linesOf(branch, other, lane) : [`${blocksText(view.height)} mined`]
     const users =
       hasUsers && view.isSplit && view.config.topic === 'forks' && !layout.narrow && layout.bore >= 84
         ? usersOf(view, lane)
         : []
     const lines = [...facts, ...users]
-    const [pitch, at] = [layout.narrow ? 17 : 21, { x: sign.x, width: sign.width, anchor: 'start' } as const]
+    const pitch = layout.narrow ? 17 : 21
+    const at = { x: sign.x, width: sign.width, anchor: 'start' } as const
     const y = sign.y + sign.height / 2 - (lines.length * pitch) / 2
     return (
       <g key={lane === 0 ? 'upper' : 'lower'} data-branch={branch && other && verdictOf(branch, other)}>
@@ -109,7 +113,8 @@ export function Confirmations({ view, depth, layout }: { view: ChainView; depth:
   const side = lane === 0 ? -1 : 1
   const y = (layout.lanes[lane]?.y ?? 0) + side * (bore / 2 + 12)
   const had = tip - holder.height + 1
-  const [from, to] = [xOf(holder.height) - step * 0.42, xOf(tip) + step * 0.42]
+  const from = xOf(holder.height) - step * 0.42
+  const to = xOf(tip) + step * 0.42
   const end = flag === null ? to : xOf(flag) + step * 0.42
   const words =
     flag === null ? plural(had, 'confirmation') : `${had} of ${plural(config.confirmations, 'confirmation')}`
@@ -135,14 +140,17 @@ export function Confirmations({ view, depth, layout }: { view: ChainView; depth:
 /** A bracket under the public blocks that an attacker's own branch lacks. */
 export function Lead({ view: { branches, isSplit, edited }, layout }: { view: ChainView; layout: MineLayout }) {
   const hasSecret = useShows('secret')
-  const [[upper, lower], lane] = [branches, layout.lanes[1]]
+  const [upper, lower] = branches
+  const lane = layout.lanes[1]
   if (!upper || !lower || !lane || isSplit) return null
   if (lower.state !== 'copy' && !(lower.state === 'secret' && hasSecret)) return null
   const { xOf, step, middle, narrow } = layout
   // A broken block is no progress.
   const reached = lower.height - (edited?.broken ?? 0)
-  const [from, to] = [xOf(reached + 1) - step * 0.42, xOf(upper.height) + step * 0.42]
-  const [text, size] = [`${blocksText(upper.height - reached)} behind`, narrow ? 15 : 20]
+  const from = xOf(reached + 1) - step * 0.42
+  const to = xOf(upper.height) + step * 0.42
+  const text = `${blocksText(upper.height - reached)} behind`
+  const size = narrow ? 15 : 20
   const half = textWidth(text, size, 700) / 2 + 10
   const x = Math.max((from + to) / 2, lane.end + half + 8)
   if (upper.height <= reached || x > to - 8 || x + half > layout.width) return null

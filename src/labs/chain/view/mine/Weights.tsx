@@ -8,7 +8,8 @@ import type { MineLayout } from './layout.ts'
 export function Weights({ view, layout }: { view: ChainView; layout: MineLayout }) {
   const hasSums = useShows('verdicts')
   const hasLegend = useShows('legend')
-  const [width, height] = [Math.min(640, layout.width - 16), Math.min(68, layout.ground - 6)]
+  const width = Math.min(640, layout.width - 16)
+  const height = Math.min(68, layout.ground - 6)
   const most = Math.max(1, ...view.branches.map(({ work }) => work))
   const [size, start] = layout.narrow ? [14, 92] : [19, 130]
   if (height < 36 || !(hasSums || hasLegend)) return null
@@ -17,8 +18,10 @@ export function Weights({ view, layout }: { view: ChainView; layout: MineLayout 
       <Card x={0} y={0} {...{ width, height }} rx={12} />
       {hasSums && <Label text="Total work" x={12} y={height / 2} anchor="start" size={size} weight={700} />}
       {view.branches.map(({ work, founder }, lane) => {
-        const [y, length] = [height * (0.28 + 0.44 * lane), ((width - start - 64) * work) / most]
-        const [x, tall] = [16 + (lane * width) / 2, lane === 0 ? height - 16 : 3]
+        const y = height * (0.28 + 0.44 * lane)
+        const length = ((width - start - 64) * work) / most
+        const x = 16 + (lane * width) / 2
+        const tall = lane === 0 ? height - 16 : 3
         return hasSums ? (
           <g key={founder} data-work>
             <rect

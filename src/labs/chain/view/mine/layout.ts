@@ -193,7 +193,8 @@ const hop = (a: Spot | undefined, b: Spot | undefined, height: number) =>
 function seatIn(box: Box, ids: readonly ProcessId[], seat: number, spots: Map<ProcessId, Spot>, gap = 0): number {
   const sizeIn = (rows: number) => Math.min(seat, box.height / rows, box.width / Math.ceil(ids.length / rows))
   const rows = [1, 2, 3, 4, 5].reduce((best, one) => (sizeIn(one) > sizeIn(best) ? one : best))
-  const [size, perRow] = [sizeIn(rows), Math.ceil(ids.length / rows)]
+  const size = sizeIn(rows)
+  const perRow = Math.ceil(ids.length / rows)
   for (const [i, id] of ids.entries()) {
     const y = box.y + box.height / 2 + (Math.floor(i / perRow) - (rows - 1) / 2) * size
     spots.set(id, { x: box.x + ((i % perRow) + 0.5) * (size + gap), y: y + 2, r: size * 0.4 })

@@ -12,9 +12,11 @@ const STEPS_HEIGHT = 34
 /** The gambler's ruin: for each lead of the attacker, its chance of ever getting ahead. */
 export function CatchUp(props: PosterProps) {
   const { id, share = 0 } = props.view.nodes.at(-1) ?? {}
-  const [hasLevel, hasBehind] = [useShows('level'), useShows('behind')]
+  const hasLevel = useShows('level')
+  const hasBehind = useShows('behind')
   const gain = overtakes(share, 0).ahead
-  const [up, down] = [percent(share), percent(1 - share)]
+  const up = percent(share)
+  const down = percent(1 - share)
   return (
     <Poster of={props} title={`${id}’s chance of ever getting ahead`}>
       {({ width, height, narrow }) => {

@@ -19,7 +19,8 @@ export function Difficulty(props: PosterProps) {
     <Poster of={props} title={title}>
       {({ width, height, narrow }) =>
         column({ x: 0, y: 0, width, height }, 2).map((cell, i) => {
-          const [period, box] = [periods[i], inset(cell, narrow ? 10 : 20, 10)]
+          const period = periods[i]
+          const box = inset(cell, narrow ? 10 : 20, 10)
           const [hashes, time] = narrow
             ? (column(box, 2) as [Box, Box])
             : [
@@ -95,7 +96,8 @@ function Hashes({ box, name, valid }: { box: Box; name: string; valid: number | 
 function Time(props: { box: Box; period: Period | undefined } & Record<'window' | 'planned' | 'longest', number>) {
   const { box, period, window, planned, longest } = props
   const { bar, heading, note, mark } = rowsOf(box)
-  const [scale, side] = [bar.width / longest, bar.height / 3]
+  const scale = bar.width / longest
+  const side = bar.height / 3
   const { seconds, times = [] } = period ?? {}
   return (
     <>

@@ -6,7 +6,8 @@ import { leastRoom } from '../mine/layout.ts'
 export type PosterProps = LabProps<ChainView>
 
 function layout(room: Room) {
-  const [width, height] = [Math.min(1100, room.width - (room.narrow ? 10 : 36)), Math.min(500, room.height - 16)]
+  const width = Math.min(1100, room.width - (room.narrow ? 10 : 36))
+  const height = Math.min(500, room.height - 16)
   return { spots: new Map(), card: { x: (room.width - width) / 2, y: (room.height - height) / 2, width, height } }
 }
 const noMessages = () => null

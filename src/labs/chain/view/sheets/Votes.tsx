@@ -20,10 +20,8 @@ export function Votes(props: PosterProps) {
     <Poster of={props} title="Who decides which payments count?">
       {({ width, height, narrow }) => {
         const columns = narrow ? 2 : computers.length
-        const [step, pitch] = [
-          width / columns,
-          (height - 4 - 50 * counts.length) / Math.ceil(computers.length / columns),
-        ]
+        const step = width / columns
+        const pitch = (height - 4 - 50 * counts.length) / Math.ceil(computers.length / columns)
         return (
           <>
             {computers.map((hosted, i) => (

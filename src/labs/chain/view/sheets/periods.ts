@@ -14,7 +14,8 @@ export function periodsOf({ pace, config: { window } }: ChainView): Period[] {
   const blocks = pace[0]?.height === 1 ? [{ height: 0, seconds: 0, work: 1 }, ...pace] : pace
   return groups(blocks, ({ height }) => Math.floor(height / window))
     .flatMap(([, own]) => {
-      const [first, last] = [own[0], own[window - 1]]
+      const first = own[0]
+      const last = own[window - 1]
       return first && last
         ? {
             seconds: last.seconds - first.seconds,

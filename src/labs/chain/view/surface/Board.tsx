@@ -46,7 +46,8 @@ function Tries({ view, box, narrow }: { view: ChainView; box: Box; narrow: boole
   const rule = `A new block needs a hash that ${goalOf(view.target)}`
   const counted =
     tries === null ? `${by}’s try ${count(last?.count ?? 0)}` : `${by} redoes the work: try ${count(tries)}`
-  const [left, right] = [box.x + 16, box.x + box.width - 16]
+  const left = box.x + 16
+  const right = box.x + box.width - 16
   const y = narrow ? middle + 12 : middle
   return (
     <>
@@ -93,7 +94,8 @@ export const oddsText = (odds: number): string =>
 function Chance(props: { box: Box; narrow: boolean; attacker: NodeView; view: ChainView; world: WorldView }) {
   const { box, narrow, attacker, view, world } = props
   const { confirmations } = view.config
-  const [share, rivals] = [runningShare(view, attacker, world), rivalsOf(view, attacker, world)]
+  const share = runningShare(view, attacker, world)
+  const rivals = rivalsOf(view, attacker, world)
   const race = `${percent(attacker.share)} against ${percent(powerOf(rivals))}`
   const reason = rivals.length < view.nodes.length - 1 && [`${attacker.id}’s ${race} on Ben’s side`, race]
   const odds = useMemo(() => overtakes(share, confirmations).ahead, [share, confirmations])
@@ -155,7 +157,8 @@ function Shares({ box, attacker, counted }: { box: Box; attacker: NodeView; coun
     },
   ]
   return rows.map(({ share, text }, i) => {
-    const [x, y] = [box.x + 12, box.y + 14 + i * (box.height / 2 - 4)]
+    const x = box.x + 12
+    const y = box.y + 14 + i * (box.height / 2 - 4)
     return (
       <g key={i === 0 ? 'power' : 'blocks'}>
         <Label text={text} x={x} y={y} anchor="start" width={full} weight={640} />

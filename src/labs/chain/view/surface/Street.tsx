@@ -77,7 +77,8 @@ export function Street({ view, layout }: Props) {
 
 /** The line from the merchant to the only node that he hears from. */
 export function MerchantLink({ layout: { spots, ground } }: Pick<Props, 'layout'>) {
-  const [ben, node] = [spots.get(MERCHANT), spots.get('n2')]
+  const ben = spots.get(MERCHANT)
+  const node = spots.get('n2')
   if (!ben || !node) return null
   return <path className="chain-wire" d={`M${ben.x} ${ground}v6H${node.x}V${node.y}`} />
 }

@@ -34,7 +34,8 @@ function learn(followed: Followed, event: Event<Clocks>): void {
 
 /** Whether a decision followed another, directly or through others; null if one of them is too old to be remembered. */
 function follows(followed: Followed, later: Decision, earlier: Decision): boolean | null {
-  const [a, b] = [followed.get(versionId(earlier)), followed.get(versionId(later))]
+  const a = followed.get(versionId(earlier))
+  const b = followed.get(versionId(later))
   return a === undefined || b === undefined ? null : (b.follows[a.chain] ?? 0) >= earlier.event
 }
 

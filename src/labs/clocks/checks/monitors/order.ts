@@ -17,7 +17,8 @@ export const stampsRise = monitor<Clocks, TrueOrder>({
     const learnt = learnOrder(memory, event, world)
     const earlier = learnt?.before.find(({ friend }) => friend === learnt.placed.friend)
     if (learnt === null || earlier === undefined || memory.lie !== null) return null
-    const [a, b] = [earlier.event, learnt.placed.event]
+    const a = earlier.event
+    const b = learnt.placed.event
     if (a.lamport < b.lamport && compareHybrid(a.hybrid, b.hybrid) < 0) return null
     const { friend } = learnt.placed
     return {

@@ -39,7 +39,8 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Situation {
   const [server] = timeServers
   if (told.state === 'stuck' || server === undefined)
     return { ...told, suggestions: repairs(world, [friend.id, ...timeServers.map(({ id }) => id)]) }
-  const [[fast, , right], [wrong]] = [clockSettings(server, dial), clockSettings(friend, dial)]
+  const [fast, , right] = clockSettings(server, dial)
+  const [wrong] = clockSettings(friend, dial)
   const slow = told.state !== 'busy' && { control: 'ask-slowly', label: 'Send a slow request' }
   const isWrong = (ahead: number) => Math.abs(ahead) > 50 * MS
   return {
@@ -128,7 +129,8 @@ function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: st
       why: `The error bound holds only if the time server is right, and if nobody sets ${name}’s clock after the reply.`,
     }
   const [t0 = 0, t1 = 0, t2 = 0, t3 = 0] = exchanges[0]?.trueAt ?? []
-  const [there, back] = [t1 - t0, t3 - t2]
+  const there = t1 - t0
+  const back = t3 - t2
   const isFooled = Math.abs(there - back) >= 20 * MS && Math.abs((there - back) / 2 - ahead) < 10 * MS
   if (isFooled && isOff(ahead, dial) && !isOff(timeServers[0]?.ahead ?? 0, dial))
     return {

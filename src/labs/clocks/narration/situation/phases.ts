@@ -32,7 +32,8 @@ export function planPhases(
   const { request, world, inputs, actedAt } = context
   const action = actionPhase(context)
   if (request === undefined || (request.answeredAt ?? actedAt) < actedAt) return [action]
-  const [what, config] = [request.operation as Operation, world.config as ClocksConfig]
+  const what = request.operation as Operation
+  const config = world.config as ClocksConfig
   const id = what.via ?? friendOf(world, request.client)
   if (what.type === 'ask') return [action, phase('ask', `You asked for ${who(id)}’s plan`, request.cause)]
   const clock = shownClock(events, config, selectionOf(inputs).clock, view.display.shown)

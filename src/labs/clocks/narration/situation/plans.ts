@@ -96,9 +96,11 @@ function openLetter(
     events.some(({ other, kind }) => kind === 'heard' && other && idOf(other) === idOf(sent))
   const sent = events.findLast(({ kind }) => kind !== 'heard')
   if (sent?.kind !== 'told' || sent.other === null || isRead(sent)) return null
-  const [from, to] = [sent.friend, sent.other.friend]
+  const from = sent.friend
+  const to = sent.other.friend
   const letter = `${who(from)}’s letter${sent.values.length === 1 ? ` with ${sent.values.join().slice(0, 20)}` : ''}`
-  const [about, blocked] = [[to, from], obstacles(world, from, to)]
+  const about = [to, from]
+  const blocked = obstacles(world, from, to)
   const isWriting = world.processes.some(({ id, unsynced, status }) => id === from && status === 'up' && unsynced > 0)
   if (isWriting || world.flights.some((one) => isNote(one) && one.from === from && one.to === to)) {
     const why = 'A letter carries the sender’s plans and logical clocks. The reader’s logical clocks jump above them.'
@@ -193,7 +195,8 @@ function nextSteps(
       control: `skew=${view.dial.isSlow ? 30 : 400}`,
       label: 'Make a clock fast',
     }
-  const [hasRound, hasSpread] = [decisions.length > 1 && unaware.length === 0, unaware.length < running.length - 1]
+  const hasRound = decisions.length > 1 && unaware.length === 0
+  const hasSpread = unaware.length < running.length - 1
   const tell = writer &&
     reader &&
     !isSent && {

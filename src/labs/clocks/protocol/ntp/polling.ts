@@ -80,7 +80,8 @@ export function readTime(
   reply: Extract<Message, { type: 'TimeReply' }>,
   env: Env<Clocks>,
 ): void {
-  const [now, elapsed] = [env.now(), env.elapsed()]
+  const now = env.now()
+  const elapsed = env.elapsed()
   self.time = resetIfClockSet(self.time, now - elapsed)
   const sample = readReply(self.time, server, reply, now, env)
   if (sample === null) return

@@ -203,7 +203,8 @@ export function estimateTime(time: TimeKeeping, elapsed: Micros, run: Run): Time
 export function adoptSample(time: TimeKeeping, server: ProcessId, sample: Sample, elapsed: Micros): TimeKeeping {
   const { ahead } = sample
   const distance = distanceOf(sample, elapsed)
-  const [low, high] = [ahead - distance, ahead + distance]
+  const low = ahead - distance
+  const high = ahead + distance
   const estimate = {
     sources: [{ server, ahead, distance }],
     low,

@@ -43,7 +43,8 @@ export const timeServer: Process<Clocks, TimeServerState> = {
 const stratumOf = (env: Env<Clocks>): number => (isChained(env.config) ? env.peers('time').indexOf(env.self) + 1 : 1)
 
 function onRequest(self: TimeServerState, from: ProcessId, origin: Origin, env: Env<Clocks>): void {
-  const [now, elapsed] = [env.now(), env.elapsed()]
+  const now = env.now()
+  const elapsed = env.elapsed()
   if (stratumOf(env) === 1) self.open.set(++self.requests, { from, origin, t1: toNtp(now, env.config) })
   else {
     self.time = resetIfClockSet(self.time, now - elapsed)

@@ -72,7 +72,8 @@ export const cutsThrough: Question = {
     { name: 'outside', label: 'Without', says: 'Events after the cut.', example: '', size: 'short' },
   ],
   answer(given, diagram) {
-    const [inside, outside] = [readEvents(given.field('inside'), diagram), readEvents(given.field('outside'), diagram)]
+    const inside = readEvents(given.field('inside'), diagram)
+    const outside = readEvents(given.field('outside'), diagram)
     const fits = (lengths: readonly number[]) =>
       inside.every((one) => holds(lengths, one)) && !outside.some((one) => holds(lengths, one))
     return [cutsFinding(diagram, '', fits)]

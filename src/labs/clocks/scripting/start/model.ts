@@ -88,7 +88,8 @@ export const startModel: StartModel<Clocks, GivenDiagram> = {
 
 function stamps(diagram: GivenDiagram): StartFinding<Clocks>[] {
   const events = stampedEvents(diagram)
-  const [names, ids] = [diagram.lanes.map(({ name }) => name), [...diagram.lanes.keys()].map(laneId)]
+  const names = diagram.lanes.map(({ name }) => name)
+  const ids = [...diagram.lanes.keys()].map(laneId)
   const rows = events.map(({ name, lane, lamport, vector }) => {
     const concurrent = events.filter((other) => compareVectors(vector, other.vector) === 'concurrent')
     return [
@@ -118,7 +119,8 @@ function deliveries({ lanes, multicasts }: GivenDiagram): StartFinding<Clocks>[]
   if (multicasts === undefined) return []
   const { senders, times } = multicasts
   const columns = ['process', ...senders.map((_, i) => `M${i + 1}`)]
-  const [causal, fifo] = [deliveriesOf(multicasts, 'causal'), deliveriesOf(multicasts, 'fifo')]
+  const causal = deliveriesOf(multicasts, 'causal')
+  const fifo = deliveriesOf(multicasts, 'fifo')
   const rowsOf = ({ delivered }: typeof causal) =>
     delivered.map((own, lane) => [
       lanes[lane]?.name ?? '',

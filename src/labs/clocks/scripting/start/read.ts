@@ -6,7 +6,9 @@ import { lanesOf, MAX_EVENTS, MAX_LANES, MAX_ROW, type Row } from './rows.ts'
 const MAX_MULTICASTS = 8
 
 export function readDiagram(given: Given): GivenDiagram {
-  const [diagram, messages, multicasts] = [given.field('diagram'), given.field('messages'), given.field('multicasts')]
+  const diagram = given.field('diagram')
+  const messages = given.field('messages')
+  const multicasts = given.field('multicasts')
   if (!multicasts.isEmpty)
     return diagram.isEmpty && messages.isEmpty
       ? readMulticasts(multicasts)
@@ -70,7 +72,8 @@ function addBetweenEvents(rows: readonly Row[], messages: Given): void {
       `there is no event “${name}”; add it to the diagram, or clear the diagram to send between processes`,
     )
   for (const { from, to } of readArrows(messages)) {
-    const [sender, { row, event }] = [find(from), find(to)]
+    const sender = find(from)
+    const { row, event } = find(to)
     if (sender.row === row)
       messages.refuse(`expected a message between two processes, found ${from}>${to} within ${row.name}`)
     if (event.from !== undefined)

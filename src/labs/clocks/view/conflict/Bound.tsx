@@ -32,10 +32,12 @@ interface BoundProps {
 /** The span on the bridge in which the true time must lie. Its name hangs below the clock's reading, at its middle. */
 export function Bound({ reading: { friend, wall, error }, x, y, dial, size, look }: BoundProps) {
   const [first = 0, last = 0] = x.range()
-  const [left, right] = [clamp(x(wall - error), first, last), clamp(x(wall + error), first, last)]
+  const left = clamp(x(wall - error), first, last)
+  const right = clamp(x(wall + error), first, last)
   const name = `${capitalize(friend)}’s clock ± ${spanText(error, dial)}`
   const width = textWidth(name, size, 700) + size * 1.2
-  const [middle, deck] = [clamp(x(wall), first + width / 2, last - width / 2), look.deck.height]
+  const middle = clamp(x(wall), first + width / 2, last - width / 2)
+  const deck = look.deck.height
   const top = y + deck + 6
   return (
     <g data-stage-part="bound">
@@ -58,7 +60,8 @@ interface NowProps extends Pick<BoundProps, 'x' | 'y' | 'size'> {
 export function Now({ at, x, y, size, fliesRight }: NowProps) {
   const [first = 0, last = 0] = x.range()
   if (x(at) < first || x(at) > last) return null
-  const [width, height] = [textWidth('true time', size, 700) + size, size * 1.5]
+  const width = textWidth('true time', size, 700) + size
+  const height = size * 1.5
   const top = y - 12 - height
   const left = clamp(x(at) - (fliesRight ? 0 : width), 0, last - width)
   return (

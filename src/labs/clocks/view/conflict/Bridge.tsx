@@ -15,13 +15,15 @@ interface BridgeProps {
   ticks: readonly { x: number; text: string }[]
 }
 
-/** The friends and their postboxes stand in front of its solid ends. */
-const [ARCHES, END] = [3, 190]
+const ARCHES = 3
+/** The friends and their postboxes stand in front of the bridge’s solid ends. */
+const END = 190
 
 /** The scale of timestamps, as a bridge from house to house. */
 export function Bridge({ y, width, height, look, title, ticks }: BridgeProps) {
   const deck = look.deck.height
-  const [span, pier] = [(width - 2 * END) / ARCHES, 13]
+  const span = (width - 2 * END) / ARCHES
+  const pier = 13
   const r = span / 2 - pier
   const arches = Array.from(
     { length: ARCHES },
@@ -62,7 +64,8 @@ interface BeadsProps {
 export function Beads({ steps, between: [from = 0, to = 0], x, y, look }: BeadsProps) {
   const pitch = x(1) - x(0)
   return steps.map(({ friend, lamport, kind }) => {
-    const [color, at] = [hueColor(hueOf(friend)), x(lamport)]
+    const color = hueColor(hueOf(friend))
+    const at = x(lamport)
     const hops =
       kind === 'told' &&
       from < lamport &&

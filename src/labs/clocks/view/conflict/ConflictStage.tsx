@@ -76,7 +76,8 @@ function Neighbours(given: Props) {
   const size = useLabelSize(props.scale)
   const events = useEvents(view)
   const judged = (all: ReturnType<typeof plansOf>) => (isBounded ? inRealOrder(all) : all)
-  const [plans, rivals] = [judged(allPlansOf(view).slice(-street.look.plans)), judged(plansOf(view))]
+  const plans = judged(allPlansOf(view).slice(-street.look.plans))
+  const rivals = judged(plansOf(view))
   const clock = config.stamp
   const keepsAll = !isLastWrite(config)
   const verdict = keepsAll ? null : verdictOn(rivals, clock, view.dial)
@@ -116,7 +117,8 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
   const { id, status, ahead, notes, events } = friend
   const { look, houses } = street
   const [plan, sibling] = versionsOf(notes, keyOf(view))
-  const [hue, inwards] = [hueOf(id), id === view.friends[0]?.id ? 1 : -1]
+  const hue = hueOf(id)
+  const inwards = id === view.friends[0]?.id ? 1 : -1
   const isLamport = (world.config as ClocksConfig).stamp === 'lamport'
   const reading = isLamport ? `time ${events.at(-1)?.lamport ?? 0}` : undefined
   return (
@@ -156,7 +158,8 @@ function Home(props: Props & { friend: FriendView; hasLost: boolean; size: numbe
 
 /** The way of a letter from the left postbox to the right one. */
 function routeOf({ middle: { x, width }, ground, look }: Street) {
-  const [margin, y] = [look.mail.margin, ground - look.mail.rise]
+  const margin = look.mail.margin
+  const y = ground - look.mail.rise
   return bent({ x: x + margin, y }, { x: x + width - margin, y }, 0.04)
 }
 

@@ -21,7 +21,8 @@ export function HadRead({ older, newer, from, to, y, size }: HadReadProps) {
     (one) => textWidth(one, size, 700) < to - from - 12,
   )
   if (text === undefined) return null
-  const [middle, gap] = [(from + to) / 2, size * 0.4]
+  const middle = (from + to) / 2
+  const gap = size * 0.4
   const cross = `M${middle - gap} ${y - gap}l${2 * gap} ${2 * gap}m0 ${-2 * gap}l${-2 * gap} ${2 * gap}`
   const broken = `M${from + 8} ${y}H${middle - 3 * gap}M${middle + 3 * gap} ${y}H${to - 8}${cross}`
   const arrow = `M${from + 8} ${y}H${to - 8}m${-gap} ${-gap}l${gap} ${gap}l${-gap} ${gap}`

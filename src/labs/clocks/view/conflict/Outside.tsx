@@ -8,7 +8,8 @@ import { Receiver } from '../figures/Receiver.tsx'
 /** Between the two friends: a commit wait that is running, or else a telephone call that the system knows nothing of. */
 export function Outside({ view, at, street, size }: { view: ClocksView; at: Micros; street: Street; size: number }) {
   const { look, ground, middle } = street
-  const [x, y] = [middle.x + middle.width / 2, ground + look.wire]
+  const x = middle.x + middle.width / 2
+  const y = ground + look.wire
   const waiting = view.friends.find(({ waitsUntil }) => waitsUntil !== null)
   const sign = { x, y: ground - 52, width: Math.min(middle.width - 350, 620), size }
   const showsCountdown = useShows('countdown')

@@ -137,7 +137,8 @@ function Knowledge({ hung, dial, size, y }: Pick<PlansProps, 'dial' | 'size'> & 
   const [a, b] = hung.slice(-2)
   if (a === undefined || b === undefined || a.event.friend === b.event.friend) return null
   if ([a, b].some(({ event }) => isOff(event.wall - event.trueAt, dial))) return null
-  const [from, to] = [Math.max(a.from.x, a.to.x), Math.min(b.from.x, b.to.x)]
+  const from = Math.max(a.from.x, a.to.x)
+  const to = Math.min(b.from.x, b.to.x)
   return <HadRead older={a.event} newer={b.event} {...{ from, to, y, size }} />
 }
 
@@ -165,7 +166,9 @@ function layOut({ plans, clock, dial, size, isBounded, street: { middle, look } 
   const font = Math.max(look.letter.font, size)
   const width = look.letter.width ?? Math.min(font * 7.6, middle.width / 5 - 10)
   const line = (at: number) => look.rope.y + look.rope.sag * (1 - (2 * (at / middle.width) - 1) ** 2)
-  const [ruler, pitch, edge] = [look.scale.y, width + 4, width / 2 + look.letter.margin]
+  const ruler = look.scale.y
+  const pitch = width + 4
+  const edge = width / 2 + look.letter.margin
   let last = edge - pitch
   const hung = plans.map((plan, i) => {
     last = clamp(
@@ -241,7 +244,8 @@ type HangingProps = ShownPlan &
 
 /** A letter below its peg, with a ribbon if it wins or is lost. A lost one hangs askew. */
 function Hanging({ event, fate, ribbon, width, font, clock, dial }: HangingProps) {
-  const [text, stamp] = [event.values.join().slice(0, 10), stampOf(event, clock, dial)]
+  const text = event.values.join().slice(0, 10)
+  const stamp = stampOf(event, clock, dial)
   const seal = width > 100 && dishSeal(text, font)
   const height = letterHeight(font, true) + (seal ? font * 0.9 : 0)
   return (

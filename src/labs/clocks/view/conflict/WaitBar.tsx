@@ -74,9 +74,11 @@ export function EndedWaits({
   dial,
   look,
 }: Pick<WaitBarProps, 'x' | 'dial' | 'look'> & { waits: readonly EndedWait[] }) {
-  const [y, height] = [look.scale.y + look.deck.height + 6, 1.8 * look.waitBar]
+  const y = look.scale.y + look.deck.height + 6
+  const height = 1.8 * look.waitBar
   return waits.map(({ friend, from, length, stamp }) => {
-    const [width, span] = [x(length) - x(0), spanText(length, dial)]
+    const width = x(length) - x(0)
+    const span = spanText(length, dial)
     return (
       <g key={friend + from} data-stage-part="waits">
         {from + length < stamp && (

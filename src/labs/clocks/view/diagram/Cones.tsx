@@ -71,8 +71,10 @@ function NameBelow({
   events,
   subject,
 }: NameProps) {
-  const [x, bottom] = [frame.x + along, frame.y + frame.height]
-  const [count, title] = [plural(events, 'event'), length < 640 ? short : name]
+  const x = frame.x + along
+  const bottom = frame.y + frame.height
+  const count = plural(events, 'event')
+  const title = length < 640 ? short : name
   if (frame.height < 480) return <Label text={`${title}: ${count}`} {...{ x, color }} y={bottom - 17} weight={700} />
   const isLong = length > 880
   return (
@@ -101,7 +103,8 @@ function cone({ sheet, events, along }: Placed<DiagramSheet>, { first, relations
     const own = events.filter((event) => event.friend === friend)
     const fromEnd = isPast ? own : own.toReversed()
     const count = fromEnd.findLastIndex((event) => relations.get(idOf(event)) === order) + 1
-    const [inside, outside] = [fromEnd[count - 1], fromEnd[count]]
+    const inside = fromEnd[count - 1]
+    const outside = fromEnd[count]
     if (inside === undefined && !isPast) return end
     if (inside === undefined)
       return Math.max(-2, Math.min(outside === undefined ? length : along(outside) - 34, apex * 0.45))
@@ -124,6 +127,7 @@ function cone({ sheet, events, along }: Placed<DiagramSheet>, { first, relations
     ({ x }) => x,
     ({ y }) => y,
   ).curve(isUpright ? curveBumpX : curveBumpY)(points)
-  const [a, b] = [at(end, edges[1]), at(end, edges[0])]
+  const a = at(end, edges[1])
+  const b = at(end, edges[0])
   return `${edge}L${a.x},${a.y}L${b.x},${b.y}Z`
 }

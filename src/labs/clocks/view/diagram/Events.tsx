@@ -82,7 +82,8 @@ function Dot({ event, sheet, rank, isLost }: { event: EventView; sheet: DiagramS
   const r = isDecision ? sheet.radius : sheet.look.ring
   const color = planColor(isDecision ? event.values[0] : (event.values[0] ?? event.holds[0]))
   const isSolid = isDecision && !isLost
-  const [text, size] = [shortPlan(event.values.join()), r > 20 ? 18 : 14]
+  const text = shortPlan(event.values.join())
+  const size = r > 20 ? 18 : 14
   const half = isDecision ? Math.max(r, textWidth(text, size, 640) / 2 + 5) : r
   const disc = (by: number) => ({ x: -half - by, y: -r - by, width: 2 * (half + by), height: 2 * (r + by), rx: r + by })
   return (

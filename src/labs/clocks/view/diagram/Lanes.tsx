@@ -45,7 +45,8 @@ export function Lanes({ placed: { sheet, events, along, now } }: { placed: Place
 export function Arrows({ placed }: { placed: Placed<DiagramSheet> }) {
   return placed.events.map((event) => {
     if (event.kind !== 'heard' || event.other === null || placed.along(event) < 0) return null
-    const [from, to] = [pointOf(placed, event.other), pointOf(placed, event)]
+    const from = pointOf(placed, event.other)
+    const to = pointOf(placed, event)
     return (
       <Arrow key={idOf(event)} from={from} to={to} color={planColor(event.values[0])} {...placed.sheet.look.arrow} />
     )

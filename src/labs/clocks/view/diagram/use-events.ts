@@ -21,7 +21,8 @@ export function useSubject({ view, world }: LabProps<ClocksView>) {
   const events = useEvents(view)
   const selection = useSelection()
   const config = world.config as ClocksConfig
-  const [friends, { shown, compared }] = [view.friends.length, view.display]
+  const friends = view.friends.length
+  const { shown, compared } = view.display
   const subject = useMemo(
     () => subjectOf(events, config, selection, { friends, shown, compared }),
     [events, config, selection, friends, shown, compared],

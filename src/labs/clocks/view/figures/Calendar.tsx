@@ -25,7 +25,9 @@ export const Calendar = memo(function Calendar({
 }: CalendarProps) {
   const isSmall = width < 120
   const dish = !isSmall && dishSeal(day, 21)
-  const [head, r, half] = [isSmall ? 20 : 32, isSmall ? 5 : 8, width / 2]
+  const head = isSmall ? 20 : 32
+  const r = isSmall ? 5 : 8
+  const half = width / 2
   return (
     <g transform={`translate(${x} ${y})`} pointerEvents="none">
       <rect className="clocks-shade" x={3 - half} y={5} {...{ width, height }} rx={r} />

@@ -20,7 +20,9 @@ export function Letter({ x = 0, y = 0, text, note, color, size, seal, isPale, ..
   const width =
     given.width ?? Math.max(size * 4.6, ...[text, note ?? ''].map((line) => textWidth(line, size, 700) + size * 1.6))
   const height = letterHeight(size, note !== undefined) + (seal && text !== '' ? size * 0.9 : 0)
-  const [half, flap, r] = [width / 2, size * (text === '' ? 1.9 : 1.55), size * 0.28]
+  const half = width / 2
+  const flap = size * (text === '' ? 1.9 : 1.55)
+  const r = size * 0.28
   const line = height - size * (note === undefined ? 0.65 : 2)
   const tip = `L${r} ${flap - 2}q${-r} 3 ${-2 * r} 0L${-half} ${r}`
   return (

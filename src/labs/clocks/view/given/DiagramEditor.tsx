@@ -8,11 +8,13 @@ import { type Cell, dragged, pressed, spareName } from './drawing.ts'
 import { EventDot, Lifeline, MessageArrow } from './marks.tsx'
 import { besideLane, type Grid, slotsOf, widestEvent } from './sheet.ts'
 
-const [NAMES, PITCH] = [52, 70]
+const NAMES = 52
+const PITCH = 70
 
 /** The diagram in the start dialog, with its Lamport times. The fields beside it do the same by keyboard. */
 export function DiagramEditor({ state, onChange }: StartPictureProps<GivenDiagram>) {
-  const [place, root] = [useRef<HTMLDivElement>(null), useRef<SVGSVGElement>(null)]
+  const place = useRef<HTMLDivElement>(null)
+  const root = useRef<SVGSVGElement>(null)
   const isDrawable = state.multicasts === undefined
   const names = [...state.lanes.map(({ name }) => name), ...(isDrawable ? [spareName(state)] : [])].slice(0, MAX_LANES)
   const slots = Math.max(7, slotsOf(state) + 1)
@@ -69,7 +71,8 @@ export function DiagramEditor({ state, onChange }: StartPictureProps<GivenDiagra
 }
 
 function Drawn({ diagram, grid }: { diagram: GivenDiagram; grid: Grid }) {
-  const [all, cycle] = [placedEvents(diagram), cycleOf(diagram)]
+  const all = placedEvents(diagram)
+  const cycle = cycleOf(diagram)
   const stamps = cycle === null ? stampedEvents(diagram) : []
   return (
     <g pointerEvents="none">

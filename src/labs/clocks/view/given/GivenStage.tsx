@@ -59,7 +59,9 @@ const FRIENDS = new Set(['alice', 'ben', 'cathy'])
 
 function Processes({ diagram, view, sheet }: Props & { sheet: GivenSheet }) {
   return diagram.lanes.map(({ name }, lane) => {
-    const [id, status, who] = [laneId(lane), view.friends[lane]?.status ?? 'up', name.toLowerCase()]
+    const id = laneId(lane)
+    const status = view.friends[lane]?.status ?? 'up'
+    const who = name.toLowerCase()
     const hue = sheet.figure > 0 && FRIENDS.has(who) ? laneHue(lane) : undefined
     const width = sheet.spots.get(id)?.width ?? 0
     return (
@@ -83,7 +85,8 @@ function Events({ diagram, view, sheet }: Props & { sheet: GivenSheet }) {
   useEffect(() => selectEvents([]), [])
   const all = shownEvents(diagram, view)
   const clock = givenClock(view, useInputs())
-  const [hasStamps, own] = [useShows('stamps'), useSelection().events]
+  const hasStamps = useShows('stamps')
+  const own = useSelection().events
   const ids = [...diagram.lanes.keys()].map(laneId)
   const stampOf = ({ done }: ShownEvent) => (hasStamps && done ? readingOf(clock, done, ids) : '')
   const picked = (own.length > 0 ? own : view.display.picked.split(/[\s,]+/)).flatMap(

@@ -34,7 +34,8 @@ export function NoteBoard({ sheet: { notes }, children }: { sheet: GivenSheet; c
 /** The direction of time, while the board has nothing to say. */
 export function TimeArrow({ sheet }: { sheet: GivenSheet }) {
   const { x, y } = middleOf(sheet.notes)
-  const [from, to] = [sheet.at(0.5, 0).x, sheet.at(sheet.slots + 0.5, 0).x]
+  const from = sheet.at(0.5, 0).x
+  const to = sheet.at(sheet.slots + 0.5, 0).x
   const look = { y, size: sheet.noteSize, color: 'var(--dim)' }
   if (from === to) return <Label text="Real time runs downwards" x={x} {...look} />
   return (
@@ -125,11 +126,13 @@ export function TotalOrder({ sheet, all }: NoteProps) {
     .toSorted((a, b) => a.time - b.time)
   const texts = ordered.map(({ name, time }) => `${name}\u00A0(${time})`)
   const { notes, noteSize: size } = sheet
-  const [title, pitch] = [size * 12, Math.max(...texts.map((text) => tagWidth(text, size))) + 10]
+  const title = size * 12
+  const pitch = Math.max(...texts.map((text) => tagWidth(text, size))) + 10
   const spare = notes.width - title - pitch * ordered.length
   const lists = [texts, ordered.map(({ name }) => name)]
   if (spare < 0) return <Note sheet={sheet} text={lists.map((list) => `Lamport’s total order\n${list.join(', ')}`)} />
-  const [left, { y }] = [notes.x + spare / 2, middleOf(notes)]
+  const left = notes.x + spare / 2
+  const { y } = middleOf(notes)
   return (
     <>
       <Label text="Lamport’s total order" x={left + title / 2} {...{ y, size }} weight={600} />

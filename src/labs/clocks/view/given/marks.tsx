@@ -34,7 +34,8 @@ export function StampText({ text, x, y, size, anchor = 'middle' }: StampTextProp
 /** A stamp on a plate, which keeps it readable over an arrow. */
 function Stamp(props: StampTextProps) {
   const { text, x, y, size, anchor } = props
-  const [width, pad] = [textWidth(text, size, 700), anchor === 'start' ? 1 : size / 5]
+  const width = textWidth(text, size, 700)
+  const pad = anchor === 'start' ? 1 : size / 5
   const left = x - pad - (anchor === 'start' ? 0 : width / 2)
   return (
     <>
@@ -56,7 +57,8 @@ interface MessageArrowProps {
 /** It bends around an event that lies in its way, which would look like its receiver. */
 export function MessageArrow({ grid, from, to, all, color, dashed }: MessageArrowProps) {
   const placeOf = ({ slot, lane }: PlacedEvent) => grid.at(slot, lane)
-  const [start, end] = [placeOf(from), placeOf(to)]
+  const start = placeOf(from)
+  const end = placeOf(to)
   const isBlocked = all.some((event) => {
     const share = (event.lane - from.lane) / (to.lane - from.lane)
     return share > 0 && share < 1 && distance(between(start, end, share), placeOf(event)) < grid.size / 2

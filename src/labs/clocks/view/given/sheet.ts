@@ -40,15 +40,15 @@ export const besideLane =
   (size: number): Grid['stampAt'] =>
   (side) => ({ x: 0, y: side * (size + 13), anchor: 'middle' })
 
-const [NAMES, HEAD, NOTES] = [116, 40, 56]
+const NAMES = 116
+const HEAD = 40
+const NOTES = 56
 
 export function leastRoom(diagram: GivenDiagram, narrow: boolean): Size {
-  const [slots, lanes, event, vector] = [
-    slotsOf(diagram),
-    diagram.lanes.length,
-    widestEvent(diagram),
-    widestVector(diagram),
-  ]
+  const slots = slotsOf(diagram)
+  const lanes = diagram.lanes.length
+  const event = widestEvent(diagram)
+  const vector = widestVector(diagram)
   return narrow
     ? { width: 20 + lanes * (event + vector + 4), height: HEAD + NOTES + 14 + 27 * slots }
     : { width: NAMES + 20 + slots * (Math.max(event, vector) + 4), height: NOTES + 20 + 70 * lanes }
@@ -58,10 +58,12 @@ export function leastRoom(diagram: GivenDiagram, narrow: boolean): Size {
 export const sheetOf = (diagram: GivenDiagram, room: Room): GivenSheet => (room.narrow ? upright : level)(diagram, room)
 
 function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
-  const [slots, lanes] = [slotsOf(diagram), diagram.lanes.length]
+  const slots = slotsOf(diagram)
+  const lanes = diagram.lanes.length
   const step = Math.min(170, (width - NAMES - 20) / slots)
   const pitch = Math.min(150, (height - NOTES - 20) / lanes)
-  const [left, top] = [(width - NAMES - step * slots) / 2, (height - NOTES - 14 - pitch * lanes) / 2]
+  const left = (width - NAMES - step * slots) / 2
+  const top = (height - NOTES - 14 - pitch * lanes) / 2
   const widest = Math.max(widestEvent(diagram), widestVector(diagram))
   const size = Math.max(14, Math.floor(Math.min(24, pitch / 5, (14 * (step - 8)) / widest)))
   const at = (slot: number, lane: number) => ({ x: left + NAMES + (slot - 0.5) * step, y: top + (lane + 0.5) * pitch })
@@ -83,7 +85,8 @@ function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
 
 function upright(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
   const slots = slotsOf(diagram)
-  const [step, pitch] = [(height - HEAD - NOTES - 14) / slots, (width - 20) / diagram.lanes.length]
+  const step = (height - HEAD - NOTES - 14) / slots
+  const pitch = (width - 20) / diagram.lanes.length
   const indent = (pitch - widestVector(diagram)) / 2
   const at = (slot: number, lane: number) => ({ x: 10 + indent + lane * pitch, y: HEAD + (slot - 0.5) * step })
   return {

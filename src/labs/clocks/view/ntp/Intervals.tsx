@@ -25,7 +25,8 @@ const verdictOn = ({ low }: Estimate, name: string): string =>
 export function Intervals({ estimate, name, ...rest }: IntervalsProps) {
   const { sources, low, high, liars } = estimate
   const ends = sources.flatMap(({ ahead, distance }) => [ahead - distance, ahead + distance])
-  const [least, most] = [Math.min(...ends), Math.max(...ends)]
+  const least = Math.min(...ends)
+  const most = Math.max(...ends)
   // A margin shows where the intervals end, even if all are alike.
   const margin = Math.max(0, 4 * Math.min(...sources.map(({ distance }) => distance)) - (most - least)) / 2
   const lanes = sources.map(({ server, ahead, distance }): TimeLane => {

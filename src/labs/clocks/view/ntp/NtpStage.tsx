@@ -52,7 +52,8 @@ export function NtpStage(given: LabProps<ClocksView>) {
   const { view, selected } = props
   const friend = chosenFriend(props)
   const server = view.timeServers.find(({ id }) => id === selected) ?? view.timeServers[0]
-  const [left, right] = [friend.id, server?.id]
+  const left = friend.id
+  const right = server?.id
   const others = view.friends.length - 1 + Math.max(0, view.timeServers.length - 1)
   const layout = useCallback(
     (room: Room, all: readonly Standing[]) => layoutOf(room, all, [left, right]),
@@ -89,13 +90,15 @@ function layoutOf(
   const look = lookOf(room.narrow)
   const others = processes.filter(({ id, beside }) => beside === null && !housed.includes(id))
   const street = streetIn(room, rowsOf(others.length, look))
-  const [row, columns] = [rowsOf(1, look), Math.min(others.length, look.others.columns)]
+  const row = rowsOf(1, look)
+  const columns = Math.min(others.length, look.others.columns)
   const cell = Math.min(220, (width - 16) / columns)
   const top = street.ground + look.others.top
   const spots = new Map<string, Spot>()
   for (const [i, id] of housed.entries()) if (id !== undefined) spots.set(id, street.houses[i] as Spot)
   for (const [i, { id }] of others.entries()) {
-    const [x, y] = [width / 2 + ((i % columns) - (columns - 1) / 2) * cell, top + (Math.floor(i / columns) + 0.5) * row]
+    const x = width / 2 + ((i % columns) - (columns - 1) / 2) * cell
+    const y = top + (Math.floor(i / columns) + 0.5) * row
     spots.set(id, { x, y, width: cell - 12, height: row - 14 })
   }
   return {
@@ -120,7 +123,8 @@ function Picture(given: Omit<Props, 'size'>) {
       {[...view.friends, ...view.timeServers].map((owner: Owner) => {
         const { id, status, ahead } = owner
         const isFriend = 'notes' in owner
-        const [hue, trouble] = [isFriend ? 1 : 3, troubleOf(owner, world)]
+        const hue = isFriend ? 1 : 3
+        const trouble = troubleOf(owner, world)
         const name = isFriend ? capitalize(id) : view.timeServers.length === 1 ? 'Time server' : id
         return (
           <Server
@@ -225,7 +229,9 @@ function Middle(props: Props) {
   )
   const { latency } = world.network
   const legs = readings && legsOf(readings, flight, at, latency.type === 'constant' ? latency.value : Infinity)
-  const [name, { dial }, { estimate }] = [capitalize(friend.id), view, friend]
+  const name = capitalize(friend.id)
+  const { dial } = view
+  const { estimate } = friend
   const isAtDoor = flight?.type === 'TimeReply' && flight.arrivesAt - at < (flight.arrivesAt - flight.sentAt) / 20
   const { margin, top } = look.slopes
   const slopes = { x: box.x + margin, y: box.y + top, width: box.width - 2 * margin }

@@ -20,12 +20,15 @@ import { millis } from '../../view-model/times.ts'
 import { chosenFriend } from '../FriendChoice.tsx'
 import { FRIEND, SERVER } from './trips.ts'
 
-const [DELAY, OFFSET] = [{ 'data-stage-part': 'delay' }, { 'data-stage-part': 'offset' }]
+const DELAY = { 'data-stage-part': 'delay' }
+const OFFSET = { 'data-stage-part': 'offset' }
 
 /** Two lines of time over a board with two sums: side by side, or one above the other on a narrow stage. */
 function layoutOf({ width, height, narrow }: Room) {
   const all = Math.min(width - 24, 1140)
-  const [edge, size, tall] = [(width - all) / 2, narrow ? 15 : Math.min(22, Math.floor(all / 42)), narrow ? 104 : 76]
+  const edge = (width - all) / 2
+  const size = narrow ? 15 : Math.min(22, Math.floor(all / 42))
+  const tall = narrow ? 104 : 76
   const board = { x: edge, y: height - tall - 8, width: all, height: tall }
   const sum = (share: number) =>
     narrow
@@ -87,7 +90,8 @@ function arrowOf(from: 'friend' | 'server', sentAt: Micros, arrivesAt: Micros, c
 
 /** The four stamps, the two waits that the round trip comes from, and the server's time when its answer arrives. */
 function Trip({ layout, unit, number, done, trueAt, shown, who, now }: TripProps) {
-  const [hasDelay, offset] = [useShows('delay') && done !== undefined, useShows('offset') && done?.sample]
+  const hasDelay = useShows('delay') && done !== undefined
+  const offset = useShows('offset') && done?.sample
   const [first = 0, asked = 0, answered = 0, last = 2 * now - first + 1] = trueAt
   const [t0 = 0, t1 = 0, t2 = 0, t3 = 0] = shown
   const stamps = (color: string, ...which: number[]) =>

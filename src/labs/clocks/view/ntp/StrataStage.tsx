@@ -135,7 +135,8 @@ function Axis({ card, x: placeOf, half, overlap, rows }: AxisProps) {
   const { x, y, width, height } = card
   const tick = (2 * half) / 3
   const side = { y: y + 22, size: 17, color: 'var(--dim)' }
-  const [low, high] = [placeOf(overlap?.low ?? 0), placeOf(overlap?.high ?? 0)]
+  const low = placeOf(overlap?.low ?? 0)
+  const high = placeOf(overlap?.high ?? 0)
   return (
     <>
       <Card {...card} rx={20} />
@@ -171,7 +172,8 @@ function layoutOf({ width, height, narrow }: Room, ids: readonly string[], strat
   const r = Math.min(look.strata.r, step * 0.32)
   const figure = width > 900 && ids.length === strata + 1 ? step * 0.8 : 0
   const wide = Math.min(width - 12 - 1.4 * figure, 1160)
-  const [left, top] = [(width - wide + 1.2 * figure) / 2, (height - step * ids.length - 48) / 2]
+  const left = (width - wide + 1.2 * figure) / 2
+  const top = (height - step * ids.length - 48) / 2
   const { names } = look.strata
   // Friends stand beside the chain, so that the wire to one does not run through another.
   const indent = (i: number) => (i < strata ? 0 : (r * 2 * (ids.length - 1 - i)) / Math.max(1, ids.length - strata - 1))
@@ -244,10 +246,8 @@ function Bound({ owner, textsOf, x, y, size }: BoundProps) {
   })
   const text = { y: y + size * 0.9, size, weight: 600 }
   // The error is named on its dot's side of the true time, and the bound on the other.
-  const [left, right] = [
-    { x: x(0) - 8, anchor: 'end' },
-    { x: x(0) + 8, anchor: 'start' },
-  ] as const
+  const left = { x: x(0) - 8, anchor: 'end' } as const
+  const right = { x: x(0) + 8, anchor: 'start' } as const
   const [near, far] = ahead <= -ms(1) ? [left, right] : [right, left]
   return (
     <g aria-hidden="true">

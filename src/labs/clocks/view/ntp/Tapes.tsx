@@ -37,7 +37,8 @@ export function Tapes({ box, look, name, readings, legs, at, dial, isFooled }: T
   const { there, back, error } = tripsOf(readings)
   const isDone = trueAt.length > 3
   const waited = isDone ? there + back : at - (trueAt[0] ?? 0)
-  const [turn, now] = [legs.there / legs.whole, isDone ? 1 : Math.min(1, waited / legs.whole)]
+  const turn = legs.there / legs.whole
+  const now = isDone ? 1 : Math.min(1, waited / legs.whole)
   const tape = { box, look, seconds: dial.isSlow ? Math.min(60, Math.max(1, Math.round(legs.whole / SECOND))) : 1 }
   const say = (long: string, short: string, time: number) => `${look.hasRemarks ? long : short} ${spanText(time, dial)}`
   const title = useShows('duration', false) ? '↓ A monotonic clock counts' : `↓ ${name} measures a wait of`

@@ -7,7 +7,8 @@ import { millis } from '../../view-model/times.ts'
 export function tripsOf({
   trueAt: [t0 = 0, t1 = 0, t2 = 0, t3 = 0],
 }: Readings): Record<'there' | 'back' | 'error', Micros> {
-  const [there, back] = [t1 - t0, t3 - t2]
+  const there = t1 - t0
+  const back = t3 - t2
   return { there, back, error: (there - back) / 2 }
 }
 
@@ -19,7 +20,8 @@ export function overlapOf(
   if (!estimate || estimate.low === null) return null
   const believed = servers.filter(({ id, bound }) => bound !== null && !estimate.liars.includes(id))
   const ends = (side: number) => believed.map(({ ahead, bound }) => ahead + side * (bound ?? 0))
-  const [low, high] = [Math.max(...ends(-1)), Math.min(...ends(1))]
+  const low = Math.max(...ends(-1))
+  const high = Math.min(...ends(1))
   return believed.length > 1 && low <= high ? { low, high, count: believed.length } : null
 }
 
@@ -29,7 +31,8 @@ export const SERVER = 'var(--green)'
 /** An error bound as the sum of its parts, from the longest wording to the shortest. */
 export function boundTexts(bound: number, { inherited, grown }: BoundParts): string[] {
   const [all = 0, above = 0, drift = 0] = [bound, inherited, grown].map((part) => Number(millis(part)))
-  const [total, tail] = [`±${all} ms`, drift > 0 ? ` + ${drift} drift` : '']
+  const total = `±${all} ms`
+  const tail = drift > 0 ? ` + ${drift} drift` : ''
   const sums = [above > 0 && `${above} inherited + ${all - above - drift}${tail}`, drift > 0 && `${all - drift}${tail}`]
   return [...sums.flatMap((sum) => (sum ? `${sum} = ${total}` : [])), total]
 }

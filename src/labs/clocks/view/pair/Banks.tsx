@@ -24,7 +24,8 @@ export const Banks = memo(function Banks({
   /** A note, a letter or a wall may lie on the river, and needs its place. */
   hasNote: boolean
 }) {
-  const [first, second] = [sheet.at(0, 0), sheet.at(0, 1)]
+  const first = sheet.at(0, 0)
+  const second = sheet.at(0, 1)
   if (sheet.across === 'x')
     return (
       <g aria-hidden="true">

@@ -80,10 +80,8 @@ function Table(props: { pair: Pair; notation: Notation; look: Look; width: numbe
         <g key={idOf(event)} transform={`translate(0 ${head + pitch * (row + 0.9)})`}>
           <Words text={nounOf(event).slice(0, 9)} x={pad} size={look.table.name} weight={700} anchor="start" />
           {numbersOf(event, notation).map(({ id, text }, i) => {
-            const [r, half] = [
-              pitch * 0.43,
-              Math.max(pitch * 0.43, textWidth(text.replaceAll('1', '0'), font, 700) / 2 + 11),
-            ]
+            const r = pitch * 0.43
+            const half = Math.max(pitch * 0.43, textWidth(text.replaceAll('1', '0'), font, 700) / 2 + 11)
             const ring = { x: -half, y: -r, width: 2 * half, height: 2 * r, rx: r }
             return (
               <g key={id} transform={`translate(${columns[i]} 0)`}>

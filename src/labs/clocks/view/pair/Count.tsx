@@ -44,7 +44,8 @@ export function countWidth(props: CountProps): number {
 
 /** A timestamp on a round stone with a light rim, around the origin. */
 export function Count(props: CountProps) {
-  const [half, r] = [countWidth(props) / 2 + props.r * 0.15, props.r * 1.15]
+  const half = countWidth(props) / 2 + props.r * 0.15
+  const r = props.r * 1.15
   return (
     <>
       <rect className="clocks-paper" x={-half} y={-r} width={2 * half} height={2 * r} rx={r} />

@@ -51,7 +51,8 @@ function crossings(placed: Placed, size: number): [number, number][] {
   const unread = unreadIn(events)
   return events.flatMap((event): [number, number][] => {
     if (along(event) < 0) return []
-    const [at, { sent }] = [pointOf(placed, event), causesOf(event, placed)]
+    const at = pointOf(placed, event)
+    const { sent } = causesOf(event, placed)
     if (unread.includes(event)) return [[at.x - size * 3.4, at.x + SLANT * zoom + size * 3.4]]
     if (sent === undefined) return []
     const share = event.friend === sheet.friends[0] ? sheet.look.river : 1 - sheet.look.river
@@ -67,11 +68,13 @@ export function Gap({ placed, subject, notation: { size } }: RuleProps) {
   const [top, bottom] = sheet.friends.map((id) => [subject.first, subject.second].find((one) => one?.friend === id))
   if (!sheet.look.hasRemarks || !isClash(subject) || top === undefined || bottom === undefined) return null
   if (Math.min(placed.along(top), placed.along(bottom)) < nearestOf(sheet)) return null
-  const [a, b] = [pointOf(placed, top), pointOf(placed, bottom)]
+  const a = pointOf(placed, top)
+  const b = pointOf(placed, bottom)
   const arePlans = top.kind === 'decided' && bottom.kind === 'decided'
   const text = `no arrows link ${arePlans ? [top, bottom].map((one) => nounOf(one).slice(0, 10)).join(' and ') : 'the two'}`
   const half = textWidth(text, size, 700) / 2 + size * 0.7
-  const [middle, y] = [clamp((a.x + b.x) / 2, sheet.frame.x + half, sheet.card.x), a.y + 122]
+  const middle = clamp((a.x + b.x) / 2, sheet.frame.x + half, sheet.card.x)
+  const y = a.y + 122
   const x = isFreePlay ? freeSpot(middle, half, [sheet.frame.x - 190, sheet.card.x], crossings(placed, size)) : middle
   if (x === undefined) return null
   return (

@@ -55,7 +55,9 @@ function Plot(props: LabProps<ClocksView> & { sheet: Sheet; room: Room }) {
   const { events, subject } = useSubject(props)
   const size = useLabelSize(props.scale)
   const clip = useId()
-  const [{ clock }, { friends, card }, { isSlow, begins }] = [subject, sheet, view.dial]
+  const { clock } = subject
+  const { friends, card } = sheet
+  const { isSlow, begins } = view.dial
   const notation = useMemo(
     () => ({ clock, friends, size, dial: { isSlow, begins } }),
     [clock, friends, size, isSlow, begins],

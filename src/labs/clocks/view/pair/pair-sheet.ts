@@ -16,7 +16,10 @@ export const pairSheetOf = (room: Room, processes: readonly Standing[]): Sheet =
 
 function level({ width, height }: Room, friends: readonly string[], processes: readonly Standing[]): Sheet {
   const all = Math.min(width, 1600)
-  const [left, top, pitch, board] = [(width - all) / 2, (height - 620) * 0.6, 346, Math.round(all * 0.222)]
+  const left = (width - all) / 2
+  const top = (height - 620) * 0.6
+  const pitch = 346
+  const board = Math.round(all * 0.222)
   const frame = { x: left + 204, y: top, width: all - 204 - board - 30, height: 620 }
   const zoom = (frame.width - 24) / PLACES
   const at = (along: number, lane: number) => ({ x: frame.x - 24 + along, y: top + 200 + lane * pitch })
@@ -37,7 +40,8 @@ function level({ width, height }: Room, friends: readonly string[], processes: r
 }
 
 function upright({ width, height }: Room, friends: readonly string[], processes: readonly Standing[]): Sheet {
-  const [all, pitch] = [Math.min(width, 440), 116]
+  const all = Math.min(width, 440)
+  const pitch = 116
   const frame = { x: (width - all) / 2, y: 84, width: all, height: height - 84 - 142 }
   const at = (along: number, lane: number) => ({ x: width / 2 + (lane - 0.5) * pitch, y: frame.y + along })
   return {

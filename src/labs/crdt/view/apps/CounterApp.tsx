@@ -48,7 +48,8 @@ export function CounterApp(props: AppProps) {
   const size = Math.min(head * 0.8, isSlim ? 38 : 76)
   const y = box.y + head / 2 + 2
   const color = valueColor(props, value)
-  const [high, wide] = [Math.min(46, head - 12), isSlim ? 44 : 78]
+  const high = Math.min(46, head - 12)
+  const wide = isSlim ? 44 : 78
   const right = box.x + box.width - 10
   const x = box.x + (isSlim ? 10 : 24 + size * 0.8)
   const room = right - wide - high - 12 - x
@@ -116,7 +117,9 @@ function TotalsLine({ device: { totals }, box }: AppProps) {
 /** A story has only the button that it speaks of. */
 function Buttons({ y, high, wide, ...props }: AppProps & Record<'y' | 'high' | 'wide', number>) {
   const { view, device, box, isNarrated } = props
-  const [isTicket, value, name] = [view.tickets > 0, Number(device.value), castName(device.id)]
+  const isTicket = view.tickets > 0
+  const value = Number(device.value)
+  const name = castName(device.id)
   const right = box.x + box.width - 10
   return (
     <>

@@ -24,7 +24,8 @@ function layOut(props: AppProps): Row[] {
   const units = shown.length + (isBelow ? 0.75 * conflicts : 0)
   const unit = Math.min(80, (box.height - 8) / units)
   const indent = box.width < 240 ? 48 : 72
-  const [x, width] = [box.x + indent, box.width - indent - 10]
+  const x = box.x + indent
+  const width = box.width - indent - 10
   const gap = unit * 0.16
   let y = box.y + (box.height - unit * units + gap) / 2
   return shown.map((one) => {

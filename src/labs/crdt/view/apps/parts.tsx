@@ -58,7 +58,8 @@ export const tombstone = ({ x, y, width, height }: Box): string =>
 
 /** An id, as a tag in its author's colour or as a tombstone; hollow if its counter is 0. `x` is its left edge. */
 export function IdChip({ id, x, y, size, isRemoved }: Point & { id: Id; size: number; isRemoved?: boolean }) {
-  const [width, half] = [chipWidth(id, size), size * 0.75]
+  const width = chipWidth(id, size)
+  const half = size * 0.75
   const color = lineOf(id.actor) ? colorOf(id.actor) : 'var(--dim)'
   const isEmpty = id.counter === 0
   return (

@@ -7,7 +7,8 @@ import { type Char, isVisible } from '../../protocol/char-list.ts'
  * `l` of `Hello` is new.
  */
 export function editBetween(before: string, after: string, caret: number): Edit {
-  const [old, now] = [Array.from(before), Array.from(after)]
+  const old = Array.from(before)
+  const now = Array.from(after)
   const shorter = Math.min(old.length, now.length)
   const mostKept = Math.min(shorter, Array.from(after.slice(caret)).length)
   let tail = 0
@@ -21,7 +22,8 @@ export function editBetween(before: string, after: string, caret: number): Edit 
 
 /** The edit that replaces a whole selection, also where its ends equal the new text. Null if `after` is no such result. */
 export function replacement(before: string, after: string, [start, end]: readonly [number, number]): Edit | null {
-  const [head, tail] = [before.slice(0, start), before.slice(end)]
+  const head = before.slice(0, start)
+  const tail = before.slice(end)
   if (start === end || after.length < head.length + tail.length || !after.startsWith(head) || !after.endsWith(tail))
     return null
   const insert = after.slice(start, after.length - tail.length)
@@ -38,7 +40,8 @@ export function movedOffset(
   offset: number,
   side: 'left' | 'right',
 ): number {
-  let [old, now] = [0, 0]
+  let old = 0
+  let now = 0
   for (const one of chars) {
     if (old >= offset && (side === 'left' || wasShown(one))) break
     if (wasShown(one)) old += one.char.length

@@ -50,7 +50,8 @@ function shuffle(stage: Stage, tasks: readonly TaskView[]): Phase {
 /** A stream's recovery: tasks move, and open lines are replayed. */
 export function streamPhases(now: Now, { state }: Headline): PhaseDraft {
   const { tickets, machines, hosts } = now.view
-  const [moves, replays] = [sinceAction(now, 'moved'), sinceAction(now, 'replayed')]
+  const moves = sinceAction(now, 'moved')
+  const replays = sinceAction(now, 'replayed')
   const open = tickets.filter((ticket) => ticket.state === 'open')
   const replayed = replays.length > 0 && phase('replay', plural(replays.length, 'replay'), replays[0])
   if (state === 'stuck') return [replayed]
@@ -85,9 +86,11 @@ export const repairOf = (now: Now) => sinceAction(now, 'viewLoaded').findLast(({
 /** Lambda's batch run that the user has started, or that applies new code, or that repairs a count. */
 export function batchPhases(now: Now, { state }: Headline): PhaseDraft {
   const { lambda, keepCapitals } = now.view
-  const [isWrong, repair] = [lambda.error !== 0 && !keepCapitals, repairOf(now)]
+  const isWrong = lambda.error !== 0 && !keepCapitals
+  const repair = repairOf(now)
   if (state === 'stuck' || !(isWrong || repair || hasStartedRun(now) || now.last?.type === 'configure')) return []
-  const [starts, views] = [sinceAction(now, 'submitted'), sinceAction(now, 'viewLoaded')]
+  const starts = sinceAction(now, 'submitted')
+  const views = sinceAction(now, 'viewLoaded')
   const end = isWrong ? undefined : (repair ?? views.find(({ seq }) => seq > (starts[0]?.seq ?? Infinity)))
   const start = starts.findLast(({ seq }) => (end ? seq < end.seq : seq > (views.at(-1)?.seq ?? 0)))
   return [

@@ -59,7 +59,8 @@ function layerTrouble(now: Now): Headline | null {
   const both =
     'The store holds the batch view and the speed view, and answers a query with their sum. Neither layer can write to it now. Both views are on its disk, and come back with it.'
   if (store !== null) return stuck(now, `No query is answered, and both views stand still: ${store}.`, both, [STORE])
-  const [speed, batch] = [streamTrouble(now), batchTrouble(now)]
+  const speed = streamTrouble(now)
+  const batch = batchTrouble(now)
   const told = [speed, batch].find((one) => one?.state === 'waiting') ?? speed ?? batch
   if (told === null) return null
   const { batchLines } = now.view.lambda

@@ -61,7 +61,8 @@ function catchUp(self: Worker, spout: Spout, env: FlowEnv): void {
 }
 
 function sendLine(self: Worker, spout: Spout, line: number, again: boolean, env: FlowEnv): void {
-  const [root, id] = [Math.floor(env.random() * 4294967296) * 128 + line, newId(env)]
+  const root = Math.floor(env.random() * 4294967296) * 128 + line
+  const id = newId(env)
   const task = spout.turn++ % PARALLELISM
   spout.pending = [...spout.pending, { root, line, id, old: false, again }]
   ack(self, root, id, 'spout', env)

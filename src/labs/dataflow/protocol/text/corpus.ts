@@ -29,7 +29,8 @@ const wordsIn = (tokens: readonly { word: string }[]): string[] => tokens.map(({
 
 /** An empty text stands for the poem. */
 export function corpusOf(run: { readonly config: { readonly text: string }; readonly rules: number }): Corpus {
-  const [{ text }, scanner] = [run.config, scannerOf(run)]
+  const { text } = run.config
+  const scanner = scannerOf(run)
   const isSpread = since2.spreadsText(run)
   const known = parsed.get(text)
   if (known?.corpus.scan === scanner && known.isSpread === isSpread) return known.corpus

@@ -12,7 +12,8 @@ const small = new Map(pointsOf(CAPITALS).map((point, i) => [point, point + (shif
 
 /** A point is inside a range if an odd number of edges is at or below it. */
 function isIn(edges: readonly number[], point: number): boolean {
-  let [low, high] = [0, edges.length]
+  let low = 0
+  let high = edges.length
   while (low < high) {
     const middle = (low + high) >> 1
     if ((edges[middle] as number) <= point) low = middle + 1

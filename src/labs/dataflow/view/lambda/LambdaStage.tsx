@@ -78,7 +78,8 @@ function Ribbons(drawn: Drawn) {
 /** The workers serve both layers. Where there is room, each says what it does for them. */
 function Workers({ view, layout: { bench, spots }, room }: Drawn & { room: Room }) {
   const workers = view.machines.filter(({ rack }) => rack !== null)
-  const [width, y] = [bench.width / (workers.length + 1), bench.y + bench.height + 14]
+  const width = bench.width / (workers.length + 1)
+  const y = bench.y + bench.height + 14
   const hasDuties = width > 150 && room.height - y > 30
   return (
     <>

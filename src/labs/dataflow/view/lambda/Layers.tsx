@@ -55,8 +55,10 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
   const count = layer === 'batch' ? lambda.batch : followed.count - lambda.batch
   const range = [...new Set([lines[0]?.number, lines.at(-1)?.number])].join('–')
   const name = layer === 'batch' ? 'Batch' : 'Speed'
-  const [head, color] = [clamp(height * 0.26, 22, 34), COLORS[layer]]
-  const [middle, size] = [y + height / 2 + 3, clamp(height * 0.3, 20, 40)]
+  const head = clamp(height * 0.26, 22, 34)
+  const color = COLORS[layer]
+  const middle = y + height / 2 + 3
+  const size = clamp(height * 0.3, 20, 40)
   const title = { y: y + head / 2, color: 'var(--on-strong)' }
   return (
     <>

@@ -82,8 +82,10 @@ const Token = ({ is, x, y, r }: { is: string; x: number; y: number; r: number })
     />
   ))
 
-/** A line of this width has room for the followed word, or for its text. */
-const [WITH_WORD, WITH_TEXT] = [52, 108]
+/** A line of this width has room for the followed word. */
+const WITH_WORD = 52
+/** A line of this width has room for its text. */
+const WITH_TEXT = 108
 
 const Cell = memoByValue(function Cell({ line, word, box }: { line: LogLine; word: string; box: Box }) {
   const { number, text, layer, count, truth, isOpen, isMissing } = line

@@ -21,7 +21,9 @@ import { least } from '../parts/layout.ts'
 import { MapReduceStage } from './MapReduceStage.tsx'
 
 const EMITS = { count: 'word, 1', length: 'len(word), 1', line: 'word, n' }
-const [LINES, WORDS, KEYS] = [4, 3, 6]
+const LINES = 4
+const WORDS = 3
+const KEYS = 6
 const FOLLOWED = 'var(--green)'
 
 /** A function's code, above one row for each call of it. */
@@ -53,11 +55,9 @@ const outputsOf = (view: FlowView): Pair[][] =>
 /** The programmer's view of a job: each call of map and of reduce. A text that does not fit gets the usual picture. */
 export function Functions(props: LabProps<FlowView>) {
   const { blocks, tallies, map, reduce, finished } = props.view
-  const [hasProgram, hasGroups, hasResults] = [
-    useShows('program') || props.view.job !== null,
-    useShows('groups'),
-    useShows('results'),
-  ]
+  const hasProgram = useShows('program') || props.view.job !== null
+  const hasGroups = useShows('groups')
+  const hasResults = useShows('results')
   const fits = blocks.length <= LINES && tallies.length <= KEYS && blocks.every(({ words }) => words.length <= WORDS)
   if (!fits) return <MapReduceStage {...props} />
   const outputs = outputsOf(props.view)
@@ -152,7 +152,8 @@ function MapCall({ box, text, pairs, size, followed }: CallProps & { text: strin
     <>
       <Label {...{ text, y, size }} x={box.x + size / 2} anchor="start" width={box.width * 0.4} />
       {[...cells.entries()].map(([i, cell]) => {
-        const [pair, place] = [pairs[i], inset(cell, size > 15 ? 4 : 1, 0)]
+        const pair = pairs[i]
+        const place = inset(cell, size > 15 ? 4 : 1, 0)
         if (pair === undefined)
           return pairs.length === 0 && <rect key={i} className="df-empty" {...place} rx={height / 2} />
         return (
@@ -171,7 +172,8 @@ function MapCall({ box, text, pairs, size, followed }: CallProps & { text: strin
 
 function ReduceCall({ box, pairs, result, size, followed }: CallProps & { result: number | undefined }) {
   const { word } = pairs[0] as Pair
-  const [{ y }, isFollowed] = [middleOf(box), word === followed]
+  const { y } = middleOf(box)
+  const isFollowed = word === followed
   const line = { y, anchor: 'start', size, weight: 700, color: isFollowed ? FOLLOWED : undefined } as const
   const side = Math.min(36, box.height - 4, (box.width * 0.54) / pairs.length - 3)
   return (
@@ -203,7 +205,8 @@ function Shuffle({
   outputs: readonly (readonly Pair[])[]
   keys: readonly string[]
 }) {
-  const [left, right] = [from.box.x + from.box.width, to.box.x]
+  const left = from.box.x + from.box.width
+  const right = to.box.x
   return (
     <>
       <Label

@@ -199,7 +199,8 @@ function filesOf({ id }: MachineView, maps: readonly TaskView[]): File[] {
 }
 
 function routeOf(laid: JobLayout, view: FlowView, from: string, part: number) {
-  const [tray, card] = [laid.desks.get(from)?.tray, reducerBoxes(laid, view)[part]]
+  const tray = laid.desks.get(from)?.tray
+  const card = reducerBoxes(laid, view)[part]
   if (tray === undefined || card === undefined) return undefined
   const start = { x: tray.x + (tray.width * (part + 0.5)) / view.reducers, y: tray.y + tray.height }
   const share = (tray.x + tray.width / 2 - laid.main.x) / laid.main.width

@@ -16,8 +16,10 @@ export function Race(props: LabProps<FlowView>) {
   const { view, world } = props
   const { backup, backupAfter, largeBlock } = world.config as Config
   const limit = backup === 'paper' ? backupAfter : 0
-  const [age, bars] = [view.job?.age ?? 0, barsOf(view)]
-  const [hasForecast, hasStopwatch] = [useShows('forecast'), useShows('stopwatch')]
+  const age = view.job?.age ?? 0
+  const bars = barsOf(view)
+  const hasForecast = useShows('forecast')
+  const hasStopwatch = useShows('stopwatch')
   const foreseen = bars.filter(({ isMap, isBackup }) => hasForecast && isMap && !isBackup)
   const backups = bars.filter(({ isBackup }) => isBackup)
   const lanes = workersIn(world.processes).map((id): TimeLane => {
@@ -77,7 +79,8 @@ function idleSpan(bars: readonly Bar[], id: string, age: Micros): TimeSpan | nul
 }
 
 function forecastOf({ until, due, state, lane }: Bar, age: Micros): TimeSpan | false {
-  const [from, isSaved] = [until ?? age, state === 'killed']
+  const from = until ?? age
+  const isSaved = state === 'killed'
   const text = isSaved ? `${inSeconds(due - from)} saved` : `will end at ${inSeconds(due)}`
   const color = isSaved ? 'var(--ok)' : 'var(--field)'
   return state !== 'won' && due > from && { from, to: due, row: lane, look: 'dashed', color, text }
@@ -85,7 +88,8 @@ function forecastOf({ until, due, state, lane }: Bar, age: Micros): TimeSpan | f
 
 /** `large` is the number of the large block, or 0. */
 function spanOf({ since, until, state, isMap, isBackup, part, lane }: Bar, age: Micros, large: number): TimeSpan {
-  const [map, isKilled] = [part + 1, state === 'killed']
+  const map = part + 1
+  const isKilled = state === 'killed'
   const name = isMap ? `map ${map}` : 'reduce'
   const full = `${name}${isMap && map === large ? ': large block' : ''}`
   const texts = isKilled

@@ -25,7 +25,8 @@ export function barsOf({ tasks }: FlowView): Bar[] {
 export function idleOf(bars: readonly Bar[], id: string, age: Micros) {
   const endOf = ({ until }: Bar) => until ?? age
   const maps = bars.filter(({ isMap }) => isMap).toSorted((a, b) => endOf(b) - endOf(a))
-  const [last, own] = [maps[0], maps.find(({ worker, isBackup }) => worker === id && !isBackup)]
+  const last = maps[0]
+  const own = maps.find(({ worker, isBackup }) => worker === id && !isBackup)
   if (last === undefined || own?.state !== 'won') return null
   const from = endOf(own)
   const later = bars.filter((bar) => bar.worker === id && endOf(bar) > from)

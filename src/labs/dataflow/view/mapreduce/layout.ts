@@ -72,7 +72,8 @@ export function layoutWithGaps(room: Room, processes: readonly Standing[]): JobL
   const laid = layout(room, processes)
   const ids = [...laid.desks.keys()]
   const gaps = [...laid.desks.values()].slice(1).map(({ tray }, i) => {
-    const [left, right] = [ids.slice(0, i + 1), ids.slice(i + 1)]
+    const left = ids.slice(0, i + 1)
+    const right = ids.slice(i + 1)
     const at = { x: tray.x - (laid.main.width / ids.length - tray.width) / 2, y: tray.y + tray.height + 18 }
     return left.length < right.length ? { at, left, right: [...right, 'm1'] } : { at, left: [...left, 'm1'], right }
   })

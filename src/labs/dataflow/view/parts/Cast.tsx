@@ -41,7 +41,8 @@ export function Robot({ view, id, at, color = 'var(--blue)', face = 'calm', titl
   const spot = at ?? layout.spots.get(id)
   if (machine === undefined || spot === undefined || !('r' in spot)) return null
   const { status, isKilled, timeout } = machine
-  const [size, label] = [2 * spot.r, describe(view, id)]
+  const size = 2 * spot.r
+  const label = describe(view, id)
   return (
     <Server {...{ id, status, label, spot }}>
       <Figure

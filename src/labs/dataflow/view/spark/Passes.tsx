@@ -17,13 +17,15 @@ import type { FlowView, Pass } from '../../view-model/view-types.ts'
 import { Robot } from '../parts/Cast.tsx'
 import { least, workersIn } from '../parts/layout.ts'
 
-const [DISK, MEMORY] = ['var(--blue)', 'var(--green)']
+const DISK = 'var(--blue)'
+const MEMORY = 'var(--green)'
 const HEADING = 34
 
 function layout({ width, height, narrow }: Room, processes: readonly Standing[]) {
   const ids = workersIn(processes)
   const code = { x: 12, y: 10, width: width - 24, height: narrow ? 52 : 42 }
-  const [top, left] = [code.height + 20, narrow ? 122 : width * 0.25]
+  const top = code.height + 20
+  const left = narrow ? 122 : width * 0.25
   const chart = { x: left, y: top, width: width - left - 8, height: height - top - 10 }
   const x = narrow ? 52 : 100
   const cells = column({ x, y: top + HEADING, width: left - x - 8, height: chart.height - HEADING - 4 }, ids.length)
@@ -87,7 +89,8 @@ function Code({ view: { cache, job }, box, narrow }: { view: FlowView; box: Box;
 
 function Worker({ view, id, box }: Lane & { view: FlowView }) {
   const { cached = [], status } = view.machines.find((one) => one.id === id) ?? {}
-  const [tray, isLost] = [inset(box, 0, box.height * 0.16), status === 'down']
+  const tray = inset(box, 0, box.height * 0.16)
+  const isLost = status === 'down'
   const cells = row(inset(tray, 4), cached.length, 64)
   return (
     <>
@@ -145,7 +148,8 @@ function PassCard({ pass, box, lanes, longest }: { pass: Pass; box: Box; lanes: 
         const cells = column(inset(lane.box, 0, lane.box.height * 0.08), reads.length, 44)
         return reads.map(({ part, from, took }, i) => {
           const bar = { ...inset(cells[i] as Box, 0, 1), x, width: (width * took) / longest }
-          const [name, isCached] = [`${part + 1}`, from === 'memory']
+          const name = `${part + 1}`
+          const isCached = from === 'memory'
           const text = from === null || isCached ? [name] : [`partition ${name} from disk`, `${name} from disk`, name]
           return (
             <g key={part}>

@@ -77,7 +77,8 @@ export const Lineage = memoByValue(function Lineage({
 }) {
   return rows.slice(1, -1).flatMap(({ step, box, states }, i) => {
     const { box: above, states: parents } = rows[i] as (typeof rows)[number]
-    const [from, to] = [above.y + above.height, box.y]
+    const from = above.y + above.height
+    const to = box.y
     const sources = cellsOf(above, parents.length).map((cell) => middleOf(cell).x)
     return cellsOf(box, states.length).map((cell, part) => {
       const { x } = middleOf(cell)

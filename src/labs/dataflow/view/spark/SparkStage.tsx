@@ -88,7 +88,8 @@ function Workers({ view, layout: { spots, rows, program } }: { view: FlowView; l
   const workers = view.machines.filter(({ rack }) => rack !== null)
   const { width = 0 } = cellsOf(rows[0]?.box as Box, workers.length)[0] ?? {}
   return workers.map(({ id, status }, i) => {
-    const [spot, below] = [spots.get(id), tasks.length === workers.length ? tasks[i] : undefined]
+    const spot = spots.get(id)
+    const below = tasks.length === workers.length ? tasks[i] : undefined
     if (spot === undefined || !('r' in spot)) return null
     const isAside = hasRoom && status === 'down' && below !== undefined && isRedone(view, below)
     const isBusy = view.tasks.some(({ worker, state }) => worker === id && state === 'running')
@@ -100,7 +101,8 @@ function Workers({ view, layout: { spots, rows, program } }: { view: FlowView; l
 function lookOf({ facts, hue, from }: Flying, { rows }: SparkLayout, view: FlowView): Look | null {
   const { stage, task: part } = factsOf({ facts })
   const i = rows.findIndex(({ step }) => step === stage)
-  const [above, below] = [rows[i], rows[i + 1]]
+  const above = rows[i]
+  const below = rows[i + 1]
   if (above === undefined || below === undefined) return null
   const source = cellsOf(above.box, partitionsOf(view, above.step).length)[hue ?? 0]
   const target = cellsOf(below.box, partitionsOf(view, below.step).length)[Number(part)]

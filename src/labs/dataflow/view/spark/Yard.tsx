@@ -73,10 +73,12 @@ export function Handovers({ view, layout }: Drawn) {
   return columnsOf({ view, layout }).map(({ task, box }) => {
     const spot = layout.spots.get(task.worker ?? '')
     if (spot === undefined || !('r' in spot) || !isRedone(view, task)) return null
-    const [x, y] = [box.x + box.width * 0.25, layout.notes - 15]
+    const x = box.x + box.width * 0.25
+    const y = layout.notes - 15
     if (box.width < 70 || Math.abs(middleOf(box).x - spot.x) < box.width * 0.75) return null
     const way = Math.sign(x - spot.x)
-    const [start, sky] = [spot.x + way * spot.r, 9 + 2 * (task.part % 3)]
+    const start = spot.x + way * spot.r
+    const sky = 9 + 2 * (task.part % 3)
     const bend = way * Math.min(70, Math.abs(x - start) / 2)
     return (
       <path
@@ -93,7 +95,9 @@ export function Handovers({ view, layout }: Drawn) {
 export function Trails({ view, layout }: Drawn) {
   return columnsOf({ view, layout }).map(({ task, box, rowHeight }) => {
     if (task.state !== 'lost' || box.width <= TRAIL_ROOM) return null
-    const [x, top, foot] = [box.x + 17, box.y + rowHeight - 3, box.y + box.height]
+    const x = box.x + 17
+    const top = box.y + rowHeight - 3
+    const foot = box.y + box.height
     const hasName = layout.rows.some(({ step }) => followsShuffle(step))
     return (
       <g key={task.part} data-trail={task.part + 1}>
@@ -117,11 +121,13 @@ const LIT = { rx: 10, fill: 'var(--gold-soft)', stroke: 'var(--gold)', strokeWid
 
 /** Lights up one narrow or one wide dependency. */
 export function Dependency({ view, layout }: Drawn) {
-  const [isNarrow, isWide] = [useShows('narrow', false), useShows('wide', false)]
+  const isNarrow = useShows('narrow', false)
+  const isWide = useShows('wide', false)
   const columns = columnsOf({ view, layout }).map(({ box }) => box)
   const below = layout.rows.find(({ step }) => followsShuffle(step))
   const targets = below && cellsOf(below.box, partitionsOf(view, below.step).length)
-  const [source, last] = [columns[1], columns.at(-1)]
+  const source = columns[1]
+  const last = columns.at(-1)
   if (isNarrow) return last && <rect {...inset(last, -5)} {...LIT} />
   if (!isWide || targets === undefined || source === undefined) return null
   const start = { x: middleOf(source).x, y: source.y + source.height }

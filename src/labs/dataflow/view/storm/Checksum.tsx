@@ -14,7 +14,8 @@ interface BitsProps extends Record<'x' | 'y' | 'step' | 'size', number> {
 /** The last bits of an id as a row of dots, filled for 1. Large dots carry their digit. */
 export function Bits({ id, x, y, step, size, color, count = BITS, isFaint = false }: BitsProps) {
   return Array.from({ length: count }, (_, i) => {
-    const [bit, cx] = [bitsOf(id).charAt(i), x + (i + 0.5) * step]
+    const bit = bitsOf(id).charAt(i)
+    const cx = x + (i + 0.5) * step
     const isFull = bit === '1' && !isFaint
     const paint = isFull ? { fill: color } : { fill: 'none', stroke: 'var(--line-strong)', strokeWidth: 1.5 }
     return (
@@ -38,7 +39,8 @@ export function Bits({ id, x, y, step, size, color, count = BITS, isFaint = fals
 /** A written sum: the ids of a line's tree, which only the reader sees, over the checksum that the acker keeps. */
 export function Checksum({ line, box }: { line: LineView; box: Box }) {
   const { terms, others, checksum, number, isOpen } = line
-  const [hasIds, hasSum] = [useShows('ids'), useShows('checksum')]
+  const hasIds = useShows('ids')
+  const hasSum = useShows('checksum')
   const isZero = checksum.every((half) => half === 0)
   const ids = terms.map((term) => {
     const color = term.tuple ? taskColor(term.tuple.task) : 'var(--blue)'

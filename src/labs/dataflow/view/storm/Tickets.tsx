@@ -127,7 +127,9 @@ function Words({ ticket, width, size }: { ticket: Ticket; width: number; size: n
   return (
     <>
       {words.map((word, i) => {
-        const [is, x, wide] = [kindOf(word), leftOf(i), widthOf(word) + padding - 3]
+        const is = kindOf(word)
+        const x = leftOf(i)
+        const wide = widthOf(word) + padding - 3
         const color = { missing: 'var(--bad)', extra: '#171b24', counted: 'var(--on-strong)', coming: 'currentColor' }[
           is
         ]

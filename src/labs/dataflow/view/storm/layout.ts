@@ -60,7 +60,8 @@ export function layoutOf(hosts: Hosts, room: Room, processes: readonly Standing[
     spots.set(spares[i] ?? '', { x: x + width / 2, y: y + height - r, r })
   }
   const wayOf = (from: string, to: string) => {
-    const [a, b] = [stations.get(from), stations.get(to)]
+    const a = stations.get(from)
+    const b = stations.get(to)
     if (a === undefined || b === undefined) return undefined
     if (from === 'acker')
       return room.narrow || hasChecksum
@@ -134,7 +135,9 @@ function across({ width, height }: Room): Boxes {
   const aside = clamp(width * 0.21, 206, 300)
   const r = clamp(height * 0.08, 20, Math.min(44, width * 0.029))
   const spout = aside + r + 12 + width * 0.026
-  const [split, count, left] = [spout + width * 0.105, width * 0.625 - r - 32, width * 0.625]
+  const split = spout + width * 0.105
+  const count = width * 0.625 - r - 32
+  const left = width * 0.625
   const rowAt = (task: number) => 22 + ((height - 34) * (task + 0.5)) / 3
   const seat = clamp(height * 0.14, 36, 70)
   const top = clamp(height * 0.27, 74, 140)
@@ -181,7 +184,8 @@ function besideChecksum(room: Room): Boxes {
 
 /** Each report ends at a height of its own, so held ones wait apart. A split task's passes between the count tasks. */
 function reportWay(from: Station, acker: Station, isSplit: boolean): Route {
-  const [start, rise] = [{ x: from.x + from.r, y: from.y }, from.y - acker.y]
+  const start = { x: from.x + from.r, y: from.y }
+  const rise = from.y - acker.y
   const end = { x: acker.x - acker.r - 14, y: acker.y + rise * 0.26 }
   if (!isSplit) return curved(start, end)
   const y = acker.y + (Math.abs(rise) > from.r ? rise / 2 : -2 * from.r)
@@ -190,7 +194,8 @@ function reportWay(from: Station, acker: Station, isSplit: boolean): Route {
 
 function downwards({ width, height }: Room): Boxes {
   const r = 19
-  const [split, count] = [150 + height * 0.07, 146 + height * 0.24]
+  const split = 150 + height * 0.07
+  const count = 146 + height * 0.24
   const columnAt = (task: number) => 80 + (task * (width - 170)) / 2
   const top = count + r + 14
   return {

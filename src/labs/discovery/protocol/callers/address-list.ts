@@ -111,7 +111,8 @@ export function watchFrom(self: AddressList, index: number, env: E): void {
 
 /** A token bucket that holds two tokens. Returns the wait until one is free. */
 function takeToken(self: AddressList, env: E): Micros {
-  const [now, every] = [env.elapsed(), env.config.watchEvery]
+  const now = env.elapsed()
+  const every = env.config.watchEvery
   const wait = every === 0 ? 0 : Math.max(0, self.bucketFullAt - every - now)
   self.bucketFullAt = Math.max(self.bucketFullAt, now) + every
   return wait

@@ -101,7 +101,9 @@ export const caller: Process<Discovery, CallerState> = {
   },
 
   invoke(self, operation, env) {
-    const [id, origin, { what }] = [++self.nextId, env.self, operation]
+    const id = ++self.nextId
+    const origin = env.self
+    const { what } = operation
     const to = serverFor(self, what)
     self.operations = { ...self.operations, [id]: { ...operation, server: to } }
     if (what.type === 'ask') return what.each === true ? requestEach(self, id, env) : request(self, id, env)

@@ -167,7 +167,8 @@ function reap(self: AgentState, env: E): void {
 }
 
 function sync(self: AgentState, env: E): void {
-  const [seq, row] = [++self.seq, self.entry]
+  const seq = ++self.seq
+  const row = self.entry
   self.dirty = true
   if (self.hasNewLeader) self.hasNewLeader = false
   env.persist({ kind: 'agent', entry: row, seq })

@@ -26,7 +26,8 @@ export function respond({ origin, via }: Query | Write | KeepAlive, response: Re
 const leadershipOf = (self: ServerState): number => self.contactAt
 
 export function answer(self: ServerState, query: Query, env: E): void {
-  const [{ catalog }, { origin, id, filter }] = [self, query]
+  const { catalog } = self
+  const { origin, id, filter } = query
   if (self.waits[origin]?.query.id === id) self.waits = without(self.waits, origin)
   respond(
     query,

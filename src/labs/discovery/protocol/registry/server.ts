@@ -172,7 +172,9 @@ function timeChange(self: ServerState, change: Change, env: E): void {
 }
 
 function noteRows(self: ServerState, before: Catalog, env: E): void {
-  const [old, now, position] = [fooRows(before), fooRows(self.catalog), self.commit]
+  const old = fooRows(before)
+  const now = fooRows(self.catalog)
+  const position = self.commit
   for (const row of old)
     if (!now.some(({ address }) => address === row.address)) env.note({ type: 'removed', row, position })
   for (const row of now) {

@@ -48,7 +48,8 @@ function layoutOf({ width, height, narrow }: Room) {
     narrow,
     chart: { x: 8, y: top, width: width - 16, height: height - top - 8 },
     route(from: string, to: string) {
-      const [a, b] = [spots.get(from), spots.get(to)]
+      const a = spots.get(from)
+      const b = spots.get(to)
       return a && b ? arcOver({ x: a.x, y: floor - size * 1.3 }, { x: b.x, y: floor - size * 1.3 }, size * 0.1) : null
     },
   }
@@ -107,10 +108,12 @@ function Queue(props: { queue: readonly boolean[]; config: DiscoveryConfig; layo
   const { queue, config, layout } = props
   const { workTime, queueLimit } = config
   const { caller, instance, size, floor, font, narrow } = layout
-  const [left, right] = [caller.x + size * 0.6, instance.x - size * 0.65]
+  const left = caller.x + size * 0.6
+  const right = instance.x - size * 0.65
   const drawn = queue.slice(0, MOST_DRAWN)
   const pitch = (right - left) / Math.max(PLACES, drawn.length)
-  const [tall, wide] = [size * 0.42, pitch * 0.82]
+  const tall = size * 0.42
+  const wide = pitch * 0.82
   const wall = right - queueLimit * pitch - 3
   const abandoned = queue.filter((isAwaited) => !isAwaited).length
   const words = { x: (left + right) / 2, width: right - left, size: font, weight: 660 }

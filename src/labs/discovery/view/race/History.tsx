@@ -16,7 +16,8 @@ const BAD = 'var(--bad)'
 export function History(props: LabProps<DiscoveryView>) {
   const { view, at } = props
   const { outage } = view.toll
-  const [origin, [before, after]] = [outage?.diedAt ?? at, SPANS[view.lookup]]
+  const origin = outage?.diedAt ?? at
+  const [before, after] = SPANS[view.lookup]
   const start = origin - seconds(before)
   return (
     <TimeStage
@@ -49,7 +50,8 @@ function drawn(lane: Lane, outage: Outage, start: Micros, now: Micros): TimeLane
 
 /** The time for which a list has the address: first rightly, and then stale. */
 function listed({ address, diedAt }: Outage, until: Micros): Pick<TimeLane, 'spans'> {
-  const [name, time] = [processAt(address), timeText(until - diedAt)]
+  const name = processAt(address)
+  const time = timeText(until - diedAt)
   const text = [`has the dead ${name} for ${time}`, `stale for ${time}`, time]
   return {
     spans: [

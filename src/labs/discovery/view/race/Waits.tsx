@@ -34,7 +34,8 @@ export function Waits(props: LabProps<DiscoveryView>) {
 
 function Bars({ race: { lanes, delays, problem }, room: { width, height, narrow } }: { race: Race; room: Room }) {
   const [left, right] = narrow ? [8, width - 8] : [width * 0.05, width * 0.97 - 210]
-  const [top, bottom] = [narrow ? 140 : 62, height - 32]
+  const top = narrow ? 140 : 62
+  const bottom = height - 32
   const legend = narrow ? { x: 16, y: 58 } : { x: right + 24, y: (top + bottom) / 2 - 24 }
   const sizeOf = (time: Micros | null) => ((bottom - top) * (time ?? 0)) / (LONGEST + delays.checkInterval)
   const step = (right - left) / lanes.length

@@ -61,7 +61,9 @@ function countdownOf({ refresh }: ListView, lookup: Lookup) {
 
 /** The callers and load balancers, each with its list. */
 export function Booths({ view: { callers, balancers, lookup, toll, delays }, street }: Drawn) {
-  const [hasCountdown, hasIndex, hasOpen] = [useShows('countdown'), useShows('index', false), useShows('open', false)]
+  const hasCountdown = useShows('countdown')
+  const hasIndex = useShows('index', false)
+  const hasOpen = useShows('open', false)
   const keepsNothing = lookup === 'dns' && delays.dnsTtl === 0
   return [...callers, ...balancers].map((one) => {
     const { id, status, list } = one
@@ -73,7 +75,8 @@ export function Booths({ view: { callers, balancers, lookup, toll, delays }, str
     const isWorried =
       (isFailing && (!isCaller || one.failed > 0)) ||
       (isCaller && balancers.length > 0 && toll.outage?.endedAt === null && one.failed > 0)
-    const [label, isEmpty] = [describeList(one), keepsNothing && one.refresh?.seconds === 0]
+    const label = describeList(one)
+    const isEmpty = keepsNothing && one.refresh?.seconds === 0
     return (
       <g key={id}>
         <StagePart name="lists">
@@ -159,12 +162,14 @@ const Figure = memoByValue(function Figure(
 export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged: boolean; isFrozen: boolean }) {
   const { lookup, servers, source: rows, delays } = view
   const { source, server: size, road, grounds } = street
-  const [hasIndex, isFree] = [useShows('index', false), useIsFreePlay()]
+  const hasIndex = useShows('index', false)
+  const isFree = useIsFreePlay()
   const title = hasIndex ? [`foo, index ${view.index}`, `Index ${view.index}`] : ['Instances of foo', 'foo']
   if (source === null) return <OnCloud {...{ view, street }} />
   const isDown = servers.every(({ status }) => status === 'down')
   const ttl = `TTL ${timeText(delays.dnsTtl)}`
-  const [x, foot] = [source.x + source.width / 2, source.y + source.height]
+  const x = source.x + source.width / 2
+  const foot = source.y + source.height
   return (
     <>
       <path
@@ -208,9 +213,11 @@ export function Source({ view, street, isMerged, isFrozen }: Drawn & { isMerged:
 }
 
 function OnCloud({ view: { servers }, street: { spots, server: size, narrow } }: Drawn) {
-  const [first, last] = [spots.get(servers[0]?.id ?? ''), spots.get(servers.at(-1)?.id ?? '')]
+  const first = spots.get(servers[0]?.id ?? '')
+  const last = spots.get(servers.at(-1)?.id ?? '')
   if (first === undefined || last === undefined) return null
-  const [left, y] = [first.x - size * 0.7, first.y + size / 2]
+  const left = first.x - size * 0.7
+  const y = first.y + size / 2
   return (
     <>
       <rect

@@ -76,7 +76,8 @@ export const Agent = memoByValue(function Agent(props: {
 }) {
   const { agent, size, house, every } = props
   const { id, status, check, isNew } = agent
-  const [verdict, isBad] = [verdictOf(agent), status !== 'up' || (check === 'critical' && !isNew)]
+  const verdict = verdictOf(agent)
+  const isBad = status !== 'up' || (check === 'critical' && !isNew)
   const isUnsure = agent.timesOutIn !== null
   const isRoutine = status === 'up' && check === 'passing' && !isUnsure && agent.lostIn === null
   const words = { x: size * 0.55 + 5, anchor: 'start', width: house.cell - size - 8 } as const

@@ -98,7 +98,8 @@ const NewAddress = ({ house, address }: { house: House; address: string }) => (
 const Shop = memoByValue(function Shop({ house, address, isOpen }: { house: House; address: string; isOpen: boolean }) {
   const { x, y, width, height, gable, robot } = house
   const sign = clamp(height * 0.19, 20, 32)
-  const [left, eave] = [-width / 2, sign + 10 - height]
+  const left = -width / 2
+  const eave = sign + 10 - height
   const drop = clamp(height - sign - 10 - robot * 1.2, 5, 13)
   const stripe = (width + 4) / 7
   const stripes = (odd: number) =>

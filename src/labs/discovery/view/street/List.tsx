@@ -28,7 +28,8 @@ const addressWordings = (address: string): string[] => [address, address.replace
 export const List = memoByValue(function List({ sheet, title, lines, material, countdown, outage }: ListProps) {
   const { x, y, width, height, head, pitch, slots } = sheet
   const pad = width > 120 ? 10 : 4
-  const [inner, slotY] = [width - 2 * pad, (slot: number) => head + pitch * (slot + 0.5)]
+  const inner = width - 2 * pad
+  const slotY = (slot: number) => head + pitch * (slot + 0.5)
   const slotOf = ({ address }: Line) => Math.min(slots, numberOf(processAt(address))) - 1
   return (
     <g transform={`translate(${x} ${y})`} className="sd-list" data-material={material}>

@@ -9,7 +9,8 @@ type Drawn = { view: DiscoveryView; street: Street }
 /** The deciding settings, if the sky has room for them. */
 export function Rules({ view, street: { booths, narrow } }: Drawn) {
   const sky = Math.min(...[...booths.values()].map(({ y, size, sheet }) => Math.min(y - size, sheet.y)))
-  const [rules, size] = [rulesOf(view), sky > 90 && !narrow ? 17 : 14]
+  const rules = rulesOf(view)
+  const size = sky > 90 && !narrow ? 17 : 14
   const height = rules.length * size * 1.3 + 10
   if (rules.length === 0 || height + 10 > sky) return null
   return (
@@ -38,7 +39,8 @@ export function Rules({ view, street: { booths, narrow } }: Drawn) {
 
 /** Beside each address of the first caller, what becomes of a request that starts there. */
 export function Tries({ view: { callers }, street: { booths, houses, narrow, bend } }: Drawn) {
-  const [[booth], [house]] = [booths.values(), houses.values()]
+  const [booth] = booths.values()
+  const [house] = houses.values()
   if (booth === undefined || house === undefined) return null
   const { sheet } = booth
   const x = sheet.x + sheet.width + 8

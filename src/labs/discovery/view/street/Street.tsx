@@ -92,7 +92,8 @@ const idsOf = (all: readonly { id: string }[]) => all.map(({ id }) => id)
 
 function useCast({ lookup, callers, balancers, servers, instances, plots }: DiscoveryView, isCut: boolean): Cast {
   // Stories and experiments draw the registry's own parts only in its topic.
-  const [picture, isExperiment] = [usePicture(), useInputs(({ plain }) => plain === 'on')]
+  const picture = usePicture()
+  const isExperiment = useInputs(({ plain }) => plain === 'on')
   const isDetailed = lookup === 'watch' || (picture === undefined && !isExperiment)
   const isFree = useIsFreePlay()
   const hasSource = useShows('source', isFree || lookup !== 'balancer') && lookup !== 'hardcoded'
@@ -119,13 +120,12 @@ function useCast({ lookup, callers, balancers, servers, instances, plots }: Disc
 const Scenery = memo(function Scenery({ street, hasTitle }: { street: StreetLayout; hasTitle: boolean }) {
   const { grounds, road, fork, bend, narrow, strip, houses } = street
   const { width, y: height } = strip
-  const [hasRules, hasTries] = [useShows('rules', false), useShows('tries', false)]
+  const hasRules = useShows('rules', false)
+  const hasTries = useShows('tries', false)
   const [upper, lower] = grounds.map((y) => y + road / 2)
   const way = narrow ? `M0 ${upper}H${bend}V${lower}H0` : `M0 ${lower}H${fork ?? width}`
-  const [first, last] = [
-    [...houses.values()][0],
-    houses.get([...houses.keys()].findLast((one) => generationAt(one) === 0) ?? ''),
-  ]
+  const first = [...houses.values()][0]
+  const last = houses.get([...houses.keys()].findLast((one) => generationAt(one) === 0) ?? '')
   return (
     <g aria-hidden="true">
       <Outdoors {...{ width, height }} horizon={grounds[0] - 14} hills={narrow ? 60 : 96} />

@@ -43,7 +43,8 @@ export function Strip({ view, box, now, narrow }: { view: DiscoveryView; box: Bo
   ]
   const { width, height } = box
   const left = narrow ? 12 : Math.min(330, width * 0.3) - 30
-  const [origin, top] = [outage?.diedAt ?? 0, narrow ? 28 : 1]
+  const origin = outage?.diedAt ?? 0
+  const top = narrow ? 28 : 1
   const end = origin + spanOf(view, now, isFree)
   const most = Math.max(30, ...rows.map(({ ticks }) => ticks.count))
   const gauge = (i: number): Box =>

@@ -30,7 +30,8 @@ const plotCount = ({ plots, addresses, hasFreePlot }: Cast): number =>
   Math.max(plots.length, addresses.length + Number(hasFreePlot && addresses.length < 5))
 
 export function leastRoom(cast: Cast, narrow: boolean) {
-  const [booths, rows] = [cast.callers.length + cast.balancers.length, Math.max(0, cast.addresses.length - 3)]
+  const booths = cast.callers.length + cast.balancers.length
+  const rows = Math.max(0, cast.addresses.length - 3)
   const columns = booths + Number(hasSheet(cast))
   if (narrow) return { width: Math.max(350, 116 * columns, 54 * plotCount(cast)), height: 412 + 20 * rows }
   return { width: Math.max(800, 128 * columns + 86 * plotCount(cast) + 40), height: 310 + 16 * rows }
@@ -175,7 +176,8 @@ function placeHouses(street: Street, cast: Cast, box: Box): void {
   for (const [i, address] of cast.plots.entries()) street.houses.set(address, all[i] as House)
   street.vacant = all[cast.plots.length] ?? null
   for (const address of cast.addresses) {
-    const [id, house] = [processAt(address), street.houses.get(address) as House]
+    const id = processAt(address)
+    const house = street.houses.get(address) as House
     const agent = `m${numberOf(id)}`
     street.homes.set(id, house).set(agent, house)
     const spot = { x: house.x, y: house.y - house.robot / 2, width: house.robot, height: house.robot }

@@ -38,7 +38,8 @@ function byRoad(street: Street, from: Point, to: Point): Route {
   const { road, bend } = street
   const branch = branchTo(street, to)
   if (branch.length > 0) return along([from, { x: from.x, y: from.y + road / 2 }, ...branch, to])
-  const [a, b] = [from.y + road / 2, to.y + road / 2]
+  const a = from.y + road / 2
+  const b = to.y + road / 2
   const turn = a === b ? [] : [a, b].map((y) => ({ x: bend, y }))
   return along([from, { x: from.x, y: a }, ...turn, { x: to.x, y: b }, to])
 }
@@ -46,7 +47,9 @@ function byRoad(street: Street, from: Point, to: Point): Route {
 export const roofOf = ({ x, y, height, gable }: House): Point => ({ x, y: y - height - (gable || 14) })
 
 function aerialOf({ booths, homes, spots }: Street, id: ProcessId, towards: number): Point | undefined {
-  const [sheet, home, spot] = [booths.get(id)?.sheet, homes.get(id), spots.get(id)]
+  const sheet = booths.get(id)?.sheet
+  const home = homes.get(id)
+  const spot = spots.get(id)
   if (sheet !== undefined) return { x: sheet.x + sheet.width / 2, y: sheet.y - 2 }
   if (spot === undefined || !('r' in spot)) return home && roofOf(home)
   return home
@@ -63,11 +66,14 @@ function byAir({ narrow }: Street, a: Point, b: Point, ceiling = 22): Route {
 export function routeOf(street: Street, from: ProcessId, to: ProcessId): Route | null {
   const { booths, homes, spots } = street
   const doorOf = (id: ProcessId) => booths.get(id) ?? (id.startsWith('f') ? homes.get(id) : undefined)
-  const [start, end, home] = [doorOf(from), doorOf(to), homes.get(from)]
+  const start = doorOf(from)
+  const end = doorOf(to)
+  const home = homes.get(from)
   if (start && end) return byRoad(street, start, end)
   if (from.startsWith('r') && to.startsWith('r')) return null
   if (home !== undefined && home === homes.get(to)) {
-    const [a, b] = [spots.get(from), spots.get(to)]
+    const a = spots.get(from)
+    const b = spots.get(to)
     return a && b && street.hasAgents ? bent(a, b, (Math.sign(a.y - b.y) * home.width) / 2 / distance(a, b)) : null
   }
   const xOf = (id: ProcessId) => (spots.get(id) ?? homes.get(id))?.x ?? 0
@@ -76,7 +82,8 @@ export function routeOf(street: Street, from: ProcessId, to: ProcessId): Route |
   const foot = narrow && source !== null && { x: source.x + source.width * 0.15, y: source.y + source.height }
   const endOf = (id: ProcessId, other: ProcessId) =>
     foot && id.startsWith('r') && homes.has(other) ? foot : aerialOf(street, id, xOf(other))
-  const [a, b] = [endOf(from, to), endOf(to, from)]
+  const a = endOf(from, to)
+  const b = endOf(to, from)
   return a && b ? byAir(street, a, b) : null
 }
 

@@ -19,7 +19,8 @@ export function rulesOf({ lookup, delays, fall }: DiscoveryView): string[] {
 export const triesOf = (list: readonly { address: string; stale: boolean }[]) =>
   list.map((first, i) => {
     const next = list[(i + 1) % list.length] ?? first
-    const [a, b] = [processAt(first.address), processAt(next.address)]
+    const a = processAt(first.address)
+    const b = processAt(next.address)
     if (!first.stale) return { text: [`${a} answers`, `${a} ✓`], tone: 'ok' }
     return next.stale
       ? { text: [`${a} refuses → ${b} refuses`, `${a} ✕ → ${b} ✕`], tone: 'bad' }

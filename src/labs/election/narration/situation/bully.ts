@@ -168,9 +168,11 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
   } = view
   const why = `${RULE} So the highest running id leads, whatever data it has.`
   if (request && (request.verdict === 'waiting' || last?.type === 'invoke')) {
-    const [operation, outcome] = [request.operation as Operation, request.outcome as Outcome | undefined]
+    const operation = request.operation as Operation
+    const outcome = request.outcome as Outcome | undefined
     const via = operation.via ?? world.processes.find(({ id }) => id === request.client)?.beside ?? ''
-    const [asked, cause] = [`${who(request.client)}’s ${operation.type}`, obstacle(world, request.client, via)]
+    const asked = `${who(request.client)}’s ${operation.type}`
+    const cause = obstacle(world, request.client, via)
     const isMoving = world.flights.some(({ type, to }) => type === 'Answer' || (type === 'Call' && to !== via))
     if (cause !== null && (request.verdict === 'open' || (outcome === undefined && !isMoving)))
       return {

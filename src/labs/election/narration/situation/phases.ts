@@ -33,12 +33,14 @@ function followers({ servers }: ElectionView, winners: readonly string[]): strin
 
 export function ringPhases(view: ElectionView, context: SuggestionContext): PhaseDraft {
   const { hops, starters, startedAt, isOver, isStuck } = view.round
-  const [fault, notes] = [faultPhase(context), notesSince(context, startedAt)]
+  const fault = faultPhase(context)
+  const notes = notesSince(context, startedAt)
   const last = notes.at(-1)
   if (starters.length === 0 || (isOver && !isStuck && (last?.at ?? 0) < context.actedAt)) return [fault]
   const started = notes.findLast(({ type }) => type === 'started')
   const wins = notes.filter(({ type, seq }) => type === 'won' && seq > (started?.seq ?? 0))
-  const [won, winners] = [wins[0], [...new Set(wins.map(({ by }) => by))]]
+  const won = wins[0]
+  const winners = [...new Set(wins.map(({ by }) => by))]
   const isEverybody = starters.length > 2 && starters.length === view.servers.length
   const starting = isEverybody ? `all ${starters.length} start` : all(starters, 'starts', 'start')
   const start = [fault, phase('start', starting, started ?? true)]
@@ -110,7 +112,8 @@ export function lockPhases(
   context: SuggestionContext,
   isStuck: boolean,
 ): PhaseDraft {
-  const [fault, notes] = [faultPhase(context), notesSince(context, round.startedAt)]
+  const fault = faultPhase(context)
+  const notes = notesSince(context, round.startedAt)
   const left = notes.findLast(({ type, at }) => type === 'left' && at >= context.actedAt)
   const waiting = servers.filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
   const server =

@@ -47,7 +47,8 @@ const RULE =
 
 function atRest(view: ElectionView, context: SuggestionContext, suggestions: Situation['suggestions']): Situation {
   const { servers, holders, round } = view
-  const [{ world }, [leader]] = [context, holders]
+  const { world } = context
+  const [leader] = holders
   const running = servers.filter(({ status }) => status === 'up')
   const gone = running.find((one) => one.leader !== null && !holders.includes(one.leader))?.leader
   if (leader === undefined && gone)

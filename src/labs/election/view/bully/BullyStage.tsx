@@ -107,7 +107,8 @@ function Realms({
   return servers.map(({ id, leader }, i) => {
     if (leader === null || servers[i - 1]?.leader === leader) return null
     const end = servers.findIndex((other, j) => j > i && other.leader !== leader)
-    const [first, last] = [spots.get(id), spots.get(servers.at(end < 0 ? -1 : end - 1)?.id ?? id)]
+    const first = spots.get(id)
+    const last = spots.get(servers.at(end < 0 ? -1 : end - 1)?.id ?? id)
     if (first === undefined || last === undefined) return null
     const gap = step > 130 ? 8 : 1
     const y = last.floor - last.height * 1.42
@@ -176,7 +177,9 @@ function Member(props: { layout: BullyLayout; view: ElectionView; server: Server
   const spot = layout.spots.get(id)
   if (spot === undefined) return null
   const { x, y, height: size, floor } = spot
-  const [tag, saved, width] = [roleTag(server), store.at(-1), layout.step - 6]
+  const tag = roleTag(server)
+  const saved = store.at(-1)
+  const width = layout.step - 6
   const face: Face = election === 'asking' ? 'calling' : leader === id ? 'happy' : 'calm'
   const r = Math.max(7, size * 0.13)
   // A follower's timer is drawn only while no heartbeat can reset it.

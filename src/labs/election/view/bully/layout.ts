@@ -62,14 +62,18 @@ export function bullyLayout(
     return { x: own.x + Math.sign(other.x - own.x) * reach, y }
   }
   const over = (from: ProcessId, to: ProcessId) => {
-    const [p, q] = [standOf(from), standOf(to)]
-    const [a, b] = [end(p, q, p.y - p.height * 0.66), end(q, p, q.y - q.height * 0.66)]
+    const p = standOf(from)
+    const q = standOf(to)
+    const a = end(p, q, p.y - p.height * 0.66)
+    const b = end(q, p, q.y - q.height * 0.66)
     const sky = Math.min(a.y, b.y) - area.y - 8
     return arcOver(a, b, Math.min(sky, 12 + (sky * distance(a, b)) / area.width))
   }
   const under = (from: ProcessId, to: ProcessId) => {
-    const [p, q] = [standOf(from), standOf(to)]
-    const [a, b] = [end(p, q, p.floor + 42), end(q, p, q.floor + 42)]
+    const p = standOf(from)
+    const q = standOf(to)
+    const a = end(p, q, p.floor + 42)
+    const b = end(q, p, q.floor + 42)
     return arcOver(a, b, -(below - 54) * Math.min(1, 0.08 + (1.4 * distance(a, b)) / area.width))
   }
   const clientAt = (client: ProcessId) => ({ x: standOf(client).x, y: area.y + area.height - 4 })

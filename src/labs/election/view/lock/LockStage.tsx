@@ -54,7 +54,8 @@ export function LockStage(props: LabProps<ElectionView>) {
     .filter(({ lock }) => lock.phase === 'inside')
     .map(({ id }) => id)
     .join(' ')
-  const [hasCounter, isFree] = [useShows('counter'), useIsFreePlay()]
+  const hasCounter = useShows('counter')
+  const isFree = useIsFreePlay()
   const isRing = view.algorithm === 'token'
   const layout = useCallback(
     (room: Room) => lockLayout(room, ids.split(' '), inside.split(' ').filter(Boolean), { hasCounter, isRing, isFree }),
@@ -116,7 +117,8 @@ function Manager({
   queue,
   label,
 }: { layout: LockLayout; label: string } & NonNullable<ElectionView['manager']>) {
-  const [spot, home] = [layout.spots.get(id), layout.homes.get(id)]
+  const spot = layout.spots.get(id)
+  const home = layout.homes.get(id)
   if (spot === undefined || home === undefined) return null
   const marks = queue.map((server, i) => ({ id: server, look: i === 0 ? ('filled' as const) : ('hollow' as const) }))
   return (
@@ -146,7 +148,8 @@ function Manager({
 function Member({ layout, view, server }: { layout: LockLayout; view: ElectionView; server: ServerView }) {
   const { id, status, lock } = server
   const isFreePlay = useIsFreePlay()
-  const [spot, home] = [layout.spots.get(id), layout.homes.get(id)]
+  const spot = layout.spots.get(id)
+  const home = layout.homes.get(id)
   if (spot === undefined || home === undefined) return null
   const isInside = lock.phase === 'inside'
   // A server in the room takes its tag along.
@@ -211,7 +214,8 @@ const Place = ({ id, x, y, size }: Point & { id: ProcessId; size: number }) => (
 
 /** A server carries its deferred replies in its hand. */
 function Envelope({ layout, server: { id, lock } }: { layout: LockLayout; server: ServerView }) {
-  const [spot, [first, second]] = [layout.spots.get(id), lock.deferred]
+  const spot = layout.spots.get(id)
+  const [first, second] = lock.deferred
   const reach = useIsFreePlay() ? 0.46 : 0.54
   if (spot === undefined || first === undefined) return null
   const hasWords = spot.width > 90

@@ -69,7 +69,9 @@ export function TwoTurns(props: Props) {
 }
 
 function Lanes({ legs, stays, width, height }: Turns & Room) {
-  const [exit, entry, count] = [stays[0]?.to ?? 0, stays[1]?.from ?? 0, (stays.at(-1)?.read ?? 0) + 1]
+  const exit = stays[0]?.to ?? 0
+  const entry = stays[1]?.from ?? 0
+  const count = (stays.at(-1)?.read ?? 0) + 1
   const isSafe = exit <= entry
   const [between, verdict] =
     useShows('duties', false) && isSafe

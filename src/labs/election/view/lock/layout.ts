@@ -112,7 +112,8 @@ interface Sky extends Pick<LockLayout, 'area' | 'isBeside'> {
 /** The ways over the heads. The two directions have different heights, so that a reply never covers a request. */
 function arcs(spots: LockLayout['spots'], { area, isBeside, loop }: Sky) {
   return (from: ProcessId, to: ProcessId, level?: number): Route | null => {
-    const [p, q] = [spots.get(from), spots.get(to)]
+    const p = spots.get(from)
+    const q = spots.get(to)
     if (p === undefined || q === undefined) return null
     if (loop?.from === from) {
       const under = ({ x, y, height }: typeof p) => ({ x, y: y + height / 2 + 38 })

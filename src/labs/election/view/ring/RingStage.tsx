@@ -162,7 +162,8 @@ function Trails({ layout, hops }: { layout: RingLayout; hops: readonly Hop[] }) 
 function Member({ layout, view, server }: { layout: RingLayout; view: ElectionView; server: ServerView }) {
   const { id, status, leader } = server
   const isParticipant = (useIsFreePlay() || view.round.isStuck) && server.election !== null
-  const [spot, stop] = [layout.spots.get(id), layout.stops.get(id)]
+  const spot = layout.spots.get(id)
+  const stop = layout.stops.get(id)
   if (spot === undefined || stop === undefined) return null
   const { size, step, area } = layout
   const isStuck = view.round.isStuck && leader === null

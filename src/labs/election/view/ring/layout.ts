@@ -52,7 +52,10 @@ const lengthOf = ({ width, height, radius }: Track): number => 2 * (width + heig
 /** The point at a distance along the track, clockwise from the start of its upper straight. */
 function pointOn(track: Track, distance: number, offset: number): Point {
   const { x, y, width, height, radius } = track
-  const [left, top, right, bottom] = [x + radius, y + radius, x + width - radius, y + height - radius]
+  const left = x + radius
+  const top = y + radius
+  const right = x + width - radius
+  const bottom = y + height - radius
   const centres = [
     [left, top],
     [right, top],
@@ -76,10 +79,8 @@ function pointOn(track: Track, distance: number, offset: number): Point {
 /** A message that skips a server crosses the lawn, on which the servers of the near side stand. */
 function shortcut(from: Point, to: Point, { road, size }: Pick<RingLayout, 'road' | 'size'>, offset: number) {
   const [far, near] = from.y < to.y ? [from, to] : [to, from]
-  const [kerb, body] = [
-    { x: far.x + offset, y: far.y + road * 0.3 },
-    { x: near.x, y: near.y - (road + size) / 2 - offset },
-  ]
+  const kerb = { x: far.x + offset, y: far.y + road * 0.3 }
+  const body = { x: near.x, y: near.y - (road + size) / 2 - offset }
   const length = Math.max(1, Math.hypot(body.x - kerb.x, body.y - kerb.y) - size * 0.66)
   const route: Route = (share) => add(kerb, unit(kerb, body), length * (far === from ? share : 1 - share))
   return { route, length }
@@ -135,7 +136,8 @@ export function ringLayout(
   const stops = new Map(loops.flatMap(stopsOn))
   const tag = Math.min(104, Math.max(step * 0.5, 44))
   const lane: RingLayout['lane'] = (from, to, offset) => {
-    const [p, q] = [stops.get(from) as Stop, stops.get(to) as Stop]
+    const p = stops.get(from) as Stop
+    const q = stops.get(to) as Stop
     const { ids, track } = p.loop
     if (p.loop !== q.loop)
       return { route: straight(p, q), length: Math.abs(q.x - p.x), wallAt: (wall - p.x) / (q.x - p.x) }

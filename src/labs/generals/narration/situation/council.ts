@@ -54,7 +54,8 @@ function outcomeOf(
   const liars = liarsOf(view)
   const loyal = lieutenants.filter(({ id, decided }) => decided !== null && !liars.includes(id))
   const doing = (order: string) => loyal.flatMap(({ id, decided }) => (decided === order ? id : []))
-  const [attack, retreat] = [doing('attack'), doing('retreat')]
+  const attack = doing('attack')
+  const retreat = doing('retreat')
   const gaps = loyal.flatMap(({ id, reports }) => {
     const senders = reports.length === 0 ? ['C'] : reports.flatMap(({ from, value }) => (value ? [] : from))
     return senders.flatMap((from) => (liars.includes(from) ? [] : { id, from }))
@@ -64,7 +65,8 @@ function outcomeOf(
   const silent = [
     ...new Set([...people.flatMap((one) => (absence(one) ? one.id : [])), ...gaps.map(({ from }) => from)]),
   ]
-  const [faulty, most] = [new Set([...liars, ...silent]).size, view.promise?.most ?? 0]
+  const faulty = new Set([...liars, ...silent]).size
+  const most = view.promise?.most ?? 0
   const again = [{ ...runAgain(view), label: 'Run again without faults' }]
   const isTooFew = problem === 'oral' && people.length === 3
   const why = fault
@@ -99,7 +101,8 @@ function outcomeOf(
 }
 
 function reasonOf(view: GeneralsView): string {
-  const [generals, liars] = [view.people.length, liarsOf(view).length]
+  const generals = view.people.length
+  const liars = liarsOf(view).length
   if (view.problem === 'signed')
     return 'A traitor can withhold a signed order, but cannot change it. If the commander signs two different orders, the lieutenants pass both on, see that it lies, and all retreat.'
   if (generals === 3 && liars === 1)
@@ -110,7 +113,8 @@ function reasonOf(view: GeneralsView): string {
 }
 
 function cures(view: GeneralsView): Situation['suggestions'] {
-  const [generals, liars] = [view.people.length, liarsOf(view).length]
+  const generals = view.people.length
+  const liars = liarsOf(view).length
   const seven = { servers: Math.max(7, generals), config: { traitors: 2 }, ...untilOutcome(view) }
   return [
     generals === 3 && liars === 1 && { control: 'add-lieutenant' },
@@ -122,7 +126,9 @@ function cures(view: GeneralsView): Situation['suggestions'] {
 }
 
 function experiments(view: GeneralsView): Situation['suggestions'] {
-  const [generals, liars, isOral] = [view.people.length, liarsOf(view), view.problem === 'oral']
+  const generals = view.people.length
+  const liars = liarsOf(view)
+  const isOral = view.problem === 'oral'
   // Of three generals, a lying lieutenant is the case that oral messages cannot solve.
   const begin = { servers: 3, config: { traitors: 1, liars: 'L2 flip' }, ...untilOutcome(view) }
   return [

@@ -34,7 +34,8 @@ function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, context
 
 export function ofMonitors(view: GeneralsView, wall: WallView, context: SuggestionContext): Situation {
   const all = beliefsOf(view, wall, context)
-  const [late, back] = [nextTimeout(all), all.find(isBack)]
+  const late = nextTimeout(all)
+  const back = all.find(isBack)
   const awaited = late
     ? `${late.monitor}’s hourglass for ${late.id} runs out`
     : back && `${back.monitor} hears from ${back.id}`

@@ -79,7 +79,8 @@ function lieAbout({ view, log: { numbers, replicas, quorum } }: Cluster, request
   const row = lineOf((digest) => short(digest) === request)
   const won = row?.cells.find(({ state, digest }) => state === 'executed' && short(digest) === request)
   if (!row || !won) return null
-  const [liars, liar] = [liarsOf(view), primaryOf(Math.max(0, won.view), ids)]
+  const liars = liarsOf(view)
+  const liar = primaryOf(Math.max(0, won.view), ids)
   const honestVotes = ids.flatMap((id, i) => {
     const cell = row.cells[i]
     const vote = cell?.votes.find(({ type, by }) => type === 'Prepare' && by.includes(id))
@@ -87,7 +88,8 @@ function lieAbout({ view, log: { numbers, replicas, quorum } }: Cluster, request
   })
   const lost = honestVotes.find(({ digest }) => digest !== won.digest)
   if (!lost || !liars.includes(liar) || honestVotes.every(({ digest }) => digest !== won.digest)) return null
-  const [rival, elsewhere] = [`“${short(lost.digest)}”`, lineOf((digest) => digest === lost.digest)]
+  const rival = `“${short(lost.digest)}”`
+  const elsewhere = lineOf((digest) => digest === lost.digest)
   return {
     text: `on line ${row.number}, although ${liar} also proposed ${rival} for it.`,
     why: `${liar} lied: it told ${lost.id} that line ${row.number} is ${rival}, and others that it is “${request}”. An honest replica votes once per line, so only one of them could get ${quorum} votes.${elsewhere ? ` ${rival} is saved all the same, on line ${elsewhere.number}.` : ''}`,
@@ -98,7 +100,8 @@ function atRest(cluster: Cluster): Headline {
   const { view, log, context, core, current, primary } = cluster
   const { quorum, replicas } = log
   const { request } = context
-  const [liars, most] = [liarsOf(view), faultsOf(replicas.length)]
+  const liars = liarsOf(view)
+  const most = faultsOf(replicas.length)
   const absent = replicas.flatMap(({ id }) => (core.includes(id) || liars.includes(id) ? [] : id))
   const [only = ''] = absent
   const missing =
@@ -111,7 +114,8 @@ function atRest(cluster: Cluster): Headline {
   const fault = liars.length > 0 ? they(liars, 'lies', 'lie') : absent.length > 0 && missing
   const outcome = request?.outcome as Outcome | undefined
   if (request !== undefined && outcome !== undefined && (request.answeredAt ?? 0) >= context.actedAt) {
-    const [name, operation] = [who(request.client), request.operation as StoreOperation]
+    const name = who(request.client)
+    const operation = request.operation as StoreOperation
     if (outcome.type !== 'ok')
       return calm(`${name} gave up, and cannot know whether “${operationText(operation)}” was executed.`, 'allowed')
     const result =

@@ -26,7 +26,8 @@ export function requestPhases(
   { state, waitsUntil }: Pick<Situation, 'state' | 'waitsUntil'>,
 ): PhaseDraft {
   const { request, actedAt } = context
-  const [action, client] = [actionPhase(context), followedClient(log)]
+  const action = actionPhase(context)
+  const client = followedClient(log)
   if (client !== undefined) {
     const cause = request?.cause.at === client.since ? request.cause : { at: client.since }
     const timer = nextTimer(

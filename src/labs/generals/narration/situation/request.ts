@@ -31,7 +31,8 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   const { view, log, context, core, primary } = cluster
   const { world, at } = context
   const { clientTimeout } = world.config as GeneralsConfig
-  const [name, needed] = [who(client.id), faultsOf(log.replicas.length) + 1]
+  const name = who(client.id)
+  const needed = faultsOf(log.replicas.length) + 1
   const waits = `${name}’s “${short(digest)}” waits`
   const retry = nextTimer(context, [client.id], 'retry')
   if (retry === undefined || core.filter((id) => obstacle(world, client.id, id) === null).length < needed)
@@ -87,7 +88,8 @@ function ofViewChange(cluster: Cluster): Headline | null {
     wanted,
     log.replicas.map(({ id }) => id),
   )
-  const [failure, timer] = [failureOf(cluster, next), nextTimer(context, core, 'newView')]
+  const failure = failureOf(cluster, next)
+  const timer = nextTimer(context, core, 'newView')
   const why = `The replicas take turns as primary. A view begins when its primary has heard from ${log.quorum} replicas what they have prepared. If it does not begin in time, they try the next one, and wait twice as long.`
   if (failure !== null && timer !== undefined) {
     const text = `View ${wanted} cannot begin: its primary ${next} ${failure}. The replicas will skip it.`
@@ -109,7 +111,8 @@ function ofOrdering({ log, primary, current }: Cluster, name: string, digest: st
   const rival = row?.cells.find((one) => one.view === current && ![digest, ''].includes(one.digest))
   const reached = (...states: string[]) =>
     replicas.flatMap(({ id }, i) => (row?.cells[i]?.digest === digest && states.includes(row.cells[i].state) ? id : []))
-  const [told, done] = [reached('proposed', 'prepared', 'committed', 'executed'), reached('executed')]
+  const told = reached('proposed', 'prepared', 'committed', 'executed')
+  const done = reached('executed')
   const sofar =
     done.length > 0
       ? `${they(done, 'has', 'have')} executed ${what}. One reply could be a lie, so ${name} needs several.\n`

@@ -67,7 +67,8 @@ function Runner({ terrain, flight }: { terrain: Terrain; flight: Flying }) {
     if (road === null || now < sentAt || now >= endsAt) return 'scale(0)'
     const share = clamp((now - sentAt) / Math.max(1, arrivesAt - sentAt), 0, 1)
     const { x, y } = road(share)
-    const [way, hop] = [Math.sign(road(1).x - road(0).x), 5 * Math.abs(Math.sin(share * 8 * Math.PI))]
+    const way = Math.sign(road(1).x - road(0).x)
+    const hop = 5 * Math.abs(Math.sin(share * 8 * Math.PI))
     return `translate(${x.toFixed(1)} ${(y - hop).toFixed(1)}) scale(${way} 1) rotate(6)`
   })
   return (

@@ -42,7 +42,8 @@ export const Army = memoByValue(function Army(props: ArmyProps) {
     const x = width / 2 + side * distance
     return { x: x - home.x, y: heightAt(terrain, x) + 4 * size - home.y }
   }
-  const [tent, general] = [at(narrow ? peak * 1.2 : peak + 170 * size, groundAt), at(front)]
+  const tent = at(narrow ? peak * 1.2 : peak + 170 * size, groundAt)
+  const general = at(front)
   const pose = { hue, facing: side < 0 ? 'right' : 'left', does: marches ? 'attack' : null } as const
   return (
     <>

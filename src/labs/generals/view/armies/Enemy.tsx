@@ -11,7 +11,8 @@ export const Enemy = memoByValue(function Enemy(props: { terrain: Terrain; statu
   const { terrain, status, label } = props
   const { x = 0, y = 0 } = useScene().layout.spots.get('B') ?? {}
   const { size, narrow } = terrain
-  const [scale, fontSize] = [size * (narrow ? 0.8 : 1.05), size > 0.85 ? 18 : 14]
+  const scale = size * (narrow ? 0.8 : 1.05)
+  const fontSize = size > 0.85 ? 18 : 14
   const castle = (
     <g transform={`translate(0 ${118 * size})`}>
       <g transform={`scale(${scale})`}>

@@ -27,7 +27,9 @@ function riskText(risk: Bundle['risk'], isShort: boolean): string {
 function bundlesOf(rows: readonly StripRow[], most: number): Bundle[] {
   const bundles: Bundle[] = []
   for (const row of rows.slice(1).toReversed()) {
-    const [before, n, risk] = [bundles.at(-1), row.arrived + 1, riskOf(row)]
+    const before = bundles.at(-1)
+    const n = row.arrived + 1
+    const risk = riskOf(row)
     if (rows.length - 1 > most && before?.risk === risk) before.last = n
     else bundles.push({ first: n, last: n, risk })
   }

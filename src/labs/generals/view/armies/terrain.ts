@@ -52,7 +52,8 @@ const SIDES: Readonly<Record<ProcessId, number>> = { A1: -1, B: 0, A2: 1 }
 
 /** The road between two camps, or to the enemy in the middle, `above` higher. Null for a client. */
 export function roadBetween(terrain: Terrain, from: ProcessId, to: ProcessId, above = 0): Route | null {
-  const [a, b] = [SIDES[from], SIDES[to]]
+  const a = SIDES[from]
+  const b = SIDES[to]
   if (a === undefined || b === undefined) return null
   return (share) => {
     const x = terrain.width / 2 + (a + (b - a) * share) * terrain.peak * 0.82

@@ -109,7 +109,8 @@ function Exchange(props: {
     request,
     flying,
   } = props
-  const [there, back] = [legOf(layout, row, false), legOf(layout, row, true)]
+  const there = legOf(layout, row, false)
+  const back = legOf(layout, row, true)
   const { narrow, font } = layout
   const title =
     number === 1 ? 'first try' : number === 2 ? `retry after ${props.timeout / ms(1)}\u00a0ms` : `try ${number}`

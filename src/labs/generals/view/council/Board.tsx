@@ -31,7 +31,9 @@ const signatureOn = ({ forged }: LieutenantView, order: Value | null) => (order 
 export const Board = memoByValue(function Board(props: BoardProps) {
   const { grid, column, of, isTraitor, isSigned } = props
   const { top, width, head, pitch, rows, foot, isTally } = grid.board
-  const [height, leg, size] = [head + rows * pitch + 2, Math.min(8, width * 0.07), letterSize(grid)]
+  const height = head + rows * pitch + 2
+  const leg = Math.min(8, width * 0.07)
+  const size = letterSize(grid)
   const order = of.reports.find(({ from }) => from === 'C')?.value
   const label = `${of.id} has heard: ${of.reports.map(({ from, value }) => `${value ?? 'nothing'} from ${from}`).join(', ') || 'nothing'}`
   return (
@@ -86,7 +88,8 @@ function Heading({ grid, of, isTraitor, isSigned }: BoardProps) {
   const { top, width, head } = grid.board
   const decided: Value | null = isTraitor ? null : of.decided
   const hue = hueOfOrder(decided)
-  const [isWide, score] = [width >= 175, scoreOf(of, isSigned)]
+  const isWide = width >= 175
+  const score = scoreOf(of, isSigned)
   const waiting = isTraitor ? `Traitor ${of.id}` : `${of.id}’s letters`
   const lines =
     width < 100

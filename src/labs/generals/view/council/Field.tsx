@@ -10,10 +10,12 @@ import { type Grid, NAMED_SIZE, orderRoute, reportRoute } from './layout.ts'
 /** The commander's hill above the plain, with the camp on the left and the castle on the right. */
 export const Field = memoByValue(function Field({ grid }: { grid: Grid }) {
   const { width, height, commanderY, scale, narrow, board } = grid
-  const [top, horizon] = [commanderY - 10 * scale, commanderY + 110 * scale]
+  const top = commanderY - 10 * scale
+  const horizon = commanderY + 110 * scale
   const mound = (middle: number, peak: number, reach: number) => (x: number) =>
     horizon - (horizon - peak) * Math.exp(-(Math.abs((x - middle) / reach) ** 2.6))
-  const [castle, camp] = [width - 136 * scale, 124 * scale]
+  const castle = width - 136 * scale
+  const camp = 124 * scale
   return (
     <g aria-hidden="true">
       <Outdoors {...{ width, height, horizon }} hills={130 * scale} sky="evening" />

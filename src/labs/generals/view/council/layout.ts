@@ -48,7 +48,8 @@ export function layOutCouncil(
     ...ids.map((id, i): [ProcessId, Spot] => [id, standing(figureX(grid, i), grid.lieutenantY, grid.size)]),
   ])
   const route = (from: ProcessId, to: ProcessId) => {
-    const [i, j] = [ids.indexOf(from), ids.indexOf(to)]
+    const i = ids.indexOf(from)
+    const j = ids.indexOf(to)
     return j < 0 ? undefined : i < 0 ? orderRoute(grid, j) : reportRoute(grid, i, j)
   }
   const areApart = (a: ProcessId, b: ProcessId) => sides.some((side) => side.includes(a) !== side.includes(b))
@@ -81,10 +82,8 @@ function gridOf(room: Room, count: number): Grid {
   const space = height * (isBeside ? 0.265 : 0.24)
   const isTally = space / count < 24 || boardWidth < 100
   const rows = isTally ? 2 : count
-  const [head, pitch] = [
-    boardWidth < 175 ? 42 : Math.max(42, 44 * scale),
-    Math.min(isTally ? 34 : 58 * scale, space / rows),
-  ]
+  const head = boardWidth < 175 ? 42 : Math.max(42, 44 * scale)
+  const pitch = Math.min(isTally ? 34 : 58 * scale, space / rows)
   const foot = height - (isBeside ? 50 * scale : 44)
   const top = foot - 24 * scale - rows * pitch - head
   const size = isBeside ? Math.min(176 * scale, step * 0.42) : Math.min(110 * scale, step * 1.1)

@@ -3,7 +3,9 @@ import { onPaper } from './paint.ts'
 
 /** A sheet with a folded corner around the origin, tinted with a colour. */
 export function Paper({ width, height, color, share }: Size & { color: string; share: number }) {
-  const [left, top, fold] = [-width / 2, -height / 2, Math.min(13, height * 0.28, width * 0.2)]
+  const left = -width / 2
+  const top = -height / 2
+  const fold = Math.min(13, height * 0.28, width * 0.2)
   const sheet = `M${left} ${top}h${width - fold}l${fold} ${fold}V${-top}H${left}z`
   return (
     <>

@@ -3,7 +3,10 @@ import { hueColor, type Mood, Person } from '../../../../ui/index.ts'
 import { Mask } from './Mask.tsx'
 import { PAPER } from './paint.ts'
 
-const [STEEL, STEEL_SHADE, GOLD, WOOD] = ['#d5dce8', '#a3aec4', '#f2c14e', '#8a5f36']
+const STEEL = '#d5dce8'
+const STEEL_SHADE = '#a3aec4'
+const GOLD = '#f2c14e'
+const WOOD = '#8a5f36'
 
 interface WarriorProps {
   rank: 'general' | 'soldier' | 'messenger'

@@ -80,7 +80,8 @@ const BULB = 'M-3 0C-3 -12 -25 -16 -25 -43H25C25 -16 3 -12 3 0z'
 function Hourglass(props: { monitor: string; about: string; timeout: Micros; size: number; isOff: boolean }) {
   const { monitor, about, timeout, size, isOff } = props
   const { cursor, timers } = useStage()
-  const [above, below] = [useRef<SVGPathElement>(null), useRef<SVGPathElement>(null)]
+  const above = useRef<SVGPathElement>(null)
+  const below = useRef<SVGPathElement>(null)
   useLayoutEffect(() => {
     const pour = () => {
       const left = clamp(((timers.dueAt(monitor, `fresh ${about}`) ?? 0) - cursor.now()) / timeout, 0, 1)

@@ -5,12 +5,10 @@ import type { MonitorsLayout, Site } from './layout.ts'
 export function House({ layout, site }: { layout: MonitorsLayout; site: Site }) {
   const { ground, storey, size, narrow } = layout
   const { left, right, storeys, name } = site
-  const [width, eaves, wall, roof] = [
-    right - left,
-    ground - storeys * storey,
-    narrow ? 4 : 11 * size,
-    Math.max(24, 50 * size),
-  ]
+  const width = right - left
+  const eaves = ground - storeys * storey
+  const wall = narrow ? 4 : 11 * size
+  const roof = Math.max(24, 50 * size)
   const room = { x: left + wall, width: width - 2 * wall }
   return (
     <>

@@ -69,7 +69,9 @@ function Equipment({ view, wall, world, layout }: Props & { layout: MonitorsLayo
   const timeout = (world.config as GeneralsConfig).freshness
   return view.people.map(({ id, role, status, traitor }) => {
     const { x = 0, y = 0, height: size = 0 } = layout.spots.get(id) ?? {}
-    const [table, place, floor] = [layout.tables.get(id), wall.monitors.indexOf(id), y + size / 2]
+    const table = layout.tables.get(id)
+    const place = wall.monitors.indexOf(id)
+    const floor = y + size / 2
     const beliefs = wall.machines.map((one) => ({ id: one.id, verdict: one.verdicts[place] ?? 'unclear' }))
     const isWorried = table !== undefined && beliefs.some(({ verdict }) => verdict !== 'up')
 

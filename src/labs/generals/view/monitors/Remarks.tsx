@@ -21,7 +21,8 @@ interface RemarksProps {
 export function Remarks(props: RemarksProps) {
   const { view, wall, layout, isSnapped, isNew } = props
   const { spots, size, sites, narrow } = layout
-  const [[west, east], server] = [sites, wall.machines.at(-1)]
+  const [west, east] = sites
+  const server = wall.machines.at(-1)
   if (!west || !east || !server || narrow || wall.machines.length > 2 || wall.monitors.length > 2) return null
   const bubble = (id: string, words: Pick<BubbleProps, 'title' | 'text' | 'bad'>) => {
     const isWest = west.ids.includes(id)

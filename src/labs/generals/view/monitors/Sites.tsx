@@ -31,7 +31,8 @@ function Sea({ layout: { width, height, ground, size } }: { layout: MonitorsLayo
 /** The land below `depth`. Both shores and the seabed are one curve. */
 function shores({ width, height, ground, seabed, size, sites }: MonitorsLayout, depth: number): string {
   const reach = width / 2 - (sites[0]?.shore ?? 0) + 22 * size
-  const [top, bed] = [ground - 14 * size, seabed + 14 * size]
+  const top = ground - 14 * size
+  const bed = seabed + 14 * size
   const slope = (x: number) => {
     const t = clamp(1 - Math.abs(x - width / 2) / reach, 0, 0.72) / 0.72
     return top + ((bed - top) * (1 - Math.cos(Math.PI * t ** 0.7))) / 2

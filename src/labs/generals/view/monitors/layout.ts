@@ -50,7 +50,8 @@ export function layOutMonitors(
 ): MonitorsLayout {
   const { width, height, narrow } = room
   const ids = processes.map(({ id }) => id)
-  const [monitors, machines] = [ids.filter(isMonitor), ids.filter((id) => !isMonitor(id))]
+  const monitors = ids.filter(isMonitor)
+  const machines = ids.filter((id) => !isMonitor(id))
   const half = Math.ceil(machines.length / 2)
   const size = clamp(Math.min(width / 1400, height / 630), 0.5, 1.25)
   const ground = height - Math.max(96, 160 * size)
@@ -123,7 +124,8 @@ function furnish(layout: MonitorsLayout & { spots: Map<ProcessId, Box>; tables: 
   const tall = Math.min(storey * 0.62, length * 0.36)
   ids.filter(isMonitor).forEach((id, i) => {
     const floor = ground - storey * (i + 1)
-    const [width, legs] = [length - tall * 1.1, 48]
+    const width = length - tall * 1.1
+    const legs = 48
     stand(id, side < 0 ? right - pad - tall / 2 : left + pad + tall / 2, floor, tall)
     const x = side < 0 ? left + pad : right - pad - width
     layout.tables.set(id, { x, y: floor - legs - 4 * size, width, height: storey - legs - 34 * size })
@@ -150,7 +152,8 @@ export function routeOf(layout: MonitorsLayout, from: ProcessId, to: ProcessId, 
   if (a.site === b.site) return along([...a.points, ...b.points.toReversed()])
   const outward = ({ site, points }: typeof a) =>
     along([...points, ...[0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 0.9, 0.95, 1].map(cableHalf(layout, site, isSnapped))])
-  const [there, back] = [outward(a), outward(b)]
+  const there = outward(a)
+  const back = outward(b)
   return (t) => (t <= 0.501 ? there(2 * t) : back(2 - 2 * t))
 }
 

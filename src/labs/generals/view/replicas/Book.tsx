@@ -20,7 +20,8 @@ export const Book = memoByValue(function Book({ office, id, lines, split }: Book
   const [width, height] = isWide ? [step * 0.42, Math.max(78, size * 1.2)] : [Math.min(110, step * 0.9), 78]
   const x = columnX(office, id) + (isWide ? step * 0.235 : 0) - width / 2
   const head = height > 100 ? 36 : 11
-  const [pitch, margin] = [(height - head - 7) / lines.length, width > 60 ? Math.max(22, width * 0.22) : 2]
+  const pitch = (height - head - 7) / lines.length
+  const margin = width > 60 ? Math.max(22, width * 0.22) : 2
   const written = lines.flatMap(({ digest }) => (digest === null ? [] : short(digest)))
   return (
     <g
@@ -88,7 +89,8 @@ function Pad({ width, height, edge }: Record<'width' | 'height' | 'edge', number
 
 /** A request, or only its value if the whole does not fit. */
 export function Entry({ width, height, digest }: { width: number; height: number; digest: string }) {
-  const [hue, text] = [requestHue(digest), wordsOf(digest)]
+  const hue = requestHue(digest)
+  const text = wordsOf(digest)
   const fontSize = height > 26 && width > 64 ? 19 : 14
   return (
     <>

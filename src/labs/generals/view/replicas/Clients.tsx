@@ -32,7 +32,8 @@ export const Clients = memoByValue(function Clients({ office, winners, hasRows }
       </Presence>
       {['c1', 'c2'].map((id, i) => {
         const { x, y } = spots.get(id) ?? { x: 0, y: 0 }
-        const [hasWon, inward] = [winners.includes(id), i === 0 ? 1 : -1]
+        const hasWon = winners.includes(id)
+        const inward = i === 0 ? 1 : -1
         return (
           <g key={id} transform={`translate(${x} ${y})`}>
             <title>client {id}</title>

@@ -35,7 +35,8 @@ export const Awning = memoByValue(function Awning({ width, scale }: Pick<Office,
 /** The counter on which the replicas stand. */
 export const Counter = memoByValue(function Counter({ office }: { office: Office }) {
   const { ids, left, step, counterY, floor, scale, narrow } = office
-  const [length, lip] = [step * ids.length, narrow ? 4 : 14 * scale]
+  const length = step * ids.length
+  const lip = narrow ? 4 : 14 * scale
   return (
     <g aria-hidden="true">
       <rect x={left - lip} y={floor - 5} width={length + 2 * lip} height={10} rx={5} style={paint('shade')} />
@@ -77,7 +78,8 @@ export const Signs = memoByValue(function Signs({
   line: number | null
 }) {
   const { left, step, ids, scale, narrow } = office
-  const [isLarge, hasTerm] = [scale > 0.85, !narrow && line !== null]
+  const isLarge = scale > 0.85
+  const hasTerm = !narrow && line !== null
   const [wide, tall, top] = isLarge
     ? [190, hasTerm ? 56 : 42, 42 * scale]
     : narrow

@@ -41,8 +41,10 @@ export const Plaque = memoByValue(function Plaque(props: PlaqueProps) {
   const { counterY, floor, step, scale, book } = office
   const [first, second, digest] = wordsOn(props)
   const lines = step > 150 ? [`${first} ${second}`] : step > 70 ? [first, second] : []
-  const [width, height] = [Math.min(step * 0.88, 230 * scale + 30), floor - counterY - 32 * scale]
-  const [hue, fontSize] = [requestHue(digest ?? ''), step > 225 && scale > 0.85 ? 20 : 14]
+  const width = Math.min(step * 0.88, 230 * scale + 30)
+  const height = floor - counterY - 32 * scale
+  const hue = requestHue(digest ?? '')
+  const fontSize = step > 225 && scale > 0.85 ? 20 : 14
   const tint = digest ? onPaper(hueColor(hue), 26) : PAPER
   const isSolid = (of.executed ?? props.differs) !== null && digest !== undefined
   return (

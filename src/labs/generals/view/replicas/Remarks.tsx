@@ -22,7 +22,8 @@ export const Proposals = memoByValue(function Proposals({ office, all }: Pick<Re
     <g strokeWidth={office.scale > 0.85 ? 4 : 3} aria-hidden="true">
       {all.map(({ id, primary, told }) => {
         if (id === primary || told === '') return null
-        const [route, hue] = [headRoute(office, primary, id), requestHue(told)]
+        const route = headRoute(office, primary, id)
+        const hue = requestHue(told)
         return (
           <g key={id}>
             <Arrow route={route} color={hueColor(hue)} />

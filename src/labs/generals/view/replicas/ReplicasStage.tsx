@@ -86,7 +86,8 @@ export function ReplicasStage(props: LabProps<GeneralsView> & { log: LogView }) 
 function useLook(line: number, liars: string, lastPhase: number, now: number): LookOf {
   return useCallback(
     (flight, given) => {
-      const [layout, phase] = [given as ReplicasLayout, PHASE_OF[flight.type] ?? 0]
+      const layout = given as ReplicasLayout
+      const phase = PHASE_OF[flight.type] ?? 0
       if (phase > lastPhase || (['Reply', 'Commit'].includes(flight.type) && flight.sentAt === now)) return null
       if (phase === 2 && now !== Infinity && layout.office.isStory) return null
       return layout.office.isStory ? storyLookOf(flight, layout, liars.split(' ')) : lookOf(flight, layout, line)

@@ -27,7 +27,9 @@ export const hasTrays = (office: Office): boolean => hasRemarks(office) && offic
 export const Trays = memoByValue(function Trays(props: TraysProps) {
   const { office, all } = props
   const { step, scale, rows, headY } = office
-  const [width, height, head] = [Math.min(step * 0.88, 230 * scale + 30), 2 * rows.pitch - 10 * scale, 36 * scale]
+  const width = Math.min(step * 0.88, 230 * scale + 30)
+  const height = 2 * rows.pitch - 10 * scale
+  const head = 36 * scale
   const top = Math.max(rows.top, headY - Math.max(68, 84 * scale) - height)
   const fontSize = scale > 0.85 ? 17 : 14
   const pitch = (height - head - 4 * scale) / 2
@@ -83,7 +85,8 @@ function countedBy(of: Progress, { all, quorum }: TraysProps): Shelf[] {
 function Tokens(props: Shelf & { width: number; height: number; fontSize: number }) {
   const { title, slots, tokens, width, height, fontSize } = props
   const count = Math.max(slots, tokens.length)
-  const [step, top] = [width / count, fontSize * 1.65]
+  const step = width / count
+  const top = fontSize * 1.65
   const size = { width: step - 7, height: height - top - 4 }
   const box = { ...size, x: -size.width / 2, y: -size.height / 2, rx: 6 }
   const place = (i: number) => ({ x: (i - (count - 1) / 2) * step, y: top + size.height / 2 })

@@ -52,7 +52,8 @@ export const Votes = memoByValue(function Votes(props: VotesProps) {
 /** The line, and at its left end the request. */
 function Line({ office, of: { digest }, round, line }: VotesProps) {
   const { width, left, scale, narrow, rows } = office
-  const [words, y] = [wordsOf(digest), rows.head + 5 * scale]
+  const words = wordsOf(digest)
+  const y = rows.head + 5 * scale
   const fontSize = scale > 0.85 && !narrow ? 22 : 15
   const name = `${isName(digest) && !narrow ? 'Votes for ' : ''}${words.slice(0, 12)}`
   const note = round ? `${round} round` : !office.isStory && `for line ${line}`
@@ -86,7 +87,8 @@ function Score({ office, of: { voters, confirmers }, quorum, liars }: VotesProps
     isEnough: length >= quorum,
     isCount: true,
   })
-  const [votes, confirms] = [count(voters, 'vote'), count(confirmers, 'confirm')]
+  const votes = count(voters, 'vote')
+  const confirms = count(confirmers, 'confirm')
   const second = confirms.isEnough || narrow ? confirms : { ...confirms, text: `only ${confirms.text}` }
   const lines = [votes, ...(confirmers.length > 0 ? [second] : [])]
   if (lines.length < 2 && !votes.isEnough) lines.push({ text: `needs ${quorum}`, isEnough: false, isCount: false })
@@ -125,11 +127,15 @@ interface VoteProps extends Record<'isOld' | 'isMasked' | 'isConfirmed', boolean
 /** A ballot on a peg, with its sender and its request. */
 function Vote({ office, id, digest, isOld, isMasked, isConfirmed }: VoteProps) {
   const { step, scale, rows } = office
-  const [width, height] = [Math.min(step * 0.66, Math.max(76, 104 * scale)), (rows.height - rows.head) * 0.9]
-  const [hue, isLarge] = [requestHue(digest), width > 88 && height > 64]
+  const width = Math.min(step * 0.66, Math.max(76, 104 * scale))
+  const height = (rows.height - rows.head) * 0.9
+  const hue = requestHue(digest)
+  const isLarge = width > 88 && height > 64
   const [fill, ink] = isOld ? [onPaper(hueColor(hue), 30), INK] : [hueColor(hue), hueInk(hue)]
-  const [box, isTall] = [{ x: -width / 2, y: -height / 2, width, height, rx: 4 }, width > 44 && height > 42]
-  const [value, hasMask] = [valueOf(wordsOf(digest)).slice(0, 6), isMasked && width > 70]
+  const box = { x: -width / 2, y: -height / 2, width, height, rx: 4 }
+  const isTall = width > 44 && height > 42
+  const value = valueOf(wordsOf(digest)).slice(0, 6)
+  const hasMask = isMasked && width > 70
   return (
     <>
       <rect {...box} transform="translate(2 3)" style={paint('shade')} />

@@ -21,7 +21,8 @@ export function Waits({ office, log, world }: LabProps<GeneralsView> & { office:
       })}
       {log.clients.map(({ id, waitsFor }) => {
         const { x = 0, y = 0 } = spots.get(id) ?? {}
-        const [answer, way] = [answers.slice(-1).find(({ client }) => client === id), x < width / 2 ? 1 : -1]
+        const answer = answers.slice(-1).find(({ client }) => client === id)
+        const way = x < width / 2 ? 1 : -1
         const words = waitsFor === null ? answer && answerBubble(answer) : { title: `${short(waitsFor)} …` }
         const to = narrow
           ? { x: (areTogether ? (spots.get('c2')?.x ?? x) : x) + way * 18, y }

@@ -13,7 +13,8 @@ export const numberOf = ({ label }: Flying): number => Number(/\d+/.exec(label)?
 export function lookOf(flight: Flying, layout: ReplicasLayout, line: number): Look {
   const { type, from, to, payload, hue } = flight
   const { ids, narrow } = layout.office
-  const [ink, text] = [hueInk(hue), payload ?? undefined]
+  const ink = hueInk(hue)
+  const text = payload ?? undefined
   if (!ids.includes(from) || !ids.includes(to)) {
     const route = clientRoute(layout, from, to)
     return type === 'Request' && !narrow ? { text, ink, route } : { hollow: type !== 'Request', route }
@@ -29,7 +30,8 @@ export function storyLookOf(flight: Flying, layout: ReplicasLayout, liars: reado
   const { type, from, to, payload, hue } = flight
   const { office } = layout
   const { ids } = office
-  const [ink, text] = [hueInk(hue), valueOf(payload ?? '')]
+  const ink = hueInk(hue)
+  const text = valueOf(payload ?? '')
   if (type === 'Request' && !ids.includes(from) && !office.narrow)
     return { text: `For ${text}, please!`, ink, route: clientRoute(layout, from, to) }
   if (PHASE_OF[type] === undefined || numberOf(flight) !== 1) return null
@@ -43,7 +45,8 @@ function voteRoute(office: Office, from: ProcessId, to: ProcessId): Route {
   const { ids, counterY, size, narrow } = office
   const away = ids.indexOf(to) - ids.indexOf(from)
   if (Math.abs(away) > 1 || narrow) return headRoute(office, from, to, away > 0 ? 96 : 36)
-  const [y, gap] = [counterY - size * (0.52 + 0.2 * away), away * size * 0.56]
+  const y = counterY - size * (0.52 + 0.2 * away)
+  const gap = away * size * 0.56
   return straight({ x: figureX(office, from) + gap, y }, { x: figureX(office, to) - gap, y })
 }
 
@@ -56,6 +59,7 @@ function clientRoute({ office, spots }: ReplicasLayout, from: ProcessId, to: Pro
     if (!ids.includes(id)) return { x, y: y - office.clientSize / 2 - 10 * scale }
     return { x: x + side * size * 0.3, y: narrow ? office.floor + 6 : headY }
   }
-  const [a, b] = [end(from), end(to)]
+  const a = end(from)
+  const b = end(to)
   return arcOver(a, b, narrow ? 0 : scale * 56 + Math.abs(a.x - b.x) * 0.04)
 }

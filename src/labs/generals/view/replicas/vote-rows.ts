@@ -27,7 +27,9 @@ const NO_VOTES: Tally = { digest: '', view: -1, voters: [], confirmers: [] }
 export function voteRows(log: LogView, tallies: readonly Tally[]): VoteRow[] {
   const [leading = NO_VOTES] = tallies.toSorted((a, b) => b.view - a.view || b.confirmers.length - a.confirmers.length)
   const row = (title: string, noun: string, { digest, view }: Tally, voters: readonly ProcessId[]): VoteRow => {
-    const [words, count, isOld] = [wordsOf(digest), voters.length, view < leading.view]
+    const words = wordsOf(digest)
+    const count = voters.length
+    const isOld = view < leading.view
     return {
       id: `${title} ${digest}`,
       title: isOld ? `In view ${view}` : title,

@@ -18,7 +18,8 @@ const RETRIES = { ...SILENCES, mishaps: SILENCES.mishaps.map((one) => ({ ...one,
 
 /** Three calls that time out for three reasons. */
 export function Silences(props: SheetProps) {
-  const [hasBank, hasRetries] = [useShows('bank'), useShows('retries', false)]
+  const hasBank = useShows('bank')
+  const hasRetries = useShows('retries', false)
   const title = hasRetries ? 'The same three calls, each with a retry' : 'What really happened in three calls'
   return (
     <Played
@@ -119,7 +120,8 @@ export function Repeats(props: SheetProps) {
       {(room) =>
         Object.entries(REQUESTS).map(([name, run], i, { length }) => {
           const box = placeOf(room, i, length)
-          const [once, twice] = [run(LIMIT), run(run(LIMIT))]
+          const once = run(LIMIT)
+          const twice = run(run(LIMIT))
           const [sign, color] = once === twice ? ['✓', 'var(--ok)'] : ['✕', 'var(--bad)']
           const bars = [
             { text: `once: ${once}`, value: once, fill: hueColor(2) },
@@ -129,7 +131,8 @@ export function Repeats(props: SheetProps) {
             <Pane key={name} box={box}>
               <Label text={name} x={box.width / 2} y={18} size={19} weight={700} />
               {bars.map(({ text, value, fill }, j) => {
-                const [x, height] = [box.width * (0.26 + 0.48 * j), ((box.height - 70) * value) / (1.5 * LIMIT)]
+                const x = box.width * (0.26 + 0.48 * j)
+                const height = ((box.height - 70) * value) / (1.5 * LIMIT)
                 return (
                   <g key={text}>
                     <rect x={x - 36} y={box.height - 32 - height} width={72} height={height} rx={5} fill={fill} />

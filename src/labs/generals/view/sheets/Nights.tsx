@@ -7,7 +7,8 @@ import { Pane, placeOf, Played, type SheetProps } from './Sheet.tsx'
 
 /** Two nights with different traitors, in which one lieutenant gets the same letters. */
 export function Nights(props: SheetProps) {
-  const [first, hasTeams] = [Number(useShows('third', false)), useShows('teams', false)]
+  const first = Number(useShows('third', false))
+  const hasTeams = useShows('teams', false)
   const blind = `L${first + 1}`
   return (
     <Played
@@ -43,7 +44,8 @@ function Triangle(props: Night & { box: Box; number: number; blind: string; hasT
   const title = `Night ${number}: ${hasTeams ? 'team ' : ''}${liar} lies`
   const { width, height } = box
   const size = Math.min(96, height * 0.24)
-  const [low, edge] = [height - 30 - size / 2, Math.max(48, size * 0.95)]
+  const low = height - 30 - size / 2
+  const edge = Math.max(48, size * 0.95)
   const spotOf = (id: string): Point =>
     id === 'C' ? { x: width / 2, y: 34 + size * 0.7 } : { x: id === 'L1' ? edge : width - edge, y: low }
   return (
@@ -53,7 +55,8 @@ function Triangle(props: Night & { box: Box; number: number; blind: string; hasT
       {council.told
         .filter(({ from }) => from !== blind)
         .map(({ from, to, value }) => {
-          const [at, color] = [(share: number) => between(spotOf(from), spotOf(to), share), hueColor(hueOfOrder(value))]
+          const at = (share: number) => between(spotOf(from), spotOf(to), share)
+          const color = hueColor(hueOfOrder(value))
           return (
             <g key={from + to}>
               <Arrow from={at(0.22)} to={at(1)} gap={size * 0.82} color={color} width={to === blind ? 5 : 1.5} />
@@ -62,7 +65,8 @@ function Triangle(props: Night & { box: Box; number: number; blind: string; hasT
           )
         })}
       {[{ id: 'C', decided: null }, ...council.lieutenants].map(({ id, decided }, hair) => {
-        const [{ x, y }, isMasked] = [spotOf(id), id === liar]
+        const { x, y } = spotOf(id)
+        const isMasked = id === liar
         const does = isMasked ? null : decided
         return (
           <g key={id} transform={`translate(${x} ${y + size / 2})`}>

@@ -24,7 +24,8 @@ function Lanes({ sent, width, height, narrow }: Room & { sent: Sent[] }) {
   const start = narrow ? 26 : 56
   const step = ((narrow ? height : width) - start) / PHASES.length
   const at = (id: string, phase: number) => {
-    const [share, time] = [ids.indexOf(id) / (ids.length - 1), start + phase * step]
+    const share = ids.indexOf(id) / (ids.length - 1)
+    const time = start + phase * step
     return narrow ? { x: 112 + (width - 126) * share, y: time } : { x: time, y: 58 + (height - 98) * share }
   }
   return (
@@ -48,7 +49,8 @@ function Lanes({ sent, width, height, narrow }: Room & { sent: Sent[] }) {
         )
       })}
       {ids.map((id) => {
-        const [from, to] = [at(id, 0), at(id, PHASES.length)]
+        const from = at(id, 0)
+        const to = at(id, PHASES.length)
         return (
           <g key={id}>
             <path d={`M${from.x} ${from.y}L${to.x} ${to.y}`} stroke="var(--line-strong)" strokeWidth={3} />

@@ -19,7 +19,8 @@ export function Proof(props: SheetProps) {
     <Sheet of={props} title="Promises: attack if nothing is lost, never alone, never without an order">
       {(room) =>
         nights.map(({ arrived }, i) => {
-          const [places, isLast] = [Math.max(2, nights.length), i === nights.length - 1]
+          const places = Math.max(2, nights.length)
+          const isLast = i === nights.length - 1
           return (
             <Night
               key={arrived}
@@ -100,7 +101,8 @@ function Exchange({ box, words, arrived, marked }: ExchangeProps) {
         </g>
       ))}
       {range(Math.min(words, arrived + 1)).map((n) => {
-        const [isLost, color] = [n === arrived, hueColor(1 + (n % 2))]
+        const isLost = n === arrived
+        const color = hueColor(1 + (n % 2))
         const to = between(at(n), at(n + 1), isLost ? 0.6 : 1)
         return (
           <g key={n}>

@@ -131,7 +131,8 @@ export function Replies(props: SheetProps) {
       title={isDone ? `✓ ${castName(client)} has enough matching replies` : `${castName(client)} collects replies`}
     >
       {({ width, height }) => {
-        const [size, tall] = [Math.min(height * 0.27, (width * 0.7) / replicas.length), height * 0.4]
+        const size = Math.min(height * 0.27, (width * 0.7) / replicas.length)
+        const tall = height * 0.4
         return (
           <>
             <Person
@@ -143,7 +144,8 @@ export function Replies(props: SheetProps) {
               mood={isDone ? 'happy' : 'worried'}
             />
             {replicas.map(({ id, leads }, i) => {
-              const [side, reply] = [(i + 0.5) / replicas.length - 0.5, replies[id]]
+              const side = (i + 0.5) / replicas.length - 0.5
+              const reply = replies[id]
               const from = { x: width * (0.5 + side), y: size * 1.3 + 10 }
               const to = { x: width / 2 + side * tall * 1.3, y: height - tall * (1.2 - 1.6 * Math.abs(side)) }
               const color = hueColor(reply === 'done' ? 4 : 1)
@@ -182,7 +184,8 @@ export function Replies(props: SheetProps) {
 /** Two quorums that overlap as little as they can, with the liars among the replicas that they share. */
 export function Overlap(props: SheetProps) {
   const { replicas = [], quorum = 0, reports = [] } = props.view.log ?? {}
-  const [ids, rest] = [replicas.map(({ id }) => id), replicas.length - quorum]
+  const ids = replicas.map(({ id }) => id)
+  const rest = replicas.length - quorum
   const names = reports.length > 0 ? ['Reported', 'Confirmed'] : ['One quorum', 'Another quorum']
   const liars = ids.filter((id) => personOf(props.view, id)?.traitor)
   const order = ids.filter((id) => !liars.includes(id)).toSpliced(rest, 0, ...liars)
@@ -193,10 +196,8 @@ export function Overlap(props: SheetProps) {
     >
       {({ width, height, narrow }) => {
         const step = width / ids.length
-        const [size, words] = [
-          Math.min(step * (narrow ? 0.84 : 0.68), height * 0.32),
-          { size: narrow ? 15 : 22, weight: 700 },
-        ]
+        const size = Math.min(step * (narrow ? 0.84 : 0.68), height * 0.32)
+        const words = { size: narrow ? 15 : 22, weight: 700 }
         return (
           <>
             {names.map((name, i) => (

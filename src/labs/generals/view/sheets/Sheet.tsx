@@ -14,8 +14,11 @@ export function Sheet({ of, title, children }: { of: SheetProps; title: string; 
     <Scene {...of} label={title} className="generals" layout={layout} least={least} message={noMessages} cuts="none">
       {(_, room) => {
         const { narrow } = room
-        const [width, height] = [Math.min(1240, room.width - 8), Math.min(520, room.height - 16)]
-        const [x, y, head] = [(room.width - width) / 2, (room.height - height) / 2, narrow ? 50 : 44]
+        const width = Math.min(1240, room.width - 8)
+        const height = Math.min(520, room.height - 16)
+        const x = (room.width - width) / 2
+        const y = (room.height - height) / 2
+        const head = narrow ? 50 : 44
         return (
           <>
             <Card {...{ x, y, width, height }} />

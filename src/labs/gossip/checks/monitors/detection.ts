@@ -161,7 +161,8 @@ function overlooked({ down, calm, probe, suspicion }: Lives, id: ProcessId, worl
   if (self === null || down.size === 0) return null
   const n = self.members.slots
   const bound = (2 * n + 1) * probe + ms(suspicionTimeout(1, n, toMs(suspicion)))
-  const [clock, from] = [world.clock(id), calm.get(id) ?? world.now]
+  const clock = world.clock(id)
+  const from = calm.get(id) ?? world.now
   for (const [node, since] of down) {
     const held = self.members.get(node)
     if (held === undefined || held.standing === 'dead' || held.standing === 'left') continue

@@ -40,7 +40,8 @@ export const joinSharesMembers = monitor<Gossip, Joins, Joins>({
     if (event.type === 'commanded' && event.command.type === 'join' && event.command.sideOf)
       memory.seatedAfter = [...memory.seatedAfter, [event.command.process.id, event.command.sideOf]]
     if (event.type !== 'delivered' || event.message.type !== 'PushPull') return null
-    const [{ process: id, from }, self] = [event, world.state(event.process)]
+    const { process: id, from } = event
+    const self = world.state(event.process)
     if (self === null || !belongs(self)) return null
     for (const [node, { standing }] of self.members.news(event.message.members)) {
       if (standing === 'alive' && self.members.get(node) === undefined)

@@ -76,7 +76,9 @@ export const CLUSTER_RULES = [
     when: ({ isPartitioned, sides, subject }) =>
       isPartitioned && subject === 'servers' && sides.filter(({ running }) => running > 0),
     say(facts, live) {
-      const [cut, lone, phases] = [cutText(facts), loneServer(facts), cutPhases(facts)]
+      const cut = cutText(facts)
+      const lone = loneServer(facts)
+      const phases = cutPhases(facts)
       const stuck = { state: 'stuck', why: CUT, phases } as const
       if (live.length < 2) return { ...stuck, text: `${cut} Only one side has a running server.`, phases: [] }
       if (lone && live.some(({ ids, dead }) => ids.length > 1 && dead === 1)) {
@@ -84,7 +86,8 @@ export const CLUSTER_RULES = [
         const verdict = phase('dead', `${lone} believed dead`, true)
         return { ...stuck, text, about: [lone], phases: [...phases.slice(0, -1), verdict] }
       }
-      const [verdict, waits] = [verdictText(facts), strandedText(facts)]
+      const verdict = verdictText(facts)
+      const waits = strandedText(facts)
       if (waits && live.some(({ stranded, running }) => stranded.length === running)) return { ...stuck, text: waits }
       if (verdict) return { ...stuck, text: waits ? `${verdict} ${waits}` : `${cut} ${verdict}` }
       return { ...stuck, state: 'busy', text: waits ? `The network is cut. ${waits}` : `${cut} No ping gets across.` }
@@ -129,8 +132,10 @@ export const CLUSTER_RULES = [
     id: 'servers-stopped',
     when: ({ stopped, last, subject }) => subject === 'servers' && last?.type !== 'cut' && stopped.length > 0,
     say(facts) {
-      const [{ stopped }, phases] = [facts, stopPhases(facts)]
-      const [hasCrashed, them] = [stopped.every(({ status }) => status === 'down'), stopped[1] ? 'them' : 'it']
+      const { stopped } = facts
+      const phases = stopPhases(facts)
+      const hasCrashed = stopped.every(({ status }) => status === 'down')
+      const them = stopped[1] ? 'them' : 'it'
       const left = facts.servers.length - facts.running.length - stopped.length
       const isKnown = phases.every(({ state }) => state === 'done')
       const isNoticed = stopped.some(({ suspectedBy, deadTo }) => suspectedBy + deadTo > 0)

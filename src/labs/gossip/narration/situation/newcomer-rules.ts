@@ -71,7 +71,8 @@ export const NEWCOMER_RULES = [
     id: 'newcomer-known',
     when: ({ newcomer, ...facts }) => newcomer && joinersOf(newcomer, facts).knownTo.length === newcomer.of && newcomer,
     say(facts, one) {
-      const [{ news, servers }, { id, of }] = [facts, one]
+      const { news, servers } = facts
+      const { id, of } = one
       const { knows, heard } = servers.find((server) => server.id === id) ?? {}
       const { names, others } = joinersOf(one, facts)
       const [has, it, subject] = others[0] ? ['have', 'them', id] : ['has', 'it', 'It']

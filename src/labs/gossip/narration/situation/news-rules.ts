@@ -13,7 +13,8 @@ const MULTIPLY = 'The servers that know multiply, so ten times as many need only
 
 /** Why the newest write wins over the one before. */
 function lastWriteWins({ rumours: [winner, loser] }: Facts): string {
-  const [high, low] = [stampOf(winner?.id ?? ''), stampOf(loser?.id ?? '')]
+  const high = stampOf(winner?.id ?? '')
+  const low = stampOf(loser?.id ?? '')
   if (high === null || low === null) return 'A server keeps the newest news that it has heard.'
   if (high === low) return 'The timestamps are equal. All servers break a tie alike: the value that sorts last wins.'
   return `Each write has a timestamp, and a server keeps the highest. That of “${winner?.name}” is ${high - low < 1000 ? 'slightly' : secondsText(high - low)} later than that of “${loser?.name}”.`
@@ -80,7 +81,8 @@ function spreadingText(facts: Facts, { id, name }: RumourView): string {
   const { rumours, servers, record, last, answers } = facts
   const beyond = beyondCut(facts)
   const heldBy = (some: Facts['servers']) => rumours.slice(1).find((one) => some.some(({ news }) => news === one.id))
-  const [old, rival] = [heldBy(servers.filter((one) => !beyond.includes(one))), heldBy(beyond)]
+  const old = heldBy(servers.filter((one) => !beyond.includes(one)))
+  const rival = heldBy(beyond)
   // A new size starts a new run, in which the page makes the write.
   if (last === undefined && answers.some(({ answer, client }) => answer === id && client !== null))
     return `For this new run, the page has let Ada write “${name}”. Servers pass it on.`
@@ -181,7 +183,8 @@ export const STUCK_RULES = [
 /** How long the news took, and what it replaced or how it compares with the news before. */
 export function allKnow(facts: Facts, news: RumourView): Headline {
   const { servers, rumours, record, answers, settings } = facts
-  const [{ id, name, of }, old] = [news, rumours[1]]
+  const { id, name, of } = news
+  const old = rumours[1]
   const { inRounds = false, interval = 0, doneIn, rival, loser } = record ?? {}
   const span = (count: number) => (inRounds ? plural(count, 'round') : secondsText(count * interval))
   const cut = roundsIn(cutRoundsOf(facts, news))

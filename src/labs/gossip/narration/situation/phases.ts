@@ -28,7 +28,8 @@ const OWN_ROUNDS = 3
 
 /** While servers gossip the news, *Forward* stops at the end of each round, when all its calls are drawn. */
 function nextStop({ outlook, record, settings, servers, at: now }: Facts, rumour: RumourView): Micros | undefined {
-  const [{ begunAt }, pace] = [record ?? rumour, record?.pace ?? rumour.pace ?? settings.pace]
+  const { begunAt } = record ?? rumour
+  const pace = record?.pace ?? rumour.pace ?? settings.pace
   const hasCallsLeft = rumour.of > 1 && servers.some(({ status, copiesLeft }) => status === 'up' && copiesLeft > 0)
   if (outlook !== 'gossip' && !(hasCallsLeft && rumour.at.length >= rumour.of)) return undefined
   return endOfRound(Math.max(1, roundAt(now + 1, begunAt, pace)), begunAt, pace)
@@ -40,7 +41,8 @@ export function newsPhases(facts: Facts): Phase[] {
   if (rumour === undefined) return []
   const { id, at, of } = rumour
   // The record outlasts a crash of the first server.
-  const [begunAt, origin] = [record?.begunAt ?? rumour.begunAt, record?.learners[0]?.id ?? rumour.origin]
+  const begunAt = record?.begunAt ?? rumour.begunAt
+  const origin = record?.learners[0]?.id ?? rumour.origin
   const pace = record?.pace ?? rumour.pace ?? settings.pace
   const present =
     outlook === 'gossip' ? Math.max(1, roundAt(now, begunAt, pace)) : lastRoundOf({ ...rumour, begunAt, pace }, pace)
@@ -56,7 +58,8 @@ export function newsPhases(facts: Facts): Phase[] {
   }
   const last = `round ${phases.length}`
   if (outlook === 'gossip') {
-    const [from, until] = [endOfRound(present - 1, begunAt, pace), endOfRound(present, begunAt, pace)]
+    const from = endOfRound(present - 1, begunAt, pace)
+    const until = endOfRound(present, begunAt, pace)
     const result = (at.at(-1) ?? 0) > from ? know(at.length) : now < until ? 'calling' : 'nobody new'
     const pacing = { speed: settings.pace.round / ROUND_LASTS, stopsAt: nextStop(facts, rumour) }
     const text = `${inRounds || now >= until ? name(present) : 'now'}: ${result}`
@@ -80,7 +83,8 @@ export function probePhases({ events, settings }: Facts, inquiry: Inquiry): Phas
   const { target, step, truth, deadAt, news, refutedWith, pingedAt, suspectedAt } = inquiry
   const pings = pingPhases(settings.helpers, inquiry)
   if (step === 'reached') return pings
-  const [isDead, hasRefuted] = [step === 'dead' || deadAt !== null, step === 'cleared' || refutedWith !== null]
+  const isDead = step === 'dead' || deadAt !== null
+  const hasRefuted = step === 'cleared' || refutedWith !== null
   const mayRefute = hasRefuted || ((isDead || step === 'suspected') && (truth === 'running' || truth === 'restarted'))
   const refuted = events.findLast(
     ({ fact, about, at }) => fact === FACT.refuted && about[0] === target && at >= (pingedAt ?? 0),
@@ -117,7 +121,8 @@ export function cutPhases({ sides, settings, servers, matrix, events }: Facts): 
   const sum = (key: 'dead' | 'doubted' | 'others') => live.reduce((total, side) => total + side[key], 0)
   const cut = events.findLast(({ command }) => command === 'cut')
   const first = (wanted: unknown) => cut && events.find(({ fact, seq }) => fact === wanted && seq > cut.seq)?.at
-  const [dead, all] = [sum('dead'), sum('others')]
+  const dead = sum('dead')
+  const all = sum('others')
   const count = `${countText(dead)} of ${countText(all)} ${live.length > 2 ? 'verdicts' : 'dead to the other side'}`
   // The pings of a few servers are drawn one by one, and a crowd is too dear to hurry.
   const pace = servers.length > FEW && matrix !== null && { speed: settings.probeInterval / PINGS_LAST }

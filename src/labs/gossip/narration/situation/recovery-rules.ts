@@ -67,7 +67,9 @@ export const RECOVERY_RULES = [
       return (!doubted.includes(joiner.id) || (news && isRecent(facts))) && joiner
     },
     say(facts, joiner) {
-      const [{ id, heard }, { news, doubted }, isNew] = [joiner, facts, facts.last?.type === 'join']
+      const { id, heard } = joiner
+      const { news, doubted } = facts
+      const isNew = facts.last?.type === 'join'
       const text = news
         ? `${id} ${isNew ? 'has joined' : 'forgot everything'}, and learned “${news.name}” from ${heard?.from ?? 'another server'}.`
         : `${id} ${isNew ? 'has joined, and all believe it alive' : 'has restarted, and is a member again'}.`

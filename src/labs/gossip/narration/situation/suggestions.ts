@@ -57,7 +57,8 @@ function isNewCut({ sides, servers, newcomer }: GossipView, { done }: Suggestion
 }
 
 function waysOut(view: GossipView, context: SuggestionContext): Suggestions {
-  const [{ servers, split }, { world }] = [view, context]
+  const { servers, split } = view
+  const { world } = context
   const seed = servers.find(({ id, status }) => status === 'down' && view.newcomer?.seeds.includes(id))
   if (seed && view.newcomer?.listed === null) return repairs(world, [seed.id]).slice(0, 2)
   const paused = servers.filter(({ status }) => status === 'paused' || status === 'stalled').map(({ id }) => id)
@@ -153,7 +154,8 @@ function afterDetection(view: GossipView, inquiry: Inquiry, context: SuggestionC
 
 /** After a false death that was refuted too late: a timeout that is long enough. */
 function longerTimeout({ settings }: GossipView, inquiry: Inquiry, context: SuggestionContext): Suggestion | null {
-  const [{ suspectedAt, clearedAt }, { world, done, mayBegin }] = [inquiry, context]
+  const { suspectedAt, clearedAt } = inquiry
+  const { world, done, mayBegin } = context
   if (!isFalseDeath(inquiry) || suspectedAt === null || clearedAt === null) return null
   // No timeout outlasts a split.
   if (done.findLast(({ type }) => type === 'cut' || type === 'pause')?.type === 'cut') return null
@@ -172,7 +174,8 @@ function longerTimeout({ settings }: GossipView, inquiry: Inquiry, context: Sugg
 
 function faultsOfFew({ servers }: GossipView, { world, done }: SuggestionContext): Suggestions {
   if (servers.length === 1) return [{ control: 'add-server' }]
-  const [first, opposite] = [servers[0]?.id ?? '', servers[servers.length >> 1]?.id ?? '']
+  const first = servers[0]?.id ?? ''
+  const opposite = servers[servers.length >> 1]?.id ?? ''
   const links = linksBetween([first], [opposite], world)
   const isWhole = world.cuts.length === 0 && servers.every(({ status }) => status === 'up')
   const half = servers.slice(0, servers.length >> 1).map(({ id }) => id)

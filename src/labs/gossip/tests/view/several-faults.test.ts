@@ -22,7 +22,8 @@ async function open(topic: string) {
   }
   const stage = () => {
     const { view, context } = look()
-    const [ids, sides] = [view.servers.map(({ id }) => id), view.sides.map((side) => side.ids)]
+    const ids = view.servers.map(({ id }) => id)
+    const sides = view.sides.map((side) => side.ids)
     const layout = layoutOf({ width: 1240, height: 514, narrow: false }, ids, sides)
     return { view, layout, subject: subjectOf(view), inquiry: null, at: context.at, pointed: null } as PartProps
   }

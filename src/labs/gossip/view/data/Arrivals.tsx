@@ -16,7 +16,8 @@ import { Robot } from './parts.tsx'
 type Arrival = HeartbeatsView['arrivals'][number]
 
 const PERIODS = 5
-const [PING, NAMED] = ['var(--gossip-ping)', 'var(--gossip-named)']
+const PING = 'var(--gossip-ping)'
+const NAMED = 'var(--gossip-named)'
 const alarmColor = (isFalse: boolean): string => (isFalse ? 'var(--gossip-amber)' : 'var(--ok)')
 
 /** As precise as the gaps, which follow from the delays. */
@@ -84,7 +85,8 @@ function gapOf({ at: from, sentAt }: Arrival, { at: to }: Arrival): TimeSpan | f
 
 /** The timer climbs towards the timeout until the next heartbeat. */
 function timerOf({ at, timeout, alarmAt, isFalse }: Arrival, nextAt: Micros, start: Micros): TimeSpan | false {
-  const [from, to] = [Math.max(start, at), alarmAt ?? Math.min(nextAt, at + timeout)]
+  const from = Math.max(start, at)
+  const to = alarmAt ?? Math.min(nextAt, at + timeout)
   const color = alarmAt === null ? NAMED : alarmColor(isFalse)
   return (
     from < to && { from, to, look: 'soft', color, climbs: [(from - at) / timeout, Math.min(1, (to - at) / timeout)] }

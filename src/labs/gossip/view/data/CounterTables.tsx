@@ -73,7 +73,8 @@ export function CounterTables(props: LabProps<GossipView>) {
 function stateOf(row: Counter | undefined, { status }: ServerView): Cell[] {
   if (row === undefined || row.state === 'removed')
     return [{ text: row ? 'removed' : 'no row', color: 'var(--dim)' }, {}]
-  const [isAlive, until] = [row.state === 'alive', timeText(row.until)]
+  const isAlive = row.state === 'alive'
+  const until = timeText(row.until)
   const isWrong = isAlive ? row.isGhost && status === 'down' : status !== 'down'
   const color = isWrong ? 'var(--gossip-amber)' : `var(${NEWS_COLOURS[isAlive ? 'alive' : 'dead']})`
   return [
@@ -91,7 +92,8 @@ function receivedTable({ arriving, merged }: CountersView, servers: readonly Ser
   const shown = arriving ?? merged
   if (shown === null) return { title: 'No table has arrived yet', rows: [] }
   const rows = servers.map(({ id }): TableRow => {
-    const [count, before] = [shown.rows.find(({ node }) => node === id)?.count, merged?.before[id]]
+    const count = shown.rows.find(({ node }) => node === id)?.count
+    const before = merged?.before[id]
     if (count === undefined) return { cells: [id, '', { text: 'not sent', room: [7, 0], color: 'var(--dim)' }] }
     const isTaken = arriving === null && isRise(count, before)
     const isNew = before === undefined || before.state === 'removed'

@@ -49,7 +49,8 @@ export function MemberTable(props: Props) {
   const [holder = '', table] = [view.servers[place]?.id, view.tables[place]]
   const [pointed, setPointed] = useState<ProcessId | null>(null)
   const comparison = table?.compared.find(({ news }) => news.node === pointed) ?? table?.compared.at(-1)
-  const [showsCard, picture] = [useShows('comparison'), usePicture()]
+  const showsCard = useShows('comparison')
+  const picture = usePicture()
   const hasCard = showsCard && (comparison !== undefined || picture === undefined)
   const foot = useShows('arriving') ? INBOX : 0
   // An answer's picture has half the stage. Side by side, its two tables would be scaled down.
@@ -63,7 +64,8 @@ export function MemberTable(props: Props) {
     height: Math.max(290, (narrow || isStacked ? 226 + foot : 100) + 23 * view.servers.length),
   })
   const rows = view.servers.map((server, i): TableRow => {
-    const [{ id }, row] = [server, table?.rows[i]]
+    const { id } = server
+    const row = table?.rows[i]
     const own = table?.compared.find(({ news }) => news.node === id)
     const onPress = () => setPointed(id === pointed ? null : id)
     return {

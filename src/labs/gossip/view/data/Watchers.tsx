@@ -91,7 +91,8 @@ function Routes({
 }: Pick<HeartbeatsView, 'senders'> & { spots: ReturnType<typeof circle>; isDown(id: ProcessId): boolean }) {
   return senders.flatMap(({ id, watchers }) =>
     watchers.map((to) => {
-      const [a, b] = [spots.get(id), spots.get(to)]
+      const a = spots.get(id)
+      const b = spots.get(to)
       return (
         a &&
         b && (
@@ -110,7 +111,8 @@ function Routes({
 }
 
 function verdictOf({ id, watchers, accusers }: HeartbeatsView['senders'][number], isDown: (id: ProcessId) => boolean) {
-  const [who, color] = [listOf(accusers), 'var(--gossip-amber)']
+  const who = listOf(accusers)
+  const color = 'var(--gossip-amber)'
   if (!isDown(id)) return accusers.length === 0 ? null : { text: [`! dead to ${who}`, '! false alarm'], color }
   if (accusers.length > 0) return { text: [`✓ noticed by ${who}`, '✓ noticed'], color: 'var(--ok)' }
   return watchers.every(isDown)

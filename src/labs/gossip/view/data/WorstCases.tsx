@@ -59,7 +59,8 @@ export function WorstCases(props: LabProps<GossipView>) {
             weight={700}
           />
           {given.routes.map(({ from, to, delay }) => {
-            const [a, b] = [spots.get(from), spots.get(to)]
+            const a = spots.get(from)
+            const b = spots.get(to)
             const color = from === watched ? COLORS.delay : COLORS.message
             return (
               a &&

@@ -23,7 +23,8 @@ export function comparisonWords({ news, before, after }: Comparison, holder: Pro
 }
 
 function stepsOf(news: Row, row: Row): string[] {
-  const [theirs, mine] = [news.incarnation, row.incarnation]
+  const theirs = news.incarnation
+  const mine = row.incarnation
   const outranks = RANKS[news.standing] > RANKS[row.standing]
   const state = `State: ${news.standing} ${outranks ? 'outranks' : 'does not outrank'} ${row.standing}`
   if (theirs === mine) return [`Incarnation: ${theirs} = ${mine}, a tie`, state]

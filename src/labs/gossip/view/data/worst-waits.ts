@@ -12,7 +12,8 @@ export interface Wait {
 export function worstWaits({ period, routes }: GivenHeartbeats, crashed: ProcessId): Wait[] {
   const own = routes.flatMap((route): Wait[] => {
     if (route.from !== crashed || route.delay === null) return []
-    const [delay, timeout] = [route.delay[1], timeoutOn(route, period)]
+    const delay = route.delay[1]
+    const timeout = timeoutOn(route, period)
     return [
       {
         watcher: route.to,

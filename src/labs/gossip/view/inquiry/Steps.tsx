@@ -68,7 +68,8 @@ function headOf(inquiry: Inquiry | null): string {
 
 const Cell = memoByValue(function Cell(props: Step & { box: Box; style: Record<'step' | 'outcome', number> }) {
   const { title, outcome, state, left, box, style } = props
-  const [x, width] = [box.x + 2, box.width - 4]
+  const x = box.x + 2
+  const width = box.width - 4
   const text = { x: x + width / 2, width: width - 6 }
   const isAlone = outcome[0] === ''
   return (

@@ -18,7 +18,9 @@ const plateOf = (width: number): string =>
   `m${4 - width / 2} -9h${width - 8}q3 0 3 3v12q0 3 -3 3h${8 - width}q-3 0 -3 -3v-12q0 -3 3 -3`
 /** A column of this width has room for a whole name, such as g17. */
 const NAMED = 30
-const [NAMES, HEAD, LINE] = [34, 42, 20]
+const NAMES = 34
+const HEAD = 42
+const LINE = 20
 
 /** All cells of one verdict are two paths, because 3,600 elements would be too many. */
 const Cells = ({ verdict, moves, width = 20 }: { verdict: Verdict; moves: readonly string[]; width?: number }) => (
@@ -50,9 +52,13 @@ export const Matrix = memoByValue(function Matrix({ rows, box, pointed, newcomer
   const foot = LINE * Math.max(2, (legend.at(-1)?.line ?? 0) + 1) + 4
   const cell = Math.min(58, Math.min(box.width - NAMES, box.height - HEAD - foot) / rows.length)
   const pitch = Math.min(Math.max(cell, NAMED), (box.width - NAMES) / rows.length)
-  const [width, height, units] = [pitch * rows.length, cell * rows.length, (20 * pitch) / cell]
-  const [x, y] = [box.x + (box.width + NAMES - width) / 2, box.y + HEAD]
-  const [down, across] = [Math.ceil(13 / cell), Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / pitch)]
+  const width = pitch * rows.length
+  const height = cell * rows.length
+  const units = (20 * pitch) / cell
+  const x = box.x + (box.width + NAMES - width) / 2
+  const y = box.y + HEAD
+  const down = Math.ceil(13 / cell)
+  const across = Math.ceil((rows.length > 20 ? 24 : rows.length > 9 ? 18 : 10) / pitch)
   const named = Math.max(0, rows.map(({ id }) => id).indexOf(newcomer ?? ''))
   const label = shown.map((verdict) => `${movesOf(verdict).length} ${LOOKS[verdict][0]}`).join(', ')
   return (

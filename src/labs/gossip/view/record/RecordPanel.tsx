@@ -15,13 +15,16 @@ export function RecordPanel(props: PartProps) {
   const { view, layout, pointed, picture } = props
   const { record: panel, room, isCanvas, isSheet } = layout
   const isTiny = room.narrow && !isSheet && picture !== 'rounds'
-  const [isBare, isMissing] = [layout.sky.height === 0, useShows('missing', false)]
+  const isBare = layout.sky.height === 0
+  const isMissing = useShows('missing', false)
   const hasBars = isMissing || (view.rumours.length === 1 && props.guide === 'beats')
   const hasTabs = useShows('tabs', !isBare && !isMissing) && !isTiny && !isCanvas && picture !== 'rounds'
   const [tab, choose] = useTab(props)
   const hasMatrix = (hasTabs || isBare) && tab === 'alive'
   const head = { ...inset(panel, 10, 8), height: 28 }
-  const [inner, top, foot] = [inset(panel, isTiny ? 8 : 14, 6), isTiny ? 0 : 38, footHeight(props)]
+  const inner = inset(panel, isTiny ? 8 : 14, 6)
+  const top = isTiny ? 0 : 38
+  const foot = footHeight(props)
   const box = { ...inner, y: inner.y + top, height: inner.height - top - foot }
   const hasTree = view.record ? contentOf({ ...props, box, record: view.record }).hasTree : layout.isGroup
   const tabs = tabsOf(props, hasTree)

@@ -51,7 +51,8 @@ const MISSING = 'var(--gossip-named)'
 
 /** A bar for each round, and its factor over the round before. A linear scale of missing servers skips the early rounds. */
 function Bars({ counts, all, color, box, size }: Props) {
-  const [isLog, isMissing] = [useShows('tenfold', false), useShows('missing', false)]
+  const isLog = useShows('tenfold', false)
+  const isMissing = useShows('missing', false)
   const values = counts.map((n) => (isMissing ? all - n : n))
   const half = counts.findLastIndex((n) => n < all / 2)
   const first = isMissing && !isLog ? Math.max(0, Math.min(half, counts.length - 7)) : 0

@@ -3,7 +3,8 @@ import { type Size, StageControls } from '../../../../ui/index.ts'
 import { FEW } from '../../scripting/topics.ts'
 import type { PartProps } from '../picture-props.ts'
 
-const [ROW, PADDING] = [32, 6]
+const ROW = 32
+const PADDING = 6
 /** The width that each setting needs, with its gap. */
 const WIDTHS: Readonly<Record<string, number>> = {
   mode: 225,
@@ -14,8 +15,10 @@ const WIDTHS: Readonly<Record<string, number>> = {
   timeout: 125,
   helpers: 135,
 }
-/** A small record leaves out the words “Spread by”, and a low one has only one row. */
-const [SLIM_MODE, LOW] = [160, 400]
+/** A small record leaves out the words “Spread by”. */
+const SLIM_MODE = 160
+/** A low record has only one row. */
+const LOW = 400
 const isSlim = ({ width, height }: Size): boolean => width < 380 || height <= LOW
 const DETECTING = [
   ['timeout', 'helpers'],
@@ -55,7 +58,8 @@ export function Settings(props: PartProps & { stageWidth: number | undefined }) 
   if (props.isCalm) return null
   // A tall phone has its settings in a strip below the stage.
   if (hasStrip) return <StageControls ids={['size']} style={{ display: 'none' }} />
-  const [rows, { x, y, width, height }] = [rowsOf(props), props.layout.record]
+  const rows = rowsOf(props)
+  const { x, y, width, height } = props.layout.record
   return (
     <div
       className="gossip-settings"

@@ -12,7 +12,8 @@ import { type NumberRow, Numbers, SpokenNumbers } from './Numbers.tsx'
 import { LEAST_ROW, rowsOf, Tree } from './Tree.tsx'
 import { wrap } from './wrap.ts'
 
-const [LINE, INDENT] = [19, 58]
+const LINE = 19
+const INDENT = 58
 const DASHES = ['6 5', '1 5', '10 4 1 4']
 
 type Props = PartProps & { record: RecordView; box: Box }
@@ -39,7 +40,9 @@ export function contentOf({ view, layout, picture, record, box, guide }: Props) 
 function planOf(props: Props, showsCalls: boolean) {
   const { view, layout, record, box, guide } = props
   const { hasTree, loser, earlier } = contentOf(props)
-  const [isTiny, isLow, all] = [box.height < 120, box.height < 320, view.servers.length]
+  const isTiny = box.height < 120
+  const isLow = box.height < 320
+  const all = view.servers.length
   const indent = isTiny ? 46 : INDENT
   const plot = { x: box.x + indent, width: box.width - indent }
   const expected = clamp(inStep(all, view.rumours[0]?.pace?.fanout ?? 2).length, 4, hasTree ? 6 : 11)
@@ -67,7 +70,8 @@ function planOf(props: Props, showsCalls: boolean) {
         box.width,
         14,
       )
-  const [top, bottom] = [box.y + LINE + 4, box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)]
+  const top = box.y + LINE + 4
+  const bottom = box.y + box.height - LINE * ((keys.at(-1)?.line ?? -1) + 1)
   const foot = bottom - LINE * rows.length - 4
   const branches = hasTree ? Math.max(all * 0.54, rowsOf(nodesOf(view, record, axis), axis.pitch)) : 0
   const belowTree = isBrief ? 0 : curveHeight(foot - top - 6, branches, isLow ? 15 : 18)

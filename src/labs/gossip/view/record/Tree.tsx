@@ -24,7 +24,8 @@ function arranged(nodes: readonly Node[], width: number) {
   return { places, rows: row + 1 }
 }
 
-const [NAMED, DOT] = [32, 9]
+const NAMED = 32
+const DOT = 9
 export const LEAST_ROW = 13
 
 const widthOf = (pitch: number): number => (pitch > 50 ? NAMED + 6 : NAMED)
@@ -56,7 +57,8 @@ export const Tree = memoByValue(function Tree({ nodes, pitch, box, pointed }: Tr
       {edges
         .toSorted(([a], [b]) => Number(line.includes(a)) - Number(line.includes(b)))
         .map(([i, { id, teller, byAntiEntropy }]) => {
-          const [a, b] = [at(teller), at(i)]
+          const a = at(teller)
+          const b = at(i)
           const d = a.y === b.y ? `M${a.x} ${a.y}H${b.x}` : `M${a.x - width * 0.3} ${a.y}V${b.y - 5}q0 5 5 5H${b.x}`
           return (
             <path

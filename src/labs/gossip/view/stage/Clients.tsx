@@ -75,7 +75,8 @@ export function answerSigns(props: PartProps, inputs: Inputs, faultAt: Micros | 
   if (!props.hasClients || props.pointed !== null) return []
   return clientsOf(props, inputs, faultAt).flatMap(({ id, name, box, speech, bubble }): Sign[] => {
     if (speech === null || speech.isWrite || bubble) return []
-    const [head, middle] = [{ x: middleOf(box).x, y: box.y - 22 }, middleOf(props.layout.field)]
+    const head = { x: middleOf(box).x, y: box.y - 22 }
+    const middle = middleOf(props.layout.field)
     const at = [0, 0.2, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 1].map((share) => between(head, middle, share))
     const title = speech.title.at(-1) ?? ''
     const words = [

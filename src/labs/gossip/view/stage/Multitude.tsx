@@ -42,9 +42,11 @@ export function Multitude({ spots, marks, width, height }: MultitudeProps) {
 function stamp({ shape, colour, glows }: ServerMark, pixels: number): HTMLCanvasElement {
   const image = Object.assign(document.createElement('canvas'), { width: pixels, height: pixels })
   const context = image.getContext('2d') as CanvasRenderingContext2D
-  const [path, paint] = [new Path2D(shape), paletteOf('gossip')(colour)]
+  const path = new Path2D(shape)
+  const paint = paletteOf('gossip')(colour)
   context.setTransform(pixels / 36, 0, 0, pixels / 36, pixels / 2, pixels / 2)
   Object.assign(context, { fillStyle: paint, strokeStyle: paint, lineWidth: 2, lineJoin: 'round' }).stroke(path)
-  Object.assign(context, { shadowColor: paint, shadowBlur: glows ? pixels / 4 : 0 }).fill(path)
+  Object.assign(context, { shadowColor: paint, shadowBlur: glows ? pixels / 4 : 0 })
+  context.fill(path, 'nonzero')
   return image
 }

@@ -29,8 +29,10 @@ function heardBy({ id, knows, news }: ServerView, { view, subject }: PartProps, 
 /** Each server in the colour of its news. */
 export function Servers(props: PartProps) {
   const { view, layout, inquiry } = props
-  const [belief, marks] = [litBelief(props), marksOf(props)]
-  const [showsCopies, light] = [useShows('copies', false), useId()]
+  const belief = litBelief(props)
+  const marks = marksOf(props)
+  const showsCopies = useShows('copies', false)
+  const light = useId()
   return (
     <>
       <Light id={light} colour={belief ? beliefColour(belief) : newestColour(view)} />

@@ -183,8 +183,10 @@ function inLine(place: Place, outwards: Point, { width, height }: Size): Point[]
 
 /** The places beside a server: those straight beside it first, and among them the outer ones. */
 function around(place: Place, outwards: Point, { width, height }: Size): Point[] {
-  const [dx, dy] = [Math.max(place.r * 1.3 + 8, place.r + 17) + width / 2, place.r + 3 + height / 2]
-  const [up, down] = [-dy - Math.max(8, place.r * 0.25), dy]
+  const dx = Math.max(place.r * 1.3 + 8, place.r + 17) + width / 2
+  const dy = place.r + 3 + height / 2
+  const up = -dy - Math.max(8, place.r * 0.25)
+  const down = dy
   const straight = [
     { x: dx, y: 4 },
     { x: -dx, y: 4 },

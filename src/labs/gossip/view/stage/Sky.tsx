@@ -14,7 +14,8 @@ const Steps = onDemand(async () => (await import('../inquiry/Steps.tsx')).Steps)
 /** The count, and beside it one remark. A story about a probe has its steps here, because its caption has none. */
 export function Sky(props: PartProps) {
   const { view, layout, inquiry, guide, at, picture } = props
-  const [{ sky }, hasRecord] = [layout, useShows('record')]
+  const { sky } = layout
+  const hasRecord = useShows('record')
   const Note = useShows('totals', false) && view.sides.length === 0 ? Totals : Remark
   const isProbing = inquiry !== null || (view.rumours.length === 0 && view.servers.length <= FEW)
   if (useShows('steps', guide === 'beats') && isProbing) return <Steps view={view} now={at} box={sky} />
@@ -55,7 +56,8 @@ function Count(props: PartProps & { box: Box }) {
   const { count, all, verb, what, colour } = tallyOf(props)
   const size = Math.min(box.height * 0.95, box.width / (all.length + 4))
   const x = box.x + textWidth(countText(count).replaceAll(/\d/g, '0'), size, 700) + 6
-  const [width, { y }] = [box.x + box.width - x, middleOf(box)]
+  const width = box.x + box.width - x
+  const { y } = middleOf(box)
   const line = { x, width, anchor: 'start' } as const
   const color = `var(${colour})`
   return (
@@ -96,7 +98,8 @@ const Totals = ({ view, box, layout }: PartProps & { box: Box }) => (
 
 function Remark(props: PartProps & { box: Box }) {
   const { view, selected, pointed, inquiry, guide, layout, box, onFollow } = props
-  const [right, { y }] = [box.x + box.width, middleOf(box)]
+  const right = box.x + box.width
+  const { y } = middleOf(box)
   const chosen = serverOf(view, selected)
   const keepsStamps = useShows('stamps', false)
   const rivals = useShows('stamps') && props.subject === 'news' ? rivalsOf(view, keepsStamps) : []

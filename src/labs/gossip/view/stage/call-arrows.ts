@@ -72,7 +72,8 @@ export function wayOf({ from, to, kind }: Omit<CallArrow, 'id'>, layout: GossipL
   const route = layout.route(from, to)
   if (route === null || (kind !== 'lost' && kind !== 'cut' && kind !== 'unanswered')) return route
   const crosses = (share: number) => {
-    const [a, b] = [route(share), route(share + 0.02)]
+    const a = route(share)
+    const b = route(share + 0.02)
     return layout.cutLines.some(([c, d]) => turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !== turn(c, d, b))
   }
   const end = (kind === 'cut' ? range(0.02, 1, 0.02).find(crosses) : undefined) ?? 0.5

@@ -73,7 +73,8 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
   const depth = Math.min(Math.max(r, 18) * 2.2, box.height * 0.3)
   const cutLines = starts.flatMap((start, i): [Point, Point][] => {
     if (sideAt(start) === largest) return []
-    const [a, b] = [start - 0.5, (starts[(i + 1) % starts.length] ?? 0) - 0.5]
+    const a = start - 0.5
+    const b = (starts[(i + 1) % starts.length] ?? 0) - 0.5
     const lines: [Point, Point][] = [
       [at(a, -r * 1.2), at(a, depth)],
       [at(a, depth), at(b, depth)],
@@ -95,11 +96,14 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
   return {
     places: new Map(ids.map((id, i) => [id, places[i] as Place])),
     route(from, to) {
-      const [i, j] = [ids.indexOf(from), ids.indexOf(to)]
+      const i = ids.indexOf(from)
+      const j = ids.indexOf(to)
       if (i < 0 || j < 0 || i === j) return null
-      const [one, other] = [places[i] as Place, places[j] as Place]
+      const one = places[i] as Place
+      const other = places[j] as Place
       if (ids.length <= MOST_IN_SIGHT) return bent(edgeOf(one, other, r * 0.4), edgeOf(other, one, r * 0.4), 0.03)
-      const [a, b] = [at(i, Math.max(14, r * 1.42)), at(j, Math.max(14, r * 1.42))]
+      const a = at(i, Math.max(14, r * 1.42))
+      const b = at(j, Math.max(14, r * 1.42))
       const inwards = Math.sign((b.y - a.y) * (middle.x - a.x) - (b.x - a.x) * (middle.y - a.y)) || 1
       // The two directions bend differently, so that they do not hide each other.
       return bent(a, b, (inwards * (i < j ? 9 : 18)) / Math.max(40, distance(a, b)))

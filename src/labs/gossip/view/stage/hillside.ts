@@ -6,7 +6,9 @@ import { gapBefore, type Ground, type Ids, type Place } from './ground.ts'
 import { throng } from './throng.ts'
 
 const MOST_APART = 3
-const [GAP, BANNER, SCISSORS] = [20, 44, 28]
+const GAP = 20
+const BANNER = 44
+const SCISSORS = 28
 
 /** A crowd, numbered from left to right. The sides of a cut stand apart, because no line could part them. */
 export function onHillside(field: Box, ids: Ids, sides: readonly Ids[], taken: readonly Box[]): Ground {
@@ -40,7 +42,8 @@ export function onHillside(field: Box, ids: Ids, sides: readonly Ids[], taken: r
   return {
     places,
     route(from, to) {
-      const [a, b] = [places.get(from), places.get(to)]
+      const a = places.get(from)
+      const b = places.get(to)
       return a && b && a !== b ? bent(edgeOf(a, b, 3), edgeOf(b, a, 6), b.x < a.x ? -0.1 : 0.1) : null
     },
     gaps: isCanvas ? [] : gaps(),

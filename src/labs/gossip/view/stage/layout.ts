@@ -85,7 +85,8 @@ function clientsOf({ height, narrow }: Room, field: Box, isGroup: boolean): Goss
 /** `sides` are those of a partition, or none. */
 export function layoutOf(room: Room, ids: Ids, sides: readonly Ids[], size: RecordSize = 'usual'): GossipLayout {
   const regions = regionsOf(room, ids.length, size)
-  const [isGroup, isCanvas] = [ids.length <= MOST_IN_GROUP, ids.length > MAX_MATRIX]
+  const isGroup = ids.length <= MOST_IN_GROUP
+  const isCanvas = ids.length > MAX_MATRIX
   const clients = size === 'wide' ? [] : clientsOf(room, regions.field, isGroup)
   const taken = clients.flatMap(({ box, bubble }) => (bubble ? [box, bubble] : [box]))
   const round = isCanvas ? null : roundClearing(regions.field, ids, sides, taken)

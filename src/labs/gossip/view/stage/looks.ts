@@ -67,7 +67,8 @@ function inquiryLook({ type, from, to }: Flying, updates: Updates, inquiry: Inqu
   const news = updates.filter((update) => update.type !== 'rumour').find(({ node }) => node === target)
   const held = beliefs[to]
   if (news === undefined || held === undefined) return null
-  const [standing, number] = [standingIn(news), news.incarnation]
+  const standing = standingIn(news)
+  const number = news.incarnation
   if (held.standing === standing || held.incarnation > number) return null
   if (held.incarnation === number && (standing === 'alive' || held.standing === 'dead')) return null
   const text = standing === 'dead' ? standing : `${standing} #${number}`

@@ -166,7 +166,8 @@ export function sideSigns(props: PartProps): Sign[] {
   const { view, layout, subject, isCalm } = props
   const allRun = view.sides.every(({ ids, running }) => running === ids.length)
   return view.sides.flatMap((side, i): Sign[] => {
-    const [point, [id = '', second]] = [layout.banners[i], side.ids]
+    const point = layout.banners[i]
+    const [id = '', second] = side.ids
     if (point === undefined) return []
     const plate = plateOf(props, sharedBy(props, side), [130, 100, 72, 60, 42])
     if (plate) return [{ ...plate, kind: 'shared', id, at: near(point) }]
@@ -224,7 +225,8 @@ function outcomeSigns(props: PartProps): Said[] {
 
 function bannerOf({ running, believers, dead, doubted, forgotten }: SideView, allRun: boolean): string[] {
   const title = plural(running, allRun ? 'server' : 'running server')
-  const [s, isAll] = [running === 1 ? 's' : '', believers === running]
+  const s = running === 1 ? 's' : ''
+  const isAll = believers === running
   const says = (...wordings: string[]) => [
     ...wordings.map((words) => `${title}\n${words}`),
     ...(allRun ? [] : [`${running} up\n${wordings.at(-1)}`]),

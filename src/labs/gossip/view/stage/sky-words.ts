@@ -15,7 +15,8 @@ export function tallyOf(props: PartProps) {
     const all = countText(servers.filter(({ status }) => status !== 'down').length)
     return { count: 0, all, verb: '', what: [`know “${lostWrite?.name}”`], colour: '--gossip-lost' }
   }
-  const [belief, news] = [litBelief(props), props.subject === 'news' ? rumours[0] : undefined]
+  const belief = litBelief(props)
+  const news = props.subject === 'news' ? rumours[0] : undefined
   const count = (belief?.holders ?? news?.at ?? servers.filter(({ status }) => status === 'up')).length
   const tally = { count, all: countText((belief ?? news)?.of ?? servers.length), verb: '' }
   const s = count === 1 ? 's' : ''
@@ -54,7 +55,8 @@ export function rivalsOf({ rumours, servers }: GossipView, isKept = false): { ru
 /** How news spreads here, or what the held calls of this round will do. Wordings, from the longest. */
 export function ruleOf(props: PartProps, showsPings: boolean): string[] {
   const { view, picture, inquiry } = props
-  const [{ mode }, news] = [view.settings.pace, view.rumours[0]]
+  const { mode } = view.settings.pace
+  const news = view.rumours[0]
   if (view.newcomer) return ['']
   if (picture === 'calls') {
     const calls = heldCalls(props)

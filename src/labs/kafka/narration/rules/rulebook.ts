@@ -12,7 +12,8 @@ import { procedures } from './procedures.ts'
 export const rulebook: Rulebook<Kafka> = {
   procedures,
   variables(world, id) {
-    const [self, disk] = [world.state(id), world.durable(id)]
+    const self = world.state(id)
+    const disk = world.durable(id)
     if (self?.kind === 'producer') return ofProducer(self)
     if (self?.kind === 'consumer') return ofConsumer(self)
     const holder = self ?? disk

@@ -27,9 +27,11 @@ export const Conveyor = memoByValue(function Conveyor({ belt, hue }: { belt: Bel
 export const Hatch = memoByValue(function Hatch(props: { id: string; belt: Belt; width: number; inside: number }) {
   const { id, belt, width, inside } = props
   const { from, y, size, thick } = belt
-  const [isSmall, rise] = [width < 90, size * 1.16]
+  const isSmall = width < 90
+  const rise = size * 1.16
   const font = clamp(Math.min(width / 7.6, rise * 0.45), 14, 21)
-  const [middle, edge] = [(thick - rise) / 2, isSmall ? 3 : width * 0.08]
+  const middle = (thick - rise) / 2
+  const edge = isSmall ? 3 : width * 0.08
   return (
     <g transform={`translate(${from - width} ${y})`}>
       {!isSmall && <rect className="kafka-belt" x={width - 8} y={-rise} width={18} height={rise + 4} rx={5} />}

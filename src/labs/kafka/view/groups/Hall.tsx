@@ -7,7 +7,8 @@ import type { GroupLayout } from './group-layout.ts'
 /** The room, with the rug that the group stands on. */
 export const Hall = memo(function Hall({ layout }: { layout: GroupLayout }) {
   const { width, height, floor, unit, narrow, tower, rug } = layout
-  const [font, slant] = [Math.max(14, 17 * unit), 8 * unit]
+  const font = Math.max(14, 17 * unit)
+  const slant = 8 * unit
   return (
     <>
       <Warehouse {...{ width, height, floor, unit }} />

@@ -61,9 +61,11 @@ const Tube = memoByValue(function Tube({ open, due, bore }: { open: string; due:
 
 /** A ring at both ends of each tube. */
 const Collars = memoByValue(function Collars({ ends, bore }: { ends: readonly (readonly Point[])[]; bore: number }) {
-  const [half, thick] = [bore * 0.52, Math.min(10, bore * 0.3)]
+  const half = bore * 0.52
+  const thick = Math.min(10, bore * 0.3)
   const rings = ends.map((corners) => {
-    const [first, last] = [corners[0], corners.at(-1)] as [Point, Point]
+    const first = corners[0] as Point
+    const last = corners.at(-1) as Point
     return `M${first.x + thick / 2} ${first.y - half}v${2 * half}M${last.x - half} ${last.y - thick / 2}h${2 * half}`
   })
   return <path d={rings.join('')} stroke="currentColor" strokeWidth={thick} strokeLinecap="round" />

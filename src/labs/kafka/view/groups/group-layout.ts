@@ -36,10 +36,12 @@ export function groupLayout(room: Room, partitions: number, top: number): GroupL
   const [margin, ground] = narrow ? [6, height - 56] : [30 * unit, height - Math.max(58, 92 * unit)]
   const figure = narrow ? 76 : (partitions > 4 ? 140 : 180) * unit
   const size = narrow ? 44 : Math.min(100 * unit, figure * 0.56)
-  const [y, bottom] = [top + (narrow ? 24 : 40 * unit), ground - (narrow ? 122 : size * 1.42)]
+  const y = top + (narrow ? 24 : 40 * unit)
+  const bottom = ground - (narrow ? 122 : size * 1.42)
   const tall = Math.min(bottom - y, partitions * 180 * unit)
   const hatch = narrow ? 34 : Math.max(104, 156 * unit)
-  const [from, to] = [margin + hatch, narrow ? width - 68 : width * 0.45]
+  const from = margin + hatch
+  const to = narrow ? width - 68 : width * 0.45
   const strips = divide({ x: from, y: bottom - tall, width: to - from, height: tall }, partitions, 'y', 0)
   const belts = strips.map((box) => beltIn(box, narrow, unit)).toReversed()
   const left = narrow ? 98 : to + 14 * unit
@@ -95,11 +97,10 @@ export function tubeOf(
   { to, y, size }: Belt,
   { drop, index, size: figure }: Seat,
 ): Point[] {
-  const [start, end] = [
-    { x: to + 4, y: y - size * 0.46 },
-    { x: drop.x, y: drop.y - figure * 0.31 },
-  ]
+  const start = { x: to + 4, y: y - size * 0.46 }
+  const end = { x: drop.x, y: drop.y - figure * 0.31 }
   if (!narrow) return [start, { x: end.x, y: start.y }, end]
-  const [lane, level] = [to + 18 + index * 9, (belts[0]?.y ?? 0) + 30 + index * 9]
+  const lane = to + 18 + index * 9
+  const level = (belts[0]?.y ?? 0) + 30 + index * 9
   return [start, { x: lane, y: start.y }, { x: lane, y: level }, { x: end.x, y: level }, end]
 }

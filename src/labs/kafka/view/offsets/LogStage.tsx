@@ -23,7 +23,8 @@ const least = (narrow: boolean) => (narrow ? { width: 340, height: 400 } : { wid
 export function LogStage(props: LabProps<KafkaView>) {
   const { view, world, setWindow } = props
   const table = view.transactions && decisionTable(view)
-  const [consumers, rows] = [view.consumers.length, table ? table.rows.length + 1 : 0]
+  const consumers = view.consumers.length
+  const rows = table ? table.rows.length + 1 : 0
   const layout = useCallback(
     (room: Room) => offsetLayout(room, { partitions: 1, consumers, top: 0, rows, places: 4 }),
     [consumers, rows],
@@ -106,8 +107,10 @@ function Records({ view, shelf }: { view: KafkaView; shelf: Shelf }) {
 /** `began` is its producer's first record on the shelf, after which a marker is named. */
 function Entry(props: { cell: CellView; began: CellView; readers: readonly string[]; isStuck: boolean; shelf: Shelf }) {
   const { cell, began, readers, isStuck, shelf } = props
-  const [{ offset, value, marker, transaction }, { x, y, pitch, size, plank }] = [cell, shelf]
-  const [isOpen, isAborted] = [transaction === 'open' && marker === null, transaction === 'aborted']
+  const { offset, value, marker, transaction } = cell
+  const { x, y, pitch, size, plank } = shelf
+  const isOpen = transaction === 'open' && marker === null
+  const isAborted = transaction === 'aborted'
   const owner = isBoot(began.value) ? `for ${began.value.split(' ')[0]}` : 'marker'
   const note = marker ? owner : isOpen ? 'pending' : isAborted ? 'aborted' : isStuck ? 'stuck' : ''
   const state = marker ? 'marker' : isAborted ? 'aborted' : 'solid'

@@ -103,7 +103,8 @@ function useShelves({ view, world }: LabProps<KafkaView>, partitions: number, ro
   const isLesson = usePicture() !== undefined
   const hasChips = useIsFreePlay() || hasServerFault(world)
   const hasTabs = !isLesson && view.transactions !== null
-  const [consumers, top] = [view.consumers.length, SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT - 8 : 0)]
+  const consumers = view.consumers.length
+  const top = SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT - 8 : 0)
   const layout = useCallback(
     (room: Room, all: readonly Standing[]) => ({
       ...offsetLayout(room, { partitions, consumers, top, rows, hasChips, places: isLesson ? 6 : undefined }),

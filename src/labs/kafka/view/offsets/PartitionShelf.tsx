@@ -41,7 +41,8 @@ export function PartitionShelf({ view, setWindow, group, share, shelf }: ShelfPr
   const open = () => showReplicas(setWindow, view.partitions.indexOf(partition))
   const label = shareLabel(share)
   const name = { x: box.x, anchor: 'start', width: x - box.x - 6 } as const
-  const [more, below] = [end - first - places, y + shelf.plank + 14]
+  const more = end - first - places
+  const below = y + shelf.plank + 14
   return (
     <Mark id={id} label={label} onPress={open}>
       <title>{`${label}. Show its replicas.`}</title>
@@ -122,7 +123,8 @@ function Batch({ shelf, from, to, color }: { shelf: Shelf; from: number; to: num
 /** Marks an offset. It clears records of the height `above`, and turns left if it lacks `room` on the right. */
 export function Flag({ text, above, room }: { text: string; above: number; room: number }) {
   const [size, height] = above > 80 ? [19, above + 42] : [14, above + 28]
-  const [length, half] = [textWidth(text, size, 640) + 12, size * 0.65]
+  const length = textWidth(text, size, 640) + 12
+  const half = size * 0.65
   const way = room + (above > 80 ? 20 : -16) < length ? -1 : 1
   return (
     <g className="kafka-flag">
@@ -195,7 +197,8 @@ const Record = memoByValue(function Record(props: RecordProps) {
 })
 
 export function Stamp({ id, width }: { id: ProcessId; width: number }) {
-  const [hue, name] = [consumerHue(id), firstNameOf(id)]
+  const hue = consumerHue(id)
+  const name = firstNameOf(id)
   return (
     <>
       <rect x={-width / 2} y={-11} width={width} height={22} rx={11} fill={hueColor(hue)} />

@@ -76,7 +76,9 @@ export function offsetLayout(room: Room, contents: Contents): OffsetLayout {
 
 function shelfIn(box: Box, narrow: boolean, fixed: number | undefined): Shelf {
   const isTall = box.height >= 176
-  const [flag, stamps, name] = [30, isTall ? 94 : 34, narrow ? 30 : 96]
+  const flag = 30
+  const stamps = isTall ? 94 : 34
+  const name = narrow ? 30 : 96
   const length = box.width - name - 8
   const places = fixed ?? Math.max(7, Math.floor(length / clamp(box.height * 0.4, 56, 110)))
   const pitch = length / places

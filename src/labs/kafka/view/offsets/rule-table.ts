@@ -16,7 +16,8 @@ const rowsOf = (rows: readonly (readonly string[])[]) =>
 
 /** The numbers behind the rule that a beat shows. */
 export function useRuleTable(view: KafkaView, group: GroupView, shares: readonly Share[]): TableData | undefined {
-  const [hasRemainders, isIdempotent] = [useShows('remainders', false), useShows('idempotent', false)]
+  const hasRemainders = useShows('remainders', false)
+  const isIdempotent = useShows('idempotent', false)
   return [
     (useShows('hashes', false) || hasRemainders) && hashTable(shares, hasRemainders),
     useShows('lag', false) && lagTable(shares),
@@ -64,7 +65,8 @@ function salesTable({ processed }: GroupView, shares: readonly Share[]): TableDa
     ({ offset }) => shownCopy(partition)?.cells.find((cell) => cell.offset === offset)?.key ?? offset,
   )
   const rowOf = (name: string, counts: number[]) => [name, ...counts, sum(counts)].map(String)
-  const [always, byOffset] = [done.map(({ by }) => by.length), done.map(() => 1)]
+  const always = done.map(({ by }) => by.length)
+  const byOffset = done.map(() => 1)
   const byKey = keys.map((key, i) => Number(keys.indexOf(key) === i))
   return {
     heads: ['Count', ...done.map(({ value }) => wordOf(value)), 'Sales'],

@@ -14,8 +14,10 @@ import type { KafkaView } from '../../view-model/view-types.ts'
 import { describe } from '../describe.ts'
 import { Timeout } from './Timeout.tsx'
 
+const WIDE = 92
+const NARROW = 32
 /** Each chip has its power button to the left, and its timeout to the right. */
-const [WIDE, NARROW, BESIDE] = [92, 32, 76]
+const BESIDE = 76
 
 export const CHIPS_HEIGHT = 40
 

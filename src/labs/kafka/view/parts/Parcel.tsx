@@ -18,8 +18,11 @@ export interface ParcelLook {
 export function Parcel({ height, ...look }: ParcelLook & Size) {
   const { word, hue, state } = look
   const width = Math.min(look.width, Math.max(height * 2.2, textWidth(word, 14) + 16))
-  const [lid, side] = [Math.round(height * (height < 30 ? 0.08 : 0.17)), width * 0.07]
-  const [x, y, top] = [-width / 2, lid - height / 2, -height / 2]
+  const lid = Math.round(height * (height < 30 ? 0.08 : 0.17))
+  const side = width * 0.07
+  const x = -width / 2
+  const y = lid - height / 2
+  const top = -height / 2
   const isOpen = look.isUnsealed === true
 
   const tape = Math.min(8, width * 0.1)

@@ -31,7 +31,9 @@ export function boardIn(box: Box, unit: number): Box {
 /** A producer or a consumer. `children` is its board. */
 export function Party(props: PartyProps & { children: ReactNode }) {
   const { id, name, label, status, box, unit, children } = props
-  const [middle, ground, isLarge] = [middleOf(box), box.y + box.height, isTall(box, unit)]
+  const middle = middleOf(box)
+  const ground = box.y + box.height
+  const isLarge = isTall(box, unit)
   const beside = boardIn(box, unit).x - box.x
   const [x, size] = isLarge ? [footOf(box, id), 170 * unit] : [box.x + beside / 2 - 2, beside * 1.5]
   const isProducer = id.startsWith('w')

@@ -8,8 +8,10 @@ export const Figure: ComponentType<ComponentProps<typeof Machine>> = memoByValue
 export const Rack = memoByValue(function Rack({ box, sign, slots }: Omit<RackPlace, 'keeper'>) {
   const [lowest, next] = slots
   if (lowest === undefined || next === undefined) return null
-  const [post, plank] = [(lowest.x - box.x) * 0.62, (lowest.y - next.y - next.height) * 0.56]
-  const [top, ground] = [sign.y + sign.height / 2, box.y + box.height]
+  const post = (lowest.x - box.x) * 0.62
+  const plank = (lowest.y - next.y - next.height) * 0.56
+  const top = sign.y + sign.height / 2
+  const ground = box.y + box.height
   const planks = (drop: number, thick: number) =>
     slots.map(({ y, height }) => `M${box.x} ${y + height + drop}h${box.width}v${thick}h${-box.width}z`).join('')
   return (

@@ -84,8 +84,10 @@ export function rackLayout(
 function sideBySide(room: Room, tabs: number, headroom: number, wide: number) {
   const { width, height } = room
   const unit = unitOf(room)
-  const [margin, side] = [30 * unit, width < 800 ? 100 : Math.max(136, wide * unit)]
-  const [ground, top] = [height - 92 * unit, tabs + headroom * unit]
+  const margin = 30 * unit
+  const side = width < 800 ? 100 : Math.max(136, wide * unit)
+  const ground = height - 92 * unit
+  const top = tabs + headroom * unit
   const inner = Math.min(width - 2 * (margin + side + 26 * unit), 1100 * unit)
   const area = { x: (width - inner) / 2, y: top, width: inner, height: ground - top }
   const party = { y: tabs + 44 * unit, width: side, height: ground - tabs - 44 * unit }
@@ -103,7 +105,8 @@ function sideBySide(room: Room, tabs: number, headroom: number, wide: number) {
 
 function stacked({ width, height }: Room, tabs: number) {
   const party = { x: 10, width: width - 20, height: 76 }
-  const [top, ground] = [tabs + 98, height - 102]
+  const top = tabs + 98
+  const ground = height - 102
   return {
     unit: 0.6,
     floor: ground - 16,
@@ -122,7 +125,8 @@ function rackIn(bay: Box, unit: number, isRoomy: boolean): RackPlace {
   const x = middleOf(bay).x - width / 2 + (isRoomy ? size * (unit > 0.85 ? 0.36 : 0.56) : 0)
   const ground = bay.y + bay.height
   const sign = { x, y: bay.y, width, height: Math.max(40, 56 * unit) }
-  const [post, plank] = [Math.max(6, 13 * unit), Math.max(9, 15 * unit)]
+  const post = Math.max(6, 13 * unit)
+  const plank = Math.max(9, 15 * unit)
   const top = sign.y + sign.height + 4
   const height = Math.max(5 * plank, ground - (isRoomy ? 12 * unit : size * 1.26) - top)
   const count = clamp(Math.floor(height / Math.max(38, 58 * unit)), 3, height < 420 ? 5 : 8)

@@ -3,7 +3,8 @@ import { between, distance, type Point, type Route } from '../../../../ui/index.
 /** The points of a path whose corners are rounded. */
 export const rounded = (corners: readonly Point[], radius: number): Point[] =>
   corners.flatMap((corner, i) => {
-    const [before, after] = [corners[i - 1], corners[i + 1]]
+    const before = corners[i - 1]
+    const after = corners[i + 1]
     if (before === undefined || after === undefined) return [corner]
     const reach = Math.min(radius, distance(corner, before) * 0.7, distance(corner, after) * 0.7)
     const towards = (to: Point) => between(corner, to, reach / Math.max(1, distance(corner, to)))

@@ -18,7 +18,8 @@ type Props = Shown & Pick<LabProps<KafkaView>, 'setWindow'> & { share: Share; in
 export function ReaderShelf({ view, world, setWindow, group, share, index, layout }: Props) {
   const { partition, owner, reached, saved } = share
   const { id, leader } = partition
-  const [shelf, seat] = [layout.shelves[index], layout.seats[index]]
+  const shelf = layout.shelves[index]
+  const seat = layout.seats[index]
   if (shelf === undefined || seat === undefined) return null
   const { box, x, y, places, plank } = shelf
   const { end = 0, status } = shownCopy(partition) ?? {}
@@ -28,7 +29,8 @@ export function ReaderShelf({ view, world, setWindow, group, share, index, layou
     : ['var(--scene-wood)', 'var(--ink)']
   const name = { x: box.x, anchor: 'start', width: x - box.x - 4 } as const
   const host = status === 'up' && leader !== null ? [`on ${nameOf(leader)}`, leader] : ['offline', 'off']
-  const [label, more] = [shareLabel(share), end - first - places]
+  const label = shareLabel(share)
+  const more = end - first - places
   const length = layout.hall.x + layout.hall.width - box.x - (layout.narrow ? 0 : 8)
   const isTaken = owner !== null && layout.stands.get(owner) === seat
   const reader = owner ? firstNameOf(owner) : 'nobody'
@@ -71,7 +73,8 @@ export function ReaderShelf({ view, world, setWindow, group, share, index, layou
 
 /** What becomes of the records between the bookmark and the read position, from the longest wording to none. */
 function riskOf({ partition, readers, reached, saved }: Share, isExact: boolean): string[] {
-  const [from, to] = [Math.min(reached, saved), Math.max(reached, saved)]
+  const from = Math.min(reached, saved)
+  const to = Math.max(reached, saved)
   if (from === to) return ['']
   if (isExact) return ['not committed yet', '']
   const cells = shownCopy(partition)?.cells.filter(({ offset }) => offset >= from && offset < to) ?? []
@@ -98,10 +101,12 @@ function Positions({ share, shelf, first, isExact }: { share: Share; shelf: Shel
   const bookmark = flagAt(saved, `bookmark: ${saved}`, 'var(--ink)', 'var(--panel)')
   const position = flagAt(reached, words, hueColor(hue), hueInk(hue))
   const [left, right] = reached < saved ? [position, bookmark] : [bookmark, position]
-  const [top, edge] = [y - size - 17, box.x + box.width]
+  const top = y - size - 17
+  const edge = box.x + box.width
   const start = clamp(right.pole, box.x + left.width, edge - right.width)
   const end = clamp(left.pole, box.x + left.width, start)
-  const [before, after] = [end - left.width - box.x, edge - start - right.width]
+  const before = end - left.width - box.x
+  const after = edge - start - right.width
   const note =
     after >= Math.min(before, 250)
       ? ({ x: edge - after + 10, anchor: 'start', width: after - 14 } as const)

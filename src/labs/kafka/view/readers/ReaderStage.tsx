@@ -93,7 +93,8 @@ function lookOf(view: KafkaView, { id, from, to }: Flying, { shelves, spots, hal
     return { text, color: hueColor(consumerHue(from)), hollow: true }
   }
   if (type === 'assignment') return { text: `read ${values.join(', ') || 'nothing'}`, color: 'var(--violet)' }
-  const [shelf, sender] = [shelves[Number(partition?.slice(1))], spots.get(from)]
+  const shelf = shelves[Number(partition?.slice(1))]
+  const sender = spots.get(from)
   if (type !== 'records' || shelf === undefined || sender === undefined) return null
   const at = { x: shelf.x, y: shelf.y - shelf.size / 2 }
   if (from.startsWith('w')) return { ...recordsLook(traffic), route: curved(sender, at) }

@@ -37,8 +37,10 @@ export interface Seating {
   others: readonly ProcessId[]
 }
 
-/** The least heights of a shelf with its flags and stamps, and of a row of figures. */
-export const [SHELF, FLOOR] = [102, 62]
+/** The least height of a shelf with its flags and stamps. */
+export const SHELF = 102
+/** The least height of a row of figures. */
+export const FLOOR = 62
 
 export function readerLayout(
   room: Room,
@@ -61,7 +63,8 @@ export function readerLayout(
       : ({ x: hall.x + 104, y: y - 42, width: side - 108, anchor: 'start' } as const)
     return { x: hall.x + (narrow ? 34 : 54), y, size, words }
   })
-  const [producers, servers] = [idsOf(all, 'w'), [...idsOf(all, 'b'), ...idsOf(all, 'k')]]
+  const producers = idsOf(all, 'w')
+  const servers = [...idsOf(all, 'b'), ...idsOf(all, 'k')]
   const line = { x: left, y: height - strip, width: narrow ? width - 16 : hall.x - left - 8, height: strip - 4 }
   const stands = new Map([
     ...standsIn(line, servers),
@@ -95,7 +98,9 @@ function standsIn(box: Box, ids: readonly ProcessId[], fewest = 1): (readonly [P
   const cells = row(box, Math.max(fewest, ids.length))
   return ids.map((id, i) => {
     const cell = cells[i] ?? box
-    const [{ x }, y, size] = [middleOf(cell), cell.y + cell.height, cell.height - 18]
+    const { x } = middleOf(cell)
+    const y = cell.y + cell.height
+    const size = cell.height - 18
     const indent = size + 30
     return cell.width >= indent + 86
       ? [
@@ -120,8 +125,12 @@ function standsIn(box: Box, ids: readonly ProcessId[], fewest = 1): (readonly [P
 }
 
 function shelfIn(box: Box, narrow: boolean): Shelf {
-  const [flag, plank, stamps, name] = [29, 20, 27, narrow ? 26 : 112]
-  const [length, free] = [box.width - name - 6, box.height - flag - plank - stamps]
+  const flag = 29
+  const plank = 20
+  const stamps = 27
+  const name = narrow ? 26 : 112
+  const length = box.width - name - 6
+  const free = box.height - flag - plank - stamps
   const places = Math.max(5, Math.floor(length / (narrow ? 52 : clamp(free, 84, 116))))
   const pitch = length / places
   const size = clamp(free * 0.8, 24, pitch * 0.74)

@@ -133,11 +133,13 @@ function holdUpOf({ view, replica, partition }: RemarkProps): string[] {
 /** Points out a record that a power failure has wiped, or that is stranded on a crashed broker, sent again, or only in memory, or else what holds writes up. */
 function Remark(props: RemarkProps) {
   const { slot, replica, partition } = props
-  const [stranded, last] = [strandedOn(replica), replica.cells.at(-1)]
+  const stranded = strandedOn(replica)
+  const last = replica.cells.at(-1)
   const isInMemory = useShows('memory', false) && replica.status === 'up' && last?.isFlushed === false
   const isRetry = last?.isShared === true && partition.replicas.some((one) => isSame(strandedOn(one), last))
   const isRetried = replicaOn(partition, partition.leader)?.cells.some((one) => isSame(stranded, one))
-  const [{ x, y }, size] = [middleOf(slot), Math.max(14, slot.width / 9)]
+  const { x, y } = middleOf(slot)
+  const size = Math.max(14, slot.width / 9)
   const isAdrift = useIsFreePlay() && partition.leader === null && replica.status === 'up'
   const doubt = isAdrift && last && last.offset >= replica.highWatermark ? ['unsure if', 'committed ↓'] : null
   const usual = isInMemory ? ['only in', 'memory ↓'] : isRetry ? ['new try ↓'] : (doubt ?? holdUpOf(props))

@@ -15,9 +15,11 @@ const isAloft = ({ isRoomy, racks, unit }: RackLayout): boolean =>
 /** The controller's cabin. In a low room it is on the wall above the first broker, or else in the corner. */
 export function cabinOf(layout: RackLayout, mayHang = true): Box {
   const { isRoomy, racks, corner, area, unit } = layout
-  const [first, last] = [racks[0]?.box, racks.at(-1)?.box]
+  const first = racks[0]?.box
+  const last = racks.at(-1)?.box
   if (!isRoomy || !first || !last) return corner
-  const [width, height] = [124 * unit, 88 * unit]
+  const width = 124 * unit
+  const height = 88 * unit
   if (mayHang && isAloft(layout))
     return { x: (first.x + last.x + last.width - width) / 2, y: 16 + 24 * unit, width, height }
   return { x: (area.x - 26 * unit + first.x - 74) / 2, y: first.y + 46, width: 74, height: 64 }
@@ -66,8 +68,10 @@ export function Controller({ view, world, layout }: Shown) {
 /** A basket with its name. It hangs on two rods if they `rise` above it. */
 const Cabin = memoByValue(function Cabin(props: Size & { status: Status; isElecting: boolean; rise: number }) {
   const { width, height, status, isElecting, rise } = props
-  const [x, front] = [-width / 2, Math.max(22, height * 0.36)]
-  const [sill, size] = [height / 2 - front, Math.min(width * 0.66, 2 * front - 2, (height - front) * 1.3)]
+  const x = -width / 2
+  const front = Math.max(22, height * 0.36)
+  const sill = height / 2 - front
+  const size = Math.min(width * 0.66, 2 * front - 2, (height - front) * 1.3)
   const rods = [x + 7, -x - 11].map((at) => `M${at} ${sill}h4V${11 - height / 2 - rise}h5v-11h-14v11h5z`)
   return (
     <>

@@ -9,7 +9,9 @@ import { along } from '../parts/routes.ts'
 
 /** From sign to sign, along one line above the racks. */
 export function copyRoute({ unit, narrow }: RackLayout, { sign: from }: RackPlace, { sign: to }: RackPlace): Route {
-  const [start, end, y] = [middleOf(from).x, middleOf(to).x, from.y - (narrow ? 20 : 44 * unit)]
+  const start = middleOf(from).x
+  const end = middleOf(to).x
+  const y = from.y - (narrow ? 20 : 44 * unit)
   const corners = [
     { x: start, y: from.y - 6 },
     { x: start, y },
@@ -50,9 +52,12 @@ export function Flow({ view, world, layout }: Shown) {
   const size = Math.max(14, 17 * layout.unit)
   return ways.map(({ from, to, text, ...look }) => {
     if (!from || !to || [from, to].some((one) => replicaOn(partition, one)?.status === 'down')) return null
-    const [route, cut, isCopy] = [layout.route?.(from, to), isCut(world, from, to), isr.includes(to) && from === leader]
+    const route = layout.route?.(from, to)
+    const cut = isCut(world, from, to)
+    const isCopy = isr.includes(to) && from === leader
     if (!route || cut || (isCrowded && !isCopy) || (look.tone && layout.unit < 0.8)) return null
-    const [start, end] = [route(0), route(1)]
+    const start = route(0)
+    const end = route(1)
     const client = from.startsWith('w') ? start : end
     const at = isCopy
       ? { x: end.x + (Math.sign(start.x - end.x) * pitch) / 2, y: (layout.racks[0]?.box.y ?? 0) + size }

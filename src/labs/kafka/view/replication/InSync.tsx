@@ -19,7 +19,8 @@ export function InSync({ view, layout: { racks, isRoomy } }: Shown) {
         if (!isIn(i) || isIn(i - 1)) return null
         const last = racks[racks.findIndex((_, j) => j >= i && !isIn(j + 1))]?.box ?? box
         const x = Math.min(box.x - pad, keeper.x - keeper.size * 0.58)
-        const [y, width] = [box.y - 9, last.x + last.width + pad - x]
+        const y = box.y - 9
+        const width = last.x + last.width + pad - x
         return <rect key={box.x} className="kafka-in-sync" {...{ x, y, width }} height={box.height + 16} rx={14} />
       })}
     </StagePart>
@@ -32,12 +33,15 @@ export function ReplicationSigns({ view, world, layout, isBroken }: Shown & { is
   const partition = chosenPartition(view)
   const { isr, replicas, minInsync } = partition
   const losses = lostRecords(view).filter((one) => !isSentAgain(view, one))
-  const [loss, isMany] = [latestOf(losses), useIsFreePlay() && losses.length > 1]
+  const loss = latestOf(losses)
+  const isMany = useIsFreePlay() && losses.length > 1
   const mark = isBroken ? '✕' : '⚠\uFE0E'
   const lost = isMany ? `${losses.length} records` : `“${wordOf(loss?.value ?? '').slice(0, 16)}”`
   const isShort = isr.length < minInsync
   const hasMinimum = useShows('minInsync')
-  const [hasBand, hasEnds, hasSequences] = [useShows('inSync'), useShows('ends', false), useShows('sequences', false)]
+  const hasBand = useShows('inSync')
+  const hasEnds = useShows('ends', false)
+  const hasSequences = useShows('sequences', false)
   const count = `${isr.length} of ${replicas.length}`
   const remark = isShort ? ', too few' : view.controller.status === 'up' ? '' : ', list frozen'
   const signs = [

@@ -157,7 +157,9 @@ function layoutOf(room: Room, processes: readonly Standing[], tabs: number, plan
     return laneRoute(layout, client, rack.box.x + rack.box.width * share, drop * layout.unit)
   }
   const route = (from: ProcessId, to: ProcessId): Route | undefined => {
-    const [source, target, back] = [racks.get(from), racks.get(to), toBroker(to, from, true)]
+    const source = racks.get(from)
+    const target = racks.get(to)
+    const back = toBroker(to, from, true)
     if (source && target) return copyRoute(layout, source, target)
     return back === undefined ? toBroker(from, to) : reversed(back)
   }
@@ -166,9 +168,11 @@ function layoutOf(room: Room, processes: readonly Standing[], tabs: number, plan
 
 /** Scissors on the floor between the brokers. The controller stays with the larger side. */
 function gapsOf({ racks, ground, unit }: RackLayout, processes: readonly Standing[]): Gap[] {
-  const [brokers, controller] = [idsOf(processes, 'b'), idsOf(processes, 'k')]
+  const brokers = idsOf(processes, 'b')
+  const controller = idsOf(processes, 'k')
   return racks.slice(1).map(({ keeper }, i) => {
-    const [left, right] = [brokers.slice(0, i + 1), brokers.slice(i + 1)]
+    const left = brokers.slice(0, i + 1)
+    const right = brokers.slice(i + 1)
     const at = { x: keeper.x - keeper.size * 0.7, y: ground + 18 * unit }
     return left.length > right.length
       ? { at, left: [...left, ...controller], right }

@@ -11,7 +11,8 @@ export function Watermark({ view, layout: { racks, isRoomy, unit } }: { view: Ka
   const isAlone = useIsFreePlay() && partition.isr.length < 2
   const offset = watermarkOf(partition)
   const inSync = racks.filter((_, i) => partition.isr.includes(view.controller.brokers[i]?.id ?? ''))
-  const [first, last] = [inSync[0] ?? racks[0], inSync.at(-1) ?? racks.at(-1)]
+  const first = inSync[0] ?? racks[0]
+  const last = inSync.at(-1) ?? racks.at(-1)
   const [lowest, next] = first?.slots ?? []
   if (!first || !last || !lowest || !next) return null
   const leads = view.controller.brokers.findIndex(({ id }) => id === partition.leader)

@@ -68,7 +68,8 @@ export function AbortedBoot(props: Point & { size: number; value: string }) {
 function Sign({ word, width, height }: Size & { word: string }) {
   const font = Math.max(14, Math.min(19, height * 0.34, width / 5.2))
   const half = Math.min(width / 2, font * 2.2)
-  const [ground, y] = [height / 2, Math.max(0, height / 2 - font * 2.7)]
+  const ground = height / 2
+  const y = Math.max(0, height / 2 - font * 2.7)
   return (
     <g className={`kafka-marker kafka-${word}`}>
       <path className="kafka-wood-shade" d={`M-2.5 ${y}h5V${ground - 4}h11v4h-27v-4h11z`} />

@@ -47,7 +47,8 @@ export function Cabinet({ box, heading, pairs }: { box: Box; heading: string; pa
 function Ledge({ colour, boots, aborted, outcome, note, box }: Pair & { box: Box }) {
   const hasWord = outcome !== null && box.width > 180
   const size = Math.min(box.height - 16, box.width * (box.width > 180 ? (hasWord ? 0.235 : 0.28) : 0.44))
-  const [x, y] = [hasWord ? box.x + size * 1.1 + 8 : middleOf(box).x, box.y + box.height - 6]
+  const x = hasWord ? box.x + size * 1.1 + 8 : middleOf(box).x
+  const y = box.y + box.height - 6
   return (
     <>
       <rect className="kafka-wood" x={box.x} y={y} width={box.width} height={6} />

@@ -4,7 +4,10 @@ import './cage.css'
 /** Bars and a padlock around the records of open transactions. If it reads them anyway, there is only a frame. */
 export const Cage = memoByValue(function Cage(props: { box: Box; isLocked: boolean; way: number; size?: number }) {
   const { box, isLocked, way, size = Math.max(0.5, box.width / 170) } = props
-  const [x, y, width, height] = [box.x - 9 * size, box.y - 2 * size, box.width + 18 * size, box.height + 6 * size]
+  const x = box.x - 9 * size
+  const y = box.y - 2 * size
+  const width = box.width + 18 * size
+  const height = box.height + 6 * size
   const bars = [0.14, 0.285, 0.43, 0.57, 0.715, 0.86].map((at) => `M${x + at * width} ${y}v${height}`).join('')
   return (
     <g className="kafka-cage" pointerEvents="none">

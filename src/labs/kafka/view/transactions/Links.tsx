@@ -32,7 +32,8 @@ export function Links({ view, world, logs, layout }: Shown & { logs: readonly Pa
     const log = logs[i] as PartitionView
     const shelved = i === desk ? [] : shelve(view, log, rack, Math.sign(desk - i))
     const from = layout.isRoomy && Math.abs(i - desk) === 1 ? layout.racks[desk] : undefined
-    const [last, cage] = [shelved.at(-1), around(heldOn(shelved))]
+    const last = shelved.at(-1)
+    const cage = around(heldOn(shelved))
     const newest = shelved.findLast(({ cell }) => cell.marker === null && cell.value.startsWith(colour))?.cell
     const hasRead = ({ recent }: ConsumerView) =>
       recent.some(({ partition, offset }) => partition === log.id && offset === newest?.offset)
@@ -51,7 +52,8 @@ export function Links({ view, world, logs, layout }: Shown & { logs: readonly Pa
         )}
         {from && cage && <Chain from={from.keeper} to={cage} />}
         {[...view.producers, ...view.consumers].map((client) => {
-          const [route, cut] = [routeOf(layout, client.id, rack), isCut(world, client.id, log.leader)]
+          const route = routeOf(layout, client.id, rack)
+          const cut = isCut(world, client.id, log.leader)
           if (route === undefined || cut || !isRoomy || !isUsed(client)) return null
           return <Lane key={client.id} route={'recent' in client ? reversed(route) : route} />
         })}

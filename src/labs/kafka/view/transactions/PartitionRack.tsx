@@ -74,9 +74,11 @@ export function PartitionRack(props: LabProps<KafkaView> & { partition: Partitio
 function Gaps({ view, rack, side }: { view: KafkaView; rack: RackPlace; side: string }) {
   const stored = storedValues(view)
   return shownColours(view).map((colour, i) => {
-    const [value, shelf] = [`${colour} ${side}`, rack.slots[i]]
+    const value = `${colour} ${side}`
+    const shelf = rack.slots[i]
     if (!shelf || stored.includes(value) || !isAbandoned(view, colour)) return null
-    const [size, { x }] = [Math.min(shelf.height * 0.66, shelf.width * 0.9), middleOf(shelf)]
+    const size = Math.min(shelf.height * 0.66, shelf.width * 0.9)
+    const { x } = middleOf(shelf)
     return (
       <g key={value}>
         <Boot x={x} y={shelf.y + shelf.height - 3} {...{ size, value }} isMissing />

@@ -45,7 +45,8 @@ const CELLS = 16
 export function TransactionStage(props: LabProps<KafkaView>) {
   const { view, world, setWindow } = props
   const logs = logsOf(view)
-  const [count, desk] = [logs.length, logs.findIndex(({ id }) => id === TXNS)]
+  const count = logs.length
+  const desk = logs.findIndex(({ id }) => id === TXNS)
   const hasTabs = view.groups.length > 0 || count < view.partitions.length
   const top = SIGNS_HEIGHT + (hasTabs ? TABS_HEIGHT : 0)
   const paired = isPaired(view)
@@ -125,7 +126,8 @@ const Backdrop = memo(function Backdrop({ layout, desk }: { layout: RackLayout; 
 function lookOf({ view, world, layout }: Shown, logs: readonly PartitionView[], flight: Flying): Look | null {
   const traffic = view.traffic.find(({ id }) => id === flight.id)
   const rackOf = (partition: string | null) => layout.racks[logs.findIndex(({ id }) => id === partition)]
-  const [desk, rack] = [rackOf(TXNS), traffic && rackOf(traffic.type === 'end' ? TXNS : traffic.partition)]
+  const desk = rackOf(TXNS)
+  const rack = traffic && rackOf(traffic.type === 'end' ? TXNS : traffic.partition)
   if (traffic === undefined || rack === undefined || desk === undefined) return null
   const [value = '', client] = [traffic.values[0], [flight.from, flight.to].find((id) => layout.parties.has(id))]
   if (traffic.type === 'marker') {

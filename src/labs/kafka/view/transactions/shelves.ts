@@ -54,6 +54,7 @@ export function heldOn(shelved: readonly Shelved[]): Shelved[] {
 /** The box around some shelves. */
 export function around(shelved: readonly Shelved[]): Box | null {
   const boxes = shelved.map(({ shelf }) => shelf).toSorted((a, b) => a.y - b.y)
-  const [highest, lowest] = [boxes[0], boxes.at(-1)]
+  const highest = boxes[0]
+  const lowest = boxes.at(-1)
   return lowest && highest ? { ...highest, height: lowest.y + lowest.height - highest.y } : null
 }

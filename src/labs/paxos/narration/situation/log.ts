@@ -131,7 +131,9 @@ function gap({ view, world }: Now, { id, executed }: ServerView): Headline | nul
 function serving(now: Now, { id: leader }: ServerView): Headline | null {
   const { id = '', text, request } = now.view.clients.find((one) => one.text !== null) ?? {}
   if (!request) return null
-  const [name, parted, silent] = [who(id), obstacle(now.world, id, leader), obstacle(now.world, id, request.server)]
+  const name = who(id)
+  const parted = obstacle(now.world, id, leader)
+  const silent = obstacle(now.world, id, request.server)
   if (parted !== null) {
     const why = `Only a leader with a quorum can choose a command, and ${name} is on another side. ${OVERLAP}`
     const told = waiting(now, [id, 'timeout'], `${name}’s request cannot reach the leader ${leader}.`, why)
@@ -155,7 +157,8 @@ function atRest(now: Now, { id, attempt }: ServerView): Headline {
   const { view, request, last } = now
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
   const what = request && operationText(request.operation as Operation)
-  const [state, name] = ['calm', who(request?.client ?? '')] as const
+  const state = 'calm'
+  const name = who(request?.client ?? '')
   if (outcome?.type === 'written')
     return { state, tone: 'good', text: `“${what}” is chosen and executed, and ${name} has the answer.`, why: SURVIVES }
   if (outcome?.type === 'read')

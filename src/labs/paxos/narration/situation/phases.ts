@@ -90,7 +90,8 @@ function ofLog(now: Now, request: Request | undefined): PhaseDraft {
   const votes = slots.filter((one) => one.kind === 'voted' && one.text === text && !settled.has(one.slot))
   const newest = votes.toSorted((a, b) => (a.round ?? 0) - (b.round ?? 0)).at(-1)
   const count = votes.filter(({ slot, round }) => slot === newest?.slot && round === newest.round).length
-  const [slot, hasQuorum] = [chosen?.note.slot ?? newest?.slot, chosen !== undefined || count >= acceptQuorum]
+  const slot = chosen?.note.slot ?? newest?.slot
+  const hasQuorum = chosen !== undefined || count >= acceptQuorum
   return [
     !chosen && !workingLeader(now) && phase('leader', 'a leader with a quorum'),
     phase('slot', slot === undefined ? 'a slot' : `slot ${slot}`, slot !== undefined),

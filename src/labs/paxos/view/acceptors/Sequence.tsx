@@ -17,13 +17,15 @@ import { choiceWords } from './words.ts'
 
 type Props = LabProps<PaxosView>
 
-const [SHORTEST, LONGEST] = [ms(40), ms(180)]
+const SHORTEST = ms(40)
+const LONGEST = ms(180)
 const WARN = 'var(--warn)'
 
 /** A space-time diagram of three servers, with the messages to and from the middle one. */
 export function Sequence(props: Props) {
   const { view, world, at } = props
-  const [hasTimeout, namesReplies] = [useShows('timeout', false), useShows('replies')]
+  const hasTimeout = useShows('timeout', false)
+  const namesReplies = useShows('replies')
   const { latency } = world.network
   const middle = view.servers[1]?.id
   const title = `Messages to and from ${middle}`

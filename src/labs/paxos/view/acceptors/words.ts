@@ -30,7 +30,8 @@ export function messageWords(message: Message, from: string): string[] {
 }
 
 export function comparisonWords({ ballot, value, promised, isRefused }: Comparison) {
-  const [theirs, mine] = [ballotText(ballot), ballotText(promised)]
+  const theirs = ballotText(ballot)
+  const mine = ballotText(promised)
   const sign = ballot < promised ? '<' : ballot > promised ? '>' : '='
   const result = isRefused ? '✕ refused' : value === null ? '✓ promised' : '✓ accepted'
   const brief = `${theirs} ${sign} ${mine} ${result}`
@@ -56,7 +57,8 @@ export function phaseWords({ ballots, servers, prepareQuorum, acceptQuorum }: Pa
     .join(', ')
   const promises = `${reports.length} of ${prepareQuorum} promises`
   const voters = servers.flatMap(({ id }, i) => (cells[i]?.kind === 'voted' ? id : []))
-  const [prepare, accept] = [`Prepare ${ballot}`.trim(), value ? `Accept (${ballot}, ${value.text})` : 'Accept']
+  const prepare = `Prepare ${ballot}`.trim()
+  const accept = value ? `Accept (${ballot}, ${value.text})` : 'Accept'
   return [
     {
       isActive: isOpen && value === null,

@@ -21,7 +21,9 @@ interface ClothProps {
 
 /** A waving cloth that hangs to the right of the origin. */
 export function Cloth({ value, width, height = width * 0.62, fontSize, isVoid }: ClothProps) {
-  const [quarter, half, wave] = [width / 4, width / 2, height / 7]
+  const quarter = width / 4
+  const half = width / 2
+  const wave = height / 7
   const { text = '?', hue = null } = value ?? {}
   return (
     <>

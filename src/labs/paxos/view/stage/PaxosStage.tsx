@@ -74,7 +74,8 @@ function OnIsland(props: LabProps<PaxosView>) {
   const [pick, setPick] = useState<{ id: string | null; newest: string | null }>({ id: null, newest })
   if (pick.newest !== newest) setPick({ id: mode === 'keys' ? (newest ?? pick.id) : null, newest })
   const onPick = useCallback((id: string) => setPick((before) => ({ ...before, id })), [])
-  const [claims, showsHeld] = [useClaimants(view), useShows('held')]
+  const claims = useClaimants(view)
+  const showsHeld = useShows('held')
   const Figures = SCENES[mode]
   const isFast = props.playing && (props.speed ?? 0) >= 0.3
   return (

@@ -62,7 +62,9 @@ export function Petitioner({ view, world, frame }: { view: PaxosView; world: Wor
   const { style, footY, size, font, side } = frame
   const petition = usePetition(view, world)
   const { client = 'c1', name = who(client), title = '', brief = title, text, color, verdict } = petition ?? {}
-  const [x, tall, room] = [clientXOf(frame, client), size * 1.12, side - 12 - 28]
+  const x = clientXOf(frame, client)
+  const tall = size * 1.12
+  const room = side - 12 - 28
   const isRight = frame.wings[client] === 'right'
   const home = frame.wings[client] === 'neither' && world.processes.find(({ id }) => id === client)?.beside
   const left = isRight ? frame.width - side : 0

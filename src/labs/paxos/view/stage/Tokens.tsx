@@ -158,14 +158,18 @@ export function Barrier({ width, height: room }: Pick<TokenProps, 'width' | 'hei
 
 /** A saved value is an enamel plaque that hangs from a nail. */
 export function Plaque({ width: most, height: room, hue, verb, text }: TokenProps) {
-  const [width, height] = [Math.min(most, room * 1.5), Math.min(room * 0.68, most * 0.7)]
+  const width = Math.min(most, room * 1.5)
+  const height = Math.min(room * 0.68, most * 0.7)
   const top = -height - (room - height) * 0.3
-  const [nail, notch] = [top - Math.min(room * 0.2, height * 0.3), height * 0.14]
+  const nail = top - Math.min(room * 0.2, height * 0.3)
+  const notch = height * 0.14
   const hasVerb = height >= 56
   const fontSize = Math.max(14, Math.min(30, Math.round(height * 0.36)))
   const fill = hueInk(hue)
   const outline = (inset: number) => {
-    const [across, down, turn] = [width - 2 * (inset + notch), height - 2 * (inset + notch), `a${notch} ${notch} 0 0 0`]
+    const across = width - 2 * (inset + notch)
+    const down = height - 2 * (inset + notch)
+    const turn = `a${notch} ${notch} 0 0 0`
     return `M${-across / 2} ${top + inset}h${across}${turn} ${notch} ${notch}v${down}${turn} ${-notch} ${notch}h${-across}${turn} ${-notch} ${-notch}v${-down}${turn} ${notch} ${-notch}z`
   }
   return (

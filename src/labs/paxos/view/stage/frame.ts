@@ -112,10 +112,12 @@ export function frameOf(room: Room, columns: number, mode: Mode, wings: Wings = 
 }
 
 function wideFrame({ width, height }: Room, columns: number, mode: Mode) {
-  const [isTight, isKeys] = [height < 490 || width < 900, mode === 'keys']
+  const isTight = height < 490 || width < 900
+  const isKeys = mode === 'keys'
   const wing = isKeys ? (columns > 3 || width < 1200 ? 0.21 : 0.19) : columns > 3 ? 0.165 : 0.195
   const step = Math.min(330, (width - 2 * Math.max(140, width * wing)) / columns)
-  const [side, inset] = [(width - columns * step) / 2, width >= 1200 ? width * 0.048 : 18]
+  const side = (width - columns * step) / 2
+  const inset = width >= 1200 ? width * 0.048 : 18
   return {
     style: WIDE,
     isTight,

@@ -23,7 +23,8 @@ export const swing =
 export function routeOf(frame: Frame, mode: Mode, ids: readonly ProcessId[], ends: Ends): Route {
   const { step, columns, size, width, speechY, headY, footY, groundY } = frame
   const xOf = (id: ProcessId) => (ids.includes(id) ? columnX(frame, ids.indexOf(id)) : clientXOf(frame, id))
-  const [a, b] = [xOf(ends.from), xOf(ends.to)]
+  const a = xOf(ends.from)
+  const b = xOf(ends.to)
   const far = clamp((Math.abs(a - b) / step - 1) / Math.max(1, columns - 2), 0, 1)
   const [asker, other] = askerOf(ends) === ends.from ? [a, b] : [b, a]
   const lane = Math.abs(asker - width / 2 - 1) < Math.abs(other - width / 2 - 1) ? 1 : 0
@@ -40,7 +41,8 @@ export function routeOf(frame: Frame, mode: Mode, ids: readonly ProcessId[], end
   const rise = (headY - speechY) * (0.21 + 0.3 * far + (0.14 + 0.16 * far) * lane)
   const route = arc(0.5 - 0.2 * far - 0.17 * lane, headY + size * (0.05 - 0.15 * far - 0.15 * lane), headY - rise)
   // The stage finds a cut by its share of the width, so a message must cross at an even pace to end there.
-  const [start, end] = [route(0).x, route(1).x]
+  const start = route(0).x
+  const end = route(1).x
   return (share) => ({ x: start + (end - start) * share, y: route(share).y })
 }
 

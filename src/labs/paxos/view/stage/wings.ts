@@ -9,7 +9,8 @@ export function wingsOf(world: Pick<WorldView, 'processes' | 'cuts'>): Wings {
   return Object.fromEntries(
     world.processes.flatMap(({ id, beside }) => {
       const side = sides.find((ids) => ids.includes(beside ?? ''))
-      const [isLeft, isRight] = [side === sides[0], side?.includes(last)]
+      const isLeft = side === sides[0]
+      const isRight = side?.includes(last)
       return side === undefined || (isLeft && isRight) ? [] : [[id, isLeft ? 'left' : isRight ? 'right' : 'neither']]
     }),
   )

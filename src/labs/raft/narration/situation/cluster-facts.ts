@@ -27,13 +27,15 @@ export function clusterFacts(view: RaftView, context: SuggestionContext) {
     ({ id }) => reached.includes(id) && working?.followers.some((one) => one.id === id),
   )
   const leader = followers.some(({ term }) => term > (working?.term ?? 0)) ? undefined : working
-  const [voters, cluster] = [votersIn(view), clusterOf(view)]
+  const voters = votersIn(view)
+  const cluster = clusterOf(view)
   const trip = longestRoundTrip(world) + 2 * (sample(world.network.latency, 0.99) + sample(world.disk.sync, 0.99))
   const isSound = hasSoundSettings(config, trip)
   const lasting = unaccounted.filter(({ undo, kind }) => undo.length > 0 || kind === 'wipe')
   const only = new Set([...faults, ...lasting]).size === 1 ? lasting[0] : undefined
   const isSlowTrip = only?.kind === 'delay' || only?.kind === 'slow-disk'
-  const [detour, outage] = [detourText(world), siteNews(context)]
+  const detour = detourText(world)
+  const outage = siteNews(context)
   // The news of the sites tells of a cut cable.
   const loneFault = only &&
     !(outage && only.kind === 'partial-cut') && [

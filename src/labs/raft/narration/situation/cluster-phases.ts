@@ -24,7 +24,9 @@ export function copiesText(leader: ServerView, index: number): string {
 
 export function electionPhases({ leader, lines, election }: Facts): PhaseDraft {
   const { won, tries, outdated, favourite, refusals, split } = election
-  const [[first], left, [kept]] = [tries, linesOf(lines, 'deposed', 'resigned').at(-1), linesOf(lines, 'keptLead')]
+  const [first] = tries
+  const left = linesOf(lines, 'deposed', 'resigned').at(-1)
+  const [kept] = linesOf(lines, 'keptLead')
   const stepDown = outdated
     ? phase('stepDown', `${who(outdated.id)} steps down`)
     : done('stepDown', `${who(left?.about[0])} steps down`, left)

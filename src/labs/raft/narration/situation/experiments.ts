@@ -53,7 +53,8 @@ function race(view: RaftView): Suggestion | false {
 }
 
 function snapshot(view: RaftView, { world, inputs }: SuggestionContext): Suggestion | false {
-  const [{ leader }, cluster] = [view, clusterOf(view)]
+  const { leader } = view
+  const cluster = clusterOf(view)
   const servers = view.servers.filter(({ id }) => cluster.includes(id))
   const absent = servers.find(({ status }) => status === 'down') ?? servers.findLast(({ id }) => id !== leader)
   if (leader === null || absent === undefined || servers.length < 3) return false

@@ -188,7 +188,8 @@ export const LEADER_RULES = [
       return !join && !hasOtherFault && view.servers.find((one) => isNews(one) && !voters.includes(one.id))
     },
     say(facts, server) {
-      const [{ id, status }, rest] = [server, quorumText(facts)]
+      const { id, status } = server
+      const rest = quorumText(facts)
       if (facts.leader.followers.some((one) => one.id === id))
         return calm(`${who(id)} is a learner, without a vote. ${rest}`, WHY.promotion)
       if (status !== 'up') return calm(`${who(id)} is down, and is no member. ${rest}`, WHY.change)

@@ -44,7 +44,8 @@ function erasureOf({ lines, leader }: ClusterFacts, followed: string | undefined
   const counts = ({ operation }: { operation: string }) => operation === followed || !kept.includes(operation)
   const all = linesOf(lines, 'erased').filter(({ details }) => details.writes.some(counts))
   const writes = new Map(all.flatMap(({ details }) => details.writes.filter(counts)).map((one) => [one.operation, one]))
-  const [[line], [first]] = [all, writes.values()]
+  const [line] = all
+  const [first] = writes.values()
   if (line === undefined || first === undefined) return undefined
   const places = [...new Set(all.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
   const isOne = writes.size === 1
@@ -56,7 +57,8 @@ function joinOf({ view, lines, context, voters }: ClusterFacts) {
   const config = view.members
   // No server joins during a joint configuration.
   if (config === undefined || config.outgoing.length > 0) return undefined
-  const [asks, commits] = [linesOf(context.events, 'asksToJoin'), linesOf(context.events, 'changeCommitted')]
+  const asks = linesOf(context.events, 'asksToJoin')
+  const commits = linesOf(context.events, 'changeCommitted')
   const all = view.servers.flatMap(({ id, isJoining }) => {
     const willVote = voters.includes(id) || asks.findLast(({ about }) => about[0] === id)?.details.as !== 'learner'
     const set = willVote ? 'voters' : 'learners'

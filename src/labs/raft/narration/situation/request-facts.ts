@@ -45,7 +45,8 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
   const mode = command.type === 'get' ? (linesOf(own, 'servedRead')[0]?.details.mode ?? askedMode) : null
   const heads = leader ? [leader] : electable
   const committed = linesOf(lines, 'committed').find(({ details }) => details.operations.includes(id))
-  const [isOpen, answer] = [verdict === 'waiting', outcome?.type === 'ok' ? outcome : undefined]
+  const isOpen = verdict === 'waiting'
+  const answer = outcome?.type === 'ok' ? outcome : undefined
   const isEarly = config.mistakes.answerBeforeCommit && answer !== undefined && mode === null
   const isApplied = heads.some(({ sessions }) => sessions.some((one) => operationOf(one) === id))
   const isCommitted = !isEarly && ((committed ?? answer) !== undefined || isApplied)

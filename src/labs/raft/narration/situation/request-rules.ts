@@ -132,7 +132,8 @@ export const REQUEST_RULES = [
     when: ({ request, world }) =>
       world.cuts[0] && request?.isStranded && !request.answer && !request.maySurvive && request,
     say(facts, { name, what, client, isOpen, mode }) {
-      const [subject, why] = [`${name}’s ${what}`, mode === null ? `${WHY.majority} ${WHY.unknown}` : WHY.majority]
+      const subject = `${name}’s ${what}`
+      const why = mode === null ? `${WHY.majority} ${WHY.unknown}` : WHY.majority
       if (!isOpen)
         return outcome(facts, `${subject} got no answer: that side has no majority.`, why, { tone: 'allowed' })
       const waits = until(facts.context, dueAt(facts.world, client, 'timeout'))

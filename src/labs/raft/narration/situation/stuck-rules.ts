@@ -37,7 +37,8 @@ export const STUCK_RULES = [
     when: (facts) =>
       (hasNoMajority(facts) || hasOnlyOutsider(facts)) && facts.voters.length - facts.stopped.length < facts.majority,
     say({ voters, stopped, majority, request, world, view, context }) {
-      const [up, about] = [voters.length - stopped.length, stopped.map(({ id }) => id)]
+      const up = voters.length - stopped.length
+      const about = stopped.map(({ id }) => id)
       const verb = stopped.every(({ status }) => status === 'down') ? ['is up', 'are up'] : ['runs', 'run']
       const noun = voters.length === view.servers.length ? 'servers' : 'voters'
       const few = `Only ${up} of ${voters.length} ${noun} ${verb[Number(up !== 1)]}, and Raft needs ${majority}.`

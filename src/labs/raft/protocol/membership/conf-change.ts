@@ -150,7 +150,8 @@ const sorted = (ids: Iterable<string>): string[] => [...ids].toSorted(byName)
 
 /** Natural order (n2 before n10), independent of the locale. */
 function byName(one: string, two: string): number {
-  const [a, b] = [parts(one), parts(two)]
+  const a = parts(one)
+  const b = parts(two)
   if (a.name !== b.name) return a.name < b.name ? -1 : 1
   return a.number - b.number || (one < two ? -1 : one > two ? 1 : 0)
 }

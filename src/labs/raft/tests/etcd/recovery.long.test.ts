@@ -22,7 +22,8 @@ function missingAt(cluster: Cluster, id: string): number {
 
 function disturb(cluster: Cluster, random: Random): void {
   const { sim, servers, leader } = cluster
-  const [process, id] = [random.pick(servers), random.pick(servers)]
+  const process = random.pick(servers)
+  const id = random.pick(servers)
   const links = servers.flatMap((from) => (from === process ? [] : { from, to: process }))
   const add = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] } as const
   cluster.ask(random.pick(sim.ids('client')), put(`${sim.now}`))

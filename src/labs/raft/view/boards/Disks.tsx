@@ -30,7 +30,9 @@ export function Disks({ view: { servers }, sizes }: BridgeProps) {
 
 /** A drum for a disk, or a chip with pins for memory. */
 function Casing({ width, height, isDisk }: { width: number; height: number; isDisk: boolean }) {
-  const [x, y, tall] = [-width / 2, 4 - height / 2, height - 8]
+  const x = -width / 2
+  const y = 4 - height / 2
+  const tall = height - 8
   const arc = (way: number) => `a${width / 2} 4 0 0 0 ${way * width} 0`
   return isDisk ? (
     <path d={`M${x} ${y}v${tall}${arc(1)}v${-tall}${arc(-1)}${arc(1)}`} fill="var(--gold-soft)" stroke="var(--gold)" />
@@ -49,11 +51,9 @@ function State(
   const votes = votedFor === null ? ['no vote'] : [`voted for ${who(votedFor)}`, `vote ${who(votedFor)}`]
   // A low strip has room for one line: the entries, or else the vote.
   const isLow = height < 46
-  const [size, y, pitch] = [
-    Math.min(19, height * 0.21, width * 0.1),
-    isLow ? 0 : height * 0.17,
-    Math.min(78, width / 2 - 4),
-  ]
+  const size = Math.min(19, height * 0.21, width * 0.1)
+  const y = isLow ? 0 : height * 0.17
+  const pitch = Math.min(78, width / 2 - 4)
   return (
     <>
       <Casing width={Math.min(width, 230)} height={height - 6} isDisk={isDisk === true} />

@@ -33,11 +33,10 @@ export function Roles({ servers, box, font }: { servers: readonly ServerView[]; 
   const drop = Math.min(30, (box.height - height - 12) / 2)
   const top = box.y + (box.height - height - 2 * drop - 12) / 2
   const back = (place: number, text: readonly string[]) => {
-    const [from, to] = [
-      box.x + margin + place * pitch + width * (place * 0.5 - 0.25),
-      box.x + margin + width * (1.5 - place * 0.7),
-    ]
-    const [y, sag] = [top + height + 3, place * drop - (place === 1 ? 8 : 2)]
+    const from = box.x + margin + place * pitch + width * (place * 0.5 - 0.25)
+    const to = box.x + margin + width * (1.5 - place * 0.7)
+    const y = top + height + 3
+    const sag = place * drop - (place === 1 ? 8 : 2)
     const middle = { x: (from + to) / 2, y: y + sag }
     return (
       <>

@@ -59,8 +59,11 @@ function Band(props: BridgeProps & { pitch: number; age: Age; voters: readonly s
   const places = view.servers.map(({ id }, i) => ({ id, x: first + i * step }))
   const xs = places.flatMap(({ id, x }) => (voters.includes(id) ? x : []))
   const r = Math.min(20, step * 0.3, (pitch - font * 2.2) / 2.6)
-  const [y, pad, color] = [r * 1.3 + 2, Math.min(step * 0.42, r * 2.4), hueColor(hue)]
-  const [left, right] = [Math.min(...xs) - pad, Math.max(...xs) + pad]
+  const y = r * 1.3 + 2
+  const pad = Math.min(step * 0.42, r * 2.4)
+  const color = hueColor(hue)
+  const left = Math.min(...xs) - pad
+  const right = Math.max(...xs) + pad
   const own = places.flatMap(({ id, x }) =>
     users.some((one) => one.id === id) && (voters.includes(id) || users.length === 1) ? x : [],
   )

@@ -42,7 +42,8 @@ const least = (narrow: boolean) => ({ width: narrow ? 350 : 680, height: 340, is
 /** The servers in a circle, where each link has its own line, beside their logs. */
 export function CircleStage(props: LabProps<RaftView> & { isFast: boolean; isFree: boolean }) {
   const { view, world, at, playing, isFast, isFree, guide } = props
-  const [ids, top] = [view.servers.map(({ id }) => id).join(), rulesOf(view, world).length > 0 ? 20 : 0]
+  const ids = view.servers.map(({ id }) => id).join()
+  const top = rulesOf(view, world).length > 0 ? 20 : 0
   const hasNetwork = useIsOnStage(NETWORK) && isFree
   const isRepairing = !isFast && view.servers.some((server) => ofRepair(server, view))
   return (
@@ -101,7 +102,8 @@ const useLayout = (ids: string, top: number, hasNetwork: boolean, isRepairing: b
   )
 
 function Ground({ view, world, layout, room }: PartProps<CircleLayout> & { room: Room }) {
-  const [{ ring, sizes }, { width, height }] = [layout, room]
+  const { ring, sizes } = layout
+  const { width, height } = room
   return (
     <g className="raft-links" aria-hidden="true">
       <Outdoors {...{ width, height }} horizon={sizes.floor} hills={sizes.size} />

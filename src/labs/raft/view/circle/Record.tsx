@@ -110,7 +110,8 @@ function Logs(props: Props) {
       <Ruler box={ruler} {...{ font, columns, choose }} />
       <Marks label="Log entries" ids={entriesInView(view, columns)}>
         {view.servers.map((server) => {
-          const [cells, remark] = [logOf(server.id), repairs.get(server.id)]
+          const cells = logOf(server.id)
+          const remark = repairs.get(server.id)
           const line = { ...cells, y: cells.y + cells.height + below - 2, height: REPAIR_LINE }
           const markers = { ...cells, y: cells.y + cells.height - 1, height: below - 2 }
           const progress = followers?.find(({ id }) => id === server.id)

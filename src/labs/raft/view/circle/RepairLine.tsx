@@ -7,7 +7,8 @@ import type { Remark } from '../rows/remarks.ts'
 export const RepairLine = memoByValue(function RepairLine(props: { remark: Remark; box: Box; columns: Columns }) {
   const { remark, box, columns } = props
   const { lost = [], short, lines, color } = remark
-  const [y, width] = [box.y + box.height / 2, cellWidth(columns)]
+  const y = box.y + box.height / 2
+  const width = cellWidth(columns)
   const look = { color, size: 14, weight: 660 }
   if (lost[0] === undefined || !lost.every(({ index }) => isInView(columns, index)))
     return <Label {...look} text={[short, lines[0] ?? '']} x={box.x + 4} y={y} width={box.width - 4} anchor="start" />

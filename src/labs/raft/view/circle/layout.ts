@@ -71,13 +71,15 @@ export function layOutCircle(room: Room, ids: readonly ProcessId[], top: number,
     healAt: () => null,
     powerAt: () => ({ x: -size * 0.5 - 4, y: -size * 0.52 - 2 }),
     route(from, to) {
-      const [a, b] = [spots.get(from), spots.get(to)]
+      const a = spots.get(from)
+      const b = spots.get(to)
       return a && b && a !== b
         ? straight(edgeOf({ ...a, r: size * 0.62 }, b), edgeOf({ ...b, r: size * 0.62 }, a))
         : null
     },
     clientRoute(side, server, isRequest) {
-      const [{ hand }, spot] = [stands[side], spots.get(server)]
+      const { hand } = stands[side]
+      const spot = spots.get(server)
       const route = spot && bent(hand, edgeOf(spot, hand, 4), side === 0 ? 0.04 : -0.04)
       return route && ((share) => route(isRequest ? share : 1 - share))
     },
@@ -129,7 +131,8 @@ function arrange({ y, width, height }: Box, count: number, hasPeople: boolean, n
   })
   const above = Math.max(size * 0.8, WORDS / 2 - (ways[0]?.words.y ?? 0)) + 6
   const free = height - above - size / 2 - WORDS - 4
-  const [high, low] = [Math.min(...ways.map(({ dy }) => dy)), Math.max(...ways.map(({ dy }) => dy))]
+  const high = Math.min(...ways.map(({ dy }) => dy))
+  const low = Math.max(...ways.map(({ dy }) => dy))
   const tallest = free / Math.max(1.4, low - high)
   const widths = ways.map(({ dx, dy, words }) => {
     const isInCorner = hasPeople && (dy > 0.1 || count === 2)

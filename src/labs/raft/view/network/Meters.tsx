@@ -87,7 +87,8 @@ export function Waits({ view, world, layout, at }: MeterProps) {
 
 /** One request, in the pieces that its time went into. */
 function laneOf(wait: WaitView, at: Micros, trip: Micros | null, retry: Micros): TimeLane {
-  const [taken, color] = [(wait.to ?? at) - wait.from, colorOf(wait)]
+  const taken = (wait.to ?? at) - wait.from
+  const color = colorOf(wait)
   const verdict =
     wait.to === null ? roundedTime(taken) : wait.answered ? `✓ ${roundedTime(taken)}` : '⚠\uFE0E no answer'
   return {
@@ -143,7 +144,8 @@ export function Elections({ view, layout, at }: MeterProps) {
         row(box, Math.max(12, Math.min(terms, MOST_BLOCKS)))
           .slice(0, terms)
           .map((cell, i) => {
-            const [block, hue] = [{ ...cell, width: cell.width * 0.82 }, termHue(i + 1)]
+            const block = { ...cell, width: cell.width * 0.82 }
+            const hue = termHue(i + 1)
             const text = cell.width > layout.font * 1.9 ? `${i + 1}` : ''
             return (
               <g key={cell.x}>

@@ -199,7 +199,8 @@ function Distances({ view: { network, servers }, layout: { xs, floor, font } }: 
   return servers.map(({ id }, i) => {
     const [left = 0, right = 0] = xs.slice(i)
     const latency = network.latencies[i] ?? null
-    const [x, half] = [(left + right) / 2, font * 2]
+    const x = (left + right) / 2
+    const half = font * 2
     const d = `M${left + 3} ${y - 5}v10m0 -5H${x - half}M${x + half} ${y}H${right - 3}m0 -5v10`
     return (
       latency !== null && (
@@ -216,12 +217,14 @@ function Distances({ view: { network, servers }, layout: { xs, floor, font } }: 
 function Queues({ view: { network, servers }, world, layout, at }: MeterProps) {
   const { xs, floor, font, size } = layout
   return servers.slice(1).map(({ id }, i) => {
-    const [before, latency] = [servers[i]?.id, network.latencies[i + 1] ?? USUAL]
+    const before = servers[i]?.id
+    const latency = network.latencies[i + 1] ?? USUAL
     const count = world.flights.filter(
       ({ from, to, arrivesAt }) => from === before && to === id && arrivesAt - latency > at,
     ).length
     const [left = 0, right = 0] = xs.slice(i + 1)
-    const [x, y] = [(left + right) / 2, floor + font * 2.5]
+    const x = (left + right) / 2
+    const y = floor + font * 2.5
     const across = Math.max(2, Math.min(10, Math.floor((right - left - size - 12) / 15)))
     const drawn = Math.min(count, across * Math.floor(size / 11))
     return (

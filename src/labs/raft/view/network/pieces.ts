@@ -16,7 +16,8 @@ export function piecesOf(taken: Micros, answered: boolean, trip: Micros | null, 
       { from: retry, length: taken - retry, text: ['retry'] },
     ]
   if (!answered || trip === null || taken <= 2 * trip) return [{ from: 0, length: taken, text: [] }]
-  const [near, client] = [taken / 2 - trip, who('c1')]
+  const near = taken / 2 - trip
+  const client = who('c1')
   return [
     { from: 0, length: near, text: [`${client} → n1`, '→n1'] },
     { from: near, length: trip, text: ['n1 → n2', '→n2'] },

@@ -135,7 +135,8 @@ function Snapshot({ server: { id, snapshot }, box, columns }: Props) {
   const right = xOf(columns, snapshot.compactedTo + 0.5) - 3
   const span = right - columns.x - 3
   const width = Math.min(span, SNAPSHOT_WIDTH)
-  const [data, end] = [valuesText(snapshot.values), `${snapshot.index}, term ${snapshot.term}`]
+  const data = valuesText(snapshot.values)
+  const end = `${snapshot.index}, term ${snapshot.term}`
   return (
     <g data-snapshot={id} transform={`translate(${right - width / 2} ${box.y + box.height / 2})`}>
       <title>{`${who(id)}’s snapshot: ${data || 'no data'}, to index ${end}`}</title>

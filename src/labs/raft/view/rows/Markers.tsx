@@ -57,7 +57,8 @@ export function Markers({ server, progress, boxes: { cells, markers }, columns }
 export function Progress(props: { progress: FollowerView; box: Box; columns: Columns; hasWords: boolean }) {
   const { progress, box, columns, hasWords } = props
   const { id, matchIndex, nextIndex } = progress
-  const [match, next] = [xOf(columns, matchIndex + 0.5), xOf(columns, nextIndex)]
+  const match = xOf(columns, matchIndex + 0.5)
+  const next = xOf(columns, nextIndex)
   const showsNext = useShows('next-index')
   const isBefore = box.x + box.width - next < 96
   const free = showsNext ? next - (isBefore ? 106 : 12) - box.x : box.width
@@ -124,7 +125,8 @@ export function Key(props: {
     const most = line < lines - 1 ? 2 : Infinity
     const fitting = items.filter((_, i) => i < most && widthOf(items.slice(0, i + 1)) <= box.width + 10)
     const shown = items.splice(0, fitting.length)
-    const [end, y] = [box.x + box.width + 16, box.y + (line + 0.5) * box.height - 5]
+    const end = box.x + box.width + 16
+    const y = box.y + (line + 0.5) * box.height - 5
     return shown.map(({ text, sign }, i) => (
       <g key={text} aria-hidden="true" transform={`translate(${end - widthOf(shown.slice(i))} ${y})`}>
         {sign}

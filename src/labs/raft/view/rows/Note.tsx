@@ -43,7 +43,8 @@ const pitchOf = ({ width }: Box, tiles: number): number => Math.min(112, (width 
 function Lost({ remark, box, font }: Props) {
   const { lost = [], short } = remark
   const pitch = pitchOf(box, lost.length)
-  const [width, height] = [pitch - Math.min(6, pitch * 0.1), Math.min(56, box.height - 8)]
+  const width = pitch - Math.min(6, pitch * 0.1)
+  const height = Math.min(56, box.height - 8)
   const look = { color: 'var(--bad)', weight: 680 }
   return (
     <g className="raft-deleted" transform={`translate(${box.x} ${box.y + box.height / 2})`}>

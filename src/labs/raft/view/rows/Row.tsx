@@ -124,7 +124,8 @@ const Figure = memoByValue(Machine)
 const Name = memoByValue(function Name(props: { words: readonly string[]; term: number; box: Box; font: number }) {
   const { words, term, box, font } = props
   const place = { x: box.x, width: box.width, anchor: 'start', size: font } as const
-  const [y, rise] = [box.y + box.height / 2, box.height >= 32 ? font * 0.6 : 0]
+  const y = box.y + box.height / 2
+  const rise = box.height >= 32 ? font * 0.6 : 0
   return (
     <>
       {rise > 0 && <Label {...place} text={words} y={y - rise} weight={640} />}

@@ -205,7 +205,8 @@ function Reigns({ view: { reigns }, box }: { view: RaftView; box: Box }) {
 
 /** A property that is broken, or else a mistake that is switched on. */
 function Warning({ view, world, box, font }: Moment & { box: Box; font: number }) {
-  const [risk, [broken]] = [rulesOf(view, world).find(({ isRisky }) => isRisky), view.broken]
+  const risk = rulesOf(view, world).find(({ isRisky }) => isRisky)
+  const [broken] = view.broken
   const place = { x: box.x, y: box.y + box.height / 2, anchor: 'start', width: box.width } as const
   const text = broken
     ? `✕ Broken: ${broken}`

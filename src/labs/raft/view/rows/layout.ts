@@ -101,7 +101,8 @@ export function layOutRows(
         : client,
     warning: isWide && hasNotes ? { ...note, y: top - RULER, height: RULER } : null,
     route(from, to) {
-      const [a, b] = [endOf(from), endOf(to)]
+      const a = endOf(from)
+      const b = endOf(to)
       return a.y === b.y ? null : bent(a, b, (lane * 0.5) / (a.y - b.y))
     },
   }

@@ -36,7 +36,8 @@ export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout:
   const facts = factsOf(flight)
   const hollow = isReply(flight)
   const color = sender && receiver ? hueColor(sender.hue) : 'var(--ink)'
-  const [a, b] = [layout.rows.get(flight.from)?.cells, layout.rows.get(flight.to)?.cells]
+  const a = layout.rows.get(flight.from)?.cells
+  const b = layout.rows.get(flight.to)?.cells
   if (!facts || !sender || !receiver || !a || !b) {
     const hasRoom = sender && receiver && (layout.spots.get(sender.id)?.x ?? 0) > 80
     return { color, hollow, text: hasRoom ? (flight.payload ?? undefined) : undefined }
@@ -77,7 +78,8 @@ const DASH = 0.25
 /** A message hurries past other logs, and spends most of its time beside the follower's, where it covers no entry. */
 function toFollower(leader: Box, follower: Box, { pitch }: RowsLayout, x: number): Route {
   const down = Number(follower.y > leader.y)
-  const [from, to] = [leader.y + down * leader.height, follower.y + (1 - down) * follower.height]
+  const from = leader.y + down * leader.height
+  const to = follower.y + (1 - down) * follower.height
   const passed = Math.max(0, 1 - (pitch - follower.height) / Math.abs(to - from))
   const route = bent({ x, y: from }, { x, y: to }, 0.15 * passed)
   return (share) => route(passed * Math.min(1, share / DASH) + (1 - passed) * share)

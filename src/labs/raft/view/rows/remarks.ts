@@ -207,7 +207,8 @@ export function ofDeleted(
     .filter(({ index }) => !writes.some((write) => write.index === index))
     .map(({ index, term }) => ({ index, words: [`term ${term}`, String(term)] }))
   const lost = [...writes, ...others].toSorted((a, b) => a.index - b.index)
-  const [first, last] = [lost[0], lost.at(-1)]
+  const first = lost[0]
+  const last = lost.at(-1)
   if (!first || !last) return null
   return {
     ...bad([`Erased ${writes.length === 1 ? writes[0]?.words[0] : `my ${entriesText(first.index, last.index)}`}`]),

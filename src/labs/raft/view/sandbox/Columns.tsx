@@ -35,7 +35,8 @@ const entriesIn = ({ from, index }: LogRow, { recent, atFork }: ServerView): Ent
 export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & { isFast: boolean }) {
   const { view, world, layout, isFast } = props
   const { sizes, bands, spots, parts } = layout
-  const [showsNotes, showsCopies] = [useShows('notes'), useShows('copies', false)]
+  const showsNotes = useShows('notes')
+  const showsCopies = useShows('copies', false)
   const grid = gridOf(layout, view.lastIndex, showsNotes || showsCopies)
   const hasLines = useShows('term-lines', !parts.isStaged)
   const isOpen = useInputs((inputs) => inputs['record'] === 'data') && parts.applied
@@ -151,7 +152,8 @@ function Cell(props: LogProps & { row: LogRow; isStaged: boolean }) {
   const entry = entries.at(-1)
   const { index } = entry ?? row
   const { id, snapshot } = server
-  const [width, height] = [grid.cell.width, Math.min(row.height, grid.cell.height)]
+  const width = grid.cell.width
+  const height = Math.min(row.height, grid.cell.height)
   if (entry === undefined) {
     const label = `${who(id)}, entry ${index}: in its snapshot`
     if (index > (snapshot?.compactedTo ?? 0)) return null

@@ -56,7 +56,8 @@ const Card = memoByValue(function Card({ id, said, lines: all, lag, band, width,
   const action = isOpen ? `Back to the log of ${who(id)}` : `Show all data of ${who(id)}`
   const box = { ...band, x: -width / 2, width, rx: 11 }
   const middle = band.y + band.height / 2
-  const [lines, isLow] = [isOpen ? [] : all, band.height < 40]
+  const lines = isOpen ? [] : all
+  const isLow = band.height < 40
   const empty = said === null ? ['memory lost', 'down'] : ['empty', '–']
   return (
     <>

@@ -6,7 +6,8 @@ import type { Grid } from './grid.ts'
 export const Footnote = memoByValue(function Footnote({ note, y, grid }: { note: Note; y: number; grid: Grid }) {
   const { paper, font, foot, most, rowStep } = grid
   const size = font > 14 ? font + 2 : font
-  const [isLow, isErased] = [foot < 2 * font && foot + most * rowStep - y < 3.2 * font, note.rank === 'loss']
+  const isLow = foot < 2 * font && foot + most * rowStep - y < 3.2 * font
+  const isErased = note.rank === 'loss'
   const head = y + 1 + size * 0.85
   const color = isErased ? 'var(--bad)' : hueColor(note.hue ?? null)
   const [first, second] = [note.head, note.line].map((wordings) => wordings[1] ?? wordings[0])

@@ -28,7 +28,9 @@ export function Servers({ view, world, layout, isFree, tagOf, picture, outside, 
   const namesVotes = useShows('votes', isFree)
   const isAboutTerms = picture === 'timers' || picture === 'roles' || view.servers.some(({ term }) => term > 1)
   const showsTerm = useShows('terms', isFree || (!bare && isAboutTerms))
-  const [showsData, showsNotes, showsBallots] = [useShows('data', false), useShows('notes'), useShows('ballots', false)]
+  const showsData = useShows('data', false)
+  const showsNotes = useShows('notes')
+  const showsBallots = useShows('ballots', false)
   const showsCountdowns = useShows('countdowns')
   const faults = useMarkedFaults()?.faults ?? []
   const tags = useRemarks(

@@ -18,7 +18,8 @@ export const TermLine = memoByValue(function TermLine(props: Props) {
   const words =
     since < term ? [`terms ${since}–${term}`, `t${since}–${term}`, `t${term}`] : [`term ${term}`, `t${term}`]
   const text = hasTerms ? fitLine(words, width - 16, 14, 600) : 'start'
-  const [inner, outer] = [textWidth(text, 14) / 2 + 5, width / 2 - 2]
+  const inner = textWidth(text, 14) / 2 + 5
+  const outer = width / 2 - 2
   const { why, ...mark } = entryMark(server, { ...props, text: hasTerms ? 'no-op' : 'start, no-op' })
   return (
     <Mark {...mark} label={`${mark.label}. Show its causes`} onPress={() => ask?.(why)}>

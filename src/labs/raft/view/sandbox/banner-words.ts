@@ -22,7 +22,8 @@ interface Side {
 
 /** For each side, how many voters run there and what they can do. A whole cluster that runs has no banner. */
 export function sideWords(view: RaftView, world: WorldView) {
-  const [voters, leader] = [votersIn(view), workingLeader(view, world)]
+  const voters = votersIn(view)
+  const leader = workingLeader(view, world)
   const isSilent = (world.network.loss === 1 || world.network.hold) && voters.length > 1
   return sidesOf(world).flatMap((ids): Side | [] => {
     const members = view.servers.filter(({ id }) => ids.includes(id) && voters.includes(id))

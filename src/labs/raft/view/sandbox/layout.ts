@@ -137,7 +137,8 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
       : endStand(way, { width, floor, person, side, words })
   const pier = { x: 0, y: floor + shelf, width: side * 0.96, height: height - floor - shelf }
   const piers = !hasEnds ? [] : [pier, { ...pier, x: width - pier.width }]
-  const [below, stands] = [pier.height - line, [stand(1), stand(-1)] as const]
+  const below = pier.height - line
+  const stands = [stand(1), stand(-1)] as const
   const sizes: Sizes = { width, size, step, first, floor, shelf, below, person, font, piers, stands }
   const bands: Bands = { banner, logs: { y: top, height: data.y - 4 - top }, data, rules }
   return { sky, bands, sizes }
@@ -145,7 +146,8 @@ function measure({ width, height, narrow }: Room, count: number, parts: Parts) {
 
 /** On a narrow stage, a client stands in an upper corner. Its messages begin at `handY`, clear of any words. */
 export function cornerStand(way: 1 | -1, width: number, handY?: number): Sizes['stands'][0] {
-  const [x, y] = [way > 0 ? 37 : width - 37, SMALL_PERSON + 4]
+  const x = way > 0 ? 37 : width - 37
+  const y = SMALL_PERSON + 4
   const bubble = { to: { x: x + way * 17, y: y - SMALL_PERSON / 2 }, side: way > 0 ? 'right' : 'left' } as const
   const hand = handY ? { x: x - way * 24, y: handY } : { x: x + way * 16, y }
   return { x, y, isOnBridge: false, hand, bubble, room: width / 2 - 91, behind: null }

@@ -29,7 +29,8 @@ export const NETWORK = ['loss', 'delay']
 
 /** Whether to draw every part of free play. After a story, that holds if its last picture was the logs or the circle. */
 export function useIsFree({ guide, bare }: LabProps<RaftView>): boolean {
-  const [isStaged, picture] = [useIsStaged(), usePicture()]
+  const isStaged = useIsStaged()
+  const picture = usePicture()
   return !bare && (!isStaged || ((picture === 'logs' || picture === 'circle') && guide !== 'beats'))
 }
 

@@ -67,7 +67,8 @@ export function SitesStage(props: Props) {
 
 /** The map in the measures of Raft's marks. The map itself routes the clients' messages. */
 function forRaft(layout: SiteLayout): RaftLayout {
-  const [{ size, words }, { width }] = [layout.detail, layout.area]
+  const { size, words } = layout.detail
+  const { width } = layout.area
   const step = Math.min(...layout.islands.map((island) => island.step))
   const font = size > 100 ? 15 : size > 40 ? 14 : 13
   const stands = [cornerStand(1, width), cornerStand(-1, width)] as const
@@ -95,7 +96,8 @@ function Clients({ view, world, isFast, layout }: Props & { layout: SiteLayout }
     const answer = answers.findLast((one) => one.client === client.id)
     const words = timedWords(bubbleOf(client, answer, view, world), client, answer, since)
     if (words === null) return null
-    const [text, { color, mood, verdict }] = [[words.text ?? [], words.brief ?? []].flat(), words]
+    const text = [words.text ?? [], words.brief ?? []].flat()
+    const { color, mood, verdict } = words
     return { title: [words.title, ...words.short], color, mood, text, took: verdict === 'right' ? text[1] : undefined }
   }
   return layout.islands.flatMap((island) => {

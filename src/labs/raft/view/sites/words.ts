@@ -27,10 +27,8 @@ export function shortfallOf(view: RaftView, world: WorldView): string[] | null {
   const count = isCut ? Math.max(...up.map(({ id }) => reachedBy(id, up, world).length)) : up.length
   // In a joint configuration, the count of all voters does not tell the reason.
   if (works ? count < needed : count >= needed) return null
-  const [share, need] = [
-    `${count} of ${voters.length}${voters.length < view.servers.length ? ' voters' : ''}`,
-    `${needed} ${needed === 1 ? 'is' : 'are'} ${works ? 'enough' : 'needed'}`,
-  ]
+  const share = `${count} of ${voters.length}${voters.length < view.servers.length ? ' voters' : ''}`
+  const need = `${needed} ${needed === 1 ? 'is' : 'are'} ${works ? 'enough' : 'needed'}`
   const has = isCut ? `The largest side has ${share}` : `${share} ${count === 1 ? 'is' : 'are'} up`
   return [`${has}, ${need}`, `${share}, ${need}`]
 }

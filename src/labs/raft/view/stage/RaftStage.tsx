@@ -27,7 +27,8 @@ export function RaftStage(props: LabProps<RaftView>) {
 
 function Picture(all: LabProps<RaftView>) {
   const { view, world, playing, speed = 0, bare } = all
-  const [named, chosen] = [usePicture(), useInputs((inputs) => inputs['picture'])]
+  const named = usePicture()
+  const chosen = useInputs((inputs) => inputs['picture'])
   const isFree = useIsFree(all)
   const picture = (isFree ? chosen : undefined) ?? named ?? chosen ?? (view.isGiven ? 'rows' : 'logs')
   const isFast = playing && speed >= READABLE_SPEED && world.workload !== null

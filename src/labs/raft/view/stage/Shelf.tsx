@@ -57,7 +57,8 @@ export const Shelf = memoByValue(function Shelf(props: {
         />
       ))}
       {parts.map(({ from, hue }, i) => {
-        const [x, right] = [(edges[i] ?? 0) + gap, (edges[i + 1] ?? 0) - gap]
+        const x = (edges[i] ?? 0) + gap
+        const right = (edges[i + 1] ?? 0) - gap
         const splinters = (way: number) =>
           [0.5, -0.45, 0.4, -0.55, 0.3, -0.2].map((dx) => `l${dx * gap * way} ${(shelf / 6) * way}`).join('')
         const d = `M${x} ${floor}H${right}${splinters(1)}H${x}${splinters(-1)}z`
@@ -78,7 +79,8 @@ export const Shelf = memoByValue(function Shelf(props: {
 export function Plate(props: { sizes: Sizes; text: Wordings; sub: Wordings | null; strong: boolean }) {
   const { sizes, text, sub, strong } = props
   const { shelf, font, step } = sizes
-  const [y, width] = [shelf * 0.54 + font * 0.05, step - 2]
+  const y = shelf * 0.54 + font * 0.05
+  const width = step - 2
   return (
     <>
       <Label

@@ -22,7 +22,8 @@ export function Stores({ servers, slots, boxAt }: Props) {
   const shown = keys.slice(page * size, (page + 1) * size)
   return servers.map((server) => {
     const { id, status } = server
-    const [first, last] = [boxAt(id, 0), boxAt(id, size)]
+    const first = boxAt(id, 0)
+    const last = boxAt(id, size)
     const empty = status === 'down' ? ['memory lost', 'lost'] : pages === 0 && ['no data yet', '–']
     return (
       <g key={id} data-store={id} role="group" aria-label={`${who(id)}’s store`}>

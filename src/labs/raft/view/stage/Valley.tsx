@@ -5,7 +5,8 @@ import type { Sizes } from './layout.ts'
 export function Valley({ sizes, height }: { sizes: Sizes; height: number }) {
   const { width, floor, shelf, piers } = sizes
   const side = piers[0]?.width ?? 0
-  const [top, depth] = [floor + shelf, height - floor - shelf]
+  const top = floor + shelf
+  const depth = height - floor - shelf
   const pier = `M0 ${floor}H${side + 14}V${top}Q${side} ${top + depth * 0.03} ${side} ${top + depth * 0.25}V${height}H0z`
   const level = (share: number, rise: number, length: number) =>
     land(width, (x) => top + depth * share + rise * Math.sin(x / length + 9 * share), height)

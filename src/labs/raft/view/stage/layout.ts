@@ -81,7 +81,8 @@ export function bridgeLayout(
     labels: [{ x: room.width / 2, y: room.height, width: room.width, height: 2 * (room.height - floor + size) }],
     route: (from, to) => arc(aerialOf(from), aerialOf(to)),
     clientRoute(side, server, isRequest) {
-      const [{ hand, isOnBridge }, aerial] = [sizes.stands[side], aerialOf(server)]
+      const { hand, isOnBridge } = sizes.stands[side]
+      const aerial = aerialOf(server)
       if (aerial === undefined) return undefined
       const rise = !isOnBridge ? 0 : Math.min(sky + size * 0.2, Math.abs(hand.x - aerial.x) * 0.32)
       return isRequest ? over(hand, aerial, rise) : over(aerial, hand, rise)

@@ -28,7 +28,8 @@ const Following = memo(Wire)
 
 /** A message carries its term's usual hue, which the stage may have given to another term. */
 export function lookOf(flight: Flying, view: RaftView, world: WorldView, layout: RaftLayout): Look | null {
-  const [look, sender] = [plainLookOf(flight, view, world, layout), view.servers.find(({ id }) => id === flight.from)]
+  const look = plainLookOf(flight, view, world, layout)
+  const sender = view.servers.find(({ id }) => id === flight.from)
   return look && sender && termHue(sender.term) === flight.hue ? { color: hueColor(sender.hue), ...look } : look
 }
 

@@ -112,7 +112,8 @@ export function erasedNames(erased: ServerView['erased']): string[] {
 }
 
 function erasedNote(erased: ServerView['erased']): Note {
-  const [from, to] = [erased[0]?.index, erased.at(-1)?.index]
+  const from = erased[0]?.index
+  const to = erased.at(-1)?.index
   const rows = from === to ? `index ${from}` : `indexes ${from}–${to}`
   const line = [`erased from ${rows}`, `erased, ${rows}`, 'erased', '✗']
   return { rank: 'loss', isCallout: false, head: erasedNames(erased), line }

@@ -23,7 +23,8 @@ export function UpgradeTable({ study, current }: { study: LabProps<unknown>['stu
   const isOwn = current !== '' && !CHANGES.some(({ change }) => change === current)
   const rows = isOwn ? [...CHANGES, { label: 'Your change', change: current }] : CHANGES
   const cellOf = ({ label, change }: Change, format: number) => {
-    const [result, isAsked] = [results[change], asked.includes(change)]
+    const result = results[change]
+    const isAsked = asked.includes(change)
     if (typeof result === 'object') return result[format] && <Share {...result[format]} />
     if (format > 0) return null
     return (

@@ -6,7 +6,8 @@ import type { RaftLayout } from '../stage/layout.ts'
 /** Each server's schema version, and what it gets wrong in the next message if the run is slow enough to read that. */
 export function VersionMarks(props: LabProps<RaftView> & { layout: Pick<RaftLayout, 'spots' | 'sizes'> }) {
   const { view, playing, speed = 0, layout } = props
-  const [r, isSlow] = [layout.sizes.size / 2, !playing || speed <= 0.05]
+  const r = layout.sizes.size / 2
+  const isSlow = !playing || speed <= 0.05
   return view.versions.map(({ id, number, trouble }) => {
     const spot = layout.spots.get(id)
     if (spot === undefined) return null

@@ -101,7 +101,8 @@ export const onEnoughDisks = monitor<Ring, Promises>({
   watch(memory, event, world) {
     const request = track(memory, event, world)
     if (request === null || event.type !== 'completed' || event.outcome.type !== 'written') return null
-    const [{ key, w }, { dot }] = [request, event.outcome]
+    const { key, w } = request
+    const { dot } = event.outcome
     // A deletion without a tombstone leaves nothing on disk. Another monitor covers that.
     if (world.config.mistakes.noTombstones) return null
     const holders = new Set(

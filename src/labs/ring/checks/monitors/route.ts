@@ -89,7 +89,8 @@ function withLeg(
   if (message.type === 'GetReply' || message.type === 'PutReply' || message.type === 'Refusal') {
     if (message.operation !== route.operation || route.isDecided) return route
     const heard = message.type === 'GetReply' ? message.from : message.type === 'PutReply' ? message.acks : route.heard
-    const [config, use] = [world.configOf(from), route.isRead ? 'r' : 'w'] as const
+    const config = world.configOf(from)
+    const use = route.isRead ? 'r' : 'w'
     // A request keeps the level that it began with, but follows a change of the number.
     const quotas = route.tally?.hasLevel
       ? route.quotas

@@ -39,7 +39,8 @@ function lookupFacts(view: ChordView, { world, last, actedAt }: SuggestionContex
   const [asker = '', holder = ''] = [path[0], path.at(-1)]
   const carried: Facts[] = world.flights.flatMap(({ facts, sentAt }) => (sentAt >= actedAt && facts ? facts : []))
   const isInFlight = carried.some(({ lookup }) => lookup === query.id)
-  const [to, until] = [nameOf(next ?? 0), view.lookupTimeoutAt]
+  const to = nameOf(next ?? 0)
+  const until = view.lookupTimeoutAt
   const blocked = until === null ? null : obstacle(world, holder, to)
   return {
     key: query.id,

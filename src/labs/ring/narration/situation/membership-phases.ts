@@ -18,7 +18,8 @@ export function membershipPhases(now: StoreContext, own: ChangeView['parts'][num
   const change =
     view.change?.parts.some(({ server }) => server === own.server) && !view.change.isRemoval ? view.change : null
   const parts = change?.parts ?? [own]
-  const [ids, { server: id, type }] = [parts.map(({ server }) => server), parts.at(-1) ?? own]
+  const ids = parts.map(({ server }) => server)
+  const { server: id, type } = parts.at(-1) ?? own
   const moves = view.servers.flatMap((one) => (ids.includes(one.id) && one.moving) || [])
   const begin = linesOf(events, BEGINS[type]).findLast(({ about }) => about[0] === id)
   const end = linesOf(events, 'joined', 'left', 'moved').findLast(({ about }) => ids.includes(about[0] ?? ''))

@@ -26,7 +26,8 @@ export function repairPhases(now: StoreContext, key: KeyView, what?: Operation):
   const lines = now.events.filter(({ at, keys }) => at >= now.actedAt && keys?.includes(key.key))
   const isOwn = ({ details }: Line) =>
     !what || (what.type !== 'get' && details.values?.includes('value' in what ? what.value : null))
-  const [kept, sent] = [linesOf(lines, 'keepsHint').filter(isOwn), linesOf(lines, 'repaired')]
+  const kept = linesOf(lines, 'keepsHint').filter(isOwn)
+  const sent = linesOf(lines, 'repaired')
   const keepers = distinct(kept.flatMap(({ about }) => about.slice(0, 1)))
   const repairs = key.owners.flatMap((id) => repairOf(lines, key, id) ?? []).toSorted((a, b) => a.seq - b.seq)
   const isSending = now.world.flights.some(({ facts }: { facts?: Facts | undefined }) => facts?.isRepair)

@@ -32,7 +32,8 @@ function progressOf({ world, events }: StoreContext, { client, cause, answeredAt
 /** The way of a request from its client to the key's servers, and back. */
 export function requestPhases(now: StoreContext, request: Request): PhaseDraft {
   const { client, cause, answeredAt } = request
-  const [what, outcome] = [request.operation as Operation, request.outcome as Outcome | undefined]
+  const what = request.operation as Operation
+  const outcome = request.outcome as Outcome | undefined
   const line = linesOf(now.events, 'completed').find(({ at, about }) => at === answeredAt && about[0] === client)
   const end = outcome && { at: answeredAt, seq: line?.seq }
   const failure: Phase | undefined =

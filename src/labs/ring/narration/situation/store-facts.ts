@@ -29,7 +29,8 @@ export function storeFacts(context: StoreContext) {
   const answer = replayed !== 'splitAt' && isAnswerShown(context) ? request : undefined
   const members = view.servers.filter(({ member }) => member !== 'left')
   const stopped = members.filter(({ status }) => status !== 'up')
-  const [isRush, isShards] = [isBusy(world), pictureOf(view, inputs['picture']) === 'shards']
+  const isRush = isBusy(world)
+  const isShards = pictureOf(view, inputs['picture']) === 'shards'
   const followed = view.layout === 'ring' && !isRush && key?.owners[0] ? key : undefined
   return {
     context,
@@ -62,7 +63,8 @@ export function storeFacts(context: StoreContext) {
 /** The user's latest request, with what the run has recorded of it. */
 function requestFacts(context: StoreContext, { id, client, cause, ...request }: Request) {
   const { view, world, answers, config, at } = context
-  const [what, outcome] = [request.operation as Operation, request.outcome as Outcome | undefined]
+  const what = request.operation as Operation
+  const outcome = request.outcome as Outcome | undefined
   const route = view.lastRoute?.operation === id ? view.lastRoute : undefined
   const statusOf = (process: ProcessId) => world.processes.find((one) => one.id === process)?.status ?? 'up'
   const asking = view.clients.find((one) => one.id === client)?.asking

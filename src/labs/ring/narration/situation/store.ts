@@ -102,7 +102,8 @@ function lastActionPhases(now: StoreContext) {
   if (request === undefined || !(isOpen || isAnswerShown(now))) return [actionPhase(now), ...mending()]
   const what = request.operation as Operation
   const isMended = !isOpen && what.type !== 'find' && what.key === key?.key
-  const [asked, mended] = [requestPhases(now, request), isMended ? mending(what) : []]
+  const asked = requestPhases(now, request)
+  const mended = isMended ? mending(what) : []
   // A hint is kept before the request fails, and a narrow caption shows only the last phase.
   const end = asked.at(-1)
   const early = mended.filter((one) => one && end && end.state === 'failed' && (one.at ?? Infinity) <= (end.at ?? 0))

@@ -89,7 +89,8 @@ export function requestsAcross(now: StoreContext, { key, agreed }: KeyView, serv
   const clients = onStage.map(({ id }) => ({ id, home: homeOf(world, id) ?? '' }))
   const isServed = ({ id, home }: (typeof clients)[number]) =>
     served.includes(home) && obstacle(world, id, home) === null
-  const [writer, reader] = [clients.find(isServed), clients.find((one) => !isServed(one))]
+  const writer = clients.find(isServed)
+  const reader = clients.find((one) => !isServed(one))
   return [
     !agreed && reader && letAsk(now, reader.id, { type: 'get', key }),
     writer && badValue === null && letAsk(now, writer.id, { type: 'put', key, value }),

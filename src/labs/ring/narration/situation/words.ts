@@ -86,5 +86,8 @@ const headline =
   (state: Headline['state'], tone?: Headline['tone']) =>
   (text: string, why?: string, ...suggestions: Suggestions): Headline => ({ state, tone, text, why, suggestions })
 
-export const [calm, busy, stuck] = [headline('calm'), headline('busy'), headline('stuck')]
-export const [good, warning] = [headline('calm', 'good'), headline('calm', 'allowed')]
+export const calm = headline('calm')
+export const busy = headline('busy')
+export const stuck = headline('stuck')
+export const good = headline('calm', 'good')
+export const warning = headline('calm', 'allowed')

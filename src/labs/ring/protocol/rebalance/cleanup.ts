@@ -41,7 +41,8 @@ export function checkLeftovers(self: ServerState, env: Env<Ring>): void {
 
 /** Answers for the keys that it owns by its own ring. The answer waits for its disk. */
 export function onCheckCopies(self: ServerState, from: ProcessId, message: CheckCopies, env: Env<Ring>): void {
-  const [held, missing]: [string[], string[]] = [[], []]
+  const held: string[] = []
+  const missing: string[] = []
   for (const { key, clock } of message.copies) {
     if (!ownersOf(self, key, env).includes(env.self)) continue
     const own = lookUp(self.disk.shelf, key, keyPlace(env.config, key))

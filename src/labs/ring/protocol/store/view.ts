@@ -89,7 +89,8 @@ interface TokenRules {
 
 /** A server's first tokens: the given ones, or hashes of its name and each token's index. */
 export function tokensFor(id: ProcessId, rules: TokenRules): number[] {
-  const [by, start] = [hashFunctions[rules.hash], givenRing(rules)]
+  const by = hashFunctions[rules.hash]
+  const start = givenRing(rules)
   const name = rules.placementSeed ? `${rules.placementSeed}/${id}` : id
   const hashed = Array.from({ length: rules.tokens }, (_, i) => position(by, `${name}-${i}`)).toSorted((a, b) => a - b)
   return start === null ? hashed : givenTokens(start, id, hashed)
@@ -134,7 +135,8 @@ export function clockwise(
   at: Versioned,
 ): readonly ProcessId[] {
   if (points.length === 0) return []
-  const [from, inOrder] = [points.find(place), since4.keepsRingOrder(at)]
+  const from = points.find(place)
+  const inOrder = since4.keepsRingOrder(at)
   const key = (n * points.length + from) * 2 + Number(inOrder)
   const list =
     lists.get(key) ??

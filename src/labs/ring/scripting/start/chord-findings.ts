@@ -66,7 +66,8 @@ export const lookupFrom: StartQuestion<Ring, RingStart> = {
   answer(given, start) {
     const { size, servers } = start
     const text = (id: number) => positionText(start, id)
-    const [ids, id] = [servers.flat(), readPosition(inDecimal(given.field('key')), size)]
+    const ids = servers.flat()
+    const id = readPosition(inDecimal(given.field('key')), size)
     return [
       {
         title: `Key ${text(id)} is stored at node ${text(successorOf(id, ids))}`,

@@ -59,7 +59,8 @@ export const whatMoves: StartQuestion<Ring, RingStart> = {
     },
   ],
   answer(given, start, context) {
-    const [field, taken] = [inDecimal(given.field('joins')), start.servers.flat()]
+    const field = inDecimal(given.field('joins'))
+    const taken = start.servers.flat()
     if (taken.length === 0) return [{ title: 'Give the positions of the servers first' }]
     const added = field.words(LIMITS.tokens, 'positions').map((word) => readPosition(word, start.size))
     if (added.length === 0 || added.some((at) => taken.includes(at))) field.expected('a free position')

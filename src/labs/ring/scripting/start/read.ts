@@ -168,7 +168,8 @@ function positionsByName(words: readonly Given[], size: number) {
 
 function readNamed(given: Given, words: readonly Given[], size: number): number[][] {
   const rows = positionsByName(words, size)
-  const [all, typed] = [names(rows.length), rows.map(({ name }) => name.text)]
+  const all = names(rows.length)
+  const typed = rows.map(({ name }) => name.text)
   const numbers = typed.map((name) => Number(/\d+$/.exec(name)?.[0]))
   // n2 stays n2 wherever it is listed. Other names count in their order: `B`, `db7`, or `N8` for the server at 8.
   const isCounted =

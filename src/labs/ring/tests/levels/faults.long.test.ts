@@ -13,7 +13,8 @@ const { sites = [], processes } = completeSetup(lab, { sites: { A: 4, B: 3 }, ro
 const withLevels = (hasSites: boolean): typeof plan => ({
   ...plan,
   script(draw) {
-    const [script, random] = [plan.script(draw), new Random(stream(draw.seed, 'ring levels'))]
+    const script = plan.script(draw)
+    const random = new Random(stream(draw.seed, 'ring levels'))
     const levels = LEVELS.filter((level) => hasSites || !isBySite(level))
     const copies = hasSites && { copies: `${1 + random.int(4)} ${random.int(4)}`, racks: 0 }
     const config = configure(script.setup.config, { w: random.pick(levels), r: random.pick(levels), ...copies })

@@ -76,7 +76,8 @@ it('compares a level with another, and with its own number', () => {
 
 it('survives a link and an exported scenario', async () => {
   const timeline = await play(SETUP, { configure: { r: 'ONE' } }, { write: 'x = 1' })
-  const [{ moment }, run] = [timeline, timeline.run()]
+  const { moment } = timeline
+  const run = timeline.run()
   const view = { panel: null, selected: null, speed: 1 }
   const data = dataOf(lab, { run, plan: null, fired: [], moment, view, fingerprint: null, futures: ONE_FUTURE })
   expect(await readShared(labs, JSON.parse(JSON.stringify(data)), async () => null, 'It')).toMatchObject({

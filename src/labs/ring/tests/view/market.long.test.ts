@@ -425,7 +425,8 @@ it('suggests removing the server that blocks a join, and counts only the copies 
   const { player, play } = await market()
   const view = () => player.look<RingLabView>().view
   for (const move of ['n=3', order('crash', 'n2'), 'add-server']) play(move)
-  const [before, [offer]] = [view(), player.look().offers]
+  const before = view()
+  const [offer] = player.look().offers
   expect([offer?.label, before.change?.byModulo]).toEqual(['Remove n2', null])
   expect(play(offer ?? {}, ms(2000))).toMatch(/^n2 was removed\. .* restored 4 copies.* n5 has joined\.$/)
   expect(before.servers.map(({ id, keys }) => keys + arrivedOf(view()).filter(({ to }) => to === id).length)).toEqual(

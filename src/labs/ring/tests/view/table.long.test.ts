@@ -48,14 +48,16 @@ const join = ({ world, servers }: Quiet) =>
   world.apply({ type: 'join', process: { id: `n${servers().length + 1}`, role: 'server' } })
 
 function disturb({ world }: Quiet, random: Random, ids: readonly string[]): void {
-  const [id, odds] = [random.pick(ids), { restart: 0.3, resume: 0.35, mend: 0.6, crash: 0.8, pause: 0.82 }]
+  const id = random.pick(ids)
+  const odds = { restart: 0.3, resume: 0.35, mend: 0.6, crash: 0.8, pause: 0.82 }
   world.apply(usualFault<Ring>(random, world, id, random.unit(), odds) ?? cutOff<Ring>(random, world, id))
 }
 
 /** Compares every cell with its server's disk, and returns the kinds. */
 function checkCells(ring: Quiet): CellKind[] {
   const view = ring.view()
-  const [shown, stored]: [unknown[], unknown[]] = [[], []]
+  const shown: unknown[] = []
+  const stored: unknown[] = []
   const kinds = view.keys.flatMap((key) =>
     ring.servers().map((id) => {
       const { kind, values, hints } = cellOf(key, id, view, [])

@@ -28,11 +28,13 @@ export const keyOf = ({ keys, size, lookup }: ChordView, inputs: Inputs): string
 
 export function chordControls(view: ChordView, { inputs, selected }: ControlContext): Controls {
   const { nodes, size, hasFingers, isAutomatic } = view
-  const [key, asker] = [keyOf(view, inputs), askerOf(view, inputs, selected)?.name]
+  const key = keyOf(view, inputs)
+  const asker = askerOf(view, inputs, selected)?.name
   const hop = nodes.find(({ id, status }) => id === view.lookup?.query.path[1] && status === 'up')?.name
   const ids = nodes.map(({ id }) => id)
   const newcomer = inputs['newcomer'] ?? `${middleOfWidestGap(ids, size)}`
-  const [badKey, badNewcomer] = [positionProblem(key, size, []), positionProblem(newcomer, size, ids)]
+  const badKey = positionProblem(key, size, [])
+  const badNewcomer = positionProblem(newcomer, size, ids)
   const lookUp = {
     id: 'lookup',
     ...acts(asker ?? '', { type: 'lookup', id: Number(key) }),

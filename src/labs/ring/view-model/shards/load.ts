@@ -52,7 +52,8 @@ export const evenShare = (requests: readonly EndedRequest[], count: number): num
 export function busiestOf({ recent, servers, layout }: Pick<RingLabView, 'recent' | 'servers' | 'layout'>) {
   const shared = recent.filter(({ isWrite }) => layout !== 'replicas' || !isWrite)
   const loads = servers.map(({ id }) => shared.filter((one) => one.servers.includes(id) || one.missed === id).length)
-  const [most, even] = [Math.max(...loads), evenShare(shared, servers.length)]
+  const most = Math.max(...loads)
+  const even = evenShare(shared, servers.length)
   const isHot = layout !== 'single' && even >= LEAST_SHARE && most > even * HOT
   return { server: servers[loads.indexOf(most)], most, even, total: shared.length, isHot }
 }

@@ -17,7 +17,8 @@ function nextServer({ servers, coming, size, givenSize }: RingLabView, { world, 
   const config = world.config as RingConfig
   if (coming === null || config.tokens > 1) return { id, commands: [join], position: null, problem: null }
   const [token = 0] = tokensFor(id, config)
-  const [hashed, taken] = [positionOf(token, size), Array.from(coming.at, (place) => positionOf(place, size))]
+  const hashed = positionOf(token, size)
+  const taken = Array.from(coming.at, (place) => positionOf(place, size))
   const isCrowded = taken.some(
     (other) => Math.min(Math.abs(other - hashed), size - Math.abs(other - hashed)) < size * CROWDED,
   )
@@ -42,7 +43,8 @@ export function addServer(view: RingLabView, context: ControlContext) {
 
 /** The same button, with a field for the position if a server has only one. */
 export function addServerAt(view: RingLabView, context: ControlContext): Control {
-  const [button, { id, position, problem }] = [addServer(view, context), nextServer(view, context)]
+  const button = addServer(view, context)
+  const { id, position, problem } = nextServer(view, context)
   if (position === null) return button
   const field: Control = { type: 'field', id: 'newcomer', label: 'Position', value: position, problem }
   return {

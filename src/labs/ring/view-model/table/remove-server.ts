@@ -9,7 +9,8 @@ export function removeServer(view: RingLabView, world: WorldView): Control {
     .filter(({ member }) => member !== 'left')
     .map((server) => {
       const { id, status } = server
-      const [by, isDown] = [removerOf(view, id), status === 'down']
+      const by = removerOf(view, id)
+      const isDown = status === 'down'
       return {
         value: id,
         label: `Remove ${who(id)}`,

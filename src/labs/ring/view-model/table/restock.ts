@@ -7,7 +7,8 @@ import { standingOf } from '../standing.ts'
 import type { KeyView, RingLabView } from '../view-types.ts'
 
 /** The ring takes its shape first. Then the keys are written, and then the run is shown. */
-const [SHAPED, STOCKED] = [ms(1500), ms(1800)]
+const SHAPED = ms(1500)
+const STOCKED = ms(1800)
 
 /** The values that no other copy has replaced. */
 function currentValues(key: KeyView, view: RingLabView): string[] {
@@ -19,7 +20,8 @@ function currentValues(key: KeyView, view: RingLabView): string[] {
 /** Moves each server back to the position that it had without virtual nodes. */
 const movesBack = (places: string, view: RingLabView, config: RingConfig) =>
   view.servers.flatMap(({ id, member }) => {
-    const [token, to] = [hashedPlace(id, config), plainPlace(id, view, config, places)]
+    const token = hashedPlace(id, config)
+    const to = plainPlace(id, view, config, places)
     return to === token || member === 'left' ? [] : act(id, { type: 'moveToken', token, to })
   })
 

@@ -134,7 +134,9 @@ function useShown(view: ChordView): ChordView {
 /** The finger table is that of the selected node, or of the node that a lookup has reached, or of the next to ask. */
 function useTables(view: ChordView, selected: string | null, asker: string | undefined) {
   const { lookup, nodes } = view
-  const [hasTable, hasTargets, hasChoice] = [useShows('table'), useShows('targets'), useShows('choice')]
+  const hasTable = useShows('table')
+  const hasTargets = useShows('targets')
+  const hasChoice = useShows('choice')
   const hasNeighbours = useShows('neighbours', !nodes.every(knowsNeighbours))
   const isUnderWay = lookup?.isDone === false
   const node = nodes.find(({ name }) => name === (selected ?? (isUnderWay ? `n${lookup.query.path.at(-1)}` : asker)))

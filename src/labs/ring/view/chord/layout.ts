@@ -65,7 +65,8 @@ export function layoutOf(size: number, room: Room, processes: readonly Placed[])
   )
   const pointOf = (id: number, out = 0) => polar(centre, angleOf(placeOfPosition(id, size)), radius + out)
   const chord = (from: number, to: number): Route => {
-    const [a, b] = [pointOf(from), pointOf(to)]
+    const a = pointOf(from)
+    const b = pointOf(to)
     const pull = between(between(a, b, 0.5), centre, clamp((distance(a, b) / radius) * 0.5, 0.4, 0.6))
     return (t) => between(between(a, pull, t), between(pull, b, t), t)
   }

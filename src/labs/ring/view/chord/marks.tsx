@@ -201,7 +201,8 @@ export function Keys({
 /** @param shown The node whose fingers are drawn. */
 export const Nodes = ({ layout, view, shown }: Drawn & { shown: NodeView | undefined }) =>
   view.nodes.map(({ name, id, status, fingers }) => {
-    const [at, isFound] = [layout.pointOf(id), view.lookup?.successor === id]
+    const at = layout.pointOf(id)
+    const isFound = view.lookup?.successor === id
     const color = isFound ? LOOKUP : id === shown?.id ? FINGER : 'var(--teal)'
     return (
       <g key={name}>

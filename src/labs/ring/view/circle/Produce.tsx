@@ -3,7 +3,9 @@ import { memo } from 'react'
 /** Paths from back to front, each with its colour. A number after the colour makes it a line of that width. */
 type Drawing = readonly (readonly [d: string, color: string, width?: number])[]
 
-const [LEAF, DARK_LEAF, STEM] = ['#5cae55', '#3d8c47', '#7a5230']
+const LEAF = '#5cae55'
+const DARK_LEAF = '#3d8c47'
+const STEM = '#7a5230'
 const SHINE = ['M-13 0q1-6 6-8', '#ffffff90', 3] as const
 const BALL = 'M0-16a20 19 0 1 0 .1 0'
 const BALL_SHADE = 'M10-13.5a20 19 0 1 1-25 29q30 4 25-29'

@@ -144,7 +144,8 @@ function layoutOf(room: Room, processes: readonly Placed[], hasClients: boolean,
 function Stall({ box, color, remainder }: { box: Box; color: string; remainder: number }) {
   const { y, height } = box
   const width = box.width * 0.88
-  const [eave, counter] = [y + height * 0.14, y + height * 0.55]
+  const eave = y + height * 0.14
+  const counter = y + height * 0.55
   return (
     <g className="ring-stall" transform={`translate(${middleOf(box).x} 0)`}>
       <rect
@@ -184,7 +185,8 @@ function Stall({ box, color, remainder }: { box: Box; color: string; remainder: 
 
 function Awning({ width, top, eave, color }: Record<'width' | 'top' | 'eave', number> & { color: string }) {
   const stripe = (i: number) => {
-    const [a, b] = [(i / 7 - 0.5) * width, ((i + 1) / 7 - 0.5) * width]
+    const a = (i / 7 - 0.5) * width
+    const b = ((i + 1) / 7 - 0.5) * width
     return [
       `M${a * 0.86} ${top}H${b * 0.86}L${b} ${eave}H${a}z`,
       `M${b} ${eave - 0.5}v${width / 40}a1 .8 0 0 1 ${a - b} 0v${-width / 40}z`,
@@ -211,10 +213,12 @@ function Stock(props: { layout: StallsLayout; view: RingLabView; moves: Moves | 
   return (
     <Marks label="Keys" ids={view.keys.map(({ key }) => key)}>
       {[...layout.stalls].flatMap(([id, box], index) => {
-        const [width, height] = [box.width * 0.84, box.height * 0.45 - 34]
+        const width = box.width * 0.84
+        const height = box.height * 0.45 - 34
         const fit = (count: number) => Math.min(62, height / count, width / Math.ceil(most / count))
         const rows = [1, 2, 3, 4, 6].reduce((best, one) => (fit(one) > fit(best) ? one : best))
-        const [keys, size] = [byStall.get(id) ?? [], fit(rows)]
+        const keys = byStall.get(id) ?? []
+        const size = fit(rows)
         const across = Math.min(keys.length, Math.ceil(most / rows))
         return keys.map((one, i) => {
           const x = middleOf(box).x + ((i % across) - (across - 1) / 2) * size
@@ -244,7 +248,8 @@ const MOST_PLATES = 16
 function Removals({ layout, moves, server }: { layout: StallsLayout; moves: readonly Move[]; server: ProcessId }) {
   const ways = [...group(moves, ({ from, to }) => `${from} ${to}`)].map(([name, keys]) => {
     const { from, to } = keys[0] as Move
-    const [a, b] = [layout.stalls.get(from), layout.stalls.get(to)] as [Box, Box]
+    const a = layout.stalls.get(from) as Box
+    const b = layout.stalls.get(to) as Box
     return { name, keys, a, b, color: from === server || to === server ? 'var(--ok)' : 'var(--warn)' }
   })
   ways.sort((p, q) => Math.abs(p.a.x - p.b.x) - Math.abs(q.a.x - q.b.x))
@@ -255,7 +260,8 @@ function Removals({ layout, moves, server }: { layout: StallsLayout; moves: read
     const size = areDots ? 11 : clamp(room / 4, 20, 38)
     const deep = top + 16 + (room - 16) * ((i + 1) / ways.length)
     const shift = (i / ways.length - 0.5) * a.width * 0.6
-    const [x1, x2] = [middleOf(a).x + shift, middleOf(b).x - shift]
+    const x1 = middleOf(a).x + shift
+    const x2 = middleOf(b).x - shift
     const shown = keys.slice(0, areDots ? 10 : 3)
     return (
       <g key={name} data-move={name}>

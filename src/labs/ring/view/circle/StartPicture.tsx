@@ -24,7 +24,8 @@ export function StartPicture({ state, onChange }: StartPictureProps<RingStart>) 
   const around = tokens.toSorted((a, b) => a.at - b.at)
   const place = (at: number) => placeOfPosition(at, size)
   const positions = keys.map(([, at]) => at)
-  const [outside, inside] = [apart(servers.flat(), size, RADIUS + 22), apart(positions, size, RADIUS - 22)]
+  const outside = apart(servers.flat(), size, RADIUS + 22)
+  const inside = apart(positions, size, RADIUS - 22)
   const mark = (at: number, out: number) => {
     const { x, y } = polar({ x: 0, y: 0 }, angleOf((out > 0 ? outside : inside).get(at) ?? 0), RADIUS + out)
     return { transform: `translate(${x} ${y})`, 'data-drag': true }

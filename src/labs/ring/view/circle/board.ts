@@ -52,11 +52,13 @@ function remainderTable({ servers, givenSize }: RingLabView, { key, place, owner
 
 /** What the owners of the key hold, and who stands in for them. */
 function copiesTable(view: RingLabView, focus: Focus, colorOf: ColorOf): TableData {
-  const [{ key }, { read }] = [focus, setsOf(view, focus)]
+  const { key } = focus
+  const { read } = setsOf(view, focus)
   const rows = view.servers.flatMap(({ id }, i) => {
     const { versions, isOwner, lag, hints } = holdingOf(key, id, view)
     if (!isOwner && !hints[0] && !read.includes(id)) return []
-    const [value, copy] = [versions.map((version) => version.value ?? 'deleted').join(' | '), copyOf(key, id)]
+    const value = versions.map((version) => version.value ?? 'deleted').join(' | ')
+    const copy = copyOf(key, id)
     const own = value === '' ? 'no copy' : lag === 'old' ? `${value} (old)` : value
     const text = isOwner ? own : hints[0] ? `${hints[0].value}, hint for ${who(hints[0].for)}` : 'stand-in, no copy'
     const wordings = copy && isOwner ? [`${text} ${versionText(copy, view.lastWrite)}`, text] : text

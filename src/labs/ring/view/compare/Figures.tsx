@@ -29,8 +29,10 @@ const movedBy = (moves: Result<Moves>) => (moves.ok ? moves.value.all : null)
 
 /** How many keys move when a server joins or leaves, and the time and memory of a lookup. */
 export function Costs({ results }: { results: readonly Compared[] }) {
-  const [joins, leaves] = [results.map((one) => movedBy(one.joinMoves)), results.map((one) => movedBy(one.leaveMoves))]
-  const [times, sizes] = [results.map(({ lookup }) => lookup), results.map(({ bytes }) => bytes)]
+  const joins = results.map((one) => movedBy(one.joinMoves))
+  const leaves = results.map((one) => movedBy(one.leaveMoves))
+  const times = results.map(({ lookup }) => lookup)
+  const sizes = results.map(({ bytes }) => bytes)
   // Weighted and unweighted partitioners give the newcomer different shares.
   const [even = 0, other] = new Set(results.map(({ evenShare }) => evenShare))
   const fair = other === undefined ? `An even share for the server that joins is ${percent(even)}.` : ''

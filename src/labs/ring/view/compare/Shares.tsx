@@ -49,7 +49,8 @@ export function Shares({ outcome: { request, results } }: { outcome: Outcome }) 
 
 function Strip({ result, names, x }: { result: Compared; names: readonly string[]; x: (value: number) => number }) {
   const { loads, ideal, expectedVariation: sigma, kind } = result
-  const [left, right] = [x(Math.max(0, 1 - (sigma ?? 0))), x(1 + (sigma ?? 0))]
+  const left = x(Math.max(0, 1 - (sigma ?? 0)))
+  const right = x(1 + (sigma ?? 0))
   return (
     <>
       <text className="compare-label" x={EDGE.left} y={11}>

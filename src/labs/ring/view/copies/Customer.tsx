@@ -32,7 +32,8 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
   const { client, layout, view, world, dispatch } = props
   const words = withSeen(useWords(client, view), client, layout, view)
   const isFree = usePicture() === undefined
-  const [isThere, hasBubble] = [useIsThere()(client), useShows('bubbles')]
+  const isThere = useIsThere()(client)
+  const hasBubble = useShows('bubbles')
   const mayAsk = useForbidden('ask') === null
   const { key, value, badKey, badValue } = draftOf(view, world, useInputs())
   const { id } = client
@@ -78,7 +79,8 @@ export function Customer(props: LabProps<RingLabView> & { client: ClientView; la
 }
 
 export function useIsThere(): (client: ClientView) => boolean {
-  const [hasIdle, hasCleo] = [useShows('idle-clients'), useShows('cleo', false)]
+  const hasIdle = useShows('idle-clients')
+  const hasCleo = useShows('cleo', false)
   return ({ id, asking, receipt }) => hasIdle || (hasCleo && id === 'c3') || (asking ?? receipt) !== null
 }
 

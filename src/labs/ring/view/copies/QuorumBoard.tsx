@@ -86,12 +86,15 @@ export function QuorumBars({
   dispatch,
   hasPromise,
 }: BoardProps & { step: number; hasPromise: boolean }) {
-  const [{ n }, { r, w }, pool] = [view, view.needs, poolOf(view)]
+  const { n } = view
+  const { r, w } = view.needs
+  const pool = poolOf(view)
   const isFixed = useForbidden('setting') !== null
   const setter = (key: 'r' | 'w') =>
     isFixed ? undefined : (to: number) => dispatch({ type: 'configure', config: { [key]: to } })
   const bar = { of: pool, most: n, x: box.x + 16, width: box.width - 32 }
-  const [isSloppy, pitch] = [pool > n, Math.min(64, bar.width / pool)]
+  const isSloppy = pool > n
+  const pitch = Math.min(64, bar.width / pool)
   const rows = [
     { name: 'N', value: n, says: copiesText(view), color: 'var(--teal)' },
     { name: 'W', value: w, says: 'must confirm', color: WRITE, onSet: setter('w'), isMirrored: isSloppy },

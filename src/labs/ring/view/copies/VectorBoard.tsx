@@ -30,7 +30,8 @@ export function VectorBoard({ box, of: key, comparison }: BoardProps) {
   // A value that replaces two siblings is compared with their merge.
   const compared = values.length > 2 ? values.toSpliced(2, 0, merged).slice(box.width > 400 ? 0 : 2) : values
   const columns: Column[] = judged?.type === 'concurrent' ? [...compared, merged] : compared
-  const [before, after] = [joined(values.slice(0, -1)), joined(values.slice(-1))]
+  const before = joined(values.slice(0, -1))
+  const after = joined(values.slice(-1))
   // Given vectors may count writers that are no servers, such as A and B.
   const owners = Object.keys(joined(values)).every((by) => /^n\d/.test(by)) ? (key?.owners ?? []) : []
   const all = actorsOf([joined(values), Object.fromEntries(owners.slice(0, 3).map((id) => [id, 0]))])

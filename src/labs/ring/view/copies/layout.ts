@@ -60,7 +60,8 @@ const NARROW = { margin: 2, forClients: 90, forClocks: 28, cardGap: 22, spotGap:
 
 /** The boards stand above the servers, where there is room for one. */
 function boardsAbove(cast: Cast, width: number, height: number) {
-  const [hasBoard, hasVectors] = [cast.hasBoard, cast.hasVectors && height >= 380]
+  const hasBoard = cast.hasBoard
+  const hasVectors = cast.hasVectors && height >= 380
   const box = { x: 8, y: 8, width: width - 16, height: hasVectors ? 138 : 62 }
   return {
     board: hasBoard && !hasVectors ? box : null,
@@ -182,10 +183,12 @@ function routesIn(
     return { x: spot.x, y: column === undefined ? spot.y - spot.height / 2 - 2 : spot.y + spot.height / 2 }
   }
   return (from, to) => {
-    const [a, b] = [spots.get(from), spots.get(to)]
+    const a = spots.get(from)
+    const b = spots.get(to)
     if (a === undefined || b === undefined || 'r' in a || 'r' in b) return null
     if (!columns.has(from) || !columns.has(to)) return straight(end(from, a), end(to, b))
-    const [way, head] = [Math.sign(b.x - a.x), a.y - a.height / 2]
+    const way = Math.sign(b.x - a.x)
+    const head = a.y - a.height / 2
     const isNext = Math.abs(order.indexOf(from) - order.indexOf(to)) === 1
     const y = head + robot * (isNext ? 0.5 - way * 0.16 : 0.05)
     const side = way * robot * (isNext ? 0.56 : 0.45)

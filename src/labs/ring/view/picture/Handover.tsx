@@ -31,7 +31,8 @@ export const Handover = (drawn: Drawn) => handoversOf(drawn).map((way) => <Way k
 
 function Way({ layout, keys, start, turn }: Drawn & ReturnType<typeof handoversOf>[number]) {
   const { centre, clearing, radius, robot } = layout
-  const [inner, outer] = [clearing - 14, radius - robot * 0.7]
+  const inner = clearing - 14
+  const outer = radius - robot * 0.7
   const at = (share: number, r: number) => polar(centre, angleOf(start + share * turn), r)
   const route = (share: number) =>
     at((1 - Math.cos(share * Math.PI)) / 2, inner + (outer - inner) * (2 * share - 1) ** 6)

@@ -27,7 +27,9 @@ export function Keys({ layout, subject }: Drawn) {
   return (
     <Marks label="Keys" ids={keys.map(({ key }) => key)}>
       {keys.map((one) => {
-        const [place, isLit, isGone] = [aside.get(one.key), litKeys.has(one.key), isOutOfReach(one, view)]
+        const place = aside.get(one.key)
+        const isLit = litKeys.has(one.key)
+        const isGone = isOutOfReach(one, view)
         const at = polar(centre, angleOf(place ?? one.place), place === undefined ? radius - band / 2 - 9 : keyOrbit)
         const end = polar(centre, angleOf(one.place), radius - band / 2)
         const color = isLost(one, view) ? 'var(--bad)' : isGone ? 'var(--dim)' : ownerColor(ownerAt(circle, one.place))

@@ -79,10 +79,8 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
     }
   const index = view.servers.findIndex(({ id }) => id === pointed)
   if (index >= 0) {
-    const [arcs, share] = [
-      plural(circle.owner.filter((owner) => owner === index).length, 'arc'),
-      percent(shownShares(circle, view.servers.length, view.size)[index] ?? 0),
-    ]
+    const arcs = plural(circle.owner.filter((owner) => owner === index).length, 'arc')
+    const share = percent(shownShares(circle, view.servers.length, view.size)[index] ?? 0)
     return { title: [`${who(pointed)} has ${arcs}`, arcs], text: [`${share} of the ring`, share] }
   }
   if (balances && view.change?.parts.length === 1) return aboutArcs(subject, view.change)
@@ -100,7 +98,8 @@ function statementOf(subject: Subject, pointed: ProcessId | undefined): Statemen
 }
 
 function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: ChangeView): Statement {
-  const [index, before] = [view.servers.findIndex(({ id }) => id === server), former ?? circle]
+  const index = view.servers.findIndex(({ id }) => id === server)
+  const before = former ?? circle
   const color = `color-mix(in srgb, ${ownerColor(index)} 85%, var(--ink))`
   if (type === 'move') return { title: `${who(server)} moves`, text: '', color }
   const arcs = (type === 'leave' ? before : circle).owner.filter((owner) => owner === index).length
@@ -115,7 +114,8 @@ function aboutArcs({ view, circle }: Subject, { type, server, circle: former }: 
 
 function aboutLoss(key: KeyView, { lost, by }: Dropped, view: RingLabView): Statement {
   const line = (version: Version, mark: string, fate: string) => {
-    const [writer, write] = [writerOf(key, version, view), `${version.value ?? 'deletion'}, ${stampText(version)}`]
+    const writer = writerOf(key, version, view)
+    const write = `${version.value ?? 'deletion'}, ${stampText(version)}`
     return [
       `${writer ? `${who(writer)}’s ` : ''}${write}: ${fate}`,
       `${mark} ${write}`,

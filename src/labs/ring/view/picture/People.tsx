@@ -73,7 +73,8 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
   const { routing } = world.config as RingConfig
   const home = homeOf(world, id) ?? ''
   const asks = serverOf(client, world, of)
-  const [what, tried] = [(asking ?? receipt)?.what, view.route?.legs[0]]
+  const what = (asking ?? receipt)?.what
+  const tried = view.route?.legs[0]
   const isHeard =
     what !== undefined &&
     !isBusy(world) &&

@@ -70,7 +70,8 @@ export function Replicas({ world, ...drawn }: Drawn & { world: WorldView }) {
 
 const Stacks = memo(function Stacks({ layout, stacks }: { layout: RingLayout; stacks: readonly Stack[] }) {
   return stacks.map(({ id, box, lines, size }) => {
-    const [spot, pitch] = [layout.spots.get(id) ?? layout.centre, box.height / lines.length]
+    const spot = layout.spots.get(id) ?? layout.centre
+    const pitch = box.height / lines.length
     return (
       <g key={`${id} ${box.x} ${box.y}`} className="ring-cards" data-cards={id}>
         <path

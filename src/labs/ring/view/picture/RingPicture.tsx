@@ -126,7 +126,8 @@ function Ground({
 /** The layout, and the switch between the ring and the whole table. */
 function useLayout(cast: Cast) {
   const [wantsTable, setWantsTable] = useState(false)
-  const [json, isWhole] = [JSON.stringify(cast), wantsTable && cast.hasTable]
+  const json = JSON.stringify(cast)
+  const isWhole = wantsTable && cast.hasTable
   const layout = useCallback(
     (room: Room, all: readonly Placed[]) => {
       const laid = layoutOf(JSON.parse(json), room, all)

@@ -7,7 +7,8 @@ import type { Frame } from './frame.ts'
 
 /** The rows that the settings need. A story shows only those that it has named. */
 export function useToolRows(hasSwitches: boolean): number {
-  const [hasServers, hasQuorums] = [useIsOnStage(['add-server', 'remove-server']), useIsOnStage(FOLDED)]
+  const hasServers = useIsOnStage(['add-server', 'remove-server'])
+  const hasQuorums = useIsOnStage(FOLDED)
   return hasQuorums ? 2 + Number(hasSwitches) : Number(hasServers)
 }
 
@@ -33,7 +34,8 @@ function useUnfolding({ route, change }: RingLabView) {
 /** The deciding settings, below the table. Where room is short, a button unfolds some, and on a phone all. */
 export function Settings({ frame: { kind, tools }, view, rows }: { frame: Frame; view: RingLabView; rows: number }) {
   const { root, isOpen, toggle } = useUnfolding(view)
-  const [isFolded, isNarrow] = [kind !== 'roomy', kind === 'narrow']
+  const isFolded = kind !== 'roomy'
+  const isNarrow = kind === 'narrow'
   const hasMore = rows > 1 || isNarrow
   const overlap = overlapOf(view)
   const servers = <StageControls ids={['add-server', 'remove-server']} />

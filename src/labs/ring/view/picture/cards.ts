@@ -93,7 +93,8 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
 
 /** One key leaves the ring's inside free, but for its plate and the words about a lost write. */
 export function takenInside(drawn: Drawn): Box[] {
-  const [{ centre, keyOrbit, plate, clearing }, { isOneKey, chosen }] = [drawn.layout, drawn.subject]
+  const { centre, keyOrbit, plate, clearing } = drawn.layout
+  const { isOneKey, chosen } = drawn.subject
   if (!isOneKey || chosen === null) return []
   const at = polar(centre, angleOf(platePlace(drawn, chosen.place)), keyOrbit)
   return [
@@ -152,7 +153,8 @@ function cardsOf(
   const ranked = (rank: Remark['rank'], ...cards: Card[][]) =>
     cards.flat().map((card) => ({ ...card, rank, beside: id }))
   if (view.removed.includes(id)) return ranked('state', plain('removed'))
-  const [token, isNamed] = [tokens.get(id), layout.robot >= NAMED]
+  const token = tokens.get(id)
+  const isNamed = layout.robot >= NAMED
   const isMember = member === 'normal' || (member === 'joining' && moving === null && status === 'up')
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
@@ -185,7 +187,8 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
   if (chosen === null || (isLost(chosen, view) && !isOneKey)) return []
   // The envelope shows a hint.
   const cell = { ...cellOf(chosen, id, view, flights), hints: [] }
-  const [{ kind, stamp }, value] = [cell, valueText(cell)]
+  const { kind, stamp } = cell
+  const value = valueText(cell)
   if (['empty', 'leftover', 'moved', 'hint'].includes(kind)) return []
   const isShown =
     isOneKey ||
@@ -193,7 +196,8 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
     (!isBusy && (sides.length > 1 || chosen.owners.some((owner) => differs(cellOf(chosen, owner, view, flights)))))
   const text = stamp ? [`${kind === 'unconfirmed' ? '? ' : ''}${value} ${stamp}`, `${value} *`] : cellWordings(cell)
   const own = !stamp && hasStamps(subject) ? copyOf(chosen, id)?.siblings[0] : undefined
-  const [fruit, isWide] = [isProduce(chosen.key) ? chosen.key : undefined, kind === 'fresh' || Boolean(stamp ?? own)]
+  const fruit = isProduce(chosen.key) ? chosen.key : undefined
+  const isWide = kind === 'fresh' || Boolean(stamp ?? own)
   return isShown ? [{ kind, fruit, isWide, text: own ? [`${text[0]} ${stampText(own)}`, ...text] : text }] : []
 }
 

@@ -35,8 +35,11 @@ export function sectorsOf(
 ): Sector[] {
   const sideOf = (id = '') => sides.findIndex((side) => side.includes(id))
   const border = (i: number) => {
-    const [a, b] = [seats.at(i - 1), seats[i % seats.length]]
-    const [start, before, after] = [a?.place ?? 0, sideOf(a?.id), sideOf(b?.id)]
+    const a = seats.at(i - 1)
+    const b = seats[i % seats.length]
+    const start = a?.place ?? 0
+    const before = sideOf(a?.id)
+    const after = sideOf(b?.id)
     const gap = ahead(start, b?.place ?? 0) || CIRCLE
     const wanted = visitors.reduce((at, { place, side }) => {
       const offset = ahead(start, place)
@@ -79,7 +82,8 @@ export function scissorsOf(sectors: readonly Sector[], at: (place: number) => Po
   const ids = sectors.map(({ id }) => id)
   return sectors.flatMap(({ id, place, side }, i) => {
     const between = place - ahead(sectors.at(i - 1)?.place ?? 0, place) / 2
-    const [around, half] = [[...ids.slice(i), ...ids.slice(0, i)], Math.floor(ids.length / 2)]
+    const around = [...ids.slice(i), ...ids.slice(0, i)]
+    const half = Math.floor(ids.length / 2)
     return side === sectors.at(i - 1)?.side
       ? { id, at: at(between), left: around.slice(0, half), right: around.slice(half) }
       : []
@@ -105,7 +109,8 @@ export function healsOf(
   const choices = sectors.flatMap(({ id, from, side }, i) =>
     placesOn(from).map((at) => ({ id, at, side, before: sectors.at(i - 1)?.side ?? side })),
   )
-  const [joined, taken] = [new Set([0]), [...obstacles]]
+  const joined = new Set([0])
+  const taken = [...obstacles]
   return sides.slice(1).flatMap(() => {
     const open = choices.filter(({ side, before }) => joined.has(side) !== joined.has(before))
     const best = greatest(open, ({ at }) => roomAt(at, taken))

@@ -83,7 +83,10 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
   const hubs = new Map(isInside ? [] : Array.from(spots, ([id, spot]) => [id, edgeOf(spot, centre)]))
   for (const [i, { id }] of clients.entries()) spots.set(id, frame.people[Math.min(i, 2)] as Spot)
   const route = (from: ProcessId, to: ProcessId) => {
-    const [a, b, start, end] = [hubs.get(from), hubs.get(to), spots.get(from), spots.get(to)]
+    const a = hubs.get(from)
+    const b = hubs.get(to)
+    const start = spots.get(from)
+    const end = spots.get(to)
     if (from === to || !start || !end) return null
     return a && b ? through(a, b, centre) : straight(edgeOf(start, end, 8), edgeOf(end, start, 8))
   }

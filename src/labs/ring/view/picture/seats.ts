@@ -78,7 +78,8 @@ function freeSeats(
   plaza: Box,
   obstacles: readonly Box[],
 ): Seats | null {
-  const [seats, taken] = [[] as Seats[number][], [...obstacles]]
+  const seats = [] as Seats[number][]
+  const taken = [...obstacles]
   const isFree = (place: number) => {
     const box = boxAround(seatAt(place), robot * 0.5 + 3, robot * 0.58)
     const isInOrder = place > (seats.at(-1)?.place ?? -Infinity) && place < (seats[0]?.place ?? Infinity) + CIRCLE

@@ -55,10 +55,16 @@ export interface Subject extends Pick<Cast, 'seats' | 'sides' | 'isPlain'> {
 
 export function useSubject(props: LabProps<RingLabView>, drag: TokenDrag | null): Subject {
   const { view: whole, world, guide } = props
-  const [config, planned, isStory] = [world.config as RingConfig, whole.coming as CircleView, guide === 'beats']
+  const config = world.config as RingConfig
+  const planned = whole.coming as CircleView
+  const isStory = guide === 'beats'
   const circle = drag === null ? planned : withToken(planned, drag)
-  const [hovered, { picked, isTyped }, sides] = [useHovered(), usePicked(props), sidesOf(world)]
-  const [hasMoves, hasKeys, isFollowing] = [useShows('moves'), useShows('keys'), useShows('followed')]
+  const hovered = useHovered()
+  const { picked, isTyped } = usePicked(props)
+  const sides = sidesOf(world)
+  const hasMoves = useShows('moves')
+  const hasKeys = useShows('keys')
+  const isFollowing = useShows('followed')
   const action = actionOf(whole)
   const isDismissed = useInputs((inputs) => inputs['dismissed'] === action)
   const isNews = useIsChangeNews(props, picked) && !isDismissed && hasMoves && hovered === null && drag === null
@@ -118,7 +124,8 @@ function keyOrCounter(view: RingLabView, key: KeyView | null, isHeld: boolean) {
 /** Unless the user or a beat chooses, the tab is open without keys, and while virtual nodes are the subject of free play. */
 function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings, hasKeys: boolean) {
   const config = world.config as RingConfig
-  const [tab, noted] = [useInputs((inputs) => inputs['record']), useInputs((inputs) => inputs['plainPlaces'])]
+  const tab = useInputs((inputs) => inputs['record'])
+  const noted = useInputs((inputs) => inputs['plainPlaces'])
   const isSplit = config.tokens > 1 && view.givenSize === undefined
   const isSubject =
     isSplit &&
@@ -127,7 +134,8 @@ function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings
     world.workload === null &&
     (view.change === null || isChangeNews(view, world, 0))
   const isWanted = tab === undefined || guide === 'beats' ? !hasKeys || isSubject : tab === 'load'
-  const [isOpen, hasBoard] = [useShows('shares', isWanted), useShows('board')]
+  const isOpen = useShows('shares', isWanted)
+  const hasBoard = useShows('board')
   const about = isOpen && hasBoard ? JSON.stringify([config, noted, rings.map(({ digest }) => digest)]) : null
   // Counting takes milliseconds, and the view is new in every frame.
   const [last, setLast] = useState<{ about: string | null; balances: Balance[] | null }>({
@@ -142,7 +150,8 @@ function useBalances({ view, world, guide }: LabProps<RingLabView>, rings: Rings
 
 /** The key that the user has typed, clicked or asked for, whichever came last. */
 function usePicked(props: LabProps<RingLabView>) {
-  const [followed, typed] = [useFollowed(props), useInputs((inputs) => inputs['key'])]
+  const followed = useFollowed(props)
+  const typed = useInputs((inputs) => inputs['key'])
   const since = `${followed} ${props.view.lastRoute?.at}`
   const [last, setLast] = useState({ since, typed, picked: followed, isTyped: false })
   if (last.since === since && last.typed === typed) return last
@@ -167,7 +176,8 @@ function requestOf({ route, lastRoute, activity, clients }: RingLabView, key: Ke
 /** Whether the ring has changed since the user last picked a key. In a script or after a removal, a fault matters more. */
 function useIsChangeNews({ view, world, guide }: LabProps<RingLabView>, picked: string | null) {
   const { change, coming, servers } = view
-  const [ring, actedAt] = [change && coming?.digest, useMarkedFaults()?.actedAt ?? 0]
+  const ring = change && coming?.digest
+  const actedAt = useMarkedFaults()?.actedAt ?? 0
   const [last, setLast] = useState({ ring, picked })
   if (last.ring !== ring) setLast({ ring, picked })
   const isTroubled =
@@ -188,7 +198,8 @@ function unwrittenKey(view: RingLabView, config: RingConfig, key: string | null)
     return null
   if (config.mistakes.tokensNotServers || servers.some(({ rack }) => rack !== null)) return null
   const place = keyPlace(config, key)
-  const [first, owners] = [tokenAt(circle, place), new Set<ProcessId>()]
+  const first = tokenAt(circle, place)
+  const owners = new Set<ProcessId>()
   for (let i = 0; i < circle.at.length && owners.size < n; i++)
     owners.add(servers[circle.owner[(first + i) % circle.at.length] ?? 0]?.id ?? '')
   return { key, place, owners: [...owners], coming: null, copies: [], agreed: true }

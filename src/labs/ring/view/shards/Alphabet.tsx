@@ -35,7 +35,8 @@ export function Alphabet(props: AlphabetProps) {
       <rect {...alphabet} style={{ fill: 'var(--panel)' }} />
       <g className="ring-alphabet" transform={`translate(${alphabet.x} 0) scale(${alphabet.width / 1000} 1)`} />
       {[first, ...boundaries].map((from, i) => {
-        const [to, owner] = [boundaries[i] ?? LETTERS.length, ranges[from] ?? 0]
+        const to = boundaries[i] ?? LETTERS.length
+        const owner = ranges[from] ?? 0
         const { x, y, width, height } = shelves[owner] ?? alphabet
         return (
           <g key={owner} data-range={view.servers[owner]?.id} style={{ fill: shardColor(owner) }}>
@@ -88,7 +89,9 @@ function LetterTargets({ layout: { alphabet }, first, boundaries, onMove }: Alph
 }
 
 function Letter({ rank, box: { x, y, width }, keys }: { rank: number; box: Box; keys: number }) {
-  const [letter, dots, step] = [LETTERS.charAt(rank), Math.min(keys, MOST_DOTS), Math.min(9, width / MOST_DOTS)]
+  const letter = LETTERS.charAt(rank)
+  const dots = Math.min(keys, MOST_DOTS)
+  const step = Math.min(9, width / MOST_DOTS)
   return (
     <g transform={`translate(${x + width / 2} ${y})`}>
       {(width >= 12 || rank % 2 === 0) && (

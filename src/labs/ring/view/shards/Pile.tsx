@@ -11,10 +11,12 @@ type PileProps = Grid & { served: number; writes: number; failed: number; color:
 /** A block for each request: solid writes, then outlined reads, and on top a cross for each that failed. */
 export const Pile = memoByValue(function Pile({ box, across, served, writes, failed, color }: PileProps) {
   const gap = Math.min(4, box.width / 4, box.height / 4)
-  const [width, height] = [box.width - gap, box.height - gap]
+  const width = box.width - gap
+  const height = box.height - gap
   const arm = Math.min(width, height) / 4
   return steps(0, served + failed, 1).map((i) => {
-    const [x, y] = [box.x + (i % across) * box.width + gap / 2, box.y - Math.floor(i / across) * box.height + gap / 2]
+    const x = box.x + (i % across) * box.width + gap / 2
+    const y = box.y - Math.floor(i / across) * box.height + gap / 2
     const block = { x, y, width, height, rx: gap, strokeWidth: gap / 3 }
     const fill = `color-mix(in srgb, ${color} ${i < writes ? 80 : 25}%, var(--panel))`
     if (i < served) return <rect key={i} {...block} style={{ stroke: color, fill }} />

@@ -12,7 +12,8 @@ export function Records({ view, id, box }: { view: RingLabView; id: ProcessId; b
   const shown = stored.slice(0, Math.floor(box.height / height))
   const found = view.search?.answers[id] ?? []
   return shown.map((key, i) => {
-    const [value, isFound] = [valuesText(copyOf(key, id)), found.includes(key.key)]
+    const value = valuesText(copyOf(key, id))
+    const isFound = found.includes(key.key)
     const card = { x: -box.width / 2, y: 0, width: box.width, height: height - 4 }
     return (
       <g key={key.key} transform={`translate(${box.x + box.width / 2} ${box.y + box.height - (i + 1) * height})`}>

@@ -49,12 +49,15 @@ export function Shards(props: LabProps<RingLabView>) {
   const followed = useInputs((inputs) => inputs['followed'] ?? null)
   const isFree = usePicture() === undefined
   const isForecast = useShows('forecast', false)
-  const [hasShelf, hasClients] = [useShows('shelf'), useShows('clients')]
-  const [isSingle, hasRanges] = [view.layout === 'single', view.ranges !== null]
+  const hasShelf = useShows('shelf')
+  const hasClients = useShows('clients')
+  const isSingle = view.layout === 'single'
+  const hasRanges = view.ranges !== null
   const isQuiet = isBusy(world) || (view.customers.length > 0 && followed === null && !isByHand(view))
   const chosen = useInputs((inputs) => chosenClient(inputs, view.clients))
   const client = (props.guide === undefined ? chosen : isQuiet ? view.clients[0] : lastSpeaker(view))?.id
-  const [hasOthers, isCut] = [useIsFreePlay(), world.cuts.length > 0]
+  const hasOthers = useIsFreePlay()
+  const isCut = world.cuts.length > 0
   const layout = useCallback(
     (room: Room, all: readonly Placed[]) =>
       layoutOf(room, all, { hasShelf, hasClients, isSingle, hasRanges, hasOthers, isCut }, client),

@@ -15,13 +15,15 @@ interface ShelfProps {
   cutFrom: string | null
 }
 
-const [MARGIN, GAP] = [5, 2]
+const MARGIN = 5
+const GAP = 2
 
 /** One server's keys, below it. */
 export const Shelf = memoByValue(function Shelf(props: ShelfProps) {
   const { box, names, count, rule, color: own, isUnavailable, cutFrom } = props
   const { x, y, width, height } = box
-  const [color, keys] = [isUnavailable ? 'var(--dim)' : own, plural(count, 'key')]
+  const color = isUnavailable ? 'var(--dim)' : own
+  const keys = plural(count, 'key')
   const title = isUnavailable
     ? [`${rule}: ${keys} ${cutFrom ? `cut off from ${cutFrom}` : 'out of reach'}`, `✕ ${keys}`, '✕']
     : [`${rule}: ${keys}`, keys, `${count}`]
@@ -60,7 +62,8 @@ function chipsIn(box: Box, names: readonly string[], count: number) {
 }
 
 function flow(texts: readonly string[], room: number) {
-  let [x, y] = [MARGIN, SHELF.title]
+  let x = MARGIN
+  let y = SHELF.title
   return texts.map((text) => {
     const width = textWidth(text, 14, 560) + (room > 320 ? 9 : 5)
     if (x > MARGIN && x + width > room - MARGIN) [x, y] = [MARGIN, y + SHELF.row]

@@ -25,9 +25,11 @@ interface WorkersProps {
 /** Each server with its pile of the latest requests. */
 export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
   const { cells, robot, isBeside, stacksCounts } = layout
-  const [hasLimit, hasRecords] = [useShows('limit', false), useShows('records', false)]
+  const hasLimit = useShows('limit', false)
+  const hasRecords = useShows('records', false)
   const loads = view.servers.map(({ id }) => recent.filter(({ servers }) => servers.includes(id)))
-  const [even, busiest] = [evenShare(recent, cells.size), busiestOf({ ...view, recent })]
+  const even = evenShare(recent, cells.size)
+  const busiest = busiestOf({ ...view, recent })
   const line = hasLimit ? LIMIT : cells.size > 1 && even >= 5 ? even : null
   const capacity = hasLimit ? Math.max(LIMIT * 1.5, ...loads.map(({ length }) => length)) : Math.max(24, recent.length)
   return (
@@ -35,7 +37,8 @@ export function Workers({ layout, view, recent, isWhole }: WorkersProps) {
       {view.servers.map((server, i) => {
         const [cell, requests = []] = [cells.get(server.id), loads[i]]
         if (cell === undefined) return null
-        const [pile, total] = [pileIn(cell, layout), requests.length]
+        const pile = pileIn(cell, layout)
+        const total = requests.length
         const writes = requests.filter(({ isWrite }) => isWrite).length
         const failed = hasLimit ? 0 : recent.filter(({ missed }) => missed === server.id).length
         const grid = gridIn(pile, capacity)
@@ -111,7 +114,9 @@ function Level(props: {
   const { grid, total, failed, line, width, note, isOver } = props
   const { box, across } = grid
   const yOf = (rows: number) => box.y + (1 - rows) * box.height
-  const [half, y, level] = [(box.width * across) / 2, yOf(Math.ceil(total / across)) - 13, yOf((line ?? 0) / across)]
+  const half = (box.width * across) / 2
+  const y = yOf(Math.ceil(total / across)) - 13
+  const level = yOf((line ?? 0) / across)
   const gap = Math.abs(y - level) < 12 ? Math.min(half, failed > 0 ? 100 : 66) : 0
   const counts =
     failed > 0 ? [`${total - failed} served, ${failed} failed`, `${failed} failed`] : [plural(total, 'request')]
@@ -148,7 +153,8 @@ function Legend(props: Pick<WorkersProps, 'layout' | 'view' | 'recent'> & { line
   const failures = recent.filter(({ servers }) => servers.length === 0)
   const failed = failures.length
   const which = view.layout === 'replicas' ? failuresText(failures) : failed
-  const [count, fate] = [plural(recent.length, 'request'), failed > 0 ? `: ${which} failed` : '']
+  const count = plural(recent.length, 'request')
+  const fate = failed > 0 ? `: ${which} failed` : ''
   const style = { y: layout.legendY, width: width / 2, size: width > 400 ? 17 : 13, weight: 640 }
   return (
     <>
@@ -190,8 +196,10 @@ function noteOf(view: RingLabView, server: ServerView): string | null {
 
 function Counts(props: { writes: number; reads: number; cell: Box; pile: Box; isStacked: boolean }) {
   const { writes, reads, cell, pile, isStacked } = props
-  const [{ x }, y] = [middleOf(cell.width > 285 ? pile : cell), cell.y + cell.height + 11]
-  const [solid, outlined] = [`■ ${plural(writes, 'write')}`, `□ ${plural(reads, 'read')}`]
+  const { x } = middleOf(cell.width > 285 ? pile : cell)
+  const y = cell.y + cell.height + 11
+  const solid = `■ ${plural(writes, 'write')}`
+  const outlined = `□ ${plural(reads, 'read')}`
   const style = { x, width: cell.width - 6, weight: 560 }
   if (!isStacked) return <Label {...style} y={y} text={[`${solid}\u2003${outlined}`, `${writes} w, ${reads} r`]} />
   return [solid, outlined].map((text, i) => <Label key={text} {...style} text={text} y={y + 18 * i} size={14} />)

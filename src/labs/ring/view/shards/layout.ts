@@ -24,7 +24,8 @@ export interface ShardsLayout extends Layout {
 export const SHELF = { title: 26, row: 21 }
 /** The width that a robot takes beside its pile. */
 export const ROBOT_ROOM = 120
-const [ALPHABET, FAN] = [36, 20]
+const ALPHABET = 36
+const FAN = 20
 
 const NARROW = { counts: 42, left: 4, right: 4, top: 92, legendY: 74, rise: 10 }
 const wide = (width: number, hasClients: boolean) => ({

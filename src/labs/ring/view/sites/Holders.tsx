@@ -30,7 +30,8 @@ export function Holders({ subject: { view, chosen, flights }, detail }: { subjec
 /** Below its server, or without room there, on its head. */
 function Copy({ cell, name, detail: { size, step, words } }: { cell: Cell; name: string; detail: Detail }) {
   const text = fitLine([...cellWordings(cell), KINDS[cell.kind][0]], step - 8, 14)
-  const [width, height] = [Math.min(step - 2, tagWidth(text)), words > 0 ? 19 : 17]
+  const width = Math.min(step - 2, tagWidth(text))
+  const height = words > 0 ? 19 : 17
   return (
     <g className="ring-cards" transform={`translate(0 ${words > 0 ? size / 2 + 10.5 : -size / 2 - 2})`}>
       <g className="ring-cell" data-kind={cell.kind} data-lit>

@@ -16,7 +16,8 @@ export function SiteStores({ card, subject, world }: { card: Box; subject: Subje
   return (
     <>
       {world.sites?.map(({ name }, site) => {
-        const [x, width] = [start + sites.indexOf(site) * pitch, sites.filter((one) => one === site).length * pitch]
+        const x = start + sites.indexOf(site) * pitch
+        const width = sites.filter((one) => one === site).length * pitch
         return (
           width > 0 && (
             <g key={name} aria-hidden="true" data-columns={name}>

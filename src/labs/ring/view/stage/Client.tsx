@@ -42,7 +42,8 @@ export function useWords(
   view: RingLabView,
   namesSource = false,
 ): Words | null {
-  const [answers, marked] = [useAnswers(), useMarkedFaults()]
+  const answers = useAnswers()
+  const marked = useMarkedFaults()
   const isLesson = usePicture() !== undefined
   if (asking !== null) return { ...requestOf(asking.what, asking.server), color: 'var(--dim)', mood: 'calm' }
   if (receipt === null) return null

@@ -27,7 +27,8 @@ function drawingOf({ view, world, guide }: LabProps<RingLabView>, chosen: string
 
 /** The picture that the lesson or the topic has chosen. */
 export function RingStage(props: LabProps<RingLabView>) {
-  const [chosen, moving] = [useInputs((inputs) => inputs['picture']), useInputs((inputs) => inputs['moving'])]
+  const chosen = useInputs((inputs) => inputs['picture'])
+  const moving = useInputs((inputs) => inputs['moving'])
   const named = usePicture() ?? chosen
   // The selection lives outside React, and must not outlast the lab.
   useEffect(() => () => hover(null), [])

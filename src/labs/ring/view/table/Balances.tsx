@@ -5,8 +5,10 @@ import { type Balance, type Load, takenBy } from '../../view-model/table/balance
 import { ownerColor } from '../colours.ts'
 import { balanceTitles, changeText, movesText } from './balance-words.ts'
 
-/** The room for a group's title, and for the name and the numbers beside a bar. */
-const [TITLE, NUMBERS] = [28, 88]
+/** The room for a group's title. */
+const TITLE = 28
+/** The room for the name and the numbers beside a bar. */
+const NUMBERS = 88
 const nameWidth = () => 34 + roomForNames(15)
 /** Lower rows have no text. */
 const LEAST_PITCH = 15
@@ -23,10 +25,8 @@ export const Balances = memoByValue(function Balances({ box, balances, hasCopies
   const shown = balances.slice(0, box.height < 180 ? 1 : 2)
   const longest = Math.max(1, ...shown.flatMap(({ loads }) => loads.map(({ keys, gave }) => keys + gave)))
   const hasNote = hasCopies && box.height >= 130
-  const [unit, height] = [
-    (box.width - nameWidth() - NUMBERS) / longest,
-    (box.height - (hasNote ? 18 : 0)) / shown.length,
-  ]
+  const unit = (box.width - nameWidth() - NUMBERS) / longest
+  const height = (box.height - (hasNote ? 18 : 0)) / shown.length
   return (
     <g className="ring-balances" aria-hidden="true">
       {shown.map((balance, i) => (
@@ -57,7 +57,8 @@ function Bars(props: { balance: Balance; index: number; unit: number; width: num
   const members = balance.loads.filter(({ isMember }) => isMember)
   const leaver = balance.loads.find(({ isMember, gave }) => !isMember && gave > 0)
   const pitch = Math.min(44, (height - TITLE - (height > 140 ? 10 : 0)) / members.length)
-  const [moves, hasText] = [movesText(balance, index), pitch >= LEAST_PITCH]
+  const moves = movesText(balance, index)
+  const hasText = pitch >= LEAST_PITCH
   const note = moves ?? (hasText ? 'share of the ring' : `${extent(members, ({ keys }) => keys).join(' to ')} keys`)
   const noteStart = width - textWidth(note, 14, 640)
   return (
@@ -105,7 +106,9 @@ function Bar({ load, unit, height, hasText }: { load: Load; unit: number; height
     height,
     rx: Math.min(5, height / 4),
   })
-  const [change, end, moved] = [changeText(load), (keys + gave) * unit, (gave + takenBy(load)) * unit]
+  const change = changeText(load)
+  const end = (keys + gave) * unit
+  const moved = (gave + takenBy(load)) * unit
   const isInside = took.length + Math.sign(gave) === 1 && height >= 16 && moved > textWidth(change, 14, 700) + 4
   return (
     <>

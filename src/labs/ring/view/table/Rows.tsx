@@ -110,7 +110,8 @@ interface KeyRowProps extends Line {
 export const KeyRow = memoByValue(function KeyRow(props: KeyRowProps) {
   const { grid, columns, y, row, height, quorums, isChosen, isMuted, action } = props
   const { left, right, start, pitch } = grid
-  const [width, tall] = [Math.min(pitch, 150) - (pitch > 70 ? 8 : 4), Math.min(26, height - 3)]
+  const width = Math.min(pitch, 150) - (pitch > 70 ? 8 : 4)
+  const tall = Math.min(26, height - 3)
   const color = row.isOutOfReach ? 'var(--bad)' : row.lacksQuorum ? 'var(--warn)' : undefined
   return (
     <g

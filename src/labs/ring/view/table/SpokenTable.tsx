@@ -5,7 +5,8 @@ import type { Subject } from '../picture/subject.ts'
 import { describeCell, noQuorumText, quorumWordings, REPLIES } from './cell-words.ts'
 import { type Column, tableColumns, tableRow } from './table-model.ts'
 
-const [MOST_ROWS, MOST_COLUMNS] = [48, 16]
+const MOST_ROWS = 48
+const MOST_COLUMNS = 16
 
 /** The table for screen readers, with whole values. */
 export function SpokenTable({ subject }: { subject: Subject }) {

@@ -23,7 +23,8 @@ export const valueText = ({ values }: Cell): string => values.map((value) => val
 
 /** A cell's text, from long to short. */
 export function cellWordings(cell: Cell): string[] {
-  const [value, [mark, name]] = [valueText(cell), KINDS[cell.kind]]
+  const value = valueText(cell)
+  const [mark, name] = KINDS[cell.kind]
   const hint = `hint for ${cell.hints.map((one) => who(one.for)).join(', ')}`
   const hinted = cell.hints.length === 0 ? [] : [`${value} + ${hint}`, `${value} + hint`]
   switch (cell.kind) {

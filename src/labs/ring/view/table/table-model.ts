@@ -39,7 +39,8 @@ export function tableColumns(subject: Subject, count: number): Column[] {
   const servers = sort(storingServers(view), ({ id }) => places.get(id))
   return serversInView(servers, count, chosen, view).map((server) => {
     const { id, status, member } = server
-    const [index, token] = [view.servers.indexOf(server), tokens.get(id)]
+    const index = view.servers.indexOf(server)
+    const token = tokens.get(id)
     return {
       id,
       status,

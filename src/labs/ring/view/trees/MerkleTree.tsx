@@ -45,8 +45,10 @@ const branch = (child: Point, parent: Point, gap: number): string => {
 /** One server's tree, with the first digits of each hash. */
 export function MerkleTree(props: TreeProps) {
   const { box, trees, server } = props
-  const [nodes, leaves] = [trees.nodes[server === trees.a ? 'a' : 'b'], leavesOf(trees)]
-  const [hasHashes, hasBranches] = [useShows('hashes'), useShows('branches')]
+  const nodes = trees.nodes[server === trees.a ? 'a' : 'b']
+  const leaves = leavesOf(trees)
+  const hasHashes = useShows('hashes')
+  const hasBranches = useShows('branches')
   const isSearch = useShows('write-buttons', false) && !hasHashes
   const hasDifferences = useShows('differences', false)
   const stateAt = (depth: number, index: number): keyof typeof SIGNS => {

@@ -96,7 +96,8 @@ export function TreesStage(props: LabProps<RingLabView>) {
   const [uncovered, setUncovered] = useState(['0 0'])
   const layOut = useShows('branches') ? layoutOf : bareLayoutOf
   const half = ({ halves, robot, keysHeight }: TreesLayout, index: number) => {
-    const [box, server] = [halves[index], view.servers[index]]
+    const box = halves[index]
+    const server = view.servers[index]
     if (box === undefined || server === undefined || trees === null) return null
     const leaves = leavesOf(trees)
     const compared = hasComparison ? levelsCompared(trees) : 0
@@ -131,11 +132,13 @@ function Leaf({
   names,
   box,
 }: LabProps<RingLabView> & { server: ProcessId; names: readonly string[]; box: Box }) {
-  const [hasValues, isButton] = [useShows('values'), useShows('write-buttons', false)]
+  const hasValues = useShows('values')
+  const isButton = useShows('write-buttons', false)
   const key = view.keys.find((one) => one.key === names[0])
   if (key === undefined) return null
   const value = hasValues ? valuesText(copyOf(key, server)) : '?'
-  const [width, { height }] = [box.width - 3, box]
+  const width = box.width - 3
+  const { height } = box
   const face = (
     <>
       <rect

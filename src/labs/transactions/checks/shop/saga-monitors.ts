@@ -142,7 +142,8 @@ export const moneyIsKept = monitor<Shop, null>({
     if (event.type !== 'synced' || event.process !== 'till') return null
     const disk = savedBy(world, 'till')
     if (disk?.kind !== 'service') return null
-    const [money, before] = [moneyIn(disk.rows), world.config.purse * CUSTOMERS.length]
+    const money = moneyIn(disk.rows)
+    const before = world.config.purse * CUSTOMERS.length
     return money === before ? null : { text: `there were ${before} coins, and now there are ${money}`, nodes: ['till'] }
   },
 })

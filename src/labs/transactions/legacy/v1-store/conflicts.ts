@@ -21,7 +21,8 @@ export function conflictsOfRead(store: Store, by: Transaction, where: string): v
 /** Notes who has read, or would have found, what this transaction has just changed. */
 export function conflictsOfWrite(store: Store, by: Transaction, id: string): void {
   const versions = store.rows.find((row) => row.id === id)?.versions ?? []
-  const [before, after] = [versions.at(-2), versions.at(-1) as Version]
+  const before = versions.at(-2)
+  const after = versions.at(-1) as Version
   for (const reader of store.transactions) {
     const ranBeside = reader.commit === null || reader.commit > (by.snapshot ?? store.commits)
     if (ranBeside && reader.reads.some((where) => touches(where, id, before, after))) note(store, reader.id, by.id)
@@ -42,7 +43,8 @@ function note(store: Store, from: TransactionId, to: TransactionId): void {
 export function dangerous(store: Store): { readonly victim: TransactionId; readonly by: TransactionId } | null {
   const find = (id: TransactionId): Transaction | undefined => store.transactions.find((one) => one.id === id)
   for (const { from: pivotId, to: outId } of store.conflicts) {
-    const [pivot, out] = [find(pivotId), find(outId)]
+    const pivot = find(pivotId)
+    const out = find(outId)
     if (pivot === undefined || out === undefined || out.commit === null) continue
     if (pivot.doomedBy !== null || (pivot.commit ?? Infinity) < out.commit) continue
     for (const { from: inId } of store.conflicts.filter(({ to }) => to === pivotId)) {

@@ -8,7 +8,8 @@ export const cycleText = (cycle: Cycle): string =>
 /** Why one transaction comes before another. */
 export function edgeText(edge: Edge): string {
   const { kind, key: id = '', condition } = edge
-  const [from, to] = [who(String(edge.from)), who(String(edge.to))]
+  const from = who(String(edge.from))
+  const to = who(String(edge.to))
   const key = rowText(id)
   switch (kind) {
     case 'ww':

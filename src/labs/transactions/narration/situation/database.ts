@@ -73,7 +73,8 @@ function statementPhases({ lines, status }: DatabaseView, context: SuggestionCon
   const action = actionPhase(context)
   if (!request || !line || (action && (request.answeredAt ?? Infinity) <= context.actedAt)) return undefined
   const { session, state, count, value } = line
-  const [name, [word]] = [who(session), line.text.split(' ')]
+  const name = who(session)
+  const [word] = line.text.split(' ')
   const end = line.answer !== null && (events.findLast(({ at }) => at === request.answeredAt) ?? true)
   if (line.isSkipped)
     return [phase('check', 'the count is too low', end), phase('skip', `${name} sends no ${word}`, end)]

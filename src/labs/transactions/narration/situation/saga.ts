@@ -6,7 +6,8 @@ import { atService, busy, isTalking, type Now, stuck, waiting } from './waits.ts
 /** Where a saga stands, or null if it has ended. */
 export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
-  const [id, name] = [desk?.awaits[0], who(customer)]
+  const id = desk?.awaits[0]
+  const name = who(customer)
   if (desk === null || id === undefined) return null
   if (desk.course === 'back') return undoing(now, ticket, id)
   const fault = obstacle(now.world, 'desk', id)
@@ -57,7 +58,8 @@ function withoutCup(now: Now, { order, customer, cells }: TicketView): Headline 
   const { shop, world } = now
   const isOver = cells.some(({ service, first }) => service === 'bar' && (first === 'done' || first === 'failed'))
   if (isOver || shop.cups.includes(order) || timerOf(world, 'stock', 'post') !== undefined) return null
-  const [name, fault] = [who(customer), obstacle(world, 'stock', 'bar')]
+  const name = who(customer)
+  const fault = obstacle(world, 'stock', 'bar')
   const isKept = shop.outbox.some((row) => row.order === order)
   const why =
     'The message to the bar is in the stock’s outbox, on disk. The stock repeats it until the bar confirms it.'

@@ -41,7 +41,8 @@ export function inShop(shop: ShopView, context: SuggestionContext): Situation {
     { told: torn(focus), ticket: focus },
     ...orders.map((told, i) => ({ told, ticket: tickets[i] })),
     ...unattended.flatMap((customer) => {
-      const [told, ticket] = [ofCustomer(now, customer), tickets.find(({ order }) => order === customer.order)]
+      const told = ofCustomer(now, customer)
+      const ticket = tickets.find(({ order }) => order === customer.order)
       return told?.state === 'waiting' && isOvertaken(customer) ? [] : { told, ticket }
     }),
   ]
@@ -141,7 +142,8 @@ function idle(now: Now, ticket: TicketView | undefined): Headline {
 }
 
 function ended(ticket: TicketView, isSaga: boolean): Headline {
-  const [name, state] = [who(ticket.customer), 'calm'] as const
+  const name = who(ticket.customer)
+  const state = 'calm'
   if (ticket.state === 'writtenOff')
     return { state, tone: 'allowed', text: `${name} has paid, but did not fetch the drink. It is written off.` }
   if (ticket.state === 'done' || ticket.hasCommit)

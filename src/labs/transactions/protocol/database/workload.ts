@@ -13,7 +13,8 @@ export function workload(
 ): DatabaseOperation {
   const rows = readRows(config.rows).map(({ id }) => id)
   const pick = (): string => rows[pickKey(random, settings) % rows.length] ?? 'x'
-  const [one, other] = [pick(), pick()]
+  const one = pick()
+  const other = pick()
   const reads: Statement[] = [...new Set([one, other])].map((row) => ({ type: 'read', row }))
   const writes: Statement[] = random.chance(settings.readShare) ? [] : [{ type: 'write', row: one, value: n + 1 }]
   return { type: 'run', statements: [{ type: 'begin' }, ...reads, ...writes, { type: 'commit' }] }

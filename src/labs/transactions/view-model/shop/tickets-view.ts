@@ -42,7 +42,8 @@ function recordOf(world: World<Shop>, ticket: Ticket | undefined): TicketView['d
   const { course, steps, heard, silent } = ticket
   const having = (...stamps: Stamp[]) => servicesOf(world).filter((id) => stamps.includes(steps[STEP_OF[id]]))
   const unheard = servicesOf(world).filter((id) => !heard.includes(id))
-  const [next, toUndo] = [having('open', 'asked').slice(0, 1), having('asked', 'done').slice(-1)]
+  const next = having('open', 'asked').slice(0, 1)
+  const toUndo = having('asked', 'done').slice(-1)
   return { course, silent, awaits: course === 'on' ? next : course === 'back' ? toUndo : unheard }
 }
 

@@ -10,7 +10,9 @@ import { describeRow, Table } from './Table.tsx'
 export function Board({ database, layout }: PartProps) {
   const { status, level, rows } = database
   const { house, size, small, isWard } = layout
-  const [head, foot, rim] = [size(50, 30), size(34, 23), size(10, 6)]
+  const head = size(50, 30)
+  const foot = size(34, 23)
+  const rim = size(10, 6)
   const face = { x: house.x + rim, y: house.y + head, width: house.width - 2 * rim, height: house.height - head - foot }
   const refusal = isWard ? refusalOf(database) : null
   return (
@@ -60,7 +62,8 @@ function Frame({ database, layout, face }: PartProps & { face: Box }) {
   const { main = [], others = [] } = table ? columnsOf(database, table.name) : {}
   const columns = others.length > 0 ? '' : `: ${main.map(({ name }) => name).join(', ')}`
   const about = status !== 'up' ? status : isWard ? 'duty roster' : table ? table.name + columns : ''
-  const [font, left] = [size(17, small), size(98, 58)]
+  const font = size(17, small)
+  const left = size(98, 58)
   const box = { width: house.width, height: house.height, rx: size(16, 10) }
   return (
     <>

@@ -38,7 +38,9 @@ export function Clipboard({ node, box, database, layout }: PartProps & { node: N
   const isForgotten = useIsFreePlay() && isWard && hasSnapshots(database) && seen.length < all.length
   if (isLeftOut || isForgotten || seen.length === 0) return null
   const { width, height } = box
-  const [rim, head, font] = [size(9, narrow ? 3 : 5), size(44, narrow ? 23 : 27), size(17, small)]
+  const rim = size(9, narrow ? 3 : 5)
+  const head = size(44, narrow ? 23 : 27)
+  const font = size(17, small)
   const sheet = { width: width - 2 * rim, height: height - head - rim }
   const count = Math.min(seen.length, Math.floor(sheet.height / size(32, 22)))
   const pitch = Math.min(size(56, 32), sheet.height / count)

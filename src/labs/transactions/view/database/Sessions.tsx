@@ -68,7 +68,8 @@ function Name({
   layout,
   isCrossed,
 }: Omit<SessionProps, 'database'> & { name: string; isCrossed: boolean }) {
-  const [y, font] = [-seat.tall / 2 - layout.size(10, 5), layout.size(22, layout.narrow ? 15 : 17)]
+  const y = -seat.tall / 2 - layout.size(10, 5)
+  const font = layout.size(22, layout.narrow ? 15 : 17)
   return (
     <>
       <Label y={y} size={font} weight={700} tone={toneOf(seat.id)}>

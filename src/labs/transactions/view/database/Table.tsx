@@ -20,7 +20,9 @@ import { lossOf, totalOf } from './totals.ts'
 /** If not all rows fit, those that transactions have touched come first. */
 function gridOf({ database, layout: { size, small } }: PartProps, { width, height }: Size) {
   const { rows, tables } = database
-  const [foot, pad, gap] = [size(34, 20), size(18, 8), size(28, 20)]
+  const foot = size(34, 20)
+  const pad = size(18, 8)
+  const gap = size(28, 20)
   const columns = tables.length === 1 ? columnsOf(database, tables[0]?.name ?? '') : null
   const head = (columns?.others.length ?? 0) > 0 ? size(26, 18) : 0
   const room = Math.max(22, height - foot - head - pad / 2)
@@ -65,7 +67,8 @@ export function Table({ room, ...props }: PartProps & { room: Size }) {
   const font = props.layout.size(17, props.layout.small)
   const hidden = rows.length - grid.rows.length
   const rechecks = ['The same query now gives', 'Same query now:', 'Now:'].map((text) => `${text} ${ring.recheck}`)
-  const [isPlain, hasSum] = [usePicture() === 'timeline', useShows('sum', false)]
+  const isPlain = usePicture() === 'timeline'
+  const hasSum = useShows('sum', false)
   const loss = isPlain ? lossOf(props.database) : null
   const fitting = ring.recheck === null ? null : rechecks.find((text) => textWidth(text, font) <= room.width - 16)
   const remark = hasSum ? totalOf(props.database) : (loss ?? fitting)

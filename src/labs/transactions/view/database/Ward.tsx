@@ -45,7 +45,8 @@ interface BackdropProps {
 /** The room, and for the doctors its doors and windows. */
 export const Backdrop = memo(function Backdrop({ layout, gone, isDark }: BackdropProps) {
   const { width, height, ground, unit, house, isWard, narrow, seats } = layout
-  const [floor, edge] = [ground - 26 * unit, ground + 10 * unit]
+  const floor = ground - 26 * unit
+  const edge = ground + 10 * unit
   return (
     <g aria-hidden="true">
       <Indoors {...{ width, height, floor }} wall="wall-cool" panels={narrow ? 40 : 120 * unit} />

@@ -43,7 +43,8 @@ export function showRun(config: TransactionsConfig): void {
 
 /** The run's SQL: a box for each session if they take turns, or else one script. Null if it has short statements. */
 export function draftOfRun(config: TransactionsConfig): SqlDraft | null {
-  const [{ schema }, steps] = [config, programOf(config)]
+  const { schema } = config
+  const steps = programOf(config)
   if (steps.length === 0 || steps.some(({ statement }) => statement.type !== 'sql')) return null
   const sessions = [...new Set(steps.map(({ session }) => session))].toSorted()
   const takeTurns = steps.every(({ session }, i) => session === sessions[i % sessions.length])

@@ -58,7 +58,8 @@ export function Receipt({ shop, ticket, layout }: PartProps) {
   const { narrow, size, small, services, foot, art } = layout
   const { x, y } = foot(services.indexOf('till'))
   const isRepeated = ticket !== undefined && ticket.order === shop.repeatedRefund
-  const [width, lead] = [size(146, 128), size(20, 16)]
+  const width = size(146, 128)
+  const lead = size(20, 16)
   const lines = ticket === undefined ? [] : receiptOf(shop, ticket)
   const isLate = ticket !== undefined && ticket.order === shop.lateCharge
   const height = (Math.max(0.3, lines.length) + 0.6) * lead

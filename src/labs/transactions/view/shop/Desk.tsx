@@ -14,7 +14,8 @@ export function Desk({ shop, ticket, layout }: PartProps) {
   const isDown = status === 'down'
   const { width, height } = desk
   const beam = narrow ? 7 : size(38, 24)
-  const [base, robot] = [height / 2 - beam, narrow ? 40 : (height - beam) / 1.2]
+  const base = height / 2 - beam
+  const robot = narrow ? 40 : (height - beam) / 1.2
   // The participants of two-phase commit cannot read the log of a crashed coordinator.
   const isShut = isDown && shop.commit === 'twoPhase'
   const logged = isShut ? 'commit? abort?' : (ticket?.log ?? 'empty')

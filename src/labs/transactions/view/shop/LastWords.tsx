@@ -21,7 +21,8 @@ export function LastWords({ shop, ticket, layout }: PartProps) {
     return second === 'committed' ? ['commit', 'green'] : isToldToAbort(ticket, cell) ? ['abort', 'bad'] : null
   }
   return ticket.cells.map((cell) => {
-    const [words, route] = [wordsAt(cell), layout.route?.('desk', cell.service)]
+    const words = wordsAt(cell)
+    const route = layout.route?.('desk', cell.service)
     if (words === null || !route || ticket.state === 'open' || ticket.state === 'undoing') return null
     const [from, at, to] = (shop.commit === 'saga' ? [0, 0.32, 0.8] : [0, 0.4, 1]).map(route) as [Point, Point, Point]
     return (

@@ -10,7 +10,8 @@ const rounded = (value: number): number => Math.round(value * 10) / 10
 export function Rates(props: LabProps<unknown>) {
   const { payTime, makeTime, baristas } = props.world.config as ShopConfig
   const count = useShows('enough', false) ? Math.ceil(makeTime / payTime) : baristas
-  const [ordered, made] = [SECOND / payTime, (count * SECOND) / makeTime]
+  const ordered = SECOND / payTime
+  const made = (count * SECOND) / makeTime
   const lack = rounded(ordered - made)
   const row = (team: string, time: number, rate: number): TableRow => ({
     cells: [

@@ -48,7 +48,8 @@ export function SagaRoad({ ticket: { cells, customer, why }, layout }: { ticket:
 }
 
 function bendAt({ cell, narrow, pitch }: FloorLayout, i: number): string {
-  const [a, b] = [cell(i, 0), cell(i, 1)]
+  const a = cell(i, 0)
+  const b = cell(i, 1)
   if (narrow) return `M${xy(a)}v${pitch / 2 - 30}q0,30 30,30H${b.x - 30}q30,0 30,-30V${b.y}`
   const r = (b.y - a.y) / 2
   return `M${xy(a)}h${pitch * (pitch < 200 ? 0.49 : 0.54) - r}a${r},${r} 0 0 1 0,${2 * r}H${b.x}`

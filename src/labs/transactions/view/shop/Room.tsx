@@ -17,7 +17,9 @@ export const Room = memo(function Room({ layout }: { layout: FloorLayout }) {
       </>
     )
   const { x, y } = foot(-0.5)
-  const [board, ground, span] = [size(14, 8), y + front, 4 * pitch]
+  const board = size(14, 8)
+  const ground = y + front
+  const span = 4 * pitch
   return (
     <g aria-hidden="true">
       <Indoors {...{ width, height }} floor={ground - size(18, 8)} panels={front} />

@@ -47,7 +47,8 @@ function layout(room: Room) {
           { x: desk.x + 120, y: desk.y - 12 + side * 30 },
           { x: till.x - 140, y: till.y - 12 + side * 30 },
         ]
-  const [there, back] = [straight(...road(-1)), straight(road(1)[1], road(1)[0])]
+  const there = straight(...road(-1))
+  const back = straight(road(1)[1], road(1)[0])
   const route = (from: ProcessId, to: ProcessId) =>
     from === 'desk' && to === 'till' ? there : from === 'till' && to === 'desk' ? back : null
   const card = narrow ? { width: width - 150, height: 70 } : { width: 216, height: 74 }
@@ -174,7 +175,8 @@ interface OrderProps {
 
 function Records({ shop, ticket: { order, state }, layout: { log, notes } }: OrderProps) {
   const name = `order ${numberOf(order)}`
-  const [isOff, isPaid] = [state === 'failed' || state === 'undoing', shop.books.drawer > 0]
+  const isOff = state === 'failed' || state === 'undoing'
+  const isPaid = shop.books.drawer > 0
   const note = isPaid ? `${name}: paid` : shop.cancelled.includes(order) ? `${name}: cancelled` : null
   const cards = [
     {

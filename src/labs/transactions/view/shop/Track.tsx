@@ -156,7 +156,9 @@ function Stamp(props: StampProps) {
 }
 
 function Long({ layout: { size, pitch }, tone, sign, isSolid = false, label }: StampProps) {
-  const [width, height, font] = [Math.max(140, pitch * 0.75), size(46, 28), size(18, 14)]
+  const width = Math.max(140, pitch * 0.75)
+  const height = size(46, 28)
+  const font = size(18, 14)
   const text = label.replace('|', ' ')
   const ink = sign === undefined ? 'dim' : tone
   return (
@@ -248,7 +250,8 @@ function Heading({ layout, row, name, note }: { layout: FloorLayout; row: number
 
 function Throughput({ rate, layout }: { rate: number; layout: FloorLayout }) {
   const { narrow, size, small } = layout
-  const [a, b] = [layout.cell(0, 1), layout.cell(narrow ? 3 : 2.6, 1)]
+  const a = layout.cell(0, 1)
+  const b = layout.cell(narrow ? 3 : 2.6, 1)
   const at = scaleLinear([0, Math.max(8, rate)], narrow ? [b.y, a.y + 50] : [a.x, b.x])
   const end = narrow ? { x: a.x - 14, y: at(rate) } : { x: at(rate), y: a.y }
   const start = narrow ? { x: end.x, y: b.y } : a

@@ -45,9 +45,12 @@ export function Slip({ cell, i, shop, ticket, layout }: SlipProps) {
   const { x, y } = layout.cell(i, 0)
   const { status, lockedFor } = shop.services.find(({ id }) => id === cell.service) ?? {}
   const { text, tone, sign, isDashed } = stateOf(cell, ticket, status === 'down')
-  const [width, height, font] = [pitch - size(26, 12), size(66, 38), size(20, 14)]
+  const width = pitch - size(26, 12)
+  const height = size(66, 38)
+  const font = size(20, 14)
   const Goods = width > 205 ? GOODS[cell.service] : null
-  const [left, right] = [-width / 2 + (Goods ? height * 0.82 : 10), width / 2 - height * 0.38]
+  const left = -width / 2 + (Goods ? height * 0.82 : 10)
+  const right = width / 2 - height * 0.38
   const isDropped = sign === 'undo' || sign === 'cross'
   const isEmpty = tone === undefined
   const ink = isDashed ? 'tx-chalk' : 'ink'
@@ -106,7 +109,9 @@ export function Blackboard({
 }) {
   const { corner, size, small } = layout
   if (corner === null) return null
-  const [width, pitch, top] = [size(156, 136), size(64, 48), size(30, 20)]
+  const width = size(156, 136)
+  const pitch = size(64, 48)
+  const top = size(30, 20)
   const box = { x: -width / 2, width, height: lines.length * pitch + 20, rx: 8 }
   return (
     <g transform={`translate(${corner} ${top})`}>

@@ -89,7 +89,8 @@ function lanesOf(
 
 /** A payment or a drink. It is dashed until it is finished. */
 function spanOf({ order, from, to }: Rush['jobs'][number], start: number, isBegun: boolean): TimeSpan {
-  const [name, time] = [nameOf(order), `${secondsOf(to - from)} s`]
+  const name = nameOf(order)
+  const time = `${secondsOf(to - from)} s`
   const text = [...(isBegun ? [] : [`${name}\n${time}`, `${name}, ${time}`]), name, name.charAt(0)]
   return { from: from - start, to: to - start, color: paint(toneOf(order)), look: isBegun ? 'dashed' : 'solid', text }
 }

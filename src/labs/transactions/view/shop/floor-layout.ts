@@ -46,7 +46,9 @@ function wideFloor({ width, height }: Room, isSaga: boolean): Floor {
   const [before, after] = span >= 1200 ? (isSaga ? [span * 0.185, 52] : [span * 0.15, span * 0.15]) : [span * 0.225, 28]
   const left = (width - span) / 2 + before
   const pitch = (span - before - after) / 4
-  const [rowHeight, names, deskHeight] = [size(66, 38), size(84, 52), size(isSaga ? 140 : 154, 82)]
+  const rowHeight = size(66, 38)
+  const names = size(84, 52)
+  const deskHeight = size(isSaga ? 140 : 154, 82)
   const front = names + (isSaga ? size(6, 0) : size(88, 48))
   const spare = Math.max(0, height - 630 * Math.max(zoom, 0.56))
   const counter = height - spare * 0.2 - (isSaga ? 2 * rowHeight + size(28, 12) : size(34, 12)) - front
@@ -169,7 +171,8 @@ const reversed = (route: Route | undefined): Route | undefined => route && ((sha
 const around =
   (a: Point, c: Point, b: Point): Route =>
   (t) => {
-    const [ofA, ofB] = [(1 - t) * (1 - t) * (1 - 0.6 * t), t * t * (0.4 + 0.6 * t)]
+    const ofA = (1 - t) * (1 - t) * (1 - 0.6 * t)
+    const ofB = t * t * (0.4 + 0.6 * t)
     const ofC = 1 - ofA - ofB
     return { x: a.x * ofA + c.x * ofC + b.x * ofB, y: a.y * ofA + c.y * ofC + b.y * ofB }
   }

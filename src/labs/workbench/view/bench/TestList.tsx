@@ -14,7 +14,8 @@ export function TestList({ workspace }: { workspace: Workspace }) {
   const { tools, exercise, tests, text, replay } = workspace
   const isOld = tests !== null && tests.code !== text
   const play = (index: number): void => {
-    const [test, scenario] = [exercise.tests[index], tests?.rows[index]?.scenario]
+    const test = exercise.tests[index]
+    const scenario = tests?.rows[index]?.scenario
     if (tests && test && scenario)
       void showReplay(tools, { title: exercise.title, test: test.title, index, scenario, code: tests.code })
   }

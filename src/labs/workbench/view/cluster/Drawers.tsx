@@ -34,7 +34,8 @@ export function Ticket({ id, half, isRepeated }: { id: string; half: number; isR
 /** The latest ids as tickets in an open drawer. One that was given out twice is red. */
 export function Tickets({ box, ids }: { box: Box; ids: readonly string[] }) {
   const { y } = middleOf(box)
-  const [left, half] = [box.x + 140, Math.min(26, box.height / 2 - 8)]
+  const left = box.x + 140
+  const half = Math.min(26, box.height / 2 - 8)
   const shown = ids.slice(-Math.max(1, Math.floor((box.width - 140) / 84)))
   return (
     <g role="img" aria-label={`Ids given out: ${shown.join(', ') || 'none'}`}>

@@ -91,7 +91,8 @@ export function Client({
   const size = Math.min(box.height, isSmall ? 48 : 110)
   const left = box.x + size * 0.5
   const room = box.x + box.width - left
-  const [x, y] = [left + room / 2, middleOf(box).y]
+  const x = left + room / 2
+  const y = middleOf(box).y
   const told = exchange === undefined ? 'has not asked' : TOLD[exchange.verdict]
   const words = exchange?.request.split(' ') ?? []
   const request = fitting([words.join(' '), words.slice(words.length > 1 ? 1 : 0).join(' ')], room - 20)

@@ -100,7 +100,8 @@ export function clusterLayout(
   const figure = { x: middleOf(client).x, y: client.y + 14, r: 18 }
   for (const { id, beside } of processes) if (beside !== null) spots.set(id, figure)
   const route = (from: ProcessId, to: ProcessId) => {
-    const [a, b] = [spots.get(from), spots.get(to)]
+    const a = spots.get(from)
+    const b = spots.get(to)
     return a && b && !isRow && (a === figure) !== (b === figure) ? around(a, b, servers, r) : undefined
   }
   return { spots, area, isRow, isSmall, ground, r, servers, client, inside, route, pair: null, columns: null }
@@ -113,7 +114,9 @@ function columnsLayout(
 ): ClusterLayout {
   const pitch = Math.min(220, (width - 40) / ids.length)
   const r = Math.min(pitch * 0.46, height * 0.115)
-  const [y, floor, tall] = [100 + r * 0.9, height - 34, height * 0.24]
+  const y = 100 + r * 0.9
+  const floor = height - 34
+  const tall = height * 0.24
   const columns = { top: y + r * 0.82 + 42, bottom: floor - tall - 10, floor, tall }
   const servers = ids.map((_, i) => ({ x: width / 2 + (i - (ids.length - 1) / 2) * pitch, y, r }))
   const spots = new Map<ProcessId, Spot>(servers.map((spot, i) => [ids[i] as ProcessId, spot]))
@@ -166,8 +169,10 @@ function pairLayout({ width, height }: Room, processes: readonly Standing[], isE
   const unit = clamp(Math.min(width / 680, isRow ? (ground - 8) / 236 : (ground - 30) / 400), 0.38, 1.2)
   const font = Math.max(14, Math.round(20 * unit))
   const reach = Math.min(width / 2 - 140 * unit, 250 * unit)
-  const [client, server] = [width / 2 + reach + 12 * unit, width / 2 - reach]
-  const [from, to] = [client - 106 * unit, server + 114 * unit]
+  const client = width / 2 + reach + 12 * unit
+  const server = width / 2 - reach
+  const from = client - 106 * unit
+  const to = server + 114 * unit
   const lanes = [ground - Math.max(76, 134 * unit), ground - Math.max(22, 42 * unit)] as const
   const machine = { x: server, y: ground - 95 * unit, width: 190 * unit, height: 190 * unit }
   const figure = { x: client, y: ground - 118 * unit, r: 54 * unit }

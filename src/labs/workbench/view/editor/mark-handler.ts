@@ -22,7 +22,8 @@ export function markCode(view: EditorView, marks: readonly Mark[]): void {
     const at = 'line' in mark ? doc.toString().indexOf(mark.line) : -1
     const found = 'handler' in mark ? handlerIn(view.state, mark.handler) : at < 0 ? null : { from: at, to: at }
     if (found === null) return []
-    const [first, last] = [doc.lineAt(found.from).number, doc.lineAt(found.to).number]
+    const first = doc.lineAt(found.from).number
+    const last = doc.lineAt(found.to).number
     return Array.from({ length: last - first + 1 }, (_, i) =>
       Decoration.line({ class: 'cm-handled', ...(i === 0 && { attributes: { 'data-note': mark.note } }) }).range(
         doc.line(first + i).from,

@@ -27,7 +27,8 @@ export const stalled = (view: ZooView, context: SuggestionContext): Stalled | nu
 function stalledRequest(view: ZooView, { request, actedAt }: SuggestionContext): Stalled | null {
   if (request === undefined || request.verdict === 'ok') return null
   const { client, verdict, operation, cause, answeredAt = actedAt } = request
-  const [name, words] = [who(client), `“${shorten(operationText(operation as Operation), 26)}”`]
+  const name = who(client)
+  const words = `“${shorten(operationText(operation as Operation), 26)}”`
   const asked = `${name}’s ${isWrite(request) ? 'write' : 'request'}`
   if (verdict !== 'waiting' && verdict !== 'open')
     return answeredAt < actedAt ? null : { text: `${asked} failed.`, why: `${words} was refused, and changed nothing.` }
@@ -48,7 +49,8 @@ function stalledLock({ queue, clients }: ZooView): Stalled | null {
   const head = queue.tickets.find(({ deleted }) => !deleted)
   const owner = clients.find(({ id }) => id === head?.owner)
   if (owner === undefined || queue.kind === 'register') return null
-  const [name, prize] = [who(owner.id), queue.kind === 'elect' ? 'the lead' : 'the lock']
+  const name = who(owner.id)
+  const prize = queue.kind === 'elect' ? 'the lead' : 'the lock'
   const why = `Only a leader can end a session or delete a znode, so ${name}’s ticket stays the lowest.`
   if (owner.status !== 'up') return { text: `${name} is ${owner.status}, yet keeps ${prize}.`, why }
   if (owner.hasExpired && (!owner.hasNewSession || head?.orphan))

@@ -37,7 +37,8 @@ export function openRequest(view: ZooView, context: Context, leader: ServerView)
   const asking = view.clients.filter((one) => one.asks !== null)
   const client = asking.find(({ id }) => id === context.request?.client) ?? asking[0]
   if (client === undefined || (context.world.workload !== null && context.request?.verdict !== 'waiting')) return null
-  const [asked, trouble] = [askedBy(client), troubleOf(view, context, client, leader)]
+  const asked = askedBy(client)
+  const trouble = troubleOf(view, context, client, leader)
   const suggestions = [...waysOut(context, [client.id]), { control: 'crash', label: 'Crash the leader now' }]
   if (trouble === null) {
     const step = client.phase === 'connected' ? `is under way, through ${client.server}` : 'waits for a connection'
@@ -118,7 +119,9 @@ function resultOf(view: ZooView, context: Context, leader: ServerView): Result |
   )
     return fateOf(view, unknown, leader)
   if (!isAsked) return undefined
-  const [operation, outcome, name] = [request.operation as Operation, request.outcome as Outcome, who(request.client)]
+  const operation = request.operation as Operation
+  const outcome = request.outcome as Outcome
+  const name = who(request.client)
   const asked = shorten(operationText(operation), 26)
   if (outcome.type === 'unknown') return { text: `${name}’s “${asked}” got no answer.`, tone: 'allowed' }
   if (outcome.type === 'failed')
@@ -164,7 +167,8 @@ function isNews({ cause, answeredAt }: Request, { events, actedAt }: Context): b
 }
 
 function fateOf(view: ZooView, request: Request, leader: ServerView): Result {
-  const [name, holders] = [who(request.client), loggersOf(view, request)]
+  const name = who(request.client)
+  const holders = loggersOf(view, request)
   const fate = holders.includes(leader)
     ? 'but it is committed'
     : holders.length > 0

@@ -137,7 +137,9 @@ function aclOf({ out }: Call, text: string) {
 
 function* create(call: Call): Steps<void> {
   const { path, options, values } = call
-  const [ephemeral, sequential, container] = [options.has('e'), options.has('s'), options.has('c')]
+  const ephemeral = options.has('e')
+  const sequential = options.has('s')
+  const container = options.has('c')
   if (container && (ephemeral || sequential))
     throw new Stop('-c cannot be combined with -s or -e. Containers cannot be ephemeral or sequential.')
   if (options.has('t')) {

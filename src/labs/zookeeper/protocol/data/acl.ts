@@ -53,7 +53,8 @@ function networkOf(text: string): { address: number; bits: number } | null {
 }
 
 function inNetwork(ip: string, text: string): boolean {
-  const [own, network] = [networkOf(ip), networkOf(text)]
+  const own = networkOf(ip)
+  const network = networkOf(text)
   if (own === null || network === null) return false
   return network.bits === 0 || (own.address ^ network.address) >>> (32 - network.bits) === 0
 }

@@ -63,7 +63,8 @@ function deleteAll(root: Znode, paths: readonly string[], version: number | unde
   let tree = root
   for (const path of paths) {
     if (SPECIAL.has(path)) return refuse('BadArguments')
-    const [parent, node] = [find(tree, parentOf(path)), find(tree, path)]
+    const parent = find(tree, parentOf(path))
+    const node = find(tree, path)
     if (parent !== undefined && !allows(parent.acl, 'd', who)) return refuse('NoAuth')
     if (node === undefined) return refuse('NoNode')
     if (!matches(node.version, version)) return refuse('BadVersion')

@@ -44,7 +44,8 @@ export function receiveVote(self: ServerState, from: ProcessId, vote: Notificati
   if (!isVoter(from, env)) return null
   if (vote.state !== 'looking') return joinSettled(self, role, from, vote, env)
   if (!isVoter(env.self, env)) return null
-  const [isOld, isNew] = [vote.round < self.round, vote.round > self.round]
+  const isOld = vote.round < self.round
+  const isNew = vote.round > self.round
   env.trace?.('vote.oldRound', isOld, { theirs: vote.round, mine: self.round })
   if (isOld) {
     tell(self, from, env)

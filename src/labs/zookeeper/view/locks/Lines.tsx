@@ -111,7 +111,8 @@ export function Lane({ layout, client: { id, activity, status }, late, flights, 
   const isWriting = sent.length > 0 || (activity === 'holding' && status === 'up')
   if (route === null || (late === null && !isWriting)) return null
   const isDelayed = sent.some(({ held }) => held)
-  const [{ x, y }, isRefused] = [route(1), late?.verdict === 'refused']
+  const { x, y } = route(1)
+  const isRefused = late?.verdict === 'refused'
   const color = late === null ? colorOf(id) : 'var(--bad)'
   return (
     <g style={{ color }} aria-hidden="true" data-lane={late?.verdict ?? 'accepted'}>

@@ -32,7 +32,8 @@ export const TicketMark = memoByValue(function TicketMark(props: TicketProps) {
   const { name, number, owner, deleted, path } = ticket
   const isWide = width > 140
   const stub = number === null ? 0 : isWide ? 68 : width
-  const [color, note] = [deleted ? 'var(--dim)' : colorOf(owner), noteOf(props)]
+  const color = deleted ? 'var(--dim)' : colorOf(owner)
+  const note = noteOf(props)
   const isFilled = isLowest && !deleted
   const words = { x: (stub + width) / 2, width: width - stub - 8 }
   const head = isFilled ? 'var(--on-strong)' : color

@@ -112,7 +112,8 @@ export function layOutLocks({ width, height, narrow }: Room, { keys, urgent, ser
 
 function placeServers(office: Box, servers: readonly string[], narrow: boolean) {
   const rows = !narrow && servers.length > 5 ? 2 : 1
-  const [across, left] = [Math.ceil(servers.length / rows), narrow ? 112 : 8]
+  const across = Math.ceil(servers.length / rows)
+  const left = narrow ? 112 : 8
   const pitch = Math.min(narrow ? 76 : 108, (office.width - left - 6) / across)
   const robot = Math.min(
     pitch - 3,
@@ -136,16 +137,15 @@ function routeOf(layout: LocksLayout, from: string, to: string): Route | null {
   if (to === 'store' && narrow) return straight({ x, y: ground }, { x, y: store.y })
   if (to === 'store') {
     // Each client has a lane of its own on the floor.
-    const [end, lane] = [store.x + store.width, ground + 9 + 10 * ([...layout.xs.keys()].indexOf(from) % 2)]
+    const end = store.x + store.width
+    const lane = ground + 9 + 10 * ([...layout.xs.keys()].indexOf(from) % 2)
     return (share) => ({
       x: x + (end - x) * share,
       y: lane - (lane - ground) * Math.max(0, 1 - ((x - end) * share) / 30) ** 2,
     })
   }
-  const [low, high] = [
-    { x, y: worker.top },
-    { x, y: board.y + board.height },
-  ]
+  const low = { x, y: worker.top }
+  const high = { x, y: board.y + board.height }
   return layout.xs.has(from) ? straight(low, high) : straight(high, low)
 }
 
@@ -163,8 +163,10 @@ export const bellOf = ({ worker, isRoomy }: LocksLayout, x: number): Point => ({
 /** From the watched znode, or else from the parent's line, to the client's bell. It passes below the znodes in between. */
 export function watchLine(layout: LocksLayout, x: number, watchedKey: string | null): { start: Point; d: string } {
   const { ticket, rail, board, step } = layout
-  const [bell, watchedX] = [bellOf(layout, x), layout.xs.get(watchedKey ?? '')]
-  const [end, foot] = [{ x: bell.x, y: bell.y - 16 }, ticket.y + ticket.height]
+  const bell = bellOf(layout, x)
+  const watchedX = layout.xs.get(watchedKey ?? '')
+  const end = { x: bell.x, y: bell.y - 16 }
+  const foot = ticket.y + ticket.height
   if (watchedX === undefined) {
     const start = { x: bell.x - (layout.isRoomy ? 0 : 12), y: rail.y }
     return { start, d: pathOf(straight(start, end)) }

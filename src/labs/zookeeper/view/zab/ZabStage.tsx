@@ -145,7 +145,8 @@ function Banners({ view, sides, layout: { log, step } }: { view: ZooView; sides:
 
 /** How to read an entry's number and, once it is shown, the rule of the election. */
 function Notice({ byId, layout: { lobby }, narrow }: { byId: boolean; layout: ZabLayout; narrow: boolean }) {
-  const [hasRule, hasOrder] = [useShows('rule'), useShows('order', false)]
+  const hasRule = useShows('rule')
+  const hasOrder = useShows('order', false)
   const order = narrow ? 'epoch, then zxid, then id' : 'The highest wins'
   const rule = {
     text: byId

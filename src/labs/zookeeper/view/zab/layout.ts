@@ -69,7 +69,8 @@ export function layOutZab(
   const space = (narrow ? ground - clientSize - 8 : phases.y - 8) - logTop
   const rows = Math.max(2, Math.floor(space / (narrow ? 32 : height > 380 && !isFree ? 44 : 30)))
   const route = (from: string, to: string) => {
-    const [a, b] = [servers.indexOf(from), servers.indexOf(to)]
+    const a = servers.indexOf(from)
+    const b = servers.indexOf(to)
     if (a < 0 || b < 0) return undefined
     const end = (i: number, other: number) => ({ x: xOf(i) + Math.sign(other - i) * robot * 0.3, y: top - 6 })
     return arcOver(end(a, b), end(b, a), top - head - (Math.abs(a - b) > 1 ? 22 : 28))

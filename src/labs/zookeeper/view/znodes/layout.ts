@@ -70,8 +70,10 @@ export function layOutZnodes(
     return isShared ? straight(head, { x, y: card.y + card.height }) : belowCards(head, { x, y: top + robot })
   }
   const route = (from: string, to: string) => {
-    const [a, b] = [servers.indexOf(from), servers.indexOf(to)]
-    const [start, finish] = [spots.get(from), spots.get(to)]
+    const a = servers.indexOf(from)
+    const b = servers.indexOf(to)
+    const start = spots.get(from)
+    const finish = spots.get(to)
     if (start === undefined || finish === undefined) return null
     if (a < 0) return around(start, finish)
     if (b < 0) return (share: number) => around(finish, start)(1 - share)

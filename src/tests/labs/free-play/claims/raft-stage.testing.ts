@@ -45,7 +45,8 @@ export function stageFindings(player: Player, now: Now): string[] {
 }
 
 function votes(world: Engine, { view, context }: Now, server: ServerView) {
-  const [state, tally] = [serverState(world, server.id), votersOf(server, view, context.world)]
+  const state = serverState(world, server.id)
+  const tally = votersOf(server, view, context.world)
   const [vote] = voteTag(server, view, context.world, true)?.text ?? []
   const hasVoted = (id: string) => {
     const { currentTerm = 0, votedFor } = serverState(world, id) ?? world.durable(id) ?? {}
@@ -62,7 +63,8 @@ function votes(world: Engine, { view, context }: Now, server: ServerView) {
 }
 
 function copies(world: Engine, { view, context }: Now, server: ServerView) {
-  const [state, note] = [serverState(world, server.id), noteOf(server, view, context.world, 1)]
+  const state = serverState(world, server.id)
+  const note = noteOf(server, view, context.world, 1)
   if (!state || !note?.votes) return []
   const [count, total] = numbersIn(note.head[0])
   const fits = (entry: Entry) =>

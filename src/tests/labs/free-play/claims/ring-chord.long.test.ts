@@ -48,7 +48,9 @@ function findsOwners(copy: Player, { view: { size } }: Now): boolean {
 
 /** The tables and chips, against the nodes' own fingers and a walk round the ring. */
 function stage(player: Player, { view, situation }: Now) {
-  const [world, live, { size }] = [worldOf(player), liveIds(worldOf(player)), view]
+  const world = worldOf(player)
+  const live = liveIds(worldOf(player))
+  const { size } = view
   const ownerAt = (id: number): number => (live.includes(id % size) ? id % size : ownerAt(id + 1))
   const numbersIn = ({ rows }: ReturnType<typeof ownerTable>) =>
     rows.map(({ cells }) => cells.flatMap((cell) => `${[Object(cell).text].flat()[0]}`.match(/\d+/g) ?? []).map(Number))

@@ -62,7 +62,8 @@ const replayedAt = new WeakMap<object, number>()
 
 function moveFindings(player: Player, now: Now) {
   const { view, situation, context } = now
-  const [world, counter] = [worldOf(player), view.change && counterOf(view)]
+  const world = worldOf(player)
+  const counter = view.change && counterOf(view)
   if (!counter) return []
   const chip = situation.phases?.find(({ id }) => id === 'transfer')?.text ?? ''
   const told = [/(\d+) of \d+ \w+ (must move|moved)/.exec(situation.text), /\b(\d+) (key|cop)/.exec(chip)]
@@ -80,10 +81,8 @@ function moveFindings(player: Player, now: Now) {
   const before = worldBefore(player, now)
   if (!isSettled(before) || before.config.n !== view.n) return findings
   const copies = view.keys.flatMap(({ key }) => ownersOf(world, key).map((id) => !ownersOf(before, key).includes(id)))
-  const [real, shown] = [
-    `${copies.filter(Boolean).length} of ${copies.length}`,
-    `${counter.counted.length} of ${counter.total}`,
-  ]
+  const real = `${copies.filter(Boolean).length} of ${copies.length}`
+  const shown = `${counter.counted.length} of ${counter.total}`
   return [...findings, real !== shown && `${real} moved, not ${shown}`]
 }
 

@@ -38,7 +38,8 @@ export function useClaimants(view: PaxosView): Claim[] {
 /** The clients stand on the side of the server that they have asked. */
 export function Claimants({ view, frame, claims, flights, current }: ClaimantsProps) {
   const places = placesOf(frame, onePerPerson(claims, view.requests))
-  const [answers, showsLists] = [useAnswers(), useShows('checklists') && frame.checklistX !== null]
+  const answers = useAnswers()
+  const showsLists = useShows('checklists') && frame.checklistX !== null
   const about = places.filter(({ claim }) => claim.key === current)
   const speakers = [true, false].map((side) => {
     const own = about.filter(({ isLeft }) => isLeft === side)

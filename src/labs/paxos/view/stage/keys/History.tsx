@@ -10,7 +10,8 @@ const OPEN = ['timed out, but may still take effect', 'may still take effect']
 export function History(props: LabProps<PaxosView>) {
   const { requests } = props.view
   const lanes = requests.map((request): TimeLane => {
-    const [{ client, from, to, outcome }, { text, hue }] = [request, wordsOf(request)]
+    const { client, from, to, outcome } = request
+    const { text, hue } = wordsOf(request)
     const color = hueColor(hue)
     const open = outcome.type === 'unknown' && ({ from: to, to: Infinity, look: 'dashed', color, text: OPEN } as const)
     return { id: `${client} ${from}`, name: text, spans: [{ from, to, color }, open] }

@@ -12,7 +12,8 @@ const Majority = onDemand(async () => (await import('./Majority.tsx')).Majority)
 export function KeysScene({ view, world, frame, isFast, picked, onPick }: SceneProps) {
   const { servers, keys } = view
   const claims = claimsOf(view)
-  const [claimants, showsMajority] = [useClaimants(view), useShows('majority', false)]
+  const claimants = useClaimants(view)
+  const showsMajority = useShows('majority', false)
   const names = [...new Set([...keys, ...claims].map((one) => one.key))].toSorted()
   const key = names.find((name) => name === picked) ?? view.latestKey ?? names[0] ?? null
   const tags = names.map((name) => tagOf(view, name))

@@ -22,7 +22,8 @@ export function Majority({ view, frame, replicas }: MajorityProps) {
   const [first = 0, last = 0] = [columns[0], columns.at(-1)]
   if (reader === undefined || columns.length < view.prepareQuorum || last - first >= columns.length) return null
   const { step, size, headY, groundY, font } = frame
-  const [top, room] = [headY - size * 0.3, step - size * 1.2]
+  const top = headY - size * 0.3
+  const room = step - size * 1.2
   return (
     <g data-stage-part="majority">
       <rect

@@ -44,7 +44,9 @@ export const Signs = memoByValue(function Signs({ frame, tags, current, onPick }
 function Sign({ frame, tag, width, isAside }: { frame: Frame; tag: Tag; width: number; isAside: boolean }) {
   const { key, kind, state, says, hue } = tag
   const { speechY, font } = frame
-  const [top, height, rim] = [speechY * 0.24, speechY * (isAside ? 0.62 : 0.78), speechY * 0.05]
+  const top = speechY * 0.24
+  const height = speechY * (isAside ? 0.62 : 0.78)
+  const rim = speechY * 0.05
   const size = Math.round(Math.min(height * 0.42, width / 5.2))
   const isFull = !isAside && (state === 'taken' || state === 'clash')
   const color = state === 'clash' ? 'var(--bad)' : hueColor(hue)

@@ -15,9 +15,11 @@ import { isContested, OPEN_HUE, type Slot, slotsOf, speechOf, verdictOf } from '
 export function LogScene({ view, world, dispatch, frame, isFast }: SceneProps) {
   const { servers } = view
   const isLeft = useIsSwapped(view, world, frame)
-  const [showsCosts, showsPromises] = [useShows('costs'), useShows('promises')]
+  const showsCosts = useShows('costs')
+  const showsPromises = useShows('promises')
   const { groundY, isTight, margin } = frame
-  const [top, roll] = [groundY + (isTight ? 9 : 14), isTight ? 20 : 30]
+  const top = groundY + (isTight ? 9 : 14)
+  const roll = isTight ? 20 : 30
   const height = frame.height - margin - roll - top - 4
   const slots = slotsOf(view, 3, Math.max(3, Math.min(6, Math.floor(height / (isTight ? 28 : 34)))))
   const pitch = Math.min(100, height / slots.length)

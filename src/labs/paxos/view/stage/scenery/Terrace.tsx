@@ -83,7 +83,8 @@ const Creeper = ({ frame: { inset, groundY } }: { frame: Frame }) =>
 export function Courtyard({ frame }: { frame: Frame }) {
   const { width, height, footY, groundY, speechY } = frame
   const tall = groundY - footY
-  const [top, foot] = [footY + tall * 0.42, groundY - tall * 0.14]
+  const top = footY + tall * 0.42
+  const foot = groundY - tall * 0.14
   const beam = speechY * 0.13
   return (
     <>

@@ -18,7 +18,8 @@ const LEAVES = 'M0 0q3 -10 15 -9q-3 9 -15 9q12 0 15 9q-12 1 -15 -9z'
 /** Laurel ties together the votes or the promises of a quorum. */
 export function Garland({ frame, columns, name, short, width, height, state }: GarlandProps) {
   const { step, font } = frame
-  const [isBad, isAsked] = [state === 'danger', state === 'open' || state === 'over']
+  const isBad = state === 'danger'
+  const isAsked = state === 'open' || state === 'over'
   const fontSize = isAsked ? font.small : font.normal
   const scale = Math.min(1, height / 90)
   const room = step - width - 8
@@ -31,7 +32,8 @@ export function Garland({ frame, columns, name, short, width, height, state }: G
     const length = columnX(frame, column) - width * 0.3 - from
     const count = Math.max(2, Math.round(length / (13 * scale)))
     const sag = height * 0.26
-    const [top, middle] = [-height * 0.52, columnX(frame, column - 0.5)]
+    const top = -height * 0.52
+    const middle = columnX(frame, column - 0.5)
     const leaves = Array.from({ length: count }, (_, k) => {
       const t = k / count
       const angle = (Math.atan2(4 * sag * (1 - 2 * t), length) * 180) / Math.PI

@@ -23,7 +23,8 @@ export function Properties({ view, frame }: { view: PaxosView; frame: Frame }) {
   const { width, height, groundY, inset, step, style, font, decidedX } = frame
   const lampHeight = Math.min(76, 104 / style.lampRows, (height - groundY) * 0.32)
   const lampsY = height - 18 - lampHeight * style.lampRows
-  const [top, foot] = [groundY + font.normal * 2.6, lampsY - 10]
+  const top = groundY + font.normal * 2.6
+  const foot = lampsY - 10
   const line = { x: inset + 16, y: lampsY, width: width - 2 * inset - 32, height: lampHeight }
   const cells = stack({ ...line, height: lampHeight * style.lampRows }, style.lampRows).flatMap((one) =>
     row(one, 4 / style.lampRows, 300),

@@ -17,7 +17,8 @@ export const lateSnapshot = (lab: Lab<Raft>): Question => ({
   ],
   answer(given, start, context) {
     const field = given.field('follower')
-    const [servers, process] = [startedServers(start, context.servers), readServer(field, start, context.servers)]
+    const servers = startedServers(start, context.servers)
+    const process = readServer(field, start, context.servers)
     const { first } = sidesOf(servers, [process]) ?? field.refuse('this takes at least three servers')
     const play = (installOldSnapshot: boolean) =>
       playTrial(
@@ -32,7 +33,8 @@ export const lateSnapshot = (lab: Lab<Raft>): Question => ({
         },
         750,
       )
-    const [naive, correct] = [play(true), play(false)]
+    const naive = play(true)
+    const correct = play(false)
     const broken = naive.violations.find(({ monitor }) => monitor === 'Monotonic State')
     const { lastApplied } = correct.end.state(process) as ServerState
     return [

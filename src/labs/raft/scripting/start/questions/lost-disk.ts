@@ -11,7 +11,8 @@ export const lostDisk = (lab: Lab<Raft>): Question => ({
   ],
   answer(given, start, context) {
     const field = given.field('servers')
-    const [servers, damaged] = [startedServers(start, context.servers), readServers(field, start, context.servers)]
+    const servers = startedServers(start, context.servers)
+    const damaged = readServers(field, start, context.servers)
     if (damaged.length === 0) field.expected('a server, such as n2')
     const { first, second, near, far } =
       sidesOf(servers, damaged) ?? field.refuse('two other servers must be left to campaign')

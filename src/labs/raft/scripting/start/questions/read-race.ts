@@ -21,7 +21,8 @@ export function readRace(given: Given, start: Start, servers: readonly ProcessId
   const field = given.field('timeouts')
   const timeouts = itemsOf(field).map((item) => {
     const [, name = '', low = '', high = low] = TIMEOUT.exec(item.text) ?? item.expected('“n2 150” or “n3 100 to 300”')
-    const [id, from] = [server(item.part(name)), time(item.part(low), 0)]
+    const id = server(item.part(name))
+    const from = time(item.part(low), 0)
     if (down.includes(id)) item.refuse(`${id} is down, so it cannot time out`)
     return { id, from, to: time(item.part(high), from) }
   })

@@ -20,9 +20,11 @@ export const replacedLeader = (lab: Lab<Raft>): Question => ({
   fields: [{ name: 'successor', label: 'Successor', says: 'The server that replaces the leader.', example: 'n2' }],
   answer(given, start, context) {
     const field = given.field('successor')
-    const [servers, successor] = [startedServers(start, context.servers), readServer(field, start, context.servers)]
+    const servers = startedServers(start, context.servers)
+    const successor = readServer(field, start, context.servers)
     const { first, near, far } = sidesOf(servers, [successor]) ?? field.refuse('this takes at least three servers')
-    const [old, late] = [first.id, near.slice(1)]
+    const old = first.id
+    const late = near.slice(1)
     // With three servers, it is the successor's own answer that comes late.
     const slow = late.length > 0 ? late.map((id) => delay(old, id, 140)) : [delay(successor, old, 140)]
     const { run, notes, violations } = playTrial(

@@ -76,7 +76,8 @@ export const COPY_RULES = [
     id: 'copies-differ',
     when: ({ copies }) => copies?.differing[0] && copies,
     say({ config }, { key, differing }) {
-      const [differ, text] = [`The copies of ${clip(key.key)} differ`, differenceText(key, differing)]
+      const differ = `The copies of ${clip(key.key)} differ`
+      const text = differenceText(key, differing)
       if (config.antiEntropyInterval > 0 || config.mistakes.noHealing)
         return warning(joinSentences([`${differ}: ${text}.`, `${differ}.`]), REPAIRS)
       const turnOn = { control: 'anti-entropy', label: 'Turn on anti-entropy' }

@@ -17,7 +17,8 @@ export const UNAVAILABLE = rule({
   say({ context }, request) {
     const { level, need, alive, server = '', key, what, client } = request
     const { world } = context
-    const [needs, knew] = [`${level} needs ${plural(need, 'owner')}`, `${only(alive)} seemed up.`]
+    const needs = `${level} needs ${plural(need, 'owner')}`
+    const knew = `${only(alive)} seemed up.`
     const text = joinSentences(
       [`${whose(request)} is refused:`, 'Unavailable:'],
       [`${needs}${inSite(world, request)}, and ${knew}`],

@@ -110,7 +110,8 @@ export const MEMBERSHIP_RULES = [
 function ofRemoval({ view, config, context }: StoreFacts, { server, transfers }: ChangeView): Headline {
   const arrived = arrivedOf(view)
   const missing = transfers.filter((one) => !arrived.includes(one))
-  const [fact, copies] = [`${who(server)} was removed`, plural(transfers.length, 'copy', 'copies')]
+  const fact = `${who(server)} was removed`
+  const copies = plural(transfers.length, 'copy', 'copies')
   if (missing.length === 0) {
     return transfers.length === 0
       ? calm(`${fact}. No key needs a new server.`, RESTORES)

@@ -78,7 +78,9 @@ export const OUTAGE_RULES = [
 
 function ownersText({ stopped, view, context }: StoreFacts, { key, sides: [side], able }: Outage): string {
   const { needs, keys, keyCount } = view
-  const [fault, name, up] = [stoppedText(stopped, context.world), clip(key.key), side?.copies ?? 0]
+  const fault = stoppedText(stopped, context.world)
+  const name = clip(key.key)
+  const up = side?.copies ?? 0
   if (able.length === 0) {
     const use = side?.canRead ? ' for a write' : side?.canWrite ? ' for a read' : ''
     return `${fault}. ${up === 0 ? `No owner of ${name} is` : `Too few owners of ${name} are`} up${use}.`
@@ -102,9 +104,11 @@ function ownersText({ stopped, view, context }: StoreFacts, { key, sides: [side]
 /** With a low R or W, a side can do just one of reading and writing. */
 function sidesText(facts: StoreFacts, outage: Outage): string {
   const { sides, able, key } = outage
-  const [fault, name] = [faultText(facts, outage), clip(key.key)]
+  const fault = faultText(facts, outage)
+  const name = clip(key.key)
   if (able.length === 0) return `No side has enough owners of ${name} to both read and write.`
-  const [readers, writers] = [sides.filter((one) => one.canRead).length, sides.filter((one) => one.canWrite).length]
+  const readers = sides.filter((one) => one.canRead).length
+  const writers = sides.filter((one) => one.canWrite).length
   const count = (some: number) =>
     `${sides.length === 2 ? 'Both' : some}${facts.stopped[0] || hasSites(facts.context.world) ? ' sides' : ''}`
   if (able.length > 1) return `${fault}. ${count(writers)} can write ${name}, and may disagree.`

@@ -268,7 +268,9 @@ export const ANSWER_RULES = [
     when: ({ answer }) => answer?.outcome?.type === 'read' && answer.stale && { ...answer, ...answer.outcome },
     say(facts, request) {
       const { name, keyName, stale, isUsersKey, missedAcks: acks, from, values } = request
-      const [{ view }, [value], loss] = [facts, values, missedLoss(facts, request)]
+      const { view } = facts
+      const [value] = values
+      const loss = missedLoss(facts, request)
       const r = view.n - (acks?.length ?? view.w) + 1
       const got = `${name} ${value === undefined ? `found no ${keyName}` : `got the old ${clip(value)}`}`
       const write =

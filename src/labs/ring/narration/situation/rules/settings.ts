@@ -36,10 +36,8 @@ export const REPLAY_RULES = [
     say({ view, config, context }, coming) {
       const largest = (circle: typeof coming) =>
         Math.round(100 * Math.max(...shownShares(circle, view.servers.length, view.size)))
-      const [before, after] = [
-        largest(plainCircle(coming, view, config, context.inputs['plainPlaces'])),
-        largest(coming),
-      ]
+      const before = largest(plainCircle(coming, view, config, context.inputs['plainPlaces']))
+      const after = largest(coming)
       if (config.tokens === 1) return calm(`With one position each, the largest share is ${after} %.`, CHANCE)
       const text = `Largest share: ${before} % with one position each, ${after} % with ${config.tokens}.`
       return calm(text, CHANCE, after >= before && config.tokens < 64 && MANY_TOKENS)

@@ -43,7 +43,8 @@ export const fits = ({ digits }: Exact, precision: number): boolean => abs(digit
 export function calculate(sign: string, a: Exact, b: Exact): Exact {
   if (sign === '*') return { digits: a.digits * b.digits, scale: a.scale + b.scale }
   const common = Math.max(a.scale, b.scale)
-  const [x, y] = [rescale(a, common).digits, rescale(b, common).digits]
+  const x = rescale(a, common).digits
+  const y = rescale(b, common).digits
   if (sign !== '/') return { digits: sign === '+' ? x + y : sign === '-' ? x - y : x % y, scale: common }
   const scale = Math.max(common, quotientScale(a, b))
   return { digits: roundedQuotient(x * ten(scale), y), scale }
@@ -51,7 +52,8 @@ export function calculate(sign: string, a: Exact, b: Exact): Exact {
 
 /** PostgreSQL gives a quotient at least 16 significant digits, estimated in base 10,000 (numeric.c, select_div_scale). */
 function quotientScale(a: Exact, b: Exact): number {
-  const [x, y] = [leadingGroup(a), leadingGroup(b)]
+  const x = leadingGroup(a)
+  const y = leadingGroup(b)
   return 16 - 4 * (x.weight - y.weight - Number(x.group <= y.group))
 }
 

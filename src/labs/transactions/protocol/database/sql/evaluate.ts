@@ -145,7 +145,8 @@ function strict(name: string, a: Value, b: Value, type: TypeName): Value {
 function arithmetic(sign: string, a: Value, b: Value, type: TypeName): Value {
   if ((sign === '/' || sign === '%') && compare(b, 0) === 0) throw new SqlError('22012', 'division by zero')
   if (type === 'numeric') return decimal(calculate(sign, exact(a), exact(b)))
-  const [x, y] = [a as number, b as number]
+  const x = a as number
+  const y = b as number
   if (sign === '/') return integer((x - (x % y)) / y, type)
   return integer(sign === '+' ? x + y : sign === '-' ? x - y : sign === '*' ? x * y : x % y, type)
 }

@@ -57,7 +57,8 @@ const IGNORED: readonly (readonly [phrases: string[], why: string])[] = [
 ]
 
 function parseStatement(reader: TokenReader): Sql {
-  const [first, second] = [reader.peek(), reader.peek(1)]
+  const first = reader.peek()
+  const second = reader.peek(1)
   const ignored = IGNORED.find(([phrases]) => reader.took(...phrases))
   if (ignored !== undefined) {
     while (reader.token !== undefined) {

@@ -72,7 +72,8 @@ function named(expression: Expression): readonly string[] | null {
     return right.type === 'id' ? literal(left) : null
   }
   if (sign === 'and') {
-    const [one, other] = [named(left), named(right)]
+    const one = named(left)
+    const other = named(right)
     return one === null || other === null ? (one ?? other) : one.filter((id) => other.includes(id))
   }
   return sign === 'or' ? together([named(left), named(right)]) : null

@@ -66,7 +66,8 @@ const failInDeadlock = (context: Context): Settled => fail(context, new Conflict
 
 /** Aborts a transaction if it is in a deadlock. Returns its answer, and those of the statements that this unblocks. */
 export function breakDeadlock(store: Store, rules: Rules, victim: TransactionId): readonly Settled[] {
-  const [transaction, execution] = [findRunning(store, victim), store.waits.find(({ by }) => by === victim)]
+  const transaction = findRunning(store, victim)
+  const execution = store.waits.find(({ by }) => by === victim)
   if (transaction === undefined || execution === undefined || !isDeadlocked(store, victim)) return []
   return [failInDeadlock({ store, rules, transaction, execution }), ...resume(store, rules)]
 }

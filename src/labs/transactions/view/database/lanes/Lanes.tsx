@@ -139,7 +139,8 @@ function Conflicts({ database, steps, grid: { at, high, wide }, small }: Conflic
   return (
     <g role="img" aria-label={`Dependencies: ${edges.flatMap(({ says }) => says).join('; ') || 'none'}`}>
       {edges.map(({ from, to, says, inCycle, closes }) => {
-        const [a, b] = [place(from, 'count'), place(to, 'sign off')]
+        const a = place(from, 'count')
+        const b = place(to, 'sign off')
         if (a === null || b === null) return null
         const turn = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
         return (

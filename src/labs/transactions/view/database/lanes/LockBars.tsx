@@ -19,7 +19,8 @@ interface LockBarsProps {
 export function LockBars({ database, steps, first, grid }: LockBarsProps) {
   const { at, left, high, wide } = grid
   const rows = database.rows.slice(0, 2).map(({ id }) => id)
-  const [top, bottom] = [at(0, 'T1').y + high / 2 + 8, at(0, 'T2').y - high / 2 - 8]
+  const top = at(0, 'T1').y + high / 2 + 8
+  const bottom = at(0, 'T2').y - high / 2 - 8
   const hasPhases = useShows('phases', false)
   const pitch = (bottom - top) / (rows.length + Number(hasPhases))
   const height = Math.min(28, pitch - 4)
@@ -45,11 +46,11 @@ export function LockBars({ database, steps, first, grid }: LockBarsProps) {
       {[...steps.entries()].map(([slot, { row, state, session }]) => {
         if (state !== 'waits' || row === undefined || !rows.includes(row) || slot < first) return null
         const resumed = steps.findIndex((one, i) => i > slot && one.session === session && one.number !== null)
-        const [x, { y }, way] = [xOf(slot), at(0, session), sideOf(session) === 0 ? 1 : -1]
-        const [from, to] = [
-          { x, y },
-          { x, y: yOf(row) - (way * height) / 2 },
-        ]
+        const x = xOf(slot)
+        const { y } = at(0, session)
+        const way = sideOf(session) === 0 ? 1 : -1
+        const from = { x, y }
+        const to = { x, y: yOf(row) - (way * height) / 2 }
         return <Wait key={slot} {...{ from, to, high }} until={resumed < 0 ? xOf(now) + wide / 2 : xOf(resumed)} />
       })}
       {rows.flatMap((row) =>
@@ -81,7 +82,8 @@ function Bar({ span: { holds }, box, room }: { span: Span; box: Box; room: numbe
   const { session, row, writes, from, to } = holds.at(-1) ?? holds[0]
   const isShared = holds.length > 1
   const { x, y, width, height } = isShared ? inset(box, 2.5) : box
-  const [tone, kind] = [toneOf(session), writes ? 'write' : 'read']
+  const tone = toneOf(session)
+  const kind = writes ? 'write' : 'read'
   const own =
     from === to ? ['short read lock', 'read lock', 'read'] : [`${session}’s ${kind} lock`, `${kind} lock`, kind]
   const text = isShared ? [`shared with ${session}`, 'shared'] : own

@@ -79,14 +79,14 @@ interface PanelProps {
 }
 
 function Schedule({ database, sessions, conflicts, steps, box, size }: PanelProps & { steps: readonly Step[] }) {
-  const [axis, head, top, bottom] = [
-    box.x + size * 1.6,
-    box.y + size * 1.3,
-    box.y + size * 2.4,
-    box.y + box.height - 10,
-  ]
-  const [across, down] = [(box.width - size * 2.4) / sessions.length, (bottom - top) / steps.length]
-  const [width, height] = [Math.min(size * 8, across * 0.68), Math.min(size * 2.1, down - 3)]
+  const axis = box.x + size * 1.6
+  const head = box.y + size * 1.3
+  const top = box.y + size * 2.4
+  const bottom = box.y + box.height - 10
+  const across = (box.width - size * 2.4) / sessions.length
+  const down = (bottom - top) / steps.length
+  const width = Math.min(size * 8, across * 0.68)
+  const height = Math.min(size * 2.1, down - 3)
   const xOf = (session: string) => box.x + size * 2.4 + (sessions.indexOf(session) + 0.5) * across
   const at = (step: Step, side = 0): Point => ({
     x: xOf(step.session) + side * (width / 2 + 4),
@@ -105,7 +105,8 @@ function Schedule({ database, sessions, conflicts, steps, box, size }: PanelProp
         </g>
       ))}
       {steps.map((step) => {
-        const [{ x, y }, tone] = [at(step), toneOf(step.session)]
+        const { x, y } = at(step)
+        const tone = toneOf(step.session)
         const [full = ''] = wordingsOf(step)
         const pill = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 }
         return (
@@ -139,7 +140,9 @@ function Schedule({ database, sessions, conflicts, steps, box, size }: PanelProp
 
 /** Arrows to the right arch above the nodes, and arrows to the left below them. */
 function Graph({ database, sessions, conflicts, box, size }: PanelProps) {
-  const [x, y, r] = [box.x + box.width / 2, box.y + box.height / 2, size * 1.75]
+  const x = box.x + box.width / 2
+  const y = box.y + box.height / 2
+  const r = size * 1.75
   const xOf = (id: string) => box.x + ((sessions.indexOf(id) + 0.5) * box.width) / sessions.length
   const edges = sessions.flatMap((from) =>
     sessions.flatMap((to) => {
@@ -155,8 +158,11 @@ function Graph({ database, sessions, conflicts, box, size }: PanelProps) {
       <Card {...box} rx={14} />
       <Label text="Precedence graph" {...{ x, size }} y={box.y + size * 1.3} weight={700} />
       {edges.map(({ from, to, rows }) => {
-        const [way, middle, tone] = [Math.sign(xOf(to) - xOf(from)), (xOf(from) + xOf(to)) / 2, toneOf(from)]
-        const [level, rise] = [y - way * r * 0.75, way * Math.min(box.height - 150, Math.abs(xOf(to) - middle) * 0.7)]
+        const way = Math.sign(xOf(to) - xOf(from))
+        const middle = (xOf(from) + xOf(to)) / 2
+        const tone = toneOf(from)
+        const level = y - way * r * 0.75
+        const rise = way * Math.min(box.height - 150, Math.abs(xOf(to) - middle) * 0.7)
         const end = (id: string, side: number) => ({ x: xOf(id) + side * r * 0.85, y: level })
         return (
           <g key={from + to}>

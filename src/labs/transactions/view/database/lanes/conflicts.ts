@@ -23,7 +23,8 @@ export const accessesOf = (database: DatabaseView): Step[] =>
 export const conflictsOf = (steps: readonly Step[]): Conflict[] =>
   steps.flatMap((from, i) =>
     steps.slice(i + 1).flatMap((to) => {
-      const [pair, row] = [[from, to], rowOf(from) ?? rowOf(to)]
+      const pair = [from, to]
+      const row = rowOf(from) ?? rowOf(to)
       const isShared = pair.every((step) => step.duty === 'count' || rowOf(step) === row)
       return row !== undefined && from.session !== to.session && isShared && pair.some(writes) ? { from, to, row } : []
     }),

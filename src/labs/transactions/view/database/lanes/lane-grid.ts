@@ -6,7 +6,9 @@ export const SLOTS = 8
 /** The places of the steps on the two lines of time. */
 export function gridOf({ logs: [log], width, size, small, isWard, hasLockBars }: RoomLayout, slots: number) {
   const { x = 0, y = 0, height = 0 } = log ?? {}
-  const [start, end, high] = [x + size(190, 140), width - x, size(isWard || hasLockBars ? 36 : 50, 25)]
+  const start = x + size(190, 140)
+  const end = width - x
+  const high = size(isWard || hasLockBars ? 36 : 50, 25)
   const pitch = (end - start - high / 2) / slots
   const at = (slot: number, session: string): Point => ({
     x: start + (slot + 0.5) * pitch,

@@ -45,7 +45,8 @@ export interface Hold {
 /** The locks that these steps took. Below repeatable read, a read lock ends with its statement. */
 export function holdsOf({ level }: DatabaseView, steps: readonly Step[]): Hold[] {
   return steps.flatMap((step, from): Hold[] => {
-    const [writes, { row, session }] = [step.type === 'write', step]
+    const writes = step.type === 'write'
+    const { row, session } = step
     if (row === undefined || step.state !== 'done' || (!writes && level === 'read uncommitted')) return []
     if (!writes && level === 'read committed') return [{ row, session, writes, from, to: from }]
     const to = steps.findIndex(
