@@ -185,10 +185,12 @@ const override = ([files, layer]) => {
 
 export default {
   plugins: ['typescript', 'unicorn', 'oxc', 'react', 'import', 'jsx-a11y', 'vitest'],
+  jsPlugins: ['./scripts/lint/rules.mjs'],
   categories: { correctness: 'error', suspicious: 'warn', perf: 'warn' },
   // `npm test` leaves out the rules that need types, which take most of the time.
   options: { typeAware: process.env.LINT_WITHOUT_TYPES !== '1', typeCheck: false },
   rules: {
+    'netsplit/no-packed-declarations': 'error',
     'import/no-cycle': ['error', { ignoreTypes: false }],
     'import/no-mutable-exports': 'error',
     'react/react-in-jsx-scope': 'off',

@@ -1,13 +1,4 @@
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join, sep } from 'node:path'
 import { xSync } from 'tinyexec'
@@ -98,6 +89,8 @@ function plant(name: string, text: string): string {
   return name
 }
 
+const PACKED = 'src/base/planted-packed.ts'
+const PAIRS = 'src/base/planted-pairs.ts'
 const importFile = (i: number): string => `src/${imports[i]?.[0]}/planted-import-${i}.ts`
 const callFile = (i: number): string => `src/${calls[i]?.[0]}/planted-call-${i}.ts`
 const allowedFile = (i: number): string => `src/${allowed[i]?.[0]}/planted-allowed-${i}.ts`
@@ -106,8 +99,10 @@ const globalFile = (i: number): string => `src/kernel/planted-global-${i}.ts`
 
 beforeAll(() => {
   symlinkSync(join(root, 'node_modules'), join(tree, 'node_modules'), 'junction')
-  for (const file of ['oxlint.config.mjs', 'tsconfig.base.json', 'tsconfig.core.json'])
-    copyFileSync(join(root, file), join(tree, file))
+  for (const file of ['oxlint.config.mjs', 'scripts/lint/rules.mjs', 'tsconfig.base.json', 'tsconfig.core.json'])
+    plant(file, readFileSync(join(root, file), 'utf8'))
+  plant(PACKED, 'export const [a, b] = [1, 2]\n')
+  plant(PAIRS, 'export const [a, b] = [1, 2].toReversed()\nconst two = [a, b]\n;[two[0], two[1]] = [b, a]\n')
   imports.forEach(([, from, what], i) => plant(importFile(i), uses(what, from)))
   calls.forEach(([, call], i) => plant(callFile(i), `export const x = ${call}\n`))
   allowed.forEach(([, text], i) => plant(allowedFile(i), text))
@@ -185,6 +180,11 @@ it('the linter takes a function of seventy lines, and none of seventy-one', () =
   const [fits, tooLong] = lengths.map((lines) => complaints(linted, longFile(lines)))
   expect(fits).not.toContain('max-lines-per-function')
   expect(tooLong).toContain('max-lines-per-function')
+})
+
+it('the linter refuses several declarations packed into one, and takes swaps and real pairs', () => {
+  expect(complaints(linted, PACKED)).toContain('no-packed-declarations')
+  expect(complaints(linted, PAIRS)).not.toContain('no-packed-declarations')
 })
 
 it('the linter refuses files that import each other, types included', () => {
