@@ -47,6 +47,7 @@ function stamp({ shape, colour, glows }: ServerMark, pixels: number): HTMLCanvas
   context.setTransform(pixels / 36, 0, 0, pixels / 36, pixels / 2, pixels / 2)
   Object.assign(context, { fillStyle: paint, strokeStyle: paint, lineWidth: 2, lineJoin: 'round' }).stroke(path)
   Object.assign(context, { shadowColor: paint, shadowBlur: glows ? pixels / 4 : 0 })
-  context.fill(path, 'nonzero')
+  // oxlint-disable-next-line unicorn/no-array-fill-with-reference-type -- the canvas's method, not an array's
+  context.fill(path)
   return image
 }
