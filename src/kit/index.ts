@@ -153,7 +153,7 @@ export type { CutContents, CutCount, CutEvent, CutModel, CutReport } from '../co
 export { isInSite, noServerRuns } from '../contract/conditions/common-predicates.ts'
 export type { LabFindings, LabOutcomes, ServerFact } from '../contract/conditions/findings.ts'
 export type { LabConsole } from '../contract/definition/console.ts'
-export { amountOf, otherLoss, timeOf } from '../contract/what-if/amounts.ts'
+export { amountOf, otherLoss, timeOf } from '../contract/outcome/amounts.ts'
 export type { Observation, Replayed, Variation, WhatIfModel } from '../contract/what-if/model.ts'
 export type { Cure, Cures } from '../contract/definition/cures.ts'
 export type {

@@ -1,6 +1,6 @@
 import type { Micros } from '../../base/units.ts'
 import type { Inputs } from '../controls/control.ts'
-import { amountWords } from './amounts.ts'
+import { amountWords } from '../outcome/amounts.ts'
 import type { Observation } from './model.ts'
 
 type Two<T> = readonly [T, T]

@@ -10,7 +10,7 @@ import { lastDeedAt, misfitOf, setupAt } from '../../contract/what-if/variation.
 import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
-import { actionsIn, linkKey, serversIn, targetsOf } from './actions.ts'
+import { actionsIn, linkKey, serversIn, targetsOf } from '../../contract/what-if/actions.ts'
 import type { ModelledLab } from './twin.ts'
 
 /** The changes to try, the most telling first. Each is a change of the settings at the instant `by`. */

@@ -4,8 +4,8 @@ import { type Contrast, contrastOf, type Luck, shownAt, type TwinVerdict } from 
 import type { Pair } from '../../files/comparison/comparison.ts'
 import type { CompareJob } from '../compare/compare-job.ts'
 import type { Work } from '../pace/work.ts'
-import { paired } from './answers.ts'
-import { type Outcome, outcomeOf } from './outcome.ts'
+import { paired } from '../outcome/answers.ts'
+import { type Outcome, outcomeOf } from './replay.ts'
 import type { ModelledLab } from './twin.ts'
 
 const resultIn = (results: Outcome['results'], id: string) => results.find((one) => one.id === id)

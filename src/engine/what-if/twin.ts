@@ -9,7 +9,7 @@ import { setupAt } from '../../contract/what-if/variation.ts'
 import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
-import { resized } from './resize.ts'
+import { resized } from '../../contract/what-if/resize.ts'
 
 type Timed = TimedCommand<LabTypes>
 

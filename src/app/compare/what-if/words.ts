@@ -1,5 +1,5 @@
 import { ownNamesNow } from '../../../base/names.ts'
-import { amountWords } from '../../../contract/what-if/amounts.ts'
+import { amountWords } from '../../../contract/outcome/amounts.ts'
 import type { Observation } from '../../../contract/what-if/model.ts'
 import {
   agreeing,

@@ -5,7 +5,7 @@ import type { Violation } from '../../../check/monitor.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { whatIfOf } from '../../../cli/what-if/library.ts'
 import { contrastOf } from '../../../contract/what-if/verdict.ts'
-import { rules } from '../../../engine/what-if/answers.ts'
+import { rules } from '../../../engine/outcome/answers.ts'
 import { CASES } from './cases.testing.ts'
 import { played } from './twins.testing.ts'
 

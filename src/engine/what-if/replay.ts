@@ -9,8 +9,8 @@ import { seek, type Work } from '../pace/work.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { Spy } from '../explain/spy.ts'
 import { Timeline } from '../timeline/timeline.ts'
-import { actionsIn, namedIn, serversIn, targetsOf } from './actions.ts'
-import { otherAnswers, ownAnswers, rules } from './answers.ts'
+import { actionsIn, namedIn, serversIn, targetsOf } from '../../contract/what-if/actions.ts'
+import { otherAnswers, ownAnswers, rules } from '../outcome/answers.ts'
 import type { ModelledLab } from './twin.ts'
 
 /** What came of a run. */

@@ -1,6 +1,6 @@
 import { type Micros, MS, SECOND } from '../../base/units.ts'
 import type { NetworkSettings } from '../../kernel/types.ts'
-import type { Amount, Observation } from './model.ts'
+import type { Amount, Observation } from '../what-if/model.ts'
 
 /** `275 ms`, `4.2 s`, `3 rounds`. */
 export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): string {

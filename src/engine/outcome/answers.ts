@@ -5,7 +5,7 @@ import { accessOf } from '../../check/answers/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { Violation } from '../../check/monitor.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { amountOf, timeOf } from '../../contract/what-if/amounts.ts'
+import { amountOf, timeOf } from '../../contract/outcome/amounts.ts'
 import type { Observation } from '../../contract/what-if/model.ts'
 
 type Records = readonly OperationRecord[]

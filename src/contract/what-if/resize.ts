@@ -1,4 +1,4 @@
-import type { AnyLab } from '../../contract/definition/definition.ts'
+import type { AnyLab } from '../definition/definition.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
 import { actionsIn, ID_FIELDS, linkCounts, linkKey, namedIn, serversIn, targetsOf } from './actions.ts'
