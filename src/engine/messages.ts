@@ -16,6 +16,7 @@ import type { Run } from '../kernel/run.ts'
 import type { CutHistory } from '../contract/cuts/cut-model.ts'
 import type { Window } from '../contract/definition/definition.ts'
 import type { Sentence, Tone } from '../contract/narration/sentence.ts'
+import type { RunOutcome } from '../contract/outcome/result.ts'
 import type { Outline, ScenarioWords } from '../contract/pace/outline.ts'
 import type { ExportedTest, Outcome, Replay, RunSummary, TestTitles } from '../contract/pace/played.ts'
 import type { Stretch, Viewer } from '../contract/pace/stretch.ts'
@@ -32,7 +33,7 @@ import type { MetricsView } from '../contract/definition/metrics.ts'
 import type { StudyProgress } from '../contract/definition/study.ts'
 import type { WorldView } from '../contract/narration/world-view.ts'
 import type { CompareJob, ComparedSide } from './compare/compare-job.ts'
-import type { Trial, WhatIfJob, WhatIfNews } from './what-if/what-if-job.ts'
+import type { WhatIfJob, WhatIfNews } from './what-if/what-if-job.ts'
 import type { SurveyJob } from '../contract/survey/plan.ts'
 import type { Dot } from '../contract/survey/survey.ts'
 import type { SearchJob, SearchNews } from './search/search-job.ts'
@@ -160,6 +161,8 @@ export type Question =
   | { type: 'trace'; from: Micros; to: Micros }
   /** Metrics up to the furthest instant reached. */
   | { type: 'metrics' }
+  /** What came of the run up to the displayed moment. */
+  | { type: 'outcome' }
   /** Whether a condition holds at the displayed moment. */
   | { type: 'holds'; condition: string }
   | TestQuestion
@@ -207,6 +210,7 @@ export type Answer =
   | { type: 'jump'; found: boolean; at: Micros; process?: ProcessId }
   | { type: 'fingerprint'; fingerprint: string }
   | { type: 'holds'; holds: boolean }
+  | { type: 'outcome'; outcome: RunOutcome }
   | { type: 'valueRead'; value: string | null }
   | { type: 'findings'; findings: Findings }
   | { type: 'verb'; commands: Action }
@@ -352,7 +356,6 @@ export type {
   CompareJob,
   Expectation,
   Fired,
-  Trial,
   WhatIfJob,
   WhatIfNews,
   Moment,

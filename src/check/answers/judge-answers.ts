@@ -31,22 +31,36 @@ export interface Evidence {
  * Judges the answers of a run, in the order in which they were decided.
  *
  * @param most Of the workload's answers, only this many of the latest are judged, and those that monitors name.
+ * @param mostAsked The same for the answers that a command asked for.
  */
-export function judgeAnswers(lab: JudgedLab, evidence: Evidence, most = Infinity): JudgedAnswer[] {
-  const answered = evidence.operations.filter(({ returnSeq }) => returnSeq !== null && returnSeq <= evidence.seq)
-  const found = new Map(evidence.wrongAnswers.map((wrong) => [wrong.operation, wrong]))
-  for (const wrong of lostInStories(lab, answered, evidence))
-    if (!found.has(wrong.operation)) found.set(wrong.operation, wrong)
+export function judgeAnswers(lab: JudgedLab, evidence: Evidence, most = Infinity, mostAsked = most): JudgedAnswer[] {
+  const answered = answeredIn(evidence)
+  const found = findingsOf(lab, evidence, answered)
   const asked = new Set<OperationId>(
     answered
       .filter(({ byCommand }) => byCommand)
-      .slice(-most)
+      .slice(-mostAsked)
       .map(({ id }) => id),
   )
   return answered
     .filter(({ id }, i) => i >= answered.length - most || asked.has(id) || found.has(id))
     .map((record) => withFinding(lab, evidence, record, found.get(record.id)))
     .toSorted((a, b) => a.seq - b.seq)
+}
+
+/** The acknowledged operations that are lost, also those whose records a long run no longer keeps. */
+export const lossesIn = (lab: JudgedLab, evidence: Evidence): WrongAnswer[] =>
+  [...findingsOf(lab, evidence, answeredIn(evidence)).values()].filter(({ verdict }) => verdict === 'lost')
+
+const answeredIn = ({ operations, seq }: Evidence) =>
+  operations.filter(({ returnSeq }) => returnSeq !== null && returnSeq <= seq)
+
+/** What monitors and event lines have found, by operation. */
+function findingsOf(lab: JudgedLab, evidence: Evidence, answered: readonly OperationRecord[]) {
+  const found = new Map(evidence.wrongAnswers.map((wrong) => [wrong.operation, wrong]))
+  for (const wrong of lostInStories(lab, answered, evidence))
+    if (!found.has(wrong.operation)) found.set(wrong.operation, wrong)
+  return found
 }
 
 /** Writes whose loss a story has told. It is a broken promise if a monitor reported the same instant. */

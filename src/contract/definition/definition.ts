@@ -14,6 +14,7 @@ import type { CutModel } from '../cuts/cut-model.ts'
 import type { Explainer } from '../narration/explain.ts'
 import type { ContentsField } from '../narration/contents-view.ts'
 import type { OpenConsole } from './console.ts'
+import type { LabResults, LostWrite } from '../outcome/result.ts'
 import type { WhatIfModel } from '../what-if/model.ts'
 import type { Cures } from './cures.ts'
 import type { Picture } from './pictures.ts'
@@ -62,6 +63,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T>, Capabilities<T>, Ig
   controls?(view: T['view'], context: ControlContext): Controls
   /** The headline of free play, its causes and what to try next. Loaded on demand. */
   situation?(): Promise<Situate<T['view']>>
+  /** Its own part of a run's outcome: the few results that its stage is about. Loaded on demand. */
+  results?(): Promise<LabResults<T>>
   /** The kinds of fault under which its causes and predictions hold. Defaults to `down`, `paused` and `cut`. */
   readonly accountsFor?: readonly FaultKind[] | { of(config: T['config']): readonly FaultKind[] }['of']
   /** The faults in force that the lab's own actions have made. They get tags, and its narration accounts for them. */
@@ -168,13 +171,15 @@ interface Analyses<T extends LabTypes> {
   surveys?(): Promise<readonly Survey<T>[]>
   /** For surveys, where requests are actions and no operations: whether a write is lost, or a read was stale. */
   hasWrongAction?(view: T['view'], lines: readonly Sentence[]): boolean
+  /** The lost writes of a lab whose writes are actions on a server, and no operations. */
+  lostActions?(view: T['view']): readonly LostWrite[]
   /** Hints for hunts. Loaded when a hunt starts. */
   readonly hunt?: () => Promise<HuntHints<T>>
   /** Allows a search of every order. Loaded when one starts. */
   readonly search?: () => Promise<SearchModel<T>>
   /** The changes of settings that may prevent a wrong answer. Loaded on demand. */
   cures?(): Promise<Cures<T>>
-  /** Further changes and figures for *What if…*. Loaded on demand. */
+  /** Further changes to try in *What if…*. Loaded on demand. */
   whatIf?(): Promise<WhatIfModel<T>>
   /** For users' tests: above all the state behind the lab's sentences, which a failure reports. Loaded on demand. */
   tests?(): Promise<TestSupport<T>>
@@ -191,6 +196,15 @@ interface Wording<T extends LabTypes> {
   arrival?(message: T['message'], from: ProcessId, to: ProcessId, world: World<T>): string | null
   /** Plain words for a routine delivery or timer. Null keeps the shared wording. */
   routineText?(event: Event<T>): string | null
+  /**
+   * Plain words for a request in a run's outcome, if it is no read or write of a key. `request` follows “Ada’s”, and
+   * `success` or `refusal` follows that: “Ada’s proposal of pink” “ends with purple chosen”. `outcome` is undefined
+   * until the answer arrives.
+   */
+  requestWords?(
+    what: T['operation'],
+    outcome: T['outcome'] | undefined,
+  ): { request: string; success?: string; refusal?: string } | null
   /** Respells process ids in the sentences that all labs share: `dave` as `Dave`. */
   spell?(text: string, world: World<T>): string
 }

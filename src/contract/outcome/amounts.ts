@@ -1,6 +1,5 @@
 import { type Micros, MS, SECOND } from '../../base/units.ts'
-import type { NetworkSettings } from '../../kernel/types.ts'
-import type { Amount, Observation } from '../what-if/model.ts'
+import type { Amount, RunResult } from './result.ts'
 
 /** `275 ms`, `4.2 s`, `3 rounds`. */
 export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): string {
@@ -9,7 +8,7 @@ export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): st
 }
 
 /** An amount, with the clause that ends in it. */
-export const amountOf = (start: string, amount: Amount): Pick<Observation, 'says' | 'amount'> => ({
+export const amountOf = (start: string, amount: Amount): Pick<RunResult, 'says' | 'amount'> => ({
   says: `${start} ${amountWords(amount)}`,
   amount,
 })
@@ -17,9 +16,3 @@ export const amountOf = (start: string, amount: Amount): Pick<Observation, 'says
 /** Delays vary by chance, so a time counts only if the other is shorter by a quarter, and by 10 ms. */
 export const timeOf = (start: string, title: string, time: Micros) =>
   amountOf(start, { title, value: time / MS, unit: 'ms', margin: Math.max(10, time / MS / 4) })
-
-/** The twin with the opposite of the run's message loss. */
-export const otherLoss = ({ loss }: NetworkSettings) =>
-  loss > 0
-    ? { label: 'message loss', isRemoved: true, network: { loss: 0 } }
-    : { label: '30 % of messages lost', network: { loss: 0.3 } }

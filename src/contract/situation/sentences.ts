@@ -1,3 +1,5 @@
+import { startsWithName } from '../../base/names.ts'
+
 /** The characters that a headline has room for. */
 export const LONGEST_HEADLINE = 110
 
@@ -13,3 +15,7 @@ export function joinSentences(...sentences: (Wordings | false | undefined)[]): s
 }
 
 export const withFullStop = (text: string): string => (/[.!?…:]”?$/.test(text) ? text : `${text}.`)
+
+/** An id such as `n1` keeps its small letter. */
+export const asSentence = (clause: string): string =>
+  `${clause.replace(/^[a-z](?=[a-z]*[ ,])/, (letter) => (startsWithName(clause) ? letter : letter.toUpperCase()))}${/[.!?]”?$/.test(clause) ? '' : '.'}`

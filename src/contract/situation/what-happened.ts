@@ -1,9 +1,9 @@
-import { who, startsWithName } from '../../base/names.ts'
+import { who } from '../../base/names.ts'
 import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { Link, ProcessId } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
 import type { Fault } from './fault.ts'
-import { joinSentences, LONGEST_HEADLINE } from './sentences.ts'
+import { asSentence, joinSentences, LONGEST_HEADLINE } from './sentences.ts'
 import { type Headline, type Situation, toneOf } from './situation.ts'
 import type { Request, SuggestionContext, ToldEvent } from './suggestion.ts'
 
@@ -84,10 +84,6 @@ export function whatHappened(context: SuggestionContext, served?: string): Headl
     isCertain: true,
   }
 }
-
-/** An id such as `n1` keeps its small letter. */
-export const asSentence = (clause: string): string =>
-  `${clause.replace(/^[a-z](?=[a-z]*[ ,])/, (letter) => (startsWithName(clause) ? letter : letter.toUpperCase()))}${/[.!?]”?$/.test(clause) ? '' : '.'}`
 
 const isOver = ({ kind, undo }: Fault): boolean => undo.length === 0 && kind !== 'wipe' && kind !== 'message'
 const clauseOf = (fault: Fault): string => (isOver(fault) ? `earlier, ${fault.clause}` : fault.clause)

@@ -1,10 +1,7 @@
 import type { Micros } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
-import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, NetworkSettings, ProcessId, Setup, World } from '../../kernel/types.ts'
 import type { Inputs } from '../controls/control.ts'
-import type { Subject } from '../narration/explain.ts'
-import type { Sentence } from '../narration/sentence.ts'
 
 /** The one thing in which a twin differs from its run. */
 export interface Variation<T extends LabTypes = LabTypes> {
@@ -21,73 +18,23 @@ export interface Variation<T extends LabTypes = LabTypes> {
   operation?(what: T['operation']): T['operation']
   /** The indices of the commands to leave out. */
   omits?: readonly number[]
+  /** It changes the settings of this instant. The default is the end of the run. */
+  by?: Micros
 }
 
-/** One part of a run's outcome. Two runs are compared by the results that have the same id. */
-export interface Observation {
-  id: string
-  /** Two runs differ if their states do, or else if their amounts differ clearly. */
-  state?: string
-  /** Tells results of the same state apart: the names of the broken rules. */
-  which?: string
-  /** Of an answer: who asks what. By this, two runs that ask at different instants are paired. */
-  request?: string
-  amount?: Amount
-  /** 0 is fine, 1 is a failure that the settings allow, and 2 is a wrong answer or a broken promise. */
-  harm?: 0 | 1 | 2
-  /** The weightiest difference is told. A wrong answer has 100, a failed request 60, and a wait 20. */
-  weight: number
-  /** A clause in the present tense, which ends in its amount if it has one: `Ada waits 100 ms`. */
-  says: string
-  /** The same for any seed, if `says` has a name or number that chance decides: `the leader changes`. */
-  generally?: string
-  /** When the stage shows it. Something that does not happen has no instant. */
-  at?: Micros | undefined
-  /** When its client makes the next request. */
-  replacedAt?: Micros
-  /** The stage shows it at all later instants too. */
-  lasts?: boolean
-  /** Both runs end up alike, so the difference shows when the first gets there. */
-  isRace?: boolean
-  /** The picks and the part of the view with which the stage shows it. */
-  inputs?: Inputs
-  window?: Readonly<Record<string, number>>
-  /** What *Why?* explains. */
-  subject?: Subject | undefined
-}
-
-/** Less is better. */
-export interface Amount {
-  value: number
-  unit: string
-  /** What is measured: `Time until a new leader`. */
-  title: string
-  /** The least difference that counts. */
-  margin: number
-}
-
-/** A run that has been played to its end. */
-export interface Replayed<T extends LabTypes> {
-  world: World<T>
-  view: T['view']
-  /** Its commands, without those that prepare an experiment. */
-  actions: readonly TimedCommand<T>[]
-  /** The notes to which the lab gave a tag, from the first action on. */
-  notes: readonly { tag: string; at: Micros; seq: number; process: ProcessId; note: T['note'] }[]
-  lines: readonly (Sentence & { at: Micros; seq: number })[]
-}
-
-/** What a lab adds to *What if…*. Without it, cures and faults are tried, and answers and rules are compared. */
+/** What a lab adds to *What if…*. Without it, cures, faults and the user's own changes of settings are tried. */
 export interface WhatIfModel<T extends LabTypes> {
-  /** The changes to try, the most telling first. `setup` has the settings of the last action. */
+  /** The changes to try, the most telling first. */
   variations(setup: Setup<T>, actions: readonly Command<T>[]): readonly (Variation<T> | false)[]
+  /** Names an action that is an operator's decision, so that a twin can leave it out: `forcing a new cluster on n4`. */
+  decision?(action: T['action'], process: ProcessId): string | null
+  /** A sentence if another mechanism can hide the effect of this change, or if the change needs another setting. */
+  remark?(played: Setup<T>, twin: Setup<T>): string | null
   /** How long the effects of the last action may take. */
   settlesIn(config: T['config'], actions: readonly Command<T>[]): Micros
   /** How long after an event the stage has come to rest. */
   restsIn?(config: T['config']): Micros
-  tag(note: T['note'], world: World<T>): string | null
-  figures(run: Replayed<T>): readonly (Observation | false | undefined)[]
-  /** The role of a server that an action hits: `the leader`. If omitted, all servers are alike. */
+  /** The role of a running server that an action hits: `the leader`. If omitted, all servers are alike. */
   roleOf?(world: World<T>, server: ProcessId): string
   /** Settings that can change during a run, but need time to take effect. */
   readonly slowSettings?: readonly string[]
@@ -96,3 +43,9 @@ export interface WhatIfModel<T extends LabTypes> {
   /** The picks with which both stages open. */
   readonly inputs?: Inputs
 }
+
+/** The twin with the opposite of the run's message loss. */
+export const otherLoss = ({ loss }: NetworkSettings) =>
+  loss > 0
+    ? { label: 'message loss', isRemoved: true, network: { loss: 0 } }
+    : { label: '30 % of messages lost', network: { loss: 0.3 } }

@@ -1,9 +1,10 @@
 import { toMs } from '../../base/units.ts'
-import type { Observation } from './model.ts'
-import { contrastOf, sentenceOf, type TwinVerdict } from './verdict.ts'
+import type { RunOutcome } from '../outcome/result.ts'
+import { sentenceOf } from './sentences.ts'
+import { contrastsOf, type TwinVerdict } from './verdict.ts'
 
-/** One part of an outcome: an answer, the rules, or one of the lab's figures. The words may change between releases. */
-interface ReportedResult {
+/** One part of an outcome: an answer, the rules, or one of the lab's results. The words may change between releases. */
+interface ComparedResult {
   text: string
   state?: string
   value?: number
@@ -14,17 +15,17 @@ interface ReportedResult {
 export interface WhatIfReport {
   sentence: string
   /** The outcomes of the run and of its twin, by id. */
-  played: Record<string, ReportedResult>
-  twin: Record<string, ReportedResult>
+  played: Record<string, ComparedResult>
+  twin: Record<string, ComparedResult>
   /** The ids of the results that differ. */
   differences: string[]
   /** The instant at which the page shows the two. */
   atMs: number
-  /** Actions that hit another role in the twin, or cannot be done there. */
+  /** Actions that hit another role in the twin or cannot be done there, and what limits the comparison. */
   caveats: readonly string[]
 }
 
-const byId = (outcome: readonly Observation[]): WhatIfReport['played'] =>
+const byId = (outcome: RunOutcome): WhatIfReport['played'] =>
   Object.fromEntries(
     outcome.map(({ id, says, state, amount }) => [
       id,
@@ -33,18 +34,13 @@ const byId = (outcome: readonly Observation[]): WhatIfReport['played'] =>
   )
 
 export function reportOf(name: string, verdict: TwinVerdict): WhatIfReport {
-  const [played, twin] = verdict.outcomes
-  const differs = (one: Observation) =>
-    contrastOf(
-      one,
-      twin.find(({ id }) => id === one.id),
-    )
+  const { outcomes, caveats, remark } = verdict
   return {
     sentence: sentenceOf(name, verdict, null),
-    played: byId(played),
-    twin: byId(twin),
-    differences: played.filter(differs).map(({ id }) => id),
+    played: byId(outcomes[0]),
+    twin: byId(outcomes[1]),
+    differences: contrastsOf(outcomes).map(({ sides }) => sides[0].id),
     atMs: toMs(verdict.at),
-    caveats: verdict.caveats,
+    caveats: remark === null ? caveats : [...caveats, remark],
   }
 }

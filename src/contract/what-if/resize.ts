@@ -1,3 +1,4 @@
+import { sidesOf } from '../../base/sides.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
@@ -15,15 +16,49 @@ export function resized(lab: AnyLab, run: Run<LabTypes>, servers: number): Run<L
   const before = serversIn(run.setup)
   const after = serversIn(setup)
   const had = new Set(before)
-  const has = new Set(setup.processes.map(({ id }) => id))
-  const gone = new Set(run.setup.processes.flatMap(({ id }) => (has.has(id) ? [] : id)))
+  const gone = goneFrom(run, setup)
   const added = after.filter((id) => !had.has(id))
   const commands = gone.size > 0 ? without(withStandIns(run, gone), gone) : withWiderCuts(run.commands, before, added)
   return { ...run, setup, commands }
 }
 
+/** Why a cluster of this size would change what a cut means, or null. A minority must stay one, and so must a majority. */
+export function sidesProblem(lab: AnyLab, run: Run<LabTypes>, servers: number): string | null {
+  const twin = resized(lab, run, servers)
+  const swaps = standInsOf(run, goneFrom(run, twin.setup))
+  const after = divisionsOf(twin)
+  for (const [at, sides] of divisionsOf(run)) {
+    for (const side of sides) {
+      const twinSide = after.get(at)?.find((ids) => ids.some((id) => side.includes(swaps.get(id) ?? id))) ?? []
+      const share = Math.sign(2 * side.length - sides.flat().length)
+      const isKept = twinSide.length > 0 && (share === 0 || share === Math.sign(2 * twinSide.length - servers))
+      if (!isKept)
+        return `with ${servers} servers, the cut would not leave the same side in the majority; choose another number`
+    }
+  }
+  return null
+}
+
+/** The sides of the network after each instant with a cut. */
+function divisionsOf({ setup: { processes }, commands }: Run<LabTypes>): Map<number, string[][]> {
+  const cuts = new Map<string, Link>()
+  const divisions = new Map<number, string[][]>()
+  for (const { at, command } of commands) {
+    if (command.type === 'mend') for (const link of command.links) cuts.delete(linkKey(link))
+    if (command.type !== 'cut') continue
+    for (const link of command.links) cuts.set(linkKey(link), link)
+    divisions.set(at, sidesOf({ processes, cuts: [...cuts.values()] }))
+  }
+  return divisions
+}
+
+function goneFrom({ setup }: Run<LabTypes>, { processes }: Run<LabTypes>['setup']): Set<ProcessId> {
+  const kept = new Set(processes.map(({ id }) => id))
+  return new Set(setup.processes.flatMap(({ id }) => (kept.has(id) ? [] : id)))
+}
+
 /** If an action hits a server that is gone, that server changes places with one that no action hits. */
-function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Commands {
+function standInsOf(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Map<unknown, ProcessId> {
   const servers = serversIn(run.setup)
   const actions = actionsIn(run).map(({ command }) => command)
   const hit = new Set([...actions.flatMap((one) => targetsOf(one, servers)), ...actions.flatMap(namedIn)])
@@ -33,6 +68,11 @@ function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Command
     const standIn = gone.has(id) ? free.pop() : undefined
     if (standIn !== undefined) swaps.set(id, standIn).set(standIn, id)
   }
+  return swaps
+}
+
+function withStandIns(run: Run<LabTypes>, gone: ReadonlySet<ProcessId>): Commands {
+  const swaps = standInsOf(run, gone)
   const swap = (key: string, value: unknown) => (ID_FIELDS.has(key) ? (swaps.get(value) ?? value) : value)
   return JSON.parse(JSON.stringify(run.commands), swap) as Commands
 }

@@ -10,6 +10,7 @@ import { whyUnused } from '../definition/unused-settings.ts'
 import { isSetting } from '../pace/played.ts'
 import { tidied, withSettings } from '../survey/settings.ts'
 import type { Variation } from './model.ts'
+import { sidesProblem } from './resize.ts'
 import { startText } from '../start/start-of.ts'
 import { changeRefusal, typedConfig } from '../definition/config.ts'
 
@@ -19,12 +20,12 @@ export const playedBy = (run: Run<LabTypes>, at: Micros): Run<LabTypes> => ({
   commands: run.commands.filter((one) => one.at <= at),
 })
 
-/** The instant of the last action that is no change of settings. Later settings have had nothing to act on. */
-export const lastDeedAt = ({ commands }: Run<LabTypes>): Micros =>
+/** The instant of the last action that is no change of settings. */
+export const lastActionAt = ({ commands }: Run<LabTypes>): Micros =>
   commands.findLast((one) => !isSetting(one) && one.within !== undefined)?.at ?? Infinity
 
-/** The run's setup with the settings of an instant. */
-export function setupAt(lab: AnyLab, run: Run<LabTypes>, at = lastDeedAt(run)): Setup<LabTypes> {
+/** The run's setup with the settings of an instant, or of its end. */
+export function setupAt(lab: AnyLab, run: Run<LabTypes>, at = Infinity): Setup<LabTypes> {
   const end = { at, command: { type: 'workload', workload: null } } as const
   return { ...run.setup, ...settingsBefore(lab, { ...run, commands: [...playedBy(run, at).commands, end] }, end) }
 }
@@ -57,26 +58,35 @@ export function variationTo(lab: AnyLab, before: Setup<LabTypes>, after: Setup<L
 export const hasFixedServers = ({ setup, commands }: Run<LabTypes>): boolean =>
   setup.sites !== undefined || startText(setup.config) !== '' || commands.some(({ command }) => command.type === 'join')
 
-/** Why the run can have no twin with this change of the settings at the instant `by`, or null. */
-export function misfitOf(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by?: Micros): string | null {
-  const { config, sites } = setupAt(lab, run, by)
+/** Why the run can have no twin with this change, or null. */
+export function misfitOf(lab: AnyLab, run: Run<LabTypes>, variation: Variation): string | null {
+  const { config, sites } = setupAt(lab, run, variation.by)
   const { config: change = {}, servers } = variation
   const refusal =
     changeRefusal(lab, config, change) ?? (sites && lab.sites?.refusal?.({ ...config, ...change }, sites.length))
   if (refusal || servers === undefined) return refusal ?? null
-  return hasFixedServers(run)
-    ? 'sites, a given state or a join fix the servers of this run; change something else'
-    : serverCountProblem(lab, servers, { ...config, ...change })
+  if (hasFixedServers(run)) return 'sites, a given state or a join fix the servers of this run; change something else'
+  return serverCountProblem(lab, servers, { ...config, ...change }) ?? sidesProblem(lab, run, servers)
 }
 
 /** A lab's settings, `servers`, `loss`, `latency` or `seed`: `{ preVote: true }`, `{ loss: '10%' }`. */
 export type WhatIfChange = Readonly<Record<string, string | number | boolean>>
 
-/** Checks the change that a program asks for. An error names the field. */
+/**
+ * Checks the change that a program asks for. An error names the field. If the user made this very change after their
+ * last action, the twin has it in time for that action.
+ */
 export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange): Result<Variation> {
+  const ofEnd = readChange(lab, run, change, Infinity)
+  if (ofEnd.ok) return ofEnd
+  const ofLastAction = readChange(lab, run, change, lastActionAt(run))
+  return ofLastAction.ok ? ofLastAction : ofEnd
+}
+
+function readChange(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange, by: Micros): Result<Variation> {
   const entries = typeof change === 'object' && change !== null && !Array.isArray(change) ? Object.entries(change) : []
   if (entries.length === 0) return fail('change: expected at least one setting, as in { servers: 3 }')
-  const before = setupAt(lab, run)
+  const before = setupAt(lab, run, by)
   const { seed = before.seed, ...given } = change
   if (typeof seed !== 'number' || !Number.isInteger(seed) || seed < 0 || seed >= 2 ** 32)
     return fail(`seed: expected a whole number from 0 to 4294967295, found ${JSON.stringify(seed)}`)
@@ -89,7 +99,7 @@ export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfCha
   }
   const label = entries.map(([key, value]) => `${key} = ${value}`).join(' and ')
   if (same(before, after.value)) return fail(`change: the run already has ${label}; choose another value`)
-  const variation = variationTo(lab, before, after.value, label)
+  const variation = { ...variationTo(lab, before, after.value, label), by }
   const misfit = misfitOf(lab, run, variation)
   return misfit === null ? ok(variation) : fail(`${Object.keys(given).join(', ')}: ${misfit}`)
 }

@@ -3,134 +3,131 @@ import { toMs } from '../../base/units.ts'
 import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import { accessOf } from '../../check/answers/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
-import type { Violation } from '../../check/monitor.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { amountOf, timeOf } from '../../contract/outcome/amounts.ts'
-import type { Observation } from '../../contract/what-if/model.ts'
+import type { RunResult } from '../../contract/outcome/result.ts'
 
-type Records = readonly OperationRecord[]
+const topic = 'the answers'
 
-/** The answer to each of these requests, and its wait. `all` also has a workload's requests. */
-export function ownAnswers(lab: AnyLab, records: Records, all: Records, answers: readonly JudgedAnswer[]) {
-  return records.flatMap((record, i): Observation[] => {
+export interface Requests {
+  /** Those that the user or a script made. */
+  own: readonly OperationRecord[]
+  /** With a workload's requests. */
+  all: readonly OperationRecord[]
+  answers: readonly JudgedAnswer[]
+  /** Whether a request that is still open counts as failed. */
+  isOverdue: boolean
+}
+
+/** The answer to each of the user's requests, and its wait. */
+export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Requests): RunResult[] {
+  const answerOf = new Map(answers.map((answer) => [answer.operation, answer]))
+  const counts = new Map<string, number>()
+  return own.flatMap((record): RunResult[] => {
     const { client, call } = record
-    const before = records.slice(0, i).filter((one) => one.client === client && one.call === call).length
-    const request = `${client} at ${toMs(call)} ms${before > 0 ? ` (${before + 1})` : ''}`
-    const answer = answers.find(({ operation }) => operation === record.id)
-    const verdict = answer?.verdict ?? 'unknown'
-    const harm = verdict === 'right' ? 0 : answer && isWrong(answer) ? 2 : 1
-    const subject = { type: 'operation', id: record.id } as const
-    const weight = [30, 60, 100][harm] as number
-    const replacedAt = all.find((one) => one.client === client && one.call > call)?.call ?? Infinity
-    const { named, ...words } = wordsOf(lab, record, verdict)
-    const result = {
-      id: `answer ${request}`,
-      request: named,
-      ...words,
-      harm,
-      weight,
-      subject,
-      at: answer?.at,
-      replacedAt,
+    const made = `${client} at ${toMs(call)} ms`
+    const count = (counts.get(made) ?? 0) + 1
+    counts.set(made, count)
+    const key = count > 1 ? `${made} (${count})` : made
+    const answer = answerOf.get(record.id)
+    const common = {
+      topic,
+      subject: { type: 'operation', id: record.id },
+      replacedAt: all.find((one) => one.client === client && one.call > call)?.call ?? Infinity,
     } as const
-    if (harm === 1 || record.return === null) return [result]
-    const isOnly = records.every((one) => one === record || one.client !== client)
-    const wait = timeOf(
-      isOnly ? `${who(client)} waits` : `${named} takes`,
-      'Time until the answer',
-      record.return - call,
-    )
-    return [result, { id: `wait ${request}`, ...wait, weight: 20, subject, at: record.return, replacedAt }]
+    const { request, ...words } = wordsOf(lab, record, answer)
+    const result = { id: `answer ${key}`, request, ...words, ...harmOf(answer, isOverdue), ...common, at: answer?.at }
+    if (answer?.took === undefined || hasFailed(answer)) return [result]
+    const isOnly = own.every((one) => one === record || one.client !== client)
+    const wait = timeOf(isOnly ? `${who(client)} waits` : `${request} takes`, 'Time until the answer', answer.took)
+    return [result, { id: `wait ${key}`, ...wait, weight: 20, ...common, at: call + answer.took }]
   })
 }
 
-type Results = readonly Observation[]
+const hasFailed = ({ verdict }: JudgedAnswer): boolean => verdict === 'refused' || verdict === 'unknown'
 
-const answersOnlyIn = (these: Results, those: Results) =>
-  these.filter(({ id, request }) => request !== undefined && !those.some((one) => one.id === id))
+const gradeOfWrong = (wrong: readonly JudgedAnswer[]) =>
+  wrong.some(({ promise }) => promise === 'broken') ? 'broken' : 'allowed'
 
-/** Gives the same requests at other instants the same ids, in order. A wrong answer always gets a counterpart. */
-export function paired(own: Results, twin: Results): readonly [Results, Results] {
-  const free = answersOnlyIn(own, twin)
-  const ids = new Map<string, string>()
-  for (const { id, request } of answersOnlyIn(twin, own)) {
-    const place = free.findIndex((one) => one.request === request)
-    const [same] = place < 0 ? [] : free.splice(place, 1)
-    if (same) ids.set(id, same.id).set(id.replace('answer', 'wait'), same.id.replace('answer', 'wait'))
-  }
-  const other = twin.map((one) => ({ ...one, id: ids.get(one.id) ?? one.id }))
-  const completed = (these: Results, those: Results): Results => [
-    ...these,
-    ...answersOnlyIn(those, these).flatMap(({ id, request, harm }) =>
-      harm === 2 ? { id, state: 'not made', weight: 0, says: `${request} is not made` } : [],
-    ),
-  ]
-  return [completed(own, other), completed(other, own)]
+function harmOf(answer: JudgedAnswer | undefined, isOverdue: boolean): Partial<RunResult> & { weight: number } {
+  if (answer === undefined && !isOverdue) return { isSetback: true, weight: 60 }
+  if (answer === undefined || hasFailed(answer)) return { kind: 'failed', grade: 'allowed', weight: 60 }
+  if (!isWrong(answer)) return { weight: 30 }
+  const isLost = answer.verdict === 'lost'
+  return { kind: isLost ? 'loss' : 'wrong', grade: gradeOfWrong([answer]), weight: 100, isRepeat: isLost }
 }
 
-function wordsOf(lab: AnyLab, record: OperationRecord, verdict: JudgedAnswer['verdict']) {
+function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | undefined) {
   const name = who(record.client)
-  const access = lab.history && (accessOf(lab.history, record) ?? accessOf(lab.history, { ...record, return: null }))
+  const verdict = answer?.verdict ?? 'unknown'
+  const asked = lab.history && accessOf(lab.history, { ...record, return: null })
+  const access = (answer && lab.history && accessOf(lab.history, record)) ?? asked
   const value = access?.values.join(' and ')
   const pair = value ? `${access?.key} = ${value}` : undefined
   const isWrite = access?.does === 'write'
-  const request =
-    access?.does === 'read' ? `read of ${access.key}` : (isWrite && pair) || `“${lab.operationText(record.what)}”`
+  const isRead = access?.does === 'read'
+  const own = lab.requestWords?.(record.what, answer && record.outcome)
+  const what = own?.request ?? (isRead ? `read of ${access.key}` : isWrite && pair ? `write ${pair}` : undefined)
   // A client may be named after its owner: “Alice’s client”.
-  const named = `${name.replace(/’s .*/, '')}’s ${request}`
-  if (access?.does === 'read' && verdict === 'right')
-    return { named, state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no ${access.key}`}` }
-  if (access?.does === 'read' && verdict === 'stale')
-    return {
-      named,
-      state: verdict,
-      says: `${name} ${pair ? `reads the old ${pair}` : `misses the saved ${access.key}`}`,
-    }
+  const request = `${name.replace(/’s .*/, '')}’s ${what ?? `request “${lab.operationText(record.what)}”`}`
+  if (isRead && verdict === 'right')
+    return { request, state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no value for ${access.key}`}` }
+  if (isRead && verdict === 'stale') {
+    const says = pair ? `reads the old value ${pair}` : `finds no ${access.key}, although it was saved`
+    return { request, state: verdict, says: `${name} ${says}` }
+  }
   const fate = {
-    right: isWrite ? 'is saved' : 'succeeds',
+    right: own?.success ?? (isWrite ? 'is saved' : 'succeeds'),
     stale: 'gets an old value',
-    lost: 'is confirmed and then lost',
+    lost: 'is acknowledged and then lost',
     wrong: 'gets a wrong answer',
-    refused: 'is refused',
-    unknown: record.return === null ? 'is still waiting' : isWrite ? 'is not confirmed' : 'gets no answer',
+    refused: own?.refusal ?? 'is refused',
+    unknown: answer === undefined ? 'is still waiting' : isWrite ? 'is not confirmed' : 'gets no answer',
   }[verdict]
-  return { named, state: verdict, says: `${named} ${fate}` }
+  return { request, state: verdict, says: `${request} ${fate}` }
 }
 
 /** Sums up the requests of a workload, and those that prepared the run. */
-export function otherAnswers(answers: readonly JudgedAnswer[]): Observation[] {
+export function otherAnswers(answers: readonly JudgedAnswer[]): RunResult[] {
   if (answers.length === 0) return []
   const wrong = answers.filter(isWrong)
-  const failed = answers.filter(({ verdict }) => verdict === 'refused' || verdict === 'unknown')
-  const place = ([first]: JudgedAnswer[]) =>
-    first && ({ at: first.at, subject: { type: 'operation', id: first.operation } } as const)
+  const failed = answers.filter(hasFailed)
   const share = { title: 'Failed requests', value: (100 * failed.length) / answers.length, unit: '%', margin: 10 }
-  const says = wrong[0]?.verdict === 'lost' ? 'a confirmed write is lost' : 'a client gets a wrong answer'
+  const failures = { id: 'other failures', topic: 'the share of failed requests', weight: 28 }
   return [
     wrong.length > 0
-      ? { id: 'other answers', state: 'wrong', harm: 2, weight: 70, says, ...place(wrong) }
-      : { id: 'other answers', state: 'right', weight: 0, says: 'no other write is lost or answer wrong' },
-    { id: 'other failures', weight: 28, ...amountOf('the share of failed requests is', share), ...place(failed) },
+      ? wrongOthers(wrong)
+      : { id: 'other answers', topic, state: 'right', weight: 0, says: 'no background request gets a wrong answer' },
+    {
+      ...failures,
+      ...amountOf('the share of background requests that fail is', share),
+      ...(failed.length > 0 && {
+        kind: 'failed',
+        grade: 'allowed',
+        says: `${failed.length} of ${answers.length} background requests ${failed.length > 1 ? 'fail' : 'fails'}`,
+        generally: 'background requests fail',
+        ...placeOf(failed),
+      }),
+    },
   ]
 }
 
-export function rules(violations: readonly Violation[]): Observation {
-  const [first] = violations
-  if (first === undefined) return { id: 'rules', state: 'kept', weight: 0, says: 'no rule breaks' }
-  const names = [...new Set(violations.map(({ monitor }) => `“${monitor}”`))]
-  const others = names.length > 2 ? `${names.length - 1} more` : names[1]
-  const says = others ? `the rules ${names[0]} and ${others} break` : `the rule ${names[0]} breaks`
-  const which = names.toSorted().join()
-  const subject = { type: 'event', seq: first.seq } as const
+function wrongOthers(wrong: readonly JudgedAnswer[]): RunResult {
+  const { length } = wrong.filter(({ verdict }) => verdict !== 'lost')
+  const count = length > 1 ? `${length} background requests get` : 'a background request gets'
   return {
-    id: 'rules',
-    state: 'broken',
-    which,
-    harm: 2,
-    weight: 90,
-    says,
-    generally: 'a rule breaks',
-    at: first.at,
-    subject,
+    id: 'other answers',
+    topic,
+    kind: length > 0 ? 'wrong' : 'loss',
+    grade: gradeOfWrong(wrong),
+    state: 'wrong',
+    weight: 70,
+    says: length > 0 ? `${count} a wrong answer` : 'an acknowledged write is lost',
+    generally: 'a background request gets a wrong answer',
+    isRepeat: length === 0,
+    ...placeOf(wrong),
   }
 }
+
+const placeOf = ([first]: readonly JudgedAnswer[]) =>
+  first && ({ at: first.at, subject: { type: 'operation', id: first.operation } } as const)

@@ -1,14 +1,16 @@
-import { judgeAnswers } from '../../check/answers/judge-answers.ts'
+import { type Evidence, judgeAnswers } from '../../check/answers/judge-answers.ts'
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { Timeline } from './timeline.ts'
 
-/** The judged answers up to the timeline's moment: all, or the `latest` ones. */
-export function judgeTimeline(
-  { lab, chronicle, witness, seq }: Timeline,
-  latest?: number,
-  stories = chronicle.stories,
-): JudgedAnswer[] {
-  const { history, violations } = chronicle
+/** What is known of the answers up to the timeline's moment. */
+export function evidenceOf({ chronicle, witness, seq }: Timeline, stories = chronicle.stories): Evidence {
   const wrongAnswers = witness.watched().flatMap((watched) => watched.wrongAnswers ?? [])
-  return judgeAnswers(lab, { seq, operations: history.records, violations, stories, wrongAnswers }, latest)
+  return { seq, operations: chronicle.history.records, violations: chronicle.violations, stories, wrongAnswers }
 }
+
+/** The judged answers up to the timeline's moment: all, or the `latest` ones. */
+export const judgeTimeline = (
+  timeline: Timeline,
+  latest?: number,
+  stories = timeline.chronicle.stories,
+): JudgedAnswer[] => judgeAnswers(timeline.lab, evidenceOf(timeline, stories), latest)

@@ -1,101 +1,111 @@
 import { nameIds, who, withNames } from '../../base/names.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
 import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import { same } from '../../check/plain.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
-import type { Observation, Replayed } from '../../contract/what-if/model.ts'
-import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
-import type { ComparedSide } from '../compare/compare-job.ts'
-import { seek, type Work } from '../pace/work.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
-import { Spy } from '../explain/spy.ts'
-import { Timeline } from '../timeline/timeline.ts'
+import { type RunOutcome, worstFirst } from '../../contract/outcome/result.ts'
 import { actionsIn, namedIn, serversIn, targetsOf } from '../../contract/what-if/actions.ts'
-import { otherAnswers, ownAnswers, rules } from '../outcome/answers.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes, ProcessId, Setup, World } from '../../kernel/types.ts'
+import type { ComparedSide } from '../compare/compare-job.ts'
+import { judgedAnswers, outcomeOf, ownRequests, requestResults } from '../outcome/outcome.ts'
+import { seek, type Work } from '../pace/work.ts'
+import { recorders } from '../timeline/recorders.ts'
+import { Timeline } from '../timeline/timeline.ts'
 import type { ModelledLab } from './twin.ts'
 
-/** What came of a run. */
-export interface Outcome {
-  results: readonly Observation[]
+/** A run that has been played to its end. */
+export interface Replayed {
+  outcome: RunOutcome
+  /** With the settings at the end. */
+  setup: Setup<LabTypes>
   /** The latest wrong answer, for which the lab may know cures. */
   wrong: JudgedAnswer | undefined
-  /** The servers that each action hit. `action` is the same in a twin. */
-  hits: readonly { action: string; name: string; role: string }[]
-  refusals: readonly { at: Micros; why: string }[]
+  hits: readonly Hit[]
+  /** `index` is that of the refused command. */
+  refusals: readonly { index: number; at: Micros; why: string }[]
   actedAt: readonly Micros[]
   restsIn: Micros
-  steps: number
+}
+
+/** A server that an action hit. `action` is the same in a twin. */
+interface Hit {
+  action: string
+  name: string
+  role: string
 }
 
 /** The longest wait for a request that is still open at the end. */
 const PATIENCE = 180 * SECOND
-/** Judging a read scans the history, so only this many of the latest answers are judged. */
-const JUDGED = 500
 
-/** Plays a run to `until`, and then on until the user's requests are answered. */
-export function* outcomeOf({ lab, model }: ModelledLab, side: ComparedSide, until: Micros): Work<Outcome> {
-  const timeline = new Timeline(lab, side.value, { script: side.script, fired: side.fired, spacing: 0 })
+/**
+ * Plays a run to `until`, and then on until the user's requests are answered.
+ * @param expected If an action hits other servers or roles than these, it stops there and returns undefined.
+ */
+export function replay(lab: ModelledLab, side: ComparedSide, until: Micros): Work<Replayed>
+export function replay(
+  lab: ModelledLab,
+  side: ComparedSide,
+  until: Micros,
+  expected: readonly Hit[],
+): Work<Replayed | undefined>
+export function* replay(modelled: ModelledLab, side: ComparedSide, until: Micros, expected?: readonly Hit[]) {
+  const { lab, model, parts } = modelled
+  const timeline = new Timeline(lab, side.value, { script: side.script, fired: side.fired, spacing: 0, recorders })
   const { chronicle, world } = timeline
   const named = <T>(write: () => T): T => withNames(namerOf(lab, world), write)
-  const notes = model ? noteTaker(timeline, model) : []
-  const hits: Outcome['hits'][number][] = []
-  for (const { at, command } of actionsIn(side.value).filter((one) => one.at <= until)) {
-    yield* seek(timeline, Math.max(0, at - 1))
-    for (const id of targetsOf(command, serversIn(world)).filter((one) => world.has(one)))
-      hits.push({
-        action: `${command.type} ${at}`,
-        name: named(() => who(id)),
-        role: roleOf({ lab, model }, world, id),
-      })
-    for (const id of namedIn(command))
-      if (world.has(id)) hits.push({ action: `naming ${at}`, name: named(() => who(id)), role: '' })
+  const hits: Hit[] = []
+  for (const action of actionsIn(side.value).filter(({ at }) => at <= until)) {
+    yield* seek(timeline, Math.max(0, action.at - 1))
+    hits.push(...named(() => hitsOf(modelled, world, action)))
+    if (expected && !same(hits, expected.slice(0, hits.length))) {
+      yield timeline.moment.steps % 1_000
+      return undefined
+    }
   }
   yield* seek(timeline, until)
-  const actions = actionsIn(timeline.run())
-  const since = actions[0]?.at ?? 0
-  const replayed = { world, actions, notes: notes.filter(({ at }) => at >= since), lines: chronicle.stories }
-  const figures = named(() => model?.figures({ ...replayed, view: lab.observe(world, {}, chronicle) })) ?? []
-  const asked = new Set(actions.map(({ at }) => at))
-  const own = () =>
-    chronicle.history.records.filter(({ byCommand, call }) => byCommand && asked.has(call)).slice(-JUDGED)
-  for (let wait = SECOND / 10; wait < 2 * PATIENCE && own().some((one) => one.return === null); wait *= 2)
-    yield* seek(timeline, until + wait)
-  return named(() => {
-    const answers = judgeTimeline(timeline, JUDGED)
-    const ids = new Set(own().map(({ id }) => id))
-    const others = otherAnswers(answers.filter(({ operation }) => !ids.has(operation)))
-    return {
-      results: [
-        ...ownAnswers(lab, own(), chronicle.history.records, answers),
-        ...others,
-        rules(chronicle.violations),
-        ...figures.flatMap((one) => one || []),
-      ],
-      wrong: answers.findLast(isWrong),
+  const setup = { ...side.value.setup, config: world.config, network: world.network }
+  const atEnd = outcomeOf(timeline, parts)
+  const late = (yield* awaitAnswers(timeline)) ? named(() => requestResults(timeline, true)) : []
+  const lateIds = new Set(late.map(({ id }) => id))
+  const asked = new Set(actionsIn(timeline.run()).map(({ at }) => at))
+  yield timeline.moment.steps % 1_000
+  return named(
+    (): Replayed => ({
+      outcome: worstFirst([...late, ...atEnd.filter(({ id }) => !lateIds.has(id))]),
+      setup,
+      wrong: judgedAnswers(timeline).findLast(isWrong),
       hits,
-      refusals: chronicle.refusals.flatMap(({ at, why }) => (asked.has(at) ? { at, why: nameIds(why) } : [])),
+      refusals: chronicle.refusals.flatMap(({ index, at, why }) =>
+        asked.has(at) ? { index, at, why: nameIds(why) } : [],
+      ),
       actedAt: [...asked],
       restsIn: model?.restsIn?.(world.config) ?? 0,
-      steps: timeline.moment.steps,
-    }
-  })
+    }),
+  )
 }
 
-/** Returns the list that collects the tagged notes. */
-function noteTaker(timeline: Timeline, model: NonNullable<ModelledLab['model']>): Replayed<LabTypes>['notes'] {
-  const notes: Replayed<LabTypes>['notes'][number][] = []
-  const spy = new Spy(['noted'], (event) => {
-    if (event.type !== 'noted') return false
-    const { at, seq, process, note } = event
-    const tag = model.tag(note, timeline.world)
-    if (tag !== null) notes.push({ tag, at, seq, process, note })
-    return false
-  })
-  timeline.witness.spy(spy)
-  return notes
+/** Returns whether any request was open. */
+function* awaitAnswers(timeline: Timeline): Work<boolean> {
+  const { at } = timeline.moment
+  const isOpen = () => ownRequests(timeline).some((one) => one.return === null)
+  for (let wait = SECOND / 10; wait < 2 * PATIENCE && isOpen(); wait *= 2) yield* seek(timeline, at + wait)
+  return timeline.moment.at > at
+}
+
+function hitsOf(lab: ModelledLab, world: World<LabTypes>, { at, command }: TimedCommand<LabTypes>): Hit[] {
+  const exists = (id: ProcessId) => world.has(id)
+  const targets = targetsOf(command, serversIn(world)).filter(exists)
+  const named = namedIn(command).filter(exists)
+  return [
+    ...targets.map((id) => ({ action: `${command.type} ${at}`, name: who(id), role: roleOf(lab, world, id) })),
+    ...named.map((id) => ({ action: `naming ${at}`, name: who(id), role: '' })),
+  ]
 }
 
 /** Any lab draws the lane of a leader or coordinator bold. */
 function roleOf({ lab, model }: ModelledLab, world: World<LabTypes>, id: ProcessId): string {
-  if (model !== undefined) return model.roleOf?.(world, id) ?? ''
-  return lab.lane(world, id).weight === 'bold' ? 'in a special role' : 'in an ordinary role'
+  if (world.status(id) === 'down') return 'down'
+  if (model !== undefined) return model.roleOf?.(world, id) ?? 'up'
+  return lab.lane(world, id).weight === 'bold' ? 'in charge' : 'an ordinary server'
 }

@@ -10,6 +10,7 @@ import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { resized } from '../../contract/what-if/resize.ts'
+import type { OutcomeParts } from '../outcome/outcome.ts'
 
 type Timed = TimedCommand<LabTypes>
 
@@ -17,19 +18,15 @@ type Timed = TimedCommand<LabTypes>
 export interface ModelledLab {
   lab: AnyLab
   model: WhatIfModel<LabTypes> | undefined
+  parts: OutcomeParts
 }
 
 /**
  * The run with one thing changed. Where it can, the change applies just before the first action, so that both share
- * their past. If the user had set the same thing by the instant `by`, it applies there. It then holds to the end.
+ * their past. If the user had set the same thing by the variation's instant, it applies there. It then holds to the end.
  */
-export function twinOf(
-  { lab, model }: ModelledLab,
-  run: Run<LabTypes>,
-  variation: Variation,
-  by: Micros,
-): Run<LabTypes> {
-  const { config = {}, network = {}, servers, omits = [] } = variation
+export function twinOf({ lab, model }: ModelledLab, run: Run<LabTypes>, variation: Variation): Run<LabTypes> {
+  const { config = {}, network = {}, servers, omits = [], by = Infinity } = variation
   const place = isLive({ lab, model }, variation) ? placeFor(lab, run, variation, by) : -1
   const commands = run.commands.flatMap((timed, i): Timed[] => {
     if (i < place) return [timed]
@@ -47,7 +44,10 @@ export function twinOf(
 }
 
 /** Only a lab with a model says which of its settings need time. */
-function isLive({ lab, model }: ModelledLab, { config = {}, servers, setup, omits }: Variation): boolean {
+function isLive(
+  { lab, model }: Omit<ModelledLab, 'parts'>,
+  { config = {}, servers, setup, omits }: Variation,
+): boolean {
   const isQuick = (key: string) =>
     model !== undefined && !model.slowSettings?.includes(key) && lab.settings.some((one) => one.key === key && one.live)
   return (servers ?? setup ?? omits) === undefined && Object.keys(config).every(isQuick)

@@ -1,12 +1,13 @@
 import type { Micros } from '../../base/units.ts'
+import type { Luck } from '../../contract/what-if/luck.ts'
 import type { Variation } from '../../contract/what-if/model.ts'
-import type { Luck, TwinVerdict } from '../../contract/what-if/verdict.ts'
-import type { Pair } from '../../files/comparison/comparison.ts'
+import type { Trial } from '../../contract/what-if/trials.ts'
+import type { TwinVerdict } from '../../contract/what-if/verdict.ts'
 import type { Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { CompareJob } from '../compare/compare-job.ts'
 
-/** Tries one variation, or else all candidates, on a run as far as `at`. */
+/** Tries one variation on a run as far as `at`. Without one, it tries all candidates, and then other seeds for each. */
 export interface TrialJob {
   run: Run<LabTypes>
   at: Micros
@@ -16,18 +17,11 @@ export interface TrialJob {
 /** Two given runs are judged, and then played under other seeds. */
 export type WhatIfJob = TrialJob | CompareJob
 
-/** A run and its twin, both played to `until`. */
-export interface Trial {
-  names: Pair<string>
-  /** The same for trials that change the same settings, or leave out a fault. */
-  group: string
-  runs: Pair<Run<LabTypes>>
-  until: Micros
-  verdict: TwinVerdict
-}
-
 export type WhatIfNews =
   | { type: 'tried'; trial: Trial }
+  | { type: 'triedAll' }
+  /** What other seeds say of the trial with this name. */
+  | { type: 'checked'; name: string; luck: Luck }
   | { type: 'judged'; verdict: TwinVerdict }
   | { type: 'luck'; luck: Luck }
   | { type: 'done' }

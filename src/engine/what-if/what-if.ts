@@ -4,26 +4,33 @@ import type { Cures } from '../../contract/definition/cures.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { labAt } from '../../contract/definition/rules.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
+import { actionsIn } from '../../contract/what-if/actions.ts'
 import type { Variation } from '../../contract/what-if/model.ts'
-import { lastDeedAt, playedBy, setupAt } from '../../contract/what-if/variation.ts'
+import { sortTrials, type Trial } from '../../contract/what-if/trials.ts'
+import { playedBy, setupAt } from '../../contract/what-if/variation.ts'
 import type { Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { CompareJob, ComparedSide } from '../compare/compare-job.ts'
+import { loadOutcomeParts } from '../outcome/outcome.ts'
+import type { Work } from '../pace/work.ts'
 import { unhashed } from '../timeline/unhashed.ts'
-import { actionsIn } from '../../contract/what-if/actions.ts'
 import { candidatesOf } from './candidates.ts'
-import { luckOf, verdictOf } from './judge.ts'
-import { outcomeOf } from './replay.ts'
+import { verdictOf } from './judge.ts'
+import { OtherSeeds, type Played } from './other-seeds.ts'
+import { replay } from './replay.ts'
 import { type ModelledLab, twinOf } from './twin.ts'
 import type { TrialJob, WhatIfJob, WhatIfNews } from './what-if-job.ts'
 
 /** Yields its news, and a number after each slice of work. */
 type Reporting = Generator<number | WhatIfNews, void>
 
+/** How many other seeds are played: for each row of the menu, and for the two runs that are open. */
+const SEEDS = { menu: 5, open: 20 }
+
 export async function beginWhatIf(newest: AnyLab, job: WhatIfJob): Promise<Reporting> {
   const lab = unhashed(labAt(newest, ('run' in job ? job.run : job.sides[0].value).labVersion))
-  const [model, cures] = await Promise.all([lab.whatIf?.(), lab.cures?.()])
-  return 'run' in job ? trials({ lab, model }, cures, job) : judged({ lab, model }, job)
+  const [model, cures, parts] = await Promise.all([lab.whatIf?.(), lab.cures?.(), loadOutcomeParts(lab)])
+  return 'run' in job ? trials({ lab, model, parts }, cures, job) : judged({ lab, model, parts }, job)
 }
 
 export const unscripted = (value: Run<LabTypes>): ComparedSide => ({ value, script: [], fired: [] })
@@ -32,7 +39,7 @@ export const unscripted = (value: Run<LabTypes>): ComparedSide => ({ value, scri
 const AFTERMATH = 5 * SECOND
 
 /** The instant up to which both runs are played, if the user has seen theirs up to `at`. */
-export function horizonOf({ lab, model }: ModelledLab, run: Run<LabTypes>, at: Micros): Micros {
+export function horizonOf({ lab, model }: Omit<ModelledLab, 'parts'>, run: Run<LabTypes>, at: Micros): Micros {
   if (model === undefined) return at + AFTERMATH
   const actions = actionsIn(run)
   const wait = model.settlesIn(
@@ -42,35 +49,62 @@ export function horizonOf({ lab, model }: ModelledLab, run: Run<LabTypes>, at: M
   return Math.max(at, (actions.at(-1)?.at ?? at) + Math.round(wait))
 }
 
+function* play(lab: ModelledLab, side: ComparedSide, until: Micros): Work<Played> {
+  return { side, replayed: yield* replay(lab, side, until) }
+}
+
 function* trials(lab: ModelledLab, cures: Cures<LabTypes> | undefined, job: TrialJob): Reporting {
   const run = playedBy(job.run, job.at)
   const until = horizonOf(lab, run, job.at)
-  const own = yield* outcomeOf(lab, unscripted(run), until)
-  const all = job.variation
-    ? [{ variation: job.variation, by: lastDeedAt(run) }]
-    : withNames(namerOf(lab.lab, run.setup), () => candidatesOf(lab, cures, run, own.wrong))
-  for (const { variation, by } of all) {
-    const twin = twinOf(lab, run, variation, by)
-    const verdict = verdictOf(lab, [own, yield* outcomeOf(lab, unscripted(twin), until)], until)
-    const trial = { names: namesOf(variation), group: groupOf(variation), runs: [run, twin] as const, until, verdict }
+  const own = yield* play(lab, unscripted(run), until)
+  const variations = job.variation
+    ? [job.variation]
+    : withNames(namerOf(lab.lab, run.setup), () => candidatesOf(lab, cures, run, own.replayed.wrong))
+  const twins = new Map<Trial, Played>()
+  for (const variation of variations) {
+    const twin = yield* playTwin(lab, own, variation, until)
+    const verdict = verdictOf(lab, [own.replayed, twin.replayed], until)
+    const runs = [run, twin.side.value] as const
+    const trial = { names: namesOf(variation), group: groupOf(run, variation), runs, until, verdict }
+    twins.set(trial, twin)
     yield { type: 'tried', trial }
   }
+  if (job.variation) return
+  yield { type: 'triedAll' }
+  const seeds = new OtherSeeds(lab, own, until)
+  const { listed, further, same } = sortTrials([...twins.keys()], true)
+  for (const trial of [...listed, ...further, ...same]) {
+    const luck = yield* seeds.luckOf(twins.get(trial) as Played, trial.verdict, SEEDS.menu)
+    yield { type: 'checked', name: trial.names[1], luck }
+  }
+}
+
+/** If an action is left out, so are the later ones that cannot be done without it, such as the wipe after a crash. */
+function* playTwin(lab: ModelledLab, own: Played, variation: Variation, until: Micros): Work<Played> {
+  const twin = yield* play(lab, unscripted(twinOf(lab, own.side.value, variation)), until)
+  if (variation.omits === undefined) return twin
+  const refusedBefore = new Set(own.replayed.refusals.map(({ at, why }) => `${at} ${why}`))
+  const dependent = twin.replayed.refusals.filter(({ at, why }) => !refusedBefore.has(`${at} ${why}`))
+  if (dependent.length === 0) return twin
+  const { value } = twin.side
+  const commands = value.commands.filter((_, i) => !dependent.some(({ index }) => index === i))
+  return yield* play(lab, unscripted({ ...value, commands }), until)
 }
 
 const namesOf = ({ label, isRemoved, was }: Variation) =>
   [was ? `${was}, as you played it` : 'As you played it', `${isRemoved ? 'Without' : 'With'} ${label}`] as const
 
-function groupOf({ config, network, setup, omits }: Variation): string {
-  return omits ? 'fault' : (Object.keys({ ...config, ...network, ...setup })[0] ?? 'servers')
+function groupOf({ commands }: Run<LabTypes>, { config, network, setup, omits }: Variation): string {
+  if (omits) return `without ${commands[omits[0] ?? 0]?.command.type}`
+  return Object.keys({ ...config, ...network, ...setup })[0] ?? 'servers'
 }
 
-function* judged(lab: ModelledLab, job: CompareJob): Reporting {
-  const [a, b] = job.sides
-  const outcomes = [yield* outcomeOf(lab, a, job.until), yield* outcomeOf(lab, b, job.until)] as const
-  const verdict = verdictOf(lab, outcomes, job.until)
+function* judged(lab: ModelledLab, { sides, until }: CompareJob): Reporting {
+  const own = yield* play(lab, sides[0], until)
+  const twin = yield* play(lab, sides[1], until)
+  const verdict = verdictOf(lab, [own.replayed, twin.replayed], until)
   yield { type: 'judged', verdict }
-  const id = verdict.told[0]?.sides[0].id
   // A script's record of its past holds only for its own seed.
-  if (id !== undefined && a.value.setup.seed === b.value.setup.seed && a.script.length === 0)
-    yield { type: 'luck', luck: yield* luckOf(lab, job, outcomes, id) }
+  if (sides[0].value.setup.seed === sides[1].value.setup.seed && sides[0].script.length === 0)
+    yield { type: 'luck', luck: yield* new OtherSeeds(lab, own, until).luckOf(twin, verdict, SEEDS.open) }
 }

@@ -1,6 +1,7 @@
 import { inReport, namerOf, ownNamesOf } from '../../contract/narration/namer.ts'
 import { reportNamer, withNames } from '../../base/names.ts'
 import { SECOND } from '../../base/units.ts'
+import type { RunOutcome } from '../../contract/outcome/result.ts'
 import type { Answer, Question, TestQuestion } from '../messages.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { traceOf } from '../explain/trace.ts'
@@ -8,7 +9,18 @@ import { traceOf } from '../explain/trace.ts'
 /** Questions that are answered without moving the timeline. */
 type PlainQuestion = Extract<
   Question,
-  { type: 'fingerprint' | 'metrics' | 'overview' | 'trace' | 'why' | 'message' | 'bytes' | TestQuestion['type'] }
+  {
+    type:
+      | 'fingerprint'
+      | 'metrics'
+      | 'overview'
+      | 'trace'
+      | 'outcome'
+      | 'why'
+      | 'message'
+      | 'bytes'
+      | TestQuestion['type']
+  }
 >
 
 /** Answers at once, or returns a promise if code has to load first. */
@@ -22,6 +34,8 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
       return { type: 'overview', overview: timeline.overview(question.from, question.to, question.columns) }
     case 'trace':
       return { type: 'trace', events: traceOf(timeline, question.from, Math.min(question.to, timeline.reached)) }
+    case 'outcome':
+      return outcome(timeline)
     case 'why':
       return why(timeline, question)
     case 'message':
@@ -31,6 +45,19 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
     default:
       return import('./test-answers.ts').then(({ answerTest }) => answerTest(timeline, question))
   }
+}
+
+/** The page asks often, so only the first question about a lab waits for code. */
+const outcomeReaders = new WeakMap<object, (timeline: Timeline) => RunOutcome>()
+
+function outcome(timeline: Timeline): Answer | Promise<Answer> {
+  const read = outcomeReaders.get(timeline.lab)
+  if (read !== undefined) return { type: 'outcome', outcome: read(timeline) }
+  return import('../outcome/outcome.ts').then(async ({ loadOutcomeParts, outcomeOf }) => {
+    const parts = await loadOutcomeParts(timeline.lab)
+    outcomeReaders.set(timeline.lab, (one) => outcomeOf(one, parts))
+    return outcome(timeline)
+  })
 }
 
 async function why(timeline: Timeline, { subject, keepsIds }: Extract<Question, { type: 'why' }>): Promise<Answer> {

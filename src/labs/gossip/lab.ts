@@ -21,7 +21,7 @@ import { verbs } from './scripting/verbs.ts'
 import type { Gossip } from './types.ts'
 import { controls } from './view-model/controls.ts'
 import { lane } from './view-model/lane.ts'
-import { hasWrongAction } from './narration/request-in.ts'
+import { hasWrongAction, lostActions } from './narration/request-in.ts'
 import { observe } from './view-model/observe.ts'
 
 export const lab: Lab<Gossip> = {
@@ -65,6 +65,7 @@ export const lab: Lab<Gossip> = {
   observe,
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   // A repeated message changes nothing, and the disk only says that a server has left.
   accountsFor: ['down', 'paused', 'cut', 'duplication', 'wipe', 'lying-disk'],
   drawsPartialCuts: true,
@@ -91,6 +92,7 @@ export const lab: Lab<Gossip> = {
   routineText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
   hasWrongAction,
+  lostActions,
   whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),

@@ -83,6 +83,7 @@ export const lab: Lab<Raft> = {
   decide,
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   accountsFor: ['down', 'paused', 'cut', 'duplication'],
   drawsPartialCuts: true,
   pictures,

@@ -80,6 +80,7 @@ const common: CommonParts<Ring> = {
   hue: () => null,
   controls: (view, context) => (view.layout === 'chord' ? chordControls(view, context) : controls(view, context)),
   situation: async () => (await import('./narration/situation/index.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   // It reads what the disks hold.
   accountsFor: ['down', 'paused', 'cut', 'wipe'],
   drawsPartialCuts: true,

@@ -5,7 +5,7 @@ import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { defaultSetup, freshRun } from '../../contract/definition/setup.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
-import { clauseOf } from '../../contract/what-if/verdict.ts'
+import { resultSentences } from '../../contract/what-if/sentences.ts'
 import { trialsOf } from './what-if/twins.testing.ts'
 import { explain } from '../../engine/explain/explain.ts'
 import { judgeTimeline } from '../../engine/timeline/judge-timeline.ts'
@@ -81,7 +81,7 @@ class Player {
     const { verdict } =
       (await trialsOf(this.line)).find(({ names }) => names[1] === `With ${label}`) ??
       expect.fail(`${label} was not tried`)
-    return [clauseOf(verdict), ...verdict.caveats].join('. ')
+    return [resultSentences(verdict), ...verdict.caveats].join('. ')
   }
 }
 
@@ -159,7 +159,7 @@ describe('the ring', () => {
     player.ask('c1', put('1', 'n1')).ask('c3', put('2', 'n3')).cut(['n3'], 5000, 'mend')
     expect(player.answer).toMatchObject({ verdict: 'lost', promise: 'allowed', client: 'c1' })
     expect((await player.why()).at(-1)).toContain('has a later timestamp')
-    expect(await player.with('both versions kept')).toMatch(/is saved/)
+    expect(await player.with('both versions kept')).toMatch(/^no acknowledged write is lost, instead of 1\.$/)
   })
 
   it('says that nothing helps when every disk is emptied', async () => {

@@ -1,18 +1,18 @@
 import { type KeyboardEvent, useEffect, useState } from 'react'
 import type { Variation } from '../../../contract/what-if/model.ts'
-import { clauseOf } from '../../../contract/what-if/verdict.ts'
-import type { Trial } from '../../../engine/messages.ts'
+import { resultSentences } from '../../../contract/what-if/sentences.ts'
+import { sortTrials, type Trial } from '../../../contract/what-if/trials.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { halt } from '../../core/time/playback.ts'
 import { useBackdropClick } from '../../frame/controls/Modal.tsx'
 import { useModal } from '../../frame/controls/use-modal.ts'
 import { usePreviousPlan } from '../../play/sites/previous-plan.ts'
-import { askTwins, jobOf, type RunSoFar, runSoFar } from './ask-twins.ts'
-import { sortTrials } from './listed.ts'
+import { type RunSoFar, runSoFar } from './ask-twins.ts'
 import { openTrial } from './open-twins.ts'
 import { RunChoices, SettingChoice } from './OtherChoices.tsx'
-import { capitalized, MARKS, toneOf } from './words.ts'
+import { useTrials } from './use-trials.ts'
+import { capitalized, doubtText, MARKS, toneOf } from './words.ts'
 import './what-if-menu.css'
 
 /** The menu over the user's own run, which waits meanwhile. */
@@ -89,36 +89,11 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   event.preventDefault()
 }
 
-/** After this time, the menu says that the run is long. */
-const SLOW_MS = 4_000
-
-function useTrials(own: RunSoFar, variation: Variation | undefined) {
-  const [trials, setTrials] = useState<readonly Trial[]>([])
-  const [status, setStatus] = useState<'busy' | 'slow' | 'done' | { stopped: string }>('busy')
-  const isBusy = status === 'busy' || status === 'slow'
-  // The replays run in an engine outside React.
-  useEffect(() => {
-    if (!isBusy) return
-    const timer = setTimeout(setStatus, SLOW_MS, 'slow')
-    const stop = askTwins(
-      jobOf(own, variation),
-      (news) => (news.type === 'tried' ? setTrials((all) => [...all, news.trial]) : setStatus('done')),
-      (why) => setStatus({ stopped: `A replay failed: ${why}.` }),
-    )
-    return () => {
-      clearTimeout(timer)
-      stop()
-    }
-  }, [own, variation, isBusy])
-  return { trials, status, isBusy, cancel: () => setStatus({ stopped: 'You stopped the replays.' }) }
-}
-
 /** With a `variation`, it opens that one as soon as it has been played. */
 function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variation; onClose(): void }) {
-  const { trials, status, isBusy, cancel } = useTrials(own, variation)
-  // The hall is to guess the result.
-  const isPresenting = useStore((s) => s.presenting !== null)
-  const { listed, further, same } = sortTrials(trials, !isBusy)
+  const { trials, status, hasTriedAll, cancel } = useTrials(own, variation)
+  const { listed, further, chance, hidden, same } = sortTrials(trials, hasTriedAll)
+  const isBusy = !hasTriedAll || (status === 'checking' && listed.some(({ luck }) => luck === undefined))
   const open = (trial: Trial) => {
     openTrial(trial)
     onClose()
@@ -129,24 +104,12 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
   return (
     <div className="what-if-trials" aria-busy={isBusy}>
       {!variation && <PreviousPlan />}
-      {listed.map((trial) => {
-        const { names, verdict } = trial
-        const tone = toneOf(verdict, 1)
-        return (
-          <button key={names[1]} type="button" className="what-if-trial" onClick={() => open(trial)}>
-            <strong>{names[1]}</strong>{' '}
-            {!isPresenting && (
-              <span data-fared={tone}>
-                <span aria-hidden="true">{MARKS[tone]} </span>
-                {capitalized(clauseOf(verdict))}.
-              </span>
-            )}{' '}
-            {verdict.caveats.length > 0 && <small>{verdict.caveats[0]}</small>}
-          </button>
-        )
-      })}
+      {listed.map((trial) => (
+        <Row key={trial.names[1]} trial={trial} onOpen={open} />
+      ))}
       <p role="status">
-        {status === 'busy' && 'Replaying your actions…'}
+        {status === 'trying' && 'Replaying your actions…'}
+        {status === 'checking' && trials.length > 0 && 'Trying other seeds, to tell a cause from chance…'}
         {status === 'slow' && (
           <>
             This run takes long to replay.{' '}
@@ -164,8 +127,32 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
         )}
       </p>
       <Names title="Also different" trials={further} onOpen={open} />
+      <Names title="Different only by chance" trials={chance} onOpen={open} />
+      <Names title="The same in this run, but not in others" trials={hidden} onOpen={open} />
       <Names title="No difference in this run" trials={same} onOpen={open} />
     </div>
+  )
+}
+
+/** A result gets its mark when other seeds agree. */
+function Row({ trial, onOpen }: { trial: Trial; onOpen(trial: Trial): void }) {
+  const { names, verdict, luck } = trial
+  // The hall is to guess the result.
+  const isPresenting = useStore((s) => s.presenting !== null)
+  const doubt = luck && doubtText(verdict, luck)
+  const tone = luck && !doubt ? toneOf(verdict, 1, luck) : 'plain'
+  const note = (!isPresenting && doubt) || verdict.caveats[0]
+  return (
+    <button type="button" className="what-if-trial" onClick={() => onOpen(trial)}>
+      <strong>{names[1]}</strong>{' '}
+      {!isPresenting && (
+        <span data-fared={tone}>
+          <span aria-hidden="true">{MARKS[tone]} </span>
+          {capitalized(resultSentences(verdict))}
+        </span>
+      )}{' '}
+      {note && <small>{note}</small>}
+    </button>
   )
 }
 

@@ -1,13 +1,12 @@
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
-import { damageText } from '../../../contract/run/damage.ts'
-import { saysOf, sentenceOf } from '../../../contract/what-if/verdict.ts'
+import { withFullStop } from '../../../contract/situation/sentences.ts'
+import { saysOf, sentenceOf } from '../../../contract/what-if/sentences.ts'
 import type { Subject } from '../../../contract/narration/explain.ts'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
 import { useLeading } from '../../frame/caption/beat.ts'
-import { damageNow } from '../../frame/stage/damage-now.ts'
 import { TwoStages } from '../../frame/stage/TwoStages.tsx'
 import { PopoverButton } from '../../play/survey/PopoverButton.tsx'
 import { Arrived } from '../Arrived.tsx'
@@ -90,24 +89,23 @@ function GoOn({ side }: { side: 0 | 1 }) {
 function Result({ side }: { side: 0 | 1 }) {
   const verdict = useCompare((s) => s.verdict)
   const results = useMemo(() => (verdict ? resultsOf(verdict, side) : []), [verdict, side])
-  const damage = useCompare(({ sides }) => sides && damageText(damageNow({ ...sides[side], run: sides[side].value })))
+  const luck = useCompare((s) => s.luck)
   const earlier = useCompare(({ sides, playing }) => {
     const at = sides?.[side].frame?.moment.at
     if (playing || verdict === null || at !== verdict.stills[side]) return null
     return at < Math.max(verdict.at, results[0]?.at ?? 0) && formatInstant(at)
   })
   if (verdict === null) return null
-  const tone = toneOf(verdict, side)
+  const tone = toneOf(verdict, side, luck)
   const subject = results.find((one) => one.subject)?.subject
   return (
     <div className="what-if-result">
       <span data-fared={tone}>
         <span aria-hidden="true">{MARKS[tone]} </span>
         {saysOf(results)
-          .map((says) => `${capitalized(says)}.`)
+          .map((says) => withFullStop(capitalized(says)))
           .join(' ')}
       </span>{' '}
-      {damage && !results.some(({ id }) => id === 'rules') && <span data-fared="bad">{damage}. </span>}
       {earlier && <small>Shown earlier, at {earlier}. </small>}
       <div data-picture="none">
         <PopoverButton title="Why?" text="Why?" className="link-button">
@@ -133,7 +131,6 @@ function Conclusion({ isCovered }: { isCovered: boolean }) {
   const isJudging = useCompare((s) => s.isJudging)
   const problem = useCompare((s) => s.problem)
   const arrival = useCompare((s) => s.arrival)
-  const main = verdict?.told[0]
   const heading = verdict === null ? 'Replaying both runs…' : sentenceOf(names[1], verdict, luck)
   return (
     <div className="what-if-words" role="status">
@@ -147,9 +144,9 @@ function Conclusion({ isCovered }: { isCovered: boolean }) {
       {!isCovered && verdict && (
         <p>
           {verdict.caveats.length > 0 && <strong>With the change: {verdict.caveats.slice(0, 2).join(' ')} </strong>}
-          {main === undefined && 'The runs may still differ on the way. Timeline has every difference.'}
-          {main && (luck ? luckText(main, luck) : isJudging && 'Was it luck? Trying other seeds…')}{' '}
-          {luck && luck.runs.length > 0 && (
+          {verdict.remark && <strong>{verdict.remark} </strong>}
+          {luck ? luckText(verdict, luck) : isJudging && 'Was it chance? Trying other seeds…'}{' '}
+          {luck?.of && luck.runs.length > 0 && (
             <button type="button" className="what-if-link" data-picture="none" onClick={openChart}>
               Many runs
             </button>

@@ -13,7 +13,7 @@ import { capitalized, worseOf } from './words.ts'
 export function openLuckChart(): void {
   const { sides, verdict, luck, until } = useCompare.getState()
   const lab = useStore.getState().lab?.engine
-  const main = verdict?.told[0]
+  const main = luck?.of
   if (!lab || !sides || !verdict || !luck || !main) return
   const { id, state, says, generally = says } = worseOf(main)
   const amount = isOfAmounts(main) ? worseOf(main).amount : undefined

@@ -1,4 +1,4 @@
-import { castName, type Micros, type Sentence } from '../../../kit/index.ts'
+import { castName, type LostWrite, type Micros, type Sentence } from '../../../kit/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
 import type { AnswerView, GossipView } from '../view-model/view-types.ts'
@@ -8,6 +8,9 @@ export const readIn = ({ details }: Sentence) =>
 
 export const hasWrongAction = ({ lostWrites }: GossipView, lines: readonly Sentence[]): boolean =>
   lostWrites.length > 0 || lines.some((line) => readIn(line)?.missing)
+
+export const lostActions = ({ lostWrites }: GossipView): LostWrite[] =>
+  lostWrites.map(({ name, lostAt }) => ({ name: `“${name}”`, at: lostAt, promised: false }))
 
 /** The write or read of Ada or Ben that an event line tells. */
 export function requestIn(line: Sentence & { at: Micros }, { lostWrites }: GossipView) {

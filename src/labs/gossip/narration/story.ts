@@ -15,7 +15,7 @@ import { beliefOf, isLive, MAX_MATRIX } from '../view-model/beliefs.ts'
 import { readText } from '../view-model/read.ts'
 import { newestRumour } from '../view-model/spread.ts'
 import { stampOf, valueIn } from '../protocol/stamps.ts'
-import { FACT } from './facts.ts'
+import { type Accusation, FACT } from './facts.ts'
 import { unreachableDoubters } from './reachability.ts'
 import type { Action, Gossip, Note } from '../types.ts'
 
@@ -23,19 +23,24 @@ import type { Action, Gossip, Note } from '../types.ts'
 export function story(event: Event<Gossip>, world: World<Gossip>): Sentence | null {
   if (event.type !== 'noted') return null
   const sentence = noteSentence(event.process, event.note, world)
-  return sentence && { ...linkOf(event.process, event.note), ...sentence }
+  return sentence && { ...linkOf(event.process, event.note, world), ...sentence }
 }
 
 /** A told event as a link of the chain below the headline. */
-function linkOf(id: ProcessId, note: Note): Partial<Sentence> {
+function linkOf(id: ProcessId, note: Note, world: World<Gossip>): Partial<Sentence> {
+  const accused = (step: Accusation['step'], node: ProcessId) => {
+    const isDown = !world.has(node) || world.status(node) === 'down'
+    const details: Accusation = { type: 'accusation', step, by: id, node, isDown }
+    return { fact: FACT[step], details }
+  }
   switch (note.type) {
     case 'probeFailed':
       return { brief: `${id} got no ack from ${note.node}` }
     case 'suspects':
-      return { brief: `${id} suspected ${note.node}`, fact: FACT.suspected }
+      return { brief: `${id} suspected ${note.node}`, ...accused('suspected', note.node) }
     case 'declares':
     case 'misses':
-      return { brief: `${id} declared ${note.node} dead`, isTurn: true, fact: FACT.declared }
+      return { brief: `${id} declared ${note.node} dead`, isTurn: true, ...accused('declared', note.node) }
     case 'refutes':
       return { brief: `${id} refuted`, fact: FACT.refuted }
     case 'joined':

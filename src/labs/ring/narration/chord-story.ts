@@ -9,12 +9,24 @@ export function chordStory(event: Event<Ring>, world: World<Ring>): Sentence | n
   const told = tell(id, note, world)
   if (told === null) return null
   const sentence = { ...told, details: { type: note.type } }
+  if (note.type === 'lookedUp') {
+    const details: Lookup = { type: note.type, key: note.query.id, hops: note.query.path.length - 1 }
+    return { ...told, details }
+  }
   if (note.type === 'forwarded') return { ...sentence, brief: `${id} asked n${note.to}` }
   if (note.type === 'forgot') return { ...sentence, brief: `${id} dropped n${note.node}`, isTurn: true }
   return note.type === 'newSuccessor'
     ? { ...sentence, brief: `${id} now points at n${note.node}`, isTurn: true }
     : sentence
 }
+
+interface Lookup {
+  type: 'lookedUp'
+  key: number
+  hops: number
+}
+
+export const lookupIn = ({ details }: Sentence) => (details?.type === 'lookedUp' ? (details as Lookup) : null)
 
 function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {
   switch (note.type) {

@@ -2,7 +2,8 @@ import { must } from '../../../base/assert.ts'
 import { ms } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
-import type { Trial, WhatIfJob, WhatIfNews } from '../../../engine/what-if/what-if-job.ts'
+import type { Trial } from '../../../contract/what-if/trials.ts'
+import type { WhatIfJob, WhatIfNews } from '../../../engine/what-if/what-if-job.ts'
 import { beginWhatIf } from '../../../engine/what-if/what-if.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
@@ -11,10 +12,16 @@ import { Player } from '../free-play/player.testing.ts'
 export const newsOf = async (lab: AnyLab, job: WhatIfJob): Promise<WhatIfNews[]> =>
   [...(await beginWhatIf(lab, job))].filter((news) => typeof news !== 'number')
 
-/** All that the menu tries. */
-export async function trialsOf(timeline: Timeline): Promise<Trial[]> {
-  const news = await newsOf(timeline.lab, { run: timeline.run(), at: timeline.moment.at })
-  return news.flatMap((one) => (one.type === 'tried' ? one.trial : []))
+/** All that the menu tries. Other seeds are played only if `withLuck` is set. */
+export async function trialsOf(timeline: Timeline, withLuck = false): Promise<Trial[]> {
+  const trials = new Map<string, Trial>()
+  for (const news of await beginWhatIf(timeline.lab, { run: timeline.run(), at: timeline.moment.at })) {
+    if (typeof news === 'number') continue
+    if (news.type === 'triedAll' && !withLuck) break
+    if (news.type === 'tried') trials.set(news.trial.names[1], news.trial)
+    if (news.type === 'checked') trials.set(news.name, { ...must(trials.get(news.name), 'a trial'), luck: news.luck })
+  }
+  return [...trials.values()]
 }
 
 /** Plays in what *Experiment* opens. A number waits for so many milliseconds. */

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { sortTrials } from '../../../app/compare/what-if/listed.ts'
 import { luckText } from '../../../app/compare/what-if/words.ts'
 import { must } from '../../../base/assert.ts'
 import { Random, stream } from '../../../base/random.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { reportOf } from '../../../contract/what-if/report.ts'
-import { clauseOf, sentenceOf, stageInstant } from '../../../contract/what-if/verdict.ts'
-import type { Trial } from '../../../engine/messages.ts'
+import { clauseOf, sentenceOf } from '../../../contract/what-if/sentences.ts'
+import { sortTrials, type Trial } from '../../../contract/what-if/trials.ts'
+import { stageInstant } from '../../../contract/what-if/verdict.ts'
 import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { unscripted } from '../../../engine/what-if/what-if.ts'
@@ -49,15 +49,15 @@ function fingerprintAt(lab: AnyLab, run: Trial['runs'][0], at: number): string {
 }
 
 it.each([
-  ['a follower returns', /^n1 stays leader, and Ada’s x = 2 takes \d+ ms, not \d+ ms$/],
-  ['a read on a cut-off leader', /^Ada reads the old x = 1/],
-  ['two crashes', /^Ada’s x = 1 is not confirmed/],
+  ['a follower returns', /^n1 stays leader, and Ada’s write x = 2 takes \d+ ms, not \d+ ms$/],
+  ['a read on a cut-off leader', /^Ada reads the old value x = 1/],
+  ['two crashes', /^Ada’s write x = 1 is not confirmed/],
   ['a write at three sites', /^Ada waits 1\d\d ms, not \d\d ms$/],
   ['news spreads', /^all know “deploy” after \d+ rounds, not \d$/],
   ['a broken link', /^g[12] suspects g[12], which is alive$/],
   ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
-  ['two of three copies are down', /^Ada’s alice = Oslo is saved$/],
+  ['two of three copies are down', /^Ada’s write alice = Oslo is saved$/],
   ['an owner returns', /^the copies of 1 key still differ$/],
   ['a join', /^n5 takes its share from 4 servers$/],
   ['a join by modulo', /^the servers must move 8 keys, not 2$/],
@@ -75,9 +75,7 @@ it('does not take an election at the end for the outcome', async () => {
     'a lossy twin',
   )
   const { verdict } = trial
-  expect(luckText(must(verdict.told[0], 'a wait'), await luckOf('raft', trial))).toMatch(
-    /8 of 20 other runs, and 8 did not get that far/,
-  )
+  expect(luckText(verdict, await luckOf('raft', trial))).toMatch(/8 of 20 other runs, and 8 did not get that far/)
   expect(verdict.outcomes[1]).toContainEqual(expect.objectContaining({ id: 'majority', state: 'none' }))
   expect(clauseOf(verdict)).toMatch(/^Ada waits/)
 })
@@ -99,13 +97,13 @@ it('shows each side before a later request takes the place of the compared one',
   expect(shown).toMatchObject([{ key: 'corn' }, { key: 'corn' }])
 })
 
-it('shows a write that survives after the fault that loses it, and names it once', async () => {
+it('shows a write that survives after the fault that loses it', async () => {
   const { run, script } = must((await scenariosOf('kafka')).get('planned-loss'), 'a scenario')
   const timeline = new Timeline(labOf('kafka'), run, { script })
   timeline.seek(SECOND)
   const { verdict } = must((await trialsOf(timeline))[0], 'a cure')
   expect(verdict.stills).toEqual([verdict.at, verdict.at])
-  expect(clauseOf(verdict)).toMatch(/succeeds, but it takes \d+ ms/)
+  expect(clauseOf(verdict)).toMatch(/^no acknowledged write is lost, instead of 1, but .* takes \d+ ms/)
 })
 
 describe('a fair twin', () => {

@@ -1,0 +1,23 @@
+import { type Evidence, lossesIn } from '../../check/answers/judge-answers.ts'
+import { accessOf } from '../../check/answers/store-access.ts'
+import type { OperationRecord } from '../../check/history.ts'
+import type { AnyLab } from '../definition/definition.ts'
+import type { LostWrite } from './result.ts'
+
+/** All lost writes, oldest first, also those that the settings or the operator allowed. Only some labs need the `view`. */
+export function lostWritesOf(lab: AnyLab, evidence: Evidence, view: () => unknown): LostWrite[] {
+  const ofRequests = lossesIn(lab, evidence).map(({ operation, at, promised }): LostWrite => {
+    const record = evidence.operations.find(({ id }) => id === operation)
+    return { name: record && writeName(lab, record), at, promised, subject: { type: 'operation', id: operation } }
+  })
+  return [...ofRequests, ...(lab.lostActions?.(view()) ?? [])].toSorted((a, b) => a.at - b.at)
+}
+
+function writeName(lab: AnyLab, record: OperationRecord): string {
+  const access = lab.history && accessOf(lab.history, record)
+  const isPlain = access?.does === 'write' && access.values.length === 1
+  return isPlain ? `${access.key} = ${access.values[0]}` : `“${lab.operationText(record.what)}”`
+}
+
+export const lostWritesText = (count: number): string =>
+  count > 1 ? `${count} acknowledged writes are lost` : `${count || 'no'} acknowledged write is lost`

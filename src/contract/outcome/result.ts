@@ -1,0 +1,120 @@
+import type { Micros } from '../../base/units.ts'
+import type { OperationRecord } from '../../check/history.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
+import type { LabTypes, World } from '../../kernel/types.ts'
+import type { Inputs } from '../controls/control.ts'
+import type { Subject } from '../narration/explain.ts'
+import { asSentence } from '../situation/sentences.ts'
+import type { Situation } from '../situation/situation.ts'
+import type { SuggestionContext, ToldEvent } from '../situation/suggestion.ts'
+
+/** What came of a run up to one moment: its results, worst first. Every summary of a run reads this list. */
+export type RunOutcome = readonly RunResult[]
+
+/** Green, amber and red: all is well, the settings or the faults allow this harm, or a promise is broken. */
+export type Grade = 'fine' | 'allowed' | 'broken'
+
+/** A broken rule, lost writes, a wrong or a failed answer, something that cannot go on, or a result of the lab's own. */
+export type ResultKind = 'rule' | 'loss' | 'wrong' | 'failed' | 'stuck' | 'lab'
+
+/** One part of an outcome. Two runs are compared by the results that have the same id. */
+export interface RunResult {
+  id: string
+  /** What it is about, to complete “nothing changes in …”: `who holds the lock`. */
+  topic: string
+  /** A clause in the present tense that can be read alone: `n2 and n4 both act as leader`. An amount comes last. */
+  says: string
+  /** Set if `says` is one or more whole sentences. */
+  isSentence?: true
+  /** The same for any seed, if `says` has a name or number that chance decides: `two servers act as leader`. */
+  generally?: string
+  /** For a result that only some runs have: the clause for a run without it. */
+  otherwise?: string
+  /** Defaults to `lab`. */
+  kind?: ResultKind
+  /** Defaults to `fine`. Something that is still under way is fine. */
+  grade?: Grade
+  /** It is fine, but less welcome than its other states, like a change of leader. */
+  isSetback?: boolean
+  /** Another result tells the same bad news, so lists leave this one out. */
+  isRepeat?: boolean
+  /** Orders the results of one grade. A wrong answer has 100, a failed request 60, a stuck system 50, and a wait 20. */
+  weight: number
+  /** Two runs differ if their states do, or else if their amounts differ clearly. */
+  state?: string
+  /** Tells results of the same state apart: the names of the broken rules. */
+  which?: string
+  amount?: Amount
+  /** Of an answer: who asks what. By this, two runs that ask at different instants are paired. */
+  request?: string
+  /** What *Why?* explains. */
+  subject?: Subject | undefined
+  /** When the stage shows it. Something that does not happen has no instant. */
+  at?: Micros | undefined
+  /** When its client makes the next request. */
+  replacedAt?: Micros
+  /** The stage shows it at all later instants too. */
+  lasts?: boolean
+  /** Both runs end up alike, so the difference shows when the first gets there. */
+  isRace?: boolean
+  /** The picks and the part of the view with which the stage shows it. */
+  inputs?: Inputs
+  window?: Readonly<Record<string, number>>
+}
+
+/** Less is better. */
+export interface Amount {
+  value: number
+  unit: string
+  /** What is measured: `Time until a new leader`. */
+  title: string
+  /** The least difference that counts. */
+  margin: number
+}
+
+/** A write that was acknowledged to its client, and that no server will return any more. */
+export interface LostWrite {
+  /** `x = 5`. Absent if a long run no longer keeps the request. */
+  name?: string | undefined
+  at: Micros
+  /** Whether these settings promise that it cannot happen. */
+  promised: boolean
+  subject?: Subject
+}
+
+/** A run up to one moment, with the facts that its headline has. */
+export interface Played<T extends LabTypes> {
+  world: World<T>
+  view: T['view']
+  context: SuggestionContext
+  situation: Situation
+  /** The commands of the user or a script, without those that prepare an experiment. */
+  actions: readonly TimedCommand<T>[]
+  /** A long run keeps its first and its latest event lines, and the failures between them. */
+  lines: readonly ToldEvent[]
+  /** A long run keeps the latest requests. */
+  operations: readonly OperationRecord[]
+}
+
+/** The few results that a lab's stage is about. */
+export type LabResults<T extends LabTypes> = (run: Played<T>) => readonly (RunResult | false | null | undefined)[]
+
+export const gradeOf = ({ grade = 'fine' }: RunResult): Grade => grade
+
+export const isBad = (result: RunResult): boolean => gradeOf(result) !== 'fine'
+
+/** How bad it is. A wrong answer or a loss is worse than a refusal, even if the settings allow both. */
+export function severityOf(result: RunResult): number {
+  if (result.grade === 'broken') return 4
+  if (result.grade === 'allowed') return result.kind === 'wrong' || result.kind === 'loss' ? 3 : 2
+  return result.isSetback ? 1 : 0
+}
+
+export const worstFirst = (results: readonly RunResult[]): RunOutcome =>
+  results.toSorted((a, b) => severityOf(b) - severityOf(a) || b.weight - a.weight)
+
+/** The amber and red results, worst first. */
+export const badNews = (outcome: RunOutcome): RunOutcome => outcome.filter((one) => isBad(one) && !one.isRepeat)
+
+/** The words in which every reader tells it. */
+export const resultText = ({ says }: Pick<RunResult, 'says'>): string => asSentence(says)

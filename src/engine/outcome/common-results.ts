@@ -1,0 +1,130 @@
+import type { Micros } from '../../base/units.ts'
+import type { Violation } from '../../check/monitor.ts'
+import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
+import { isBad, type LostWrite, type RunResult } from '../../contract/outcome/result.ts'
+import { type Situation, toneOf } from '../../contract/situation/situation.ts'
+import type { LabTypes, World } from '../../kernel/types.ts'
+import type { Watched } from '../messages.ts'
+
+/** Joins the first two, and counts the rest. */
+function firstTwo(names: readonly string[], count = names.length): string {
+  const shown = names.slice(0, 2)
+  return count > shown.length ? `${shown.join(', ')} and ${count - shown.length} more` : shown.join(' and ')
+}
+
+function brokenRules(monitors: readonly string[]): Pick<RunResult, 'topic' | 'kind' | 'which' | 'says'> {
+  const names = [...new Set(monitors)].map((name) => `“${name}”`)
+  const says = names.length > 1 ? `the rules ${firstTwo(names)} are broken` : `the rule ${names[0]} is broken`
+  return { topic: 'the rules', kind: 'rule', which: names.toSorted().join(), says }
+}
+
+/** The rules that these settings promise. */
+export function rules(violations: readonly Violation[]): RunResult {
+  const [first] = violations
+  if (first === undefined)
+    return { id: 'rules', topic: 'the rules', state: 'kept', weight: 0, says: 'no rule is broken' }
+  return {
+    id: 'rules',
+    ...brokenRules(violations.map(({ monitor }) => monitor)),
+    state: 'broken',
+    grade: 'broken',
+    weight: 90,
+    generally: 'a rule is broken',
+    at: first.at,
+    subject: { type: 'event', seq: first.seq },
+  }
+}
+
+/** Rules that did not hold, in a run that does not promise them. That is no violation. */
+export function unpromisedRules(watched: readonly Watched[], violations: readonly Violation[], now: Micros) {
+  const failed = watched
+    .filter(({ monitor, upshot }) => upshot?.held === false && !violations.some((one) => one.monitor === monitor))
+    .map(({ monitor }) => monitor)
+  if (failed.length === 0) return undefined
+  const { says, ...rest } = brokenRules(failed)
+  return {
+    id: 'unpromised rules',
+    ...rest,
+    says: `${says} (not guaranteed in this run)`,
+    otherwise: 'no rule is broken',
+    generally: 'a rule that is not guaranteed is broken',
+    state: 'broken',
+    grade: 'allowed',
+    weight: 85,
+    at: now,
+  } satisfies RunResult
+}
+
+export function lostWrites(lost: readonly LostWrite[]): RunResult {
+  const [first] = lost
+  const common = { id: 'lost writes', topic: 'the lost writes', kind: 'loss' } as const
+  const amount = { title: 'Lost writes', value: lost.length, unit: 'writes', margin: 1 }
+  if (first === undefined) return { ...common, state: 'none', amount, weight: 0, says: lostWritesText(0) }
+  const names = lost.flatMap(({ name }) => name ?? [])
+  return {
+    ...common,
+    state: 'lost',
+    amount,
+    grade: lost.some(({ promised }) => promised) ? 'broken' : 'allowed',
+    weight: 105,
+    says: lostWritesText(lost.length) + (names.length > 0 ? ` (${firstTwo(names, lost.length)})` : ''),
+    generally: 'an acknowledged write is lost',
+    at: lost.at(-1)?.at,
+    lasts: true,
+    subject: first.subject,
+  }
+}
+
+export function runningServers(world: World<LabTypes>): RunResult | undefined {
+  const servers = world.ids('server')
+  if (servers.length === 0 || servers.some((id) => world.status(id) !== 'down')) return undefined
+  return {
+    id: 'servers',
+    topic: 'the running servers',
+    kind: 'stuck',
+    grade: 'allowed',
+    state: 'none',
+    weight: 65,
+    says: 'no server is up',
+    otherwise: 'a server is still up',
+    at: world.now,
+  }
+}
+
+/**
+ * The lab's headline. It is bad news if the headline is amber or red, so no summary can be calmer than the stage.
+ * @param others The results that may tell the same in more exact words.
+ */
+export function headline(situation: Situation, others: readonly RunResult[], now: Micros): RunResult {
+  const { state, text, tells, about } = situation
+  const tone = toneOf(situation)
+  // A wrong answer or a broken rule has its own result.
+  const isWarning = state === 'stuck' || (tells === undefined && (tone === 'bad' || tone === 'allowed'))
+  const isTold = (one: RunResult) =>
+    isBad(one) && (state === 'broken' || (one.kind ?? 'stuck') === 'stuck' || one.kind === 'lab')
+  const isRepeat = others.some(isTold)
+  const process = about?.[0]
+  return {
+    id: 'headline',
+    topic: 'whether it is stuck',
+    says: text,
+    isSentence: true,
+    state: state === 'stuck' ? 'stuck' : isWarning ? 'harmed' : 'going',
+    weight: isWarning && !isRepeat ? 48 : 1,
+    at: now,
+    subject: process === undefined ? undefined : { type: 'process', process },
+    ...(isWarning && {
+      kind: state === 'stuck' ? 'stuck' : 'lab',
+      grade: state === 'broken' && tone === 'bad' ? 'broken' : 'allowed',
+      generally: state === 'stuck' ? 'the system is stuck' : 'the run ends with a warning',
+      isRepeat,
+    }),
+  }
+}
+
+/** Says so if a long run has more answers than were judged. */
+export function leftOut(answered: number, judged: number): RunResult | undefined {
+  if (answered <= judged) return undefined
+  const says = `this run is long, so ${answered - judged} of its ${answered} answers were not judged one by one`
+  return { id: 'left out', topic: 'the answers', says, weight: 0 }
+}

@@ -1,0 +1,81 @@
+import { withNames } from '../../base/names.ts'
+import { judgeAnswers } from '../../check/answers/judge-answers.ts'
+import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { namerOf } from '../../contract/narration/namer.ts'
+import { lostWritesOf } from '../../contract/outcome/lost-writes.ts'
+import { type LabResults, type RunOutcome, type RunResult, worstFirst } from '../../contract/outcome/result.ts'
+import type { Situate } from '../../contract/situation/situation.ts'
+import { actionsIn } from '../../contract/what-if/actions.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+import { situationNow } from '../pace/situation-now.ts'
+import { evidenceOf } from '../timeline/judge-timeline.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+import { otherAnswers, ownAnswers } from './answers.ts'
+import { headline, leftOut, lostWrites, rules, runningServers, unpromisedRules } from './common-results.ts'
+
+/** The parts of a lab that tell an outcome. They load on demand. */
+export interface OutcomeParts {
+  situate: Situate<unknown> | undefined
+  results: LabResults<LabTypes> | undefined
+}
+
+export async function loadOutcomeParts(lab: AnyLab): Promise<OutcomeParts> {
+  const [situate, results] = await Promise.all([lab.situation?.(), lab.results?.()])
+  return { situate, results }
+}
+
+/** Judging a read scans the history, so only this many of a workload's latest answers are judged. */
+const JUDGED = 500
+
+/** What came of the run up to the timeline's moment, with people's names as on the page. */
+export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
+  const { lab, world, witness } = timeline
+  const { situate = () => ({ state: 'calm', text: '', suggestions: [] }), results } = parts
+  const { view, context, situation } = situationNow(timeline, { situate, inputs: {}, selected: null, window: {} })
+  return withNames(namerOf(lab, world), () => {
+    const evidence = evidenceOf(timeline)
+    const isKnown = ({ seq }: { seq: number }) => seq <= timeline.seq
+    const lines = (witness.near ?? timeline.chronicle).stories.filter(isKnown)
+    const operations = evidence.operations.filter(({ callSeq }) => callSeq <= timeline.seq)
+    const played = { world, view, context, situation, actions: actionsSoFar(timeline), lines, operations }
+    const found = [
+      ...requestResults(timeline, situation.state === 'stuck'),
+      lostWrites(lostWritesOf(lab, evidence, () => view)),
+      rules(context.violations),
+      unpromisedRules(witness.watched(), context.violations, world.now),
+      runningServers(world),
+      ...(results?.(played) ?? []),
+    ].flatMap((one) => one || [])
+    return worstFirst(situation.text === '' ? found : [...found, headline(situation, found, world.now)])
+  })
+}
+
+const actionsSoFar = (timeline: Timeline) => actionsIn(timeline.run()).filter(({ at }) => at <= timeline.moment.at)
+
+/** The requests that the user or a script has made so far. */
+export function ownRequests(timeline: Timeline) {
+  const asked = new Set(actionsSoFar(timeline).map(({ at }) => at))
+  const { records } = timeline.chronicle.history
+  return records.filter(({ byCommand, call, callSeq }) => byCommand && asked.has(call) && callSeq <= timeline.seq)
+}
+
+/** All of the user's answers that the run keeps, and the latest of a workload. */
+export const judgedAnswers = (timeline: Timeline): JudgedAnswer[] =>
+  judgeAnswers(timeline.lab, evidenceOf(timeline), JUDGED, Infinity)
+
+/** The results that depend only on what clients were told. */
+export function requestResults(timeline: Timeline, isOverdue: boolean): RunResult[] {
+  const { lab, chronicle, witness } = timeline
+  const own = ownRequests(timeline)
+  const ids = new Set(own.map(({ id }) => id))
+  const answers = judgedAnswers(timeline)
+  const all = chronicle.history.records
+  const later = all.filter(({ returnSeq }) => (returnSeq ?? 0) > timeline.seq).length
+  const omitted = leftOut(witness.near?.answered ?? chronicle.answered - later, answers.length)
+  return [
+    ...ownAnswers(lab, { own, all, answers, isOverdue }),
+    ...otherAnswers(answers.filter(({ operation }) => !ids.has(operation))),
+    ...(omitted ? [omitted] : []),
+  ]
+}

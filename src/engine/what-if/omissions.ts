@@ -1,0 +1,133 @@
+import { who, whoAll } from '../../base/names.ts'
+import { same } from '../../check/plain.ts'
+import type { AnyLab } from '../../contract/definition/definition.ts'
+import { isSetting } from '../../contract/pace/played.ts'
+import { wholeSites } from '../../contract/sites/sites.ts'
+import { linkKey, serversIn, targetsOf } from '../../contract/what-if/actions.ts'
+import type { Variation, WhatIfModel } from '../../contract/what-if/model.ts'
+import { setupAt } from '../../contract/what-if/variation.ts'
+import type { Command } from '../../kernel/command.ts'
+import { isPreparation, type Run } from '../../kernel/run.ts'
+import type { LabTypes } from '../../kernel/types.ts'
+
+/** Only this many of the latest faults, decisions and changes of settings are left out, each on its own. */
+const MOST_OMITTED = 3
+
+/** The commands that one click gave. `first` is the index of the first. */
+interface Click {
+  first: number
+  group: readonly Command<LabTypes>[]
+}
+
+function clicksIn({ commands }: Run<LabTypes>): Click[] {
+  return commands.flatMap((timed, first) => {
+    if (timed.joined || isPreparation(timed)) return []
+    let end = first + 1
+    while (commands[end]?.joined) end++
+    return { first, group: commands.slice(first, end).map(({ command }) => command) }
+  })
+}
+
+/** The latest first. `describe` returns the words that follow “Without”, or null to skip a click. */
+function omissions(run: Run<LabTypes>, describe: (command: Command<LabTypes>, click: Click) => string | null) {
+  const labelled = clicksIn(run).flatMap((click) => {
+    const label = click.group[0] && describe(click.group[0], click)
+    return label ? { ...click, label } : []
+  })
+  return labelled
+    .slice(-MOST_OMITTED)
+    .toReversed()
+    .map(({ first, group, label }): Variation => {
+      const ends = group.map((fault) => run.commands.findIndex((one, i) => i > first && isEndOf(fault, one.command)))
+      return { label, isRemoved: true, omits: [...group.map((_, i) => first + i), ...ends] }
+    })
+}
+
+/** Leaves out each of the last faults, with the commands that end it. */
+export function withoutFaults(run: Run<LabTypes>): Variation[] {
+  const joined = run.commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
+  const servers = serversIn({ processes: [...run.setup.processes, ...joined] })
+  return omissions(run, (command, { group }) => {
+    if (faultText(command, '') === null) return null
+    const ids = [...new Set(group.flatMap((one) => targetsOf(one, servers)))]
+    return faultText(command, namesOf(run, ids), ids.length)
+  })
+}
+
+/** Leaves out each of an operator's last decisions. A restart counts as one if it follows a decision of the lab's. */
+export function withoutDecisions(run: Run<LabTypes>, model: WhatIfModel<LabTypes> | undefined): Variation[] {
+  const decisionOf = (command: Command<LabTypes>) =>
+    (command.type === 'act' && model?.decision?.(command.action, command.process)) || null
+  const since = run.commands.findIndex(({ command }) => decisionOf(command) !== null)
+  if (since < 0) return []
+  return omissions(run, (command, { first, group }) => {
+    const decision = group.map(decisionOf).find(Boolean)
+    if (decision || command.type !== 'restart' || first < since) return decision ?? null
+    const restarted = group.flatMap((one) => (one.type === 'restart' ? one.process : []))
+    return `restarting ${namesOf(run, restarted)}`
+  })
+}
+
+const NETWORK_WORDS: Readonly<Record<string, string>> = { loss: 'the message loss', latency: 'the network’s delay' }
+
+/** Leaves out each of the user's last changes of settings, unless one of the `tried` variations already undoes it. */
+export function withoutSettings(lab: AnyLab, run: Run<LabTypes>, tried: readonly Variation[]): Variation[] {
+  const end = setupAt(lab, run)
+  return omissions(run, (command, { first }) => {
+    const timed = run.commands[first]
+    if (timed === undefined || !isSetting(timed)) return null
+    if (command.type === 'disk') return 'changing the disks'
+    const before = setupAt(lab, { ...run, commands: run.commands.slice(0, first) })
+    const part = command.type === 'configure' ? 'config' : 'network'
+    const was = before[part] as Record<string, unknown>
+    const given = command.type === 'configure' ? command.config : command.type === 'network' ? command.settings : {}
+    const keys = Object.keys(given).filter((key) => !same(was[key], (end[part] as typeof was)[key]))
+    const undoes = (one: Variation) => keys.every((key) => same((one[part] as typeof was | undefined)?.[key], was[key]))
+    if (keys.length === 0 || tried.some(undoes)) return null
+    const label = lab.settings.find(({ key }) => keys.includes(key))?.label
+    if (part === 'network') return `changing ${NETWORK_WORDS[keys[0] ?? ''] ?? 'the network'}`
+    return `changing ${label === undefined ? 'the settings' : `“${label}”`}${keys.length > 1 && label ? ' and other settings' : ''}`
+  })
+}
+
+function namesOf({ setup }: Run<LabTypes>, ids: readonly string[]): string {
+  const sites = wholeSites(setup, ids).map((site) => setup.sites?.[site]?.name)
+  if (sites.length === 1 && ids.length > 1) return `${sites[0]}`
+  return ids.length > 2 ? `${ids.length} servers` : whoAll(ids).join(' and ')
+}
+
+function isEndOf(fault: Command<LabTypes>, later: Command<LabTypes>): boolean {
+  if (fault.type === 'cut' && later.type === 'mend') {
+    const cut = new Set(fault.links.map(linkKey))
+    return later.links.every((link) => cut.has(linkKey(link)))
+  }
+  if (fault.type === 'crash') return later.type === 'restart' && later.process === fault.process
+  return (
+    (fault.type === 'pause' || fault.type === 'stall') && later.type === 'resume' && later.process === fault.process
+  )
+}
+
+/** Follows “Without”. Null if the command is no fault. */
+function faultText(command: Command<LabTypes>, names: string, count = 0): string | null {
+  switch (command.type) {
+    case 'crash':
+    case 'pause':
+    case 'stall':
+      return `the ${command.type} of ${names || who(command.process)}`
+    case 'cut':
+      if (count === 2 && command.links.length <= 2) return `the cut between ${names}`
+      return count === 1 || count === 2 ? `cutting ${names} off` : 'the cut'
+    case 'wipe':
+      return `wiping the disk of ${names}`
+    case 'slow':
+      return command.factor > 1 ? `slowing ${names} down` : null
+    case 'clock':
+      return `changing the clock of ${who(command.process)}`
+    case 'link':
+      return `changing the link between ${names}`
+    case 'message':
+      return command.do === 'drop' ? 'dropping the message' : null
+    default:
+      return null
+  }
+}
