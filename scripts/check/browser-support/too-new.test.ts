@@ -29,3 +29,7 @@ it('accepts what the oldest browsers have', () => {
   expect(tooNewIn('.a:hover{height:9dvh;fill:color-mix(in oklab,red,oklch(.5 0 0))}', 'css').size).toBe(0)
   expect(tooNewIn('URL.canParse(e)&&t.showPopover(),structuredClone(n.toSorted())', 'js').size).toBe(0)
 })
+
+it('does not take a minified class for an interface', () => {
+  expect(tooNewIn('throw new ML(e)', 'js').size).toBe(0)
+})

@@ -94,7 +94,8 @@ const SCRIPT_NAMES = [
   /\b[a-z-]+\((?:from\b)?/g,
   /(?<=[{,])\w+:/g,
   /(?<=[{,])\w+:["'`][a-z-]+/g,
-  /(?<![\w.$])[A-Za-z]\w{3,}(?=\(|\.\w)|(?<=new )\w+/g,
+  // Shorter names are the minifier's, which may call a class `ML`.
+  /(?<![\w.$])[A-Za-z]\w{3,}(?=\(|\.\w)|(?<=new )\w{4,}/g,
   /(?<![\w.$])\w{3,}\.\w+/g,
   /\.\w{4,}\(/g,
 ]
