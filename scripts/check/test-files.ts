@@ -10,8 +10,12 @@ const SAMPLES = '/sample.testing.ts'
  * - `unsampled`: the quick check without the files that `long` runs in full.
  * - `timed`: tests that depend on the wall clock or on the machine's speed.
  * - `properties`: property tests, to run them with another `PROPERTY_SEED`.
+ *
+ * In any mode, `TEST_LIST` may name a file that lists the tests to run, one on each line.
  */
 export function testFiles(mode: string): { include: string[]; exclude: string[] } {
+  const list = process.env['TEST_LIST']
+  if (list !== undefined) return { include: readFileSync(list, 'utf8').split('\n'), exclude: [] }
   if (mode === 'long') return { include: [LONG, ...containing(SAMPLES)], exclude: [] }
   if (mode === 'timed') return { include: [TIMED, ...containing("MODE === 'timed'")], exclude: [] }
   if (mode === 'properties') return { include: containing("'fast-check'"), exclude: [LONG, TIMED] }
