@@ -15,7 +15,7 @@ import { isInShard, readShard } from '../../src/cli/shards/shard.ts'
 import { isTestedInFull } from '../../src/kit/testing/exhaustive.testing.ts'
 import { labsWithFaultPlans } from '../../src/tests/labs/support/fault-plans.testing.ts'
 import { FIREFOX } from './browser.mjs'
-import { failedSolutions } from './exercises.ts'
+import { failedSolutions, SOLUTION_SEEDS } from './exercises.ts'
 import { checkUnderFaults } from './under-faults.ts'
 import { checkImpossibleChallenges } from './impossible-challenges.ts'
 import { huntMistakes } from './hunt-mistakes.ts'
@@ -26,7 +26,6 @@ const MISTAKEN_RUNS = 200
 const SCENARIO_SEEDS = 200
 /** Seeds of each lesson; one that fixes its seed has that alone. */
 const LESSON_SEEDS = 20
-const SOLUTION_SEEDS = 600
 const WALK_STEPS = 20_000
 const WORKBENCH = 'workbench'
 const PACKAGE_CHECK = fileURLToPath(new URL('package-check.mjs', import.meta.url))

@@ -12,6 +12,8 @@ import { lab } from '../../src/labs/workbench/lab.ts'
 import type { Wrong } from '../../src/labs/workbench/tests/wrong-programs.testing.ts'
 
 const FOLDER = join(import.meta.dirname, '../../src/labs/workbench')
+/** Seeds of each solution in the long check and the release check, which runs this file. */
+export const SOLUTION_SEEDS = 600
 const open = lab.withPrograms?.(trustedBox()) as AnyLab
 
 export function exerciseOf(name: ExerciseName): Exercise {
@@ -68,3 +70,6 @@ export async function failedSolutions(seeds: number): Promise<number> {
   }
   return failed
 }
+
+if (process.argv[1]?.endsWith('exercises.ts') === true)
+  process.exitCode = (await failedSolutions(SOLUTION_SEEDS)) === 0 ? 0 : 1

@@ -1,0 +1,113 @@
+// What the release check has done so far, and what follows from it. No function here runs anything.
+import type { Selection } from '../../check/changes/select.ts'
+
+/** How many programs run side by side, unless a step needs the machine alone. */
+export const LANES = 2
+
+export interface Step {
+  name: string
+  /** The program and its arguments. If the step has passed before, it gets that tree and the changes since. */
+  command: (earlier?: { tree: string; fix: Selection }) => readonly [string, ...string[]]
+  isAffected: (fix: Selection) => boolean
+  /** Whether it uses one core, and does not depend on the wall clock. */
+  sharesMachine?: boolean
+  env?: Record<string, string>
+}
+
+/** A number of seeds for each kind of random run. */
+export interface Seeds {
+  faults: number
+  scenarios: number
+  lessons: number
+}
+
+export const NO_SEEDS: Seeds = { faults: 0, scenarios: 0, lessons: 0 }
+
+export interface LabRuns {
+  /** The files that these runs are valid for, as a Git tree. */
+  tree: string
+  passed: Seeds
+  /** Where the runs go on, counted from the first seed. After a failure, that is the seed that failed. */
+  next: Seeds
+  seconds: number
+  hasFailed: boolean
+}
+
+export interface Progress {
+  /** The commit of the release before this one. */
+  lastRelease: string
+  firstSeed: number
+  /** `tree` is missing until the step has passed. `seconds` is the step's part of the budget. */
+  steps: Record<string, { tree?: string; seconds: number }>
+  labs: Record<string, LabRuns>
+}
+
+/** What a lab's process reports after some seconds of runs. */
+export interface Slice {
+  passed: Seeds
+  hasFailed: boolean
+}
+
+/** Keeps the results that the changes since they were made cannot affect, and marks them as valid for `tree`. */
+export function carryOver(
+  progress: Progress,
+  tree: string,
+  steps: readonly Step[],
+  changesSince: (tree: string) => Selection,
+): void {
+  for (const step of steps) {
+    const done = progress.steps[step.name]
+    if (done?.tree !== undefined && done.tree !== tree && !step.isAffected(changesSince(done.tree))) done.tree = tree
+  }
+  for (const [lab, runs] of Object.entries(progress.labs)) {
+    if (runs.tree !== tree && affectsRuns(changesSince(runs.tree), lab))
+      Object.assign(runs, { passed: NO_SEEDS, seconds: 0 })
+    runs.tree = tree
+  }
+}
+
+/** Whether a fix can change what `program` finds in a lab. */
+export const affectsRuns = (fix: Selection, lab: string, program = 'scripts/release/check/random-runs.ts'): boolean =>
+  fix.labsWithAffectedRuns.includes(lab) || fix.affected.has(program)
+
+/** A step keeps the time of its first pass, so that a quick repeat after a fix gives the other labs no new work. */
+export function recordStep(progress: Progress, step: Step, seconds: number, passedOn: string | undefined): void {
+  const before = progress.steps[step.name]
+  const tree = passedOn ?? before?.tree
+  const charged = before?.tree === undefined ? seconds / (step.sharesMachine ? LANES : 1) : before.seconds
+  progress.steps[step.name] = { seconds: charged, ...(tree !== undefined && { tree }) }
+}
+
+export function recordSlice(runs: LabRuns, { passed, hasFailed }: Slice, seconds: number): void {
+  const plus = (seeds: Seeds): Seeds => ({
+    faults: seeds.faults + passed.faults,
+    scenarios: seeds.scenarios + passed.scenarios,
+    lessons: seeds.lessons + passed.lessons,
+  })
+  Object.assign(runs, { passed: plus(runs.passed), next: plus(runs.next), seconds: runs.seconds + seconds, hasFailed })
+}
+
+export const secondsOfSteps = ({ steps }: Progress): number =>
+  Object.values(steps).reduce((sum, { seconds }) => sum + seconds, 0)
+
+/**
+ * Divides the time that the steps have left among the labs, in seconds of one lane. An unchanged lab gets one share, and
+ * a changed one from two to four, by its number of changed lines.
+ */
+export function shareTime(seconds: number, changedLines: ReadonlyMap<string, number>): Map<string, number> {
+  const most = Math.max(...changedLines.values())
+  const shares = [...changedLines].map(([lab, lines]) => [lab, lines === 0 ? 1 : 2 + (2 * lines) / most] as const)
+  const total = shares.reduce((sum, [, share]) => sum + share, 0)
+  return new Map(shares.map(([lab, share]) => [lab, (Math.max(0, seconds) * LANES * share) / total]))
+}
+
+/** An interruption loses at most this much of a lab's runs. */
+const LONGEST_SLICE = 60
+/** A fix shifts all shares a little. That is no reason to start a lab again. */
+const ENOUGH = 0.9
+
+/** The seconds of a lab's next slice, or null if it has had its time. Even with no time, a lab gets one slice. */
+export function nextSlice({ seconds, hasFailed }: LabRuns, share: number): number | null {
+  if (seconds > 0 && seconds >= share * ENOUGH && !hasFailed) return null
+  return Math.min(LONGEST_SLICE, Math.max(0, share - seconds))
+}
