@@ -68,7 +68,7 @@ test('Checks marks the rule that three generals break, and the win of four', asy
   await lab.doTask('Remove L3')
   await lab.playStory()
   await expect(rule).toContainText(/broken.*C orders to attack, and L1 decides to retreat.*3 generals are too few/)
-  await expect(tab).toContainText('1 broken')
+  await expect(tab).toContainText(/\d to look at/)
   await page.getByRole('button', { name: /^L2 tells L1/ }).press('Enter')
   await expect(lab.caption).toContainText('Three generals cannot guarantee this')
   await expect(rule).toHaveAttribute('data-state', 'open')

@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test'
 import { Lab } from '../../src/playwright/lab.ts'
+import { openDeck, slideNumber } from '../embed/reveal-deck.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
@@ -20,7 +21,7 @@ test('a run stands beside its twin, which a hall can guess and the user can go o
   })
 
   const view = page.getByRole('main', { name: 'What if…' })
-  const preVote = button(page, 'With pre-vote n1 stays leader.')
+  const preVote = button(page, /^With pre-vote n1 stays leader\./)
   await button(page, 'What if…').click()
   await preVote.click()
   await expect(view.getByRole('region', { name: 'With pre-vote' }).getByRole('list')).toContainText(/n1, leader/)
@@ -54,4 +55,47 @@ test('a run stands beside its twin, which a hall can guess and the user can go o
   await expect.poll(async () => (await lab.state()).world).toMatchObject({ config: { preVote: true } })
   await button(page, 'Back to it').click()
   await expect.poll(async () => (await lab.state()).world).toMatchObject({ config: { preVote: false } })
+})
+
+test('the badge, Checks, What if and Many runs tell one outcome', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  const own = new Lab(page)
+  for (const id of ['n2', 'n3', 'n4']) await own.crash(id)
+  await own.advance(1_000)
+  const news = 'no majority is left, so no more writes commit'
+  await expect(page.locator('.top-inspect .badge.warn')).toHaveAttribute('title', new RegExp(`^${news}`, 'i'))
+  await expect((await lab.inspect('Checks')).getByRole('region', { name: 'So far' })).toContainText(news.slice(1))
+
+  await page.keyboard.press('v')
+  const menu = page.getByRole('dialog', { name: 'What if…' })
+  await expect(menu.locator('[data-fared="good"]').first()).toContainText('leads a majority')
+  await page.keyboard.press('Escape')
+
+  await button(page, 'Many runs').click()
+  await expect(page.getByRole('heading', { level: 2, name: `My run: how often ${news}` })).toBeVisible()
+  await expect(page.getByText('100 of 100 runs were affected')).toBeVisible()
+  await page.reload()
+  await expect(page.getByRole('heading', { level: 2, name: `My run: how often ${news}` })).toBeVisible()
+})
+
+test('on a slide, a click plays a run and its twin, and the next one leaves', async ({ lab, page }) => {
+  await lab.open('?lab=raft&sandbox')
+  const own = new Lab(page)
+  await own.dispatch({ isolate: 'n2' })
+  await own.advance(1_500)
+  await own.dispatch({ heal: 'all' })
+  await page.keyboard.press('v')
+  await button(page, /^With pre-vote/).click()
+  await page.getByRole('main', { name: 'What if…' }).getByRole('button', { name: 'Share' }).click()
+  const { hash } = new URL(await page.getByRole('textbox', { name: 'Link' }).inputValue())
+
+  await openDeck(page, [`<netsplit-lab src="/${hash}" clicker></netsplit-lab>`, 'The end'])
+  const view = page.frameLocator('iframe').getByRole('main', { name: 'What if…' })
+  await expect(view.getByRole('heading', { level: 2 })).toHaveText('With pre-vote: what happens?')
+  await page.keyboard.press('PageDown')
+  await expect(view.getByRole('button', { name: 'Pause' })).toBeVisible()
+  await expect(view.getByRole('heading', { level: 2 })).toContainText('n1 stays leader')
+  expect(await slideNumber(page)).toBe(0)
+  await page.keyboard.press('PageDown')
+  expect(await slideNumber(page)).toBe(1)
 })

@@ -23,6 +23,7 @@ const LAZY: Record<string, string[]> = {
     'app/core/answers/judge-page.ts',
     'app/frame/caption/free-play.ts',
     'app/frame/dock/HiddenControls.tsx',
+    'app/inspect/side/ChecksBadge.tsx',
     'app/page/caption/FaultTags.tsx',
     'app/page/caption/Phases.tsx',
     'app/page/caption/Spoken.tsx',

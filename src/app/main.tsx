@@ -72,9 +72,11 @@ async function openPastedLink(): Promise<void> {
 /** Restores the run after a reload, or opens what the URL names. */
 async function openPage(): Promise<void> {
   // Embedded labs neither save nor restore runs, because they share storage with the tab's other iframes.
-  if (embedded) willOpen(import('./share/embed/embedded.ts').then((m) => m.startEmbedded(location.search, firstFrame)))
   const before = embedded ? null : runBefore(queryOfRun())
-  const restored = await openAddress(location.search, location.hash, before)
+  const opening = openAddress(location.search, location.hash, before)
+  if (embedded)
+    willOpen(import('./share/embed/embedded.ts').then((m) => m.startEmbedded(location.search, firstFrame, opening)))
+  const restored = await opening
   if (!embedded) await followOwnCourse(!restored)
   const { followAddress, openPageOfAddress } = await following
   if (!embedded) followAddress()

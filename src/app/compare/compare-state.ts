@@ -40,6 +40,8 @@ export interface CompareState {
   isJudging: boolean
   /** In a presentation, the twin is hidden until the next click. */
   isCovered: boolean
+  /** On a slide, the first step covers the twin in the same way. */
+  isAsking: boolean
   hasTimeline: boolean
   /** The comparison event by event. It is made when Timeline opens. */
   comparison: Comparison | null
@@ -63,6 +65,7 @@ export const NOTHING_COMPARED: CompareState = {
   luck: null,
   isJudging: false,
   isCovered: true,
+  isAsking: false,
   hasTimeline: false,
   playing: false,
   window: { from: 0, to: SECOND },

@@ -6,6 +6,7 @@ import { viewOf } from '../core/keep/shared-view.ts'
 import { useStore } from '../core/store.ts'
 import { type Promised, standOfBoth, startComparing } from './compare-controller.ts'
 import { useCompare } from './compare-state.ts'
+import { followHost } from './what-if/on-slide.ts'
 
 /** A comparison to share, with the lab of its first run. */
 export interface Packed {
@@ -41,6 +42,8 @@ export async function sharedComparison(): Promise<Packed | null> {
   }
   return { lab: state.lab.engine, shared, address: (await addressOf(shared)).address }
 }
+
+followHost()
 
 /** Opens the comparison that was shared with the current run. */
 export function openComparison({ run, plan, fired, moment, fingerprint, futures, beside }: SharedRun): void {

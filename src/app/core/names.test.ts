@@ -34,7 +34,7 @@ it('exports all damage, and names a server but not a key that looks like its id'
   }
   const words = withNames(namerOf({}, run as never), () => splitWordings(`${who('n1')} reads n1`), true)
   const broken = [withPageText({ ...words, monitor: 'Reads', nodes: [], at: 0, seq: 1 })]
-  const damage = { broken, wiped: [], other: ['New cluster forced'] }
+  const damage = { lost: 0, broken, wiped: [], other: ['New cluster forced'] }
   expect(forExport(damage, true)).toMatchObject({ broken: [{ text: 'fra-1 reads n1' }], other: damage.other })
   expect(forExport(damage, false).broken[0]?.text).toBe('n1 reads n1')
 })

@@ -71,10 +71,14 @@ export const StageArea = memo(function StageArea() {
 
 /** A scenario's caption and a talk leave out the header's count of broken rules. */
 function marksDamage(state: PageState): boolean {
-  const { scenario, outline, violations, run, presenting, embedded } = state
+  const { scenario, outline, violations, run, frame, presenting, embedded } = state
   if (narratorOf(state) === 'cues') return outline?.breaksRule === true || violations.length > 0
   const isTalk = scenario ? scenario.playback.pace === 'replay' : presenting !== null || embedded
-  return isTalk && (violations.length > 0 || run?.commands.some(({ command }) => command.type === 'wipe') === true)
+  if (!isTalk) return false
+  const hasLoss = frame?.watched.some(({ wrongAnswers }) => wrongAnswers?.some(({ verdict }) => verdict === 'lost'))
+  return (
+    violations.length > 0 || hasLoss === true || run?.commands.some(({ command }) => command.type === 'wipe') === true
+  )
 }
 
 /** On a slide there is no top bar to say what this is. */

@@ -169,8 +169,6 @@ interface Analyses<T extends LabTypes> {
   readonly studies?: Readonly<Record<string, () => Promise<Study>>>
   /** The questions that many runs answer. Loaded on demand. */
   surveys?(): Promise<readonly Survey<T>[]>
-  /** For surveys, where requests are actions and no operations: whether a write is lost, or a read was stale. */
-  hasWrongAction?(view: T['view'], lines: readonly Sentence[]): boolean
   /** The lost writes of a lab whose writes are actions on a server, and no operations. */
   lostActions?(view: T['view']): readonly LostWrite[]
   /** Hints for hunts. Loaded when a hunt starts. */
@@ -246,6 +244,7 @@ interface IgnoredFields {
   readonly firstSteps?: readonly FirstStep[]
   readonly firstStepsNeed?: number
   readonly firstStepsUpTo?: number
+  readonly hasWrongAction?: unknown
 }
 
 /** The part of a lab needed to set up, simulate and draw a run. The library's `defaultSetup` needs no more. */

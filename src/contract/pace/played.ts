@@ -1,5 +1,5 @@
 import { type Micros, SECOND } from '../../base/units.ts'
-import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { RunOutcome } from '../outcome/result.ts'
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { Inputs } from '../controls/control.ts'
@@ -41,7 +41,7 @@ export interface Outcome {
 /** What a deck says about a whole run. */
 export interface RunSummary {
   actions: readonly NonNullable<Outcome['action']>[]
-  answers: readonly JudgedAnswer[]
+  outcome: RunOutcome
   /** When the cluster could take no write, if the lab can tell. `to` is null if that lasts. */
   stops: readonly { from: Micros; to: Micros | null }[]
 }

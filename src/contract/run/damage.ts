@@ -4,9 +4,12 @@ import type { Violation } from '../../check/monitor.ts'
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { Sentence } from '../narration/sentence.ts'
+import type { LostWrite } from '../outcome/result.ts'
 
-/** The bad news that no later calm undoes. Every export carries it. */
+/** The part of an outcome that no later calm undoes, with the wipes behind it. Every export carries it. */
 export interface Damage {
+  /** The number of lost writes. */
+  lost: number
   /** The first violation of each rule. */
   broken: readonly Violation[]
   wiped: readonly ProcessId[]
@@ -14,12 +17,13 @@ export interface Damage {
   other?: readonly string[]
 }
 
-export const NO_DAMAGE: Damage = { broken: [], wiped: [] }
+export const NO_DAMAGE: Damage = { lost: 0, broken: [], wiped: [] }
 
 interface Known {
   commands: readonly TimedCommand<LabTypes>[]
   stories: readonly (Pick<Sentence, 'kind' | 'command' | 'about' | 'damage'> & { seq: number; at: Micros })[]
   violations: readonly Violation[]
+  lost: readonly LostWrite[]
 }
 
 /** Of each rule, up to the event `seq`. */
@@ -30,7 +34,7 @@ export function firstViolations(violations: readonly Violation[], seq: number): 
 }
 
 /** The damage up to the event `seq`, at the instant `now`. */
-export function damageOf({ commands, stories, violations }: Known, seq: number, now: Micros): Damage {
+export function damageOf({ commands, stories, violations, lost }: Known, seq: number, now: Micros): Damage {
   const isRefused = (line: Known['stories'][number]) =>
     stories.some((next) => next.kind === 'refusal' && next.seq === line.seq + 1)
   const wiped = commands.flatMap(({ at, command }) => {
@@ -43,7 +47,7 @@ export function damageOf({ commands, stories, violations }: Known, seq: number, 
     return isDone ? command.process : []
   })
   const other = [...new Set(stories.flatMap((line) => (line.seq <= seq && line.damage) || []))]
-  return { broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
+  return { lost: lost.length, broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
 }
 
 /** The page's damage for a file: with the user's own names, or only with ids. */
@@ -52,11 +56,12 @@ export const forExport = (damage: Damage, hasNames: boolean): Damage => ({
   broken: damage.broken.map((one) => ({ ...one, text: (hasNames && one.reported) || (one.withIds ?? one.text) })),
 })
 
-/** `6 rules broken, 3 disks wiped`, or empty. */
-export function damageText({ broken, wiped, other = [] }: Damage): string {
+/** `2 writes lost, 6 rules broken, 3 disks wiped`, or empty. */
+export function damageText({ lost, broken, wiped, other = [] }: Damage): string {
   const rules = broken.length > 1 ? `${broken.length} rules broken` : broken[0] && `Rule “${broken[0].monitor}” broken`
   const disks = wiped.length > 0 && `${wiped.length} ${wiped.length > 1 ? 'disks' : 'disk'} wiped`
-  return [...other, rules, disks].filter(Boolean).join(', ')
+  const writes = lost > 0 && `${lost} acknowledged ${lost > 1 ? 'writes' : 'write'} lost`
+  return [writes, ...other, rules, disks].filter(Boolean).join(', ')
 }
 
 export const brokenText = ({ at, monitor, text }: Violation): string =>

@@ -102,6 +102,9 @@ const partTexts = ({ costs }: Question, rows: readonly PlayedRow[]): string[] =>
       : `The mean time ${label} shows no clear difference: ${least === most ? least : `${least} to ${most}`}.`
   })
 
+const isUniform = ({ runs, started, least, greatest }: RowSummary): boolean =>
+  runs > 1 && runs === started && least.value === greatest.value
+
 const CHANCE = ' That may be chance.'
 
 /** Compares the highest median with the lowest. If the rows have different fair shares, each counts against its own. */
@@ -117,6 +120,8 @@ function mediansText(question: Question, rows: readonly PlayedRow[]): string {
     figureText(question, row, row.summary) + (isRelative ? ` (${amountText(scoreOf(row))} times the fair share)` : '')
   const fair = question.fair && !isRelative ? ` The fair share is ${amountText(fairOf(high), question.unit)}.` : ''
   const among = ranked.every(({ runs }) => runs.every(hasStarted)) ? '' : ' of the other runs'
+  if (rows.every(({ summary }) => summary.least.value === high.summary.least.value && isUniform(summary)))
+    return `Every run gives the same result: ${figure(high)}.${fair}`
   const lead = `The median${among} is ${figure(high)}`
   if (high === low) return `${lead} with ${high.name}.${fair}`
   if (figure(high) === figure(low))

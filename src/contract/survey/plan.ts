@@ -12,11 +12,12 @@ import { keptStartProblem, loadStart } from '../start/read-start.ts'
 import { startText } from '../start/start-of.ts'
 import { askedBy } from './comparisons.ts'
 import { missingProcess } from './missing-process.ts'
-import { BROKEN, REPORTED, runMetrics } from './run-metrics.ts'
+import { BROKEN, REPORTED, resultIdOf, runMetrics } from './run-metrics.ts'
 import { basisText, sameSetting, settingText, variableSettings, withSettings } from './settings.ts'
 import type { Question, SurveySettings } from './survey.ts'
 
 export const MAX_ROWS = 8
+const LONGEST_RESULT = 120
 const MAX_SEEDS = 100_000
 const LAST_SEED = 4_294_967_295
 /** The sum of the servers of all runs. A run with a metric counts once for each `WORK_TIME` of its length. */
@@ -32,8 +33,11 @@ export interface SeedRange {
 /** The runs of one row, as plain data. */
 export interface SurveyJob {
   run: Run<LabTypes>
-  /** One of the lab's surveys, or a metric of the run with its commands and this script. */
-  measure: { survey: string } | { metric: string; script: Script; until: Micros }
+  /**
+   * One of the lab's surveys, or a metric of the run with its commands and this script. `says` has the words for a
+   * metric that counts a result: `two servers act as leader`.
+   */
+  measure: { survey: string } | { metric: string; says?: string | undefined; script: Script; until: Micros }
   /** The chosen comparison, which may have a script of its own. */
   compare?: string | undefined
   /** Makes it a row of *If a site fails*. */
@@ -166,7 +170,10 @@ export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Pr
       surveys.map(({ id }) => `${lab.id}/${id}`).join(' or ') || `a metric, because ${lab.id} has no surveys`
     return survey ? ok(survey) : fail(`survey: expected ${names}, found “${lab.id}/${measure.survey.slice(0, 60)}”`)
   }
-  const metric = runMetrics(lab).find(({ name }) => name === measure.metric)
+  const counted = resultIdOf(measure.metric) === undefined ? undefined : measure.says?.slice(0, LONGEST_RESULT)
+  const metric = counted
+    ? ({ name: measure.metric, label: `how often ${counted}`, unit: 'count' } as const)
+    : runMetrics(lab).find(({ name }) => name === measure.metric)
   const names = runMetrics(lab).map(({ name }) => name)
   if (metric === undefined)
     return fail(`metric: expected one of ${names.join(', ')}, found “${measure.metric.slice(0, 60)}”`)
@@ -180,6 +187,7 @@ export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Pr
     axis: unit === 'ms' || unit === '%' ? `${metric.label}, in ${unit}` : metric.label,
     unit,
     ...(metric.name === BROKEN && { answers: ['unbroken', 'broken'] as const }),
+    ...(counted && { answers: ['not affected', 'affected'] as const, unit: 'runs' }),
     missing: 'no value',
     costs: [],
     comparisons: [],

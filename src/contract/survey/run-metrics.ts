@@ -18,6 +18,14 @@ export const REPORTED: Record<RunMetric['unit'], { unit: string; size: number }>
 
 export const BROKEN = 'broken'
 
+const OF_RESULT = 'result:'
+
+/** The metric that counts the runs in which this result of the outcome is bad news. */
+export const metricOfResult = (id: string): string => OF_RESULT + id
+
+export const resultIdOf = (metric: string): string | undefined =>
+  metric.startsWith(OF_RESULT) ? metric.slice(OF_RESULT.length) : undefined
+
 /** The metrics of every run of a lab. */
 export function runMetrics(lab: AnyLab): RunMetric[] {
   const metrics = lab.metrics ?? []

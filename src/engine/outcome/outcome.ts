@@ -29,7 +29,7 @@ export async function loadOutcomeParts(lab: AnyLab): Promise<OutcomeParts> {
 const JUDGED = 500
 
 /** What came of the run up to the timeline's moment, with people's names as on the page. */
-export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
+export function outcomeOf(timeline: Timeline, parts: OutcomeParts, judged = JUDGED): RunOutcome {
   const { lab, world, witness } = timeline
   const { situate = () => ({ state: 'calm', text: '', suggestions: [] }), results } = parts
   const { view, context, situation } = situationNow(timeline, { situate, inputs: {}, selected: null, window: {} })
@@ -40,7 +40,7 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
     const operations = evidence.operations.filter(({ callSeq }) => callSeq <= timeline.seq)
     const played = { world, view, context, situation, actions: actionsSoFar(timeline), lines, operations }
     const found = [
-      ...requestResults(timeline, situation.state === 'stuck'),
+      ...requestResults(timeline, situation.state === 'stuck', judged),
       lostWrites(lostWritesOf(lab, evidence, () => view)),
       rules(context.violations),
       unpromisedRules(witness.watched(), context.violations, world.now),
@@ -61,15 +61,15 @@ export function ownRequests(timeline: Timeline) {
 }
 
 /** All of the user's answers that the run keeps, and the latest of a workload. */
-export const judgedAnswers = (timeline: Timeline): JudgedAnswer[] =>
-  judgeAnswers(timeline.lab, evidenceOf(timeline), JUDGED, Infinity)
+export const judgedAnswers = (timeline: Timeline, judged = JUDGED): JudgedAnswer[] =>
+  judgeAnswers(timeline.lab, evidenceOf(timeline), judged, Infinity)
 
 /** The results that depend only on what clients were told. */
-export function requestResults(timeline: Timeline, isOverdue: boolean): RunResult[] {
+export function requestResults(timeline: Timeline, isOverdue: boolean, judged = JUDGED): RunResult[] {
   const { lab, chronicle, witness } = timeline
   const own = ownRequests(timeline)
   const ids = new Set(own.map(({ id }) => id))
-  const answers = judgedAnswers(timeline)
+  const answers = judgedAnswers(timeline, judged)
   const all = chronicle.history.records
   const later = all.filter(({ returnSeq }) => (returnSeq ?? 0) > timeline.seq).length
   const omitted = leftOut(witness.near?.answered ?? chronicle.answered - later, answers.length)

@@ -1,9 +1,7 @@
-import { withNames } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
-import { namerOf } from '../../contract/narration/namer.ts'
 import { actionsOf, type RunSummary, settingsApart } from '../../contract/pace/played.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import { loadOutcomeParts, outcomeOf } from '../outcome/outcome.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { tellAction } from './tell-action.ts'
@@ -14,15 +12,16 @@ export async function lookForSummary(shown: Timeline, until: Micros) {
   const { lab } = shown
   const run = shown.run()
   const takesWrites = (await lab.tests?.())?.takesWrites
+  const parts = await loadOutcomeParts(lab)
   function* sumUp(): Work<{ type: 'summary'; summary: RunSummary }> {
     const timeline = new Timeline(lab, run, { recorders: pageRecorders })
     const actions = []
     for (const action of actionsOf(lab, run.commands, { speed: 0, apart: settingsApart(lab, run.commands) }))
       if (action.at < until) actions.push(yield* tellAction(timeline, run, action))
     yield* seek(timeline, until)
-    const answers = withNames(namerOf(lab, timeline.world), () => judgeTimeline(timeline))
+    const outcome = outcomeOf(timeline, parts)
     const stops = takesWrites ? yield* stopsOf(new Timeline(lab, run), takesWrites, actions[0]?.at ?? until, until) : []
-    return { type: 'summary', summary: { actions, answers, stops } }
+    return { type: 'summary', summary: { actions, outcome, stops } }
   }
   return inSlices(sumUp())
 }

@@ -1,15 +1,16 @@
 import { must } from '../../base/assert.ts'
-import { isWrong } from '../../check/answers/judged-answer.ts'
+import type { Micros } from '../../base/units.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { labAt } from '../../contract/definition/rules.ts'
+import { isBad, type RunOutcome, type RunResult } from '../../contract/outcome/result.ts'
 import { askedBy } from '../../contract/survey/comparisons.ts'
 import { seeded, type SurveyJob } from '../../contract/survey/plan.ts'
-import { REPORTED, runMetrics } from '../../contract/survey/run-metrics.ts'
+import { REPORTED, resultIdOf, runMetrics } from '../../contract/survey/run-metrics.ts'
 import type { Dot, Measurement } from '../../contract/survey/survey.ts'
 import { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { measured } from '../metrics/measured.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import { loadOutcomeParts, outcomeOf } from '../outcome/outcome.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import { unhashed } from '../timeline/unhashed.ts'
@@ -30,14 +31,26 @@ export async function surveyPlayer(newest: AnyLab, job: SurveyJob): Promise<(see
     }
   }
   const { metric, script, until } = measure
-  const column = runMetrics(lab).findIndex(({ name }) => name === metric)
-  const { size } = REPORTED[must(runMetrics(lab)[column], `a metric called ${metric}`).unit]
+  const parts = await loadOutcomeParts(lab)
+  const valueOf = valueReader(lab, metric, until)
   return (seed) => {
     const setup = { ...run.setup, seed }
     const timeline = new Timeline(lab, { ...run, setup }, { script, spacing: 0, recorders, metrics: true })
     timeline.seek(until)
+    const outcome = outcomeOf(timeline, parts, JUDGED)
+    return { seed, value: valueOf(timeline, outcome), costs: [], commands: [], ...failuresOf(timeline, outcome) }
+  }
+}
+
+function valueReader(lab: AnyLab, metric: string, until: Micros) {
+  const resultId = resultIdOf(metric)
+  if (resultId !== undefined)
+    return (_: Timeline, outcome: RunOutcome) => Number(outcome.some((one) => one.id === resultId && isBad(one)))
+  const column = runMetrics(lab).findIndex(({ name }) => name === metric)
+  const { size } = REPORTED[must(runMetrics(lab)[column], `a metric called ${metric}`).unit]
+  return (timeline: Timeline) => {
     const value = measured(timeline, until)[column] ?? null
-    return { seed, value: value === null ? null : value / size, costs: [], commands: [], ...failuresOf(timeline) }
+    return value === null ? null : value / size
   }
 }
 
@@ -46,13 +59,10 @@ const OVERDUE = 2
 /** Judging a read scans the whole history, so only the latest answers are judged, and those that a monitor names. */
 const JUDGED = 2000
 
-function hasWrongAnswer(timeline: Timeline): boolean {
-  const { lab, world, chronicle } = timeline
-  if (lab.hasWrongAction?.(lab.observe(world, {}, chronicle), chronicle.stories)) return true
-  return judgeTimeline(timeline, JUDGED).some(isWrong)
-}
+const isWrongAnswer = (result: RunResult): boolean =>
+  isBad(result) && (result.kind === 'wrong' || result.kind === 'loss')
 
-function failuresOf(timeline: Timeline): Pick<Measurement, 'failures' | 'requests' | 'refusal'> {
+function failuresOf(timeline: Timeline, outcome: RunOutcome): Pick<Measurement, 'failures' | 'requests' | 'refusal'> {
   const { violations, refusals, history } = timeline.chronicle
   const { all, failed, unknown } = timeline.metrics().latency
   const dueBefore = timeline.world.now - OVERDUE * (all?.max ?? 0)
@@ -61,7 +71,7 @@ function failuresOf(timeline: Timeline): Pick<Measurement, 'failures' | 'request
   return {
     failures: {
       broken: Number(violations.length > 0),
-      wrong: Number(violations.length === 0 && hasWrongAnswer(timeline)),
+      wrong: Number(violations.length === 0 && outcome.some(isWrongAnswer)),
       refused: Number(refusal !== undefined),
       unfinished: Number(timeline.hasScriptLeft),
       unanswered,

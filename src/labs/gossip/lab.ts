@@ -21,7 +21,7 @@ import { verbs } from './scripting/verbs.ts'
 import type { Gossip } from './types.ts'
 import { controls } from './view-model/controls.ts'
 import { lane } from './view-model/lane.ts'
-import { hasWrongAction, lostActions } from './narration/request-in.ts'
+import { lostActions } from './narration/request-in.ts'
 import { observe } from './view-model/observe.ts'
 
 export const lab: Lab<Gossip> = {
@@ -91,7 +91,6 @@ export const lab: Lab<Gossip> = {
   arrival,
   routineText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
-  hasWrongAction,
   lostActions,
   whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,

@@ -45,7 +45,11 @@ export function useStill(still: Still): { run: StagedRun | undefined; problem: s
     const engine: SideEngine = new SideEngine(side, { at }, other ? other.until + 1 : null, {
       put(told, isWanted) {
         const missed = told.expectations.find(({ ok }) => ok === false)
-        setProblem(missed ? `This run fails its expectation: ${missed.text}.` : damageText(damageNow(told)))
+        setProblem(
+          missed
+            ? `This run fails its expectation: ${missed.text}.`
+            : damageText(damageNow({ ...told, lab: useStore.getState().lab })),
+        )
         setRun({ ...told, name: nameIds(name), value: told.run, choice, own })
         if (isWanted) arrived()
       },

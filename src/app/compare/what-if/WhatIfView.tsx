@@ -20,14 +20,14 @@ import '../../play/survey/survey.css'
 import '../compare.css'
 import './what-if.css'
 
-const cover = (isCovered: boolean): void => useCompare.setState({ isCovered })
+const cover = (isCovered: boolean): void => useCompare.setState({ isCovered, isAsking: false })
 
 /** A run beside its twin, in the place of stage, caption and dock. `share` is the content of its *Share*. */
 export function WhatIfView({ share }: { share: ReactNode }) {
   const root = useRef<HTMLElement>(null)
   const embedded = useStore((s) => s.embedded)
   const isPresenting = useStore((s) => s.presenting !== null)
-  const isCovered = useCompare((s) => s.isCovered) && isPresenting
+  const isCovered = useCompare((s) => s.isAsking || (s.isCovered && isPresenting))
   const isBusy = useCompare((s) => s.isJudging)
   useCompareKeys()
   const leave = () => actions.openDialog(null)

@@ -13,6 +13,7 @@ import { NUMBERS } from '../../../ui/numbers.ts'
 import { Switch } from '../../../ui/controls/Switch.tsx'
 import { HuntSection } from '../hunt/HuntSection.tsx'
 import { SearchSection } from '../search/SearchSection.tsx'
+import { OutcomeSection } from './OutcomeSection.tsx'
 import { useThrottled } from '../../frame/controls/use-throttled.ts'
 import '../../frame/controls/settings.css'
 import '../../frame/controls/settings-checks.css'
@@ -22,7 +23,7 @@ const COUNT_MS = 500
 const NO_ONE: readonly ProcessId[] = []
 const NOBODY: Frame['watched'] = []
 
-/** Lists the monitored properties, violated ones first, and the scenario's expectations. */
+/** The run's outcome, then the monitored properties, violated ones first, and the scenario's expectations. */
 export function ChecksPanel() {
   const monitors = useStore(watching)
   const violations = useStore((s) => s.violations)
@@ -48,6 +49,7 @@ export function ChecksPanel() {
   )
   return (
     <>
+      <OutcomeSection />
       {monitors.some(isBroken) && (
         <section className="checks" aria-labelledby="broken-title">
           <h3 id="broken-title">Broken</h3>
@@ -83,9 +85,9 @@ interface WatchedProps {
 }
 
 function Watched({ monitor, watched, violations }: WatchedProps) {
-  const { ok, state, detail } = violations.length > 0 ? BROKEN : statusOf(watched)
+  const { ok, state, detail, isAllowed } = violations.length > 0 ? BROKEN : statusOf(watched)
   return (
-    <Check ok={ok} name={monitor.name} state={state}>
+    <Check ok={ok} name={monitor.name} state={state} isAllowed={isAllowed}>
       <p>{monitor.says}</p>
       {detail && (
         <p>
@@ -105,6 +107,8 @@ interface Status {
   ok: boolean | null
   state: string
   detail?: string
+  /** It is broken, but these settings do not promise it. */
+  isAllowed?: boolean
 }
 
 const BROKEN: Status = { ok: false, state: 'broken' }
@@ -112,7 +116,8 @@ const BROKEN: Status = { ok: false, state: 'broken' }
 /** The status of a property without a violation. One that is not promised can be broken all the same. */
 function statusOf(watched: WatchedProps['watched']): Status {
   const { undecided, unpromised, upshot, events = 0 } = watched ?? {}
-  if (upshot?.held === false) return { ...BROKEN, detail: `${upshot.text}. ${unpromised ?? ''}` }
+  if (upshot?.held === false)
+    return { ...BROKEN, state: 'broken, not promised', isAllowed: true, detail: `${upshot.text}. ${unpromised ?? ''}` }
   if (undecided) return { ok: null, state: `undecided · ${undecided}` }
   if (unpromised) return { ok: null, state: `not promised · ${unpromised}` }
   return upshot
@@ -129,20 +134,20 @@ function Expected({ expectation: { text, ok, at } }: { expectation: ExpectationR
   )
 }
 
-function Check({
-  ok,
-  name,
-  state,
-  children,
-}: {
+interface CheckProps {
   ok: boolean | null
   name: string
   state: string
+  isAllowed?: boolean | undefined
   children: ReactNode
-}) {
+}
+
+function Check({ ok, name, state, isAllowed, children }: CheckProps) {
   return (
-    <li className="check" data-state={ok === null ? 'open' : ok ? 'ok' : 'bad'}>
-      <span className="check-sign">{ok !== null && <Icon name={ok ? 'check' : 'close'} />}</span>
+    <li className="check" data-state={ok === null ? 'open' : ok ? 'ok' : isAllowed ? 'allowed' : 'bad'}>
+      <span className="check-sign" aria-hidden="true">
+        {isAllowed ? '⚠' : ok !== null && <Icon name={ok ? 'check' : 'close'} />}
+      </span>
       <div>
         <h4>{name}</h4>
         <span className="check-state">{state}</span>

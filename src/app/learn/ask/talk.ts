@@ -16,7 +16,7 @@ export function wayBackToTalk(): (() => Promise<void>) | null {
   const state = useStore.getState()
   const { backToTalk } = useAsk.getState()
   if (state.presenting === null || backToTalk !== null) return backToTalk
-  const resume = covering()?.capture() ?? captureAnyRun({ ...state, playing: false })?.resume
+  const resume = covering()?.capture?.() ?? captureAnyRun({ ...state, playing: false })?.resume
   if (resume === undefined) return null
   const reading = useReading.getState()
   return async () => {

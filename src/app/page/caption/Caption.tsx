@@ -117,7 +117,7 @@ function RunCaption({ step }: CaptionProps) {
           (hasTools && (
             <>
               {whatIf}
-              {suggestionOf(free, wrong !== undefined)}
+              {suggestionOf(free)}
             </>
           ))
         }
@@ -151,13 +151,6 @@ function spokenReason({ why = '' }: CaptionWords, free: FreePlay | null): string
   return state === 'busy' || state === 'waiting' ? '' : why.replace(/\.\s.*/s, '.')
 }
 
-const ASK_WHAT_IF = {
-  id: 'what-if',
-  label: 'What if…',
-  title: 'Replay your actions with one thing changed, and see both runs (V)',
-  show: () => actions.openDialog('whatIf'),
-}
-
 /** It stands beside *Why?*, or after the headline where that row is full. The styles show one of the two. */
 const WHAT_IF = (
   <button
@@ -165,23 +158,17 @@ const WHAT_IF = (
     className="link-button caption-what-if"
     data-what-if=""
     aria-haspopup="dialog"
-    title={ASK_WHAT_IF.title}
-    onClick={ASK_WHAT_IF.show}
+    title="Replay your actions with one thing changed, and see both runs (V)"
+    onClick={() => actions.openDialog('whatIf')}
   >
-    {ASK_WHAT_IF.label}
+    What if…
   </button>
 )
 
-function suggestionOf(free: FreePlay | null, isWrong: boolean) {
+function suggestionOf(free: FreePlay | null) {
   if (free === null) return <span className="suggestion" />
   const { state, isHopeless = false } = free.situation ?? {}
-  return (
-    <Suggestion
-      offers={isWrong ? [ASK_WHAT_IF, ...free.offers] : free.offers}
-      isUrgent={state === 'stuck'}
-      isHopeless={isHopeless && !isWrong}
-    />
-  )
+  return <Suggestion offers={free.offers} isUrgent={state === 'stuck'} isHopeless={isHopeless} />
 }
 
 /** *Why?* gives the headline's own reason, and then the events behind a wrong answer, the request or the last phase. */

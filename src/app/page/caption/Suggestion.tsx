@@ -15,11 +15,8 @@ import { openSearch, useCanSearch } from '../../inspect/search/open-search.ts'
 import { useOnward } from '../../learn/story/use-onward.ts'
 import { hasOwnCuts, toggleCut } from '../../play/time/cut/toggle-cut.ts'
 
-/** `show` stands in for the effect of a control. */
-type Offer = ButtonControl & { show?(): void }
-
 interface SuggestionProps {
-  offers: readonly Offer[]
+  offers: readonly ButtonControl[]
   /** Nothing can help, so it suggests starting again. */
   isHopeless: boolean
   /** It is the way out of a stuck system. */
@@ -127,8 +124,7 @@ function useMoreControls(without: readonly ButtonControl[]) {
 }
 
 /** The result of a command shows only while time passes. */
-function press(button: Offer): void {
-  if (button.show) return button.show()
+function press(button: ButtonControl): void {
   perform(button)
   if (button.commands !== undefined) actions.play()
 }

@@ -4,7 +4,7 @@ import { actions } from '../../core/actions.ts'
 import { AssignmentButton } from '../../teach/assignment/AssignmentButton.tsx'
 import { DialogButton } from '../../frame/controls/DialogButton.tsx'
 import { FileChooser } from '../files/FileChooser.tsx'
-import { ChecksBadge } from '../../inspect/side/ChecksBadge.tsx'
+import { later } from '../../../ui/later.ts'
 import { useStore } from '../../core/store.ts'
 import { LabPicker } from './LabPicker.tsx'
 import { MoreButton } from './MoreButton.tsx'
@@ -16,6 +16,8 @@ import { HAS_ASK, openAsk } from '../../core/pages/open-ask.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
 import { hidesRun } from '../../core/mode.ts'
 import './top-bar.css'
+
+const ChecksBadge = later(async () => (await import('../../inspect/side/ChecksBadge.tsx')).ChecksBadge)
 
 /** The header. A first visit has only the labs, Ask, Course, Present and More. */
 export const TopBar = memo(function TopBar() {

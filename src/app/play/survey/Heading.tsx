@@ -1,5 +1,7 @@
 import { formatDuration } from '../../../base/units.ts'
-import { runMetrics } from '../../../contract/survey/run-metrics.ts'
+import { badNews } from '../../../contract/outcome/result.ts'
+import { metricOfResult, runMetrics } from '../../../contract/survey/run-metrics.ts'
+import { useOutcome } from '../../core/answers/outcome.ts'
 import { BeforeChoice, Menu, MenuItem } from '../../../ui/controls/Menu.tsx'
 import { useMenuButton } from '../../../ui/controls/MenuButton.tsx'
 import { Popover } from '../../../ui/controls/Popover.tsx'
@@ -89,8 +91,9 @@ function QuestionMenu({ chart: { lab, surveys, choice, plan } }: { chart: Chart 
   const isMine = 'metric' in choice.measure
   const measure = (metric: string) => {
     const wish = isMine ? choice : jobOnPage(MY_RUN)
-    change({ ...wish, measure: { ...wish.measure, metric } })
+    change({ ...wish, measure: { ...wish.measure, metric, says: undefined } })
   }
+  const [worst] = badNews(useOutcome())
   return (
     <div>
       <h2>
@@ -112,6 +115,14 @@ function QuestionMenu({ chart: { lab, surveys, choice, plan } }: { chart: Chart 
                 </MenuItem>
               ))}
               {surveys.length > 0 && <hr className="menu-line" />}
+              {worst && (
+                <MenuItem
+                  checked={metricOfResult(worst.id) === plan.question.id}
+                  onChoose={() => change(jobOnPage(MY_RUN, worst))}
+                >
+                  My run: how often {worst.generally ?? worst.says}
+                </MenuItem>
+              )}
               {runMetrics(lab).map(({ name, label }) => (
                 <MenuItem key={name} checked={name === plan.question.id} onChoose={() => measure(name)}>
                   My run: {label}

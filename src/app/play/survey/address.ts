@@ -11,7 +11,7 @@ import { say } from '../../core/notices.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
 import { type Choice, MY_RUN, RUN_COUNTS, type Wish } from './choice.ts'
 
-const PARTS = ['metric', 'compare', 'rows', 'runs', 'from'].map((part) => `survey.${part}`)
+const PARTS = ['metric', 'compare', 'rows', 'runs', 'from', 'says'].map((part) => `survey.${part}`)
 /** Web servers refuse addresses of about 8,000 characters. */
 const MAX_QUERY = 6_000
 const LINK = 'run='
@@ -38,6 +38,7 @@ export async function parametersOf(
   return {
     survey: `${lab.id}/${'survey' in measure ? measure.survey : MY_RUN}`,
     ...(own && { 'survey.metric': own.metric }),
+    ...(own?.says && { 'survey.says': own.says }),
     'survey.compare': compare,
     'survey.rows': rows.map(rowText).join(';'),
     'survey.runs': `${runs}`,
@@ -72,7 +73,7 @@ export async function readWish(query: URLSearchParams, given: SurveyJob): Promis
   const unknown = [...query.keys()].find((key) => key.startsWith('survey.') && !PARTS.includes(key))
   if (unknown !== undefined)
     return fail(`${unknown.slice(0, 40)}: there is no such parameter; expected one of ${PARTS.join(', ')}`)
-  const [metric, compare, rowsText, runsText, from] = PARTS.map((key) => query.get(key) ?? undefined)
+  const [metric, compare, rowsText, runsText, from, says] = PARTS.map((key) => query.get(key) ?? undefined)
   const runs = RUN_COUNTS.find((count) => count === parseWhole(runsText ?? ''))
   if (runsText !== undefined && runs === undefined)
     return fail(`survey.runs: expected one of ${RUN_COUNTS.join(', ')}, found “${runsText.slice(0, 40)}”`)
@@ -84,7 +85,7 @@ export async function readWish(query: URLSearchParams, given: SurveyJob): Promis
   if (!job.ok) return job
   return ok({
     run: job.value.run,
-    measure: { ...job.value.measure, ...(metric !== undefined && { metric }) },
+    measure: { ...job.value.measure, ...(metric !== undefined && { metric, ...(says !== undefined && { says }) }) },
     compare,
     rows,
     runs,

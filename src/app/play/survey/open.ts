@@ -1,7 +1,10 @@
 import { must } from '../../../base/assert.ts'
 import { SECOND } from '../../../base/units.ts'
 import { setupNow } from '../../../contract/controls/new-run.ts'
+import { badNews, type RunResult } from '../../../contract/outcome/result.ts'
 import { type SurveyJob, withoutScripted } from '../../../contract/survey/plan.ts'
+import { metricOfResult } from '../../../contract/survey/run-metrics.ts'
+import { askOutcome } from '../../core/answers/outcome.ts'
 import { actions } from '../../core/actions.ts'
 import { firstAddress } from '../../core/address/address.ts'
 import { entryNow, placeText, queryOfPage, writeAddress } from '../../core/address/entries.ts'
@@ -36,8 +39,11 @@ export function backToRun(): void {
   if (wasPlaying) actions.play()
 }
 
-/** A survey with the settings on the stage, or the run on the stage with its commands. */
-export function jobOnPage(id: string): SurveyJob {
+/**
+ * A survey with the settings on the stage, or the run on the stage with its commands.
+ * @param counted The result to count in the user's own run. Without it, the runs are measured.
+ */
+export function jobOnPage(id: string, counted?: RunResult): SurveyJob {
   const { lab, frame, script, operations, scenario } = get()
   const run = must(get().run, 'a run')
   const { engine } = must(lab, 'a lab')
@@ -45,11 +51,13 @@ export function jobOnPage(id: string): SurveyJob {
     const setup = frame === null ? run.setup : setupNow(engine, run.setup, frame.world)
     return { run: { ...run, setup, commands: [] }, measure: { survey: id } }
   }
-  const needed = Math.max(scenario?.until ?? 0, (run.commands.at(-1)?.at ?? 0) + 2 * SECOND)
+  const seen = counted ? (frame?.moment.at ?? 0) : 0
+  const needed = Math.max(scenario?.until ?? 0, seen, (run.commands.at(-1)?.at ?? 0) + 2 * SECOND)
   const until = LENGTHS.find((length) => length >= needed) ?? Math.ceil(needed / SECOND) * SECOND
   const span = engine.metrics?.find(({ kind }) => kind === 'span')?.name
   const metric = operations.length > 0 ? 'latency-p50' : (span ?? 'messages')
-  return { run: withoutScripted(run), measure: { metric, script, until } }
+  const asked = counted ? { metric: metricOfResult(counted.id), says: counted.generally ?? counted.says } : { metric }
+  return { run: withoutScripted(run), measure: { ...asked, script, until } }
 }
 
 const refuse = (problem: string | null): void =>
@@ -60,14 +68,14 @@ const refuse = (problem: string | null): void =>
 /** Changes the open chart. */
 export const change = (wish: Wish): void => willOpen(choose(wish).then(refuse))
 
-async function show(name: string, query = new URLSearchParams()): Promise<string | null> {
+async function show(name: string, query = new URLSearchParams(), counted?: RunResult): Promise<string | null> {
   const [, lab = '', id = ''] = /^([^/]*)\/(.*)$/.exec(name) ?? []
   if (!labIds.includes(lab))
     return `survey: expected a lab and its survey, as in gossip/rounds, found “${name.slice(0, 60)}”`
   if (get().run?.lab !== lab) await openExperiment(lab, undefined, undefined)
   if (id === 'sites' && get().lab?.engine.sites) return await showSiteTable(lab, query)
   if (runOwner() !== undefined) return 'This run comes from programs outside the page, so it cannot be repeated'
-  const wish = await readWish(query, jobOnPage(id))
+  const wish = await readWish(query, jobOnPage(id, counted))
   const problem = wish.ok ? await choose(wish.value, { opens: true }) : wish.error
   if (problem !== null) return problem
   wasPlaying = get().playing
@@ -87,7 +95,10 @@ async function showSiteTable(lab: string, query: URLSearchParams): Promise<strin
   return null
 }
 
-/** Without a name, it opens the survey that fits the user's last action, or else the topic. */
+/**
+ * Without a name, it opens the survey that fits the user's last action. Otherwise it counts the run's worst
+ * result, or opens the topic's survey.
+ */
 export async function openFromPage(name?: string): Promise<void> {
   if (isWatching()) return await backToChart()
   const { lab, run, place } = get()
@@ -95,6 +106,8 @@ export async function openFromPage(name?: string): Promise<void> {
   const topic = place.topic ?? lab.engine.topics?.find((one) => one.includes(run.setup))?.id
   const surveys = (await lab.engine.surveys?.()) ?? []
   const measured = surveys.find((one) => fitsLastAction(one, get()))
+  const [worst] = name === undefined && measured === undefined ? badNews(await askOutcome()) : []
+  if (worst !== undefined) return refuse(await show(`${run.lab}/${MY_RUN}`, undefined, worst))
   const fitting = measured ?? surveys.find((one) => one.topic === topic)
   refuse(await show(name ?? `${run.lab}/${fitting?.id ?? MY_RUN}`))
 }

@@ -22,7 +22,7 @@ import './small-frame.css'
 import './slide-size.css'
 
 /** Sets up embed mode (`?embed`): the title, pausing while hidden, and the message protocol. */
-export function startEmbedded(search: string, firstFrame: Promise<void>): void {
+export function startEmbedded(search: string, firstFrame: Promise<void>, opening: Promise<unknown>): void {
   const query = new URLSearchParams(search)
   useStore.subscribe(nameIt)
   if (query.has('slides')) void firstFrame.then(async () => (await import('../slides/slide-frame.ts')).awaitJob())
@@ -32,7 +32,7 @@ export function startEmbedded(search: string, firstFrame: Promise<void>): void {
   if (isFramedByMoodle()) void firstFrame.then(offerWholePage)
   const { origins, problems } = readOrigins(query.getAll('allow'))
   if (problems.length > 0) void firstFrame.then(() => complain(problems))
-  const begun = begin(query, firstFrame)
+  const begun = begin(query, firstFrame, opening)
   willOpen(begun)
   const ready = origins.size > 0 && window.parent !== window ? startBridge(origins, begun) : () => undefined
   void begun.then((problem) => {
@@ -52,10 +52,16 @@ function offerWholePage(): void {
 }
 
 /** Resolves with null when the lab reaches the requested step, or with an error message. */
-async function begin(query: URLSearchParams, firstFrame: Promise<void>): Promise<string | null> {
+async function begin(
+  query: URLSearchParams,
+  firstFrame: Promise<void>,
+  opening: Promise<unknown>,
+): Promise<string | null> {
   const { hash } = location
   const problem = await Promise.race([firstFrame.then(() => null), nothingOpens()])
   if (problem !== null) return problem
+  // A link may hold a twin, which opens after the first frame and has steps of its own.
+  if (isRunLink(hash)) await opening
   const rewinds = query.has('rewind')
   const step = query.get('step') ?? (rewinds ? '1' : null)
   const inside = query.get('inside')

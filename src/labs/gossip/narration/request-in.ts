@@ -6,9 +6,6 @@ import type { AnswerView, GossipView } from '../view-model/view-types.ts'
 export const readIn = ({ details }: Sentence) =>
   details?.type === 'read' ? (details as { type: 'read' } & Omit<AnswerView, 'at' | 'isWrite'>) : null
 
-export const hasWrongAction = ({ lostWrites }: GossipView, lines: readonly Sentence[]): boolean =>
-  lostWrites.length > 0 || lines.some((line) => readIn(line)?.missing)
-
 export const lostActions = ({ lostWrites }: GossipView): LostWrite[] =>
   lostWrites.map(({ name, lostAt }) => ({ name: `“${name}”`, at: lostAt, promised: false }))
 

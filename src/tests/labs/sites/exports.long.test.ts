@@ -33,6 +33,7 @@ async function open() {
         commands: timeline.run().commands,
         stories: timeline.chronicle.stories,
         violations: timeline.chronicle.violations,
+        lost: [],
       },
       timeline.seq,
       timeline.moment.at,
@@ -122,7 +123,7 @@ test('the result counts the time in which a leader has no majority', async () =>
   all('crash', 'n5')
   expect((await result()).title).toBe('Result')
   all('crash', 'n3 n4')
-  expect((await result()).title).toBe('Result: writes have stopped')
+  expect((await result()).title).toBe('Result: no majority is left, so no more writes commit')
   all('restart', 'n3')
   expect((await result()).title).toBe('Result: writes stopped for 2.0 s')
 })
@@ -139,7 +140,9 @@ test('wipes and broken rules stay in the result and the traces, long after they 
   all('restart', 'n1 n2 n3')
   player.wait(2 * SECOND)
   const rules = [...new Set(timeline.chronicle.violations.map(({ monitor }) => monitor))]
-  expect((await result()).title).toBe(`Result: ${rules.length} rules broken, 3 disks wiped`)
+  const { title, lines } = await result()
+  expect(title).toBe('Result: 1 acknowledged write is lost (x = 1)')
+  expect(lines.join(' ')).toMatch(new RegExp(`The rules “${rules[0]}”.* are broken.* Wiped disks: n1, n2, n3`))
   const events = traceOf(timeline, 0, timeline.moment.at)
   const diagram = mermaid(raft, ['n1'], events.slice(-9), new Map(), damage())
   const log = shiviz(raft, events, new Map(), damage())

@@ -34,6 +34,8 @@ const PAD = 12
 const PILE_WIDTH = 20
 /** A few far values would squeeze all others, so the axis may end after this share of each row. */
 const BULK = 0.94
+/** In units of the axis, on each side of a lone value. */
+const ROOM_AROUND = 4
 
 /** About `count` piles. The first begins at the least value, and one at the mark, so that no dot stands on its wrong side. */
 function binsOf(least: number, top: number, count: number, mark = least): { low: number; step: number } {
@@ -46,9 +48,12 @@ function binsOf(least: number, top: number, count: number, mark = least): { low:
 function axisOf(rows: Rows, width: number, marks: readonly number[], scale: number): Axis {
   const known = rows.map((dots) => dots.flatMap(({ value }) => value ?? []))
   const values = [...known.flat(), ...marks]
-  const [least = 0, most = 1] = [min(values), max(values)]
+  const [lowest = 0, most = 1] = [min(values), max(values)]
   const bulk = max([...known.map((row) => quantile(row, BULK) ?? 0), ...marks]) ?? most
-  const top = most > 1.25 * bulk && bulk > least ? bulk : most
+  // Equal values stand in one narrow pile. Spread over the whole axis, they would look like a distribution.
+  const room = lowest === most ? ROOM_AROUND : 0
+  const least = lowest - Math.min(room, Math.abs(lowest))
+  const top = (most > 1.25 * bulk && bulk > lowest ? bulk : most) + room
   const isCounted = values.every(Number.isInteger) && top - least <= 30
   const { low, step } = isCounted
     ? { low: least - 0.5, step: 1 }

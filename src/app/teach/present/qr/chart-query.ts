@@ -12,7 +12,11 @@ export async function chartQuery({ lab, choice, plan, parameters }: Chart): Prom
   const behind = await plainQuery()
   const job = jobOnPage('survey' in measure ? measure.survey : MY_RUN)
   if (behind === null || !same(job.run, run)) return null
-  if ('metric' in measure && !same({ ...job.measure, metric: measure.metric }, measure)) return null
+  if (
+    'metric' in measure &&
+    !same({ ...job.measure, metric: measure.metric, says: undefined }, { says: undefined, ...measure })
+  )
+    return null
   const wishes = [{}, { compare }, { compare, rows }].flatMap((wish) => [wish, { ...wish, runs }])
   const least = wishes.find((wish) => same(completed(lab, plan.question, { run, measure, ...wish }), choice))
   if (least === undefined) return null

@@ -1,0 +1,45 @@
+import { badNews, resultText, type RunResult } from '../../../contract/outcome/result.ts'
+import { askWhy } from '../../core/answers/ask.ts'
+import { useOutcome } from '../../core/answers/outcome.ts'
+
+const MOST_SHOWN = 6
+
+/** What has gone wrong up to the moment on screen, worst first. */
+export function OutcomeSection() {
+  const outcome = useOutcome()
+  const news = badNews(outcome)
+  const leftOut = outcome.find(({ id }) => id === 'left out')
+  return (
+    <section className="checks" aria-labelledby="outcome-title">
+      <h3 id="outcome-title">So far</h3>
+      {news.length === 0 && <p>Nothing has gone wrong.</p>}
+      <ul>
+        {news.slice(0, MOST_SHOWN).map((result) => (
+          <News key={result.id} result={result} />
+        ))}
+      </ul>
+      {news.length > MOST_SHOWN && <p className="check-source">And {news.length - MOST_SHOWN} more.</p>}
+      {leftOut && <p className="check-source">{resultText(leftOut)}</p>}
+    </section>
+  )
+}
+
+function News({ result }: { result: RunResult }) {
+  const { grade, subject } = result
+  const isBroken = grade === 'broken'
+  return (
+    <li className="check outcome-result" data-state={isBroken ? 'bad' : 'allowed'}>
+      <span className="check-sign" role="img" aria-label={isBroken ? 'Broken promise' : 'Allowed'}>
+        {isBroken ? '✕' : '⚠'}
+      </span>
+      <p>
+        {resultText(result)}{' '}
+        {subject && (
+          <button type="button" className="link-button" onClick={() => askWhy(subject)}>
+            Why?
+          </button>
+        )}
+      </p>
+    </li>
+  )
+}
