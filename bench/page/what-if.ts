@@ -51,7 +51,7 @@ export const whatIfFigures = (): Promise<Figure[]> =>
           action,
           waitMs,
         ] as const)
-      const { first, whole } = await page.getByRole('button', { name: 'What if…' }).first().evaluate(timeMenu)
+      const { first, marks } = await page.getByRole('button', { name: 'What if…' }).first().evaluate(timeMenu)
       await page.locator('.what-if-trial').first().click()
       await page.locator('.what-if:not([data-busy])').waitFor()
       await page.getByRole('button', { name: 'Play', exact: true }).click()
@@ -61,7 +61,11 @@ export const whatIfFigures = (): Promise<Figure[]> =>
           value: Math.round(first),
           unit: 'ms until the first result; the goal is 1,000',
         },
-        { name: `what-if.${lab}.whole`, value: Math.round(whole), unit: 'ms until the last; the goal is 2,000' },
+        {
+          name: `what-if.${lab}.marks`,
+          value: Math.round(marks),
+          unit: 'ms until the listed results have their marks; the goal is 5,000',
+        },
         {
           name: `what-if.${lab}.fps`,
           value: await framesPerSecond(page, 1_500),
@@ -79,5 +83,5 @@ async function timeMenu(button: HTMLElement) {
   while (document.querySelector('.what-if-trial') === null) await new Promise(requestAnimationFrame)
   const first = performance.now() - start
   while (document.querySelector('.what-if-trials[aria-busy="true"]') !== null) await new Promise(requestAnimationFrame)
-  return { first, whole: performance.now() - start }
+  return { first, marks: performance.now() - start }
 }

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test'
 import { Lab } from '../../src/playwright/lab.ts'
-import { openDeck, slideNumber } from '../embed/reveal-deck.ts'
+import { type LabElement, openDeck, slideNumber } from '../embed/reveal-deck.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
@@ -93,7 +93,8 @@ test('on a slide, a click plays a run and its twin, and the next one leaves', as
   const view = page.frameLocator('iframe').getByRole('main', { name: 'What if…' })
   await expect(view.getByRole('heading', { level: 2 })).toHaveText('With pre-vote: what happens?')
   await page.keyboard.press('PageDown')
-  await expect(view.getByRole('button', { name: 'Pause' })).toBeVisible()
+  const stateNow = () => page.locator('netsplit-lab').evaluate(({ state }: LabElement) => state)
+  await expect.poll(stateNow).toMatchObject({ step: 2, steps: 2, playing: true })
   await expect(view.getByRole('heading', { level: 2 })).toContainText('n1 stays leader')
   expect(await slideNumber(page)).toBe(0)
   await page.keyboard.press('PageDown')
