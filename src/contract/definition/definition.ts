@@ -197,12 +197,14 @@ interface Wording<T extends LabTypes> {
   /**
    * Plain words for a request in a run's outcome, if it is no read or write of a key. `request` follows “Ada’s”, and
    * `success` or `refusal` follows that: “Ada’s proposal of pink” “ends with purple chosen”. `outcome` is undefined
-   * until the answer arrives.
+   * until the answer arrives. `wrong` tells a stale, lost or wrong answer, which may have a `code`. `owner` replaces
+   * the client's name.
    */
   requestWords?(
     what: T['operation'],
     outcome: T['outcome'] | undefined,
-  ): { request: string; success?: string; refusal?: string } | null
+    code?: string,
+  ): { request: string; owner?: string; success?: string; refusal?: string; wrong?: string } | null
   /** Respells process ids in the sentences that all labs share: `dave` as `Dave`. */
   spell?(text: string, world: World<T>): string
 }

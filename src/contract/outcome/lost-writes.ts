@@ -16,7 +16,8 @@ export function lostWritesOf(lab: AnyLab, evidence: Evidence, view: () => unknow
 function writeName(lab: AnyLab, record: OperationRecord): string {
   const access = lab.history && accessOf(lab.history, record)
   const isPlain = access?.does === 'write' && access.values.length === 1
-  return isPlain ? `${access.key} = ${access.values[0]}` : `“${lab.operationText(record.what)}”`
+  if (isPlain) return `${access.key} = ${access.values[0]}`
+  return lab.requestWords?.(record.what, record.outcome)?.request ?? `“${lab.operationText(record.what)}”`
 }
 
 export const lostWritesText = (count: number): string =>

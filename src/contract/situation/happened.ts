@@ -98,6 +98,7 @@ function requestOf(lab: AnyLab, record: OperationRecord, seq: number): Request {
     verdict: isAnswered ? lab.outcomeText(outcome).verdict : 'waiting',
     answeredAt: isAnswered ? (record.return ?? undefined) : undefined,
     words: { asked: lab.operationText(what), answer: isAnswered ? lab.outcomeText(outcome).text : undefined },
+    plain: lab.requestWords?.(what, isAnswered ? outcome : undefined),
     cause: { text: `${who(client)} asked: ${lab.operationText(what)}`, at: call, seq: callSeq },
   }
 }

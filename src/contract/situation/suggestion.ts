@@ -59,6 +59,8 @@ export interface Request {
   answeredAt: Micros | undefined
   /** The lab's `operationText` and `outcomeText`. */
   words: { asked: string; answer: string | undefined }
+  /** The lab's `requestWords`, if it has some for this request. */
+  plain?: { request: string; owner?: string; success?: string } | null | undefined
   /** The request as a link of the chain: `Ada asked: x = 5`. */
   cause: Required<Cause>
   /** The oldest request of the same client that has no answer yet, if that is another. */

@@ -136,8 +136,10 @@ function latestOutcome(events: readonly ToldEvent[]): ToldEvent | undefined {
 const VERDICTS = { waiting: 'has no answer yet', ok: 'was answered', failed: 'failed', open: 'was not confirmed' }
 
 /** In full, then in short. */
-function requestWords({ client, verdict, words }: Request, isAnsweredWrongly: boolean): string[] {
+function requestWords({ client, verdict, words, plain }: Request, isAnsweredWrongly: boolean): string[] {
   const end = isAnsweredWrongly ? 'got a wrong answer' : VERDICTS[verdict]
-  const answer = verdict === 'ok' && !isAnsweredWrongly && words.answer !== undefined ? `: ${words.answer}` : ''
-  return [`request “${words.asked}” ${end}${answer}`, `request ${end}`].map((rest) => `${who(client)}’s ${rest}.`)
+  const isRight = verdict === 'ok' && !isAnsweredWrongly
+  const answer = isRight && words.answer !== undefined ? `: ${words.answer}` : ''
+  const full = `${plain?.request ?? `request “${words.asked}”`} ${(isRight && plain?.success) || end + answer}`
+  return [full, `request ${end}`].map((rest) => asSentence(`${plain?.owner ?? who(client)}’s ${rest}.`))
 }

@@ -39,7 +39,8 @@ export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Reques
     const result = { id: `answer ${key}`, request, ...words, ...harmOf(answer, isOverdue), ...common, at: answer?.at }
     if (answer?.took === undefined || hasFailed(answer)) return [result]
     const isOnly = own.every((one) => one === record || one.client !== client)
-    const wait = timeOf(isOnly ? `${who(client)} waits` : `${request} takes`, 'Time until the answer', answer.took)
+    const name = lab.requestWords?.(record.what, record.outcome)?.owner ?? who(client)
+    const wait = timeOf(isOnly ? `${name} waits` : `${request} takes`, 'Time until the answer', answer.took)
     return [result, { id: `wait ${key}`, ...wait, weight: 20, ...common, at: call + answer.took }]
   })
 }
@@ -66,10 +67,10 @@ function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | un
   const pair = value ? `${access?.key} = ${value}` : undefined
   const isWrite = access?.does === 'write'
   const isRead = access?.does === 'read'
-  const own = lab.requestWords?.(record.what, answer && record.outcome)
+  const own = lab.requestWords?.(record.what, answer && record.outcome, answer?.code)
   const what = own?.request ?? (isRead ? `read of ${access.key}` : isWrite && pair ? `write ${pair}` : undefined)
   // A client may be named after its owner: “Alice’s client”.
-  const request = `${name.replace(/’s .*/, '')}’s ${what ?? `request “${lab.operationText(record.what)}”`}`
+  const request = `${own?.owner ?? name.replace(/’s .*/, '')}’s ${what ?? `request “${lab.operationText(record.what)}”`}`
   if (isRead && verdict === 'right')
     return { request, state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no value for ${access.key}`}` }
   if (isRead && verdict === 'stale') {
@@ -78,9 +79,9 @@ function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | un
   }
   const fate = {
     right: own?.success ?? (isWrite ? 'is saved' : 'succeeds'),
-    stale: 'gets an old value',
-    lost: 'is acknowledged and then lost',
-    wrong: 'gets a wrong answer',
+    stale: own?.wrong ?? 'gets an old value',
+    lost: own?.wrong ?? 'is acknowledged and then lost',
+    wrong: own?.wrong ?? 'gets a wrong answer',
     refused: own?.refusal ?? 'is refused',
     unknown: answer === undefined ? 'is still waiting' : isWrite ? 'is not confirmed' : 'gets no answer',
   }[verdict]
