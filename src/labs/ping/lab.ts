@@ -64,6 +64,8 @@ export const lab: Lab<Ping> = {
   aliases: {},
   story,
   situation: async () => (await import('./narration/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
+  requestWords: () => ({ request: 'ping', success: 'is answered', refusal: 'gets no answer' }),
   // It promises no answer, and looks at both directions of a link.
   accountsFor: ['down', 'paused', 'cut', 'partial-cut', 'loss', 'duplication'],
   rulebook: {

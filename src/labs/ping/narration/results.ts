@@ -1,0 +1,37 @@
+import { amountOf, type LabResults, obstacle, type Played, type RunResult } from '../../../kit/index.ts'
+import type { Ping } from '../types.ts'
+
+export const results: LabResults<Ping> = (run) => [neighbours(run), missedPings(run)]
+
+function neighbours({ view, context, world }: Played<Ping>): RunResult {
+  const common = { id: 'neighbours', topic: 'who gets an answer', at: world.now }
+  const running = view.servers.filter(({ status }) => status === 'up')
+  const unheard = running.filter(({ id, neighbour }) => obstacle(context.world, id, neighbour) !== null)
+  const stuck = { ...common, kind: 'stuck', grade: 'allowed', weight: 50 } as const
+  if (running.length === 0) return { ...stuck, state: 'none', says: 'no server sends pings' }
+  const [first] = unheard
+  if (first === undefined) return { ...common, state: 'all', weight: 10, says: 'every server reaches its neighbour' }
+  return {
+    ...stuck,
+    state: unheard.map(({ id }) => id).join(),
+    says:
+      unheard.length === 1
+        ? `${first.id} gets no answer from ${first.neighbour}`
+        : `${unheard.length} servers get no answer from their neighbours`,
+    subject: { type: 'process', process: first.id },
+  }
+}
+
+/** The network loses a few pings even without a fault, so this is no bad news. A stopped server counts none. */
+function missedPings({ view: { servers }, world }: Played<Ping>): RunResult | false {
+  if (servers.some(({ status }) => status !== 'up')) return false
+  const missed = servers.reduce((sum, server) => sum + server.missed, 0)
+  const amount = { title: 'Missed pings', value: missed, unit: '', margin: Math.max(3, missed / 2) }
+  return {
+    id: 'missed pings',
+    topic: 'the number of missed pings',
+    ...amountOf('the number of missed pings is', amount),
+    weight: 20,
+    at: world.now,
+  }
+}
