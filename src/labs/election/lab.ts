@@ -128,6 +128,7 @@ export const lab = labWithVariants<Election>(
     studies: { turns: async (): Promise<Study> => (await import('./studies/turns.ts')).turns(lab) },
     controls,
     situation: async () => (await import('./narration/situation/situation.ts')).situate,
+    results: async () => (await import('./narration/results.ts')).results,
     usesOnlyStreams: () => true,
     processes: (servers) => serversWithClients(servers, 0),
     workload(random, n, workload) {

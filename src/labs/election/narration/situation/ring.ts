@@ -10,7 +10,7 @@ import {
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { starts } from '../../view-model/controls.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
-import { all, elected, few, obstacleBetween, unread } from './words.ts'
+import { all, elected, few, gapIn, obstacleBetween, unread } from './words.ts'
 import { ringPhases } from './phases.ts'
 import { isSkipped } from '../../view-model/skips.ts'
 
@@ -65,9 +65,7 @@ function atRest(view: ElectionView, context: SuggestionContext, suggestions: Sit
     const forgets = 'A server keeps the leader only in memory, and learns it only from an election.'
     return calm(`${leader} leads, but ${all(unaware, 'does', 'do')} not know it.`, forgets)
   }
-  const broken = view.ring
-    .map((id, i) => obstacleBetween(world, id, view.ring[(i + 1) % view.ring.length] ?? id))
-    .find(Boolean)
+  const broken = gapIn(view, world)
   if (broken && (world.config as ElectionConfig).skipDead) {
     const skips = 'A server that cannot reach its successor sends to the next one.'
     const side = sidesOf(world).find((ids) => ids.includes(leader))

@@ -19,6 +19,10 @@ export const all = (ids: readonly string[], one: string, many: string): string =
 export const obstacleBetween = (world: WorldView, a: string, b: string): string | null =>
   cutOffServers(world).includes(a) ? obstacle(world, b, a) : obstacle(world, a, b)
 
+/** What stops the first link of the ring that does not work. */
+export const gapIn = ({ ring }: ElectionView, world: WorldView) =>
+  ring.map((id, i) => obstacleBetween(world, id, ring[(i + 1) % ring.length] ?? id)).find(Boolean)
+
 export const costOf = ({ round: { total, formula } }: ElectionView): string =>
   `${plural(total, 'message')}${formula?.total.value === total ? `, which is ${formula.total.text}` : ''}`
 
