@@ -1,6 +1,7 @@
 import { clientName, type Lab, ms, type ProcessSetup, seconds } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
+import { requestWords } from './narration/request-words.ts'
 import { actionText, arrival, label, lane, operationText, payload, story } from './narration/story.ts'
 import { agent } from './protocol/consul/agent.ts'
 import { balancer } from './protocol/callers/balancer.ts'
@@ -65,6 +66,8 @@ export const lab: Lab<Discovery> = {
   observe,
   controls,
   situation: async () => (await import('./narration/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
+  requestWords,
   rulebook: {
     applies: (_config, role) => role !== 'host',
     load: async () => (await import('./narration/rulebook.ts')).rulebook,

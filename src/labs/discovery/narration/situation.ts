@@ -15,14 +15,14 @@ import {
   who,
 } from '../../../kit/index.ts'
 import { RESULT_TEXT } from '../protocol/callers/caller.ts'
-import type { DiscoveryConfig } from '../protocol/config.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'
 import { RACE_CLOSED } from '../view-model/controls.ts'
 import { quorate } from '../view-model/reach.ts'
 import type { DiscoveryView, ListView } from '../view-model/view-types.ts'
-import { awaited, type Mismatch } from './awaited.ts'
+import { awaited } from './awaited.ts'
 import { FACT } from './facts.ts'
+import { factOf, isAcrossCut, isDeserted, lonelyCaller, mismatches } from './mismatches.ts'
 import { lastOutage, noticing } from './outage.ts'
 import { actionPhases, arrivedPhases, newsPhases } from './phases.ts'
 
@@ -86,69 +86,9 @@ const fromRace = (own: Situation['suggestions']): Situation['suggestions'] => [
   { control: 'compare', label: 'Back to the street', more: true },
 ]
 
-const isDeserted = ({ instances }: DiscoveryView): boolean => instances.every(({ running }) => !running)
-
-/** The addresses that this list gets wrong. Those that a repair can bring back come first. */
-function mismatches({ instances, lookup, callers }: DiscoveryView, { world }: Context, holder: ListView): Mismatch[] {
-  const usable = holder.list.filter(({ ejected }) => !ejected)
-  // With under half of its addresses left, a caller uses the ejected ones again.
-  const used = 2 * usable.length < holder.list.length ? holder.list : usable
-  const failing = used
-    .toSorted((a, b) => Number(a.stale) - Number(b.stale))
-    .flatMap(({ address, stale }) => {
-      const instance = instances.find(({ id }) => id === processAt(address))
-      const fails =
-        stale ||
-        obstacle(world, holder.id, processAt(address)) !== null ||
-        ['unhealthy', 'fails requests'].includes(instance?.trouble ?? '')
-      return fails ? { holder, address, instance, works: false } : []
-    })
-  const { tag, locality } = world.config as DiscoveryConfig
-  const isFixed = lookup === 'hardcoded' || (lookup === 'balancer' && callers.includes(holder))
-  if (isFixed || tag !== 'any' || locality === 'failover' || (lookup === 'dns' && holder.list.length >= 3))
-    return failing
-  const missing = instances.filter(
-    ({ id, address, trouble: ill }) =>
-      ill === null && obstacle(world, holder.id, id) === null && !holder.list.some((one) => one.address === address),
-  )
-  return [...failing, ...missing.map((instance) => ({ holder, address: instance.address, instance, works: true }))]
-}
-
-const isAcrossCut = ({ holder, address, instance, works }: Mismatch, { world }: Context): boolean =>
-  !works &&
-  instance?.address === address &&
-  instance.running &&
-  blockerOf(world, holder.id, instance.id)?.state === 'cut off'
-
-/** Whether no request of this list can arrive, at any of several addresses. */
-const isUseless = ({ id, list }: ListView, { world }: Context): boolean =>
-  list.length > 1 && list.every(({ address, stale }) => stale || obstacle(world, id, processAt(address)) !== null)
-
-function factOf({ instances }: DiscoveryView, context: Context, mismatch: Mismatch): string {
-  const { holder, address, instance, works } = mismatch
-  const { world } = context
-  const name = who(holder.id)
-  const id = processAt(address)
-  if (works && holder.list.length > 0) return `${id} runs, but ${name} does not call it.`
-  if (works) {
-    const running = instances.flatMap((one) => (one.running && one.status === 'up' ? one.id : []))
-    return `${name} knows no address, although ${listOf(running, { max: 3 })} ${running.length === 1 ? 'runs' : 'run'}.`
-  }
-  if (instance === undefined) return `${name}’s requests to ${id} fail: ${briefObstacle(world, holder.id, id)}.`
-  if (isUseless(holder, context)) return `No address on ${name}’s list works.`
-  if (instance.address !== address) return `${name} still calls ${id}’s old address.`
-  if (!instance.running) return `${name} still calls the dead ${id}.`
-  if (instance.status !== 'up') return `${name} still calls the ${instance.status} ${id}.`
-  const beyond = holder.list
-    .map((one) => processAt(one.address))
-    .filter((other) => blockerOf(world, holder.id, other)?.state === 'cut off')
-  return obstacle(world, holder.id, id) === null
-    ? `${id} fails ${name}’s requests.`
-    : `${name} calls ${listOf([...new Set(beyond)], { max: 3 })} across a cut.`
-}
-
 /** Faults that no list can make up for. */
-function standstill(view: DiscoveryView, { world }: Context): Situation | null {
+function standstill(view: DiscoveryView, context: Context): Situation | null {
+  const { world } = context
   const { callers, instances } = view
   const [first] = callers
   if (first !== undefined && callers.every(({ status }) => status !== 'up'))
@@ -166,8 +106,7 @@ function standstill(view: DiscoveryView, { world }: Context): Situation | null {
       why: `${listOf(instances.map(({ id }) => id))} ${instances.length === 1 ? 'is' : 'are'} dead, and no list or setting can make up for that. A restarted instance gets a new address, which ${view.lookup === 'hardcoded' ? 'the code will never have' : 'must then reach the lists'}.`,
       suggestions: [{ control: 'replace' }],
     }
-  const far = view.lookup === 'balancer' ? [...instances, ...view.servers] : instances
-  const lonely = callers.find(({ id }) => far.every((one) => blockerOf(world, id, one.id)?.state === 'cut off'))
+  const lonely = lonelyCaller(view, context)
   if (lonely !== undefined)
     return {
       state: 'stuck',
@@ -197,7 +136,7 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
     )
     const also = others.length > 0 ? `Requests to ${listOf(others)} fail too.` : ''
     const id = processAt(mismatch.address)
-    const fact = factOf(view, context, mismatch)
+    const fact = `${factOf(view, context, mismatch).replace(/^no /, 'No ')}.`
     const isCopied =
       view.lookup === 'configured' &&
       !mismatch.works &&

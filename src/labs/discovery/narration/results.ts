@@ -1,0 +1,96 @@
+import { amountOf, type LabResults, listOf, type Played, type RunResult, timeOf, who } from '../../../kit/index.ts'
+import { processAt } from '../protocol/rules.ts'
+import type { Discovery } from '../types.ts'
+import { quorate } from '../view-model/reach.ts'
+import { factOf, isDeserted, lonelyCaller, mismatches } from './mismatches.ts'
+
+type Run = Played<Discovery>
+
+/** A demonstration has hosts instead of callers, and its headline tells how it ends. */
+export const results: LabResults<Discovery> = (run) =>
+  run.view.demo === 'none' ? [failedRequests(run), lists(run), timeListed(run), registry(run)] : []
+
+const STUCK = { kind: 'stuck', grade: 'allowed', weight: 55 } as const
+
+const sum = (counts: readonly number[]): number => counts.reduce((a, b) => a + b, 0)
+
+function failedRequests({ view: { callers, toll }, world }: Run): RunResult {
+  // A crash resets a caller's own count.
+  const value = Math.max(sum(callers.map(({ failed }) => failed)), sum(Object.values(toll.piles)), toll.failed.count)
+  const amount = { title: 'Failed requests', value, unit: '', margin: Math.max(2, value / 10) }
+  const common = { id: 'failed requests', topic: 'the failed requests', at: world.now }
+  if (value === 0) return { ...common, amount, state: 'none', weight: 10, says: 'no request to foo fails' }
+  return {
+    ...common,
+    state: 'some',
+    kind: 'failed',
+    grade: 'allowed',
+    weight: 62,
+    ...amountOf('the number of failed requests to foo is', amount),
+    generally: 'requests to foo fail',
+    subject: callers[0] && { type: 'process', process: callers[0].id },
+  }
+}
+
+function lists({ view, context, situation, world }: Run): RunResult {
+  const common = { id: 'lists', topic: 'which instances are called', at: world.now }
+  const { callers, balancers } = view
+  if (callers.every(({ status }) => status !== 'up'))
+    return { ...common, ...STUCK, state: 'no caller', says: 'no caller is running, so nobody calls foo' }
+  if (isDeserted(view)) return { ...common, ...STUCK, state: 'no instance', says: 'no instance of foo is running' }
+  const lonely = lonelyCaller(view, context)
+  if (lonely) return { ...common, ...STUCK, state: 'cut off', says: `${who(lonely.id)} is cut off from every instance` }
+  const holders = [...balancers, ...callers].filter(({ status }) => status === 'up')
+  const all = holders.flatMap((holder) => mismatches(view, context, holder))
+  const wrong = all.find(({ works }) => !works) ?? all[0]
+  if (wrong !== undefined)
+    return {
+      ...common,
+      state: wrong.works ? 'missing' : 'failing',
+      which: `${all.filter(({ works }) => works === wrong.works).length}`,
+      says: factOf(view, context, wrong),
+      generally: wrong.works ? 'a running instance is not called' : 'an address that fails stays in use',
+      subject: { type: 'process', process: wrong.holder.id },
+      ...(wrong.works && situation.state !== 'stuck'
+        ? { isSetback: true, weight: 30 }
+        : { grade: 'allowed', weight: 52 }),
+    }
+  const [holder] = holders
+  const used = holder?.list.flatMap(({ address, ejected }) => (ejected ? [] : processAt(address))).toSorted() ?? []
+  const name = who(holder?.id ?? '')
+  if (used.length === 0 && situation.state === 'stuck')
+    return { ...common, ...STUCK, state: 'empty', says: `${name} has no instance left to call` }
+  const says = `${name} sends requests to ${listOf(used, { max: 4, empty: 'no instance' })}`
+  return { ...common, state: `${used.length} in use`, weight: 25, says }
+}
+
+/** How long the latest dead instance stayed on a list. */
+function timeListed({ view: { toll } }: Run): RunResult | false {
+  const { address = '', diedAt = 0, endedAt } = toll.outage ?? {}
+  const id = processAt(address)
+  if (!endedAt || endedAt <= diedAt || id === address) return false
+  return {
+    id: `listed ${id}`,
+    topic: 'how long a dead address stays listed',
+    ...timeOf(`${id}’s dead address stays listed for`, 'Time until a dead address is dropped', endedAt - diedAt),
+    weight: 45,
+    at: endedAt,
+  }
+}
+
+/** Requests do not pass through the registry, so its outage is no harm in itself. */
+function registry({ view, context, world }: Run): RunResult | false {
+  if (view.lookup === 'hardcoded') return false
+  const common = { id: 'registry', topic: 'the registry', at: world.now }
+  const { length } = quorate(view, context.world)
+  const all = view.servers.length
+  if (length === all) return { ...common, state: 'whole', weight: 5, says: 'every registry server is working' }
+  if (length === 0)
+    return { ...common, state: 'none', isSetback: true, weight: 40, says: 'the registry has no majority' }
+  return {
+    ...common,
+    state: 'majority',
+    weight: 15,
+    says: `the registry works on with ${length} of its ${all} servers`,
+  }
+}
