@@ -2,6 +2,7 @@ import { clientName, type Lab, ms, type ProcessSetup, randomKey, seconds } from 
 import { history } from './checks/history.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
+import { requestWords } from './narration/request-words.ts'
 import { actionText, story } from './narration/story.ts'
 import { arrival, hue, lane, operationText, outcomeText, payload } from './narration/words.ts'
 import { client } from './protocol/client/client.ts'
@@ -62,6 +63,8 @@ export const lab: Lab<Zoo> = {
   observe,
   controls,
   situation: async () => (await import('./narration/situation/index.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
+  requestWords,
   usesOnlyStreams: () => true,
   // A held link makes a follower lag, and a worker's cut line leaves it the store.
   accountsFor: ({ topic }) => [

@@ -1,9 +1,10 @@
 import { type ProcessId, type World } from '../../../kit/index.ts'
 import { missedBy } from '../narration/story.ts'
-import { answerText, changeBrief, changeText, operationText } from '../narration/words.ts'
+import { answerText, changeBrief, changeText, operationText, resultText } from '../narration/words.ts'
 import { type ClientState, lockOf } from '../protocol/client/state.ts'
 import { quorumOf, votersOf } from '../protocol/config.ts'
 import { sequenceOf } from '../protocol/data/paths.ts'
+import { find } from '../protocol/data/tree.ts'
 import { isServing, type ServerState } from '../protocol/server/state.ts'
 import type { Zoo } from '../types.ts'
 import { lastClosing, queueOf, rowsOf } from './observe-tree.ts'
@@ -121,12 +122,22 @@ function viewClient(world: World<Zoo>, id: ProcessId, session: ClientView['sessi
       bad: last.outcome.type !== 'ok',
       old: missedBy(world, id) !== null,
     },
+    replaced: replacedRead(world, id),
     transcript: self?.transcript ?? [],
     typed:
       self?.jobs
         .slice(0, 50)
         .flatMap(({ operation }) => (operation.type === 'console' ? [operation.line.slice(0, 200)] : [])) ?? [],
   }
+}
+
+function replacedRead(world: World<Zoo>, id: ProcessId): ClientView['replaced'] {
+  const missed = missedBy(world, id)
+  const self = clientState(world, id)
+  if (missed === null || !self?.last) return null
+  const server = serverState(world, self.server)
+  const node = server !== null && isServing(server) ? find(server.db.root, missed.path) : undefined
+  return { value: resultText(self.last.outcome), isServed: node !== undefined && node.mzxid <= missed.zxid }
 }
 
 function isAhead(world: World<Zoo>, { phase, server, lastZxid }: ClientState): boolean {

@@ -110,6 +110,8 @@ export interface ClientView {
   askedType: Operation['type'] | null
   /** Its latest operation in a few words. It is `old` if it read a value that has been replaced. */
   last: { text: string; bad: boolean; old: boolean } | null
+  /** The value of its latest read, if that has been replaced. It `isServed` while the server still gives it out. */
+  replaced: { value: string; isServed: boolean } | null
   transcript: readonly TranscriptLine[]
   /** The console lines that have no answer yet. */
   typed: readonly string[]

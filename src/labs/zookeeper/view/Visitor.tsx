@@ -37,8 +37,9 @@ export function Visitor({ client, answer, size, room }: VisitorProps) {
   )
 }
 
-export function moodOf({ isAhead, asks }: ClientView, answer: JudgedAnswer | undefined): Mood {
+export function moodOf({ isAhead, asks, replaced }: ClientView, answer: JudgedAnswer | undefined): Mood {
   if (isAhead) return 'worried'
+  if (replaced !== null && answer?.verdict === 'right') return 'calm'
   return answer === undefined || asks !== null ? 'calm' : answer.promise === 'kept' ? 'happy' : 'worried'
 }
 
@@ -68,7 +69,7 @@ const Figure = memoByValue(function Figure({ id, status, label, trouble, mood, s
 
 /** What a client says: what it waits for, or the verdict on its latest answer. */
 export function wordsOf(
-  { asks, isAhead, server, seen, session }: ClientView,
+  { asks, isAhead, server, seen, session, replaced }: ClientView,
   answer: JudgedAnswer | undefined,
   letters = 17,
 ): Omit<BubbleProps, 'to'> | null {
@@ -77,6 +78,11 @@ export function wordsOf(
   if (asks !== null) return { title: 'Waiting', text: shorten(asks, 30) }
   // A saved znode may have gone with the session.
   if (answer === undefined || (session === 'expired' && answer.verdict === 'right')) return null
+  // A read that was right loses its tick when the value is replaced.
+  if (answer.verdict === 'right' && replaced !== null)
+    return replaced.isServed
+      ? { title: shorten(`⚠ Now old: ${replaced.value}`, 22), text: 'It has changed since', color: 'var(--warn)' }
+      : { title: shorten(`Earlier: ${replaced.value}`, 22), text: 'It has changed since', color: 'var(--dim)' }
   const { title, text, color } = answerBubble(answer)
   // A path and its value do not fit a title.
   const [head = '', ...rest] = title.length > letters ? title.split(/: | (?=is )/) : [title]

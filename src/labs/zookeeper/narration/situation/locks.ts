@@ -83,7 +83,7 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   }
 }
 
-const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ? 'the lead' : 'the lock')
+export const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ? 'the lead' : 'the lock')
 
 /** The lock goes to the owner of the znode at this place in the queue. */
 function passing(view: ZooView, place: number): Headline | null {
