@@ -3,6 +3,7 @@ import { type Lab, ms, type ProcessSetup } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { arrival, hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
+import { requestWords } from './narration/request-words.ts'
 import { actionText, story } from './narration/story.ts'
 import { broker } from './protocol/broker/broker.ts'
 import { DEFAULT_CONFIG, type KafkaConfig } from './protocol/config.ts'
@@ -67,6 +68,8 @@ export const lab: Lab<Kafka> = {
   presets: PRESETS,
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
+  requestWords,
   // *Stop copying* cuts single links, and the headlines judge each link by itself.
   accountsFor: ['down', 'paused', 'cut', 'partial-cut'],
   cures: async () => (await import('./checks/cures.ts')).cures,

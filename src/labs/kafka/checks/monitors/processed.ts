@@ -86,7 +86,8 @@ function findSkipped(memory: Memory, event: Event<Kafka>, world: World<Kafka>): 
       keep(memory, partition, { offset: next + i, producer, line, value, by: [] })
       memory.done = { ...memory.done, never: memory.done.never + 1 }
       blame(memory, record, event, {
-        verdict: 'lost',
+        // The record is still in the log, so it is no lost write.
+        verdict: 'wrong',
         promised: false,
         code: 'skipped',
         title: 'Never processed',

@@ -65,7 +65,7 @@ function absenceText(now: Now, id: string, coordinator: string | null): string |
 }
 
 /** A member that is silent or cannot fetch, or a group without members. */
-function absence(now: Now, own: GroupView, shares: readonly Share[]): KafkaHeadline | null {
+export function absence(now: Now, own: GroupView, shares: readonly Share[]): KafkaHeadline | null {
   const { view, world, config } = now
   const { members, coordinator } = own
   const absenceOf = (id: string) => absenceText(now, id, coordinator)

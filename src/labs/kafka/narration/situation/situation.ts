@@ -8,7 +8,7 @@ import { FACT } from '../facts.ts'
 import { group } from './group.ts'
 import { replication } from './replication.ts'
 import { transaction } from './transaction.ts'
-import { quote } from './words.ts'
+import { quote, withArticles } from './words.ts'
 import { failoverPhases } from './phases.ts'
 
 /** Follows the picture on the stage. */
@@ -49,11 +49,3 @@ function sequelOf(event: Sentence | undefined, view: KafkaView): string {
 }
 
 const ASKED = { begin: 'began a transaction', commit: 'asked to commit', abort: 'asked to abort' }
-
-/** The only one of its kind has no number, and reads better as “the producer”. Quoted values stay as they are. */
-const withArticles = (text: string): string =>
-  text.replaceAll(
-    /“[^”]*”|(?:(^|[.\n] ?)|\b)(Controller|Producer|Consumer)\b(?! \d)/g,
-    (all, start?: string, name?: string) =>
-      name === undefined ? all : `${start === undefined ? 'the' : `${start}The`} ${name.toLowerCase()}`,
-  )

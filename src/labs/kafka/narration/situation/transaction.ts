@@ -29,7 +29,7 @@ export function transaction(now: Now): KafkaHeadline {
 }
 
 /** Whether the coordinator has aborted the latest transaction after its timeout. */
-const hasTimedOut = (now: Now): boolean => latestDecision(now)?.details.cause === 'timeout'
+export const hasTimedOut = (now: Now): boolean => latestDecision(now)?.details.cause === 'timeout'
 
 /** A request that ends at a cut. Whatever else is wrong lies behind that cut. */
 function unheard(

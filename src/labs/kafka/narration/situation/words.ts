@@ -92,3 +92,11 @@ export const unanswered = ({ producers }: KafkaView): (RequestView & { producer:
       .filter(({ isPoem, state }) => !isPoem && (state === 'waiting' || state === 'sent'))
       .map((one) => ({ ...one, producer })),
   )
+
+/** The only one of its kind has no number, and reads better as “the producer”. Quoted values stay as they are. */
+export const withArticles = (text: string): string =>
+  text.replaceAll(
+    /“[^”]*”|(?:(^|[.\n] ?)|\b)(Controller|Producer|Consumer)\b(?! \d)/g,
+    (all, start?: string, name?: string) =>
+      name === undefined ? all : `${start === undefined ? 'the' : `${start}The`} ${name.toLowerCase()}`,
+  )
