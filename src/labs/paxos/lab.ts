@@ -13,6 +13,7 @@ import { mistakes } from './checks/mistakes.ts'
 import { keysMonitors, logMonitors, valueMonitors } from './checks/monitors/index.ts'
 import { logServerOfAnyVersion, valueServerOfAnyVersion } from './legacy/v1.ts'
 import { hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
+import { requestWords } from './narration/request-words.ts'
 import { actionText, keysStory, logStory, valueStory } from './narration/story.ts'
 import { keyClient, logClient, valueClient } from './protocol/client.ts'
 import { DEFAULT_CONFIG, type Mode } from './protocol/config.ts'
@@ -113,6 +114,8 @@ export const lab = labWithVariants<Paxos>(
     processes: (servers) => serversWithClients(servers),
     controls,
     situation: async () => (await import('./narration/situation/situation.ts')).situate,
+    results: async () => (await import('./narration/results.ts')).results,
+    requestWords,
     // The user may deliver each message by hand.
     accountsFor: ['down', 'paused', 'cut', 'held'],
     pictures,
