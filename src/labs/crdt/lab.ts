@@ -4,7 +4,7 @@ import { mistakes } from './checks/mistakes.ts'
 import { monitors, watches } from './checks/monitors.ts'
 import { savedBy } from './checks/values.ts'
 import { story } from './narration/story.ts'
-import { actionText, label, nameOf, outcomeText, payload, requestText } from './narration/words.ts'
+import { actionText, label, nameOf, outcomeText, requestWords, payload, requestText } from './narration/words.ts'
 import { client, isLocal, sharesDevice } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { digest, size } from './protocol/messages.ts'
@@ -55,12 +55,15 @@ export const lab: Lab<Crdt> = {
   },
   operationText: requestText,
   outcomeText,
+  requestWords,
   label,
   payload,
   hue: () => null,
   observe,
   controls,
   situation: async () => (await import('./narration/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
+  lostActions: ({ lostAt }) => lostAt.map((at) => ({ at, promised: false })),
   // The headlines compare the laptops' states, which repeated merges bring together.
   accountsFor: ['down', 'paused', 'cut', 'loss', 'duplication', 'delay'],
   topics,

@@ -14,6 +14,7 @@ import { countOf } from '../protocol/counter.ts'
 import { hasSeen, type Id, isSameId } from '../protocol/ids.ts'
 import type { Saved } from '../protocol/state.ts'
 import type { Crdt } from '../types.ts'
+import { trackUpdates, type Updates } from './lost-updates.ts'
 import { trackIds, type UsedIds } from './used-ids.ts'
 import { hasSameUpdates, prematureWrite, replicaState, savedBy, valueOf } from './values.ts'
 
@@ -27,20 +28,19 @@ const updateIn = (event: Event<Crdt>) => (event.type === 'noted' && event.note.t
 
 const stateless = { on: ['noted'], begin: () => null, copy: () => null } as const
 
-/** It also remembers each replica's latest update, so that the page can say when a crash has lost it. */
-export const sameValue = monitor<Crdt, { latest: Record<ProcessId, Id> }, Record<ProcessId, Id>>({
+/** It also remembers the latest updates, so that the page can say when a crash or a lost disk has taken one. */
+export const sameValue = monitor<Crdt, Updates, Updates>({
   name: 'Same Updates, Same Value',
   says: 'Two replicas that have seen the same updates hold the same value, in whatever order these arrived.',
   source: 'Shapiro et al. 2011: strong eventual consistency',
-  on: ['noted'],
-  begin: () => ({ latest: {} }),
+  on: ['noted', 'crashed', 'wiped'],
+  begin: () => ({ latest: {}, recent: [], onDisk: {}, wiped: [] }),
   copy: (memory) => ({ ...memory }),
-  shows: ({ latest }) => latest,
+  shows: (memory) => ({ ...memory }),
   watch(memory, event, world) {
+    trackUpdates(memory, event, world)
     const { id, saved } = changed(event, world) ?? {}
     if (id === undefined || saved === undefined) return null
-    const made = updateIn(event)
-    if (made !== null) memory.latest = { ...memory.latest, [id]: made.id }
     let own: string | undefined
     for (const other of world.ids('server')) {
       const theirs = replicaState(world, other)?.saved

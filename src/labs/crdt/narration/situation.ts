@@ -90,11 +90,11 @@ function stepsOf(view: CrdtView, context: SuggestionContext): Phase[] | undefine
 }
 
 /** The pairs in which one laptop lacks an update of the other. */
-const gapsIn = ({ devices }: CrdtView) =>
+export const gapsIn = ({ devices }: CrdtView) =>
   devices.flatMap((from) => devices.flatMap((to) => (covers(to.seen, from.seen) ? [] : { from, to })))
 
 /** `Ben lacks an update`. */
-function lackText(gaps: readonly { to: DeviceView }[]): string {
+export function lackText(gaps: readonly { to: DeviceView }[]): string {
   const behind = [...new Set(gaps.map(({ to }) => castName(to.id)))].toSorted()
   return `${listOf(behind, { max: 3 })} ${behind.length === 1 ? 'lacks an update' : 'lack updates'}`
 }
@@ -105,7 +105,7 @@ function standingOf(view: CrdtView): string {
 }
 
 /** Why these two cannot merge now, or null. */
-function apart(a: DeviceView, b: DeviceView, world: WorldView): string | null {
+export function apart(a: DeviceView, b: DeviceView, world: WorldView): string | null {
   const cause = obstacle(world, a.id, b.id)
   if (a.status !== 'up' || b.status !== 'up') return cause
   const offline = [a, b].find((one) => one.offline)

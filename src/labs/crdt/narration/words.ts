@@ -140,3 +140,11 @@ export function totalsText({ added, subtracted }: Totals, isTicket = false): str
   )
   return actors.length > 2 ? 'totals' : named.join(', ')
 }
+
+/** Reads and writes of the map have the common words. */
+export function requestWords(what: Request) {
+  if (what.type === 'read' || what.type === 'write') return null
+  if (what.type === 'delete') return { request: `deletion of ${what.key}`, success: 'is saved' }
+  const change = 'item' in what ? `${what.type === 'add' ? 'addition' : 'removal'} of ${what.item}` : 'edit'
+  return { request: what.type === 'count' ? `count of ${requestText(what)}` : change, success: 'is saved' }
+}

@@ -1,0 +1,85 @@
+import { type LabResults, type Played, type RunResult } from '../../../kit/index.ts'
+import type { Crdt } from '../types.ts'
+import { apart, gapsIn, lackText, situate } from './situation.ts'
+import { NOUNS, quote, signed } from './words.ts'
+
+export const results: LabResults<Crdt> = (played) => {
+  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
+  const run = { ...played, situation: situate(played.view, played.context) }
+  return [agreement(run), merges(run), sharedValue(run), contact(run)].map(
+    (one) => one && { ...one, at: run.world.now },
+  )
+}
+
+function agreement({ view, context, situation }: Played<Crdt>): RunResult {
+  const noun = NOUNS[view.data]
+  const common = { id: 'copies', topic: 'whether the copies agree', weight: 45 }
+  if (view.agreement === 'diverged') {
+    const says = `the laptops have the same updates, but not the same ${noun}`
+    return { ...common, state: 'diverged', grade: 'broken', weight: 95, says }
+  }
+  const gaps = gapsIn(view)
+  const [gap] = gaps
+  if (gap === undefined) return { ...common, state: 'same', says: `all laptops have the same ${noun}` }
+  const behind = {
+    ...common,
+    generally: 'a laptop lacks an update',
+    subject: { type: 'process', process: gap.to.id },
+  } as const
+  const causes = gaps.map(({ from, to }) => apart(from, to, context.world))
+  if (causes.includes(null))
+    return { ...behind, state: 'merging', isSetback: true, weight: 19, says: `${lackText(gaps)} until the next merge` }
+  return {
+    ...behind,
+    state: 'apart',
+    says: `${lackText(gaps)} while ${causes[0]}`,
+    // Working offline is the purpose. The headline decides when it calls for a way out.
+    ...(situation.state === 'stuck' ? { kind: 'stuck', grade: 'allowed' } : { isSetback: true }),
+  }
+}
+
+/** A wrong result, which the laptops may even agree on. */
+function merges({ view }: Played<Crdt>): RunResult {
+  const common = { id: 'merges', topic: 'whether the merges are right', weight: 96 }
+  if (view.wrong !== null) {
+    const says =
+      view.rightCount === null
+        ? view.wrong.replace(/^[A-Z]/, (letter) => letter.toLowerCase())
+        : `a laptop shows a wrong count, which should be ${signed(view.rightCount)}`
+    return { ...common, state: 'wrong', grade: 'broken', says, generally: 'a merge gives a wrong result' }
+  }
+  if (view.isOversold)
+    return { ...common, state: 'oversold', grade: 'allowed', says: 'more tickets are sold than there are' }
+  const says = view.tickets > 0 ? 'no laptop sees too many tickets sold' : 'no merge gives a wrong result'
+  return { ...common, state: 'right', weight: 5, says }
+}
+
+/** Under a workload, chance decides the value. */
+function sharedValue({ view, context }: Played<Crdt>): RunResult | false {
+  const value = view.devices[0]?.value
+  if (view.agreement !== 'same' || value === undefined || context.world.workload !== null) return false
+  const shown = value === '' ? `an empty ${NOUNS[view.data]}` : view.data === 'counter' ? value : quote(value, 60)
+  return {
+    id: 'value',
+    topic: `the ${NOUNS[view.data]}`,
+    state: value,
+    weight: 35,
+    says: `every laptop shows ${shown}`,
+  }
+}
+
+function contact({ view: { devices }, context }: Played<Crdt>): RunResult {
+  const common = { id: 'contact', topic: 'which laptops can merge', weight: 15 }
+  if (devices.every(({ status }) => status !== 'up')) {
+    const isRepeat = devices.every(({ status }) => status === 'down')
+    const says = 'no laptop is running'
+    return { ...common, state: 'none', kind: 'stuck', grade: 'allowed', weight: 50, isRepeat, says }
+  }
+  const reach = devices.map((a) => devices.filter((b) => apart(a, b, context.world) === null).length)
+  if (reach.every((count) => count === devices.length))
+    return { ...common, state: 'all', says: 'all laptops can merge with each other' }
+  const most = Math.max(1, ...reach)
+  const some = most < devices.length ? `only ${most} of ${devices.length}` : 'not all'
+  const says = most === 1 ? 'no laptop can merge with another' : `${some} laptops can merge with each other`
+  return { ...common, state: `${most} together`, isSetback: true, says }
+}
