@@ -4,7 +4,7 @@ import { mistakes } from './checks/mistakes.ts'
 import { orderMonitors } from './checks/order-monitors.ts'
 import { snapshotMonitors } from './checks/snapshot-monitors.ts'
 import { allOrNone, snapshotEnds } from './checks/standstill-monitors.ts'
-import { actionText, hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
+import { actionText, hue, label, operationText, outcomeText, requestWords, payload } from './narration/labels.ts'
 import { story } from './narration/story.ts'
 import { chatServer } from './protocol/broadcast.ts'
 import { DEFAULT_CONFIG, MOST_SERVERS } from './protocol/config.ts'
@@ -78,6 +78,7 @@ export const lab = labWithVariants<Broadcast>(
     lane,
     operationText,
     outcomeText,
+    requestWords,
     label,
     payload,
     hue,
@@ -86,6 +87,7 @@ export const lab = labWithVariants<Broadcast>(
     observe,
     controls,
     situation: async () => (await import('./narration/situation/situation.ts')).situate,
+    results: async () => (await import('./narration/results.ts')).results,
     // Slow links are how the user reorders messages.
     accountsFor: ['down', 'paused', 'cut', 'link'],
     topics,

@@ -61,3 +61,9 @@ export function actionText(request: Request, id: ProcessId): string {
   if (request.type === 'snapshot') return `started a snapshot at ${id}`
   return `had ${id} pay ${coins(request.amount)}${request.to === undefined ? '' : ` to ${request.to}`}`
 }
+
+export function requestWords(what: Request) {
+  if (what.type === 'post') return { request: `message ${shortQuote(what)}`, success: 'is sent' }
+  if (what.type === 'pay') return { request: `payment of ${coins(what.amount)}`, success: 'is sent' }
+  return { request: 'snapshot', success: 'starts' }
+}
