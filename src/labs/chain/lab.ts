@@ -1,7 +1,7 @@
 import { clientName, type Lab, ms, seconds, serversWithClients, who } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
-import { actionText, operationText, outcomeText, payload, story } from './narration/story.ts'
+import { actionText, operationText, outcomeText, requestWords, payload, story } from './narration/story.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { size } from './protocol/messages.ts'
 import { node } from './protocol/node.ts'
@@ -56,6 +56,7 @@ export const lab: Lab<Chain> = {
   },
   operationText,
   outcomeText,
+  requestWords,
   label: ({ type }) => type,
   payload,
   hue: ({ type }) => (type === 'block' ? 3 : null),
@@ -91,11 +92,13 @@ export const lab: Lab<Chain> = {
   arrival: (message, from, to) =>
     message.type === 'tx' && from.startsWith('c') ? `${to} receives the payment of ${who(from)}` : null,
   situation: async () => (await import('./narration/situation/index.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   rulebook: {
     applies: (_config, role) => role === 'server',
     load: async () => (await import('./narration/rulebook.ts')).rulebook,
   },
   cures: async () => (await import('./checks/cures.ts')).cures,
+  whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   studies: { races: async () => (await import('./studies/attacks.ts')).races(lab) },
   explain: async () => (await import('./narration/explain.ts')).explainer,
   wire: async () => await import('./wire/schema.ts'),

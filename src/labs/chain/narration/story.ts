@@ -133,3 +133,9 @@ export function payload(message: Message): string | null {
   if (message.type !== 'block') return null
   return message.blocks.length === 1 ? `#${message.blocks[0]?.height}` : `${message.blocks.length} blocks`
 }
+
+export const requestWords = (what: Operation) => ({
+  request: what.type === 'pay' ? `payment of ${plural(what.amount, 'coin')}` : 'double spend',
+  success: 'is confirmed',
+  refusal: 'fails',
+})

@@ -63,7 +63,7 @@ function ofAbsentAttacker(view: ChainView, { world }: SuggestionContext): string
 const names = (ids: readonly string[]): string => listOf(ids, { max: 3 })
 
 /** The running nodes on each side of the cuts. */
-const campsOf = (nodes: readonly NodeView[], { world }: SuggestionContext): NodeView[][] =>
+export const campsOf = (nodes: readonly NodeView[], { world }: SuggestionContext): NodeView[][] =>
   sidesOf(world)
     .map((side) => nodes.filter(({ id, status }) => status === 'up' && side.includes(id)))
     .filter((camp) => camp.length > 0)

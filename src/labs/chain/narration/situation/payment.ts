@@ -79,7 +79,7 @@ function isComing({ payment, nodes }: ChainView, { world }: SuggestionContext): 
 }
 
 /** Why Ben cannot learn of the payment or its confirmations, and whose repair helps; null if he can. */
-function blockage(view: ChainView, context: SuggestionContext) {
+export function blockage(view: ChainView, context: SuggestionContext) {
   const { payment, nodes } = view
   const { world } = context
   const own = obstacle(world, MERCHANT, 'n2', withOwner)
