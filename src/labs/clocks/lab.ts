@@ -1,7 +1,7 @@
 import { type Lab, ms, who } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
-import { label, nameOf, operationText, outcomeText, roughly } from './narration/labels.ts'
+import { label, nameOf, operationText, outcomeText, requestWords, roughly } from './narration/labels.ts'
 import { arrival, spell, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
@@ -62,12 +62,14 @@ export const lab: Lab<Clocks> = {
   lane: (world, process) => ({ weight: 'thin', hue: null, label: laneLabel(world, process) }),
   operationText,
   outcomeText,
+  requestWords,
   label,
   facts: (message) => (message.type === 'Ask' ? message.what : undefined),
   hue: () => null,
   observe,
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   // The headlines give the clocks' errors and the messages' times as measured.
   accountsFor: ['down', 'paused', 'cut', 'clock', 'link', 'delay'],
   topics,

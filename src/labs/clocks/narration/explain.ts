@@ -15,10 +15,12 @@ import {
 } from '../../../kit/index.ts'
 import type { Version } from '../protocol/conflicts.ts'
 import { DINNER_STEPS } from '../protocol/dinner.ts'
+import { compareVectors } from '../protocol/logical-clocks.ts'
 import { correctionAt, errorAt } from '../protocol/ntp/time-keeping.ts'
 import type { Clocks } from '../types.ts'
-import { friendState, storedBy, watchAhead } from '../view-model/observe.ts'
-import { aheadText, lossText, roughly, stampText, valuesText } from './labels.ts'
+import { dialOf, friendState, storedBy, watchAhead } from '../view-model/observe.ts'
+import { errorText, stampOf } from '../view-model/times.ts'
+import { roughly, valuesText } from './labels.ts'
 
 /** Explains a friend's current plan, a lost decision, and a pending answer. */
 export const explainer: Explainer<Clocks> = { standing, reason, rule, whyNot }
@@ -53,28 +55,34 @@ function rule(event: Event<Clocks>, world: World<Clocks>): WhyNot | null {
   if (event.type !== 'noted' || event.note.type !== 'overruled') return null
   const { lost, by } = event.note
   const { process: id } = event
+  const knowledge =
+    compareVectors(lost.vector, by.vector) === 'after'
+      ? `${who(lost.writer)} knew of ${by.value} when proposing ${lost.value}, so ${lost.value} is the newer plan.`
+      : `${by.value} and ${lost.value} are concurrent: each was proposed without knowing of the other.`
   return {
     question: `Why did ${who(id)} drop ${lost.value}?`,
     reasons: [
-      { text: `${lossText(lost, by, world.config.stamp)}.`, about: [id, lost.writer, by.writer] },
+      { text: knowledge, about: [id, lost.writer, by.writer] },
       ...[by, lost].map((version) => stampOrigin(world, version)),
-      { text: 'Last-write-wins compares only timestamps and reports no error.' },
+      { text: 'Last write wins keeps the plan with the higher timestamp, and reports no error.' },
     ],
   }
 }
 
-/** Explains how a version got its stamp. */
+/** Explains how a version got its stamp, in the format of the stage. */
 function stampOrigin(world: World<Clocks>, { value, writer, stamps }: Version): Reason {
   const { stamp, commitWait } = world.config
-  const number = stampText(stamps, stamp)
-  const when = `when ${who(writer)} decided ${value}`
-  const watch = world.has(writer) ? `; that watch is ${aheadText(watchAhead(world, writer))}` : ''
-  const text = {
-    wall: `${number} ms is ${commitWait ? 'the latest time that it could be by' : 'what'} ${who(writer)}’s watch${commitWait ? '' : ' showed'} ${when}${watch}.`,
-    lamport: `${number} is one more than the highest number that ${who(writer)} had counted or heard ${when}.`,
-    hybrid: `${number} is the latest time that ${who(writer)} had seen or heard of ${when}, in ms${stamps.hybrid.c > 0 ? `; +${stamps.hybrid.c} counts events within it` : ''}.`,
+  const name = who(writer)
+  const clock = world.has(writer) ? ` That clock is ${errorText(watchAhead(world, writer), dialOf(world))}.` : ''
+  const origin = {
+    wall: `${commitWait ? `the latest time that it could be by ${name}’s clock` : `the time on ${name}’s clock`}.${clock}`,
+    lamport: `one more than the highest number that ${name} had counted or heard.`,
+    hybrid: `the latest time that ${name} had seen or heard of.${stamps.hybrid.c > 0 ? ` #${stamps.hybrid.c} counts the events at that time.` : ''}`,
   }[stamp]
-  return { text, about: [writer] }
+  return {
+    text: `${value} has the timestamp ${stampOf(stamps, stamp, dialOf(world))}, which was ${origin}`,
+    about: [writer],
+  }
 }
 
 function whyNot(world: World<Clocks>, subject: Subject): readonly WhyNot[] {
@@ -96,7 +104,7 @@ function whyNot(world: World<Clocks>, subject: Subject): readonly WhyNot[] {
   const error = errorAt(state.time, now, world.config)
   const waiting = [...state.waiting.values()].map(({ outcome: { version }, client }): WhyNot => {
     const left = formatDuration(roughly(Math.max(0, version.stamps.wall - (wall - error))))
-    const text = `It may be up to ${formatDuration(roughly(error))} earlier than ${who(id)}’s watch shows, so the stamp of ${version.value} is certainly past in ${left}.`
+    const text = `It may be up to ${formatDuration(roughly(error))} earlier than ${who(id)}’s clock shows, so the stamp of ${version.value} is certainly past in ${left}.`
     return { question: `Why does ${who(id)} not answer ${who(client)} yet?`, reasons: [{ text, about: [id, client] }] }
   })
   return [...told, ...waiting]

@@ -83,13 +83,13 @@ export function lossText(lost: Version, winner: Version, stamp: ClocksConfig['st
   const name = ({ writer, value }: Version): string => `${capitalize(writer)}’s ${value}`
   const came = compareVectors(lost.vector, winner.vector) === 'after' ? 'came earlier' : 'is concurrent'
   const [late, early] = [winner, lost].map(({ stamps }) => stampText(stamps, stamp))
-  // The stage shows a wall clock's stamp as a time of day.
+  // The stage shows a wall or hybrid stamp as a time of day.
   const beats = `${late} beats ${early}`
-  return `${name(lost)} is lost: ${name(winner)} ${came}, but its timestamp ${onPage(stamp === 'wall' ? 'is higher' : beats, beats)}`
+  return `${name(lost)} is lost: ${name(winner)} ${came}, but its timestamp ${onPage(stamp === 'lamport' ? beats : 'is higher', beats)}`
 }
 
 /** In milliseconds, or the bare number of Lamport's clock. */
-export function stampText({ wall, lamport, hybrid }: Stamps, stamp: ClocksConfig['stamp']): string {
+function stampText({ wall, lamport, hybrid }: Stamps, stamp: ClocksConfig['stamp']): string {
   if (stamp === 'lamport') return String(lamport)
   const counter = stamp === 'hybrid' && hybrid.c > 0 ? ` #${hybrid.c}` : ''
   return `${Math.round((stamp === 'wall' ? wall : hybrid.l) / MS)}${counter}`
@@ -124,5 +124,15 @@ function requestText(what: Request): string {
       return `tell ${what.to === undefined ? 'the next' : capitalize(what.to)}`
     case 'ask':
       return `${what.key}?`
+  }
+}
+
+export function requestWords(what: Operation, outcome: Outcome | undefined) {
+  if (what.type === 'decide') return { request: `proposal of ${what.value}`, success: 'is saved' }
+  if (what.type === 'tell')
+    return { request: what.to === undefined ? 'letter' : `letter to ${capitalize(what.to)}`, success: 'arrives' }
+  return {
+    request: 'question about the plan',
+    success: outcome?.type === 'held' ? `gets the answer ${valuesText(outcome.versions)}` : 'is answered',
   }
 }

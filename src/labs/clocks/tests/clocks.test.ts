@@ -123,9 +123,9 @@ it('a decision that is lost to a later stamp is explained by both stamps', () =>
   expect(explainer.rule?.(lost, sim, undefined as never)).toMatchObject({
     question: 'Why did dave drop Thursday?',
     reasons: [
-      { text: `${told}.` },
-      { text: '421 ms is what ben’s watch showed when ben decided Tuesday; that watch is 400 ms ahead.' },
-      { text: '221 ms is what dave’s watch showed when dave decided Thursday; that watch is on time.' },
+      { text: 'dave knew of Tuesday when proposing Thursday, so Thursday is the newer plan.' },
+      { text: 'Tuesday has the timestamp 12:00:00.421, which was the time on ben’s clock. That clock is 400 ms fast.' },
+      { text: 'Thursday has the timestamp 12:00:00.221, which was the time on dave’s clock. That clock is on time.' },
       {},
     ],
   })

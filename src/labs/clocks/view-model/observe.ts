@@ -14,7 +14,6 @@ import type { BoundParts, ClocksView, ExchangeView, FriendView, Readings } from 
 
 export function observe(world: World<Clocks>): ClocksView {
   const friends = world.ids('server').map((id) => viewFriend(world, id))
-  const { latency } = world.network
   return {
     friends,
     timeServers: world.ids('time').map((id) => ({
@@ -27,11 +26,13 @@ export function observe(world: World<Clocks>): ClocksView {
     })),
     keys: [...new Set(friends.flatMap(({ notes }) => Object.keys(notes)))].toSorted(),
     display: { shown: world.config.shown, compared: world.config.compared, picked: world.config.picked },
-    dial: {
-      isSlow: latency.type === 'constant' && latency.value >= SECOND,
-      begins: UNIX[world.config.begins] % 86_400,
-    },
+    dial: dialOf(world),
   }
+}
+
+export function dialOf(world: World<Clocks>): ClocksView['dial'] {
+  const { latency } = world.network
+  return { isSlow: latency.type === 'constant' && latency.value >= SECOND, begins: UNIX[world.config.begins] % 86_400 }
 }
 
 export function laneLabel(world: World<Clocks>, id: ProcessId): string {

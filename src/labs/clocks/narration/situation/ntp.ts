@@ -60,7 +60,7 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Situation {
 }
 
 /** What keeps the time from this friend: an obstacle to every server, or one anywhere in a chain. */
-function blockage({ timeServers }: ClocksView, id: string, world: WorldView): string | null {
+export function blockage({ timeServers }: ClocksView, id: string, world: WorldView): string | null {
   const ids = timeServers.map((server) => server.id)
   if (isChained(world.config as ClocksConfig))
     return ids.map((one, i) => obstacle(world, ids[i + 1] ?? id, one)).find(Boolean) ?? null

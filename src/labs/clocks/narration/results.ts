@@ -1,0 +1,131 @@
+import { type LabResults, listOf, MS, type Played, type RunResult, who } from '../../../kit/index.ts'
+import { versionsOf } from '../protocol/conflicts.ts'
+import type { Clocks } from '../types.ts'
+import { eventsOf, orderBy } from '../view-model/order.ts'
+import { latestPair, showsNtp } from '../view-model/subject.ts'
+import { errorText, spanText } from '../view-model/times.ts'
+import type { FriendView } from '../view-model/view-types.ts'
+import { keyOf, obstacles } from '../view-model/words.ts'
+import { blockage } from './situation/ntp.ts'
+import { planOf } from './situation/outcome.ts'
+import { situate } from './situation/situation.ts'
+
+type Run = Played<Clocks>
+
+export const results: LabResults<Clocks> = (played) => {
+  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
+  const run = { ...played, situation: situate(played.view, played.context) }
+  const { view, context, world } = run
+  const own = showsNtp(view, context.world)
+    ? [timeServers(run), bound(run)]
+    : [letters(run), ...(world.config.start ? [] : [plans(run), wallOrder(run)])]
+  return [...own, worstClock(run)].map((one) => one && { ...one, at: world.now })
+}
+
+function plans({ view, context }: Run): RunResult {
+  const common = { id: 'plans', topic: 'who has which plan', weight: 45 }
+  const heldBy = ({ notes }: FriendView) => {
+    const values = versionsOf(notes, keyOf(view))
+      .map(({ value }) => value.slice(0, 20))
+      .toSorted()
+    return `${values.length === 2 ? 'both ' : ''}${listOf(values, { empty: 'no plan', max: 3 })}`
+  }
+  const [first, ...others] = [...new Set(view.friends.map(heldBy))]
+  if (first === undefined || others.length === 0) {
+    const says = first === 'no plan' ? 'nobody has a plan' : `every friend has ${first}`
+    return { ...common, state: 'same', ...(context.world.workload === null && { which: says }), says }
+  }
+  const clauses = [first, ...others].slice(0, 2).map((plan) => {
+    const names = view.friends.filter((one) => heldBy(one) === plan).map(({ id }) => who(id))
+    return `${listOf(names, { max: 3 })} ${names.length > 1 ? 'have' : 'has'} ${plan}`
+  })
+  const generally = 'the friends have different plans'
+  const says = others.length > 1 ? generally : clauses.join(' while ')
+  return {
+    ...common,
+    state: 'different',
+    ...(context.world.workload === null && { which: says }),
+    isSetback: true,
+    says,
+    generally,
+  }
+}
+
+/** Whether the wall clocks reverse the latest two plans, of which one knew of the other. */
+function wallOrder({ view }: Run): RunResult | false {
+  const [a, b] = latestPair(eventsOf(view).filter(({ key }) => key === keyOf(view)))
+  if (a === undefined || b === undefined) return false
+  const common = { id: 'order', topic: 'the order of the plans', weight: 42 }
+  const order = orderBy('vector', a, b)
+  if (order === 'neither')
+    return { ...common, state: 'concurrent', says: `${planOf(a)} and ${planOf(b)} are concurrent` }
+  const [older, newer] = order === 'before' ? [a, b] : [b, a]
+  if (orderBy('wall', older, newer) !== 'after')
+    return { ...common, state: 'ordered', says: `${planOf(newer)} follows ${planOf(older)}, also by the wall clocks` }
+  const says = `the wall clocks put ${planOf(newer)} before ${planOf(older)}, although it came later`
+  return { ...common, state: 'reversed', grade: 'allowed', says, generally: 'the wall clocks reverse two plans' }
+}
+
+function letters({ view: { friends }, context, situation }: Run): RunResult {
+  const common = { id: 'letters', topic: 'who can send letters', weight: 15 }
+  const stuck = { kind: 'stuck', grade: 'allowed', weight: 44 } as const
+  if (friends.every(({ status }) => status !== 'up')) {
+    const isRepeat = friends.every(({ status }) => status === 'down')
+    return { ...common, ...stuck, state: 'none', isRepeat, says: 'no friend is running' }
+  }
+  const [cause] = friends.flatMap((a) =>
+    friends.flatMap((b) => (a !== b && obstacles(context.world, a.id, b.id)) || []),
+  )
+  if (cause === undefined) return { ...common, state: 'all', says: 'all friends can reach each other' }
+  const harm = situation.state === 'stuck' ? stuck : { isSetback: true }
+  const which = friends.flatMap(({ id, status }) => (status === 'up' ? [] : id)).join()
+  return { ...common, ...harm, which, state: 'some', says: `some letters cannot arrive while ${cause}` }
+}
+
+function timeServers({ view, context }: Run): RunResult {
+  const common = { id: 'time servers', topic: 'who gets the time', weight: 40 }
+  const [blocked] = view.friends.flatMap(({ id, status }) => {
+    if (status !== 'up') return { id, says: `${who(id)} is ${status}, and cannot ask for the time` }
+    const cause = blockage(view, id, context.world)
+    return cause === null ? [] : { id, says: `requests for the time fail while ${cause}` }
+  })
+  if (blocked === undefined) return { ...common, state: 'reached', says: 'every request for the time can be answered' }
+  const subject = { type: 'process', process: blocked.id } as const
+  return { ...common, state: 'blocked', kind: 'stuck', grade: 'allowed', says: blocked.says, subject }
+}
+
+function bound({ view: { friends, dial }, situation }: Run): RunResult {
+  const common = { id: 'error bound', topic: 'the error bounds' }
+  const wrong = friends.find((one) => one.bound !== null && Math.abs(one.ahead) > one.bound)
+  if (wrong === undefined) return { ...common, state: 'kept', weight: 5, says: 'no clock is outside its error bound' }
+  return {
+    ...common,
+    state: 'exceeded',
+    // The next reply may still correct it.
+    ...(situation.state === 'busy' || situation.state === 'waiting' ? { isSetback: true } : { grade: 'allowed' }),
+    weight: 41,
+    says: `${who(wrong.id)}’s clock is ${errorText(wrong.ahead, dial)}, although its error bound is ${spanText(wrong.bound ?? 0, dial)}`,
+    generally: 'a clock is outside its error bound',
+    subject: { type: 'process', process: wrong.id },
+  }
+}
+
+function worstClock({ view, context }: Run): RunResult | undefined {
+  const [worst] = view.friends.toSorted((a, b) => Math.abs(b.ahead) - Math.abs(a.ahead))
+  if (worst === undefined) return undefined
+  const value = Math.abs(worst.ahead) / MS
+  const error = errorText(worst.ahead, view.dial)
+  return {
+    id: 'clock error',
+    topic: 'how wrong the clocks are',
+    says: `${error === 'on time' && view.friends.length > 1 ? 'every' : `${who(worst.id)}’s`} clock is ${error}`,
+    amount: {
+      title: 'Largest clock error',
+      value,
+      unit: 'ms',
+      margin: Math.max(view.dial.isSlow ? 100 : 10, value / 4),
+    },
+    weight: showsNtp(view, context.world) ? 46 : 14,
+    subject: { type: 'process', process: worst.id },
+  }
+}
