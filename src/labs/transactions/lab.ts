@@ -6,7 +6,7 @@ import { mistakes as shopMistakes } from './checks/shop/mistakes.ts'
 import { monitors as shopMonitors } from './checks/shop/monitors.ts'
 import { acceptingOperations } from './legacy/server-operations.ts'
 import { story as databaseStory } from './narration/database/story.ts'
-import { actionText, hue, label, operationText, outcomeText } from './narration/labels.ts'
+import { actionText, hue, label, operationText, outcomeText, requestWords } from './narration/labels.ts'
 import { story as shopStory } from './narration/shop/story.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { database as databaseServer } from './protocol/database/database.ts'
@@ -115,6 +115,7 @@ export const lab = labWithVariants<Transactions>(
     wire: async () => await import('./wire/schema.ts'),
     controls,
     situation: async () => (await import('./narration/situation/situation.ts')).situate,
+    results: async () => (await import('./narration/results.ts')).results,
     // The headlines judge each link by itself.
     accountsFor: ['down', 'paused', 'cut', 'partial-cut'],
     usesOnlyStreams: ({ layout }) => layout === 'database',
@@ -129,6 +130,7 @@ export const lab = labWithVariants<Transactions>(
     nameOf: stageName,
     operationText,
     outcomeText,
+    requestWords,
     actionText,
     label,
     facts,

@@ -28,7 +28,7 @@ export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
 const RESUMES =
   'Only the desk starts the next step or compensation. Its log is on disk, so it goes on from there when it is back.'
 
-const isOwed = ({ cells }: TicketView): boolean =>
+export const isOwed = ({ cells }: TicketView): boolean =>
   cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second !== 'undone')
 
 export const compensating = (ticket: TicketView): Headline =>

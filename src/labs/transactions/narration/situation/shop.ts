@@ -62,7 +62,8 @@ export function inShop(shop: ShopView, context: SuggestionContext): Situation {
   }
 }
 
-const withArticles = (text: string): string => text.replaceAll(/(?<![Tt]he )\b(desk|till|stock|bar|shelf)\b/g, 'the $1')
+export const withArticles = (text: string): string =>
+  text.replaceAll(/(?<![Tt]he )\b(desk|till|stock|bar|shelf)\b/g, 'the $1')
 
 function torn(ticket: TicketView | undefined): Headline | null {
   if (ticket === undefined || !isTorn(ticket)) return null

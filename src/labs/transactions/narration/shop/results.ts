@@ -1,0 +1,73 @@
+import { obstacle, type RunResult, who } from '../../../../kit/index.ts'
+import { BARISTAS, SERVICES } from '../../protocol/shop/config.ts'
+import { isTorn } from '../../view-model/shop/focus.ts'
+import { isOwed, sagaOrder } from '../situation/saga.ts'
+import { withArticles } from '../situation/shop.ts'
+import { twoPhaseOrder } from '../situation/two-phase.ts'
+import type { Now } from '../situation/waits.ts'
+
+export const shopResults = (now: Now): RunResult[] =>
+  [atomicity(now), blockedOrders(now), newOrders(now)].map((one) => ({ ...one, says: withArticles(one.says) }))
+
+function atomicity({ shop }: Now): RunResult {
+  const common = { id: 'atomicity', topic: 'the orders that end half done' }
+  const torn = shop.commit === 'twoPhase' && shop.tickets.find((one) => isTorn(one))
+  if (torn) {
+    const says = `${who(torn.customer)}’s order is committed in one database and aborted in another`
+    return {
+      ...common,
+      state: 'torn',
+      grade: 'broken',
+      weight: 106,
+      says,
+      generally: 'an order is only partly committed',
+    }
+  }
+  const left = shop.tickets.find(({ state }) => state === 'writtenOff')
+  if (left === undefined) return { ...common, state: 'whole', weight: 10, says: 'no order ends half done' }
+  const says = `${who(left.customer)} pays, but does not fetch the drink`
+  return { ...common, state: 'written off', grade: 'allowed', weight: 55, says, generally: 'a drink is written off' }
+}
+
+function blockedOrders(now: Now): RunResult {
+  const common = { id: 'blocked orders', topic: 'the blocked orders' }
+  const isSaga = now.shop.commit === 'saga'
+  const [blocked] = now.shop.tickets.flatMap((ticket) => {
+    const told = (isSaga ? sagaOrder : twoPhaseOrder)(now, ticket)
+    return told?.state === 'stuck' ? { ticket, process: told.about?.at(-1) ?? 'desk' } : []
+  })
+  if (blocked === undefined) return { ...common, state: 'none', weight: 20, says: 'no order is blocked' }
+  const { ticket, process } = blocked
+  const name = who(ticket.customer)
+  const harm = {
+    ...common,
+    kind: 'stuck',
+    grade: 'allowed',
+    weight: 68,
+    subject: { type: 'process', process },
+  } as const
+  if (!isSaga && ticket.cells.some(({ second }) => second === 'due'))
+    return {
+      ...harm,
+      state: 'in doubt',
+      says: `a service that voted yes to ${name}’s order is blocked, because it cannot learn the decision`,
+    }
+  if (isSaga && isOwed(ticket))
+    return { ...harm, state: 'owed', says: `${name} has paid, but gets neither a drink nor a refund` }
+  return { ...harm, state: 'waiting', says: `${name}’s order cannot go on` }
+}
+
+function newOrders({ shop, world }: Now): RunResult {
+  const common = { id: 'new orders', topic: 'whether the shop can serve', weight: 16 }
+  const cause = ['desk', ...SERVICES].map((id) => obstacle(world, 'desk', id)).find((one) => one !== null)
+  if (cause !== undefined) {
+    const says = `no new order can be served while ${cause}`
+    return { ...common, state: 'closed', kind: 'stuck', grade: 'allowed', weight: 50, says }
+  }
+  const absent = BARISTAS.map((id) => obstacle(world, 'bar', id)).find((one) => one !== null)
+  if (absent !== undefined)
+    return { ...common, state: 'short', isSetback: true, says: `a drink may be late, because ${absent}` }
+  return shop.machines.every(({ works }) => !works)
+    ? { ...common, state: 'broken', isSetback: true, says: 'no machine can make a latte' }
+    : { ...common, state: 'open', says: 'the shop can take new orders' }
+}
