@@ -1,7 +1,7 @@
 import { clientName, type Lab, ms, type ProcessSetup, seconds, type Topic } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors, watches } from './checks/monitors.ts'
-import { actionText, label, outcomeText, payload, story } from './narration/story.ts'
+import { actionText, label, outcomeText, requestWords, payload, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
 import { type Config, DEFAULT_CONFIG, hasStream, LOG, MASTER, STORE, type System } from './protocol/config.ts'
 import { master } from './protocol/master.ts'
@@ -70,6 +70,7 @@ export const lab: Lab<Flow> = {
   lane: () => ({ weight: 'thin', hue: null, label: 'running' }),
   operationText: ({ word }) => `find ${word}`,
   outcomeText,
+  requestWords,
   label,
   facts,
   payload,
@@ -77,10 +78,12 @@ export const lab: Lab<Flow> = {
   observe,
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
+  results: async () => (await import('./narration/results.ts')).results,
   // Dropping a word is Storm's subject.
   ownFaults: slowWorkers,
   accountsFor: ({ system }) => ['down', 'paused', 'cut', ...(system === 'stream' ? (['message'] as const) : [])],
   cures: async () => (await import('./checks/cures.ts')).cures,
+  whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   nameOf: (id) => (id === LOG ? 'log' : clientName(id)),
   pictures,
   topics: [

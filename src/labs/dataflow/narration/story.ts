@@ -215,3 +215,8 @@ export function payload(message: Message): string | null {
   const row = sampleOf(message)
   return row === undefined ? null : `${row.word}, ${row.count}${message.rows.length > 1 ? ' …' : ''}`
 }
+
+export const requestWords = ({ word }: Flow['operation'], outcome: Outcome | undefined) => ({
+  request: `query for “${word}”`,
+  success: outcome?.type === 'answer' ? `gets the count ${outcome.count}` : 'is answered',
+})

@@ -205,7 +205,7 @@ function lostWord({ view: { tickets }, config, at }: Now): Headline | null {
   }
 }
 
-const surplusOf = ({ view: { total, arriving } }: Now): number => total.count + arriving - total.truth
+export const surplusOf = ({ view: { total, arriving } }: Now): number => total.count + arriving - total.truth
 
 function counts(now: Now): Headline {
   const { total, state } = now.view

@@ -1,0 +1,145 @@
+import { type LabResults, plural, type RunResult, type Situation, timeOf } from '../../../kit/index.ts'
+import { isWordCount } from '../protocol/batch/functions.ts'
+import { isBatch, MASTER } from '../protocol/config.ts'
+import type { Flow } from '../types.ts'
+import { situate } from './situation/situation.ts'
+import { surplusOf } from './situation/stream.ts'
+import { hindrance, masterName, type Now, quote } from './situation/words.ts'
+
+export const results: LabResults<Flow> = ({ view, context, world, lines }) => {
+  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
+  const situation = situate(view, context)
+  const now = { ...context, view, config: world.config }
+  const own = isBatch(now.config)
+    ? [job(now, situation), jobTime(now, lines), repeatedWork(now)]
+    : [stream(now, situation), view.system === 'lambda' ? views(now) : counts(now)]
+  return [...own, workers(now)].map((one) => one && { at: world.now, ...one })
+}
+
+/** The headline has found out what cannot go on, and which machines that is about. */
+function stuck(now: Now, { about = [] }: Situation, generally: string) {
+  const stopped = about.map((id) => hindrance(now, id, id)).filter((one) => one !== null)
+  const [first = now.world.cuts.length > 0 ? 'the network is cut' : undefined] = stopped
+  const cause =
+    stopped.length > 2 ? `${stopped.length} machines that it needs are not running` : stopped.join(' and ') || first
+  const process = about[0] ?? MASTER
+  return {
+    state: 'stuck',
+    kind: 'stuck',
+    grade: 'allowed',
+    weight: 66,
+    says: cause ? `${generally} while ${cause}` : generally,
+    generally,
+    subject: { type: 'process', process },
+  } as const
+}
+
+function job(now: Now, situation: Situation): RunResult {
+  const { job: latest, total, tasks, system } = now.view
+  const common = { id: 'job', topic: 'whether the job finishes', weight: 45 }
+  if (situation.state === 'stuck') {
+    const isMasters = hindrance(now, MASTER, MASTER) !== null
+    const halt =
+      latest?.done === false
+        ? 'the job cannot go on'
+        : isMasters || !latest
+          ? 'no job can run'
+          : 'the job’s output is out of reach'
+    return { ...common, ...stuck(now, situation, halt) }
+  }
+  if (latest === null) return { ...common, state: 'none', says: 'no job has started' }
+  if (!latest.done) return { ...common, state: 'running', isSetback: true, says: 'the job is still running' }
+  if (latest.failed) return { ...common, state: 'failed', grade: 'allowed', weight: 66, says: 'the job fails' }
+  if (system === 'rdd' && tasks.some(({ stage, state }) => stage === 'map' && state === 'lost'))
+    return {
+      ...common,
+      state: 'lost',
+      grade: 'allowed',
+      says: 'the job is done, but some partitions must be computed again',
+    }
+  if (latest.program === 'join' || !isWordCount(now.view)) return { ...common, state: 'done', says: 'the job finishes' }
+  if (total.count === total.truth) return { ...common, state: 'done', says: 'the job finishes with the right counts' }
+  const says = `the job counts ${plural(total.count, 'word')}, but the text has ${total.truth}`
+  return { ...common, state: 'wrong', grade: 'broken', weight: 102, says, generally: 'the job counts wrongly' }
+}
+
+/** A job that a crash of the master has ended starts again, so the time counts from its first start. */
+function jobTime({ view: { job: latest } }: Now, lines: Now['events']): RunResult | false {
+  if (latest?.done !== true || latest.failed) return false
+  const [end, before] = lines.filter(({ details }) => details?.type === 'jobDone').toReversed()
+  const start = lines.find(({ details, seq }) => details?.type === 'submitted' && seq > (before?.seq ?? 0))
+  if (end === undefined || start === undefined) return false
+  const time = timeOf('the job takes', 'Time of the job', Math.max(latest.age, end.at - start.at))
+  return { id: 'job time', topic: 'the job’s time', ...time, weight: 30, at: end.at, isRace: true }
+}
+
+function repeatedWork({ view }: Now): RunResult | false {
+  if (view.job === null) return false
+  const value = view.tasks.filter(({ runs }) => runs > 1).length
+  return {
+    id: 'repeated tasks',
+    topic: 'the repeated tasks',
+    says: `${value === 0 ? 'no task runs' : plural(value, 'task runs', 'tasks run')} more than once`,
+    amount: { title: 'Repeated tasks', value, unit: 'tasks', margin: 1 },
+    weight: 25,
+  }
+}
+
+function stream(now: Now, situation: Situation): RunResult {
+  const { system, tickets } = now.view
+  const common = { id: 'stream', topic: 'whether the stream goes on', weight: 35 }
+  if (situation.state === 'stuck')
+    return {
+      ...common,
+      ...stuck(now, situation, system === 'lambda' ? 'a view falls behind' : 'the stream is held up'),
+    }
+  if (tickets.some(({ state, words }) => state === 'open' && words.some(({ isMissing }) => isMissing)))
+    return { ...common, state: 'replay', grade: 'allowed', says: 'a word is lost, so its line must be replayed' }
+  if (situation.state === 'waiting' && situation.about !== undefined)
+    return { ...common, state: 'moving', isSetback: true, says: 'some tasks wait to be moved to other workers' }
+  return { ...common, state: 'flowing', says: now.view.finished ? 'the stream has ended' : 'the stream goes on' }
+}
+
+function counts(now: Now): RunResult {
+  const { total, state, finished } = now.view
+  const common = { id: 'counts', topic: 'whether the counts are right' }
+  const surplus = state === 'txid' ? total.count - total.truth : surplusOf(now)
+  const amount = { title: 'Miscounted words', value: Math.abs(surplus), unit: 'words', margin: 1 }
+  const wrong = { ...common, grade: 'allowed', weight: 70, amount } as const
+  if (surplus > 0)
+    return {
+      ...wrong,
+      state: 'high',
+      says: `Storm counts ${plural(surplus, 'word')} too many`,
+      generally: 'words are counted twice',
+    }
+  if (finished && surplus < 0)
+    return {
+      ...wrong,
+      state: 'low',
+      says: `Storm counts ${plural(-surplus, 'word')} too few`,
+      generally: 'words are missed',
+    }
+  return { ...common, state: 'right', weight: 20, says: 'the total count is not too high' }
+}
+
+function views({ view: { lambda, followed } }: Now): RunResult {
+  const common = { id: 'counts', topic: 'whether the count is right' }
+  const count = `the count of ${quote(followed.word)}`
+  if (lambda.error === 0) return { ...common, state: 'right', weight: 20, says: `${count} has no error` }
+  const state = lambda.error > 0 ? 'high' : 'low'
+  const says = `${count} is ${Math.abs(lambda.error)} too ${state}`
+  const amount = { title: 'Error of the count', value: Math.abs(lambda.error), unit: '', margin: 1 }
+  return { ...common, state, amount, grade: 'allowed', weight: 70, says, generally: `${count} is too ${state}` }
+}
+
+function workers(now: Now): RunResult {
+  const common = { id: 'workers', topic: 'the workers in use', weight: 12 }
+  const all = now.view.machines.filter(({ rack }) => rack !== null)
+  const { length } = all.filter(({ id }) => hindrance(now, MASTER, id) === null)
+  const absent = hindrance(now, MASTER, MASTER)
+  const says = absent
+    ? `no task can move to another worker while ${absent}`
+    : `${masterName(now)} reaches ${length === all.length ? 'all' : `${length || 'none'} of`} ${all.length} workers`
+  return { ...common, state: `${all.length - length} missing`, isSetback: length < all.length, says }
+}
