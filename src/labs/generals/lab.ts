@@ -3,7 +3,7 @@ import { type FaultKind, clientName, labWithVariants, ms, type Study, type Topic
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { armyMonitors, generalMonitors, replicaMonitors } from './checks/monitors/index.ts'
-import { hue, label, outcomeText, payload, requestText } from './narration/labels.ts'
+import { hue, label, outcomeText, requestWords, payload, requestText } from './narration/labels.ts'
 import { actionText, arrival, story } from './narration/story.ts'
 import { general } from './protocol/byzantine/general.ts'
 import { armyClient, pbftClient } from './protocol/client.ts'
@@ -134,6 +134,7 @@ export const lab = labWithVariants<Generals>(
     },
     controls,
     situation: async () => (await import('./narration/situation/index.ts')).situate,
+    results: async () => (await import('./narration/results.ts')).results,
     usesOnlyStreams: ({ problem, transport }) =>
       problem === 'replicas' ? transport === 'stream' : problem !== 'messengers',
     accountsFor: ({ problem }) => ['down', 'paused', 'cut', ...(OWN_FAULTS[problem] ?? [])],
@@ -159,6 +160,7 @@ export const lab = labWithVariants<Generals>(
     },
     operationText: requestText,
     outcomeText,
+    requestWords,
     label,
     payload,
     hue,

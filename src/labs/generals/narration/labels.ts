@@ -98,3 +98,6 @@ export function hue(message: Message): number | null {
   if ('digest' in message && message.type !== 'Checkpoint') return requestHue(message.digest)
   return 'view' in message && message.view > 0 ? message.view : null
 }
+
+export const requestWords = ({ type }: Operation) =>
+  type === 'deed' ? { request: 'payment', success: 'is confirmed' } : null

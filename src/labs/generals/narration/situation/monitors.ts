@@ -18,7 +18,7 @@ const LIES =
   'A monitor cannot tell a false report from a true one. If two monitors compare notes, each has one word against one. A third makes a majority.'
 
 /** What each running monitor believes of each server, and why it hears nothing from it, if so. */
-function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, context: SuggestionContext) {
+export function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, context: SuggestionContext) {
   const running = monitors.filter((id) => personOf(view, id)?.status === 'up')
   return running.flatMap((monitor) =>
     machines.map(({ id, verdicts }) => {
