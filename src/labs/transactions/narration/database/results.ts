@@ -25,7 +25,7 @@ function anomaly({ graph, level }: DatabaseView): RunResult {
   const isBroken = excludedFrom !== null && LEVELS.indexOf(excludedFrom) <= LEVELS.indexOf(level)
   const generally = `there is ${/^[aeiou]/.test(name) ? 'an' : 'a'} ${name}`
   const says = `${generally} (${meaningOf(name)})`
-  return { ...common, state: name, grade: isBroken ? 'broken' : 'allowed', weight: 106, says, generally }
+  return { ...common, kind: 'wrong', state: name, grade: isBroken ? 'broken' : 'allowed', weight: 106, says, generally }
 }
 
 function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext): RunResult {
