@@ -8,7 +8,8 @@ it('tells what a cut and a crash each hold up', async () => {
   const player = await played(lab as AnyLab, 'order', [2000])
   player.press(cutOff(['n3'], player.look().context.world))
   player.timeline.act({ type: 'crash', process: 'n1' })
-  player.timeline.act({ type: 'act', process: 'n2', action: { type: 'post', text: 'Hello' } })
+  const action = { type: 'post', text: 'Hello' }
+  player.timeline.act({ type: 'act', process: 'n2', action })
   expect(await twinSentences(player.timeline)).toEqual([
     'Without the crash of n1, Cleo lacks a message while n3 is cut off from n2.',
     'Without cutting n3 off, Ada lacks a message while n1 is down.',
