@@ -128,11 +128,12 @@ function requestText(what: Request): string {
 }
 
 export function requestWords(what: Operation, outcome: Outcome | undefined) {
-  if (what.type === 'decide') return { request: `proposal of ${what.value}`, success: 'is saved' }
-  if (what.type === 'tell')
-    return { request: what.to === undefined ? 'letter' : `letter to ${capitalize(what.to)}`, success: 'arrives' }
-  return {
-    request: 'question about the plan',
-    success: outcome?.type === 'held' ? `gets the answer ${valuesText(outcome.versions)}` : 'is answered',
+  const owner = what.via === undefined ? {} : { owner: capitalize(what.via) }
+  if (what.type === 'decide') return { ...owner, request: `proposal of ${what.value}`, success: 'is saved' }
+  if (what.type === 'tell') {
+    const request = what.to === undefined ? 'letter' : `letter to ${capitalize(what.to)}`
+    return { ...owner, request, success: 'arrives' }
   }
+  const success = outcome?.type === 'held' ? `gets the answer ${valuesText(outcome.versions)}` : 'is answered'
+  return { ...owner, request: 'question about the plan', success }
 }
