@@ -219,4 +219,5 @@ export function payload(message: Message): string | null {
 export const requestWords = ({ word }: Flow['operation'], outcome: Outcome | undefined) => ({
   request: `query for “${word}”`,
   success: outcome?.type === 'answer' ? `gets the count ${outcome.count}` : 'is answered',
+  wrong: outcome?.type === 'answer' ? `gets the wrong count ${outcome.count}` : 'gets a wrong count',
 })

@@ -34,5 +34,6 @@ export function requestWords(what: Transactions['operation'], outcome: Transacti
     request,
     success,
     refusal: outcome?.type === 'aborted' ? 'is refused, which aborts the transaction' : 'is refused',
+    wrong: 'lets an anomaly happen',
   }
 }
