@@ -27,7 +27,7 @@ export function verdictOf({ model }: ModelledLab, [own, twin]: Two<Replayed>, un
     from: Math.max(0, ...[...own.actedAt, ...twin.actedAt].filter((one) => one < first)),
     at,
     stills: [stillOf(0, own), stillOf(1, twin)],
-    inputs: { ...model?.inputs, ...main?.sides[0].inputs },
+    inputs: { ...model?.inputs, ...main?.sides[0].inputs, ...(main && main.gain < 0 && main.sides[1].inputs) },
     window: main?.sides.toSorted((a, b) => severityOf(b) - severityOf(a))[0]?.window ?? {},
     caveats: caveatsOf(own, twin),
     remark: model?.remark?.(own.setup, twin.setup) ?? leftOutRemark(own, twin),

@@ -64,7 +64,7 @@ export function* replay(modelled: ModelledLab, side: ComparedSide, until: Micros
     }
   }
   yield* seek(timeline, until)
-  const setup = { ...side.value.setup, config: world.config, network: world.network }
+  const setup = { ...side.value.setup, config: world.config, network: world.network, processes: world.processes }
   const atEnd = outcomeOf(timeline, parts)
   const late = (yield* awaitAnswers(timeline)) ? named(() => requestResults(timeline, true)) : []
   const lateIds = new Set(late.map(({ id }) => id))
