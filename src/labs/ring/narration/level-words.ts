@@ -1,6 +1,6 @@
 import { hasSites, type Sited } from '../../../kit/index.ts'
 import type { Level, RingConfig } from '../protocol/config.ts'
-import { levelOf, overlapOf, type Quota, type Use } from '../protocol/levels.ts'
+import { levelOf, writesSeenByReads, type Quota, type Use } from '../protocol/levels.ts'
 
 const RULES: Record<Level, string> = {
   ONE: 'any one copy',
@@ -31,4 +31,4 @@ const OVERLAPS = {
 }
 
 /** What the levels promise, over all sites that have copies. */
-export const overlapText = (config: RingConfig): string => OVERLAPS[overlapOf(config)]
+export const overlapText = (config: RingConfig): string => OVERLAPS[writesSeenByReads(config)]

@@ -80,8 +80,8 @@ export function overlaps(config: RingConfig, writtenAt = 0, readAt = 0): boolean
 }
 
 /** Whose saved writes every read meets: those of all sites, only those of its own, or none for sure. */
-export function overlapOf(config: RingConfig): 'all' | 'local' | 'none' {
-  const sites = copiesOf(config).flatMap((copies, site) => (copies > 0 ? site : []))
+export function writesSeenByReads(config: RingConfig): 'all' | 'local' | 'none' {
+  const sites = copiesAt(config).flatMap((copies, site) => (copies > 0 ? site : []))
   if (sites.every((a) => sites.every((b) => overlaps(config, a, b)))) return 'all'
   return sites.every((site) => overlaps(config, site, site)) ? 'local' : 'none'
 }

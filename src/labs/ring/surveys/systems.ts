@@ -1,6 +1,6 @@
 import { formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
 import type { RingConfig } from '../protocol/config.ts'
-import { LEVELS, overlapOf } from '../protocol/levels.ts'
+import { LEVELS, writesSeenByReads } from '../protocol/levels.ts'
 import type { Ring } from '../types.ts'
 
 const timeouts = (time: Micros) => ({ requestTimeout: time, clientTimeout: 2 * time })
@@ -13,7 +13,7 @@ const warning = ({ requestTimeout }: RingConfig, roundTrip: Micros): string | nu
 
 const MISSED = 'at these levels, a read can miss a saved write'
 const oldReads = (config: RingConfig): string | null =>
-  ({ all: null, local: `${MISSED} from another site`, none: MISSED })[overlapOf(config)]
+  ({ all: null, local: `${MISSED} from another site`, none: MISSED })[writesSeenByReads(config)]
 
 export const systems: SiteSurvey<Ring>['systems'] = [
   {

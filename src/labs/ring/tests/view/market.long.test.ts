@@ -7,7 +7,7 @@ import { asks, cutOff, type Effect } from '../../../../kit/index.ts'
 import { Player, sandboxesOf } from '../../../../tests/labs/free-play/player.testing.ts'
 import { lab } from '../../lab.ts'
 import { holdingOf, lossOf } from '../../view-model/focus.ts'
-import { overlapOf, quorumsOf } from '../../view-model/table/quorums.ts'
+import { overlapVerdictOf, quorumsOf } from '../../view-model/table/quorums.ts'
 import { storingServers } from '../../view-model/table/excerpt.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import { valuesText } from '../../view-model/standing.ts'
@@ -282,7 +282,7 @@ it('warns that a higher W does not cover an earlier write', async () => {
   expect(play('r=2')).toBe(
     'W + R = 2 + 2 is above 3, but mango was last written with W = 1. n2 and n3 lack that write.',
   )
-  expect(overlapOf(player.look<RingLabView>().view)).toBe('earlier')
+  expect(overlapVerdictOf(player.look<RingLabView>().view)).toBe('earlier')
   expect(play(asks('c2', { type: 'get', key: 'mango' }))).toMatch(
     /^Ben got the old 1kg\. The write, made with W = 1, reached n4,/,
   )

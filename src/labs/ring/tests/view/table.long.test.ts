@@ -11,7 +11,7 @@ import { endOfWalk, ownerAt } from '../../view-model/circle-view.ts'
 import { diskOf } from '../../view-model/cluster.ts'
 import { type CellKind, cellOf, isOutOfReach } from '../../view-model/table/cells.ts'
 import { keysByHash, keysInView } from '../../view-model/table/excerpt.ts'
-import { overlapOf, quorumsOf } from '../../view-model/table/quorums.ts'
+import { overlapVerdictOf, quorumsOf } from '../../view-model/table/quorums.ts'
 import { arrivedOf } from '../../view-model/table/transfers.ts'
 import { conditionOf } from '../../view/describe.ts'
 import { quietRing } from '../quiet-ring.testing.ts'
@@ -158,9 +158,9 @@ it('a join keeps its keys in view and compares with modulo, until N changes', ()
   expect(view.change?.byModulo).toHaveLength(8)
   expect(keysInView(keysByHash(view, null), 2, null, view).map(({ key }) => key)).toEqual(['apples', 'mango'])
   ring.world.apply({ type: 'configure', config: { n: 3, r: 2, w: 2 } })
-  expect([ring.view().change, overlapOf(ring.view())]).toEqual([null, 'uncopied'])
+  expect([ring.view().change, overlapVerdictOf(ring.view())]).toEqual([null, 'uncopied'])
   ring.wait(ms(100))
-  expect(overlapOf(ring.view())).toBe('certain')
+  expect(overlapVerdictOf(ring.view())).toBe('certain')
 })
 
 it('a newcomer that moves on counts the keys that it gives back too', () => {

@@ -51,7 +51,7 @@ export function quorumsOf(key: KeyView, view: RingLabView): Quorum[] {
 }
 
 /** Whether every read meets every confirmed write, or else why not. */
-export function overlapOf(view: RingLabView) {
+export function overlapVerdictOf(view: RingLabView) {
   const {
     n,
     needs: { r, w },

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react'
 import { plural } from '../../../../kit/index.ts'
 import { StageControls, useIsOnStage } from '../../../../ui/index.ts'
-import { overlapOf } from '../../view-model/table/quorums.ts'
+import { overlapVerdictOf } from '../../view-model/table/quorums.ts'
 import type { RingLabView } from '../../view-model/view-types.ts'
 import type { Frame } from './frame.ts'
 
@@ -37,7 +37,7 @@ export function Settings({ frame: { kind, tools }, view, rows }: { frame: Frame;
   const isFolded = kind !== 'roomy'
   const isNarrow = kind === 'narrow'
   const hasMore = rows > 1 || isNarrow
-  const overlap = overlapOf(view)
+  const overlap = overlapVerdictOf(view)
   const servers = <StageControls ids={['add-server', 'remove-server']} />
   return (
     <div
