@@ -50,9 +50,10 @@ export function cellOf(key: KeyView, server: ProcessId, view: RingLabView, fligh
   }
   const [rival] = holding.isOwner && isInConflict(key, server, view) ? holding.versions : []
   const kind = rival && isUnconfirmed(key, rival, view) ? 'unconfirmed' : kindOfCopy(holding)
+  const spare = holding.hints.length > 0 ? 'hint' : 'leftover'
   return {
     server,
-    kind: holding.versions.length === 0 ? lack() : belongs || isLastCopy ? kind : 'leftover',
+    kind: holding.versions.length === 0 ? lack() : belongs || isLastCopy ? kind : spare,
     stamp: rival && view.lastWrite ? stampText(rival) : undefined,
     values: holding.versions.map((one) => (kind === 'fresh' && isPlaceholder(one, view) ? 'stored' : one.value)),
     hints: holding.hints.map((hint) => ({ for: hint.for, value: hint.value })),

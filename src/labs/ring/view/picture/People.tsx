@@ -15,7 +15,7 @@ import { valuesOf } from '../../protocol/store/versions.ts'
 import { homeOf, requestBy } from '../../view-model/controls.ts'
 import { mergesOf } from '../../view-model/draft.ts'
 import { isBusy } from '../../view-model/focus.ts'
-import { copyOf } from '../../view-model/standing.ts'
+import { NO_SIBLINGS, type ToldSiblings, toldSiblings } from '../../view-model/table/told-siblings.ts'
 import type { ClientView, KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { Speech, timeOf, useWords, type Words } from '../stage/Client.tsx'
 import type { RingLayout } from './layout.ts'
@@ -80,7 +80,7 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
     !isBusy(world) &&
     (asking !== null || of !== null || view.change === null) &&
     (!('key' in what) || what.via !== undefined || what.key === of?.key)
-  const siblings = asking === null && of !== null ? siblingsOf(client, of) : []
+  const siblings = asking === null && of !== null ? toldSiblings(client, of) : NO_SIBLINGS
   const words = isHeard && said && !isOutdated(client, said, props) ? withKey(said, client, view, siblings) : null
   const side = layout.sectors.find((one) => one.id === home)?.side ?? 0
   const isLeft = spot.x < layout.centre.x
@@ -115,29 +115,31 @@ function Asker(props: PeopleProps & { client: ClientView; box: Box | null }) {
           from={{ x: spot.x, y: spot.y - spot.height / 4 }}
         />
       )}
-      {words && box && layout.kind === 'roomy' && siblings.length > 1 && of && (
-        <Merges {...props} {...{ box, of }} values={siblings} />
+      {words && box && layout.kind === 'roomy' && siblings.values.length > 1 && !siblings.isEarlier && of && (
+        <Merges {...props} {...{ box, of }} values={siblings.values} />
       )}
     </g>
   )
 }
 
-/** The siblings that a client has been told of, as long as a server still keeps them. */
-function siblingsOf({ receipt }: ClientView, key: KeyView): readonly string[] {
-  if (receipt === null || !('values' in receipt.outcome) || !('key' in receipt.what) || receipt.what.key !== key.key)
-    return []
-  return key.owners.some((id) => (copyOf(key, id)?.siblings.length ?? 0) > 1) ? receipt.outcome.values : []
-}
-
 /** A bubble names its key, and counts the answers to an open request. */
-function withKey(words: Words, { asking, receipt }: ClientView, view: RingLabView, siblings: readonly string[]): Words {
+function withKey(words: Words, { asking, receipt }: ClientView, view: RingLabView, siblings: ToldSiblings): Words {
   const what = (asking ?? receipt)?.what
   if (what === undefined || what.type === 'find') return words
-  if (siblings.length > 1)
+  const { values, isEarlier } = siblings
+  if (values.length > 1 && isEarlier)
     return {
-      title: `${siblings.length} siblings. Keep which?`,
-      short: `${siblings.length} siblings`,
-      text: siblings.join(' | '),
+      title: `Earlier: ${values.length} siblings`,
+      short: 'Earlier',
+      text: values.join(' | '),
+      color: 'var(--dim)',
+      mood: 'calm',
+    }
+  if (values.length > 1)
+    return {
+      title: `${values.length} siblings. Keep which?`,
+      short: `${values.length} siblings`,
+      text: values.join(' | '),
       color: 'var(--warn)',
       mood: 'worried',
     }
@@ -168,8 +170,10 @@ const mergeBox = ({ centre }: RingLayout, { x, y, width }: Box, buttons: number)
 /** The room that the clients' buttons for merging take. */
 export const mergeBoxes = (layout: RingLayout, { clients }: RingLabView, key: KeyView | null): Box[] =>
   clients.flatMap((client, i) => {
-    const values = key && layout.kind === 'roomy' ? siblingsOf(client, key) : []
-    return values.length > 1 ? mergeBox(layout, layout.speech[i === 1 ? 1 : 0], mergesOf(values).slice(-4).length) : []
+    const { values, isEarlier } = key && layout.kind === 'roomy' ? toldSiblings(client, key) : NO_SIBLINGS
+    return values.length > 1 && !isEarlier
+      ? mergeBox(layout, layout.speech[i === 1 ? 1 : 0], mergesOf(values).slice(-4).length)
+      : []
   })
 
 /** A button above the bubble for each way to merge. */
