@@ -10,7 +10,9 @@ export function chordStory(event: Event<Ring>, world: World<Ring>): Sentence | n
   if (told === null) return null
   const sentence = { ...told, details: { type: note.type } }
   if (note.type === 'lookedUp') {
-    const details: Lookup = { type: note.type, key: note.query.id, hops: note.query.path.length - 1 }
+    const { id: key, path } = note.query
+    const owner = nameOf(successorOf(key, liveIds(world)))
+    const details: Lookup = { type: note.type, key, hops: path.length - 1, found: nameOf(note.successor), owner }
     return { ...told, details }
   }
   if (note.type === 'forwarded') return { ...sentence, brief: `${id} asked n${note.to}` }
@@ -24,6 +26,9 @@ interface Lookup {
   type: 'lookedUp'
   key: number
   hops: number
+  /** The node that the answer names, and the one that has the key. */
+  found: string
+  owner: string
 }
 
 export const lookupIn = ({ details }: Sentence) => (details?.type === 'lookedUp' ? (details as Lookup) : null)

@@ -1,4 +1,12 @@
-import { otherLoss, plural, SECOND, serversOf, type Variation, type WhatIfModel } from '../../../kit/index.ts'
+import {
+  otherLoss,
+  plural,
+  SECOND,
+  serversOf,
+  type Setup,
+  type Variation,
+  type WhatIfModel,
+} from '../../../kit/index.ts'
 import { hasLevel, isSloppy, type RingConfig } from '../protocol/config.ts'
 import type { Ring } from '../types.ts'
 import { levelOf } from '../protocol/levels.ts'
@@ -84,6 +92,30 @@ const ofChord = ({ fingers, successors }: RingConfig): Variations => [
   { label: successors > 1 ? 'only one successor' : 'three successors', config: { successors: successors > 1 ? 1 : 3 } },
 ]
 
+/** The ways in which an old copy catches up, and whether these settings use them. */
+const repairsOf = (config: RingConfig): Record<string, boolean> => ({
+  'anti-entropy': config.antiEntropyInterval > 0,
+  hints: !config.mistakes.dropHints && (isSloppy(config) || hasLevel(config) || config.hints === 'coordinator'),
+  'read repair': config.readRepair,
+})
+
+function remark({ config, processes }: Setup<Ring>, twin: Setup<Ring>): string | null {
+  if (config.protocol === 'chord' || config.layout !== 'ring') return null
+  if (isSloppy(config) !== isSloppy(twin.config))
+    return serversOf(processes).length <= config.n
+      ? 'A sloppy quorum needs a spare server to stand in for an owner. Here every server owns every key, so add a server first.'
+      : null
+  const own = repairsOf(config)
+  const other = repairsOf(twin.config)
+  const changed = Object.keys(own).find((name) => own[name] !== other[name])
+  // Read repair acts only on a read, so it seldom gets there first.
+  const rival = ['anti-entropy', 'hints'].find((name) => own[name] && other[name])
+  if (changed === undefined || rival === undefined) return null
+  return rival === 'hints'
+    ? `Hints also repair old copies, so they can hide the effect of ${changed}.`
+    : `Anti-entropy also repairs old copies, so it can hide the effect of ${changed}. Turn it off to see the difference.`
+}
+
 export const whatIf: WhatIfModel<Ring> = {
   variations({ config, network, processes }, actions) {
     const isReshaped = actions.some((one) => one.type === 'join' || (one.type === 'act' && one.action.type === 'leave'))
@@ -92,6 +124,7 @@ export const whatIf: WhatIfModel<Ring> = {
       config.layout === 'ring' ? ofRing(config, serversOf(processes).length, isReshaped, hasFault) : ofShards(config)
     return [...(config.protocol === 'chord' ? ofChord(config) : store), otherLoss(network)]
   },
+  remark,
   slowSettings: ['n', 'successors', 'versions', 'antiEntropyInterval'],
   // A position that was chosen by hand has no meaning among other virtual nodes.
   adapt: (command, { tokens }) =>

@@ -58,7 +58,7 @@ it.each([
   ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s write alice = Oslo is saved$/],
-  ['an owner returns', /^the copies of 1 key still differ$/],
+  ['an owner returns', /^n3 lacks the latest value of alice$/],
   ['a join', /^n5 takes its share from 4 servers$/],
   ['a join by modulo', /^the servers must move 8 keys, not 2$/],
   ['copies are raised after a loss', /^Ben reads corn = 6kg$/],

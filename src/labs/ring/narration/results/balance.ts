@@ -1,0 +1,80 @@
+import { amountOf, type RunResult, who } from '../../../../kit/index.ts'
+import type { RingConfig } from '../../protocol/config.ts'
+import { busiestOf } from '../../view-model/shards/load.ts'
+import { balancesOf } from '../../view-model/table/balance.ts'
+import type { RingLabView } from '../../view-model/view-types.ts'
+
+/** A few requests say nothing about the load. */
+const FEWEST_REQUESTS = 20
+
+/** How the latest requests are shared, where one server answers each. */
+export function work(view: RingLabView): RunResult | null {
+  const { server, most, total, isHot } = busiestOf(view)
+  if ((view.layout === 'ring' && view.n > 1) || total < FEWEST_REQUESTS || !server) return null
+  const share = { title: 'Share of the busiest server', value: (100 * most) / total, unit: '%', margin: 15 }
+  const start = isHot ? `${who(server.id)} is a hot shard: its` : 'the busiest server’s'
+  return {
+    id: 'work',
+    topic: 'the load',
+    weight: 25,
+    ...amountOf(`${start} share of the requests is`, share),
+    ...(isHot && { generally: 'one shard is hot' }),
+  }
+}
+
+export function moves({ change }: RingLabView, { n, mistakes }: RingConfig): RunResult | null {
+  if (!change) return null
+  const value = change.transfers.length
+  const unit = n === 1 ? 'keys' : value === 1 ? 'copy' : 'copies'
+  const amount = { title: 'Copies that move', value, unit, margin: 2 }
+  // The count says more than the name of the rule that modulo breaks.
+  const weight = mistakes.moduloPlacement ? 95 : 26
+  const start = `the servers must ${change.isRemoval ? 'restore' : 'move'}`
+  return { id: 'moves', topic: 'the keys that move', weight, ...amountOf(start, amount) }
+}
+
+/** The load, and what the last join moved. */
+export function balance(view: RingLabView, config: RingConfig): RunResult[] {
+  const { circle, change, servers } = view
+  const stored = {
+    title: 'Keys on the fullest server',
+    value: Math.max(...servers.map(({ keys }) => keys)),
+    unit: 'keys',
+    margin: 2,
+  }
+  const fullest = { id: 'fullest', topic: 'the load', weight: 12, ...amountOf('the fullest server stores', stored) }
+  const loads = circle && balancesOf([change?.circle ?? circle, circle], view, config)[0]?.loads
+  if (!loads) return [fullest]
+  const inputs = { record: 'load' }
+  const share = {
+    title: 'Largest share of the ring',
+    value: 100 * Math.max(...loads.map((one) => one.share)),
+    unit: '%',
+    margin: 3,
+  }
+  const busiest = {
+    id: 'busiest',
+    topic: 'the load',
+    weight: 14,
+    inputs,
+    ...amountOf('the largest share that one server has of the ring is', share),
+  }
+  const newcomer = change?.type === 'join' ? loads.find(({ id }) => id === change.server) : undefined
+  if (!newcomer?.took.length) return [fullest, { ...busiest, weight: change ? 36 : 14 }]
+  const { length } = newcomer.took
+  const says = `${who(newcomer.id)} takes its share from ${length === 1 ? 'a single server' : `${length} servers`}`
+  return [
+    fullest,
+    busiest,
+    {
+      id: 'moved',
+      topic: 'the keys that move',
+      state: length === 1 ? 'from one' : 'from several',
+      isSetback: length === 1,
+      weight: 45,
+      inputs,
+      says,
+      generally: `the new server takes its share from ${length === 1 ? 'a single server' : 'several servers'}`,
+    },
+  ]
+}

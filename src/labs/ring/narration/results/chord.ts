@@ -1,0 +1,89 @@
+import {
+  amountOf,
+  type Played,
+  type ProcessId,
+  type RunResult,
+  type SuggestionContext,
+  timeOf,
+  toMs,
+  type World,
+} from '../../../../kit/index.ts'
+import { nameOf } from '../../protocol/chord/ids.ts'
+import type { Query } from '../../protocol/chord/types.ts'
+import type { Ring } from '../../types.ts'
+import { nodeState } from '../../view-model/chord/observe.ts'
+import type { ChordView } from '../../view-model/chord/view-types.ts'
+import { lookupIn } from '../chord-story.ts'
+import { chordFacts } from '../situation/chord-facts.ts'
+
+const topic = 'the lookups'
+
+export function lookups({ actions, lines, world }: Played<Ring>): RunResult[] {
+  const answered = new Set<number>()
+  const results = actions.flatMap(({ at, command }): RunResult[] => {
+    if (command.type !== 'act' || command.action.type !== 'lookup') return []
+    const asker = command.process
+    const key = command.action.id
+    const id = `lookup of ${key} by ${asker} at ${toMs(at)} ms`
+    const name = `${asker}’s lookup of key ${key}`
+    const end = lines.find(
+      (one) => one.at >= at && one.about[0] === asker && lookupIn(one)?.key === key && !answered.has(one.seq),
+    )
+    const lookup = end && lookupIn(end)
+    // A long run drops the lines of its middle.
+    if (!lookup) return lines.some((one) => one.at === at) ? [unanswered(id, name, isOpen(world, asker, key))] : []
+    answered.add(end.seq)
+    const common = { topic, at: end.at, subject: { type: 'event', seq: end.seq } } as const
+    if (lookup.found !== lookup.owner) {
+      const says = `${name} names ${lookup.found}, but the key belongs to ${lookup.owner}`
+      const generally = 'a lookup names the wrong node'
+      return [{ id, ...common, state: 'wrong', kind: 'wrong', grade: 'allowed', weight: 100, says, generally }]
+    }
+    const hops = { title: 'Hops of the lookup', value: lookup.hops, unit: 'hops', margin: 1 }
+    return [
+      { id, state: 'found', weight: 40, ...common, ...amountOf(`${asker} finds key ${key} after`, hops) },
+      { id: `wait of ${id}`, weight: 20, ...common, ...timeOf(`${name} takes`, 'Time of the lookup', end.at - at) },
+    ]
+  })
+  return [...new Map(results.map((one) => [one.id, one])).values()]
+}
+
+const unanswered = (id: string, name: string, isUnderWay: boolean): RunResult =>
+  isUnderWay
+    ? { id, topic, state: 'open', isSetback: true, weight: 60, says: `${name} is still under way` }
+    : { id, topic, state: 'unknown', kind: 'failed', grade: 'allowed', weight: 60, says: `${name} gets no answer` }
+
+/** Whether a message carries the lookup, or a node will pass it on again after a timeout. */
+function isOpen(world: World<Ring>, asker: ProcessId, key: number): boolean {
+  const isIt = (query: Query | null) =>
+    query?.purpose === 'lookup' && query.id === key && nameOf(query.path[0] ?? -1) === asker
+  return (
+    world.flights().some(({ message }) => 'query' in message && isIt(message.query)) ||
+    world.ids('server').some((id) => nodeState(world, id)?.calls.some(({ query }) => isIt(query)))
+  )
+}
+
+/** Whether the nodes form one ring with the right pointers. Stabilisation repairs them, unless it is off or meets a cut. */
+export function pointers(view: ChordView, context: SuggestionContext): RunResult | null {
+  if (view.nodes.every(({ status }) => status === 'down')) return null
+  const { rings, outdated, isAutomatic, sides } = chordFacts(view, context)
+  const common = { id: 'pointers', topic: 'the nodes’ pointers', at: context.at }
+  const [first, second] = outdated
+  if (first === undefined)
+    return { ...common, state: 'right', weight: 5, says: 'all running nodes form one ring, with the right pointers' }
+  const harm = isAutomatic && sides < 2 ? { isSetback: true } : ({ kind: 'stuck', grade: 'allowed' } as const)
+  if (rings > 1) {
+    const says = `the nodes form ${rings} separate rings`
+    return { ...common, ...harm, state: 'split', weight: 55, says, generally: 'the nodes form separate rings' }
+  }
+  return {
+    ...common,
+    ...harm,
+    state: 'outdated',
+    weight: 30,
+    says: `${second ? `${outdated.length} nodes have` : `${first} has`} outdated pointers`,
+    generally: 'some nodes have outdated pointers',
+    amount: { title: 'Nodes with outdated pointers', value: outdated.length, unit: 'nodes', margin: 1 },
+    subject: { type: 'process', process: first },
+  }
+}
