@@ -1,6 +1,18 @@
-import { amountOf, castName, type LabResults, type Played, type RunResult, timeOf, toMs } from '../../../kit/index.ts'
+import {
+  amountOf,
+  castName,
+  type LabResults,
+  type Micros,
+  type Played,
+  type RunResult,
+  timeOf,
+  toMs,
+} from '../../../kit/index.ts'
+import { valueIn } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
-import { accusationsIn } from './facts.ts'
+import type { GossipView, RumourView } from '../view-model/view-types.ts'
+import { accusationsIn, FACT } from './facts.ts'
+import { LEAST_COLUMNS } from '../view-model/record.ts'
 import { readIn } from './request-in.ts'
 
 export const results: LabResults<Gossip> = (run) => [...reads(run), ...spread(run), accusation(run), ...detection(run)]
@@ -23,7 +35,8 @@ const reads = ({ lines }: Played<Gossip>): RunResult[] =>
           ...common,
           state: 'right',
           weight: 30,
-          says: `${name} reads ${read.answer === null ? 'no' : 'the newest'} news`,
+          says:
+            read.answer === null ? `${name} finds no news` : `${name} reads the newest news, “${valueIn(read.answer)}”`,
         }
       : {
           ...common,
@@ -31,72 +44,71 @@ const reads = ({ lines }: Played<Gossip>): RunResult[] =>
           kind: 'wrong',
           grade: 'allowed',
           weight: 100,
-          says: `${name}’s read misses the newest news`,
+          says: `${name}’s read misses the newest news, “${valueIn(read.missing)}”`,
         }
   })
 
-function spread({ view: { record, rumours, lostWrite }, world, situation }: Played<Gossip>): RunResult[] {
-  const topic = 'who knows the news'
-  const head = { id: 'spread', topic }
-  const [rumour] = rumours
+const SPREAD = { id: 'spread', topic: 'who knows the news' }
+
+function spread({ view, world }: Played<Gossip>): RunResult[] {
+  const { record, lostWrite } = view
+  const [rumour] = view.rumours
   if (lostWrite) {
-    const says = `“${lostWrite.name}” is lost`
-    return [
-      {
-        ...head,
-        state: 'lost',
-        kind: 'loss',
-        grade: 'allowed',
-        isRepeat: true,
-        weight: 95,
-        says,
-        at: lostWrite.lostAt,
-      },
-    ]
+    const lost = { state: 'lost', kind: 'loss', grade: 'allowed', isRepeat: true, weight: 95 } as const
+    return [{ ...SPREAD, ...lost, says: `“${lostWrite.name}” is lost`, at: lostWrite.lostAt }]
   }
-  if (record === null || rumour === undefined) return []
-  const { doneIn, rounds, late, learners } = record
+  if (rumour === undefined) return []
+  const columns = record ? record.rounds.length + record.late.length + 1 : 0
+  const inputs = { columns: `${Math.max(LEAST_COLUMNS, columns)}` }
+  if (rumour.at.length < rumour.of) return [{ ...unfinished(rumour, view.outlook), inputs, at: world.now }]
+  if (record === null || record.doneIn === null)
+    return [{ ...SPREAD, state: 'all', weight: 42, says: `all running servers know “${rumour.name}”`, at: world.now }]
+  const { doneIn, rounds, late, learners, inRounds } = record
   const process = learners.at(-1)?.id
-  const common = {
-    at: rumour.lastAt,
-    subject: process === undefined ? undefined : ({ type: 'process', process } as const),
-  }
-  if (doneIn === null) {
-    const known = rumour.at.length
-    const of = rumour.of
-    if (known === of)
-      return [{ ...head, state: 'all', weight: 42, says: `all running servers know “${rumour.name}”`, at: world.now }]
-    const says = `only ${known} of ${of} servers hear “${rumour.name}”`
-    const harm = situation.state === 'busy' ? { isSetback: true } : ({ kind: 'stuck', grade: 'allowed' } as const)
-    return [
-      { ...head, state: 'stuck', ...harm, weight: 55, says, generally: 'some servers miss the news', at: world.now },
-    ]
-  }
+  const subject = process === undefined ? undefined : ({ type: 'process', process } as const)
+  const common = { at: rumour.lastAt, subject, inputs }
   const all = `all know “${rumour.name}” after`
+  const count = amountOf(all, { title: 'Rounds until all know', value: doneIn, unit: 'rounds', margin: 1 })
+  const time = timeOf(all, 'Time until all know', rumour.lastAt - rumour.begunAt)
   const wasted = [...rounds, ...late].reduce((sum, { repeated }) => sum + repeated, 0)
   const waste = { title: 'Wasted calls', value: wasted, unit: 'calls', margin: Math.max(5, wasted / 4) }
+  // The chart counts rounds only if all servers gossip together. Otherwise it shows the time.
+  const rank = (isShown: boolean) => (isShown ? { weight: 42 } : { weight: 21, isRepeat: true })
   return [
-    {
-      ...head,
-      state: 'all',
-      ...amountOf(all, { title: 'Rounds until all know', value: doneIn, unit: 'rounds', margin: 1 }),
-      weight: 42,
-      isRace: true,
-      ...common,
-    },
-    {
-      id: 'spread time',
-      topic,
-      ...timeOf(all, 'Time until all know', rumour.lastAt - rumour.begunAt),
-      weight: 21,
-      isRace: true,
-      ...common,
-    },
+    { ...SPREAD, state: 'all', ...count, ...rank(inRounds), isRace: true, ...common },
+    { ...SPREAD, id: 'spread time', ...time, ...rank(!inRounds), isRace: true, ...common },
     // Lost calls are not counted, so loss would seem to save some.
     ...(world.network.loss > 0
       ? []
       : [{ id: 'waste', topic: 'the wasted calls', ...amountOf('the servers waste', waste), weight: 15, ...common }]),
   ]
+}
+
+/** News that some servers lack: it is still on its way to them, or it has stopped. */
+function unfinished({ name, at, of }: RumourView, outlook: GossipView['outlook']): RunResult {
+  const reach = `${at.length} of ${of} servers`
+  const missing = { title: 'Servers without the news', value: of - at.length, unit: 'servers', margin: 2 }
+  if (outlook !== null) {
+    const says = `“${name}” is still spreading, and has reached ${reach}`
+    return {
+      ...SPREAD,
+      state: 'spreading',
+      isSetback: true,
+      weight: 45,
+      says,
+      generally: 'the news is still spreading',
+    }
+  }
+  return {
+    ...SPREAD,
+    state: 'stuck',
+    kind: 'stuck',
+    grade: 'allowed',
+    weight: 55,
+    says: `“${name}” reaches only ${reach}`,
+    generally: 'some servers miss the news',
+    amount: missing,
+  }
 }
 
 /** Makes the stage follow the probes of one server. */
@@ -105,56 +117,81 @@ const following = (world: Played<Gossip>['world'], id: string) => ({
   follows: 1,
 })
 
+/** The worst that was done to live servers, and to how many. */
 function accusation({ lines, world }: Played<Gossip>): RunResult {
   const wrong = accusationsIn(lines).filter(({ isDown }) => !isDown)
-  const declared = wrong.find(({ step }) => step === 'declared')
-  const first = declared ?? wrong[0]
+  const step = wrong.some((one) => one.step === 'declared') ? 'declared' : 'suspected'
+  const worst = wrong.filter((one) => one.step === step)
+  const victims = [...new Set(worst.map(({ node }) => node))]
+  const last = worst.find(({ node }) => node === victims.at(-1))
   const topic = 'the false alarms'
-  if (first === undefined)
+  if (last === undefined)
     return { id: 'accusation', topic, state: 'none', weight: 5, says: 'no live server is suspected' }
-  const { by, node, at, seq } = first
+  const { by, node, at, seq } = last
+  const { length } = victims
+  const words = step === 'declared' ? 'wrongly declared dead' : 'suspected'
+  const alone = step === 'declared' ? `${by} wrongly declares ${node} dead` : `${by} suspects ${node}, which is alive`
   return {
     id: 'accusation',
     topic,
+    state: step,
+    ...(step === 'declared' ? { grade: 'allowed', weight: 50 } : { isSetback: true, weight: 40 }),
+    says: length > 1 ? `${length} live servers are ${words}` : alone,
+    generally: `a live server is ${words}`,
+    amount: {
+      title: `Live servers that are ${words}`,
+      value: length,
+      unit: 'servers',
+      margin: Math.max(2, length / 4),
+    },
     window: following(world, node),
     at,
     subject: { type: 'event', seq },
-    ...(declared
-      ? {
-          state: 'declared',
-          grade: 'allowed',
-          weight: 50,
-          says: `${by} wrongly declares ${node} dead`,
-          generally: 'a live server is declared dead',
-        }
-      : {
-          state: 'suspected',
-          isSetback: true,
-          weight: 40,
-          says: `${by} suspects ${node}, which is alive`,
-          generally: 'a live server is suspected',
-        }),
   }
 }
 
-/** The times from the last crash to its suspicion and its verdict. */
+/** The times from the last crash to its suspicion and its verdict. A false alarm that comes true has no such time. */
 function detection({ actions, lines, world }: Played<Gossip>): RunResult[] {
   const crash = actions.findLast(({ command }) => command.type === 'crash')
-  if (crash?.command.type !== 'crash') return []
+  if (crash?.command.type !== 'crash' || world.ids('server').every((id) => world.status(id) === 'down')) return []
   const { process } = crash.command
-  return (['declared', 'suspected'] as const).map((step) => {
-    const first = accusationsIn(lines).find((one) => one.step === step && one.node === process && one.at >= crash.at)
-    const [words, weight] = step === 'declared' ? ['declared dead', 38] : [step, 24]
+  const all = accusationsIn(lines)
+  const early = earlyAccusation(lines, process, crash.at)
+  const steps = world.config.detector === 'swim' ? (['declared', 'suspected'] as const) : (['declared'] as const)
+  return steps.flatMap((step): RunResult | [] => {
+    const first = all.find((one) => one.step === step && one.node === process && one.isDown && one.at >= crash.at)
+    const words = step === 'declared' ? 'declared dead' : step
     const common = {
       id: `${step} after ${toMs(crash.at)} ms`,
       topic: 'the time to notice a crash',
-      weight,
-      isRace: true,
+      weight: step === 'declared' ? 38 : 24,
       window: following(world, process),
     }
+    const shown = ({ at, seq }: (typeof all)[number]) => ({ ...common, at, subject: { type: 'event', seq } as const })
+    if (early) {
+      const says = `${process} is wrongly accused even before it crashes`
+      return step === 'declared' ? { ...shown(early), state: 'early', isSetback: true, says } : []
+    }
     if (first === undefined)
-      return { ...common, state: 'not yet', isSetback: true, says: `${process} is not yet ${words}` }
+      return world.status(process) === 'down'
+        ? { ...common, state: 'not yet', isSetback: true, isRace: true, says: `${process} is not yet ${words}` }
+        : { ...common, state: 'back', says: `${process} is back before it is ${words}` }
+    if (all.some((one) => one.by === first.by && one.step === step && !one.isDown && one.at <= first.at)) {
+      const says = `${process} is ${words} by ${first.by}, which also accuses live servers`
+      return { ...shown(first), state: 'unsound', isSetback: true, says }
+    }
     const time = timeOf(`${process} is ${words} after`, `Time until a crashed server is ${words}`, first.at - crash.at)
-    return { ...common, ...time, state: step, at: first.at, subject: { type: 'event', seq: first.seq } }
+    return { ...shown(first), ...time, state: step, isRace: true }
   })
+}
+
+/** A false alarm that was still open when its server crashed: not refuted, or declared true without a new suspicion. */
+function earlyAccusation(lines: Played<Gossip>['lines'], process: string, crashedAt: Micros) {
+  const all = accusationsIn(lines).filter(({ node }) => node === process)
+  const last = all.findLast(({ isDown, at }) => !isDown && at <= crashedAt)
+  if (last === undefined) return undefined
+  const isRefuted = lines.some(
+    ({ fact, about, at }) => fact === FACT.refuted && about[0] === process && at > last.at && at <= crashedAt,
+  )
+  return isRefuted && all.find(({ at }) => at > crashedAt)?.step !== 'declared' ? undefined : last
 }

@@ -32,9 +32,9 @@ export const SETTINGS: readonly Setting<Gossip>[] = [
   },
   {
     key: 'gossipNodes',
-    label: 'Gossip to',
+    label: 'Fan-out',
     told: (count: number) => `set the fan-out to ${count}`,
-    says: 'This many servers, drawn at random at each tick.',
+    says: 'At each tick, a server gossips to this many others, drawn at random.',
     source: 'memberlist GossipNodes: LAN 3, WAN 4, local 3',
     kind: count(1, 20),
     live: true,

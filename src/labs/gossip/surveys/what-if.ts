@@ -2,6 +2,7 @@ import { otherLoss, plural, type Variation, type WhatIfModel } from '../../../ki
 import { type GossipConfig, paceOf } from '../protocol/config.ts'
 import { FEW } from '../scripting/topics.ts'
 import type { Gossip } from '../types.ts'
+import { LEAST_COLUMNS } from '../view-model/record.ts'
 
 type Variations = (Variation<Gossip> | false)[]
 
@@ -13,7 +14,7 @@ const MODES = {
 } as const
 
 function ofSpreading({ rumourMode: now, gossipNodes, pushPullRumours }: GossipConfig): Variations {
-  const was = now === 'memberlist' ? `push to ${plural(gossipNodes, 'server')}` : MODES[now]
+  const was = now === 'memberlist' ? `fan-out ${gossipNodes}` : MODES[now]
   const fanOuts = now === 'memberlist' ? [2 * gossipNodes, Math.floor(gossipNodes / 2)] : []
   return [
     ...(Object.keys(MODES) as (keyof typeof MODES)[]).map(
@@ -66,6 +67,11 @@ export const whatIf: WhatIfModel<Gossip> = {
       otherLoss(network),
     ]
   },
+  remark: ({ config }, { config: twin }) =>
+    config.indirectChecks !== twin.indirectChecks && config.streamProbe && twin.streamProbe
+      ? 'A server also repeats its ping over TCP, which can hide the effect of helpers when messages are lost.'
+      : null,
+  inputs: { columns: `${LEAST_COLUMNS}` },
   settlesIn(config, actions) {
     const { detector, probeInterval, suspicionMult, failTime, heartbeatTimeout } = config
     const verdict =

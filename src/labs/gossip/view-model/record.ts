@@ -9,6 +9,9 @@ import { endOfRound, nameIn, paceText, roundAt } from './words.ts'
 const LONGEST_LULL = 4
 const MOST_EARLIER = 3
 
+/** Two compared charts get at least this many columns, so that they share one time scale. */
+export const LEAST_COLUMNS = 8
+
 /** The record of the newest rumour, beside the curves of those before it. */
 export function viewRecord(
   trails: readonly Trail[],

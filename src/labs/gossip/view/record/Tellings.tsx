@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { type Box, clamp, Label, StagePart, textWidth, useShows } from '../../../../ui/index.ts'
+import { type Box, clamp, Label, StagePart, textWidth, useInputs, useShows } from '../../../../ui/index.ts'
 import type { GossipView, RecordView, RoundCount } from '../../view-model/view-types.ts'
 import { colourOf, newestColour } from '../colours.ts'
 import { serverOf } from '../describe.ts'
@@ -37,7 +37,7 @@ export function contentOf({ view, layout, picture, record, box, guide }: Props) 
 }
 
 /** What fits, and where. */
-function planOf(props: Props, showsCalls: boolean) {
+function planOf(props: Props, showsCalls: boolean, sharedColumns: number) {
   const { view, layout, record, box, guide } = props
   const { hasTree, loser, earlier } = contentOf(props)
   const isTiny = box.height < 120
@@ -45,7 +45,7 @@ function planOf(props: Props, showsCalls: boolean) {
   const all = view.servers.length
   const indent = isTiny ? 46 : INDENT
   const plot = { x: box.x + indent, width: box.width - indent }
-  const expected = clamp(inStep(all, view.rumours[0]?.pace?.fanout ?? 2).length, 4, hasTree ? 6 : 11)
+  const expected = sharedColumns || clamp(inStep(all, view.rumours[0]?.pace?.fanout ?? 2).length, 4, hasTree ? 6 : 11)
   const axis = axisOf(record, Math.max(expected, ...earlier.map(({ known }) => known.length)), plot)
   const columns = [...record.rounds, ...record.late]
   const [known, ...calls] = countRows(columns, view.settings.mode.includes('pull'))
@@ -94,6 +94,7 @@ export function Tellings(props: Props) {
   const { isTiny, hasTree, loser, earlier, plot, axis, columns, rows, keys, top, bottom, foot, tall } = planOf(
     { ...props, record },
     useShows('waste'),
+    useInputs((inputs) => Number(inputs['columns'] ?? 0)),
   )
   const all = columns.map(({ of }) => of)
   const most = Math.max(...all, ...earlier.flatMap(({ known }) => known))
