@@ -129,7 +129,7 @@ function accusation({ lines, world }: Played<Gossip>): RunResult {
     return { id: 'accusation', topic, state: 'none', weight: 5, says: 'no live server is suspected' }
   const { by, node, at, seq } = last
   const { length } = victims
-  const words = step === 'declared' ? 'wrongly declared dead' : 'suspected'
+  const words = step === 'declared' ? 'wrongly declared dead' : 'wrongly suspected'
   const alone = step === 'declared' ? `${by} wrongly declares ${node} dead` : `${by} suspects ${node}, which is alive`
   return {
     id: 'accusation',

@@ -54,7 +54,7 @@ it.each([
   ['two crashes', /^Ada’s write x = 1 is not confirmed/],
   ['a write at three sites', /^Ada waits 1\d\d ms, not \d\d ms$/],
   ['news spreads', /^all know “deploy” after \d+ rounds, not \d$/],
-  ['a broken link', /^g[12] suspects g[12], which is alive$/],
+  ['a broken link', /^2 live servers are wrongly suspected$/],
   ['a crash is declared', /^g2 is declared dead after 3.9 s, not 5.9 s$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s write alice = Oslo is saved$/],
