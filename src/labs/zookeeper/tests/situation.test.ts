@@ -173,6 +173,6 @@ it.each([
   const { look, press } = await sandbox('zab')
   for (const move of [cutOff(['n1'], look().context.world), crashOf('n3'), 'write', 'heal']) press(move, seconds(gap))
   const { text, phases } = press('read', seconds(gap))
-  expect(text).toBe(`Ada’s “get /a” failed: Ada tried ${server}, ${reason}.`)
+  expect(text).toBe(`Ada’s read of /a failed: Ada tried ${server}, ${reason}.`)
   expect(phases?.at(-1)?.text).toBe(`no connection to ${server}`)
 })

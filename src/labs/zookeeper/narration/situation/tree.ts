@@ -15,6 +15,7 @@ import { epochOf, zxidText } from '../../protocol/data/zxid.ts'
 import { draftOf } from '../../view-model/controls.ts'
 import type { ServerView, ZooView } from '../../view-model/view-types.ts'
 import { FACT } from '../facts.ts'
+import { requestWords } from '../request-words.ts'
 import { operationText, resultText, shorten } from '../words.ts'
 import {
   askedBy,
@@ -123,10 +124,11 @@ function resultOf(view: ZooView, context: Context, leader: ServerView): Result |
   const outcome = request.outcome as Outcome
   const name = who(request.client)
   const asked = shorten(operationText(operation), 26)
-  if (outcome.type === 'unknown') return { text: `${name}’s “${asked}” got no answer.`, tone: 'allowed' }
+  const named = `${name}’s ${shorten(requestWords(operation, outcome).request, 36)}`
+  if (outcome.type === 'unknown') return { text: `${named} got no answer.`, tone: 'allowed' }
   if (outcome.type === 'failed')
     return {
-      text: `${name}’s “${asked}” failed: ${attemptText(context, request) ?? resultText(outcome)}.`,
+      text: `${named} failed: ${attemptText(context, request) ?? resultText(outcome)}.`,
       tone: 'allowed',
       why:
         outcome.error === 'ConnectionLoss'
@@ -138,7 +140,7 @@ function resultOf(view: ZooView, context: Context, leader: ServerView): Result |
       text: `${name} read ${shorten(operation.path, 20)} = ${resultText(outcome)}.`,
       why: `The server answered from its own tree, at zxid ${zxidText(outcome.zxid)}. ${operation.syncFirst ? 'The sync made it catch up with its leader first.' : 'It asked no other server, so a read can be stale.'}`,
     }
-  if (!isWrite(request)) return { text: `${name}’s “${asked}” succeeded.`, tone: 'good' }
+  if (!isWrite(request)) return { text: `${named} succeeded.`, tone: 'good' }
   const loggers = loggersOf(view, request)
   return {
     text: `${name}’s ${asked.replace(/^\w+ /, '')} is committed as ${zxidText(outcome.zxid)}.`,
