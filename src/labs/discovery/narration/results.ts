@@ -43,17 +43,16 @@ function lists({ view, context, situation, world }: Run): RunResult {
   const holders = [...balancers, ...callers].filter(({ status }) => status === 'up')
   const all = holders.flatMap((holder) => mismatches(view, context, holder))
   const wrong = all.find(({ works }) => !works) ?? all[0]
+  const isPassing = wrong?.works === true && situation.state !== 'stuck'
   if (wrong !== undefined)
     return {
       ...common,
       state: wrong.works ? 'missing' : 'failing',
       which: `${all.filter(({ works }) => works === wrong.works).length}`,
-      says: factOf(view, context, wrong),
+      says: factOf(view, context, wrong) + (isPassing && wrong.holder.list.length > 0 ? ' yet' : ''),
       generally: wrong.works ? 'a running instance is not called' : 'an address that fails stays in use',
       subject: { type: 'process', process: wrong.holder.id },
-      ...(wrong.works && situation.state !== 'stuck'
-        ? { isSetback: true, weight: 30 }
-        : { grade: 'allowed', weight: 52 }),
+      ...(isPassing ? { isSetback: true, weight: 30 } : { grade: 'allowed', weight: 52 }),
     }
   const [holder] = holders
   const used = holder?.list.flatMap(({ address, ejected }) => (ejected ? [] : processAt(address))).toSorted() ?? []

@@ -118,7 +118,7 @@ function lock(run: Run): RunResult {
   const fault = stopped ? `${stopped.id} is ${stopped.status}` : context.world.cuts.length > 0 && 'the network is cut'
   return fault
     ? { ...common, state: fault, isSetback: true, weight: 20, says: `${fault}, but no server is waiting for the lock` }
-    : { ...common, state: 'free', weight: 10, says: 'no server is left waiting for the lock' }
+    : { ...common, state: 'free', weight: 10, says: 'the lock is free, and every server can get it' }
 }
 
 function turns({ view: { file }, world }: Run): RunResult {

@@ -61,10 +61,11 @@ function commits(now: Now): RunResult {
       subject,
     }
   // A deposed leader that all its followers still reach goes on committing.
-  const says = stuck.every(({ cause }) => cause !== undefined)
+  const isHalted = stuck.every(({ cause }) => cause !== undefined)
+  const says = isHalted
     ? `${logs} cannot commit new records`
     : `${logs} ${told.length === 1 ? 'has' : 'have'} no elected leader`
-  return { ...common, ...STUCK, state: `${stuck.length} stuck`, weight: 55, says, subject }
+  return { ...common, ...STUCK, state: `${stuck.length} ${isHalted ? 'halted' : 'deposed'}`, weight: 55, says, subject }
 }
 
 function replicas({ view }: Now): RunResult {

@@ -71,8 +71,12 @@ function chosen({ view, situation, world }: Run): RunResult {
       generally: 'one value is chosen',
     }
   }
-  if (situation.state === 'stuck') return { ...common, ...STUCK, state: 'none', weight: 55, says: 'no value is chosen' }
-  return { ...common, state: 'none yet', isSetback: true, weight: 40, says: 'no value is chosen yet' }
+  // Only a duel is stuck while rounds go on. A missing quorum has its own result.
+  if (situation.state === 'stuck' && situation.isRoutine) {
+    const says = 'the proposers keep overtaking each other, so no value is chosen'
+    return { ...common, ...STUCK, state: 'duel', weight: 55, says }
+  }
+  return { ...common, state: 'none', isSetback: true, weight: 40, says: 'no value is chosen' }
 }
 
 function learners({ view, world }: Run): RunResult | false {
