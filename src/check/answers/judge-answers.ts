@@ -1,31 +1,12 @@
 import { who } from '../../base/names.ts'
-import type { Micros } from '../../base/units.ts'
 import type { OperationId } from '../../kernel/types.ts'
 import type { OperationRecord } from '../history.ts'
 import { LINEARIZABILITY } from '../linearizability/linearizable.ts'
-import type { Violation } from '../monitor.ts'
-import type { HistoryReader } from '../reader.ts'
 import { type Said, staleWords, wordsOf } from './answer-words.ts'
+import { answeredIn, type Evidence, findingsOf, type JudgedLab } from './evidence.ts'
 import type { JudgedAnswer, WrongAnswer } from './judged-answer.ts'
 import { proofOfStale } from './stale-read.ts'
 import { type Access, accessOf } from './store-access.ts'
-
-/** The parts of a lab that the judge needs. */
-export interface JudgedLab {
-  readonly history?: HistoryReader
-  operationText(what: unknown): string
-  outcomeText(outcome: unknown): { text: string; verdict: 'ok' | 'failed' | 'open'; write?: string }
-}
-
-/** What the witness of a run has recorded. Whatever follows event `seq` is ignored. */
-export interface Evidence {
-  seq: number
-  operations: readonly OperationRecord[]
-  violations: readonly Violation[]
-  stories: readonly { seq: number; at: Micros; text: string; loses?: string }[]
-  /** What the monitors have found by event `seq`. */
-  wrongAnswers: readonly WrongAnswer[]
-}
 
 /**
  * Judges the answers of a run, in the order in which they were decided.
@@ -35,7 +16,7 @@ export interface Evidence {
  */
 export function judgeAnswers(lab: JudgedLab, evidence: Evidence, most = Infinity, mostAsked = most): JudgedAnswer[] {
   const answered = answeredIn(evidence)
-  const found = findingsOf(lab, evidence, answered)
+  const found = findingsOf(lab, evidence)
   const asked = new Set<OperationId>(
     answered
       .filter(({ byCommand }) => byCommand)
@@ -46,41 +27,6 @@ export function judgeAnswers(lab: JudgedLab, evidence: Evidence, most = Infinity
     .filter(({ id }, i) => i >= answered.length - most || asked.has(id) || found.has(id))
     .map((record) => withFinding(lab, evidence, record, found.get(record.id)))
     .toSorted((a, b) => a.seq - b.seq)
-}
-
-/** The acknowledged operations that are lost, also those whose records a long run no longer keeps. */
-export const lossesIn = (lab: JudgedLab, evidence: Evidence): WrongAnswer[] =>
-  [...findingsOf(lab, evidence, answeredIn(evidence)).values()].filter(({ verdict }) => verdict === 'lost')
-
-const answeredIn = ({ operations, seq }: Evidence) =>
-  operations.filter(({ returnSeq }) => returnSeq !== null && returnSeq <= seq)
-
-/** What monitors and event lines have found, by operation. */
-function findingsOf(lab: JudgedLab, evidence: Evidence, answered: readonly OperationRecord[]) {
-  const found = new Map(evidence.wrongAnswers.map((wrong) => [wrong.operation, wrong]))
-  for (const wrong of lostInStories(lab, answered, evidence))
-    if (!found.has(wrong.operation)) found.set(wrong.operation, wrong)
-  return found
-}
-
-/** Writes whose loss a story has told. It is a broken promise if a monitor reported the same instant. */
-function lostInStories(lab: JudgedLab, answered: readonly OperationRecord[], evidence: Evidence): WrongAnswer[] {
-  const losses = evidence.stories.filter(({ loses, seq }) => loses !== undefined && seq <= evidence.seq)
-  if (losses.length === 0) return []
-  return answered.flatMap(({ id, outcome, returnSeq }) => {
-    const { write } = lab.outcomeText(outcome)
-    const loss = write === undefined ? undefined : losses.find(({ loses }) => loses === write)
-    if (loss === undefined) return []
-    const promised = evidence.violations.some(({ at }) => at === loss.at)
-    return {
-      operation: id,
-      verdict: 'lost',
-      promised,
-      text: loss.text,
-      seq: Math.max(loss.seq, returnSeq ?? 0),
-      at: loss.at,
-    }
-  })
 }
 
 function withFinding(lab: JudgedLab, evidence: Evidence, record: OperationRecord, wrong?: WrongAnswer): JudgedAnswer {

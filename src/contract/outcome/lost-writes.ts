@@ -1,4 +1,4 @@
-import { type Evidence, lossesIn } from '../../check/answers/judge-answers.ts'
+import { type Evidence, lossesIn } from '../../check/answers/evidence.ts'
 import { accessOf } from '../../check/answers/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { AnyLab } from '../definition/definition.ts'

@@ -1,4 +1,5 @@
-import { type Evidence, judgeAnswers } from '../../check/answers/judge-answers.ts'
+import type { Evidence } from '../../check/answers/evidence.ts'
+import { judgeAnswers } from '../../check/answers/judge-answers.ts'
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { Timeline } from './timeline.ts'
 
