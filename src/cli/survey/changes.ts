@@ -2,7 +2,15 @@ import { fail, ok, type Result } from '../../base/result.ts'
 import { parseWholeRange } from '../../base/typed/amounts.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { MAX_ROWS } from '../../contract/survey/plan.ts'
-import { isCount, kindOf, sameSetting, settingKey, tidied } from '../../contract/survey/settings.ts'
+import {
+  isCount,
+  kindOf,
+  sameSetting,
+  settingKey,
+  tidied,
+  unknownSettingProblem,
+  variableSettings,
+} from '../../contract/survey/settings.ts'
 import type { SurveySettings } from '../../contract/survey/survey.ts'
 
 export type Value = string | number | boolean
@@ -15,7 +23,10 @@ export function changesOf(
   usualRows: readonly SurveySettings[],
 ): Result<{ rows: readonly SurveySettings[]; settings: SurveySettings }> {
   for (const [option, given = {}] of Object.entries({ vary, set })) {
-    const keys = Object.keys(given).map((key) => settingKey(lab, key))
+    const names = Object.keys(given)
+    const unknown = names.length > variableSettings(lab).length ? unknownSettingProblem(lab, names) : null
+    if (unknown !== null) return fail(`${option}: ${unknown}`)
+    const keys = names.map((key) => settingKey(lab, key))
     const repeated = keys.find((key, i) => keys.indexOf(key) < i)
     if (repeated !== undefined) return fail(`${option}: found ${repeated} twice; give it once`)
   }

@@ -1,4 +1,5 @@
 import type { Distribution } from '../../base/random.ts'
+import { shortened } from '../../base/result.ts'
 import type { Commands } from '../../kernel/simulation.ts'
 import type {
   ClockSettings,
@@ -64,12 +65,12 @@ export function completeSetup<T extends LabTypes>(lab: Lab<T>, planned: PlannedS
     const why = stray
       ? `setup.${stray}: expected sites by name beside it, found a list`
       : layoutProblem(lab, whole, whole.config)
-    if (why !== null) throw new RangeError(why)
+    if (why !== null) throw new RangeError(shortened(why))
     return whole
   }
   const plan = readPlan(lab, { ...planned, sites }, { ...lab.defaults.config, ...config })
   if (plan === null) return overDefaults(lab, planned)
-  if ('path' in plan) throw new RangeError(`setup.${plan.path.join('.')}: ${plan.text}`)
+  if ('path' in plan) throw new RangeError(shortened(`setup.${plan.path.join('.')}: ${plan.text}`))
   const problem = serversProblem(plan, planned.servers)
   if (problem !== null) throw new RangeError(`setup.servers: ${problem}`)
   if (planned.processes) throw new RangeError('setup.processes: setup.sites gives the processes; leave them out')
@@ -87,7 +88,7 @@ function overDefaults<T extends LabTypes>(lab: Lab<T>, planned: PlannedSetup<T>)
   const problem = processes === undefined ? serverCountProblem(lab, servers, settings) : null
   if (problem !== null) throw new RangeError(`setup.servers: ${problem}`)
   if (!(Number.isInteger(seed) && seed >= 0 && seed < 2 ** 32)) {
-    throw new RangeError(`setup.seed: expected a whole number from 0 to 4294967295, found ${seed}`)
+    throw new RangeError(shortened(`setup.seed: expected a whole number from 0 to 4294967295, found ${seed}`))
   }
   const base = defaultSetup(lab, seed, processes === undefined ? servers : lab.defaults.minServers, settings)
   return {
@@ -121,7 +122,8 @@ function completeConfig<T extends LabTypes>(lab: Lab<T>, { config = {}, copies, 
 
 function expectKnown(path: string, known: readonly string[], given: object): void {
   const unknown = Object.keys(given).find((key) => !known.includes(key))
-  if (unknown !== undefined) throw new RangeError(`${path}: expected one of ${known.join(', ')}, found “${unknown}”`)
+  if (unknown !== undefined)
+    throw new RangeError(shortened(`${path}: expected one of ${known.join(', ')}, found “${unknown}”`))
 }
 
 const definedIn = (value: object): [string, unknown][] => Object.entries(value).filter(([, one]) => one !== undefined)
@@ -157,5 +159,5 @@ function distributionOf(field: string, base: Distribution, change: Partial<Distr
   const merged = merge(field, type === base.type ? base : { type }, change, type === base.type ? [] : PARAMETERS[type])
   const missing = PARAMETERS[type].find((name) => !(name in merged))
   if (missing === undefined) return merged as Distribution
-  throw new RangeError(`setup.${field}.${missing}: expected a number for the type “${type}”, found none`)
+  throw new RangeError(shortened(`setup.${field}.${missing}: expected a number for the type “${type}”, found none`))
 }

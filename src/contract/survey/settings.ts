@@ -25,14 +25,23 @@ export const variableSettings = (lab: AnyLab): readonly { key: string; label: st
 
 export const kindOf = (lab: AnyLab, key: string) => lab.settings.find((one) => one.key === key)?.kind
 
+/** The error for the first of these names that is no setting. `keyOf` reads a name as it was typed. */
+export function unknownSettingProblem(
+  lab: AnyLab,
+  names: readonly string[],
+  keyOf = (name: string) => settingKey(lab, name),
+): string | null {
+  const keys = variableSettings(lab).map(({ key }) => key)
+  const unknown = names.find((name) => !keys.includes(keyOf(name)))?.trim()
+  if (unknown === undefined) return null
+  const hint = didYouMean(unknown, keys) || `; expected one of ${keys.join(', ')}`
+  return `${unknown.slice(0, 60)}: there is no such setting to compare${hint}`
+}
+
 /** Validates typed settings and applies them. An error starts with the setting's name. */
 export function withSettings(lab: AnyLab, setup: Setup<LabTypes>, settings: SurveySettings): Result<Setup<LabTypes>> {
-  const keys = variableSettings(lab).map(({ key }) => key)
-  const unknown = Object.keys(settings).find((key) => !keys.includes(key))
-  if (unknown !== undefined) {
-    const hint = didYouMean(unknown, keys) || `; expected one of ${keys.join(', ')}`
-    return fail(`${unknown.slice(0, 60)}: there is no such setting to compare${hint}`)
-  }
+  const unknown = unknownSettingProblem(lab, Object.keys(settings), (key) => key)
+  if (unknown !== null) return fail(unknown)
   const { servers, loss, latency, ...own } = settings
   const typed = Object.entries(own).map(([key, text]) => [key, valueOf(lab, key, text)])
   const change = readFields(lab, Object.fromEntries(typed))
