@@ -4,6 +4,7 @@ import { monitor, type Monitor, shownBy } from '../check/monitor.ts'
 import { readCondition } from '../contract/conditions/condition-names.ts'
 import { type Atom, atomsIn, type Condition, holds, namesIn } from '../contract/conditions/condition.ts'
 import { KEEPS } from '../contract/conditions/history-predicates.ts'
+import { statedLosses } from '../contract/conditions/loss-predicates.ts'
 import type { AnyLab } from '../contract/definition/definition.ts'
 import type { SearchModel } from '../contract/run/search-model.ts'
 import type { LabTypes, World } from '../kernel/types.ts'
@@ -27,6 +28,9 @@ export function readGoal(
   const timed = patternsIn(read.value).find((pattern) => model.timedPredicates?.includes(pattern))
   if (timed !== undefined)
     return failAt('goal', `“${timed}” depends on times or message numbers, which a search does not keep`)
+  const loss = atomsIn(read.value).find(({ predicate, args }) => statedLosses(predicate.pattern, args) !== undefined)
+  if (loss !== undefined)
+    return failAt('goal', `a search cannot tell whether “${loss.text}”; ask for “violation of” a monitor instead`)
   const fixed = atomsIn(read.value).find((atom) => isFixed(atom, model, world))
   if (fixed !== undefined)
     return failAt(

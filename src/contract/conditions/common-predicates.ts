@@ -1,6 +1,7 @@
 import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab, Predicate } from '../definition/definition.ts'
 import { historyPredicates } from './history-predicates.ts'
+import { lossPredicates } from './loss-predicates.ts'
 import { siteCalled } from '../sites/own-names.ts'
 import { serversAt, siteOf } from '../sites/sites.ts'
 
@@ -21,7 +22,7 @@ export const isInSite = <T extends LabTypes>(): Predicate<T> => ({
 })
 
 /** Built-in predicates, available in every lab. */
-export const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = [
+const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = [
   {
     pattern: NO_VIOLATION,
     says: 'No monitor has found its property broken so far, and each can still tell.',
@@ -81,21 +82,18 @@ export const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = [
 ]
 
 /** The built-in predicates available in this lab. */
-export function commonPredicatesOf({
-  history,
-  predicates,
-}: Pick<AnyLab, 'history' | 'predicates'>): readonly Predicate<LabTypes>[] {
-  if (history === undefined) return COMMON_PREDICATES
-  let known = ofHistories.get(history)
+export function commonPredicatesOf(lab: AnyLab): readonly Predicate<LabTypes>[] {
+  let known = ofLabs.get(lab)
   if (known === undefined) {
-    const own = new Set(predicates.map(({ pattern }) => pattern))
-    known = [...COMMON_PREDICATES, ...historyPredicates(history).filter(({ pattern }) => !own.has(pattern))]
-    ofHistories.set(history, known)
+    const own = new Set(lab.predicates.map(({ pattern }) => pattern))
+    const ofHistory = lab.history === undefined ? [] : historyPredicates(lab.history)
+    known = [...COMMON_PREDICATES, ...lossPredicates(lab), ...ofHistory.filter(({ pattern }) => !own.has(pattern))]
+    ofLabs.set(lab, known)
   }
   return known
 }
 
-const ofHistories = new WeakMap<object, readonly Predicate<LabTypes>[]>()
+const ofLabs = new WeakMap<object, readonly Predicate<LabTypes>[]>()
 
 /** The built-in predicates available in at least one of these labs. */
 export function commonSentences(labs: readonly AnyLab[]): readonly Predicate<LabTypes>[] {

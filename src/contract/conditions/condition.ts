@@ -5,6 +5,7 @@ import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab, Predicate, Seen } from '../definition/definition.ts'
 import { HISTORY, KEEPS } from './history-predicates.ts'
 import { NO_VIOLATION, commonPredicatesOf, VIOLATION } from './common-predicates.ts'
+import { statedLosses } from './loss-predicates.ts'
 import { idOf, siteCalled } from '../sites/own-names.ts'
 import type { Sited } from '../sites/sites.ts'
 
@@ -128,6 +129,14 @@ export function speaksOfViolation(condition: Condition, denied = false): boolean
   if (condition.type === 'not') return speaksOfViolation(condition.part, !denied)
   if (condition.type !== 'atom') return condition.parts.some((part) => speaksOfViolation(part, denied))
   return (denied ? [NO_VIOLATION, HISTORY, KEEPS] : [VIOLATION]).includes(condition.predicate.pattern)
+}
+
+/** The first sentence about lost writes that counts in the condition's favour while no write is lost. */
+export function denialOfLoss(condition: Condition, denied = false): Atom | undefined {
+  if (condition.type === 'not') return denialOfLoss(condition.part, !denied)
+  if (condition.type !== 'atom') return condition.parts.map((part) => denialOfLoss(part, denied)).find(Boolean)
+  const count = statedLosses(condition.predicate.pattern, condition.args)
+  return count !== undefined && (count === 0) !== denied ? condition : undefined
 }
 
 const PROCESS_SLOTS = new Set(['SERVER', 'CLIENT', 'PROCESS'])

@@ -48,6 +48,8 @@ export interface Findings {
   found: readonly string[]
   /** Why the condition has nothing to check, such as a key that nobody has used. */
   warnings: readonly string[]
+  /** Set if writes are lost, and the condition asserts that or has `no violation`. Only the second gets a `note`. */
+  loss?: { count: number; note?: string }
   /** The last ten commands. */
   commands: readonly { atMs: number; text: string }[]
   /** The names that the page shows in place of ids, such as Ada for c1. */

@@ -461,6 +461,8 @@ export interface Predicate<T extends LabTypes> {
   anyName?: boolean
   /** Set if `holds` understands a site's name in place of a process. */
   takesSites?: boolean
+  /** Set if it is about lost acknowledged writes. A check that uses it gets no note about them. */
+  isAboutLoss?: true
   holds(world: World<T>, args: readonly string[], seen: Seen): boolean
   /** Why there is nothing to judge now, such as `no server is running`; otherwise null. A check then gets a warning. */
   vacuous?(world: World<T>, args: readonly string[], seen: Seen): string | null
@@ -476,6 +478,8 @@ export interface Seen {
   /** What the monitor of this name `shows`. Read it with `shownBy`, which knows its type. */
   shown?(monitor: string): unknown
   outcome(operation: string): { done: boolean; outcome: unknown; what?: unknown }
+  /** How many acknowledged writes are lost. Absent where that is unknown, as in a search. */
+  lostWrites?(): number
   /** The client history. Long runs keep only the latest part. */
   readonly history?: { readonly records: readonly OperationRecord[] }
 }

@@ -5,9 +5,12 @@ import { toMs } from '../../base/units.ts'
 import { outputText, valueText } from '../../check/words.ts'
 import { type Atom, atomsIn, type Condition } from '../../contract/conditions/condition.ts'
 import type { Findings, ServerFact, TestSupport } from '../../contract/conditions/findings.ts'
+import { statedLosses } from '../../contract/conditions/loss-predicates.ts'
 import { inReport, namerOf } from '../../contract/narration/namer.ts'
+import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { Timeline } from '../timeline/timeline.ts'
+import { lossRemark } from './loss-note.ts'
 import { measure } from './measure.ts'
 import { vacuities } from './vacuity.ts'
 
@@ -26,7 +29,8 @@ export async function findingsOf(timeline: Timeline, condition: Condition): Prom
     warnings: vacuities(timeline, condition),
     commands: lastCommands(timeline, showsNames),
   })
-  const plain = { ...withNames(null, () => tell(false)), names: namesOf(timeline) }
+  const loss = lossRemark(timeline, [condition])
+  const plain = { ...withNames(null, () => tell(false)), names: namesOf(timeline), ...(loss && { loss }) }
   if (namedIds(world).length === 0) return plain
   const told = chronicle.stories.filter((story) => story.seq <= seq).slice(-MOST_COMMANDS)
   const stories = told.map(({ at, text, reported }) => ({ atMs: toMs(at), text: reported ?? text }))
@@ -51,6 +55,7 @@ function linesOn(timeline: Timeline, condition: Condition, support?: TestSupport
     const { predicate, args, slots } = atom
     if (slots.includes('OPERATION')) return operationText(timeline, args[slots.indexOf('OPERATION')] as string)
     if (/violation|^history/.test(predicate.pattern)) return violationLines(timeline)
+    if (statedLosses(predicate.pattern, args) !== undefined) return lossLines(timeline)
     const names = args.map((arg, i) => (slots[i] === 'SERVER' ? (lab.aliases[arg]?.(world) ?? idOf(world, arg)) : arg))
     const facts = lab.predicates.includes(predicate) ? (support?.findings?.(world, predicate.pattern, names) ?? []) : []
     const measured = measure(timeline, atom).map((sentence) => `measured: ${nameIds(sentence)}`)
@@ -112,6 +117,12 @@ export function resultText(input: unknown, output: unknown): string {
 function violationLines({ chronicle, seq }: Timeline): string[] {
   const broken = chronicle.violations.filter((violation) => violation.seq <= seq)
   return limited(broken.map(({ monitor, at, text }) => `${monitor}, at ${toMs(at)} ms: ${text}`))
+}
+
+function lossLines(timeline: Timeline): string[] {
+  const lost = timeline.lostWrites()
+  const lines = lost.map(({ name = 'a write', at }) => `${name} was lost at ${toMs(at)} ms`)
+  return [`measured: ${lostWritesText(lost.length)}`, ...limited(lines)]
 }
 
 /** A line for each different fact. The rarest is first, because it is usually the surprise. */

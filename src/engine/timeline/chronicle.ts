@@ -44,6 +44,8 @@ export class RunChronicle implements Seen {
   undecided: () => readonly string[] = () => []
   /** What a monitor shows. Set by the monitors' owner. */
   shown: (monitor: string) => unknown = () => undefined
+  /** How many acknowledged writes are lost at the displayed moment. Set by the timeline. */
+  lostWrites?: () => number
   /** Finds an operation that is no longer kept. */
   recall: (id: OperationId) => OperationRecord | null = () => null
   readonly history: History

@@ -4,10 +4,10 @@ import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { Timeline } from './timeline.ts'
 
 /** What is known of the answers up to the timeline's moment. */
-export function evidenceOf({ chronicle, witness, seq }: Timeline, stories = chronicle.stories): Evidence {
-  const wrongAnswers = witness.watched().flatMap((watched) => watched.wrongAnswers ?? [])
-  return { seq, operations: chronicle.history.records, violations: chronicle.violations, stories, wrongAnswers }
-}
+export const evidenceOf = ({ chronicle, witness, seq }: Timeline, stories = chronicle.stories): Evidence => ({
+  ...witness.evidence(seq),
+  stories,
+})
 
 /** The judged answers up to the timeline's moment: all, or the `latest` ones. */
 export const judgeTimeline = (

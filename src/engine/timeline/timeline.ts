@@ -9,6 +9,8 @@ import { sharedCommands } from '../../contract/run/branch.ts'
 import type { Condition } from '../../contract/conditions/condition.ts'
 import type { Known } from '../../contract/conditions/condition-names.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
+import { lostWritesOf } from '../../contract/outcome/lost-writes.ts'
+import type { LostWrite } from '../../contract/outcome/result.ts'
 import type { Expectation, Script } from '../../contract/script/script.ts'
 import type { Recorders } from './recorders.ts'
 import type { RunChronicle } from './chronicle.ts'
@@ -74,6 +76,7 @@ export class Timeline {
     this.witness = new Witness(lab, run.setup, recorders, { measures, keepsOverview })
     this.chronicle = this.witness.chronicle
     this.chronicle.recall = (id) => this.#recall(id)
+    this.chronicle.lostWrites = () => this.lostWrites().length
     this.#script = new ScriptRunner(lab, this.chronicle, script, fired)
     this.expectations = expectations.length === 0 ? null : new Expectations(lab, expectations)
     this.#checkpoints = new Checkpoints(options.spacing ?? 1_000)
@@ -355,6 +358,12 @@ export class Timeline {
   /** Whether a condition holds now. */
   holds(condition: Condition): boolean {
     return this.#script.holds(condition, this.#sim)
+  }
+
+  /** The acknowledged writes that are lost now. */
+  lostWrites(): LostWrite[] {
+    const { lab, world, chronicle } = this
+    return lostWritesOf(lab, this.witness.evidence(this.seq), () => lab.observe(world, {}, chronicle))
   }
 
   /** The names that conditions about this run may use. */

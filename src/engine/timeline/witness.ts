@@ -2,6 +2,7 @@ import { withNames } from '../../base/names.ts'
 import { inReport, namerOf } from '../../contract/narration/namer.ts'
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
+import type { Evidence } from '../../check/answers/evidence.ts'
 import { type Violation, Watch } from '../../check/monitor.ts'
 import { type Event, eventCode, eventSet } from '../../kernel/event.ts'
 import { type Observer, Simulation } from '../../kernel/simulation.ts'
@@ -142,6 +143,13 @@ export class Witness implements Observer<LabTypes> {
       upshot: upshots[i] ?? null,
       ...(wrongAnswers[i] && { wrongAnswers: wrongAnswers[i] }),
     }))
+  }
+
+  /** What is known of the answers up to the displayed moment, whose last event is `seq`. */
+  evidence(seq: number): Evidence {
+    const { history, violations, stories } = this.chronicle
+    const wrongAnswers = this.#watch.wrongAnswers().flatMap((found) => found ?? [])
+    return { seq, operations: history.records, violations, stories, wrongAnswers }
   }
 
   /** Messages lost shortly before the displayed moment. */

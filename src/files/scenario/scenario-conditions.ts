@@ -1,8 +1,9 @@
 import type { Micros } from '../../base/units.ts'
-import { speaksOfViolation } from '../../contract/conditions/condition.ts'
+import { denialOfLoss, speaksOfViolation } from '../../contract/conditions/condition.ts'
 import { type Known, readCondition } from '../../contract/conditions/condition-names.ts'
 import { clausesOf, readExpectation } from '../../contract/conditions/expectation.ts'
 import { isAboutHistory } from '../../contract/conditions/history-predicates.ts'
+import { NO_LOSS } from '../../contract/conditions/loss-predicates.ts'
 import { done, type Read, refuse, type Refused } from './scenario-read.ts'
 import type { ScenarioFile } from './scenario-schema.ts'
 import type { Claim, Expectation } from '../../contract/script/script.ts'
@@ -47,6 +48,8 @@ export function readExpectations(
     for (const { condition, mode } of clausesOf(read.value.claim)) {
       const found = readCondition(condition, known)
       if (!found.ok) return refuse(path, found.error)
+      if (mode === 'eventually' && !isLasting(condition) && denialOfLoss(found.value))
+        return refuse(path, `“${condition}” could come true before a loss; expect “always ${NO_LOSS}” on its own`)
       expectsViolation ||= mode === 'eventually' && speaksOfViolation(found.value)
     }
     const endless = readExpectation(text, Infinity)
@@ -63,8 +66,10 @@ export function readExpectations(
  */
 export type WindowEnds = readonly (readonly (Micros | null)[])[]
 
-/** Forces history clauses to `always`. An empty history is valid, so `eventually` would be trivially true. */
+/** Every run begins with a valid history and without a loss, so `eventually` would be trivially true of these. */
+const isLasting = (condition: string): boolean => isAboutHistory(condition) || condition === NO_LOSS
+
 function lasting(claim: Claim): Claim {
   if (claim.type !== 'clause') return { ...claim, parts: claim.parts.map(lasting) }
-  return isAboutHistory(claim.condition) ? { ...claim, mode: 'always' } : claim
+  return isLasting(claim.condition) ? { ...claim, mode: 'always' } : claim
 }

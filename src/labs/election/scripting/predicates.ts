@@ -91,6 +91,7 @@ export const storePredicates: Predicates = [
   },
   {
     pattern: 'a saved write is lost',
+    isAboutLoss: true,
     says: 'A client was told “ok”, and the data of another leader has erased its write.',
     holds: (_world, _args, seen) => (shownBy(seen, savedWritesStay) ?? 0) > 0,
   },

@@ -172,6 +172,7 @@ export const predicates: readonly Predicate<Kafka>[] = [
   },
   {
     pattern: 'a record with acks WORD is lost',
+    isAboutLoss: true,
     says: 'The partition’s leader lacks a recently acknowledged record.',
     words: ACKS,
     holds: (world, [acks]) => hasLost(world, acks as Acks),

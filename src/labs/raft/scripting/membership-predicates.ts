@@ -45,6 +45,7 @@ export const membershipPredicates: readonly Predicate<Raft>[] = [
   },
   {
     pattern: 'NUMBER writes are given up',
+    isAboutLoss: true,
     says: 'Forcing a new cluster has lost exactly this many acknowledged writes.',
     holds: (_world, [count], seen) => (shownBy(seen, keptPromises)?.givenUp.length ?? 0) === Number(count),
   },

@@ -1,0 +1,30 @@
+import { NO_VIOLATION } from '../../contract/conditions/common-predicates.ts'
+import { type Atom, atomsIn, type Condition } from '../../contract/conditions/condition.ts'
+import type { Findings } from '../../contract/conditions/findings.ts'
+import { NO_LOSS } from '../../contract/conditions/loss-predicates.ts'
+import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+
+/**
+ * What these checks, which have passed, and the scenario's own say of the writes that are lost now. Undefined if none is
+ * lost, or if they neither assert a loss nor rely on `no violation`.
+ */
+export function lossRemark(timeline: Timeline, checks: readonly Condition[]): Findings['loss'] {
+  const atoms = checks.flatMap(atomsIn)
+  const isReassuring = atoms.some((atom) => atom.predicate.pattern === NO_VIOLATION && timeline.holds(atom))
+  if (!isReassuring && !atoms.some(isAboutLoss)) return undefined
+  const { length: count } = timeline.lostWrites()
+  if (count === 0) return undefined
+  // A check of `not no acknowledged write is lost` passes with a false sentence.
+  const isStated = (atom: Atom) => timeline.holds(atom) !== (atom.predicate.pattern === NO_LOSS)
+  if (atoms.filter(isAboutLoss).some(isStated) || expectsLoss(timeline)) return { count }
+  const note = `“${NO_VIOLATION}” holds, but ${lostWritesText(count)}. If that is meant, check “${lostWritesText(count)}” too`
+  return isReassuring ? { count, note } : undefined
+}
+
+const isAboutLoss = ({ predicate }: Atom): boolean => predicate.isAboutLoss === true
+
+const expectsLoss = ({ expectations }: Timeline): boolean =>
+  (expectations?.clauses().flat() ?? []).some(
+    ({ clause, condition }) => clause.mode === 'eventually' && atomsIn(condition).some(isAboutLoss),
+  )
