@@ -5,7 +5,10 @@ import type { SearchOptions } from './cli/search/library.ts'
 import type { SearchReport } from './cli/search/run-search.ts'
 import type { SurveyOptions } from './cli/survey/library.ts'
 import type { SurveyReport } from './cli/survey/report.ts'
-import { type Host, runToEnd, type ScenarioResult } from './engine/script/run-scenario.ts'
+import { type Host, runToEnd, type ScenarioResult as EngineResult } from './engine/script/run-scenario.ts'
+import { shortened } from './base/result.ts'
+import { complain } from './cli/print.ts'
+import type { ReportedResult } from './contract/outcome/report.ts'
 import { type Checkpoint, type Commands, type Observer, Simulation as KernelSimulation } from './kernel/simulation.ts'
 import type { Command } from './kernel/command.ts'
 import type { Run, TimedCommand } from './kernel/run.ts'
@@ -38,6 +41,13 @@ export interface Lab<T extends LabTypes> extends LabDefinition<T> {
   workload(random: Random, n: number, settings: Workload, config?: T['config']): T['operation']
 }
 
+/** A scenario's result. Times are simulated milliseconds, or null if the event never happened. */
+export interface ScenarioResult extends EngineResult {
+  /** What came of the run, worst first. */
+  results: ReportedResult[]
+  runs?: readonly ScenarioResult[]
+}
+
 type LoadLab = () => Promise<Lab<AnyLab extends LabDefinition<infer T> ? T : never>>
 
 /** The labs by name; each is loaded when it is asked for. */
@@ -58,16 +68,17 @@ export async function runScenario(
   const { seed, signal, strict } = options
   signal?.throwIfAborted()
   if (seed !== undefined && !(Number.isInteger(seed) && seed >= 0 && seed < 2 ** 32)) {
-    throw new ScenarioError(`seed: expected a whole number from 0 to 4294967295, found ${seed}`)
+    throw new ScenarioError(shortened(`seed: expected a whole number from 0 to 4294967295, found ${seed}`))
   }
   const read = await readScenario(labs, value, seed === undefined ? {} : { seed })
   if (!read.ok) throw new ScenarioError(read.error)
   const host: Host = { signal, breathe: () => new Promise((resolve) => setTimeout(resolve, 0)) }
   signal?.throwIfAborted()
-  const { result } = await runToEnd(read.value.lab, read.value.scenario, { ...host, strict })
+  const { result } = await runToEnd(read.value.lab, read.value.scenario, { ...host, strict, hasResults: true })
   for (const warning of [...nameWarnings(read.value.scenario.run.setup), ...(result.warnings ?? [])])
     process.emitWarning(`${read.value.scenario.title}: ${warning}`, 'NetsplitWarning')
-  return result
+  for (const note of result.notes ?? []) complain(`note: ${read.value.scenario.title}: ${note}`)
+  return result as ScenarioResult
 }
 
 /**
@@ -103,7 +114,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   constructor(lab: LabDefinition<T>, run: PlannedRun<T> = {}, from?: Checkpoint<T>, observer?: Observer<T>) {
     const version = run.labVersion ?? (from && checkpointVersions.get(from)) ?? lab.version
     if (!knowsRules(lab, version))
-      throw new RangeError(`labVersion: expected one of ${rulesOf(lab).join(', ')}, found “${version}”`)
+      throw new RangeError(shortened(`labVersion: expected one of ${rulesOf(lab).join(', ')}, found “${version}”`))
     const engine = labAt(lab, version)
     const setup = completeSetup(engine, run.setup)
     super(engine, { setup, commands: plannedWithIds(run.commands ?? [], setup) }, from, observer, 'decisions')
@@ -125,17 +136,30 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     for (const [i, one] of read.value.entries()) super.apply(one, i === 0 ? how : { ...how, joined: true })
   }
 
+  /** What has come of the run so far, worst first. It replays the run with its monitors, until `signal` aborts that. */
+  async results(options: { signal?: AbortSignal } = {}): Promise<ReportedResult[]> {
+    const signal = signalOf('results', options)
+    const { run, now: at, steps } = this
+    return await (await import('./cli/what-if/results.ts')).replayedResults(
+      this.#definition,
+      run,
+      { at, steps },
+      signal,
+    )
+  }
+
   /**
    * Replays the run so far with one thing changed, or beside another simulation, and returns both outcomes. This one
-   * stays as it is. Rejects with a `RangeError` that names the field.
+   * stays as it is. Rejects with a `RangeError` for bad input or too much work, or with the reason of an aborted `signal`.
    */
-  async whatIf(change: WhatIfChange | Simulation<T>): Promise<WhatIfReport> {
+  async whatIf(change: WhatIfChange | Simulation<T>, options: { signal?: AbortSignal } = {}): Promise<WhatIfReport> {
+    const signal = signalOf('whatIf', options)
     const lab = this.#definition
     const { run, now } = this
     if (change instanceof Simulation && change.#definition.id !== lab.id)
       throw new RangeError(`change: expected a simulation of ${lab.id}, found one of ${change.#definition.id}`)
     const other = change instanceof Simulation ? { twin: change.run } : { change }
-    return await (await import('./cli/what-if/library.ts')).whatIfOf(lab, run, now, other)
+    return await (await import('./cli/what-if/library.ts')).whatIfOf(lab, run, now, other, signal)
   }
 
   protected override idOfName(name: string): string {
@@ -163,6 +187,16 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   override get run(): Pick<Run<T>, 'labVersion' | 'setup' | 'commands'> {
     return { labVersion: this.#labVersion, ...super.run }
   }
+}
+
+function signalOf(call: string, options: { signal?: AbortSignal }): AbortSignal | undefined {
+  // `changes.map(simulation.whatIf, simulation)` passes an index, which has no fields.
+  const problem = optionsProblem(call, typeof options === 'number' ? {} : options, ['signal'])
+  if (problem !== null) throw new RangeError(problem)
+  const { signal } = options
+  if (signal !== undefined && !(signal instanceof AbortSignal)) throw new RangeError('signal: expected an AbortSignal')
+  signal?.throwIfAborted()
+  return signal
 }
 
 /** A checkpoint's commands have their ids already. A recorded command may have been refused in the original run. */
@@ -198,9 +232,10 @@ type AnyMessage = { type: string } & Record<string, unknown>
 
 async function wireOf(id: string, format: Format): Promise<Wire | null> {
   const load = Object.hasOwn(labs, id) ? labs[id] : undefined
-  if (load === undefined) throw new RangeError(`lab: expected one of ${Object.keys(labs).join(', ')}, found “${id}”`)
+  if (load === undefined)
+    throw new RangeError(shortened(`lab: expected one of ${Object.keys(labs).join(', ')}, found “${id}”`))
   if (!FORMATS.includes(format))
-    throw new RangeError(`format: expected one of ${FORMATS.join(', ')}, found “${format}”`)
+    throw new RangeError(shortened(`format: expected one of ${FORMATS.join(', ')}, found “${format}”`))
   const wire = (await (await load()).wire?.()) ?? null
   if (wire === null && format !== 'json') throw new RangeError(`format: ${id} has no schema, so only json is possible`)
   return wire
@@ -227,7 +262,7 @@ export type { LabTypes, Setup, World } from './kernel/types.ts'
 export type { Run } from './kernel/run.ts'
 export type { PlannedRun, PlannedSetup } from './contract/definition/planned-run.ts'
 export { eventSet } from './kernel/event.ts'
-export type { ScenarioResult } from './engine/script/run-scenario.ts'
-export type { SearchOptions, SearchReport, SurveyOptions, SurveyReport, WhatIfChange, WhatIfReport }
+export type { Grade, ResultKind } from './contract/outcome/result.ts'
+export type { ReportedResult, SearchOptions, SearchReport, SurveyOptions, SurveyReport, WhatIfChange, WhatIfReport }
 export { defaultSetup, freshRun } from './contract/definition/setup.ts'
 export * from './labs.generated.ts'

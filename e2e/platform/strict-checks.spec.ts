@@ -42,6 +42,24 @@ test('a strict check fails on nothing, and a failure gives the measured share', 
   )
 })
 
+test('a lost write fails its own matcher, and is among the results', async ({ lab }) => {
+  await lab.open({ lab: 'raft', servers: 3, script: [{ at: '0ms', do: { campaign: 'n1' } }] })
+  await lab.runUntil('n1 is leader')
+  await lab.dispatch({ isolate: 'n3' })
+  await lab.write('x = 1', { via: 'n1' })
+  await expect(lab).toHaveNoLostWrites()
+  await lab.dispatch({ crash: 'n1 n2' })
+  await lab.dispatch({ forceNewCluster: 'n3' })
+  await lab.advance(2_000)
+  await expect(lab).toHaveNoViolation()
+  expect((await lab.findings('no violation')).loss?.note).toContain('but 1 acknowledged write is lost')
+  await expect(expect(lab).toHaveNoLostWrites()).rejects.toThrow(/x = 1 was lost at/)
+  expect((await lab.results())[0]).toMatchObject({ id: 'lost writes', grade: 'allowed' })
+  await expect(lab).toHaveResults({ 'lost writes': { state: 'lost', value: 1 }, rules: { state: 'kept' } })
+  await expect(expect(lab).toHaveResults({ 'lost writes': { value: 0 } })).rejects.toThrow('value 0, found 1')
+  await expect(expect(lab).not.toHaveResults({ rule: { state: 'kept' } })).rejects.toThrow('did you mean rules?')
+})
+
 test('a misspelt sentence or verb gets the one that was meant, and nothing before it', async ({ lab }) => {
   await expect(lab.holds('n1 is dwon')).rejects.toThrow(/^“n1 is dwon” .* the nearest is “PROCESS is down”/)
   await expect(lab.dispatch({ confgure: {} })).rejects.toThrow(/^unknown verb “confgure”.*did you mean configure\?$/)

@@ -22,6 +22,7 @@ import { warnOfUnusedSettings, withoutUnusedSettings } from './scenario/unused-s
 import { replayRecording } from './maelstrom/show-recording.ts'
 import { readSaved, verifiedLines, verify } from './verify.ts'
 import { gapIn } from '../contract/run/kept.ts'
+import { badNewsLines } from './scenario/bad-news.ts'
 import { captionLine } from './scenario/caption-line.ts'
 
 interface Options {
@@ -76,9 +77,9 @@ async function runProgram(files: readonly string[], options: Options): Promise<n
   const script = (file.script ?? []).map((part) => ({ ...part, optional: true }))
   const read = readScenarioOf(attempt.lab, { ...file, script, title: test.title, expect: ['always no violation'] })
   if (!read.ok) throw new BadInput(read.error)
-  const done = await runToEnd(read.value.lab, read.value.scenario)
+  const done = await runToEnd(read.value.lab, read.value.scenario, { hasResults: true })
   if (options.json === true) printJson(done.result)
-  else tell(read.value.scenario, done)
+  else tell(read.value.lab, read.value.scenario, done)
   return done.result.violations.length === 0 ? 0 : 1
 }
 
@@ -167,9 +168,11 @@ async function runScenario(file: string, text: string, options: Options): Promis
   const { lab, scenario } = await scenarioIn(text, file, { ...change, ...input, ...(given && { configFile: given }) })
   warnOfUnusedSettings(nameOf(file), text, { lab, scenario })
   const configFile = given && withoutUnusedSettings(given, { lab, scenario })
-  const done = await runToEnd(lab, scenario, { strict: options.strict, showsNames: !options.json }).catch(
-    (error: unknown) => stoppedText(error),
-  )
+  const done = await runToEnd(lab, scenario, {
+    strict: options.strict,
+    showsNames: !options.json,
+    hasResults: true,
+  }).catch((error: unknown) => stoppedText(error))
   if (typeof done === 'string') {
     if (options.json === true) printJson({ lab: lab.id, seed: scenario.run.setup.seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
@@ -184,7 +187,7 @@ async function runScenario(file: string, text: string, options: Options): Promis
   if (options.json === true) printJson({ ...done.result, ...(configFile && { configFile }), ...more })
   else {
     if (configFile !== null) print(...configFileLines(configFile), '')
-    tellRuns(withTrueWords(scenario, options), done)
+    tellRuns(lab, withTrueWords(scenario, options), done)
   }
   if (done.result.outcome === 'passed') return true
   if (options.json === true) return false
@@ -217,7 +220,9 @@ async function readInput(file: string): Promise<string> {
 /** Two labs under one script: every request with both answers. */
 async function runBoth(file: string, sided: Sided, { json, strict }: Options): Promise<boolean> {
   const seed = sided.sides[0].scenario.run.setup.seed
-  const done = await runSides(sided, { strict, showsNames: !json }).catch((error: unknown) => stoppedText(error))
+  const done = await runSides(sided, { strict, showsNames: !json, hasResults: true }).catch((error: unknown) =>
+    stoppedText(error),
+  )
   if (typeof done === 'string') {
     if (json === true) printJson({ sides: sided.sides.map(({ lab }) => lab.id), seed, outcome: 'failed', error: done })
     else complain(`${nameOf(file)}: ${done}`)
@@ -229,12 +234,12 @@ async function runBoth(file: string, sided: Sided, { json, strict }: Options): P
   return done.outcome === 'passed'
 }
 
-function tellRuns(scenario: Scenario, done: ScenarioRun): void {
+function tellRuns(lab: AnyLab, scenario: Scenario, done: ScenarioRun): void {
   const { runs, result } = done
-  if (runs === undefined) return tell(scenario, done)
+  if (runs === undefined) return tell(lab, scenario, done)
   for (const [i, one] of runs.entries()) {
     const title = `${scenario.title}, run ${i + 1} of ${runs.length}`
-    tell({ ...one.scenario, title, about: i === 0 ? scenario.about : '' }, one.done)
+    tell(one.lab, { ...one.scenario, title, about: i === 0 ? scenario.about : '' }, one.done)
     print('')
   }
   print(
@@ -244,6 +249,7 @@ function tellRuns(scenario: Scenario, done: ScenarioRun): void {
 
 /** Prints narration and stories in chronological order, then the result. */
 function tell(
+  lab: AnyLab,
   { title, about, question, conclusion, script }: Scenario,
   { result, stories, fired, run }: ScenarioRun,
 ): void {
@@ -269,7 +275,6 @@ function tell(
   for (const { text } of result.undone.filter(({ optional }) => optional)) print(`optional  ${text}`)
   const { outcome, events, simulatedMs, fingerprint } = result
   if (outcome === 'passed' && conclusion !== undefined) print('', `Answer: ${conclusion}`)
-  if (outcome === 'passed' && result.violations.length > 0)
-    print('', 'A rule was violated. The run passes only because the scenario expects or allows that.')
+  print(...badNewsLines(result, 'this run', { lab, run }))
   print('', `${outcome}: ${events} events in ${simulatedMs} simulated ms, fingerprint ${fingerprint}`)
 }

@@ -9,6 +9,9 @@ import { type EndedSide, isSidesGoalMet } from '../files/comparison/sides-goal.t
 import { readShared } from '../files/saved-runs/read.ts'
 import type { ReadRun } from '../files/saved-runs/read.ts'
 import { firstDifference } from '../files/trace/ndjson.ts'
+import type { ReportedResult } from '../contract/outcome/report.ts'
+import { resultsOf } from '../engine/checks/results.ts'
+import { badNewsLines } from './scenario/bad-news.ts'
 import { BadInput } from './bad-input.ts'
 import { labsWithPrograms } from './program/labs.ts'
 import { planOnDisk } from './plans.ts'
@@ -26,12 +29,14 @@ export interface Verified {
   /** Whether the fingerprint matches the file's; null if the file has none. */
   sameFingerprint: boolean | null
   /** The result for the second run of a comparison, or null. */
-  beside: Pick<Verified, 'fingerprint' | 'sameFingerprint'> | null
+  beside: Pick<Verified, 'fingerprint' | 'sameFingerprint' | 'results'> | null
   /** Null if the run is not a challenge. */
   challenge: (Judged & { goal: string }) | null
   /** Differences from when the run was saved, such as another version or a changed scenario. */
   doubts: readonly string[]
   outcome: 'passed' | 'failed'
+  /** What has come of the run by its saved moment, worst first. */
+  results: ReportedResult[]
 }
 
 /**
@@ -45,10 +50,10 @@ export async function verify(data: unknown, file: string, events?: readonly stri
   const { run, plan, moment } = shared
   const timeline = again(read)
   const doubts = [...read.doubts, ...(events === undefined ? [] : traceDoubts(events, timeline, file))]
-  const reached = compared(timeline, shared.fingerprint)
+  const reached = await compared(timeline, shared.fingerprint)
   const other = shared.beside
   const besideLine = other === undefined ? null : again(besideOf(read, other))
-  const beside = besideLine === null ? null : compared(besideLine, other?.fingerprint ?? null)
+  const beside = besideLine === null ? null : await compared(besideLine, other?.fingerprint ?? null)
   const task = plan?.challenge ?? null
   const goal =
     besideLine !== null && plan?.together !== undefined
@@ -118,6 +123,8 @@ export function verifiedLines({ lab, seed, scenario, atMs, ...rest }: Verified):
     fingerprintLine(rest, ''),
     ...(beside === null ? [] : [fingerprintLine(beside, ' of the run beside it')]),
     ...(challenge === null ? [] : challengeLines(challenge)),
+    ...badNewsLines(rest),
+    ...(beside === null ? [] : badNewsLines(beside, 'the run beside it')),
     '',
     rest.outcome,
   ]
@@ -136,9 +143,13 @@ function fingerprintLine({ fingerprint, sameFingerprint }: NonNullable<Verified[
   return `${sameFingerprint === false ? 'failed   ' : 'held     '} fingerprint ${fingerprint}${whose}, ${same}`
 }
 
-function compared(timeline: Timeline, stated: string | null): NonNullable<Verified['beside']> {
+async function compared(timeline: Timeline, stated: string | null): Promise<NonNullable<Verified['beside']>> {
   const fingerprint = timeline.fingerprint()
-  return { fingerprint, sameFingerprint: stated === null ? null : stated === fingerprint }
+  return {
+    fingerprint,
+    sameFingerprint: stated === null ? null : stated === fingerprint,
+    results: await resultsOf(timeline),
+  }
 }
 
 /** Replays the run with the commands in exactly the file's order. */

@@ -8,6 +8,7 @@ import {
 } from '@playwright/test'
 import { servePage } from '../cli/page-server.ts'
 import { Lab } from './lab.ts'
+import { holdNotes, releaseNotes } from './notes.ts'
 import { expectFixtureOptions } from './options.ts'
 import { attachRunsIfFailed, checkExpectations } from './report.ts'
 import { strictPages } from './warnings.ts'
@@ -36,7 +37,9 @@ export const test: LabTest = base.extend<LabOptions & { lab: Lab }, { packedPage
   page: async ({ page, labStrict }, provide, { project }) => {
     expectFixtureOptions('use', project.use)
     if (labStrict === true) strictPages.add(page)
+    holdNotes(page)
     await provide(page)
+    releaseNotes(page)
     await attachRunsIfFailed(page)
     await checkExpectations(page)
   },

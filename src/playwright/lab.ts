@@ -3,6 +3,7 @@ import type {
   Findings,
   PageSnapshot,
   Reply,
+  ReportedResult,
   RequestOptions,
   ScriptCommand,
   TestApi,
@@ -158,6 +159,11 @@ export class Lab {
   /** Why a condition holds or does not, as a failure reports it. */
   findings(condition: string): Promise<Findings> {
     return this.#call('findings', condition, { side: this.#side })
+  }
+
+  /** What has come of the run by the current instant, worst first. */
+  results(): Promise<ReportedResult[]> {
+    return this.#call('results', { side: this.#side })
   }
 
   /** Applies a verb of scenarios, such as `{ crash: 'leader' }`, or a command. Rejects with the reason if it is refused. */

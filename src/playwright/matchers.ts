@@ -4,8 +4,10 @@ import { didYouMean } from '../base/did-you-mean.ts'
 import { asWord } from '../base/typed/quotes.ts'
 import type { ProcessId } from '../kernel/types.ts'
 import type { Lab } from './lab.ts'
+import { recordLoss } from './notes.ts'
 import { expectOptions } from './options.ts'
 import { reportOf } from './report.ts'
+import { type ExpectedResults, expectResults, mismatches, resultLine } from './results.ts'
 import { excuseExpectations, warnIfVacuous } from './warnings.ts'
 
 /**
@@ -75,6 +77,33 @@ const matchers = {
     return await tell(this, lab, broken.length === 0, 'no violation', lines)
   },
 
+  /** No acknowledged write is lost at the instant on screen, not even one that the settings or the operator gave up. */
+  async toHaveNoLostWrites(this: Mode, lab: Lab, options?: never): Promise<Outcome> {
+    expectOptions('toHaveNoLostWrites', options, [])
+    return await judge(this, lab, 'no acknowledged write is lost', {})
+  },
+
+  /** The run's results at the instant on screen include these. */
+  async toHaveResults(this: Mode, lab: Lab, expected: ExpectedResults): Promise<Outcome> {
+    expectResults(expected)
+    const state = await lab.pause()
+    const results = await lab.results()
+    const { missing, different } = mismatches(expected, results)
+    const isMatch = missing.length + different.length === 0
+    // A misspelt id must not satisfy `.not`.
+    const pass = missing.length > 0 ? this.isNot : isMatch
+    const { value: count = 0 } = results.find(({ id }) => id === 'lost writes') ?? {}
+    if (isMatch && 'lost writes' in expected) recordLoss(lab.page, { count })
+    const said = [
+      `${state.lab}, seed ${state.seed}, at ${state.atMs} ms: expected ${isMatch ? 'other' : 'these'} results`,
+      ...[...missing, ...different].map((line) => `  ${line}`),
+      'results',
+      ...results.map((result) => `  ${resultLine(result)}`),
+    ]
+    if (pass === this.isNot) said.push(...(await reportOf(lab, 'no violation')))
+    return { pass, message: () => said.join('\n') }
+  },
+
   /** Every `expect` of the open scenario is met. If some are undecided and none has failed, plays to the scenario's end. */
   async toMeetExpectations(this: Mode, lab: Lab, options?: never): Promise<Outcome> {
     expectOptions('toMeetExpectations', options, [])
@@ -87,6 +116,8 @@ const matchers = {
     const why = `expected ${pass ? 'an expectation of the scenario to fail' : 'the scenario’s expectations to be met'}`
     const said = [`${state.lab}, seed ${state.seed}, at ${state.atMs} ms: ${why}`, ...all.map(expectationLine)]
     if (pass === this.isNot) said.push(...(await reportOf(lab, 'no violation')))
+    else if (pass && all.some(({ text }) => text.includes('no violation')))
+      recordLoss(lab.page, (await lab.findings('no violation'))?.loss)
     return { pass, message: () => said.join('\n') }
   },
 }

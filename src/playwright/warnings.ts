@@ -1,6 +1,7 @@
 import { type Page, test } from '@playwright/test'
 import type { Findings, ScenarioState } from '../app/core/test-api.ts'
 import { complain } from '../cli/print.ts'
+import { recordLoss } from './notes.ts'
 
 /** The pages of tests with `labStrict`. It applies to each lab in them, such as one from `Lab.inFrame`. */
 export const strictPages = new WeakSet<Page>()
@@ -11,7 +12,8 @@ export async function warnIfVacuous(
   condition: string,
 ): Promise<string | null> {
   // A page of an earlier release lacks this call, or its warnings.
-  const { warnings = [] } = (await lab.findings(condition)) ?? {}
+  const { warnings = [], loss } = (await lab.findings(condition)) ?? {}
+  recordLoss(lab.page, loss)
   if (warnings.length === 0) return null
   const description = `“${condition}” had nothing to check: ${warnings.join('; ')}`
   if (strictPages.has(lab.page)) return description

@@ -4,11 +4,13 @@ import type { Findings } from '../../contract/conditions/findings.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import type { RenderOptions } from '../../contract/run/clip.ts'
 import type { SlideFile, SlideOptions } from '../../contract/run/slides.ts'
+import type { ReportedResult } from '../../contract/outcome/report.ts'
 import type { Verbs } from './test-verb-names.ts'
 import type { WhatIfReport } from '../../contract/what-if/report.ts'
 import type { WhatIfChange } from '../../contract/what-if/variation.ts'
 
-export type { Findings, ScriptCommand, Verbs }
+export type { Grade, ResultKind } from '../../contract/outcome/result.ts'
+export type { Findings, ReportedResult, ScriptCommand, Verbs }
 
 /** One entry of a scenario's `expect`, or a challenge's goal. */
 export interface ExpectationState {
@@ -129,6 +131,8 @@ export interface TestApi {
   holds(condition: string, options?: OnSide): Promise<boolean>
   /** Why a condition holds or does not: each sentence's truth, the state behind it, the faults and the last commands. */
   findings(condition: string, options?: OnSide): Promise<Findings>
+  /** What has come of the run by the displayed instant, worst first. A comparison needs a `side`. */
+  results(options?: OnSide): Promise<ReportedResult[]>
   /** Replays the run so far with one thing changed, as in `{ preVote: true }`, and returns both outcomes. */
   whatIf(change: WhatIfChange): Promise<WhatIfReport>
   /** Pauses and returns the text of a run file that opens at the displayed moment. */
@@ -164,6 +168,7 @@ export const CALLS = [
   'fingerprint',
   'holds',
   'findings',
+  'results',
   'runFile',
   'link',
   'beat',

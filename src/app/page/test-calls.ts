@@ -1,4 +1,5 @@
 import { MS, toMs, type Micros } from '../../base/units.ts'
+import { reportedResults } from '../../contract/outcome/report.ts'
 import type { ScriptCommand } from '../../contract/script/script.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { LabTypes } from '../../kernel/types.ts'
@@ -36,6 +37,10 @@ const pageCalls: RunCalls = {
   },
   holds: async (condition) => answerOf(await client.ask({ type: 'holds', condition }), 'holds').holds,
   findings: async (condition) => answerOf(await client.ask({ type: 'findings', condition }), 'findings').findings,
+  async results() {
+    if (client.waiting) await nextFrame()
+    return reportedResults(answerOf(await client.ask({ type: 'outcome' }), 'outcome').outcome)
+  },
   link: async () => (await (await sharing()).addressOf(await sharedRun())).address,
   async runFile() {
     const { writeRunFile } = await import('../../files/saved-runs/file.ts')

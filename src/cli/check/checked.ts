@@ -38,6 +38,7 @@ export interface Run {
   seconds: number
   failure: Failure | null
   warnings?: readonly string[] | undefined
+  notes?: readonly string[] | undefined
   /** For a program: the shrunk run, told after the first line of `failure.told` if no smaller seed broke this check. */
   story?: { monitor: string; lines: readonly string[] }
 }
@@ -52,6 +53,8 @@ export interface Checked {
   failed: Failure[]
   /** Each kind of warning, with the first seed that gave it. */
   warnings?: { seed: number; text: string }[]
+  /** The notes of the first seed that gave any. */
+  notes?: { seed: number; text: string }[]
   /** Total wall-clock time in seconds. */
   seconds: number
   /** Wall-clock time per seed. */

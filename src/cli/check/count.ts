@@ -14,6 +14,7 @@ export function counted(subjects: readonly Subject[], maxFailures: number): Chec
     const seconds = runs.reduce((sum, run) => sum + run.seconds, 0)
     const took = runs.map((run) => ({ seed: run.seed, seconds: run.seconds }))
     const warnings = warningsOf(runs)
+    const noted = runs.find(({ notes }) => notes?.length)
     return {
       file,
       name,
@@ -23,6 +24,7 @@ export function counted(subjects: readonly Subject[], maxFailures: number): Chec
       seconds,
       took,
       ...(warnings.length > 0 && { warnings }),
+      ...(noted?.notes && { notes: noted.notes.map((text) => ({ seed: noted.seed, text })) }),
     }
   })
 }

@@ -23,8 +23,10 @@ export async function tellCheck(
   const failures = checked.reduce((sum, { failed }) => sum + failed.length, 0)
   const stopped = interrupted ?? (failures === maxFailures ? `failed, and stopped at --max-failures ${failures}` : null)
   const outcome = interrupted !== null ? 'interrupted' : failures + unreadable.length > 0 ? 'failed' : 'passed'
-  for (const { name, warnings = [] } of checked)
+  for (const { name, warnings = [], notes = [] } of checked) {
     for (const { seed, text } of warnings) complain(`warning: ${name}, seed ${seed}: ${text}`)
+    for (const { seed, text } of notes) complain(`note: ${name}, seed ${seed}: ${text}`)
+  }
   const rows = checked.map((each) => ({ ...each, took: undefined }))
   if (json === true) printJson({ [`${what}s`]: rows, unreadable, outcome })
   else tellChecked(checked, unreadable, what, stopped)

@@ -1,4 +1,5 @@
 import { performance } from 'node:perf_hooks'
+import { badNews } from '../../contract/outcome/result.ts'
 import { runSides } from '../../engine/compare/run-sides.ts'
 import { type Host, type RunOptions, runToEnd, type ScenarioResult } from '../../engine/script/run-scenario.ts'
 import type { Skipped } from '../../engine/script/skipped.ts'
@@ -45,7 +46,7 @@ export async function runFile({ file, content, seed, strict }: FileOrder, host: 
   }
 }
 
-type Outcome = Pick<Run, 'failure' | 'warnings'>
+type Outcome = Pick<Run, 'failure' | 'warnings' | 'notes'>
 
 async function runSeed(file: string, text: string, seed: number, options: RunOptions): Promise<Outcome> {
   const { lab, scenario } = await scenarioIn(text, file, { seed })
@@ -55,7 +56,7 @@ async function runSeed(file: string, text: string, seed: number, options: RunOpt
   try {
     const done = await runToEnd(lab, scenario, host)
     const warnings = [...(done.result.warnings ?? []), ...misspeltInputs(scenario)]
-    if (done.result.outcome === 'passed') return { failure: null, warnings }
+    if (done.result.outcome === 'passed') return { failure: null, warnings, notes: done.result.notes }
     const words = await wordsOfFailed(file, lab, scenario, done, host)
     return { failure: failure(file, text, done.result, words, host.strict), warnings }
   } catch (error) {
@@ -74,7 +75,8 @@ async function runSidesOnce(file: string, text: string, seed: number, host: RunO
       showsNames: sided.sides.some(({ scenario }) => scenario.run.setup.sites),
     })
     const { outcome, warnings } = done
-    if (outcome === 'passed') return { failure: null, warnings }
+    const notes = done.sides.flatMap(({ name, result }) => result.notes?.map((note) => `${name}: ${note}`) ?? [])
+    if (outcome === 'passed') return { failure: null, warnings, notes }
     const broken = done.expectations.filter(({ ok }) => !ok)
     const why = broken.map(({ text: said, side, atMs }) => `failed ${said}${inSide(side)}${atText(atMs)}`)
     const found = done.sides.flatMap(({ name, result }) => result.violations.map((each) => ({ ...each, name })))
@@ -89,10 +91,11 @@ async function runSidesOnce(file: string, text: string, seed: number, host: RunO
   }
 }
 
-async function savedFailure(file: string, data: unknown): Promise<{ seed: number; failure: Failure | null }> {
+async function savedFailure(file: string, data: unknown): Promise<Outcome & { seed: number }> {
   const verified = await verify(data, nameOf(file))
   const { seed, outcome } = verified
-  if (outcome === 'passed') return { seed, failure: null }
+  const notes = badNews([...verified.results, ...(verified.beside?.results ?? [])]).map(({ text }) => text)
+  if (outcome === 'passed') return { seed, failure: null, notes }
   const told = verifiedLines(verified)
   const why = told.filter((line) => /^(failed|doubt) /.test(line))
   const run = commandFor(file, null)

@@ -1,5 +1,6 @@
 import { readFile } from 'node:fs/promises'
 import { formatInstant } from '../../base/units.ts'
+import { resultsOf } from '../../engine/checks/results.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
 import { readRecording } from '../../files/saved-runs/recording.ts'
 import { BadInput } from '../bad-input.ts'
@@ -8,6 +9,7 @@ import { expectMethod, respond } from '../live/http.ts'
 import { labsOnDisk } from '../loaders.ts'
 import { openInBrowser, servePage } from '../page-server.ts'
 import { complain, print, printJson } from '../print.ts'
+import { badNewsLines } from '../scenario/bad-news.ts'
 
 const QUERY = '?lab=maelstrom&recording'
 
@@ -53,7 +55,8 @@ export async function replayRecording(bytes: Uint8Array, name: string, isJson: b
     .slice(0, 1)
     .map(({ monitor, text, at }) => ({ monitor, text, atMs: at / 1000 }))
   const { doubts } = read
-  if (isJson) printJson({ fingerprint, sameFingerprint, recorded, violations, commandLine, doubts })
+  const results = await resultsOf(timeline)
+  if (isJson) printJson({ fingerprint, sameFingerprint, recorded, violations, commandLine, doubts, results })
   else
     print(
       `A recording of “${commandLine}”, up to ${formatInstant(end.moment.at)}`,
@@ -62,6 +65,7 @@ export async function replayRecording(bytes: Uint8Array, name: string, isJson: b
       sameFingerprint
         ? `held      fingerprint ${fingerprint}, the same; the recorded outcome is “${recorded}”`
         : `failed    fingerprint ${fingerprint}, another than the file states`,
+      ...badNewsLines({ results }),
     )
   return sameFingerprint
 }

@@ -7,6 +7,7 @@ import type { ScriptPart } from '../../contract/script/script.ts'
 import { isCommonVerb } from '../../contract/script/script-command.ts'
 import type { Sided } from '../../files/comparison/sides.ts'
 import { commandFor } from '../replay.ts'
+import { badNewsLines } from './bad-news.ts'
 import { captionLine } from './caption-line.ts'
 import { inReport } from '../../contract/narration/namer.ts'
 
@@ -38,7 +39,6 @@ export function tellSides({ title, about, sides }: Sided, done: SidesRun): strin
     ...done.sides.flatMap(({ name, ladder }, i) =>
       ladder === null ? [] : levelLines(name, ladder).map((line) => named(line, i)),
     ),
-    ...lostLines(done),
     ...(done.outcome === 'passed' && scenario.conclusion !== undefined ? ['', `Answer: ${scenario.conclusion}`] : []),
     '',
     ...done.sides.flatMap(({ name, result }) =>
@@ -50,6 +50,10 @@ export function tellSides({ title, about, sides }: Sided, done: SidesRun): strin
     ...done.sides.flatMap(({ name, result }) =>
       (result.findings ?? []).flatMap(({ found }) => found.map((line) => `found     ${name}: ${line}`)),
     ),
+    ...done.sides.flatMap(({ name, result }, i) => {
+      const { lab, scenario: own } = sides[i] ?? sides[0]
+      return badNewsLines(result, name, { lab, run: own.run })
+    }),
     '',
     `${done.outcome}: fingerprints ${done.sides.map(({ result }) => result.fingerprint).join(' and ')}`,
   ]
@@ -81,14 +85,6 @@ function answerCells(
     ),
   ]
 }
-
-const lostLines = ({ sides, answers }: SidesRun): string[] =>
-  sides.flatMap(({ name, lost }) =>
-    lost.flatMap(({ operation, at }) => {
-      const request = answers.find(({ id }) => id === operation)
-      return request ? `${name} acknowledged ${request.text}, and lost it at ${formatInstant(at)}` : []
-    }),
-  )
 
 const answerText = (answer: GivenAnswer | null): string =>
   answer === null ? 'not asked' : `${answer.text} (${formatDuration(answer.after)})`

@@ -80,6 +80,7 @@ describe('netsplit run', () => {
       'expectations',
       'undone',
       'outcome',
+      'results',
     ])
     expect(result).toMatchObject({ lab: 'raft', seed: 1, outcome: 'passed' })
     expect(status).toBe(0)

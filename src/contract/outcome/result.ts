@@ -99,9 +99,12 @@ export interface Played<T extends LabTypes> {
 /** The few results that a lab's stage is about. */
 export type LabResults<T extends LabTypes> = (run: Played<T>) => readonly (RunResult | false | null | undefined)[]
 
-export const gradeOf = ({ grade = 'fine' }: RunResult): Grade => grade
+/** A result, also in the form in which programs get it. */
+type Graded = Pick<RunResult, 'grade' | 'isRepeat'>
 
-export const isBad = (result: RunResult): boolean => gradeOf(result) !== 'fine'
+export const gradeOf = ({ grade = 'fine' }: Graded): Grade => grade
+
+export const isBad = (result: Graded): boolean => gradeOf(result) !== 'fine'
 
 /** How bad it is. A wrong answer or a loss is worse than a refusal, even if the settings allow both. */
 export function severityOf(result: RunResult): number {
@@ -114,7 +117,8 @@ export const worstFirst = (results: readonly RunResult[]): RunOutcome =>
   results.toSorted((a, b) => severityOf(b) - severityOf(a) || b.weight - a.weight)
 
 /** The amber and red results, worst first. */
-export const badNews = (outcome: RunOutcome): RunOutcome => outcome.filter((one) => isBad(one) && !one.isRepeat)
+export const badNews = <T extends Graded>(outcome: readonly T[]): T[] =>
+  outcome.filter((one) => isBad(one) && !one.isRepeat)
 
 /** The words in which every reader tells it. */
 export const resultText = ({ says }: Pick<RunResult, 'says'>): string => asSentence(says)

@@ -1,6 +1,6 @@
 import { fail, ok, type Result } from '../../base/result.ts'
 import { same } from '../../check/plain.ts'
-import type { Micros } from '../../base/units.ts'
+import { type Micros, SECOND } from '../../base/units.ts'
 import type { Run } from '../../kernel/run.ts'
 import type { LabTypes, Setup } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
@@ -8,7 +8,7 @@ import { settingsBefore } from '../definition/run-settings.ts'
 import { serverCount, serverCountProblem } from '../definition/setup.ts'
 import { whyUnused } from '../definition/unused-settings.ts'
 import { isSetting } from '../pace/played.ts'
-import { tidied, withSettings } from '../survey/settings.ts'
+import { tidied, unknownSettingProblem, withSettings } from '../survey/settings.ts'
 import type { Variation } from './model.ts'
 import { sidesProblem } from './resize.ts'
 import { startText } from '../start/start-of.ts'
@@ -76,16 +76,34 @@ export type WhatIfChange = Readonly<Record<string, string | number | boolean>>
  * Checks the change that a program asks for. An error names the field. If the user made this very change after their
  * last action, the twin has it in time for that action.
  */
-export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange): Result<Variation> {
+export function readVariation(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange, at = 0): Result<Variation> {
   const ofEnd = readChange(lab, run, change, Infinity)
-  if (ofEnd.ok) return ofEnd
-  const ofLastAction = readChange(lab, run, change, lastActionAt(run))
-  return ofLastAction.ok ? ofLastAction : ofEnd
+  const read = ofEnd.ok ? ofEnd : readChange(lab, run, change, lastActionAt(run))
+  if (!read.ok) return ofEnd
+  const tooMuch = twinWorkProblem(run, read.value.servers ?? 0, at)
+  return tooMuch === null ? read : fail(`servers: ${tooMuch}`)
+}
+
+/** A twin's servers times its simulated seconds. */
+const MAX_WORK = 500_000
+
+/** Why a twin with this many servers would take too long up to `at`, or null. It may always be as large as the run. */
+export function twinWorkProblem({ setup }: Run<LabTypes>, servers: number, at: Micros): string | null {
+  const seconds = Math.ceil(at / SECOND)
+  const most = Math.max(serverCount(setup.processes), Math.floor(MAX_WORK / seconds))
+  if (servers <= most) return null
+  const longest = Math.floor(MAX_WORK / servers)
+  return `${servers} servers for ${seconds} s are too much work; use at most ${most}, or a run of at most ${longest} s`
 }
 
 function readChange(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange, by: Micros): Result<Variation> {
-  const entries = typeof change === 'object' && change !== null && !Array.isArray(change) ? Object.entries(change) : []
-  if (entries.length === 0) return fail('change: expected at least one setting, as in { servers: 3 }')
+  const names = typeof change === 'object' && change !== null && !Array.isArray(change) ? Object.keys(change) : []
+  if (names.length === 0) return fail('change: expected at least one setting, as in { servers: 3 }')
+  const unknown = unknownSettingProblem(
+    lab,
+    names.filter((name) => name !== 'seed'),
+  )
+  if (unknown !== null) return fail(unknown)
   const before = setupAt(lab, run, by)
   const { seed = before.seed, ...given } = change
   if (typeof seed !== 'number' || !Number.isInteger(seed) || seed < 0 || seed >= 2 ** 32)
@@ -97,7 +115,7 @@ function readChange(lab: AnyLab, run: Run<LabTypes>, change: WhatIfChange, by: M
     const unused = whyUnused(lab, key, [after.value.config])
     if (unused !== null) return fail(`${key}: ${unused}`)
   }
-  const label = entries.map(([key, value]) => `${key} = ${value}`).join(' and ')
+  const label = names.map((key) => `${key} = ${change[key]}`).join(' and ')
   if (same(before, after.value)) return fail(`change: the run already has ${label}; choose another value`)
   const variation = { ...variationTo(lab, before, after.value, label), by }
   const misfit = misfitOf(lab, run, variation)

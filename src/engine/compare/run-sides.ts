@@ -90,7 +90,8 @@ type Expected = SidesRun['expectations'][number]
 /** Plays a lesson's runs after the first. */
 async function laterRuns({ runs = [], ...lesson }: Sided, options: RunOptions): Promise<SidesRun[]> {
   const done: SidesRun[] = []
-  for (const run of runs.slice(1)) done.push(await runSides({ ...lesson, ...run, steps: [] }, options))
+  for (const run of runs.slice(1))
+    done.push(await runSides({ ...lesson, ...run, steps: [] }, { ...options, hasResults: false }))
   return done
 }
 

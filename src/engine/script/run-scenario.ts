@@ -2,12 +2,16 @@ import { nameIds } from '../../base/names.ts'
 import { toMs } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
+import { parseCondition } from '../../contract/conditions/condition.ts'
+import type { ReportedResult } from '../../contract/outcome/report.ts'
 import type { Scenario } from '../../files/scenario/scenario.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
 import type { AnyRun, Fired, EventLine } from '../messages.ts'
 import { saidText, type Skipped, skippedOf, warnedOf } from './skipped.ts'
 import { Audit } from '../checks/audit.ts'
+import { lossRemark } from '../checks/loss-note.ts'
+import { resultsOf } from '../checks/results.ts'
 import { type Found, walkSteps } from './walk-steps.ts'
 import { checkWrongMoves } from './check-wrong-moves.ts'
 import type { WrongAnswer } from '../../check/answers/judged-answer.ts'
@@ -31,7 +35,11 @@ export interface ScenarioResult {
   warnings?: string[]
   /** The measured values and the state behind each failed expectation. Absent if there is none. */
   findings?: { text: string; found: readonly string[] }[]
+  /** Says so if `no violation` held although a write is lost. A note fails nothing. Absent if there is none. */
+  notes?: string[]
   outcome: 'passed' | 'failed'
+  /** What came of the run, worst first. Sweeps over many seeds leave it out. */
+  results?: ReportedResult[]
   /**
    * Each run of a lesson that has several. The fields from `violations` to `outcome` cover them all, and
    * the other fields describe the first.
@@ -67,6 +75,8 @@ export interface RunOptions extends Host {
   strict?: boolean | undefined
   /** Puts the processes' own names into the result's sentences, for people to read. */
   showsNames?: boolean
+  /** Adds the run's `results`, which takes time. */
+  hasResults?: boolean
 }
 
 /**
@@ -111,7 +121,7 @@ export async function runToEnd(home: AnyLab, scenario: Scenario, host: RunOption
 async function withOtherRuns(lab: AnyLab, { otherRuns = [] }: Scenario, own: ScenarioRun, host: RunOptions) {
   const all = { ...own }
   for (const scenario of otherRuns) {
-    const done = await runToEnd(lab, scenario, host)
+    const done = await runToEnd(lab, scenario, { ...host, hasResults: false })
     const { expectations, violations, warnings = [], findings = [], outcome } = done.result
     const label = (text: string) => `${scenario.title}: ${text}`
     const labelled = <Told extends { text: string }>(one: Told): Told => ({ ...one, text: label(one.text) })
@@ -144,12 +154,17 @@ function namedResult(result: ScenarioResult): ScenarioResult {
   }
 }
 
-type Remarked = Pick<ScenarioResult, 'warnings' | 'findings'>
+type Remarked = Pick<ScenarioResult, 'warnings' | 'findings' | 'notes'>
 
 function remarksOf(parts: readonly Remarked[]): Remarked {
   const warnings = parts.flatMap((part) => part.warnings ?? [])
   const findings = parts.flatMap((part) => part.findings ?? [])
-  return { ...(warnings.length > 0 && { warnings }), ...(findings.length > 0 && { findings }) }
+  const notes = parts.flatMap((part) => part.notes ?? [])
+  return {
+    ...(warnings.length > 0 && { warnings }),
+    ...(findings.length > 0 && { findings }),
+    ...(notes.length > 0 && { notes }),
+  }
 }
 
 function remarksOn({ text, ok, warnings = [], found = [] }: Found): Remarked {
@@ -169,13 +184,26 @@ async function walk(
   index: number,
   breathe: Breathe,
   more: Results = [],
-  { strict = false, showsNames }: RunOptions = {},
-) {
+  { strict = false, showsNames, hasResults }: RunOptions = {},
+): Promise<ScenarioRun> {
   const timeline = begun(lab, scenario, showsNames)
   const audit = new Audit(timeline, await lab.tests?.())
   const steps = await walkSteps(timeline, scenario, breathe, index)
   while (!timeline.seek(scenario.until, STEPS_BETWEEN_BREATHS)) await breathe()
-  return ended(timeline, lab, scenario, [...steps, ...more], { audit, strict })
+  const done = ended(timeline, lab, scenario, [...steps, ...more], { audit, strict })
+  const { note } = lossRemark(timeline, checksOf(timeline, scenario, index)) ?? {}
+  const results = hasResults && (await resultsOf(timeline))
+  return { ...done, result: { ...done.result, ...(note && { notes: [note] }), ...(results && { results }) } }
+}
+
+/** The conditions of the expectations that held, and of the steps of this run. */
+function checksOf({ lab, expectations }: Timeline, { steps }: Scenario, index: number) {
+  const held = (expectations?.clauses().flat() ?? []).filter(({ decided }) => decided?.ok)
+  const ofSteps = steps.flatMap(({ run = 0, check = [] }) => (run === index ? check : []))
+  return [
+    ...held.map(({ condition }) => condition),
+    ...ofSteps.map((text) => parseCondition(lab, text)).flatMap((read) => (read.ok ? read.value : [])),
+  ]
 }
 
 /** Plays the run once for each other way to do one of its tasks. */

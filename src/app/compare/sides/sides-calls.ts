@@ -1,4 +1,5 @@
 import { MS, toMs, type Micros } from '../../../base/units.ts'
+import { reportedResults } from '../../../contract/outcome/report.ts'
 import type { ScriptCommand } from '../../../contract/script/script.ts'
 import type { Action } from '../../../contract/script/script-command.ts'
 import type { Command } from '../../../kernel/command.ts'
@@ -46,6 +47,11 @@ export const sidesCalls: RunCalls = {
     return answers.map((answer) => answerOf(answer, 'fingerprint').fingerprint).join(' ')
   },
   findings,
+  async results({ side } = {}) {
+    const [only = 0, other] = await chosen(side)
+    if (other !== undefined) throw new Error('results: each side of a comparison has its own; name one with “side”')
+    return reportedResults(answerOf(await askSide(only, { type: 'outcome' }), 'outcome').outcome)
+  },
   async runFile() {
     const both = await sidesOnShow('')
     if (both === null) throw new Error('the comparison was changed while its file was made')
@@ -142,7 +148,8 @@ async function findings(...[condition, { side } = {}]: Parameters<RunCalls['find
   const all = answers.map((answer) => answerOf(answer, 'findings').findings)
   const named = (field: 'found' | 'warnings') =>
     asked.flatMap((i, k) => all[k]?.[field].map((line) => `${both[i].name}: ${line}`) ?? [])
-  return { found: named('found'), warnings: named('warnings'), commands: all[0]?.commands ?? [] }
+  const loss = all.find((one) => one.loss)?.loss
+  return { found: named('found'), warnings: named('warnings'), commands: all[0]?.commands ?? [], ...(loss && { loss }) }
 }
 
 /** The side that fails searches, and the other follows it, until the condition holds on all at one instant. */

@@ -44,7 +44,7 @@ export const jobOf = ({ run, at }: RunSoFar, variation?: Variation): WhatIfJob =
 export async function whatIfCall(change: WhatIfChange): Promise<WhatIfReport> {
   const own = runSoFar()
   if (typeof own === 'string') throw new Error(`whatIf: ${own}`)
-  const variation = readVariation(own.lab, own.run, change)
+  const variation = readVariation(own.lab, own.run, change, own.at)
   if (!variation.ok) throw new Error(variation.error)
   return await new Promise((resolve, reject) => {
     askTwins(

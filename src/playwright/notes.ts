@@ -1,0 +1,38 @@
+import { type Page, test } from '@playwright/test'
+import type { Findings } from '../app/core/test-api.ts'
+import { complain } from '../cli/print.ts'
+
+type Loss = NonNullable<Findings['loss']>
+
+/** For the page of each running test: what its checks have said of lost writes. */
+const losses = new WeakMap<Page, Loss[]>()
+
+/** A test may assert a loss after `toHaveNoViolation`, so notes wait for its end. */
+export function holdNotes(page: Page): void {
+  losses.set(page, [])
+}
+
+/** Records that a check has passed while writes are lost. One without a `note` has asserted the loss. */
+export function recordLoss(page: Page, loss: Loss | undefined): void {
+  if (loss === undefined) return
+  const held = losses.get(page)
+  if (held !== undefined) held.push(loss)
+  else if (loss.note !== undefined) tell(loss.note)
+}
+
+/** Tells the greatest loss, unless the test has asserted it. */
+export function releaseNotes(page: Page): void {
+  const all = losses.get(page) ?? []
+  losses.delete(page)
+  const [greatest] = all.toSorted((a, b) => b.count - a.count || Number('note' in a) - Number('note' in b))
+  if (greatest?.note !== undefined) tell(greatest.note)
+}
+
+function tell(description: string): void {
+  complain(`note: ${description}`)
+  try {
+    test.info().annotations.push({ type: 'note', description })
+  } catch {
+    // Outside a test there is no report.
+  }
+}
