@@ -13,6 +13,8 @@ export interface SiteSurvey<T extends LabTypes = LabTypes> {
   isSaved(outcome: T['outcome']): boolean
   /** The only servers that surely have a saved write, if writes can go on without all of them. */
   holders?(outcome: T['outcome']): readonly ProcessId[]
+  /** Whether a saved write will be lost, because the servers that took it have been replaced. */
+  isDoomed?(outcome: T['outcome'], world: World<T>): boolean
   /** The type of the note that tells of a new leader. */
   readonly elected?: T['note']['type']
   /** `beat` is a few round trips or heartbeats, and no longer than any retry. After `giveUp`, a request ends. */
@@ -36,6 +38,7 @@ interface Tries {
   first: Micros
   saved?: Micros
   holders?: readonly ProcessId[] | undefined
+  isDoomed?: boolean | undefined
 }
 
 export type Writes = ReadonlyMap<number, Tries>
@@ -63,10 +66,12 @@ export function playOutage(
   const failedAt = world.now
   const left = liveSites(world)
   const early = write(outage.length === 0 ? [] : left)
+  const doomed: number[] = []
   const settled = (world.sites ?? []).map((_, site) => {
     if (!left.includes(site)) return undefined
     run.wait(2 * longestRoundTrip(world))
-    const time = write([site], 1).get(site)?.saved
+    const { saved: time, isDoomed } = write([site], 1).get(site) ?? {}
+    if (isDoomed) doomed.push(site)
     const tries = early.get(site)
     if (tries && time !== undefined) tries.saved ??= world.now - failedAt
     return time
@@ -87,6 +92,7 @@ export function playOutage(
       newLeader: seen.electedAt === null ? null : toMs(seen.electedAt - failedAt),
       failedAfter: failed.length === 0 ? null : toMs(Math.max(...failed.map(({ first }) => first))),
       mayLose: [...before.values()].some(({ holders }) => holders?.every((id) => world.status(id) === 'down')),
+      ...(doomed.length > 0 && { doomed }),
     },
   }
 }
@@ -116,7 +122,11 @@ function writer(run: SurveyRun<LabTypes>, survey: SiteSurvey, give: SurveyRun<La
         if (event.type !== 'completed') return false
         const site = open.get(event.process)
         const time = world.now - start
-        const saved = survey.isSaved(event.outcome) && { saved: time, holders: survey.holders?.(event.outcome) }
+        const saved = survey.isSaved(event.outcome) && {
+          saved: time,
+          holders: survey.holders?.(event.outcome),
+          isDoomed: survey.isDoomed?.(event.outcome, world),
+        }
         if (site !== undefined) writes.set(site, { first: time, ...writes.get(site), ...saved })
         open.delete(event.process)
         return open.size === 0

@@ -54,6 +54,8 @@ export interface OutageRun extends Dot {
 
 export interface SiteCell {
   saved: 'all' | 'some' | 'none'
+  /** Its writes are acknowledged, but will be lost. */
+  isDoomed?: true
   /** Of the saved writes, in rising order. */
   times: readonly number[]
   runs: number
@@ -62,7 +64,18 @@ export interface SiteCell {
 }
 
 /** What an outage does, compared with none. The worst is first. */
-const EFFECTS = ['stops', 'stopsSome', 'loses', 'elects', 'failsFirst', 'slows', 'pauses', 'helps', 'nothing'] as const
+const EFFECTS = [
+  'dooms',
+  'stops',
+  'stopsSome',
+  'loses',
+  'elects',
+  'failsFirst',
+  'slows',
+  'pauses',
+  'helps',
+  'nothing',
+] as const
 
 export interface SiteRow {
   outages: readonly Outage[]
@@ -76,6 +89,10 @@ export const middleOf = <V>(sorted: readonly V[]): V | undefined => sorted[(sort
 export const mayLose = ({ runs }: Pick<SiteRow, 'runs'>): boolean => runs.some(({ outage }) => outage?.mayLose)
 export const areAll = (saved: SiteCell['saved'], { cells }: Pick<SiteRow, 'cells'>): boolean =>
   cells.every((cell) => cell === null || cell.saved === saved)
+
+/** Whether any site's write is saved for good. */
+const keepsAny = (cells: SiteRow['cells']): boolean =>
+  cells.some((cell) => cell !== null && cell.saved !== 'none' && !cell.isDoomed)
 
 /** A row for each outage. */
 export function siteRows(outages: readonly Outage[], dots: readonly (readonly Dot[])[]): SiteRow[] {
@@ -92,7 +109,8 @@ function cellsOf(all: readonly OutageRun[]): SiteRow['cells'] {
     const times = runs.flatMap(({ costs }) => costs[site] ?? []).toSorted((a, b) => a - b)
     const saved = times.length === 0 ? 'none' : times.length < runs.length ? 'some' : 'all'
     const example = runs.find(({ costs }) => costs[site] === (saved === 'all' ? middleOf(times) : null))
-    return example ? { saved, times, runs: runs.length, example } : null
+    const isDoomed = runs.some(({ outage }) => outage?.doomed?.includes(site))
+    return example ? { saved, times, runs: runs.length, example, ...(isDoomed && { isDoomed }) } : null
   })
 }
 
@@ -104,6 +122,7 @@ function effectOf(row: Omit<SiteRow, 'effect'>, now: SiteRow['cells']): SiteRow[
   const somewhere = (test: (cell: SiteCell, before: SiteCell) => boolean) =>
     row.cells.some((cell, site) => cell && now[site] && test(cell, now[site]))
   if (areAll('none', row)) return areAll('none', { cells: now }) ? 'nothing' : 'stops'
+  if (keepsAny(now) && !keepsAny(row.cells)) return 'dooms'
   if (somewhere((cell, before) => cell.times.length < before.times.length)) return 'stopsSome'
   if (mayLose(row)) return 'loses'
   if (row.runs.some(({ outage }) => outage?.newLeader)) return 'elects'
@@ -135,4 +154,6 @@ const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
   (one.effect === 'nothing' ||
     (areAll('none', one) && areAll('none', other)) ||
-    one.cells.every((cell, site) => cell?.saved === other.cells[site]?.saved))
+    one.cells.every(
+      (cell, site) => cell?.saved === other.cells[site]?.saved && cell?.isDoomed === other.cells[site]?.isDoomed,
+    ))

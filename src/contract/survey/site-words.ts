@@ -35,8 +35,12 @@ export const pauseText = (millis: number): string =>
 export const timesText = (times: readonly number[]): string =>
   `${[...new Set([times[0], times.at(-1)].map((time = 0) => (time < 1 ? Number(time.toFixed(1)) : Math.round(time))))].join('–')} ms`
 
-export const cellText = ({ saved, times, runs }: SiteCell): string =>
-  saved === 'none' ? 'stopped' : `${saved === 'some' ? `${times.length} of ${runs} ` : ''}saved in ${timesText(times)}`
+export function cellText({ saved, times, runs, isDoomed }: SiteCell): string {
+  if (isDoomed) return `acknowledged in ${timesText(times)}, but will be lost`
+  return saved === 'none'
+    ? 'stopped'
+    : `${saved === 'some' ? `${times.length} of ${runs} ` : ''}saved in ${timesText(times)}`
+}
 
 const FAILS = 'fails after'
 export const MAY_LOSE = 'its newest saved writes may be lost'
@@ -85,6 +89,8 @@ export function siteVerdict([now, ...rows]: readonly SiteRow[]): string {
     return some.length === 0 ? '' : `${what} if ${failsText(some, all)}.`
   }
   const harms = [
+    now.cells.some((cell) => cell?.isDoomed) ? `Some acknowledged writes will be lost ${already}` : '',
+    tell('No new write is kept', ({ effect }) => effect === 'dooms'),
     areAll('all', now) ? '' : `Some writes fail ${already}`,
     tell('Writes stop', ({ effect }) => effect === 'stops'),
     tell('Some writes stop', ({ effect }) => effect === 'stopsSome'),

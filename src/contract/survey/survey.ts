@@ -141,6 +141,8 @@ export interface Measurement {
     failedAfter: number | null
     /** Only servers that failed had confirmed an earlier write. */
     mayLose: boolean
+    /** The sites whose later write was acknowledged, but will be lost. Absent if there are none. */
+    doomed?: readonly number[]
   }
 }
 

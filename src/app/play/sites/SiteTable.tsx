@@ -78,6 +78,7 @@ function Heading({ stage, row, name, mayWatch, note }: RowProps & { note: string
     <tr>
       <th scope="rowgroup" colSpan={row.cells.length}>
         <strong title={rowName(row.outages)}>{name}</strong> {mayLose(row) && <em>{MAY_LOSE}</em>}
+        {row.effect === 'dooms' && <em>must not happen: no new write is kept</em>}
         {note && <span>{note}</span>}
         {last && (
           <button
@@ -126,12 +127,13 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               type="button"
               className="outages-cell"
               disabled={!mayWatch}
-              data-saved={cell.saved}
+              data-saved={cell.isDoomed ? 'none' : cell.saved}
               aria-label={`${name}, from ${from}: ${cellText(cell)}`}
               title={cellText(cell)}
               onClick={() => watchWrite(stage, cell.example, site)}
             >
-              <strong>{markOf(cell, stage)}</strong> {cell.saved === 'all' && timesText(cell.times)}
+              <strong>{cell.isDoomed ? '✕ will be lost' : markOf(cell, stage)}</strong>{' '}
+              {cell.saved === 'all' && !cell.isDoomed && timesText(cell.times)}
             </button>
           </td>
         )

@@ -190,3 +190,7 @@ function stamped(command: Command, now: number): Command {
 }
 
 const DONE: Result = Object.freeze({ type: 'done' })
+
+/** Whether the command with this result changed the store. */
+export const isWrite = (result: Result): boolean =>
+  result.type === 'swapped' ? result.swapped : result.type !== 'value'

@@ -1,4 +1,5 @@
 import { formatDuration, rangeText, type SiteSurvey } from '../../../kit/index.ts'
+import { isDoomed } from '../checks/monitors/memory.ts'
 import { keepsToItsSite } from '../protocol/config.ts'
 import type { Raft } from '../types.ts'
 import { systems } from './systems.ts'
@@ -6,6 +7,7 @@ import { systems } from './systems.ts'
 export const siteSurvey: SiteSurvey<Raft> = {
   write: (site, value) => ({ command: { type: 'put', key: 'xyzw'.charAt(site), value } }),
   isSaved: ({ type }) => type === 'ok',
+  isDoomed,
   elected: 'becameLeader',
   timeouts: (config) => ({
     beat: Math.min(config.clientRetry, 5 * config.heartbeatInterval),

@@ -267,6 +267,14 @@ it('after a forced recovery, all depends on the survivor', async () => {
   expect(siteVerdict(rows)).toBe('Writes stop if C fails.')
 })
 
+it('in a split brain, says that the old cluster’s writes will be lost, and that the new one must not fail', async () => {
+  const setup = completeSetup(raft, { sites: { East: 3, West: 2 }, roundTrips: '60ms', leaderIn: 'East' })
+  const force = { type: 'act', process: 'n4', action: { type: 'forceNewCluster' } } as const
+  const rows = await tableOf(raft, setup, [{ type: 'cut', links: cableLinks(setup, 0, 1) }, force], 2, SECOND)
+  expect(rows[0]?.cells.map((cell) => cell?.isDoomed)).toEqual([true, undefined])
+  expect(siteVerdict(rows)).toMatch(/^Some acknowledged writes will be lost .* No new write is kept if West or n4 fails/)
+})
+
 it('finds a failure that stops only a few keys', async () => {
   const setup = cassandra({ sites: { A: 8, B: 1 }, roundTrips: '9ms', copies: { A: 2, B: 1 } }, 'LOCAL_ONE')
   const failed = (await tableOf(ring, setup, [crash('n8')], 1)).filter(({ cells }) => cells[0]?.saved === 'none')

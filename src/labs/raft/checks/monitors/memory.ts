@@ -1,7 +1,8 @@
 import type { Event, ProcessId, World } from '../../../../kit/index.ts'
 import { isMajority } from '../../protocol/quorum.ts'
-import { clusterIdOf, type ForcedCluster } from '../../protocol/recovery/cluster.ts'
+import { clusterIdOf, type ForcedCluster, inherits } from '../../protocol/recovery/cluster.ts'
 import type { ServerState } from '../../protocol/state.ts'
+import { isWrite } from '../../protocol/store.ts'
 import type { Raft } from '../../types.ts'
 
 /** A server and its state. */
@@ -54,6 +55,12 @@ export function newestCluster(world: World<Raft>): ForcedCluster | null {
   }
   return newest
 }
+
+/** Whether this acknowledges a write that the newest cluster lacks, because it was forced without it. */
+export const isDoomed = (outcome: Raft['outcome'], world: World<Raft>): boolean =>
+  outcome.type === 'ok' &&
+  isWrite(outcome.result) &&
+  !inherits(newestCluster(world), outcome.cluster ?? 0, outcome.served.index)
 
 /** Until its new cluster is on disk, a crash takes a server back to the old one. */
 export const isBetweenClusters = ({ id, state }: Actor, world: World<Raft>): boolean =>
