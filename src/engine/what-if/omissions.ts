@@ -54,18 +54,20 @@ export function withoutFaults(run: Run<LabTypes>): Variation[] {
   })
 }
 
-/** Leaves out each of an operator's last decisions. A restart counts as one if it follows a decision of the lab's. */
+/** Leaves out an operator's first decision, and each of the last. A restart counts as one if it follows a decision of the lab's. */
 export function withoutDecisions(run: Run<LabTypes>, model: WhatIfModel<LabTypes> | undefined): Variation[] {
   const decisionOf = (command: Command<LabTypes>) =>
     (command.type === 'act' && model?.decision?.(command.action, command.process)) || null
   const since = run.commands.findIndex(({ command }) => decisionOf(command) !== null)
   if (since < 0) return []
-  return omissions(run, (command, { first, group }) => {
+  function describe(command: Command<LabTypes>, { first, group }: Click): string | null {
     const decision = group.map(decisionOf).find(Boolean)
     if (decision || command.type !== 'restart' || first < since) return decision ?? null
     const restarted = group.flatMap((one) => (one.type === 'restart' ? one.process : []))
     return `restarting ${namesOf(run, restarted)}`
-  })
+  }
+  const first = omissions(run, (command, click) => (click.first <= since ? describe(command, click) : null))
+  return [...first, ...omissions(run, (command, click) => (click.first > since ? describe(command, click) : null))]
 }
 
 const NETWORK_WORDS: Readonly<Record<string, string>> = { loss: 'the message loss', latency: 'the network’s delay' }
