@@ -8,7 +8,7 @@ type Leaders = Map<number, readonly ProcessId[]>
 
 export const electionSafety = monitor<Raft, Leaders, [term: number, leaders: readonly ProcessId[]][]>({
   name: 'Election Safety',
-  says: 'At most one leader is elected in a term.',
+  says: 'In each cluster, at most one leader is elected in a term.',
   source: 'Raft thesis, Figure 3.2; paper §5.2',
   on: HANDLED,
   gate: changes,

@@ -8,11 +8,13 @@ type Monitor = ReturnType<typeof monitor<Raft, unknown>>
 
 /** Raft's properties hold within one cluster. When one is forced, the monitor starts afresh and watches only that. */
 export const inNewestCluster = (inner: Monitor): Monitor =>
-  monitor<Raft, { cluster: number; own: unknown }>({
+  monitor<Raft, { cluster: number; hasFound: boolean; own: unknown }>({
     ...inner,
-    begin: () => ({ cluster: 0, own: inner.begin() }),
-    copy: ({ cluster, own }) => ({ cluster, own: inner.copy(own) }),
+    begin: () => ({ cluster: 0, hasFound: false, own: inner.begin() }),
+    copy: ({ cluster, hasFound, own }) => ({ cluster, hasFound, own: inner.copy(own) }),
     shows: ({ own }) => inner.shows?.(own),
+    upshot: ({ cluster, hasFound }) =>
+      cluster === 0 || hasFound ? null : { held: true, text: 'Only the new cluster is checked since it was forced' },
     watch(memory, event, world) {
       const at = actor(event, world)
       if (at !== null && (at.state.cluster !== null || memory.cluster > 0)) {
@@ -20,7 +22,9 @@ export const inNewestCluster = (inner: Monitor): Monitor =>
         if (cluster < memory.cluster || isBetweenClusters(at, world)) return null
         if (cluster > memory.cluster) Object.assign(memory, { cluster, own: inner.begin() })
       }
-      return inner.watch(memory.own, event, world)
+      const found = inner.watch(memory.own, event, world)
+      memory.hasFound ||= found !== null
+      return found
     },
   })
 

@@ -21,9 +21,9 @@ import type { Raft } from '../../types.ts'
 import { serverState } from '../../view-model/observe.ts'
 import { actor, clusterAt, isQuorum, newestCluster } from './memory.ts'
 
-/** The start of the current period with no leader and no new fault. */
+/** The start of the current period with no leader and no new fault. Null until the monitor has seen an event. */
 interface Memory {
-  since: Micros
+  since: Micros | null
 }
 
 export const leaderElected = monitor<Raft, Memory>({
@@ -32,10 +32,10 @@ export const leaderElected = monitor<Raft, Memory>({
   source:
     'Raft paper §5.2, §5.6 (broadcast time ≪ election timeout); a liveness property, so the limit is this laboratory’s',
   on: [...HANDLED, 'crashed', 'cut', 'mended', 'paused', 'resumed', 'stalled', 'changed', 'adjusted'],
-  begin: () => ({ since: 0 }),
+  begin: () => ({ since: null }),
   copy: ({ since }) => ({ since }),
   watch(memory, event, world) {
-    if (disturbs(event) || leads(event, world)) {
+    if (memory.since === null || disturbs(event) || leads(event, world)) {
       memory.since = event.at
       return null
     }
@@ -49,7 +49,7 @@ export const leaderElected = monitor<Raft, Memory>({
       Math.max(2 * sample(world.network.latency, 0.5), longestRoundTrip(world)) > world.config.electionTimeoutMax
     const why = isSlow
       ? 'because Raft needs an election timeout above the round trip'
-      : `though ${whoAll(up).join(', ')} are up and connected`
+      : `though ${whoAll(up).join(', ')} ${up.length === 1 ? 'is' : 'are'} up and connected`
     return {
       text: `nobody has led for ${formatDuration(waited)}, ${why}`,
       nodes: up,
@@ -77,9 +77,9 @@ const upServers = (world: World<Raft>) => world.ids('server').filter((id) => wor
  * configurations take effect on apply, there may be no such voter. Removed servers can have longer logs while the
  * candidates still count on their votes.
  */
-export function canElect(world: World<Raft>, up: readonly string[]): boolean {
+export function canElect(world: World<Raft>, up: readonly string[], candidates = up): boolean {
   const logs = new Map(up.map((id) => [id, serverState(world, id)?.log]))
-  return up.some((id) => {
+  return candidates.some((id) => {
     const state = serverState(world, id)
     if (state === null || !votersOf(state).includes(id) || !mayCampaign(state, id)) return false
     return isQuorum(state, (other) => {
@@ -89,7 +89,8 @@ export function canElect(world: World<Raft>, up: readonly string[]): boolean {
   })
 }
 
-/** Liveness is expected only without cuts and with less than 30 % message loss. */
+/** Liveness is expected only without cuts or held messages, and with less than 30 % message loss. */
 function inTouch(world: World<Raft>, servers: readonly string[]): boolean {
+  if (world.network.hold) return false
   return servers.every((from) => servers.every((to) => !world.isCut(from, to) && world.lossOf(from, to) < 0.3))
 }

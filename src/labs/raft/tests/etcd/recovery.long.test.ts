@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { Random, stream } from '../../../../kit/index.ts'
+import { Random, stream, toMs } from '../../../../kit/index.ts'
 import { IS_EXHAUSTIVE } from '../../../../kit/testing/exhaustive.testing.ts'
 import { userMove } from '../../checks/user-moves.testing.ts'
 import { DEFAULT_CONFIG } from '../../protocol/config.ts'
@@ -37,6 +37,12 @@ function disturb(cluster: Cluster, random: Random): void {
   cluster.run(random.pick([1, 60, 400, 1_200]))
 }
 
+/** Waits for longer than any monitor does. A workload would only make that slow. */
+function idle(cluster: Cluster, random: Random): void {
+  cluster.sim.apply({ type: 'workload', workload: null })
+  cluster.run(toMs(cluster.sim.config.electionTimeoutMax) * (25 + random.int(10)))
+}
+
 it('random moves around forced recoveries break no rule, and the first loses what was listed', () => {
   const seen = { lost: 0, expelled: 0, added: 0 }
   for (const seed of SEEDS) {
@@ -47,6 +53,7 @@ it('random moves around forced recoveries break no rule, and the first loses wha
     for (let i = 0; i < 10; i++) disturb(cluster, random)
     const id = random.pick(cluster.servers)
     for (const process of cluster.servers) sim.apply({ type: process === id ? 'restart' : 'crash', process })
+    idle(cluster, random)
     const [listed] = observe(sim, {}, { shown: (name) => watch.shown(name) }).recovery.survivors
     const isMajority = cluster.server(id).config.voters.join() === id
     force(id)
@@ -54,15 +61,11 @@ it('random moves around forced recoveries break no rule, and the first loses wha
       expect(listed, `seed ${seed}`).toMatchObject({ id, count: missingAt(cluster, id) })
     for (let i = 0; i < 30; i++) {
       disturb(cluster, random)
+      if (random.chance(0.05)) idle(cluster, random)
       if (random.chance(0.05)) force(random.pick(cluster.servers))
     }
-    // Held messages and tiny bandwidths may keep any leader from being elected.
-    expect
-      .soft(
-        watch.violations.filter(({ monitor }) => monitor !== 'A Leader Is Elected'),
-        `seed ${seed}`,
-      )
-      .toEqual([])
+    idle(cluster, random)
+    expect.soft(watch.violations, `seed ${seed}`).toEqual([])
     seen.lost += listed?.count ?? 0
     seen.expelled += cluster.notes('expelled').length
     seen.added += cluster.notes('startedEmpty').length

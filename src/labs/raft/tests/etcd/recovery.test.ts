@@ -77,6 +77,11 @@ it.each([0, 2])(
   },
 )
 
+it('a cluster that is forced long after the start gets its own time to elect a leader', () => {
+  const cluster = force(each(etcd(5), 'crash', OLD).run(60_000)).run(3_000)
+  expect([cluster.leader, cluster.watch.violations]).toEqual(['n4', []])
+})
+
 it('a crash before the sync undoes it', () => {
   const cluster = each(each(force(disaster()), 'crash', ['n4']), 'restart', [...OLD, 'n4']).run(5_000)
   expect([viewOf(cluster).recovery.founder, lostIn(cluster), cluster.watch.violations]).toEqual([null, [], []])
