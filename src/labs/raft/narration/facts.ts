@@ -5,6 +5,7 @@ import type { Note, Occasion, Why } from '../protocol/notes.ts'
 import { commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
+import { isMajorityUp } from './votes.ts'
 
 /** What an event line means to the situation. The line's `about` begins with the process at which it happened. */
 export type Fact =
@@ -13,6 +14,8 @@ export type Fact =
   | { type: 'refusedVote'; term: number; why: Why; pre: boolean }
   /** A leader is deposed by a higher term. It resigns if it loses its quorum or its membership. */
   | { type: 'deposed' | 'resigned'; term: number }
+  /** A crash leaves too few voters, or a server restarts while enough are up. */
+  | { type: 'lostMajority' | 'hasMajority' }
   | { type: 'handsOver' | 'keptLead' | 'forcedCluster' | 'expelled' }
   | { type: 'retried' | 'redirected' | 'ended' | 'askedIndex' | 'heldRead' | 'gaveIndex'; operation: string }
   | { type: 'servedRead'; operation: string; mode: ReadMode }
@@ -74,6 +77,8 @@ export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | nu
     case 'forcedCluster':
     case 'expelled':
       return { type: note.type }
+    case 'restored':
+      return isMajorityUp(world) ? { type: 'hasMajority' } : null
     case 'asksToJoin':
       return note
     case 'configProposed':

@@ -1,58 +1,92 @@
 import { amountOf, type LabResults, type Played, type RunResult, timeOf, who } from '../../../kit/index.ts'
-import { isQuorum } from '../checks/monitors/memory.ts'
-import { takesWrites } from '../checks/takes-writes.ts'
+import { canElect } from '../checks/monitors/leader-elected.ts'
+import { writingLeaders } from '../checks/takes-writes.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 import { linesOf } from './facts.ts'
+import { recoveryResults } from './situation/recovery-results.ts'
+import { isMajorityUp } from './votes.ts'
 
-export const results: LabResults<Raft> = (run) => [majority(run), leader(run), failover(run), oldLeader(run), term(run)]
+export const results: LabResults<Raft> = (run) => [
+  majority(run),
+  leader(run),
+  failover(run),
+  oldLeader(run),
+  outage(run),
+  term(run),
+  ...recoveryResults(run),
+]
 
 /** The elections that were won from the first action on. */
 const electionsOf = ({ lines, actions }: Played<Raft>) =>
   linesOf(lines, 'elected').filter(({ at }) => at >= (actions[0]?.at ?? 0))
 
-function majority({ world }: Played<Raft>): RunResult {
+/** The running servers, without those that a forced cluster has replaced. */
+const runningIn = ({ world, view }: Played<Raft>) =>
+  world.ids('server').filter((id) => world.status(id) === 'up' && !view.recovery.former.includes(id))
+
+/** The leader of the newest cluster that can commit. */
+const ableLeader = ({ world, view }: Played<Raft>) =>
+  writingLeaders(world).find((id) => !view.recovery.former.includes(id))
+
+function majority(run: Played<Raft>): RunResult {
+  const { world, view, situation } = run
   const common = { id: 'majority', topic: 'whether writes can commit' }
-  const leading = currentLeader(world)
-  if (leading !== null && takesWrites(world)) {
-    const subject = { type: 'process', process: leading } as const
-    return { ...common, state: 'led', weight: 10, says: `${who(leading)} leads a majority, and can commit`, subject }
+  const able = ableLeader(run)
+  if (able !== undefined) {
+    const subject = { type: 'process', process: able } as const
+    const says = `${who(able)} leads, and can commit writes`
+    return { ...common, state: 'led', weight: 10, says, generally: 'a leader can commit writes', subject }
   }
-  const process = leading ?? world.ids('server').find((one) => world.status(one) === 'up')
-  const isPassing = canElect(world)
-  return {
+  const process = currentLeader(world) ?? runningIn(run)[0]
+  const lacking = {
     ...common,
     state: 'none',
-    // An election that happens to be under way says less than a client's wait.
-    ...(isPassing
-      ? { isSetback: true, weight: 19, says: 'no leader can commit at the moment' }
-      : { kind: 'stuck', grade: 'allowed', weight: 50, says: 'no majority is left, so no more writes commit' }),
     at: world.now,
-    subject: process === undefined ? undefined : { type: 'process', process },
+    subject: process ? ({ type: 'process', process } as const) : undefined,
   }
+  const stuck = { ...lacking, kind: 'stuck', grade: 'allowed', weight: 50 } as const
+  if (!hasElectable(run)) {
+    const why = isMajorityUp(world) ? 'no majority can work together' : 'too few servers are up for a majority'
+    const says = view.recovery.founder
+      ? 'the new cluster has no majority, so it commits no write'
+      : `${why}, so no write commits`
+    return { ...stuck, says, isRepeat: world.ids('server').every((id) => world.status(id) === 'down') }
+  }
+  if (situation.state === 'stuck') return { ...stuck, says: 'no leader has a majority, so no write commits' }
+  // An election that happens to be under way says less than a client's wait.
+  return { ...lacking, isSetback: true, weight: 19, says: 'no leader can commit at the moment' }
 }
 
-function canElect(world: Played<Raft>['world']): boolean {
-  const up = world.ids('server').filter((id) => world.status(id) === 'up')
-  return up.some((id) => {
-    const self = serverState(world, id)
-    return self && isQuorum(self, (to) => up.includes(to) && !world.isCut(id, to) && !world.isCut(to, id))
-  })
+/** Whether some server reaches a majority that would vote for it. */
+function hasElectable(run: Played<Raft>): boolean {
+  const { world } = run
+  const up = runningIn(run)
+  const hears = (from: string, to: string) => from === to || (!world.isCut(from, to) && world.lossOf(from, to) < 1)
+  return up.some((id) =>
+    canElect(
+      world,
+      up.filter((to) => hears(id, to) && hears(to, id)),
+      [id],
+    ),
+  )
 }
 
 function leader(run: Played<Raft>): RunResult | false {
-  const { world } = run
+  const process = ableLeader(run)
+  if (process === undefined) return false
+  const common = { id: 'leader', topic: 'who leads', weight: 40, lasts: true }
+  const subject = { type: 'process', process } as const
+  const name = who(process)
+  if (run.view.recovery.founder)
+    return { ...common, state: 'forced', isSetback: true, says: `${name} leads a forced new cluster`, subject }
   // The first election unseats nobody.
   const won = electionsOf(run).filter(({ details }) => details.term > 1)
   const last = won.at(-1)
-  const process = currentLeader(world)
-  if (process === null || !takesWrites(world)) return false
-  const common = { id: 'leader', topic: 'who leads', weight: 40, lasts: true }
-  if (last === undefined)
-    return { ...common, state: 'kept', says: `${who(process)} stays leader`, subject: { type: 'process', process } }
+  if (last === undefined) return { ...common, state: 'kept', says: `${name} stays leader`, subject }
   return {
     ...common,
-    says: `${who(process)} ${won.length === 1 ? 'wins a new election' : `leads after ${won.length} new elections`}`,
+    says: `${name} ${won.length === 1 ? 'wins a new election' : `leads after ${won.length} new elections`}`,
     state: 'elected',
     isSetback: true,
     generally: 'a new election is held',
@@ -62,19 +96,16 @@ function leader(run: Played<Raft>): RunResult | false {
 }
 
 function failover(run: Played<Raft>): RunResult | undefined {
-  const { actions } = run
   const [won] = electionsOf(run)
-  const fault =
-    won &&
-    actions.findLast(
-      ({ at, command }) => at < won.at && ['crash', 'pause', 'cut', 'mend', 'restart'].includes(command.type),
-    )
+  const before = won && run.actions.filter(({ at }) => at < won.at)
+  const fault = before?.findLast(({ command }) =>
+    ['crash', 'pause', 'cut', 'mend', 'restart', 'act'].includes(command.type),
+  )
   if (won === undefined || fault === undefined) return undefined
-  const time = timeOf('a leader is elected after', 'Time until a new leader', won.at - fault.at)
   return {
     id: `failover at ${fault.at / 1000} ms`,
     topic: 'the time until a new leader',
-    ...time,
+    ...timeOf('a leader is elected after', 'Time until a new leader', won.at - fault.at),
     weight: 22,
     at: won.at,
     isRace: true,
@@ -83,34 +114,49 @@ function failover(run: Played<Raft>): RunResult | undefined {
 }
 
 /** A running server that acts as leader, but cannot commit. */
-function oldLeader({ world }: Played<Raft>): RunResult {
-  const able = takesWrites(world) ? currentLeader(world) : null
-  const process = world
-    .ids('server')
-    .find((id) => id !== able && world.status(id) === 'up' && serverState(world, id)?.role === 'leader')
+function oldLeader(run: Played<Raft>): RunResult {
+  const { world } = run
+  const common = { id: 'old leader', topic: 'who leads' }
+  const able = writingLeaders(world)
+  const process = runningIn(run).find((id) => !able.includes(id) && serverState(world, id)?.role === 'leader')
   if (process === undefined)
-    return {
-      id: 'old leader',
-      topic: 'who leads',
-      state: 'none',
-      weight: 0,
-      says: 'no server goes on leading without a majority',
-    }
-  const says = `${who(process)} goes on leading without a majority`
+    return { ...common, state: 'none', weight: 0, says: 'no server acts as leader without a majority' }
   return {
-    id: 'old leader',
-    topic: 'who leads',
+    ...common,
     state: 'leads',
     grade: 'allowed',
     weight: 35,
-    says,
+    says: `${who(process)} still acts as leader, but has no majority`,
+    generally: 'a server still acts as leader, but has no majority',
     at: world.now,
     subject: { type: 'process', process },
   }
 }
 
+/** For how long crashes have left too few servers. The result `majority` tells if that lasts. */
+function outage({ lines, world }: Played<Raft>): RunResult {
+  const common = { id: 'outage', topic: 'the time without a majority' }
+  const turns = linesOf(lines, 'lostMajority', 'hasMajority', 'forcedCluster')
+  const isLoss = (i: number) => turns[i]?.details.type === 'lostMajority'
+  const first = turns.find((_, i) => isLoss(i))
+  if (first === undefined) return { ...common, state: 'none', weight: 0, says: 'a majority of the servers stays up' }
+  const time = turns.reduce((sum, { at }, i) => sum + (isLoss(i) ? (turns[i + 1]?.at ?? world.now) - at : 0), 0)
+  return {
+    ...common,
+    ...timeOf('too few servers are up for', 'Time without a majority', time),
+    state: 'some',
+    isSetback: true,
+    weight: 25,
+    at: first.at,
+    subject: { type: 'event', seq: first.seq },
+  }
+}
+
 function term({ world }: Played<Raft>): RunResult {
-  const value = Math.max(0, ...world.ids('server').map((id) => serverState(world, id)?.currentTerm ?? 0))
+  const value = Math.max(
+    0,
+    ...world.ids('server').map((id) => (serverState(world, id) ?? world.durable(id))?.currentTerm ?? 0),
+  )
   const amount = { title: 'Highest term', value, unit: '', margin: Math.max(3, 0.6 * value) }
   return {
     id: 'term',

@@ -9,11 +9,13 @@ import {
   who,
   type World,
 } from '../../../kit/index.ts'
+import { isDoomed } from '../checks/monitors/memory.ts'
 import { changeText, requestText } from '../protocol/membership/config-entry.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Action, Raft } from '../types.ts'
 import { factOf, withFact } from './facts.ts'
+import { forcedText } from './forced.ts'
 import { configText, entriesText, operationText, plainText, READ_NAMES, resultText, shownText } from './labels.ts'
 import { tellCommit, tellProgress } from './progress.ts'
 import { tellRepair } from './repair.ts'
@@ -32,7 +34,7 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
       return tellMessage(event, world)
     case 'crashed': {
       const tooFew = world.ids('server').includes(event.process) ? tooFewText(world, 'writes need') : null
-      return tooFew === null ? null : say(tooFew, [event.process], 'bad')
+      return tooFew === null ? null : withFact(say(tooFew, [event.process], 'bad'), { type: 'lostMajority' })
     }
     case 'invoked':
       return say(
@@ -86,10 +88,8 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
       const text = `${who(id)} votes for ${who(note.candidate)} in term ${note.term}`
       return withOutcome(splitVoteText(world, id, note.term), text, [id, note.candidate])
     }
-    case 'forcedCluster': {
-      const text = `${who(id)} restarts as the only voter: it keeps ${plural(note.kept, 'entry', 'entries')} that it knows to be committed, and discards ${note.discarded || 'none'}`
-      return { ...turn(say(text, [id], 'bad')), damage: 'New cluster forced' }
-    }
+    case 'forcedCluster':
+      return { ...turn(say(forcedText(id, note, world), [id], 'bad')), damage: 'New cluster forced' }
     case 'expelled':
       return turn(say(`${who(id)} stops: ${who(note.by)} says that it was removed for good`, [id, note.by], 'bad'))
     case 'startedEmpty':
@@ -238,8 +238,13 @@ function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>
 
 function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): Sentence {
   switch (outcome.type) {
-    case 'ok':
-      return say(answerText(client, outcome, world), [client, outcome.from], 'good')
+    case 'ok': {
+      const text = answerText(client, outcome, world)
+      const about = [client, outcome.from]
+      return isDoomed(outcome, world)
+        ? say(`${text}. Only the old cluster has it, so it will be lost`, about, 'bad')
+        : say(text, about, 'good')
+    }
     case 'failed':
       return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'))
     case 'unknown': {

@@ -1,7 +1,9 @@
 import { plural, type ProcessId, who, type World } from '../../../kit/index.ts'
+import { clusterAt, isQuorum, newestCluster } from '../checks/monitors/memory.ts'
 import { majorityOf } from '../protocol/quorum.ts'
 import { votersOf } from '../protocol/voters.ts'
 import type { Raft } from '../types.ts'
+import { membersAmong } from '../view-model/membership-view.ts'
 import { serverState } from '../view-model/observe.ts'
 import { roundTripText } from './round-trip.ts'
 
@@ -37,15 +39,30 @@ export function splitVoteText(world: World<Raft>, voter: ProcessId, term: number
 export function tooFewText(world: World<Raft>, needs: 'writes need' | 'a leader needs'): string | null {
   const servers = world.ids('server')
   const isUp = (id: ProcessId): boolean => servers.includes(id) && world.status(id) !== 'down'
-  let text: string | null = null
-  for (const id of servers.filter(isUp)) {
-    const voters = simpleVoters(world, id)
-    const up = voters.filter(isUp).length
-    if (voters.length === 0 || up >= majorityOf(voters.length)) return null
-    const what = voters.length === servers.length ? 'servers' : 'voters'
-    text = `Only ${up} of ${voters.length} ${what} ${up === 1 ? 'is' : 'are'} up; ${needs} ${majorityOf(voters.length)}`
-  }
-  return text
+  const known = servers.filter(isUp).map((id) => simpleVoters(world, id))
+  const lacksMajority = (voters: readonly ProcessId[]) =>
+    voters.length > 0 && voters.filter(isUp).length < majorityOf(voters.length)
+  if (known.length === 0 || !known.every(lacksMajority)) return null
+  // A running server may not know of the latest change of members.
+  const latest = currentMembers(world)?.voters ?? []
+  const voters = lacksMajority(latest) ? latest : (known.at(-1) as readonly ProcessId[])
+  const up = voters.filter(isUp).length
+  const count = `${up} of ${plural(voters.length, voters.length === servers.length ? 'server' : 'voter')}`
+  return `${up > 0 ? 'Only ' : ''}${count} ${up === 1 ? 'is' : 'are'} up; ${needs} ${majorityOf(voters.length)}`
+}
+
+/** Whether a majority of the newest cluster's voters has not crashed. */
+export function isMajorityUp(world: World<Raft>): boolean {
+  const config = currentMembers(world)
+  return config !== undefined && isQuorum({ config }, (id) => world.has(id) && world.status(id) !== 'down')
+}
+
+function currentMembers(world: World<Raft>) {
+  const newest = newestCluster(world)?.id ?? 0
+  return membersAmong(
+    world,
+    world.ids('server').filter((id) => clusterAt(world, id) === newest),
+  )
 }
 
 /** The voters in a server's configuration; empty if a quorum is not a simple majority of them. */

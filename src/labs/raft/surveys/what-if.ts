@@ -1,6 +1,15 @@
-import { otherLoss, plural, serversOf, type Setup, type Variation, type WhatIfModel } from '../../../kit/index.ts'
+import {
+  otherLoss,
+  plural,
+  type ProcessId,
+  serversOf,
+  type Setup,
+  type Variation,
+  type WhatIfModel,
+  who,
+} from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
-import type { Raft } from '../types.ts'
+import type { Action, Raft } from '../types.ts'
 import { serverState } from '../view-model/observe.ts'
 
 const READS: Record<RaftConfig['readMode'], string> = {
@@ -11,15 +20,30 @@ const READS: Record<RaftConfig['readMode'], string> = {
   log: 'reads through the log',
 }
 
-/** A lease needs check-quorum. */
-const otherReads = ({ readMode: now }: RaftConfig): Variation<Raft>[] =>
-  (Object.keys(READS) as (typeof now)[])
-    .filter((readMode) => readMode !== now)
-    .map((readMode) => ({
-      label: READS[readMode],
+/** The two modes that differ most from the run's. A lease needs check-quorum, so its twin has that too. */
+function otherReads({ readMode: now, checkQuorum }: RaftConfig): Variation<Raft>[] {
+  const modes = (['dirty', 'lease', 'readIndex'] as const).filter((mode) => mode !== now).slice(0, 2)
+  return modes.map((readMode) => {
+    const addsCheck = readMode === 'lease' && !checkQuorum
+    return {
+      label: `${READS[readMode]}${addsCheck ? ' and check-quorum' : ''}`,
       was: READS[now],
-      config: { readMode, ...(readMode === 'lease' && { checkQuorum: true }) },
-    }))
+      config: { readMode, ...(addsCheck && { checkQuorum: true }) },
+    }
+  })
+}
+
+function decision(action: Action, process: ProcessId): string | null {
+  if (action.type === 'forceNewCluster') return `forcing a new cluster on ${who(process)}`
+  if (action.type === 'transfer') return `the handover to ${who(action.to)}`
+  if (action.type !== 'changeConfig') return null
+  const [change, another] = action.changes ?? []
+  if (change === undefined || another !== undefined) return 'the change of members'
+  const name = who(change.id)
+  return { addVoter: `making ${name} a voter`, addLearner: `making ${name} a learner`, remove: `removing ${name}` }[
+    change.type
+  ]
+}
 
 const otherLeaders = ({ sites = [] }: Setup<Raft>): Variation<Raft>[] =>
   sites
@@ -62,6 +86,11 @@ export const whatIf: WhatIfModel<Raft> = {
         },
     ]
   },
+  decision,
+  remark: (_played, { config }) =>
+    config.readMode === 'lease' && !config.checkQuorum
+      ? 'Leases need check-quorum. It is off, so the leader still asks a majority before each read.'
+      : null,
   // A timer that is running keeps its old timeout.
   slowSettings: ['electionTimeoutMin', 'electionTimeoutMax'],
   adapt(command, { readMode }) {

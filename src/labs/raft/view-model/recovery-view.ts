@@ -12,7 +12,7 @@ const MOST_LISTED = 8
 
 export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined): RecoveryView {
   const newest = newestCluster(world)
-  const { promised = [], givenUp = [] } = shownBy(past, keptPromises) ?? {}
+  const { promised = [], givenUp = [], doomed = [], lateWrites = 0 } = shownBy(past, keptPromises) ?? {}
   const stateOf = (id: ProcessId) => world.state(id) as ServerState
   const ids = world.ids('server')
   const isNewcomer = (id: ProcessId) =>
@@ -23,7 +23,14 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     !former.includes(id) &&
     (stateOf(id).role === 'leader' || isVoter(stateOf(id).config, id)) &&
     isQuorum(stateOf(id), (one) => up.includes(one) && !world.isCut(id, one) && !world.isCut(one, id))
-  const view = { founder: newest?.founder ?? null, former, givenUp: givenUp.length, survivors: [] }
+  const view = {
+    founder: newest?.founder ?? null,
+    former,
+    givenUp: givenUp.length,
+    lateWrites,
+    doomed: doomed.length,
+    survivors: [],
+  }
   if (up.some(hasMajority)) return view
   const members = up.filter((id) => membersOf(stateOf(id).config).includes(id))
   const gone = new Set(givenUp)

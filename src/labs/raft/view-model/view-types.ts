@@ -55,6 +55,9 @@ export interface RecoveryView {
   former: readonly ProcessId[]
   /** The number of acknowledged writes that are lost with them. */
   givenUp: number
+  /** The number of writes that old clusters acknowledged after the forcing, and of those whose cluster still runs. */
+  lateWrites: number
+  doomed: number
   /** While no majority is left: the running servers, the one that lacks the least first. */
   survivors: readonly SurvivorView[]
 }

@@ -15,7 +15,7 @@ import {
 import { entryAt } from '../../protocol/log/entry.ts'
 import { clusterIdOf, type ForcedCluster, inherits } from '../../protocol/recovery/cluster.ts'
 import type { ClientState, ServerState } from '../../protocol/state.ts'
-import type { Command } from '../../protocol/store.ts'
+import { type Command, isWrite } from '../../protocol/store.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor, clusterAt, isBetweenClusters } from './memory.ts'
@@ -44,15 +44,25 @@ interface Memory {
   givenUp: readonly Promised[]
   /** Later writes of an old cluster. They are given up when its last server stops. */
   doomed: readonly Promised[]
+  /** How many writes old clusters have acknowledged after a new one was forced. */
+  lateWrites: number
 }
 
-export const keptPromises = monitor<Raft, Memory, Pick<Memory, 'promised' | 'givenUp'>>({
+export const keptPromises = monitor<Raft, Memory, Pick<Memory, 'promised' | 'givenUp' | 'doomed' | 'lateWrites'>>({
   name: 'Kept Promises',
   says: 'What a client was told to be done is in the log of every leader of a later term.',
   source: 'Raft paper §8; Leader Completeness as a client sees it',
   on: [...HANDLED, 'completed', 'crashed'],
   gate: changes,
-  begin: () => ({ promised: new Log(), leaders: new Map(), lost: [], cluster: null, givenUp: [], doomed: [] }),
+  begin: () => ({
+    promised: new Log(),
+    leaders: new Map(),
+    lost: [],
+    cluster: null,
+    givenUp: [],
+    doomed: [],
+    lateWrites: 0,
+  }),
   copy: (memory) => ({ ...memory, promised: memory.promised.copy(), leaders: new Map(memory.leaders) }),
   shows: (memory) => memory,
   upshot: ({ givenUp: { length } }) =>
@@ -85,8 +95,6 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
   const { outcome, process: client, operation } = event
   if (outcome.type !== 'ok' || outcome.served.mode !== 'log') return null
   const { index, term: inTerm } = outcome.served
-  const { result } = outcome
-  const isWrite = result.type === 'swapped' ? result.swapped : result.type !== 'value'
   const promise = {
     index,
     client,
@@ -94,11 +102,13 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
     inTerm,
     by: outcome.from,
     cluster: outcome.cluster ?? 0,
-    write: isWrite ? (world.state(client) as ClientState).last?.what.command : undefined,
+    write: isWrite(outcome.result) ? (world.state(client) as ClientState).last?.what.command : undefined,
   }
   memory.promised.append(promise)
   if (promise.cluster < clusterIdOf(memory)) {
-    memory.doomed = [...memory.doomed, ...writesLacking(memory.cluster, [promise])]
+    const lacking = writesLacking(memory.cluster, [promise])
+    memory.doomed = [...memory.doomed, ...lacking]
+    memory.lateWrites += lacking.length
     giveUpDoomed(memory, event, world)
   }
   for (const id of memory.leaders.keys()) {
