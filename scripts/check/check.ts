@@ -204,7 +204,8 @@ async function pageTests(name: string, build: () => Promise<unknown>, args: stri
   await build()
   const report = `${ROOT}reports/${name}.json`
   reports.push(report)
-  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: '1', BLANK: blank }
+  const isImpatient = selection !== undefined && name === 'journey'
+  const env = { PLAYWRIGHT_JSON_OUTPUT_NAME: report, CI: '1', BLANK: blank, ...(isImpatient && { QUICK_FAIL: '1' }) }
   const options = ['--reporter=list,json', `--output=test-results/${name}`, ...shardArgs, ...args]
   if (selection !== undefined) options.push('--pass-with-no-tests', '--max-failures=1')
   await step(`${name} tests`, 'playwright', ['test', ...options], { live: true, env })
