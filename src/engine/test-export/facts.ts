@@ -3,6 +3,7 @@ import type { Micros } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { readCondition } from '../../contract/conditions/condition-names.ts'
 import type { LabOutcomes, TestSupport } from '../../contract/conditions/findings.ts'
+import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
 import type { UserAction } from '../../contract/pace/played.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { resultText } from '../checks/findings.ts'
@@ -46,17 +47,30 @@ export function touchedBy({ world }: Timeline, done: readonly UserAction[], foll
   }
 }
 
-/** The true conditions about whatever the user has touched, about their requests `since` then, and about violations. */
+/** The true conditions about whatever the user has touched, about their requests `since` then, and about harm. */
 export function factsNow(timeline: Timeline, support: Support, touched: Touched, since: Micros): string[] {
   const { world, chronicle } = timeline
   const requests = chronicle.history.records
     .filter(({ byCommand, call }) => byCommand && call >= since)
     .slice(-touched.commands.length - RECENT)
+  const { length: lost } = timeline.lostWrites()
   return firstPassing(timeline, [
+    lost > 0 ? [lostWritesText(lost)] : [],
+    ...stoppedServers(timeline, touched).map((id) => [`${id} is down`]),
     ...[...new Set(chronicle.violations.map(({ monitor }) => monitor))].map((name) => [`violation of "${name}"`]),
     ...(support?.outcomes?.(world, touched) ?? []),
     ...requests.map((record) => answersTo(timeline, record).map((answer) => answer.replace('{}', record.id))),
   ])
+}
+
+/** A step looks at this many servers that are down. */
+const MOST_STOPPED = 20
+
+/** The servers that are down although this step has not crashed them. They may have shut themselves down. */
+function stoppedServers({ world }: Timeline, { commands }: Touched): string[] {
+  const crashed = new Set(commands.flatMap((command) => (command.type === 'crash' ? command.process : [])))
+  const stopped = world.ids('server').filter((id) => world.status(id) === 'down' && !crashed.has(id))
+  return stopped.slice(0, MOST_STOPPED)
 }
 
 /** Labs word an answer differently, and each understands some of these. */

@@ -8,15 +8,16 @@ export function literal(value: unknown, indent?: string): string {
   const parts = (inner?: string) =>
     Object.entries(value)
       .filter(([, part]) => part !== undefined)
-      .map(
-        ([key, part]) =>
-          (isList ? '' : `${/^[a-z]\w*$/i.test(key) ? key : `[${quoted(key)}]`}: `) + literal(part, inner),
-      )
+      .map(([key, part]) => (isList ? '' : `${keyText(key)}: `) + literal(part, inner))
   const line = isList ? `[${parts().join(', ')}]` : `{ ${parts().join(', ')} }`
   if (indent === undefined || indent.length + line.length <= WIDTH - 20) return line
   const lines = parts(`${indent}  `).map((part) => `${indent}  ${part},\n`)
   return `${line[0]}\n${lines.join('')}${indent}${line.at(-1)}`
 }
+
+/** Only the computed form makes `__proto__` an ordinary key. */
+export const keyText = (key: string): string =>
+  /^[a-z]\w*$/i.test(key) ? key : key === '__proto__' ? `[${quoted(key)}]` : quoted(key)
 
 /** Invisible characters are escaped too, so that the file shows all that it holds. */
 function quoted(text: string): string {

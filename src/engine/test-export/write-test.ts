@@ -16,9 +16,11 @@ import { scenarioOfRun, timeText } from '../../files/scenario/scenario-export.ts
 import { SCENARIO_DEFAULTS, type ScenarioFile } from '../../files/scenario/scenario-schema.ts'
 import { namesOf } from '../checks/findings.ts'
 import type { AnyRun } from '../messages.ts'
+import { loadOutcomeParts, type OutcomeParts } from '../outcome/outcome.ts'
 import { inSlices, seek, type Work } from '../pace/work.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { endingOf } from './ending.ts'
 import { passes } from './facts.ts'
 import { Rehearsal } from './rehearsal.ts'
 import { type Reader, type SeenAction, seenActions } from './seen.ts'
@@ -43,6 +45,7 @@ const TIMINGS: readonly Timing[] = [
 
 interface Job extends Reader {
   lab: AnyLab
+  parts: OutcomeParts
   titles: TestTitles
   actions: readonly SeenAction[]
 }
@@ -53,13 +56,14 @@ interface Job extends Reader {
  */
 export async function lookForTest(shown: Timeline, replay: Replay, titles: TestTitles) {
   const { lab } = shown
-  const [support, situate] = await Promise.all([lab.tests?.(), lab.situation?.()])
+  const [support, parts] = await Promise.all([lab.tests?.(), loadOutcomeParts(lab)])
+  const { situate } = parts
   const run = { ...shown.run(), commands: keptCommands(lab, shown.run().commands, replay) }
   const until = Math.max(SECOND, run.commands.at(-1)?.at ?? 0)
   const file = await scenarioOfRun(lab, run, { title: 'Test', about: '', until, broken: [], marksScripted: true })
   function* write(): Work<{ type: 'test'; test: Result<ExportedTest> }> {
     const actions = yield* seenActions(shown, replay, { support, situate })
-    const job = { lab, titles, actions, support, situate }
+    const job = { lab, parts, titles, actions, support, situate }
     return { type: 'test', test: file.ok ? yield* firstFaithful(job, run, file.value) : file }
   }
   return inSlices(write())
@@ -100,7 +104,11 @@ function* scriptOf({ lab, support }: Job, run: AnyRun, given: AnyRun['commands']
 }
 
 /** The test, or null if it would fail or show something else than the user saw. */
-function* rehearse({ lab, titles, actions, support }: Job, opened: object, timing: Timing): Work<ExportedTest | null> {
+function* rehearse(
+  { lab, parts, titles, actions, support }: Job,
+  opened: object,
+  timing: Timing,
+): Work<ExportedTest | null> {
   const read = readScenarioOf(lab, { ...SCENARIO_DEFAULTS, title: 'Test', ...opened })
   if (!read.ok) return null
   const { run, script } = read.value.scenario
@@ -130,7 +138,7 @@ function* rehearse({ lab, titles, actions, support }: Job, opened: object, timin
     namesOf(test.timeline),
   )
   if (legend.length > 0) before.push(`// On the page, ${legend.join(', ').replaceAll(/\s/g, ' ')}.`)
-  const after = test.timeline.chronicle.violations.length === 0 ? ['await expect(lab).toHaveNoViolation()'] : []
+  const after = endingOf(test.timeline, parts)
   const unchecked = steps.flatMap(({ id, isChecked }) => (isChecked ? [] : id))
   return { source: testSource(titles.title, { before, steps, after }), unchecked }
 }

@@ -8,7 +8,9 @@ import { readCondition } from '../../../contract/conditions/condition-names.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import type { ScriptCommand } from '../../../contract/script/script.ts'
 import { readScriptCommands } from '../../../contract/script/script-command.ts'
+import { resultsOf } from '../../../engine/checks/results.ts'
 import { vacuities } from '../../../engine/checks/vacuity.ts'
+import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { readScenarioOf } from '../../../files/scenario/scenario.ts'
 import { SCENARIO_DEFAULTS } from '../../../files/scenario/scenario-schema.ts'
@@ -67,7 +69,7 @@ class Fixture {
     const { run, script } = valueOf(
       readScenarioOf(this.#lab, { ...SCENARIO_DEFAULTS, title: 'Test', ...file }),
     ).scenario
-    this.#timeline = new Timeline(this.#lab, run, { script })
+    this.#timeline = new Timeline(this.#lab, run, { script, recorders })
     this.seek(0)
   }
 
@@ -113,6 +115,13 @@ class Fixture {
       toHaveLeader: (id?: string) => toSatisfy(id ? `${id} is leader` : 'there is a leader'),
       toAgreeOn: (what: string) => toSatisfy(`all ${what === 'members' ? 'live servers' : what} agree`),
       toHaveNoViolation: () => deepStrictEqual(this.#timeline.chronicle.violations, []),
+      toHaveResults: async (expected: Record<string, object>) => {
+        const results = await resultsOf(this.#timeline)
+        for (const [id, fields] of Object.entries(expected)) {
+          const found = results.find((result) => result.id === id)
+          deepStrictEqual(found, { ...found, ...fields })
+        }
+      },
     }
   }
 }
