@@ -35,7 +35,7 @@ function majority(run: Played<Raft>): RunResult {
   const able = ableLeader(run)
   if (able !== undefined) {
     const subject = { type: 'process', process: able } as const
-    const says = `${who(able)} leads, and can commit writes`
+    const says = `${who(able)} leads a majority, and can commit`
     return { ...common, state: 'led', weight: 10, says, generally: 'a leader can commit writes', subject }
   }
   const process = currentLeader(world) ?? runningIn(run)[0]
@@ -47,10 +47,10 @@ function majority(run: Played<Raft>): RunResult {
   }
   const stuck = { ...lacking, kind: 'stuck', grade: 'allowed', weight: 50 } as const
   if (!hasElectable(run)) {
-    const why = isMajorityUp(world) ? 'no majority can work together' : 'too few servers are up for a majority'
+    const why = isMajorityUp(world) ? 'no server reaches a majority' : 'no majority is left'
     const says = view.recovery.founder
       ? 'the new cluster has no majority, so it commits no write'
-      : `${why}, so no write commits`
+      : `${why}, so no more writes commit`
     return { ...stuck, says, isRepeat: world.ids('server').every((id) => world.status(id) === 'down') }
   }
   if (situation.state === 'stuck') return { ...stuck, says: 'no leader has a majority, so no write commits' }
