@@ -37,6 +37,8 @@ export type Timer =
   | 'gossipAnswer'
   | 'handoff'
   | 'antiEntropy'
+  /** The wait for one comparison of an operator's repair. */
+  | 'repair'
   /** Delays streaming until a join or leave announcement has spread, then drives retries. */
   | 'settle'
   /** The replica timeout and the overall request timeout. */
@@ -56,3 +58,5 @@ export type Action =
   | { readonly type: 'moveToken'; readonly token: number; readonly to: number }
   /** Compares its Merkle trees with this server's now. */
   | { readonly type: 'compareWith'; readonly server: ProcessId }
+  /** Makes all copies of its keys alike, as `nodetool repair` does. */
+  | { readonly type: 'repair' }

@@ -30,7 +30,12 @@ const EARLY_SEEDS = [
 export const plan: FaultPlan<Ring> = {
   stream: 'ring chaos',
   // In this run every disk was wiped, and the servers formed two rings.
-  harsh: { mayWipe: () => true, pageFaults: true, notDrawn: ['streamCopies', 'dropMoved'], failedSeeds: [20_261_553] },
+  harsh: {
+    mayWipe: () => true,
+    pageFaults: true,
+    notDrawn: ['streamCopies', 'dropMoved', 'downAfter', 'readsAskAll', 'readTimeout'],
+    failedSeeds: [20_261_553],
+  },
   script: (draw) => (draw.config.protocol === 'chord' ? chordScript(draw) : script(draw)),
   exempt: {
     'configure:protocol': 'It holds for a whole run, and harsh runs draw it.',

@@ -27,6 +27,7 @@ export const history: HistoryReader<Operation, Outcome> = {
         return { type: 'returned', output: true }
       // A duplicated request may still reach a server that owns the key by then.
       case 'failed':
+        return { type: outcome.unavailable?.isFinal ? 'never' : 'unknown' }
       case 'unknown':
         return { type: 'unknown' }
     }

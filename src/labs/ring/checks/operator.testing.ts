@@ -123,6 +123,7 @@ export class Operator {
     const value = `b${random.int(1_000_000)}`
     return random.pick<Command<Ring>>([
       { type: 'act', process, action: { type: 'compareWith', server } },
+      { type: 'act', process, action: { type: 'repair' } },
       { type: 'fire', process, timer: random.pick(TIMERS) },
       { type: 'move', process: client, beside: server },
       { type: 'invoke', client, operation: { type: 'find', value: '1' } },

@@ -28,5 +28,10 @@ export const effects: SettingEffect<Ring>[] = [
     change: { fingers: false, successors: 1, peerTimeout: 1000, stabilizeInterval: 50_000 },
   },
   { run: { ...replicaAway, setup: { workload: { rate: 20 } } }, change: { repairDelay: 2_000_000 } },
+  {
+    run: { ...replicaAway, setup: { preset: 'cassandra-5', config: { r: 'ALL' }, workload: { rate: 20 } } },
+    change: { downAfter: 100_000, readTimeout: 200_000 },
+  },
+  { run: { ...replicaAway, setup: { preset: 'cassandra-5', workload: { rate: 20 } } }, change: { readsAskAll: true } },
   { run: fourthServer, change: { streamBatch: 1, streamCopies: true, dropMoved: true } },
 ]

@@ -1,6 +1,6 @@
 import { hasSites, type Sited } from '../../../kit/index.ts'
 import type { Level, RingConfig } from '../protocol/config.ts'
-import { levelOf, writesSeenByReads, type Quota, type Use } from '../protocol/levels.ts'
+import { isBySite, levelOf, writesSeenByReads, type Quota, type Use } from '../protocol/levels.ts'
 
 const RULES: Record<Level, string> = {
   ONE: 'any one copy',
@@ -14,6 +14,7 @@ const RULES: Record<Level, string> = {
 /** What follows “A write waits for”. */
 export function levelRule(config: RingConfig, use: Use): string {
   const level = levelOf(config, use)
+  if (!config.copies && isBySite(level)) return RULES[level === 'LOCAL_ONE' ? 'ONE' : 'QUORUM']
   return level ? RULES[level] : `${config[use]} of the copies`
 }
 

@@ -53,6 +53,7 @@ export function actionText(action: Ring['action'], on: string): string {
   if (action.type === 'stabilize') return `let ${who(on)} stabilise`
   if (action.type === 'fixFingers') return `let ${who(on)} refresh its fingers`
   if (action.type === 'compareWith') return `let ${who(on)} compare its copies with ${who(action.server)}`
+  if (action.type === 'repair') return `ran a repair on ${who(on)}`
   if (action.type === 'remove') return `let ${who(on)} take ${who(action.server)} out of the ring`
   return action.type === 'leave' ? `let ${who(on)} leave the ring` : `moved ${who(on)} along the ring`
 }
@@ -136,7 +137,12 @@ function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | nu
       )
     case 'passedOn':
       return say(`${who(id)} does not hold ${note.key} and passes the write on to ${who(note.to)}`, [id, note.to])
+    case 'repairDone':
+      return say(`${who(id)} has finished its repair: it has compared its keys with all their owners`, [id], 'good')
+    case 'repairFailed':
+      return say(`${who(id)}’s repair fails, because ${who(note.server)} does not answer`, [id, note.server], 'bad')
     case 'suspects':
+      if (serverState(world, id)?.stillSilent.includes(note.server)) return null
       return say(`${who(id)} has no answer from ${who(note.server)} and marks it unreachable`, [id, note.server])
     case 'keepsHint':
       return say(`${who(id)} keeps ${note.key} as a hint for ${who(note.server)}, which cannot be reached`, [
@@ -251,6 +257,10 @@ function tellWrote(
   const others = (request?.asked ?? []).flatMap(({ server, inSteadOf }) =>
     server === id ? [] : `${who(server)}${inPlaceOf(inSteadOf === null ? [] : [inSteadOf])}`,
   )
+  if (others.length > 0 && others.length === request?.asked.length) {
+    const write = version.value === null ? `the deletion of ${key}` : `${key} = ${version.value}`
+    return say(`${who(id)} sends ${write} to ${list(others)}`, [id])
+  }
   if (others.length > 0) return say(`${what} and sends it to ${list(others)}`, [id])
   return say(owners.length === 0 ? `${what}, and waits to learn the key’s other owners` : what, [id])
 }

@@ -3,7 +3,7 @@ import type { Ring } from '../types.ts'
 import { isHealingOn } from './config.ts'
 import { mergeItems } from './disk.ts'
 import { mayRepair } from './failure-detection.ts'
-import type { RingMessage } from './messages.ts'
+import type { RequestId, RingMessage } from './messages.ts'
 import { placement, type PlacementRules } from './placement.ts'
 import type { Durable, ServerState } from './state.ts'
 import type { Item, Segment, Shelf } from './store/shelf.ts'
@@ -38,25 +38,30 @@ export function antiEntropy(self: ServerState, env: Env<Ring>): void {
 /** If anti-entropy is off, checks every second whether it has been enabled. */
 export const antiEntropyDelay = ({ config }: Env<Ring>): Micros => config.antiEntropyInterval || SECOND
 
-export function compareWith(self: ServerState, peer: ProcessId, env: Env<Ring>): void {
-  sendTree(self, peer, `${self.life}-${++self.requests}`, 0, [0], env)
+/** Begins a comparison, and returns its id. */
+export function compareWith(self: ServerState, peer: ProcessId, env: Env<Ring>, mustAnswer = false): RequestId {
+  const request = `${self.life}-${++self.requests}`
+  sendTree(self, peer, { request, depth: 0, nodes: [0], ...(mustAnswer && { mustAnswer }) }, env)
+  return request
 }
 
 /** Descends into nodes whose hashes differ, and sends the differing leaves. */
 export function onTree(
   self: ServerState,
   from: ProcessId,
-  { request, depth, nodes, hashes }: Tree,
+  { request, depth, nodes, hashes, mustAnswer }: Tree,
   env: Env<Ring>,
 ): void {
   const leaves = leavesOf(self, from, env)
   const different = nodes.filter((node, i) => hashOf(leaves, depth, node) !== hashes[i])
   env.trace?.('tree.same', different.length === 0, { count: nodes.length, different: different.length })
+  // The server that began the comparison gets the odd levels, and waits for the answer.
+  if (different.length === 0 && mustAnswer) sendItems(from, request, [], leaves, depth % 2 === 0, env)
   if (different.length === 0) return
   env.trace?.(depth < LEAF_DEPTH ? 'tree.descend' : 'tree.exchange', true, { different: different.length })
   if (depth < LEAF_DEPTH) {
     const children = different.flatMap((node) => [0, 1, 2, 3].map((child) => node * 4 + child))
-    sendTree(self, from, request, depth + 1, children, env)
+    sendTree(self, from, { request, depth: depth + 1, nodes: children, ...(mustAnswer && { mustAnswer }) }, env)
   } else {
     sendItems(from, request, different, leaves, false, env)
   }
@@ -69,16 +74,9 @@ export function onExchange(self: ServerState, from: ProcessId, message: Exchange
   if (keys.length > 0) env.note({ type: 'healed', from, keys })
 }
 
-function sendTree(
-  self: ServerState,
-  to: ProcessId,
-  request: string,
-  depth: number,
-  nodes: readonly number[],
-  env: Env<Ring>,
-): void {
+function sendTree(self: ServerState, to: ProcessId, level: Omit<Tree, 'type' | 'hashes'>, env: Env<Ring>): void {
   const leaves = leavesOf(self, to, env)
-  env.send(to, { type: 'Tree', request, depth, nodes, hashes: nodes.map((node) => hashOf(leaves, depth, node)) })
+  env.send(to, { type: 'Tree', ...level, hashes: level.nodes.map((node) => hashOf(leaves, level.depth, node)) })
 }
 
 function sendItems(

@@ -69,8 +69,14 @@ export interface RingConfig {
   replicaTimeout: Micros
   /** How long a replica is then considered unreachable. */
   suspectFor: Micros
+  /** With a level: a server counts as down after this long a silence. 0: after one late answer. */
+  downAfter: Micros
+  /** With a level: whether a read asks all owners at once, or first only as many as it needs. */
+  readsAskAll: boolean
   /** The coordinator's timeout for a whole request. */
   requestTimeout: Micros
+  /** The same for a read. 0 for `requestTimeout`. */
+  readTimeout: Micros
   /** The client's timeout for an answer. */
   clientTimeout: Micros
   /**
@@ -146,7 +152,10 @@ export const DEFAULT_CONFIG: RingConfig = {
   gossipInterval: ms(500),
   replicaTimeout: ms(120),
   suspectFor: ms(1000),
+  downAfter: 0,
+  readsAskAll: true,
   requestTimeout: ms(600),
+  readTimeout: 0,
   clientTimeout: ms(1200),
   routing: 'beside',
   loadBound: 125,
@@ -167,6 +176,8 @@ export const isLastWrite = ({ versions, mistakes }: RingConfig): boolean =>
   versions === 'lastWrite' || mistakes.lastWriteIsSafe
 export const hasLevel = ({ layout, readLevel, writeLevel }: RingConfig): boolean =>
   layout === 'ring' && Boolean(readLevel || writeLevel)
+/** Whether servers judge a peer by its silence rather than by one late answer. */
+export const watchesSilence = (config: RingConfig): boolean => config.downAfter > 0 && hasLevel(config)
 /** Whether stand-ins count towards the quorum. There are none with a level, or if the coordinator keeps the hints. */
 export const isSloppy = (config: RingConfig): boolean =>
   config.sloppyQuorum && config.hints === 'next' && !hasLevel(config)

@@ -1,7 +1,7 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since4, since7 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
-import { isLastWrite, isSloppy } from './config.ts'
+import { isLastWrite, isSloppy, watchesSilence } from './config.ts'
 import { actorFor, erase, localVersions, save } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
 import { learnView, sendView } from './gossip.ts'
@@ -10,11 +10,11 @@ import type { ClientMessage, Put, ReplicaMessage, RequestId } from './messages.t
 import { keyPlace, type Placement, placementOf } from './placement.ts'
 import { distinct, includesReplica, targetsOf } from './quorum.ts'
 import { ask, askOwner, mayStandIn, replanWrites } from './replica-selection.ts'
-import { open, progress, quotasHere, refuse, refusesAsUnavailable } from './request.ts'
+import { open, progress, quotasHere, refuse, refusesAsUnavailable, sitesIn } from './request.ts'
 import type { Asked, Forwarded, GetRequest, PutRequest, ServerState } from './state.ts'
 import { put } from './store/shelf.ts'
 import { NOTHING, sameWrite, type Version, type Versions, write, writeLast, writeWithoutDot } from './store/versions.ts'
-import { isLocal, levelOf, type Use } from './levels.ts'
+import { isLocal, levelOf, type Quota, type Use, within } from './levels.ts'
 
 type Get = Extract<ClientMessage, { type: 'Get' }>
 type Stored = Extract<ReplicaMessage, { type: 'ReplicaStored' }>
@@ -24,7 +24,9 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
   const place = keyPlace(env.config, key)
   const { owners } = placementOf(env, self.disk.view, key, place)
   if (refusesAsUnavailable(self, { operation, client }, 'r', owners, env)) return
-  const readers = env.config.layout === 'replicas' ? [env.self] : inScope(distinct(owners), 'r', env)
+  const quotas = quotasHere('r', env)
+  const all = env.config.layout === 'replicas' ? [env.self] : inScope(distinct(owners), 'r', env)
+  const readers = quotas === null || env.config.readsAskAll ? all : justEnough(self, all, quotas, env)
   const request: GetRequest = {
     type: 'get',
     operation,
@@ -35,7 +37,7 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
     asked: [],
     judged: 0,
     replied: false,
-    quotas: quotasHere('r', env),
+    quotas,
     answers: new Map(),
   }
   env.trace?.('get.ask', true, { key, readers })
@@ -44,12 +46,31 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
   progress(self, id, request, env)
 }
 
+/** The nearest owners that meet a read's level, beginning with the coordinator (Cassandra, `ReplicaPlans.forRead`). */
+function justEnough(self: ServerState, owners: ProcessId[], quotas: readonly Quota[], env: Env<Ring>): ProcessId[] {
+  const others = nearestFirst(owners, env).filter((id) => id !== env.self && !self.suspects.has(id))
+  const live = owners.includes(env.self) ? [env.self, ...others] : others
+  return quotas.flatMap((quota) => within(quota, live, sitesIn(env)).slice(0, quota.need))
+}
+
+/** How many writes a coordinator remembers, to recognise their duplicates. */
+const REMEMBERED_WRITES = 256
+
+/** A driver's connection delivers a request once. So a write that was refused as Unavailable stays unwritten. */
+function isDuplicate(self: ServerState, { operation, passedOn }: Put, env: Env<Ring>): boolean {
+  if (passedOn || !watchesSilence(env.config)) return false
+  if (self.latestWrites.includes(operation)) return true
+  self.latestWrites = [...self.latestWrites.slice(1 - REMEMBERED_WRITES), operation]
+  return false
+}
+
 /**
  * An owner of the key coordinates a write, because the new dot counts that server's events on the key. Other servers
  * forward to one owner after another, until one accepts (Riak, `riak_kv_put_fsm`). If none does, they stand in if allowed.
  * With a level, any member coordinates (Cassandra, `StorageProxy`).
  */
 export function coordinatePut(self: ServerState, from: ProcessId, message: Put, env: Env<Ring>): void {
+  if (isDuplicate(self, message, env)) return
   const { key, attempt } = message
   const place = keyPlace(env.config, key)
   const where = placementOf(env, self.disk.view, key, place)
@@ -268,6 +289,8 @@ function coordinatorsOf({ owners, coming }: Placement, env: Env<Ring>): ProcessI
     : inScope(distinct([...owners, ...(coming ?? [])]), 'w', env)
 }
 
-/** With a local level, only the servers at this site. */
+/** With a local level, only the servers of this data centre. */
 const inScope = (ids: ProcessId[], use: Use, env: Env<Ring>): ProcessId[] =>
-  isLocal(levelOf(env.config, use)) ? ids.filter((id) => env.siteOf?.(id) === env.siteOf?.(env.self)) : ids
+  env.config.copies && isLocal(levelOf(env.config, use))
+    ? ids.filter((id) => env.siteOf?.(id) === env.siteOf?.(env.self))
+    : ids

@@ -1,5 +1,6 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
+import { watchesSilence } from './config.ts'
 import type { ServerState } from './state.ts'
 
 /**
@@ -7,11 +8,33 @@ import type { ServerState } from './state.ts'
  * or a message from it arrives.
  */
 export function suspect(self: ServerState, server: ProcessId, env: Env<Ring>): void {
-  if (!isSuspected(self, server, env)) env.note({ type: 'suspects', server })
+  if (!watchesSilence(env.config)) markUnreachable(self, server, env)
+}
+
+function markUnreachable(self: ServerState, server: ProcessId, env: Env<Ring>): void {
+  if (!isSuspected(self, server, env)) {
+    if (self.suspects.has(server) && !self.stillSilent.includes(server))
+      self.stillSilent = [...self.stillSilent, server]
+    env.note({ type: 'suspects', server })
+  }
   self.suspects.set(server, env.elapsed() + env.config.suspectFor)
 }
 
+/**
+ * Counts a gossip round, and returns the peers that have been silent for half of `downAfter`, so that gossip asks them.
+ * It counts rounds and not time, so that its own pause accuses nobody (Cassandra, `FailureDetector.interpret`).
+ */
+export function countSilence(self: ServerState, peers: readonly ProcessId[], env: Env<Ring>): ProcessId[] {
+  const { downAfter, gossipInterval } = env.config
+  self.silentRounds = Object.fromEntries(peers.map((id) => [id, (self.silentRounds[id] ?? 0) + 1]))
+  const silenceOf = (id: ProcessId) => ((self.silentRounds[id] ?? 1) - 1) * gossipInterval
+  for (const id of peers) if (silenceOf(id) >= downAfter) markUnreachable(self, id, env)
+  return peers.filter((id) => silenceOf(id) + gossipInterval >= downAfter / 2)
+}
+
 export function clearSuspicion(self: ServerState, server: ProcessId, env: Env<Ring>): void {
+  if (self.silentRounds[server]) self.silentRounds = { ...self.silentRounds, [server]: 0 }
+  if (self.stillSilent.includes(server)) self.stillSilent = self.stillSilent.filter((id) => id !== server)
   if (self.suspects.delete(server) && env.config.repairDelay > 0)
     self.returns = { ...self.returns, [server]: env.elapsed() }
 }

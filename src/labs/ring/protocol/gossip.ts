@@ -3,10 +3,10 @@ import * as v7 from '../legacy/v7.ts'
 import { since6, since8 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { save } from './disk.ts'
-import { suspect } from './failure-detection.ts'
+import { countSilence, suspect } from './failure-detection.ts'
 import type { ServerState } from './state.ts'
 import { isNewer, isRemoved, type Member, mergeViews, type RingView } from './store/view.ts'
-import { hasLevel } from './config.ts'
+import { hasLevel, watchesSilence } from './config.ts'
 
 /** Sends the ring view to one random member, and schedules the next round (Dynamo §4.8.1). */
 export function gossip(self: ServerState, env: Env<Ring>): void {
@@ -19,9 +19,11 @@ export function gossip(self: ServerState, env: Env<Ring>): void {
   env.send(peer, { type: 'Gossip', view: self.disk.view, answer: false })
   env.setTimer('gossipAnswer', env.config.replicaTimeout, { from: peer, types: ['Gossip'], asked: ['Gossip'] })
   // A refused request cannot find out that a server is back, so gossip does (Cassandra, `maybeGossipToUnreachableMember`).
-  if (hasLevel(env.config))
-    for (const id of others)
-      if (id !== peer && self.suspects.has(id)) env.send(id, { type: 'Gossip', view: self.disk.view, answer: false })
+  if (!hasLevel(env.config)) return
+  const silent = watchesSilence(env.config)
+    ? countSilence(self, others, env)
+    : others.filter((id) => self.suspects.has(id))
+  for (const id of silent) if (id !== peer) env.send(id, { type: 'Gossip', view: self.disk.view, answer: false })
 }
 
 /** Handles gossip. Returns whether the local ring view changed. */
@@ -51,6 +53,7 @@ function acceptRemoval(self: ServerState, env: Env<Ring>): void {
   self.copying = null
   self.cleanup = null
   self.changed = null
+  self.repairing = null
   self.open.clear()
   self.parcels.clear()
   env.cancelTimer('settle')

@@ -17,6 +17,8 @@ export interface Quota {
 export interface Unavailable extends Quota {
   readonly level: Level
   readonly alive: number
+  /** Set if the coordinator ignores a duplicate of the request, so that a refused write never takes effect. */
+  readonly isFinal?: boolean
 }
 
 export const LEVEL_FIELDS = { w: 'writeLevel', r: 'readLevel' } as const
@@ -31,6 +33,8 @@ const majority = (copies: number): number => Math.floor(copies / 2) + 1
 
 /** Cassandra, `ConsistencyLevel.blockFor`. It counts the configured copies, even if fewer servers are left. */
 function levelQuotas(level: Level, config: RingConfig, home: number): Quota[] {
+  // Without copies per site, all servers are one data centre.
+  if (!config.copies && isBySite(level)) return [{ need: level === 'LOCAL_ONE' ? 1 : majority(config.n) }]
   switch (level) {
     case 'ONE':
       return [{ need: 1 }]
@@ -96,8 +100,6 @@ export function configure(config: RingConfig, change: Partial<Record<keyof RingC
     const given = change[use]
     if (typeof given === 'string') next[field] = levelNamed(given)
     else if (given !== undefined && !(field in change)) next[field] = ''
-    if (isReplanned && !next.copies && isBySite(next[field]))
-      next[field] = next[field] === 'LOCAL_ONE' ? 'ONE' : 'QUORUM'
     const level = next[field]
     if (level)
       next[use] = Math.min(

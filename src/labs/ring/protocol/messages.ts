@@ -129,6 +129,8 @@ export type RingMessage =
       readonly depth: number
       readonly nodes: readonly number[]
       readonly hashes: readonly number[]
+      /** Set in an operator's repair, whose comparisons end with an `Exchange` even if nothing differs. */
+      readonly mustAnswer?: boolean
     }
   /** Sends the items of differing leaves and requests the receiver's. */
   | {

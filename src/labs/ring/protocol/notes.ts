@@ -31,6 +31,9 @@ export type Note =
   | { readonly type: 'droppedCopies'; readonly keys: readonly string[] }
   | { readonly type: 'repaired'; readonly key: string; readonly servers: readonly ProcessId[] }
   | { readonly type: 'healed'; readonly from: ProcessId; readonly keys: readonly string[] }
+  /** An operator's repair has ended, or has stopped at a server that does not answer. */
+  | { readonly type: 'repairDone' }
+  | { readonly type: 'repairFailed'; readonly server: ProcessId }
   /**
    * A version lost to a concurrent one with a later timestamp. `seen`: a write lost immediately to its coordinator's
    * existing version.

@@ -4,11 +4,12 @@ import type { Ring } from '../types.ts'
 import { hasLevel, isSloppy } from './config.ts'
 import { keepHint, localVersions, mergeItems } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
+import { within } from './levels.ts'
 import { hasLeft } from './membership.ts'
 import type { RequestId } from './messages.ts'
 import { placementOf, standIns } from './placement.ts'
 import { includesReplica, targetsOf } from './quorum.ts'
-import { awaitReplicas, progress } from './request.ts'
+import { awaitReplicas, progress, sitesIn } from './request.ts'
 import type { Asked, PutRequest, Request, ServerState } from './state.ts'
 import { viewDigest } from './store/view.ts'
 
@@ -53,8 +54,15 @@ export function onReplicaTimeout(self: ServerState, id: RequestId, env: Env<Ring
     suspect(self, asked.server, env)
     replace(self, id, request, asked, env)
   }
+  if (request.type === 'get' && !request.replied && !env.config.readsAskAll) askTheRest(self, id, request, env)
   if (request.asked.length > request.judged && since4.triesNextStandIn(env)) awaitReplicas(id, env)
   progress(self, id, request, env)
+}
+
+/** A late read goes to the other owners that count too (Cassandra's speculative retry, `AbstractReadExecutor`). */
+function askTheRest(self: ServerState, id: RequestId, request: Request, env: Env<Ring>): void {
+  for (const owner of request.quotas?.flatMap((quota) => within(quota, request.owners, sitesIn(env))) ?? [])
+    if (!request.asked.some(({ server }) => server === owner)) ask(self, id, request, owner, null, env)
 }
 
 /** Asks a stand-in in place of a silent server. An owner that was skipped as a suspect may be back, so it is asked too. */

@@ -1,6 +1,6 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
-import { isHealingOn, isLastWrite } from './config.ts'
+import { isHealingOn, isLastWrite, watchesSilence } from './config.ts'
 import { mergeItems, reconcile } from './disk.ts'
 import type { RequestId } from './messages.ts'
 import { countOf, distinct, includesReplica } from './quorum.ts'
@@ -20,7 +20,7 @@ export const quotasHere = (use: Use, env: Env<Ring>): Quota[] | null =>
 
 /**
  * Refuses a request whose level cannot be met (Cassandra, `ReplicaPlans.assureSufficientLiveReplicas`). An owner counts
- * as down from the time that it is late until it is heard from.
+ * as down from the time that it is suspected until it is heard from.
  */
 export function refusesAsUnavailable(
   self: ServerState,
@@ -38,7 +38,8 @@ export function refusesAsUnavailable(
   )
   if (short === undefined) return false
   const why = `Unavailable at ${level}: ${short.need} needed, ${short.alive} alive`
-  env.send(client, { type: 'Refusal', operation, why, maybe: false, unavailable: { level, ...short } })
+  const unavailable = { level, ...short, ...(watchesSilence(env.config) && { isFinal: true }) }
+  env.send(client, { type: 'Refusal', operation, why, maybe: false, unavailable })
   return true
 }
 
@@ -47,7 +48,8 @@ export function open(self: ServerState, request: Request, env: Env<Ring>): Reque
   const id = `${self.life}-${++self.requests}`
   self.open.set(id, request)
   awaitReplicas(id, env)
-  env.setTimer(`request ${id}`, env.config.requestTimeout, REPLICAS_ANSWER)
+  const { readTimeout, requestTimeout } = env.config
+  env.setTimer(`request ${id}`, (request.type === 'get' && readTimeout) || requestTimeout, REPLICAS_ANSWER)
   return id
 }
 

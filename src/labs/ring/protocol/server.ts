@@ -28,6 +28,7 @@ import {
 } from './membership.ts'
 import { checkLeftovers, onCheckCopies, onCopiesChecked } from './rebalance/cleanup.ts'
 import { hasCopiesToPlan, sendNewCopies } from './rebalance/new-copies.ts'
+import { beginRepair, onCompared, onRepairTimeout } from './rebalance/repair.ts'
 import { onReplicaTimeout, replanWrites } from './replica-selection.ts'
 import { onReadReplica, onWriteReplica } from './replica.ts'
 import { onRequestTimeout } from './request.ts'
@@ -90,7 +91,8 @@ export const server: Process<Ring, ServerState> = {
       case 'Tree':
         return onTree(self, from, message, env)
       case 'Exchange':
-        return onExchange(self, from, message, env)
+        onExchange(self, from, message, env)
+        return onCompared(self, message.request, env)
       case 'Find':
         return onFind(self, from, message, env)
       default:
@@ -104,6 +106,7 @@ export const server: Process<Ring, ServerState> = {
     else if (timer === 'handoff') onHandoffTimer(self, env)
     else if (timer === 'antiEntropy') antiEntropy(self, env)
     else if (timer === 'settle') onSettle(self, env)
+    else if (timer === 'repair') onRepairTimeout(self, env)
     else onRequestTimer(self, timer, env)
   },
 
@@ -116,7 +119,10 @@ export const server: Process<Ring, ServerState> = {
       case 'moveToken':
         return moveToken(self, action.token, action.to, env)
       case 'compareWith':
-        return compareWith(self, action.server, env)
+        compareWith(self, action.server, env)
+        return
+      case 'repair':
+        return beginRepair(self, env)
       default:
         return
     }
@@ -147,6 +153,10 @@ function boot(disk: Durable, env: Env<Ring>): ServerState {
     open: new Map(),
     forwarded: new Map(),
     suspects: new Map(),
+    stillSilent: [],
+    silentRounds: {},
+    latestWrites: [],
+    repairing: null,
     parcels: new Map(),
     gossipedTo: null,
     comparedWith: null,
@@ -200,6 +210,7 @@ function refusal(self: ServerState, action: Ring['action'], place: Place<Ring>):
     return 'only a Chord node does that'
   const { view } = self.disk
   const id = place.self
+  if (action.type === 'repair') return repairRefusal(self, place)
   if (!since4.refusesPointlessActions(place)) return v3.refusal(self, action, id)
   if (place.config.layout !== 'ring' && action.type !== 'compareWith') return 'this layout has no ring'
   if (action.type === 'leave') return leaveRefusal(self, id)
@@ -209,6 +220,12 @@ function refusal(self: ServerState, action: Ring['action'], place: Place<Ring>):
   if (action.type === 'compareWith') return action.server === id ? 'it is the same server' : null
   if (action.server === id) return 'another server has to take it out'
   return other.status === 'left' ? 'it has left already' : null
+}
+
+function repairRefusal({ disk, repairing }: ServerState, place: Place<Ring>): string | null {
+  if (place.config.layout !== 'ring') return 'this layout has no ring'
+  if (disk.view[place.self]?.status !== 'normal') return 'it is no full member of the ring'
+  return repairing === null ? null : 'it is running a repair already'
 }
 
 function moveRefusal(

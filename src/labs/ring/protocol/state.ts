@@ -39,6 +39,13 @@ export interface ServerState {
   forwarded: Map<RequestId, Forwarded>
   /** The time until which each server is considered unreachable. */
   suspects: Map<ProcessId, Micros>
+  /** The suspects that it has suspected more than once without hearing from them, for the story. */
+  stillSilent: readonly ProcessId[]
+  /** With `downAfter`: its gossip rounds since it last heard from each server. */
+  silentRounds: Readonly<Record<ProcessId, number>>
+  /** With `downAfter`: the latest writes that clients have sent to it. */
+  latestWrites: readonly OperationId[]
+  repairing: Repairing | null
   /** Parcels sent but not yet acknowledged. */
   parcels: Map<RequestId, Parcel>
   /** The server that was gossiped to and has not answered. */
@@ -54,6 +61,12 @@ export interface ServerState {
   changed: RingChange | null
   /** The latest version that it dropped for a later timestamp, for the picture. */
   dropped: Dropped | null
+}
+
+/** An operator's repair: the comparison that is under way, and the servers to compare with, beginning with its partner. */
+export interface Repairing {
+  readonly request: RequestId
+  readonly partners: readonly ProcessId[]
 }
 
 export interface Forwarded {
@@ -229,6 +242,10 @@ export function copyServer(self: ServerState): ServerState {
     open: new Map(Array.from(self.open, ([id, request]) => [id, copyRequest(request)])),
     forwarded: new Map(self.forwarded),
     suspects: new Map(self.suspects),
+    stillSilent: self.stillSilent,
+    silentRounds: self.silentRounds,
+    latestWrites: self.latestWrites,
+    repairing: self.repairing,
     parcels: new Map(self.parcels),
     gossipedTo: self.gossipedTo,
     comparedWith: self.comparedWith,

@@ -1,7 +1,27 @@
-import { ms, type Preset } from '../../../kit/index.ts'
+import { ms, type Preset, seconds } from '../../../kit/index.ts'
+import type { RingConfig } from '../protocol/config.ts'
 import type { Ring } from '../types.ts'
 
 const CALM = { latency: { type: 'uniform', min: ms(15), max: ms(35) }, loss: 0, duplication: 0 } as const
+
+/** How Cassandra 5 works by default, whatever the keyspace and the levels. */
+export const CASSANDRA_5 = {
+  sloppyQuorum: false,
+  hints: 'coordinator',
+  versions: 'lastWrite',
+  tokens: 16,
+  readRepair: true,
+  readsAskAll: false,
+  antiEntropyInterval: 0,
+  gossipInterval: seconds(1),
+  handoffInterval: seconds(10),
+  // With a heartbeat every second, phi reaches the threshold of 8 after 8 ln 10 seconds.
+  downAfter: seconds(18),
+  suspectFor: seconds(2),
+  requestTimeout: seconds(2),
+  readTimeout: seconds(5),
+  clientTimeout: seconds(6),
+} as const satisfies Partial<RingConfig>
 
 export const PRESETS: readonly Preset<Ring>[] = [
   {
@@ -13,9 +33,16 @@ export const PRESETS: readonly Preset<Ring>[] = [
     network: CALM,
   },
   {
+    name: 'cassandra-5',
+    label: 'Cassandra 5',
+    says: 'Three copies at LOCAL_ONE, with Cassandra’s timeouts. Only hints and reads repair a copy, until you run a repair.',
+    source: 'Cassandra 5, cassandra.yaml',
+    config: { ...CASSANDRA_5, layout: 'ring', n: 3, r: 1, w: 1, readLevel: 'LOCAL_ONE', writeLevel: 'LOCAL_ONE' },
+  },
+  {
     name: 'cassandra',
-    label: 'Cassandra at ONE',
-    says: 'Three copies, one answer is enough, strict quorums, hints at the coordinator, the last write wins.',
+    label: 'Cassandra, simplified',
+    says: 'Three copies, one answer is enough, the last write wins. Unlike Cassandra, it has short timeouts and repairs itself.',
     source: 'Cassandra, consistency level ONE',
     config: { layout: 'ring', n: 3, r: 1, w: 1, sloppyQuorum: false, hints: 'coordinator', versions: 'lastWrite' },
     network: CALM,

@@ -14,7 +14,7 @@ import {
 import { hasLevel, type RingConfig } from '../protocol/config.ts'
 import { hashFunctions } from '../protocol/hash/functions.ts'
 import type { Ring } from '../types.ts'
-import { isBySite, LEVEL_FIELDS, LEVELS, type Use } from '../protocol/levels.ts'
+import { LEVEL_FIELDS, LEVELS, type Use } from '../protocol/levels.ts'
 
 const isRing = ({ layout }: RingConfig): boolean => layout === 'ring'
 const hasReplicas = ({ layout }: RingConfig): boolean => layout === 'ring' || layout === 'replicas'
@@ -23,7 +23,7 @@ function copiesRefusal(config: RingConfig): string | null {
   const { n, r, w, copies } = config
   const sum = copiesOf(config).reduce((a, b) => a + b, 0)
   if (copies && n !== sum) return `The copies at the sites add up to ${sum}, so change those instead.`
-  return n < Math.max(r, w) ? `N must be at least R and W, ${Math.max(r, w)}.` : null
+  return !copies && n < Math.max(r, w) ? `N must be at least R and W, ${Math.max(r, w)}.` : null
 }
 
 /** What R and W have in common. */
@@ -36,9 +36,8 @@ const quorum = (key: Use) => ({
   live: true,
   applies: isRing,
   refusal(config: RingConfig) {
-    const level = config[LEVEL_FIELDS[key]]
-    if (isBySite(level) && !config.copies) return `The level ${level} needs sites, and copies for each (setup.copies).`
-    return config[key] > config.n ? `${key.toUpperCase()} must not be above N, ${config.n}.` : null
+    const most = config.copies ? `the ${config.n} copies in setup.copies` : `N, ${config.n}`
+    return config[key] > config.n ? `${key.toUpperCase()} must not be above ${most}.` : null
   },
 })
 
@@ -226,6 +225,32 @@ export const SETTINGS: readonly Setting<Ring>[] = [
     source: 'Dynamo §4.8.3',
     kind: duration(ms(1), seconds(60)),
     live: true,
+  },
+  {
+    key: 'downAfter',
+    label: 'A server is down after',
+    says: 'With a level: only this long a silence marks a server as down, so a short pause is waited out. 0: one late answer does.',
+    source: 'Cassandra: phi_convict_threshold 8, about 18 s',
+    kind: duration(0, seconds(60)),
+    live: false,
+    applies: hasLevel,
+  },
+  {
+    key: 'readsAskAll',
+    label: 'A read asks all owners',
+    says: 'Otherwise a read at a level asks only as many as it needs, and the others if one is late. It repairs only those that it has asked.',
+    source: 'Dynamo §4.5; Cassandra: off',
+    kind: toggle,
+    live: false,
+    applies: hasLevel,
+  },
+  {
+    key: 'readTimeout',
+    label: 'A read is given up after',
+    says: 'The coordinator’s timeout for a read. 0: the same as for a write.',
+    source: 'Cassandra: read_request_timeout, 5 s',
+    kind: duration(0, seconds(60)),
+    live: false,
   },
   {
     key: 'requestTimeout',

@@ -92,6 +92,13 @@ export const verbs: readonly Verb<Ring>[] = [
       }),
   },
   {
+    name: 'repair',
+    says: 'A server makes all copies of its keys alike, as `nodetool repair` does. It fails if another of their owners does not answer.',
+    example: { repair: 'n1' },
+    options: [],
+    read: (id, _options, world) => withServer(id, world, (process) => act(process, { type: 'repair' })),
+  },
+  {
     name: 'compareTrees',
     says: 'A server compares its Merkle tree with that of the server `with` now.',
     example: { compareTrees: 'n1', with: 'n2' },

@@ -157,6 +157,7 @@ function viewServer(
     })),
     suspects: self === null ? [] : Array.from(self.suspects, ([server, until]) => ({ server, until })),
     coordinating: self?.open.size ?? 0,
+    isRepairing: Boolean(self?.repairing),
     dropped: self?.dropped ?? null,
     reads: self?.reads ?? 0,
     writes: self?.writes ?? 0,

@@ -9,7 +9,7 @@ import {
   ms,
   numberOptions,
 } from '../../../kit/index.ts'
-import { hasLevel, type RingConfig } from '../protocol/config.ts'
+import { hasLevel, watchesSilence, type RingConfig } from '../protocol/config.ts'
 import { givenRing } from '../protocol/store/positions.ts'
 import { addServerAt } from './table/add-server.ts'
 import { pictureOf } from './pictures.ts'
@@ -139,7 +139,7 @@ function quorumChoice(id: Use, title: string, config: RingConfig): Control {
   const value = config[LEVEL_FIELDS[id]] || config[id]
   const values =
     copies || hasLevel(config)
-      ? new Set([...LEVELS.filter((level) => copies || !isBySite(level)), value])
+      ? new Set([...LEVELS.filter((level) => copies || watchesSilence(config) || !isBySite(level)), value])
       : Array.from({ length: n }, (_, i) => i + 1)
   return {
     type: 'select',

@@ -163,6 +163,8 @@ export interface ServerView {
   hints: readonly { for: ProcessId; keys: readonly string[] }[]
   suspects: readonly { server: ProcessId; until: Micros }[]
   coordinating: number
+  /** Whether it is running an operator's repair. */
+  isRepairing: boolean
   dropped: Dropped | null
   /** The reads and writes that its store has served since it started. */
   reads: number

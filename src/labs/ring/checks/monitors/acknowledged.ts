@@ -112,9 +112,10 @@ export const onEnoughDisks = monitor<Ring, Promises>({
     )
     // A server may lose its disk while its acknowledgement is on the way.
     for (const server of event.outcome.acks) if (memory.lostDisks.has(server)) holders.add(server)
-    const quotas = isBySite(request.level)
-      ? quotasOf(world.config, 'w', siteOf(world, event.outcome.via))
-      : [{ need: Math.min(w, world.ids('server').length) }]
+    const quotas =
+      world.config.copies && isBySite(request.level)
+        ? quotasOf(world.config, 'w', siteOf(world, event.outcome.via))
+        : [{ need: Math.min(w, world.ids('server').length) }]
     const short = unmet(quotas, [...holders], (id) => siteOf(world, id))
     if (short === undefined) return null
     const rule =

@@ -112,6 +112,7 @@ function isBeingRepaired(key: KeyView, { servers }: RingLabView, { world, contex
   const isOpenAt = (id: string) => [...(serverState(world, id)?.open.values() ?? [])].some((one) => one.key === key.key)
   const isCarried = ({ facts }: WorldView['flights'][number]) => (facts as Facts | undefined)?.keys?.includes(key.key)
   if (servers.some(({ id }) => isOpenAt(id)) || context.world.flights.some(isCarried)) return true
+  if (servers.some(({ id, isRepairing }) => isRepairing && key.owners.includes(id))) return true
   if (mistakes.noHealing) return false
   if (key.copies.some(({ server, hintFor }) => hintFor && reaches(server, hintFor))) return true
   return antiEntropyInterval > 0 && owners.some((a) => owners.every((b) => a === b || reaches(a, b)))

@@ -45,6 +45,8 @@ export function storeFacts(context: StoreContext) {
     isRush,
     ...changeFacts(context),
     isRepair: REPAIRS.has(last?.type ?? ''),
+    /** The server on which the user's last action ran a repair. */
+    repairer: last?.type === 'act' && (last.action as Action).type === 'repair' ? last.process : undefined,
     isNewFault: last?.type === 'crash' || last?.type === 'cut',
     /** The user has changed a timeout, so even a healthy server may be too slow. */
     isRetimed: done.some((one) => one.type === 'configure' && TIMEOUTS.some((name) => name in one.config)),

@@ -45,7 +45,7 @@ it.each([
   [{ ...PLAN, config: { n: 3 } }, 'setup.config.n: the copies at the sites add up to 5'],
   [{ ...PLAN, config: { copies: '3 2' } }, 'setup.config.copies'],
   [{ ...PLAN, config: { w: 'SERIAL' } }, 'setup.config.w: expected a whole number from 1 to 9 or one of ONE, '],
-  [{ config: { r: 'LOCAL_ONE' } }, 'setup.config.r: the level LOCAL_ONE needs sites, and copies'],
+  [{ ...PLAN, copies: 1, config: { w: 3 } }, 'setup.config.w: w must not be above the 2 copies in setup.copies'],
 ])('refuses %j in a file and in the library', async (setup, error) => {
   await expect(play(setup)).rejects.toThrow(error)
   expect(() => completeSetup(lab, setup as PlannedSetup<Ring>)).toThrow(error)
@@ -66,7 +66,7 @@ it('keeps N, W and R numbers, and ends a level at a number', async () => {
 
 it('drops the copies with the sites', () => {
   const { config } = withUsualServers(lab, completeSetup(lab, SETUP), 6)
-  expect(config).toMatchObject({ copies: '', writeLevel: 'QUORUM', readLevel: 'QUORUM', w: 3 })
+  expect(config).toMatchObject({ copies: '', writeLevel: 'EACH_QUORUM', readLevel: 'LOCAL_QUORUM', w: 3 })
 })
 
 it('compares a level with another, and with its own number', () => {

@@ -43,7 +43,7 @@ it('leads from a join through a crash and three copies to a stale read', async (
     'n5 is back, with apples and mango still on its disk.',
     'Each key is now on the next 3 servers clockwise from its hash. Now W = 2 and R = 2.',
   ])
-  expect(tour).toContain('Ada got the old 2kg. The write reached n3 and n2, but the read only n5.')
+  expect(tour).toContain('Ada got the old 2kg. n3 and n2 confirmed the write, but the read used only n5.')
   expect(tour.at(-1)).toBe('All 3 copies agree: mango = 3kg.')
 })
 
@@ -284,7 +284,7 @@ it('warns that a higher W does not cover an earlier write', async () => {
   )
   expect(overlapVerdictOf(player.look<RingLabView>().view)).toBe('earlier')
   expect(play(asks('c2', { type: 'get', key: 'mango' }))).toMatch(
-    /^Ben got the old 1kg\. The write, made with W = 1, reached n4,/,
+    /^Ben got the old 1kg\. n4 confirmed the write at W = 1,/,
   )
 })
 

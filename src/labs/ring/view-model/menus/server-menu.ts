@@ -17,7 +17,7 @@ import { act } from '../act.ts'
 import { draftOf, inputsAfter } from '../draft.ts'
 import { onlyToken } from '../free-position.ts'
 import { clientMoves, removerOf, whyNotLeave, whyNotRemove } from '../table/remove-server.ts'
-import type { RingLabView } from '../view-types.ts'
+import type { RingLabView, ServerView } from '../view-types.ts'
 import { chordActions } from './chord-menu.ts'
 
 /** The lab's items in a server's menu. */
@@ -72,6 +72,7 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
             asksFirst: true,
           },
         ]),
+    ...repairItem(view, server),
     {
       id: 'leave',
       label: 'Leave the ring',
@@ -85,4 +86,12 @@ function storeActions(view: RingLabView, id: ProcessId, world: WorldView, inputs
       ...depart(act(by?.id ?? id, { type: 'remove', server: id })),
     },
   ]
+}
+
+/** Only keys with several copies can be repaired. */
+function repairItem({ layout, n }: RingLabView, { id, status, member, isRepairing }: ServerView): MenuAction[] {
+  if (layout !== 'ring' || n === 1) return []
+  const state = status === 'up' ? (member === 'normal' ? isRepairing && 'running a repair' : 'no full member') : status
+  const disabled = state ? `${who(id)} is ${state}` : null
+  return [{ id: 'repair', label: 'Run a repair', disabled, command: act(id, { type: 'repair' }) }]
 }

@@ -1,7 +1,9 @@
 import { joinSentences, obstacle, plural, type ProcessId, who } from '../../../../../kit/index.ts'
+import { watchesSilence } from '../../../protocol/config.ts'
 import { valuesOf } from '../../../protocol/store/versions.ts'
 import { copyOf, isInConflict, standingOf } from '../../../view-model/standing.ts'
 import type { KeyView } from '../../../view-model/view-types.ts'
+import { linesOf } from '../../facts.ts'
 import { isUnconfirmed, rule } from '../store-facts.ts'
 import { busy, clip, good, keysText, list, ONE_COPY, stuck, valueAt, verb, warning } from '../words.ts'
 
@@ -25,7 +27,27 @@ export const PREPARED_VALUE_REPLACED = rule({
   say: ({ lostWrite: tells }, old) => ({ ...warning(`A write with a later timestamp has replaced ${old}.`), tells }),
 })
 
+const OWN_REPAIR =
+  'A repair compares a server’s Merkle trees with those of the other owners of its keys, and they exchange what differs. All of them must answer.'
+
 export const COPY_RULES = [
+  rule({
+    id: 'operator-repair',
+    claim: 'certain',
+    when({ repairer, view, context: { events, actedAt } }) {
+      const end = linesOf(events, 'repairDone', 'repairFailed').find(
+        ({ at, about }) => at >= actedAt && about[0] === repairer,
+      )
+      const isRunning = view.servers.some(({ id, isRepairing }) => id === repairer && isRepairing)
+      return (isRunning || end) && { name: who(repairer), end }
+    },
+    say(_, { name, end }) {
+      if (!end) return busy(`${name} compares its keys with their other owners, one after another.`, OWN_REPAIR)
+      return end.details.type === 'repairDone'
+        ? good(`${name} has repaired its keys on all their owners.`, OWN_REPAIR)
+        : warning(`${name}’s repair has failed: ${who(end.about[1])} did not answer.`, OWN_REPAIR)
+    },
+  }),
   rule({
     id: 'copying',
     when: ({ view, context }) =>
@@ -80,6 +102,7 @@ export const COPY_RULES = [
       const text = differenceText(key, differing)
       if (config.antiEntropyInterval > 0 || config.mistakes.noHealing)
         return warning(joinSentences([`${differ}: ${text}.`, `${differ}.`]), REPAIRS)
+      if (watchesSilence(config)) return warning(`${text}. A hint, a read or a repair may fix that.`, REPAIRS)
       const turnOn = { control: 'anti-entropy', label: 'Turn on anti-entropy' }
       return stuck(`${text}. Anti-entropy is off.`, REPAIRS, turnOn, { control: 'read' })
     },

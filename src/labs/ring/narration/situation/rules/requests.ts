@@ -273,11 +273,21 @@ export const ANSWER_RULES = [
       const loss = missedLoss(facts, request)
       const r = view.n - (acks?.length ?? view.w) + 1
       const got = `${name} ${value === undefined ? `found no ${keyName}` : `got the old ${clip(value)}`}`
-      const write =
-        acks && !view.sites && acks.length < view.needs.w ? `The write, made with W = ${acks.length},` : 'The write'
+      const isWeaker = acks && !view.sites && acks.length < view.needs.w
+      const confirmed = `${list(acks ?? [])} confirmed the write${isWeaker ? ` at W = ${acks.length}` : ''}`
+      const isCut = acks?.every((id) =>
+        facts.context.world.cuts.some((cut) => cut.from === id && from.includes(cut.to)),
+      )
+      const byLevel = `A read at ${view.levels.r} does not wait for ${list(acks ?? [])}`
+      const reasons = view.levels.r
+        ? [
+            `${byLevel}, which confirmed the write${isCut ? ' beyond the cut' : ''}.`,
+            `A read at ${view.levels.r} can miss a write${isCut ? ' beyond the cut' : ''}.`,
+          ]
+        : [`${confirmed}, but the read used only ${list(from)}.`, `${confirmed}, but did not answer the read.`]
       const text =
         isUsersKey && acks?.every((id) => !from.includes(id))
-          ? `${got}. ${write} reached ${list(acks)}, but the read only ${list(from)}.`
+          ? joinSentences(`${got}.`, reasons)
           : `${got}: ${list(from)} answered, without the newest value that was stored.`
       // Without words of its own, *Why?* traces the answer back to the fault that caused it.
       const why = isUsersKey ? undefined : 'A read asks only the key’s present owners.'

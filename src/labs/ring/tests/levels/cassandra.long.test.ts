@@ -1,0 +1,123 @@
+import { expect, it } from 'vitest'
+import { readRecords } from '../../../../check/reader.ts'
+import { readScenario } from '../../../../files/scenario/scenario.ts'
+import { Timeline } from '../../../../engine/timeline/timeline.ts'
+import { type AnyLab, seconds } from '../../../../kit/index.ts'
+import { history } from '../../checks/history-model.ts'
+import { lab } from '../../lab.ts'
+import { copyOn } from '../../view-model/cluster.ts'
+import { valuesText } from '../../view-model/standing.ts'
+
+const QUORUMS = { w: 'LOCAL_QUORUM', r: 'LOCAL_QUORUM' }
+
+/** Plays commands at their seconds, under the preset. */
+async function play(setup: object, steps: [number, object][], until: number) {
+  const read = await readScenario(
+    { ring: async () => lab as AnyLab },
+    {
+      format: 1,
+      lab: 'ring',
+      title: 'Cassandra',
+      seed: 1,
+      ...(!('sites' in setup) && { servers: 3 }),
+      setup: { preset: 'cassandra-5', ...setup },
+      script: steps.map(([at, command]) => ({ at: `${at}s`, do: command })),
+      until: `${until}s`,
+    },
+  )
+  if (!read.ok) throw new Error(read.error)
+  const timeline = new Timeline(read.value.lab, read.value.scenario.run, { script: read.value.scenario.script })
+  timeline.seek(seconds(until))
+  const { records } = timeline.chronicle.history
+  return {
+    records,
+    config: timeline.world.config,
+    outcomes: records.map(({ outcome }) => (outcome as { type: string }).type),
+    story: timeline.chronicle.stories.map(({ text }) => text),
+    held: (key: string) => timeline.world.ids('server').map((id) => valuesText(copyOn(timeline.world, id, key))),
+  }
+}
+
+/** A server misses a write, whose coordinator crashes before it has a hint. */
+const missed = (key: string, via: string, away: string, at: number): [number, object][] => [
+  [at, { crash: away }],
+  [at + 0.1, { write: `${key} = 1`, via }],
+  [at + 0.2, { crash: via }],
+  [at + 0.5, { restart: `${via} ${away}` }],
+]
+
+it('waits out a pause of a second', async () => {
+  const steps: [number, object][] = [
+    [1, { pause: 'n2 n3' }],
+    [1, { write: 'x = 1', via: 'n1' }],
+    [1.5, { write: 'y = 1', via: 'n1' }],
+    [2, { resume: 'n2 n3' }],
+  ]
+  expect((await play({ config: QUORUMS }, steps, 4)).outcomes).toEqual(['written', 'written'])
+})
+
+it('times out until servers count as down, and then refuses a write for good', async () => {
+  const steps: [number, object][] = [
+    [1, { crash: 'n2 n3' }],
+    [2, { write: 'x = 1', via: 'n1' }],
+    [5, { read: 'x', via: 'n1' }],
+    [21, { write: 'y = 1', via: 'n1' }],
+  ]
+  const { records, outcomes, held, story } = await play({ config: QUORUMS }, steps, 40)
+  expect(outcomes).toEqual(['unknown', 'failed', 'failed'])
+  expect(records.map((one) => Math.round((Number(one.return) - one.call) / 1e6))).toEqual([2, 5, 0])
+  expect(held('y')).toEqual(['–', '–', '–'])
+  expect(readRecords(history, records.slice(2)).operations).toEqual([])
+  expect(story.filter((text) => text.includes('unreachable'))).toHaveLength(2)
+})
+
+it('tells once that a server is unreachable, also in the simplified preset', async () => {
+  const { story } = await play({ preset: 'cassandra' }, [[1, { crash: 'n3' }]], 30)
+  expect(story.filter((text) => text.includes('unreachable'))).toHaveLength(2)
+})
+
+it('repairs nothing by itself or by a read at ONE, but does by a read that asks the old copy', async () => {
+  const steps: [number, object][] = [...missed('x', 'n1', 'n3', 1), [5, { read: 'x', via: 'n3' }]]
+  expect((await play({}, steps, 60)).held('x')).toEqual(['1', '1', '–'])
+  expect((await play({ config: QUORUMS }, steps, 6)).held('x')).toEqual(['1', '1', '1'])
+})
+
+it('asks the other owners if the one that it reads from is down', async () => {
+  const steps = ['n2', 'n3'].flatMap((id, i): [number, object][] => [
+    [1 + 2 * i, { crash: id }],
+    [1.1 + 2 * i, { read: 'x', via: 'n1' }],
+    [2 + 2 * i, { restart: id }],
+  ])
+  expect((await play({ config: QUORUMS }, steps, 5)).outcomes).toEqual(['read', 'read'])
+})
+
+it.each(['n1', 'n2', 'n3'])('makes all copies alike by a repair on %s', async (repair) => {
+  const steps: [number, object][] = [...missed('x', 'n1', 'n3', 1), ...missed('y', 'n3', 'n2', 2), [4, { repair }]]
+  const { held, story } = await play({}, steps, 6)
+  expect([...held('x'), ...held('y')].join('')).toBe('111111')
+  expect(story.at(-1)).toContain('has finished its repair')
+})
+
+it.each([2, 25])('fails a repair at %i s while an owner is down', async (at) => {
+  const steps: [number, object][] = [
+    [1, { crash: 'n3' }],
+    [at, { repair: 'n1' }],
+  ]
+  expect((await play({}, steps, 30)).story).toContain('n1’s repair fails, because n3 does not answer')
+})
+
+it('takes sites without copies for the zones of one data centre', async () => {
+  const writes = ['apples', 'mango', 'corn'].map((key, i): [number, object] => [
+    2 + i,
+    { write: `${key} = 1`, via: 'n3', client: 'B' },
+  ])
+  const zones = { sites: { A: 2, B: 2, C: 2 }, roundTrips: '2ms', config: QUORUMS }
+  expect((await play(zones, [[1, { crash: 'A' }], ...writes], 6)).outcomes).toEqual(['written', 'written', 'written'])
+})
+
+it('keeps its timeouts at any distance, and lets a client wait longer than its coordinator', async () => {
+  const far = { sites: { A: 3, B: 3 }, roundTrips: '200ms', copies: 3 }
+  expect((await play(far, [], 1)).config).toMatchObject({ requestTimeout: seconds(2), clientTimeout: seconds(6) })
+  const patient = { ...far, preset: 'cassandra', roundTrips: '40ms', config: { requestTimeout: '2s' } }
+  expect((await play(patient, [], 1)).config).toMatchObject({ clientTimeout: seconds(4) })
+})
