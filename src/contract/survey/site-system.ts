@@ -5,9 +5,12 @@ import type { LabTypes } from '../../kernel/types.ts'
 export interface SiteSystem<T extends LabTypes = LabTypes> {
   readonly name: string
   readonly says: string
-  readonly hasCopies?: true
+  /** Set if each site can have its own number of copies: the settings for sites that are zones of one data centre instead. */
+  readonly inZones?: object
   /** The first system of a lab that accepts a configuration names it. */
   accepts(config: T['config']): boolean
+  /** Whether these settings model it only roughly, as an earlier preset does. */
+  isSimplified?(config: T['config']): boolean
   /** The settings that choosing it changes, beside the timeouts that suit the distances. */
   readonly config: object
   readonly fields: readonly SystemField<T>[]
@@ -28,7 +31,9 @@ export const systemOf = (systems: readonly SiteSystem[], config: object): SiteSy
 
 /** Timeouts, counts and levels are the user's to choose. Other rules make it another system. */
 export function systemName(systems: readonly SiteSystem[], config: object): string {
-  const { name, config: rules } = systemOf(systems, config)
+  const system = systemOf(systems, config)
+  const { name, config: rules } = system
+  if (system.isSimplified?.(config)) return `${name}, simplified`
   const isChanged = Object.entries(config).some(
     ([key, value]) => typeof value !== 'number' && key in rules && value !== rules[key as keyof object],
   )

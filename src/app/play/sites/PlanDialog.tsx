@@ -18,6 +18,7 @@ import { useStore } from '../../core/store.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { changePlan, isRenaming } from './change-plan.ts'
 import { type Draft, draftOf, EXAMPLES, withNewSite } from './draft.ts'
+import { LeftOutLink } from './LeftOutLink.tsx'
 import { SiteFields, SystemFields, TripFields, whyNoMoreServers } from './PlanFields.tsx'
 import { type StageRun, useSiteSurvey, useStageRun } from './stage-run.ts'
 import { readForm, type SystemDraft } from './system-draft.ts'
@@ -109,7 +110,7 @@ function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSyste
             key={site.id}
             {...fields}
             site={site}
-            hasCopies={chosen.system.hasCopies === true}
+            hasCopies={plan.copies !== undefined}
             usualClient={usual(clientAt(place))}
             onRemove={() => setSites(draft.toSpliced(place, 1))}
           />
@@ -126,6 +127,7 @@ function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSyste
         <span className="dim" aria-live="polite">
           {isRenaming(stage.setup, next) ? 'New names keep your run.' : 'This plan starts the run again.'}
         </span>
+        <LeftOutLink />
         <Tool onClick={close}>Cancel</Tool>
         <Tool className="button primary" submits>
           Apply

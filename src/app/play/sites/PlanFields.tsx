@@ -1,5 +1,6 @@
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { MOST_SERVERS, pairsOf } from '../../../contract/sites/plan-problem.ts'
+import { copiesOf } from '../../../contract/sites/sites.ts'
 import type { SiteSystem } from '../../../contract/survey/site-system.ts'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Stepper } from '../../../ui/controls/Stepper.tsx'
@@ -27,8 +28,12 @@ interface SystemProps extends Pick<FieldsProps, 'marks'> {
   onChange(chosen: SystemDraft): void
 }
 
-export function SystemFields({ systems, chosen: { system, typed }, lab, config, onChange, marks }: SystemProps) {
-  const type = (key: string, text: string) => onChange({ system, typed: { ...typed, [key]: text } })
+const SITE_KINDS = ['Zones of one data centre', 'Data centres'].map((label, value) => ({ value, label }))
+
+export function SystemFields({ systems, chosen, lab, config, onChange, marks }: SystemProps) {
+  const { system, typed } = chosen
+  const areZones = copiesOf(config).length === 0
+  const type = (key: string, text: string) => onChange({ ...chosen, typed: { ...typed, [key]: text } })
   return (
     <fieldset className="plan-trips" aria-label="System and its settings">
       <div className="plan-system">
@@ -36,10 +41,25 @@ export function SystemFields({ systems, chosen: { system, typed }, lab, config, 
           label="System"
           options={systems.map(({ name }, value) => ({ value, label: name }))}
           value={systems.indexOf(system)}
-          onChange={(place) => onChange({ system: systems[place] ?? system, typed })}
+          onChange={(place) => onChange({ ...chosen, system: systems[place] ?? system })}
         />
         <span className="dim">{system.says}</span>
       </div>
+      {system.inZones && (
+        <div className="plan-system">
+          <Segments
+            label="The sites are"
+            options={SITE_KINDS}
+            value={areZones ? 0 : 1}
+            onChange={(kind) => onChange({ ...chosen, areZones: kind === 0 })}
+          />
+          <span className="dim">
+            {areZones
+              ? 'Each zone is a rack, and a local level counts the copies in all of them.'
+              : 'Each has its own copies, and a local level counts only those.'}
+          </span>
+        </div>
+      )}
       {system.fields.map((one) => {
         const { key, label, among } = one
         const usual = fieldText(lab, config, one)

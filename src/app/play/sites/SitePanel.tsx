@@ -9,6 +9,7 @@ import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
 import { changePlan } from './change-plan.ts'
+import { LeftOutLink } from './LeftOutLink.tsx'
 import { usePreviousPlan } from './previous-plan.ts'
 import { SITE_QUESTION, SiteTable } from './SiteTable.tsx'
 import { isTableRun, type StageRun, useSiteSurvey, useStageRun, useWatched } from './stage-run.ts'
@@ -72,6 +73,7 @@ function Panel(stage: StageRun) {
         <Tool popup="dialog" onClick={() => actions.openDialog('sites')}>
           System and sites…
         </Tool>
+        <LeftOutLink />
       </footer>
     </section>
   )

@@ -1,17 +1,26 @@
-import { toMs } from '../../../base/units.ts'
+import { ms, toMs } from '../../../base/units.ts'
 import { changeRefusal, configured, readFields, typedConfig } from '../../../contract/definition/config.ts'
+import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { withPlan } from '../../../contract/sites/plan.ts'
-import { longestRoundTrip } from '../../../contract/sites/sites.ts'
+import { copiesOf, longestRoundTrip } from '../../../contract/sites/sites.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
-import { type Draft, type DraftProblem, readDraft, timeOf } from './draft.ts'
+import { type Draft, type DraftProblem, readDraft, timeOf, tripText } from './draft.ts'
 
 export interface SystemDraft {
   system: SiteSystem
   /** By setting. The others follow the system and the distances. */
   typed: Readonly<Record<string, string>>
+  /** Whether the sites are zones of one data centre. Until the user says so, it follows the run or the distances. */
+  areZones?: boolean | undefined
 }
+
+/** Zones of one region are a millisecond or two apart. */
+const LONGEST_BETWEEN_ZONES = ms(5)
+
+const areNear = (draft: Draft): boolean =>
+  pairsOf(draft).every(({ a, b }) => (timeOf(tripText(draft, a, b).trim()) ?? Infinity) <= LONGEST_BETWEEN_ZONES)
 
 export function fieldText(lab: AnyLab, config: object, { key, among }: SiteSystem['fields'][number]): string {
   const value = typedConfig(lab, config)[key]
@@ -23,15 +32,20 @@ export function readForm(
   { lab, setup }: { lab: AnyLab; setup: Setup<LabTypes> },
   systems: readonly SiteSystem[],
   draft: Draft,
-  { system, typed }: SystemDraft,
+  { system, typed, areZones }: SystemDraft,
 ) {
-  const { plan, problem } = readDraft(lab, draft, setup.config, system.hasCopies)
+  const isNew = system !== systemOf(systems, setup.config)
+  const hadCopies = copiesOf(setup.config).length > 0
+  const hasCopies = system.inZones !== undefined && !(areZones ?? (isNew ? areNear(draft) : !hadCopies))
+  const { plan, problem } = readDraft(lab, draft, setup.config, hasCopies)
   const planned = withPlan<LabTypes>(lab, setup, plan)
   let { config } = planned
-  if (system !== systemOf(systems, setup.config)) {
+  // A simplified model needs its copies per site to be recognised, so zones get the real one.
+  if (isNew || (!hasCopies && system.isSimplified?.(config))) {
     const suited = lab.sites?.config(longestRoundTrip(planned), lab.defaults.config, {})
     config = configured(lab, config, { ...suited, ...system.config })
   }
+  if (!hasCopies && (isNew || hadCopies)) config = configured(lab, config, system.inZones)
   const problems: DraftProblem[] = []
   for (const field of system.fields) {
     const { key, label, among } = field

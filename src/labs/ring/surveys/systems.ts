@@ -1,10 +1,26 @@
-import { formatDuration, type Micros, seconds, type SiteSurvey } from '../../../kit/index.ts'
-import type { RingConfig } from '../protocol/config.ts'
+import { formatDuration, type Micros, SECOND, type SiteSurvey } from '../../../kit/index.ts'
+import { DEFAULT_CONFIG, type RingConfig } from '../protocol/config.ts'
 import { LEVELS, writesSeenByReads } from '../protocol/levels.ts'
+import { CASSANDRA_5 } from '../scripting/presets.ts'
 import type { Ring } from '../types.ts'
 
-const timeouts = (time: Micros) => ({ requestTimeout: time, clientTimeout: 2 * time })
-const TIMEOUT = { key: 'requestTimeout', label: 'Request timeout', also: timeouts }
+const TIMEOUT = {
+  key: 'requestTimeout',
+  label: 'Request timeout',
+  also: (time: Micros) => ({ clientTimeout: 2 * time }),
+}
+const WRITE_TIMEOUT = {
+  key: 'requestTimeout',
+  label: 'Write timeout',
+  also: (time: Micros, { readTimeout }: RingConfig) => ({ clientTimeout: Math.max(time, readTimeout) + SECOND }),
+}
+
+/** The usual values of the settings that Cassandra changes, apart from those that follow the distances. */
+const WITHOUT_CASSANDRA = Object.fromEntries(
+  Object.entries(DEFAULT_CONFIG).filter(
+    ([key]) => key in CASSANDRA_5 && !['sloppyQuorum', 'requestTimeout', 'clientTimeout'].includes(key),
+  ),
+)
 
 const warning = ({ requestTimeout }: RingConfig, roundTrip: Micros): string | null =>
   requestTimeout < 2 * roundTrip
@@ -18,20 +34,15 @@ const oldReads = (config: RingConfig): string | null =>
 export const systems: SiteSurvey<Ring>['systems'] = [
   {
     name: 'Cassandra',
-    says: 'Copies per site and consistency levels. The last write wins.',
-    hasCopies: true,
-    accepts: ({ copies }) => copies !== '',
-    config: {
-      hints: 'coordinator',
-      versions: 'lastWrite',
-      w: 'LOCAL_QUORUM',
-      r: 'LOCAL_QUORUM',
-      ...timeouts(seconds(2)),
-    },
+    says: 'Consistency levels and the defaults of Cassandra 5. The last write wins.',
+    inZones: { n: 3 },
+    accepts: ({ copies, downAfter }) => copies !== '' || downAfter > 0,
+    isSimplified: ({ downAfter }) => downAfter === 0,
+    config: { ...CASSANDRA_5, w: 'LOCAL_QUORUM', r: 'LOCAL_QUORUM' },
     fields: [
       { key: 'w', label: 'Write level', among: LEVELS },
       { key: 'r', label: 'Read level', among: LEVELS },
-      TIMEOUT,
+      WRITE_TIMEOUT,
     ],
     warning: (config, roundTrip) => warning(config, roundTrip) ?? oldReads(config),
   },
@@ -39,7 +50,7 @@ export const systems: SiteSurvey<Ring>['systems'] = [
     name: 'Dynamo',
     says: 'N copies, spread over the sites. Set N, W and R on the stage.',
     accepts: () => true,
-    config: { hints: 'next', versions: 'siblings', n: 3, w: 2, r: 2 },
+    config: { ...WITHOUT_CASSANDRA, n: 3, w: 2, r: 2 },
     fields: [TIMEOUT],
     warning,
   },

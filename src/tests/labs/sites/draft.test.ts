@@ -91,3 +91,20 @@ it('gives Cassandra copies per site and levels, and takes them away for Dynamo',
     problem: null,
   })
 })
+
+it('takes near sites for the zones of one data centre, unless the user says otherwise', () => {
+  const zones = must(EXAMPLES['Three zones of one region'], 'the example')
+  const setup = withPlan(ring, completeSetup(ring, {}), { ...read(REGIONS).plan, leaderIn: null })
+  const system = must(stores[0], 'Cassandra')
+  const apply = (from: typeof setup, draft: Draft, areZones?: boolean) =>
+    readForm({ lab: ring, setup: from }, stores, draft, { system, typed: {}, areZones }).next
+  const real = { downAfter: ms(18_000), antiEntropyInterval: 0, writeLevel: 'LOCAL_QUORUM' }
+  expect(apply(setup, zones).config).toMatchObject({ ...real, copies: '', n: 3, w: 2 })
+  expect(apply(setup, zones, false).config).toMatchObject({ ...real, copies: '1 1 1', w: 1 })
+  expect(apply(apply(setup, REGIONS) as typeof setup, REGIONS, true).config).toMatchObject({
+    ...real,
+    copies: '',
+    n: 3,
+    w: 2,
+  })
+})

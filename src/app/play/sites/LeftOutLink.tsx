@@ -1,0 +1,14 @@
+import { Tool } from '../../../ui/Tool.tsx'
+import { openManual } from '../../core/pages/open-manual.ts'
+
+/** Opens the manual's list of what the models of etcd and Cassandra leave out. */
+export const LeftOutLink = () => (
+  <Tool
+    className="link-button"
+    label="Left out of the model"
+    popup="dialog"
+    onClick={() => openManual('SURVEY', 'what-the-models-leave-out')}
+  >
+    Left out
+  </Tool>
+)
