@@ -290,3 +290,4 @@ export {
 } from '../contract/sites/sites.ts'
 export { siteFaults, siteNews, withSiteNews } from '../contract/situation/site-news.ts'
 export { atLiveSites, cableLinks, crashSite, isSiteDown, restartSite } from '../contract/sites/site-commands.ts'
+export { spelledWord } from '../contract/definition/config.ts'

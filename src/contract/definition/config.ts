@@ -1,3 +1,4 @@
+import { equivalentText, plainSpelling } from '../../base/other-names.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { formatDuration, parseDuration } from '../../base/units.ts'
 import type { LabTypes } from '../../kernel/types.ts'
@@ -18,9 +19,14 @@ export function typedConfig(lab: AnyLab, config: object): Record<string, unknown
   return typed
 }
 
-/** The word of this setting that a value spells, in any letter case. */
+/** The word that a value spells, as drivers write it too: `LocalQuorum`, `ConsistencyLevel.LOCAL_QUORUM`. */
+export function spelledWord<W extends string>(words: readonly W[] | undefined, value: unknown): W | undefined {
+  if (typeof value !== 'string' || value.length > 80) return undefined
+  return words?.find((word) => plainSpelling(word) === plainSpelling(value.replace(/^\w+\./, '')))
+}
+
 export const wordOf = ({ words }: Setting<never>, value: unknown): string | undefined =>
-  typeof value === 'string' ? words?.among.find((word) => word === value.toUpperCase()) : undefined
+  spelledWord(words?.among, value)
 
 export const orWords = ({ words }: Setting<never>): string => (words ? ` or one of ${words.among.join(', ')}` : '')
 
@@ -109,7 +115,10 @@ export function readFields(lab: AnyLab, fields: object): Result<Record<string, u
   for (const [key, value] of Object.entries(fields)) {
     const setting = lab.settings.find((candidate) => candidate.key === key)
     if (setting === undefined) {
-      return fail(`${key}: there is no such setting; expected one of ${lab.settings.map((s) => s.key).join(', ')}`)
+      const keys = lab.settings.map((one) => one.key)
+      return fail(
+        `${key}: there is no such setting${equivalentText(key, keys) || `; expected one of ${keys.join(', ')}`}`,
+      )
     }
     const read = readSetting(setting, value)
     if (!read.ok) return fail(`${key}: ${read.error}`)
@@ -123,6 +132,10 @@ function readSetting(setting: Setting<never>, value: unknown): Result<unknown> {
   const { kind } = setting
   const word = wordOf(setting, value)
   if (word !== undefined) return ok(word)
+  const missing = spelledWord(setting.words?.notModelled, value)
+  if (missing) return fail(`${missing} is not modelled; use a number${orWords(setting)}`)
+  if (kind.type === 'count' && typeof value === 'string' && /^\d{1,10}$/.test(value))
+    return fail(`expected a number, found the text “${value}”; leave out the quotes`)
   switch (kind.type) {
     case 'duration': {
       const read = readDuration(value)

@@ -359,7 +359,7 @@ export interface Setting<T extends LabTypes> {
     /** Up to `max` characters. Set by a scenario or the lab's tools; it has no field in the settings. */
     | { type: 'text'; max: number }
   /** Words that a count also takes. `protocol.configure` keeps the word in the field `keptIn`, and the count a number. */
-  words?: { among: readonly string[]; keptIn: keyof T['config'] & string }
+  words?: { among: readonly string[]; keptIn: keyof T['config'] & string; notModelled?: readonly string[] }
   /** Whether it can change during a run. Other settings need a new run. */
   live: boolean
   /** Whether it has an effect in this configuration. If not, the page hides it and the command line warns. */

@@ -1,3 +1,4 @@
+import { equivalentText } from '../../base/other-names.ts'
 import { parseDelay } from '../../base/typed/amounts.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -78,12 +79,13 @@ export function readScriptCommands(lab: AnyLab, said: ScriptCommand, world: Worl
   if (ofLab !== undefined) return asAction(readLabCommand(lab, ofLab, said, world))
   const verb = Object.keys(said).find((key) => isCommonVerb(key))
   if (verb === undefined) {
-    const verbs = [...COMMON_VERBS, ...lab.verbs.map(({ name }) => name)].join(', ')
+    const names = [...COMMON_VERBS, ...lab.verbs.map(({ name }) => name)]
+    const verbs = names.join(', ')
     const found = Object.keys(said)[0]
     return fail(
       found === undefined
         ? `expected one of ${verbs}, found an empty command`
-        : `unknown verb “${found}”; expected one of ${verbs}`,
+        : `unknown verb “${found}”${equivalentText(found, names) || `; expected one of ${verbs}`}`,
     )
   }
   const other = Object.keys(said).find((key) => key !== verb)

@@ -19,7 +19,7 @@ export function nameProblem(name: string, taken: readonly string[], aliases: rea
   if (sign) return `a name cannot contain ${signText(sign)}; use letters, digits, spaces and hyphens`
   // A condition has a name of several words in quotes, so brackets and “and” are safe in it.
   const words = name.replace(/ \((.+)\)$/, ' $1').replaceAll(' and ', ' ')
-  if (!NAME.test(words) && !IP_ADDRESS.test(name))
+  if (!NAME.test(words) && !IP_ADDRESS.test(name) && !isHostName(name))
     return `expected a name such as “us-east-1”, “EU (Paris)” or “10.0.1.23”, found “${name}”`
   const word =
     aliases.includes(name) || name in Object.prototype || name === 'prototype' ? name : GRAMMAR.exec(words)?.[1]
@@ -29,6 +29,9 @@ export function nameProblem(name: string, taken: readonly string[], aliases: rea
     ? `“${name}” is used twice; give each site, server and client a name that differs in more than letter case`
     : null
 }
+
+/** It may begin with a digit (RFC 1123 §2.1). Its last part may not, or `1.5s` would be a name. */
+const isHostName = (name: string): boolean => HOST_NAME.test(name) && /^\d.*\.[a-z][^.]*$/i.test(name)
 
 const signText = (sign: string): string =>
   /[\p{C}\p{Z}]/u.test(sign)

@@ -14,6 +14,9 @@ import {
 import { layoutOf, type SitePlan } from './plan.ts'
 import { readRoundTrips, type RoundTrips } from './round-trips.ts'
 
+/** Cassandra prints its numbers in quotes. */
+type Count = number | string
+
 /** A plan as people write it. */
 export interface PlanFields {
   /** For each site, its servers' names or their number. A text has one name, or several with commas. */
@@ -23,8 +26,8 @@ export interface PlanFields {
   clients?: Readonly<Record<string, string>> | undefined
   /** The site of the first leader. */
   leaderIn?: string | undefined
-  /** The copies of a key at each site, by site or as one number for each. */
-  copies?: number | Readonly<Record<string, number>> | undefined
+  /** The copies of a key at each site, by site or as one number for each. A keyspace's replication map will do. */
+  copies?: Count | readonly number[] | Readonly<Record<string, Count | null>> | undefined
 }
 
 export const PLAN_FIELDS = ['sites', 'roundTrips', 'clients', 'leaderIn', 'copies'] as const
@@ -87,20 +90,37 @@ function readServers(said: unknown): (string | null)[] | string {
   return `“${shown}” may be several servers or one; write [${shown.replaceAll(' ', ', ')}] or [${shown}]`
 }
 
+const countOf = (said: unknown): number | undefined =>
+  typeof said === 'number' ? said : typeof said === 'string' && /^\d+$/.test(said) ? Number(said) : undefined
+
 function readCopies(sites: readonly string[], said: unknown): number[] | PlanProblem {
-  if (typeof said === 'number') return sites.map(() => said)
+  const each = countOf(said)
+  if (each !== undefined) return sites.map(() => each)
   if (!isMapping(said)) return { path: ['copies'], text: `${COPIES_FORM}, ${foundText(said)}` }
   const copies: number[] = []
-  for (const [name, count] of Object.entries(said)) {
+  let others: number | undefined
+  for (const [name, value] of Object.entries(said)) {
     const site = findName(sites, name)
     const path = ['copies', name]
-    if (site < 0) return oneOf(path, sites, name)
+    const count = countOf(value)
+    if (site < 0 && name === 'class') {
+      if (typeof value === 'string' && value.endsWith('NetworkTopologyStrategy')) continue
+      return {
+        path,
+        text: `expected NetworkTopologyStrategy, ${foundText(value)}; without copies per site, use config.n`,
+      }
+    }
+    if (value === null && name.includes(':'))
+      return { path, text: `expected a space after the colon, as in “${name.slice(0, 80).replace(':', ': ')}”` }
+    if (site < 0 && name !== 'replication_factor') return oneOf(path, sites, name)
     if (site in copies) return { path, text: `${sites[site]} is named twice; keep one number` }
-    if (typeof count !== 'number') return { path, text: `expected a number, ${foundText(count)}` }
-    copies[site] = count
+    if (count === undefined) return { path, text: `expected a number, ${foundText(value)}` }
+    if (site < 0) others = count
+    else copies[site] = count
   }
-  const missing = sites.find((_, site) => !(site in copies))
-  return missing ? { path: ['copies'], text: `expected a number for ${missing} too; write 0 for no copies` } : copies
+  const missing = others === undefined && sites.find((_, site) => !(site in copies))
+  if (missing) return { path: ['copies'], text: `expected a number for ${missing} too; write 0 for no copies` }
+  return sites.map((_, site) => copies[site] ?? others ?? 0)
 }
 
 function readClients(lab: AnyLab, plan: SitePlan, said: unknown): (string | null)[] | PlanProblem {

@@ -1,5 +1,6 @@
 import { distance } from 'fastest-levenshtein'
 import * as v from 'valibot'
+import { equivalentText } from '../../base/other-names.ts'
 import { foundText, type Path } from './path.ts'
 
 /** An object with these fields and no others; the message names them. */
@@ -12,7 +13,7 @@ export function fields<const T extends v.ObjectEntries>(entries: T) {
 
 function unknownField(known: readonly string[], key: string): string {
   const meant = known.find((name) => isMisspelling(key, name))
-  return `expected one of ${known.join(', ')}, found the unknown field "${key.slice(0, 100)}"${meant ? `; did you mean ${meant}?` : ''}`
+  return `expected one of ${known.join(', ')}, found the unknown field "${key.slice(0, 100)}"${meant ? `; did you mean ${meant}?` : equivalentText(key, known)}`
 }
 
 /** In another case, with two letters swapped, or one letter off. */

@@ -85,7 +85,10 @@ const siteFields = {
   ),
   copies: v.optional(
     v.pipe(
-      v.union([v.number(), v.record(v.string(), v.number())], COPIES_FORM),
+      v.union(
+        [v.number(), text, v.array(v.number()), v.record(v.string(), v.nullable(v.union([v.number(), text])))],
+        COPIES_FORM,
+      ),
       v.description('The ring with sites: the copies of a key at each site. Their sum is n.'),
     ),
   ),

@@ -1,6 +1,7 @@
 import {
   act,
   idOf,
+  type KeySyntax,
   keyVerb,
   pairVerb,
   serverAt,
@@ -16,10 +17,13 @@ import type { Raft } from '../types.ts'
 import { aliases } from './aliases.ts'
 import { membershipVerbs } from './membership-verbs.ts'
 
+/** As in etcd's `/registry/pods/web`. */
+const keys: KeySyntax = { characters: '\\w/.-', says: 'letters a to z, digits, _, /, . or -' }
+
 /** The scenario verbs. `via` names the server to ask and `client` the client; both have defaults. */
 export const verbs: readonly Verb<Raft>[] = [
   pairVerb<Raft>(
-    { name: 'write', says: 'A client writes a key.', example: { write: 'x = 5', via: 'n1' } },
+    { name: 'write', says: 'A client writes a key.', example: { write: 'x = 5', via: 'n1' }, keys },
     (key, value) => ({ command: { type: 'put', key, value } }),
   ),
   keyVerb<Raft>(
@@ -27,6 +31,7 @@ export const verbs: readonly Verb<Raft>[] = [
       name: 'read',
       says: `A client reads a key; \`mode\` is one of ${READ_MODES.join(', ')}, if not as configured.`,
       example: { read: 'x', via: 'n2', mode: 'dirty' },
+      keys,
       options: ['mode'],
       check: ({ mode }) =>
         mode === undefined || isReadMode(mode)
@@ -36,10 +41,10 @@ export const verbs: readonly Verb<Raft>[] = [
     (key, { mode }) => ({ command: { type: 'get', key }, ...(isReadMode(mode) && { read: mode }) }),
   ),
   pairVerb<Raft>(
-    { name: 'append', says: 'A client appends to the value of a key.', example: { append: 'x = 5', via: 'n1' } },
+    { name: 'append', says: 'A client appends to the value of a key.', example: { append: 'x = 5', via: 'n1' }, keys },
     (key, value) => ({ command: { type: 'append', key, value } }),
   ),
-  keyVerb<Raft>({ name: 'delete', says: 'A client deletes a key.', example: { delete: 'x' } }, (key) => ({
+  keyVerb<Raft>({ name: 'delete', says: 'A client deletes a key.', example: { delete: 'x' }, keys }, (key) => ({
     command: { type: 'delete', key },
   })),
   swapVerb<Raft>(
@@ -47,6 +52,7 @@ export const verbs: readonly Verb<Raft>[] = [
       name: 'compareAndSwap',
       says: 'A client sets a key if it holds an expected value (`nothing`: if it is absent).',
       example: { compareAndSwap: 'x: 5 -> 6' },
+      keys,
     },
     (key, expected, value) => ({ command: { type: 'cas', key, expected, value } }),
   ),

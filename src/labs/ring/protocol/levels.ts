@@ -1,4 +1,4 @@
-import { copiesOf, type ProcessId } from '../../../kit/index.ts'
+import { copiesOf, type ProcessId, spelledWord } from '../../../kit/index.ts'
 import { acksNeeded, answersNeeded, type Level, type RingConfig } from './config.ts'
 
 export const LEVELS: readonly Level[] = ['ONE', 'LOCAL_ONE', 'QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM', 'ALL']
@@ -98,7 +98,7 @@ export function configure(config: RingConfig, change: Partial<Record<keyof RingC
   for (const use of ['w', 'r'] as const) {
     const field = LEVEL_FIELDS[use]
     const given = change[use]
-    if (typeof given === 'string') next[field] = levelNamed(given)
+    if (typeof given === 'string') next[field] = spelledWord(LEVELS, given) ?? ''
     else if (given !== undefined && !(field in change)) next[field] = ''
     const level = next[field]
     if (level)
@@ -109,5 +109,3 @@ export function configure(config: RingConfig, change: Partial<Record<keyof RingC
   }
   return next
 }
-
-const levelNamed = (word: string): Level | '' => LEVELS.find((level) => level === word.toUpperCase()) ?? ''

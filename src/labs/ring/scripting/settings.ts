@@ -32,7 +32,7 @@ const quorum = (key: Use) => ({
   told: (value: number | string) => `set ${key.toUpperCase()} to ${value}`,
   source: 'Dynamo §4.5; Cassandra, ConsistencyLevel',
   kind: count(1, 9),
-  words: { among: LEVELS, keptIn: LEVEL_FIELDS[key] },
+  words: { among: LEVELS, keptIn: LEVEL_FIELDS[key], notModelled: ['ANY', 'TWO', 'THREE', 'SERIAL', 'LOCAL_SERIAL'] },
   live: true,
   applies: isRing,
   refusal(config: RingConfig) {

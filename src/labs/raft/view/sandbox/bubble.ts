@@ -69,4 +69,4 @@ function openWords(client: ClientView, asked: ServerView, first: ServerView, vie
   }
 }
 
-const keyIn = (command: string): string | undefined => /^(?:read |delete )?(\w+)/.exec(command)?.[1]
+const keyIn = (command: string): string | undefined => /^(?:read |delete )?([\w/.-]+)/.exec(command)?.[1]

@@ -21,7 +21,7 @@ const MOST_LETTERS = 11
 const shorten = (text: string): string => (text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS - 1)}…` : text)
 
 /** `config = v41`, `config=v41`, `v41`: the key gives way before the value does. */
-const keepingValue = (text: string): string[] => [text, text.replace(' = ', '='), text.replace(/^\w+ = /, '')]
+const keepingValue = (text: string): string[] => [text, text.replace(' = ', '='), text.replace(/^\S+ = /, '')]
 
 export function requestWords({ text: request, reads, asking }: ClientView): Words | null {
   if (request === null) return null

@@ -38,17 +38,49 @@ it.each([
   [{ ...PLAN, copies: 4 }, 'setup.copies.B: expected 0 to 3'],
   [{ ...PLAN, copies: 1.5 }, 'setup.copies.A: expected 0 to 4'],
   [{ ...PLAN, copies: 0 }, 'at least one copy'],
-  [{ ...PLAN, copies: [3, 2] }, 'setup.copies'],
+  [{ ...PLAN, copies: [3, 2] }, 'found a list of 2'],
+  [{ ...PLAN, copies: { 'A:3': null } }, 'expected a space after the colon, as in “A: 3”'],
+  [{ ...PLAN, copies: { class: 'SimpleStrategy' } }, 'use config.n'],
+  [{ config: { w: '2' } }, 'leave out the quotes'],
+  [{ config: { W: 2 } }, 'did you mean w?'],
+  [{ config: { num_tokens: 16 } }, 'did you mean tokens?'],
+  [{ config: { consistency: 'ONE' } }, 'did you mean r and w?'],
   [{ ...PLAN, copies: { A: 3 } }, 'a number for B too'],
   [{ ...PLAN, copies: { A: 3, a: 2 } }, 'A is named twice'],
   [{ ...PLAN, copies: { A: 3, C: 2 } }, 'setup.copies.C: expected one of A, B'],
   [{ ...PLAN, config: { n: 3 } }, 'setup.config.n: the copies at the sites add up to 5'],
   [{ ...PLAN, config: { copies: '3 2' } }, 'setup.config.copies'],
-  [{ ...PLAN, config: { w: 'SERIAL' } }, 'setup.config.w: expected a whole number from 1 to 9 or one of ONE, '],
+  [{ ...PLAN, config: { w: 'SERIAL' } }, 'setup.config.w: SERIAL is not modelled; use a number or one of ONE, '],
+  [{ ...PLAN, config: { w: 'MOST' } }, 'setup.config.w: expected a whole number from 1 to 9 or one of ONE, '],
   [{ ...PLAN, copies: 1, config: { w: 3 } }, 'setup.config.w: w must not be above the 2 copies in setup.copies'],
 ])('refuses %j in a file and in the library', async (setup, error) => {
   await expect(play(setup)).rejects.toThrow(error)
   expect(() => completeSetup(lab, setup as PlannedSetup<Ring>)).toThrow(error)
+})
+
+it.each(['LocalQuorum', 'local quorum', 'LOCAL-QUORUM', 'ConsistencyLevel.LOCAL_QUORUM'])(
+  'reads the level %s',
+  async (w) => {
+    expect((await play({ config: { w } })).world.config).toMatchObject({ writeLevel: 'LOCAL_QUORUM', w: 2 })
+  },
+)
+
+it.each([
+  [{ class: 'org.apache.cassandra.locator.NetworkTopologyStrategy', A: '3', B: '2' }, '3 2'],
+  [{ class: 'NetworkTopologyStrategy', replication_factor: 3, B: 1 }, '3 1'],
+  ['2', '2 2'],
+])('reads the copies %j', async (copies, expected) => {
+  expect((await play({ ...PLAN, copies })).world.config).toMatchObject({ copies: expected })
+})
+
+it('names our word for a field or a verb of Cassandra', async () => {
+  await expect(play({ ...PLAN, replication: 3 })).rejects.toThrow('did you mean copies?')
+  await expect(play({}, { decommission: 'n1' })).rejects.toThrow('did you mean leave?')
+})
+
+it('takes a host name that begins with a digit', async () => {
+  const { world } = await play({ sites: { A: ['db', '1.db.example.com'] } }, { crash: '1.db.example.com' })
+  expect(world.status('n2')).toBe('down')
 })
 
 it('refuses an unknown level in a run file, and a change of the copies', () => {
