@@ -104,6 +104,7 @@ const cut =
     cutOff(side, context.world)
 const heal = ({ context }: Now): Command<LabTypes> => ({ type: 'mend', links: context.world.cuts })
 const leave = (process: ProcessId): Command<LabTypes> => ({ type: 'act', process, action: { type: 'leave' } })
+const repair: Command<LabTypes> = { type: 'act', process: 'n1', action: { type: 'repair' } }
 const writes = (client: ProcessId, via: ProcessId, value: string) =>
   asks(client, { type: 'put', key: 'mango', value, via })
 
@@ -219,6 +220,7 @@ const tests: RuleTests<RingLabView> = {
   },
   changed: { play: market('add-server', ms(30), 'add-server', LONG, leave('n2'), ms(30), 'add-server', LONG) },
   'earlier-write': { play: threeCopies('w=1', 'r=1', cut('n4', 'n1'), 'write', LONG, 'w=2', 'r=2') },
+  'operator-repair': { play: threeCopies(repair, LONG, on('crash', 'n2'), repair, LONG) },
   copying: { play: threeCopies() },
   conflict: {
     holds: (copy, now) =>

@@ -33,7 +33,6 @@ const OWN_REPAIR =
 export const COPY_RULES = [
   rule({
     id: 'operator-repair',
-    claim: 'certain',
     when({ repairer, view, context: { events, actedAt } }) {
       const end = linesOf(events, 'repairDone', 'repairFailed').find(
         ({ at, about }) => at >= actedAt && about[0] === repairer,
