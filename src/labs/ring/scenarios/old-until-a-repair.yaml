@@ -7,6 +7,7 @@ conclusion: Not always. n1 crashed before it kept a hint, and a read at ONE comp
 about: Cassandra has no anti-entropy in the background. Hints and read repair fix many old copies, but only nodetool repair fixes all.
 keywords: [nodetool repair, Cassandra stale replica, lost hint]
 topic: repair
+listed: 24
 seed: 1
 servers: 3
 setup:
