@@ -11,6 +11,11 @@ export interface SiteSurvey<T extends LabTypes = LabTypes> {
   /** A write by this site's client. */
   write(site: number, value: string, seed: number, world: World<T>): T['operation']
   isSaved(outcome: T['outcome']): boolean
+  /** Set if reads can fail where writes do not, or the reverse. */
+  readonly reads?: {
+    operation(site: number, seed: number, world: World<T>): T['operation']
+    isAnswered(outcome: T['outcome']): boolean
+  }
   /** The only servers that surely have a saved write, if writes can go on without all of them. */
   holders?(outcome: T['outcome']): readonly ProcessId[]
   /** Whether a saved write will be lost, because the servers that took it have been replaced. */
@@ -82,6 +87,7 @@ export function playOutage(
     saved > first || saved - (settled[site] ?? 0) > slack ? { first, saved } : [],
   )
   const failed = paused.filter(({ first, saved }) => saved > first)
+  const reads = readAt(run, survey, left)
   const costs = settled.map((time) => (time === undefined ? null : toMs(time)))
   return {
     value: costs.every((time) => time === null) ? null : toMs(Math.max(0, ...paused.map(({ saved }) => saved))),
@@ -93,8 +99,34 @@ export function playOutage(
       failedAfter: failed.length === 0 ? null : toMs(Math.max(...failed.map(({ first }) => first))),
       mayLose: [...before.values()].some(({ holders }) => holders?.every((id) => world.status(id) === 'down')),
       ...(doomed.length > 0 && { doomed }),
+      ...(reads && { reads }),
     },
   }
+}
+
+/** Lets these sites' clients read at once. After a timeout a client asks another server, so each may try again. */
+function readAt(run: SurveyRun<LabTypes>, survey: SiteSurvey, sites: readonly number[]) {
+  const { reads } = survey
+  if (reads === undefined) return undefined
+  const { setup, world } = run
+  const results = sites.map((site) => ({ site, tries: 0, isAnswered: false }))
+  const isDue = ({ site, tries, isAnswered }: (typeof results)[number]) =>
+    !isAnswered && tries <= serversAt(world, site).filter((id) => world.status(id) !== 'up').length
+  while (results.some(isDue)) {
+    const open = new Map(results.filter(isDue).map((one) => [clientAt(one.site), one]))
+    for (const [client, one] of open) {
+      one.tries++
+      run.act({ type: 'invoke', client, operation: reads.operation(one.site, setup.seed, world) })
+    }
+    run.until(['completed'], 2 * survey.timeouts(world.config).giveUp, (event) => {
+      if (event.type !== 'completed') return false
+      const one = open.get(event.process)
+      if (one) one.isAnswered = reads.isAnswered(event.outcome)
+      open.delete(event.process)
+      return open.size === 0
+    })
+  }
+  return results
 }
 
 /** How much two writes may differ without a timeout: by two round trips, each with a slow disk. */

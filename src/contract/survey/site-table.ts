@@ -11,6 +11,8 @@ export const SITE_SEEDS = { first: 1, last: 20 }
 export interface Outage {
   kind: 'none' | 'site' | 'cable' | 'server'
   name: string
+  /** Of a server: the name of its site. */
+  site?: string
   commands: readonly Command<LabTypes>[]
 }
 
@@ -31,12 +33,12 @@ export function outagesOf(world: Running & { cuts: readonly Link[] }, first: str
       ? [{ kind: 'cable', name: ends.map((end) => end?.name).join(' – '), commands: [{ type: 'cut', links }] }]
       : []
   })
-  const servers = sites
-    .flatMap(({ commands }) => (commands.length > 1 ? commands : []))
-    .map((crash): Outage => {
+  const servers = sites.flatMap(({ name: site, commands }) =>
+    (commands.length > 1 ? commands : []).map((crash): Outage => {
       const name = world.processes.find(({ id }) => id === crash.process)?.name ?? crash.process
-      return { kind: 'server', name, commands: [crash] }
-    })
+      return { kind: 'server', name, site, commands: [crash] }
+    }),
+  )
   return [
     { kind: 'none', name: first, commands: [] },
     ...sites.filter(({ commands }) => commands.length > 0).map((site): Outage => ({ kind: 'site', ...site })),
@@ -61,6 +63,8 @@ export interface SiteCell {
   runs: number
   /** The run to watch: one that failed, or else the median. */
   example: OutageRun
+  /** If reads are tried: in how many runs they were answered, and a run in which one failed, or else any. */
+  reads?: { answered: 'all' | 'some' | 'none'; count: number; example: OutageRun }
 }
 
 /** What an outage does, compared with none. The worst is first. */
@@ -68,6 +72,7 @@ const EFFECTS = [
   'dooms',
   'stops',
   'stopsSome',
+  'stopsReads',
   'loses',
   'elects',
   'failsFirst',
@@ -110,9 +115,30 @@ function cellsOf(all: readonly OutageRun[]): SiteRow['cells'] {
     const saved = times.length === 0 ? 'none' : times.length < runs.length ? 'some' : 'all'
     const example = runs.find(({ costs }) => costs[site] === (saved === 'all' ? middleOf(times) : null))
     const isDoomed = runs.some(({ outage }) => outage?.doomed?.includes(site))
-    return example ? { saved, times, runs: runs.length, example, ...(isDoomed && { isDoomed }) } : null
+    const reads = readsOf(runs, site)
+    return example
+      ? { saved, times, runs: runs.length, example, ...(isDoomed && { isDoomed }), ...(reads && { reads }) }
+      : null
   })
 }
+
+function readsOf(runs: readonly OutageRun[], site: number): SiteCell['reads'] {
+  const failed = runs.filter(({ outage }) => outage?.reads?.some((one) => one.site === site && !one.isAnswered))
+  const example = failed[0] ?? runs[0]
+  if (example?.outage?.reads === undefined) return undefined
+  const count = runs.length - failed.length
+  return { answered: count === 0 ? 'none' : count < runs.length ? 'some' : 'all', count, example }
+}
+
+/** A cell's reads, if they fare otherwise than its writes. */
+export const otherReads = ({ reads, saved }: SiteCell): SiteCell['reads'] =>
+  reads?.answered === saved ? undefined : reads
+
+const RANKS = { none: 0, some: 1, all: 2 }
+
+/** Whether reads fail at a site where writes do better. */
+export const hasWorseReads = ({ cells }: Pick<SiteRow, 'cells'>): boolean =>
+  cells.some((cell) => cell?.reads && RANKS[cell.reads.answered] < RANKS[cell.saved])
 
 /** Disks alone make no such difference between two medians, in milliseconds. */
 export const isSlower = (cell: SiteCell, other: SiteCell): boolean =>
@@ -121,9 +147,12 @@ export const isSlower = (cell: SiteCell, other: SiteCell): boolean =>
 function effectOf(row: Omit<SiteRow, 'effect'>, now: SiteRow['cells']): SiteRow['effect'] {
   const somewhere = (test: (cell: SiteCell, before: SiteCell) => boolean) =>
     row.cells.some((cell, site) => cell && now[site] && test(cell, now[site]))
-  if (areAll('none', row)) return areAll('none', { cells: now }) ? 'nothing' : 'stops'
+  const stopsReads = somewhere((cell, before) => (cell.reads?.count ?? 0) < (before.reads?.count ?? 0))
+  if (areAll('none', row) && areAll('none', { cells: now })) return stopsReads ? 'stopsReads' : 'nothing'
+  if (areAll('none', row)) return 'stops'
   if (keepsAny(now) && !keepsAny(row.cells)) return 'dooms'
   if (somewhere((cell, before) => cell.times.length < before.times.length)) return 'stopsSome'
+  if (stopsReads) return 'stopsReads'
   if (mayLose(row)) return 'loses'
   if (row.runs.some(({ outage }) => outage?.newLeader)) return 'elects'
   if (row.runs.some(({ outage }) => outage?.failedAfter)) return 'failsFirst'
@@ -147,9 +176,12 @@ export function folded(rows: readonly SiteRow[]): SiteRow[] {
   return [...rows.slice(0, 1), ...groups]
 }
 
+const otherReadsKey = ({ cells }: SiteRow): string => cells.map((cell) => cell && otherReads(cell)?.answered).join()
+
 const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   one.effect === other.effect &&
   mayLose(one) === mayLose(other) &&
+  (one.effect === 'nothing' || otherReadsKey(one) === otherReadsKey(other)) &&
   // Other servers can win after a site's failure than after a server's or a cable's.
   (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
   (one.effect === 'nothing' ||

@@ -4,7 +4,17 @@ import type { LabTypes, Setup } from '../../kernel/types.ts'
 import { orList } from '../narration/why-words.ts'
 import { rangeText } from './comparisons.ts'
 import type { SiteSurvey } from './outage.ts'
-import { areAll, mayLose, middleOf, type Outage, type OutageRun, type SiteCell, type SiteRow } from './site-table.ts'
+import {
+  areAll,
+  hasWorseReads,
+  mayLose,
+  middleOf,
+  otherReads,
+  type Outage,
+  type OutageRun,
+  type SiteCell,
+  type SiteRow,
+} from './site-table.ts'
 
 /** `Dublin, n1 or the cable Dublin – Paris fails`. Given `all`, it says `any server` where it can. */
 export function failsText(some: readonly Outage[], all: readonly Outage[] = []): string {
@@ -35,7 +45,16 @@ export const pauseText = (millis: number): string =>
 export const timesText = (times: readonly number[]): string =>
   `${[...new Set([times[0], times.at(-1)].map((time = 0) => (time < 1 ? Number(time.toFixed(1)) : Math.round(time))))].join('–')} ms`
 
-export function cellText({ saved, times, runs, isDoomed }: SiteCell): string {
+/** Empty if reads fare as writes do. */
+export function readsText(cell: SiteCell): string {
+  const reads = otherReads(cell)
+  if (reads === undefined) return ''
+  return { all: 'reads go on', some: 'some reads stop', none: 'reads stop' }[reads.answered]
+}
+
+export const cellText = (cell: SiteCell): string => [writesText(cell), readsText(cell)].filter(Boolean).join('; ')
+
+function writesText({ saved, times, runs, isDoomed }: SiteCell): string {
   if (isDoomed) return `acknowledged in ${timesText(times)}, but will be lost`
   return saved === 'none'
     ? 'stopped'
@@ -79,6 +98,9 @@ export function delaysOf({ runs, outages }: SiteRow) {
   ]
 }
 
+export const answersNoRead = ({ cells }: Pick<SiteRow, 'cells'>): boolean =>
+  cells.every((cell) => cell === null || cell.reads?.answered === 'none')
+
 /** All rows, before they are folded, in a few sentences with the worst first. */
 export function siteVerdict([now, ...rows]: readonly SiteRow[]): string {
   const already = 'even if nothing more fails.'
@@ -94,6 +116,9 @@ export function siteVerdict([now, ...rows]: readonly SiteRow[]): string {
     areAll('all', now) ? '' : `Some writes fail ${already}`,
     tell('Writes stop', ({ effect }) => effect === 'stops'),
     tell('Some writes stop', ({ effect }) => effect === 'stopsSome'),
+    hasWorseReads(now) ? `Some reads fail ${already}` : '',
+    tell('Reads stop', (row) => !hasWorseReads(now) && hasWorseReads(row) && answersNoRead(row)),
+    tell('Some reads stop', (row) => !hasWorseReads(now) && hasWorseReads(row) && !answersNoRead(row)),
     tell('Saved writes may be lost', mayLose),
   ]
   const longest = rows.flatMap(({ runs }) => runs).reduce((most, { value }) => Math.max(most, value ?? 0), 0)
@@ -101,39 +126,6 @@ export function siteVerdict([now, ...rows]: readonly SiteRow[]): string {
   const pause = longest > 0 ? `, after a pause. The longest in ${runs} was ${pauseText(longest)}` : ''
   const kinds = orList([...new Set(all.map(({ kind }) => kind))])
   return harms.filter(Boolean).join(' ') || `Writes go on if any one ${kinds} fails${pause}.`
-}
-
-/** The harms that a change of plan brings, and then those that it ends. */
-export function harmsChanged(before: readonly SiteRow[], after: readonly SiteRow[]): string[] {
-  const stops = (row: SiteRow) => !areAll('all', row)
-  function tell(what: string, test: (is: SiteRow, was?: SiteRow) => boolean | undefined) {
-    const some = after
-      .filter((is) =>
-        test(
-          is,
-          before.find((was) => was.outages[0]?.name === is.outages[0]?.name),
-        ),
-      )
-      .flatMap(({ outages }) => outages)
-    if (some.length === 0) return []
-    return [
-      `${what} ${
-        some[0]?.kind === 'none'
-          ? 'as things are'
-          : `if ${failsText(
-              some,
-              after.flatMap(({ outages }) => outages),
-            )}`
-      }.`,
-    ]
-  }
-  return [
-    ...tell('✕ Worse: writes stop', (is, was) => areAll('none', is) && !(was && areAll('none', was))),
-    ...tell('✕ Worse: some writes stop', (is, was) => stops(is) && !areAll('none', is) && !(was && stops(was))),
-    ...tell('✕ Worse: saved writes may be lost', (is, was) => mayLose(is) && !(was && mayLose(was))),
-    ...tell('✓ Better: writes go on', (is, was) => was && stops(was) && !stops(is)),
-    ...tell('✓ Better: saved writes survive', (is, was) => was && mayLose(was) && !mayLose(is)),
-  ]
 }
 
 /** The lab's theory, the disk's time, and what each run does. */
@@ -148,5 +140,8 @@ export function siteReasons(survey: SiteSurvey, setup: Setup<LabTypes>): string[
     ...survey.why(setup),
     `A disk takes ${disk} to store a write.${loss > 0 ? ` Packet loss is ${Number((100 * loss).toFixed(4))}%.` : ''}`,
     'Each run lets the cluster settle. Then one thing fails, and at that moment each site’s client sends its first write, which it repeats if it fails. A row gives the median and the worst of these delays; more runs may find a longer one. Later each client writes once more, which gives its cell. A client fails with its site. Stopped is not lost: the servers keep their disks.',
+    ...(survey.reads
+      ? ['Last, each client reads. A cell names its reads only if they fare otherwise than its writes.']
+      : []),
   ]
 }

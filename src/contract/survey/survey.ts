@@ -143,6 +143,8 @@ export interface Measurement {
     mayLose: boolean
     /** The sites whose later write was acknowledged, but will be lost. Absent if there are none. */
     doomed?: readonly number[]
+    /** The read that each site's client makes last, if the lab tries reads. */
+    reads?: readonly { site: number; tries: number; isAnswered: boolean }[]
   }
 }
 

@@ -1,7 +1,7 @@
-import { folded, mayLose, type SiteCell, type SiteRow } from '../../../contract/survey/site-table.ts'
-import { cellText, delaysOf, MAY_LOSE, rowName, timesText } from '../../../contract/survey/site-words.ts'
+import { folded, mayLose, otherReads, type SiteCell, type SiteRow } from '../../../contract/survey/site-table.ts'
+import { cellText, delaysOf, MAY_LOSE, readsText, rowName, timesText } from '../../../contract/survey/site-words.ts'
 import type { StageRun } from './stage-run.ts'
-import { watchDelay, watchWrite } from './watch.ts'
+import { watchDelay, watchRead, watchWrite } from './watch.ts'
 import './site-panel.css'
 
 export const SITE_QUESTION = 'What can I still afford to lose?'
@@ -43,7 +43,7 @@ export function SiteTable({ stage, rows, system, mayWatch = false, watched }: Pr
         const isHarmless = i > 0 && row.effect === 'nothing'
         const note =
           i === 0
-            ? `writes${system ? ` in ${system}` : ''}; reads are not tried`
+            ? `writes${system ? ` in ${system}` : ''}; ${row.runs[0]?.outage?.reads ? 'reads where they differ' : 'reads are not tried'}`
             : isHarmless && 'no worse at any running site'
         return (
           <tbody key={row.outages[0]?.name} aria-current={row.outages.some((one) => one.name === watched) || undefined}>
@@ -121,6 +121,7 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
       {stage.setup.sites?.map(({ name: from }, site) => {
         const cell = row.cells[site]
         if (!cell) return <td key={from}>down</td>
+        const reads = otherReads(cell)
         return (
           <td key={from}>
             <button
@@ -135,6 +136,20 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               <strong>{cell.isDoomed ? '✕ will be lost' : markOf(cell, stage)}</strong>{' '}
               {cell.saved === 'all' && !cell.isDoomed && timesText(cell.times)}
             </button>
+            {reads && (
+              <button
+                type="button"
+                className="outages-cell"
+                disabled={!mayWatch}
+                data-saved={reads.answered}
+                aria-label={`${name}, from ${from}: ${readsText(cell)}`}
+                onClick={() => watchRead(stage, reads.example, site)}
+              >
+                <strong>
+                  {reads.answered === 'all' ? '✓' : '✕'} {readsText(cell)}
+                </strong>
+              </button>
+            )}
           </td>
         )
       })}

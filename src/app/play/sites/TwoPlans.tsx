@@ -3,24 +3,25 @@ import { formatDuration } from '../../../base/units.ts'
 import { same } from '../../../check/plain.ts'
 import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { copiesOf, serversAt } from '../../../contract/sites/sites.ts'
+import { harmsChanged, type MatchedRow, matchedRows } from '../../../contract/survey/site-plans.ts'
 import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
 import { allUp, isSlower, middleOf, outagesOf } from '../../../contract/survey/site-table.ts'
-import { harmsChanged, siteVerdict, timesText } from '../../../contract/survey/site-words.ts'
+import { timesText } from '../../../contract/survey/site-words.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { changePlan } from './change-plan.ts'
 import { usePreviousPlan } from './previous-plan.ts'
-import { SiteTable } from './SiteTable.tsx'
 import { type StageRun, useSiteSurvey, useStageRun } from './stage-run.ts'
 import { fieldText } from './system-draft.ts'
 import { useSiteRuns } from './use-site-runs.ts'
+import './site-panel.css'
 
 type Setup = StageRun['setup']
 type Side = ReturnType<typeof useSide>
 
-/** The tables of the previous plan and the present one. */
+/** What each failure does to the previous plan and to the present one. */
 export function TwoPlans() {
   const stage = useStageRun()
   const previous = usePreviousPlan()
@@ -42,25 +43,40 @@ function Both({ stage, previous }: { stage: StageRun; previous: Setup }) {
     actions.openDialog(null)
     willOpen(changePlan(stage, previous))
   }
+  const [was, is] = [before, after].map(
+    ({ stage: { setup }, rows }) => rows && { sites: setup.sites?.map(({ name }) => name) ?? [], rows },
+  )
+  const matched = was && is ? matchedRows(was, is) : null
+  const problem = before.problem ?? after.problem
   return (
     <>
       <div role="status">
-        {before.rows &&
-          after.rows &&
-          harmsChanged(before.rows, after.rows).map((text) => (
-            <p key={text}>
-              <strong>{text}</strong>
-            </p>
-          ))}
-        <p>{timesChanged(before, after)}</p>
+        {harmsChanged(matched ?? []).map((text) => (
+          <p key={text}>
+            <strong>{text}</strong>
+          </p>
+        ))}
+        <p>{matched ? timesChanged(before, after) : (problem ?? 'Trying each site, cable and server…')}</p>
       </div>
-      <div className="two-tables">
-        <Plan title="Previous plan" side={before} other={after}>
-          <Tool className="link-button" onClick={goBack}>
-            Go back to it
-          </Tool>
-        </Plan>
-        <Plan title="This plan" side={after} other={before} />
+      <div className="outages">
+        <table aria-label="Each failure in both plans" aria-busy={matched === null}>
+          <thead>
+            <tr>
+              <td />
+              <PlanHead title="Previous plan" side={before} other={after}>
+                <Tool className="link-button" onClick={goBack}>
+                  Go back to it
+                </Tool>
+              </PlanHead>
+              <PlanHead title="This plan" side={after} other={before} />
+            </tr>
+          </thead>
+          <tbody>
+            {matched?.map((row) => (
+              <Failure key={row.name} {...row} />
+            ))}
+          </tbody>
+        </table>
       </div>
     </>
   )
@@ -78,26 +94,43 @@ function useSide({ lab, run, outages }: StageRun, setup: Setup, hasFaults: boole
   return { stage, facts: survey ? factsOf(stage, systemOf(survey.systems, setup.config)) : [], ...useSiteRuns(stage) }
 }
 
-function Plan({ title, side, other, children }: { title: string; side: Side; other: Side; children?: ReactNode }) {
-  const { stage, rows, problem, facts } = side
+function PlanHead({ title, side, other, children }: { title: string; side: Side; other: Side; children?: ReactNode }) {
   return (
-    <section className="outages" aria-label={title}>
-      <header>
-        <h3>{title}</h3>
-        {children}
-      </header>
+    <th scope="col">
+      <strong>{title}</strong> {children}
       <p className="plan-facts">
-        {facts
+        {side.facts
           .filter((fact) => !other.facts.includes(fact))
           .map((fact) => (
             <span key={fact}>{fact} </span>
           ))}
       </p>
-      <p>
-        <strong>{rows ? siteVerdict(rows) : problem}</strong>
-      </p>
-      <SiteTable {...{ stage, rows }} />
-    </section>
+    </th>
+  )
+}
+
+const toneOf = (harm: string): string =>
+  harm === 'none' ? 'all' : harm === 'stops' || harm === 'stopsReads' ? 'none' : 'some'
+
+function Failure({ name, sides: [was, is] }: MatchedRow) {
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      {Object.entries({ was, is }).map(([plan, side]) => (
+        <td key={plan}>
+          {side ? (
+            <span className="outages-cell" data-saved={toneOf(side.harm)}>
+              <strong>
+                {side.harm === 'none' ? '✓' : '✕'} {side.text}
+              </strong>{' '}
+              {side.delays.join('; ')}
+            </span>
+          ) : (
+            'not in this plan'
+          )}
+        </td>
+      ))}
+    </tr>
   )
 }
 

@@ -25,11 +25,21 @@ export function backToOwnRun(): void {
   if (isWatching()) restore()
 }
 
+/** The places of a site's requests among a run's commands. Its reads come last. */
+const requestsOf = ({ commands }: OutageRun, site: number): number[] =>
+  commands.flatMap(({ command }, i) => (command.type === 'invoke' && command.client === clientAt(site) ? i : []))
+
+const readOf = ({ outage }: OutageRun, site: number) => outage?.reads?.find((one) => one.site === site)
+
+export function watchRead(stage: StageRun, dot: OutageRun, site: number): void {
+  const last = requestsOf(dot, site).at(-1) ?? 0
+  const about = `a read from ${stage.run.setup.sites?.[site]?.name} ${readOf(dot, site)?.isAnswered ? 'is answered' : 'fails'}.`
+  watch(stage, { ...dot, commands: dot.commands.slice(0, last + 1) }, last, about)
+}
+
 /** Plays the write that a cell has timed. The outage is earlier in the same run. */
 export function watchWrite(stage: StageRun, dot: OutageRun, site: number): void {
-  const last = dot.commands.findLastIndex(
-    ({ command }) => command.type === 'invoke' && command.client === clientAt(site),
-  )
+  const last = requestsOf(dot, site).at(-1 - (readOf(dot, site)?.tries ?? 0)) ?? 0
   const time = dot.costs[site] ?? null
   const outcome = time === null ? 'not saved' : `saved in ${Math.round(time)} ms`
   const about = `a write from ${stage.run.setup.sites?.[site]?.name} is ${outcome}.`

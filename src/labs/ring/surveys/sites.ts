@@ -1,7 +1,7 @@
 import { formatDuration, type SiteSurvey, siteOf, type World } from '../../../kit/index.ts'
 import { levelRule } from '../narration/level-words.ts'
 import { isSloppy } from '../protocol/config.ts'
-import { quotasOf, unmet } from '../protocol/levels.ts'
+import { quotasOf, unmet, type Use } from '../protocol/levels.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
 import { commonView } from '../view-model/cluster.ts'
 import type { Ring } from '../types.ts'
@@ -33,19 +33,23 @@ function ownerSets(world: World<Ring>) {
 }
 
 /** A key with too few owners in reach, if the usual keys would all miss that. */
-function rareKey(world: World<Ring>, site: number): string | undefined {
+function rareKey(world: World<Ring>, site: number, use: Use): string | undefined {
   const isNear = (id: string) => world.status(id) === 'up' && !world.isCut(`c${site + 1}`, id)
-  const quotas = quotasOf(world.config, 'w', site)
+  const quotas = quotasOf(world.config, use, site)
   const short = ownerSets(world).find(({ owners }) => unmet(quotas, owners.filter(isNear), (id) => siteOf(world, id)))
   return short && !KEYS.includes(short.key) ? short.key : undefined
 }
 
+const keyOf = (site: number, seed: number, world: World<Ring>, use: Use): string =>
+  (seed === 1 && rareKey(world, site, use)) || (KEYS[(seed + site) % KEYS.length] as string)
+
 export const siteSurvey: SiteSurvey<Ring> = {
-  write: (site, value, seed, world) => ({
-    type: 'put',
-    key: (seed === 1 && rareKey(world, site)) || (KEYS[(seed + site) % KEYS.length] as string),
-    value: `${value}kg`,
-  }),
+  write: (site, value, seed, world) => ({ type: 'put', key: keyOf(site, seed, world, 'w'), value: `${value}kg` }),
+  reads: {
+    // The same key as the write, unless a rare one fails.
+    operation: (site, seed, world) => ({ type: 'get', key: keyOf(site, seed, world, 'r') }),
+    isAnswered: ({ type }) => type === 'read',
+  },
   isSaved: ({ type }) => type === 'written',
   holders: (outcome) => (outcome.type === 'written' ? outcome.acks : []),
   systems,
@@ -54,6 +58,7 @@ export const siteSurvey: SiteSurvey<Ring> = {
     config.writeLevel
       ? `At ${config.writeLevel}, a write waits for ${levelRule(config, 'w')}. A server at the client’s site coordinates it.`
       : `A write is saved when W = ${config.w} of its key’s N = ${config.n} owners have it${isSloppy(config) ? ', or servers that stand in for them' : ''}. A server that does not own the key passes the write to the nearest owner, and after ${formatDuration(config.replicaTimeout)} of silence to the next.`,
-    `A coordinator gives up after ${formatDuration(config.requestTimeout)}, and a client after ${formatDuration(config.clientTimeout)}; only then does it leave a dead server, which a real driver may notice sooner. Owners differ from key to key, so the runs take turns with ${KEYS.length} keys. A saved write may be lost if all servers that confirmed it fail for good before another has it.`,
+    `A coordinator gives up a write after ${formatDuration(config.requestTimeout)}, and a client after ${formatDuration(config.clientTimeout)}; only then does it leave a dead server, which a real driver may notice sooner. Owners differ from key to key, so the runs take turns with ${KEYS.length} keys. A saved write may be lost if all servers that confirmed it fail for good before another has it.`,
+    'A server here syncs its disk before each confirmation, so a power cut loses no saved write. That is not Cassandra’s default: it confirms at once, and syncs every 10 s.',
   ],
 }

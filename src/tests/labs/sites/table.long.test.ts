@@ -7,8 +7,9 @@ import { freshRun } from '../../../contract/definition/setup.ts'
 import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { cableLinks } from '../../../contract/sites/site-commands.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
+import { harmsChanged, matchedRows } from '../../../contract/survey/site-plans.ts'
 import { folded, mayLose, type Outage, outagesOf, siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
-import { delaysOf, harmsChanged, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
+import { delaysOf, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { surveyPlayer } from '../../../engine/survey/play.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
@@ -213,8 +214,11 @@ const ETCD = completeSetup(raft, { ...ZONES, leaderIn: 'A', config: ETCD_RULES }
 it('with a server down for maintenance, the site that must not fail comes first', async () => {
   const healthy = await tableOf(raft, ETCD)
   const rows = await tableOf(raft, ETCD, [crash('n3')])
-  expect(harmsChanged(healthy, rows)).toEqual(['✕ Worse: writes stop if A fails.'])
-  expect(harmsChanged(rows, healthy)).toEqual(['✓ Better: writes go on if A fails.'])
+  const sites = ['A', 'B', 'C']
+  const changes = (was: typeof rows, is: typeof rows) =>
+    harmsChanged(matchedRows({ sites, rows: was }, { sites, rows: is }))
+  expect(changes(healthy, rows)[0]).toBe('✕ Worse: writes stop if A fails.')
+  expect(changes(rows, healthy)[0]).toBe('✓ Better: writes go on if A fails.')
   expect(
     folded(rows)
       .slice(0, 2)
@@ -296,4 +300,23 @@ it.each<AnyLab>([raft, ring])('a run of the table of $id plays again with the sa
       if (time !== null) expect(toMs(Number(last.return) - last.call)).toBe(time)
     }
   }
+})
+
+it('leads with the region that a new plan survives, and does not count a client that is new', async () => {
+  const tableFor = async (sites: Record<string, number>) => ({
+    sites: Object.keys(sites),
+    rows: await tableOf(raft, completeSetup(raft, { sites, roundTrips: '60ms', leaderIn: 'A', config: ETCD_RULES })),
+  })
+  const rows = matchedRows(await tableFor({ A: 3, B: 2 }), await tableFor({ A: 2, B: 2, C: 1 }))
+  expect(harmsChanged(rows)[0]).toBe('✓ Better: writes go on if A fails.')
+  expect(harmsChanged(rows).join()).not.toContain('Worse')
+  expect(rows[0]).toMatchObject({ name: 'A fails', sides: [{ text: 'writes stop' }, { text: 'writes go on' }] })
+  expect(rows.find(({ name }) => name === 'C fails')?.sides[0]).toBeUndefined()
+})
+
+it('shows reads that stop where writes go on', async () => {
+  const plan = { sites: { A: 3, B: 3 }, roundTrips: '80ms', copies: 3 }
+  const rows = await tableOf(ring, cassandra(plan, 'LOCAL_QUORUM', { r: 'QUORUM' }))
+  expect(siteVerdict(rows)).toMatch(/^Reads stop if A, B or the cable A – B fails\./)
+  expect(rows[1]?.cells[1]).toMatchObject({ saved: 'all', reads: { answered: 'none' } })
 })
