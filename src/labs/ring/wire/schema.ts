@@ -122,6 +122,7 @@ export const schema: Schema = {
     { name: "depth", number: 2, type: "int64" },
     { name: "nodes", number: 3, type: "int64", repeated: true },
     { name: "hashes", number: 4, type: "sint64", repeated: true },
+    { name: "mustAnswer", number: 5, type: "bool", absent: "undefined" },
   ] },
   Exchange: { kind: "record", tag: "Exchange", fields: [
     { name: "request", number: 1, type: "string" },
@@ -190,6 +191,7 @@ export const schema: Schema = {
     { name: "alive", number: 2, type: "int64" },
     { name: "site", number: 3, type: "int64", absent: "undefined" },
     { name: "need", number: 4, type: "int64" },
+    { name: "isFinal", number: 5, type: "bool", absent: "undefined" },
   ] },
   UnavailableLevel: { kind: "enum", values: ["ALL", "EACH_QUORUM", "LOCAL_ONE", "LOCAL_QUORUM", "ONE", "QUORUM"] },
   ViewEntry: { kind: "entry", fields: [
