@@ -1,3 +1,4 @@
+import { equivalentText } from '../../base/other-names.ts'
 import type { Distribution } from '../../base/random.ts'
 import { shortened } from '../../base/result.ts'
 import type { Commands } from '../../kernel/simulation.ts'
@@ -122,8 +123,10 @@ function completeConfig<T extends LabTypes>(lab: Lab<T>, { config = {}, copies, 
 
 function expectKnown(path: string, known: readonly string[], given: object): void {
   const unknown = Object.keys(given).find((key) => !known.includes(key))
-  if (unknown !== undefined)
-    throw new RangeError(shortened(`${path}: expected one of ${known.join(', ')}, found “${unknown}”`))
+  if (unknown === undefined) return
+  const hint = equivalentText(unknown, known)
+  const expected = hint ? 'there is no such field' : `expected one of ${known.join(', ')}`
+  throw new RangeError(shortened(`${path}: ${expected}, found “${unknown}”${hint}`))
 }
 
 const definedIn = (value: object): [string, unknown][] => Object.entries(value).filter(([, one]) => one !== undefined)

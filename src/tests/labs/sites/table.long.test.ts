@@ -48,6 +48,7 @@ function randomPlan(seed: number) {
 }
 
 type Commands = Outage['commands']
+const isRead = (operation: unknown) => (operation as { type?: string }).type === 'get'
 const crash = (process: string) => ({ type: 'crash', process }) as const
 
 /** The table after these commands, which follow each other after `gap`. */
@@ -120,7 +121,7 @@ async function expectRing(
         near &&
         runs.filter(({ commands }) => {
           const writes = commands.flatMap(({ command: one }) =>
-            one.type === 'invoke' && one.client === clientAt(site) ? one : [],
+            one.type === 'invoke' && one.client === clientAt(site) && !isRead(one.operation) ? one : [],
           )
           const { key } = must(writes.at(-1), 'a write').operation as { key: string }
           return isSaved(clockwise(key, homes, setup.config), near, site)
@@ -276,7 +277,9 @@ it('in a split brain, says that the old cluster’s writes will be lost, and tha
   const force = { type: 'act', process: 'n4', action: { type: 'forceNewCluster' } } as const
   const rows = await tableOf(raft, setup, [{ type: 'cut', links: cableLinks(setup, 0, 1) }, force], 2, SECOND)
   expect(rows[0]?.cells.map((cell) => cell?.isDoomed)).toEqual([true, undefined])
-  expect(siteVerdict(rows)).toMatch(/^Some acknowledged writes will be lost .* No new write is kept if West or n4 fails/)
+  expect(siteVerdict(rows)).toMatch(
+    /^Some acknowledged writes will be lost .* No new write is kept if West or n4 fails/,
+  )
 })
 
 it('finds a failure that stops only a few keys', async () => {
@@ -294,7 +297,7 @@ it.each<AnyLab>([raft, ring])('a run of the table of $id plays again with the sa
     expect(violations).toHaveLength(0)
     for (const [site, time] of costs.entries()) {
       const last = must(
-        history.records.findLast(({ client }) => client === clientAt(site)),
+        history.records.findLast(({ client, what }) => client === clientAt(site) && !isRead(what)),
         'a write',
       )
       if (time !== null) expect(toMs(Number(last.return) - last.call)).toBe(time)
