@@ -66,6 +66,14 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await button('System and sites…').click()
   await button('My last plan').click()
   await expect(field('Server 1 in Frankfurt')).toHaveValue('fra-1')
+  await button('Cassandra').click()
+  await button('Three zones of one region').click()
+  await expect(button('Zones of one data centre')).toHaveAttribute('aria-pressed', 'true')
+  await page.getByRole('combobox', { name: 'Read level' }).selectOption('ALL')
+  await button('Apply').click()
+  await expect(button(/Zone A.* fails, from Zone B: reads stop$/)).toBeVisible()
+  await button('Left out of the model').click()
+  await expect(page.getByRole('heading', { name: 'What the models leave out' })).toBeInViewport()
 })
 
 test('the slides of an outage have its phases, notes and own names, the table, and the result', async ({
