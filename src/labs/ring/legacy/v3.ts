@@ -4,7 +4,7 @@ import type { ServerState } from '../protocol/state.ts'
 import type { Action } from '../types.ts'
 
 /** Version 3 accepts any action that names a known token or server, in any layout. */
-export function refusal(self: ServerState, action: Action, id: ProcessId): string | null {
+export function refusal(self: ServerState, action: Exclude<Action, { type: 'repair' }>, id: ProcessId): string | null {
   const { view } = self.disk
   if (action.type === 'leave') return leaveRefusal(self, id)
   if (action.type !== 'moveToken')

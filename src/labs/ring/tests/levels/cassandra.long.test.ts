@@ -2,9 +2,10 @@ import { expect, it } from 'vitest'
 import { readRecords } from '../../../../check/reader.ts'
 import { readScenario } from '../../../../files/scenario/scenario.ts'
 import { Timeline } from '../../../../engine/timeline/timeline.ts'
-import { type AnyLab, seconds } from '../../../../kit/index.ts'
+import { type AnyLab, seconds, type World } from '../../../../kit/index.ts'
 import { history } from '../../checks/history-model.ts'
 import { lab } from '../../lab.ts'
+import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
 import { valuesText } from '../../view-model/standing.ts'
 
@@ -34,7 +35,8 @@ async function play(setup: object, steps: [number, object][], until: number) {
     config: timeline.world.config,
     outcomes: records.map(({ outcome }) => (outcome as { type: string }).type),
     story: timeline.chronicle.stories.map(({ text }) => text),
-    held: (key: string) => timeline.world.ids('server').map((id) => valuesText(copyOn(timeline.world, id, key))),
+    held: (key: string) =>
+      timeline.world.ids('server').map((id) => valuesText(copyOn(timeline.world as World<Ring>, id, key))),
   }
 }
 
