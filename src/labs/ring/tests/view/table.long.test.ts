@@ -65,15 +65,17 @@ function checkCells(ring: Quiet): CellKind[] {
       const hinted = Object.entries(diskOf(ring.world, id)?.hints ?? {}).filter(([, shelf]) =>
         [...items(shelf)].some((item) => item.key === key.key),
       )
+      // A hint is shown in place of a former owner's copy.
+      const isLeftOver = kind === 'leftover' || (kind === 'hint' && values.length > 0)
       shown.push([
         key.key,
         id,
         values,
         hints.map((hint) => hint.for),
-        ['empty', 'moved', 'missing', 'hint'].includes(kind),
+        ['empty', 'moved', 'missing', 'hint'].includes(kind) && !isLeftOver,
       ])
       stored.push([key.key, id, own.map(({ value }) => value), hinted.map(([owner]) => owner), own.length === 0])
-      if (kind === 'leftover') expect(ring.owners(key.key)).not.toContain(id)
+      if (isLeftOver) expect(ring.owners(key.key)).not.toContain(id)
       if (kind === 'old')
         expect(
           key.copies.some(({ versions }) =>

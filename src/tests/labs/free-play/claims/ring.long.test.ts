@@ -282,7 +282,7 @@ const tests: RuleTests<RingLabView> = {
       if (state === 'stuck') return both.length === 0
       if (!text.includes('sides')) return both.length > 0
       const counts = { read: sidesAmong(now, readers), write: sidesAmong(now, writers) }
-      const [, count, shared] = /(Both|\d) can (read|write)/.exec(text) ?? []
+      const [, count, shared] = /(Both|\d)(?: sides)? can (read|write)/.exec(text) ?? []
       const [, sole] = /nly (n\d+)’s side/.exec(text) ?? []
       const isShared =
         shared === undefined ? counts.read + counts.write === 2 : counts[shared as 'read'] === (Number(count) || 2)
