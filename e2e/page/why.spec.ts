@@ -94,7 +94,7 @@ test('a stale read is told plainly, explained, shown beside its write, and cured
   await lab.dispatch({ type: 'restart', process: 'n3' })
   await ask('c3', { type: 'get', via: 'n3' })
   await expect(lab.caption).toContainText('Cleo got the old 1. n1')
-  await expect(lab.caption).toContainText('but the read only n3.')
+  await expect(lab.caption).toContainText('but the read used only n3.')
   await expect(lab.caption).toHaveAttribute('data-tone', 'allowed')
 
   await lab.caption.getByRole('button', { name: 'Why?' }).click()

@@ -71,8 +71,8 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await expect(button('Zones of one data centre')).toHaveAttribute('aria-pressed', 'true')
   await page.getByRole('combobox', { name: 'Read level' }).selectOption('ALL')
   await button('Apply').click()
-  await expect(button(/Zone A.* fails, from Zone B: reads stop$/)).toBeVisible()
-  await button('Left out of the model').click()
+  await expect(button(/^Zone A.* fails, from Zone B: reads stop$/)).toBeVisible()
+  await button('Limits of the model').click()
   await expect(page.getByRole('heading', { name: 'What the models leave out' })).toBeInViewport()
 })
 

@@ -5,10 +5,10 @@ import { openManual } from '../../core/pages/open-manual.ts'
 export const LeftOutLink = () => (
   <Tool
     className="link-button"
-    label="Left out of the model"
+    label="Limits of the model"
     popup="dialog"
     onClick={() => openManual('SURVEY', 'what-the-models-leave-out')}
   >
-    Left out
+    Limits
   </Tool>
 )
