@@ -75,7 +75,7 @@ export interface RingConfig {
   readsAskAll: boolean
   /** The coordinator's timeout for a whole request. */
   requestTimeout: Micros
-  /** The same for a read. 0 for `requestTimeout`. */
+  /** With a level: the same for a read. 0 for `requestTimeout`. */
   readTimeout: Micros
   /** The client's timeout for an answer. */
   clientTimeout: Micros

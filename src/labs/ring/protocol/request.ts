@@ -1,6 +1,6 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
-import { isHealingOn, isLastWrite, watchesSilence } from './config.ts'
+import { hasLevel, isHealingOn, isLastWrite, watchesSilence } from './config.ts'
 import { mergeItems, reconcile } from './disk.ts'
 import type { RequestId } from './messages.ts'
 import { countOf, distinct, includesReplica } from './quorum.ts'
@@ -49,7 +49,8 @@ export function open(self: ServerState, request: Request, env: Env<Ring>): Reque
   self.open.set(id, request)
   awaitReplicas(id, env)
   const { readTimeout, requestTimeout } = env.config
-  env.setTimer(`request ${id}`, (request.type === 'get' && readTimeout) || requestTimeout, REPLICAS_ANSWER)
+  const hasOwnTimeout = request.type === 'get' && readTimeout > 0 && hasLevel(env.config)
+  env.setTimer(`request ${id}`, hasOwnTimeout ? readTimeout : requestTimeout, REPLICAS_ANSWER)
   return id
 }
 

@@ -247,10 +247,11 @@ export const SETTINGS: readonly Setting<Ring>[] = [
   {
     key: 'readTimeout',
     label: 'A read is given up after',
-    says: 'The coordinator’s timeout for a read. 0: the same as for a write.',
+    says: 'With a level: the coordinator’s timeout for a read. 0: the same as for a write.',
     source: 'Cassandra: read_request_timeout, 5 s',
     kind: duration(0, seconds(60)),
     live: false,
+    applies: hasLevel,
   },
   {
     key: 'requestTimeout',

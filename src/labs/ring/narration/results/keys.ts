@@ -37,10 +37,11 @@ export function lostKeys({ lost }: RingLabView, { answers }: SuggestionContext):
     id: 'lost keys',
     topic: 'the lost keys',
     state: 'lost',
-    kind: 'loss',
+    // An acknowledged write has its own result. This key may never have had one.
+    kind: 'stuck',
     grade: 'allowed',
     isRepeat: answers.some(({ verdict }) => verdict === 'lost'),
-    weight: 80,
+    weight: 55,
     says: `no copy is left of ${second ? `${lost.length} keys` : clip(first.key)}`,
     generally: 'a key loses its last copy',
     otherwise: 'no key is lost',
