@@ -1,4 +1,4 @@
-import { equivalentText, plainSpelling } from '../../base/other-names.ts'
+import { equivalentText, plainSpelling } from '../../base/typed/other-names.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { formatDuration, parseDuration } from '../../base/units.ts'
 import type { LabTypes } from '../../kernel/types.ts'

@@ -1,4 +1,4 @@
-import { equivalentText } from '../../base/other-names.ts'
+import { equivalentText } from '../../base/typed/other-names.ts'
 import type { Distribution } from '../../base/random.ts'
 import { shortened } from '../../base/result.ts'
 import type { Commands } from '../../kernel/simulation.ts'

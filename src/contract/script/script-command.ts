@@ -1,4 +1,4 @@
-import { equivalentText } from '../../base/other-names.ts'
+import { equivalentText } from '../../base/typed/other-names.ts'
 import { parseDelay } from '../../base/typed/amounts.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import type { Command } from '../../kernel/command.ts'

@@ -1,6 +1,6 @@
 import { distance } from 'fastest-levenshtein'
 import * as v from 'valibot'
-import { equivalentText } from '../../base/other-names.ts'
+import { equivalentText } from '../../base/typed/other-names.ts'
 import { foundText, type Path } from './path.ts'
 
 /** An object with these fields and no others; the message names them. */
