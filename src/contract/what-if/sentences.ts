@@ -4,7 +4,9 @@ import { withFullStop } from '../situation/sentences.ts'
 import { agreeing, isAccident, type Luck } from './luck.ts'
 import { type Contrast, contrastOf, isOfAmounts, isTradeOff, type TwinVerdict } from './verdict.ts'
 
-const MOST_TOPICS = 4
+const MOST_TOPICS = 3
+/** Every run has these results, so naming them says nothing about this one. */
+const UNNAMED = new Set(['lost writes', 'headline', 'other failures'])
 
 /** The clauses of one side. The second does not name the request of the first again. */
 export const saysOf = (results: readonly RunResult[]): string[] =>
@@ -27,7 +29,7 @@ function insteadOf(contrast: Contrast): string {
 
 /** What was compared, the weightiest first: `the answers, the rules or who leads`. */
 function topicsOf({ outcomes: [own, twin] }: TwinVerdict): string {
-  const compared = own.filter(({ id }) => id !== 'lost writes' && twin.some((one) => one.id === id))
+  const compared = own.filter(({ id }) => !UNNAMED.has(id) && twin.some((one) => one.id === id))
   const topics = [...new Set(compared.map(({ topic }) => topic))].slice(0, MOST_TOPICS)
   return [topics.slice(0, -1).join(', '), topics.at(-1)].filter(Boolean).join(' or ')
 }
@@ -55,6 +57,8 @@ export function resultSentences(verdict: TwinVerdict): string {
   if (rest === undefined) return first
   const before = verdict.outcomes[0].find(({ id }) => id === rest.id)
   const isSame = before?.says === rest.says && contrastOf(before, rest) === undefined
+  // A twin that is only worse misleads nobody.
+  if (isSame && (verdict.told[0]?.gain ?? 0) < 0) return first
   const lead = isSame ? 'In both runs' : (rest.at ?? 0) > verdict.at ? 'Later' : 'Also'
   return `${first} ${lead}${rest.isSentence ? `: ${resultText(rest)}` : `, ${withFullStop(rest.says)}`}`
 }

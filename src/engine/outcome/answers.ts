@@ -3,6 +3,7 @@ import { toMs } from '../../base/units.ts'
 import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import { accessOf } from '../../check/answers/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
+import { canonical } from '../../check/plain.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { amountOf, timeOf } from '../../contract/outcome/amounts.ts'
 import type { RunResult } from '../../contract/outcome/result.ts'
@@ -23,7 +24,8 @@ export interface Requests {
 export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Requests): RunResult[] {
   const answerOf = new Map(answers.map((answer) => [answer.operation, answer]))
   const counts = new Map<string, number>()
-  return own.flatMap((record): RunResult[] => {
+  const ordinals = ordinalsOf(own)
+  return own.flatMap((record, i): RunResult[] => {
     const { client, call } = record
     const made = `${client} at ${toMs(call)} ms`
     const count = (counts.get(made) ?? 0) + 1
@@ -35,7 +37,7 @@ export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Reques
       subject: { type: 'operation', id: record.id },
       replacedAt: all.find((one) => one.client === client && one.call > call)?.call ?? Infinity,
     } as const
-    const { request, ...words } = wordsOf(lab, record, answer)
+    const { request, ...words } = wordsOf(lab, record, answer, ordinals[i] ?? '')
     const result = { id: `answer ${key}`, request, ...words, ...harmOf(answer, isOverdue), ...common, at: answer?.at }
     if (answer?.took === undefined || hasFailed(answer)) return [result]
     const isOnly = own.every((one) => one === record || one.client !== client)
@@ -43,6 +45,24 @@ export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Reques
     const wait = timeOf(isOnly ? `${name} waits` : `${request} takes`, 'Time until the answer', answer.took)
     return [result, { id: `wait ${key}`, ...wait, weight: 20, ...common, at: call + answer.took }]
   })
+}
+
+const ORDINALS = ['first', 'second', 'third', 'fourth', 'fifth', 'sixth', 'seventh', 'eighth', 'ninth']
+const ENDINGS = ['th', 'st', 'nd', 'rd']
+
+const ordinalOf = (n: number): string =>
+  ORDINALS[n - 1] ?? `${n}${(Math.floor(n / 10) % 10 !== 1 && ENDINGS[n % 10]) || 'th'}`
+
+/** For each request `second `, if its client makes the same one several times, and otherwise nothing. */
+function ordinalsOf(records: readonly OperationRecord[]): string[] {
+  const totals = new Map<string, number>()
+  const places = records.map(({ client, what }) => {
+    const key = `${client} ${canonical(what)}`
+    const place = (totals.get(key) ?? 0) + 1
+    totals.set(key, place)
+    return { key, place }
+  })
+  return places.map(({ key, place }) => (totals.get(key) === 1 ? '' : `${ordinalOf(place)} `))
 }
 
 const hasFailed = ({ verdict }: JudgedAnswer): boolean => verdict === 'refused' || verdict === 'unknown'
@@ -58,7 +78,7 @@ function harmOf(answer: JudgedAnswer | undefined, isOverdue: boolean): Partial<R
   return { kind: isLost ? 'loss' : 'wrong', grade: gradeOfWrong([answer]), weight: 100, isRepeat: isLost }
 }
 
-function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | undefined) {
+function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | undefined, ordinal: string) {
   const name = who(record.client)
   const verdict = answer?.verdict ?? 'unknown'
   const asked = lab.history && accessOf(lab.history, { ...record, return: null })
@@ -70,12 +90,17 @@ function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | un
   const own = lab.requestWords?.(record.what, answer && record.outcome, answer?.code)
   const what = own?.request ?? (isRead ? `read of ${access.key}` : isWrite && pair ? `write ${pair}` : undefined)
   // A client may be named after its owner: “Alice’s client”.
-  const request = `${own?.owner ?? name.replace(/’s .*/, '')}’s ${what ?? `request “${lab.operationText(record.what)}”`}`
-  if (isRead && verdict === 'right')
-    return { request, state: `read ${value}`.trim(), says: `${name} reads ${pair ?? `no value for ${access.key}`}` }
+  const owner = own?.owner ?? name.replace(/’s .*/, '')
+  const request = `${owner}’s ${ordinal}${what ?? `request “${lab.operationText(record.what)}”`}`
+  if (isRead && verdict === 'right') {
+    const says = ordinal
+      ? `${request} returns ${value || 'no value'}`
+      : `${name} reads ${pair ?? `no value for ${access.key}`}`
+    return { request, state: `read ${value}`.trim(), says }
+  }
   if (isRead && verdict === 'stale') {
-    const says = pair ? `reads the old value ${pair}` : `finds no ${access.key}, although it was saved`
-    return { request, state: verdict, says: `${name} ${says}` }
+    const old = ordinal ? `${request} returns the old value ${value}` : `${name} reads the old value ${pair}`
+    return { request, state: verdict, says: pair ? old : `${request} finds nothing, although a value was saved` }
   }
   const fate = {
     right: own?.success ?? (isWrite ? 'is saved' : 'succeeds'),

@@ -1,6 +1,13 @@
 import { formatInstant, type Micros } from '../../base/units.ts'
-import { isBad, resultText, severityOf } from '../../contract/outcome/result.ts'
-import { type Contrast, contrastsOf, shownAt, type TwinVerdict, type Two } from '../../contract/what-if/verdict.ts'
+import { isBad, resultText, type RunOutcome, severityOf } from '../../contract/outcome/result.ts'
+import {
+  type Contrast,
+  contrastsOf,
+  isOfAmounts,
+  shownAt,
+  type TwinVerdict,
+  type Two,
+} from '../../contract/what-if/verdict.ts'
 import type { NetworkSettings } from '../../kernel/types.ts'
 import { paired } from './paired.ts'
 import type { Replayed } from './replay.ts'
@@ -8,12 +15,12 @@ import type { ModelledLab } from './twin.ts'
 
 export function verdictOf({ model }: ModelledLab, [own, twin]: Two<Replayed>, until: Micros): TwinVerdict {
   const outcomes = paired(own.outcome, twin.outcome)
-  const [main, ...rest] = contrastsOf(outcomes).toSorted(
-    (a, b) => b.weight * boost(b) - a.weight * boost(a) || shownAt(b) - shownAt(a),
-  )
+  const [main, ...rest] = contrastsOf(outcomes)
+    .filter((one) => !isOnlyWording(one, outcomes))
+    .toSorted((a, b) => b.weight * boost(b) - a.weight * boost(a) || shownAt(b) - shownAt(a))
   // A whole sentence cannot be joined to a clause.
   const others = main && isClause(main) ? rest.filter(isClause) : []
-  const price = main && others.find((one) => one.gain * main.gain < 0 && (isOfRequest(one) || one.sides.some(isBad)))
+  const price = main && others.find((one) => one.gain * main.gain < 0 && isPrice(one, main))
   const beside = main && !price ? others.find((one) => isShownWith(main, one)) : undefined
   const decided = Math.max(0, ...[main, beside].flatMap((one) => (one ? shownAt(one) : []))) || until
   const next = Math.min(until, ...own.actedAt.filter((one) => one > decided).map((one) => one - 1))
@@ -58,6 +65,19 @@ function hiddenAt(
 
 /** A difference that is neither better nor worse, such as another kind of failure, says little. */
 const boost = ({ gain }: Contrast): number => (gain === 0 ? 0.3 : 1)
+
+/** Both runs are stuck by the lab's own results, and only one headline happens to say so. */
+const isOnlyWording = ({ sides }: Contrast, outcomes: Two<RunOutcome>): boolean =>
+  sides[0].id === 'headline' &&
+  outcomes.every((outcome) => outcome.some((one) => one.id !== 'headline' && one.kind === 'stuck' && isBad(one)))
+
+/** Bad news is always worth telling. A wait is if it at least doubles, and if the main difference is no wait too. */
+function isPrice(other: Contrast, main: Contrast): boolean {
+  if (other.sides.some(isBad)) return true
+  if (!isOfRequest(other) || !isOfAmounts(other)) return isOfRequest(other)
+  const waits = other.sides.map(({ amount }) => amount?.value ?? 0)
+  return Math.max(...waits) >= 2 * Math.min(...waits) && !(isOfRequest(main) && isOfAmounts(main))
+}
 
 const isClause = ({ sides }: Contrast): boolean => sides.every(({ isSentence }) => !isSentence)
 

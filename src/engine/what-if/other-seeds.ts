@@ -13,8 +13,8 @@ export interface Played {
   replayed: Replayed
 }
 
-const MOST_SEEDS = 100
-/** For each fair seed that is wanted. No further seed is begun beyond that. */
+/** For each fair seed that is wanted, at most this many are tried, and this many steps are played. */
+const MOST_TRIES = 8
 const MOST_STEPS = 100_000
 
 /** Plays a run and its twins under other seeds. The run itself is played once for each seed, whatever the twin. */
@@ -30,12 +30,12 @@ export class OtherSeeds {
     this.#until = until
   }
 
-  /** Looks for `wanted` seeds in which the actions hit the same roles as in the two runs. */
+  /** Looks for `wanted` seeds in which the actions hit the same roles as in the run. A twin may also hit those that it did. */
   *luckOf(twin: Played, verdict: TwinVerdict, wanted: number): Work<Luck> {
     const others: OtherSeed[] = []
     let tried = 0
     let steps = 0
-    for (let seed = 1; tried < MOST_SEEDS && others.length < wanted && steps < wanted * MOST_STEPS; seed++) {
+    for (let seed = 1; tried < wanted * MOST_TRIES && others.length < wanted && steps < wanted * MOST_STEPS; seed++) {
       if (seed === this.#own.side.value.setup.seed) continue
       tried++
       const work = this.#both(twin, seed)
@@ -58,7 +58,7 @@ export class OtherSeeds {
 
   *#again({ side, replayed }: Played, seed: number): Work<Replayed | undefined> {
     const value = { ...side.value, setup: { ...side.value.setup, seed } }
-    const again = yield* replay(this.#lab, { ...side, value }, this.#until, replayed.hits)
+    const again = yield* replay(this.#lab, { ...side, value }, this.#until, [replayed.hits, this.#own.replayed.hits])
     return again && again.refusals.length <= replayed.refusals.length ? again : undefined
   }
 }

@@ -40,16 +40,21 @@ const PATIENCE = 180 * SECOND
 
 /**
  * Plays a run to `until`, and then on until the user's requests are answered.
- * @param expected If an action hits other servers or roles than these, it stops there and returns undefined.
+ * @param expected Lists of hits. If the actions follow none of them, it stops there and returns undefined.
  */
 export function replay(lab: ModelledLab, side: ComparedSide, until: Micros): Work<Replayed>
 export function replay(
   lab: ModelledLab,
   side: ComparedSide,
   until: Micros,
-  expected: readonly Hit[],
+  expected: readonly Replayed['hits'][],
 ): Work<Replayed | undefined>
-export function* replay(modelled: ModelledLab, side: ComparedSide, until: Micros, expected?: readonly Hit[]) {
+export function* replay(
+  modelled: ModelledLab,
+  side: ComparedSide,
+  until: Micros,
+  expected?: readonly Replayed['hits'][],
+) {
   const { lab, model, parts } = modelled
   const timeline = new Timeline(lab, side.value, { script: side.script, fired: side.fired, spacing: 0, recorders })
   const { chronicle, world } = timeline
@@ -58,7 +63,7 @@ export function* replay(modelled: ModelledLab, side: ComparedSide, until: Micros
   for (const action of actionsIn(side.value).filter(({ at }) => at <= until)) {
     yield* seek(timeline, Math.max(0, action.at - 1))
     hits.push(...named(() => hitsOf(modelled, world, action)))
-    if (expected && !same(hits, expected.slice(0, hits.length))) {
+    if (expected?.every((all) => !same(hits, all.slice(0, hits.length)))) {
       yield timeline.moment.steps % 1_000
       return undefined
     }
