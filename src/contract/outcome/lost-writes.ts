@@ -20,5 +20,10 @@ function writeName(lab: AnyLab, record: OperationRecord): string {
   return lab.requestWords?.(record.what, record.outcome)?.request ?? `“${lab.operationText(record.what)}”`
 }
 
-export const lostWritesText = (count: number): string =>
-  count > 1 ? `${count} acknowledged writes are lost` : `${count || 'no'} acknowledged write is lost`
+/** Each monitor remembers at least this many lost writes. It may forget older ones. */
+const SURELY_KEPT = 8
+
+export function lostWritesText(count: number): string {
+  if (count < 2) return `${count || 'no'} acknowledged write is lost`
+  return `${count < SURELY_KEPT ? count : `at least ${count}`} acknowledged writes are lost`
+}

@@ -34,12 +34,19 @@ function topicsOf({ outcomes: [own, twin] }: TwinVerdict): string {
   return [topics.slice(0, -1).join(', '), topics.at(-1)].filter(Boolean).join(' or ')
 }
 
+/** Whether even the amounts of its bad news are equal. Otherwise they differ by less than their margin. */
+const isExactTie = ({ outcomes: [own, twin] }: TwinVerdict): boolean =>
+  badNews(own).every(({ id, amount }) => amount?.value === twin.find((one) => one.id === id)?.amount?.value)
+
 /** What happens in the twin: `n1 stays leader, and Ada waits 100 ms, not 275 ms`. */
 export function clauseOf(verdict: TwinVerdict): string {
   const { told } = verdict
   const words = saysOf(told.map(({ sides }) => sides[1]))
   const clauses = told.map((one, i) => `${words[i]}${insteadOf(one)}`)
-  return clauses.join(isTradeOff(told) ? ', but ' : ', and ') || `nothing changes in ${topicsOf(verdict)}`
+  return (
+    clauses.join(isTradeOff(told) ? ', but ' : ', and ') ||
+    `${isExactTie(verdict) ? 'nothing' : 'little'} changes in ${topicsOf(verdict)}`
+  )
 }
 
 /** The worst news of one side, if the told differences leave it out. */
@@ -56,11 +63,13 @@ export function resultSentences(verdict: TwinVerdict): string {
   const rest = untoldOf(verdict, 1)
   if (rest === undefined) return first
   const before = verdict.outcomes[0].find(({ id }) => id === rest.id)
-  const isSame = before?.says === rest.says && contrastOf(before, rest) === undefined
+  const isShared = before !== undefined && contrastOf(before, rest) === undefined
   // A twin that is only worse misleads nobody.
-  if (isSame && (verdict.told[0]?.gain ?? 0) < 0) return first
-  const lead = isSame ? 'In both runs' : (rest.at ?? 0) > verdict.at ? 'Later' : 'Also'
-  return `${first} ${lead}${rest.isSentence ? `: ${resultText(rest)}` : `, ${withFullStop(rest.says)}`}`
+  if (isShared && (verdict.told[0]?.gain ?? 0) < 0) return first
+  const ofBoth = before?.says === rest.says ? rest.says : rest.generally
+  const says = isShared && ofBoth !== undefined ? ofBoth : rest.says
+  const lead = isShared ? (ofBoth ? 'In both runs' : 'Still') : (rest.at ?? 0) > verdict.at ? 'Later' : 'Also'
+  return `${first} ${lead}${rest.isSentence && says === rest.says ? `: ${resultText(rest)}` : `, ${withFullStop(says)}`}`
 }
 
 /** Names the change and what differs. `name` is the twin's: `With pre-vote`, or that of a branch. */

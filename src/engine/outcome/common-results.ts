@@ -1,3 +1,4 @@
+import { who, whoAll } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Violation } from '../../check/monitor.ts'
 import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
@@ -75,9 +76,14 @@ export function lostWrites(lost: readonly LostWrite[]): RunResult {
   }
 }
 
+const MOST_NAMED = 4
+
 export function runningServers(world: World<LabTypes>): RunResult | undefined {
   const servers = world.ids('server')
   if (servers.length === 0 || servers.some((id) => world.status(id) !== 'down')) return undefined
+  // In some labs the servers are people or their laptops.
+  const isNamed = servers.length > 1 && servers.length <= MOST_NAMED && servers.some((id) => who(id) !== id)
+  const names = `${whoAll(servers.slice(0, -1)).join(', ')} and ${who(servers.at(-1))}`
   return {
     id: 'servers',
     topic: 'the running servers',
@@ -85,17 +91,23 @@ export function runningServers(world: World<LabTypes>): RunResult | undefined {
     grade: 'allowed',
     state: 'none',
     weight: 65,
-    says: 'no server is up',
-    otherwise: 'a server is still up',
+    says: isNamed ? `${names} are down` : 'no server is up',
+    otherwise: isNamed ? `one of ${names} is still up` : 'a server is still up',
     at: world.now,
   }
 }
 
 /**
  * The lab's headline. It is bad news if the headline is amber or red, so no summary can be calmer than the stage.
+ * @param mayBeStuck The lab takes the run for stuck, but under faults for which its narration is not trusted.
  * @param others The results that may tell the same in more exact words.
  */
-export function headline(situation: Situation, others: readonly RunResult[], now: Micros): RunResult {
+export function headline(
+  situation: Situation,
+  mayBeStuck: boolean,
+  others: readonly RunResult[],
+  now: Micros,
+): RunResult {
   const { state, text, tells, about } = situation
   const tone = toneOf(situation)
   // A wrong answer or a broken rule has its own result.
@@ -109,7 +121,7 @@ export function headline(situation: Situation, others: readonly RunResult[], now
     topic: 'whether it is stuck',
     says: text,
     isSentence: true,
-    state: state === 'stuck' ? 'stuck' : isWarning ? 'harmed' : 'going',
+    state: state === 'stuck' ? 'stuck' : isWarning ? 'harmed' : mayBeStuck ? 'perhaps stuck' : 'going',
     weight: isWarning && !isRepeat ? 48 : 1,
     at: now,
     subject: process === undefined ? undefined : { type: 'process', process },

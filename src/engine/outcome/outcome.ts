@@ -6,6 +6,7 @@ import { namerOf } from '../../contract/narration/namer.ts'
 import { lostWritesOf } from '../../contract/outcome/lost-writes.ts'
 import { type LabResults, type RunOutcome, type RunResult, worstFirst } from '../../contract/outcome/result.ts'
 import type { Situate } from '../../contract/situation/situation.ts'
+import { WHAT_HAPPENED } from '../../contract/situation/what-happened.ts'
 import { actionsIn } from '../../contract/what-if/actions.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { situationNow } from '../pace/situation-now.ts'
@@ -47,7 +48,9 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts, judged = JUDG
       runningServers(world),
       ...(results?.(played) ?? []),
     ].flatMap((one) => one || [])
-    return worstFirst(situation.text === '' ? found : [...found, headline(situation, found, world.now)])
+    if (situation.text === '') return worstFirst(found)
+    const mayBeStuck = situation.id === WHAT_HAPPENED && situate(view, context).state === 'stuck'
+    return worstFirst([...found, headline(situation, mayBeStuck, found, world.now)])
   })
 }
 

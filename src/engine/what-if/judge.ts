@@ -10,7 +10,7 @@ import {
 } from '../../contract/what-if/verdict.ts'
 import type { NetworkSettings } from '../../kernel/types.ts'
 import { paired } from './paired.ts'
-import type { Replayed } from './replay.ts'
+import { type Replayed, UNNAMED_ROLE } from './replay.ts'
 import type { ModelledLab } from './twin.ts'
 
 export function verdictOf({ model }: ModelledLab, [own, twin]: Two<Replayed>, until: Micros): TwinVerdict {
@@ -66,10 +66,13 @@ function hiddenAt(
 /** A difference that is neither better nor worse, such as another kind of failure, says little. */
 const boost = ({ gain }: Contrast): number => (gain === 0 ? 0.3 : 1)
 
-/** Both runs are stuck by the lab's own results, and only one headline happens to say so. */
-const isOnlyWording = ({ sides }: Contrast, outcomes: Two<RunOutcome>): boolean =>
-  sides[0].id === 'headline' &&
-  outcomes.every((outcome) => outcome.some((one) => one.id !== 'headline' && one.kind === 'stuck' && isBad(one)))
+/** Whether only the headlines differ in saying so, though both runs are stuck, or neither is known to be. */
+function isOnlyWording({ sides }: Contrast, outcomes: Two<RunOutcome>): boolean {
+  if (sides[0].id !== 'headline') return false
+  const isStuck = (outcome: RunOutcome) =>
+    outcome.some((one) => one.state === 'perhaps stuck' || (one.kind === 'stuck' && isBad(one)))
+  return !sides.some(isBad) || outcomes.every(isStuck)
+}
 
 /** Bad news is always worth telling. A wait is if it at least doubles, and if the main difference is no wait too. */
 function isPrice(other: Contrast, main: Contrast): boolean {
@@ -101,6 +104,15 @@ function leftOutRemark(...both: Two<Replayed>): string | null {
   return result ? resultText(result) : null
 }
 
+function roleCaveat(name: string, role: string, played: string): string {
+  const when = 'when your action hits it'
+  if (role === 'down') return `${name} is down ${when}.`
+  if (played === 'down') return `${name} is running ${when}.`
+  return role.startsWith(UNNAMED_ROLE)
+    ? `${name} has another role ${when}.`
+    : `${name} is ${role} ${when}, not ${played}.`
+}
+
 function caveatsOf(own: Replayed, twin: Replayed): string[] {
   const has = ({ hits }: Replayed, { action, name }: Replayed['hits'][number]) =>
     hits.find((one) => one.action === action && one.name === name)
@@ -111,7 +123,7 @@ function caveatsOf(own: Replayed, twin: Replayed): string[] {
     if (other === undefined) return []
     return [
       ...(other.name === hit.name ? [] : [`${other.name} stands in for ${hit.name}.`]),
-      ...(other.role === hit.role ? [] : [`${other.name} is ${other.role} when your action hits it, not ${hit.role}.`]),
+      ...(other.role === hit.role ? [] : [roleCaveat(other.name, other.role, hit.role)]),
     ]
   })
   const refused = twin.refusals

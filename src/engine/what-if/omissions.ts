@@ -3,7 +3,7 @@ import { same } from '../../check/plain.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { isSetting } from '../../contract/pace/played.ts'
 import { wholeSites } from '../../contract/sites/sites.ts'
-import { linkKey, serversIn, targetsOf } from '../../contract/what-if/actions.ts'
+import { serversIn, targetsOf } from '../../contract/what-if/actions.ts'
 import type { Variation, WhatIfModel } from '../../contract/what-if/model.ts'
 import { setupAt } from '../../contract/what-if/variation.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -37,13 +37,10 @@ function omissions(run: Run<LabTypes>, describe: (command: Command<LabTypes>, cl
   return labelled
     .slice(-MOST_OMITTED)
     .toReversed()
-    .map(({ first, group, label }): Variation => {
-      const ends = group.map((fault) => run.commands.findIndex((one, i) => i > first && isEndOf(fault, one.command)))
-      return { label, isRemoved: true, omits: [...group.map((_, i) => first + i), ...ends] }
-    })
+    .map(({ first, group, label }): Variation => ({ label, isRemoved: true, omits: group.map((_, i) => first + i) }))
 }
 
-/** Leaves out each of the last faults, with the commands that end it. */
+/** Leaves out each of the last faults. The twin's player also drops what then cannot be done, such as a restart. */
 export function withoutFaults(run: Run<LabTypes>): Variation[] {
   const joined = run.commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
   const servers = serversIn({ processes: [...run.setup.processes, ...joined] })
@@ -96,17 +93,6 @@ function namesOf({ setup }: Run<LabTypes>, ids: readonly string[]): string {
   const sites = wholeSites(setup, ids).map((site) => setup.sites?.[site]?.name)
   if (sites.length === 1 && ids.length > 1) return `${sites[0]}`
   return ids.length > 2 ? `${ids.length} servers` : whoAll(ids).join(' and ')
-}
-
-function isEndOf(fault: Command<LabTypes>, later: Command<LabTypes>): boolean {
-  if (fault.type === 'cut' && later.type === 'mend') {
-    const cut = new Set(fault.links.map(linkKey))
-    return later.links.every((link) => cut.has(linkKey(link)))
-  }
-  if (fault.type === 'crash') return later.type === 'restart' && later.process === fault.process
-  return (
-    (fault.type === 'pause' || fault.type === 'stall') && later.type === 'resume' && later.process === fault.process
-  )
 }
 
 /** Follows “Without”. Null if the command is no fault. */

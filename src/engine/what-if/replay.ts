@@ -108,9 +108,13 @@ function hitsOf(lab: ModelledLab, world: World<LabTypes>, { at, command }: Timed
   ]
 }
 
+/** Begins a role for which the lab has no words. */
+export const UNNAMED_ROLE = 'unnamed'
+
 /** Any lab draws the lane of a leader or coordinator bold. */
 function roleOf({ lab, model }: ModelledLab, world: World<LabTypes>, id: ProcessId): string {
   if (world.status(id) === 'down') return 'down'
-  if (model !== undefined) return model.roleOf?.(world, id) ?? 'up'
-  return lab.lane(world, id).weight === 'bold' ? 'in charge' : 'an ordinary server'
+  if (model?.roleOf !== undefined) return model.roleOf(world, id)
+  const isSpecial = model === undefined && lab.lane(world, id).weight === 'bold'
+  return `${UNNAMED_ROLE}${isSpecial ? ', bold' : ''}`
 }

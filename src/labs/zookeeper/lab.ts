@@ -87,6 +87,7 @@ export const lab: Lab<Zoo> = {
   history,
   monitors,
   cures: async () => (await import('./checks/cures.ts')).cures,
+  whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   jumps: [
     { id: 'leader', label: 'New leader', says: 'A leader starts to serve.', notes: ['leading'] },
     { id: 'expiry', label: 'Session expiry', says: 'The leader ends a silent session.', notes: ['sessionExpired'] },

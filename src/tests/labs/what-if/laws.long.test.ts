@@ -68,9 +68,11 @@ function expectAllWarnings(player: Player, outcome: RunOutcome): void {
 
 /** Law 2. */
 function expectStuckToDiffer({ timeline, narrator }: Player, { runs, until, verdict, names }: Trial): void {
-  const [own, twin] = runs.map((run) => {
-    const { situation } = situationNow(timelineAt(timeline.lab, run, until), { ...narrator, inputs: {} })
-    return situation.state === 'stuck'
+  // Under some faults the page does not trust the lab's headline, but the lab still knows that nothing moves.
+  const [own, twin] = runs.map((run, side) => {
+    const { view, context } = situationNow(timelineAt(timeline.lab, run, until), { ...narrator, inputs: {} })
+    const isStuck = verdict.outcomes[side]?.some((one) => one.kind === 'stuck' && one.id !== 'headline' && isBad(one))
+    return isStuck === true || narrator.situate(view, context).state === 'stuck'
   })
   const [hasNews, twinHasNews] = verdict.outcomes.map((outcome) => outcome.some(isBad))
   if (own !== twin || hasNews !== twinHasNews) expect(verdict.told, names[1]).not.toEqual([])
