@@ -20,7 +20,7 @@ export type ResultKind = 'rule' | 'loss' | 'wrong' | 'failed' | 'stuck' | 'lab'
 /** One part of an outcome. Two runs are compared by the results that have the same id. */
 export interface RunResult {
   id: string
-  /** What it is about, to complete “nothing changes in …”: `who holds the lock`. */
+  /** What it is about, for the list of what was compared: `who holds the lock`. */
   topic: string
   /** A clause in the present tense that can be read alone: `n2 and n4 both act as leader`. An amount comes last. */
   says: string

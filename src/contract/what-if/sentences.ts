@@ -1,5 +1,5 @@
 import { amountWords } from '../outcome/amounts.ts'
-import { badNews, isBad, resultText, type RunResult } from '../outcome/result.ts'
+import { badNews, isBad, type RunResult, severityOf } from '../outcome/result.ts'
 import { withFullStop } from '../situation/sentences.ts'
 import { agreeing, isAccident, type Luck } from './luck.ts'
 import { type Contrast, contrastOf, isOfAmounts, isTradeOff, type TwinVerdict } from './verdict.ts'
@@ -27,26 +27,39 @@ function insteadOf(contrast: Contrast): string {
   return `, not ${amountWords(['ms', '%'].includes(amount.unit) ? amount : { ...amount, unit: '' })}`
 }
 
-/** What was compared, the weightiest first: `the answers, the rules or who leads`. */
-function topicsOf({ outcomes: [own, twin] }: TwinVerdict): string {
+/** Names what was compared, the weightiest first. */
+function comparedText({ outcomes: [own, twin] }: TwinVerdict): string {
   const compared = own.filter(({ id }) => !UNNAMED.has(id) && twin.some((one) => one.id === id))
   const topics = [...new Set(compared.map(({ topic }) => topic))].slice(0, MOST_TOPICS)
-  return [topics.slice(0, -1).join(', '), topics.at(-1)].filter(Boolean).join(' or ')
+  return `Compared: ${topics.join('; ')}.`
 }
 
 /** Whether even the amounts of its bad news are equal. Otherwise they differ by less than their margin. */
 const isExactTie = ({ outcomes: [own, twin] }: TwinVerdict): boolean =>
   badNews(own).every(({ id, amount }) => amount?.value === twin.find((one) => one.id === id)?.amount?.value)
 
+/** A headline is whole sentences, so a clause leads it in. */
+const asClause = ({ says, isSentence, generally }: RunResult): string =>
+  isSentence && generally ? `${generally}: “${says}”` : says
+
 /** What happens in the twin: `n1 stays leader, and Ada waits 100 ms, not 275 ms`. */
 export function clauseOf(verdict: TwinVerdict): string {
   const { told } = verdict
+  const [own, twin] = told[0]?.sides ?? []
+  if (own === undefined || twin === undefined) return `the outcome is ${isExactTie(verdict) ? '' : 'about '}the same`
+  if (twin.isSentence && isBad(twin)) return asClause(twin)
+  if (twin.isSentence) return own.kind === 'stuck' ? 'the system is not stuck' : 'the run ends without a warning'
   const words = saysOf(told.map(({ sides }) => sides[1]))
-  const clauses = told.map((one, i) => `${words[i]}${insteadOf(one)}`)
-  return (
-    clauses.join(isTradeOff(told) ? ', but ' : ', and ') ||
-    `${isExactTie(verdict) ? 'nothing' : 'little'} changes in ${topicsOf(verdict)}`
-  )
+  return told.map((one, i) => `${words[i]}${insteadOf(one)}`).join(isTradeOff(told) ? ', but ' : ', and ')
+}
+
+/** The played run's result, if the twin's alone would read as harm done by the change, or would say too little. */
+function playedText({ told: [main] }: TwinVerdict): string | undefined {
+  if (main === undefined || main.gain < 0 || insteadOf(main) !== '') return undefined
+  const [own, twin] = main.sides
+  const isNeeded = severityOf(twin) > 0 || own.isSentence || isOfAmounts(main)
+  if (!isNeeded || own.says === twin.says) return undefined
+  return own.isSentence ? `As played: “${own.says}”` : `As played, ${withFullStop(own.says)}`
 }
 
 /** The worst news of one side, if the told differences leave it out. */
@@ -57,19 +70,26 @@ export function untoldOf({ told, outcomes }: TwinVerdict, side: 0 | 1): RunResul
   return isTold ? undefined : worst
 }
 
-/** What happens in the twin, and the bad news that remains, so that no good news stands alone beside a disaster. */
-export function resultSentences(verdict: TwinVerdict): string {
-  const first = withFullStop(clauseOf(verdict))
+/** The twin's bad news that the difference leaves out, so that no good news stands alone beside a disaster. */
+function remainingText(verdict: TwinVerdict): string | undefined {
   const rest = untoldOf(verdict, 1)
-  if (rest === undefined) return first
+  if (rest === undefined) return undefined
   const before = verdict.outcomes[0].find(({ id }) => id === rest.id)
   const isShared = before !== undefined && contrastOf(before, rest) === undefined
   // A twin that is only worse misleads nobody.
-  if (isShared && (verdict.told[0]?.gain ?? 0) < 0) return first
-  const ofBoth = before?.says === rest.says ? rest.says : rest.generally
-  const says = isShared && ofBoth !== undefined ? ofBoth : rest.says
-  const lead = isShared ? (ofBoth ? 'In both runs' : 'Still') : (rest.at ?? 0) > verdict.at ? 'Later' : 'Also'
-  return `${first} ${lead}${rest.isSentence && says === rest.says ? `: ${resultText(rest)}` : `, ${withFullStop(says)}`}`
+  if (isShared && (verdict.told[0]?.gain ?? 0) < 0) return undefined
+  const isLater = verdict.told.length > 0 && (rest.at ?? 0) > verdict.at
+  const ofBoth = before?.says === rest.says ? asClause(rest) : !rest.isSentence && rest.generally
+  if (isShared && ofBoth) return `${isLater ? 'Later in' : 'In'} both runs, ${withFullStop(ofBoth)}`
+  return `${isLater ? 'Later' : (verdict.told[0]?.gain ?? 0) < 0 ? 'Also' : 'Even so'}, ${withFullStop(asClause(rest))}`
+}
+
+/** What happens in the twin, in whole sentences. The first begins with a clause. */
+export function resultSentences(verdict: TwinVerdict): string {
+  const compared = verdict.told.length === 0 && comparedText(verdict)
+  return [withFullStop(clauseOf(verdict)), playedText(verdict), remainingText(verdict), compared]
+    .filter(Boolean)
+    .join(' ')
 }
 
 /** Names the change and what differs. `name` is the twin's: `With pre-vote`, or that of a branch. */
@@ -78,5 +98,8 @@ export function sentenceOf(name: string, verdict: TwinVerdict, luck: Luck | null
   const isShaky = luck && (main ? luck.runs.length === 0 || agreeing(luck) < luck.runs.length : luck.of)
   const change = /^With(out)? /.test(name) ? name : `In “${name}”`
   const start = (isShaky || isAccident(verdict)) && change === name ? `In this run, w${name.slice(1)}` : change
-  return `${start}${main?.sides[1].isSentence ? ':' : ','} ${resultSentences(verdict)}`
+  const rest = resultSentences(verdict)
+  // “Without the crash of n1, n2 and n3 …” would read as one list.
+  const isListLike = /\d$/.test(start) && /^[a-z]+\d+(,| and) /.test(rest)
+  return `${start}${isListLike ? ':' : ','} ${rest}`
 }

@@ -16,14 +16,14 @@ function firstTwo(names: readonly string[], count = names.length): string {
 function brokenRules(monitors: readonly string[]): Pick<RunResult, 'topic' | 'kind' | 'which' | 'says'> {
   const names = [...new Set(monitors)].map((name) => `“${name}”`)
   const says = names.length > 1 ? `the rules ${firstTwo(names)} are broken` : `the rule ${names[0]} is broken`
-  return { topic: 'the rules', kind: 'rule', which: names.toSorted().join(), says }
+  return { topic: 'which guarantees hold', kind: 'rule', which: names.toSorted().join(), says }
 }
 
 /** The rules that these settings promise. */
 export function rules(violations: readonly Violation[]): RunResult {
   const [first] = violations
   if (first === undefined)
-    return { id: 'rules', topic: 'the rules', state: 'kept', weight: 0, says: 'no rule is broken' }
+    return { id: 'rules', topic: 'which guarantees hold', state: 'kept', weight: 0, says: 'no rule is broken' }
   return {
     id: 'rules',
     ...brokenRules(violations.map(({ monitor }) => monitor)),
@@ -91,8 +91,8 @@ export function runningServers(world: World<LabTypes>): RunResult | undefined {
     grade: 'allowed',
     state: 'none',
     weight: 65,
-    says: isNamed ? `${names} are down` : 'no server is up',
-    otherwise: isNamed ? `one of ${names} is still up` : 'a server is still up',
+    says: isNamed ? `${names} are all down` : 'no server is up',
+    otherwise: isNamed ? `${names} are not all down` : 'a server is still up',
     at: world.now,
   }
 }

@@ -74,9 +74,9 @@ function isOnlyWording({ sides }: Contrast, outcomes: Two<RunOutcome>): boolean 
   return !sides.some(isBad) || outcomes.every(isStuck)
 }
 
-/** Bad news is always worth telling. A wait is if it at least doubles, and if the main difference is no wait too. */
+/** A gain's price in bad news is always worth telling. A wait is if it at least doubles, and if the main difference is no wait too. */
 function isPrice(other: Contrast, main: Contrast): boolean {
-  if (other.sides.some(isBad)) return true
+  if (other.sides.some(isBad)) return main.gain > 0 || isOfRequest(other)
   if (!isOfRequest(other) || !isOfAmounts(other)) return isOfRequest(other)
   const waits = other.sides.map(({ amount }) => amount?.value ?? 0)
   return Math.max(...waits) >= 2 * Math.min(...waits) && !(isOfRequest(main) && isOfAmounts(main))

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { cutOff } from '../../../kit/index.ts'
-import { played, twinSentences } from '../../../tests/labs/what-if/twins.testing.ts'
+import { sentencesOf } from '../../../tests/labs/what-if/told.testing.ts'
+import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
 
 it('tells what a cut and a crash each hold up', async () => {
@@ -10,8 +11,8 @@ it('tells what a cut and a crash each hold up', async () => {
   player.timeline.act({ type: 'crash', process: 'n1' })
   const action = { type: 'post', text: 'Hello' }
   player.timeline.act({ type: 'act', process: 'n2', action })
-  expect(await twinSentences(player.timeline)).toEqual([
-    'Without the crash of n1, Cleo lacks a message while n3 is cut off from n2.',
-    'Without cutting n3 off, Ada lacks a message while n1 is down.',
+  expect(await sentencesOf(player.timeline)).toEqual([
+    'Without the crash of n1, Cleo lacks a message while n3 is cut off from n2. As played, Ada and Cleo lack a message that cannot get through.',
+    'Without cutting n3 off, Ada lacks a message while n1 is down. As played, Ada and Cleo lack a message that cannot get through.',
   ])
 })

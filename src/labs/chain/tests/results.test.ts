@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { cutOff } from '../../../kit/index.ts'
-import { played, twinSentences } from '../../../tests/labs/what-if/twins.testing.ts'
+import { sentencesOf } from '../../../tests/labs/what-if/told.testing.ts'
+import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
 
 it('tells that a cut makes two branches, and that a crash takes hash power away', async () => {
   const player = await played(lab as AnyLab, 'forks', [{ type: 'crash', process: 'n4' }, 1000])
   player.press(cutOff(['n1', 'n2', 'n3'], player.look().context.world))
-  expect(await twinSentences(player.timeline)).toEqual([
+  expect(await sentencesOf(player.timeline)).toEqual([
     'Without the cut, the honest nodes mine on one branch.',
     expect.stringMatching(/^Without the crash of n4, all 6 nodes mine\. In both runs, 2 sides mine/),
   ])

@@ -71,7 +71,7 @@ function letters({ view: { friends }, context, situation }: Run): RunResult {
   const stuck = { kind: 'stuck', grade: 'allowed', weight: 44 } as const
   if (friends.every(({ status }) => status !== 'up')) {
     const isRepeat = friends.every(({ status }) => status === 'down')
-    return { ...common, ...stuck, state: 'none', isRepeat, says: 'no friend is running' }
+    return { ...common, ...stuck, state: 'none', isRepeat, says: 'every friend is down or paused' }
   }
   const [cause] = friends.flatMap((a) =>
     friends.flatMap((b) => (a !== b && obstacles(context.world, a.id, b.id)) || []),

@@ -1,7 +1,8 @@
 import { expect, it } from 'vitest'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { seconds } from '../../../kit/index.ts'
-import { played, twinSentences } from '../../../tests/labs/what-if/twins.testing.ts'
+import { sentencesOf } from '../../../tests/labs/what-if/told.testing.ts'
+import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
 
 const asks = (client: string, operation: object) =>
@@ -18,7 +19,7 @@ it('tells in plain words whose plan a fast clock has cost', async () => {
     asks('c2', { type: 'tell', to: 'alice', via: 'ben' }),
     8000,
   ])
-  expect(await twinSentences(timeline)).toEqual([
+  expect(await sentencesOf(timeline)).toEqual([
     expect.stringContaining('1 acknowledged write is lost (proposal of Sushi)'),
     expect.stringContaining('With both versions kept, no acknowledged write is lost'),
     'Without changing the clock of Alice, Ben’s proposal of Sushi is saved, but Alice’s proposal of Pizza is acknowledged and then lost.',

@@ -2,14 +2,15 @@ import { expect, it } from 'vitest'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { badNews } from '../../../contract/outcome/result.ts'
 import { loadOutcomeParts, outcomeOf } from '../../../engine/outcome/outcome.ts'
-import { played, twinSentences } from '../../../tests/labs/what-if/twins.testing.ts'
+import { sentencesOf } from '../../../tests/labs/what-if/told.testing.ts'
+import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
 
 const like = { type: 'act', process: 'n1', action: { type: 'count', by: 1 } } as const
 
 it('tells that a crash keeps the copies apart', async () => {
   const { timeline } = await played(lab as AnyLab, 'counter', [{ type: 'crash', process: 'n2' }, 100, like, 1000])
-  expect(await twinSentences(timeline)).toEqual(['Without the crash of Ben’s laptop, all laptops have the same count.'])
+  expect(await sentencesOf(timeline)).toEqual(['Without the crash of Ben’s laptop, all laptops have the same count.'])
 })
 
 it('counts an update that only a lost disk had as a lost write', async () => {

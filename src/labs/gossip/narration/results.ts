@@ -86,7 +86,7 @@ function spread({ view, world }: Played<Gossip>): RunResult[] {
 
 /** News that some servers lack: it is still on its way to them, or it has stopped. */
 function unfinished({ name, at, of }: RumourView, outlook: GossipView['outlook']): RunResult {
-  const reach = `${at.length} of ${of} servers`
+  const reach = `${at.length} of ${of} running servers`
   const missing = { title: 'Servers without the news', value: of - at.length, unit: 'servers', margin: 2 }
   if (outlook !== null) {
     const says = `“${name}” is still spreading, and has reached ${reach}`

@@ -2,7 +2,6 @@ import { must } from '../../../base/assert.ts'
 import { ms } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
-import { sentenceOf } from '../../../contract/what-if/sentences.ts'
 import type { Trial } from '../../../contract/what-if/trials.ts'
 import type { WhatIfJob, WhatIfNews } from '../../../engine/what-if/what-if-job.ts'
 import { beginWhatIf } from '../../../engine/what-if/what-if.ts'
@@ -24,10 +23,6 @@ export async function trialsOf(timeline: Timeline, withLuck = false): Promise<Tr
   }
   return [...trials.values()]
 }
-
-/** The sentence of each twin that the menu tries. */
-export const twinSentences = async (timeline: Timeline): Promise<string[]> =>
-  (await trialsOf(timeline)).map(({ names, verdict }) => sentenceOf(names[1], verdict, null))
 
 /** Plays in what *Experiment* opens. A number waits for so many milliseconds. */
 export async function played(lab: AnyLab, id: string, moves: readonly (Command<LabTypes> | number)[]): Promise<Player> {

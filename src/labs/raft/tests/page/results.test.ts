@@ -97,7 +97,9 @@ it('says that leases need check-quorum', async () => {
 
 it('changes a setting back that was changed after the last action', async () => {
   const timeline = await play([put('1'), 1_000, { type: 'network', settings: { loss: 0.9 } }, 4_000])
-  expect((await whatIf(timeline, { loss: '0%' })).sentence).toMatch(/n1 stays leader|n1 leads/)
+  expect((await whatIf(timeline, { loss: '0%' })).sentence).toMatch(
+    /without a warning\. As played: “Elections keep ending without a winner/,
+  )
   expect((await trialsOf(timeline)).map(({ names }) => names[1])).toContain('Without message loss')
 })
 
