@@ -90,6 +90,8 @@ export interface Played<T extends LabTypes> {
   situation: Situation
   /** The commands of the user or a script, without those that prepare an experiment. */
   actions: readonly TimedCommand<T>[]
+  /** The instant of the first action, or else the one at which the page opens the lab. Earlier events only set it up. */
+  since: Micros
   /** A long run keeps its first and its latest event lines, and the failures between them. */
   lines: readonly ToldEvent[]
   /** A long run keeps the latest requests. */

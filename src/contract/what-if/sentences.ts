@@ -81,7 +81,7 @@ function remainingText(verdict: TwinVerdict): string | undefined {
   const isLater = verdict.told.length > 0 && (rest.at ?? 0) > verdict.at
   const ofBoth = before?.says === rest.says ? asClause(rest) : !rest.isSentence && rest.generally
   if (isShared && ofBoth) return `${isLater ? 'Later in' : 'In'} both runs, ${withFullStop(ofBoth)}`
-  return `${isLater ? 'Later' : (verdict.told[0]?.gain ?? 0) < 0 ? 'Also' : 'Even so'}, ${withFullStop(asClause(rest))}`
+  return `${isLater ? 'Later in' : 'In'} that run, ${withFullStop(asClause(rest))}`
 }
 
 /** What happens in the twin, in whole sentences. The first begins with a clause. */

@@ -8,7 +8,7 @@ import type { AnyLab } from '../../contract/definition/definition.ts'
 import { amountOf, timeOf } from '../../contract/outcome/amounts.ts'
 import type { RunResult } from '../../contract/outcome/result.ts'
 
-const topic = 'the answers'
+const topic = 'what clients were told'
 
 export interface Requests {
   /** Those that the user or a script made. */

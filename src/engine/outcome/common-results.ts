@@ -138,5 +138,5 @@ export function headline(
 export function leftOut(answered: number, judged: number): RunResult | undefined {
   if (answered <= judged) return undefined
   const says = `this run is long, so ${answered - judged} of its ${answered} answers were not judged one by one`
-  return { id: 'left out', topic: 'the answers', says, weight: 0 }
+  return { id: 'left out', topic: 'what clients were told', says, weight: 0 }
 }

@@ -39,7 +39,9 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts, judged = JUDG
     const isKnown = ({ seq }: { seq: number }) => seq <= timeline.seq
     const lines = (witness.near ?? timeline.chronicle).stories.filter(isKnown)
     const operations = evidence.operations.filter(({ callSeq }) => callSeq <= timeline.seq)
-    const played = { world, view, context, situation, actions: actionsSoFar(timeline), lines, operations }
+    const actions = actionsSoFar(timeline)
+    const since = actions[0]?.at ?? lab.defaults.opensAt
+    const played = { world, view, context, situation, actions, since, lines, operations }
     const found = [
       ...requestResults(timeline, situation.state === 'stuck', judged),
       lostWrites(lostWritesOf(lab, evidence, () => view)),

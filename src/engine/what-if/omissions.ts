@@ -75,7 +75,7 @@ export function withoutSettings(lab: AnyLab, run: Run<LabTypes>, tried: readonly
   return omissions(run, (command, { first }) => {
     const timed = run.commands[first]
     if (timed === undefined || !isSetting(timed)) return null
-    if (command.type === 'disk') return 'changing the disks'
+    if (command.type === 'disk') return 'your change to the disks'
     const before = setupAt(lab, { ...run, commands: run.commands.slice(0, first) })
     const part = command.type === 'configure' ? 'config' : 'network'
     const was = before[part] as Record<string, unknown>
@@ -84,8 +84,8 @@ export function withoutSettings(lab: AnyLab, run: Run<LabTypes>, tried: readonly
     const undoes = (one: Variation) => keys.every((key) => same((one[part] as typeof was | undefined)?.[key], was[key]))
     if (keys.length === 0 || tried.some(undoes)) return null
     const label = lab.settings.find(({ key }) => keys.includes(key))?.label
-    if (part === 'network') return `changing ${NETWORK_WORDS[keys[0] ?? ''] ?? 'the network'}`
-    return `changing ${label === undefined ? 'the settings' : `“${label}”`}${keys.length > 1 && label ? ' and other settings' : ''}`
+    if (part === 'network') return `your change to ${NETWORK_WORDS[keys[0] ?? ''] ?? 'the network'}`
+    return `your change to ${label === undefined ? 'the settings' : `“${label}”`}${keys.length > 1 && label ? ' and other settings' : ''}`
   })
 }
 
@@ -110,9 +110,9 @@ function faultText(command: Command<LabTypes>, names: string, count = 0): string
     case 'slow':
       return command.factor > 1 ? `slowing ${names} down` : null
     case 'clock':
-      return `changing the clock of ${who(command.process)}`
+      return `your change to the clock of ${who(command.process)}`
     case 'link':
-      return `changing the link between ${names}`
+      return `your change to the link between ${names}`
     case 'message':
       return command.do === 'drop' ? 'dropping the message' : null
     default:

@@ -127,7 +127,7 @@ function Trials({ own, variation, onClose }: { own: RunSoFar; variation?: Variat
         )}
       </p>
       <Names title="Also different" trials={further} onOpen={open} />
-      <Names title="Different only by chance" trials={chance} onOpen={open} />
+      <Names title="Different, but perhaps by chance" trials={chance} onOpen={open} />
       <Names title="The same in this run, but not in others" trials={hidden} onOpen={open} />
       <Names title="No difference in this run" trials={same} onOpen={open} />
     </div>

@@ -20,7 +20,8 @@ export function toneOf(verdict: TwinVerdict, side: 0 | 1, luck: Luck | null | un
   if (worst !== undefined) return worst.grade === 'broken' ? 'bad' : 'allowed'
   const gain = (told[0]?.gain ?? 0) * (side === 1 ? 1 : -1)
   if (gain === 0 || !isConfirmed(verdict, luck)) return 'plain'
-  if (gain > 0) return 'good'
+  // A lesser setback is still one.
+  if (gain > 0) return told[0]?.sides[side].isSetback ? 'plain' : 'good'
   return isTradeOff(told) ? 'plain' : 'allowed'
 }
 
@@ -43,7 +44,7 @@ export function doubtText(verdict: TwinVerdict, luck: Luck): string | null {
   if (isConfirmed(verdict, luck)) return null
   const { length } = luck.runs
   if (agreeing(luck) === length) return 'This may be chance: too few other seeds could repeat your actions.'
-  return `This is chance: it happens in ${agreeing(luck) || 'none'} of ${otherRuns(length)}.`
+  return `This may be chance: the same difference shows in ${agreeing(luck) || 'none'} of ${otherRuns(length)}.`
 }
 
 /** What other seeds say about the verdict. */

@@ -22,6 +22,6 @@ it('tells in plain words whose plan a fast clock has cost', async () => {
   expect(await sentencesOf(timeline)).toEqual([
     expect.stringContaining('1 acknowledged write is lost (proposal of Sushi)'),
     expect.stringContaining('With both versions kept, no acknowledged write is lost'),
-    'Without changing the clock of Alice, Ben’s proposal of Sushi is saved, but Alice’s proposal of Pizza is acknowledged and then lost.',
+    'Without your change to the clock of Alice, Ben’s proposal of Sushi is saved, but Alice’s proposal of Pizza is acknowledged and then lost.',
   ])
 })

@@ -20,3 +20,11 @@ it('counts an update that only a lost disk had as a lost write', async () => {
   const [worst] = badNews(outcomeOf(timeline, await loadOutcomeParts(timeline.lab)))
   expect(worst).toMatchObject({ says: '1 acknowledged write is lost', grade: 'allowed' })
 })
+
+it('offers to leave out going offline', async () => {
+  const { timeline } = await played(lab as AnyLab, 'counter', [
+    { type: 'act', process: 'n1', action: { type: 'offline' } },
+    500,
+  ])
+  expect((await sentencesOf(timeline)).join()).toContain('Without taking Ada’s laptop offline')
+})

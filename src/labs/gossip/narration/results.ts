@@ -25,7 +25,7 @@ const reads = ({ lines }: Played<Gossip>): RunResult[] =>
     const name = read.client === null ? read.server : castName(read.client)
     const common = {
       id: `answer ${read.client ?? read.server} at ${toMs(at)} ms`,
-      topic: 'the answers',
+      topic: 'what clients were told',
       request: `${name}’s read`,
       at,
       subject: { type: 'event', seq },

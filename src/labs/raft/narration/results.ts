@@ -17,9 +17,11 @@ export const results: LabResults<Raft> = (run) => [
   ...recoveryResults(run),
 ]
 
-/** The elections that were won from the first action on. */
-const electionsOf = ({ lines, actions }: Played<Raft>) =>
-  linesOf(lines, 'elected').filter(({ at }) => at >= (actions[0]?.at ?? 0))
+/** The elections that were won from the first action on. Without an action, the one that opens an experiment is left out. */
+function electionsOf({ lines, actions, since, world }: Played<Raft>) {
+  const from = actions.length > 0 ? since : since + world.config.electionTimeoutMax
+  return linesOf(lines, 'elected').filter(({ at }) => at >= from)
+}
 
 /** The running servers, without those that a forced cluster has replaced. */
 const runningIn = ({ world, view }: Played<Raft>) =>

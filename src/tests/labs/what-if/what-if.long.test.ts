@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest'
-import { luckText } from '../../../app/compare/what-if/words.ts'
+import { luckText, toneOf } from '../../../app/compare/what-if/words.ts'
 import { must } from '../../../base/assert.ts'
 import { Random, stream } from '../../../base/random.ts'
 import { ms, SECOND } from '../../../base/units.ts'
 import type { AnyLab } from '../../../contract/definition/definition.ts'
+import { isConfirmed } from '../../../contract/what-if/luck.ts'
 import { reportOf } from '../../../contract/what-if/report.ts'
 import { clauseOf, sentenceOf } from '../../../contract/what-if/sentences.ts'
 import { sortTrials, type Trial } from '../../../contract/what-if/trials.ts'
@@ -16,6 +17,7 @@ import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
 import { randomMove } from '../free-play/random-move.testing.ts'
 import { scenariosOf } from '../support/scenarios.testing.ts'
 import { CASES } from './cases.testing.ts'
+import { cutBetween } from './told.testing.ts'
 import { newsOf, played, trialsOf } from './twins.testing.ts'
 
 const all = (await Promise.all(Object.values(labs).map((load) => load()))) as AnyLab[]
@@ -123,6 +125,28 @@ describe('a fair twin', () => {
   it('says “In this run” if other seeds disagree', async () => {
     const { trial } = await tried('news spreads')
     expect(sentenceOf(trial.names[1], trial.verdict, await luckOf('gossip', trial))).toMatch(/^In this run, with pull /)
+  })
+
+  it('confirms that the crash of the leader causes the election, and that a worse network cures nothing', async () => {
+    const crash = (process: string) => ({ type: 'crash', process }) as const
+    const { timeline } = await played(labOf('raft'), 'consensus', [1_000, crash('n1'), 1_000])
+    const confirmed = (await trialsOf(timeline, true)).filter(({ verdict, luck }) => isConfirmed(verdict, luck))
+    expect(confirmed.map(({ names }) => names[1])).toContain('Without the crash of n1')
+
+    const cut = cutBetween(['n1', 'n2', 'n3'], ['n4', 'n5'])
+    const write = {
+      type: 'invoke',
+      client: 'c1',
+      operation: { command: { type: 'put', key: 'x', value: '1' } },
+    } as const
+    const stuck = await played(labOf('raft'), 'consensus', [cut, crash('n2'), 100, write, 1_000])
+    const trials = await trialsOf(stuck.timeline, true)
+    const { verdict, luck } = must(
+      trials.find(({ group }) => group === 'loss'),
+      'a lossy twin',
+    )
+    expect(verdict.hasWorseNetwork).toBe(true)
+    expect(toneOf(verdict, 1, luck)).not.toBe('good')
   })
 
   it('names a stand-in', async () => {

@@ -100,7 +100,7 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
     state: 'one side',
     ...(hasOneCopy ? { kind: 'stuck', grade: 'allowed' } : { isSetback: true }),
     weight: 44,
-    says: `one side of the cut cannot both read and write ${someKeys(oneSided, view)}`,
+    says: `${someKeys(oneSided, view)} can be read and written on only one side of the cut`,
     generally: 'some keys are unavailable on one side of the cut',
   }
 }

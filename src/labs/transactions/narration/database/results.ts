@@ -41,6 +41,8 @@ function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext)
       subject: { type: 'process', process },
     }) as const
   if (status !== 'up') return stuck(status, `the database is ${status}, and runs no statement`, 'db')
+  const frozen = sessions.find(({ id }) => world.processes.some((one) => one.id === id && one.status === 'paused'))
+  if (frozen) return stuck('frozen', `${who(frozen.id)} is paused, and runs no statement`, frozen.id)
   const parted = sessions.find(({ id, busy }) => busy && obstacle(world, id, 'db') !== null)
   if (parted)
     return stuck('parted', `${who(parted.id)} gets no answer while ${obstacle(world, parted.id, 'db')}`, parted.id)
