@@ -2,6 +2,8 @@ import type { Micros } from '../../base/units.ts'
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { Cause, Event } from '../../kernel/event.ts'
 import type { LabTypes, MessageId, OperationId, ProcessId, World } from '../../kernel/types.ts'
+import type { CauseDiagram } from '../cause/diagram.ts'
+import type { Inquiry } from '../cause/sketch.ts'
 import type { Sentence, Tone } from './sentence.ts'
 
 /** The subject of a “Why?” question. */
@@ -19,6 +21,8 @@ export type Subject =
 /** The answer: one or more questions, each with its reasons. Plain data. */
 export interface Explanation {
   reason: ShortReason
+  /** The cause as a picture. Null if the order of events is not the reason. */
+  diagram: CauseDiagram | null
   sections: readonly Section[]
   /** The causal past that the answers name, for the space-time diagram. */
   hops: readonly Hop[]
@@ -65,6 +69,8 @@ export interface Spot {
 
 /** Lab-specific questions and answers, added to the built-in explanations. */
 export interface Explainer<T extends LabTypes> {
+  /** Chooses the events that show a cause, and puts them into the `sketch`. If it asks no question, the words stay. */
+  draw?(inquiry: Inquiry<T>): void
   /** A question about a running process's state, and how to find the event that caused it. Null if there is none. */
   standing?(world: World<T>, process: ProcessId): Origin<T> | null
   /** Explains how a process got an item. */

@@ -17,13 +17,17 @@ import { isWrong } from '../../check/answers/judged-answer.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
+import { drawCause } from './diagram/draw-cause.ts'
 import { Reasoner } from './reason.ts'
 import { WhyChain } from './why-chain.ts'
 
 /** Answers a “Why?” question in any lab: the subject's causes, and what it is still waiting for. */
 export async function explain(timeline: Timeline, subject: Subject, names: Namer | null = null): Promise<Explanation> {
   const explainer = (await timeline.lab.explain?.()) ?? {}
-  return withNames(names, () => new Answerer(timeline, explainer).answer(subject))
+  return withNames(names, () => ({
+    ...new Answerer(timeline, explainer).answer(subject),
+    diagram: drawCause(timeline, explainer, subject),
+  }))
 }
 
 class Answerer {
@@ -38,7 +42,7 @@ class Answerer {
     this.#past = timeline.past(RunPast)
   }
 
-  answer(subject: Subject): Explanation {
+  answer(subject: Subject): Omit<Explanation, 'diagram'> {
     const { world } = this.#timeline
     const why = this.#why(subject)
     const rule = why.event === null ? null : this.#rule(why.event)

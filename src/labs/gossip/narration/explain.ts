@@ -19,11 +19,13 @@ import {
 } from '../../../kit/index.ts'
 import { beliefOf, isLive } from '../view-model/beliefs.ts'
 import type { Gossip } from '../types.ts'
+import { draw } from './cause/draw.ts'
 import { acquaintance, explainUnheardGossip, explainStrangers, resurrection } from './why-apart.ts'
 import { timeoutOf, watchersOf } from '../protocol/heartbeats.ts'
 
 /** *Why?* for gossip: explains a server's beliefs and what it has not learned yet. */
 export const explainer: Explainer<Gossip> = {
+  draw,
   standing(world, id) {
     const [suspect] = world.state(id)?.suspicions.keys() ?? []
     return suspect === undefined ? null : beliefIn(world, id, suspect)

@@ -12,6 +12,7 @@ import {
 } from '../../../kit/index.ts'
 import type { Entry } from '../protocol/log/entry.ts'
 import type { Raft } from '../types.ts'
+import { draw } from './cause/draw.ts'
 import { serverState } from '../view-model/observe.ts'
 import { namedText } from './labels.ts'
 import { majorityMissed } from './why-expired.ts'
@@ -25,6 +26,7 @@ import { whyWrong } from './why-wrong.ts'
 
 /** *Why?* explanations for Raft. */
 export const explainer: Explainer<Raft> = {
+  draw,
   standing,
   item,
   reason: majorityMissed,

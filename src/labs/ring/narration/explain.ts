@@ -18,13 +18,14 @@ import {
 import { countOf, heardBy } from '../protocol/quorum.ts'
 import type { ClientState, Request } from '../protocol/state.ts'
 import type { Ring } from '../types.ts'
+import { draw } from './cause/draw.ts'
 import { copyOn, keyOfLast, serverState } from '../view-model/cluster.ts'
 import { missedBy } from './stand-ins.ts'
 import { whyWrong } from './why-wrong.ts'
 import { inSite } from './level-words.ts'
 
 /** *Why?* for the ring: explains how a key reached a server, and what a request is waiting for. */
-export const explainer: Explainer<Ring> = { item, rule, whyNot, wrongAnswer: whyWrong }
+export const explainer: Explainer<Ring> = { draw, item, rule, whyNot, wrongAnswer: whyWrong }
 
 function item(world: World<Ring>, id: ProcessId, key: string): Origin<Ring> | null {
   if (!world.has(id) || copyOn(world, id, key) === null) return null

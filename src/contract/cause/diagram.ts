@@ -1,0 +1,104 @@
+import type { Micros } from '../../base/units.ts'
+import type { ProcessId } from '../../kernel/types.ts'
+
+/** The small space-time diagram with which *Why?* shows a cause. Plain data, without positions. */
+export interface CauseDiagram {
+  /** It begins with “Why”. */
+  question: string
+  lanes: readonly CauseLane[]
+  arrows: readonly CauseArrow[]
+  bars: readonly CauseBar[]
+  marks: readonly CauseMark[]
+  regions: readonly CauseRegion[]
+  walls: readonly CauseWall[]
+  /** The numbered sentences, in the order of time. */
+  steps: readonly { text: string; when: Instant }[]
+  /** A duration is the argument, so time should be drawn to scale. */
+  isToScale: boolean
+  /** What the diagram leaves out, in sentences. */
+  footnote: string
+}
+
+export const MOST_LANES = 5
+export const MOST_ARROWS = 12
+export const MOST_STEPS = 4
+
+/** A step of the simulation. `seq` is its first event, and orders steps of the same time. */
+export interface Instant {
+  seq: number
+  at: Micros
+}
+
+/** From `from` to `to`. Null means that it reaches beyond that edge of the diagram. */
+export interface Interval {
+  from: Instant | null
+  to: Instant | null
+}
+
+/** Green, amber and red. */
+export type Verdict = 'fine' | 'allowed' | 'broken'
+
+export interface CauseLane {
+  /** Servers that do the same share a lane. It has the times of the first. */
+  ids: readonly ProcessId[]
+  name: string
+  /** A lasting fault: `slow clock`. */
+  note: string
+  isPerson: boolean
+  hue: number | null
+  /** As at the end of the diagram. */
+  isCrowned: boolean
+  isDown: boolean
+}
+
+/** `from` and `to` are lanes. */
+export interface CauseArrow {
+  from: number
+  to: number
+  sent: Instant
+  /** The arrival or the loss. For a message in flight, the end of the diagram. */
+  ended: Instant
+  fate: 'arrived' | 'flying' | 'lost' | 'cut'
+  label: string
+  hue: number | null
+  verdict: Verdict | null
+  /** The `sent` events that it stands for. It is drawn with the times of the first. */
+  messages: readonly number[]
+}
+
+/** What a process is or holds. */
+export interface Holding {
+  label: string
+  hue: number | null
+  /** `lacks` is drawn hollow. */
+  kind: 'holds' | 'leads' | 'lacks'
+}
+
+export interface CauseBar extends Interval, Omit<Holding, 'kind'> {
+  lane: number
+  kind: Holding['kind'] | 'stopped' | 'waits'
+}
+
+export interface CauseMark {
+  lane: number
+  when: Instant
+  label: string
+  verdict: Verdict | null
+  /** The number of its sentence, from 1. */
+  step: number | null
+}
+
+/** A shaded time, such as that with two leaders, or an outline around a quorum. */
+export interface CauseRegion {
+  kind: 'shade' | 'outline'
+  lanes: readonly number[]
+  from: Instant
+  to: Instant
+  label: string
+  verdict: Verdict | null
+}
+
+/** A cut between all lanes up to `after` and all later ones. */
+export interface CauseWall extends Interval {
+  after: number
+}

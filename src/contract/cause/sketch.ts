@@ -1,0 +1,111 @@
+import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { Event, EventOf, EventType, LossReason } from '../../kernel/event.ts'
+import type { LabTypes, OperationId, ProcessId, World } from '../../kernel/types.ts'
+import type { Sentence } from '../narration/sentence.ts'
+import type { Holding, Verdict } from './diagram.ts'
+
+/** What a lab gets to draw a cause. If nothing is set but `trace` and `sketch`, the question is about the whole run. */
+export interface Inquiry<T extends LabTypes> {
+  trace: Trace<T>
+  sketch: CauseSketch<T>
+  event: Event<T> | null
+  request: Requested<T> | null
+  process: ProcessId | null
+  /** An item of `process`, as the lab names it. */
+  item: string | null
+}
+
+/** A client's operation. */
+export interface Requested<T extends LabTypes> {
+  id: OperationId
+  client: ProcessId
+  what: T['operation']
+  invoked: Event<T>
+  completed: EventOf<T, 'completed'> | null
+  /** Set if its answer is wrong, or its write was lost. */
+  wrong: JudgedAnswer | null
+  /** Amber or red if it is `wrong`. */
+  verdict: Verdict | null
+}
+
+type MessageType<T extends LabTypes> = T['message']['type']
+
+/** A message from its sending to its end. */
+export interface Trip<T extends LabTypes, K extends MessageType<T> = MessageType<T>> {
+  from: ProcessId
+  to: ProcessId
+  message: T['message'] & { type: K }
+  sent: Event<T>
+  /** Its delivery or loss. Null while it is in flight. */
+  end: Event<T> | null
+  fate: 'arrived' | 'flying' | LossReason
+  /** The number of its delivery. Infinity if it has not arrived. */
+  arrival: number
+}
+
+export type Noted<T extends LabTypes, K extends T['note']['type']> = EventOf<T, 'noted'> & {
+  process: ProcessId
+  note: T['note'] & { type: K }
+}
+
+/** A bounded stretch of the run, up to the moment on screen. Lists are in the order of time. */
+export interface Trace<T extends LabTypes> {
+  /** The last event, and the state after it. */
+  readonly end: Event<T>
+  readonly world: World<T>
+  event(seq: number | null | undefined): Event<T> | null
+  events<K extends EventType>(...types: K[]): readonly (Event<T> & { type: K })[]
+  notes<K extends T['note']['type']>(...types: K[]): readonly Noted<T, K>[]
+  /** Without types, all messages. */
+  trips<K extends MessageType<T>>(...types: K[]): readonly Trip<T, K>[]
+  requests(): readonly Requested<T>[]
+  /** The first event of the same step, which ran the handler. */
+  trigger(event: Event<T>): Event<T>
+  /** The message whose arrival led to this event in the same step. */
+  broughtBy(event: Event<T>): Trip<T> | null
+  isSameStep(a: Event<T> | null | undefined, b: Event<T> | null | undefined): boolean
+  told(event: Event<T>): Sentence | null
+  /** It replays up to a thousand steps, so it is not for loops over events. */
+  worldAfter(event: Event<T>): World<T>
+}
+
+export interface ArrowLook {
+  hue?: number | null
+  verdict?: Verdict | null
+}
+
+export interface MarkLook {
+  /** Defaults to the event's process. */
+  on?: ProcessId
+  verdict?: Verdict | null
+  /** Makes it a numbered step with this sentence. */
+  tell?: string
+}
+
+type Some<Thing> = Thing | null | undefined | readonly (Thing | null | undefined)[]
+
+/**
+ * Collects the parts of a diagram. It takes only events of the run, and reads bars from the replayed state. Crashes,
+ * pauses and cuts are added. If there are too many lanes, those without a mark go, the last mentioned first.
+ */
+export interface CauseSketch<T extends LabTypes> {
+  /** Without a question, there is no diagram. */
+  ask(question: string): void
+  /** Messages with the same ends and the same fate become one arrow with a count. */
+  arrow(trips: Some<Trip<T>>, label: string, look?: ArrowLook): void
+  mark(event: Event<T>, label: string, look?: MarkLook): void
+  wait(process: ProcessId, from: Event<T>, to: Event<T>, label: string): void
+  shade(processes: readonly ProcessId[], from: Event<T>, to: Event<T>, label: string, verdict?: Verdict | null): void
+  outline(processes: readonly ProcessId[], from: Event<T>, to: Event<T>, label: string): void
+  /** Gives a process a lane, even if nothing else is drawn on it. */
+  show(...processes: ProcessId[]): void
+  /** What a running process is or holds. It may depend only on that process's state. */
+  bars(holding: (world: World<T>, process: ProcessId) => Holding | null): void
+  /** The colour of all servers, in place of that of the lab's `lane`. */
+  colour(hue: number): void
+  toScale(): void
+  /** Why these messages were lost, as a clause: `n2 and n3 are down`. Empty if none was. */
+  obstacle(trips: Some<Trip<T>>): string
+  /** The time between two events, rounded: `207 ms`. */
+  between(from: Event<T>, to: Event<T>): string
+}

@@ -1,0 +1,137 @@
+import { who } from '../../../base/names.ts'
+import { formatDuration, MS, SECOND } from '../../../base/units.ts'
+import type { CauseRegion, Holding, Verdict } from '../../../contract/cause/diagram.ts'
+import type { ArrowLook, CauseSketch, MarkLook, Trip } from '../../../contract/cause/sketch.ts'
+import { names, verb } from '../../../contract/narration/why-not.ts'
+import type { LabTypes, ProcessId, World } from '../../../kernel/types.ts'
+import type { AnyEvent } from '../../messages.ts'
+
+type AnyTrip = Trip<LabTypes>
+type Trips = Parameters<CauseSketch<LabTypes>['arrow']>[0]
+
+export interface DraftArrow extends ArrowLook {
+  trip: AnyTrip
+  repeats: AnyTrip[]
+  label: string
+}
+
+export interface DraftMark extends MarkLook {
+  event: AnyEvent
+  on: ProcessId
+  label: string
+}
+
+interface Stretch {
+  from: AnyEvent
+  to: AnyEvent
+  label: string
+}
+
+/** What a lab has chosen to draw, before it is folded. */
+export class Draft implements CauseSketch<LabTypes> {
+  question: string | null = null
+  /** In the order of their first mention. */
+  readonly processes = new Set<ProcessId>()
+  readonly arrows: DraftArrow[] = []
+  readonly marks: DraftMark[] = []
+  readonly waits: (Stretch & { process: ProcessId })[] = []
+  readonly regions: (Stretch & Pick<CauseRegion, 'kind' | 'verdict'> & { processes: readonly ProcessId[] })[] = []
+  holding: (world: World<LabTypes>, process: ProcessId) => Holding | null = () => null
+  hue: number | null = null
+  isToScale = false
+
+  ask(question: string): void {
+    this.question = question
+  }
+
+  arrow(trips: Trips, label: string, look: ArrowLook = {}): void {
+    const added: DraftArrow[] = []
+    for (const trip of listed(trips)) {
+      if (trip.from === trip.to || this.#has(trip)) continue
+      this.show(trip.from, trip.to)
+      const same = added.find(({ trip: one }) => one.from === trip.from && one.to === trip.to && one.fate === trip.fate)
+      if (same === undefined) added.push({ trip, repeats: [], label, ...look })
+      else same.repeats.push(trip)
+    }
+    this.arrows.push(...added)
+  }
+
+  #has({ sent }: AnyTrip): boolean {
+    return this.arrows.some(({ trip }) => trip.sent === sent)
+  }
+
+  mark(event: AnyEvent, label: string, look: MarkLook = {}): void {
+    const on = look.on ?? ('process' in event ? event.process : null)
+    if (on === null) return
+    this.show(on)
+    this.marks.push({ ...look, event, on, label })
+  }
+
+  wait(process: ProcessId, from: AnyEvent, to: AnyEvent, label: string): void {
+    this.show(process)
+    this.waits.push({ process, from, to, label })
+  }
+
+  shade(processes: readonly ProcessId[], from: AnyEvent, to: AnyEvent, label: string, verdict?: Verdict | null): void {
+    this.show(...processes)
+    this.regions.push({ kind: 'shade', processes, from, to, label, verdict: verdict ?? null })
+  }
+
+  outline(processes: readonly ProcessId[], from: AnyEvent, to: AnyEvent, label: string): void {
+    this.show(...processes)
+    this.regions.push({ kind: 'outline', processes, from, to, label, verdict: null })
+  }
+
+  show(...processes: ProcessId[]): void {
+    for (const id of processes) this.processes.add(id)
+  }
+
+  bars(holding: Draft['holding']): void {
+    this.holding = holding
+  }
+
+  colour(hue: number): void {
+    this.hue = hue
+  }
+
+  toScale(): void {
+    this.isToScale = true
+  }
+
+  obstacle(trips: Trips): string {
+    const all = listed(trips)
+    const ends = (fate: AnyTrip['fate'], end: 'from' | 'to') => [
+      ...new Set(all.filter((trip) => trip.fate === fate).map((trip) => trip[end])),
+    ]
+    const down = ends('down', 'to')
+    const [sender = '', ...others] = ends('cut', 'from')
+    const lost = all.filter(({ fate }) => fate === 'loss' || fate === 'dropped').length
+    const links = `link${ends('cut', 'to').length > 1 || others.length > 0 ? 's' : ''}`
+    const senders = others.length > 0 ? names([sender, ...others]) : who(sender)
+    const cut = `the ${links} from ${senders} to ${names(ends('cut', 'to'))} ${links === 'link' ? 'is' : 'are'} cut`
+    return [
+      down.length > 0 && `${verb(down, 'is', 'are')} down`,
+      sender !== '' && cut,
+      lost > 0 && `the network loses ${lost > 1 ? `${lost} messages` : 'a message'}`,
+    ]
+      .filter(Boolean)
+      .join(' and ')
+  }
+
+  between(from: AnyEvent, to: AnyEvent): string {
+    const time = to.at - from.at
+    const unit = time >= SECOND ? 100 * MS : time >= MS ? MS : 1
+    return formatDuration(Math.round(time / unit) * unit)
+  }
+
+  /** Every event that has a place in the diagram. */
+  get events(): AnyEvent[] {
+    return [
+      ...this.arrows.flatMap(({ trip }) => [trip.sent, trip.end ?? trip.sent]),
+      ...this.marks.map(({ event }) => event),
+      ...[...this.waits, ...this.regions].flatMap(({ from, to }) => [from, to]),
+    ]
+  }
+}
+
+const listed = (trips: Trips): AnyTrip[] => [trips].flat().filter((trip) => trip != null)

@@ -1,0 +1,162 @@
+import { must } from '../../../base/assert.ts'
+import type { Micros } from '../../../base/units.ts'
+import { isWrong } from '../../../check/answers/judged-answer.ts'
+import type { Instant } from '../../../contract/cause/diagram.ts'
+import type { Noted, Requested, Trace, Trip } from '../../../contract/cause/sketch.ts'
+import type { Sentence } from '../../../contract/narration/sentence.ts'
+import type { Event, EventType } from '../../../kernel/event.ts'
+import type { Simulation } from '../../../kernel/simulation.ts'
+import type { LabTypes, MessageId, World } from '../../../kernel/types.ts'
+import type { AnyEvent } from '../../messages.ts'
+import { judgeTimeline } from '../../timeline/judge-timeline.ts'
+import type { Timeline } from '../../timeline/timeline.ts'
+
+/** The steps that are searched before the subject, and after it if it lies further back than that. */
+const STEPS_BEFORE = 24_000
+const STEPS_AFTER = 6_000
+
+/** A stretch of the run, executed again with all its events. */
+export class Recording implements Trace<LabTypes> {
+  readonly world: World<LabTypes>
+  /** Whether somebody has asked for an event before the stretch. */
+  isCauseOlder = false
+  readonly #timeline: Timeline
+  readonly #events: AnyEvent[] = []
+  /** For each event, the first event of its step, and the number of that step. */
+  readonly #triggers: AnyEvent[] = []
+  readonly #steps: number[] = []
+  readonly #trips = new Map<MessageId, Trip<LabTypes>>()
+  readonly #lists = new Map<string, readonly unknown[]>()
+
+  /** @param around The time of the subject. */
+  constructor(timeline: Timeline, around: Micros) {
+    this.#timeline = timeline
+    const now = timeline.moment.steps
+    const subject = around < timeline.moment.at ? Math.min(now, timeline.replayFrom(around).steps) : now
+    const last = Math.min(now, subject + STEPS_AFTER + (now - subject < STEPS_BEFORE ? STEPS_BEFORE : 0))
+    const observer = { wants: -1, observe: (event: AnyEvent) => void this.#events.push(event) }
+    const sim = subject <= STEPS_BEFORE ? timeline.replay(0, observer) : this.replayTo(subject - STEPS_BEFORE)
+    sim.observer = observer
+    do this.#endStep(sim.steps)
+    while (sim.steps < last && sim.seq < timeline.seq && sim.step())
+    this.world = sim
+  }
+
+  #endStep(step: number): void {
+    const added = this.#events.slice(this.#steps.length)
+    for (const event of added) {
+      this.#triggers.push(added[0] ?? event)
+      this.#steps.push(step)
+      if (event.type === 'sent') {
+        const { process: from, to, message } = event
+        this.#trips.set(event.id, { from, to, message, sent: event, end: null, fate: 'flying', arrival: Infinity })
+      } else if (event.type === 'delivered' || event.type === 'lost') this.#endTrip(event)
+    }
+  }
+
+  #endTrip(end: AnyEvent & { type: 'delivered' | 'lost' }): void {
+    // A duplicate has the id of its original, and a suffix.
+    const trip = this.#trips.get(end.id) ?? this.#trips.get(end.id.replace(/\+\d+$/, ''))
+    if (trip === undefined) return
+    const fate = end.type === 'lost' ? end.why : 'arrived'
+    const arrival = end.type === 'lost' ? Infinity : end.seq
+    this.#trips.set(end.id, { ...trip, message: end.message, end, fate, arrival })
+  }
+
+  get isEmpty(): boolean {
+    return this.#events.length === 0
+  }
+
+  get end(): AnyEvent {
+    return must(this.#events.at(-1), 'an event')
+  }
+
+  #placeOf(seq: number): number {
+    return seq - (this.#events[0]?.seq ?? 0)
+  }
+
+  event(seq: number | null | undefined): AnyEvent | null {
+    if (!seq) return null
+    if (this.#placeOf(seq) < 0) this.isCauseOlder = true
+    return this.#events[this.#placeOf(seq)] ?? null
+  }
+
+  #list<Item>(key: string, make: () => readonly unknown[]): readonly Item[] {
+    if (!this.#lists.has(key)) this.#lists.set(key, make())
+    return this.#lists.get(key) as readonly Item[]
+  }
+
+  events<K extends EventType>(...types: K[]): readonly (Event<LabTypes> & { type: K })[] {
+    return this.#list(`events ${types.join()}`, () => this.#events.filter(({ type }) => types.includes(type as K)))
+  }
+
+  notes<K extends string>(...types: K[]): readonly Noted<LabTypes, K>[] {
+    return this.#list(`notes ${types.join()}`, () =>
+      this.events('noted').filter(({ note }) => types.includes(note.type as K)),
+    )
+  }
+
+  trips<K extends string>(...types: K[]): readonly Trip<LabTypes, K>[] {
+    return this.#list(`trips ${types.join()}`, () =>
+      [...this.#trips.values()]
+        .filter(({ message }) => types.length === 0 || types.includes(message.type as K))
+        .toSorted((a, b) => a.sent.seq - b.sent.seq),
+    )
+  }
+
+  requests(): readonly Requested<LabTypes>[] {
+    return this.#list('requests', () => {
+      const wrongs = judgeTimeline(this.#timeline).filter((answer) => isWrong(answer) && answer.seq <= this.end.seq)
+      const answers = new Map(this.events('completed').map((event) => [event.operation, event]))
+      return this.events('invoked').map((invoked): Requested<LabTypes> => {
+        const { operation: id, process: client, what } = invoked
+        const wrong = wrongs.find(({ operation }) => operation === id) ?? null
+        const verdict = wrong && (wrong.promise === 'broken' ? 'broken' : 'allowed')
+        return { id, client, what, invoked, completed: answers.get(id) ?? null, wrong, verdict }
+      })
+    })
+  }
+
+  trigger(event: AnyEvent): AnyEvent {
+    return this.#triggers[this.#placeOf(event.seq)] ?? event
+  }
+
+  broughtBy(event: AnyEvent): Trip<LabTypes> | null {
+    // A process that resumes handles all waiting messages in one step.
+    for (let seq = event.seq; seq >= this.trigger(event).seq; seq--) {
+      const earlier = this.event(seq)
+      if (earlier?.type === 'delivered') return this.#trips.get(earlier.id) ?? null
+      if (earlier?.type === 'expired') return null
+    }
+    return null
+  }
+
+  isSameStep(a: AnyEvent | null | undefined, b: AnyEvent | null | undefined): boolean {
+    return a != null && b != null && this.trigger(a) === this.trigger(b)
+  }
+
+  told(event: AnyEvent): Sentence | null {
+    const line = this.#timeline.chronicle.stories.findLast(({ seq }) => seq === event.seq)
+    return line === undefined ? null : { ...line, text: line.named ?? line.text }
+  }
+
+  worldAfter(event: AnyEvent): World<LabTypes> {
+    return this.replayTo(this.stepOf(event.seq))
+  }
+
+  instantOf(event: AnyEvent): Instant {
+    const { seq, at } = this.trigger(event)
+    return { seq, at }
+  }
+
+  stepOf(seq: number): number {
+    return must(this.#steps[this.#placeOf(seq)], 'a recorded event')
+  }
+
+  /** An independent simulation after this many steps. */
+  replayTo(steps: number): Simulation<LabTypes> {
+    const sim = this.#timeline.replayFromStep(steps)
+    while (sim.steps < steps && sim.step());
+    return sim
+  }
+}

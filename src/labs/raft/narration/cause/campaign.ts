@@ -1,0 +1,87 @@
+import type { Event, Noted, ProcessId, Trace, Trip } from '../../../../kit/index.ts'
+import type { Raft } from '../../types.ts'
+
+/** One server's attempt to win a term, or its pre-vote. */
+export interface Campaign {
+  candidate: ProcessId
+  term: number
+  isPre: boolean
+  begun: Noted<Raft, 'becameCandidate' | 'becamePreCandidate'>
+  won: Noted<Raft, 'becameLeader'> | null
+  /** The candidate's next change of role, whatever it is. */
+  over: Event<Raft> | null
+}
+
+/** A request for a vote, and what became of it. */
+export interface Ballot {
+  request: Trip<Raft>
+  reply: Trip<Raft> | undefined
+  refusal: Noted<Raft, 'refusedVote'> | undefined
+}
+
+export function campaignsIn(trace: Trace<Raft>): Campaign[] {
+  const all: Campaign[] = []
+  const open = new Map<ProcessId, Campaign>()
+  for (const event of trace.notes('becameCandidate', 'becamePreCandidate', 'becameLeader', 'steppedDown')) {
+    const { process, note } = event
+    const last = open.get(process)
+    open.delete(process)
+    if (last !== undefined) last.over = event
+    if (last !== undefined && note.type === 'becameLeader') last.won = { ...event, note }
+    if (note.type !== 'becameCandidate' && note.type !== 'becamePreCandidate') continue
+    const isPre = note.type === 'becamePreCandidate'
+    const campaign = { candidate: process, term: note.term, isPre, begun: { ...event, note }, won: null, over: null }
+    open.set(process, campaign)
+    all.push(campaign)
+  }
+  return all
+}
+
+/**
+ * The last campaign that was won, unless a later one has failed while no leader has a majority behind it. A campaign
+ * that has only just begun shows less than the one that failed before it.
+ */
+export function latestCampaign(trace: Trace<Raft>, all: readonly Campaign[]): Campaign | undefined {
+  const winner = all.findLastIndex(({ won }) => won !== null)
+  const won = all[winner]
+  const later = all.slice(winner + 1).filter(({ begun }) => begun.seq > (won?.won?.seq ?? 0))
+  const lastFault = trace.events('crashed', 'paused', 'stalled', 'cut', 'mended').at(-1)?.seq ?? 0
+  const isDeposed = trace
+    .notes('steppedDown')
+    .some(({ process, seq }) => process === won?.candidate && seq > (won.won?.seq ?? 0))
+  if (won !== undefined && (later.length === 0 || (won.begun.seq > lastFault && !isDeposed))) return won
+  const recent = later.slice(-10)
+  const isDecided = (one: Campaign) =>
+    ballotsOf(trace, one).every(({ request, reply }) => request.fate !== 'flying' && reply?.fate !== 'flying')
+  const isOpen = (one: Campaign) => one.over === null && trace.end.at - one.begun.at < trace.world.config.heartbeatInterval
+  return recent.findLast((one) => isDecided(one) && !isOpen(one) && !isPassed(one)) ?? recent.at(-1)
+}
+
+/** A pre-vote that has led to an election. */
+export const isPassed = ({ isPre, over }: Campaign): boolean =>
+  isPre && over?.type === 'noted' && over.note.type === 'becameCandidate'
+
+export function ballotsOf(trace: Trace<Raft>, { candidate, term, isPre, begun }: Campaign): Ballot[] {
+  const asked = isPre
+    ? trace.trips('PreVote').filter(({ message }) => message.nextTerm === term)
+    : trace.trips('RequestVote').filter(({ message }) => message.term === term)
+  const firsts = new Map<ProcessId, Trip<Raft>>()
+  for (const trip of asked)
+    if (trip.from === candidate && trip.sent.seq > trace.trigger(begun).seq && !firsts.has(trip.to))
+      firsts.set(trip.to, trip)
+  const replies = trace.trips(isPre ? 'PreVoteReply' : 'RequestVoteReply')
+  return [...firsts.values()].map((request) => {
+    const refusal = trace
+      .notes('refusedVote')
+      .find((one) => one.process === request.to && one.note.candidate === candidate && trace.isSameStep(one, request.end))
+    const reply = replies.find(({ from, to, sent }) => from === request.to && to === candidate && sent.seq > request.arrival)
+    const next = asked.find(({ from, to, sent }) => from === candidate && to === request.to && sent.seq > request.sent.seq)
+    const isOwn =
+      reply !== undefined &&
+      reply.sent.seq < (next?.arrival ?? Infinity) &&
+      (refusal === undefined
+        ? reply.message.voteGranted && (isPre || reply.message.term === term)
+        : !reply.message.voteGranted && reply.sent.at - refusal.at < trace.world.config.electionTimeoutMin)
+    return { request, reply: isOwn ? reply : undefined, refusal }
+  })
+}

@@ -1,0 +1,168 @@
+import { formatInstant } from '../../base/units.ts'
+import type { CauseArrow, CauseBar, CauseLane, Instant, Verdict } from '../../contract/cause/diagram.ts'
+import { hueColor } from '../hue.ts'
+import { Machine } from '../stage/figures/Machine.tsx'
+import { Portrait } from '../stage/figures/Portrait.tsx'
+import type { Box, Label, Segment } from './label-places.ts'
+import type { Layout } from './layout.ts'
+import { FONT, HALF, type Sheet } from './sheet.ts'
+
+interface DrawingProps {
+  layout: Layout
+  scale: number
+  /** Hides what happens after this instant. */
+  until?: Instant | undefined
+  onSeek?: ((instant: Instant) => void) | undefined
+}
+
+const VERDICTS: Record<Verdict, string> = { fine: 'var(--ok)', allowed: 'var(--warn)', broken: 'var(--bad)' }
+
+const colourOf = (verdict: Verdict | null, plain: string): string => (verdict === null ? plain : VERDICTS[verdict])
+
+/** The picture of a cause. The list of steps beside it speaks for it. */
+export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
+  const { sheet, width, height } = layout
+  const { lanes, arrows, bars, marks, regions, walls } = sheet.diagram
+  const isPast = (instant: Instant | null) => until === undefined || (instant?.seq ?? 0) <= until.seq
+  return (
+    <svg className="drawing cause-drawing" viewBox={`0 0 ${width} ${height}`} width={width * scale} height={height * scale} aria-hidden="true">
+      {regions.map(({ kind, verdict, to, label: text }, i) =>
+        (isPast(to) ? layout.regions[i] : [])?.map(({ box, label }) => (
+          <g key={`${text} ${box.x} ${box.y}`} style={{ color: colourOf(verdict, 'var(--ink)') }}>
+            <rect className={`cause-${kind}`} {...box} rx={kind === 'shade' ? 5 : 14} />
+            <Words label={label} />
+          </g>
+        )),
+      )}
+      {lanes.map((lane, i) => (
+        <Lane key={lane.name} {...{ sheet, lane }} index={i} />
+      ))}
+      {walls.map((wall, i) => {
+        const [a, b] = sheet.ends(wall).map((along) => sheet.point(along, sheet.gap(wall.after)))
+        return (
+          <g key={`${wall.after} ${wall.from?.seq}`} className="cause-wall" visibility={isPast(wall.from) ? undefined : 'hidden'}>
+            <path d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
+            <Words label={layout.walls[i]} hasGround />
+          </g>
+        )
+      })}
+      {bars.map((bar, i) => isPast(bar.from) && <Bar key={`${bar.lane} ${bar.from?.seq} ${bar.kind}`} bar={bar} {...layout.bars[i]} />)}
+      {arrows.map((arrow, i) => isPast(arrow.fate === 'arrived' ? arrow.ended : arrow.sent) && <Arrow key={arrow.messages[0]} {...{ arrow, sheet }} {...layout.arrows[i]} />)}
+      {marks.map((mark, i) => {
+        const { x, y } = sheet.point(sheet.along(mark.when), sheet.across(mark.lane))
+        return (
+          isPast(mark.when) && (
+            <g key={`${x} ${y}`} className="cause-mark" style={{ color: colourOf(mark.verdict, 'var(--ink)') }} onClick={onSeek && (() => onSeek(mark.when))}>
+              <title>{formatInstant(mark.when.at)}</title>
+              <circle cx={x} cy={y} r={mark.step === null ? HALF / 2 : HALF + 0.5} />
+              <text className="cause-number" x={x} y={y + 5}>
+                {mark.step}
+              </text>
+              <Words label={layout.marks[i]} hasGround={sheet.grid.isUpright} />
+            </g>
+          )
+        )
+      })}
+      {!sheet.grid.isUpright && <Times layout={layout} />}
+    </svg>
+  )
+}
+
+function Words({ label, hasGround = false }: { label: Label | null | undefined; hasGround?: boolean }) {
+  if (!label) return null
+  const { box, lines, isTurned } = label
+  const place = `translate(${box.x + box.width / 2} ${box.y + box.height / 2})${isTurned ? ' rotate(90)' : ''}`
+  return (
+    <>
+      {hasGround && <rect className="cause-ground" {...box} rx={4} />}
+      {lines.map((line, i) => (
+        <text key={line} className="cause-words" transform={place} y={(i - (lines.length - 1) / 2) * FONT.line + 5}>
+          {line}
+        </text>
+      ))}
+    </>
+  )
+}
+
+function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: number }) {
+  const { ids, name, note, hue, isPerson, isCrowned, isDown } = lane
+  const { isUpright } = sheet.grid
+  const across = sheet.across(index)
+  const [a, b] = sheet.ends({ from: null, to: null }).map((along) => sheet.point(along, across))
+  const { x, y } = sheet.point(isUpright ? 34 : 32, across)
+  const robot = (
+    <Machine size={38} color={hueColor(hue)} text="" face="calm" status={isDown ? 'down' : 'up'} {...(isCrowned && { crowned: true })} />
+  )
+  const text = isUpright ? { x, y: y + 39, textAnchor: 'middle' as const } : { x: x + 30, y: y + (note === '' ? 6 : -2) }
+  // Names must not touch on a phone.
+  const size = isUpright ? Math.min(15, (3.4 * sheet.across(0)) / name.length) : FONT.name
+  return (
+    <g>
+      <path className="cause-lane" d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
+      {ids.length > 1 && !isPerson && (
+        <g transform={`translate(${x - 8} ${y - 6}) scale(.9)`} opacity={0.45}>
+          {robot}
+        </g>
+      )}
+      {isPerson ? <Portrait who={ids[0] ?? name} x={x} y={y} r={20} /> : <g transform={`translate(${x} ${y})`}>{robot}</g>}
+      <text className="cause-name" {...text} style={{ fontSize: size }}>
+        {name}
+      </text>
+      <text className="cause-note" {...text} y={text.y + FONT.line}>
+        {note}
+      </text>
+    </g>
+  )
+}
+
+function Bar({ bar, box, label }: { bar: CauseBar; box?: Box; label?: Label | null }) {
+  return (
+    <g className="cause-bar" data-kind={bar.kind} style={{ color: hueColor(bar.hue) }}>
+      <rect {...box} rx={7} />
+      <Words label={label} />
+    </g>
+  )
+}
+
+function Arrow({ arrow, sheet, line, label }: { arrow: CauseArrow; sheet: Sheet; line?: Segment; label?: Label | null }) {
+  if (line === undefined) return null
+  const [a, b] = line
+  const { fate, verdict, hue } = arrow
+  const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
+  const length = Math.hypot(b.x - a.x, b.y - a.y)
+  const isLost = fate === 'lost' || fate === 'cut'
+  return (
+    <g className="cause-arrow" data-fate={fate} style={{ color: colourOf(verdict, hueColor(hue)) }}>
+      <g transform={`translate(${b.x} ${b.y}) rotate(${angle})`}>
+        <path className="cause-halo" d={`M${4 - length} 0H-8`} />
+        <path className="cause-shaft" d={`M${-length} 0H-7`} />
+        {!isLost && <path className="cause-head" d="M0 0L-11 -5v10z" />}
+      </g>
+      {isLost && <path className="cause-cross" d={`M${b.x - 5.5} ${b.y - 5.5}l11 11m0 -11l-11 11`} />}
+      <Words label={label} hasGround={sheet.grid.isUpright} />
+    </g>
+  )
+}
+
+/** The least distance between two times on the axis. */
+const TIME_WIDTH = 70
+
+function Times({ layout: { sheet, height, isToScale } }: { layout: Layout }) {
+  const shown: Instant[] = []
+  for (const { when } of sheet.diagram.steps) {
+    const last = shown.at(-1)
+    if (sheet.along(when) > (last === undefined ? 160 : sheet.along(last) + TIME_WIDTH)) shown.push(when)
+  }
+  return (
+    <g className="cause-times">
+      <text x={12} y={height - 5}>
+        {isToScale ? 'time, to scale →' : 'not to scale →'}
+      </text>
+      {shown.map((when) => (
+        <text key={when.seq} x={sheet.along(when)} y={height - 5} textAnchor="middle">
+          {formatInstant(when.at)}
+        </text>
+      ))}
+    </g>
+  )
+}

@@ -1,0 +1,120 @@
+export interface Point {
+  x: number
+  y: number
+}
+
+export interface Box extends Point {
+  width: number
+  height: number
+}
+
+export type Segment = readonly [Point, Point]
+
+/** A text in its place. */
+export interface Label {
+  box: Box
+  lines: readonly string[]
+  /** It reads from top to bottom. */
+  isTurned?: boolean
+}
+
+export const boxAround = ({ x, y }: Point, width: number, height: number): Box => ({
+  x: x - width / 2,
+  y: y - height / 2,
+  width,
+  height,
+})
+
+const grown = ({ x, y, width, height }: Box, by: number): Box => ({
+  x: x - by,
+  y: y - by,
+  width: width + 2 * by,
+  height: height + 2 * by,
+})
+
+export const overlap = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+
+/** Clips the segment to the box, one axis after the other. */
+export function crosses([a, b]: Segment, box: Box): boolean {
+  let enter = 0
+  let leave = 1
+  const axes = [
+    { start: a.x, change: b.x - a.x, low: box.x, high: box.x + box.width },
+    { start: a.y, change: b.y - a.y, low: box.y, high: box.y + box.height },
+  ]
+  for (const { start, change, low, high } of axes) {
+    if (change === 0 && (start < low || start > high)) return false
+    if (change === 0) continue
+    const ends = [(low - start) / change, (high - start) / change]
+    enter = Math.max(enter, Math.min(...ends))
+    leave = Math.min(leave, Math.max(...ends))
+  }
+  return enter <= leave
+}
+
+/** A label's possible place. Of the free ones, that with the least cost is taken. */
+export interface Choice extends Label {
+  cost: number
+}
+
+/** Finds each label a place where it touches no arrow and no other label. */
+export class LabelPlaces {
+  readonly #frame: Box
+  readonly #taken: Box[] = []
+  readonly #arrows: Segment[] = []
+  readonly #avoided: { box: Box; cost: number }[] = []
+
+  constructor(frame: Box) {
+    this.#frame = frame
+  }
+
+  take(box: Box): void {
+    this.#taken.push(box)
+  }
+
+  addArrow(line: Segment): void {
+    this.#arrows.push(line)
+  }
+
+  /** A label may lie on this box, at a cost. */
+  avoid(box: Box, cost: number): void {
+    this.#avoided.push({ box, cost })
+  }
+
+  /** @param own The label's arrow. It should not lie as close to any other. */
+  place(choices: readonly Choice[], own?: Segment): Label | null {
+    const costs = choices.filter(({ box }) => this.#isFree(box)).map((one) => ({ ...one, cost: this.#costOf(one, own) }))
+    const [best] = costs.toSorted((a, b) => a.cost - b.cost)
+    if (best !== undefined) this.take(best.box)
+    return best ?? null
+  }
+
+  #isFree(box: Box): boolean {
+    const { x, y, width, height } = this.#frame
+    const isInside = box.x >= x && box.y >= y && box.x + box.width <= x + width && box.y + box.height <= y + height
+    const padded = grown(box, 1.5)
+    return isInside && !this.#taken.some((one) => overlap(one, padded)) && !this.#arrows.some((one) => crosses(one, padded))
+  }
+
+  #costOf({ box, cost }: Choice, own: Segment | undefined): number {
+    const near = own === undefined ? [] : this.#arrows.filter((one) => one !== own && crosses(one, grown(box, 12)))
+    const crowded = this.#taken.filter((one) => overlap(one, grown(box, 6))).length
+    return this.#avoided.reduce((all, one) => all + (overlap(one.box, box) ? one.cost : 0), cost + 4 * near.length + crowded)
+  }
+}
+
+/** The text on one line, and on up to three lines of about equal length. */
+export function wrappings(text: string): string[][] {
+  const words = text.replaceAll(/ ([=×]|m?s\b)|(?<==) /g, '\u00A0$1').split(' ')
+  const ways = [1, 2, 3].map((count) => {
+    const lines = ['']
+    for (const word of words) {
+      const last = lines.at(-1) ?? ''
+      if (last !== '' && lines.length < count && last.length + word.length / 2 > text.length / count) lines.push(word)
+      else lines[lines.length - 1] = last === '' ? word : `${last} ${word}`
+    }
+    return lines.map((line) => line.replaceAll('\u00A0', ' '))
+  })
+  return ways.filter((lines, i) => lines.length === i + 1)
+}

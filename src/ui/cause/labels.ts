@@ -1,0 +1,97 @@
+import type { CauseBar, CauseMark, CauseRegion, CauseWall } from '../../contract/cause/diagram.ts'
+import { type Box, boxAround, type Choice, type Point, type Segment, wrappings } from './label-places.ts'
+import { FONT, HALF, markText, type Measure, type Sheet } from './sheet.ts'
+
+/** From the middle outwards. */
+const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0, 1]
+
+/** The places that each kind of label could take. */
+export class LabelChoices {
+  readonly #sheet: Sheet
+  readonly #measure: Measure
+
+  constructor(sheet: Sheet, measure: Measure) {
+    this.#sheet = sheet
+    this.#measure = measure
+  }
+
+  /** `centres` gets the label's size, and returns its places from the best to the worst. */
+  #all(text: string, centres: (width: number, height: number) => readonly Point[]): Choice[] {
+    return wrappings(text).flatMap((lines) => {
+      const width = Math.max(...lines.map((line) => this.#measure(line, FONT.label))) + 4
+      const height = lines.length * FONT.line
+      const cost = (i: number, all: number) => 2.5 * (lines.length - 1) + (4 * i) / all
+      return centres(width, height).map((centre, i, { length }) => ({ box: boxAround(centre, width, height), lines, cost: cost(i, length) }))
+    })
+  }
+
+  /** Beside its lane, on the outer side if that is free. */
+  mark(mark: CauseMark): Choice[] {
+    const sheet = this.#sheet
+    const outward = mark.lane < (sheet.diagram.lanes.length - 1) / 2 + 0.1 ? -1 : 1
+    return this.#all(markText(mark), (width, height) => {
+      const { x: long, y: thick } = sheet.point(width, height)
+      const at = (side: number, shift: number, distance: number) =>
+        sheet.point(sheet.along(mark.when) + shift, sheet.across(mark.lane) + side * distance)
+      const shifts = [0, long / 2 - 10, 10 - long / 2, long / 2 + 6, -6 - long / 2]
+      const beside = shifts.flatMap((shift) => [outward, -outward].map((side) => at(side, shift, HALF + 5 + thick / 2)))
+      const onLane = [1, -1].flatMap((way) => [0, 0.5, -0.5].map((side) => at(side, way * (HALF + 4 + long / 2), Math.max(0, thick - 2 * HALF))))
+      return [...beside, ...onLane]
+    })
+  }
+
+  /** Inside the bar. */
+  bar(bar: CauseBar): Choice[] {
+    return this.#along(bar.label, this.#sheet.ends(bar), this.#sheet.across(bar.lane), 6)
+  }
+
+  wall(wall: CauseWall): Choice[] {
+    const choices = this.#along('network cut', this.#sheet.ends(wall), this.#sheet.gap(wall.after), 0)
+    const short = this.#along('cut', this.#sheet.ends(wall), this.#sheet.gap(wall.after), 0)
+    const preferEnd = (cost: number) => (one: Choice) => ({ ...one, cost: cost - (one.box.x + one.box.y) / 200 })
+    return [...choices.map(preferEnd(0)), ...short.map(preferEnd(20))]
+  }
+
+  #along(text: string, [from, to]: readonly [number, number], across: number, margin: number): Choice[] {
+    const length = this.#measure(text, FONT.label) + 4
+    const spare = to - from - length - 2 * margin
+    const shares = [...SHARES, ...SHARES.slice(0, -1).map((share) => share + 0.05)]
+    return (spare < 0 ? [] : shares).map((share, i) => {
+      const start = from + margin + share * spare
+      const box = this.#sheet.box(start, start + length, across - FONT.line / 2, across + FONT.line / 2)
+      return { box, lines: [text], isTurned: this.#sheet.grid.isUpright, cost: i / 4 }
+    })
+  }
+
+  /** A shade over several lanes has its label inside. Other regions have theirs at an edge. */
+  region({ label, kind, lanes }: CauseRegion, { x, y, width, height }: Box): Choice[] {
+    return this.#all(label, (w, h) => {
+      const xs = [x + width / 2, x + w / 2, x + width - w / 2, x + w / 4, x + width - w / 4]
+      const inside = SHARES.flatMap((down) => SHARES.slice(0, 7).map((right) => ({ x: x + w / 2 + right * (width - w), y: y + h / 2 + down * (height - h) })))
+      const edges = xs.flatMap((at) => [y - h / 2 - 2, y + height + h / 2 + 2].map((level) => ({ x: at, y: level })))
+      const sides = [0.5, 0.2, 0.8].flatMap((down) => [x - w / 2 - 3, x + width + w / 2 + 3].map((at) => ({ x: at, y: y + down * height })))
+      const within = w < width && h < height ? inside : []
+      return kind === 'shade' && lanes.length > 1 ? [...within, ...edges, ...sides] : [...edges, ...within, ...sides]
+    })
+  }
+
+  /** Beside its line, or behind the cross of a loss. */
+  arrow(text: string, [a, b]: Segment, isLost: boolean): Choice[] {
+    const dx = b.x - a.x
+    const dy = b.y - a.y
+    const length = Math.hypot(dx, dy) || 1
+    return this.#all(text, (width, height) => {
+      const clearance = (Math.abs(dy) * width + Math.abs(dx) * height) / 2 / length + 5
+      const isSteep = Math.abs(dy) > 0.45 * Math.abs(dx)
+      const shift = isSteep ? { x: (clearance * length) / Math.abs(dy), y: 0 } : { x: 0, y: (clearance * length) / Math.abs(dx) }
+      const normal = { x: (-dy / length) * clearance, y: (dx / length) * clearance }
+      const beside = (by: Point) =>
+        SHARES.slice(0, -2).flatMap((share) => [1, -1].map((side) => ({ x: a.x + share * dx + side * by.x, y: a.y + share * dy + side * by.y })))
+      const atCross = [
+        { x: b.x + width / 2 + 11, y: b.y },
+        { x: b.x, y: b.y + height / 2 + 11 },
+      ]
+      return [...beside(this.#sheet.grid.isUpright || isSteep ? shift : normal), ...beside(normal), ...(isLost ? atCross : [])]
+    })
+  }
+}

@@ -1,0 +1,145 @@
+import type { CauseDiagram, CauseRegion } from '../../contract/cause/diagram.ts'
+import { type Box, boxAround, type Choice, type Label, LabelPlaces, type Segment } from './label-places.ts'
+import { LabelChoices } from './labels.ts'
+import { FONT, HALF, HEAD_HEIGHT, markText, type Measure, Sheet } from './sheet.ts'
+import { type Need, TimeAxis } from './time-axis.ts'
+
+export interface Room {
+  width: number
+  height: number
+  isUpright: boolean
+  measure: Measure
+}
+
+/** A diagram with positions. Its lists match those of the diagram. It is larger than its room if its labels need that. */
+export interface Layout {
+  sheet: Sheet
+  width: number
+  height: number
+  isToScale: boolean
+  arrows: readonly { line: Segment; label: Label | null }[]
+  bars: readonly { box: Box; label: Label | null }[]
+  marks: readonly (Label | null)[]
+  walls: readonly (Label | null)[]
+  /** An outline has a box for each run of neighbouring lanes. */
+  regions: readonly (readonly { box: Box; label: Label | null }[])[]
+  /** The stretches in which a label has found no place. */
+  crowded: readonly Need[]
+}
+
+const MOST_TRIES = 14
+/** What a crowded stretch gains with each try. */
+const WIDENING = 34
+/** A wide diagram is drawn smaller by up to this factor, and scrolls beyond it. */
+export const MOST_SHRINKING = 1.16
+
+/** Places everything. Stretches of time are widened until each label has room. */
+export function layOut(diagram: CauseDiagram, room: Room): Layout {
+  const { arrows, bars, marks, regions, walls } = diagram
+  const axis = new TimeAxis([
+    ...arrows.flatMap(({ sent, ended }) => [sent, ended]),
+    ...[...bars, ...regions, ...walls].flatMap(({ from, to }) => [from, to]),
+    ...marks.map(({ when }) => when),
+  ])
+  const length = (room.isUpright ? room.height : room.width) - headOf(diagram, room) - 14
+  const scaled = diagram.isToScale && !room.isUpright ? attempt(diagram, room, axis, axis.toScale(length, 64)) : null
+  if (scaled?.crowded.length === 0) return { ...scaled, isToScale: true }
+  const needs = needsOf(diagram, axis, room)
+  let latest = attempt(diagram, room, axis, axis.inOrder(length, needs))
+  let best = latest
+  for (let tries = 1; tries < MOST_TRIES && best.crowded.length > 0; tries++) {
+    needs.push(...latest.crowded)
+    latest = attempt(diagram, room, axis, axis.inOrder(length, needs))
+    if (latest.crowded.length < best.crowded.length) best = latest
+  }
+  return best
+}
+
+/** The room for figures and names. */
+function headOf({ lanes }: CauseDiagram, { isUpright, measure }: Room): number {
+  if (isUpright) return HEAD_HEIGHT + (lanes.some(({ note }) => note !== '') ? FONT.line : 0)
+  return 72 + Math.max(...lanes.flatMap(({ name, note }) => [measure(name, FONT.name), measure(note, FONT.label)]))
+}
+
+function needsOf({ arrows, bars, marks, regions }: CauseDiagram, axis: TimeAxis, { isUpright, measure }: Room): Need[] {
+  const neighbours = marks.flatMap((mark, i) => {
+    const next = marks.slice(i + 1).find(({ lane }) => lane === mark.lane)
+    return next ? { ...axis.span({ from: mark.when, to: next.when }), length: 2 * HALF + 8 } : []
+  })
+  return [
+    { from: 0, to: 1, length: 22 },
+    { from: axis.last - 1, to: axis.last, length: isUpright ? 36 : 50 },
+    ...arrows.map(({ sent, ended }) => ({ ...axis.span({ from: sent, to: ended }), length: isUpright ? 24 : 40 })),
+    ...bars.map((bar) => ({ ...axis.span(bar), length: measure(bar.label, FONT.label) + 18 })),
+    ...regions.map((region) => ({ ...axis.span(region), length: 36 })),
+    ...neighbours,
+  ]
+}
+
+function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: readonly number[]): Layout {
+  const { isUpright } = room
+  const head = headOf(diagram, room)
+  const columns = positions.map((position) => head + position)
+  const length = (columns.at(-1) ?? 0) + 14
+  const count = diagram.lanes.length
+  const breadth = isUpright ? room.width : Math.max(room.height * Math.min(MOST_SHRINKING, length / room.width), 66 * count + 26)
+  // Below the lanes of a lying diagram stand its times.
+  const usable = isUpright ? breadth : breadth - 20
+  const gap = isUpright ? usable / count : Math.min(150, (usable - 80) / (count - 1))
+  const lanes = diagram.lanes.map((_, i) => usable / 2 + (i - (count - 1) / 2) * gap)
+  const sheet = new Sheet(diagram, { isUpright, axis, columns, lanes })
+  const { x: width, y: height } = sheet.point(length, breadth)
+  return { sheet, width, height, isToScale: false, ...placeAll(sheet, sheet.box(head - 4, length, 0, usable), room.measure) }
+}
+
+function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
+  const { diagram, grid } = sheet
+  const { axis, columns } = grid
+  const places = new LabelPlaces(frame)
+  const choices = new LabelChoices(sheet, measure)
+  const crowded: Need[] = []
+  const place = (text: string, all: () => Choice[], span: { from: number; to: number }, own?: Segment): Label | null => {
+    const label = text === '' ? null : places.place(all(), own)
+    if (label !== null || text === '') return label
+    // Its neighbours may be in the way, so the gaps around it are widened too.
+    const around = { from: Math.max(0, span.from - 1), to: Math.min(axis.last, span.to + 1) }
+    const parts = [{ from: around.from, to: span.from }, span, { from: span.to, to: around.to }].filter(({ from, to }) => to > from)
+    const widened = parts.map(({ from, to }) => ({ from, to, length: (columns[to] ?? 0) - (columns[from] ?? 0) + WIDENING / parts.length }))
+    crowded.push(...widened)
+    return null
+  }
+  const lines = diagram.arrows.map((arrow) => ({ arrow, line: sheet.line(arrow) }))
+  for (const { arrow, line } of lines) {
+    places.addArrow(line)
+    places.take(boxAround(line[1], arrow.fate === 'arrived' ? 10 : 14, arrow.fate === 'arrived' ? 6 : 14))
+  }
+  for (const mark of diagram.marks) places.take(sheet.markBox(mark))
+  const bars = diagram.bars.map((bar) => {
+    const box = sheet.box(...sheet.ends(bar), sheet.across(bar.lane) - HALF, sheet.across(bar.lane) + HALF)
+    return { box, label: place(bar.label, () => choices.bar(bar), axis.span(bar)) }
+  })
+  // A phone has no room beside the bars.
+  for (const { box } of bars) grid.isUpright ? places.avoid(box, 5) : places.take(box)
+  const whole = sheet.ends({ from: null, to: null })
+  for (const across of grid.lanes) places.avoid(sheet.box(...whole, across - 1, across + 1), grid.isUpright ? 1 : 6)
+  for (const wall of diagram.walls) places.avoid(sheet.box(...sheet.ends(wall), sheet.gap(wall.after) - 1, sheet.gap(wall.after) + 1), 3)
+  const marks = diagram.marks.map((mark) => place(markText(mark), () => choices.mark(mark), axis.span({ from: mark.when, to: mark.when })))
+  const arrows = lines.map(({ arrow: { label, sent, ended, fate }, line }) => ({
+    line,
+    label: place(label, () => choices.arrow(label, line, fate !== 'arrived'), axis.span({ from: sent, to: ended }), line),
+  }))
+  const regions = diagram.regions.map((region) =>
+    boxesOf(sheet, region).map((box) => ({ box, label: place(region.label, () => choices.region(region, box), axis.span(region)) })),
+  )
+  const walls = diagram.walls.map((wall) => places.place(choices.wall(wall)))
+  return { arrows, bars, marks, regions, walls, crowded }
+}
+
+function boxesOf(sheet: Sheet, region: CauseRegion): Box[] {
+  const { kind, lanes } = region
+  const [from, to] = sheet.ends(region)
+  const margin = kind === 'outline' ? HALF + 3 : 0
+  const firsts = lanes.filter((lane, i) => (kind === 'shade' ? i === 0 : !lanes.includes(lane - 1)))
+  const lasts = lanes.filter((lane, i) => (kind === 'shade' ? i === lanes.length - 1 : !lanes.includes(lane + 1)))
+  return firsts.map((first, i) => sheet.box(from - margin, to + margin, sheet.across(first) - HALF - 6, sheet.across(lasts[i] ?? first) + HALF + 6))
+}
