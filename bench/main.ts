@@ -7,6 +7,7 @@ import { measure } from './measure.ts'
 import { labEngineFigures } from './lab-engines.ts'
 import { labFigures } from './labs.ts'
 import { laneFigures } from './lanes.ts'
+import { whyFigures } from './why.ts'
 import { pageFigures } from './page/page.ts'
 import { askFigures } from './page/ask.ts'
 import { practiceFigures } from './page/practice.ts'
@@ -20,7 +21,7 @@ import { firstCommandFigures } from './page/first-command.ts'
 import { inBrowser } from './page/browser.ts'
 import { loadFigures } from './page/load.ts'
 
-const lanes = async () => [...laneFigures(), ...(await diagramFigures())]
+const lanes = async () => [...laneFigures(), ...(await whyFigures()), ...(await diagramFigures())]
 
 /** `--real` sits through the ten minutes of a session. */
 const session = sessionFigures(process.argv.includes('--real'))

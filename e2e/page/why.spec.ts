@@ -1,32 +1,38 @@
+import { readFile } from 'node:fs/promises'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('the chain of an election leads, link by link, to the crash that the user ordered', async ({ lab, page }) => {
+test('an election is drawn in place of the stage, is saved, and leads to its moments', async ({ lab, page }) => {
   await lab.open('?tools=all')
   const old = await lab.leader()
   await lab.choose(old, 'Crash')
   await expect(lab.server(old)).toHaveAttribute('data-status', 'down')
-  const { atMs: crashedAt } = await lab.state()
   await lab.until('there is a leader')
+  const { atMs: wonAt } = await lab.state()
   const leader = await lab.leader()
   await lab.choose(leader, 'Why?')
-  const panel = page.getByRole('dialog', { name: 'Why?' })
-  await expect(panel.getByRole('group', { name: 'The reason' })).toContainText(`You crashed ${old}.`)
-  await panel.getByText('The events').click()
-  const chain = panel.locator('.why section', { hasText: `Why does ${leader} lead in term` })
-  await expect(chain.getByRole('listitem').first()).toContainText(`${leader} wins term`)
-  await expect(chain).toContainText(`no AppendEntries or InstallSnapshot from ${old} had come`)
-  const last = chain.getByRole('listitem').last()
-  await expect(last).toContainText(`You crashed ${old}`)
-  await expect(last).toContainText('what you did')
-  await expect(page.locator('.lane-past')).not.toHaveAttribute('data-hops', '0')
-  const { violations } = await axeOf(page).include('.drawer').analyze()
+  const figure = page.getByRole('figure', { name: `Why does ${leader} lead term` })
+  const steps = figure.getByRole('listitem')
+  await expect(steps).toContainText([`${old} has crashed`, `${leader} has a majority`])
+  await expect(figure.locator('svg.cause-drawing')).toContainText('vote for me?')
+  await expect(lab.server(leader)).toBeHidden()
+  const { violations } = await axeOf(page).include('.why-diagram').analyze()
   expect(violations.map(({ id }) => id)).toEqual([])
-  await last.getByRole('button').press('Enter')
-  await expect.poll(async () => (await lab.state()).atMs).toBe(crashedAt)
-  await page.keyboard.press('Escape')
-  await expect(panel).toBeHidden()
-  await expect(page.locator('.lane-past')).toHaveCount(0)
+  const download = page.waitForEvent('download')
+  await figure.getByRole('button', { name: 'Save SVG' }).click()
+  expect(await readFile(await (await download).path(), 'utf8')).toContain('vote for me?')
+  await steps.first().getByRole('button').press('Enter')
+  await expect(figure).toBeHidden()
+  await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(wonAt)
+  await expect(lab.server(leader)).toBeVisible()
+})
+
+test('a scenario’s answer is the diagram of its cause, with the stage one click away', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/stale-read-lease&step=99')
+  const figure = page.getByRole('figure', { name: 'Why does Eve read the old 5?' })
+  await expect(figure.locator('svg.cause-drawing')).toContainText('two leaders')
+  await page.getByRole('button', { name: 'Show the stage' }).click()
+  await expect(figure).toBeHidden()
 })
 
 test('an entry that is not committed: by key, the panel names the servers that are cut off, and the cut', async ({
@@ -47,14 +53,11 @@ test('an entry that is not committed: by key, the panel names the servers that a
   const { view } = await lab.advance(120)
   const index = view.servers.find(({ id }) => id === leader)?.lastIndex ?? 0
   await page.locator(`[data-entry="${leader}:${index}"]`).first().press('Enter')
-  const panel = page.getByRole('dialog', { name: 'Why?' })
-  await panel.getByText('The events').click()
-  const whyNot = panel.locator('.why section', { hasText: `Why is entry ${index} not committed?` })
-  await expect(whyNot).toContainText(`${cut[0]}, ${cut[1]} and ${cut[2]} are cut off from ${leader}.`)
-  await expect(whyNot).toContainText('it takes 3 of 5')
-  await expect(whyNot.getByRole('button', { name: /You cut/ })).toBeVisible()
-  const how = panel.locator('.why section', { hasText: `How did entry ${index}` })
-  await expect(how).toContainText('what you did')
+  const figure = page.getByRole('figure', { name: 'Why is x = 9 not saved yet?' })
+  await expect(figure.getByRole('list')).toContainText(`to ${cut[0]}, ${cut[1]} and ${cut[2]} are cut`)
+  await expect(figure.getByRole('list')).toContainText('2 of 5 copies, and needs 3')
+  await page.keyboard.press('Escape')
+  await expect(figure).toBeHidden()
 })
 
 test('an answer closes when another run of the same lab opens', async ({ lab, page }) => {
@@ -98,13 +101,8 @@ test('a stale read is told plainly, explained, shown beside its write, and cured
   await expect(lab.caption).toHaveAttribute('data-tone', 'allowed')
 
   await lab.caption.getByRole('button', { name: 'Why?' }).click()
-  const panel = page.getByRole('dialog', { name: 'Why?' })
-  await expect(panel.getByRole('group', { name: 'The reason' }).locator('p')).toHaveText([
-    'You crashed n3.',
-    /^Ada’s pear = 2 was confirmed/,
-    /^Cleo’s read heard only from n3/,
-  ])
-  await expect(panel.locator('.why-line').first()).toBeHidden()
+  const figure = page.getByRole('figure', { name: 'Why does Cleo read the stale value 1?' })
+  await expect(figure.getByRole('listitem')).toContainText([/pear = 2 is saved once.*n3 is down/, /hears only from n3/])
   await page.keyboard.press('Escape')
 
   const clients = await lab.inspect('Clients')

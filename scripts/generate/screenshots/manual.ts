@@ -17,6 +17,7 @@ interface Picture {
 export const MANUAL_PICTURES: readonly Picture[] = [
   { name: 'guide-stage', scenario: 'raft/intro' },
   { name: 'guide-inspect', scenario: 'raft/intro', query: '&tools=all' },
+  { name: 'guide-why', scenario: 'raft/stale-read-lease', query: '&step=99', pauses: false },
   { name: 'guide-lesson', scenario: 'raft/elections', query: '&step=2', pauses: false },
 ]
 

@@ -37,7 +37,7 @@ const SettingsDialog = onDemand(async () => (await import('../play/settings/Sett
 const StartDialog = onDemand(async () => (await import('../play/start/StartDialog.tsx')).StartDialog)
 const SidesShare = onDemand(async () => (await import('./share/SidesShare.tsx')).SidesShare)
 const WhatIfDialog = onDemand(async () => (await import('../compare/what-if/WhatIfMenu.tsx')).WhatIfDialog)
-const WhyPanel = onDemand(async () => (await import('../inspect/why/WhyPanel.tsx')).WhyPanel)
+const WhyAnswer = onDemand(async () => (await import('./share/WhyAnswer.tsx')).WhyAnswer)
 
 const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> = {
   assignment: StudentPage,
@@ -65,7 +65,7 @@ const DIALOGS: Partial<Record<NonNullable<PageState['dialog']>, ComponentType>> 
   start: StartDialog,
   teacher: TeacherPage,
   whatIf: WhatIfDialog,
-  why: WhyPanel,
+  why: WhyAnswer,
 }
 
 /** The page's overlays: a server's menu or the open dialog. */

@@ -95,15 +95,17 @@ function Slot() {
   const stills = useStore(comingStills)
   const generation = useStore((s) => s.generation)
   const showsStills = useShowsStills()
+  const cause = useStore((s) => s.scenario?.cause)
   if (shown === null) return <Loading />
   if (tool !== undefined) return <ToolStage thing={tool} />
   if (example !== undefined) return <ExampleStage key={example} shown={shown} name={example} />
-  return (
+  const pictures = (
     <>
-      {!showsStills && <LabStage shown={shown} />}
+      {!(showsStills && stills) && <LabStage shown={shown} />}
       {stills && <Stills key={generation} stills={stills} shown={showsStills ? shown : null} />}
     </>
   )
+  return showsStills && cause?.shown ? <AnswerCause {...{ cause, stills }}>{pictures}</AnswerCause> : pictures
 }
 
 /** *Inspect* and a tool in the hand need the run's own stage. */
@@ -113,6 +115,8 @@ function useShowsStills(): boolean {
 }
 
 const Stills = onDemand(async () => (await import('../compare/evidence/Stills.tsx')).Stills)
+
+const AnswerCause = onDemand(async () => (await import('../compare/evidence/AnswerCause.tsx')).AnswerCause, Loading)
 
 const ExampleStage = onDemand(async () => (await import('../frame/stage/ExampleStage.tsx')).ExampleStage, Loading)
 

@@ -99,6 +99,8 @@ export interface CauseSketch<T extends LabTypes> {
   outline(processes: readonly ProcessId[], from: Event<T>, to: Event<T>, label: string): void
   /** Gives a process a lane, even if nothing else is drawn on it. */
   show(...processes: ProcessId[]): void
+  /** Draws these processes as people. Those with the role `client` always are. */
+  people(...processes: ProcessId[]): void
   /** What a running process is or holds. It may depend only on that process's state. */
   bars(holding: (world: World<T>, process: ProcessId) => Holding | null): void
   /** The colour of all servers, in place of that of the lab's `lane`. */

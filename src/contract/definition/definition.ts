@@ -393,6 +393,8 @@ export interface Topic<T extends LabTypes> {
   readonly namedSandbox?: NonNullable<Topic<T>['experiment']> & { name: string }
   /** Its picture, where one run can be drawn as several topics. The input `picture` chooses, and is saved with a run. */
   readonly picture?: string
+  /** A scenario whose `topic` is one of these belongs to this topic, whatever its setup. */
+  readonly subjects?: readonly string[]
   includes(setup: Pick<Setup<T>, 'config' | 'processes' | 'sites'>): boolean
 }
 

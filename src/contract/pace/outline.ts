@@ -14,7 +14,7 @@ export interface Cue {
   backTo?: Micros
   /** Where *Next* stops, after the effect of its commands. A caption without commands is about its own instant. */
   rest?: Place
-  /** An answer that shows two pictures. */
+  /** An answer that shows two pictures, or the diagram of its cause, in place of the stage. */
   hasStills?: true
 }
 
@@ -35,6 +35,7 @@ export interface ScenarioWords {
   evidence?: Micros | undefined
   /** The answer's two pictures. Those without `other` show this run. */
   stills?: readonly { at: Micros; other?: unknown }[] | undefined
+  cause?: { shown?: boolean | undefined } | undefined
 }
 
 export const hasWords = ({ title, say }: ScriptPart): boolean => (title ?? say) !== null

@@ -14,6 +14,7 @@ import type {
 } from '../../contract/narration/explain.ts'
 import { reasonText } from '../../contract/narration/why-words.ts'
 import { isWrong } from '../../check/answers/judged-answer.ts'
+import type { EventLine } from '../messages.ts'
 import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -79,6 +80,10 @@ class Answerer {
         const id = subject.id.replace(/\+\d+$/, '')
         const sent = this.#past.at(subject.sentAt, (event) => event.type === 'sent' && event.id === id)
         return this.#ofEvent(this.#endOf(sent, subject.id) ?? sent)
+      }
+      case 'moment': {
+        const isIt = ({ at, about }: EventLine) => at <= subject.at && about.includes(subject.process ?? about[0] ?? '')
+        return this.#ofEvent(this.#past.event(this.#timeline.chronicle.stories.findLast(isIt)?.seq ?? 0))
       }
       case 'operation':
         return this.#ofOperation(subject.id)

@@ -67,7 +67,7 @@ function* findOutline(
   }
   const cues = [
     ...passing.filter(({ at }) => at <= end),
-    { ...answer, ...(stills ? { hasStills: true as const } : back) },
+    { ...answer, ...(stills || words.cause?.shown ? { hasStills: true as const } : back) },
   ]
   const breaksRule = timeline.chronicle.violations.some(({ at }) => at <= end)
   return { type: 'outline', outline: { cues, breaksRule, events: events.toSorted((a, b) => a - b) } }

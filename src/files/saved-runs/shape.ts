@@ -231,6 +231,9 @@ const ownScenario = fields({
   question: v.optional(text(MOST_CHARACTERS)),
   conclusion: v.optional(text(MOST_CHARACTERS)),
   evidence: v.optional(micros),
+  cause: v.optional(
+    v.strictObject({ of: v.optional(v.string()), at: v.optional(micros), shown: v.optional(v.boolean()) }),
+  ),
   stills: v.optional(v.strictTuple([still, still], 'expected two pictures')),
   stage: v.optional(stage),
   until: micros,

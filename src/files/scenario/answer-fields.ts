@@ -14,6 +14,16 @@ export interface Still {
   other?: { run: Run<LabTypes>; script: Script; expectations: readonly Expectation[]; until: Micros }
 }
 
+/** What *Why?* explains at the answer. */
+export interface AnswerCause {
+  /** A server, or a client for its last request. Without it, the latest result. */
+  of?: string | undefined
+  /** The instant at which it is asked. Without it, that of the answer. */
+  at?: Micros | undefined
+  /** The diagram is the answer's picture. */
+  shown?: boolean | undefined
+}
+
 /** What a still can point at. */
 export const ON_STAGE = /^((part|message|entry) )?[\w-]+$/
 
@@ -27,6 +37,7 @@ export interface AnswerFields {
   evidence?: Micros
   /** The two pictures that it shows instead. */
   stills?: readonly Still[]
+  cause?: AnswerCause
   /** The picture and its parts until then. */
   stage?: StageChoice
 }
@@ -36,7 +47,7 @@ type Field = keyof AnswerFields
 /** The same fields, where any of them may be set to undefined. */
 export type LooseAnswerFields = { [F in Field]?: AnswerFields[F] | undefined }
 
-const FIELDS: readonly Field[] = ['question', 'conclusion', 'evidence', 'stills', 'stage']
+const FIELDS: readonly Field[] = ['question', 'conclusion', 'evidence', 'stills', 'cause', 'stage']
 
 /** Those of the fields that a file, a scenario or a plan has. */
 export const answerFieldsOf = <From extends { [F in Field]?: unknown }>(from: From) =>

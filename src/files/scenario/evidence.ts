@@ -1,5 +1,5 @@
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { ON_STAGE, type Still } from './answer-fields.ts'
+import { type AnswerFields, ON_STAGE, type Still } from './answer-fields.ts'
 import { changedRun } from './beats/lesson-runs.ts'
 import { readStage, type StageContext } from './beats/stage-choice.ts'
 import { done, micros, type Read, reasonOf, refuse, without } from './scenario-read.ts'
@@ -10,6 +10,15 @@ import type { StillFile } from './schema/beats.ts'
 type Played = NonNullable<Still['other']> & Partial<Pick<Still, 'stage'>> & Pick<StageContext, 'processes'>
 
 export const stillsIn = ({ evidence }: ScenarioFile): StillFile[] => (Array.isArray(evidence) ? evidence : [])
+
+export function readCause({ cause }: ScenarioFile, processes: Played['processes']): Read<Pick<AnswerFields, 'cause'>> {
+  if (cause === undefined) return done({})
+  const { at, ...rest } = cause
+  const ids = processes.map(({ id }) => id)
+  if (rest.of !== undefined && !ids.includes(rest.of))
+    return refuse(['cause', 'of'], `expected a process, such as ${ids[0]}, found “${rest.of}”`)
+  return done({ cause: { ...rest, ...(at !== undefined && { at: micros(at) }) } })
+}
 
 /** Reads a file whose `evidence` is two pictures. `interpret` reads each of its runs. */
 export function readStills<Run extends Played>(
@@ -24,7 +33,7 @@ export function readStills<Run extends Played>(
   for (const [i, { label, at, stage = {}, run: change }] of stillsIn(file).entries()) {
     const path = ['evidence', i]
     if (label === stills[0]?.label) return refuse([...path, 'label'], `expected two labels, found “${label}” twice`)
-    const its = { ...changedRun(without(file, 'evidence', 'stage', 'picture'), change ?? {}), title: label }
+    const its = { ...changedRun(without(file, 'evidence', 'cause', 'stage', 'picture'), change ?? {}), title: label }
     const read = change ? interpret(lab, its) : own
     if (!read.ok)
       return String(read.path[0]) in (change ?? {})

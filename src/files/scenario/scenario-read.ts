@@ -38,10 +38,15 @@ export const reasonOf = ({ error, path }: Refused): string => error.slice(refuse
 export function conclusionProblem(
   file: Partial<Record<'conclusion' | 'evidence' | 'beats' | 'steps' | 'challenge' | 'answers', unknown>> & {
     until: string
+    cause?: { at?: string | undefined } | undefined
     script?: readonly { next?: unknown; button?: unknown }[] | undefined
   },
 ): Refused | null {
-  const { evidence, until } = file
+  const { evidence, cause, until } = file
+  if (cause !== undefined && file.conclusion === undefined)
+    return refuse(['cause'], 'expected it only beside a conclusion')
+  if (cause?.at !== undefined && micros(cause.at) > micros(until))
+    return refuse(['cause', 'at'], `expected a time up to the end, ${until}, found “${cause.at}”`)
   if (evidence !== undefined && file.conclusion === undefined)
     return refuse(['evidence'], 'expected it only beside a conclusion')
   if (typeof evidence === 'string' && micros(evidence) > micros(until))

@@ -18,6 +18,12 @@ const stills = v.pipe(
   v.length(2, ({ received }) => `expected two pictures, found ${received}`),
 )
 
+const cause = fields({
+  of: described(text, 'A server, or a client for its last request. Left out, the latest result.'),
+  at: described(duration, 'The time at which it is asked. Left out, that of the conclusion.'),
+  shown: described(v.boolean('expected true or false'), 'Whether the diagram is the picture of the conclusion.'),
+})
+
 export const conclusion = described(
   sentence,
   'The answer to the question, in one or two sentences. Playback stops on it.',
@@ -48,6 +54,7 @@ export const scenarioSchema = fields({
     v.lazy((said) => (said === undefined ? v.union([duration, stills]) : typeof said === 'object' ? stills : duration)),
     'The time whose picture is shown with the conclusion, or two labelled pictures.',
   ),
+  cause: described(cause, 'What Why? explains at the conclusion, and whether its diagram is the picture.'),
   listed,
   keywords,
   seed,

@@ -38,7 +38,7 @@ import { readWrongMoves } from './beats/wrong-moves.ts'
 import { asStory } from './beats/pause-beats.ts'
 import { didYouMean } from '../../base/did-you-mean.ts'
 import type { AnswerFields } from './answer-fields.ts'
-import { readStills, stillsIn } from './evidence.ts'
+import { readCause, readStills, stillsIn } from './evidence.ts'
 
 /** A parsed scenario: run, script, text and expectations. */
 export interface Scenario extends AnswerFields {
@@ -317,6 +317,8 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
   if (!expectations.ok) return expectations
   const answers = readAnswers(lab, file, run, known)
   if (!answers.ok) return answers
+  const cause = readCause(file, processes)
+  if (!cause.ok) return cause
   const { title, about = '', fixedSeed = false, recap = [] } = file
   return done({
     title,
@@ -325,6 +327,7 @@ function interpret(lab: AnyLab, file: ScenarioFile, parts?: readonly Said[]): Re
     fixedSeed,
     ...defined({ speed: file.speed, picture: file.picture, question: file.question, conclusion: file.conclusion }),
     ...(typeof file.evidence === 'string' && { evidence: micros(file.evidence) }),
+    ...cause.value,
     ...staged.value,
     processes,
     script,

@@ -1,5 +1,5 @@
 import { formatInstant } from '../../base/units.ts'
-import type { CauseArrow, CauseBar, CauseLane, Instant, Verdict } from '../../contract/cause/diagram.ts'
+import type { CauseArrow, CauseBar, CauseLane, CauseRegion, Instant, Verdict } from '../../contract/cause/diagram.ts'
 import { hueColor } from '../hue.ts'
 import { Machine } from '../stage/figures/Machine.tsx'
 import { Portrait } from '../stage/figures/Portrait.tsx'
@@ -24,35 +24,61 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
   const { sheet, width, height } = layout
   const { lanes, arrows, bars, marks, regions, walls } = sheet.diagram
   const isPast = (instant: Instant | null) => until === undefined || (instant?.seq ?? 0) <= until.seq
+  const regionsOf = (wanted: CauseRegion['kind']) =>
+    regions.map(({ kind, verdict, to, label: text }, i) =>
+      (kind === wanted && isPast(to) ? layout.regions[i] : [])?.map(({ box, label }) => (
+        <g key={`${text} ${box.x} ${box.y}`} style={{ color: colourOf(verdict, 'var(--ink)') }}>
+          <rect className={`cause-${kind}`} {...box} rx={kind === 'shade' ? 5 : 14} />
+          <Words label={label} />
+        </g>
+      )),
+    )
   return (
-    <svg className="drawing cause-drawing" viewBox={`0 0 ${width} ${height}`} width={width * scale} height={height * scale} aria-hidden="true">
-      {regions.map(({ kind, verdict, to, label: text }, i) =>
-        (isPast(to) ? layout.regions[i] : [])?.map(({ box, label }) => (
-          <g key={`${text} ${box.x} ${box.y}`} style={{ color: colourOf(verdict, 'var(--ink)') }}>
-            <rect className={`cause-${kind}`} {...box} rx={kind === 'shade' ? 5 : 14} />
-            <Words label={label} />
-          </g>
-        )),
-      )}
+    <svg
+      className="drawing cause-drawing"
+      viewBox={`0 0 ${width} ${height}`}
+      width={width * scale}
+      height={height * scale}
+      aria-hidden="true"
+    >
+      {regionsOf('shade')}
       {lanes.map((lane, i) => (
         <Lane key={lane.name} {...{ sheet, lane }} index={i} />
       ))}
       {walls.map((wall, i) => {
         const [a, b] = sheet.ends(wall).map((along) => sheet.point(along, sheet.gap(wall.after)))
         return (
-          <g key={`${wall.after} ${wall.from?.seq}`} className="cause-wall" visibility={isPast(wall.from) ? undefined : 'hidden'}>
+          <g
+            key={`${wall.after} ${wall.from?.seq}`}
+            className="cause-wall"
+            visibility={isPast(wall.from) ? undefined : 'hidden'}
+          >
             <path d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
             <Words label={layout.walls[i]} hasGround />
           </g>
         )
       })}
-      {bars.map((bar, i) => isPast(bar.from) && <Bar key={`${bar.lane} ${bar.from?.seq} ${bar.kind}`} bar={bar} {...layout.bars[i]} />)}
-      {arrows.map((arrow, i) => isPast(arrow.fate === 'arrived' ? arrow.ended : arrow.sent) && <Arrow key={arrow.messages[0]} {...{ arrow, sheet }} {...layout.arrows[i]} />)}
+      {bars.map(
+        (bar, i) =>
+          isPast(bar.from) && <Bar key={`${bar.lane} ${bar.from?.seq} ${bar.kind}`} bar={bar} {...layout.bars[i]} />,
+      )}
+      {regionsOf('outline')}
+      {arrows.map(
+        (arrow, i) =>
+          isPast(arrow.fate === 'arrived' ? arrow.ended : arrow.sent) && (
+            <Arrow key={arrow.messages[0]} {...{ arrow, sheet }} {...layout.arrows[i]} />
+          ),
+      )}
       {marks.map((mark, i) => {
         const { x, y } = sheet.point(sheet.along(mark.when), sheet.across(mark.lane))
         return (
           isPast(mark.when) && (
-            <g key={`${x} ${y}`} className="cause-mark" style={{ color: colourOf(mark.verdict, 'var(--ink)') }} onClick={onSeek && (() => onSeek(mark.when))}>
+            <g
+              key={`${x} ${y}`}
+              className="cause-mark"
+              style={{ color: colourOf(mark.verdict, 'var(--ink)') }}
+              onClick={onSeek && (() => onSeek(mark.when))}
+            >
               <title>{formatInstant(mark.when.at)}</title>
               <circle cx={x} cy={y} r={mark.step === null ? HALF / 2 : HALF + 0.5} />
               <text className="cause-number" x={x} y={y + 5}>
@@ -91,9 +117,18 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
   const [a, b] = sheet.ends({ from: null, to: null }).map((along) => sheet.point(along, across))
   const { x, y } = sheet.point(isUpright ? 34 : 32, across)
   const robot = (
-    <Machine size={38} color={hueColor(hue)} text="" face="calm" status={isDown ? 'down' : 'up'} {...(isCrowned && { crowned: true })} />
+    <Machine
+      size={38}
+      color={hueColor(hue)}
+      text=""
+      face="calm"
+      status={isDown ? 'down' : 'up'}
+      {...(isCrowned && { crowned: true })}
+    />
   )
-  const text = isUpright ? { x, y: y + 39, textAnchor: 'middle' as const } : { x: x + 30, y: y + (note === '' ? 6 : -2) }
+  const text = isUpright
+    ? { x, y: y + 39, textAnchor: 'middle' as const }
+    : { x: x + 30, y: y + (note === '' ? 6 : -2) }
   // Names must not touch on a phone.
   const size = isUpright ? Math.min(15, (3.4 * sheet.across(0)) / name.length) : FONT.name
   return (
@@ -104,7 +139,11 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
           {robot}
         </g>
       )}
-      {isPerson ? <Portrait who={ids[0] ?? name} x={x} y={y} r={20} /> : <g transform={`translate(${x} ${y})`}>{robot}</g>}
+      {isPerson ? (
+        <Portrait who={ids[0] ?? name} x={x} y={y} r={20} />
+      ) : (
+        <g transform={`translate(${x} ${y})`}>{robot}</g>
+      )}
       <text className="cause-name" {...text} style={{ fontSize: size }}>
         {name}
       </text>
@@ -124,7 +163,17 @@ function Bar({ bar, box, label }: { bar: CauseBar; box?: Box; label?: Label | nu
   )
 }
 
-function Arrow({ arrow, sheet, line, label }: { arrow: CauseArrow; sheet: Sheet; line?: Segment; label?: Label | null }) {
+function Arrow({
+  arrow,
+  sheet,
+  line,
+  label,
+}: {
+  arrow: CauseArrow
+  sheet: Sheet
+  line?: Segment
+  label?: Label | null
+}) {
   if (line === undefined) return null
   const [a, b] = line
   const { fate, verdict, hue } = arrow

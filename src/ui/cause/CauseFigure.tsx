@@ -40,7 +40,11 @@ export function CauseFigure({ diagram, heading, scale = 1, steps, onSeek }: Figu
   const shown = Math.min(steps ?? Infinity, diagram.steps.length)
   const until = shown < diagram.steps.length ? diagram.steps[shown - 1]?.when : undefined
   return (
-    <figure className="cause" aria-label={diagram.question} data-upright={drawing?.layout.sheet.grid.isUpright || undefined}>
+    <figure
+      className="cause"
+      aria-label={diagram.question}
+      data-upright={drawing?.layout.sheet.grid.isUpright || undefined}
+    >
       {heading ?? <h3>{diagram.question}</h3>}
       <div className="cause-body" tabIndex={0} role="group" aria-label="The diagram and its steps">
         <div ref={room} className="cause-room">

@@ -84,7 +84,9 @@ export class LabelPlaces {
 
   /** @param own The label's arrow. It should not lie as close to any other. */
   place(choices: readonly Choice[], own?: Segment): Label | null {
-    const costs = choices.filter(({ box }) => this.#isFree(box)).map((one) => ({ ...one, cost: this.#costOf(one, own) }))
+    const costs = choices
+      .filter(({ box }) => this.#isFree(box))
+      .map((one) => ({ ...one, cost: this.#costOf(one, own) }))
     const [best] = costs.toSorted((a, b) => a.cost - b.cost)
     if (best !== undefined) this.take(best.box)
     return best ?? null
@@ -94,13 +96,18 @@ export class LabelPlaces {
     const { x, y, width, height } = this.#frame
     const isInside = box.x >= x && box.y >= y && box.x + box.width <= x + width && box.y + box.height <= y + height
     const padded = grown(box, 1.5)
-    return isInside && !this.#taken.some((one) => overlap(one, padded)) && !this.#arrows.some((one) => crosses(one, padded))
+    return (
+      isInside && !this.#taken.some((one) => overlap(one, padded)) && !this.#arrows.some((one) => crosses(one, padded))
+    )
   }
 
   #costOf({ box, cost }: Choice, own: Segment | undefined): number {
     const near = own === undefined ? [] : this.#arrows.filter((one) => one !== own && crosses(one, grown(box, 12)))
     const crowded = this.#taken.filter((one) => overlap(one, grown(box, 6))).length
-    return this.#avoided.reduce((all, one) => all + (overlap(one.box, box) ? one.cost : 0), cost + 4 * near.length + crowded)
+    return this.#avoided.reduce(
+      (all, one) => all + (overlap(one.box, box) ? one.cost : 0),
+      cost + 4 * near.length + crowded,
+    )
   }
 }
 

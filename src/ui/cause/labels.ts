@@ -21,7 +21,11 @@ export class LabelChoices {
       const width = Math.max(...lines.map((line) => this.#measure(line, FONT.label))) + 4
       const height = lines.length * FONT.line
       const cost = (i: number, all: number) => 2.5 * (lines.length - 1) + (4 * i) / all
-      return centres(width, height).map((centre, i, { length }) => ({ box: boxAround(centre, width, height), lines, cost: cost(i, length) }))
+      return centres(width, height).map((centre, i, { length }) => ({
+        box: boxAround(centre, width, height),
+        lines,
+        cost: cost(i, length),
+      }))
     })
   }
 
@@ -34,8 +38,12 @@ export class LabelChoices {
       const at = (side: number, shift: number, distance: number) =>
         sheet.point(sheet.along(mark.when) + shift, sheet.across(mark.lane) + side * distance)
       const shifts = [0, long / 2 - 10, 10 - long / 2, long / 2 + 6, -6 - long / 2]
-      const beside = shifts.flatMap((shift) => [outward, -outward].map((side) => at(side, shift, HALF + 5 + thick / 2)))
-      const onLane = [1, -1].flatMap((way) => [0, 0.5, -0.5].map((side) => at(side, way * (HALF + 4 + long / 2), Math.max(0, thick - 2 * HALF))))
+      const beside = shifts.flatMap((shift) =>
+        [5, 9].flatMap((space) => [outward, -outward].map((side) => at(side, shift, HALF + space + thick / 2))),
+      )
+      const onLane = [1, -1].flatMap((way) =>
+        [0, 0.5, -0.5].map((side) => at(side, way * (HALF + 4 + long / 2), Math.max(0, thick - 2 * HALF))),
+      )
       return [...beside, ...onLane]
     })
   }
@@ -67,9 +75,13 @@ export class LabelChoices {
   region({ label, kind, lanes }: CauseRegion, { x, y, width, height }: Box): Choice[] {
     return this.#all(label, (w, h) => {
       const xs = [x + width / 2, x + w / 2, x + width - w / 2, x + w / 4, x + width - w / 4]
-      const inside = SHARES.flatMap((down) => SHARES.slice(0, 7).map((right) => ({ x: x + w / 2 + right * (width - w), y: y + h / 2 + down * (height - h) })))
+      const inside = SHARES.flatMap((down) =>
+        SHARES.slice(0, 7).map((right) => ({ x: x + w / 2 + right * (width - w), y: y + h / 2 + down * (height - h) })),
+      )
       const edges = xs.flatMap((at) => [y - h / 2 - 2, y + height + h / 2 + 2].map((level) => ({ x: at, y: level })))
-      const sides = [0.5, 0.2, 0.8].flatMap((down) => [x - w / 2 - 3, x + width + w / 2 + 3].map((at) => ({ x: at, y: y + down * height })))
+      const sides = [0.5, 0.2, 0.8].flatMap((down) =>
+        [x - w / 2 - 3, x + width + w / 2 + 3].map((at) => ({ x: at, y: y + down * height })),
+      )
       const within = w < width && h < height ? inside : []
       return kind === 'shade' && lanes.length > 1 ? [...within, ...edges, ...sides] : [...edges, ...within, ...sides]
     })
@@ -83,15 +95,23 @@ export class LabelChoices {
     return this.#all(text, (width, height) => {
       const clearance = (Math.abs(dy) * width + Math.abs(dx) * height) / 2 / length + 5
       const isSteep = Math.abs(dy) > 0.45 * Math.abs(dx)
-      const shift = isSteep ? { x: (clearance * length) / Math.abs(dy), y: 0 } : { x: 0, y: (clearance * length) / Math.abs(dx) }
+      const shift = isSteep
+        ? { x: (clearance * length) / Math.abs(dy), y: 0 }
+        : { x: 0, y: (clearance * length) / Math.abs(dx) }
       const normal = { x: (-dy / length) * clearance, y: (dx / length) * clearance }
       const beside = (by: Point) =>
-        SHARES.slice(0, -2).flatMap((share) => [1, -1].map((side) => ({ x: a.x + share * dx + side * by.x, y: a.y + share * dy + side * by.y })))
+        SHARES.slice(0, -2).flatMap((share) =>
+          [1, -1].map((side) => ({ x: a.x + share * dx + side * by.x, y: a.y + share * dy + side * by.y })),
+        )
       const atCross = [
         { x: b.x + width / 2 + 11, y: b.y },
         { x: b.x, y: b.y + height / 2 + 11 },
       ]
-      return [...beside(this.#sheet.grid.isUpright || isSteep ? shift : normal), ...beside(normal), ...(isLost ? atCross : [])]
+      return [
+        ...beside(this.#sheet.grid.isUpright || isSteep ? shift : normal),
+        ...beside(normal),
+        ...(isLost ? atCross : []),
+      ]
     })
   }
 }

@@ -82,14 +82,22 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: r
   const columns = positions.map((position) => head + position)
   const length = (columns.at(-1) ?? 0) + 14
   const count = diagram.lanes.length
-  const breadth = isUpright ? room.width : Math.max(room.height * Math.min(MOST_SHRINKING, length / room.width), 66 * count + 26)
+  const breadth = isUpright
+    ? room.width
+    : Math.max(room.height * Math.min(MOST_SHRINKING, length / room.width), 66 * count + 26)
   // Below the lanes of a lying diagram stand its times.
   const usable = isUpright ? breadth : breadth - 20
   const gap = isUpright ? usable / count : Math.min(150, (usable - 80) / (count - 1))
   const lanes = diagram.lanes.map((_, i) => usable / 2 + (i - (count - 1) / 2) * gap)
   const sheet = new Sheet(diagram, { isUpright, axis, columns, lanes })
   const { x: width, y: height } = sheet.point(length, breadth)
-  return { sheet, width, height, isToScale: false, ...placeAll(sheet, sheet.box(head - 4, length, 0, usable), room.measure) }
+  return {
+    sheet,
+    width,
+    height,
+    isToScale: false,
+    ...placeAll(sheet, sheet.box(head - 4, length, 0, usable), room.measure),
+  }
 }
 
 function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
@@ -98,13 +106,24 @@ function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
   const places = new LabelPlaces(frame)
   const choices = new LabelChoices(sheet, measure)
   const crowded: Need[] = []
-  const place = (text: string, all: () => Choice[], span: { from: number; to: number }, own?: Segment): Label | null => {
+  const place = (
+    text: string,
+    all: () => Choice[],
+    span: { from: number; to: number },
+    own?: Segment,
+  ): Label | null => {
     const label = text === '' ? null : places.place(all(), own)
     if (label !== null || text === '') return label
     // Its neighbours may be in the way, so the gaps around it are widened too.
     const around = { from: Math.max(0, span.from - 1), to: Math.min(axis.last, span.to + 1) }
-    const parts = [{ from: around.from, to: span.from }, span, { from: span.to, to: around.to }].filter(({ from, to }) => to > from)
-    const widened = parts.map(({ from, to }) => ({ from, to, length: (columns[to] ?? 0) - (columns[from] ?? 0) + WIDENING / parts.length }))
+    const parts = [{ from: around.from, to: span.from }, span, { from: span.to, to: around.to }].filter(
+      ({ from, to }) => to > from,
+    )
+    const widened = parts.map(({ from, to }) => ({
+      from,
+      to,
+      length: (columns[to] ?? 0) - (columns[from] ?? 0) + WIDENING / parts.length,
+    }))
     crowded.push(...widened)
     return null
   }
@@ -114,6 +133,8 @@ function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
     places.take(boxAround(line[1], arrow.fate === 'arrived' ? 10 : 14, arrow.fate === 'arrived' ? 6 : 14))
   }
   for (const mark of diagram.marks) places.take(sheet.markBox(mark))
+  const outlines = diagram.regions.flatMap((region) => (region.kind === 'outline' ? boxesOf(sheet, region) : []))
+  for (const edge of outlines.flatMap(edgesOf)) places.avoid(edge, 12)
   const bars = diagram.bars.map((bar) => {
     const box = sheet.box(...sheet.ends(bar), sheet.across(bar.lane) - HALF, sheet.across(bar.lane) + HALF)
     return { box, label: place(bar.label, () => choices.bar(bar), axis.span(bar)) }
@@ -122,24 +143,44 @@ function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
   for (const { box } of bars) grid.isUpright ? places.avoid(box, 5) : places.take(box)
   const whole = sheet.ends({ from: null, to: null })
   for (const across of grid.lanes) places.avoid(sheet.box(...whole, across - 1, across + 1), grid.isUpright ? 1 : 6)
-  for (const wall of diagram.walls) places.avoid(sheet.box(...sheet.ends(wall), sheet.gap(wall.after) - 1, sheet.gap(wall.after) + 1), 3)
-  const marks = diagram.marks.map((mark) => place(markText(mark), () => choices.mark(mark), axis.span({ from: mark.when, to: mark.when })))
+  for (const wall of diagram.walls)
+    places.avoid(sheet.box(...sheet.ends(wall), sheet.gap(wall.after) - 1, sheet.gap(wall.after) + 1), 14)
+  const marks = diagram.marks.map((mark) =>
+    place(markText(mark), () => choices.mark(mark), axis.span({ from: mark.when, to: mark.when })),
+  )
   const arrows = lines.map(({ arrow: { label, sent, ended, fate }, line }) => ({
     line,
-    label: place(label, () => choices.arrow(label, line, fate !== 'arrived'), axis.span({ from: sent, to: ended }), line),
+    label: place(
+      label,
+      () => choices.arrow(label, line, fate !== 'arrived'),
+      axis.span({ from: sent, to: ended }),
+      line,
+    ),
   }))
   const regions = diagram.regions.map((region) =>
-    boxesOf(sheet, region).map((box) => ({ box, label: place(region.label, () => choices.region(region, box), axis.span(region)) })),
+    boxesOf(sheet, region).map((box) => ({
+      box,
+      label: place(region.label, () => choices.region(region, box), axis.span(region)),
+    })),
   )
   const walls = diagram.walls.map((wall) => places.place(choices.wall(wall)))
   return { arrows, bars, marks, regions, walls, crowded }
 }
 
+const edgesOf = (box: Box): Box[] => [
+  { ...box, width: 1 },
+  { ...box, height: 1 },
+  { ...box, x: box.x + box.width, width: 1 },
+  { ...box, y: box.y + box.height, height: 1 },
+]
+
 function boxesOf(sheet: Sheet, region: CauseRegion): Box[] {
   const { kind, lanes } = region
   const [from, to] = sheet.ends(region)
-  const margin = kind === 'outline' ? HALF + 3 : 0
+  const margin = kind === 'outline' ? Math.max(HALF + 5, 26 - (to - from) / 2) : 0
   const firsts = lanes.filter((lane, i) => (kind === 'shade' ? i === 0 : !lanes.includes(lane - 1)))
   const lasts = lanes.filter((lane, i) => (kind === 'shade' ? i === lanes.length - 1 : !lanes.includes(lane + 1)))
-  return firsts.map((first, i) => sheet.box(from - margin, to + margin, sheet.across(first) - HALF - 6, sheet.across(lasts[i] ?? first) + HALF + 6))
+  return firsts.map((first, i) =>
+    sheet.box(from - margin, to + margin, sheet.across(first) - HALF - 6, sheet.across(lasts[i] ?? first) + HALF + 6),
+  )
 }

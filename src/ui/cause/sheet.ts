@@ -77,12 +77,16 @@ export class Sheet {
   line({ from, to, sent, ended, fate }: CauseArrow): Segment {
     const side = Math.sign(to - from)
     const start = this.point(this.along(sent), this.across(from) + side * this.#edge(from, sent))
-    if (fate === 'arrived') return [start, this.point(this.along(ended), this.across(to) - side * this.#edge(to, ended))]
+    if (fate === 'arrived')
+      return [start, this.point(this.along(ended), this.across(to) - side * this.#edge(to, ended))]
     const walls = this.diagram.walls.filter(({ after, from: begins, to: ends }) => {
       return after < from !== after < to && (begins?.seq ?? 0) <= ended.seq && ended.seq < (ends?.seq ?? Infinity)
     })
     const wall = fate === 'cut' ? walls.at(side > 0 ? 0 : -1) : undefined
     const across = wall ? this.gap(wall.after) : this.across(to) - side * (HALF + 10)
-    return [start, this.point(Math.max(this.along(ended), this.along(sent) + (sent.seq === ended.seq ? 16 : 0)), across)]
+    return [
+      start,
+      this.point(Math.max(this.along(ended), this.along(sent) + (sent.seq === ended.seq ? 16 : 0)), across),
+    ]
   }
 }

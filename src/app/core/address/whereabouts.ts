@@ -21,8 +21,10 @@ export function wayOf(state: PageState): Way | null {
 
 export function currentTopic({ lab, run, frame, scenario, step }: PageState, picture: string | undefined) {
   if (run === null || run.lab !== lab?.engine.id) return undefined
+  const subject = scenario?.playback.type === 'cues' ? scenario.source?.topic : undefined
+  const own = lab.engine.topics?.find(({ subjects }) => subjects?.some((one) => one === subject))
   const setup = { ...run.setup, config: frame?.world.config ?? run.setup.config }
-  return shownTopic(lab.engine, setup, scenario?.steps[step]?.stage?.picture ?? picture) ?? undefined
+  return own ?? shownTopic(lab.engine, setup, scenario?.steps[step]?.stage?.picture ?? picture) ?? undefined
 }
 
 /** The id of the topic on screen. A story stays in its topic, whichever picture a beat shows. */

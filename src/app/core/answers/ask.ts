@@ -45,6 +45,13 @@ export function playOn(): void {
   playedAt = null
 }
 
+/** Closes the answer and stays at one of its moments. */
+export function leaveWhyAt(at: Micros): void {
+  playedAt = null
+  actions.openDialog(null)
+  actions.seek(at)
+}
+
 /** Asks about the selected process, or else the last answer if it was wrong, or else the latest story. */
 export function askWhyHere(): void {
   const { selected, stories, frame } = useStore.getState()
@@ -57,9 +64,13 @@ export function askWhyHere(): void {
   if (last !== undefined) askWhy({ type: 'event', seq: last.seq })
 }
 
-/** An answer belongs to one run, and a scenario's reason to one caption. */
+/** An answer belongs to one run, and a scenario's reason to one caption. A diagram must not hide what happens next. */
 useStore.subscribe((state, before) => {
   if (state.dialog !== 'why') return
-  const movesOn = state.playing && !before.playing && useWhy.getState().reason !== null
-  if (movesOn || (state.frame === null && before.frame !== null)) actions.openDialog(null)
+  const { reason, answer } = useWhy.getState()
+  const isDrawn = typeof answer === 'object' && Boolean(answer?.diagram)
+  const movesOn = state.playing && !before.playing && (reason !== null || isDrawn)
+  const hasMoved = isDrawn && (state.generation !== before.generation || state.frame?.seq !== before.frame?.seq)
+  if (hasMoved) playedAt = null
+  if (movesOn || hasMoved || (state.frame === null && before.frame !== null)) actions.openDialog(null)
 })

@@ -1,6 +1,6 @@
 import { who } from '../../../base/names.ts'
 import { keepsIds, spelled } from '../../core/names.ts'
-import { useEffect, useEffectEvent, useState } from 'react'
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Line, Root, Section } from '../../../contract/narration/explain.ts'
 import { actions } from '../../core/actions.ts'
@@ -10,11 +10,13 @@ import { scrollable } from '../../frame/controls/scrollable.ts'
 import { useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { useLate } from '../../../ui/later.ts'
+import { tracked } from '../../../ui/unsettled.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 import { askWhy, playOn, useWhy } from '../../core/answers/ask.ts'
 import { Reason } from './Reason.tsx'
+import { WhyDiagram } from './WhyDiagram.tsx'
 import './why-panel.css'
 
 const ROOTS: Record<Root, string> = {
@@ -26,10 +28,29 @@ const ROOTS: Record<Root, string> = {
   start: 'the start of the run',
 }
 
-/** Gives the reason at the caption, and on request the causal chains beside the stage. Each cause links to its instant. */
-export function WhyPanel() {
-  const { subject, answer, reason, isUnfolded } = useWhy()
+/** Words that would give way to a diagram at once are not worth a flash. */
+const PATIENCE_MS = 400
+
+/** Answers *Why?* with the diagram of the cause, or else in words. `tools` stand in the diagram's corner. */
+export function WhyPanel({ tools }: { tools: ReactNode }) {
+  const { answer, reason } = useWhy()
   const at = useAnswer()
+  const [isSlow, setIsSlow] = useState(false)
+  // Patience takes real time.
+  useEffect(() => {
+    const timer = setTimeout(() => setIsSlow(true), PATIENCE_MS)
+    return () => clearTimeout(timer)
+  }, [])
+  const diagram = typeof answer === 'string' ? null : answer?.diagram
+  const stage = document.querySelector('.stage-area > .stage-slot')
+  if (answer === null && !isSlow) return null
+  if (!diagram || stage === null) return <WhyWords at={at} />
+  return <WhyDiagram {...{ diagram, stage, tools }} paragraphs={reason?.split('\n').slice(1).filter(Boolean) ?? []} />
+}
+
+/** Gives the reason at the caption, and on request the causal chains beside the stage. Each cause links to its instant. */
+function WhyWords({ at }: { at: Micros | null }) {
+  const { subject, answer, reason, isUnfolded } = useWhy()
   const now = useStore((s) => s.frame?.moment.at ?? 0)
   const moved = at !== null && at !== now && (subject?.type === 'process' || subject?.type === 'item')
   const [caption = null, ...own] = reason?.split('\n').filter(Boolean) ?? []
@@ -126,7 +147,7 @@ function useAnswer(): Micros | null {
   useEffect(() => {
     if (subject === null) return
     let wanted = true
-    void client.ask({ type: 'why', subject, keepsIds: keepsIds() }).then((answer) => {
+    void tracked(client.ask({ type: 'why', subject, keepsIds: keepsIds() })).then((answer) => {
       if (!wanted) return
       setAt(moment())
       if (answer.type === 'why') useWhy.setState({ answer: answer.explanation })

@@ -63,7 +63,7 @@ function CueCaption() {
         above={'slide' in document.documentElement.dataset && isAtAnswer(state) && question && nameIds(question)}
         guide={useScenarioWays() === 'caption' && <PageScenario />}
         after={!embedded && isAtAnswer(state) && WHAT_IF}
-        onWhy={embedded ? undefined : explainer(told, free)}
+        onWhy={embedded ? undefined : isAtAnswer(state) ? answerExplainer(state, told) : explainer(told, free)}
       />
       <Spoken text={text} reason={hint} />
     </div>
@@ -178,6 +178,12 @@ function explainer({ text, why, wrong, seq }: CaptionWords, free: FreePlay | nul
   if ((operation ?? event ?? why) === undefined) return undefined
   const subject: Subject = operation ? { type: 'operation', id: operation } : { type: 'event', seq: event ?? 0 }
   return () => askWhy(subject, `${text}\n${why ?? ''}`)
+}
+
+/** *Why?* at a scenario's answer explains what the scenario names, or else the run's latest result. */
+function answerExplainer({ scenario, frame }: PageState, { text, why }: CaptionWords): () => void {
+  const { at = frame?.moment.at ?? 0, of: process } = scenario?.cause ?? {}
+  return () => askWhy({ type: 'moment', at, process }, `${text}\n${why ?? ''}`)
 }
 
 const isOfStory = ({ question, detour, scenario }: PageState): boolean =>

@@ -33,7 +33,7 @@ export function assemble(timeline: Timeline, recording: Recording, draft: Draft)
   const noteOf = (id: ProcessId) => lastingFaults(timeline.run(), id, last.at)
   const folded = fold(draft, states, noteOf)
   if (folded === null) return null
-  const isPerson = (id: ProcessId) => states.world.ids('client').includes(id)
+  const isPerson = (id: ProcessId) => [...draft.persons, ...states.world.ids('client')].includes(id)
   const cast = { draft, cuts: states.cuts, isPerson }
   const groups = orderLanes(folded.groups, cast)
   const parts = new Parts(recording, draft, states, groups)
@@ -86,7 +86,11 @@ class Parts {
 
   #laneOf = (id: ProcessId): number => this.#groups.findIndex((group) => group.includes(id))
 
-  arrow({ trip, repeats, label, hue = null, verdict = null }: DraftArrow, walls: CauseWall[], end: Instant): CauseArrow {
+  arrow(
+    { trip, repeats, label, hue = null, verdict = null }: DraftArrow,
+    walls: CauseWall[],
+    end: Instant,
+  ): CauseArrow {
     const from = this.#laneOf(trip.from)
     const to = this.#laneOf(trip.to)
     const twins = this.#draft.arrows.filter(
@@ -102,7 +106,14 @@ class Parts {
     const isAtWall =
       trip.fate === 'cut' && walls.some((wall) => wall.after < from !== wall.after < to && contains(wall, ended.seq))
     const count = repeats.length > 0 ? ` ×${repeats.length + 1}` : ''
-    const fates = { arrived: '', down: '', flying: ', on its way', loss: ', lost', dropped: ', lost', cut: ': link cut' }
+    const fates = {
+      arrived: '',
+      down: '',
+      flying: ' (in flight)',
+      loss: ' (lost)',
+      dropped: ' (lost)',
+      cut: ' (link cut)',
+    }
     return {
       from,
       to,
@@ -164,7 +175,10 @@ class Parts {
       const step = told.indexOf(mark) + 1 || null
       return { lane: this.#laneOf(on), when: this.#recording.instantOf(event), label, verdict, step }
     })
-    return { marks, steps: told.map(({ tell = '', event }) => ({ text: tell, when: this.#recording.instantOf(event) })) }
+    return {
+      marks,
+      steps: told.map(({ tell = '', event }) => ({ text: tell, when: this.#recording.instantOf(event) })),
+    }
   }
 }
 

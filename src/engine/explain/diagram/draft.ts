@@ -32,6 +32,7 @@ export class Draft implements CauseSketch<LabTypes> {
   question: string | null = null
   /** In the order of their first mention. */
   readonly processes = new Set<ProcessId>()
+  readonly persons: ProcessId[] = []
   readonly arrows: DraftArrow[] = []
   readonly marks: DraftMark[] = []
   readonly waits: (Stretch & { process: ProcessId })[] = []
@@ -84,6 +85,10 @@ export class Draft implements CauseSketch<LabTypes> {
 
   show(...processes: ProcessId[]): void {
     for (const id of processes) this.processes.add(id)
+  }
+
+  people(...processes: ProcessId[]): void {
+    this.persons.push(...processes)
   }
 
   bars(holding: Draft['holding']): void {

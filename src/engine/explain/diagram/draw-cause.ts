@@ -12,7 +12,7 @@ import { Recording } from './recording.ts'
 /** The diagram of a subject's cause. Null if the lab has none for it. */
 export function drawCause(timeline: Timeline, explainer: Explainer<LabTypes>, subject: Subject): CauseDiagram | null {
   if (explainer.draw === undefined) return null
-  const trace = new Recording(timeline, timeOf(timeline, subject))
+  const trace = new Recording(timeline, timeOf(timeline, subject), subject.type === 'moment' ? subject.at : Infinity)
   const focus = trace.isEmpty ? null : focusOf(trace, subject)
   if (focus === null) return null
   const sketch = new Draft()
@@ -27,6 +27,7 @@ function timeOf({ chronicle, moment }: Timeline, subject: Subject): Micros {
     case 'operation':
       return chronicle.operation(subject.id)?.return ?? moment.at
     case 'mark':
+    case 'moment':
       return subject.at
     default:
       return moment.at
@@ -40,6 +41,8 @@ function focusOf(trace: Recording, subject: Subject): Focus | null {
   switch (subject.type) {
     case 'process':
       return { process: subject.process }
+    case 'moment':
+      return subject.process === undefined ? latestIn(trace) : { process: subject.process }
     case 'item':
       return { process: subject.process, item: subject.name }
     case 'operation': {
@@ -57,6 +60,13 @@ function focusOf(trace: Recording, subject: Subject): Focus | null {
     case 'message':
       return null
   }
+}
+
+/** The last wrong answer, or else the request that the last command made. Otherwise the lab chooses. */
+function latestIn(trace: Recording): Focus {
+  const last = trace.events('commanded').at(-1)
+  const wrong = trace.requests().findLast((request) => request.wrong !== null)
+  return wrong ? { request: wrong } : last?.command.type === 'invoke' ? (focusOn(trace, last) ?? {}) : {}
 }
 
 /** An event that begins, ends or loses a request stands for that request. */

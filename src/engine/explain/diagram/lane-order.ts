@@ -39,13 +39,17 @@ function costOf(order: readonly Group[], cast: Cast): number {
 /** The times during which no server on one side of a gap between lanes reaches one on the other side. */
 export function wallsOf(order: readonly Group[], { draft, cuts, isPerson }: Cast): CauseWall[] {
   const walls: CauseWall[] = []
+  const arrows = arrowsBetween(draft, order)
+  const isUnreached = ([id]: Group) => !arrows.some(({ trip }) => trip.from === id || trip.to === id)
+  // A cut that stops nothing is not part of the cause.
+  if (!arrows.some(({ trip }) => trip.fate === 'cut') && !order.some(isUnreached)) return walls
   for (let after = 0; after < order.length - 1; after++) {
     const above = order.slice(0, after + 1).flat()
     const below = order.slice(after + 1).flat()
     const all = above.flatMap((a) => below.map((b) => [a, b] as const))
     const ofServers = all.filter((pair) => !pair.some(isPerson))
     const pairs = ofServers.length > 0 ? ofServers : all
-    const passing = arrowsBetween(draft, order).filter(
+    const passing = arrows.filter(
       ({ trip }) => trip.fate !== 'cut' && above.includes(trip.from) !== above.includes(trip.to),
     )
     for (const cut of cuts) {

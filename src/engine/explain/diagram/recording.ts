@@ -28,8 +28,8 @@ export class Recording implements Trace<LabTypes> {
   readonly #trips = new Map<MessageId, Trip<LabTypes>>()
   readonly #lists = new Map<string, readonly unknown[]>()
 
-  /** @param around The time of the subject. */
-  constructor(timeline: Timeline, around: Micros) {
+  /** @param around The time of the subject. Nothing after `until` is recorded. */
+  constructor(timeline: Timeline, around: Micros, until: Micros) {
     this.#timeline = timeline
     const now = timeline.moment.steps
     const subject = around < timeline.moment.at ? Math.min(now, timeline.replayFrom(around).steps) : now
@@ -38,7 +38,7 @@ export class Recording implements Trace<LabTypes> {
     const sim = subject <= STEPS_BEFORE ? timeline.replay(0, observer) : this.replayTo(subject - STEPS_BEFORE)
     sim.observer = observer
     do this.#endStep(sim.steps)
-    while (sim.steps < last && sim.seq < timeline.seq && sim.step())
+    while (sim.steps < last && sim.seq < timeline.seq && sim.step(until))
     this.world = sim
   }
 

@@ -30,7 +30,8 @@ export function readStates(recording: Recording, draft: Draft, first: number, la
     const own = bars.get(id)
     if (own === undefined || !sim.has(id)) return
     const status = sim.status(id)
-    const state = status === 'up' ? draft.holding(sim, id) : { label: STOPS[status], hue: null, kind: 'stopped' as const }
+    const state =
+      status === 'up' ? draft.holding(sim, id) : { label: STOPS[status], hue: null, kind: 'stopped' as const }
     const open = own.at(-1)?.to === null ? own.at(-1) : undefined
     if (open?.label === state?.label && open?.hue === state?.hue) return
     if (open !== undefined) open.to = now

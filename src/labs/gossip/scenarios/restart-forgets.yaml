@@ -5,6 +5,7 @@ about: These servers keep their member list and their news only in memory. After
 keywords: [state lost after restart, reboot, persistence, in memory, missed broadcasts, old events not replayed, catch up, LocalState, MergeRemoteState]
 question: What does a gossip server forget when it restarts?
 conclusion: All that it has heard. It learns the members again when it rejoins, but old news only if servers also exchange that (anti-entropy).
+cause: { shown: true }
 stage: { hide: [record, pings, rule, beliefs, probes] }
 evidence:
   - label: "With anti-entropy: g4 catches up"

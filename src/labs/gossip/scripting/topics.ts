@@ -33,6 +33,7 @@ export const topics: readonly Topic<Gossip>[] = [
     experiment: { setupOf: 'rumour-in-thirty', speed: 0.25, config: { dynamicSuspicion: false } },
     sandbox: SANDBOX,
     namedSandbox: { ...SANDBOX, name: 'rounds', config: { ...SANDBOX.config, rounds: true } },
+    subjects: ['rumours'],
     includes: ({ processes }) => processes.length > FEW,
   },
   {
@@ -41,6 +42,7 @@ export const topics: readonly Topic<Gossip>[] = [
     opening: 'intro-detection',
     speed: 0.5,
     experiment: { speed: 0.35 },
+    subjects: ['failure detection'],
     includes: ({ processes }) => processes.length <= FEW,
   },
 ]

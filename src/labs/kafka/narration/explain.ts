@@ -20,10 +20,18 @@ import { because, clientRule, clientWaits } from './explain-clients.ts'
 import { whyWrong } from './why-wrong.ts'
 import { observe } from '../view-model/observe.ts'
 import type { Kafka } from '../types.ts'
+import { drawLoss } from './draw-loss.ts'
 import type { KafkaView, PartitionView, ReplicaView } from '../view-model/view-types.ts'
 
 /** Answers *Why?* for leaders, elections, truncations and waiting writes. */
-export const explainer: Explainer<Kafka> = { standing, item, rule, whyNot, wrongAnswer: whyWrong }
+export const explainer: Explainer<Kafka> = {
+  draw: drawLoss,
+  standing,
+  item,
+  rule,
+  whyNot,
+  wrongAnswer: whyWrong,
+}
 
 /** Why does this broker lead? Of several partitions, the one whose leader was elected last. */
 function standing(world: World<Kafka>, id: ProcessId): Origin<Kafka> | null {

@@ -3,6 +3,7 @@ lab: kafka
 title: acks=1 loses a record without a crash
 question: Can Kafka lose a message that it has acknowledged?
 conclusion: Yes, with acks=1, even if no broker crashes. The new leader never got m0, so it is lost. With acks=all, m1 was sent again and survived.
+cause: { shown: true }
 stage: { picture: replication, hide: [settings, inSync, watermark, controller] }
 evidence:
   - { label: "Only Broker 1 has m0, and replies", at: 60ms }

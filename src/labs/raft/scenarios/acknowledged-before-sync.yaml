@@ -4,6 +4,7 @@ lab: raft
 title: Acknowledged before it was on disk
 question: What if servers, by mistake, confirm a write before it is on disk?
 conclusion: With this mistake, a power failure can lose a confirmed write. x = 5 was only in memory when the followers confirmed it, so a later read finds nothing.
+cause: { shown: true }
 evidence:
   - { label: "Confirmed, but on no disk", at: 990ms, stage: { hide: [clients, settings] } }
   - label: "After the power failure: x = 5 is gone"

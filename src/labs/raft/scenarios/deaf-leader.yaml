@@ -4,6 +4,7 @@ lab: raft
 title: A leader that hears nobody
 question: What if the leader can send messages, but not receive them?
 conclusion: Nothing commits, and nobody replaces the leader. With the setting check-quorum, a leader that hears no majority steps down, and the others elect a new one.
+cause: { shown: true }
 evidence:
   - { label: "Without check-quorum: n1 is stuck", at: 1s, stage: { hide: [clients, settings] } }
   - label: "With check-quorum: a new leader"

@@ -4,6 +4,7 @@ lab: raft
 title: An election without end
 question: What if, by mistake, election timeouts are not random?
 conclusion: With this mistake, servers that start together never elect a leader. Each votes for itself, term after term. With random timeouts, one of them asks first.
+cause: { shown: true }
 evidence:
   - { label: "Equal timeouts: no leader in 20 terms", at: 3080ms }
   - label: "Random timeouts: a leader in term 1"

@@ -4,6 +4,7 @@ lab: raft
 title: Rejoining with an empty disk
 question: What if a server loses its disk and, by mistake, rejoins as if it had not?
 conclusion: "With this mistake, a committed write can be lost: the new leader lacks x = 5. Remove such a server, and add it again as a new member."
+cause: { shown: true }
 evidence:
   - { label: "Before: n1 and n2 hold x = 5", at: 245.5ms }
   - { label: "n2 lost its disk, and elected n3", at: 326ms }

@@ -4,6 +4,7 @@ lab: raft
 title: Maintenance, then a zone fails
 question: Can etcd still lose a zone while one server is down for maintenance?
 conclusion: Not every zone. Five servers survive two failures, and the maintenance has used one. A zone with two running servers then takes the majority with it.
+cause: { shown: true }
 evidence:
   - label: "Only the zone fails: saved"
     at: 1100ms

@@ -4,6 +4,7 @@ lab: raft
 title: A dead server that was never removed
 question: I replaced a dead server, so why did the next crash stop the cluster?
 conclusion: The dead server was never removed, so it still counts. Four members need three for a majority, and only two are up.
+cause: { shown: true }
 about: One of three servers dies, a new one is added, and another crash loses the quorum. By default etcd refuses such an addition, and Consul removes dead servers itself.
 keywords: [stale peers, old IP address still in the peer list, no cluster leader after replacing servers, quorum lost unexpectedly, autoscaling, ghost voter, new node id]
 topic: membership

@@ -4,6 +4,7 @@ lab: raft
 title: "A stale read: asking whoever is near"
 question: Can a read be stale if the leader, by mistake, answers without checking?
 conclusion: "Yes: with this mistake, a replaced leader answers 5 after 7 was saved. A correct leader first asks a majority whether it still leads."
+cause: { shown: true }
 evidence:
   - { label: "Without checking: n5 answers 5", at: 930ms, stage: { picture: reads, hide: [countdowns] } }
   - label: "Checking first: n5 cannot answer"

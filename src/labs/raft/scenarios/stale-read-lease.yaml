@@ -4,6 +4,7 @@ lab: raft
 title: "A stale read: a lease on a slow clock"
 question: Are lease reads safe if, by mistake, they ignore clock drift?
 conclusion: "No: with this mistake, a leader with a slow clock answers 5 after 7 was saved. n1 and n5 both hold a lease. A lease must end early enough to allow for clock drift."
+cause: { shown: true }
 about: A leader with a slow clock still trusts its lease after the others have elected a new leader, and returns a stale read.
 keywords: [leader lease, ReadOnlyLeaseBased, clock skew, default consistency mode]
 topic: clients

@@ -4,6 +4,7 @@ lab: raft
 title: Two servers survive no crash
 question: Can a cluster of two servers survive one crash?
 conclusion: No, because a majority of two servers means both. The server that is left cannot become leader, so it takes three servers to survive a crash.
+cause: { shown: true }
 evidence:
   - { label: "One of two is left: no leader", at: 1130ms }
   - label: "Two of three are left: writes go on"

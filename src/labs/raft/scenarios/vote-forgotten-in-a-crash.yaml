@@ -4,6 +4,7 @@ lab: raft
 title: A vote forgotten in a crash
 question: What if a server, by mistake, votes before saving its vote to disk?
 conclusion: With this mistake, one election can have two winners. n3 forgot its vote in a crash and voted again, so n1 and n2 both lead term 1.
+cause: { shown: true }
 evidence:
   - { label: "n3 votes for n1, but only in memory", at: 128ms }
   - { label: "After its crash, it votes for n2", at: 340ms }

@@ -4,6 +4,7 @@ lab: ring
 title: The last write loses
 question: Can “last write wins” lose the last write?
 conclusion: Yes, if the clocks differ. n1’s fast clock gave Ada’s earlier write the later timestamp, so Ben’s write was confirmed and dropped.
+cause: { shown: true }
 about: Timestamps decide between writes, as in Cassandra. With clock skew, a later write is confirmed and silently lost.
 keywords: [clock skew, update silently ignored, timestamp in the future, clocks out of sync, NTP, older value overwrites newer, successful write has no effect, writetime, insert after delete]
 topic: conflicts

@@ -4,6 +4,7 @@ lab: ring
 title: W = 1 loses a write
 question: Can I lose a write that only one of five copies confirmed (W = 1)?
 conclusion: Yes, if the one server that confirmed it loses its disk before passing it on. Ada’s mocha was confirmed, yet all five copies say latte.
+cause: { shown: true }
 evidence:
   - { label: "Mocha is confirmed, but only on n1", at: 190ms, stage: { hide: [settings, sets] } }
   - { label: "n1 lost its disk: mocha is gone", at: 2370ms, stage: { hide: [settings, sets] } }

@@ -4,6 +4,7 @@ lab: ring
 title: "Coffee shop: a stale read"
 question: Why does a read replica return an old value?
 conclusion: Because the leader confirms a write before its replicas have it. Mocha is still on its way to n3, so n3 answers latte.
+cause: { shown: true }
 about: Replication lag causes a stale read. The leader has confirmed a write, but a follower still answers with the old value.
 keywords: [replication lag, read after write, read your own writes, slave is behind, write not visible immediately]
 topic: scaling

@@ -4,6 +4,7 @@ lab: ring
 title: A write is lost with its site
 question: With a copy in each data centre, can W = 1 still lose a write?
 conclusion: Yes, if its site is destroyed before the write gets out. W = 1 is quick because it waits for no other site. The latte, written with W = 2, has survived.
+cause: { shown: true }
 evidence:
   - { label: "Mocha is saved, but only in Frankfurt", at: 170ms }
   - { label: "Frankfurt is destroyed: latte is left", at: 295ms }

@@ -21,7 +21,8 @@ export function moveAndAsk(player: Player, random: Random): { move: string; head
   player.press(move)
   player.wait(player.speed * SECOND * (2 + random.int(14)))
   const { headline, situation, context } = player.look()
-  const request = context.request?.verdict === 'waiting' || context.last?.type === 'invoke' ? context.request : undefined
+  const request =
+    context.request?.verdict === 'waiting' || context.last?.type === 'invoke' ? context.request : undefined
   const id = headline.wrong?.operation ?? (headline.seq === null ? request?.id : undefined)
   const seq = headline.seq ?? phasesOf(situation, context).findLast((phase) => phase.seq !== undefined)?.seq ?? 0
   return { move: move.label, headline: headline.text, subject: id ? { type: 'operation', id } : { type: 'event', seq } }

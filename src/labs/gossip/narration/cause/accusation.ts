@@ -12,17 +12,29 @@ const carries = ({ message }: Trip<Gossip>, fits: (update: Update) => boolean): 
 export function drawAccusation(inquiry: Inquiry<Gossip>, node: ProcessId, focus: Note): void {
   const { trace, sketch } = inquiry
   const { note } = focus
-  const isDead = note.type === 'declares' || (note.type === 'believes' && note.standing === 'dead') || (note.type === 'refutes' && note.accused === 'dead')
+  const isDead =
+    note.type === 'declares' ||
+    (note.type === 'believes' && note.standing === 'dead') ||
+    (note.type === 'refutes' && note.accused === 'dead')
   const isBack = note.type === 'refutes' || (note.type === 'believes' && note.standing === 'alive')
   const declared = isDead ? firstVerdict(inquiry, node, focus) : undefined
   const suspected = trace
     .notes('suspects')
-    .findLast((one) => one.note.node === node && (declared ? one.process === declared.process && one.seq < declared.seq : trace.trigger(one).seq <= focus.seq && (one.process === focus.process || isBack || note.type === 'believes')))
+    .findLast(
+      (one) =>
+        one.note.node === node &&
+        (declared
+          ? one.process === declared.process && one.seq < declared.seq
+          : trace.trigger(one).seq <= focus.seq &&
+            (one.process === focus.process || isBack || note.type === 'believes')),
+    )
   const isOwn = note.type === 'probeFailed'
-  const failed = trace
+  const probes = trace
     .notes('probeFailed')
-    .findLast((one) => one.note.node === node && (isOwn ? one.seq === focus.seq : one.process === suspected?.note.by && one.seq < suspected.seq))
-  if (failed === undefined || (isDead && declared === undefined)) return
+    .filter((one) => one.note.node === node && one.seq <= (isOwn ? focus : (suspected ?? focus)).seq)
+  const failed =
+    probes.findLast(({ process }) => isOwn || process === suspected?.note.by) ?? (isBack ? probes.at(-1) : undefined)
+  if (failed === undefined || (isDead && !isBack && declared === undefined)) return
   sketch.bars((_, id) => (id === node ? { label: 'running', hue: null, kind: 'holds' } : null))
   sketch.show(failed.process, node)
   if (!drawProbe(inquiry, failed, !isDead && !isBack)) return
@@ -39,7 +51,12 @@ function firstVerdict({ trace }: Inquiry<Gossip>, node: ProcessId, focus: Note) 
   return focus.note.type === 'declares' ? last : all.find(({ note }) => note.incarnation === last?.note.incarnation)
 }
 
-function drawVerdict({ trace, sketch }: Inquiry<Gossip>, failed: Noted<Gossip, 'probeFailed'>, suspected: Noted<Gossip, 'suspects'>, declared: Noted<Gossip, 'declares'>): void {
+function drawVerdict(
+  { trace, sketch }: Inquiry<Gossip>,
+  failed: Noted<Gossip, 'probeFailed'>,
+  suspected: Noted<Gossip, 'suspects'>,
+  declared: Noted<Gossip, 'declares'>,
+): void {
   const judge = declared.process
   const { node } = declared.note
   const isBetween = ({ sent }: Trip<Gossip>) => sent.seq > failed.seq && sent.seq < declared.seq
@@ -49,23 +66,50 @@ function drawVerdict({ trace, sketch }: Inquiry<Gossip>, failed: Noted<Gossip, '
   if (heard?.from === failed.process) sketch.arrow(heard, `${who(node)} is suspect`)
   else if (heard !== null) sketch.mark(suspected, 'hears of it')
   const isLost = ({ fate }: Trip<Gossip>) => fate !== 'arrived' && fate !== 'flying'
-  const isAbout = (type: string) => (trip: Trip<Gossip>) => carries(trip, (one) => one.type === type && 'node' in one && one.node === node)
+  const isAbout = (type: string) => (trip: Trip<Gossip>) =>
+    carries(trip, (one) => one.type === type && 'node' in one && one.node === node)
   const isDrawn = (id: ProcessId) => id === judge || id === failed.process
-  const refuted = trace.notes('refutes').find(({ process, seq }) => process === node && seq > failed.seq && seq < declared.seq)
-  const lost = trace.trips().filter((trip) => isBetween(trip) && isLost(trip) && (refuted ? trip.from === node && isDrawn(trip.to) && isAbout('alive')(trip) : trip.to === node && isDrawn(trip.from) && isAbout('suspect')(trip)))
+  const refuted = trace
+    .notes('refutes')
+    .find(({ process, seq }) => process === node && seq > failed.seq && seq < declared.seq)
+  const lost = trace
+    .trips()
+    .filter(
+      (trip) =>
+        isBetween(trip) &&
+        isLost(trip) &&
+        (refuted
+          ? trip.from === node && isDrawn(trip.to) && isAbout('alive')(trip)
+          : trip.to === node && isDrawn(trip.from) && isAbout('suspect')(trip)),
+    )
   if (status !== 'down') sketch.arrow(lost, refuted ? 'I am alive' : 'you are suspect')
   if (refuted) sketch.mark(refuted, 'objects')
   const reason = refuted
     ? `${who(node)} objects, but that does not reach ${who(judge)} in time`
-    : status === 'up' ? `${who(node)} does not hear of it in time to object` : `${who(node)} is ${status}, and cannot object`
-  sketch.mark(declared, `“${who(node)} is dead”`, { verdict: status === 'down' ? null : 'allowed', tell: `${reason}. ${who(judge)} declares it dead.` })
+    : status === 'up'
+      ? `${who(node)} does not hear of it in time to object`
+      : `${who(node)} is ${status}, and cannot object`
+  sketch.mark(declared, `“${who(node)} is dead”`, {
+    verdict: status === 'down' ? null : 'allowed',
+    tell: `${reason}. ${who(judge)} declares it dead.`,
+  })
 }
 
-function drawRefutation({ trace, sketch }: Inquiry<Gossip>, node: ProcessId, failed: Noted<Gossip, 'probeFailed'>, focus: Note): void {
-  const refuted = trace.notes('refutes').findLast(({ process, seq }) => process === node && seq > failed.seq && seq <= focus.seq)
+function drawRefutation(
+  { trace, sketch }: Inquiry<Gossip>,
+  node: ProcessId,
+  failed: Noted<Gossip, 'probeFailed'>,
+  focus: Note,
+): void {
+  const refuted = trace
+    .notes('refutes')
+    .findLast(({ process, seq }) => process === node && seq > failed.seq && seq <= focus.seq)
   if (refuted === undefined) return
   const { accused, incarnation } = refuted.note
   sketch.ask(`Why must ${who(node)} say that it is alive?`)
   sketch.arrow(trace.broughtBy(refuted), accused === 'dead' ? 'you are dead' : 'you are suspect')
-  sketch.mark(refuted, '“I am alive”', { verdict: 'fine', tell: `${who(node)} hears of it, and objects with a higher number: incarnation ${incarnation}.` })
+  sketch.mark(refuted, '“I am alive”', {
+    verdict: 'fine',
+    tell: `${who(node)} hears of it, and objects with a higher number: incarnation ${incarnation}.`,
+  })
 }

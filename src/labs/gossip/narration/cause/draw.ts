@@ -17,9 +17,15 @@ export function draw(inquiry: Inquiry<Gossip>): void {
   if (process !== null) return item === null ? drawServer(inquiry, process) : drawAbout(inquiry, item, process)
   if (event?.type === 'noted') return drawNote(inquiry, event)
   const since = event?.seq ?? trace.events('commanded').at(-1)?.seq ?? 0
-  const later = trace.notes('answers', 'tells', 'hears', 'declares', 'misses', 'refutes', 'suspects').filter(({ seq }) => seq > since)
-  const asked = later.find(({ note, at }) => (note.type === 'answers' || note.type === 'tells') && at === trace.event(since)?.at)
-  const last = asked ?? later.findLast(({ note, process: id }) => note.type !== 'suspects' || note.by === id)
+  const later = trace
+    .notes('answers', 'tells', 'hears', 'declares', 'misses', 'refutes', 'suspects')
+    .filter(({ seq }) => seq > since)
+  const asked = later.find(
+    ({ note, at }) => (note.type === 'answers' || note.type === 'tells') && at === trace.event(since)?.at,
+  )
+  const turns = later.filter(({ note, process: id }) => note.type !== 'suspects' || note.by === id)
+  const victim = trace.events('crashed', 'paused', 'stalled').find(({ seq }) => seq > since)?.process
+  const last = asked ?? turns.findLast(({ note }) => 'node' in note && note.node === victim) ?? turns.at(-1)
   if (last !== undefined) drawNote({ ...inquiry, event: null }, last)
 }
 
@@ -41,7 +47,9 @@ function drawNote(inquiry: Inquiry<Gossip>, event: Event<Gossip> & { type: 'note
     case 'refutes':
       return drawAccusation(inquiry, process, event)
     case 'believes':
-      return note.standing === 'left' || note.before === 'unknown' ? undefined : drawAccusation(inquiry, note.node, event)
+      return note.standing === 'left' || note.before === 'unknown'
+        ? undefined
+        : drawAccusation(inquiry, note.node, event)
     case 'probeFailed':
     case 'suspects':
     case 'confirms':

@@ -1,4 +1,15 @@
-import { type Event, type Holding, type Inquiry, names, type Noted, type ProcessId, type Trace, type Trip, who, type World } from '../../../../kit/index.ts'
+import {
+  type Event,
+  type Holding,
+  type Inquiry,
+  names,
+  type Noted,
+  type ProcessId,
+  type Trace,
+  type Trip,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { isGossiping } from '../../protocol/rumours.ts'
 import { stampOf, valueIn } from '../../protocol/stamps.ts'
 import type { Gossip } from '../../types.ts'
@@ -21,7 +32,8 @@ interface Spread extends Inquiry<Gossip> {
   carrying: readonly Trip<Gossip>[]
 }
 
-const knows = (world: World<Gossip>, id: ProcessId, rumour: string): boolean => world.state(id)?.rumours.has(rumour) === true
+const knows = (world: World<Gossip>, id: ProcessId, rumour: string): boolean =>
+  world.state(id)?.rumours.has(rumour) === true
 
 const isLost = ({ fate }: Trip<Gossip>): boolean => fate !== 'arrived' && fate !== 'flying'
 
@@ -32,7 +44,12 @@ export function drawNews(inquiry: Inquiry<Gossip>, rumour: string, server?: Proc
   const told = trace.notes('tells').find(({ note }) => note.rumour === rumour)
   if (told === undefined) return
   const world = trace.worldAfter(until)
-  const carrying = trace.trips().filter(({ message, sent }) => sent.seq < until.seq && facts(message)?.some((one) => one.type === 'rumour' && one.rumour === rumour))
+  const carrying = trace
+    .trips()
+    .filter(
+      ({ message, sent }) =>
+        sent.seq < until.seq && facts(message)?.some((one) => one.type === 'rumour' && one.rumour === rumour),
+    )
   const target = server ?? targetOf(trace, world, rumour, carrying)
   if (target === undefined) return
   const spread = { ...inquiry, rumour, text: `“${valueIn(rumour)}”`, target, told, until, carrying }
@@ -62,7 +79,9 @@ const holdingOf =
   (world: World<Gossip>, id: ProcessId): Holding | null => {
     if (!knows(world, id, rumour)) return id === target ? { label: `lacks ${text}`, hue: null, kind: 'lacks' } : null
     if (id === target) return { label: `has ${text}`, hue: NEWS, kind: 'holds' }
-    return spreads(world, id, rumour) ? { label: `spreads ${text}`, hue: NEWS, kind: 'holds' } : { label: 'has it, but is silent', hue: null, kind: 'holds' }
+    return spreads(world, id, rumour)
+      ? { label: `spreads ${text}`, hue: NEWS, kind: 'holds' }
+      : { label: 'has it, but is silent', hue: null, kind: 'holds' }
   }
 
 /** The messages by which a server heard the news before an event, from the first. */
@@ -83,12 +102,16 @@ function drawPath(spread: Spread, path: readonly Trip<Gossip>[], most: number): 
   const drawn = path.slice(-most)
   for (const hop of drawn) sketch.arrow(hop, isRepair(trace, hop) ? `anti-entropy: ${text}` : text, { hue: NEWS })
   const skipped = path.at(-most - 1)
-  if (skipped?.end) sketch.mark(skipped.end, `hears it after ${path.length - most} ${path.length - most > 1 ? 'hops' : 'hop'}`)
-  sketch.mark(told, `gets ${text}`, { tell: `${who(told.process)} gets ${text}, and tells a few servers that it picks at random.` })
+  if (skipped?.end)
+    sketch.mark(skipped.end, `hears it after ${path.length - most} ${path.length - most > 1 ? 'hops' : 'hop'}`)
+  sketch.mark(told, `gets ${text}`, {
+    tell: `${who(told.process)} gets ${text}, and tells a few servers that it picks at random.`,
+  })
 }
 
 /** Whether it was sent in an exchange of whole states. */
-const isRepair = (trace: Trace<Gossip>, { sent }: Trip<Gossip>): boolean => trace.broughtBy(sent)?.message.type === 'PushPull'
+const isRepair = (trace: Trace<Gossip>, { sent }: Trip<Gossip>): boolean =>
+  trace.broughtBy(sent)?.message.type === 'PushPull'
 
 /** The lost messages to the target from one server: one that is drawn already, if there is one. */
 function missedBy({ carrying, target }: Spread, known: readonly ProcessId[], before: number): Trip<Gossip>[] {
@@ -102,28 +125,57 @@ function drawArrival(spread: Spread, isRead: boolean): void {
   const path = pathTo(spread, target, until.seq + 1)
   const last = path.at(-1)
   if (!last?.end) return
-  const missed = missedBy(spread, path.map(({ from }) => from), last.sent.seq)
+  const missed = missedBy(
+    spread,
+    path.map(({ from }) => from),
+    last.sent.seq,
+  )
   sketch.ask(`Why does ${who(target)} know ${text}${missed.length > 0 ? ' only now' : ''}?`)
   drawPath(spread, path, 3)
   sketch.arrow(missed, text, { hue: NEWS })
-  if (missed[0]) sketch.mark(missed[0].sent, '', { tell: `${who(missed[0].from)} tells ${who(target)}, but ${sketch.obstacle(missed)}.` })
+  if (missed[0])
+    sketch.mark(missed[0].sent, '', {
+      tell: `${who(missed[0].from)} tells ${who(target)}, but ${sketch.obstacle(missed)}.`,
+    })
   const between = path.slice(0, -1).map(({ to }) => to)
-  const how = isRepair(trace, last) ? `in an exchange of all news with ${who(last.from)} (anti-entropy)` : between.length > 0 ? `by way of ${between.length > 4 ? `${between.length} servers` : names(between)}` : `from ${who(last.from)}`
-  sketch.mark(last.end, `hears it after ${sketch.between(told, last.end)}`, { verdict: isRead ? null : 'fine', tell: `${who(target)} hears it ${how}.` })
-  if (isRead) sketch.mark(until, `answers ${text}`, { verdict: 'fine', tell: `${who(target)} answers with ${stampOf(spread.rumour) === null ? 'the newest news that it has' : 'the write that has the latest timestamp'}.` })
+  const how = isRepair(trace, last)
+    ? `in an exchange of all news with ${who(last.from)} (anti-entropy)`
+    : between.length > 0
+      ? `by way of ${between.length > 4 ? `${between.length} servers` : names(between)}`
+      : `from ${who(last.from)}`
+  sketch.mark(last.end, `hears it after ${sketch.between(told, last.end)}`, {
+    verdict: isRead ? null : 'fine',
+    tell: `${who(target)} hears it ${how}.`,
+  })
+  if (isRead)
+    sketch.mark(until, `answers ${text}`, {
+      verdict: 'fine',
+      tell: `${who(target)} answers with ${stampOf(spread.rumour) === null ? 'the newest news that it has' : 'the write that has the latest timestamp'}.`,
+    })
 }
 
 function drawAbsence(spread: Spread, world: World<Gossip>, isRead: boolean): void {
   const { trace, sketch, text, rumour, target, told, until } = spread
-  const crash = trace.events('crashed').findLast(({ process, seq }) => process === target && seq > told.seq && seq < until.seq)
+  const crash = trace
+    .events('crashed')
+    .findLast(({ process, seq }) => process === target && seq > told.seq && seq < until.seq)
   const path = crash ? pathTo(spread, target, crash.seq) : []
   if (crash !== undefined && (path.length > 0 || target === told.process)) drawForgetting(spread, path, crash)
   else drawMiss(spread, world)
   const holders = world.ids('server').filter((id) => knows(world, id, rumour))
   const isOver = !holders.some((id) => spreads(world, id, rumour))
-  const state = holders.length === 0 ? `No running server has ${text} any more` : isOver ? 'Each server repeats news only a few times, and all have stopped' : `${text} is still spreading`
+  const state =
+    holders.length === 0
+      ? `No running server has ${text} any more`
+      : isOver
+        ? 'Each server repeats news only a few times, and all have stopped'
+        : `${text} is still spreading`
   sketch.ask(`Why does ${who(target)} not know ${text}?`)
-  sketch.mark(until, isRead ? 'stale read' : 'has not heard', { on: target, verdict: isRead || isOver ? 'allowed' : null, tell: `${state}. ${who(target)} ${isRead ? 'answers without it' : 'has not heard it'}.` })
+  sketch.mark(until, isRead ? 'stale read' : 'has not heard', {
+    on: target,
+    verdict: isRead || isOver ? 'allowed' : null,
+    tell: `${state}. ${who(target)} ${isRead ? 'answers without it' : 'has not heard it'}.`,
+  })
 }
 
 /** It had the news, and lost it in a crash. */
@@ -144,17 +196,31 @@ function drawMiss(spread: Spread, world: World<Gossip>): void {
   const { trace, sketch, target, text, told, until, carrying } = spread
   const missed = missedBy(spread, [told.process], until.seq)
   const [first] = missed
-  const flying = carrying.find(({ to, arrival, fate }) => to === target && arrival > until.seq && (fate === 'arrived' || fate === 'flying'))
+  const flying = carrying.find(
+    ({ to, arrival, fate }) => to === target && arrival > until.seq && (fate === 'arrived' || fate === 'flying'),
+  )
   const sender = first ?? flying
   drawPath(spread, sender ? pathTo(spread, sender.from, sender.sent.seq) : [], 2)
   sketch.arrow(missed, text, { hue: NEWS })
-  if (first !== undefined) return sketch.mark(first.end ?? first.sent, '', { on: first.from, tell: `${who(first.from)} tells ${who(target)}, but ${sketch.obstacle(missed)}.` })
-  if (flying !== undefined) return sketch.arrow(flying, flying.fate === 'arrived' ? `${text}, too late` : text, { hue: NEWS })
+  if (first !== undefined)
+    return sketch.mark(first.end ?? first.sent, '', {
+      on: first.from,
+      tell: `${who(first.from)} tells ${who(target)}, but ${sketch.obstacle(missed)}.`,
+    })
+  if (flying !== undefined)
+    return sketch.arrow(flying, flying.fate === 'arrived' ? `${text}, too late` : text, { hue: NEWS })
   const own = carrying.filter(({ from }) => from === told.process)
   const receivers = [...new Set(own.map(({ to }) => to))].slice(0, 3)
-  for (const id of receivers) sketch.arrow(own.find(({ to }) => to === id), text, { hue: NEWS })
+  for (const id of receivers)
+    sketch.arrow(
+      own.find(({ to }) => to === id),
+      text,
+      { hue: NEWS },
+    )
   const then = trace.worldAfter(own.at(-1)?.sent ?? told)
-  const crash = trace.events('crashed').find(({ process, seq }) => process === told.process && seq > told.seq && seq < until.seq)
+  const crash = trace
+    .events('crashed')
+    .find(({ process, seq }) => process === told.process && seq > told.seq && seq < until.seq)
   const belief = beliefOf(then, told.process, target)
   if (crash !== undefined && own.every(({ fate }) => fate !== 'arrived'))
     sketch.mark(crash, 'forgets', { tell: `${who(told.process)} crashes before any other server has heard it.` })
@@ -162,5 +228,7 @@ function drawMiss(spread: Spread, world: World<Gossip>): void {
     const label = belief === 'dead' ? `takes ${who(target)} for dead` : `does not know ${who(target)}`
     sketch.mark(own.at(-1)?.sent ?? told, label, { tell: `${who(told.process)} ${label}, so it does not pick it.` })
   } else if (own[0] !== undefined)
-    sketch.mark(own[0].sent, `picks others`, { tell: `No server has picked ${who(target)}${world.status(target) === 'up' ? '' : ' while it was running'}.` })
+    sketch.mark(own[0].sent, `picks others`, {
+      tell: `No server has picked ${who(target)}${world.status(target) === 'up' ? '' : ' while it was running'}.`,
+    })
 }

@@ -1,4 +1,13 @@
-import { causeOf, type Event, type Inquiry, type Noted, plural, type Trace, type Trip, who } from '../../../../kit/index.ts'
+import {
+  causeOf,
+  type Event,
+  type Inquiry,
+  type Noted,
+  plural,
+  type Trace,
+  type Trip,
+  who,
+} from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 
 /** The four messages of an indirect ping, as far as they were sent. */
@@ -10,23 +19,39 @@ export function drawProbe(inquiry: Inquiry<Gossip>, failed: Noted<Gossip, 'probe
   const prober = failed.process
   const { node } = failed.note
   const second = trace.event(causeOf(trace.trigger(failed), 'timer'))
-  const ping = second && trace.trips('Ping').findLast(({ from, to, sent }) => from === prober && to === node && sent.seq < trace.trigger(second).seq)
+  const first = second && trace.event(causeOf(trace.trigger(second), 'timer'))
+  const ping = trace
+    .trips('Ping')
+    .find(({ from, to, sent }) => from === prober && to === node && trace.isSameStep(sent, first))
   if (!second || !ping) return false
   const { seq } = ping.message
-  const ack = trace.trips('Ack').find(({ from, to, message, sent }) => from === node && to === prober && message.seq === seq && sent.seq > ping.arrival)
+  const ack = trace
+    .trips('Ack')
+    .find(
+      ({ from, to, message, sent }) => from === node && to === prober && message.seq === seq && sent.seq > ping.arrival,
+    )
   const detours = trace
     .trips('IndirectPing')
     .filter(({ from, sent }) => from === prober && trace.isSameStep(sent, second))
     .map((asked) => detourOf(trace, asked))
     .toSorted((a, b) => (a[3]?.arrival ?? Infinity) - (b[3]?.arrival ?? Infinity) || b.length - a.length)
   const [detour = []] = detours
-  const late = [ack, detour[3]].filter((trip) => trip?.fate === 'arrived').toSorted((a, b) => (a?.arrival ?? 0) - (b?.arrival ?? 0))[0]
-  const lookOf = (trip: Trip<Gossip> | undefined) => ({ verdict: trip !== undefined && trip === late ? ('allowed' as const) : null })
+  const late = [ack, detour[3]]
+    .filter((trip) => trip?.fate === 'arrived')
+    .toSorted((a, b) => (a?.arrival ?? 0) - (b?.arrival ?? 0))[0]
+  const lookOf = (trip: Trip<Gossip> | undefined) => ({
+    verdict: trip !== undefined && trip === late ? ('allowed' as const) : null,
+  })
   sketch.arrow(ping, 'ping')
   sketch.arrow(ack, 'ack', lookOf(ack))
   // The direct ack says all if it is the first to arrive.
   if (late === undefined || late !== ack) {
-    const labels = [`ping ${who(node)} for me${detours.length > 1 ? ` (1 of ${detours.length})` : ''}`, 'ping', 'ack', 'ack']
+    const labels = [
+      `ping ${who(node)} for me${detours.length > 1 ? ` (1 of ${detours.length})` : ''}`,
+      'ping',
+      'ack',
+      'ack',
+    ]
     for (const [i, trip] of detour.entries()) sketch.arrow(trip, labels[i] ?? '', lookOf(trip))
   }
   sketch.wait(prober, ping.sent, second, `waits ${sketch.between(ping.sent, second)}`)
@@ -49,18 +74,35 @@ export function drawProbe(inquiry: Inquiry<Gossip>, failed: Noted<Gossip, 'probe
 
 function detourOf(trace: Trace<Gossip>, asked: Trip<Gossip, 'IndirectPing'>): Detour {
   const { from: prober, to: helper, message } = asked
-  const ping = trace.trips('Ping').find(({ from, to, sent }) => from === helper && to === message.target && sent.seq > asked.arrival && trace.isSameStep(sent, asked.end))
+  const ping = trace
+    .trips('Ping')
+    .find(
+      ({ from, to, sent }) =>
+        from === helper && to === message.target && sent.seq > asked.arrival && trace.isSameStep(sent, asked.end),
+    )
   const ackTo = (trip: Trip<Gossip> | undefined, receiver: string, seq: number | undefined) =>
-    trip && trace.trips('Ack').find((one) => one.from === trip.to && one.to === receiver && one.message.seq === seq && one.sent.seq > trip.arrival)
+    trip &&
+    trace
+      .trips('Ack')
+      .find(
+        (one) => one.from === trip.to && one.to === receiver && one.message.seq === seq && one.sent.seq > trip.arrival,
+      )
   const ack = ackTo(ping, helper, ping?.message.seq)
   return [asked, ping, ack, ackTo(ack, prober, message.seq)].filter((trip) => trip !== undefined)
 }
 
-function whyNoAck({ trace, sketch }: Inquiry<Gossip>, timeout: Event<Gossip>, ping: Trip<Gossip>, ack: Trip<Gossip> | undefined): string {
+function whyNoAck(
+  { trace, sketch }: Inquiry<Gossip>,
+  timeout: Event<Gossip>,
+  ping: Trip<Gossip>,
+  ack: Trip<Gossip> | undefined,
+): string {
   const world = trace.worldAfter(timeout)
   const obstacle = sketch.obstacle([ping, ack])
   if (obstacle !== '') return `The ping gets no ack, because ${obstacle}.`
   if (world.status(ping.from) === 'stalled') return `${who(ping.from)} is stalled, so it does not read the ack.`
   const status = world.status(ping.to)
-  return status === 'up' ? `${who(ping.to)}’s ack does not come in time.` : `${who(ping.to)} is ${status}, so it does not answer the ping.`
+  return status === 'up'
+    ? `${who(ping.to)}’s ack does not come in time.`
+    : `${who(ping.to)} is ${status}, so it does not answer the ping.`
 }

@@ -45,7 +45,7 @@ export function latestCampaign(trace: Trace<Raft>, all: readonly Campaign[]): Ca
   const winner = all.findLastIndex(({ won }) => won !== null)
   const won = all[winner]
   const later = all.slice(winner + 1).filter(({ begun }) => begun.seq > (won?.won?.seq ?? 0))
-  const lastFault = trace.events('crashed', 'paused', 'stalled', 'cut', 'mended').at(-1)?.seq ?? 0
+  const lastFault = trace.events('commanded').findLast(({ command }) => command.type !== 'invoke')?.seq ?? 0
   const isDeposed = trace
     .notes('steppedDown')
     .some(({ process, seq }) => process === won?.candidate && seq > (won.won?.seq ?? 0))
@@ -53,9 +53,19 @@ export function latestCampaign(trace: Trace<Raft>, all: readonly Campaign[]): Ca
   const recent = later.slice(-10)
   const isDecided = (one: Campaign) =>
     ballotsOf(trace, one).every(({ request, reply }) => request.fate !== 'flying' && reply?.fate !== 'flying')
-  const isOpen = (one: Campaign) => one.over === null && trace.end.at - one.begun.at < trace.world.config.heartbeatInterval
-  return recent.findLast((one) => isDecided(one) && !isOpen(one) && !isPassed(one)) ?? recent.at(-1)
+  const isOpen = (one: Campaign) =>
+    one.over === null && trace.end.at - one.begun.at < trace.world.config.heartbeatInterval
+  return (
+    recent.findLast((one) => isDecided(one) && !isOpen(one) && !isPassed(one)) ??
+    recent.findLast((one) => isTimedOut(one) && ballotsOf(trace, one).some(({ reply }) => reply)) ??
+    recent.find(isTimedOut) ??
+    recent.at(-1)
+  )
 }
+
+/** Its candidate has given up waiting, and begun again. */
+export const isTimedOut = (campaign: Campaign): boolean =>
+  campaign.over?.type === 'noted' && /Candidate/.test(campaign.over.note.type) && !isPassed(campaign)
 
 /** A pre-vote that has led to an election. */
 export const isPassed = ({ isPre, over }: Campaign): boolean =>
@@ -73,9 +83,15 @@ export function ballotsOf(trace: Trace<Raft>, { candidate, term, isPre, begun }:
   return [...firsts.values()].map((request) => {
     const refusal = trace
       .notes('refusedVote')
-      .find((one) => one.process === request.to && one.note.candidate === candidate && trace.isSameStep(one, request.end))
-    const reply = replies.find(({ from, to, sent }) => from === request.to && to === candidate && sent.seq > request.arrival)
-    const next = asked.find(({ from, to, sent }) => from === candidate && to === request.to && sent.seq > request.sent.seq)
+      .find(
+        (one) => one.process === request.to && one.note.candidate === candidate && trace.isSameStep(one, request.end),
+      )
+    const reply = replies.find(
+      ({ from, to, sent }) => from === request.to && to === candidate && sent.seq > request.arrival,
+    )
+    const next = asked.find(
+      ({ from, to, sent }) => from === candidate && to === request.to && sent.seq > request.sent.seq,
+    )
     const isOwn =
       reply !== undefined &&
       reply.sent.seq < (next?.arrival ?? Infinity) &&

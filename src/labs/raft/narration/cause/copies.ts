@@ -28,7 +28,9 @@ export function repliesTo(trace: Trace<Raft>, request: Requested<Raft>) {
   const serial = requestsOf(trace, request)[0]?.message.serial
   return trace
     .trips('ClientReply', 'NotLeader')
-    .filter(({ to, message, sent }) => to === request.client && message.serial === serial && sent.seq > request.invoked.seq)
+    .filter(
+      ({ to, message, sent }) => to === request.client && message.serial === serial && sent.seq > request.invoked.seq,
+    )
 }
 
 /** Looking into a server's log takes a replay, so only this many arrivals of a request are looked at. */
@@ -37,7 +39,8 @@ const MOST_ARRIVALS = 8
 /** The entries that leaders made of a request. A retry can make a second one. */
 export function loggedFor(trace: Trace<Raft>, request: Requested<Raft>): Logged[] {
   const asked = requestsOf(trace, request)
-  const isIt = (entry: Entry | undefined) => entry?.client === request.client && entry.serial === asked[0]?.message.serial
+  const isIt = (entry: Entry | undefined) =>
+    entry?.client === request.client && entry.serial === asked[0]?.message.serial
   const found = new Map<number, Logged>()
   for (const { to, end, fate } of asked.slice(0, MOST_ARRIVALS)) {
     const state = end !== null && fate === 'arrived' ? serverState(trace.worldAfter(end), to) : null
@@ -47,7 +50,8 @@ export function loggedFor(trace: Trace<Raft>, request: Requested<Raft>): Logged[
   // A server may keep a request until it leads.
   for (const { from, sent, message } of trace.trips('AppendEntries')) {
     const entry = sent.seq > request.invoked.seq ? message.entries.find(isIt) : undefined
-    if (entry?.term === message.term && !found.has(entry.term)) found.set(entry.term, { entry, leader: from, event: sent })
+    if (entry?.term === message.term && !found.has(entry.term))
+      found.set(entry.term, { entry, leader: from, event: sent })
   }
   return [...found.values()].toSorted((a, b) => a.event.seq - b.event.seq)
 }
@@ -56,10 +60,16 @@ export function loggedFor(trace: Trace<Raft>, request: Requested<Raft>): Logged[
 export function copiesOf({ trace }: Inquiry<Raft>, { entry, leader, event }: Logged, until: number): Copy[] {
   const all = trace
     .trips('AppendEntries')
-    .filter(({ from, message, sent }) => from === leader && message.term === entry.term && sent.seq >= event.seq && sent.seq < until)
+    .filter(
+      ({ from, message, sent }) =>
+        from === leader && message.term === entry.term && sent.seq >= event.seq && sent.seq < until,
+    )
   const acks = trace
     .trips('AppendEntriesReply')
-    .filter(({ to, message, sent }) => to === leader && message.term === entry.term && sent.seq > event.seq && sent.seq < until)
+    .filter(
+      ({ to, message, sent }) =>
+        to === leader && message.term === entry.term && sent.seq > event.seq && sent.seq < until,
+    )
     .filter(({ message }) => message.success && message.matchIndex >= entry.index)
   return [...new Set(all.map(({ to }) => to))].map((follower) => {
     const own = all.filter(({ to }) => to === follower)

@@ -71,7 +71,11 @@ function campaignOf(inquiry: Inquiry<Raft>, event: Event<Raft> | null): Campaign
       return before.findLast(({ candidate }) => candidate === note.candidate)
     case 'steppedDown': {
       const ofTerm = all.filter(({ term, isPre }) => term === note.term && !isPre)
-      return ofTerm.find(({ won }) => won !== null) ?? ofTerm[0]
+      return (
+        ofTerm.find(({ won }) => won !== null) ??
+        ofTerm.find(({ candidate }) => candidate === note.because) ??
+        ofTerm[0]
+      )
     }
     case 'committed':
       // A new leader commits its no-op.

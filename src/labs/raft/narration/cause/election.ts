@@ -1,10 +1,20 @@
-import { type Event, type Holding, type Inquiry, type Noted, names, type ProcessId, who, type World } from '../../../../kit/index.ts'
+import {
+  verb,
+  type Event,
+  type Holding,
+  type Inquiry,
+  type Noted,
+  names,
+  type ProcessId,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import { votersOf } from '../../protocol/voters.ts'
 import type { Raft } from '../../types.ts'
 import { serverState } from '../../view-model/observe.ts'
 import { termHue } from '../../view-model/term-hue.ts'
-import { type Ballot, ballotsOf, type Campaign, campaignsIn, isPassed } from './campaign.ts'
+import { type Ballot, ballotsOf, type Campaign, campaignsIn, isTimedOut } from './campaign.ts'
 import { drawSilence } from './silence.ts'
 
 export function leading(world: World<Raft>, id: ProcessId): Holding | null {
@@ -20,14 +30,16 @@ export function drawElection(inquiry: Inquiry<Raft>, campaign: Campaign): void {
   const rival = campaignsIn(trace).find((one) => one.term === term && one.won && one.candidate !== candidate)
   sketch.bars(leading)
   if (won !== null && rival !== undefined) return drawDoubleWin(inquiry, [rival, campaign])
-  const old = drawSilence(inquiry, campaign)
+  const { event } = inquiry
+  const unheard = drawSilence(inquiry, campaign)
+  const deposed =
+    event?.type === 'noted' && event.note.type === 'steppedDown' && event.note.was === 'leader' ? event.process : null
+  const old = deposed ?? unheard
   if (old !== null) sketch.show(old)
-  const ballots = ballotsOf(trace, campaign)
-  if (won === null) drawFailure(inquiry, campaign, ballots)
-  else {
+  if (won !== null) {
     sketch.ask(`Why does ${who(candidate)} lead term ${term}?`)
     drawWin(inquiry, campaign)
-  }
+  } else if (deposed === null) drawFailure(inquiry, campaign, ballotsOf(trace, campaign))
   if (old !== null) drawOldLeader(inquiry, campaign, old)
 }
 
@@ -40,7 +52,7 @@ export function drawWin(inquiry: Inquiry<Raft>, campaign: Campaign, flaw = ''): 
   const ballots = ballotsOf(trace, campaign).filter(({ request }) => votes.includes(request.to))
   for (const ballot of ballots) drawBallot(inquiry, campaign, ballot)
   const others = votes.filter((id) => id !== candidate)
-  const from = others.length === 0 ? 'its own vote' : `votes from ${names(others)}`
+  const from = `its own vote${others.length === 0 ? '' : ` and ${others.length > 1 ? 'those' : 'that'} of ${names(others)}`}`
   const size = sizeOf(inquiry, campaign)
   sketch.mark(won, `${votes.length} of ${size} votes`, {
     tell: `With ${from}, ${who(candidate)} has a majority and leads term ${term}${flaw}.`,
@@ -52,11 +64,16 @@ function sizeOf({ trace }: Inquiry<Raft>, { candidate, begun }: Campaign): numbe
   return state === null ? 0 : votersOf(state).length
 }
 
-function drawBallot({ sketch }: Inquiry<Raft>, { isPre, term, candidate }: Campaign, ballot: Ballot): void {
+function drawBallot(
+  { sketch }: Inquiry<Raft>,
+  { isPre, term, candidate }: Campaign,
+  ballot: Ballot,
+  isLate = false,
+): void {
   const { request, reply, refusal } = ballot
   const hue = isPre ? null : termHue(term)
   sketch.arrow(request, isPre ? 'would you vote?' : 'vote for me?', { hue })
-  if (refusal === undefined) return sketch.arrow(reply, 'yes', { hue })
+  if (refusal === undefined) return sketch.arrow(reply, isLate ? 'yes, too late' : 'yes', { hue })
   const why = refusalText(refusal, candidate)
   if (reply === undefined) sketch.mark(refusal, `ignores it: ${why}`)
   else sketch.arrow(reply, `no, ${why}`)
@@ -82,36 +99,57 @@ function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, ballots: readon
   const { trace, sketch } = inquiry
   const { candidate, term, isPre, over, begun } = campaign
   const until = over?.seq ?? Infinity
-  const yes = ballots.filter(({ reply, refusal }) => !refusal && (reply?.arrival ?? Infinity) < until)
-  const trips = ballots.flatMap(({ request, reply }) => (reply ? [request, reply] : [request]))
-  for (const ballot of [...ballots.filter((one) => !yes.includes(one)), ...yes]) drawBallot(inquiry, campaign, ballot)
-  const size = sizeOf(inquiry, campaign)
-  const ends = trips.flatMap(({ end, sent }) => [sent, end ?? trace.end]).filter(({ seq }) => seq <= until)
-  const isLate = over !== null && trips.some(({ fate, arrival }) => fate === 'flying' || (fate === 'arrived' && arrival > until))
-  const last = (isLate && over) || ends.reduce((a: Event<Raft>, b) => (b.seq > a.seq ? b : a), begun)
-  const world = trace.worldAfter(last)
-  const stopped = ballots.map(({ request }) => request.to).filter((id) => /paused|stalled/.test(world.status(id)))
+  const isLost = ({ request, reply }: Ballot) => !/arrived|flying/.test((reply ?? request).fate)
+  const isAnswered = ({ reply, refusal }: Ballot) => ((reply ? reply.arrival : refusal?.seq) ?? Infinity) < until
+  const answered = ballots.filter(isAnswered)
+  const lost = ballots.filter(isLost)
+  const open = ballots.filter((one) => !isAnswered(one) && !isLost(one))
+  const world = trace.worldAfter(over ?? trace.end)
+  const asleep = open.filter(({ request }) => /paused|stalled/.test(world.status(request.to)))
+  const late = open
+    .filter((one) => !asleep.includes(one))
+    .toSorted((a, b) => Number(!a.reply || !!a.refusal) - Number(!b.reply || !!b.refusal))
+  const drawn = [...late.slice(0, 1), ...lost, ...asleep, ...answered]
+  for (const ballot of drawn) drawBallot(inquiry, campaign, ballot, late.includes(ballot) && over !== null)
+  const ends = drawn.map(({ request, reply }) => (reply ?? request).end ?? trace.end).filter(({ seq }) => seq <= until)
+  const last = (open.length > 0 && over) || ends.reduce((a: Event<Raft>, b) => (b.seq > a.seq ? b : a), begun)
   const refusals = Object.entries(REFUSED).flatMap(([why, words]) => {
-    const ids = ballots.filter(({ refusal }) => refusal?.note.why === why).map(({ request }) => request.to)
-    return ids.length === 0 ? [] : `${names(ids)} ${ids.length === 1 ? 'has' : 'have'} ${words}`
+    const ids = answered.filter(({ refusal }) => refusal?.note.why === why).map(({ request }) => request.to)
+    return ids.length === 0 ? [] : `${verb(ids, 'has', 'have')} ${words}`
   })
-  const asleep = stopped.length === 0 ? '' : `${names(stopped)} ${stopped.length === 1 ? 'is' : 'are'} not running`
-  const reasons = [...refusals, sketch.obstacle(trips), asleep].filter(Boolean).join(', and ')
-  const isWaiting = over === null && reasons === ''
-  const reason = reasons || (isWaiting ? 'The votes are not in yet' : 'The votes take too long')
-  const count = `${yes.length + 1} of ${size} ${isPre ? 'pre-votes' : 'votes'}`
-  const needs = yes.length + 1 < majorityOf(size) ? `, and needs ${majorityOf(size)}` : ''
+  const reasons = [
+    late.length > 0 && (over === null ? 'some votes are not in yet' : 'the votes take too long'),
+    ...refusals,
+    sketch.obstacle(lost.map(({ request, reply }) => reply ?? request)),
+    asleep.length > 0 &&
+      `${verb(
+        asleep.map(({ request }) => request.to),
+        'is',
+        'are',
+      )} not running`,
+  ].filter(Boolean)
+  const size = sizeOf(inquiry, campaign)
+  const votes = 1 + answered.filter(({ refusal }) => !refusal).length
+  const count = `${votes} of ${size} ${isPre ? 'pre-votes' : 'votes'}`
+  const needs = votes < majorityOf(size) ? `, and needs ${majorityOf(size)}` : ''
+  const reason = reasons.length === 0 ? '' : `${reasons.join(', and ').replace(/^the|^some/, (word) => (word === 'the' ? 'The' : 'Some'))}. `
   sketch.mark(begun, isPre ? 'asks again' : `tries term ${term}`)
-  sketch.mark(last, `only ${count}`, {
+  if (late.length > 0 && isTimedOut(campaign))
+    sketch.wait(candidate, begun, last, `waits ${sketch.between(begun, last)}`)
+  sketch.mark(last, needs === '' ? count : `only ${count}`, {
     on: candidate,
-    tell: `${reason.replace(/^the/, 'The')}. ${who(candidate)} has ${count}${needs}.`,
+    tell: `${reason}${who(candidate)} has ${count}${needs}.`,
   })
-  const question = isPre ? `Why can ${who(candidate)} not start an election?` : `Why does ${who(candidate)} not win term ${term}?`
-  sketch.ask(isWaiting || isPassed(campaign) ? `Why does ${who(candidate)} ask for votes?` : question)
+  const question = isPre
+    ? `Why can ${who(candidate)} not start an election?`
+    : `Why does ${who(candidate)} not win term ${term}?`
+  sketch.ask(
+    (over === null && late.length > 0) || needs === '' ? `Why does ${who(candidate)} ask for votes?` : question,
+  )
 }
 
 /** It steps down, or goes on beside the new leader. */
-function drawOldLeader({ trace, sketch }: Inquiry<Raft>, campaign: Campaign, old: ProcessId): void {
+function drawOldLeader({ trace, sketch, event }: Inquiry<Raft>, campaign: Campaign, old: ProcessId): void {
   const { candidate, term, won, begun } = campaign
   const state = serverState(trace.worldAfter(begun), old)
   if (state?.role !== 'leader') return
@@ -119,17 +157,24 @@ function drawOldLeader({ trace, sketch }: Inquiry<Raft>, campaign: Campaign, old
   const crash = trace.events('crashed').find(({ process, seq }) => process === old && seq > begun.seq)
   const end = [down, crash].reduce((a: Event<Raft>, b) => (b && b.seq < a.seq ? b : a), trace.end)
   const next = trace.notes('steppedDown').find(({ process, seq }) => process === candidate && seq > (won?.seq ?? 0))
-  const news = end === down && down.note.term === term ? trace.broughtBy(down) : null
+  const news =
+    end === down && down.note.term === term && (won !== null || down === event) ? trace.broughtBy(down) : null
+  const isRebuffed = ballotsOf(trace, campaign).some(({ refusal }) => refusal?.note.why === 'leaderCurrent')
   if (won !== null && won.seq < end.seq && (next?.seq ?? Infinity) > end.seq)
     sketch.shade([old, candidate], won, end, 'two leaders')
   if (news !== null && down !== undefined) {
     sketch.arrow(news, `it is term ${term}`, { hue: termHue(term) })
-    sketch.mark(down, 'steps down', { tell: `${who(old)} hears of term ${term} from ${who(news.from)}, and steps down.` })
+    sketch.mark(down, 'steps down', {
+      tell: `${who(old)} hears of term ${term} from ${who(news.from)}, and steps down.`,
+    })
     if (won === null) sketch.ask(`Why does ${who(old)} step down?`)
   } else if (end === down && won !== null && (down.note.because ?? old) === old)
     sketch.mark(down, 'steps down', { tell: `${who(old)} hears from no majority, and steps down.` })
-  else if (end === trace.end && trace.world.status(old) !== 'down') {
-    const tell = won === null ? `${who(old)} stays the leader.` : `${who(old)} has not heard of term ${term}, and still believes that it leads.`
+  else if (end === trace.end && trace.world.status(old) === 'up' && (won !== null || isRebuffed)) {
+    const tell =
+      won === null
+        ? `${who(old)} stays the leader.`
+        : `${who(old)} has not heard of term ${term}, and still believes that it leads.`
     sketch.mark(end, won === null ? 'stays leader' : 'has not heard', { on: old, tell })
   }
 }
@@ -147,7 +192,9 @@ function drawDoubleWin(inquiry: Inquiry<Raft>, both: readonly [Campaign, Campaig
   sketch.mark(second.won, `also wins term ${term}`, { verdict: 'broken' })
   const vote = trace.notes('voted').findLast(({ process, note }) => process === twice[0] && note.term === term)
   if (vote === undefined) return
-  const hasRestarted = trace.events('started').some(({ process, seq }) => process === vote.process && seq > first.begun.seq && seq < vote.seq)
+  const hasRestarted = trace
+    .events('started')
+    .some(({ process, seq }) => process === vote.process && seq > first.begun.seq && seq < vote.seq)
   const tell = `${who(vote.process)} ${hasRestarted ? 'has forgotten its vote in a crash, and ' : ''}votes a second time in term ${term}.`
   sketch.mark(vote, 'votes again', { tell })
 }
@@ -167,5 +214,7 @@ export function drawLostQuorum({ trace, sketch }: Inquiry<Raft>, down: Event<Raf
   sketch.arrow(acks, 'ok')
   const obstacle = sketch.obstacle([...beats, ...acks]) || 'too few answers arrive in time'
   sketch.mark(first.sent, '', { tell: `${who(leader)} sends heartbeats, but ${obstacle}.` })
-  sketch.mark(down, 'no majority: steps down', { tell: `No majority has answered, so ${who(leader)} steps down (check-quorum).` })
+  sketch.mark(down, 'no majority: steps down', {
+    tell: `No majority has answered, so ${who(leader)} steps down (check-quorum).`,
+  })
 }

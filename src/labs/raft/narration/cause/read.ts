@@ -1,4 +1,12 @@
-import { type Event, type Holding, type Inquiry, type ProcessId, type Requested, who, type World } from '../../../../kit/index.ts'
+import {
+  type Event,
+  type Holding,
+  type Inquiry,
+  type ProcessId,
+  type Requested,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import type { ReadMode } from '../../protocol/messages.ts'
 import type { Raft } from '../../types.ts'
 import { serverState } from '../../view-model/observe.ts'
@@ -20,7 +28,9 @@ const valuesOf =
     const value = state.store.values.get(key)
     const text = value === undefined ? `no ${key}` : `${key} = ${value}`
     const role = leading(world, id)
-    return role ? { ...role, label: `${role.label}, ${text}` } : { label: text, hue: null, kind: value === undefined ? 'lacks' : 'holds' }
+    return role
+      ? { ...role, label: `${role.label}, ${text}` }
+      : { label: text, hue: null, kind: value === undefined ? 'lacks' : 'holds' }
   }
 
 /** A read that is right, or has no answer: the leader's check that it still leads. */
@@ -44,24 +54,38 @@ export function drawRead(inquiry: Inquiry<Raft>, request: Requested<Raft>): void
     const tell = `${who(server)} may answer only when a majority confirms that it still leads${obstacle && `, but ${obstacle}`}.`
     sketch.mark(taken.end, 'must check first', { tell })
     const ending = completed === null ? 'still waits' : 'gives up'
-    return sketch.mark(completed ?? trace.end, completed ? 'no answer' : ending, { on: client, tell: `${who(client)} ${ending}.` })
+    return sketch.mark(completed ?? trace.end, completed ? 'no answer' : ending, {
+      on: client,
+      tell: `${who(client)} ${ending}.`,
+    })
   }
   const value = resultText(completed.outcome.result)
   const { mode } = completed.outcome.served
   sketch.ask(`Why does ${who(client)} read ${value}?`)
   sketch.arrow(reply, value, { verdict: 'fine' })
-  sketch.mark(reply.sent, obstacle === null ? HOW[mode] : 'still leads', { tell: `${who(server)} ${obstacle === null ? ANSWERS[mode] : 'hears from a majority that it still leads, and answers'}.` })
+  sketch.mark(reply.sent, obstacle === null ? HOW[mode] : 'still leads', {
+    tell: `${who(server)} ${obstacle === null ? ANSWERS[mode] : 'hears from a majority that it still leads, and answers'}.`,
+  })
   sketch.mark(completed, `reads ${value}`, { verdict: 'fine' })
 }
 
 /** The round of heartbeats after a read. Returns what blocked some of them, or null if there was no round. */
-function drawCheck({ trace, sketch }: Inquiry<Raft>, leader: ProcessId, asked: Event<Raft>, answered: Event<Raft> | undefined): string | null {
+function drawCheck(
+  { trace, sketch }: Inquiry<Raft>,
+  leader: ProcessId,
+  asked: Event<Raft>,
+  answered: Event<Raft> | undefined,
+): string | null {
   const until = answered?.seq ?? Infinity
-  const beats = trace.trips('AppendEntries').filter(({ from, sent }) => from === leader && sent.seq > asked.seq && sent.seq < until)
+  const beats = trace
+    .trips('AppendEntries')
+    .filter(({ from, sent }) => from === leader && sent.seq > asked.seq && sent.seq < until)
   const round = beats.filter((trip, i) => i < 20 && beats.findIndex(({ to }) => to === trip.to) === i)
   if (round.length === 0) return null
   const acks = round.map(({ to, message }) =>
-    trace.trips('AppendEntriesReply').find((ack) => ack.from === to && ack.to === leader && ack.message.round === message.round),
+    trace
+      .trips('AppendEntriesReply')
+      .find((ack) => ack.from === to && ack.to === leader && ack.message.round === message.round),
   )
   for (const [i, beat] of round.entries()) {
     if (answered !== undefined && (acks[i]?.arrival ?? Infinity) > until) continue
@@ -104,21 +128,39 @@ export function drawStaleRead(inquiry: Inquiry<Raft>, request: Requested<Raft>):
   const hue = termHue(done.outcome.served.term)
   sketch.ask(`Why does ${who(client)} read ${value === 'nothing' ? value : `the old ${value}`}?`)
   sketch.bars(valuesOf(keyOf(request)))
-  sketch.arrow(requestsOf(trace, request).findLast(({ to, arrival }) => to === server && arrival < reply.sent.seq), `read ${keyOf(request)}`)
+  sketch.arrow(
+    requestsOf(trace, request).findLast(({ to, arrival }) => to === server && arrival < reply.sent.seq),
+    `read ${keyOf(request)}`,
+  )
   sketch.arrow(reply, value, { verdict })
   sketch.mark(completed, 'old value', { verdict })
-  sketch.mark(reply.sent, HOW[completed.outcome.served.mode], { tell: `${who(server)} ${ANSWERS[completed.outcome.served.mode]}. ${who(client)} gets ${value}.` })
-  sketch.arrow(requestsOf(trace, other).findLast(({ to, arrival }) => to === leader && arrival < done.seq), isWrite ? newer : `read ${keyOf(other)}`, { hue })
+  sketch.mark(reply.sent, HOW[completed.outcome.served.mode], {
+    tell: `${who(server)} ${ANSWERS[completed.outcome.served.mode]}. ${who(client)} gets ${value}.`,
+  })
+  sketch.arrow(
+    requestsOf(trace, other).findLast(({ to, arrival }) => to === leader && arrival < done.seq),
+    isWrite ? newer : `read ${keyOf(other)}`,
+    { hue },
+  )
   sketch.arrow(trace.broughtBy(done), isWrite ? 'saved' : newer, { verdict: 'fine' })
   const written = loggedFor(trace, other).at(-1)?.event ?? other.invoked
-  const news = trace.trips('AppendEntries').filter(({ from, to, sent }) => from === leader && to === server && sent.seq >= written.seq && sent.seq < reply.sent.seq)
+  const news = trace
+    .trips('AppendEntries')
+    .filter(
+      ({ from, to, sent }) => from === leader && to === server && sent.seq >= written.seq && sent.seq < reply.sent.seq,
+    )
   const missed = news.filter(({ arrival }) => arrival > reply.sent.seq).slice(0, 1)
   sketch.arrow(missed, missed[0]?.fate === 'arrived' ? 'the news, too late' : 'the news', { hue })
   const obstacle = sketch.obstacle(missed)
   const unaware = server === leader ? '' : ` ${who(server)} does not know${obstacle && `, because ${obstacle}`}.`
-  sketch.mark(done, isWrite ? 'saved' : `reads ${newer}`, { verdict: 'fine', tell: `${who(leader)} ${isWrite ? `saves ${newer} for` : `answers ${newer} to`} ${who(other.client)}.${unaware}` })
+  sketch.mark(done, isWrite ? 'saved' : `reads ${newer}`, {
+    verdict: 'fine',
+    tell: `${who(leader)} ${isWrite ? `saves ${newer} for` : `answers ${newer} to`} ${who(other.client)}.${unaware}`,
+  })
   const won = trace.notes('becameLeader').findLast(({ process, seq }) => process === leader && seq < done.seq)
   if (won === undefined || server === leader || leading(trace.worldAfter(reply.sent), server) === null) return
-  sketch.mark(won, 'wins the election', { tell: `${who(leader)} wins term ${won.note.term}, but ${who(server)} still believes that it leads.` })
+  sketch.mark(won, 'wins the election', {
+    tell: `${who(leader)} wins term ${won.note.term}, but ${who(server)} still believes that it leads.`,
+  })
   sketch.shade([server, leader], won, completed, 'two leaders')
 }

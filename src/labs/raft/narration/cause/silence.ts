@@ -36,9 +36,12 @@ export function drawSilence(inquiry: Inquiry<Raft>, { candidate, begun }: Campai
   )
   const lost = missed.filter(({ fate }) => fate !== 'arrived' && fate !== 'flying' && fate !== 'down')
   const late = lost.length === 0 ? missed.find(({ fate }) => fate !== 'down') : undefined
-  if (since === heard?.end && heard?.from === leader) sketch.arrow(heard, 'heartbeat', { hue: termHue(heard.message.term) })
+  if (since === heard?.end && heard?.from === leader)
+    sketch.arrow(heard, 'heartbeat', { hue: termHue(heard.message.term) })
   sketch.arrow(lost, 'heartbeat', { hue: termHue(lost[0]?.message.term ?? 0) })
-  sketch.arrow(late, late?.fate === 'arrived' ? 'heartbeat, too late' : 'heartbeat', { hue: termHue(late?.message.term ?? 0) })
+  sketch.arrow(late, late?.fate === 'arrived' ? 'heartbeat, too late' : 'heartbeat', {
+    hue: termHue(late?.message.term ?? 0),
+  })
   if (since) sketch.wait(candidate, since, first, `hears no leader for ${sketch.between(since, first)}`)
   const reason = reasonOf(inquiry, first, leader, sketch.obstacle(lost), late !== undefined)
   sketch.mark(first, 'times out', { tell: `${reason}, so ${who(candidate)} times out.` })

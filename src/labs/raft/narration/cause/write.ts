@@ -1,4 +1,14 @@
-import { type Event, type Holding, type Inquiry, names, type ProcessId, type Requested, who, type World } from '../../../../kit/index.ts'
+import {
+  type Event,
+  type Holding,
+  type Inquiry,
+  names,
+  type ProcessId,
+  type Requested,
+  verb,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import type { Entry } from '../../protocol/log/entry.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import { commandText } from '../../protocol/store.ts'
@@ -40,16 +50,34 @@ export function drawWrite(inquiry: Inquiry<Raft>, request: Requested<Raft>): voi
   const { entry, leader } = logged
   sketch.bars(holdingOf(entry))
   drawAsking(inquiry, request, logged, text, termHue(entry.term))
-  const reply = isSaved ? trace.broughtBy(completed) : repliesTo(trace, request).find(({ message }) => message.type === 'ClientReply')
-  const overwritten = trace.notes('truncated').find(({ seq, note }) => seq > logged.event.seq && note.entries.some(({ index, term }) => index === entry.index && term === entry.term))
+  const reply = isSaved
+    ? trace.broughtBy(completed)
+    : repliesTo(trace, request).find(({ message }) => message.type === 'ClientReply')
+  const overwritten = trace
+    .notes('truncated')
+    .find(
+      ({ seq, note }) =>
+        seq > logged.event.seq && note.entries.some(({ index, term }) => index === entry.index && term === entry.term),
+    )
   const isLost = request.wrong?.verdict === 'lost' || (!isSaved && overwritten !== undefined)
   const until = reply?.from === leader ? reply.sent : undefined
   const stop = drawCopies(inquiry, logged, until, isLost)
   if (reply) sketch.arrow(reply, 'saved', { verdict: isSaved ? 'fine' : null })
-  if (isSaved) sketch.mark(completed, 'saved', { verdict: 'fine', ...(!isLost && { tell: `${who(client)} hears that ${text} is saved.` }) })
+  if (isSaved)
+    sketch.mark(completed, 'saved', {
+      verdict: 'fine',
+      ...(!isLost && { tell: `${who(client)} hears that ${text} is saved.` }),
+    })
   if (isLost) return drawLoss(inquiry, request, logged, overwritten)
-  if (isSaved) return sketch.ask(`Why is ${text} saved${all.length > 1 || requestsOf(trace, request).length > 2 ? ' only now' : ''}?`)
-  sketch.ask(reply ? `Why does ${who(client)} not hear that ${text} is saved?` : `Why is ${text} not saved${completed ? '' : ' yet'}?`)
+  if (isSaved)
+    return sketch.ask(
+      `Why is ${text} saved${all.length > 1 || requestsOf(trace, request).length > 2 ? ' only now' : ''}?`,
+    )
+  sketch.ask(
+    reply
+      ? `Why does ${who(client)} not hear that ${text} is saved?`
+      : `Why is ${text} not saved${completed ? '' : ' yet'}?`,
+  )
   const obstacle = reply ? sketch.obstacle(reply) : ''
   const fate = completed === null ? 'still waits' : 'gives up. The write may still take effect'
   const end = completed ?? trace.end
@@ -63,15 +91,24 @@ export function drawEntry(inquiry: Inquiry<Raft>, index: number): void {
   const event = trace.notes('configProposed').findLast(({ note }) => note.index === index)
   const entry = event && serverState(trace.worldAfter(event), event.process)?.log.at(index - 1)
   if (event === undefined || entry === undefined) return
-  const committed = trace.notes('configCommitted').find(({ note, process, seq }) => note.index === index && process === event.process && seq > event.seq)
+  const committed = trace
+    .notes('configCommitted')
+    .find(({ note, process, seq }) => note.index === index && process === event.process && seq > event.seq)
   sketch.ask(`Why is “${textOf(entry)}” ${committed ? '' : 'not '}committed?`)
   sketch.bars(holdingOf(entry))
-  sketch.mark(event, textOf(entry), { tell: `${who(event.process)} adds “${textOf(entry)}” to its log, and sends copies.` })
+  sketch.mark(event, textOf(entry), {
+    tell: `${who(event.process)} adds “${textOf(entry)}” to its log, and sends copies.`,
+  })
   drawCopies(inquiry, { entry, leader: event.process, event }, committed, false)
 }
 
 /** The copies up to the commit, and the leader's count of them. Returns the event of that count. */
-function drawCopies(inquiry: Inquiry<Raft>, logged: Logged, commit: Event<Raft> | undefined, isBrief: boolean): Event<Raft> {
+function drawCopies(
+  inquiry: Inquiry<Raft>,
+  logged: Logged,
+  commit: Event<Raft> | undefined,
+  isBrief: boolean,
+): Event<Raft> {
   const { trace, sketch } = inquiry
   const { entry, leader, event } = logged
   const copies = copiesOf(inquiry, logged, commit?.seq ?? Infinity)
@@ -86,7 +123,9 @@ function drawCopies(inquiry: Inquiry<Raft>, logged: Logged, commit: Event<Raft> 
     sketch.arrow(sent, 'copy', look)
     if (!isBrief || ack?.fate !== 'arrived') sketch.arrow(ack, 'got it')
   }
-  const firsts = copies.flatMap(({ lost, sent, ack }) => [lost[0], sent, ack].flatMap((trip) => (trip ? (trip.end ?? trace.end) : [])))
+  const firsts = copies.flatMap(({ lost, sent, ack }) =>
+    [lost[0], sent, ack].flatMap((trip) => (trip ? (trip.end ?? trace.end) : [])),
+  )
   const last = commit ?? firsts.reduce((a, b) => (b.seq > a.seq ? b : a), event)
   const world = trace.worldAfter(last)
   const state = serverState(world, leader) ?? serverState(trace.worldAfter(event), leader)
@@ -95,7 +134,9 @@ function drawCopies(inquiry: Inquiry<Raft>, logged: Logged, commit: Event<Raft> 
   const count = `${holders.length} of ${voters.length}`
   const obstacle = sketch.obstacle(blocked.flatMap(({ lost, ack }) => [...lost, ack]))
   const asleep = blocked.map(({ follower }) => follower).filter((id) => /paused|stalled/.test(world.status(id)))
-  const reasons = [obstacle, asleep.length > 0 && `${names(asleep)} ${asleep.length > 1 ? 'are' : 'is'} not running`].filter(Boolean).join(', and ')
+  const reasons = [obstacle, asleep.length > 0 && `${names(asleep)} ${asleep.length > 1 ? 'are' : 'is'} not running`]
+    .filter(Boolean)
+    .join(', and ')
   const reason = reasons === '' ? '' : `${reasons.replace(/^the/, 'The')}. `
   const isMajority = holders.length >= majorityOf(voters.length)
   const result = commit
@@ -103,26 +144,48 @@ function drawCopies(inquiry: Inquiry<Raft>, logged: Logged, commit: Event<Raft> 
     : world.status(leader) === 'down'
       ? `${who(leader)} has crashed before it could commit ${textOf(entry)}.`
       : `${who(leader)} knows of ${count} copies${isMajority ? '' : `, and needs ${majorityOf(voters.length)}`}.`
-  sketch.mark(last, commit ? `${count}: commits` : `${isMajority ? '' : 'only '}${count} copies`, { on: leader, tell: `${reason}${result}` })
+  sketch.mark(last, commit ? `${count}: commits` : `${isMajority ? '' : 'only '}${count} copies`, {
+    on: leader,
+    tell: `${reason}${result}`,
+  })
   return last
 }
 
 /** A leader without the entry is elected, and its log wins. */
-function drawLoss(inquiry: Inquiry<Raft>, request: Requested<Raft>, { entry, event }: Logged, overwritten: Event<Raft> | undefined): void {
+function drawLoss(
+  inquiry: Inquiry<Raft>,
+  request: Requested<Raft>,
+  { entry, event }: Logged,
+  overwritten: Event<Raft> | undefined,
+): void {
   const { trace, sketch } = inquiry
   const text = textOf(entry)
-  const winner = campaignsIn(trace).find(({ won, candidate, term }) => won && term > entry.term && (won.seq < event.seq || !has(trace.worldAfter(won), candidate, entry)))
+  const winner = campaignsIn(trace).find(
+    ({ won, candidate, term }) =>
+      won && term > entry.term && (won.seq < event.seq || !has(trace.worldAfter(won), candidate, entry)),
+  )
   if (!winner?.won) return
   const { won, candidate, term } = winner
   const voters = won.note.votes.filter((id) => id !== candidate)
   const verdict = request.verdict
   sketch.ask(request.wrong === null ? `Why is ${text} overwritten?` : `Why is the saved ${text} lost?`)
-  const crash = trace.events('crashed').findLast(({ seq, unsynced }) => seq > event.seq && seq < won.seq && unsynced > 0)
-  if (crash !== undefined) sketch.mark(crash, 'not on disk yet', { tell: `${who(crash.process)} crashes before ${text} is on its disk.` })
+  const crashes = trace
+    .events('crashed')
+    .filter(({ seq, unsynced }) => seq > event.seq && seq < won.seq && unsynced > 0)
+  const tell = `${verb([...new Set(crashes.map(({ process }) => process))], 'crashes', 'crash')} before ${text} is on disk.`
+  for (const crash of crashes) sketch.mark(crash, 'not on disk yet', crash === crashes.at(-1) ? { tell } : {})
+  const wipe = trace.events('wiped').findLast(({ seq }) => seq > event.seq && seq < won.seq)
+  if (wipe !== undefined)
+    sketch.mark(wipe, 'disk wiped', { tell: `${who(wipe.process)} loses its disk, and its copy with it.` })
   const by = voters.length === 0 ? '' : `, with votes from ${names(voters)}`
-  sketch.mark(won, `wins term ${term}`, { tell: `${who(candidate)} does not have ${text}, and wins term ${term}${by}.` })
-  if (overwritten?.type !== 'noted') return sketch.mark(won, `${text} is lost`, { verdict })
+  sketch.mark(won, `wins term ${term}`, {
+    tell: `${who(candidate)} does not have ${text}, and wins term ${term}${by}.`,
+  })
+  if (overwritten?.type !== 'noted') return sketch.mark(won, `wins: ${text} is lost`, { verdict })
   sketch.arrow(trace.broughtBy(overwritten), 'take my log', { hue: termHue(term) })
   const harm = request.wrong === null ? ' No client was told that it is saved.' : ''
-  sketch.mark(overwritten, `drops ${text}`, { verdict, tell: `The leader’s log wins, so ${who(overwritten.process)} drops ${text}.${harm}` })
+  sketch.mark(overwritten, `drops ${text}`, {
+    verdict,
+    tell: `The leader’s log wins, so ${who(overwritten.process)} drops ${text}.${harm}`,
+  })
 }

@@ -5,7 +5,11 @@ import { type Exchange, serversOf } from './exchange.ts'
 import { drawEnds, holdingOf, HUES, includes, textOf } from './parts.ts'
 
 /** Two writes of one key, and where they met: last write wins drops the first of them, or else both stay as siblings. */
-export function drawConflict(inquiry: Inquiry<Ring>, writes: readonly [Exchange, Exchange], overruled: Noted<Ring, 'overruled'> | null): void {
+export function drawConflict(
+  inquiry: Inquiry<Ring>,
+  writes: readonly [Exchange, Exchange],
+  overruled: Noted<Ring, 'overruled'> | null,
+): void {
   const { trace, sketch } = inquiry
   const [loser, winner] = writes
   if (loser.wrote === null || winner.wrote === null) return
@@ -26,23 +30,40 @@ export function drawConflict(inquiry: Inquiry<Ring>, writes: readonly [Exchange,
     sketch.arrow(copies, 'copy', { hue })
     const stamp = formatInstant(wrote.note.version.stamp)
     const isSecond = wrote.seq > other.wrote.seq
-    const unaware = isSecond && !covers(wrote.note.context, other.wrote.note.version.dot) ? ` without having seen ${textOf(other)}` : ''
+    const unaware =
+      isSecond && !covers(wrote.note.context, other.wrote.note.version.dot)
+        ? ` without having seen ${textOf(other)}`
+        : ''
     const tell = `${who(request.client)} writes ${textOf(write)}${unaware}.${overruled ? ` Its timestamp is ${stamp}.` : ''}`
     sketch.mark(wrote, overruled ? `stamped ${stamp}` : isSecond ? 'has not seen the other' : '', { tell })
   }
   const second = loser.wrote.seq > winner.wrote.seq ? loser.wrote : winner.wrote
   if (overruled !== null) {
     sketch.arrow(trace.broughtBy(overruled), 'they meet')
-    const clock = second === loser.wrote ? ' It was written first, but the clocks differ.' : ''
+    const clock = second === loser.wrote ? ' The clocks differ, so that is the earlier write.' : ''
     const tell = `Last write wins keeps only ${textOf(winner)}, which has the later timestamp.${clock}`
-    return sketch.mark(overruled, `drops ${textOf(loser)}`, { verdict: loser.request.verdict ?? 'allowed', tell })
+    const label = trace.isSameStep(overruled, loser.wrote)
+      ? `stamped ${formatInstant(overruled.note.lost.stamp)}: dropped`
+      : `drops ${textOf(loser)}`
+    return sketch.mark(overruled, label, { verdict: loser.request.verdict ?? 'allowed', tell })
   }
-  const meeting = trace.trips('WriteReplica', 'HandOff', 'Exchange', 'ReplicaValue').find(({ to, message, arrival }) => {
-    const items = 'items' in message ? message.items : [message]
-    const lacking = dots.filter((_, i) => coordinators[i] !== to)
-    return arrival > second.seq && arrival < Infinity && coordinators.includes(to) && items.some((item) => item.key === key && lacking.some((dot) => includes(item.versions, dot)))
-  })
+  const meeting = trace
+    .trips('WriteReplica', 'HandOff', 'Exchange', 'ReplicaValue')
+    .find(({ to, message, arrival }) => {
+      const items = 'items' in message ? message.items : [message]
+      const lacking = dots.filter((_, i) => coordinators[i] !== to)
+      return (
+        arrival > second.seq &&
+        arrival < Infinity &&
+        coordinators.includes(to) &&
+        items.some((item) => item.key === key && lacking.some((dot) => includes(item.versions, dot)))
+      )
+    })
   const met = second.note.beside > 0 ? second : meeting?.end
   if (met !== second) sketch.arrow(meeting, 'they meet')
-  if (met) sketch.mark(met, 'keeps both', { verdict: 'allowed', tell: 'Neither write replaces the other, so both stay, as siblings.' })
+  if (met)
+    sketch.mark(met, 'keeps both', {
+      verdict: 'allowed',
+      tell: 'Neither write replaces the other, so both stay, as siblings.',
+    })
 }

@@ -1,4 +1,12 @@
-import { type Event, type Inquiry, names, type Noted, type ProcessId, type Requested, who } from '../../../../kit/index.ts'
+import {
+  type Event,
+  type Inquiry,
+  names,
+  type Noted,
+  type ProcessId,
+  type Requested,
+  who,
+} from '../../../../kit/index.ts'
 import { type Dot, sameDot } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { values } from '../labels.ts'
@@ -11,7 +19,12 @@ const MOST_LANES = 5
 /** Chooses the request that a question is about, and draws it with the write that it depends on. */
 export function draw(inquiry: Inquiry<Ring>): void {
   const { trace, event } = inquiry
-  if (event?.type === 'noted' && event.note.type === 'overruled' && drawOverruled(inquiry, { ...event, note: event.note })) return
+  if (
+    event?.type === 'noted' &&
+    event.note.type === 'overruled' &&
+    drawOverruled(inquiry, { ...event, note: event.note })
+  )
+    return
   const request = inquiry.request ?? requestBehind(inquiry)
   if (request === undefined || keyOf(request) === null) return
   const exchange = exchangeOf(trace, request)
@@ -24,12 +37,21 @@ function requestBehind({ trace, event, process, item }: Inquiry<Ring>): Requeste
   const requests = trace.requests()
   if (process !== null && item === null) return requests.findLast(({ client }) => client === process)
   const note = event?.type === 'noted' ? event.note : null
-  const keys = item !== null ? [item] : note && 'key' in note ? [note.key] : note && 'keys' in note && Array.isArray(note.keys) ? note.keys : []
+  const keys =
+    item !== null
+      ? [item]
+      : note && 'key' in note
+        ? [note.key]
+        : note && 'keys' in note && Array.isArray(note.keys)
+          ? note.keys
+          : []
   if (event === null && process === null) {
     const last = requests.at(-1)
     return last && last.invoked.at >= (trace.events('commanded').at(-1)?.at ?? 0) ? last : undefined
   }
-  return requests.findLast((one) => one.what.type !== 'get' && keys.includes(keyOf(one)) && one.invoked.seq < (event?.seq ?? Infinity))
+  return requests.findLast(
+    (one) => one.what.type !== 'get' && keys.includes(keyOf(one)) && one.invoked.seq < (event?.seq ?? Infinity),
+  )
 }
 
 function writeOf({ trace }: Inquiry<Ring>, key: string, dot: Dot): Exchange | undefined {
@@ -63,7 +85,9 @@ function drawSavedWrite(inquiry: Inquiry<Ring>, write: Exchange): void {
   const { trace, sketch } = inquiry
   const { request, key, sent } = write
   const dot = write.wrote?.note.version.dot
-  const overruled = trace.notes('overruled').find(({ note }) => note.key === key && dot !== undefined && sameDot(note.lost.dot, dot))
+  const overruled = trace
+    .notes('overruled')
+    .find(({ note }) => note.key === key && dot !== undefined && sameDot(note.lost.dot, dot))
   if ((overruled && drawOverruled(inquiry, overruled)) || drawSiblings(inquiry, write)) return
   const text = textOf(write)
   const missing = sent.filter(isLost).map(({ to }) => to)
@@ -71,22 +95,35 @@ function drawSavedWrite(inquiry: Inquiry<Ring>, write: Exchange): void {
   const catchUps = target.flatMap((id) => catchUpOf(inquiry, write, id) ?? [])
   sketch.bars(holdingOf(key, dot))
   drawWrite(inquiry, write, { hasClient: hasRoom([write], [request.client]) })
-  if (write.wrote) sketch.mark(write.wrote, '', { tell: `${who(write.wrote.process)} coordinates the write. The key belongs to ${names(write.wrote.note.owners)}.` })
+  if (write.wrote)
+    sketch.mark(write.wrote, '', {
+      tell: `${who(write.wrote.process)} coordinates the write. The key belongs to ${names(write.wrote.note.owners)}.`,
+    })
   const loss = request.wrong?.verdict === 'lost' ? trace.event(request.wrong.seq) : null
   if (loss !== null) return drawLoss(inquiry, write, loss)
   for (const { trip, how } of catchUps.slice(0, 2)) {
     sketch.arrow(trip, how, { hue: HUES.write })
-    if (trip.end) sketch.mark(trip.end, 'catches up', { tell: `${who(trip.to)} gets it later from ${who(trip.from)}, by ${how}.` })
+    if (trip.end)
+      sketch.mark(trip.end, 'catches up', { tell: `${who(trip.to)} gets it later from ${who(trip.from)}, by ${how}.` })
   }
   const late = catchUps[0]?.trip.to
-  sketch.ask(late ? `Why does ${who(late)} get ${text} only later?` : missing.length > 0 ? `Why is ${text} saved without ${names(missing)}?` : `Why is ${text} saved?`)
+  sketch.ask(
+    late
+      ? `Why does ${who(late)} get ${text} only later?`
+      : missing.length > 0
+        ? `Why is ${text} saved without ${names(missing)}?`
+        : `Why is ${text} saved?`,
+  )
 }
 
 function drawLoss({ sketch }: Inquiry<Ring>, write: Exchange, loss: Event<Ring>): void {
   if (loss.type !== 'wiped' && loss.type !== 'crashed') return
   const how = loss.type === 'wiped' ? 'loses its disk' : 'crashes before the write is on its disk'
   sketch.ask(`Why is the saved ${textOf(write)} lost?`)
-  sketch.mark(loss, loss.type === 'wiped' ? 'disk wiped: lost' : 'not on disk: lost', { verdict: write.request.verdict, tell: `${who(loss.process)} ${how}. No other server has a copy.` })
+  sketch.mark(loss, loss.type === 'wiped' ? 'disk wiped: lost' : 'not on disk: lost', {
+    verdict: write.request.verdict,
+    tell: `${who(loss.process)} ${how}. No other server has a copy.`,
+  })
 }
 
 function drawReadAfterWrite(inquiry: Inquiry<Ring>, read: Exchange): void {
@@ -103,22 +140,42 @@ function drawReadAfterWrite(inquiry: Inquiry<Ring>, read: Exchange): void {
   if (request.wrong !== null && write === undefined) return
   const earlier = against?.what.type === 'get' ? exchangeOf(trace, against) : undefined
   const all = [read, write, earlier].filter((one) => one !== undefined)
-  const hasClient = hasRoom(all, all.map((one) => one.request.client)) && earlier === undefined
+  const hasClient =
+    hasRoom(
+      all,
+      all.map((one) => one.request.client),
+    ) && earlier === undefined
   const value = values(outcome.values)
-  sketch.ask(`Why does ${who(request.client)} read ${request.wrong && outcome.values.length > 0 ? 'the old ' : ''}${value}?`)
+  sketch.ask(
+    `Why does ${who(request.client)} read ${request.wrong && outcome.values.length > 0 ? `the stale value ` : ''}${value}?`,
+  )
   sketch.bars(holdingOf(key, written))
   if (write) drawWrite(inquiry, write, { hasClient })
-  if (write?.quorum.length === 0 && write.wrote) sketch.mark(write.wrote, `writes ${textOf(write)}`, { tell: `${who(write.request.client)}’s ${textOf(write)} reaches only some of the copies.` })
+  if (write?.quorum.length === 0 && write.wrote)
+    sketch.mark(write.wrote, `writes ${textOf(write)}`, {
+      tell: `${who(write.request.client)}’s ${textOf(write)} reaches only some of the copies.`,
+    })
   if (earlier) drawRead(inquiry, earlier, { hasClient }, written)
-  drawRead(inquiry, read, { hasClient: hasClient || (earlier === undefined && hasRoom(all, [request.client])) }, written)
+  drawRead(
+    inquiry,
+    read,
+    { hasClient: hasClient || (earlier === undefined && hasRoom(all, [request.client])) },
+    written,
+  )
   const both = quorum.filter((id) => write?.quorum.includes(id))
   if (write && both[0] !== undefined && request.wrong === null && read.begun && write.sent.some(isLost))
-    sketch.mark(read.answers.find(({ from }) => from === both[0])?.sent ?? read.begun, 'in both', { on: both[0], tell: `${who(both[0])} confirmed the write and answers the read, so the read finds it.` })
+    sketch.mark(read.answers.find(({ from }) => from === both[0])?.sent ?? read.begun, 'in both', {
+      on: both[0],
+      tell: `${who(both[0])} confirmed the write and answers the read, so the read finds it.`,
+    })
   const [catchUp] = write ? quorum.flatMap((id) => catchUpOf(inquiry, write, id) ?? []) : []
   if (catchUp === undefined) return
   const isLate = catchUp.trip.arrival > (read.reply?.sent.seq ?? 0)
   sketch.arrow(catchUp.trip, catchUp.how, { hue: HUES.write })
-  if (catchUp.trip.end) sketch.mark(catchUp.trip.end, isLate && request.wrong ? 'too late' : 'catches up', { tell: `${who(catchUp.trip.to)} gets the write ${isLate ? 'only after the read, ' : ''}by ${catchUp.how}.` })
+  if (catchUp.trip.end)
+    sketch.mark(catchUp.trip.end, isLate && request.wrong ? 'too late' : 'catches up', {
+      tell: `${who(catchUp.trip.to)} gets the write ${isLate ? 'only after the read, ' : ''}by ${catchUp.how}.`,
+    })
 }
 
 /** A request without a quorum: whom the coordinator asked, and who did not answer. */
@@ -130,8 +187,15 @@ function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
   const world = trace.worldAfter(until)
   const trips = [...asked, ...sent, ...answers, ...(reply ? [reply] : [])]
   const asleep = [...new Set(trips.map(({ to }) => to))].filter((id) => /paused|stalled/.test(world.status(id)))
-  const crashed = coordinator !== null && reply === null && world.status(coordinator) === 'down' ? `${who(coordinator)} has crashed` : ''
-  const reasons = [sketch.obstacle(trips), asleep.length > 0 && `${names(asleep)} ${asleep.length > 1 ? 'are' : 'is'} not running`, crashed].filter(Boolean)
+  const crashed =
+    coordinator !== null && reply === null && world.status(coordinator) === 'down'
+      ? `${who(coordinator)} has crashed`
+      : ''
+  const reasons = [
+    sketch.obstacle(trips),
+    asleep.length > 0 && `${names(asleep)} ${asleep.length > 1 ? 'are' : 'is'} not running`,
+    crashed,
+  ].filter(Boolean)
   const isSlow = completed !== null && trips.some(({ arrival }) => arrival > until.seq) && sent.length > 0
   if (reasons.length === 0 && !isSlow) return
   const reason = reasons.join(', and ') || 'the answers take too long'
@@ -140,13 +204,31 @@ function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
   if (!isRead) sketch.bars(holdingOf(exchange.key, exchange.wrote?.note.version.dot))
   const { event, on } = drawEnds(inquiry, exchange, { hasClient: true, ...(!isRead && { hue: HUES.write }) })
   const label = completed === null ? 'still waits' : completed.outcome.type === 'unknown' ? 'no answer' : 'failed'
-  const ending = completed === null ? `${who(client)} still waits.` : isRead || exchange.wrote === null ? `${who(client)}’s request fails.` : `${who(client)} gets no confirmation, although the write may stay on some servers.`
+  const ending =
+    completed === null
+      ? `${who(client)} still waits.`
+      : isRead || exchange.wrote === null
+        ? `${who(client)}’s request fails.`
+        : `${who(client)} gets no confirmation, although the write may stay on some servers.`
   sketch.mark(event, label, { on, tell: ending })
-  if (sent.length === 0 || coordinator === null || begun === null || reply?.message.type === 'PutReply' || reply?.message.type === 'GetReply')
+  if (
+    sent.length === 0 ||
+    coordinator === null ||
+    begun === null ||
+    reply?.message.type === 'PutReply' ||
+    reply?.message.type === 'GetReply'
+  )
     return sketch.mark(request.invoked, '', { tell: `${who(client)} asks ${who(asked[0]?.to ?? '')}, but ${reason}.` })
   for (const trip of sent) sketch.arrow(trip, isRead ? `${exchange.key}?` : 'copy', { hue: isRead ? null : HUES.write })
   for (const trip of answers) sketch.arrow(trip, isRead ? 'my value' : 'stored')
   const rule = quorumText(inquiry, exchange)
-  sketch.mark(begun, '', { on: coordinator, tell: `${who(coordinator)} asks ${names([...new Set(sent.map(({ to }) => to))])}, but ${reason}.` })
-  if (crashed === '') sketch.mark(until, `too few answers${rule}`, { on: coordinator, tell: `Too few servers have ${isRead ? 'answered' : 'confirmed'}${rule}.` })
+  sketch.mark(begun, '', {
+    on: coordinator,
+    tell: `${who(coordinator)} asks ${names([...new Set(sent.map(({ to }) => to))])}, but ${reason}.`,
+  })
+  if (crashed === '')
+    sketch.mark(until, `too few answers${rule}`, {
+      on: coordinator,
+      tell: `Too few servers have ${isRead ? 'answered' : 'confirmed'}${rule}.`,
+    })
 }

@@ -27,11 +27,26 @@ export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>): Exchan
   const replies = trace.trips('GetReply', 'PutReply', 'Refusal').filter(isOwn)
   const reply = (request.completed && trace.broughtBy(request.completed)) ?? replies[0] ?? null
   const arrivals = asked.filter(({ fate }) => fate === 'arrived')
-  const wrote = trace.notes('wrote').find((note) => note.seq > request.invoked.seq && arrivals.some(({ end }) => end?.seq === trace.broughtBy(note)?.arrival)) ?? null
+  const wrote =
+    trace
+      .notes('wrote')
+      .find(
+        (note) =>
+          note.seq > request.invoked.seq && arrivals.some(({ end }) => end?.seq === trace.broughtBy(note)?.arrival),
+      ) ?? null
   const begun = wrote ?? arrivals.at(-1)?.end ?? null
   const coordinator = wrote?.process ?? arrivals.at(-1)?.to ?? null
-  const all = trace.trips('WriteReplica', 'ReadReplica').filter(({ from, message }) => from === coordinator && !('repair' in message && message.repair))
-  const id = all.find(({ sent, message }) => begun !== null && sent.seq > begun.seq && message.key === keyOf(request) && (message.type === 'ReadReplica') === (request.what.type === 'get') && (sent.seq < (reply?.sent.seq ?? Infinity) || sent.at === reply?.sent.at))?.message.request
+  const all = trace
+    .trips('WriteReplica', 'ReadReplica')
+    .filter(({ from, message }) => from === coordinator && !('repair' in message && message.repair))
+  const id = all.find(
+    ({ sent, message }) =>
+      begun !== null &&
+      sent.seq > begun.seq &&
+      message.key === keyOf(request) &&
+      (message.type === 'ReadReplica') === (request.what.type === 'get') &&
+      (sent.seq < (reply?.sent.seq ?? Infinity) || sent.at === reply?.sent.at),
+  )?.message.request
   const outcome = request.completed?.outcome
   return {
     request,
@@ -41,7 +56,9 @@ export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>): Exchan
     begun,
     wrote,
     sent: all.filter(({ message }) => message.request === id),
-    answers: trace.trips('ReplicaStored', 'ReplicaValue').filter(({ to, message }) => to === coordinator && message.request === id),
+    answers: trace
+      .trips('ReplicaStored', 'ReplicaValue')
+      .filter(({ to, message }) => to === coordinator && message.request === id),
     reply,
     quorum: outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : [],
   }

@@ -1,4 +1,14 @@
-import { type Event, type Holding, type Inquiry, names, type ProcessId, type Trip, verb, who, type World } from '../../../../kit/index.ts'
+import {
+  type Event,
+  type Holding,
+  type Inquiry,
+  names,
+  type ProcessId,
+  type Trip,
+  verb,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { acksNeeded, answersNeeded } from '../../protocol/config.ts'
 import { levelOf } from '../../protocol/levels.ts'
 import { type Dot, sameDot, type Versions } from '../../protocol/store/versions.ts'
@@ -17,13 +27,23 @@ export const includes = ({ siblings }: Versions, dot: Dot | undefined): boolean 
 /** What each server has of a key: its copy, or a hint. */
 export function holdingOf(key: string, write?: Dot, rival?: Dot) {
   const hueOf = (versions: Versions) =>
-    includes(versions, rival) ? (includes(versions, write) ? HUES.both : HUES.rival) : includes(versions, write) ? HUES.write : null
+    includes(versions, rival)
+      ? includes(versions, write)
+        ? HUES.both
+        : HUES.rival
+      : includes(versions, write)
+        ? HUES.write
+        : null
   return (world: World<Ring>, id: ProcessId): Holding | null => {
     if (!world.ids('server').includes(id)) return null
     const copy = copyOn(world, id, key)
     const hint = hintsOf(world, key).find(({ keeper }) => keeper === id)
     if (copy === null && hint !== undefined)
-      return { label: `hint for ${who(hint.owner)}: ${valuesText(hint.versions)}`, hue: hueOf(hint.versions), kind: 'holds' }
+      return {
+        label: `hint for ${who(hint.owner)}: ${valuesText(hint.versions)}`,
+        hue: hueOf(hint.versions),
+        kind: 'holds',
+      }
     if (copy === null) return { label: `no ${key}`, hue: null, kind: 'lacks' }
     const text = valuesText(copy)
     return { label: text === 'none' ? `${key} deleted` : `${key} = ${text}`, hue: hueOf(copy), kind: 'holds' }
@@ -37,7 +57,9 @@ export const textOf = ({ request: { what }, key }: Exchange): string =>
 export function quorumText({ trace }: Inquiry<Ring>, { begun, request }: Exchange): string {
   const { config } = trace.worldAfter(begun ?? request.invoked)
   if (config.layout !== 'ring') return ''
-  return request.what.type === 'get' ? ` (R = ${levelOf(config, 'r') || answersNeeded(config)})` : ` (W = ${levelOf(config, 'w') || acksNeeded(config)})`
+  return request.what.type === 'get'
+    ? ` (R = ${levelOf(config, 'r') || answersNeeded(config)})`
+    : ` (W = ${levelOf(config, 'w') || acksNeeded(config)})`
 }
 
 /** How much of a request is drawn. Without its client, the coordinator's lane gets the client's marks. */
@@ -47,14 +69,26 @@ export interface Detail {
 }
 
 /** The client's request and the reply. Returns where its result is marked. */
-export function drawEnds({ trace, sketch }: Inquiry<Ring>, exchange: Exchange, { hasClient, hue }: Detail): { event: Event<Ring>; on: ProcessId } {
+export function drawEnds(
+  { trace, sketch }: Inquiry<Ring>,
+  exchange: Exchange,
+  { hasClient, hue }: Detail,
+): { event: Event<Ring>; on: ProcessId } {
   const { request, asked, reply, coordinator } = exchange
   const { client, completed, verdict } = request
   if (!hasClient && coordinator !== null && reply !== null) return { event: reply.sent, on: reply.from }
   const outcome = completed?.outcome
-  for (const trip of asked) sketch.arrow(trip, trip.from === client ? textOf(exchange) : 'passes it on', { hue: hue ?? null })
+  for (const trip of asked)
+    sketch.arrow(trip, trip.from === client ? textOf(exchange) : 'passes it on', { hue: hue ?? null })
   const isGood = outcome?.type === 'written' || outcome?.type === 'read'
-  const label = outcome?.type === 'read' ? values(outcome.values) : reply?.message.type === 'Refusal' ? 'failed' : reply?.message.type === 'GetReply' ? valuesText(reply.message.versions) : 'saved'
+  const label =
+    outcome?.type === 'read'
+      ? values(outcome.values)
+      : reply?.message.type === 'Refusal'
+        ? 'failed'
+        : reply?.message.type === 'GetReply'
+          ? valuesText(reply.message.versions)
+          : 'saved'
   sketch.arrow(reply, label, { verdict: isGood ? (outcome.type === 'read' && verdict) || 'fine' : null })
   return { event: completed ?? trace.end, on: client }
 }
@@ -73,7 +107,8 @@ export function drawWrite(inquiry: Inquiry<Ring>, write: Exchange, detail: Detai
   const rule = quorumText(inquiry, write)
   sketch.outline(quorum, begun, reply.sent, `confirmed${rule}`)
   const obstacle = sketch.obstacle(sent)
-  const missed = obstacle === '' ? '' : ` ${sent.filter(isLost).length > 1 ? 'Copies are' : 'A copy is'} lost, because ${obstacle}.`
+  const missed =
+    obstacle === '' ? '' : ` ${sent.filter(isLost).length > 1 ? 'Copies are' : 'A copy is'} lost, because ${obstacle}.`
   const tell = `${who(request.client)}’s ${textOf(write)} is saved once ${verb(quorum, 'has', 'have')} it${rule}.${note || missed}`
   sketch.mark(event, detail.hasClient ? 'saved' : `saves ${textOf(write)}`, { on, verdict: 'fine', tell })
 }
@@ -88,25 +123,39 @@ export function drawRead(inquiry: Inquiry<Ring>, read: Exchange, detail: Detail,
   for (const { from, message, ...rest } of answers.filter((trip) => quorum.includes(trip.from))) {
     if (message.type !== 'ReplicaValue') continue
     const text = valuesText(message.versions)
-    sketch.arrow({ from, message, ...rest }, text === 'none' ? 'nothing' : text, { hue: includes(message.versions, write) ? HUES.write : null })
+    sketch.arrow({ from, message, ...rest }, text === 'none' ? 'nothing' : text, {
+      hue: includes(message.versions, write) ? HUES.write : null,
+    })
   }
   const rule = quorumText(inquiry, read)
   const value = values(outcome.values)
   sketch.outline(quorum, begun, reply.sent, `answered${rule}`)
-  const found = includes(outcome.versions, write) || write === undefined ? '' : `, which ${quorum.length > 1 ? 'do' : 'does'} not have it`
+  const found =
+    includes(outcome.versions, write) || write === undefined
+      ? ''
+      : `, which ${quorum.length > 1 ? 'do' : 'does'} not have it`
   const tell = `${who(request.client)}’s read hears ${found && 'only '}from ${names(quorum)}${rule}${found}. It returns ${value}.`
-  sketch.mark(event, request.wrong ? `stale: ${value}` : `reads ${value}`, { on, verdict: request.verdict ?? 'fine', tell })
+  sketch.mark(event, request.wrong ? `stale: ${value}` : `reads ${value}`, {
+    on,
+    verdict: request.verdict ?? 'fine',
+    tell,
+  })
 }
 
 /** The first message after the write's own that brought it to this server: a repair, a hint or anti-entropy. */
-export function catchUpOf({ trace }: Inquiry<Ring>, write: Exchange, server: ProcessId): { trip: Trip<Ring>; how: string } | null {
+export function catchUpOf(
+  { trace }: Inquiry<Ring>,
+  write: Exchange,
+  server: ProcessId,
+): { trip: Trip<Ring>; how: string } | null {
   const dot = write.wrote?.note.version.dot
   const trip = trace.trips('WriteReplica', 'HandOff', 'Exchange').find(({ to, fate, message, sent }) => {
     if (to !== server || fate !== 'arrived' || sent.seq < (write.wrote?.seq ?? 0)) return false
     const items = message.type === 'WriteReplica' ? [message] : message.items
     return items.some(({ key, versions }) => key === write.key && includes(versions, dot))
   })
-  if (trip === undefined || server === write.coordinator || write.sent.some(({ sent }) => sent === trip.sent)) return null
+  if (trip === undefined || server === write.coordinator || write.sent.some(({ sent }) => sent === trip.sent))
+    return null
   const { message } = trip
   if (message.type === 'HandOff') return { trip, how: message.why === 'hint' ? 'hinted handoff' : 'moving keys' }
   return { trip, how: message.type === 'Exchange' ? 'anti-entropy' : message.repair ? 'read repair' : 'a later write' }

@@ -1,0 +1,109 @@
+import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { createPortal, flushSync } from 'react-dom'
+import type { CauseDiagram } from '../../../contract/cause/diagram.ts'
+import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
+import { Icon } from '../../../ui/icons.tsx'
+import { actions } from '../../core/actions.ts'
+import { leaveWhyAt } from '../../core/answers/ask.ts'
+import { useStore } from '../../core/store.ts'
+import './why-diagram.css'
+
+interface WhyDiagramProps {
+  diagram: CauseDiagram
+  /** The author's or the headline's own reason. */
+  paragraphs: readonly string[]
+  stage: Element
+  tools: ReactNode
+}
+
+/** A hall's type is this much larger. */
+const HALL = 1.3
+
+/** The answer to *Why?* as a diagram, in place of the stage. Escape closes it and restores focus. */
+export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProps) {
+  const dialog = useRef<HTMLDialogElement>(null)
+  const before = useRef<Element | null>(null)
+  const isLarge = useStore((s) => s.size === 'projector' || s.presenting !== null)
+  const steps = useStepsShown(diagram.steps.length)
+  // The covered stage must not take the focus or be read out.
+  useEffect(() => {
+    before.current ??= document.activeElement
+    dialog.current?.show()
+    const covered = [...stage.children].filter((child) => child !== dialog.current)
+    for (const child of covered) child.toggleAttribute('data-covered', true)
+    return () => covered.forEach((child) => child.toggleAttribute('data-covered', false))
+  }, [stage])
+  const leave = (how: () => void) => {
+    flushSync(how)
+    if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
+  }
+  const close = () => leave(() => actions.openDialog(null))
+  const heading = (
+    <header>
+      <div role="group" aria-label="The reason">
+        <h3>{diagram.question}</h3>
+        {paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
+      </div>
+      <div data-picture="none">
+        <button
+          type="button"
+          className="icon-button"
+          aria-label="Close"
+          title="Back to the stage (Esc)"
+          onClick={close}
+        >
+          <Icon name="close" />
+        </button>
+        {tools}
+      </div>
+    </header>
+  )
+  return createPortal(
+    <dialog
+      ref={dialog}
+      className="why-diagram"
+      aria-label="Why?"
+      onKeyDown={(event) => {
+        if (event.key !== 'Escape') return
+        event.preventDefault()
+        close()
+      }}
+    >
+      <CauseFigure
+        {...{ diagram, heading, steps }}
+        scale={isLarge ? HALL : 1}
+        onSeek={({ at }) => leave(() => leaveWhyAt(at))}
+      />
+    </dialog>,
+    stage,
+  )
+}
+
+const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ' ': 1, ArrowLeft: -1, PageUp: -1 }
+
+/** In *Present*, each click or press of the clicker adds a step. After the last, the talk goes on. */
+function useStepsShown(all: number): number {
+  const isPresenting = useStore((s) => s.presenting !== null)
+  const [shown, setShown] = useState(1)
+  // The talk's own listeners are on the window, so these must come first.
+  useEffect(() => {
+    if (!isPresenting) return
+    const turn = (event: Event, by: number) => {
+      if (by === 0) return
+      if (shown + by < 1 || shown + by > all) return event.type === 'keydown' ? actions.openDialog(null) : undefined
+      event.preventDefault()
+      event.stopImmediatePropagation()
+      setShown(shown + by)
+    }
+    const onKey = (event: KeyboardEvent) => turn(event, TURNS[event.key] ?? 0)
+    const onClick = (event: MouseEvent) =>
+      turn(event, Number(event.target instanceof Element && event.target.closest('.why-diagram .cause-body') !== null))
+    addEventListener('keydown', onKey, true)
+    addEventListener('click', onClick, true)
+    return () => {
+      removeEventListener('keydown', onKey, true)
+      removeEventListener('click', onClick, true)
+    }
+  }, [isPresenting, shown, all])
+  return isPresenting ? shown : all
+}

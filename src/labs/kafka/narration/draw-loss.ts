@@ -1,0 +1,59 @@
+import { type Holding, type Inquiry, names, type ProcessId, who, type World } from '../../../kit/index.ts'
+import type { Kafka } from '../types.ts'
+import { replicaOf } from '../view-model/world.ts'
+
+/** The theme's blue for the record, and its violet for a leader without it. */
+const HUES = { record: 1, leader: 7 }
+
+/** An acknowledged record that was lost: who had it, and who became the leader without it. Other answers stay words. */
+export function drawLoss({ trace, sketch, request }: Inquiry<Kafka>): void {
+  const { what, completed, wrong } = request ?? {}
+  if (!request || what?.type !== 'send' || completed?.outcome.type !== 'ok' || wrong?.verdict !== 'lost') return
+  const { value } = what
+  const { partition } = completed.outcome
+  const isIt = (record: { value: string }) => record.value === value
+  const has = (world: World<Kafka>, id: ProcessId) => [...(replicaOf(world, id, partition)?.log ?? [])].some(isIt)
+  const reply = trace.broughtBy(completed)
+  const sent = trace
+    .trips('Produce')
+    .findLast(({ to, message, arrival }) => to === reply?.from && arrival < completed.seq && message.records.some(isIt))
+  const led = trace
+    .notes('leads')
+    .find(
+      (one) =>
+        one.seq > request.invoked.seq && one.note.partition === partition && !has(trace.worldAfter(one), one.process),
+    )
+  if (wrong.code === 'skipped' || !reply || !sent?.end || led === undefined) return
+  const text = `“${value}”`
+  const leader = led.process
+  const then = trace.worldAfter(reply.sent)
+  const holders = then.processes.map(({ id }) => id).filter((id) => has(then, id))
+  sketch.ask(`Why is the acknowledged ${text} lost?`)
+  sketch.people(request.client)
+  sketch.bars((world, id): Holding | null => {
+    if (has(world, id)) return { label: `has ${text}`, hue: HUES.record, kind: 'holds' }
+    return id === leader ? { label: `has no ${text}`, hue: null, kind: 'lacks' } : null
+  })
+  sketch.arrow(sent, `${text}, acks=${sent.message.acks}`, { hue: HUES.record })
+  sketch.arrow(reply, 'ok', { verdict: 'fine' })
+  const copies = trace.trips('FetchReply').filter(({ to, message }) => to === leader && message.records.some(isIt))
+  const [copy] = copies
+  sketch.arrow(copy, copy?.fate === 'arrived' && copy.arrival > led.seq ? 'copy, too late' : 'copy', {
+    hue: HUES.record,
+  })
+  const only = holders.length === 0 ? '' : ` Only ${names(holders)} ${holders.length > 1 ? 'have' : 'has'} it.`
+  sketch.mark(completed, 'acknowledged', { verdict: 'fine', tell: `${who(reply.from)} acknowledges ${text}.${only}` })
+  const crash = trace
+    .events('crashed')
+    .findLast(({ process, seq }) => holders.includes(process) && seq > sent.arrival && seq < led.seq)
+  if (crash !== undefined) {
+    const disk = crash.process === leader ? ` before ${text} is on its disk` : ''
+    sketch.mark(crash, '', { tell: `${who(crash.process)} crashes${disk}.` })
+  }
+  sketch.mark(led, 'becomes the leader', { tell: `${who(leader)} becomes the leader, without ${text}.` })
+  const cut = trace.notes('cut').find(({ seq, note }) => seq > led.seq && note.records.some(isIt))
+  const { verdict } = request
+  if (cut === undefined) return sketch.mark(led, `leads: ${text} is lost`, { verdict })
+  sketch.arrow(trace.broughtBy(cut), 'your log differs from mine', { hue: HUES.leader })
+  sketch.mark(cut, `drops ${text}`, { verdict, tell: `The leader’s log wins, so ${who(cut.process)} drops ${text}.` })
+}

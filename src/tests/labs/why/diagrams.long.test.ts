@@ -1,0 +1,121 @@
+import { describe, expect, it } from 'vitest'
+import { must } from '../../../base/assert.ts'
+import { Random, stream } from '../../../base/random.ts'
+import { labsOnDisk } from '../../../cli/loaders.ts'
+import { type CauseDiagram, MOST_ARROWS, MOST_LANES, MOST_STEPS } from '../../../contract/cause/diagram.ts'
+import { traceOf } from '../../../engine/explain/trace.ts'
+import { RunPast } from '../../../engine/timeline/past.ts'
+import { pageRecorders } from '../../../engine/timeline/recorders.ts'
+import { Timeline } from '../../../engine/timeline/timeline.ts'
+import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
+import { crosses, overlap } from '../../../ui/cause/label-places.ts'
+import { layOut } from '../../../ui/cause/layout.ts'
+import { Player, sandboxesOf } from '../free-play/player.testing.ts'
+import { scenariosOf } from '../support/scenarios.testing.ts'
+import { diagramOf, moveAndAsk } from './asked.testing.ts'
+
+const all = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
+const explainers = await Promise.all(all.map(async (lab) => lab.explain?.()))
+const labs = all.filter((_, i) => explainers[i]?.draw !== undefined)
+
+const SEEDS = IS_EXHAUSTIVE ? [1, 2, 3, 4, 5, 6] : [1]
+const MOVES = 6
+
+function expectTrueArrows(timeline: Timeline, { lanes, arrows }: CauseDiagram): void {
+  const events = traceOf(timeline, Math.min(...arrows.map(({ sent }) => sent.at)), timeline.moment.at)
+  for (const { from, to, sent, ended, fate, messages } of arrows) {
+    const sends = messages.map((seq) => events.filter((event) => event.type === 'sent').find((one) => one.seq === seq))
+    for (const send of sends) {
+      expect(lanes[from]?.ids).toContain(send?.process)
+      expect(lanes[to]?.ids).toContain(send?.to)
+    }
+    const first = must(sends[0], 'a message')
+    const ends = events.filter(
+      (one) => (one.type === 'delivered' || one.type === 'lost') && one.id.split('+')[0] === first.id,
+    )
+    expect(first.at).toBe(sent.at)
+    expect(sent.seq).toBeLessThanOrEqual(ended.seq)
+    if (fate === 'flying') continue
+    expect(ends).toContainEqual(
+      expect.objectContaining({ type: fate === 'arrived' ? 'delivered' : 'lost', at: ended.at }),
+    )
+  }
+  const instants = arrows.flatMap(({ sent, ended }) => [sent, ended]).toSorted((a, b) => a.seq - b.seq)
+  expect(instants.map(({ at }) => at)).toEqual(instants.map(({ at }) => at).toSorted((a, b) => a - b))
+}
+
+/** Compares each bar with the state at every step of the diagram that lies within it. */
+function expectTrueBars(timeline: Timeline, { lanes, bars, marks }: CauseDiagram): void {
+  const past = timeline.past(RunPast)
+  for (const { seq } of [...marks.map(({ when }) => when), ...bars.flatMap(({ from }) => from ?? [])]) {
+    const world = must(past.worldAfter(seq), 'a state')
+    for (const { lane, from, to, kind, label } of bars) {
+      if ((from?.seq ?? 0) > seq || seq >= (to?.seq ?? Infinity)) continue
+      const id = lanes[lane]?.ids[0] ?? ''
+      expect(world.status(id)).toBe(kind === 'stopped' ? label.replace('crashed', 'down') : 'up')
+      const term = /^leads term (\d+)/.exec(label)?.[1]
+      if (term !== undefined) expect(timeline.lab.lane(world, id).label).toBe(`leader in term ${term}`)
+    }
+  }
+}
+
+/** A little wider than the page's font. */
+const measure = (text: string, size: number): number => 0.58 * size * text.length
+
+const ROOMS = [
+  { width: 1220, height: 380, isUpright: false, measure },
+  { width: 372, height: 0, isUpright: true, measure },
+]
+
+function expectLegible(diagram: CauseDiagram): void {
+  for (const room of ROOMS) {
+    const { arrows, bars, marks, regions, walls, crowded, sheet } = layOut(diagram, room)
+    const labels = [...[...arrows, ...bars, ...regions.flat()].map(({ label }) => label), ...marks, ...walls]
+    const texts = labels.flatMap((label) => label?.box ?? [])
+    const boxes = [...texts, ...diagram.marks.map((mark) => sheet.markBox(mark))]
+    expect(crowded, `a label of “${diagram.question}” has no place in ${room.width} px`).toEqual([])
+    expect(boxes.filter((a, i) => boxes.slice(0, i).some((b) => overlap(a, b)))).toEqual([])
+    expect(texts.filter((box) => arrows.some(({ line }) => crosses(line, box)))).toEqual([])
+  }
+}
+
+function expectGood(timeline: Timeline, diagram: CauseDiagram): void {
+  expect(diagram.question).toMatch(/^Why .*\?$/)
+  expect(diagram.lanes.length).toBeLessThanOrEqual(MOST_LANES)
+  expect(diagram.arrows.length).toBeLessThanOrEqual(MOST_ARROWS)
+  expect(diagram.steps.length).toBeLessThanOrEqual(MOST_STEPS)
+  expect(JSON.stringify(diagram)).not.toMatch(/undefined|NaN/)
+  if (diagram.arrows.length > 0) expectTrueArrows(timeline, diagram)
+  expectTrueBars(timeline, diagram)
+  expectLegible(diagram)
+}
+
+describe.each(labs)('the diagrams of $id', (lab) => {
+  it('are true and legible in random runs', async () => {
+    let drawn = 0
+    for (const { topic } of sandboxesOf(lab))
+      for (const seed of SEEDS) {
+        const player = await Player.open(lab, topic, { seed })
+        const random = new Random(stream(seed, `why${topic.id}`))
+        for (let move = 0; move < MOVES; move++) {
+          const { subject } = moveAndAsk(player, random)
+          const diagram = await diagramOf(player.timeline, subject)
+          if (diagram === null) continue
+          drawn++
+          expectGood(player.timeline, diagram)
+        }
+      }
+    expect(drawn).toBeGreaterThan(0)
+  })
+
+  it('exist for each scenario that names a cause', async () => {
+    for (const [name, { cause, run, script, until }] of await scenariosOf(lab.id)) {
+      if (cause === undefined) continue
+      const at = cause.at ?? until
+      const timeline = new Timeline(lab, run, { script, recorders: pageRecorders })
+      timeline.seek(at)
+      const diagram = await diagramOf(timeline, { type: 'moment', at, process: cause.of })
+      expectGood(timeline, must(diagram, `a diagram of ${name}`))
+    }
+  })
+})
