@@ -4,7 +4,7 @@ import { type EndedSide, isSidesGoalMet } from '../../../files/comparison/sides-
 import { useAssigned } from '../../../ui/assigned.ts'
 import { onDemand } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
-import { scrollable } from '../../frame/controls/scrollable.ts'
+import { scrollable } from '../../../ui/controls/scrollable.ts'
 import { HandInForm, NextChallenge, useSolved } from '../../learn/challenge/SolvedActions.tsx'
 import { useHints } from '../../learn/challenge/use-hints.tsx'
 import { TOOL_WORDS } from '../../learn/lesson/tool-words.ts'

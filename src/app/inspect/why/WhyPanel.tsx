@@ -6,7 +6,7 @@ import type { Line, Root, Section } from '../../../contract/narration/explain.ts
 import { actions } from '../../core/actions.ts'
 import { processCommands } from '../../../contract/controls/process-commands.ts'
 import { Drawer } from '../../frame/controls/Drawer.tsx'
-import { scrollable } from '../../frame/controls/scrollable.ts'
+import { scrollable } from '../../../ui/controls/scrollable.ts'
 import { useShownSlowly } from '../../frame/controls/use-shown.ts'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { useLate } from '../../../ui/later.ts'
