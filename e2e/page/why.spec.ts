@@ -28,7 +28,8 @@ test('an election is drawn in place of the stage, is saved, and leads to its mom
 })
 
 test('a scenario’s answer is the diagram of its cause, with the stage one click away', async ({ lab, page }) => {
-  await lab.open('?scenario=raft/stale-read-lease&step=99')
+  await lab.open('?scenario=raft/stale-read-lease')
+  await page.getByRole('slider', { name: 'Step' }).press('End')
   const figure = page.getByRole('figure', { name: 'Why does Eve read the old 5?' })
   await expect(figure.locator('svg.cause-drawing')).toContainText('two leaders')
   await page.getByRole('button', { name: 'Show the stage' }).click()

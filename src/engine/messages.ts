@@ -184,8 +184,8 @@ export type Question =
   | { type: 'summary'; until: Micros }
   /** The user's actions as the source of a Playwright test. The run stays where it is. */
   | { type: 'test'; replay: Replay; titles: TestTitles }
-  /** Explains a subject's causes and what it is waiting for. */
-  | { type: 'why'; subject: Subject; keepsIds?: boolean }
+  /** Explains a subject's causes and what it is waiting for. Its diagram takes the `lanes` of another run's, if it can. */
+  | { type: 'why'; subject: Subject; keepsIds?: boolean; lanes?: readonly string[] }
   /** What happened in another branch from an instant on. */
   | { type: 'branch'; id: number; from: Micros }
   /** The contents of a message in flight, and the actions that it allows. */

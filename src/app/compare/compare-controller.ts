@@ -7,6 +7,7 @@ import { MOST_LANES } from '../../ui/lanes/geometry/rows.ts'
 import type { Cursor } from '../../ui/lab-view.ts'
 import type { Interval } from '../../ui/lanes/geometry/window.ts'
 import type { Inputs } from '../../contract/controls/control.ts'
+import type { CauseDiagram } from '../../contract/cause/diagram.ts'
 import type { Subject } from '../../contract/narration/explain.ts'
 import type { Luck } from '../../contract/what-if/luck.ts'
 import { stageInstant, type TwinVerdict } from '../../contract/what-if/verdict.ts'
@@ -135,8 +136,12 @@ export function showTimeline(hasTimeline: boolean): void {
   })
 }
 
-/** The reason for one side's result, or else for its last main event. */
-export async function explainSide(index: 0 | 1, about: Subject | undefined): Promise<readonly string[]> {
+/** The reason for one side's result, or else for its last main event. Its diagram takes the other side's `lanes`. */
+export async function explainSide(
+  index: 0 | 1,
+  about: Subject | undefined,
+  lanes: readonly string[] = [],
+): Promise<{ sentences: readonly string[]; diagram: CauseDiagram | null }> {
   const { verdict, sides } = useCompare.getState()
   const decided = verdict?.told[0]?.sides[index].at ?? 0
   const at = Math.max(verdict?.at ?? 0, decided)
@@ -145,9 +150,11 @@ export async function explainSide(index: 0 | 1, about: Subject | undefined): Pro
   if (stageInstant(verdict, index, at) < decided) player.engines[index]?.show({ at: decided })
   await player.settled()
   const subject = about ?? { type: 'event', seq: sides?.[index].stories.findLast((one) => one.at <= at)?.seq ?? 0 }
-  const answer = await player.engines[index]?.ask({ type: 'why', subject, keepsIds: keepsIds() })
-  if (answer?.type === 'why') return answer.explanation.reason.sentences.map((one) => spelled(one))
-  return [answer?.type === 'error' ? `No answer: ${answer.text}.` : 'No answer.']
+  const answer = await player.engines[index]?.ask({ type: 'why', subject, lanes, keepsIds: keepsIds() })
+  if (answer?.type !== 'why')
+    return { sentences: [answer?.type === 'error' ? `No answer: ${answer.text}.` : 'No answer.'], diagram: null }
+  const { reason, diagram } = answer.explanation
+  return { sentences: reason.sentences.map((one) => spelled(one)), diagram }
 }
 
 // Another dialog or another run ends the view, and the user's own run waits behind it.

@@ -58,6 +58,7 @@ export interface CauseArrow {
   sent: Instant
   /** The arrival or the loss. For a message in flight, the end of the diagram. */
   ended: Instant
+  /** `cut`: it ends at a wall, and may also stand for messages to other lanes behind it. */
   fate: 'arrived' | 'flying' | 'lost' | 'cut'
   label: string
   hue: number | null

@@ -8,7 +8,7 @@ export interface Cue {
   text: string
   hint: string
   why?: string | undefined
-  /** The scenario's title, which only bridges the time to the first caption. */
+  /** The scenario's question or title, which only bridges the time to the first caption. */
   isTitle?: boolean
   /** The earlier instant that an answer looks back to. */
   backTo?: Micros
@@ -31,6 +31,7 @@ export interface Outline {
 export interface ScenarioWords {
   title: string
   about: string
+  question?: string | undefined
   conclusion?: string | undefined
   evidence?: Micros | undefined
   /** The answer's two pictures. Those without `other` show this run. */

@@ -23,11 +23,16 @@ import { Reasoner } from './reason.ts'
 import { WhyChain } from './why-chain.ts'
 
 /** Answers a “Why?” question in any lab: the subject's causes, and what it is still waiting for. */
-export async function explain(timeline: Timeline, subject: Subject, names: Namer | null = null): Promise<Explanation> {
+export async function explain(
+  timeline: Timeline,
+  subject: Subject,
+  names: Namer | null = null,
+  lanes: readonly ProcessId[] = [],
+): Promise<Explanation> {
   const explainer = (await timeline.lab.explain?.()) ?? {}
   return withNames(names, () => ({
     ...new Answerer(timeline, explainer).answer(subject),
-    diagram: drawCause(timeline, explainer, subject),
+    diagram: drawCause(timeline, explainer, subject, lanes),
   }))
 }
 
@@ -82,7 +87,7 @@ class Answerer {
         return this.#ofEvent(this.#endOf(sent, subject.id) ?? sent)
       }
       case 'moment': {
-        const isIt = ({ at, about }: EventLine) => at <= subject.at && about.includes(subject.process ?? about[0] ?? '')
+        const isIt = ({ at, about }: EventLine) => at <= subject.at && about.includes(subject.of ?? about[0] ?? '')
         return this.#ofEvent(this.#past.event(this.#timeline.chronicle.stories.findLast(isIt)?.seq ?? 0))
       }
       case 'operation':

@@ -57,7 +57,7 @@ function* findOutline(
     ? (yield* captionsOf(timeline, script, end)).map(named)
     : yield* headlinesOf(timeline, lines, narrator)
   const passing: Cue[] =
-    told[0]?.at === 0 ? told : [named({ at: 0, text: words.title, hint: '', isTitle: true }), ...told]
+    told[0]?.at === 0 ? told : [named({ at: 0, text: words.question ?? words.title, hint: '', isTitle: true }), ...told]
   const concluded = answerOf(words, timeline)
   const { rest: _, ...last } = must(passing.at(-1), 'a caption')
   const answer = { ...(concluded ? named(concluded) : last), at: end }

@@ -60,10 +60,13 @@ function outcome(timeline: Timeline): Answer | Promise<Answer> {
   })
 }
 
-async function why(timeline: Timeline, { subject, keepsIds }: Extract<Question, { type: 'why' }>): Promise<Answer> {
+async function why(
+  timeline: Timeline,
+  { subject, keepsIds, lanes }: Extract<Question, { type: 'why' }>,
+): Promise<Answer> {
   const { explain } = await import('../explain/explain.ts')
   const names = keepsIds === true ? reportNamer(ownNamesOf(timeline.world)) : namerOf(timeline.lab, timeline.world)
-  return { type: 'why', explanation: await explain(timeline, subject, names) }
+  return { type: 'why', explanation: await explain(timeline, subject, names, lanes) }
 }
 
 async function contents({ lab, world }: Timeline, { id }: Extract<Question, { type: 'message' }>): Promise<Answer> {

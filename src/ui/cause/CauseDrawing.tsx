@@ -1,9 +1,18 @@
+import type { ReactNode } from 'react'
 import { formatInstant } from '../../base/units.ts'
-import type { CauseArrow, CauseBar, CauseLane, CauseRegion, Instant, Verdict } from '../../contract/cause/diagram.ts'
+import type {
+  CauseArrow,
+  CauseBar,
+  CauseLane,
+  CauseMark,
+  CauseRegion,
+  Instant,
+  Verdict,
+} from '../../contract/cause/diagram.ts'
 import { hueColor } from '../hue.ts'
 import { Machine } from '../stage/figures/Machine.tsx'
 import { Portrait } from '../stage/figures/Portrait.tsx'
-import type { Box, Label, Segment } from './label-places.ts'
+import type { Label, Segment } from './label-places.ts'
 import type { Layout } from './layout.ts'
 import { FONT, HALF, type Sheet } from './sheet.ts'
 
@@ -33,6 +42,20 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
         </g>
       )),
     )
+  const barsWith = (part: (index: number) => ReactNode) =>
+    bars.map(
+      ({ lane, from, kind, hue }, i) =>
+        isPast(from) && (
+          <g
+            key={`${lane} ${from?.seq} ${kind}`}
+            className="cause-bar"
+            data-kind={kind}
+            style={{ color: hueColor(hue) }}
+          >
+            {part(i)}
+          </g>
+        ),
+    )
   return (
     <svg
       className="drawing cause-drawing"
@@ -58,39 +81,51 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
           </g>
         )
       })}
-      {bars.map(
-        (bar, i) =>
-          isPast(bar.from) && <Bar key={`${bar.lane} ${bar.from?.seq} ${bar.kind}`} bar={bar} {...layout.bars[i]} />,
-      )}
+      {barsWith((i) => (
+        <rect {...layout.bars[i]?.box} rx={7} />
+      ))}
       {regionsOf('outline')}
+      {barsWith((i) => (
+        <Words label={layout.bars[i]?.label} />
+      ))}
       {arrows.map(
         (arrow, i) =>
           isPast(arrow.fate === 'arrived' ? arrow.ended : arrow.sent) && (
-            <Arrow key={arrow.messages[0]} {...{ arrow, sheet }} {...layout.arrows[i]} />
+            <Arrow key={arrow.messages[0]} arrow={arrow} {...layout.arrows[i]} />
           ),
       )}
-      {marks.map((mark, i) => {
-        const { x, y } = sheet.point(sheet.along(mark.when), sheet.across(mark.lane))
-        return (
+      {marks.map(
+        (mark, i) =>
           isPast(mark.when) && (
-            <g
-              key={`${x} ${y}`}
-              className="cause-mark"
-              style={{ color: colourOf(mark.verdict, 'var(--ink)') }}
-              onClick={onSeek && (() => onSeek(mark.when))}
-            >
-              <title>{formatInstant(mark.when.at)}</title>
-              <circle cx={x} cy={y} r={mark.step === null ? HALF / 2 : HALF + 0.5} />
-              <text className="cause-number" x={x} y={y + 5}>
-                {mark.step}
-              </text>
-              <Words label={layout.marks[i]} hasGround={sheet.grid.isUpright} />
-            </g>
-          )
-        )
-      })}
+            <Mark key={`${mark.lane} ${mark.when.seq}`} {...{ mark, sheet, onSeek }} label={layout.marks[i]} />
+          ),
+      )}
       {!sheet.grid.isUpright && <Times layout={layout} />}
     </svg>
+  )
+}
+
+interface MarkProps extends Pick<DrawingProps, 'onSeek'> {
+  mark: CauseMark
+  sheet: Sheet
+  label: Label | null | undefined
+}
+
+function Mark({ mark: { when, lane, step, verdict }, sheet, label, onSeek }: MarkProps) {
+  const { x, y } = sheet.point(sheet.along(when), sheet.across(lane))
+  return (
+    <g
+      className="cause-mark"
+      style={{ color: colourOf(verdict, 'var(--ink)') }}
+      onClick={onSeek && (() => onSeek(when))}
+    >
+      <title>{formatInstant(when.at)}</title>
+      <circle cx={x} cy={y} r={step === null ? HALF / 2 : HALF + 0.5} />
+      <text className="cause-number" x={x} y={y + 5}>
+        {step}
+      </text>
+      <Words label={label} hasGround />
+    </g>
   )
 }
 
@@ -154,26 +189,7 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
   )
 }
 
-function Bar({ bar, box, label }: { bar: CauseBar; box?: Box; label?: Label | null }) {
-  return (
-    <g className="cause-bar" data-kind={bar.kind} style={{ color: hueColor(bar.hue) }}>
-      <rect {...box} rx={7} />
-      <Words label={label} />
-    </g>
-  )
-}
-
-function Arrow({
-  arrow,
-  sheet,
-  line,
-  label,
-}: {
-  arrow: CauseArrow
-  sheet: Sheet
-  line?: Segment
-  label?: Label | null
-}) {
+function Arrow({ arrow, line, label }: { arrow: CauseArrow; line?: Segment; label?: Label | null }) {
   if (line === undefined) return null
   const [a, b] = line
   const { fate, verdict, hue } = arrow
@@ -188,7 +204,7 @@ function Arrow({
         {!isLost && <path className="cause-head" d="M0 0L-11 -5v10z" />}
       </g>
       {isLost && <path className="cause-cross" d={`M${b.x - 5.5} ${b.y - 5.5}l11 11m0 -11l-11 11`} />}
-      <Words label={label} hasGround={sheet.grid.isUpright} />
+      <Words label={label} hasGround />
     </g>
   )
 }

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo, useRef } from 'react'
 import type { CauseDiagram, Instant } from '../../contract/cause/diagram.ts'
+import { scrollable } from '../controls/scrollable.ts'
 import { textWidth, useFontLoaded } from '../stage/text/measure.ts'
 import { useSize } from '../use-size.ts'
 import { CauseDrawing } from './CauseDrawing.tsx'
@@ -18,7 +19,7 @@ interface FigureProps {
 }
 
 /** In less width, time runs down. */
-const LEAST_WIDTH = 560
+const LEAST_WIDTH = 700
 /** A large screen enlarges the drawing, so that it stays at least this large in its own units. */
 const FULL = { width: 1180, height: 400 }
 
@@ -45,8 +46,8 @@ export function CauseFigure({ diagram, heading, scale = 1, steps, onSeek }: Figu
       aria-label={diagram.question}
       data-upright={drawing?.layout.sheet.grid.isUpright || undefined}
     >
-      {heading ?? <h3>{diagram.question}</h3>}
-      <div className="cause-body" tabIndex={0} role="group" aria-label="The diagram and its steps">
+      {heading ?? <figcaption className="cause-question">{diagram.question}</figcaption>}
+      <div className="cause-body" ref={scrollable}>
         <div ref={room} className="cause-room">
           {drawing && <CauseDrawing {...drawing} {...{ until, onSeek }} />}
         </div>

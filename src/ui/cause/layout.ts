@@ -9,6 +9,8 @@ export interface Room {
   height: number
   isUpright: boolean
   measure: Measure
+  /** Labels may lie on bars, where those have no words. A phone has no other room for them. */
+  mayCoverBars?: boolean
 }
 
 /** A diagram with positions. Its lists match those of the diagram. It is larger than its room if its labels need that. */
@@ -49,7 +51,7 @@ export function layOut(diagram: CauseDiagram, room: Room): Layout {
   let best = latest
   for (let tries = 1; tries < MOST_TRIES && best.crowded.length > 0; tries++) {
     needs.push(...latest.crowded)
-    latest = attempt(diagram, room, axis, axis.inOrder(length, needs))
+    latest = attempt(diagram, { ...room, mayCoverBars: tries > MOST_TRIES / 3 }, axis, axis.inOrder(length, needs))
     if (latest.crowded.length < best.crowded.length) best = latest
   }
   return best
@@ -96,11 +98,11 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: r
     width,
     height,
     isToScale: false,
-    ...placeAll(sheet, sheet.box(head - 4, length, 0, usable), room.measure),
+    ...placeAll(sheet, sheet.box(head - 4, length, 0, usable), room),
   }
 }
 
-function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
+function placeAll(sheet: Sheet, frame: Box, { measure, mayCoverBars }: Room) {
   const { diagram, grid } = sheet
   const { axis, columns } = grid
   const places = new LabelPlaces(frame)
@@ -139,8 +141,10 @@ function placeAll(sheet: Sheet, frame: Box, measure: Measure) {
     const box = sheet.box(...sheet.ends(bar), sheet.across(bar.lane) - HALF, sheet.across(bar.lane) + HALF)
     return { box, label: place(bar.label, () => choices.bar(bar), axis.span(bar)) }
   })
-  // A phone has no room beside the bars.
-  for (const { box } of bars) grid.isUpright ? places.avoid(box, 5) : places.take(box)
+  for (const { box } of bars) {
+    if (grid.isUpright || mayCoverBars) places.avoid(box, grid.isUpright ? 5 : 30)
+    else places.take(box)
+  }
   const whole = sheet.ends({ from: null, to: null })
   for (const across of grid.lanes) places.avoid(sheet.box(...whole, across - 1, across + 1), grid.isUpright ? 1 : 6)
   for (const wall of diagram.walls)

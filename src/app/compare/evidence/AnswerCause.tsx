@@ -50,7 +50,7 @@ function useDiagram({ at, of }: Cause): CauseDiagram | null | undefined {
   // The engine has the run.
   useEffect(() => {
     let isWanted = true
-    const subject = { type: 'moment', at: at ?? useStore.getState().frame?.moment.at ?? 0, process: of } as const
+    const subject = { type: 'moment', at: at ?? useStore.getState().frame?.moment.at ?? 0, of } as const
     const asked = client.ask({ type: 'why', subject, keepsIds: keepsIds() })
     void tracked(
       asked.then((answer) => isWanted && setDiagram(answer.type === 'why' ? answer.explanation.diagram : null)),

@@ -1,8 +1,7 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import { withFullStop } from '../../../contract/situation/sentences.ts'
 import { saysOf, sentenceOf } from '../../../contract/what-if/sentences.ts'
-import type { Subject } from '../../../contract/narration/explain.ts'
 import { actions } from '../../core/actions.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { useStore } from '../../core/store.ts'
@@ -10,10 +9,11 @@ import { useLeading } from '../../frame/caption/beat.ts'
 import { TwoStages } from '../../frame/stage/TwoStages.tsx'
 import { PopoverButton } from '../../play/survey/PopoverButton.tsx'
 import { Arrived } from '../Arrived.tsx'
-import { compareCursor, explainSide } from '../compare-controller.ts'
+import { compareCursor } from '../compare-controller.ts'
 import { useCompare } from '../compare-state.ts'
 import { useCompareKeys } from '../use-compare-keys.ts'
 import { goOnFrom } from './open-twins.ts'
+import { TwinCauses, useTwinCauses, Why } from './TwinCauses.tsx'
 import { TwinDock } from './TwinDock.tsx'
 import { capitalized, luckText, MARKS, resultsOf, toneOf } from './words.ts'
 import '../../play/survey/survey.css'
@@ -62,7 +62,9 @@ function Stages({ isCovered }: { isCovered: boolean }) {
   const playing = useCompare((s) => s.playing)
   const lab = useStore((s) => s.lab)
   const speed = useStore((s) => s.speed)
+  const causes = useTwinCauses()
   if (runs === null || lab === null) return null
+  if (causes !== null && !isCovered) return <TwinCauses causes={causes} names={[runs[0].name, runs[1].name]} />
   return (
     <TwoStages
       {...{ runs, lab, playing, speed }}
@@ -97,7 +99,6 @@ function Result({ side }: { side: 0 | 1 }) {
   })
   if (verdict === null) return null
   const tone = toneOf(verdict, side, luck)
-  const subject = results.find((one) => one.subject)?.subject
   return (
     <div className="what-if-result">
       <span data-fared={tone}>
@@ -109,17 +110,11 @@ function Result({ side }: { side: 0 | 1 }) {
       {earlier && <small>Shown earlier, at {earlier}. </small>}
       <div data-picture="none">
         <PopoverButton title="Why?" text="Why?" className="link-button">
-          {() => <Why {...{ side, subject }} />}
+          {() => <Why side={side} />}
         </PopoverButton>
       </div>
     </div>
   )
-}
-
-function Why({ side, subject }: { side: 0 | 1; subject: Subject | undefined }) {
-  const [sentences, setSentences] = useState<readonly string[]>(['Looking for it in the run …'])
-  useEffect(() => void explainSide(side, subject).then(setSentences), [side, subject])
-  return <p aria-live="polite">{sentences.join(' ')}</p>
 }
 
 const openChart = () => willOpen(import('./luck-chart.ts').then(({ openLuckChart }) => openLuckChart()))

@@ -18,12 +18,15 @@ interface WhyDiagramProps {
 
 /** A hall's type is this much larger. */
 const HALL = 1.3
+const PHONE = 640
 
 /** The answer to *Why?* as a diagram, in place of the stage. Escape closes it and restores focus. */
 export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   const isLarge = useStore((s) => s.size === 'projector' || s.presenting !== null)
+  // A lesson's words stay in sight.
+  const fillsScreen = useStore((s) => innerWidth <= PHONE && s.scenario?.playback.isLocked !== true)
   const steps = useStepsShown(diagram.steps.length)
   // The covered stage must not take the focus or be read out.
   useEffect(() => {
@@ -32,7 +35,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
     const covered = [...stage.children].filter((child) => child !== dialog.current)
     for (const child of covered) child.toggleAttribute('data-covered', true)
     return () => covered.forEach((child) => child.toggleAttribute('data-covered', false))
-  }, [stage])
+  }, [stage, fillsScreen])
   const leave = (how: () => void) => {
     flushSync(how)
     if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
@@ -41,7 +44,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
   const heading = (
     <header>
       <div role="group" aria-label="The reason">
-        <h3>{diagram.question}</h3>
+        <h2 className="cause-question">{diagram.question}</h2>
         {paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
       </div>
       <div data-picture="none">
@@ -75,7 +78,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
         onSeek={({ at }) => leave(() => leaveWhyAt(at))}
       />
     </dialog>,
-    stage,
+    fillsScreen ? document.body : stage,
   )
 }
 

@@ -54,7 +54,9 @@ export function assemble(timeline: Timeline, recording: Recording, draft: Draft)
   return {
     question,
     lanes,
-    arrows: arrowsBetween(draft, groups).map((arrow) => parts.arrow(arrow, walls, recording.instantOf(last))),
+    arrows: joinAtWalls(
+      arrowsBetween(draft, groups).map((arrow) => parts.arrow(arrow, walls, recording.instantOf(last))),
+    ),
     bars: groups.flatMap(([id], lane) => parts.bars(id, lane)),
     marks,
     regions: parts.regions(),
@@ -63,6 +65,21 @@ export function assemble(timeline: Timeline, recording: Recording, draft: Draft)
     isToScale: draft.isToScale,
     footnote: footnote.filter(Boolean).join(' '),
   }
+}
+
+/** A broadcast that ends at a cut is one arrow, whoever it was for. */
+function joinAtWalls(arrows: readonly CauseArrow[]): CauseArrow[] {
+  const keyOf = ({ fate, from, to, sent, label }: CauseArrow, i: number) =>
+    fate === 'cut' ? `${from} ${to > from} ${sent.seq} ${label}` : i
+  const keys = arrows.map(keyOf)
+  return arrows.flatMap((arrow, i) => {
+    const same = arrows.filter((_, n) => keys[n] === keys[i])
+    if (same[0] !== arrow) return []
+    const messages = same.flatMap((one) => one.messages)
+    return same.length === 1
+      ? arrow
+      : { ...arrow, messages, label: `${arrow.label.replace(/ ×\d+$/, '')} ×${messages.length}` }
+  })
 }
 
 function nameOf(ids: Group): string {

@@ -40,6 +40,8 @@ export class Draft implements CauseSketch<LabTypes> {
   holding: (world: World<LabTypes>, process: ProcessId) => Holding | null = () => null
   hue: number | null = null
   isToScale = false
+  /** The lanes of a twin's diagram, in their order. */
+  model: readonly ProcessId[] = []
 
   ask(question: string): void {
     this.question = question
@@ -127,6 +129,11 @@ export class Draft implements CauseSketch<LabTypes> {
     const time = to.at - from.at
     const unit = time >= SECOND ? 100 * MS : time >= MS ? MS : 1
     return formatDuration(Math.round(time / unit) * unit)
+  }
+
+  imitate(lanes: readonly ProcessId[]): void {
+    this.model = lanes
+    this.show(...lanes)
   }
 
   /** Every event that has a place in the diagram. */

@@ -2,21 +2,27 @@ import type { Micros } from '../../../base/units.ts'
 import type { CauseDiagram } from '../../../contract/cause/diagram.ts'
 import type { Inquiry } from '../../../contract/cause/sketch.ts'
 import type { Explainer, Subject } from '../../../contract/narration/explain.ts'
-import type { LabTypes } from '../../../kernel/types.ts'
+import type { LabTypes, ProcessId } from '../../../kernel/types.ts'
 import type { AnyEvent } from '../../messages.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
 import { assemble } from './assemble.ts'
 import { Draft } from './draft.ts'
 import { Recording } from './recording.ts'
 
-/** The diagram of a subject's cause. Null if the lab has none for it. */
-export function drawCause(timeline: Timeline, explainer: Explainer<LabTypes>, subject: Subject): CauseDiagram | null {
+/** The diagram of a subject's cause. Null if the lab has none for it. `lanes` are those of a twin's diagram. */
+export function drawCause(
+  timeline: Timeline,
+  explainer: Explainer<LabTypes>,
+  subject: Subject,
+  lanes: readonly ProcessId[] = [],
+): CauseDiagram | null {
   if (explainer.draw === undefined) return null
   const trace = new Recording(timeline, timeOf(timeline, subject), subject.type === 'moment' ? subject.at : Infinity)
   const focus = trace.isEmpty ? null : focusOf(trace, subject)
   if (focus === null) return null
   const sketch = new Draft()
   explainer.draw({ trace, sketch, event: null, request: null, process: null, item: null, ...focus })
+  sketch.imitate(lanes.filter((id) => trace.world.has(id)))
   return assemble(timeline, trace, sketch)
 }
 
@@ -42,7 +48,7 @@ function focusOf(trace: Recording, subject: Subject): Focus | null {
     case 'process':
       return { process: subject.process }
     case 'moment':
-      return subject.process === undefined ? latestIn(trace) : { process: subject.process }
+      return subject.of === undefined ? latestIn(trace) : { process: subject.of }
     case 'item':
       return { process: subject.process, item: subject.name }
     case 'operation': {

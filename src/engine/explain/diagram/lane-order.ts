@@ -32,8 +32,10 @@ function costOf(order: readonly Group[], cast: Cast): number {
     return lanes.length === 0 ? 0 : 5 * (Math.max(...lanes) - Math.min(...lanes) + 1 - lanes.length)
   })
   const people = order.map(([id], lane) => (isPerson(id) && lane > 0 ? (lane < order.length - 1 ? 5 : 0.5) : 0))
+  const model = draft.model.map(laneOf).filter((lane) => lane >= 0)
+  const swaps = 20 * model.filter((lane, i) => lane < (model[i - 1] ?? 0)).length
   const walls = wallsOf(order, cast).length > 0 ? -12 : 0
-  return [...crossings, ...gaps, ...people, walls].reduce((sum, cost) => sum + cost, 0)
+  return [...crossings, ...gaps, ...people, swaps, walls].reduce((sum, cost) => sum + cost, 0)
 }
 
 /** The times during which no server on one side of a gap between lanes reaches one on the other side. */

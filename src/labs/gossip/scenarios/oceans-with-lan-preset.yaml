@@ -5,6 +5,7 @@ about: memberlist’s LAN settings run on a network with high latency and 2% pac
 keywords: [flapping, high latency, WAN, across regions, no acks received, probe timeout, false positive, nodes marked failed then rejoin, randomly up and down, DefaultLANConfig, round-trip time]
 question: Why do healthy servers keep being suspected on a slow network?
 conclusion: The timeouts are too short for the network, so late answers look like crashes. After 3 false alarms in 30 s, g6 is the next suspect. With longer timeouts there were none.
+cause: { at: 29454ms, shown: true }
 stage: { show: [totals], hide: [record, pings] }
 evidence:
   - label: Waiting 3 s for an answer (WAN)

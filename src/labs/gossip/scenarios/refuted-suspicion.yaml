@@ -5,6 +5,7 @@ about: SWIM suspects a silent server before it declares it dead. A server that p
 keywords: [refuting a suspect message, GC pause, suspicion timeout, briefly unresponsive, suspect becomes alive again, increment incarnation, temporary hiccup]
 question: Is a server declared dead if it freezes for three seconds?
 conclusion: No, not if it answers within the 4 s that a suspect gets here. All suspected g3, but it woke in time and announced that it is alive.
+cause: { shown: true }
 stage: { hide: [record, rule] }
 evidence:
   - { label: "Frozen: suspected, with time left", at: 4990ms, stage: { hide: [beliefs, probes] } }

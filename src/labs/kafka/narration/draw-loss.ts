@@ -36,8 +36,7 @@ export function drawLoss({ trace, sketch, request }: Inquiry<Kafka>): void {
   })
   sketch.arrow(sent, `${text}, acks=${sent.message.acks}`, { hue: HUES.record })
   sketch.arrow(reply, 'ok', { verdict: 'fine' })
-  const copies = trace.trips('FetchReply').filter(({ to, message }) => to === leader && message.records.some(isIt))
-  const [copy] = copies
+  const copy = trace.trips('FetchReply').find(({ to, message }) => to === leader && message.records.some(isIt))
   sketch.arrow(copy, copy?.fate === 'arrived' && copy.arrival > led.seq ? 'copy, too late' : 'copy', {
     hue: HUES.record,
   })

@@ -4,6 +4,7 @@ lab: raft
 title: One cable breaks
 question: What if the cable between two of three data centres breaks?
 conclusion: Writes go on, but only those that can reach the leader. Its majority now needs the far site. Pre-vote keeps the servers behind the break from unseating it.
+cause: { of: c1 }
 evidence:
   - { label: "Before: Ada waits 27 ms", at: 278ms }
   - { label: "After: Ada waits 93 ms, and Ben gives up", at: 4454ms }

@@ -4,6 +4,7 @@ lab: raft
 title: A crashed server counts, a removed one does not
 question: Does a crashed server still count towards the size of the majority?
 conclusion: Yes, until it is removed. Two running servers are no majority of five members. Once n4 and n5 are removed, the same two are a majority of three.
+cause: { of: c1, at: 785ms }
 evidence:
   - { label: "Only crashed: 2 of 5 members are up", at: 800ms }
   - { label: "n4 and n5 removed: 2 of 3 are up", at: 1240ms }

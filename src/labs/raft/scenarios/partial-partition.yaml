@@ -4,6 +4,7 @@ lab: raft
 title: A link is down between two of three
 question: What if only the link between the leader and one follower fails?
 conclusion: Without pre-vote, the two unseat each other until a server that reaches both wins. With pre-vote, n3 does not support n2, so n1 stays the leader.
+cause: { of: n2, at: 513ms }
 evidence:
   - { label: "Without pre-vote: four more elections", at: 1300ms }
   - label: "With pre-vote: still term 1"

@@ -4,6 +4,7 @@ lab: raft
 title: A server that rejoins, with pre-vote
 question: Does asking first (pre-vote) stop a returning server from unseating the leader?
 conclusion: Yes, a server starts no election unless a majority says that it could win. So n2 returns in term 1 and disturbs nobody. Without pre-vote, its higher term unseats n1.
+cause: { of: n2, at: 1732ms }
 evidence:
   - label: "Without pre-vote: n2 unseats n1"
     at: 1790ms

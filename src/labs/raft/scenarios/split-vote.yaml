@@ -4,6 +4,7 @@ lab: raft
 title: Split vote
 question: What if two servers start an election at the same moment?
 conclusion: The vote can split, and then they try again after a random wait. In term 1, each has only its own vote. Then n1’s timer runs out first, and it wins term 2.
+cause: { of: n2, at: 190ms, shown: true }
 evidence:
   - { label: "Term 1: each votes for itself", at: 160ms, stage: { show: [ballots] } }
   - { label: "Term 2: n1 asks first, and wins", at: 345ms, stage: { show: [ballots] } }

@@ -4,6 +4,7 @@ lab: ring
 title: Quorums that overlap, and quorums that do not
 question: Why must read and write quorums overlap (R + W > N)?
 conclusion: Then every read of a strict quorum hears from a server that confirmed the write. With R = W = 2 of N = 3, that server is n2, so Cleo gets 6. With R = W = 1, she got nothing.
+cause: { of: c3, at: 220ms }
 evidence:
   - { label: "R = W = 1: the read misses the write", at: 220ms, stage: { hide: [settings, replies] } }
   - { label: "R = W = 2: they overlap at n2", at: 1895ms, stage: { hide: [settings, replies] } }

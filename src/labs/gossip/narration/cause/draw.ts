@@ -25,6 +25,10 @@ export function draw(inquiry: Inquiry<Gossip>): void {
   )
   const turns = later.filter(({ note, process: id }) => note.type !== 'suspects' || note.by === id)
   const victim = trace.events('crashed', 'paused', 'stalled').find(({ seq }) => seq > since)?.process
+  const rumour = trace.notes('tells').at(-1)?.note.rumour
+  const isLacking = (id: ProcessId) => isLive(trace.world, id) && !trace.world.state(id)?.rumours.has(rumour ?? '')
+  const isAtStake = later.some(({ note }) => note.type === 'hears') || trace.world.ids('server').some(isLacking)
+  if (rumour !== undefined && isAtStake && !asked && !victim) return drawNews(inquiry, rumour)
   const last = asked ?? turns.findLast(({ note }) => 'node' in note && note.node === victim) ?? turns.at(-1)
   if (last !== undefined) drawNote({ ...inquiry, event: null }, last)
 }

@@ -25,6 +25,9 @@ export function draw(inquiry: Inquiry<Raft>): void {
   }
   const campaign = process === null ? campaignOf(inquiry, event) : campaignOfServer(inquiry, process)
   if (campaign !== undefined) return drawElection(inquiry, campaign)
+  const since = event?.seq ?? lastCommand(inquiry)
+  const deposed = trace.notes('steppedDown').findLast(({ seq, note }) => seq > since && note.was === 'leader')
+  if (deposed !== undefined && process === null && event?.type !== 'noted') return draw({ ...inquiry, event: deposed })
   const proposed = trace.notes('configProposed').at(-1)
   if (proposed !== undefined && proposed.seq > lastCommand(inquiry) && process === null)
     drawEntry(inquiry, proposed.note.index)

@@ -1,4 +1,6 @@
 import {
+  type Trip,
+  capitalize,
   verb,
   type Event,
   type Holding,
@@ -65,7 +67,7 @@ function sizeOf({ trace }: Inquiry<Raft>, { candidate, begun }: Campaign): numbe
 }
 
 function drawBallot(
-  { sketch }: Inquiry<Raft>,
+  { trace, sketch }: Inquiry<Raft>,
   { isPre, term, candidate }: Campaign,
   ballot: Ballot,
   isLate = false,
@@ -74,6 +76,12 @@ function drawBallot(
   const hue = isPre ? null : termHue(term)
   sketch.arrow(request, isPre ? 'would you vote?' : 'vote for me?', { hue })
   if (refusal === undefined) return sketch.arrow(reply, isLate ? 'yes, too late' : 'yes', { hue })
+  const { votedFor } = refusal.note
+  // A rival that voted for itself has asked this candidate in turn.
+  const isRival = ({ from, to, message }: Trip<Raft, 'RequestVote'>) =>
+    from === votedFor && to === (votedFor === request.to ? candidate : request.to) && message.term === term
+  if (refusal.note.why === 'alreadyVoted')
+    sketch.arrow(trace.trips('RequestVote').find(isRival), 'vote for me?', { hue })
   const why = refusalText(refusal, candidate)
   if (reply === undefined) sketch.mark(refusal, `ignores it: ${why}`)
   else sketch.arrow(reply, `no, ${why}`)
@@ -109,7 +117,7 @@ function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, ballots: readon
   const late = open
     .filter((one) => !asleep.includes(one))
     .toSorted((a, b) => Number(!a.reply || !!a.refusal) - Number(!b.reply || !!b.refusal))
-  const drawn = [...late.slice(0, 1), ...lost, ...asleep, ...answered]
+  const drawn = [...late.slice(0, over === null ? Infinity : 1), ...lost, ...asleep, ...answered]
   for (const ballot of drawn) drawBallot(inquiry, campaign, ballot, late.includes(ballot) && over !== null)
   const ends = drawn.map(({ request, reply }) => (reply ?? request).end ?? trace.end).filter(({ seq }) => seq <= until)
   const last = (open.length > 0 && over) || ends.reduce((a: Event<Raft>, b) => (b.seq > a.seq ? b : a), begun)
@@ -132,11 +140,11 @@ function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, ballots: readon
   const votes = 1 + answered.filter(({ refusal }) => !refusal).length
   const count = `${votes} of ${size} ${isPre ? 'pre-votes' : 'votes'}`
   const needs = votes < majorityOf(size) ? `, and needs ${majorityOf(size)}` : ''
-  const reason = reasons.length === 0 ? '' : `${reasons.join(', and ').replace(/^the|^some/, (word) => (word === 'the' ? 'The' : 'Some'))}. `
+  const reason = reasons.length === 0 ? '' : `${reasons.join(', and ').replace(/^the|^some/, capitalize)}. `
   sketch.mark(begun, isPre ? 'asks again' : `tries term ${term}`)
   if (late.length > 0 && isTimedOut(campaign))
     sketch.wait(candidate, begun, last, `waits ${sketch.between(begun, last)}`)
-  sketch.mark(last, needs === '' ? count : `only ${count}`, {
+  sketch.mark(last, needs === '' || (over === null && late.length > 0) ? count : `only ${count}`, {
     on: candidate,
     tell: `${reason}${who(candidate)} has ${count}${needs}.`,
   })
@@ -186,11 +194,11 @@ function drawDoubleWin(inquiry: Inquiry<Raft>, both: readonly [Campaign, Campaig
   if (!first?.won || !second?.won) return
   const { term } = first
   sketch.ask(`Why do two servers lead term ${term}?`)
-  const twice = second.won.note.votes.filter((id) => first.won?.note.votes.includes(id))
+  const twice = second.won.note.votes.find((id) => first.won?.note.votes.includes(id))
   drawWin(inquiry, first)
   drawWin(inquiry, second, ' too')
   sketch.mark(second.won, `also wins term ${term}`, { verdict: 'broken' })
-  const vote = trace.notes('voted').findLast(({ process, note }) => process === twice[0] && note.term === term)
+  const vote = trace.notes('voted').findLast(({ process, note }) => process === twice && note.term === term)
   if (vote === undefined) return
   const hasRestarted = trace
     .events('started')

@@ -86,8 +86,8 @@ export function drawUnserved(inquiry: Inquiry<Raft>, request: Requested<Raft>, t
       (trip, i) => asked.findIndex(({ from, to }) => from === trip.from && to === trip.to) === i,
     )
     for (const trip of firsts) sketch.arrow(trip, trip.from === client ? text : 'passes it on')
-    const hints = repliesTo(trace, request).filter(({ from }) => from === reached?.to)
-    sketch.arrow(hints[0], 'not the leader')
+    const hint = repliesTo(trace, request).find(({ from }) => from === reached?.to)
+    sketch.arrow(hint, 'not the leader')
     const stopped = firsts.find(isStopped)?.to
     const why = sketch.obstacle(firsts) || (stopped ? `${who(stopped)} is ${world.status(stopped)}` : 'no server leads')
     sketch.mark(first.sent, '', { tell: `${who(client)} sends “${text}”, but ${why}.` })

@@ -79,9 +79,10 @@ export function drawWrite(inquiry: Inquiry<Raft>, request: Requested<Raft>): voi
       : `Why is ${text} not saved${completed ? '' : ' yet'}?`,
   )
   const obstacle = reply ? sketch.obstacle(reply) : ''
+  const lateness = reply && completed ? 'The answer comes too late. ' : ''
   const fate = completed === null ? 'still waits' : 'gives up. The write may still take effect'
   const end = completed ?? trace.end
-  const tell = `${obstacle === '' ? '' : `The answer is lost, because ${obstacle}. `}${who(client)} ${fate}.`
+  const tell = `${obstacle === '' ? lateness : `The answer is lost, because ${obstacle}. `}${who(client)} ${fate}.`
   sketch.mark(end.seq < stop.seq ? stop : end, completed === null ? 'still waits' : 'no answer', { on: client, tell })
 }
 
@@ -177,6 +178,18 @@ function drawLoss(
   const wipe = trace.events('wiped').findLast(({ seq }) => seq > event.seq && seq < won.seq)
   if (wipe !== undefined)
     sketch.mark(wipe, 'disk wiped', { tell: `${who(wipe.process)} loses its disk, and its copy with it.` })
+  const hadIt = (id: ProcessId, seq: number) => {
+    const crash = trace.events('crashed').findLast((one) => one.process === id && one.seq < seq && one.seq > event.seq)
+    const before = crash?.unsynced === 0 ? trace.event(trace.trigger(crash).seq - 1) : null
+    return before !== null && has(trace.worldAfter(before), id, entry)
+  }
+  const emptied = trace
+    .events('started')
+    .find((one) => one.seq < won.seq && hadIt(one.process, one.seq) && !has(trace.worldAfter(one), one.process, entry))
+  if (emptied !== undefined && wipe === undefined)
+    sketch.mark(emptied, `restarts without ${text}`, {
+      tell: `${who(emptied.process)} restarts, and ${text} is no longer on its disk.`,
+    })
   const by = voters.length === 0 ? '' : `, with votes from ${names(voters)}`
   sketch.mark(won, `wins term ${term}`, {
     tell: `${who(candidate)} does not have ${text}, and wins term ${term}${by}.`,

@@ -162,11 +162,11 @@ function drawReadAfterWrite(inquiry: Inquiry<Ring>, read: Exchange): void {
     { hasClient: hasClient || (earlier === undefined && hasRoom(all, [request.client])) },
     written,
   )
-  const both = quorum.filter((id) => write?.quorum.includes(id))
-  if (write && both[0] !== undefined && request.wrong === null && read.begun && write.sent.some(isLost))
-    sketch.mark(read.answers.find(({ from }) => from === both[0])?.sent ?? read.begun, 'in both', {
-      on: both[0],
-      tell: `${who(both[0])} confirmed the write and answers the read, so the read finds it.`,
+  const both = quorum.find((id) => write?.quorum.includes(id))
+  if (write && both !== undefined && request.wrong === null && read.begun && write.sent.some(isLost))
+    sketch.mark(read.answers.find(({ from }) => from === both)?.sent ?? read.begun, 'in both', {
+      on: both,
+      tell: `${who(both)} confirmed the write and answers the read, so the read finds it.`,
     })
   const [catchUp] = write ? quorum.flatMap((id) => catchUpOf(inquiry, write, id) ?? []) : []
   if (catchUp === undefined) return
@@ -185,7 +185,8 @@ function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
   const { client, completed } = request
   const until = reply?.sent ?? completed ?? trace.end
   const world = trace.worldAfter(until)
-  const trips = [...asked, ...sent, ...answers, ...(reply ? [reply] : [])]
+  const hasSucceeded = reply !== null && reply.message.type !== 'Refusal'
+  const trips = hasSucceeded ? [reply] : [...asked, ...sent, ...answers, ...(reply ? [reply] : [])]
   const asleep = [...new Set(trips.map(({ to }) => to))].filter((id) => /paused|stalled/.test(world.status(id)))
   const crashed =
     coordinator !== null && reply === null && world.status(coordinator) === 'down'
@@ -211,13 +212,7 @@ function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
         ? `${who(client)}’s request fails.`
         : `${who(client)} gets no confirmation, although the write may stay on some servers.`
   sketch.mark(event, label, { on, tell: ending })
-  if (
-    sent.length === 0 ||
-    coordinator === null ||
-    begun === null ||
-    reply?.message.type === 'PutReply' ||
-    reply?.message.type === 'GetReply'
-  )
+  if (sent.length === 0 || coordinator === null || begun === null || hasSucceeded)
     return sketch.mark(request.invoked, '', { tell: `${who(client)} asks ${who(asked[0]?.to ?? '')}, but ${reason}.` })
   for (const trip of sent) sketch.arrow(trip, isRead ? `${exchange.key}?` : 'copy', { hue: isRead ? null : HUES.write })
   for (const trip of answers) sketch.arrow(trip, isRead ? 'my value' : 'stored')

@@ -24,8 +24,8 @@ export const keyOf = ({ what }: Requested<Ring>): string | null => ('key' in wha
 export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>): Exchange {
   const isOwn = ({ message }: { message: { operation: string } }) => message.operation === request.id
   const asked = trace.trips('Get', 'Put').filter(isOwn)
-  const replies = trace.trips('GetReply', 'PutReply', 'Refusal').filter(isOwn)
-  const reply = (request.completed && trace.broughtBy(request.completed)) ?? replies[0] ?? null
+  const firstReply = trace.trips('GetReply', 'PutReply', 'Refusal').find(isOwn)
+  const reply = (request.completed && trace.broughtBy(request.completed)) ?? firstReply ?? null
   const arrivals = asked.filter(({ fate }) => fate === 'arrived')
   const wrote =
     trace

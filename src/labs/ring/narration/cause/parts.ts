@@ -62,6 +62,9 @@ export function quorumText({ trace }: Inquiry<Ring>, { begun, request }: Exchang
     : ` (W = ${levelOf(config, 'w') || acksNeeded(config)})`
 }
 
+/** The name of a consistency level is too long for a label. */
+const brief = (rule: string): string => (/\d/.test(rule) ? rule : '')
+
 /** How much of a request is drawn. Without its client, the coordinator's lane gets the client's marks. */
 export interface Detail {
   hasClient: boolean
@@ -105,7 +108,7 @@ export function drawWrite(inquiry: Inquiry<Ring>, write: Exchange, detail: Detai
   }
   if (begun === null || reply === null || quorum.length === 0) return
   const rule = quorumText(inquiry, write)
-  sketch.outline(quorum, begun, reply.sent, `confirmed${rule}`)
+  sketch.outline(quorum, begun, reply.sent, `confirmed${brief(rule)}`)
   const obstacle = sketch.obstacle(sent)
   const missed =
     obstacle === '' ? '' : ` ${sent.filter(isLost).length > 1 ? 'Copies are' : 'A copy is'} lost, because ${obstacle}.`
@@ -129,7 +132,7 @@ export function drawRead(inquiry: Inquiry<Ring>, read: Exchange, detail: Detail,
   }
   const rule = quorumText(inquiry, read)
   const value = values(outcome.values)
-  sketch.outline(quorum, begun, reply.sent, `answered${rule}`)
+  sketch.outline(quorum, begun, reply.sent, `answered${brief(rule)}`)
   const found =
     includes(outcome.versions, write) || write === undefined
       ? ''

@@ -86,8 +86,13 @@ const withTime = (words: Words, time = ''): Words => ({
   took: `after ${time}`,
 })
 
-const sourceOf = ({ outcome }: Receipt) =>
-  outcome.type === 'read' && { text: [`from ${listOf(whoAll(outcome.from), { max: 3 })}`, 'out of date'] }
+/** In the past tense, because a read repair may have replaced the value on the stage by now. */
+function sourceOf({ outcome }: Receipt) {
+  if (outcome.type !== 'read') return false
+  const servers = listOf(whoAll(outcome.from), { max: 3 })
+  const found = outcome.values.length === 0 ? 'nothing' : 'that'
+  return { text: [`${servers} had ${found} when asked`, `${servers} had ${found} then`, 'out of date'] }
+}
 
 /** Its bubble names no writer, because the missed value may be one that the page has prepared. */
 const isEmptyRead = ({ outcome }: Receipt): boolean => outcome.type === 'read' && outcome.values.length === 0
