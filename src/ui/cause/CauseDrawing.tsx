@@ -2,7 +2,7 @@ import type { ReactNode } from 'react'
 import { formatInstant } from '../../base/units.ts'
 import type {
   CauseArrow,
-  CauseBar,
+  CauseWall,
   CauseLane,
   CauseMark,
   CauseRegion,
@@ -68,19 +68,12 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
       {lanes.map((lane, i) => (
         <Lane key={lane.name} {...{ sheet, lane }} index={i} />
       ))}
-      {walls.map((wall, i) => {
-        const [a, b] = sheet.ends(wall).map((along) => sheet.point(along, sheet.gap(wall.after)))
-        return (
-          <g
-            key={`${wall.after} ${wall.from?.seq}`}
-            className="cause-wall"
-            visibility={isPast(wall.from) ? undefined : 'hidden'}
-          >
-            <path d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
-            <Words label={layout.walls[i]} hasGround />
-          </g>
-        )
-      })}
+      {walls.map(
+        (wall, i) =>
+          isPast(wall.from) && (
+            <Wall key={`${wall.after} ${wall.from?.seq}`} {...{ wall, sheet }} label={layout.walls[i]} />
+          ),
+      )}
       {barsWith((i) => (
         <rect {...layout.bars[i]?.box} rx={7} />
       ))}
@@ -102,6 +95,16 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
       )}
       {!sheet.grid.isUpright && <Times layout={layout} />}
     </svg>
+  )
+}
+
+function Wall({ wall, sheet, label }: { wall: CauseWall; sheet: Sheet; label: Label | null | undefined }) {
+  const [a, b] = sheet.ends(wall).map((along) => sheet.point(along, sheet.gap(wall.after)))
+  return (
+    <g className="cause-wall">
+      <path d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
+      <Words label={label} hasGround />
+    </g>
   )
 }
 

@@ -32,8 +32,8 @@ export interface Layout {
 const MOST_TRIES = 14
 /** What a crowded stretch gains with each try. */
 const WIDENING = 34
-/** A wide diagram is drawn smaller by up to this factor, and scrolls beyond it. */
-export const MOST_SHRINKING = 1.16
+/** A wide diagram is drawn smaller by up to this factor, which leaves its labels 13 px, and scrolls beyond it. */
+export const MOST_SHRINKING = 1.07
 
 /** Places everything. Stretches of time are widened until each label has room. */
 export function layOut(diagram: CauseDiagram, room: Room): Layout {

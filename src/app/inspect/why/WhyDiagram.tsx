@@ -26,7 +26,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
   const before = useRef<Element | null>(null)
   const isLarge = useStore((s) => s.size === 'projector' || s.presenting !== null)
   // A lesson's words stay in sight.
-  const fillsScreen = useStore((s) => innerWidth <= PHONE && s.scenario?.playback.isLocked !== true)
+  const [fillsScreen] = useState(() => innerWidth <= PHONE && !useStore.getState().scenario?.playback.isLocked)
   const steps = useStepsShown(diagram.steps.length)
   // The covered stage must not take the focus or be read out.
   useEffect(() => {
@@ -35,7 +35,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
     const covered = [...stage.children].filter((child) => child !== dialog.current)
     for (const child of covered) child.toggleAttribute('data-covered', true)
     return () => covered.forEach((child) => child.toggleAttribute('data-covered', false))
-  }, [stage, fillsScreen])
+  }, [stage])
   const leave = (how: () => void) => {
     flushSync(how)
     if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
