@@ -85,11 +85,18 @@ export class LabelPlaces {
   /** @param own The label's arrow. It should not lie as close to any other. */
   place(choices: readonly Choice[], own?: Segment): Label | null {
     const costs = choices
+      .map((one) => (one.isTurned ? one : { ...one, box: this.#pushedIn(one.box) }))
       .filter(({ box }) => this.#isFree(box))
       .map((one) => ({ ...one, cost: this.#costOf(one, own) }))
     const [best] = costs.toSorted((a, b) => a.cost - b.cost)
     if (best !== undefined) this.take(best.box)
     return best ?? null
+  }
+
+  /** A label beside an outer lane may reach over the edge of a phone. */
+  #pushedIn(box: Box): Box {
+    const { x, width } = this.#frame
+    return { ...box, x: Math.max(x + 2, Math.min(box.x, x + width - box.width - 2)) }
   }
 
   #isFree(box: Box): boolean {

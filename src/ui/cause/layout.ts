@@ -1,7 +1,7 @@
 import type { CauseDiagram, CauseRegion } from '../../contract/cause/diagram.ts'
 import { type Box, boxAround, type Choice, type Label, LabelPlaces, type Segment } from './label-places.ts'
 import { LabelChoices } from './labels.ts'
-import { FONT, HALF, HEAD_HEIGHT, markText, type Measure, Sheet } from './sheet.ts'
+import { FONT, type Grid, HALF, HEAD_HEIGHT, markText, type Measure, Sheet } from './sheet.ts'
 import { type Need, TimeAxis } from './time-axis.ts'
 
 export interface Room {
@@ -104,7 +104,7 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: r
 
 function placeAll(sheet: Sheet, frame: Box, { measure, mayCoverBars }: Room) {
   const { diagram, grid } = sheet
-  const { axis, columns } = grid
+  const { axis } = grid
   const places = new LabelPlaces(frame)
   const choices = new LabelChoices(sheet, measure)
   const crowded: Need[] = []
@@ -116,17 +116,7 @@ function placeAll(sheet: Sheet, frame: Box, { measure, mayCoverBars }: Room) {
   ): Label | null => {
     const label = text === '' ? null : places.place(all(), own)
     if (label !== null || text === '') return label
-    // Its neighbours may be in the way, so the gaps around it are widened too.
-    const around = { from: Math.max(0, span.from - 1), to: Math.min(axis.last, span.to + 1) }
-    const parts = [{ from: around.from, to: span.from }, span, { from: span.to, to: around.to }].filter(
-      ({ from, to }) => to > from,
-    )
-    const widened = parts.map(({ from, to }) => ({
-      from,
-      to,
-      length: (columns[to] ?? 0) - (columns[from] ?? 0) + WIDENING / parts.length,
-    }))
-    crowded.push(...widened)
+    crowded.push(...widenings(grid, span))
     return null
   }
   const lines = diagram.arrows.map((arrow) => ({ arrow, line: sheet.line(arrow) }))
@@ -137,11 +127,15 @@ function placeAll(sheet: Sheet, frame: Box, { measure, mayCoverBars }: Room) {
   for (const mark of diagram.marks) places.take(sheet.markBox(mark))
   const outlines = diagram.regions.flatMap((region) => (region.kind === 'outline' ? boxesOf(sheet, region) : []))
   for (const edge of outlines.flatMap(edgesOf)) places.avoid(edge, 12)
-  const bars = diagram.bars.map((bar) => {
-    const box = sheet.box(...sheet.ends(bar), sheet.across(bar.lane) - HALF, sheet.across(bar.lane) + HALF)
-    return { box, label: place(bar.label, () => choices.bar(bar), axis.span(bar)) }
-  })
-  for (const { box } of bars) {
+  const boxed = diagram.bars.map((bar) => ({
+    bar,
+    box: sheet.box(...sheet.ends(bar), sheet.across(bar.lane) - HALF, sheet.across(bar.lane) + HALF),
+  }))
+  const labelBars = () =>
+    boxed.map(({ bar, box }) => ({ box, label: place(bar.label, () => choices.bar(bar), axis.span(bar)) }))
+  // A bar can grow until its label has room, so on a crowded phone the other labels choose first.
+  const early = grid.isUpright && mayCoverBars ? null : labelBars()
+  for (const { box } of boxed) {
     if (grid.isUpright || mayCoverBars) places.avoid(box, grid.isUpright ? 5 : 30)
     else places.take(box)
   }
@@ -168,7 +162,21 @@ function placeAll(sheet: Sheet, frame: Box, { measure, mayCoverBars }: Room) {
     })),
   )
   const walls = diagram.walls.map((wall) => places.place(choices.wall(wall)))
+  const bars = early ?? labelBars()
   return { arrows, bars, marks, regions, walls, crowded }
+}
+
+function widenings({ axis, columns }: Grid, span: { from: number; to: number }): Need[] {
+  // Its neighbours may be in the way, so the gaps around it are widened too.
+  const around = { from: Math.max(0, span.from - 1), to: Math.min(axis.last, span.to + 1) }
+  const parts = [{ from: around.from, to: span.from }, span, { from: span.to, to: around.to }].filter(
+    ({ from, to }) => to > from,
+  )
+  return parts.map(({ from, to }) => ({
+    from,
+    to,
+    length: (columns[to] ?? 0) - (columns[from] ?? 0) + WIDENING / parts.length,
+  }))
 }
 
 const edgesOf = (box: Box): Box[] => [

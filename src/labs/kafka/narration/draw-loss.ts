@@ -50,7 +50,8 @@ export function drawLoss({ trace, sketch, request }: Inquiry<Kafka>): void {
     sketch.mark(crash, '', { tell: `${who(crash.process)} crashes${disk}.` })
   }
   sketch.mark(led, 'becomes the leader', { tell: `${who(leader)} becomes the leader, without ${text}.` })
-  const cut = trace.notes('cut').find(({ seq, note }) => seq > led.seq && note.records.some(isIt))
+  const cuts = trace.notes('cut').filter(({ seq, note }) => seq > led.seq && note.records.some(isIt))
+  const cut = cuts.find(({ process }) => process === reply.from) ?? cuts[0]
   const { verdict } = request
   if (cut === undefined) return sketch.mark(led, `leads: ${text} is lost`, { verdict })
   sketch.arrow(trace.broughtBy(cut), 'your log differs from mine', { hue: HUES.leader })
