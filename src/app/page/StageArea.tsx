@@ -38,6 +38,7 @@ export const StageArea = memo(function StageArea() {
   const watching = useStore(narratorOf) === 'cues'
   const isMarked = useStore(marksDamage)
   const showsStills = useShowsStills()
+  const showsCause = useStore((s) => s.scenario?.cause?.shown === true)
   const armed = useArmed()
   const racing = useStore(({ playing, speed, lab }) => playing && speed >= RACING * (lab?.engine.defaults.speed ?? 1))
   return (
@@ -63,7 +64,7 @@ export const StageArea = memo(function StageArea() {
         )}
       </div>
       {!showsStills && <SettingsStrip />}
-      {isMarked && !showsStills && <DamageMark />}
+      {isMarked && (!showsStills || showsCause) && <DamageMark />}
       <ServerPlace of="beat" />
     </main>
   )

@@ -16,11 +16,15 @@ interface AnswerCauseProps {
   children: ReactNode
 }
 
+/** On a phone's stage, the diagram's result would lie below the edge. There *Why?* opens it on the whole screen. */
+const LEAST_WIDTH = 760
+
 /** A scenario's answer, drawn as the diagram of its cause. */
 export function AnswerCause({ cause, stills, children }: AnswerCauseProps) {
   const diagram = useDiagram(cause)
   const [showsStage, setShowsStage] = useState(false)
   const isLarge = useStore((s) => s.size === 'projector' || s.presenting !== null)
+  if (innerWidth < LEAST_WIDTH) return children
   if (diagram === undefined) return <Loading />
   if (diagram === null) return children
   return (

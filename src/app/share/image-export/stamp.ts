@@ -10,7 +10,7 @@ import './stamp.css'
 export function damageOnPage(): string {
   const state = useStore.getState()
   // Each picture of an answer has its own.
-  if (document.querySelector('.stills, .answer-cause')) return ''
+  if (document.querySelector('.stills')) return ''
   if (state.mode.type !== 'comparison') return damageText(damageNow(state))
   const texts = (useSides.getState().sides ?? []).flatMap((side) => {
     const text = damageText(damageNow(side))
