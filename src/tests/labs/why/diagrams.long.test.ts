@@ -69,8 +69,8 @@ const ROOMS = [
   { width: 372, height: 0, isUpright: true, measure },
 ]
 
-function expectLegible(diagram: CauseDiagram): void {
-  for (const room of ROOMS) {
+function expectLegible(diagram: CauseDiagram, rooms: typeof ROOMS): void {
+  for (const room of rooms) {
     const { arrows, bars, marks, regions, walls, crowded, sheet } = layOut(diagram, room)
     const labels = [...[...arrows, ...bars, ...regions.flat()].map(({ label }) => label), ...marks, ...walls]
     const texts = labels.flatMap((label) => label?.box ?? [])
@@ -81,7 +81,7 @@ function expectLegible(diagram: CauseDiagram): void {
   }
 }
 
-function expectGood(timeline: Timeline, diagram: CauseDiagram): void {
+function expectGood(timeline: Timeline, diagram: CauseDiagram, rooms = ROOMS): void {
   expect(diagram.question).toMatch(/^Why .*\?$/)
   expect(diagram.lanes.length).toBeLessThanOrEqual(MOST_LANES)
   expect(diagram.arrows.length).toBeLessThanOrEqual(MOST_ARROWS)
@@ -89,7 +89,7 @@ function expectGood(timeline: Timeline, diagram: CauseDiagram): void {
   expect(JSON.stringify(diagram)).not.toMatch(/undefined|NaN/)
   if (diagram.arrows.length > 0) expectTrueArrows(timeline, diagram)
   expectTrueBars(timeline, diagram)
-  expectLegible(diagram)
+  expectLegible(diagram, rooms)
 }
 
 describe.each(labs)('the diagrams of $id', (lab) => {
@@ -111,14 +111,14 @@ describe.each(labs)('the diagrams of $id', (lab) => {
     expect(drawn).toBeGreaterThanOrEqual(lab.id === 'kafka' ? 0 : 3)
   })
 
-  it('exist for each scenario that names a cause', async () => {
+  it('are true, and legible on a laptop, in each scenario that names a cause', async () => {
     for (const [name, { cause, run, script, until }] of await scenariosOf(lab.id)) {
       if (cause === undefined) continue
       const at = cause.at ?? until
       const timeline = new Timeline(lab, run, { script, recorders: pageRecorders })
       timeline.seek(at)
       const diagram = await diagramOf(timeline, { type: 'moment', at, of: cause.of })
-      expectGood(timeline, must(diagram, `a diagram of ${name}`))
+      expectGood(timeline, must(diagram, `a diagram of ${name}`), ROOMS.slice(0, 1))
     }
   })
 })

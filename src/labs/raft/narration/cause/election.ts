@@ -46,7 +46,7 @@ export function drawElection(inquiry: Inquiry<Raft>, campaign: Campaign): void {
 }
 
 /** The votes that made a leader. */
-export function drawWin(inquiry: Inquiry<Raft>, campaign: Campaign, flaw = ''): void {
+function drawWin(inquiry: Inquiry<Raft>, campaign: Campaign, flaw = ''): void {
   const { trace, sketch } = inquiry
   const { candidate, term, won } = campaign
   if (won === null) return
