@@ -140,7 +140,7 @@ export interface LeaderClientOptions<T extends LabTypes, State> extends Exchange
   reply(from: ProcessId, message: T['message'], env: Env<T>): LeaderReply<T> | null
   timedOut(attempt: Attempt<T['operation']>): T['outcome']
   /** An outcome that ends the operation at a redirect. Null or omitted follows the redirect. */
-  redirected?(attempt: Attempt<T['operation']>, leader: ProcessId | null): T['outcome'] | null
+  redirected?(attempt: Attempt<T['operation']>, leader: ProcessId | null, message: T['message']): T['outcome'] | null
   onAnswer?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome']): void
   /** Called for every outcome, timeouts included. */
   onEnd?(self: State, attempt: Attempt<T['operation']>, outcome: T['outcome'], env: Env<T>): void
@@ -167,7 +167,7 @@ export function leaderClient<T extends LabTypes, State extends T['state'] & Lead
         options.onAnswer?.(self, current, reply.outcome)
         complete(options, self, current, reply.outcome, env)
       } else if (from === current.asked) {
-        const outcome = options.redirected?.(current, reply.leader) ?? null
+        const outcome = options.redirected?.(current, reply.leader, message) ?? null
         if (outcome !== null) return complete(options, self, current, outcome, env)
         current.refused = true
         options.onRedirect?.(current, reply.leader, env)

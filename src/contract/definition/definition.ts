@@ -407,6 +407,10 @@ export interface Preset<T extends LabTypes> {
   config?: Partial<T['config']>
   network?: Partial<NetworkSettings>
   disk?: Partial<DiskSettings>
+  /** The settings that the real system derives from those that a file gives. */
+  follows?(given: Partial<T['config']>, rules: number): Partial<T['config']>
+  /** Why the real system would refuse a file's settings, or null. */
+  warning?(config: T['config']): string | null
 }
 
 /** A kind of moment to jump to, identified by note types. */

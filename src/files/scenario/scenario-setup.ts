@@ -19,9 +19,19 @@ export function readSetup(lab: AnyLab, file: ScenarioFile, notes: string[]): Rea
   const preset = file.setup?.preset
   if (preset === undefined) return readWithSites(lab, file, notes)
   const names = (lab.presets ?? []).map(({ name }) => name)
-  if (names.includes(preset)) return readWithSites(withPresetOf(lab, { preset }), file, notes)
+  if (names.includes(preset)) return readWithPreset(withPresetOf(lab, { preset }), preset, file, notes)
   const expected = names.length === 0 ? `no preset, because ${lab.id} has none` : `one of ${names.join(', ')}`
   return refuse(['setup', 'preset'], `expected ${expected}, found “${preset.slice(0, 60)}”`)
+}
+
+function readWithPreset(lab: AnyLab, name: string, file: ScenarioFile, notes: string[]): Read<Setup<LabTypes>> {
+  const preset = lab.presets?.find((one) => one.name === name)
+  const given = readFields(lab, file.setup?.config ?? {})
+  const config = { ...lab.defaults.config, ...(given.ok && preset?.follows?.(given.value, Number(lab.version))) }
+  const read = readWithSites({ ...lab, defaults: { ...lab.defaults, config } }, file, notes)
+  const warning = read.ok && preset?.warning?.(read.value.config)
+  if (warning) notes.push(`setup.config: ${warning}`)
+  return read
 }
 
 function readWithSites(lab: AnyLab, file: ScenarioFile, notes: string[]): Read<Setup<LabTypes>> {

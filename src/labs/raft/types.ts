@@ -9,7 +9,7 @@ import type { ClientState, ServerState, Stable } from './protocol/state.ts'
 import type { Command } from './protocol/store.ts'
 import type { Decision, RaftView } from './view-model/view-types.ts'
 
-export type Timer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'retry' | 'timeout' | 'join'
+export type Timer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'retry' | 'timeout' | 'join' | 'stop'
 
 /** A user or script action on a server. */
 export type Action =
@@ -23,6 +23,8 @@ export type Action =
   | { type: 'campaign' }
   /** A leader hands over to this follower. */
   | { type: 'transfer'; to: ProcessId }
+  /** Shuts down in an orderly way. A leader hands over first. */
+  | { type: 'stop' }
   /** A change of the configuration, asked of a leader. */
   | ({ type: 'changeConfig' } & ConfigRequest)
   /** A server that is not in the configuration asks to join. */

@@ -211,6 +211,7 @@ function drawnSwitches(random: Random): Partial<RaftConfig> {
     maxInFlight: random.pick([1, 4, 256]),
     maxEntriesPerMessage: random.pick([1, 64]),
     backtracking: random.pick(BACKTRACKING),
+    leaderWaitsForDisk: random.chance(0.3),
   }
 }
 

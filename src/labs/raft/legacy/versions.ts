@@ -48,3 +48,13 @@ export const since6 = {
   /** A learner whose removal is logged, but not in effect yet, is not promoted. That would block its next join. */
   promotesLoggedLearners: (run: Versioned): boolean => run.rules >= 6,
 }
+
+/** Behaviour that version 7 introduced. The preset `etcd` turns both settings on, also in a file with earlier rules. */
+export const since7 = {
+  waitsForDisk: (run: Configured): boolean => run.rules >= 7 && run.config.leaderWaitsForDisk,
+  hasStrictMembers: (run: Configured): boolean => run.rules >= 7 && run.config.strictMembers,
+  /** In a file with the preset `etcd`, the other timeouts follow a given election timeout. */
+  derivesTimeouts: (run: Versioned): boolean => run.rules >= 7,
+}
+
+type Configured = Versioned & { readonly config: Readonly<Record<'leaderWaitsForDisk' | 'strictMembers', boolean>> }

@@ -16,7 +16,7 @@ export type Fact =
   | { type: 'deposed' | 'resigned'; term: number }
   /** A crash leaves too few voters, or a server restarts while enough are up. */
   | { type: 'lostMajority' | 'hasMajority' }
-  | { type: 'handsOver' | 'keptLead' | 'forcedCluster' | 'expelled' }
+  | { type: 'handsOver' | 'keptLead' | 'forcedCluster' | 'expelled' | 'exitedEmpty' }
   | { type: 'retried' | 'redirected' | 'ended' | 'askedIndex' | 'heldRead' | 'gaveIndex'; operation: string }
   | { type: 'servedRead'; operation: string; mode: ReadMode }
   | { type: 'logged'; operation: string; index: number; term: number }
@@ -76,6 +76,7 @@ export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | nu
     case 'installedSnapshot':
     case 'forcedCluster':
     case 'expelled':
+    case 'exitedEmpty':
       return { type: note.type }
     case 'restored':
       return isMajorityUp(world) ? { type: 'hasMajority' } : null

@@ -35,5 +35,7 @@ function committedAfter(index: number, founder: ProcessId, world: World<Raft>): 
     .map((id) => logOf(world, id))
     .toSorted((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a))
   const entries = log?.slice(index, Math.max(index, ...commits, ...answered)) ?? []
-  return entries.flatMap(({ client, command }) => (client === '' || command.type === 'get' ? [] : plainText(shownText(command))))
+  return entries.flatMap(({ client, command }) =>
+    client === '' || command.type === 'get' ? [] : plainText(shownText(command)),
+  )
 }

@@ -4,7 +4,7 @@ import { writingLeaders } from '../checks/takes-writes.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 import { linesOf } from './facts.ts'
-import { recoveryResults } from './situation/recovery-results.ts'
+import { recoveryResults, wipedMembers } from './situation/recovery-results.ts'
 import { isMajorityUp } from './votes.ts'
 
 export const results: LabResults<Raft> = (run) => [
@@ -14,6 +14,7 @@ export const results: LabResults<Raft> = (run) => [
   oldLeader(run),
   outage(run),
   term(run),
+  wipedMembers(run),
   ...recoveryResults(run),
 ]
 

@@ -58,6 +58,7 @@ export const isTold = (event: Event<Raft>, world: World<Raft>): boolean => tellM
 export function actionText(action: Action, on: ProcessId): string {
   if (action.type === 'propose') return `proposed ${shownText(action.command)} to ${who(on)}`
   if (action.type === 'campaign') return `let ${who(on)} campaign`
+  if (action.type === 'stop') return `shut ${who(on)} down`
   if (action.type === 'forceNewCluster') return `forced a new cluster from ${who(on)}`
   if (action.type === 'transfer') return `asked ${who(on)} to hand over to ${who(action.to)}`
   if (action.type === 'askToJoin') return `let ${who(on)} ask to join as a ${action.as}`
@@ -92,6 +93,12 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
       return { ...turn(say(forcedText(id, note, world), [id], 'bad')), damage: 'New cluster forced' }
     case 'expelled':
       return turn(say(`${who(id)} stops: ${who(note.by)} says that it was removed for good`, [id, note.by], 'bad'))
+    case 'exitedEmpty': {
+      const text = `${who(id)} exits: its disk is empty, but ${who(note.by)} knows it as a member. Remove it, and add it again`
+      return turn(say(text, [id, note.by], 'bad'))
+    }
+    case 'stopped':
+      return say(`${who(id)} shuts down`, [id])
     case 'startedEmpty':
       return say(`${who(id)} gives up its old data, and enters the new cluster with an empty disk`, [id])
     default:
@@ -246,6 +253,8 @@ function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): S
         : say(text, about, 'good')
     }
     case 'failed':
+      if (outcome.byLearner)
+        return turn(say(`${who(client, `Client ${client}`)} is refused: ${nameIds(outcome.why)}`, [client], 'bad'))
       return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'))
     case 'unknown': {
       const state = world.state(client)

@@ -74,6 +74,7 @@ function storeEntries(self: ServerState, conflict: number, request: AppendEntrie
     log.append(entry)
     if (entry.command.type === 'config') onConfigLogged(self, entry.index, entry.command.config, env)
   }
+  self.isWiped = false
   env.trace?.('append.store', true, { from: conflict, to: lastIndex(log) })
   env.persist(stableOf(self))
 }

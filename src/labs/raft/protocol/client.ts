@@ -35,8 +35,12 @@ export const client = leaderClient<Raft, ClientState>({
     return { type: 'answer', serial, outcome, fromLeader: goesToLeader(served.mode, env) }
   },
 
-  redirected: ({ what, asked }, leader) =>
-    what.direct === true ? { type: 'failed', why: `${asked} is not the leader`, leader } : null,
+  redirected({ what, asked, silence }, leader, message) {
+    if (!headerOf(message).isLearner)
+      return what.direct === true ? { type: 'failed', why: `${asked} is not the leader`, leader } : null
+    const why = `${asked} is a learner`
+    return silence ? { type: 'unknown', why } : { type: 'failed', why, byLearner: true }
+  },
 
   timedOut({ asked, refused, silence, what }) {
     if (!refused || silence) return { type: 'unknown', why: `no answer in time; last asked ${asked}` }
@@ -47,7 +51,8 @@ export const client = leaderClient<Raft, ClientState>({
     if (outcome.type === 'ok') self.last = { what, outcome }
   },
   onEnd(self, { what, asked }, outcome, env) {
-    if (outcome.type === 'unknown' && keepsToItsSite(env.config)) self.leader = nextAtSite(asked, env)
+    const isRefused = outcome.type === 'failed' && outcome.byLearner
+    if (isRefused || (outcome.type === 'unknown' && keepsToItsSite(env.config))) self.leader = nextAtSite(asked, env)
     self.ended = { what, answered: outcome.type === 'ok', at: env.now() }
   },
   onRedirect: ({ id, asked }, to, env) => env.note({ type: 'redirected', operation: id, from: asked, to }),

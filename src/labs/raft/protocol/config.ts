@@ -31,8 +31,12 @@ export interface RaftConfig {
   catchUpFirst: boolean
   /** The leader refuses a change of members that endangers the majority, as etcd does. */
   strictReconfigCheck: boolean
+  /** As in etcd, a learner serves only dirty reads and cannot found a cluster, and a member with a wiped disk exits. */
+  strictMembers: boolean
   /** The leader sends before its own sync is done, and counts itself only after it (thesis §10.2.1). */
   leaderSendsBeforeSync: boolean
+  /** The leader sends a new entry at once, but nothing else until that entry is on its disk, as etcd does. */
+  leaderWaitsForDisk: boolean
   /** A server asks whether it could win before it raises its term (thesis §9.6). */
   preVote: boolean
   /** A leader that hears from no quorum steps down, and servers that hear a leader vote for no other (thesis §6.2, §4.2.3). */
@@ -114,7 +118,9 @@ export const DEFAULT_CONFIG: RaftConfig = {
   configTakesEffect: 'append',
   catchUpFirst: true,
   strictReconfigCheck: false,
+  strictMembers: false,
   leaderSendsBeforeSync: true,
+  leaderWaitsForDisk: false,
   preVote: false,
   checkQuorum: false,
   periodicQuorumCheck: false,

@@ -132,11 +132,13 @@ export function beginLeading(self: ServerState, env: Env<Raft>, firstOwn: number
   self.settledConfig = self.configs.findLast((placed) => placed.index <= self.commitIndex)?.index ?? 0
   self.syncedIndex = last
   self.writing = []
+  self.owesHeartbeat = false
   self.proposed = new Map()
   self.parked = []
   self.answered = {}
   self.ledSince = env.elapsed()
   self.noopIndex = firstOwn ?? last + 1
   self.leaseVoid = false
+  self.isWiped = false
   if (firstOwn === null) append(self, makeEntry(last + 1, self.currentTerm, { type: 'noop' }), env)
 }

@@ -61,6 +61,10 @@ export type Note =
   /** A server of an earlier cluster exits, or gives up its data to join the new one. */
   | { type: 'expelled'; by: ProcessId }
   | { type: 'startedEmpty' }
+  /** A member with a wiped disk exits, because this peer knows that it has run before. */
+  | { type: 'exitedEmpty'; by: ProcessId }
+  /** The end of an orderly shutdown. */
+  | { type: 'stopped' }
   /** A snapshot covers the entries up to `index`. */
   | { type: 'tookSnapshot'; index: number; term: number; bytes: number }
   | { type: 'sendsSnapshot'; to: ProcessId; index: number; bytes: number }

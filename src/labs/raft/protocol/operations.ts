@@ -23,8 +23,9 @@ export type Outcome =
       readonly cluster?: number
     }
   /**
-   * Definitely had no effect: a read that every contacted server refused, or a direct request that was redirected to
-   * `leader`. Not used for other writes, because an earlier copy could still reach a server that has become leader.
+   * Definitely had no effect: a read that every contacted server refused, a request that a learner refused, or a direct
+   * request that was redirected to `leader`.
+   * Not used for other writes, because an earlier copy could still reach a server that has become leader.
    */
-  | { readonly type: 'failed'; readonly why: string; readonly leader?: ProcessId | null }
+  | { readonly type: 'failed'; readonly why: string; readonly leader?: ProcessId | null; readonly byLearner?: true }
   | { readonly type: 'unknown'; readonly why: string }

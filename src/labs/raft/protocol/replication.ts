@@ -3,6 +3,7 @@ import { since4 } from '../legacy/versions.ts'
 import type { Raft } from '../types.ts'
 import { advanceCommit } from './commit.ts'
 import { nextRound, watchQuorum } from './leadership/contact.ts'
+import { leavesBeforeSync } from './leadership/send-early.ts'
 import { nextAfter } from './log/backtracking.ts'
 import { type Entry, entryAt, type EntryLog, lastIndex, termAt } from './log/entry.ts'
 import { hasLostEntries, resetProgress } from './log/lost-entries.ts'
@@ -98,7 +99,8 @@ function transmit(self: ServerState, to: ProcessId, progress: Progress, until: n
     round: self.round,
   }
   sent(progress, until)
-  env.send(to, withHeader(request, self), env.config.leaderSendsBeforeSync ? BEFORE_SYNC : undefined)
+  const isEarly = leavesBeforeSync(self, env, until > prevLogIndex ? until : 0)
+  env.send(to, withHeader(request, self), isEarly ? BEFORE_SYNC : undefined)
 }
 
 /** The last index of a batch that starts at `next`. A batch has at least one entry, even above the byte limit. */

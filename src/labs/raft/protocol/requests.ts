@@ -3,6 +3,7 @@ import type { Raft } from '../types.ts'
 import { sendEarly } from './leadership/send-early.ts'
 import { answerApplied } from './commit.ts'
 import { lastIndex, makeEntry } from './log/entry.ts'
+import { isStrictLearner } from './membership/strict-members.ts'
 import type { ClientRequest } from './messages.ts'
 import { onRead, release } from './reads.ts'
 import { append, broadcastEntries } from './replication.ts'
@@ -12,6 +13,10 @@ import type { Command } from './store.ts'
 
 /** Handles a client's request, direct or forwarded. The leader logs it and answers when it is applied. */
 export function onClientRequest(self: ServerState, from: ProcessId, request: ClientRequest, env: Env<Raft>): void {
+  if (from === request.client && request.read !== 'dirty' && isStrictLearner(self, env)) {
+    const refusal = { type: 'NotLeader', serial: request.serial, leaderHint: null } as const
+    return env.send(from, withHeader(refusal, { cluster: self.cluster, isLearner: true }))
+  }
   if (!env.config.waitForLeader || from !== request.client || request.read === 'dirty')
     return handle(self, from, request, env)
   const others = self.held.filter((one) => one.request.client !== from)

@@ -1,36 +1,39 @@
-import { type Env, type Process, unreachable } from '../../../kit/index.ts'
+import { type Env, type Process, type ProcessId, unreachable } from '../../../kit/index.ts'
 import * as v3 from '../legacy/v3.ts'
-import { since4 } from '../legacy/versions.ts'
+import { since4, since7 } from '../legacy/versions.ts'
 import type { Raft } from '../types.ts'
 import { onAppendEntries } from './append-entries.ts'
 import { countOwnVote, ignoresVote, onRequestVote, onRequestVoteReply } from './election.ts'
 import { campaign } from './leadership/campaign.ts'
 import { checkQuorum, heardFromLeader, onAnswered } from './leadership/contact.ts'
 import { onPreVote, onPreVoteReply } from './leadership/prevote.ts'
+import { beginStop, finishStop } from './leadership/stop.ts'
 import { abortTransfer, handOver, onTimeoutNow, startTransfer, transferRefusal } from './leadership/transfer.ts'
 import { lastIndex } from './log/entry.ts'
-import { membersOf } from './membership/config-entry.ts'
 import { firstConfig, switchConfig } from './membership/configuration.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
+import { turnsWipedAway } from './membership/strict-members.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
 import { clusterIdOf, headerOf } from './recovery/cluster.ts'
-import { admits, forceNewCluster } from './recovery/force.ts'
+import { admits, forceNewCluster, forceRefusal } from './recovery/force.ts'
 import { broadcastHeartbeat, onAppendEntriesReply, onLeaderSync } from './replication.ts'
 import { onClientRequest, propose, resumeHeld } from './requests.ts'
 import { adoptTerm, messagesFrom, resetElectionTimer } from './role.ts'
 import { onInstallSnapshot, onInstallSnapshotReply } from './snapshots/install.ts'
 import { compactIfSynced } from './snapshots/snapshot.ts'
 import { campaignIfChosen, givenDisk, leadIfGiven } from './start.ts'
-import { copyState, freshState, type ServerState, stableOf } from './state.ts'
+import { copyState, emptyDisk, freshState, type ServerState, stableOf } from './state.ts'
 
 /** A Raft server: “Rules for Servers” of Figure 2. */
 export const server: Process<Raft, ServerState> = {
-  initialDisk: givenDisk,
+  // With `strictMembers`, every server begins with a data directory, so that a wipe can be told from a first start.
+  initialDisk: (env) => givenDisk(env) ?? (since7.hasStrictMembers(env) ? emptyDisk() : null),
 
   start(durable, env, restarted) {
     const kept = restarted && env.config.mistakes.emptyDisk ? null : durable
     const self = freshState(kept, firstConfig(env, kept?.cluster))
+    self.isWiped ||= restarted === true && durable === null && since7.hasStrictMembers(env)
     switchConfig(self, env)
     if (kept !== durable) env.persist(stableOf(self))
     // It may have promised a leader a lease just before it crashed (thesis §6.4.1).
@@ -44,13 +47,14 @@ export const server: Process<Raft, ServerState> = {
   },
 
   receive(self, from, message, env) {
-    if (clusterIdOf(headerOf(message)) !== clusterIdOf(self) && !admits(self, from, message, env)) return
+    if (!isForRaft(self, from, message, env)) return
     if (message.type === 'RequestVote' && ignoresVote(self, message, env)) return
     if ('term' in message && isNewTerm(self, message.term, env)) adoptTerm(self, message.term, from, env)
     switch (message.type) {
       case 'AppendEntries':
         onAppendEntries(self, from, message, env)
         if (self.parked.length > 0) answerParked(self, env)
+        if (self.isStopping && self.leaderId === from) return finishStop(env)
         return resumeHeld(self, env)
       case 'AppendEntriesReply':
         onAnswered(self, from, message, env)
@@ -98,13 +102,14 @@ export const server: Process<Raft, ServerState> = {
   expire(self, timer, env) {
     if (timer === 'election') return campaign(self, env)
     if (timer === 'transfer') return abortTransfer(self, env)
+    if (timer === 'stop') return finishStop(env)
     if (timer === 'join') return askToJoinAgain(self, env)
     if (timer === 'quorum') return checkQuorum(self, env)
     if (timer !== 'heartbeat' || self.role !== 'leader') return
     if (!since4.hasQuorumTimer(env)) v3.checkQuorumAtHeartbeat(self, env)
     if (self.role !== 'leader') return
-    env.trace?.('leader.heartbeat', true, { commitIndex: self.commitIndex })
-    broadcastHeartbeat(self, env)
+    self.owesHeartbeat = self.writing.length > 0 && env.config.leaderSendsBeforeSync && since7.waitsForDisk(env)
+    if (!self.owesHeartbeat) beat(self, env)
     resumeHeld(self, env)
   },
 
@@ -112,6 +117,7 @@ export const server: Process<Raft, ServerState> = {
     compactIfSynced(self, write)
     if (self.role === 'leader') {
       onLeaderSync(self, write, env)
+      if (self.owesHeartbeat && self.role === 'leader') beat(self, env)
       if (self.reads.length > 0) answerReads(self, env)
       advanceMembership(self, env)
       resumeHeld(self, env)
@@ -132,6 +138,8 @@ export const server: Process<Raft, ServerState> = {
         return askToJoin(self, action.as, env)
       case 'forceNewCluster':
         return forceNewCluster(self, env)
+      case 'stop':
+        return beginStop(self, env)
       case 'damageDisk':
         return damageDisk(self, action.keeps, env)
       case 'setElectionTimer':
@@ -145,7 +153,8 @@ export const server: Process<Raft, ServerState> = {
     const leads = self.role === 'leader'
     if (action.type === 'changeConfig') return changeRefusal(self, action, place)
     if (action.type === 'askToJoin') return leads ? 'a leader is in the configuration' : null
-    if (action.type === 'forceNewCluster') return membersOf(self.config).includes(place.self) ? null : 'it is no member'
+    if (action.type === 'forceNewCluster') return forceRefusal(self, place)
+    if (action.type === 'stop') return self.isStopping ? 'it is being shut down' : null
     if (action.type === 'transfer') return transferRefusal(self, action.to)
     if (action.type === 'propose') {
       if (!leads) return 'only a leader takes proposals'
@@ -158,6 +167,18 @@ export const server: Process<Raft, ServerState> = {
   },
 
   copy: copyState,
+}
+
+function beat(self: ServerState, env: Env<Raft>): void {
+  self.owesHeartbeat = false
+  env.trace?.('leader.heartbeat', true, { commitIndex: self.commitIndex })
+  broadcastHeartbeat(self, env)
+}
+
+/** Deals with messages between clusters, and with those of wiped members. */
+function isForRaft(self: ServerState, from: ProcessId, message: Raft['message'], env: Env<Raft>): boolean {
+  if (clusterIdOf(headerOf(message)) !== clusterIdOf(self)) return admits(self, from, message, env)
+  return !env.config.strictMembers || !turnsWipedAway(self, from, message, env)
 }
 
 /** The memory stays intact, so the damage shows only if the server restarts before its next write. */

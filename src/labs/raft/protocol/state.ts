@@ -22,7 +22,18 @@ export interface Stable {
   /** The commit index at this write. As in etcd, it causes no write of its own. Only a forced recovery reads it. */
   readonly commit: number
   readonly cluster: ForcedCluster | null
+  readonly isWiped?: true
 }
+
+export const emptyDisk = (): Stable => ({
+  currentTerm: 0,
+  votedFor: null,
+  log: new EntryLog(),
+  snapshot: null,
+  appliedConfig: 0,
+  commit: 0,
+  cluster: null,
+})
 
 /** A server's memory. The first four groups are “State” of Figure 2; the others serve the extensions. */
 export interface ServerState {
@@ -55,6 +66,8 @@ export interface ServerState {
   syncedIndex: number
   /** Writes that are not synced yet. */
   writing: { write: WriteId; lastIndex: number }[]
+  /** A heartbeat fell due while it waited for its disk. */
+  owesHeartbeat: boolean
   /** The index of the leader's no-op, the first entry of its term. */
   noopIndex: number
 
@@ -89,6 +102,8 @@ export interface ServerState {
   timeoutNowSent: boolean
   /** Whether any TimeoutNow was sent in this term, which voids leases. */
   leaseVoid: boolean
+  /** Whether it exits when it hears of the next leader. */
+  isStopping: boolean
 
   // Snapshots (§7)
   /** The latest snapshot, taken or received. */
@@ -114,6 +129,8 @@ export interface ServerState {
   /** The role that this server has asked to join in, and when it asked. */
   joining: JoinAs | null
   joiningSince: Micros
+  /** With `strictMembers`: it started with a wiped disk, and has stored no entry since. */
+  isWiped: boolean
 
   // Forced recovery
   cluster: ForcedCluster | null
@@ -162,10 +179,12 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     settledConfig: 0,
     joining: null,
     joiningSince: 0,
+    isWiped: stable?.isWiped ?? false,
     cluster: stable?.cluster ?? null,
     savedCommit: stable?.commit ?? 0,
     syncedIndex: 0,
     writing: [],
+    owesHeartbeat: false,
     proposed: new Map(),
     leaderCurrentUntil: 0,
     round: 0,
@@ -180,6 +199,7 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     transfer: null,
     timeoutNowSent: false,
     leaseVoid: false,
+    isStopping: false,
     erased: null,
   })
 }
@@ -225,10 +245,12 @@ function makeState(of: ServerState): ServerState {
     settledConfig: of.settledConfig,
     joining: of.joining,
     joiningSince: of.joiningSince,
+    isWiped: of.isWiped,
     cluster: of.cluster,
     savedCommit: of.savedCommit,
     syncedIndex: of.syncedIndex,
     writing: of.writing,
+    owesHeartbeat: of.owesHeartbeat,
     proposed: of.proposed,
     leaderCurrentUntil: of.leaderCurrentUntil,
     round: of.round,
@@ -243,13 +265,23 @@ function makeState(of: ServerState): ServerState {
     transfer: of.transfer,
     timeoutNowSent: of.timeoutNowSent,
     leaseVoid: of.leaseVoid,
+    isStopping: of.isStopping,
     erased: of.erased,
   }
 }
 
 export function stableOf(self: ServerState): Stable {
   const { currentTerm, votedFor, snapshot, appliedConfig, cluster } = self
-  return { currentTerm, votedFor, log: self.log.copy(), snapshot, appliedConfig, commit: knownCommit(self), cluster }
+  const disk = {
+    currentTerm,
+    votedFor,
+    log: self.log.copy(),
+    snapshot,
+    appliedConfig,
+    commit: knownCommit(self),
+    cluster,
+  }
+  return self.isWiped ? { ...disk, isWiped: true } : disk
 }
 
 /** The last entry that a server knows to be committed, from its leader or from its disk. */

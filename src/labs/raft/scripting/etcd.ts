@@ -13,6 +13,8 @@ export const ETCD_RULES = {
   backtracking: 'hint',
   catchUpFirst: false,
   strictReconfigCheck: true,
+  strictMembers: true,
+  leaderWaitsForDisk: true,
 } as const satisfies Partial<RaftConfig>
 
 /** By the rules that decide its outages. Another read mode, say, leaves it an etcd. */
@@ -29,3 +31,9 @@ export function etcdTimeouts(election = ms(1_000)) {
     clientTimeout: request,
   }
 }
+
+/** etcd's `Config.Validate`. */
+export const etcdWarning = ({ electionTimeoutMin, heartbeatInterval }: RaftConfig): string | null =>
+  electionTimeoutMin < 5 * heartbeatInterval
+    ? 'etcd does not start unless the election timeout is at least five heartbeats'
+    : null

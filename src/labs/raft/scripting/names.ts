@@ -26,7 +26,7 @@ const MESSAGES: Record<Message['type'], true> = {
 /** The message and timer names that scenarios can use. */
 export const messageTypes = Object.keys(MESSAGES) as Message['type'][]
 export const timerNames = {
-  server: ['election', 'heartbeat', 'quorum', 'transfer', 'join'],
+  server: ['election', 'heartbeat', 'quorum', 'transfer', 'join', 'stop'],
   client: ['timeout', 'retry'],
 } satisfies Record<string, readonly Timer[]>
 
@@ -40,6 +40,7 @@ export const requests: Requests<Action['type'], Command['type']> = {
     changeConfig: [],
     askToJoin: ['as'],
     forceNewCluster: [],
+    stop: [],
   },
   operations: {
     put: ['key', 'value'],

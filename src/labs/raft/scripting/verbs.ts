@@ -84,6 +84,13 @@ export const verbs: readonly Verb<Raft>[] = [
       withServer(serverAt(world, value), world, (to) => act(aliases.leader(world) ?? to, { type: 'transfer', to })),
   },
   {
+    name: 'stop',
+    says: 'A server shuts down in an orderly way. A leader hands over first.',
+    example: { stop: 'n1' },
+    options: [],
+    read: (value, _options, world) => withServer(serverAt(world, value), world, (id) => act(id, { type: 'stop' })),
+  },
+  {
     name: 'tamper',
     says: 'The oldest write in flight from a leader to a follower gets another value, as if the leader lied.',
     example: { tamper: 'n1 > n2 6' },

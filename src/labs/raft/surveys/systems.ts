@@ -1,6 +1,6 @@
 import { formatDuration, type Micros, type SiteSurvey } from '../../../kit/index.ts'
 import { DEFAULT_CONFIG, type RaftConfig } from '../protocol/config.ts'
-import { ETCD_RULES, etcdTimeouts, isEtcd } from '../scripting/etcd.ts'
+import { ETCD_RULES, etcdTimeouts, etcdWarning, isEtcd } from '../scripting/etcd.ts'
 import type { Raft } from '../types.ts'
 
 const ELECTION = { key: 'electionTimeoutMin', label: 'Election timeout' }
@@ -25,10 +25,7 @@ export const systems: SiteSurvey<Raft>['systems'] = [
       { ...ELECTION, also: (time, { heartbeatInterval }) => ({ ...etcdTimeouts(time), heartbeatInterval }) },
       HEARTBEAT,
     ],
-    warning: (config, roundTrip) =>
-      config.electionTimeoutMin < 5 * config.heartbeatInterval
-        ? 'etcd does not start unless the election timeout is at least five heartbeats'
-        : warning(config, roundTrip),
+    warning: (config, roundTrip) => etcdWarning(config) ?? warning(config, roundTrip),
   },
   {
     name: 'Raft as in the paper',

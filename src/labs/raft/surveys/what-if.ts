@@ -35,6 +35,7 @@ function otherReads({ readMode: now, checkQuorum }: RaftConfig): Variation<Raft>
 
 function decision(action: Action, process: ProcessId): string | null {
   if (action.type === 'forceNewCluster') return `forcing a new cluster on ${who(process)}`
+  if (action.type === 'stop') return `shutting ${who(process)} down`
   if (action.type === 'transfer') return `the handover to ${who(action.to)}`
   if (action.type !== 'changeConfig') return null
   const [change, another] = action.changes ?? []

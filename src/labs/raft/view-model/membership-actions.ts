@@ -35,20 +35,36 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
     case 'learner':
       return [lead, change('addVoter', 'Promote to a voter'), change('remove', 'Remove from the cluster')]
     case 'outside':
-      return [lead, change('addVoter', 'Add as a voter'), change('addLearner', 'Add as a learner')]
+      return [
+        lead,
+        view.recovery.needsWipe ? addAgain(view, id) : change('addVoter', 'Add as a voter'),
+        change('addLearner', 'Add as a learner'),
+      ]
   }
 }
 
-/** Takes a removed server in, and starts it if it is down. */
+/** Takes a removed server in, and starts it if it is down. For etcd, an operator must stop it and wipe its old data first. */
 export function addAgain(view: RaftView, id: ProcessId): MenuAction {
   const add = changeConfig(view, { op: 'simple', changes: [{ type: 'addVoter', id }] })
-  const isDown = view.servers.some((one) => one.id === id && one.status === 'down')
+  const { status, lastIndex = 0 } = view.servers.find((one) => one.id === id) ?? {}
+  const { needsWipe } = view.recovery
+  const restart = { type: 'restart', process: id } as const
+  const wipe = { type: 'wipe', process: id } as const
+  function steps(): Pick<MenuAction, 'command' | 'also'> {
+    const isStale = needsWipe && lastIndex > 0
+    if (status !== 'down')
+      return isStale
+        ? { command: { type: 'crash', process: id, keepsWrites: true }, also: [wipe, add, restart] }
+        : { command: add }
+    if (isStale) return { command: wipe, also: [add, restart] }
+    return needsWipe ? { command: add, also: [restart] } : { command: restart, also: [add] }
+  }
   return {
     id: 'addVoter',
     label: `Add ${who(id)} with an empty disk`,
     primary: true,
     disabled: whyNot(view, view.membership?.servers[id]?.addVoter),
-    ...(isDown ? { command: { type: 'restart', process: id }, also: [add] } : { command: add }),
+    ...steps(),
   }
 }
 
@@ -63,7 +79,7 @@ export function forceAction({ recovery, servers }: RaftView, id: ProcessId): Men
     disabled: isOffered
       ? null
       : status === 'up'
-        ? 'only for a member, when no majority is left'
+        ? `only for a ${recovery.needsWipe ? 'voter' : 'member'}, when no majority is left`
         : `${who(id)} is ${status}`,
     command: act(id, { type: 'forceNewCluster' }),
     asksFirst: true,

@@ -1,4 +1,5 @@
 import {
+  formatDuration,
   type Inputs,
   type MenuAction,
   type ProcessId,
@@ -6,17 +7,19 @@ import {
   type WorldView,
   who,
 } from '../../../kit/index.ts'
+import type { RaftConfig } from '../protocol/config.ts'
 import type { Command } from '../protocol/store.ts'
 import { READS } from '../narration/labels.ts'
 import { askAt, draftOf } from './requests.ts'
 import type { RaftView, ServerView } from './view-types.ts'
-import { forceAction, membershipActions } from './membership-actions.ts'
+import { act, forceAction, membershipActions } from './membership-actions.ts'
 import { upgradeActions } from './upgrade-actions.ts'
 
 /** The lab-specific items of a server's menu. */
 export const menu: ProcessMenu<RaftView> = (view, id, world, inputs) => [
   raftActions(view, id, world, inputs),
   membershipActions(view, id),
+  machineActions(view, id, world),
   upgradeActions(view, id),
   view.servers.some((one) => one.id === id) ? [forceAction(view, id)] : [],
 ]
@@ -52,6 +55,29 @@ function raftActions(view: RaftView, id: ProcessId, world: WorldView, typed: Inp
       label: `Read ${key} here${readMode === 'log' ? '' : ` (${READS[readMode][0]})`}`,
       disabled: badKey,
       ...ask({ type: 'get', key }),
+    },
+  ]
+}
+
+/** An orderly shutdown, and a disk whose writes take three election timeouts. */
+function machineActions({ servers }: RaftView, id: ProcessId, world: WorldView): MenuAction[] {
+  const server = servers.find((one) => one.id === id)
+  if (server === undefined) return []
+  const slow = { type: 'constant', value: 3 * (world.config as RaftConfig).electionTimeoutMin } as const
+  const own = world.processes.find((one) => one.id === id)?.ownDisk?.sync
+  const isSlow = own !== undefined && JSON.stringify(own) !== JSON.stringify(world.disk.sync)
+  return [
+    {
+      id: 'stop',
+      label: server.role === 'leader' ? 'Shut down cleanly: hand over first' : 'Shut down cleanly',
+      disabled: server.status === 'up' ? null : `${who(id)} is ${server.status}`,
+      command: act(id, { type: 'stop' }),
+    },
+    {
+      id: 'disk',
+      label: isSlow ? 'Give its disk the usual speed' : `Slow its disk to ${formatDuration(slow.value)} a write`,
+      disabled: null,
+      command: { type: 'disk', process: id, sync: isSlow ? world.disk.sync : slow },
     },
   ]
 }

@@ -1,8 +1,10 @@
 import { type ProcessId, type Seen, shownBy, type World } from '../../../kit/index.ts'
 import { keptPromises, type Promised, writesLacking } from '../checks/monitors/kept-promises.ts'
 import { clusterAt, isQuorum, newestCluster } from '../checks/monitors/memory.ts'
+import { since7 } from '../legacy/versions.ts'
 import { entryAt } from '../protocol/log/entry.ts'
-import { isVoter, membersOf } from '../protocol/membership/config-entry.ts'
+import { isVoter } from '../protocol/membership/config-entry.ts'
+import { forceRefusal } from '../protocol/recovery/force.ts'
 import { knownCommit, type ServerState } from '../protocol/state.ts'
 import { type Command, commandText } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
@@ -25,6 +27,7 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     isQuorum(stateOf(id), (one) => up.includes(one) && !world.isCut(id, one) && !world.isCut(one, id))
   const view = {
     founder: newest?.founder ?? null,
+    needsWipe: since7.hasStrictMembers(world),
     former,
     givenUp: givenUp.length,
     lateWrites,
@@ -32,7 +35,8 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     survivors: [],
   }
   if (up.some(hasMajority)) return view
-  const members = up.filter((id) => membersOf(stateOf(id).config).includes(id))
+  const { config, rules } = world
+  const members = up.filter((id) => forceRefusal(stateOf(id), { self: id, config, rules }) === null)
   const gone = new Set(givenUp)
   const kept = [...promised].filter((one) => !gone.has(one))
   return {

@@ -51,6 +51,8 @@ export interface RaftView {
 export interface RecoveryView {
   /** The server from which the newest cluster was forced, if any. */
   founder: ProcessId | null
+  /** Whether an operator must wipe a server's disk before adding it again. */
+  needsWipe: boolean
   /** The servers of earlier clusters. */
   former: readonly ProcessId[]
   /** The number of acknowledged writes that are lost with them. */

@@ -1,5 +1,6 @@
 import { listOf, type Played, plural, type ProcessId, type RunResult, who, whoAll } from '../../../../kit/index.ts'
 import { writingLeaders } from '../../checks/takes-writes.ts'
+import { membersOf } from '../../protocol/membership/config-entry.ts'
 import type { Raft } from '../../types.ts'
 import { linesOf } from '../facts.ts'
 
@@ -68,6 +69,30 @@ function shutDown({ world, view, lines }: Played<Raft>): RunResult | undefined {
       weight: 34,
       says: `${serversThat(ids, 'has', 'have')} shut down, because the new cluster removed ${ids.length > 1 ? 'them' : 'it'}`,
       otherwise: 'no server shuts down',
+      at: last.at,
+      lasts: true,
+      subject: { type: 'event', seq: last.seq },
+    }
+  )
+}
+
+/** Members that have exited because their disks were wiped. */
+export function wipedMembers({ world, view, lines }: Played<Raft>): RunResult | undefined {
+  const members = view.members ? membersOf(view.members) : []
+  const exits = linesOf(lines, 'exitedEmpty').filter(
+    ({ about: [id = ''] }) => members.includes(id) && world.status(id) === 'down' && !world.durable(id)?.log.length,
+  )
+  const last = exits.at(-1)
+  const ids = [...new Set(exits.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
+  return (
+    last && {
+      id: 'wiped members',
+      topic: 'the running servers',
+      grade: 'allowed',
+      state: 'some',
+      weight: 42,
+      says: `${serversThat(ids, 'exits', 'exit')}, because a member cannot return with a wiped disk`,
+      otherwise: 'no server exits',
       at: last.at,
       lasts: true,
       subject: { type: 'event', seq: last.seq },

@@ -54,13 +54,16 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
   const maySurvive = heads.some(entryAt)
   const what = command.type === 'cas' ? `swap of ${command.key}` : named(commandText(command))
   const told = { name: who(request.client), what, command, answer, isOpen, isCommitted }
+  const refusal = outcome?.type === 'failed' && outcome.byLearner && `${told.name}’s ${what} was refused by a learner.`
   const found = { via, mode, askedMode, lines, own, logged, committed, maySurvive }
   return {
     ...request,
     ...told,
     ...found,
     /** In full, and in short. */
-    fate: [fateText(told), `${told.name}’s request ${answer ? 'was answered' : isOpen ? 'waits' : 'got no answer'}.`],
+    fate: refusal
+      ? [refusal, `${told.name}’s request was refused.`]
+      : [fateText(told), `${told.name}’s request ${answer ? 'was answered' : isOpen ? 'waits' : 'got no answer'}.`],
     /** Its client sent it again when it was already committed. */
     isRepeated: linesOf(own, 'retried').some(({ seq }) => seq > (committed?.seq ?? Infinity)),
     isUnderWay: mode === null ? !isCommitted && !isEarly && (isOpen || maySurvive) : isOpen,

@@ -36,6 +36,7 @@ export function onConfigsTruncated(self: ServerState, from: number, env: Env<Raf
 /** Resets the configurations after a snapshot is installed. */
 export function onConfigRestored(self: ServerState, first: PlacedConfig, env: Env<Raft>): void {
   self.configs = placedConfigs(self.log, first)
+  self.isWiped = false
   switchConfig(self, env)
 }
 

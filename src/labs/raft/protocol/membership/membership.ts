@@ -36,7 +36,7 @@ export function changeRefusal(self: ServerState, request: ConfigRequest, place: 
 }
 
 /** The voters that have not answered this leader for an election timeout. */
-const silentVoters = ({ config, answered, round }: ServerState, place: Pick<Place<Raft>, 'self' | 'config'>) =>
+export const silentVoters = ({ config, answered, round }: ServerState, place: Pick<Place<Raft>, 'self' | 'config'>) =>
   config.voters.filter(
     (id) => id !== place.self && round - (answered[id] ?? -Infinity) > place.config.electionTimeoutMin,
   )

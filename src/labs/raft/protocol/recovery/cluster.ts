@@ -18,11 +18,23 @@ interface InCluster {
 
 export const clusterIdOf = (of: InCluster | null): number => of?.cluster?.id ?? 0
 
-/** The sender's cluster travels in a header of the transport, so the messages' schema does not have it. */
-export const headerOf = (message: Message): InCluster => message as InCluster
+/** What travels in headers of the transport, so that the messages' schema does not have it. */
+interface Header extends InCluster {
+  /** The sender started with a wiped disk, and has stored no entry since. */
+  readonly isWiped?: boolean
+  /** The sender refuses a request because it is a learner. */
+  readonly isLearner?: boolean
+}
 
-export const withHeader = (message: Message, { cluster }: InCluster): Message =>
-  cluster ? Object.assign({ cluster }, message) : message
+export const headerOf = (message: Message): Header => message as Header
+
+export function withHeader(message: Message, { cluster, isWiped, isLearner }: Header): Message {
+  if (!cluster && !isWiped && !isLearner) return message
+  return Object.assign(
+    { ...(cluster && { cluster }), ...(isWiped && { isWiped }), ...(isLearner && { isLearner }) },
+    message,
+  )
+}
 
 /** Whether a cluster has the entry that the cluster with the id `from` committed at this index. */
 export function inherits(cluster: ForcedCluster | null, from: number, index: number): boolean {

@@ -1,10 +1,11 @@
-import type { Env, ProcessId } from '../../../../kit/index.ts'
+import type { Env, Place, ProcessId } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { applyCommitted } from '../commit.ts'
 import { lastIndex, makeEntry } from '../log/entry.ts'
 import { membersOf } from '../membership/config-entry.ts'
 import { firstConfig } from '../membership/configuration.ts'
 import type { PlacedConfig } from '../membership/placed-configs.ts'
+import { isStrictLearner } from '../membership/strict-members.ts'
 import type { Message } from '../messages.ts'
 import { messagesFrom, resetElectionTimer } from '../role.ts'
 import { freshState, knownCommit, type ServerState, stableOf } from '../state.ts'
@@ -40,6 +41,12 @@ export function forceNewCluster(self: ServerState, env: Env<Raft>): void {
   applyCommitted(self, env)
 }
 
+/** etcd panics if it is forced from a learner, because no voter is left. */
+export function forceRefusal(self: ServerState, place: Pick<Place<Raft>, 'self' | 'config' | 'rules'>): string | null {
+  if (!membersOf(self.config).includes(place.self)) return 'it is no member'
+  return isStrictLearner(self, place) ? 'it is a learner, and etcd can force a new cluster only from a voter' : null
+}
+
 /**
  * Handles a message from another cluster, and returns whether Raft may see it. A removed server is told so, and exits.
  * One that is added again starts with an empty disk, which etcd requires of its operator.
@@ -62,15 +69,15 @@ export function admits(self: ServerState, from: ProcessId, message: Message, env
 }
 
 function enter(self: ServerState, cluster: ForcedCluster, env: Env<Raft>): true {
-  const { joining, joiningSince, log } = self
+  const { joining, joiningSince, log, isWiped } = self
   if (lastIndex(log) > 0) env.note({ type: 'startedEmpty' })
-  restartAs(self, { ...freshState(null, firstConfig(env, cluster)), cluster, joining, joiningSince }, env)
+  restartAs(self, { ...freshState(null, firstConfig(env, cluster)), cluster, joining, joiningSince, isWiped }, env)
   return true
 }
 
 function restartAs(self: ServerState, fresh: ServerState, env: Env<Raft>): void {
   Object.assign(self, fresh)
-  for (const timer of ['heartbeat', 'quorum', 'transfer'] as const) env.cancelTimer(timer)
+  for (const timer of ['heartbeat', 'quorum', 'transfer', 'stop'] as const) env.cancelTimer(timer)
   resetElectionTimer(env, messagesFrom(null))
   env.persist(stableOf(self))
 }

@@ -1,5 +1,6 @@
 import type { Env, ProcessId, WriteId } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
+import { leavesBeforeSync } from '../leadership/send-early.ts'
 import { lastIndex, termAt } from '../log/entry.ts'
 import { becomeSnapshot, type Progress } from '../log/progress.ts'
 import type { PlacedConfig } from '../membership/placed-configs.ts'
@@ -71,5 +72,5 @@ function sendPart(self: ServerState, to: ProcessId, progress: Progress, bytes: n
     done: bytes > 0 && offset + data.length >= snapshot.data.length,
     round: self.round,
   }
-  env.send(to, withHeader(chunk, self), { beforeSync: env.config.leaderSendsBeforeSync })
+  env.send(to, withHeader(chunk, self), { beforeSync: leavesBeforeSync(self, env) })
 }

@@ -40,7 +40,12 @@ export function answerWords({ last, ended }: ClientView, answer: JudgedAnswer | 
   if (answer === undefined) return null
   const { verdict } = answer
   const bubble = answerBubble(answer)
-  const source = last === null ? undefined : last.isDone ? `${who(last.from)} said “ok”.` : `says ${who(last.from)}`
+  const source =
+    last === null || verdict === 'refused'
+      ? undefined
+      : last.isDone
+        ? `${who(last.from)} said “ok”.`
+        : `says ${who(last.from)}`
   const brief =
     verdict === 'right' && last?.isDone ? plainText(last.text) : verdict === 'stale' && last && `Old: ${last.result}`
   const isOpen = verdict === 'unknown' && ended?.isRead === false
