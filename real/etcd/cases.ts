@@ -10,12 +10,16 @@ export interface Plan {
 
 /** Its log has “leads” and “steps down”. Changes of members are asked of the leader. */
 export interface Members extends Cluster {
-  /** “saved” or “timed out”. */
+  /** “saved”, “refused” or “timed out”. */
   write(from: Site, key: string, value: string): Promise<string>
-  /** The value, “nothing” or “timed out”. */
+  /** The value, “nothing”, “refused” or “timed out”. */
   read(from: Site, key: string, how?: 'serializable'): Promise<string>
   kill(members: readonly string[]): Promise<void>
   restart(members: readonly string[]): Promise<void>
+  /** As SIGTERM does. */
+  stop(member: string): Promise<void>
+  /** Restarts a member that is down with an empty disk. */
+  restartWiped(member: string): Promise<void>
   cut(site: Site, from: readonly Site[]): Promise<void>
   heal(): Promise<void>
   /** Asks the leader to hand over. That may fail. */
@@ -214,6 +218,45 @@ const forcedBehindCut: Play = async (cluster, report) => {
   report.outcome('read after the cut', await cluster.read('Dublin', 'x'))
 }
 
+const leaderStopped: Play = async (cluster, { outcome }) => {
+  const at = cluster.now()
+  await cluster.stop('n1')
+  const time = await timeUntil(cluster, at, 'leads')
+  outcome('new leader', time < 900 ? 'before any election timeout' : 'after an election timeout')
+  await cluster.wait(500)
+  outcome('next write', await cluster.write('Dublin', 'x', '1'))
+}
+
+const memberWiped: Play = async (cluster, { outcome }) => {
+  await cluster.write('Frankfurt', 'x', '1')
+  await cluster.wait(1000)
+  await cluster.kill(['n3'])
+  await cluster.restartWiped('n3')
+  await cluster.wait(HEALTHY)
+  outcome('running after its restart', cluster.running().join(' '))
+  outcome('remove it', await cluster.remove('n3'))
+  outcome('add it again', await cluster.add('n3', 'Virginia', 'voter'))
+  await cluster.wait(3000)
+  outcome('its read', await cluster.read('Virginia', 'x'))
+}
+
+const learner: Play = async (cluster, { outcome }) => {
+  await cluster.write('Frankfurt', 'x', '1')
+  await cluster.wait(HEALTHY)
+  outcome('remove n4', await cluster.remove('n4'))
+  await cluster.kill(['n4'])
+  await cluster.wait(1000)
+  outcome('add it as a learner', await cluster.add('n4', 'Dublin', 'learner'))
+  await cluster.wait(3000)
+  outcome('its write', await cluster.write('Dublin', 'x', '2'))
+  outcome('its read', await cluster.read('Dublin', 'x'))
+  outcome('its serializable read', await cluster.read('Dublin', 'x', 'serializable'))
+  await cluster.kill(MAJORITY)
+  await cluster.forceNewCluster('n4')
+  await cluster.wait(5000)
+  outcome('forced into a new cluster', lastLeader(cluster) === 'n4' ? 'leads' : 'does not lead')
+}
+
 /** Twice as far, so that the requests' own cost matters less. */
 const FAR: Plan = { ...FIVE, roundTrips: apart(80, 160, 200) }
 
@@ -234,6 +277,9 @@ export const cases = [
   caseOf('3 + 2', TWO_SITES, eachSiteLost),
   caseOf('cable cut', FIVE, cableCut),
   caseOf('one of three down', THREE, replaceMember),
+  caseOf('learner', { sites: { Frankfurt: 3, Dublin: 1 }, roundTrips: TWO_SITES.roundTrips }, learner),
+  caseOf('wiped member', THREE, memberWiped),
+  caseOf('leader stopped', THREE, leaderStopped),
   caseOf('one of two down', { ...TWO_SITES, sites: { Frankfurt: 1, Dublin: 1 } }, removeOneOfTwo),
   caseOf('all up', FAR, requests([], ['Frankfurt', 'Dublin', 'Virginia'])),
   caseOf('Dublin down', FAR, requests(['n3', 'n4'], ['Frankfurt', 'Virginia'])),

@@ -16,22 +16,32 @@ class RaftRun extends LabRun<Raft> implements Members {
     await this.do(said)
     while (this.outcomes.length === 0) if (!this.world.step()) break
     const outcome = must(this.outcomes.pop(), 'an outcome')
+    if (outcome.type === 'failed' && outcome.byLearner) return 'refused'
     if (outcome.type !== 'ok') return 'timed out'
     return outcome.result.type === 'value' ? (outcome.result.value ?? 'nothing') : 'saved'
   }
 
-  async #change(said: Record<string, string>): Promise<string> {
+  async #change(said: Record<string, string>, starts?: string): Promise<string> {
     const before = this.log.length
     if (this.attempt(said) !== undefined) return 'refused'
+    if (starts) await this.restart([starts])
     await this.wait(10_000)
     return this.log.slice(before).some(({ what }) => what === 'changes members') ? 'done' : 'timed out'
   }
 
   async add(member: string, site: Site, as: 'voter' | 'learner'): Promise<string> {
     if (!this.world.has(member)) await this.do({ join: member, site })
-    return this.#change({ [as === 'voter' ? 'addServer' : 'addLearner']: member })
+    const isDown = this.world.status(member) === 'down'
+    if (isDown) await this.do({ wipe: member })
+    return this.#change({ [as === 'voter' ? 'addServer' : 'addLearner']: member }, isDown ? member : undefined)
   }
 
+  async restartWiped(member: string): Promise<void> {
+    await this.do({ wipe: member })
+    await this.restart([member])
+  }
+
+  stop = (member: string) => this.do({ stop: member })
   remove = (member: string) => this.#change({ removeServer: member })
   write = (client: Site, key: string, value: string) => this.#request({ write: `${key} = ${value}`, client })
   read = (client: Site, key: string, how?: 'serializable') =>
@@ -41,7 +51,7 @@ class RaftRun extends LabRun<Raft> implements Members {
   cut = (site: Site, from: readonly Site[]) => this.do({ cut: `${site} | ${from.join(' ')}` })
   heal = () => this.do({ heal: 'all' })
   transfer = async (to: string) => void this.attempt({ transfer: to })
-  forceNewCluster = (member: string) => this.do({ forceNewCluster: member })
+  forceNewCluster = async (member: string) => void this.attempt({ forceNewCluster: member })
   voters = async (knownTo: string) => must(serverState(this.world, knownTo), knownTo).config.voters.toSorted()
   running = () => this.world.ids('server').filter((id) => this.world.status(id) === 'up')
 }

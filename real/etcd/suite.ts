@@ -16,6 +16,8 @@ interface Member {
   /** The others know only the port of its proxy. */
   ports: Record<'client' | 'peer' | 'proxy', number>
   proxy: Server
+  /** Each wipe gives it another data directory. */
+  wipes: number
 }
 
 /** An answer of etcd's JSON gateway. */
@@ -29,7 +31,7 @@ const url = (port: number): string => `http://${LOOPBACK}:${port}`
 
 function failureOf({ error }: Answer): string | undefined {
   if (/timed out|deadline exceeded|AbortError/.test(error ?? '')) return 'timed out'
-  return error === 'etcdserver: unhealthy cluster' ? 'refused' : error
+  return /unhealthy cluster|not supported for learner/.test(error ?? '') ? 'refused' : error
 }
 
 class Etcd extends Servers implements Members {
@@ -45,12 +47,20 @@ class Etcd extends Servers implements Members {
   async open(): Promise<void> {
     for (const [site, count] of Object.entries(this.#plan.sites))
       for (let i = 0; i < count; i++) await this.#place(`n${this.#members.length + 1}`, site as Site)
-    const peers = this.#members.map(({ name, ports }) => `${name}=${url(ports.proxy)}`)
-    await this.restart(
-      this.#members.map(({ name }) => name),
-      `--initial-cluster=${peers.join(',')}`,
-    )
+    await this.#bootstrap(this.#members.map(({ name }) => name))
   }
+
+  #bootstrap(members: readonly string[]): Promise<void> {
+    const peers = this.#members.map(({ name, ports }) => `${name}=${url(ports.proxy)}`)
+    return this.restart(members, `--initial-cluster=${peers.join(',')}`)
+  }
+
+  restartWiped(member: string): Promise<void> {
+    this.#find(member).wipes++
+    return this.#bootstrap([member])
+  }
+
+  stop = (member: string) => this.kill([member], 'SIGTERM')
 
   override async close(): Promise<void> {
     await super.close()
@@ -73,7 +83,7 @@ class Etcd extends Servers implements Members {
         isCut: () => cables.some((cable) => this.#cuts.has(cable)),
       }
     })
-    this.#members.push({ name, site, ports, proxy })
+    this.#members.push({ name, site, ports, proxy, wipes: 0 })
     return this.#find(name)
   }
 
@@ -102,10 +112,10 @@ class Etcd extends Servers implements Members {
   /** Returns when each serves clients, or has exited. */
   async restart(members: readonly string[], ...flags: string[]): Promise<void> {
     const before = this.log.length
-    for (const { name, ports } of members.map((member) => this.#find(member)))
+    for (const { name, ports, wipes } of members.map((member) => this.#find(member)))
       this.spawn(name, 'etcd', [
         `--name=${name}`,
-        `--data-dir=${ports.peer}`,
+        `--data-dir=${ports.peer}-${wipes}`,
         `--listen-client-urls=${url(ports.client)}`,
         `--advertise-client-urls=${url(ports.client)}`,
         `--listen-peer-urls=${url(ports.peer)}`,
@@ -147,6 +157,7 @@ class Etcd extends Servers implements Members {
     const answer = await this.#post(lastLeader(this), 'cluster/member/add', change)
     const peers = answer.members?.map(({ name = member, peerURLs }) => `${name}=${peerURLs[0]}`)
     if (peers) {
+      this.#find(member).wipes++
       // A newcomer exits if the member that it asks has not applied the change yet.
       await this.wait(500)
       await this.restart([member], `--initial-cluster=${peers.join(',')}`, '--initial-cluster-state=existing')
