@@ -1,6 +1,17 @@
-import { amountOf, type LabResults, type Played, type RunResult, timeOf, who } from '../../../kit/index.ts'
+import {
+  amountOf,
+  type LabResults,
+  listOf,
+  type Played,
+  plural,
+  type RunResult,
+  timeOf,
+  who,
+  whoAll,
+} from '../../../kit/index.ts'
 import { canElect } from '../checks/monitors/leader-elected.ts'
 import { writingLeaders } from '../checks/takes-writes.ts'
+import { membersOf } from '../protocol/membership/config-entry.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 import { linesOf } from './facts.ts'
@@ -12,6 +23,7 @@ export const results: LabResults<Raft> = (run) => [
   leader(run),
   failover(run),
   oldLeader(run),
+  followers(run),
   outage(run),
   term(run),
   wipedMembers(run),
@@ -129,8 +141,32 @@ function oldLeader(run: Played<Raft>): RunResult {
     state: 'leads',
     grade: 'allowed',
     weight: 35,
-    says: `${who(process)} still acts as leader, but has no majority`,
-    generally: 'a server still acts as leader, but has no majority',
+    says: `${who(process)} still acts as leader without a majority`,
+    generally: 'a server still acts as leader without a majority',
+    at: world.now,
+    subject: { type: 'process', process },
+  }
+}
+
+/** The members that a working leader does not reach. */
+function followers(run: Played<Raft>): RunResult | undefined {
+  const { world, view } = run
+  const able = ableLeader(run)
+  if (able === undefined || view.members === undefined) return undefined
+  const common = { id: 'followers', topic: 'whom the leader reaches' }
+  const away = membersOf(view.members).filter(
+    (id) => id !== able && (world.status(id) !== 'up' || world.isCut(able, id) || world.isCut(id, able)),
+  )
+  const [process] = away
+  if (process === undefined) return { ...common, state: 'all', weight: 0, says: 'the leader reaches every follower' }
+  const count = plural(away.length, 'follower')
+  return {
+    ...common,
+    state: `${away.length} away`,
+    isSetback: true,
+    weight: 12,
+    says: `the leader cannot reach ${away.length > 2 ? count : listOf(whoAll(away))}`,
+    generally: `the leader cannot reach ${count}`,
     at: world.now,
     subject: { type: 'process', process },
   }
