@@ -31,8 +31,7 @@ export const answeredIn = ({ operations, seq }: Evidence) =>
 /** What monitors and event lines have found, by operation. */
 export function findingsOf(lab: JudgedLab, evidence: Evidence) {
   const found = new Map(evidence.wrongAnswers.map((wrong) => [wrong.operation, wrong]))
-  for (const wrong of lostInStories(lab, evidence))
-    if (!found.has(wrong.operation)) found.set(wrong.operation, wrong)
+  for (const wrong of lostInStories(lab, evidence)) if (!found.has(wrong.operation)) found.set(wrong.operation, wrong)
   return found
 }
 

@@ -67,7 +67,7 @@ describe('a simulation of the library', () => {
     expect(() => begin({ servers: 100 })).toThrow('setup.servers: expected 1 to 9, found 100')
     expect(() => begin({ seed: -1 })).toThrow('setup.seed: expected a whole number from 0 to 4294967295, found -1')
     expect(() => begin({ config: { electionTimeout: 5 } })).toThrow(
-      /^setup\.config: expected one of electionTimeoutMin/,
+      /^setup\.config: .*“electionTimeout”; did you mean electionTimeoutMin/,
     )
   })
 })

@@ -25,9 +25,11 @@ async function callAfter(lookup: string, victim: string, wait: number) {
   const answer = judgeTimeline(line)[0] ?? expect.fail('the call is not answered')
   if (!isWrong(answer)) return answer.title
   for (const news of await beginWhatIf(line.lab, { run: line.run(), at: line.moment.at })) {
-    if (typeof news === 'number' || news.type !== 'tried' || news.trial.group === 'fault') continue
+    if (typeof news === 'number') continue
+    if (news.type !== 'tried') break
+    if (news.trial.group.startsWith('without')) continue
     const { names, verdict } = news.trial
-    if (verdict.outcomes[1][0]?.state === 'right')
+    if (verdict.outcomes[1].find(({ request }) => request)?.state === 'right')
       return `${answer.promise}, ${answer.note}; ${names[1].slice('With '.length)}`
   }
   return `${answer.promise}, ${answer.note}; none`

@@ -1,4 +1,12 @@
-import { type Event, type Inquiry, type ProcessId, type Requested, type Trip, who } from '../../../../kit/index.ts'
+import {
+  asSentence,
+  type Event,
+  type Inquiry,
+  type ProcessId,
+  type Requested,
+  type Trip,
+  who,
+} from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { campaignsIn, latestCampaign } from './campaign.ts'
 import { repliesTo, requestsOf } from './copies.ts'
@@ -43,7 +51,7 @@ export function drawAsking(
   sketch.arrow(redirect, 'not the leader')
   const why = sketch.obstacle([first, redirect]) || `${who(first.to)} ${redirect ? 'does not lead' : 'does not answer'}`
   sketch.mark(own.sent, 'tries again', {
-    tell: `${why.replace(/^the/, 'The')}, so ${who(client)} tries ${who(own.to)}.`,
+    tell: asSentence(`${why}, so ${who(client)} tries ${who(own.to)}`),
   })
 }
 

@@ -20,11 +20,14 @@ const topic = 'the lookups'
 
 export function lookups({ actions, lines, world }: Played<Ring>): RunResult[] {
   const answered = new Set<number>()
+  const counts = new Map<number, number>()
   const results = actions.flatMap(({ at, command }): RunResult[] => {
     if (command.type !== 'act' || command.action.type !== 'lookup') return []
     const asker = command.process
     const key = command.action.id
-    const id = `lookup of ${key} by ${asker} at ${toMs(at)} ms`
+    const count = (counts.get(at) ?? 0) + 1
+    counts.set(at, count)
+    const id = `lookup at ${toMs(at)} ms${count > 1 ? ` (${count})` : ''}`
     const name = `${asker}’s lookup of key ${key}`
     const end = lines.find(
       (one) => one.at >= at && one.about[0] === asker && lookupIn(one)?.key === key && !answered.has(one.seq),

@@ -72,12 +72,15 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
   const unwritten = keysWhere((all) => !all.some(({ write }) => write))
   const oneSided = keysWhere((all) => all.some(({ read, write }) => !read || !write))
   const common = { id: 'keys', topic: 'which keys are available' }
+  // Programs read these three states, and a loss comes before the others.
+  const stateOf = (otherwise: 'away' | 'kept') => (view.lost.length > 0 ? 'lost' : otherwise)
   const away = unread.length > unwritten.length ? unread : unwritten
   if (away.length > 0) {
     const use = away !== unwritten ? 'read' : unread.length < away.length ? 'written' : 'read or written'
     return {
       ...common,
-      state: `not ${use}`,
+      state: stateOf('away'),
+      which: use,
       kind: 'stuck',
       grade: 'allowed',
       isRepeat: view.servers.every(({ status }) => status === 'down'),
@@ -92,12 +95,13 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
   }
   if (oneSided.length === 0) {
     const says = `every ${view.lost.length > 0 ? 'remaining ' : ''}key can be read and written`
-    return { ...common, state: 'kept', weight: 5, says }
+    return { ...common, state: stateOf('kept'), weight: 5, says }
   }
   const hasOneCopy = oneSided.every(({ owners }) => owners.length === 1)
   return {
     ...common,
-    state: 'one side',
+    state: stateOf('kept'),
+    which: 'one side',
     ...(hasOneCopy ? { kind: 'stuck', grade: 'allowed' } : { isSetback: true }),
     weight: 44,
     says: `${someKeys(oneSided, view)} can be read and written on only one side of the cut`,
