@@ -213,8 +213,8 @@ export {
   type WhyNot,
   type WrongCase,
 } from '../contract/narration/explain.ts'
-export type { Holding, Verdict } from '../contract/cause/diagram.ts'
-export type { CauseSketch, Inquiry, Noted, Requested, Trace, Trip } from '../contract/cause/sketch.ts'
+export type { Holding } from '../contract/cause/diagram.ts'
+export type { Inquiry, Noted, Requested, Trace, Trip } from '../contract/cause/sketch.ts'
 export { defineFacts } from '../contract/narration/fact.ts'
 export type { Sentence } from '../contract/narration/sentence.ts'
 export { answer, between, blocked, names, verb } from '../contract/narration/why-not.ts'

@@ -81,25 +81,27 @@ export class Recording implements Trace<LabTypes> {
     return this.#events[this.#placeOf(seq)] ?? null
   }
 
-  #list<Item>(key: string, make: () => readonly unknown[]): readonly Item[] {
+  #list<Item>(key: string, make: () => readonly Item[]): readonly Item[] {
     if (!this.#lists.has(key)) this.#lists.set(key, make())
     return this.#lists.get(key) as readonly Item[]
   }
 
   events<K extends EventType>(...types: K[]): readonly (Event<LabTypes> & { type: K })[] {
-    return this.#list(`events ${types.join()}`, () => this.#events.filter(({ type }) => types.includes(type as K)))
+    return this.#list(`events ${types.join()}`, () =>
+      this.#events.filter((event): event is Event<LabTypes> & { type: K } => types.includes(event.type as K)),
+    )
   }
 
   notes<K extends string>(...types: K[]): readonly Noted<LabTypes, K>[] {
     return this.#list(`notes ${types.join()}`, () =>
-      this.events('noted').filter(({ note }) => types.includes(note.type as K)),
+      this.events('noted').filter((event): event is Noted<LabTypes, K> => types.includes(event.note.type as K)),
     )
   }
 
   trips<K extends string>(...types: K[]): readonly Trip<LabTypes, K>[] {
     return this.#list(`trips ${types.join()}`, () =>
       [...this.#trips.values()]
-        .filter(({ message }) => types.length === 0 || types.includes(message.type as K))
+        .filter((trip): trip is Trip<LabTypes, K> => types.length === 0 || types.includes(trip.message.type as K))
         .toSorted((a, b) => a.sent.seq - b.sent.seq),
     )
   }

@@ -2,7 +2,6 @@ import { expect, it } from 'vitest'
 import { badNewsOf, cutBetween, sentencesOf } from '../../../tests/labs/what-if/told.testing.ts'
 import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
-import type { ZooView } from '../view-model/view-types.ts'
 
 it('counts a lock that cannot pass on as a difference', async () => {
   const crashes = ['n3', 'n2'].flatMap((process) => [{ type: 'crash', process } as const, 11_000])
@@ -18,7 +17,7 @@ it('marks a value that was read before it was replaced', async () => {
     ({ type: 'link', link: { from: 'n3', to: 'n2' }, settings: { hold: isHeld } }) as const
   const read = { type: 'invoke', client: 'c2', operation: { type: 'getData', path: '/db' } } as const
   const player = await played(lab, 'znodes', [write('east'), 600, read, 200, hold(true), write('west'), 400])
-  const replaced = () => (lab.observe(player.timeline.world as never, {}) as ZooView).clients[1]?.replaced
+  const replaced = () => lab.observe(player.timeline.world as never, {}).clients[1]?.replaced
   expect(replaced()).toEqual({ value: 'east', isServed: true })
   expect(await badNewsOf(player.timeline)).toEqual(['n2 answers reads from an outdated copy'])
   player.timeline.act(hold(false))
