@@ -9,7 +9,7 @@ import type { Raft } from '../types.ts'
 export const cures: Cures<Raft> = (_config, { verdict, promise }) =>
   verdict === 'lost' || promise === 'allowed'
     ? []
-    : [reading('readIndex', 'ReadIndex reads'), reading('log', 'reads through the log')]
+    : [reading('readIndex', 'safe reads (ReadIndex)'), reading('log', 'reads through the log')]
 
 const reading = (readMode: ReadMode, label: string): Cure<Raft> => ({
   label,

@@ -4,9 +4,7 @@ lab: raft
 title: A slow disk unseats etcd’s leader
 question: What happens if the disk of etcd’s leader is slow?
 conclusion: The leader sends no heartbeats while it waits for its disk. If a write takes longer than the election timeout, the others elect a new leader, although nothing has crashed.
-evidence:
-  - { label: "n1 waits for its disk, and is silent", at: 2800ms }
-  - { label: "Another server leads, and x = 2 is saved", at: 7500ms }
+evidence: 7500ms
 about: etcd sends messages and writes its log in one loop, so a long fsync holds up its heartbeats. The round trip is an example.
 keywords: [slow fsync, etcd disk latency, leader failed to send out heartbeat on time]
 topic: data centres

@@ -4,9 +4,7 @@ lab: raft
 title: An etcd member loses its disk
 question: How do I bring back an etcd member whose disk is wiped?
 conclusion: Remove it, add it again, and then start it. If it only restarts, it exits, because it has forgotten its votes and the entries that it acknowledged.
-evidence:
-  - { label: "Only restarted: n3 exits", at: 3500ms }
-  - { label: "Removed and added: n3 has x = 1 again", at: 7s }
+evidence: 3500ms
 about: etcd refuses to run a known member without its data directory. The round trip is an example.
 keywords: [member has already been bootstrapped, replace an etcd member, lost data directory]
 topic: data centres

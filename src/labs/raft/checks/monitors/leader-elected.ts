@@ -24,6 +24,8 @@ import { actor, clusterAt, isQuorum, newestCluster } from './memory.ts'
 /** The start of the current period with no leader and no new fault. Null until the monitor has seen an event. */
 interface Memory {
   since: Micros | null
+  /** The servers whose writes from before the last change of settings may still be at the old disk's speed. */
+  draining?: readonly string[]
 }
 
 export const leaderElected = monitor<Raft, Memory>({
@@ -33,9 +35,9 @@ export const leaderElected = monitor<Raft, Memory>({
     'Raft paper §5.2, §5.6 (broadcast time ≪ election timeout); a liveness property, so the limit is this laboratory’s',
   on: [...HANDLED, 'crashed', 'cut', 'mended', 'paused', 'resumed', 'stalled', 'changed', 'adjusted'],
   begin: () => ({ since: null }),
-  copy: ({ since }) => ({ since }),
+  copy: (memory) => ({ ...memory }),
   watch(memory, event, world) {
-    if (memory.since === null || disturbs(event) || leads(event, world)) {
+    if (followDisks(memory, event, world) || memory.since === null || disturbs(event) || leads(event, world)) {
       memory.since = event.at
       return null
     }
@@ -43,7 +45,8 @@ export const leaderElected = monitor<Raft, Memory>({
     if (waited <= 20 * world.config.electionTimeoutMax + SECOND) return null
     memory.since = event.at
     const newest = newestCluster(world)?.id ?? 0
-    const up = upServers(world).filter((id) => syncsInTime(world, id) && clusterAt(world, id) === newest)
+    const isFit = (id: string) => syncsInTime(world, id) && !memory.draining?.includes(id)
+    const up = upServers(world).filter((id) => isFit(id) && clusterAt(world, id) === newest)
     if (!canElect(world, up) || !inTouch(world, up)) return null
     const isSlow =
       Math.max(2 * sample(world.network.latency, 0.5), longestRoundTrip(world)) > world.config.electionTimeoutMax
@@ -56,6 +59,15 @@ export const leaderElected = monitor<Raft, Memory>({
     }
   },
 })
+
+/** A disk that is made fast again first finishes its slow writes. Returns whether one has just done so. */
+function followDisks(memory: Memory, { type }: Event<Raft>, world: World<Raft>): boolean {
+  const isBusy = (id: string) => world.status(id) !== 'down' && world.unsynced(id) > 0
+  if (type === 'changed' || type === 'adjusted') memory.draining = world.ids('server').filter(isBusy)
+  if (memory.draining === undefined || memory.draining.every(isBusy)) return false
+  memory.draining = memory.draining.filter(isBusy)
+  return true
+}
 
 const disturbs = ({ type }: Event<Raft>): boolean => (CALM & (1 << eventCode(type))) === 0
 
