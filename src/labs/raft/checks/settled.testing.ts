@@ -96,10 +96,23 @@ function unanswered(simulation: Simulation<Raft>): string | null {
     const { command } = (simulation.state(client) as ClientState).last?.what ?? {}
     return command?.type === 'get' && command.key === `last_${client}`
   }
-  return persisting(simulation, () => clients.filter((id) => !hasRead(id)).map((id) => `${id} gets no answer`)[0])
+  return persisting(simulation, () => {
+    const unserved = clients.filter((id) => !hasRead(id))
+    for (const id of unserved) askLeaderInstead(simulation, id)
+    return unserved.map((id) => `${id} gets no answer`)[0]
+  })
 }
 
 const invoke = (client: ProcessId, command: Command) => ({ type: 'invoke', client, operation: { command } }) as const
+
+/** With `strictMembers` a learner refuses a request for good. Its client then reads at the leader. */
+function askLeaderInstead(simulation: Simulation<Raft>, client: ProcessId): void {
+  const via = currentLeader(simulation)
+  if (via === null || !simulation.config.strictMembers) return
+  const hasLearners = (serverState(simulation, via)?.config.learners.length ?? 0) > 0
+  if (hasLearners && (simulation.state(client) as ClientState).current === null)
+    simulation.apply({ type: 'invoke', client, operation: { command: { type: 'get', key: `last_${client}` }, via } })
+}
 
 /** Like an operator, asks again until the change is done. */
 function unremovable(simulation: Simulation<Raft>): string | null {
