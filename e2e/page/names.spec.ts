@@ -19,8 +19,8 @@ test('a client has one name on the page, and its id in the API', async ({ lab, p
   await expect(clients.getByRole('region', { name: 'Requests' })).not.toContainText(/c4|←/)
 
   await clients.getByRole('button', { name: /^Why did Ben/ }).click()
-  await expect(page.locator('.why')).toContainText('Ben')
-  await expect(page.locator('.why')).not.toContainText(/c4|←/)
+  await expect(page.locator('.why-diagram')).toContainText('Ben')
+  await expect(page.locator('.why-diagram')).not.toContainText(/c4|←/)
 })
 
 test('a teacher’s lesson in steps keeps the ids in the panels', async ({ lab, page }) => {

@@ -28,7 +28,7 @@ function News({ result }: { result: RunResult }) {
   const { grade, subject } = result
   const isBroken = grade === 'broken'
   return (
-    <li className="check outcome-result" data-state={isBroken ? 'bad' : 'allowed'}>
+    <li className="outcome-result" data-state={isBroken ? 'bad' : 'allowed'}>
       <span className="check-sign" role="img" aria-label={isBroken ? 'Broken promise' : 'Allowed'}>
         {isBroken ? '✕' : '⚠'}
       </span>

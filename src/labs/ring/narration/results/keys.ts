@@ -14,6 +14,7 @@ import { quorumOn } from '../../view-model/sides.ts'
 import { isLost, standingOf } from '../../view-model/standing.ts'
 import type { KeyView, RingLabView } from '../../view-model/view-types.ts'
 import { clip, list, verb } from '../situation/words.ts'
+import type { Facts } from '../../view-model/facts.ts'
 
 /** `corn`, `3 of 10 keys`, `all 10 keys`. A large store shows only some of its keys. */
 function someKeys(some: readonly KeyView[], { keys, keyCount }: RingLabView): string {
@@ -114,7 +115,7 @@ function isBeingRepaired(key: KeyView, { servers }: RingLabView, { world, contex
   const owners = key.owners.filter((id) => world.status(id) !== 'down')
   const reaches = (from: string, to: string) => world.status(from) === 'up' && !obstacle(context.world, from, to)
   const isOpenAt = (id: string) => [...(serverState(world, id)?.open.values() ?? [])].some((one) => one.key === key.key)
-  const isCarried = ({ facts }: WorldView['flights'][number]) => facts?.keys?.includes(key.key)
+  const isCarried = ({ facts }: { facts?: Facts | undefined }) => facts?.keys?.includes(key.key)
   if (servers.some(({ id }) => isOpenAt(id)) || context.world.flights.some(isCarried)) return true
   if (servers.some(({ id, isRepairing }) => isRepairing && key.owners.includes(id))) return true
   if (mistakes.noHealing) return false
