@@ -158,6 +158,9 @@ test('My run repeats the user’s commands, and its link holds them', async ({ l
   const command = { type: 'crash', process: 'a1' }
   await lab.dispatch(command)
   await press(page, 'Many runs')
+  await page.getByTitle('Choose another question').click()
+  await page.getByText('My run: Messages a second').click()
+  await expect(page).toHaveURL(/survey.metric=messages/)
   await page.getByLabel('Compare').selectOption('loss')
   await expect(page).toHaveURL(/survey.rows=loss/)
   const table = await results(lab)
