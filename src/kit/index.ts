@@ -121,6 +121,7 @@ export type {
 export type { MenuAction, ProcessMenu } from '../contract/controls/menu.ts'
 export type { Fault, FaultKind } from '../contract/situation/fault.ts'
 export { chooseHeadline, rulesOver } from '../contract/situation/headline-rules.ts'
+export { faultKindsText } from '../contract/situation/fault-kinds.ts'
 export { joinSentences } from '../contract/situation/sentences.ts'
 export { whatHappened } from '../contract/situation/what-happened.ts'
 export { asCause, chainOf, eventOf } from '../contract/situation/chain.ts'

@@ -2,6 +2,7 @@ import { who } from '../../base/names.ts'
 import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { Link, ProcessId } from '../../kernel/types.ts'
 import type { WorldView } from '../narration/world-view.ts'
+import { faultKindsText } from './fault-kinds.ts'
 import type { Fault } from './fault.ts'
 import { asSentence, joinSentences, LONGEST_HEADLINE } from './sentences.ts'
 import { type Headline, type Situation, toneOf } from './situation.ts'
@@ -99,7 +100,8 @@ function faultWords(all: readonly Fault[]): string[] {
     joined(all.map(clauseOf)),
     joined(present.map(clauseOf)),
     `${present.length === 1 ? 'Fault' : 'Faults'}: ${present.map(({ label }) => label).join('; ')}.`,
-    present.length === 1 ? 'There is a fault.' : 'There are faults.',
+    faultKindsText(present),
+    faultKindsText(present, 2),
   ]
 }
 

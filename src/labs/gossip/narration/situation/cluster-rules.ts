@@ -48,7 +48,7 @@ const slownessText = ({ onlyFault, hasSlowServer, doubted, split, settings }: Fa
   onlyFault !== undefined &&
   doubted.length === 0 &&
   !split &&
-  `${onlyFault}, but is not suspected: it has ${secondsText(settings.probeInterval)} to answer each ping.`
+  `${onlyFault.clause}, but is not suspected: it has ${secondsText(settings.probeInterval)} to answer each ping.`
 
 /** The user's change of fan-out, timing or loss, which shows only in the next news. */
 function settingText({ last, settings, loss }: Facts): string | false {

@@ -1,5 +1,7 @@
 import {
   capitalize,
+  type Fault,
+  faultKindsText,
   type Headline,
   joinSentences,
   listOf,
@@ -37,7 +39,7 @@ export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext,
   /** Whether there is a fault beyond crashes, pauses and partitions. */
   hasOtherFault: boolean
   /** That fault as a clause, if there is no second one of any kind. In a headline, it reads as the cause. */
-  onlyFault: string | undefined
+  onlyFault: Fault | undefined
   hasSlowServer: boolean
   /** Message loss, as a clause. */
   loss: string | undefined
@@ -79,7 +81,7 @@ export function factsOf(view: GossipView, context: SuggestionContext): Facts {
     joiner: running.length > 1 && !isPicked ? running.find(({ id }) => id === started) : undefined,
     hasCut: world.cuts.length > 0,
     hasOtherFault: others.length > 0,
-    onlyFault: faults.length === 1 ? others[0]?.clause : undefined,
+    onlyFault: faults.length === 1 ? others[0] : undefined,
     hasSlowServer: faults.some(({ kind }) => kind === 'slow'),
     loss: faults.find(({ kind }) => kind === 'loss')?.clause,
   }
@@ -95,7 +97,7 @@ export const withRemark = (fact: string, remark: string | false | undefined): st
 
 /** The only fault, as a sentence and in short. An id such as `g1` keeps its small letter. */
 export const faultWordings = ({ onlyFault }: Facts): string[] | false =>
-  onlyFault !== undefined && [`${onlyFault.replace(/^[a-z]+ /, capitalize)}.`, 'There is a fault.']
+  onlyFault !== undefined && [`${onlyFault.clause.replace(/^[a-z]+ /, capitalize)}.`, faultKindsText([onlyFault])]
 
 export const afterFault = (facts: Facts, fact: string): string => joinSentences(faultWordings(facts), fact)
 

@@ -119,7 +119,7 @@ export const SPREADING_RULES = [
     say(facts, news) {
       const { onlyFault, outlook, isRepeated } = facts
       const rest = outlook === 'anti-entropy' && !isRepeated && 'Only anti-entropy still passes it on.'
-      const text = withRemark(`${reached(news)}.`, onlyFault ? `Meanwhile, ${onlyFault}.` : rest)
+      const text = withRemark(`${reached(news)}.`, onlyFault ? `Meanwhile, ${onlyFault.clause}.` : rest)
       return ofNews(facts, facts.isSpreading ? 'busy' : 'calm', text)
     },
   }),

@@ -1,5 +1,6 @@
 import {
   asSentence,
+  faultKindsText,
   listOf,
   longestRoundTrip,
   type Micros,
@@ -41,7 +42,7 @@ export function clusterFacts(view: RaftView, context: SuggestionContext) {
     !(outage && only.kind === 'partial-cut') && [
       (only.kind === 'partial-cut' && detour) || asSentence(only.clause),
       `Fault: ${only.label}.`,
-      'There is a fault.',
+      faultKindsText([only]),
     ]
   return {
     view,

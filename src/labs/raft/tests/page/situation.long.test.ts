@@ -38,6 +38,14 @@ it('keeps saying that a returning follower deposed the leader, and offers pre-vo
   expect(look().offers[0]?.label).toBe('Switch pre-vote on')
 })
 
+it('names the kinds of fault if a long headline has no room for more', async () => {
+  const { play } = await sandbox()
+  play(fault('crash', 'n2'), 1_000)
+  expect(play({ commands: [{ type: 'cut', links: [{ from: 'n1', to: 'n3' }] }] }, 3_000).at(-1)).toMatch(
+    /^n1 saw n3’s higher term and stepped down\..* Faults: crash and cut\.$/,
+  )
+})
+
 it('says what too many crashes stop, and offers a restart', async () => {
   const { look, play } = await sandbox()
   expect(play(fault('crash', 'n1'), 10)[0]).toMatch(/^The leader n1 is down/)
