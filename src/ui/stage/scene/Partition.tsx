@@ -1,3 +1,4 @@
+import { least } from 'd3'
 import { who } from '../../../base/names.ts'
 import { useMemo } from 'react'
 import { linkKey } from '../../../base/link-key.ts'
@@ -11,7 +12,7 @@ import { SideSign, sideTint } from '../verbs/Sides.tsx'
 import { MOST_LINKS, MOST_WITH_LINKS, type Partition, partitionOf, arrowsOf } from './borders.ts'
 import { useDrawing } from './drawn-faults.ts'
 import { boxOf, inset, type Layout, pathOf, pathThrough, routeIn, type Route } from './layout.ts'
-import { distance } from '../geometry.ts'
+import { distance, type Point, steps } from '../geometry.ts'
 import { useScene } from './scene-context.ts'
 import { Wire } from './shapes.tsx'
 import { Wall } from './Wall.tsx'
@@ -117,9 +118,10 @@ export function CutButtons({
   return (
     <>
       {gaps.length > 0 && <Gaps {...{ gaps, sides, world, dispatch }} />}
-      {partition.within.slice(0, MOST_LINKS).map(({ a, b }) => {
+      {partition.within.slice(0, MOST_LINKS).map((pair) => {
+        const { a, b } = pair
         const name = `Heal the link between ${who(a)} and ${who(b)}`
-        const at = layout.healAt ? layout.healAt(a, b) : routeIn(layout, a, b)?.(0.5)
+        const at = healPoint(layout, pair)
         return (
           at && (
             <Mark
@@ -149,22 +151,33 @@ export function CutButtons({
   )
 }
 
+/** A link that is cut one way starts at the sender. */
+const endsOf = ({ a, b, ab }: CutPair) => (ab ? ([a, b] as const) : ([b, a] as const))
+
+function healPoint(layout: Layout, pair: CutPair): Point | null {
+  const [from, to] = endsOf(pair)
+  return layout.healAt ? layout.healAt(from, to) : (routeIn(layout, from, to)?.(0.5) ?? null)
+}
+
 /** One cut link. If only one direction is cut, an arrow runs that way and ends at a cross. */
-function CutLink({ pair: { a, b, ab, ba } }: { pair: CutPair }) {
+function CutLink({ pair }: { pair: CutPair }) {
+  const { a, b, ab, ba } = pair
   const { layout } = useScene()
-  const route = ba ? routeIn(layout, b, a) : routeIn(layout, a, b)
+  const route = routeIn(layout, ...endsOf(pair))
   if (route === null) return null
   return (
     <g className="cut-link" data-link={linkKey(a, b)} data-cut={ab && ba ? 'both' : ab ? linkKey(a, b) : linkKey(b, a)}>
       <path d={pathOf(route)} />
-      {ab !== ba && <BlockedWay route={route} />}
+      {ab !== ba && <BlockedWay route={route} near={healPoint(layout, pair) ?? route(0.5)} />}
     </g>
   )
 }
 
-function BlockedWay({ route }: { route: Route }) {
-  const cross = route(0.5)
-  const end = Math.max(0.05, 0.5 - 0.15 / distance(route(0.49), cross))
+/** The cross lies under the button that heals the link, for which the layout has found a free place. */
+function BlockedWay({ route, near }: { route: Route; near: Point }) {
+  const share = least(steps(0.05, 1, 0.01), (one) => distance(route(one), near)) ?? 0.5
+  const cross = route(share)
+  const end = Math.max(0.02, share - 0.15 / distance(route(share - 0.01), cross))
   const tip = route(end)
   const angle = (Math.atan2(cross.y - tip.y, cross.x - tip.x) * 180) / Math.PI
   return (

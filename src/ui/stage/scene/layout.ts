@@ -49,7 +49,7 @@ export interface Layout {
   hasSideLetters?: boolean
   /** The scene draws scissors in each gap, and *Heal* where it is cut. */
   gaps?: readonly Gap[]
-  /** The button that heals a single link. Null draws none. By default it is half way. */
+  /** The button that heals a single link. An arrow from `a` ends there. By default it is half way; null draws no button. */
   healAt?(a: ProcessId, b: ProcessId): Point | null
   /** The kinds of fault that the lab's controls on the stage name. The frame gives them no tag. */
   namedFaults?: readonly string[]
