@@ -9,7 +9,7 @@ export interface Step {
   /** The program and its arguments. If the step has passed before, it gets that tree and the changes since. */
   command: (earlier?: { tree: string; fix: Selection }) => readonly [string, ...string[]]
   isAffected: (fix: Selection) => boolean
-  /** Whether it uses one core, and does not depend on the wall clock. */
+  /** Whether it needs at most one core, and passes on a busy machine. */
   sharesMachine?: boolean
   env?: Record<string, string>
 }

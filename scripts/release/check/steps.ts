@@ -13,6 +13,8 @@ const SANDBOX = 'scripts/check/firefox-sandbox.ts'
 const FEW_LABS = 3
 /** These suites of `test:real` use the built page or all labs, which the import graph does not see. */
 const USES_BUILD = ['browsers', 'decks', 'maelstrom', 'protobuf', 'video']
+/** It compares times of a few milliseconds. The other suites mostly wait, or use one core. */
+const NEEDS_IDLE_MACHINE = ['etcd']
 
 const affectsBuild = ({ isShared, changedLabs }: Selection): boolean => isShared || changedLabs.length > 0
 const affectsNode = (fix: Selection): boolean =>
@@ -50,6 +52,16 @@ const hunt = (name: string, program: string, lab: string): Step => ({
   sharesMachine: true,
 })
 
+function realSuite(suite: string): Step {
+  const isAffected = (fix: Selection): boolean =>
+    fix.affected.has('real/run.ts') ||
+    fix.affected.has(`real/${suite}/suite.ts`) ||
+    fix.changed.some((path) => path.startsWith(`real/${suite}/`)) ||
+    (USES_BUILD.includes(suite) && affectsBuild(fix))
+  const step = script(`real ${suite}`, ['test:real', '--', suite], isAffected)
+  return { ...step, sharesMachine: !NEEDS_IDLE_MACHINE.includes(suite) }
+}
+
 const foldersWith = (parent: string, file: string): string[] =>
   readdirSync(ROOT + parent).filter((name) => existsSync(`${ROOT}${parent}/${name}/${file}`))
 
@@ -74,17 +86,7 @@ export function releaseSteps(firstSeed: number): Step[] {
       isAffected: (fix) => fix.isShared || affectsRuns(fix, 'workbench', SANDBOX),
       command: () => [process.execPath, '--experimental-websocket', '--import', 'tsx', SANDBOX, FIREFOX],
     },
-    ...foldersWith('real', 'suite.ts').map((suite) =>
-      script(
-        `real ${suite}`,
-        ['test:real', '--', suite],
-        (fix) =>
-          fix.affected.has('real/run.ts') ||
-          fix.affected.has(`real/${suite}/suite.ts`) ||
-          fix.changed.some((path) => path.startsWith(`real/${suite}/`)) ||
-          (USES_BUILD.includes(suite) && affectsBuild(fix)),
-      ),
-    ),
+    ...foldersWith('real', 'suite.ts').map(realSuite),
     ...labs.map((lab) => hunt('mistakes', HUNT_MISTAKES, lab)),
     ...foldersWith('src/labs', 'challenges').map((lab) => hunt('challenges', HUNT_CHALLENGES, lab)),
     hunt('solutions', SOLUTIONS, 'workbench'),
