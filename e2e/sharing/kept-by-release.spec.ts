@@ -165,14 +165,6 @@ test.describe('254b4121', () => {
   const kept = startWith('254b4121')
   const saved = (path: string) => readFileSync(join(SAVED, '254b4121', path), 'utf8').trim()
 
-  test('a survey’s address gives the same runs', async ({ lab, page }) => {
-    await lab.open(saved('survey/address.txt'))
-    // The table for screen readers appears with the last run.
-    await page.getByRole('main', { name: 'Many runs' }).getByRole('table').waitFor({ state: 'attached' })
-    await button(page, 'Table, CSV').click()
-    expect((await download(page, 'Save as CSV')).trim().split(/\r?\n/)).toEqual(saved('survey/runs.csv').split(/\r?\n/))
-  })
-
   test('the last run is kept, and so is its draft with a reworded headline and without a slip', async ({
     lab,
     page,
@@ -220,18 +212,35 @@ test.describe('393e588d', () => {
   })
 })
 
-test.describe('9146edac', () => {
-  const kept = startWith('9146edac')
-  const exported = (name: string) => readFileSync(join(SAVED, `9146edac/played/${name}.txt`), 'utf8')
-
-  for (const [labId, what] of Object.entries({ raft: 'forced recovery', ring: 'copies per site' }))
-    test(`the last run keeps its ${what}`, async ({ lab }) => {
-      await openLastRun(lab, labId)
-      expect(await lab.fingerprint()).toBe(kept.fingerprints[labId])
-    })
-
-  test('the exported tests of both runs pass unedited', async () => {
-    const sources = { raft: exported('forced-recovery'), ring: exported('copies-per-site') }
-    expect(await runExported(sources)).toEqual({ raft: 'passed', ring: 'passed' })
+for (const release of ['254b4121', '4d151638'])
+  test(`a survey’s address of ${release} gives the same runs`, async ({ lab, page }) => {
+    const saved = (file: string) => readFileSync(join(SAVED, release, 'survey', file), 'utf8').trim()
+    await lab.open(saved('address.txt'))
+    // The table for screen readers appears with the last run.
+    await page.getByRole('main', { name: 'Many runs' }).getByRole('table').waitFor({ state: 'attached' })
+    await button(page, 'Table, CSV').click()
+    expect((await download(page, 'Save as CSV')).trim().split(/\r?\n/)).toEqual(saved('runs.csv').split(/\r?\n/))
   })
-})
+
+/** For each release and lab: the name of a run that the browser kept, and that was exported as a test. */
+const PLAYED = {
+  '9146edac': { raft: 'forced-recovery', ring: 'copies-per-site' },
+  '4d151638': { raft: 'shut-down', ring: 'repair' },
+}
+
+for (const [release, names] of Object.entries(PLAYED))
+  test.describe(release, () => {
+    const kept = startWith(release)
+    const exported = (name: string) => readFileSync(join(SAVED, release, `played/${name}.txt`), 'utf8')
+
+    for (const [labId, name] of Object.entries(names))
+      test(`the last run keeps its ${name}`, async ({ lab }) => {
+        await openLastRun(lab, labId)
+        expect(await lab.fingerprint()).toBe(kept.fingerprints[labId])
+      })
+
+    test('the exported tests of both runs pass unedited', async () => {
+      const sources = { raft: exported(names.raft), ring: exported(names.ring) }
+      expect(await runExported(sources)).toEqual({ raft: 'passed', ring: 'passed' })
+    })
+  })

@@ -67,6 +67,11 @@ it.each([
   '9146edac/scenarios/applied-twice.yaml',
   '9146edac/scenarios/local-quorum.yaml',
   '9146edac/scenarios/majority-lost.yaml',
+  '4d151638/scenarios/a-crooked-way.yaml',
+  '4d151638/scenarios/old-until-a-repair.yaml',
+  '4d151638/scenarios/one-cut.yaml',
+  '4d151638/scenarios/rolling-restart.yaml',
+  '4d151638/scenarios/wait-out-the-doubt.yaml',
 ])('%s passes', async (file) => {
   expect(await netsplit('run', join(SAVED, file))).toMatchObject({ status: 0, stderr: '' })
 })
