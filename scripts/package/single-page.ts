@@ -7,6 +7,7 @@ import { TARGET } from '../vite/browsers.ts'
 import { embedText } from '../vite/embed-scripts.ts'
 import { entryPoints } from '../vite/entry-points.ts'
 import { bundle, inlineWorkers } from '../vite/inline-workers.ts'
+import { mergedPlans } from './merged-plans.ts'
 import { onlyLabs } from './only-labs.ts'
 import { singleSources, withPolicy } from '../vite/page-policy.ts'
 import { started } from '../vite/page-start.ts'
@@ -61,6 +62,7 @@ async function bundlePage(root: string, labs: readonly string[] | undefined, mod
       react(),
       entryPoints(),
       scenarioIndex(labs),
+      mergedPlans(),
       askIndex(labs),
       inlineWorkers(modules, narrowing),
       programBox(modules, labs),
