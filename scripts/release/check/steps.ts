@@ -11,8 +11,9 @@ const SOLUTIONS = 'scripts/check/exercises.ts'
 const SANDBOX = 'scripts/check/firefox-sandbox.ts'
 
 const FEW_LABS = 3
-/** These suites of `test:real` use the built page or all labs, which the import graph does not see. */
-const USES_BUILD = ['browsers', 'decks', 'maelstrom', 'protobuf', 'video']
+/** These suites of `test:real` use the built page, or load labs by name. The import graph sees neither. */
+const USES_PAGE = ['browsers', 'decks', 'video']
+const LOADS_LABS = ['maelstrom', 'protobuf']
 /** It compares times of a few milliseconds. The other suites mostly wait, or use one core. */
 const NEEDS_IDLE_MACHINE = ['etcd']
 
@@ -57,7 +58,8 @@ function realSuite(suite: string): Step {
     fix.affected.has('real/run.ts') ||
     fix.affected.has(`real/${suite}/suite.ts`) ||
     fix.changed.some((path) => path.startsWith(`real/${suite}/`)) ||
-    (USES_BUILD.includes(suite) && affectsBuild(fix))
+    (USES_PAGE.includes(suite) && affectsBuild(fix)) ||
+    (LOADS_LABS.includes(suite) && (fix.engines.length > 0 || fix.affected.has('src/cli/main.ts')))
   const step = script(`real ${suite}`, ['test:real', '--', suite], isAffected)
   return { ...step, sharesMachine: !NEEDS_IDLE_MACHINE.includes(suite) }
 }
