@@ -45,6 +45,7 @@ test('a program written against the documented protocol drives a lab of another 
   expect((await ask(crash)).processes).toContainEqual({ id: 'n1', status: 'down' })
   expect(await ask(crash)).toMatchObject({ type: 'error', text: expect.stringContaining('command: ') })
   expect(await ask({ type: 'pace', every: 2, turn: 1 })).toMatchObject({ type: 'state' })
+  await expect(page.frameLocator('iframe').locator('html')).toHaveAttribute('data-takes-turns')
   expect(await ask({ type: 'play', speed: 0.5 })).toMatchObject({ playing: true })
   const opened = await ask({ type: 'open', scenario: 'raft/leader-isolated', seed: 3, step: 2, play: false })
   expect(opened).toMatchObject({ scenario: 'raft/leader-isolated', seed: 3, step: 2, playing: false })

@@ -6,8 +6,8 @@ interface Player extends Element {
   readonly pace: (request: Extract<Request, { type: 'pace' }>) => void
 }
 
-/** Frames between measurements. */
-const LOOK = 20
+/** The time between measurements. It is no number of frames, because a slow page needs help soonest. */
+const LOOK_MS = 600
 
 const players = new Set<Player>()
 let share = new Share()
@@ -41,7 +41,7 @@ function count(now: number): void {
   }
   gaps.push(now - last)
   last = now
-  if (gaps.length === LOOK) {
+  if (gaps.reduce((sum, gap) => sum + gap) >= LOOK_MS) {
     share.look(median(gaps.splice(0)))
     if (told !== inShort()) tell()
   }

@@ -3,10 +3,16 @@ import { Share } from './share.ts'
 
 const FRAME = 1000 / 60
 
-/** A page on which each drawing of a lab takes so long, and everything else no time. */
+/** A page that was smooth before its labs played. Each drawing of a lab takes so long, and everything else no time. */
 function page(labs: number, costMs: number, looks: number): number[] {
   const share = new Share()
+  share.look(FRAME)
   return Array.from({ length: looks }, () => share.look(Math.max(FRAME, (labs / share.every) * costMs)))
+}
+
+function ratesAt(gapsMs: readonly number[]): number[] {
+  const share = new Share()
+  return gapsMs.map((gapMs) => share.look(gapMs))
 }
 
 describe('how often labs draw that play beside each other', () => {
@@ -19,16 +25,16 @@ describe('how often labs draw that play beside each other', () => {
     expect(page(10, 5, 3)).toEqual([2, 3, 3])
   })
 
-  test('not when that helps nobody, for the browser itself gives fewer frames', () => {
-    const share = new Share()
-    const seen = Array.from({ length: 400 }, () => share.look(33.3))
-    expect(seen.filter((every) => every > 1).length).toBeLessThan(12)
+  test('in turn if the page is slow from the start, also while its scenes get busier', () => {
+    expect(ratesAt([60, 90, 120, 100])).toEqual([2, 3, 3, 3])
+  })
+
+  test('at every frame if the browser itself offers only 30 a second', () => {
+    expect(new Set(ratesAt(Array.from({ length: 400 }, () => 2 * FRAME)))).toEqual(new Set([1]))
   })
 
   test('again at every frame when there is time for it, and it tries that ever more rarely', () => {
-    const share = new Share()
-    share.look(30)
-    expect(Array.from({ length: 5 }, () => share.look(FRAME)).at(-1)).toBe(1)
+    expect(ratesAt([60, FRAME, FRAME, FRAME, FRAME])).toEqual([2, 2, 2, 2, 1])
     const tries = page(10, 3, 1000).filter((every) => every === 1)
     expect(tries.length).toBeGreaterThan(0)
     expect(tries.length).toBeLessThan(30)

@@ -25,6 +25,8 @@ const auto = new AutoClock(client, (pace) => update({ pace }))
 const MAX_LEAD_MS = 250
 /** Frames are requested at most this often, so that a burst of events is rendered once. Messages move in between. */
 const REST_MS = 50
+/** Embedded labs that take turns are short of time, and rendering a frame costs more than moving its messages. */
+const SHARED_REST_MS = 250
 /** On a still page, frames are requested at most this often, because their events change nothing that is drawn. */
 const STILL_REST_MS = 300
 /** At full speed, the simulated time to ask for at once grows and shrinks so that an answer takes about this long. */
@@ -145,9 +147,11 @@ function followCues(state: PageState, elapsedMs: number): void {
   }
   moveCursor(Math.min(next.at, endOf(outline)))
   if (next.cue !== cue) markCue(next.cue)
-  const rested = performance.now() - askedAt >= REST_MS
+  const rested = hasRested()
   if (next.cue !== cue || (!client.waiting && (isTurning || (rested && player.now >= frame.until)))) ask(player.now)
 }
+
+const hasRested = (): boolean => performance.now() - askedAt >= (player.takesTurns ? SHARED_REST_MS : REST_MS)
 
 function adjustChunk(tookMs: number): void {
   overheadMs = Math.min(tookMs, chunk === LEAST_CHUNK ? MAX_LEAD_MS : overheadMs)
@@ -184,7 +188,7 @@ function playFreely(state: PageState, frame: Frame, elapsedMs: number): void {
   const lagging = client.waiting && performance.now() - askedAt > MAX_LEAD_MS
   const steadily = Math.min(pacedFrom, player.now + (elapsedMs / 1000) * speed * SECOND)
   if (!lagging) moveCursor(player.now < pacedFrom ? steadily : auto.advance(state, player.now, elapsedMs))
-  const rested = performance.now() - askedAt >= REST_MS
+  const rested = hasRested()
   // After a rewind, `frame.until` ignores script parts that have already run, so ask for a frame at the next stop too.
   const stopAt = fired[nextStop(state, false) ?? -1]?.at ?? Infinity
   const canWait = player.isStill && state.pace?.isTurning !== true && performance.now() - askedAt < STILL_REST_MS

@@ -77,6 +77,10 @@ export class Player<Engine extends { readonly waiting: boolean }> {
     this.#frames = 0
   }
 
+  get takesTurns(): boolean {
+    return this.#share.every > 1
+  }
+
   /** Starts the loop, which runs until `isPlaying` is false. */
   start(): void {
     if (this.#isLooping) return

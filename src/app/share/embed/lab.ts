@@ -69,6 +69,7 @@ async function act(request: Parameters<Lab['act']>[0]): Promise<string | null> {
       return await ('to' in request ? stepTo(request.to) : stepBy(request.by))
     case 'pace':
       player.drawEach(request.every, request.turn)
+      document.documentElement.toggleAttribute('data-takes-turns', player.takesTurns)
       return null
     case 'dispatch':
       return await dispatch(request.command as Command<LabTypes>)
