@@ -1,4 +1,5 @@
-import type { ReactNode } from 'react'
+import { type ReactNode, useLayoutEffect, useRef } from 'react'
+import { forceLayout } from '../force-layout.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { useSuggestion } from './suggestion.ts'
@@ -25,8 +26,11 @@ interface DockViewProps {
 export function DockView(props: DockViewProps) {
   const { above, actions, isFolded, playing, disabled = null, onToggle, onStep, children } = props
   const isLed = useSuggestion(({ leads }) => leads)
+  const dock = useRef<HTMLElement>(null)
+  useLayoutEffect(() => forceLayout(dock.current), [isFolded])
   return (
     <footer
+      ref={dock}
       id="dock"
       className="dock"
       data-led={isLed ? '' : undefined}

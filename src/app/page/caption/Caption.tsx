@@ -9,6 +9,7 @@ import { useStore } from '../../core/store.ts'
 import { actions } from '../../core/actions.ts'
 import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
+import { forceLayout } from '../../frame/force-layout.ts'
 import { headingOf } from '../../frame/stage/heading.ts'
 import { captionOf, READ_MS, type CaptionWords } from '../../frame/caption/caption.ts'
 import { CaptionView } from '../../frame/caption/CaptionView.tsx'
@@ -127,11 +128,6 @@ function RunCaption({ step }: CaptionProps) {
       <Spoken text={text} reason={hint || (welcome ? '' : spokenReason(told, free))} />
     </div>
   )
-}
-
-/** Otherwise WebKit first reports the stage's size without a new caption, and raises a ResizeObserver error. */
-function forceLayout(place: HTMLElement | null): void {
-  place?.getBoundingClientRect()
 }
 
 /** What the styles need to know of the caption. */
