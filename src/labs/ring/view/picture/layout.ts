@@ -94,7 +94,11 @@ export function layoutOf(cast: Cast, room: Room, processes: readonly Placed[]): 
   }
   const ring = { ...frame, ...sizes, spots, sectors, plate, keyOrbit, clearing: keyOrbit - plate / 2 - 2 }
   const cuts = cutsOf(ring, sides, clients, takenIn(frame))
-  const healAt = (a: ProcessId, b: ProcessId) => clearOfMiddle(a < b ? route(a, b) : route(b, a), ring)
+  // A link that is cut both ways has one button. Otherwise it is on the sender's side, so that the arrow ends there.
+  const healAt = (a: ProcessId, b: ProcessId) => {
+    const isReversed = b < a && cast.cutLinks.some(({ from, to }) => from === b && to === a)
+    return clearOfMiddle(isReversed ? route(b, a) : route(a, b), ring)
+  }
   return {
     ...ring,
     ...cuts,
