@@ -27,7 +27,9 @@ export function DockView(props: DockViewProps) {
   const { above, actions, isFolded, playing, disabled = null, onToggle, onStep, children } = props
   const isLed = useSuggestion(({ leads }) => leads)
   const dock = useRef<HTMLElement>(null)
-  useLayoutEffect(() => forceLayout(dock.current), [isFolded])
+  useLayoutEffect(() => {
+    if (isFolded) forceLayout(dock.current)
+  }, [isFolded])
   return (
     <footer
       ref={dock}
