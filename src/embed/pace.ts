@@ -6,7 +6,7 @@ interface Player extends Element {
   readonly pace: (request: Extract<Request, { type: 'pace' }>) => void
 }
 
-/** The time between measurements. It is no number of frames, because a slow page needs help soonest. */
+/** The time between measurements. Counting frames instead would make a slow page wait longest. */
 const LOOK_MS = 600
 
 const players = new Set<Player>()

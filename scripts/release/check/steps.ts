@@ -14,7 +14,7 @@ const FEW_LABS = 3
 /** These suites of `test:real` use the built page, or load labs by name. The import graph sees neither. */
 const USES_PAGE = ['browsers', 'decks', 'video']
 const LOADS_LABS = ['maelstrom', 'protobuf']
-/** It compares times of a few milliseconds. The other suites mostly wait, or use one core. */
+/** The suite of etcd compares times of a few milliseconds. The other suites mostly wait, or use one core. */
 const NEEDS_IDLE_MACHINE = ['etcd']
 
 const affectsBuild = ({ isShared, changedLabs }: Selection): boolean => isShared || changedLabs.length > 0
