@@ -1,5 +1,6 @@
 import type { Frame, Page } from '@playwright/test'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { formatInstant, ms } from '../../src/base/units.ts'
 import type { LabState } from '../../src/embed/protocol.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { serveFolder } from '../support/static-server.ts'
@@ -133,12 +134,14 @@ test('a lab waits for the speaker at the end of its step, and a pause by hand ho
   const frame = await deck.frame('crash')
   const next = frame.getByRole('button', { name: 'Next step' })
   await expect(next).toBeVisible()
-  const before = await frame.locator('.clock').innerText()
-  expect((await deck.said('crash'))?.step).toBe(2)
+  await expect.poll(() => deck.said('crash')).toMatchObject({ step: 2, waits: true })
+  // The clock gets its last digits one frame after playback has stopped.
+  const stoppedAt = formatInstant(ms((await deck.said('crash'))?.at ?? 0))
+  await expect(frame.locator('.clock')).toHaveText(stoppedAt)
   await expect(frame.locator('[data-role="leader"]')).toBeVisible()
   // No time passes while it waits.
   await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 1_500)))
-  expect(await frame.locator('.clock').innerText()).toBe(before)
+  expect(await frame.locator('.clock').innerText()).toBe(stoppedAt)
 
   // The speaker's next point lets it go on, and so does a hand in the lab.
   await page.keyboard.press('PageDown')
