@@ -7,6 +7,9 @@ import { serveFolder } from '../support/static-server.ts'
 
 const examples = fileURLToPath(new URL('../../dist-examples/', import.meta.url))
 
+/** A lab answers only once it has loaded. From disk, that can take longer than `QUICK_FAIL` waits. */
+const ONCE_LOADED = { timeout: 60_000 }
+
 /** A deck as whoever gives a talk sees it. */
 class DeckPage {
   readonly page: Page
@@ -30,10 +33,10 @@ class DeckPage {
     return frame
   }
   async expectStep(id: string, step: number): Promise<void> {
-    await expect.poll(async () => (await this.said(id))?.step).toBe(step)
+    await expect.poll(async () => (await this.said(id))?.step, ONCE_LOADED).toBe(step)
   }
   async expectPlaying(id: string, playing: boolean): Promise<void> {
-    await expect.poll(async () => (await this.said(id))?.playing).toBe(playing)
+    await expect.poll(async () => (await this.said(id))?.playing, ONCE_LOADED).toBe(playing)
   }
 }
 
