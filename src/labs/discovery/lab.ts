@@ -23,8 +23,8 @@ import { pictures } from './view-model/pictures.ts'
 
 export const lab: Lab<Discovery> = {
   id: 'discovery',
-  version: '4',
-  earlier: { '1': {}, '2': {}, '3': {} },
+  version: '5',
+  earlier: { '1': {}, '2': {}, '3': {}, '4': {} },
   handling: ms(1),
   about: {
     title: 'Discovery',

@@ -15,7 +15,7 @@ const FAULTS_END = seconds(30)
 export const plan: FaultPlan<Discovery> = {
   stream: 'faults',
   failedSeeds: [368],
-  harsh: { mayWipe, failedSeeds: [202] },
+  harsh: { mayWipe, failedSeeds: [202, 857802976] },
   minCoverage: {
     'a second leader': { counter: 'elected', times: 2, share: 0.3 },
     'a failed request': { counter: 'failed', share: 0.7 },

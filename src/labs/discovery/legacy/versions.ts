@@ -54,3 +54,9 @@ export const since4 = {
   /** A restarted server answers no stale read before it has replayed its log. */
   replaysBeforeReads: (run: Run): boolean => run.rules >= 4,
 }
+
+/** Behaviour that version 5 introduced. */
+export const since5 = {
+  /** The first leader's key has a revision of its own. Otherwise a watcher that began at a wiped server never gets it. */
+  givesFirstKeyRevision: (run: Run): boolean => run.rules >= 5,
+}

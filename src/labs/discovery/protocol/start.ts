@@ -1,7 +1,8 @@
 // A run begins as if the system had been running for a while. That state is on the disks, and a wipe erases it.
 import type { Env } from '../../../kit/index.ts'
-import { since2 } from '../legacy/versions.ts'
+import { since2, since5 } from '../legacy/versions.ts'
 import type { Discovery } from '../types.ts'
+import { withHistory } from './etcd/keys.ts'
 import { type Catalog, EMPTY_CATALOG, LEADER_KEY, MIN_TTL, type Row, rowOf } from './registry/catalog.ts'
 import { leaseRulesOf } from './registration.ts'
 import type { Snapshot } from './messages.ts'
@@ -22,12 +23,13 @@ function warmCatalog(env: Founding): Catalog {
   if (registration === 'agent') return { ...EMPTY_CATALOG, rows }
   const [first] = rows
   const ttl = leaseRulesOf(env.config).ttl(env.config)
-  return {
+  const catalog: Catalog = {
     ...EMPTY_CATALOG,
     rows: rows.map((row) => ({ ...row, lease: row.address })),
     leases: Object.fromEntries(rows.map(({ address }) => [address, Math.max(MIN_TTL, ttl)])),
     keys: first && registration === 'lease' ? { [LEADER_KEY]: { value: first.id, lease: first.address } } : {},
   }
+  return since5.givesFirstKeyRevision(env) ? withHistory(EMPTY_CATALOG, catalog) : catalog
 }
 
 export const NO_SNAPSHOT: Snapshot = { length: 0, term: 0, catalog: EMPTY_CATALOG }
