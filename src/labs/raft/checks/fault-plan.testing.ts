@@ -44,7 +44,10 @@ const GAP = { min: ms(60), max: ms(500) }
  */
 export const plan: FaultPlan<Raft> = {
   stream: 'chaos',
-  harsh: { mayWipe: () => false, failedSeeds: [20270250, 20273701, 20270472, 20271220, 20272417, 20273083, 857801126] },
+  harsh: {
+    mayWipe: () => false,
+    failedSeeds: [20270250, 20273701, 20270472, 20271220, 20272417, 20273083, 857801126, 857801306],
+  },
   script,
   exempt: {
     'act:forceNewCluster': 'It gives up linearizability. `tests/etcd/recovery.long.test.ts` makes it at random.',

@@ -118,8 +118,10 @@ function askLeaderInstead(simulation: Simulation<Raft>, client: ProcessId): void
   if (via === null || !simulation.config.strictMembers) return
   // A learner may not know that it has been removed.
   const hasLearners = simulation.ids('server').some((id) => serverState(simulation, id)?.config.learners.includes(id))
-  if (hasLearners && (simulation.state(client) as ClientState).current === null)
-    simulation.apply({ type: 'invoke', client, operation: { command: { type: 'get', key: `last_${client}` }, via } })
+  if (!hasLearners || (simulation.state(client) as ClientState).current !== null) return
+  // A retry before the leader has answered would reach the learner again.
+  simulation.apply({ type: 'configure', config: { clientRetry: SECOND } })
+  simulation.apply({ type: 'invoke', client, operation: { command: { type: 'get', key: `last_${client}` }, via } })
 }
 
 /** Like an operator, asks again until the change is done. */
