@@ -10,12 +10,12 @@ import {
 import type { Raft } from '../../types.ts'
 import { clusterAt, isQuorum } from './memory.ts'
 
-/** A server's leader, and the start and latest time of their uninterrupted contact. */
+/** A server's leader, when their uninterrupted contact began, and when it ends without another message. */
 interface Heard {
   leader: ProcessId
   term: number
   since: Micros
-  last: Micros
+  until: Micros
 }
 
 interface Memory {
@@ -57,15 +57,17 @@ function hear(memory: Memory, event: EventOf<Raft, 'delivered'>, world: World<Ra
   const state = world.state(process)
   if (state?.kind !== 'server' || state.currentTerm !== message.term) return
   const { term } = message
+  // Like the server, it goes by the timeout in force now, which the user may change before the next message.
+  const until = at + contactTimeout(world)
   const heard = memory.heard.get(process)
   if (heard === undefined) {
-    memory.heard.set(process, { leader, term, since: at, last: at })
+    memory.heard.set(process, { leader, term, since: at, until })
     return
   }
-  if (heard.leader !== leader || heard.term !== term || at - heard.last >= contactTimeout(world)) heard.since = at
+  if (heard.leader !== leader || heard.term !== term || at >= heard.until) heard.since = at
   heard.leader = leader
   heard.term = term
-  heard.last = at
+  heard.until = until
 }
 
 /** Somewhat less than the minimum election timeout: a server's own clock may be fast. */
@@ -87,7 +89,7 @@ function judge(
     const followers = world.ids('server').filter((id) => {
       const heard = memory.heard.get(id)
       if (id === candidate || heard?.leader !== leader || heard.term !== state.currentTerm) return false
-      return world.status(id) === 'up' && heard.since < begun && now - heard.last < contactTimeout(world)
+      return world.status(id) === 'up' && heard.since < begun && now < heard.until
     })
     if (!isQuorum(state, (id) => id === leader || followers.includes(id))) continue
     const text = `${who(candidate)} begins term ${term}, though a majority hears ${who(leader)}, leader of term ${state.currentTerm}`
