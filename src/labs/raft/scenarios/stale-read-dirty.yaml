@@ -67,4 +67,4 @@ expect:
   - { text: The write succeeds, expect: second succeeded }
   - { text: A read that begins after it returns the old value, expect: read returned 5 }
   - { text: The check sees it, expect: violation of "Fresh Reads" and violation of Linearizability }
-until: 2s
+until: 3s
