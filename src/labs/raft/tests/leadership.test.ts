@@ -58,6 +58,17 @@ describe('pre-vote (thesis §9.6)', () => {
     expect(others).toContain(cluster.leader)
     expect(cluster.watch.violations).toEqual([])
   })
+
+  it('disturbs no leader that a voter has not heard since its restart', () => {
+    const { cluster, leader, others } = clusterWith({ preVote: true }, 3)
+    const [candidate, voter] = others as [string, string]
+    cut(cluster, [leader], others)
+    cluster.sim.apply({ type: 'crash', process: voter })
+    cluster.sim.apply({ type: 'restart', process: voter })
+    cluster.sim.apply({ type: 'act', process: candidate, action: { type: 'campaign' } })
+    expect(cluster.run(200).leader).toBe(candidate)
+    expect(cluster.watch.violations).toEqual([])
+  })
 })
 
 describe('check-quorum (thesis §6.2, §4.2.3)', () => {

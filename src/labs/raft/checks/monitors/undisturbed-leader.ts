@@ -32,13 +32,14 @@ export const undisturbedLeader = monitor<Raft, Memory>({
   name: 'Undisturbed Leader',
   says: 'With pre-vote, nobody begins a term while a majority hears the leader.',
   source: 'Raft thesis §9.6, §4.2.3',
-  on: ['delivered', 'noted'],
+  on: ['delivered', 'noted', 'crashed'],
   begin: () => ({ heard: new Map(), asked: new Map() }),
   copy: ({ heard, asked }) => ({
     heard: new Map(Array.from(heard, ([id, known]) => [id, { ...known }])),
     asked: new Map(asked),
   }),
   watch(memory, event, world) {
+    if (event.type === 'crashed') memory.heard.delete(event.process)
     if (!world.config.preVote) return null
     if (event.type === 'delivered') hear(memory, event, world)
     else if (event.type === 'noted') {
