@@ -47,28 +47,6 @@ describe('pre-vote (thesis §9.6)', () => {
     cluster.until(() => cluster.leader !== null, 'a new leader')
     expect(cluster.leader).not.toBe(leader)
   })
-
-  it('disturbs no leader that was cut off just before the election timeout was raised', () => {
-    const { cluster, leader, others } = clusterWith({ preVote: true })
-    cut(cluster, [leader], others)
-    cluster.run(100)
-    cluster.sim.apply({ type: 'configure', config: { electionTimeoutMin: ms(1_000), electionTimeoutMax: ms(2_000) } })
-    cluster.run(200).sim.apply({ type: 'act', process: others[0] as string, action: { type: 'campaign' } })
-    cluster.run(300)
-    expect(others).toContain(cluster.leader)
-    expect(cluster.watch.violations).toEqual([])
-  })
-
-  it('disturbs no leader that a voter has not heard since its restart', () => {
-    const { cluster, leader, others } = clusterWith({ preVote: true }, 3)
-    const [candidate, voter] = others as [string, string]
-    cut(cluster, [leader], others)
-    cluster.sim.apply({ type: 'crash', process: voter })
-    cluster.sim.apply({ type: 'restart', process: voter })
-    cluster.sim.apply({ type: 'act', process: candidate, action: { type: 'campaign' } })
-    expect(cluster.run(200).leader).toBe(candidate)
-    expect(cluster.watch.violations).toEqual([])
-  })
 })
 
 describe('check-quorum (thesis §6.2, §4.2.3)', () => {

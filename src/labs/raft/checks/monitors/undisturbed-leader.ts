@@ -1,4 +1,5 @@
 import {
+  elapsed,
   type EventOf,
   type Finding,
   type Micros,
@@ -10,11 +11,12 @@ import {
 import type { Raft } from '../../types.ts'
 import { clusterAt, isQuorum } from './memory.ts'
 
-/** A server's leader, when their uninterrupted contact began, and when it ends without another message. */
+/** A server's uninterrupted contact with its leader. */
 interface Heard {
   leader: ProcessId
   term: number
   since: Micros
+  /** When it ends without another message, on the server's own clock. */
   until: Micros
 }
 
@@ -40,9 +42,8 @@ export const undisturbedLeader = monitor<Raft, Memory>({
   }),
   watch(memory, event, world) {
     if (event.type === 'crashed') memory.heard.delete(event.process)
-    if (!world.config.preVote) return null
-    if (event.type === 'delivered') hear(memory, event, world)
-    else if (event.type === 'noted') {
+    else if (event.type === 'delivered') hear(memory, event, world)
+    else if (event.type === 'noted' && world.config.preVote) {
       const { note } = event
       if (note.type === 'becamePreCandidate') memory.asked.set(event.process, event.at)
       if (note.type === 'becameCandidate' && note.after !== 'transfer')
@@ -54,25 +55,23 @@ export const undisturbedLeader = monitor<Raft, Memory>({
 
 function hear(memory: Memory, event: EventOf<Raft, 'delivered'>, world: World<Raft>): void {
   const { message, process, from: leader, at } = event
-  if (message.type !== 'AppendEntries') return
+  if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return
   const state = world.state(process)
-  if (state?.kind !== 'server' || state.currentTerm !== message.term) return
-  const { term } = message
-  // Like the server, it goes by the timeout in force now, which the user may change before the next message.
-  const until = at + contactTimeout(world)
+  const clock = elapsed(world.clock(process), at)
+  const until = clock + world.configOf(process).electionTimeoutMin
+  // A message that is out of date, or that the server cannot read, is no contact.
+  if (state?.kind !== 'server' || state.leaderCurrentUntil !== until) return
+  const term = state.currentTerm
   const heard = memory.heard.get(process)
   if (heard === undefined) {
     memory.heard.set(process, { leader, term, since: at, until })
     return
   }
-  if (heard.leader !== leader || heard.term !== term || at >= heard.until) heard.since = at
+  if (heard.leader !== leader || heard.term !== term || clock >= heard.until) heard.since = at
   heard.leader = leader
   heard.term = term
   heard.until = until
 }
-
-/** Somewhat less than the minimum election timeout: a server's own clock may be fast. */
-const contactTimeout = (world: World<Raft>): Micros => world.config.electionTimeoutMin * 0.8
 
 function judge(
   memory: Memory,
@@ -90,7 +89,7 @@ function judge(
     const followers = world.ids('server').filter((id) => {
       const heard = memory.heard.get(id)
       if (id === candidate || heard?.leader !== leader || heard.term !== state.currentTerm) return false
-      return world.status(id) === 'up' && heard.since < begun && now < heard.until
+      return world.status(id) === 'up' && heard.since < begun && elapsed(world.clock(id), now) < heard.until
     })
     if (!isQuorum(state, (id) => id === leader || followers.includes(id))) continue
     const text = `${who(candidate)} begins term ${term}, though a majority hears ${who(leader)}, leader of term ${state.currentTerm}`
