@@ -114,6 +114,14 @@ test('discovery: checks carry no word on a phone, where it would cover a name', 
   await expect(words).toHaveCount(0)
 })
 
+test('discovery: the registry’s servers are whole on a low phone', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await lab.open('?lab=discovery')
+  await lab.settled()
+  // The button is larger than the robot.
+  await expect(page.getByRole('button', { name: 'r2, registry server' })).toBeInViewport({ ratio: 0.8 })
+})
+
 test('the word on a load balancer’s check covers no name, in a high or a low window', async ({ lab, page }) => {
   await lab.open('?scenario=discovery/intro-balancer')
   await expect(page.locator('[data-message]').getByText('check', { exact: true })).toHaveCount(3)

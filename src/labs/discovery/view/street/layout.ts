@@ -28,10 +28,11 @@ const hasSheet = ({ lookup, servers }: Cast): boolean => lookup !== 'balancer' &
 /** A free plot makes room for a replacement, so that the other houses need not move. */
 const plotCount = ({ plots, addresses, hasFreePlot }: Cast): number =>
   Math.max(plots.length, addresses.length + Number(hasFreePlot && addresses.length < 5))
+const extraRows = ({ addresses }: Cast): number => Math.max(0, addresses.length - 3)
 
 export function leastRoom(cast: Cast, narrow: boolean) {
   const booths = cast.callers.length + cast.balancers.length
-  const rows = Math.max(0, cast.addresses.length - 3)
+  const rows = extraRows(cast)
   const columns = booths + Number(hasSheet(cast))
   if (narrow) return { width: Math.max(350, 116 * columns, 54 * plotCount(cast)), height: 412 + 20 * rows }
   return { width: Math.max(800, 128 * columns + 86 * plotCount(cast) + 40), height: 310 + 16 * rows }
@@ -46,8 +47,11 @@ export function layoutOf(cast: Cast, { width, height, narrow }: Room): StreetLay
   const road = Math.round(narrow ? 14 : (hasFan ? 60 : 28) * unit)
   const ground = bottom - NAMES - road
   const small = Math.max(36, Math.round(44 * unit))
-  const wall = Math.round(narrow ? 124 * unit : 156 * unit)
-  const upper = narrow ? ground - wall - small - 14 - NAMES - road - Math.max(0, (bottom - 400) / 3) : ground
+  // On a low phone, the houses and the gap above them give way to the registry's servers.
+  const squeeze = narrow ? clamp((350 + 20 * extraRows(cast) - bottom) / 2, 0, 12) : 0
+  const wall = Math.round(narrow ? 124 * unit - squeeze : 156 * unit)
+  const gap = 14 - squeeze + Math.max(0, (bottom - 400) / 3)
+  const upper = narrow ? ground - wall - small - gap - NAMES - road : ground
   const street: Street = {
     spots: new Map(),
     booths: new Map(),
