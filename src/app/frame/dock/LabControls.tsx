@@ -9,6 +9,7 @@ import { SettingsGroup } from '../../../ui/controls/row/StageControls.tsx'
 import { useStore } from '../../core/store.ts'
 import { Part } from '../controls/Part.tsx'
 import { type Shown, shownOf, useKept, useLabProps, useShownSlowly } from '../controls/use-shown.ts'
+import { forceLayout } from '../force-layout.ts'
 import { usePresses } from './DockControls.tsx'
 import { useScenarioWays } from './folding.ts'
 import { pageControls, perform } from './press.ts'
@@ -121,6 +122,7 @@ export const SettingsStrip = memo(function SettingsStrip() {
   return (
     controls.length > 0 && (
       <div
+        ref={forceLayout}
         className="stage-strip"
         role="group"
         aria-label={controls.some(({ setting }) => setting) ? 'Deciding settings' : 'More actions'}
