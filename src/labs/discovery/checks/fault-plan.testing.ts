@@ -15,7 +15,7 @@ const FAULTS_END = seconds(30)
 export const plan: FaultPlan<Discovery> = {
   stream: 'faults',
   failedSeeds: [368],
-  harsh: { mayWipe, failedSeeds: [202, 857802976] },
+  harsh: { mayWipe, failedSeeds: [202, 857802976, 857804889] },
   minCoverage: {
     'a second leader': { counter: 'elected', times: 2, share: 0.3 },
     'a failed request': { counter: 'failed', share: 0.7 },
@@ -79,10 +79,13 @@ function extraFault(
 function harshFault({ random, simulation }: FaultRun<Discovery>, recovery: Recovery): Command<Discovery> | null {
   const dice = random.unit()
   if (dice < 0.03) {
-    for (const type of ['crash', 'wipe'] as const)
-      for (const process of simulation.ids('server')) simulation.apply({ type, process })
+    const servers = simulation.ids('server')
+    for (const type of ['crash', 'wipe'] as const) for (const process of servers) simulation.apply({ type, process })
+    // The new registry uses the same terms again, so it must not receive the old one's entries.
+    for (const { id, from, to } of simulation.flights())
+      if (servers.includes(from) && servers.includes(to)) simulation.apply({ type: 'message', id, do: 'drop' })
     recovery.isRebuilt = true
-    return { type: 'restart', process: random.pick(simulation.ids('server')) }
+    return { type: 'restart', process: random.pick(servers) }
   }
   if (dice < 0.12) {
     const changes = [{ type: random.pick(['save', 'restore'] as const) }]
