@@ -32,10 +32,10 @@ export function cutFault(world: Network): Fault[] {
   const main = new Set(mainSide(sides))
   const about = [...new Set(cuts.flatMap(({ from, to }) => (main.has(to) ? from : [])))]
   const servers = sides.flat().filter((id) => !main.has(id))
-  const clause =
-    sides.length > 2
-      ? `the network is cut into ${sides.length} sides`
-      : allAre(world, servers[0] ? servers : about, 'cut off')
+  const apart = servers[0] ? servers : about
+  // A cut between a caller and an instance, say, parts nobody from the servers.
+  const whoIsApart = apart[0] ? allAre(world, apart, 'cut off') : partialWords(world).clause
+  const clause = sides.length > 2 ? `the network is cut into ${sides.length} sides` : whoIsApart
   return [{ id: 'cut', kind: 'cut', label: 'Cut', clause, about, undo }]
 }
 

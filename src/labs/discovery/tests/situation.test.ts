@@ -31,6 +31,16 @@ async function sandbox(topic: string, change = {}) {
 
 afterEach(() => vi.restoreAllMocks())
 
+it('names both ends of a cut that parts nobody from the registry', async () => {
+  const { look, press } = await sandbox('watch')
+  const links = [
+    { from: 'c1', to: 'f1' },
+    { from: 'f1', to: 'c1' },
+  ]
+  press({ commands: [{ type: 'cut', links }] })
+  expect(look().context.faults.map(({ clause }) => clause)).toEqual(['the link between f1 and Ada is cut'])
+})
+
 it('says why a crash is noticed later than a refused connection', async () => {
   const silent = await sandbox('watch')
   const { text, why, phases } = silent.press(crashOf('f1'), seconds(4))
