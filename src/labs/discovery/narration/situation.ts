@@ -27,7 +27,11 @@ import { lastOutage, noticing } from './outage.ts'
 import { actionPhases, arrivedPhases, newsPhases } from './phases.ts'
 
 type Context = SuggestionContext
-type Told = Situation & { news?: PhaseDraft }
+interface Told extends Situation {
+  news?: PhaseDraft
+  /** More addresses fail than the one that the text is about. */
+  hasOtherFailures?: boolean
+}
 
 const ANSWER_LINGERS = seconds(4)
 const LONGEST_HEADLINE = 110
@@ -45,8 +49,9 @@ const situationOf: Situate<DiscoveryView> = (view, context) => {
     const text = events.findLast(({ tone }) => tone === 'good' || tone === 'bad')?.text ?? 'The hosts start.'
     return { state: 'calm', text, suggestions: [] }
   }
-  const { news = [], ...now }: Told = standstill(view, context) ??
+  const told: Told = standstill(view, context) ??
     trouble(view, context) ?? { ...allWell(view, context), news: arrivedPhases(view, context) }
+  const { news = [], hasOtherFailures, ...now } = told
   const own = [...now.suggestions, ...(now.state === 'stuck' ? repairs(world) : []), ...experiments(view, context, now)]
   if (context.inputs['race'] === 'on') return { ...now, suggestions: fromRace(own) }
   const phases = phasesInOrder([...actionPhases(context, news), ...news], ['check', 'action'])
@@ -63,7 +68,7 @@ const situationOf: Situate<DiscoveryView> = (view, context) => {
     (got && `${who(request.client)} gets ${got}.`) ??
     events.findLast((one) => one.at === request.answeredAt && one.fact === FACT.answered)?.text
   if (now.state === 'waiting' || now.state === 'busy') {
-    const text = `Only ${got}: ${now.text}`
+    const text = hasOtherFailures && wrong ? wrong.text : `Only ${got}: ${now.text}`
     const isTold = got && request.verdict !== 'ok' && text.length <= LONGEST_HEADLINE
     return isTold ? { ...situation, text, tells: wrong } : situation
   }
@@ -146,6 +151,7 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
       ...told,
       text: `${isCopied && context.last?.type === 'fire' ? `The rewrite kept ${id}.` : fact}${second ? ` ${second}` : ''}`,
       news: newsPhases(view, mismatch, step),
+      hasOtherFailures: others.length > 0,
       why: [copied, step.why, `${noticing(view, context, mismatch.address)} ${also}`.trim()].filter(Boolean).join('\n'),
       suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...step.suggestions],
       tone: mismatch.works && step.state !== 'stuck' ? 'plain' : 'allowed',

@@ -41,6 +41,17 @@ it('names both ends of a cut that parts nobody from the registry', async () => {
   expect(look().context.faults.map(({ clause }) => clause)).toEqual(['the link between f1 and Ada is cut'])
 })
 
+it('tells which dead address a call tried, if calls to another instance fail too', async () => {
+  const { press } = await sandbox('watch')
+  press(crashOf('r1'), 0)
+  press(crashOf('f2'), 0)
+  press({ commands: [{ type: 'cut', links: [{ from: 'c1', to: 'f1' }] }] }, 0)
+  expect(press('call', seconds(2))).toMatchObject({
+    state: 'waiting',
+    text: 'The call to foo tried the dead 10.0.0.12: 1 of 3 answers.',
+  })
+})
+
 it('says why a crash is noticed later than a refused connection', async () => {
   const silent = await sandbox('watch')
   const { text, why, phases } = silent.press(crashOf('f1'), seconds(4))
