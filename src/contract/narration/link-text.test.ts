@@ -14,13 +14,13 @@ const world = new Simulation<LabTypes>(lab, { setup, commands: [] })
 
 it.each([
   ['b3 | k1', 'b3 from k1'],
-  ['b1 | b2', 'b1 (with clients w1, c1) from b2 (with client c2)'],
-  ['b2 > b3', 'the way from b2 (with client c2) to b3'],
-  ['k1 > b2 b3', 'the way from k1 to b2, b3 (with client c2)'],
+  ['b1 | b2', 'b1 (with clients w1, c1) from b2 (with consumer c2)'],
+  ['b2 > b3', 'the way from b2 (with consumer c2) to b3'],
+  ['k1 > b2 b3', 'the way from k1 to b2, b3 (with consumer c2)'],
   ['w1 | b3', 'w1 from b3'],
   ['w1 > b3', 'the way from w1 to b3'],
-  ['w1 | b1 b2 b3', 'w1 from b1, b2, b3 (with clients c1, c2)'],
-  ['w1 b3 | b1', '6 links (with client c1)'],
+  ['w1 | b1 b2 b3', 'w1 from b1, b2, b3 (with consumers c1, c2)'],
+  ['w1 b3 | b1', '6 links (with consumer c1)'],
 ])('the cut “%s” is told as “%s”', (cut, text) => {
   const read = readScriptCommand(lab, { cut }, world)
   if (!read.ok || read.value.type !== 'cut') throw new Error('expected a cut')

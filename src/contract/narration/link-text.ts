@@ -7,6 +7,7 @@ import { namesBySite, type Sited, wholeSites } from '../sites/sites.ts'
 /**
  * Describes the links of a cut: `n1 (with client c1) from n2, n3`, `the way from n1 to n2`, or a count. Clients that
  * share their server's cut follow that server in brackets, except people on the page: most of them are not on stage.
+ * If they all have one role, such as consumer or instance, it names them.
  */
 export function linkText(links: readonly Link[], processes: readonly ProcessSetup[], sites?: Sited['sites']): string {
   const along = clientsTakenAlong(links, processes)
@@ -15,7 +16,9 @@ export function linkText(links: readonly Link[], processes: readonly ProcessSetu
     const clients = [...along].filter(([, server]) => ids.includes(server)).map(([client]) => client)
     const [first] = clients
     if (first === undefined || who(first) !== first) return ''
-    return ` (with ${clients.length === 1 ? 'client' : 'clients'} ${someOf(clients)})`
+    const [role, other] = new Set(processes.flatMap((one) => (clients.includes(one.id) ? one.role : [])))
+    const noun = other === undefined ? role : 'client'
+    return ` (with ${noun}${clients.length === 1 ? '' : 's'} ${someOf(clients)})`
   }
   const groups = twoGroups(between)
   if (groups === null) return `${between.length} links${withClients(endsOf(between))}`
