@@ -2,7 +2,9 @@ import java.io.*;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.*;
+import java.util.Map;
 import java.util.concurrent.*;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.ZooKeeperMain;
 import org.apache.zookeeper.server.*;
 
@@ -11,7 +13,8 @@ import org.apache.zookeeper.server.*;
  * session. For each command it writes the watcher's output, \u0001, the command's output, and \u0002.
  */
 public class Driver {
-  static final StringBuffer events = new StringBuffer();
+  /** By thread, the older first: after `connect`, the closed client and the new one print at the same time. */
+  static final Map<Long, StringBuffer> events = new ConcurrentSkipListMap<>();
   static final StringBuffer answer = new StringBuffer();
 
   /** Loaded only after System.out is replaced, because its commands keep the stream. */
@@ -20,7 +23,16 @@ public class Driver {
       super(new String[] {"-server", "127.0.0.1:" + port});
     }
 
-    /** Waits until the watcher has printed everything that the last command caused. */
+    /** Executes a command, and waits until the watchers have printed everything that it caused. */
+    void run(String line) throws Exception {
+      ZooKeeper before = zk;
+      boolean wasAlive = isAlive();
+      executeLine(line);
+      // Closing a closed client only waits for its threads.
+      if (zk != before && !before.getState().isAlive()) before.close(10_000);
+      settle(wasAlive);
+    }
+
     void settle(boolean wasAlive) throws Exception {
       if (isAlive()) {
         CountDownLatch done = new CountDownLatch(1);
@@ -39,8 +51,12 @@ public class Driver {
     }
   }
 
+  static String eventText() {
+    return String.join("", events.values());
+  }
+
   static boolean hasEnded() {
-    return events.toString().matches("(?s).*state:(Closed|AuthFailed).*\n");
+    return eventText().matches("(?s).*state:(Closed|AuthFailed).*\n");
   }
 
   public static void main(String[] args) throws IOException {
@@ -51,8 +67,10 @@ public class Driver {
 
       public void write(byte[] bytes, int from, int length) {
         String text = new String(bytes, from, length, StandardCharsets.UTF_8);
-        if (Thread.currentThread() == main) answer.append(text);
-        else if (Thread.currentThread().getName().endsWith("EventThread")) events.append(text);
+        Thread thread = Thread.currentThread();
+        if (thread == main) answer.append(text);
+        else if (thread.getName().endsWith("EventThread"))
+          events.computeIfAbsent(thread.getId(), id -> new StringBuffer()).append(text);
       }
     }, true, "UTF-8");
     System.setOut(capture);
@@ -74,12 +92,10 @@ public class Driver {
     Cli cli = new Cli(server.getLocalPort());
     cli.settle(false);
     for (String line = first; !line.isEmpty(); line = in.readLine()) {
-      events.setLength(0);
+      events.clear();
       answer.setLength(0);
-      boolean wasAlive = cli.isAlive();
-      cli.executeLine(line);
-      cli.settle(wasAlive);
-      out.print(events + "\u0001" + answer + "\u0002");
+      cli.run(line);
+      out.print(eventText() + "\u0001" + answer + "\u0002");
     }
     cli.close();
     server.shutdown();
