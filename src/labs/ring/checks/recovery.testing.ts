@@ -1,7 +1,7 @@
 import { seconds } from '../../../base/units.ts'
 import type { Event } from '../../../kernel/event.ts'
 import type { Simulation } from '../../../kernel/simulation.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
+import type { OperationId, ProcessId, World } from '../../../kernel/types.ts'
 import { acksNeeded, answersNeeded, isLastWrite, isSloppy, type RingConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
@@ -69,14 +69,18 @@ export function notRecovered(simulation: Simulation<Ring>): string | null {
 export class Receipts {
   readonly #keys: OpenKeys = new Map()
   readonly #writes: { key: string; dot: Dot; w: number; n: number; losses: number }[] = []
+  /** The N with which each operation began. Its copies went to those owners, also if N was lowered before it ended. */
+  readonly #firstN = new Map<OperationId, number>()
   #losses = 0
 
   add(event: Event<Ring>, { config }: World<Ring>): void {
     if (event.type === 'wiped' || (event.type === 'noted' && event.note.type === 'removed')) this.#losses++
     if (event.type === 'changed') for (const write of this.#writes) if (config.n < write.n) write.w = 0
     const key = completedKey(this.#keys, event)
-    if (key !== undefined && event.type === 'completed' && event.outcome.type === 'written')
-      this.#writes.push({ key, dot: event.outcome.dot, w: acksNeeded(config), n: config.n, losses: this.#losses })
+    if (event.type === 'invoked') this.#firstN.set(event.operation, config.n)
+    if (key === undefined || event.type !== 'completed' || event.outcome.type !== 'written') return
+    const w = config.n < (this.#firstN.get(event.operation) ?? 0) ? 0 : acksNeeded(config)
+    this.#writes.push({ key, dot: event.outcome.dot, w, n: config.n, losses: this.#losses })
   }
 
   /** Only `dropMoved` brings a left-over copy to the owners after a lower N, or after W of them have lost their disks. */
