@@ -10,6 +10,7 @@ import { pageStart } from './scripts/vite/page-start.ts'
 import { TARGET } from './scripts/vite/browsers.ts'
 import { chunkIndex } from './scripts/vite/chunk-index.ts'
 import { chunkFileNames, chunks, preloadedFiles } from './scripts/vite/chunks.ts'
+import { commonArrays } from './scripts/vite/common-arrays.ts'
 import { engineWorker } from './scripts/vite/engine-worker.ts'
 import { entryPoints } from './scripts/vite/entry-points.ts'
 import { programBox } from './scripts/vite/program-box.ts'
@@ -26,6 +27,7 @@ export default defineConfig({
     react(),
     entryPoints(),
     motionRegistry(),
+    commonArrays(),
     scenarioIndex(),
     askIndex(),
     askIndexLater(),

@@ -18,7 +18,7 @@ const SHARED = ['engine', 'page', 'kit', 'wire', 'stage', 'figures', 'presence']
  * has it. Whoever needs one module loads its whole bundle, so the most used come first.
  */
 const LAZY: Record<string, string[]> = {
-  opening: ['app/core/address/follow.ts', 'ui/motion/features.ts'],
+  opening: ['app/core/address/follow.ts', 'app/page/OpenDialog.tsx', 'ui/motion/features.ts'],
   playing: [
     'app/core/answers/judge-page.ts',
     'app/frame/caption/free-play.ts',
@@ -130,6 +130,7 @@ export const bundles: Rolldown.CodeSplittingGroup[] = [
   { name: 'react', test: /node_modules.(react|scheduler|zustand)/ },
   ...SHARED.map((name) => group(name)),
   { name: 'scales', test: /node_modules.d3-(scale|interpolate|format)\b/ },
+  { name: 'dragging', test: /node_modules.d3-(selection|drag|dispatch)\b|stage\/drag-listener/ },
   { name: 'hashes', test: /node_modules.@noble/ },
   { name: 'edit-distance', test: /node_modules.fastest-levenshtein/ },
   { name: 'scenario-index', test: /virtual:scenarios$/ },

@@ -14,6 +14,7 @@ const ALWAYS = [
   'src/app/core/open/open-step.ts',
   'src/app/core/open/open-topic.ts',
   'src/engine/pace/find-stretch.ts',
+  'src/ui/stage/drag-listener.ts',
   'src/app/page/caption/Phases.tsx',
   'src/app/page/caption/FaultTags.tsx',
   'src/app/play/survey/SurveyLinks.tsx',

@@ -14,6 +14,23 @@ export async function replayCuts(timeline: Timeline): Promise<(steps: number) =>
   }
 }
 
+/** Begins the replay for a space-time diagram, which then goes on in slices. */
+export type LaneFinder = (
+  timeline: Timeline,
+  question: Extract<Question, { type: 'lanes' }>,
+) => (steps: number) => Answer | null
+
+export async function loadLaneFinder(): Promise<LaneFinder> {
+  const { LaneReplay } = await import('../diagram/lane-replay.ts')
+  return (timeline, { from, to, only }) => {
+    const replay = new LaneReplay(timeline, from, to, only)
+    return (steps) => {
+      const lanes = replay.goOn(steps)
+      return lanes && { type: 'lanes', lanes }
+    }
+  }
+}
+
 export const loadTrials = async ({ lab }: Timeline, job: TrialJob) =>
   await (await import('../what-if/trial-stream.ts')).streamTrials(lab, job)
 

@@ -6,11 +6,12 @@ import { change, type Change } from '../timeline/change.ts'
 import { brokenBy } from './broken.ts'
 import type { Comparer } from '../compare/comparer.ts'
 import type { Job, JobMessage } from './job.ts'
-import { LaneReplay } from '../diagram/lane-replay.ts'
 import type { Answer, FromEngine, Question, ToEngine, ToldStep, TrialJob } from '../messages.ts'
 import { goOn, recallTask, showTask, stopOf, type Task } from './task.ts'
 import {
+  type LaneFinder,
   loadJobs,
+  loadLaneFinder,
   loadOpener,
   loadSearch,
   loadStretchFinder,
@@ -53,6 +54,7 @@ export class Session {
   #choice: ServerChoice | undefined
   #opener: ServerOpener | null = null
   #stretchFinder: StretchFinder | null = null
+  #laneFinder: LaneFinder | null = null
   #trials: TrialStream | null = null
 
   /** @param clock The host's clock, in microseconds. Only jobs use it, to time their own work. */
@@ -218,16 +220,9 @@ export class Session {
 
   #ask(timeline: Timeline, id: number, question: Question): void {
     switch (question.type) {
-      case 'lanes': {
-        const { from, to, only } = question
-        const replay = new LaneReplay(timeline, from, to, only)
-        const next = (steps: number): Answer | null => {
-          const lanes = replay.goOn(steps)
-          return lanes && { type: 'lanes', lanes }
-        }
-        this.#replays.push({ id, goOn: next })
+      case 'lanes':
+        this.#askLanes(timeline, id, question)
         return
-      }
       case 'cuts':
         this.#await(replayCuts(timeline), (next) => this.#replays.push({ id, goOn: next }))
         return
@@ -281,6 +276,16 @@ export class Session {
     }
     if (this.#stretchFinder === null) this.#await(loadStretchFinder(timeline), begin)
     else begin(this.#stretchFinder)
+  }
+
+  /** *Timeline* asks often, so only the first question waits for code. */
+  #askLanes(timeline: Timeline, id: number, question: Parameters<LaneFinder>[1]): void {
+    const begin = (finder: LaneFinder) => {
+      this.#laneFinder = finder
+      this.#replays.push({ id, goOn: finder(timeline, question) })
+    }
+    if (this.#laneFinder === null) this.#await(loadLaneFinder(), begin)
+    else begin(this.#laneFinder)
   }
 
   #askTrials(timeline: Timeline, id: number, job: TrialJob | undefined): void {

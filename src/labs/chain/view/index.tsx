@@ -4,9 +4,10 @@ import type { ChainView } from '../view-model/view-types.ts'
 import { Bench } from './Bench.tsx'
 import { describe } from './describe.ts'
 import { Mine } from './mine/Mine.tsx'
-import { Odds } from './Odds.tsx'
 import { Rewards } from './Rewards.tsx'
 import './chain.css'
+
+const Odds = onDemand(async () => (await import('./Odds.tsx')).Odds, Awaited)
 
 const SHEETS = new Map([
   ['votes', onDemand(async () => (await import('./sheets/Votes.tsx')).Votes, Awaited)],
