@@ -12,8 +12,9 @@ import { keptStartProblem, loadStart } from '../start/read-start.ts'
 import { startText } from '../start/start-of.ts'
 import { askedBy } from './comparisons.ts'
 import { missingProcess } from './missing-process.ts'
+import { type RowRun, rowRun } from './row-run.ts'
 import { BROKEN, REPORTED, resultIdOf, runMetrics } from './run-metrics.ts'
-import { basisText, sameSetting, settingText, variableSettings, withSettings } from './settings.ts'
+import { basisText, sameSetting, settingText, variableSettings } from './settings.ts'
 import type { Question, SurveySettings } from './survey.ts'
 
 export const MAX_ROWS = 8
@@ -85,6 +86,8 @@ export const withoutScripted = (run: Run<LabTypes>): Run<LabTypes> => ({
   commands: run.commands.filter((one) => one.scripted !== true || isPreparation(one)),
 })
 
+export const scriptOf = ({ measure }: SurveyJob): Script => ('script' in measure ? measure.script : [])
+
 /** The setup of one run of a row. */
 export const seeded = (setup: Setup<LabTypes>, seed: number, { seedSetting }: Question): Setup<LabTypes> => ({
   ...setup,
@@ -103,22 +106,20 @@ export async function planSurvey(lab: AnyLab, request: SurveyRequest): Promise<R
   const start = 'survey' in measure ? healthy(lab, run.setup) : run.setup
   if (startText(start.config) !== '') await loadStart(lab)
   const needed = { ...question.fixed, ...question.needs?.(start), ...common }
-  const base = withSettings(lab, start, needed)
+  const isOwn = 'script' in measure
+  const given = { run: { ...run, setup: start, commands: isOwn ? run.commands : [] }, script: scriptOf(request) }
+  const model = isOwn ? await lab.whatIf?.() : undefined
   const rows: PlannedRow[] = []
   for (const settings of request.rows) {
-    // An error should name the row's own setting. But common settings may be valid only together with it.
-    const read = base.ok
-      ? withSettings(lab, base.value, settings)
-      : withSettings(lab, start, { ...needed, ...settings })
+    const read = rowRun(lab, given, settings, { common: needed, model })
     if (!read.ok) return read
-    const setup = read.value
-    const problem = rowProblem(lab, question, setup, Object.keys({ ...common, ...settings }))
+    const row = read.value
+    const problem = rowProblem(lab, question, row, Object.keys({ ...common, ...settings }))
     if (problem !== null) return fail(problem)
-    const commands = 'survey' in measure ? [] : run.commands
     rows.push({
-      name: nameOf(lab, question, setup, settings),
+      name: nameOf(lab, question, row.run.setup, settings),
       settings,
-      job: { run: { ...run, setup, commands }, measure, compare },
+      job: { run: row.run, measure: isOwn ? { ...measure, script: row.script } : measure, compare },
     })
   }
   const problem = workProblem(rows, seeds)
@@ -194,7 +195,7 @@ export async function questionOf(lab: AnyLab, measure: SurveyJob['measure']): Pr
     look: { dot: 'var(--blue)' },
     why: [
       'The seed decides every random choice: delays, losses, timeouts and partners. All rows use the same seeds.',
-      'A command names a server, not its role. If you crashed the leader, the same server may be a follower under another seed. A setting that you changed during the run changes again at that time, in every row.',
+      'A command names a server, not its role. If you crashed the leader, the same server may be a follower under another seed. A setting that you changed during the run changes again at that time, unless it is the one that the rows compare.',
       'A run has no value if it has nothing to measure, such as latency without a request. Latency counts only the requests that succeeded.',
     ],
   })
@@ -206,14 +207,15 @@ export function healthy(lab: AnyLab, setup: Setup<LabTypes>): Setup<LabTypes> {
   return withConfig<LabTypes>(lab, { ...setup, workload: null }, { ...setup.config, ...Object.fromEntries(faults) })
 }
 
-function rowProblem(lab: AnyLab, question: Question, setup: Setup<LabTypes>, keys: readonly string[]): string | null {
+function rowProblem(lab: AnyLab, question: Question, { run, configs }: RowRun, keys: readonly string[]): string | null {
+  const { setup } = run
   for (const key of keys) {
     const fixed = question.fixed?.[key]
     const found = settingText(lab, setup, key)
     if (fixed !== undefined && fixed !== found)
       return `${key}: expected ${fixed}, which this survey needs, found ${found}`
     if (key === question.seedSetting) return `${key}: each run sets it to its seed; choose other seeds instead`
-    const unused = whyUnused(lab, key, [setup.config])
+    const unused = whyUnused(lab, key, configs)
     if (unused !== null) return `${key}: ${unused}`
   }
   const misfit = keptStartProblem(lab, setup)

@@ -5,6 +5,7 @@ import { settingsBefore } from '../../contract/definition/run-settings.ts'
 import { withConfig } from '../../contract/definition/setup.ts'
 import { isSetting } from '../../contract/pace/played.ts'
 import type { Variation, WhatIfModel } from '../../contract/what-if/model.ts'
+import { overruled } from '../../contract/what-if/overrule.ts'
 import { setupAt } from '../../contract/what-if/variation.ts'
 import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run, type TimedCommand } from '../../kernel/run.ts'
@@ -30,7 +31,7 @@ export function twinOf({ lab, model }: ModelledLab, run: Run<LabTypes>, variatio
   const place = isLive({ lab, model }, variation) ? placeFor(lab, run, variation, by) : -1
   const commands = run.commands.flatMap((timed, i): Timed[] => {
     if (i < place) return [timed]
-    const rest = omits.includes(i) ? null : overruled(timed.command, variation)
+    const rest = omits.includes(i) ? null : overruled(lab, withOperation(timed.command, variation), variation)
     const command = rest && model?.adapt ? model.adapt(rest, config) : rest
     const kept = command === null ? [] : [{ ...timed, command }]
     return i === place ? withChange(timed, kept, variation) : kept
@@ -55,8 +56,10 @@ function isLive(
 
 /** The index of the command at which the change applies, or −1. */
 function placeFor(lab: AnyLab, run: Run<LabTypes>, variation: Variation, by: Micros): number {
-  const own = run.commands.findLastIndex(
-    (one) => one.at <= by && isSetting(one) && overruled(one.command, variation) !== one.command,
+  // What the user set after their last action has had no effect on their actions, so the change must not wait for it.
+  const lastAction = run.commands.findLastIndex((one) => !isSetting(one) && !isPreparation(one))
+  const own = (lastAction < 0 ? run.commands : run.commands.slice(0, lastAction)).findLastIndex(
+    (one) => one.at <= by && isSetting(one) && overruled(lab, one.command, variation) !== one.command,
   )
   return run.commands.findIndex((one, i) => {
     if (i < own || isPreparation(one)) return false
@@ -79,16 +82,7 @@ function withChange(timed: Timed, kept: Timed[], { config, network }: Variation)
   return [...changes.map((command) => ({ ...timed, command })), ...(own ? [] : kept)]
 }
 
-/** A command without the settings that the variation decides. Null if nothing is left of it. */
-function overruled(command: Command<LabTypes>, variation: Variation): Command<LabTypes> | null {
-  if (command.type === 'invoke' && variation.operation)
-    return { ...command, operation: variation.operation(command.operation) }
-  if (command.type !== 'configure' && command.type !== 'network') return command
-  const [field, own, decided = {}] =
-    command.type === 'configure'
-      ? (['config', command.config, variation.config] as const)
-      : (['settings', command.settings, variation.network] as const)
-  const rest = Object.entries(own).filter(([key]) => !Object.hasOwn(decided, key))
-  if (rest.length === Object.keys(own).length) return command
-  return rest.length === 0 && !('restart' in command) ? null : { ...command, [field]: Object.fromEntries(rest) }
-}
+const withOperation = (command: Command<LabTypes>, variation: Variation): Command<LabTypes> =>
+  command.type === 'invoke' && variation.operation
+    ? { ...command, operation: variation.operation(command.operation) }
+    : command

@@ -7,7 +7,9 @@ import { serverCount } from '../../../contract/definition/setup.ts'
 import { whyUnused } from '../../../contract/definition/unused-settings.ts'
 import { rowsOf } from '../../../contract/survey/comparisons.ts'
 import { missingProcess } from '../../../contract/survey/missing-process.ts'
-import { MAX_ROWS, type SurveyJob } from '../../../contract/survey/plan.ts'
+import { MAX_ROWS, scriptOf, type SurveyJob } from '../../../contract/survey/plan.ts'
+import { configsOf, rowRun } from '../../../contract/survey/row-run.ts'
+import { setupAt } from '../../../contract/what-if/variation.ts'
 import { kindOf, settingText, tidied, variableSettings, withSettings } from '../../../contract/survey/settings.ts'
 import type { Question, SurveySettings } from '../../../contract/survey/survey.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
@@ -40,10 +42,11 @@ export function otherSettings(lab: AnyLab, question: Question, { run, measure }:
     !run.setup.workload &&
     !run.commands.some(({ command: { type } }) => type === 'invoke' || type === 'workload' || type === 'act') &&
     !('script' in measure && measure.script.length > 0)
+  const { configs } = configsOf(lab, { run, script: scriptOf({ run, measure }) })
   const isOfClients = (key: string) => lab.settings.some((one) => one.key === key && one.ofClients)
   const canMatter = (key: string) =>
     (question.settings?.includes(key) ?? (key !== lab.variantSetting && !(isIdle && isOfClients(key)))) &&
-    whyUnused(lab, key, [run.setup.config]) === null
+    whyUnused(lab, key, configs) === null
   return variableSettings(lab).filter(
     ({ key }) => (key === chosen || canMatter(key)) && !question.comparisons.some(({ id }) => id === key),
   )
@@ -70,17 +73,21 @@ export function completed(lab: AnyLab, question: Question, wish: Wish): Choice {
 }
 
 /** The suggested rows, and one with the user's own setting. */
-function firstRows(lab: AnyLab, question: Question, { run, measure }: SurveyJob, compare: string): SurveySettings[] {
+function firstRows(lab: AnyLab, question: Question, job: SurveyJob, compare: string): SurveySettings[] {
   if (compare === NOTHING) return [{}]
-  const own = run.setup
-  const needed = withSettings(lab, own, { ...question.fixed, ...question.needs?.(own) })
+  const { run } = job
+  const script = scriptOf(job)
+  const own = setupAt(lab, run)
+  const common = { ...question.fixed, ...question.needs?.(own) }
+  const needed = withSettings(lab, own, common)
   const setup = needed.ok ? needed.value : own
   const suggested =
     question.comparisons.find(({ id }) => id === compare)?.rows ?? rowsOf(compare, valuesAround(lab, setup, compare))
   const valid = [rowIn(lab, setup, suggested[0]), ...suggested].flatMap((row) => {
-    const read = withSettings(lab, setup, row)
-    if (!read.ok || question.refusal?.(read.value)) return []
-    return 'script' in measure && missingProcess(run, measure.script, read.value) ? [] : [rowIn(lab, read.value, row)]
+    const read = rowRun(lab, { run, script }, row, { common: needed.ok ? common : {} })
+    if (!read.ok || question.refusal?.(read.value.run.setup)) return []
+    const played = read.value.run.setup
+    return 'script' in job.measure && missingProcess(run, script, played) ? [] : [rowIn(lab, played, row)]
   })
   return inOrder(valid).slice(0, MAX_ROWS)
 }

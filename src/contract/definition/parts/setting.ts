@@ -17,6 +17,8 @@ export interface Setting<T extends LabTypes> {
     | { type: 'text'; max: number }
   /** Words that a count also takes. `protocol.configure` keeps the word in the field `keptIn`, and the count a number. */
   words?: { among: readonly string[]; keptIn: keyof T['config'] & string; notModelled?: readonly string[] }
+  /** A request may have its own value: in this field of its operation, and this option of a script's verb. */
+  perRequest?: { field: string; option: string }
   /** Whether it can change during a run. Other settings need a new run. */
   live: boolean
   /** Whether it has an effect in this configuration. If not, the page hides it and the command line warns. */

@@ -13,15 +13,13 @@ export const cures: Cures<Kafka> = ({ acks, minInsync, unclean, crash }, { code 
     return [{ label: 'offsets committed after the work', config: { saves: 'after' } }, EXACTLY_ONCE]
   if (code === 'aborted') return [{ label: 'consumers set to read_committed', config: { isolation: 'read_committed' } }]
   const all = { acks: 'all' } as const
-  const operation: Cure<Kafka>['operation'] = (what) => (what.type === 'send' && what.acks ? { ...what, ...all } : what)
   const more = Math.max(2, minInsync + Number(acks === 'all' && crash === 'power'))
   return [
-    acks !== 'all' && { label: 'acks=all', config: all, operation },
-    unclean && { label: 'unclean leader elections turned off', config: { ...all, unclean: false }, operation },
+    acks !== 'all' && { label: 'acks=all', config: all },
+    unclean && { label: 'unclean leader elections turned off', config: { ...all, unclean: false } },
     more > minInsync && {
       label: `${acks === 'all' ? '' : 'acks=all and '}min.insync.replicas=${more}`,
       config: { ...all, minInsync: more },
-      operation,
     },
   ].filter((cure) => cure !== false)
 }

@@ -9,13 +9,16 @@ const ofClients = (settings: Settings): Settings => settings.map((one) => ({ ...
 /** The settings that users can change. The page always shows the first three. */
 export const SETTINGS: Settings = [
   ...ofClients([
-    fromKafka(
-      'acks',
-      'acks',
-      choice(ACKS),
-      '“all” since 3.0',
-      'A write waits for every in-sync replica (all), the leader alone (1), or nothing (0). A scenario may choose for each write.',
-    ),
+    {
+      ...fromKafka(
+        'acks',
+        'acks',
+        choice(ACKS),
+        '“all” since 3.0',
+        'A write waits for every in-sync replica (all), the leader alone (1), or nothing (0). A scenario may choose for each write.',
+      ),
+      perRequest: { field: 'acks', option: 'acks' },
+    },
   ]),
   ...CLUSTER,
   ...ofClients(CLIENTS),

@@ -14,5 +14,4 @@ export const cures: Cures<Raft> = (_config, { verdict, promise }) =>
 const reading = (readMode: ReadMode, label: string): Cure<Raft> => ({
   label,
   config: { readMode },
-  operation: ({ read: _read, ...rest }) => rest,
 })

@@ -184,6 +184,7 @@ export const SETTINGS: readonly Setting<Raft>[] = [
     says: 'Through the log, by ReadIndex, by a lease (with check-quorum; else as ReadIndex), by a follower, or at once by any server (dirty).',
     source: 'Raft thesis §6.4',
     kind: choice(READ_MODES),
+    perRequest: { field: 'read', option: 'mode' },
     live: true,
     ofClients: true,
   },

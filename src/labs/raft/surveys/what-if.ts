@@ -94,11 +94,6 @@ export const whatIf: WhatIfModel<Raft> = {
       : null,
   // A timer that is running keeps its old timeout.
   slowSettings: ['electionTimeoutMin', 'electionTimeoutMax'],
-  adapt(command, { readMode }) {
-    if (command.type !== 'invoke' || readMode === undefined) return command
-    const { read: _, ...operation } = command.operation
-    return { ...command, operation }
-  },
   settlesIn: ({ electionTimeoutMax }) => 5 * electionTimeoutMax,
   // Followers learn of a commit or a leader with the next heartbeats.
   restsIn: ({ heartbeatInterval }) => 3 * heartbeatInterval,

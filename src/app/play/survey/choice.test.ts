@@ -1,0 +1,28 @@
+import { expect, test } from 'vitest'
+import { must } from '../../../base/assert.ts'
+import { SECOND } from '../../../base/units.ts'
+import { labsOnDisk } from '../../../cli/loaders.ts'
+import { planSurvey, questionOf } from '../../../contract/survey/plan.ts'
+import { sandboxRun } from '../../../files/survey/sandbox.ts'
+import { completed } from './choice.ts'
+
+test('My run has a row for a value that the user chose on the way, and every row keeps its own', async () => {
+  const labs = labsOnDisk()
+  const lab = await must(labs['ring'], 'the ring')()
+  const commands = [{ n: 5 }, { w: 5, r: 1 }].map((config, i) => ({
+    at: i * SECOND,
+    within: 0,
+    command: { type: 'configure', config } as const,
+  }))
+  const run = { ...(await sandboxRun(labs, lab)), commands }
+  const measure = { metric: 'messages', script: [], until: 5 * SECOND }
+  const question = await questionOf(lab, measure)
+  if (!question.ok) throw new Error(question.error)
+  const choice = completed(lab, question.value, { run, measure, compare: 'w' })
+  expect(choice.rows).toEqual([{ w: '3' }, { w: '5' }])
+  const plan = await planSurvey(lab, { ...choice, seeds: { first: 1, last: 1 } })
+  if (!plan.ok) throw new Error(plan.error)
+  const own = plan.value.rows[1]?.job.run
+  expect(own?.setup.config).toMatchObject({ n: 5, w: 5 })
+  expect(own?.commands.map(({ command }) => command)).toEqual([{ type: 'configure', config: { r: 1 } }])
+})
