@@ -11,20 +11,17 @@ import { type Kind, unknownKindText, versionProblem } from '../practice/question
 import {
   FORMAT,
   MAX_QUESTIONS,
-  type Origin,
   type PracticeFile,
   practiceKey,
   type PracticeTask,
   VARIANT,
   wholeNumber,
 } from './practice-task.ts'
+import { HEX, originOf, SECRET_FORMAT, type Secured, secretProblem } from './secret.ts'
 
 /** An assignment as its file and its link hold it. `docs/FORMATS.md` explains every field. */
-export interface AssignmentFile {
+export interface AssignmentFile extends Secured {
   netsplit: 'assignment'
-  /** In format 2, no practice address reaches a student's questions. Its hand-ins have the same format. */
-  format: 1 | 2
-  title: string
   /** Tells the students how to hand in. */
   note: string
   hints: boolean
@@ -86,6 +83,8 @@ const schema = fields({
   note: v.optional(text, ''),
   hints: v.optional(v.boolean('expected true or false'), true),
   requireId: v.optional(v.boolean('expected true or false')),
+  secret: v.optional(HEX),
+  secretHash: v.optional(HEX),
   tasks: v.pipe(list(taskSchema, MAX_TASKS, 'tasks'), v.minLength(1, 'expected at least one task')),
 })
 
@@ -105,9 +104,11 @@ export async function assignmentIn(value: unknown, from: Catalogue): Promise<Ass
   const shape = checkWith(schema, value, 'an assignment')
   if (!shape.ok) return shape.problem
   const file = shape.value as AssignmentFile
+  const misplaced = secretProblem(file)
+  if (misplaced !== null) return { path: [misplaced.field], why: misplaced.why }
   const tasks: Task[] = []
   for (const [i, said] of file.tasks.entries()) {
-    const task = await taskIn(said, from, { title: file.title, format: file.format })
+    const task = await taskIn(said, from, file)
     if ('why' in task) return { path: ['tasks', i, ...task.path], why: task.why }
     if (tasks.some(({ key }) => key === task.key))
       return { path: ['tasks', i], why: `expected each task once, found “${task.title}” twice` }
@@ -116,10 +117,14 @@ export async function assignmentIn(value: unknown, from: Catalogue): Promise<Ass
   return { file, tasks }
 }
 
-export async function taskIn(said: TaskFile, from: Catalogue, origin: Origin | null = null): Promise<Task | Problem> {
+export async function taskIn(
+  said: TaskFile,
+  from: Catalogue,
+  assignment: Secured | null = null,
+): Promise<Task | Problem> {
   if (['challenge', 'exercise', 'practice'].filter((field) => field in said).length !== 1)
     return { path: [], why: 'expected either a challenge or an exercise or practice' }
-  if ('practice' in said) return practiceTask(said, await from.practiceKinds(), origin)
+  if ('practice' in said) return practiceTask(said, await from.practiceKinds(), assignment)
   const stray = ['difficulty', 'count', 'questionVersion'].find((field) => field in said)
   if (stray !== undefined) return { path: [stray], why: 'expected this field only beside practice' }
   if ('challenge' in said) return await challengeTask(said.challenge, from)
@@ -137,17 +142,28 @@ export async function taskIn(said: TaskFile, from: Catalogue, origin: Origin | n
   return { type: 'exercise', key: name ?? `${OWN}${title}`, title, points: tests.length, exercise }
 }
 
-function practiceTask(said: PracticeFile, kinds: readonly Kind[], origin: Origin | null): Task | Problem {
+function practiceTask(said: PracticeFile, kinds: readonly Kind[], assignment: Secured | null): Task | Problem {
   const { practice, difficulty = 'medium', count: points = 1, questionVersion = 1 } = said
   const kind = kinds.find(({ id }) => id === practice)
   if (kind === undefined) return { path: ['practice'], why: unknownKindText(practice, kinds) }
   const why = versionProblem(kind, questionVersion)
   if (why !== null) return { path: ['questionVersion'], why }
   const title = `${kind.title} (${difficulty})`
-  return { type: 'practice', key: practiceKey(said), title, points, kind, difficulty, questionVersion, origin }
+  const source = { origin: assignment && originOf(assignment), hasSecret: assignment?.secret !== undefined }
+  return { type: 'practice', key: practiceKey(said), title, points, kind, difficulty, questionVersion, ...source }
 }
 
 export const hasPractice = ({ tasks }: AssignmentFile): boolean => tasks.some((task) => 'practice' in task)
+
+/** Whether a secret keeps the answers of an assignment from its students, and if not, why. */
+export type Protection = 'no-questions' | 'earlier-format' | 'no-secret-yet' | 'teacher-copy' | 'student-copy'
+
+export function protectionOf(file: AssignmentFile): Protection {
+  if (!hasPractice(file)) return 'no-questions'
+  if (file.format < SECRET_FORMAT) return 'earlier-format'
+  if (file.secret !== undefined) return 'teacher-copy'
+  return file.secretHash === undefined ? 'no-secret-yet' : 'student-copy'
+}
 
 export const needsId = (file: AssignmentFile): boolean => file.requireId === true || hasPractice(file)
 

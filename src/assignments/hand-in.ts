@@ -11,6 +11,7 @@ import { pathText } from '../files/shape/path.ts'
 import { MAX_RESPONSE } from '../practice/answer.ts'
 import { MAX_TASKS, problemText } from './assignment.ts'
 import { FORMAT, type HandedQuestion, MAX_QUESTIONS, type Origin, VARIANT } from './practice-task.ts'
+import { HEX, originOf, SECRET_FORMAT, type Secured } from './secret.ts'
 
 /** A student's work on one task: a program, a run as `writeHandIn` stores it, practice questions, or nothing. */
 export interface Answer {
@@ -18,7 +19,7 @@ export interface Answer {
   code?: string
   run?: unknown
   questions?: readonly HandedQuestion[]
-  /** In an answer that was read: the title and format that its hand-in states. */
+  /** In an answer that was read: the assignment that its hand-in states. */
   origin?: Origin
 }
 
@@ -62,15 +63,19 @@ function schemaWith(question: v.GenericSchema<unknown, HandedQuestion>) {
     id: short,
     saved: short,
     assignment: v.optional(text),
+    secretHash: v.optional(HEX),
     answers: list(answer, MAX_TASKS, 'answers'),
   })
 }
 
 const FORMAT_1 = schemaWith(fields({ ...asked, seed }))
-const FORMAT_2 = schemaWith(fields({ ...asked, digest: short }))
+const LATER_FORMATS = schemaWith(fields({ ...asked, digest: short }))
 
-export const writeAnswers = (author: Partial<Author>, { title, format }: Origin, answers: readonly Answer[]): string =>
-  `${JSON.stringify({ netsplit: 'hand-in', format, ...author, assignment: title, answers }, null, 1)}\n`
+export function writeAnswers(author: Partial<Author>, assignment: Secured, answers: readonly Answer[]): string {
+  const { title, format, secretHash } = originOf(assignment)
+  const file = { netsplit: 'hand-in', format, ...author, assignment: title, secretHash, answers }
+  return `${JSON.stringify(file, null, 1)}\n`
+}
 
 /** Notepad adds `.txt` to the name of every file. */
 export const isProgramName = (name: string): boolean => /\.m?js(\.txt)?$/i.test(name)
@@ -91,10 +96,13 @@ export function readHandIn(bytes: Uint8Array, name: string): Result<HandIn> {
   if (data['netsplit'] === 'assignment') return ok({ type: 'other', what: 'an assignment file' })
   if (data['netsplit'] === 'run') return savedRun(data, name)
   if (data['netsplit'] !== 'hand-in') return fail(`${name}: expected a hand-in, found other JSON`)
-  const shape = checkWith(data['format'] === 1 ? FORMAT_1 : FORMAT_2, data, 'a hand-in')
+  const shape = checkWith(data['format'] === 1 ? FORMAT_1 : LATER_FORMATS, data, 'a hand-in')
   if (!shape.ok) return damaged(data, changedText(name, shape.problem))
-  const { assignment: title = '', format } = shape.value
-  const answers = (shape.value.answers as Answer[]).map((one) => ({ ...one, origin: { title, format } }))
+  const { assignment: title = '', format, secretHash } = shape.value
+  if (secretHash !== undefined && format < SECRET_FORMAT)
+    return damaged(data, changedText(name, { path: ['secretHash'], why: '', isUnknownField: true }))
+  const origin = { title, format, ...(secretHash !== undefined && { secretHash }) }
+  const answers = (shape.value.answers as Answer[]).map((one) => ({ ...one, origin }))
   const twice = answers.find(({ task }, i) => answers.findIndex((other) => other.task === task) < i)
   if (twice !== undefined) return damaged(data, `${name} has two answers for “${twice.task.slice(0, 100)}”. ${AGAIN}`)
   return ok({ type: 'answers', author: authorOf(data), answers })

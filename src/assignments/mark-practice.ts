@@ -5,6 +5,13 @@ import type { Answer } from './hand-in.ts'
 import type { Check } from './job.ts'
 import { MISSING, rounded, type TaskMark } from './marks.ts'
 import { type Origin, plainId, type PracticeTask, referenceOf, variantsOf } from './practice-task.ts'
+import { SECRET_FORMAT } from './secret.ts'
+
+export const NEEDS_SECRET = 'Questions are marked only with the teacher’s copy of their assignment'
+
+/** Without its assignment, a task has the origin that the hand-in states. */
+export const lacksSecret = ({ origin, hasSecret }: PracticeTask, stated?: Origin): boolean =>
+  !hasSecret && ((origin ?? stated)?.format ?? 1) >= SECRET_FORMAT
 
 /** Derives the student's questions again. An answer to any other question earns nothing. */
 export async function markPractice(
@@ -14,6 +21,7 @@ export async function markPractice(
 ): Promise<TaskMark> {
   const none = (problem: string) => ({ task: task.key, mark: 0, of: task.points, checks: [], problem })
   if (questions.length === 0) return none(MISSING)
+  if (lacksSecret(task, origin)) return none(NEEDS_SECRET)
   if (plainId(id) === '') return none('The hand-in has no student ID, from which its questions are derived')
   const own = variantsOf(task, id, origin).map((variant) => ({
     variant,
@@ -46,7 +54,9 @@ function otherOrigin(own: Origin | null, stated: Origin | undefined): string | n
   if (own === null || stated === undefined) return null
   if (plainId(own.title) !== plainId(stated.title))
     return `These answers are for an assignment with the title “${stated.title.slice(0, 100)}”. Mark them under that title`
-  return own.format === stated.format
+  if (own.format !== stated.format)
+    return `These answers are for an assignment in format ${stated.format}. Mark them with the file that you sent`
+  return own.secretHash === stated.secretHash
     ? null
-    : `These answers are for an assignment in format ${stated.format}. Mark them with the file that you sent`
+    : 'These answers are for an assignment with another secret. Mark them with the copy that you saved for their link'
 }

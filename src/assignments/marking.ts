@@ -4,7 +4,7 @@ import { type Catalogue, OWN, type Task, type TaskFile, taskFileOf, taskIn } fro
 import type { Answer } from './hand-in.ts'
 import { type Check, type Marker, type MarkJob, RUN_LIMIT_SECONDS } from './job.ts'
 import { jobOf } from './job-of.ts'
-import { markPractice } from './mark-practice.ts'
+import { lacksSecret, markPractice, NEEDS_SECRET } from './mark-practice.ts'
 import { rounded, type Row, type TaskMark, totalWeight, weightedMark } from './marks.ts'
 import { sameAnswers } from './same-answers.ts'
 import { type Skipped, type Student, studentsOf } from './students.ts'
@@ -13,6 +13,8 @@ import type { ReadFile } from './unpack.ts'
 /** Everything that decides the marks of a class. */
 export interface MarkPlan {
   tasks: readonly Task[]
+  /** The keys of the tasks that are left out, because their questions need the teacher's secret. */
+  withheld: readonly string[]
   students: readonly Student[]
   /** For each student, the notes on identical answers. */
   same: readonly (readonly string[])[]
@@ -40,7 +42,16 @@ export async function planMarking(files: readonly ReadFile[], choices: Choices, 
     const task = key.startsWith(OWN) || key === exercise?.key ? null : await taskIn(namedTask(key, named), from)
     if (task !== null && !('why' in task) && task.key === key) tasks.push(task)
   }
-  return { tasks, students, same: sameAnswers(students, tasks), skipped, seeds }
+  const withheld = tasks.filter((task) => isWithheld(task, named)).map(({ key }) => key)
+  const marked = tasks.filter(({ key }) => !withheld.includes(key))
+  return { tasks: marked, withheld, students, same: sameAnswers(students, marked), skipped, seeds }
+}
+
+/** Questions that cannot be marked for anybody get no column, because its zeros would look like real marks. */
+function isWithheld(task: Task, named: readonly Answer[]): boolean {
+  if (task.type !== 'practice') return false
+  if (task.origin !== null) return lacksSecret(task)
+  return named.every((answer) => answer.task !== task.key || lacksSecret(task, answer.origin))
 }
 
 /** A task of questions has as many as the longest hand-in. */
@@ -125,11 +136,7 @@ function rowOf(plan: MarkPlan, place: number, byTask: readonly (readonly TaskMar
       ({ task, code, run, questions }) =>
         (code ?? run ?? questions) !== undefined && !tasks.some((one) => one.task === task),
     )
-    .map(({ task }) =>
-      task.startsWith(OWN)
-        ? `“${task.slice(OWN.length, 100)}” is marked only with its assignment file`
-        : `“${task.slice(0, 100)}” is not among the tasks`,
-    )
+    .map(({ task }) => unmarkedText(task, plan))
   const totals = (attempt: number) => {
     const marks = byTask.map((all) => all[attempt]?.mark ?? 0)
     return { mark: rounded(marks.reduce((sum, mark) => sum + mark, 0)), weighted: weightedMark(plan.tasks, marks) }
@@ -142,7 +149,7 @@ function rowOf(plan: MarkPlan, place: number, byTask: readonly (readonly TaskMar
     mark,
     of: tasks.reduce((sum, { of }) => sum + of, 0),
     tasks,
-    notes: [...notes, ...unmarked, ...higher],
+    notes: [...notes, ...new Set(unmarked), ...higher],
     files,
     id,
     saved,
@@ -152,6 +159,13 @@ function rowOf(plan: MarkPlan, place: number, byTask: readonly (readonly TaskMar
     isUnreadable,
     earlier,
   }
+}
+
+function unmarkedText(key: string, { withheld }: MarkPlan): string {
+  if (withheld.includes(key)) return NEEDS_SECRET
+  return key.startsWith(OWN)
+    ? `“${key.slice(OWN.length, 100)}” is marked only with its assignment file`
+    : `“${key.slice(0, 100)}” is not among the tasks`
 }
 
 type Outcome = Pick<TaskMark, 'checks' | 'problem'>

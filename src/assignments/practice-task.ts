@@ -16,13 +16,15 @@ export interface PracticeFile {
   questionVersion?: number
 }
 
-/** What questions are derived from, besides the student ID: their assignment's title and format. */
+/** What questions are derived from, besides the student ID: their assignment's title, format and secret. */
 export interface Origin {
   title: string
-  format: 1 | 2
+  format: 1 | 2 | 3
+  /** In format 3, once the assignment has been handed out. */
+  secretHash?: string
 }
 
-export const FORMAT = v.picklist([1, 2], 'expected format 1 or 2; a newer version of Netsplit reads others')
+export const FORMAT = v.picklist([1, 2, 3], 'expected format 1, 2 or 3; a newer version of Netsplit reads others')
 
 /** Each question is worth a point. */
 export interface PracticeTask extends Pick<Variant, 'difficulty' | 'questionVersion'> {
@@ -33,11 +35,13 @@ export interface PracticeTask extends Pick<Variant, 'difficulty' | 'questionVers
   kind: Kind
   /** Null if hand-ins are marked without their assignment, and so by the origin that each one states. */
   origin: Origin | null
+  /** The task is from the teacher's copy of an assignment in format 3. */
+  hasSecret: boolean
 }
 
 export type Answered = Variant & { responses: Responses }
 
-/** How a hand-in names a question: by its seed in format 1, and by a digest in format 2. */
+/** How a hand-in names a question: by its seed in format 1, and by a digest in later formats. */
 type Reference = Omit<Variant, 'seed' | 'isHomework'> & ({ seed: number } | { digest: string })
 
 export type HandedQuestion = Reference & { responses: Responses }
@@ -79,9 +83,10 @@ export function variantsOf(
   id: string,
   stated?: Origin,
 ): Variant[] {
-  const { title = '', format = 1 } = origin ?? stated ?? {}
+  const { title = '', format = 1, secretHash = '' } = origin ?? stated ?? {}
+  const ofFormat = { 1: [], 2: [format], 3: [format, secretHash] }[format]
   return Array.from({ length: points }, (_, i) => {
-    const inputs = [plainId(title), plainId(id), key, i, ...(format === 1 ? [] : [format])]
+    const inputs = [plainId(title), plainId(id), key, i, ...ofFormat]
     const digest = sha256(utf8ToBytes(JSON.stringify(inputs)))
     const seed = new DataView(digest.buffer, digest.byteOffset).getUint32(0)
     return { kind: kind.id, difficulty, questionVersion, seed, ...(format > 1 && { isHomework: true as const }) }

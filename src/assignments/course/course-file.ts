@@ -3,11 +3,13 @@ import { type LessonFile, withoutNotes } from '../../files/saved-runs/lesson-lin
 import { list } from '../../files/scenario/schema/values.ts'
 import { fields } from '../../files/shape/shape.ts'
 import { type AssignmentFile, MAX_TITLE } from '../assignment.ts'
+import { withoutSecret } from '../secret.ts'
 
 /** A teacher's course with everything written out, as its link holds it. `docs/FORMATS.md` explains every field. */
 export interface CourseFile {
   netsplit: 'course'
-  format: 1
+  /** An assignment that states no format has format 1 in a course of format 1, and format 3 in one of format 2. */
+  format: 1 | 2
   title: string
   about: string
   weeks: readonly WeekFile[]
@@ -49,7 +51,7 @@ const week = fields({
 
 export const courseSchema = fields({
   netsplit: v.literal('course', 'expected “course”'),
-  format: v.literal(1, 'expected format 1; a newer version of Netsplit reads others'),
+  format: v.picklist([1, 2], 'expected format 1 or 2; a newer version of Netsplit reads others'),
   title: words(MAX_TITLE),
   about: words(MAX_NOTE),
   weeks: v.pipe(list(week, MAX_WEEKS, 'weeks'), v.minLength(1, 'expected at least one week, found none')),
@@ -68,11 +70,12 @@ export function keyOfItem(item: ItemFile): string {
   return typeof content === 'string' ? content : `${kind === 'assignment' ? kind : 'own'}:${content.title}`
 }
 
-/** The course without speaker notes. */
+/** The course without speaker notes and secrets. */
 export function forStudents(file: CourseFile): CourseFile {
   const bare = (item: ItemFile): ItemFile => {
     const { kind, content } = partsOf(item)
-    return typeof content === 'string' || 'tasks' in content ? item : ({ [kind]: withoutNotes(content) } as ItemFile)
+    if (typeof content === 'string') return item
+    return { [kind]: 'tasks' in content ? withoutSecret(content) : withoutNotes(content) } as ItemFile
   }
   return { ...file, weeks: file.weeks.map((one) => ({ ...one, items: one.items.map(bare) })) }
 }

@@ -9,6 +9,7 @@ import { placeText, readScenarioText } from '../../files/scenario/scenario-text.
 import { type Path, pathText } from '../../files/shape/path.ts'
 import { checkWith } from '../../files/shape/shape.ts'
 import { type Assignment, assignmentIn, type Catalogue, type Problem, problemText } from '../assignment.ts'
+import { SECRET_FORMAT } from '../secret.ts'
 import {
   type CourseFile,
   courseSchema,
@@ -52,7 +53,7 @@ export async function readCourseText(said: string, name: string, from: CourseSou
 export async function courseIn(value: unknown, from: CourseSources): Promise<Course | Problem> {
   const shape = checkWith(courseSchema, value, 'a course')
   if (!shape.ok) return shape.problem
-  const reader = new ItemReader(from)
+  const reader = new ItemReader(from, shape.value.format)
   const weeks: WeekFile[] = []
   for (const [w, week] of shape.value.weeks.entries()) {
     const items: ItemFile[] = []
@@ -75,7 +76,7 @@ export async function readItemText(said: string, name: string, from: CourseSourc
   if (!file.ok) return file
   const { value, where } = file.value
   const kind = 'tasks' in Object(value) ? 'assignment' : 'challenge' in Object(value) ? 'challenge' : 'lesson'
-  const item = await new ItemReader(from).check(kind, value)
+  const item = await new ItemReader(from, 1).check(kind, value)
   return 'why' in item ? fail(`${name}${placeText(where(item.path))} ${problemText(item)}`) : ok(item)
 }
 
@@ -93,10 +94,13 @@ class ItemReader {
   readonly notes = new Set<string>()
   readonly #own = new Map<string, ItemFile>()
   readonly #from: CourseSources
+  /** The format of an assignment that states none. */
+  readonly #assignmentFormat: number
   #characters = 0
 
-  constructor(from: CourseSources) {
+  constructor(from: CourseSources, courseFormat: CourseFile['format']) {
     this.#from = from
+    this.#assignmentFormat = courseFormat === 1 ? 1 : SECRET_FORMAT
   }
 
   /** `before` are the earlier items of its week. */
@@ -148,7 +152,7 @@ class ItemReader {
       for (const note of notesOf(read.value)) this.notes.add(`${name} ${note}`)
       return kindProblem(kind, content as LessonFile) ?? ({ [kind]: content } as ItemFile)
     }
-    const read = await assignmentIn({ netsplit: 'assignment', format: 1, ...content }, this.#from)
+    const read = await assignmentIn({ netsplit: 'assignment', format: this.#assignmentFormat, ...content }, this.#from)
     if ('why' in read) return read
     if (read.file.title.trim() === '')
       return { path: ['title'], why: 'expected a title, found none; students’ work is kept by title' }

@@ -71,7 +71,7 @@ test('an error names quotes that are wrong or missing', async () => {
   expect(errors).toEqual([
     'format: expected 1 without quotes, found "1"',
     'format: expected 2 without quotes, found "2"',
-    'format: expected format 1 or 2; a newer version of Netsplit reads others, found "9"',
+    'format: expected format 1, 2 or 3; a newer version of Netsplit reads others, found "9"',
     'servers: expected 3 without quotes, found "3"',
     'fixedSeed: expected true without quotes, found "true"',
     'title: expected a text, found 6.5; put it in quotes',
