@@ -179,7 +179,8 @@ export const COMMANDS: readonly CommandEntry[] = [
     summary: 'mark a folder or a zip of hand-ins',
     details: 'Runs every hand-in again, programs in the sandbox. docs/TEACHING.md describes assignments.',
     options: {
-      '--assignment <FILE>': 'the tasks to mark; by default the built-in ones that the hand-ins name',
+      '--assignment <FILE>':
+        'your copy of the assignment or of its course; by default the tasks that the hand-ins name',
       '--exercise <NAME>': 'for programs (.js) without a hand-in: a built-in exercise or an exercise file',
       '--seeds <A..B>': 'the seeds of each test; derived from the task and the program’s text by default',
       '--feedback <FOLDER>': 'write a page for each student there, with the marks and worked answers',
@@ -188,14 +189,15 @@ export const COMMANDS: readonly CommandEntry[] = [
       ...SHARDS,
       ...JSON_OUTPUT,
     },
-    examples: ['hand-ins.zip --assignment week-3-assignment.json --csv marks.csv', 'programs --exercise broadcast'],
+    examples: ['hand-ins.zip --assignment week-3-teacher-copy.json --csv marks.csv', 'programs --exercise broadcast'],
     load: async () => (await import('./grade/command.ts')).gradeCommand,
   },
   {
     name: 'site',
     takes: 'COURSE',
     summary: 'write a static site that opens on your own course',
-    details: 'The site has no speaker notes. docs/TEACHING.md describes courses.',
+    details:
+      'The site has no speaker notes. A new assignment with questions gets a secret, which is written into your file. docs/TEACHING.md describes courses.',
     options: { '--out <FOLDER>': 'the folder to write: an empty one, or an earlier site' },
     examples: ['course.yaml --out site'],
     load: async () => (await import('./site/command.ts')).siteCommand,

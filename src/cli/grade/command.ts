@@ -10,9 +10,12 @@ import {
 } from '../../assignments/assignment.ts'
 import { feedbackHtml, feedbackNames } from '../../assignments/feedback.ts'
 import type { Check } from '../../assignments/job.ts'
+import { NEEDS_SECRET } from '../../assignments/mark-practice.ts'
 import { MAX_SEEDS, type MarkPlan, planMarking, startMarking } from '../../assignments/marking.ts'
 import type { Row } from '../../assignments/marks.ts'
+import { matchAssignment, statedOrigins } from '../../assignments/match-assignment.ts'
 import { NO_EXERCISE } from '../../assignments/students.ts'
+import type { ReadFile } from '../../assignments/unpack.ts'
 import type { Seeds } from '../../files/exercise/exercise.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput } from '../bad-input.ts'
@@ -25,6 +28,7 @@ import { digestOf, writeShardReport } from '../shards/report.ts'
 import { isInShard, readShard } from '../shards/shard.ts'
 import { catalogueOnDisk } from './catalogue.ts'
 import { classFiles } from './class-files.ts'
+import { courseAt } from './course-on-disk.ts'
 import { processMarker } from './marker.ts'
 import { type GradePart, type MarksOptions, tellMarks } from './report.ts'
 
@@ -37,8 +41,7 @@ export async function gradeCommand(given: readonly string[], options: Options): 
   const shard = readShard(options.shard)
   const jobs = readJobs(options.jobs)
   const catalogue = catalogueOnDisk()
-  const assignment = options.assignment === undefined ? null : await assignmentAt(options.assignment, catalogue)
-  const plan = await planOf(given, assignment?.tasks ?? null, options, catalogue)
+  const { assignment, plan } = await planOf(given, options, catalogue)
   if (options.feedback !== undefined) await makeFolder(options.feedback, '--feedback')
   await expectOutput(options.csv, '--csv')
   await expectOutput(options.report, '--report')
@@ -74,17 +77,24 @@ async function writeFeedback(folder: string, title: string, plan: MarkPlan, rows
 
 async function planOf(
   given: readonly string[],
-  tasks: readonly Task[] | null,
   options: Options,
   catalogue: Catalogue,
-): Promise<MarkPlan> {
+): Promise<{ assignment: Assignment | null; plan: MarkPlan }> {
+  const choose = options.assignment === undefined ? null : await assignmentAt(options.assignment, catalogue)
   const seeds = seedsOf(options)
-  const exercise = options.exercise === undefined ? null : await exerciseTask(options.exercise, tasks, catalogue)
   const feedback = given.some((one) => resolve(one) === resolve(options.feedback ?? '')) ? undefined : options.feedback
   const files = await classFiles(given, [options.assignment, options.exercise, options.csv, options.report, feedback])
+  const assignment = choose?.(files) ?? null
+  const tasks = assignment?.tasks ?? null
+  const exercise = options.exercise === undefined ? null : await exerciseTask(options.exercise, tasks, catalogue)
   const plan = await planMarking(files, { tasks, exercise, seeds }, catalogue)
   if (plan.students.length === 0)
     throw new BadInput(`${given.join(', ')}: expected hand-ins (.json or .js), found none`)
+  if (plan.withheld.length > 0) {
+    const advice = `grade: ${NEEDS_SECRET}, which holds its secret. Give that file, or the course’s, as --assignment`
+    if (plan.tasks.length === 0) throw new BadInput(advice)
+    complain(advice)
+  }
   if (plan.students.some(({ notes }) => notes.includes(NO_EXERCISE))) {
     const advice = 'grade: --exercise NAME says which exercise the programs (.js) are for'
     if (plan.tasks.length === 0) throw new BadInput(advice)
@@ -92,7 +102,7 @@ async function planOf(
   }
   // A sandbox that cannot start must not look like a class of failed programs.
   if (plan.tasks.some(({ type }) => type === 'exercise')) await (await import('../program/sandbox.ts')).sandbox()
-  return plan
+  return { assignment, plan }
 }
 
 function seedsOf({ seeds }: Options): Seeds | null {
@@ -108,10 +118,31 @@ async function textOf(file: string, expected: string): Promise<string> {
   return text
 }
 
-async function assignmentAt(file: string, catalogue: Catalogue): Promise<Assignment> {
-  const read = await readAssignmentText(await textOf(file, 'an assignment file'), file, catalogue)
+/** Reads an assignment or a course. The result gives the assignment for some hand-ins. */
+async function assignmentAt(file: string, catalogue: Catalogue): Promise<(handIns: readonly ReadFile[]) => Assignment> {
+  const text = await textOf(file, 'an assignment file')
+  const parsed = readScenarioText(text, file)
+  if (parsed.ok && 'weeks' in Object(parsed.value.value)) {
+    const { assignments } = await courseAt(file, new Map([[file, text]]))
+    return (handIns) => assignmentOfCourse(file, [...assignments.values()], handIns)
+  }
+  const read = await readAssignmentText(text, file, catalogue)
   if (!read.ok) throw new BadInput(read.error)
-  return read.value
+  return () => read.value
+}
+
+function assignmentOfCourse(name: string, all: readonly Assignment[], handIns: readonly ReadFile[]): Assignment {
+  const stated = statedOrigins(handIns)
+  const match = matchAssignment(
+    all.map(({ file }) => file),
+    stated,
+  )
+  const assignment = all.find(({ file }) => file === match)
+  if (assignment !== undefined) return assignment
+  const titles = all.map(({ file }) => `“${file.title}”`).join(', ') || 'it has none'
+  const found =
+    stated[0] === undefined ? 'none that names its assignment' : `some for “${stated[0].title.slice(0, 100)}”`
+  throw new BadInput(`--assignment: expected hand-ins for an assignment of ${name} (${titles}), found ${found}`)
 }
 
 /** With an assignment, the name must be one of its exercises. */

@@ -1,18 +1,20 @@
 import { existsSync } from 'node:fs'
 import { cp, readdir, readFile, rm, stat } from 'node:fs/promises'
-import { dirname, join, resolve, sep } from 'node:path'
-import { decodeTextOrAnsi } from '../../base/decode-text.ts'
+import { join, resolve, sep } from 'node:path'
 import { hashString } from '../../base/hash.ts'
-import { fail, ok, type Result } from '../../base/result.ts'
+import { protectionOf } from '../../assignments/assignment.ts'
+import { readTitledLink } from '../../assignments/assignment-link.ts'
+import type { CourseFile } from '../../assignments/course/course-file.ts'
 import { writeCourseLink } from '../../assignments/course/course-link.ts'
-import { type Course, readCourseText } from '../../assignments/course/read-course.ts'
-import { plural } from '../../kit/text.ts'
+import type { Course } from '../../assignments/course/read-course.ts'
+import { SECRET_FORMAT } from '../../assignments/secret.ts'
+import { listOf, plural } from '../../kit/text.ts'
 import { BadInput } from '../bad-input.ts'
-import { builtInFiles } from '../built-in.ts'
-import { bytesOf, makeFolder, nameOf, writeOutput } from '../files.ts'
-import { catalogueOnDisk } from '../grade/catalogue.ts'
+import { makeFolder, nameOf, writeOutput } from '../files.ts'
+import { courseAt, type CourseOnDisk } from '../grade/course-on-disk.ts'
 import { home } from '../home.ts'
 import { complain, print } from '../print.ts'
+import { addSecrets, awaitingSecret } from './add-secrets.ts'
 
 /** The page looks for this tag. Its content is the course's link, which has only letters, digits and `=._-`. */
 const TAG = '<meta name="netsplit-course"'
@@ -25,52 +27,69 @@ export async function siteCommand(given: readonly string[], { out }: { out?: str
   const [path] = given
   if (path === undefined || given.length > 1)
     throw new BadInput(`site: expected one COURSE file, found ${given.length}`)
-  const { file, paths, warnings = [], notes = [] } = await courseAt(path)
+  const course = await courseAt(path)
+  const { texts, warnings = [], notes = [] } = course
   for (const warning of warnings) complain(`warning: ${warning}`)
   for (const note of notes) complain(`note: ${note}`)
+  warnOfQuestions(course)
   if (out === undefined) throw new BadInput('site: expected --out FOLDER, the folder to write the site into')
-  const own = paths.find((one) => one.startsWith(resolve(out) + sep))
+  const own = [...texts.keys()].map((one) => resolve(one)).find((one) => one.startsWith(resolve(out) + sep))
   if (own !== undefined)
     throw new BadInput(`--out: expected a folder without your own files, found “${own}”, which would be published`)
   if (!existsSync(join(home.page, 'index.html')))
     throw new BadInput(`${home.page}: expected the built page, found none; npm run build makes it`)
   await expectSiteFolder(out)
+  const file = await handOut(path, course, out)
   await writeSite(out, file.title, await writeCourseLink(file))
   const items = file.weeks.flatMap((week) => week.items).length
   print(
-    `Wrote ${plural(file.weeks.length, 'week')} with ${plural(items, 'item')} to ${out}, without speaker notes.`,
+    `Wrote ${plural(file.weeks.length, 'week')} with ${plural(items, 'item')} to ${out}, without speaker notes or secrets.`,
     `The site has ${await sizeOf(out)}, with every lab and lesson. A visit fetches only what it uses.`,
     'Upload the folder to any static web server. It does not open from disk.',
   )
   return 0
 }
 
-/** The course, and the absolute paths of the files that it was read from. */
-async function courseAt(path: string): Promise<Course & { paths: string[] }> {
-  const paths = [resolve(path)]
-  const text = await textAt(path, 'a course file')
-  if (!text.ok) throw new BadInput(text.error)
-  const namesIn = (kind: string) => builtInFiles().flatMap(({ id, folder }) => (folder === kind ? [id] : []))
-  const read = await readCourseText(text.value, nameOf(path), {
-    ...catalogueOnDisk(),
-    builtIn: { lesson: namesIn('lessons'), challenge: namesIn('challenges') },
-    textOf: (name) => {
-      const named = resolve(dirname(path), name.replaceAll('\\', '/'))
-      paths.push(named)
-      return textAt(named, 'a file')
-    },
-  })
-  if (!read.ok) throw new BadInput(read.error)
-  return { ...read.value, paths }
+function warnOfQuestions({ assignments }: Course): void {
+  for (const { file } of assignments.values()) {
+    const protection = protectionOf(file)
+    if (protection === 'earlier-format')
+      complain(
+        `warning: “${file.title}” has format ${file.format}, so a student can get its answers by marking their own hand-in. Unless students have begun, write format: ${SECRET_FORMAT}, which draws other questions`,
+      )
+    if (protection === 'student-copy')
+      complain(`note: “${file.title}” is the students’ copy. You need the teacher’s copy to mark its questions`)
+  }
 }
 
-async function textAt(path: string, expected: string): Promise<Result<string>> {
-  try {
-    return ok(decodeTextOrAnsi(await bytesOf(path, expected)))
-  } catch (error) {
-    if (error instanceof BadInput) return fail(error.message)
-    throw error
-  }
+/** Writes a secret into the teacher's files for each assignment that needs one. Returns the course with those secrets. */
+async function handOut(path: string, course: CourseOnDisk, out: string): Promise<CourseFile> {
+  const titles = awaitingSecret(course).map(({ title }) => title)
+  if (titles.length === 0) return course.file
+  const published = await protectedTitlesIn(out)
+  const lost = titles.find((title) => published.includes(title))
+  if (lost !== undefined)
+    throw new BadInput(
+      `${nameOf(path)}: expected the secret with which “${lost}” was written to “${out}”, found none. Use the file that has it. A new secret draws other questions: for that, give an empty --out`,
+    )
+  const changed = addSecrets(titles, course.texts)
+  const { file } = await courseAt(path, new Map([...course.texts, ...changed]))
+  // No site may exist whose secret is not on disk.
+  for (const [name, text] of changed) await writeOutput(name, 'site must keep a new secret', text)
+  print(
+    `Added a secret for ${plural(titles.length, 'assignment')} to ${listOf([...changed.keys()])}.`,
+    'Marking needs it, and so does the next version of this site. Keep a backup, and do not publish it.',
+  )
+  return file
+}
+
+/** The titles of the assignments that an earlier site has handed out with a secret. */
+async function protectedTitlesIn(out: string): Promise<string[]> {
+  const page = await readFile(join(out, 'index.html'), 'utf8').catch(() => '')
+  const [, link = ''] = new RegExp(`${TAG} content="([^"]*)"`).exec(page) ?? []
+  const read = await readTitledLink('course', link, Infinity)
+  const items = read.ok ? (read.value as CourseFile).weeks.flatMap((week) => week.items) : []
+  return items.flatMap((item) => ('assignment' in item && item.assignment.secretHash ? [item.assignment.title] : []))
 }
 
 /** The folder will be published, so it must not be one with the teacher's own files. Hidden ones, such as `.git`, may stay. */

@@ -1,0 +1,29 @@
+import type { AssignmentFile } from './assignment.ts'
+import { type Origin, plainId } from './practice-task.ts'
+import { originOf } from './secret.ts'
+import type { ReadFile } from './unpack.ts'
+
+/** The assignment that each hand-in states. Plain programs and saved runs state none. */
+export const statedOrigins = (files: readonly ReadFile[]): Origin[] =>
+  files.flatMap(({ content }) =>
+    content.ok && content.value.type === 'answers' ? (content.value.answers[0]?.origin ?? []) : [],
+  )
+
+/**
+ * The candidate that most hand-ins are for, or null if none of them is for any. Among candidates of one title, the secret
+ * decides, and then their order.
+ */
+export function matchAssignment(
+  candidates: readonly AssignmentFile[],
+  stated: readonly Origin[],
+): AssignmentFile | null {
+  const scored = candidates.map((file) => {
+    const { title, secretHash } = originOf(file)
+    const byTitle = stated.filter((one) => plainId(one.title) === plainId(title))
+    return { file, titles: byTitle.length, secrets: byTitle.filter((one) => one.secretHash === secretHash).length }
+  })
+  const [best] = scored
+    .filter(({ titles }) => titles > 0)
+    .toSorted((a, b) => b.titles - a.titles || b.secrets - a.secrets)
+  return best?.file ?? null
+}
