@@ -330,5 +330,5 @@ test('a link holds the whole assignment, and errors in a file name the line and 
   }
   expect(await errorOf(1, 'exercise: ../x')).toMatch(/^a\.yaml:5:5 tasks\[0\]\.exercise: expected a built-in exercise/)
   expect(await errorOf(1, 'challenge: raft/intro')).toContain('expected a built-in challenge')
-  expect(await errorOf(3, 'exercise: echo')).toContain('a newer version')
+  expect(await errorOf(4, 'exercise: echo')).toContain('a newer version')
 })
