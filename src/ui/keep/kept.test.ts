@@ -1,0 +1,118 @@
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { keep } from './kept.ts'
+import { fields, isText, list, plain, record, work } from './shapes.ts'
+import { stubStorage } from './storage.testing.ts'
+import { useTrouble } from './trouble.ts'
+
+interface Notes {
+  texts: Readonly<Record<string, string>>
+  tags: readonly string[]
+}
+
+let storage: ReturnType<typeof stubStorage>
+let key = ''
+let tests = 0
+const listeners: ((event: object) => void)[] = []
+
+beforeEach(() => {
+  storage = stubStorage()
+  key = `notes${++tests}`
+  listeners.length = 0
+  vi.stubGlobal(
+    'addEventListener',
+    (type: string, listener: () => void) => type === 'storage' && listeners.push(listener),
+  )
+  useTrouble.setState(useTrouble.getInitialState())
+})
+afterEach(() => vi.unstubAllGlobals())
+
+/** Each call stands for a tab, or for a reload. It gets no events unless the test sends them. */
+function openTab() {
+  const shape = fields<Notes>({ texts: record(work(isText)), tags: list(plain<string>(isText), (tag) => tag) }, 1)
+  const kept = keep({ key, name: 'your notes', shape })
+  const write = (name: string, text: string) =>
+    kept.set({ ...kept.value, texts: { ...kept.value.texts, [name]: text } })
+  return Object.assign(kept, { write })
+}
+
+const stored = () => storage.browser.get(`netsplit.${key}`)
+const unsaved = () => useTrouble.getState().unsaved.filter((one) => one.key === key)
+
+it('keeps the changes of two tabs to different parts', () => {
+  openTab().set({ texts: { old: 'x' }, tags: ['old'] })
+  const a = openTab()
+  const b = openTab()
+  a.set({ texts: { a: '1' }, tags: ['a'] })
+  b.set({ texts: { old: 'x', b: '2' }, tags: ['old', 'b'] })
+  expect(openTab().value).toEqual({ texts: { a: '1', b: '2' }, tags: ['a', 'b'] })
+  expect(b.earlier.value).toEqual([])
+})
+
+it('sets the other version aside where two tabs change one part, and says so', () => {
+  const a = openTab()
+  const b = openTab()
+  a.write('x', 'first')
+  b.write('x', 'second')
+  expect(openTab().value.texts).toEqual({ x: 'second' })
+  expect(openTab().earlier.value).toMatchObject([{ path: ['texts', 'x'], value: 'first', why: 'conflict' }])
+  expect(useTrouble.getState().conflict).toBe('your notes')
+})
+
+it('keeps a part that one tab removes while the other changes it', () => {
+  openTab().write('x', 'old')
+  const a = openTab()
+  openTab().write('x', 'new')
+  a.set({ texts: {}, tags: [] })
+  expect(openTab().value.texts).toEqual({ x: 'new' })
+})
+
+it('restores a write that another write of the same instant has erased', () => {
+  openTab().write('old', 'x')
+  const oldValue = stored() ?? ''
+  openTab().write('a', '1')
+  const newValue = stored()
+  storage.browser.set(`netsplit.${key}`, oldValue)
+  listeners.length = 0
+  openTab().write('b', '2')
+  for (const listener of listeners) listener({ key: `netsplit.${key}`, oldValue, newValue })
+  expect(openTab().value.texts).toEqual({ old: 'x', a: '1', b: '2' })
+})
+
+it('shows what a full storage refuses, and stores it when there is room', () => {
+  const a = openTab()
+  storage.room.characters = 0
+  expect(a.write('a', '1')).toBe(false)
+  expect(a.value.texts).toEqual({ a: '1' })
+  expect(unsaved()).toMatchObject([{ name: 'your notes', text: expect.stringContaining('"a":"1"') }])
+  storage.room.characters = 1_000
+  a.write('b', '2')
+  expect(openTab().value.texts).toEqual({ a: '1', b: '2' })
+  expect(unsaved()).toEqual([])
+})
+
+it.each(['{"texts', '7', '{"format":2,"texts":{}}'])('leaves %s in place, and still keeps new work', (text) => {
+  storage.browser.set(`netsplit.${key}`, text)
+  openTab().write('a', '1')
+  expect(useTrouble.getState().unreadable).toBe('your notes')
+  expect(stored()).toBe(text)
+  expect(openTab().value.texts).toEqual({ a: '1' })
+  storage.browser.set(`netsplit.${key}`, '{"format":1,"texts":{"b":"2"}}')
+  expect(openTab().value.texts).toEqual({ a: '1', b: '2' })
+})
+
+it('keeps the parts and fields that it cannot read', () => {
+  storage.browser.set(`netsplit.${key}`, '{"format":1,"later":true,"texts":{"a":7,"b":8},"tags":[9,"t"]}')
+  const tab = openTab()
+  expect(tab.value).toEqual({ texts: {}, tags: ['t'] })
+  tab.set({ texts: { a: '1' }, tags: [] })
+  expect(JSON.parse(stored() ?? '')).toEqual({ format: 1, later: true, texts: { a: '1', b: 8 }, tags: [9] })
+  expect(tab.earlier.value).toMatchObject([{ value: 7, why: 'unreadable' }])
+})
+
+it('keeps a replaced version through any number of small edits', () => {
+  const tab = openTab()
+  tab.setAside([], { title: 'Semester' })
+  for (let i = 0; i < 100; i++) tab.setAside([], { title: 'Semester', i }, 'edited')
+  expect(openTab().earlier.value).toHaveLength(30)
+  expect(openTab().earlier.value.at(-1)?.value).toEqual({ title: 'Semester' })
+})

@@ -1,0 +1,32 @@
+/*
+ * The only file that touches the browser's storage. Use it directly for a text in which the last choice wins, such as
+ * the theme. Anything that a user would miss goes through `keep` in `kept.ts`.
+ */
+
+/** `browser` is the local storage, which all tabs share. `tab` is the session storage, which ends with its tab. */
+export type Place = 'browser' | 'tab'
+
+export const PREFIX = 'netsplit.'
+
+/** Throws if the browser blocks the storage. */
+export const storageAt = (place: Place): Storage => (place === 'tab' ? sessionStorage : localStorage)
+
+/** Null if there is no such text, or if the storage is blocked. */
+export function readText(place: Place, key: string): string | null {
+  try {
+    return storageAt(place).getItem(PREFIX + key)
+  } catch {
+    return null
+  }
+}
+
+/** Null removes the text. Returns false if the storage is full or blocked. */
+export function writeText(place: Place, key: string, text: string | null): boolean {
+  try {
+    if (text === null) storageAt(place).removeItem(PREFIX + key)
+    else storageAt(place).setItem(PREFIX + key, text)
+    return true
+  } catch {
+    return false
+  }
+}

@@ -1,0 +1,37 @@
+import { create } from 'zustand'
+import type { Place } from './storage.ts'
+
+/** Data that is on screen, but that the storage has refused. */
+export interface Unsaved {
+  place: Place
+  /** The key that it should be stored under. */
+  key: string
+  /** What the page calls it, such as "your course". */
+  name: string
+  /** Leaving the page must be confirmed. */
+  isWork: boolean
+  text: string
+}
+
+/** What the page must tell the user about kept data. */
+interface Trouble {
+  unsaved: readonly Unsaved[]
+  /** The name of stored data that this release cannot read. */
+  unreadable: string | null
+  /** The name of data of which a second version has been set aside. */
+  conflict: string | null
+}
+
+export const useTrouble = create<Trouble>()(() => ({ unsaved: [], unreadable: null, conflict: null }))
+
+export const hasTrouble = ({ unsaved, unreadable, conflict }: Trouble): boolean =>
+  unsaved.length > 0 || (unreadable ?? conflict) !== null
+
+/** With null, the key has been saved. */
+export function noteUnsaved(key: string, now: Unsaved | null): void {
+  const { unsaved } = useTrouble.getState()
+  const before = unsaved.find((one) => one.key === key)
+  if (before?.text === now?.text) return
+  const others = unsaved.filter((one) => one !== before)
+  useTrouble.setState({ unsaved: now === null ? others : [...others, now] })
+}
