@@ -169,7 +169,7 @@ test.describe('without a service worker', () => {
     })
     await lab.choose('n1', /^Crash/)
     const alert = page.getByRole('alert')
-    await expect(alert).toContainText('cannot keep this run')
+    await expect(alert).toContainText('cannot keep your runs')
     await lab.inspect('Clients')
     await alert.getByRole('button', { name: 'Load the page again' }).click()
     await expect(alert).toContainText('cannot keep this run')

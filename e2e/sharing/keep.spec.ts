@@ -81,7 +81,7 @@ test('a run that the browser cannot keep is said to be lost before it is', async
   })
   await lab.open('?tools=all')
   await lab.dispatch({ type: 'crash', process: 'n1' })
-  await expect(page.getByRole('alert')).toContainText('This browser cannot keep this run')
+  await expect(page.getByRole('alert')).toContainText('This browser cannot keep your runs')
   await page.keyboard.press('Escape')
   await lab.more(/Last runs/)
   await expect(page.getByRole('dialog', { name: 'Last runs' })).toContainText('This browser keeps no runs')

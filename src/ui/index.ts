@@ -25,6 +25,10 @@ export { ServerSelect } from './controls/ServerSelect.tsx'
 export { Stepper } from './controls/Stepper.tsx'
 export { TextField } from './controls/TextField.tsx'
 
+export { EarlierVersions } from './keep/EarlierVersions.tsx'
+export type { Version } from './keep/kept.ts'
+export { chosenInTab, keptPrograms, type ProgramDraft, type Programs } from './keep/programs.ts'
+
 export { Appear, Presence } from './motion/Appear.tsx'
 export { Move } from './motion/Move.tsx'
 

@@ -1,12 +1,11 @@
+import { readText, writeText } from '../../ui/keep/storage.ts'
+
 /** The storage keys of the preferences. */
 type Preference =
-  | `assignment-${'draft' | 'work'}`
   | 'course'
-  | `course-${'draft' | 'week'}`
+  | 'course-week'
   | 'theme'
   | 'size'
-  | 'lessons'
-  | 'practice'
   | 'details'
   | 'timeline'
   | 'welcome'
@@ -15,19 +14,7 @@ type Preference =
   | 'keys'
   | 'tools'
 
-/** Stores a preference. Ignores storage errors. */
-export function remember(key: Preference, value: string): void {
-  try {
-    localStorage.setItem(`netsplit.${key}`, value)
-  } catch {
-    // A blocked or full store: the choice lasts for this visit.
-  }
-}
+/** If the storage is full or blocked, the choice lasts for this visit. */
+export const remember = (key: Preference, value: string): void => void writeText('browser', key, value)
 
-export function recall(key: Preference): string | null {
-  try {
-    return localStorage.getItem(`netsplit.${key}`)
-  } catch {
-    return null
-  }
-}
+export const recall = (key: Preference): string | null => readText('browser', key)

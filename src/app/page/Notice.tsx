@@ -4,6 +4,9 @@ import type { Tone } from '../core/state.ts'
 import { useStore } from '../core/store.ts'
 import { Icon } from '../../ui/icons.tsx'
 import { useMark } from '../../ui/use-mark.ts'
+import { hasTrouble, useTrouble } from '../../ui/keep/trouble.ts'
+import { StorageAlert } from '../frame/storage/StorageAlert.tsx'
+import { hidesRun } from '../core/mode.ts'
 import './notice.css'
 
 /** Long enough to read a sentence twice. Errors stay until dismissed. */
@@ -25,14 +28,23 @@ export function Notice() {
   }, [plain])
   const place = useRef<HTMLDivElement>(null)
   const seesCaption = useStore((s) => s.dialog === null && !s.embedded)
-  useMark(place, 'data-brief-notice', seesCaption && bad === null && plain !== null && plain.length <= BRIEF)
+  const isInFront = useStore((s) => !s.embedded && (s.dialog === null || hidesRun(s)))
+  const isTroubled = useTrouble(hasTrouble) && isInFront
+  useMark(
+    place,
+    'data-brief-notice',
+    seesCaption && !isTroubled && bad === null && plain !== null && plain.length <= BRIEF,
+  )
   useMark(place, 'data-short-notice', plain !== null && plain.length <= SHORT)
-  const isShown = (plain ?? bad) !== null
+  const isShown = (plain ?? bad) !== null || isTroubled
   useLayoutEffect(() => (isShown && place.current ? makeRoom(place.current) : undefined), [isShown])
   return (
     <div ref={place} className="notice-place">
       <div role="status">{plain !== null && <Words text={plain} tone="plain" />}</div>
-      <div role="alert">{bad !== null && <Words text={bad} tone="bad" />}</div>
+      <div role="alert">
+        {bad !== null && <Words text={bad} tone="bad" />}
+        {isInFront && <StorageAlert isInAlert />}
+      </div>
     </div>
   )
 }

@@ -2,9 +2,10 @@ import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
 import { home } from '../../cli/home.ts'
-import { keepRun, keptRuns, type Store } from '../../app/core/keep/kept-runs.ts'
+import { keepRun, keptRuns } from '../../app/core/keep/kept-runs.ts'
 import { packRun } from '../../app/core/keep/pack-run.ts'
 import { unpackRun } from '../../app/core/keep/unpack-run.ts'
+import { stubStorage } from '../../ui/keep/storage.testing.ts'
 import { must } from '../../base/assert.ts'
 import { Random, stream } from '../../base/random.ts'
 import { ms } from '../../base/units.ts'
@@ -103,17 +104,15 @@ const WAYS: Record<string, (lab: AnyLab, shared: SharedRun) => Promise<string>> 
   },
   link: async (lab, shared) => replay(await readLink(labs, await writeLink(lab, shared), planOnDisk)),
   async reload(lab, shared) {
-    const items = new Map<string, string>()
-    const store: Store = { getItem: (key) => items.get(key) ?? null, setItem: (key, text) => void items.set(key, text) }
+    stubStorage()
     keepRun(
-      store,
       await packRun(
         lab,
         { ...shared, fingerprint: null },
         { id: 'a', title: '', savedAt: 0, query: '', hasActed: true },
       ),
     )
-    return replay(await unpackRun(must(keptRuns(store)[0], 'a kept run'), labs, async () => shared.plan))
+    return replay(await unpackRun(must(keptRuns()[0], 'a kept run'), labs, async () => shared.plan))
   },
   async scenario(lab, { run, moment }) {
     const text = await writeScenario(lab, run, { title: 'T', about: '', until: moment.at, broken: [] })

@@ -27,6 +27,14 @@ export const useTrouble = create<Trouble>()(() => ({ unsaved: [], unreadable: nu
 export const hasTrouble = ({ unsaved, unreadable, conflict }: Trouble): boolean =>
   unsaved.length > 0 || (unreadable ?? conflict) !== null
 
+/** The user has saved a file with the unsaved data of this key, or of all keys, and so may leave without a question. */
+export function noteInFile(key?: string): void {
+  const { unsaved } = useTrouble.getState()
+  useTrouble.setState({
+    unsaved: unsaved.map((one) => ((key ?? one.key) === one.key ? { ...one, isWork: false } : one)),
+  })
+}
+
 /** With null, the key has been saved. */
 export function noteUnsaved(key: string, now: Unsaved | null): void {
   const { unsaved } = useTrouble.getState()

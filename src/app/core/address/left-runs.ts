@@ -1,7 +1,7 @@
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
 import { client, displayedMoment } from '../time/playback.ts'
 import { keepAs, keptId } from '../keep/keeper.ts'
-import { browserStore, keptRun } from '../keep/kept-runs.ts'
+import { keptRun } from '../keep/kept-runs.ts'
 import { hasActed, hasAddedCommands } from '../keep/origin.ts'
 import { rememberAt, runLeftAt } from '../keep/tab.ts'
 import type { PageState } from '../state.ts'
@@ -54,7 +54,7 @@ export const leftRuns = {
   find(name: string): Pick<Visit, 'id' | 'hasActed'> | undefined {
     const left = inMemory.get(name)
     if (left !== undefined && 'id' in left) return left
-    return keptRun(browserStore(), runLeftAt(name))
+    return keptRun(runLeftAt(name))
   },
 }
 

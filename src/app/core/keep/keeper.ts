@@ -4,7 +4,7 @@ import { futuresOf, planOf, stillness } from './shared-now.ts'
 import { noteInputs } from './seen-inputs.ts'
 import { viewOf } from './shared-view.ts'
 import { useStore } from '../store.ts'
-import { browserStore, keepRun, type KeptRun } from './kept-runs.ts'
+import { keepRun, type KeptRun, keptRun, storedRuns } from './kept-runs.ts'
 import { hasActed, hasAddedCommands } from './origin.ts'
 import { packRun } from './pack-run.ts'
 import { rememberTab } from './tab.ts'
@@ -27,6 +27,9 @@ let dueAt = 0
 /** The run's address when it last changed. After Back, the browser's address is already that of another run. */
 let query = ''
 
+/** The stored link of each run, as this tab has last written or opened it. */
+const known = new Map<string, string>()
+
 export const keptId = (): string => id
 
 /** Each is called when the tab reloads or follows a link. */
@@ -35,6 +38,8 @@ export const beforeUnloading = new Set<() => void>()
 /** Saves the run on screen under the id that it had before, so that it is listed once. */
 export function keepAs(before: string): void {
   id = before
+  const link = known.get(id) ?? keptRun(id)?.link
+  if (link !== undefined) known.set(id, link)
   query = queryOfRun()
   rememberTab(id, query)
 }
@@ -46,6 +51,9 @@ export function startKeeping(before: string | null): void {
   // A scenario may be open already.
   keepWithin(PERIOD_MS)
   noteInputs()
+  storedRuns.use.subscribe(({ value }) => {
+    if (isTakenOver(value.find((run) => run.id === id))) keepWithin(0)
+  })
   useStore.subscribe((state, last) => {
     if (state.frame === null && last.frame !== null) {
       id = newId()
@@ -53,14 +61,29 @@ export function startKeeping(before: string | null): void {
       rememberTab(id)
     }
     if (state.frame !== null && (last.frame === null || state.generation !== last.generation)) keepAs(id)
-    if (state.run !== last.run || (!state.playing && (state.frame !== last.frame || last.playing)))
-      keepWithin(PERIOD_MS)
+    const hasChanged = state.run !== last.run || state.tree !== last.tree
+    if (hasChanged || (!state.playing && (state.frame !== last.frame || last.playing))) keepWithin(PERIOD_MS)
     else if (state.frame !== last.frame) keepWithin(PLAYING_MS)
   })
   addEventListener('pagehide', () => {
     for (const listener of beforeUnloading) listener()
     void keep()
   })
+}
+
+/** Whether another tab has saved its own course of this run, as after *Duplicate tab*. */
+const isTakenOver = (stored: { id: string; link: string } | undefined): boolean =>
+  stored !== undefined && known.has(stored.id) && known.get(stored.id) !== stored.link
+
+/** A run that another tab has taken over is saved beside it. Returns the id under which it is saved. */
+function store(packed: KeptRun): { id: string; result: ReturnType<typeof keepRun> } {
+  const run = isTakenOver(keptRun(packed.id)) ? { ...packed, id: newId() } : packed
+  if (packed.id === id) id = run.id
+  const before = known.get(run.id)
+  known.set(run.id, run.link)
+  const result = keepRun(run)
+  if (result === 'too-large' && before !== undefined) known.set(run.id, before)
+  return { id: run.id, result }
 }
 
 function keepWithin(ms: number): void {
@@ -87,25 +110,29 @@ export async function reloadKeepingRun(): Promise<void> {
 async function keep(evenIfFresh = false): Promise<void> {
   if (due !== null) clearTimeout(due)
   due = null
-  const { run, scenario, generation, origin } = useStore.getState()
+  const { run, scenario, generation, origin, tree } = useStore.getState()
   const hasOwnSetup = origin === 'setup'
   const isSetUp = run !== null && (startText(run.setup.config) !== '' || (hasOwnSetup && run.setup.sites !== undefined))
   const isFresh = scenario === null && !isSetUp && run?.commands.every((one) => isPreparation(one) && !hasOwnSetup)
+  // Undo can take every action out of a run.
+  const hasPast = tree.branches.length > 0 || known.has(id)
   // A fresh run has nothing to keep, but a reload must not bring back the run before it.
-  if (!evenIfFresh && isFresh) return rememberTab(id)
+  if (!evenIfFresh && isFresh && !hasPast) return rememberTab(id)
   if (runOwner()?.recording !== undefined) return rememberTab(id)
   // Behind a comparison, and right after Back, the browser's address is that of another run.
   const address = placeInAddress() === placeInAddress(query) ? queryOfRun() : query
   const packed = client.waiting && !useStore.getState().playing ? null : await pack(address)
   if (packed === null || useStore.getState().generation !== generation) return
-  if (keepRun(browserStore(), packed)) rememberTab(packed.id, packed.query)
-  else warn(packed.id)
+  const { id: saved, result } = store(packed)
+  if (result !== 'too-large') rememberTab(saved, packed.query)
+  // The page reports a full or blocked storage by itself, but the user may have closed that notice.
+  if (result === 'too-large' || (result === 'refused' && evenIfFresh)) warn(saved)
 }
 
 /** Saves the user's last actions before another run opens. */
 function keepLeft(): void {
   if (due !== null && runOwner() === undefined && hasAddedCommands(useStore.getState()))
-    void pack(query).then((packed) => packed && keepRun(browserStore(), packed))
+    void pack(query).then((packed) => packed && store(packed))
 }
 
 async function pack(address: string): Promise<KeptRun | null> {

@@ -1,10 +1,11 @@
 import * as v from 'valibot'
 import { hashString } from '../../../base/hash.ts'
+import { writeText } from '../../../ui/keep/storage.ts'
 import type { ToldStep } from '../lesson/pages.ts'
 import { type Reading, useReading } from '../lesson/reading.ts'
 import { keptByTab } from './tab.ts'
 
-const KEY = 'netsplit.answers'
+const KEY = 'answers'
 
 const schema = v.object({
   lesson: v.number(),
@@ -36,11 +37,7 @@ export function keepAnswers(key: string, steps: readonly ToldStep[]): () => void
   const keep = ({ lesson: shown, guessed, found }: Reading): void => {
     // A question that was not answered can still be, after a reload.
     const decided = Object.fromEntries(Object.entries(found).filter(([question]) => question in guessed))
-    try {
-      if (shown === steps) sessionStorage.setItem(KEY, JSON.stringify({ lesson, guessed, found: decided }))
-    } catch {
-      // Without storage, a reload forgets them.
-    }
+    if (shown === steps) writeText('tab', KEY, JSON.stringify({ lesson, guessed, found: decided }))
   }
   keep(useReading.getState())
   return useReading.subscribe(keep)

@@ -1,14 +1,10 @@
-import { expect, it } from 'vitest'
-import {
-  browserStore,
-  forgetRun,
-  keepRun,
-  keepsRuns,
-  type KeptRun,
-  keptRuns,
-  MOST_RUNS,
-  type Store,
-} from './kept-runs.ts'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { stubStorage } from '../../../ui/keep/storage.testing.ts'
+import { forgetRun, keepRun, type KeptRun, keptRuns, MOST_CHARACTERS, MOST_RUNS } from './kept-runs.ts'
+
+let storage: ReturnType<typeof stubStorage>
+beforeEach(() => void (storage = stubStorage()))
+afterEach(() => vi.unstubAllGlobals())
 
 const run = (id: string, link = 'run=1.raft.AAAA'): KeptRun => ({
   id,
@@ -22,80 +18,62 @@ const run = (id: string, link = 'run=1.raft.AAAA'): KeptRun => ({
   link,
 })
 
-function memory(most = Number.POSITIVE_INFINITY): Store & { text: string | null } {
-  return {
-    text: null,
-    getItem() {
-      return this.text
-    },
-    setItem(_, text) {
-      if (text.length > most) throw new Error('full')
-      this.text = text
-    },
-  }
-}
-
 it('keeps the last ten, each once, the newest first', () => {
-  const store = memory()
-  for (let i = 1; i <= 12; i++) expect(keepRun(store, run(`r${i}`))).toBe(true)
-  keepRun(store, { ...run('r5'), commands: 9 })
-  const kept = keptRuns(store)
+  for (let i = 1; i <= 12; i++) expect(keepRun(run(`r${i}`))).toBe('kept')
+  keepRun({ ...run('r5'), commands: 9 })
+  const kept = keptRuns()
   expect(kept).toHaveLength(MOST_RUNS)
   expect(kept.slice(0, 3).map(({ id }) => id)).toEqual(['r5', 'r12', 'r11'])
   expect(kept[0]?.commands).toBe(9)
-  forgetRun(store, 'r12')
-  expect(keptRuns(store).some(({ id }) => id === 'r12')).toBe(false)
+  forgetRun('r12')
+  expect(keptRuns().some(({ id }) => id === 'r12')).toBe(false)
 })
 
 it('lets the oldest go where there is little room, and says if there is none', () => {
-  const small = memory(5_000)
-  for (let i = 1; i <= 5; i++) expect(keepRun(small, run(`r${i}`, 'x'.repeat(2_000)))).toBe(true)
-  expect(keptRuns(small).map(({ id }) => id)).toEqual(['r5', 'r4'])
-  expect(keepRun(memory(10), run('r1'))).toBe(false)
+  for (let i = 1; i <= 5; i++) expect(keepRun(run(`r${i}`, 'x'.repeat(0.4 * MOST_CHARACTERS)))).toBe('kept')
+  expect(keptRuns().map(({ id }) => id)).toEqual(['r5', 'r4'])
+  expect(keepRun(run('r1', 'x'.repeat(MOST_CHARACTERS)))).toBe('too-large')
 })
 
 const watched = (id: string, link?: string): KeptRun => ({ ...run(id, link), hasActed: false })
-const idsIn = (store: Store) => keptRuns(store).map(({ id }) => id)
+const idsIn = () => keptRuns().map(({ id }) => id)
 
 it.each([
   ['with commands', run('own')],
   ['that was only set up', { ...run('own'), commands: 0, title: 'Experiment' }],
 ])('drops watched runs before a run of 1.3.0 %s', (_, own) => {
-  const store = memory()
   const stored = [{ ...run('scenario'), commands: 0 }, own].map((one) => ({ ...one, hasActed: undefined }))
-  store.setItem('', JSON.stringify(stored))
-  for (let i = 1; i <= 12; i++) keepRun(store, watched(`w${i}`))
-  expect(idsIn(store).slice(8)).toEqual(['w4', 'own'])
+  storage.browser.set('netsplit.runs', JSON.stringify(stored))
+  for (let i = 1; i <= 12; i++) keepRun(watched(`w${i}`))
+  expect(idsIn().slice(8)).toEqual(['w4', 'own'])
 })
 
 it('keeps the latest watched run beside ten of the user’s', () => {
-  const store = memory()
-  for (let i = 1; i <= MOST_RUNS; i++) keepRun(store, run(`r${i}`))
-  const own = idsIn(store)
-  for (const id of ['w1', 'w2']) keepRun(store, watched(id))
-  expect(idsIn(store)).toEqual(['w2', ...own])
-  keepRun(store, run('w2'))
-  expect(idsIn(store)).toEqual(['w2', ...own.slice(0, -1)])
+  for (let i = 1; i <= MOST_RUNS; i++) keepRun(run(`r${i}`))
+  const own = idsIn()
+  for (const id of ['w1', 'w2']) keepRun(watched(id))
+  expect(idsIn()).toEqual(['w2', ...own])
+  keepRun(run('w2'))
+  expect(idsIn()).toEqual(['w2', ...own.slice(0, -1)])
 })
 
 it('refuses a watched run that fits only in place of one in which the user has ever acted', () => {
-  const small = memory(5_000)
-  const link = 'x'.repeat(3_000)
-  keepRun(small, run('own', link))
-  keepRun(small, watched('own', link))
-  expect(keepRun(small, watched('other', link))).toBe(false)
-  expect(idsIn(small)).toEqual(['own'])
+  const link = 'x'.repeat(0.6 * MOST_CHARACTERS)
+  keepRun(run('own', link))
+  keepRun(watched('own', link))
+  expect(keepRun(watched('other', link))).toBe('too-large')
+  expect(idsIn()).toEqual(['own'])
 })
 
-it('says that nothing is kept where the browser has no storage, or a full one', () => {
-  expect(keepRun(browserStore(), run('r1'))).toBe(false)
-  expect(keepsRuns(browserStore())).toBe(false)
-  expect(keepsRuns(memory(1))).toBe(false)
-  expect(keepsRuns(memory())).toBe(true)
+it('drops no run when the storage is full', () => {
+  keepRun(run('r1'))
+  storage.room.characters = 200
+  expect(keepRun(run('r2'))).toBe('refused')
+  expect(storage.browser.get('netsplit.runs')).toContain('"r1"')
+  forgetRun('r2')
 })
 
 it.each(['nonsense', '{"a":1}', '[{"id":1}]', 'null'])('is empty where %s was put into the store', (text) => {
-  const store = memory()
-  store.setItem('', text)
-  expect(keptRuns(store)).toEqual([])
+  storage.browser.set('netsplit.runs', text)
+  expect(keptRuns()).toEqual([])
 })

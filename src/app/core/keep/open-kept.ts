@@ -3,7 +3,7 @@ import { actions } from '../actions.ts'
 import { engineLoaders } from '../open/engines.ts'
 import { findScenario } from '../open/find-scenario.ts'
 import { openRead, openRunOrLab } from '../open/open-shared.ts'
-import { browserStore, type KeptRun, keptRun } from './kept-runs.ts'
+import { type KeptRun, keptRun } from './kept-runs.ts'
 import { unpackRun } from './unpack-run.ts'
 import { keepAs } from './keeper.ts'
 import { runLeftAt } from './tab.ts'
@@ -13,14 +13,14 @@ import { queryOfRun, leaveLink } from '../address/entries.ts'
 
 /** After a reload, opens the run that was on screen at this address. If it cannot be opened, the page says why. */
 export async function restoreRun(id: string): Promise<boolean> {
-  const run = keptRun(browserStore(), id)
+  const run = keptRun(id)
   if (run === undefined || queryOfRun(run.query) !== queryOfRun()) return false
   return await openRunOrLab(await read(run))
 }
 
 /** After Back or Forward, opens the run in which the user had acted at this address. */
 export async function restoreWork(): Promise<boolean> {
-  const run = keptRun(browserStore(), runLeftAt(queryOfRun()))
+  const run = keptRun(runLeftAt(queryOfRun()))
   const isOpen =
     run !== undefined &&
     (run.commands > 0 || clusterIn(new URLSearchParams(run.query)) !== undefined) &&
@@ -31,7 +31,7 @@ export async function restoreWork(): Promise<boolean> {
 
 /** Opens one of the last runs. */
 export async function openKept(id: string): Promise<void> {
-  const run = keptRun(browserStore(), id)
+  const run = keptRun(id)
   if (run === undefined) return
   actions.openDialog(null)
   leaveLink()
@@ -40,7 +40,7 @@ export async function openKept(id: string): Promise<void> {
 
 /** Goes on with a stored run under its own id. Returns false if it is gone, or would replay differently. */
 export async function continueKept(id: string): Promise<boolean> {
-  const run = keptRun(browserStore(), id)
+  const run = keptRun(id)
   const result = run && (await read(run))
   if (!result?.ok || !result.value.sameVersion) return false
   leaveLink()

@@ -1,3 +1,5 @@
+import { readText, writeText } from '../../../ui/keep/storage.ts'
+
 /** Records this tab's run, so that a reload can restore it. With the `query` of its address, Back can too. */
 export function rememberTab(id: string, query?: string): void {
   store(KEY, id)
@@ -7,13 +9,7 @@ export function rememberTab(id: string, query?: string): void {
 /** Records this tab's run at an address or a topic. */
 export const rememberAt = (where: string, id: string): void => store(`${KEY} ${where}`, id)
 
-function store(key: string, id: string): void {
-  try {
-    sessionStorage.setItem(key, id)
-  } catch {
-    // Storage is unavailable, so a reload starts over.
-  }
-}
+const store = (key: string, id: string): void => void writeText('tab', key, id)
 
 /** The run that was on screen in this tab, if the page was reloaded or gone back to; null for a fresh visit. */
 export const runBefore = (query: string): string | null => keptByTab(`${KEY} ${query}`) ?? keptByTab(KEY)
@@ -30,13 +26,7 @@ export function keptByTab(key: string): string | null {
   return entry?.type === 'reload' || entry?.type === 'back_forward' ? stored(key) : null
 }
 
-function stored(key: string): string | null {
-  try {
-    return sessionStorage.getItem(key)
-  } catch {
-    return null
-  }
-}
+const stored = (key: string): string | null => readText('tab', key)
 
-export const DRAFT_KEY = 'netsplit.draft'
-const KEY = 'netsplit.tab'
+export const DRAFT_KEY = 'draft'
+const KEY = 'tab'

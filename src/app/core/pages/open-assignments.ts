@@ -14,4 +14,4 @@ export function openAssignments(tab: TeacherTab): void {
 }
 
 /** The session storage has the assignment that is open in this tab. */
-export const TAB_KEY = 'netsplit.assignment'
+export const TAB_KEY = 'assignment'

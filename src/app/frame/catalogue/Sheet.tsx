@@ -6,6 +6,7 @@ import { plainText } from './entries.ts'
 import { pictureOf } from './pictures.ts'
 import { Thumbnail } from './Thumbnail.tsx'
 import { PageTitle } from '../controls/PageTitle.tsx'
+import { StorageAlert } from '../storage/StorageAlert.tsx'
 import './sheet.css'
 
 const close = () => actions.openDialog(null)
@@ -33,6 +34,7 @@ export function Sheet({ title, tools, children }: { title: string; tools: ReactN
         </button>
       </div>
       {children}
+      <StorageAlert />
     </dialog>
   )
 }

@@ -9,6 +9,7 @@ import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { PageTitle } from '../controls/PageTitle.tsx'
 import { Logo } from '../controls/Logo.tsx'
+import { StorageAlert } from '../storage/StorageAlert.tsx'
 import './tool-page.css'
 
 const LabMenu = onDemand(async () => (await import('../catalogue/LabMenu.tsx')).LabMenu)
@@ -48,6 +49,7 @@ export function ToolDialog({ name, title = name, children }: { name: string; tit
     >
       <PageTitle name={title} />
       {children}
+      <StorageAlert />
     </dialog>
   )
 }

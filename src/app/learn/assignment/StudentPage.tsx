@@ -9,15 +9,15 @@ import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { useOwnCourse } from '../own-course/current.ts'
 import { Problem, Sheet, summaryOf, TaskPicture } from '../../frame/catalogue/Sheet.tsx'
-import { begunParts, isForOtherId, isUntested, markOf, type Work } from './kept-work.ts'
+import { allWork, begunParts, isForOtherId, isUntested, markOf, type Work } from './kept-work.ts'
 import { changeWork, closeQuestions, leaveAssignment, openTask, saveHandIn, useWork } from './work.ts'
+import { EarlierAnswers } from './EarlierAnswers.tsx'
 import { Homework } from './Homework.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 import './student.css'
 
 const KEPT =
   'Your work stays in this browser. A private window forgets it, and Safari may after a week without a visit, so save the hand-in after each sitting.'
-const NOT_KEPT = 'This browser cannot keep your work. Save the hand-in before you close this tab'
 
 const OTHER_ID =
   'You answered the questions of another student ID. Enter that ID again to get your answers back, or answer the new questions'
@@ -65,8 +65,7 @@ export function StudentPage() {
             {tasks.length - open.length} of {plural(tasks.length, 'exercise')} done.
             {!file.hints && ' Hints are switched off.'}
           </p>
-          {work.isKept && <p className="sheet-lead">{KEPT}</p>}
-          <Problem text={work.isKept ? null : NOT_KEPT} />
+          {!allWork.hasUnsaved && <p className="sheet-lead">{KEPT}</p>}
           <div className="student-meter" aria-hidden="true">
             {tasks.map((task) => (
               <span key={task.key} className="sheet-meter" style={{ flex: weightOf(task) || 1 }}>
@@ -79,6 +78,7 @@ export function StudentPage() {
               <TaskRow key={task.key} task={task} isNext={task === open[0]} />
             ))}
           </ol>
+          <EarlierAnswers assignment={assignment} />
         </div>
         <HandIn assignment={assignment} open={open.length} />
       </div>

@@ -1,7 +1,9 @@
 import * as v from 'valibot'
-import type { Task } from '../../../assignments/assignment.ts'
+import { hashString } from '../../../base/hash.ts'
+import type { Assignment, Task } from '../../../assignments/assignment.ts'
 import type { Answer } from '../../../assignments/hand-in.ts'
-import { recall, remember } from '../../core/preferences.ts'
+import { keep } from '../../../ui/keep/kept.ts'
+import { fields, isObject, isText, list, optional, type Path, plain, record, work } from '../../../ui/keep/shapes.ts'
 import { type PracticeTask, referenceOf, variantsOf } from '../../../assignments/practice-task.ts'
 import type { Responses } from '../../../practice/answer.ts'
 import { variantText } from '../../../practice/question.ts'
@@ -11,7 +13,13 @@ export type Progress = Pick<Answer, 'code' | 'run'> & {
   mark: number
   draft?: string
   /** By variant, so that answers survive a slip in the student ID. */
-  answered?: Readonly<Record<string, { responses: Responses; isComplete: boolean; parts?: Parts }>>
+  answered?: Readonly<Record<string, Answered>>
+}
+
+export interface Answered {
+  responses: Responses
+  isComplete: boolean
+  parts?: Parts
 }
 
 interface Parts {
@@ -71,54 +79,75 @@ export interface Work {
 /** More than a course has. */
 const MAX_KEPT = 100
 
-const schema = v.object({
-  format: v.literal(1),
-  name: v.string(),
-  id: v.optional(v.string(), ''),
-  assignments: v.array(
-    v.object({
-      title: v.string(),
-      tasks: v.record(
-        v.string(),
-        v.object({
-          mark: v.number(),
-          code: v.optional(v.string()),
-          draft: v.optional(v.string()),
-          run: v.optional(v.unknown()),
-          answered: v.optional(
-            v.record(
-              v.string(),
-              v.object({
-                responses: v.record(v.string(), v.string()),
-                isComplete: v.boolean(),
-                parts: v.optional(v.object({ answered: v.number(), of: v.number() })),
-              }),
-            ),
-          ),
-        }),
-      ),
-    }),
+const answerSchema = v.object({
+  responses: v.record(v.string(), v.string()),
+  isComplete: v.boolean(),
+  parts: v.optional(v.object({ answered: v.number(), of: v.number() })),
+})
+
+export const isAnswered = (json: unknown): json is Answered => v.is(answerSchema, json)
+
+/** The work on one assignment. */
+interface Entry {
+  title: string
+  /** Tells assignments without a title apart. Releases up to 1.5.0 keep one entry for all of those. */
+  digest?: string
+  tasks: Work['tasks']
+}
+
+type Identity = Omit<Entry, 'tasks'>
+
+const nameOf = ({ title, digest }: Identity): string => JSON.stringify([title, digest])
+
+/** A program's earlier versions are kept with the programs. */
+const progress = fields<Progress>({
+  mark: plain((json) => typeof json === 'number', 0),
+  code: plain(isText),
+  draft: plain(isText),
+  run: plain((json) => json !== undefined),
+  answered: optional(record(work(isAnswered))),
+})
+
+const entry = fields<Entry>({ title: plain(isText, ''), digest: plain(isText), tasks: record(progress) })
+
+export const allWork = keep({
+  key: 'assignment-work',
+  name: 'your answers',
+  isWork: true,
+  shape: fields<Pick<Work, 'name' | 'id'> & { assignments: readonly Entry[] }>(
+    {
+      name: plain(isText, ''),
+      id: plain(isText, ''),
+      assignments: list({ ...entry, fits: (json) => isObject(json) && isText(json['title']) }, nameOf),
+    },
+    1,
   ),
 })
 
-function stored(): v.InferOutput<typeof schema> {
-  try {
-    return v.parse(schema, JSON.parse(recall('assignment-work') ?? ''))
-  } catch {
-    return { format: 1, name: '', id: '', assignments: [] }
-  }
+/** Work is kept by title, so that it survives a corrected link. Without a title, it is kept by the list of tasks. */
+function identityOf({ file: { title }, tasks }: Assignment): Identity {
+  if (title.trim() !== '') return { title }
+  return { title, digest: hashString(JSON.stringify(tasks.map(({ key }) => key).toSorted())).toString(36) }
 }
 
-/** Work is kept by title, so that it survives a corrected link. */
-export function keptWork(title: string): Work {
-  const { name, id, assignments } = stored()
-  return { name, id, tasks: (assignments.find((one) => one.title === title)?.tasks ?? {}) as Work['tasks'] }
+/** The path of an answer among the earlier versions. */
+export const pathOf = (assignment: Assignment, task: string, variant: string): Path => [
+  'assignments',
+  nameOf(identityOf(assignment)),
+  'tasks',
+  task,
+  'answered',
+  variant,
+]
+
+export function keptWork(assignment: Assignment): Work {
+  const { name, id, assignments } = allWork.value
+  const named = (identity: Identity) => assignments.find((one) => nameOf(one) === nameOf(identity))
+  return { name, id, tasks: (named(identityOf(assignment)) ?? named({ title: assignment.file.title }))?.tasks ?? {} }
 }
 
-/** Returns false if the browser's storage is blocked or full. */
-export function keepWork(title: string, { name, id, tasks }: Work): boolean {
-  const others = stored().assignments.filter((one) => one.title !== title)
-  const text = JSON.stringify({ format: 1, name, id, assignments: [...others, { title, tasks }].slice(-MAX_KEPT) })
-  remember('assignment-work', text)
-  return recall('assignment-work') === text
+export function keepWork(assignment: Assignment, { name, id, tasks }: Work): void {
+  const identity = identityOf(assignment)
+  const others = allWork.value.assignments.filter((one) => nameOf(one) !== nameOf(identity))
+  allWork.set({ name, id, assignments: [...others, { ...identity, tasks }].slice(-MAX_KEPT) })
 }

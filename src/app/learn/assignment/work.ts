@@ -7,6 +7,8 @@ import type { Exercise } from '../../../files/exercise/exercise.ts'
 import type { TestNews } from '../../../files/exercise/test-news.ts'
 import { isAssignmentLink } from '../../../files/saved-runs/address-text.ts'
 import { NOT_ASSIGNED, useAssigned } from '../../../ui/assigned.ts'
+import { readText, writeText } from '../../../ui/keep/storage.ts'
+import { noteInFile } from '../../../ui/keep/trouble.ts'
 import { actions } from '../../core/actions.ts'
 import { noteLinkProblem } from '../../core/address/address.ts'
 import { openNamed } from '../../core/open/open-scenario.ts'
@@ -15,7 +17,7 @@ import { fileName, save } from '../../frame/controls/save.ts'
 import { catalogue } from './catalogue.ts'
 import { textOf } from '../../core/open/file-kind.ts'
 import { TAB_KEY } from '../../core/pages/open-assignments.ts'
-import { answerOf, keepWork, keptWork, markOf, type Progress, type Work } from './kept-work.ts'
+import { allWork, answerOf, keepWork, keptWork, markOf, type Progress, type Work } from './kept-work.ts'
 import type { PracticeTask } from '../../../assignments/practice-task.ts'
 import { writeAddress } from '../../core/address/entries.ts'
 
@@ -23,8 +25,6 @@ interface StudentState extends Work {
   assignment: Assignment | null
   /** The task whose questions are on screen. */
   questions: PracticeTask | null
-  /** False if the browser refused to store the work. */
-  isKept: boolean
   /** The last hand-in file, and the work that it holds. */
   saved: (Work & { file: string }) | null
 }
@@ -35,7 +35,6 @@ export const useWork = create<StudentState>()(() => ({
   name: '',
   id: '',
   tasks: {},
-  isKept: true,
   saved: null,
 }))
 
@@ -48,7 +47,7 @@ export async function openFromAddress(fragment: string): Promise<void> {
     return noteLinkProblem(fragment)
   }
   if (useWork.getState().assignment !== null) return
-  const read = await assignmentIn(JSON.parse(sessionStorage.getItem(TAB_KEY) ?? 'null'), catalogue)
+  const read = await assignmentIn(JSON.parse(readText('tab', TAB_KEY) ?? 'null'), catalogue)
   if ('file' in read) resume(read)
 }
 
@@ -60,7 +59,7 @@ export async function openFromFile(file: File): Promise<void> {
 
 export function openAssignment(assignment: Assignment): void {
   resume(assignment)
-  inTab((storage) => storage.setItem(TAB_KEY, JSON.stringify(assignment.file)))
+  writeText('tab', TAB_KEY, JSON.stringify(assignment.file))
   actions.pause()
   actions.endWelcome()
   actions.openDialog('assignment')
@@ -68,7 +67,7 @@ export function openAssignment(assignment: Assignment): void {
 
 function resume(assignment: Assignment): void {
   const { file, tasks } = assignment
-  useWork.setState({ assignment, ...keptWork(file.title), saved: null, questions: null })
+  useWork.setState({ assignment, ...keptWork(assignment), saved: null, questions: null })
   useAssigned.setState({
     hints: file.hints,
     tasks: tasks.map(({ key }) => key),
@@ -85,17 +84,9 @@ export function leaveAssignment(): void {
 }
 
 export function endAssignment(): void {
-  inTab((storage) => storage.removeItem(TAB_KEY))
+  writeText('tab', TAB_KEY, null)
   useWork.setState({ assignment: null })
   useAssigned.setState(NOT_ASSIGNED)
-}
-
-function inTab(write: (storage: Storage) => void): void {
-  try {
-    write(sessionStorage)
-  } catch {
-    // After a reload, the link must be opened again.
-  }
 }
 
 function closePage(): void {
@@ -108,21 +99,14 @@ useWork.subscribe((work) => {
   if (done !== useAssigned.getState().done) useAssigned.setState({ done })
 })
 
-// A student may work on two tasks in two tabs.
-addEventListener('storage', () => {
-  const { assignment, isKept } = useWork.getState()
-  if (assignment !== null && isKept) useWork.setState(keptWork(assignment.file.title))
-})
-
-addEventListener('beforeunload', (event) => {
-  const { assignment, isKept, tasks, saved } = useWork.getState()
-  if (assignment !== null && !isKept && !same(saved?.tasks ?? {}, tasks)) event.preventDefault()
+allWork.use.subscribe(() => {
+  const { assignment } = useWork.getState()
+  if (assignment !== null) useWork.setState(keptWork(assignment))
 })
 
 export function changeWork(part: Partial<Work>): void {
   const { assignment, name, id, tasks } = { ...useWork.getState(), ...part }
-  if (assignment !== null)
-    useWork.setState({ name, id, tasks, isKept: keepWork(assignment.file.title, { name, id, tasks }) })
+  if (assignment !== null) keepWork(assignment, { name, id, tasks })
 }
 
 export function record(key: string, part: Partial<Progress>): void {
@@ -182,4 +166,5 @@ export function saveHandIn(): void {
   const author = { name: name.trim(), id: id.trim(), saved: new Date().toISOString().replace(/\.\d+/, '') }
   save(file, new Blob([writeAnswers(author, assignment.file, answers)], { type: 'application/json' }))
   useWork.setState({ saved: { name, id, tasks, file } })
+  noteInFile('assignment-work')
 }

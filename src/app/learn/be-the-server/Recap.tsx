@@ -1,6 +1,8 @@
+import { useEffect } from 'react'
 import type { RolePlay } from '../../../contract/rules/role-play.ts'
 import { Robot } from './Board.tsx'
 import { focus, missedRule, openRole, showTurn, useGame } from './roles.ts'
+import { recordScore } from './scores.ts'
 
 /** The score, the rules that the student missed, and those that they kept. */
 export function Recap({ play: { turns, you } }: { play: RolePlay }) {
@@ -12,13 +14,15 @@ export function Recap({ play: { turns, you } }: { play: RolePlay }) {
   })
   const missed = wrong.filter((turn) => wrong.find(({ rule }) => rule === turn.rule) === turn)
   const kept = [...new Set(turns.map(({ rule }) => rule))].filter((one) => !missed.some(({ rule }) => rule === one))
+  const right = turns.length - wrong.length
+  useEffect(() => recordScore(role.value, { right, of: turns.length }), [role, right, turns])
   return (
     <div className="role-recap">
       <header className="role-stage">
         <Robot id={you} face={wrong.length * 2 <= turns.length ? 'happy' : 'worried'} color="var(--blue)" />
         <div>
           <h2 ref={focus} tabIndex={-1}>
-            You decided {turns.length - wrong.length} of {turns.length} messages as the protocol does.
+            You decided {right} of {turns.length} messages as the protocol does.
           </h2>
           <button type="button" className="button primary" onClick={() => openRole(role.value)}>
             Play another run

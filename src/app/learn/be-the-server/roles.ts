@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { create } from 'zustand'
 import type { Turn } from '../../../contract/rules/role-play.ts'
+import { writeText } from '../../../ui/keep/storage.ts'
 import { actions } from '../../core/actions.ts'
 import { keptByTab } from '../../core/keep/tab.ts'
 import { ROLES } from './role-list.ts'
@@ -43,7 +44,7 @@ export const showTurn = (turn: number): void => useGame.setState({ turn, frame: 
 
 export const focus = (element: HTMLElement | null): void => element?.focus()
 
-const KEY = 'netsplit.role'
+const KEY = 'role'
 const count = v.pipe(v.number(), v.integer(), v.minValue(0))
 const progress = v.object({
   address: v.string(),
@@ -53,14 +54,8 @@ const progress = v.object({
 })
 
 useGame.subscribe((game) => {
-  try {
-    sessionStorage.setItem(
-      KEY,
-      JSON.stringify({ address: addressOf(game), chosen: game.chosen, numbers: game.numbers, turn: game.turn }),
-    )
-  } catch {
-    // Without storage, a reload starts the game again.
-  }
+  const { chosen, numbers, turn } = game
+  writeText('tab', KEY, JSON.stringify({ address: addressOf(game), chosen, numbers, turn }))
 })
 
 /** The student's progress in this game, if it is the last one of this tab. */

@@ -3,6 +3,7 @@ import { useStore } from '../../core/store.ts'
 import { labTitle } from '../../frame/catalogue/entries.ts'
 import { actions } from '../../core/actions.ts'
 import { Logo } from '../../frame/controls/Logo.tsx'
+import { StorageAlert } from '../../frame/storage/StorageAlert.tsx'
 import './course-page.css'
 
 interface CourseFrameProps {
@@ -46,6 +47,7 @@ export function CourseFrame({ name, page, tools, exit, onKeyDown, children }: Co
         </button>
       </div>
       <div className="course-columns">{children}</div>
+      <StorageAlert />
     </dialog>
   )
 }

@@ -1,12 +1,14 @@
 import { plural } from '../../../kit/text.ts'
 import { Icon } from '../../../ui/icons.tsx'
+import { keptPrograms } from '../../../ui/keep/programs.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { openPractice } from '../../core/pages/open-practice.ts'
 import { Thumbnail } from '../../frame/catalogue/Thumbnail.tsx'
+import { scores } from '../be-the-server/scores.ts'
 import { isRead, useProgress } from '../lesson/progress.ts'
 import { KindPicture } from '../practice/KindPicture.tsx'
 import { kindById, kinds, taughtBy } from '../practice/kinds.ts'
-import { useProgress as useAnswers } from '../practice/progress.ts'
+import { practised } from '../practice/progress.ts'
 import { missedOf } from '../practice/session.ts'
 import { CardView, Level, lineOf } from './Card.tsx'
 import { type Exercise, exercises, FORMS } from './exercises.ts'
@@ -16,8 +18,11 @@ import { openEntry } from './open-entry.ts'
 export function ExerciseCard({ exercise }: { exercise: Exercise }) {
   const { id, kind, title, difficulty, lessons } = exercise
   const question = kind === 'question' ? kindById(id) : undefined
-  const answers = useAnswers((s) => question && s.kinds[id])
-  const isSolved = useProgress((s) => kind === 'challenge' && isRead(s.progress[id]))
+  const answers = practised.use(({ value }) => question && value.kinds[id])
+  const isMet = useProgress((s) => kind === 'challenge' && isRead(s.progress[id]))
+  const hasPassed = keptPrograms.use(({ value }) => kind === 'program' && value.solved.includes(title))
+  const score = scores.use(({ value }) => (kind === 'role' ? value[id] : undefined))
+  const isSolved = isMet || hasPassed || (score !== undefined && score.right === score.of)
   const stage = <Thumbnail id={kind === 'challenge' ? id : (lessons[0] ?? '')} />
   return (
     <CardView
@@ -37,6 +42,7 @@ export function ExerciseCard({ exercise }: { exercise: Exercise }) {
     >
       <span>{FORMS[kind]}</span>
       {answers && <b>{`${answers.right} of ${answers.tried} right`}</b>}
+      {score && !isSolved && <b>{`${score.right} of ${score.of} right`}</b>}
       {difficulty && !isSolved && <Level difficulty={difficulty} />}
       {isSolved && (
         <b className="course-done">
@@ -50,7 +56,7 @@ export function ExerciseCard({ exercise }: { exercise: Exercise }) {
 
 /** The introduction above the list of exercises. */
 export function ExercisesOverview() {
-  const missed = useAnswers(() => missedOf(kinds).length)
+  const missed = practised.use(() => missedOf(kinds).length)
   return (
     <>
       <h1>Test what you know</h1>

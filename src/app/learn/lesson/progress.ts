@@ -1,7 +1,8 @@
 import { create } from 'zustand'
 import { isLessonLink } from '../../../files/saved-runs/address-text.ts'
 import { course } from '../../frame/catalogue/lessons.ts'
-import { recall, remember } from '../../core/preferences.ts'
+import { keep } from '../../../ui/keep/kept.ts'
+import { plain, record } from '../../../ui/keep/shapes.ts'
 
 /** How far a reader has come in each lesson, kept in this browser. The lesson read last comes last. */
 export type Progress = Readonly<Record<string, Reached>>
@@ -20,9 +21,11 @@ type Splits = readonly { id: string; from: string }[]
 
 const SPLITS: Splits = course.flatMap(({ id, course: place }) => (place.from ?? []).map((from) => ({ id, from })))
 
-export const useProgress = create<{ progress: Progress }>()(() => ({
-  progress: withSplits(read(recall('lessons')), SPLITS),
-}))
+const kept = keep({ key: 'lessons', name: 'your progress', shape: record(plain<Reached>(isReached)) })
+
+export const useProgress = create<{ progress: Progress }>()(() => ({ progress: withSplits(kept.value, SPLITS) }))
+
+kept.use.subscribe(({ value }) => useProgress.setState({ progress: withSplits(value, SPLITS) }))
 
 const OWN = 'own:'
 
@@ -33,19 +36,18 @@ export const progressKey = ({ id, title }: { id: string; title: string }): strin
 export const rememberSolved = (challenge: { id: string; title: string }): void =>
   store(progressKey(challenge), { step: 1, of: 1 })
 
+/** What a lesson has inherited is stored too, because reading the lesson that it came from again would end that. */
 function store(key: string, reached: Reached): void {
-  const { [key]: _, ...others } = useProgress.getState().progress
-  const progress = { ...others, [key]: reached }
-  useProgress.setState({ progress })
-  remember('lessons', JSON.stringify(progress))
+  const { [key]: _, ...others } = withSplits(kept.latest(), SPLITS)
+  kept.set({ ...others, [key]: reached })
 }
 
 /** Records a step in the reader's progress. */
 export function rememberStep(lesson: string, step: number, of: number): void {
-  const before = useProgress.getState().progress[lesson]
+  const before = withSplits(kept.latest(), SPLITS)[lesson]
   // A lesson that was read stays read when it is rewritten, and a shorter one is not read just for being shorter.
-  const kept = isRead(before) ? of : Math.min(before?.step ?? 0, before?.of === of ? of : of - 1)
-  const furthest = Math.max(step, kept)
+  const earlier = isRead(before) ? of : Math.min(before?.step ?? 0, before?.of === of ? of : of - 1)
+  const furthest = Math.max(step, earlier)
   const apart = SPLITS.filter(({ from }) => from === lesson).map(({ id }) => id)
   const reached = { step: furthest, of, ...(step < furthest && { left: step }), ...(apart.length > 0 && { apart }) }
   store(lesson, reached)
@@ -76,17 +78,6 @@ export function withSplits(progress: Progress, splits: Splits): Progress {
   const done = Object.fromEntries(inherited)
   // They come first, because the last entry is the lesson to continue.
   return { ...done, ...progress, ...done }
-}
-
-/** Parses stored progress. Storage is untrusted, so invalid entries are dropped. */
-export function read(text: string | null): Progress {
-  try {
-    const value: unknown = JSON.parse(text ?? '{}')
-    if (typeof value !== 'object' || value === null) return {}
-    return Object.fromEntries(Object.entries(value).filter(([, reached]) => isReached(reached)))
-  } catch {
-    return {}
-  }
 }
 
 function isReached(value: unknown): value is Reached {

@@ -23,14 +23,14 @@ interface Standing {
 /** For each task of an assignment, whether it has all its points. */
 function tasksDone({ assignment }: Item): boolean[] | undefined {
   if (assignment === undefined) return undefined
-  const work = keptWork(assignment.file.title)
+  const work = keptWork(assignment)
   return assignment.tasks.map((task) => markOf(task, work) === task.points)
 }
 
 function reachedIn(item: Item, progress: Progress): Reached | undefined {
   const done = tasksDone(item)
   if (done === undefined) return progress[item.key]
-  const isBegun = Object.keys(keptWork(item.title).tasks).length > 0
+  const isBegun = item.assignment !== undefined && Object.keys(keptWork(item.assignment).tasks).length > 0
   return isBegun ? { step: done.filter(Boolean).length, of: done.length } : undefined
 }
 

@@ -4,6 +4,7 @@ import { forStudents } from '../../../assignments/course/course-file.ts'
 import { type Course, readCourseText } from '../../../assignments/course/read-course.ts'
 import { isCourseLink, isLessonLink } from '../../../files/saved-runs/address-text.ts'
 import { sizeProblem } from '../../../files/scenario/limits.ts'
+import { writeText } from '../../../ui/keep/storage.ts'
 import { actions } from '../../core/actions.ts'
 import { remember } from '../../core/preferences.ts'
 import { useStore } from '../../core/store.ts'
@@ -120,11 +121,7 @@ async function openAndKeep(read: Result<Course>): Promise<void> {
 
 function keep(title: string, link: string): void {
   remember('course', JSON.stringify({ title, link }))
-  try {
-    sessionStorage.setItem(TAB_KEY, link)
-  } catch {
-    // After a reload, the link must be opened again.
-  }
+  writeText('tab', TAB_KEY, link)
 }
 
 /** Returns to our course. The progress stays, and the link brings the teacher's course back. */
@@ -132,9 +129,5 @@ export function forgetCourse(): void {
   remember('course', '')
   useOwnCourse.setState({ course: null })
   if (isCourseLink(location.hash)) writeAddress({ hash: '' })
-  try {
-    sessionStorage.removeItem(TAB_KEY)
-  } catch {
-    // Nothing was kept.
-  }
+  writeText('tab', TAB_KEY, null)
 }

@@ -1,44 +1,45 @@
 import * as v from 'valibot'
-import { create } from 'zustand'
 import { VARIANT } from '../../../assignments/practice-task.ts'
 import { type Variant, variantText } from '../../../practice/question.ts'
-import { recall, remember } from '../../core/preferences.ts'
+import { keep } from '../../../ui/keep/kept.ts'
+import { fields, list, plain, record } from '../../../ui/keep/shapes.ts'
 
 const MAX_MISSED = 200
 
-const schema = v.object({
-  format: v.literal(1),
-  /** By kind, with the difficulty of its last question. */
-  kinds: v.record(v.string(), v.object({ tried: v.number(), right: v.number(), difficulty: VARIANT.difficulty })),
+/** For one kind of question, with the difficulty of its last one. */
+const tally = v.object({ tried: v.number(), right: v.number(), difficulty: VARIANT.difficulty })
+const missedVariant = v.object(VARIANT)
+
+interface Progress {
+  kinds: Readonly<Record<string, v.InferOutput<typeof tally>>>
   /** The oldest comes first. A right answer removes it. */
-  missed: v.array(v.object(VARIANT)),
-})
-
-type Progress = v.InferOutput<typeof schema>
-
-function stored(): Progress {
-  try {
-    return v.parse(schema, JSON.parse(recall('practice') ?? ''))
-  } catch {
-    return { format: 1, kinds: {}, missed: [] }
-  }
+  missed: readonly Variant[]
 }
 
-export const useProgress = create<Progress>()(stored)
-
-// A student may practise in two tabs.
-addEventListener('storage', () => useProgress.setState(stored()))
+export const practised = keep({
+  key: 'practice',
+  name: 'your progress',
+  shape: fields<Progress>(
+    {
+      kinds: record(plain((json) => v.is(tally, json))),
+      missed: list(
+        plain((json) => v.is(missedVariant, json)),
+        variantText,
+      ),
+    },
+    1,
+  ),
+})
 
 export function recordAnswer(variant: Variant, isRight: boolean): void {
-  const { kinds, missed } = useProgress.getState()
+  const { kinds, missed } = practised.latest()
   const { tried = 0, right = 0 } = kinds[variant.kind] ?? {}
   const others = missed.filter((one) => variantText(one) !== variantText(variant))
-  useProgress.setState({
+  practised.set({
     kinds: {
       ...kinds,
       [variant.kind]: { tried: tried + 1, right: right + Number(isRight), difficulty: variant.difficulty },
     },
     missed: isRight ? others : [...others, variant].slice(-MAX_MISSED),
   })
-  remember('practice', JSON.stringify(useProgress.getState()))
 }

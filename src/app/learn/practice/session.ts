@@ -17,7 +17,7 @@ import {
 import { actions } from '../../core/actions.ts'
 import { chapters } from '../../frame/catalogue/lessons.ts'
 import { kindById, kinds, taughtBy } from './kinds.ts'
-import { recordAnswer, useProgress } from './progress.ts'
+import { practised, recordAnswer } from './progress.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
 export interface Review {
@@ -78,7 +78,7 @@ export const randomSeed = (): number => Math.ceil(Math.random() * 999_999)
 /** A new question, by default as hard as the last one of its kind. */
 export const fresh = (
   { id, versions }: Kind,
-  difficulty: Difficulty = useProgress.getState().kinds[id]?.difficulty ?? 'easy',
+  difficulty: Difficulty = practised.value.kinds[id]?.difficulty ?? 'easy',
 ): Variant => ({
   kind: id,
   difficulty,
@@ -118,16 +118,14 @@ const REVIEW = { missed: 4, own: 4, earlier: 2 }
 
 /** The questions of these kinds that the student still has to get right. */
 export const missedOf = (some: readonly Kind[]): Variant[] =>
-  useProgress
-    .getState()
-    .missed.filter(({ kind, questionVersion }) =>
-      some.some(({ id, versions }) => id === kind && questionVersion <= versions.length),
-    )
+  practised.value.missed.filter(({ kind, questionVersion }) =>
+    some.some(({ id, versions }) => id === kind && questionVersion <= versions.length),
+  )
 
 /** Mixes missed questions with new ones, mostly of the chapter. Without a number, it covers the course up to the last kind that was tried. */
 function openReview(number: string): Promise<void> {
   const chapter = chapters.find((one) => `${one.number}` === number)
-  const reached = 1 + kinds.findLastIndex(({ id }) => id in useProgress.getState().kinds)
+  const reached = 1 + kinds.findLastIndex(({ id }) => id in practised.value.kinds)
   const { all, own } =
     number === ''
       ? { all: reached > 0 ? kinds.slice(0, Math.max(reached, REVIEW.own + REVIEW.earlier)) : kinds, own: [] }
@@ -146,7 +144,7 @@ function openReview(number: string): Promise<void> {
   const missed = [...missedOf(own), ...missedOf(earlier)].slice(0, REVIEW.missed)
   const variants = [
     ...missed,
-    ...dice.some(asked).map((kind) => fresh(kind, useProgress.getState().kinds[kind.id]?.difficulty ?? 'medium')),
+    ...dice.some(asked).map((kind) => fresh(kind, practised.value.kinds[kind.id]?.difficulty ?? 'medium')),
   ]
   const title = chapter ? `Review up to “${chapter.title}”` : 'Mixed review'
   return show(variants[0], {

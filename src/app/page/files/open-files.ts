@@ -15,6 +15,8 @@ import { hush } from '../../core/notices.ts'
 
 /** Opens a user's file. On error, shows a notice and keeps the current run. */
 export async function openFiles(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<void> {
+  if (files[0] !== undefined && files.length === 1 && (await isBackup(files[0])))
+    return await (await import('../../frame/storage/open-backup.ts')).openBackupFile(files[0])
   if (await openDropped(files, folders)) return
   if (files[0] !== undefined && files.length === 1 && folders.length === 0 && (await openText(files[0]))) return
   const said = useStore.getState().notices.bad
@@ -43,6 +45,16 @@ export async function openFiles(files: readonly File[], folders: readonly FileSy
   else if ((await showScenario(read.value, '', said)) === null && read.value.scenario.steps.length > 0)
     await keepLessonInAddress(read.value.scenario.source)
   if (read.ok && ('sides' in read.value || 'scenario' in read.value)) await warnOfText(files[0] as File, read.value)
+}
+
+/** A backup may be larger than any other JSON file, so only its beginning is read. */
+async function isBackup(file: File): Promise<boolean> {
+  return /^\s*\{\s*"netsplit"\s*:\s*"backup"/.test(
+    await file
+      .slice(0, 100)
+      .text()
+      .catch(() => ''),
+  )
 }
 
 async function warnOfText(file: File, read: Sided | { scenario: Scenario }): Promise<void> {

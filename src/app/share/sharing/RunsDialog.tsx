@@ -1,25 +1,21 @@
-import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
+import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
-import { browserStore, forgetRun, keepsRuns, type KeptRun, keptRuns } from '../../core/keep/kept-runs.ts'
+import { forgetRun, type KeptRun, storedRuns, upgraded } from '../../core/keep/kept-runs.ts'
 import { openKept } from '../../core/keep/open-kept.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import '../../play/branches/branches.css'
 
 /** Lists the recent runs saved in this browser. */
 export function RunsDialog() {
-  const [runs, setRuns] = useState(() => keptRuns(browserStore()))
-  const [keeps] = useState(() => keepsRuns(browserStore()))
-  const forget = (id: string) => {
-    forgetRun(browserStore(), id)
-    setRuns(keptRuns(browserStore()))
-  }
+  const runs = storedRuns.use(({ value }) => value).map(upgraded)
+  const keeps = useTrouble(({ unsaved }) => !unsaved.some(({ key }) => key === 'runs'))
   return (
     <Modal title="Last runs" className="branches-dialog">
       <p className="dim">The last ten in which something was done. They stay in this browser and go nowhere else.</p>
       <ul className="branches">
         {runs.map((run) => (
-          <Row key={run.id} run={run} onForget={() => forget(run.id)} />
+          <Row key={run.id} run={run} onForget={() => forgetRun(run.id)} />
         ))}
       </ul>
       {keeps && runs.length === 0 && <p>There is none yet.</p>}

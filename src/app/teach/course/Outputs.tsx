@@ -3,13 +3,14 @@ import { type CourseFile, forStudents } from '../../../assignments/course/course
 import { writeCourseLink } from '../../../assignments/course/course-link.ts'
 import { readScenarioText } from '../../../files/scenario/scenario-text.ts'
 import { plural } from '../../../kit/text.ts'
+import { EarlierVersions } from '../../../ui/keep/EarlierVersions.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { openManual } from '../../core/pages/open-manual.ts'
 import { FileButton } from '../../frame/catalogue/Sheet.tsx'
 import { StudentLink } from '../assignment/StudentLink.tsx'
-import { addFiles, startFromSample, startNew } from './draft.ts'
+import { addFiles, keptCourse, restoreVersion, startFromSample, startNew } from './draft.ts'
 
 /** In YAML, or in JSON if the course is beyond the limits for YAML. */
 function saveCourse(file: CourseFile, suffix: string): void {
@@ -61,6 +62,11 @@ export function Outputs({ file }: { file: CourseFile }) {
           {items > 0 ? 'Start an empty course' : 'Open the sample semester'}
         </button>
       </p>
+      <EarlierVersions<CourseFile>
+        kept={keptCourse}
+        titleOf={({ value }) => `${value.title || 'Untitled course'}, ${plural(value.weeks.length, 'week')}`}
+        onRestore={({ value }) => willOpen(restoreVersion(value))}
+      />
     </>
   )
 }

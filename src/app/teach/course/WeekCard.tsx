@@ -9,8 +9,8 @@ import { factsOf, itemOf } from '../../learn/own-course/items.ts'
 import { openItem, openOwnFile } from '../../learn/own-course/open-item.ts'
 import { markAgain } from '../assignment/mark/marking.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
-import { replaceDraft } from '../assignment/set/draft.ts'
 import { changeWeek, chooseWeek, moveItem, moveWeek, removeItem, removeWeek, useCourseDraft } from './draft.ts'
+import { editHomework } from './edit-homework.ts'
 import { Picker } from './Picker.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 
@@ -119,10 +119,7 @@ function ItemActions({ item }: { item: Item }) {
   if (assignment === undefined) return action('Open', () => willOpen(openItem(item)))
   return (
     <>
-      {action('Edit', () => {
-        replaceDraft(assignment.file)
-        openAssignments('set')
-      })}
+      {action('Edit', () => editHomework(assignment.file))}
       {action('Mark hand-ins', () => {
         void markAgain({ source: 'file', opened: assignment, exercise: '' })
         openAssignments('mark')

@@ -1,8 +1,10 @@
+import * as v from 'valibot'
 import { parse } from 'yaml'
 import { create } from 'zustand'
-import { problemText } from '../../../assignments/assignment.ts'
+import { type AssignmentFile, problemText } from '../../../assignments/assignment.ts'
 import {
   type CourseFile,
+  courseSchema,
   type ItemFile,
   keyOfItem,
   MAX_ITEMS,
@@ -11,6 +13,8 @@ import {
 } from '../../../assignments/course/course-file.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
 import { sizeProblem } from '../../../files/scenario/limits.ts'
+import { keep as keepInBrowser } from '../../../ui/keep/kept.ts'
+import { isSameJson, work } from '../../../ui/keep/shapes.ts'
 import { recall, remember } from '../../core/preferences.ts'
 import { itemOf, sources } from '../../learn/own-course/items.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
@@ -32,43 +36,82 @@ const EMPTY: Course = {
   assignments: new Map(),
 }
 
+const WEEK_KEY = 'course-week'
+
 /** The course that the teacher is building. It is always valid, and the browser keeps it. */
-export const useCourseDraft = create<Draft>()(() => ({ ...EMPTY, week: 0, done: null, problem: null }))
+export const useCourseDraft = create<Draft>()(() => ({
+  ...EMPTY,
+  week: Number(recall(WEEK_KEY)) || 0,
+  done: null,
+  problem: null,
+}))
 
 const { getState: get, setState: set } = useCourseDraft
-const WEEK_KEY = 'course-week'
+
+/** Undefined until the teacher changes the sample semester. */
+export const keptCourse = keepInBrowser({
+  key: 'course-draft',
+  name: 'your course',
+  isWork: true,
+  shape: work<CourseFile | undefined>((json) => v.is(courseSchema, json)),
+})
+
+/** The kept course that the one on screen comes from. A change from another tab shows once its labs have loaded. */
+let shown: CourseFile | undefined
+/** The kept course cannot be opened, so the first change sets it aside. */
+let isUnread = false
+
+/** Each is called with the course before a change that was made in this tab. */
+export const afterCourseChange = new Set<(before: CourseFile) => void>()
 
 /** Resolves when the kept draft is back, or on a first visit the sample semester. Changes must wait for it. */
 export const restored: Promise<true> = restore().then(() => true)
 
 async function restore(): Promise<void> {
-  const kept = recall('course-draft')
-  try {
-    const read = await courseIn(kept === null ? parse(SAMPLE) : JSON.parse(kept), sources)
-    if ('why' in read) return set({ problem: `Your last course cannot be opened. ${problemText(read)}` })
-    set({ ...read, week: Math.min(Number(recall(WEEK_KEY)) || 0, read.file.weeks.length - 1) })
-  } catch {
-    set({ problem: 'Your last course could not be loaded. Load the page again, because a change here replaces it' })
-  }
+  const { value } = keptCourse
+  const read = await courseIn(value ?? parse(SAMPLE), sources).catch(() => null)
+  if (value !== keptCourse.value) return await (keptCourse.value === shown ? undefined : restore())
+  shown = value
+  isUnread = read === null || 'why' in read
+  if (read === null) return set({ problem: 'Your last course could not be loaded. Load the page again' })
+  if ('why' in read) return set({ problem: `Your last course cannot be opened. ${problemText(read)}` })
+  set({ ...read, week: Math.min(get().week, read.file.weeks.length - 1), done: null, problem: null })
 }
 
-// The teacher may make a lesson in another tab, and add it there.
-addEventListener('storage', ({ key }) => key === 'netsplit.course-draft' && void restore())
+keptCourse.use.subscribe(({ value }) => value !== shown && void restore())
+
+/** Keeps the course on screen among the earlier versions, unless the teacher has written none of it. */
+function setAside(why: 'replaced' | 'edited'): void {
+  if (shown !== undefined && !isSameJson(shown, EMPTY.file)) keptCourse.setAside([], shown, why)
+}
 
 function keep(course: Partial<Course>, text?: string): void {
   const { file: old, assignments, week } = get()
   const { file = old } = course
-  const json = JSON.stringify(file)
-  remember('course-draft', json)
+  if (isUnread) setAside('replaced')
+  const base = shown
+  shown = file
+  isUnread = false
+  keptCourse.set(file, base)
   set({
     ...course,
     week: Math.min(week, file.weeks.length - 1),
     done: text === undefined ? null : { text, before: { file: old, assignments } },
-    problem:
-      recall('course-draft') === json
-        ? null
-        : 'This browser cannot keep your course. Save your copy before you close this tab',
+    problem: null,
   })
+  for (const listener of afterCourseChange) listener(old)
+}
+
+function replace(course: Course, text: string): void {
+  setAside('replaced')
+  keep(course, text)
+}
+
+/** Opens one of the earlier versions. */
+export async function restoreVersion(file: CourseFile): Promise<void> {
+  const read = await courseIn(file, sources)
+  if ('why' in read) set({ problem: `This version cannot be opened. ${problemText(read)}` })
+  else replace(read, 'Opened an earlier version')
 }
 
 /** With a `text`, the page reports the change and offers to undo it. */
@@ -86,16 +129,16 @@ export function chooseWeek(week: number): void {
 
 export const undo = (): void => keep(get().done?.before ?? {})
 
-export const startNew = (): void => keep(EMPTY, 'Started a new course')
+export const startNew = (): void => replace(EMPTY, 'Started a new course')
 
 export async function startFromSample(): Promise<void> {
   const read = await courseIn(parse(SAMPLE), sources)
   if ('why' in read) set({ problem: `The sample semester cannot be opened. ${problemText(read)}` })
-  else keep(read, 'Opened the sample semester')
+  else replace(read, 'Opened the sample semester')
 }
 
 /** Whether the draft is the sample that a first visit shows. */
-export const isUntouched = (): boolean => recall('course-draft') === null
+export const isUntouched = (): boolean => shown === undefined
 
 export function addWeek(): void {
   const { weeks } = get().file
@@ -104,8 +147,10 @@ export function addWeek(): void {
   chooseWeek(weeks.length)
 }
 
-export const removeWeek = (index: number): void =>
+export function removeWeek(index: number): void {
+  setAside('edited')
   change({ weeks: get().file.weeks.toSpliced(index, 1) }, `Removed week ${index + 1}`)
+}
 
 export function moveWeek(index: number, by: 1 | -1): void {
   change({ weeks: moved(get().file.weeks, index, by) })
@@ -119,8 +164,10 @@ const itemsIn = (week: number): readonly ItemFile[] => get().file.weeks[week]?.i
 
 const without = (week: number, item: ItemFile) => itemsIn(week).filter((one) => keyOfItem(one) !== keyOfItem(item))
 
-export const removeItem = (week: number, item: ItemFile): void =>
+export function removeItem(week: number, item: ItemFile): void {
+  setAside('edited')
   changeWeek(week, { items: without(week, item) }, `Removed “${itemOf(item).title}”`)
+}
 
 /** Why an item cannot go into a week, or null. */
 function refusal(week: number, item: ItemFile): string | null {
@@ -159,8 +206,37 @@ export async function addOwn(item: ItemFile): Promise<void> {
   // The teacher went on while the item's lab was loading.
   if (get().file !== file) return await addOwn(item)
   const name = `“${itemOf(item).title}”`
-  if ('why' in read) set({ problem: `${name} cannot be added: ${read.why}` })
-  else keep(read, place === -1 ? `Added ${name} to week ${week + 1}` : `Replaced ${name} in week ${place + 1}`)
+  if ('why' in read) return set({ problem: `${name} cannot be added: ${read.why}` })
+  if (place !== -1) setAside('edited')
+  keep(read, place === -1 ? `Added ${name} to week ${week + 1}` : `Replaced ${name} in week ${place + 1}`)
+}
+
+/** The course's assignment of this title, and the index of its week. */
+export function homeworkIn({ weeks }: CourseFile, title: string): { file: AssignmentFile; week: number } | undefined {
+  return weeks
+    .flatMap(({ items }, week) =>
+      items.flatMap((item) => ('assignment' in item ? { file: item.assignment, week } : [])),
+    )
+    .find(({ file }) => file.title === title)
+}
+
+/** The course after the last call of `withHomework`. A series of such changes sets one version aside. */
+let edited: CourseFile | undefined
+
+/** Checks the course with another assignment in place of the one of this title. Returns a problem, or the change. */
+export async function withHomework(title: string, assignment: AssignmentFile): Promise<string | (() => void)> {
+  await restored
+  const { file } = get()
+  const swapped = (item: ItemFile) => ('assignment' in item && item.assignment.title === title ? { assignment } : item)
+  const weeks = file.weeks.map((one) => ({ ...one, items: one.items.map(swapped) }))
+  const read = await courseIn({ ...file, weeks }, sources)
+  if (get().file !== file) return await withHomework(title, assignment)
+  if ('why' in read) return read.why
+  return () => {
+    if (file !== edited) setAside('edited')
+    edited = read.file
+    keep(read)
+  }
 }
 
 /** A course file becomes the draft. Files of lessons, challenges and assignments go into the chosen week. */
@@ -172,7 +248,7 @@ export async function addFiles(files: readonly File[]): Promise<void> {
       course,
       files.filter((one) => one !== course),
     )
-    if (read.ok) keep(read.value, `Opened ${course.name}`)
+    if (read.ok) replace(read.value, `Opened ${course.name}`)
     return set({ problem: read.ok ? (get().problem ?? read.value.warnings?.[0] ?? null) : read.error })
   }
   const problems: string[] = []

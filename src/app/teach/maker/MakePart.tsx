@@ -1,7 +1,7 @@
-import { useState } from 'react'
+import { EarlierVersions } from '../../../ui/keep/EarlierVersions.tsx'
 import { useStore } from '../../core/store.ts'
-import { hasWords, titleOf } from './draft.ts'
-import { keptDrafts } from './kept-drafts.ts'
+import { type Draft, hasWords, titleOf } from './draft.ts'
+import { drafts as kept, isDraft } from './kept-drafts.ts'
 import { makingOf } from '../../core/mode.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import './make-part.css'
@@ -12,7 +12,7 @@ const controller = async () => await import('./maker-controller.ts')
 export function MakePart() {
   const scenario = useStore((s) => s.scenario)
   const making = useStore(makingOf)
-  const [drafts] = useState(() => keptDrafts().filter(({ steps }) => steps.some(hasWords)))
+  const drafts = kept.use(({ value }) => value).filter(({ steps }) => steps.some(hasWords))
   const isLesson = scenario?.playback.stops === 'steps'
   const label = !isLesson ? 'Make a lesson' : scenario.id === '' ? 'Edit this lesson' : 'Edit a copy'
   const start = async () => {
@@ -48,7 +48,12 @@ export function MakePart() {
                   </option>
                 ))}
               </select>
-            )}
+            )}{' '}
+            <EarlierVersions<Draft>
+              kept={kept}
+              titleOf={({ value }) => (isDraft(value) ? titleOf(value) : null)}
+              onRestore={({ value }) => willOpen(controller().then((maker) => maker.restoreDraft(value)))}
+            />
           </span>
         </li>
       </ul>

@@ -1,6 +1,7 @@
 import { range } from 'd3'
 import * as v from 'valibot'
 import { afterEach, expect, it, vi } from 'vitest'
+import { stubStorage } from '../../../ui/keep/storage.testing.ts'
 import { draftSchema, newStep } from './draft.ts'
 import { keepDraft, keptDrafts } from './kept-drafts.ts'
 
@@ -16,13 +17,11 @@ const draftOf = (id: string) =>
 
 afterEach(() => vi.unstubAllGlobals())
 
-it.each([1, 10])('drops runs from Share before any of %i written drafts', (count) => {
-  const items = new Map<string, string>()
-  for (const name of ['localStorage', 'sessionStorage'])
-    vi.stubGlobal(name, { getItem: items.get.bind(items), setItem: items.set.bind(items) })
+it.each([1, 12])('keeps all of %i written drafts, and the last ten runs from Share', (count) => {
+  stubStorage()
   const written = range(count).map((i) => `lesson ${i}`)
   const runs = range(12).map((i) => `run ${i}`)
   for (const id of written) keepDraft(draftOf(id))
   for (const id of runs) keepDraft(draftOf(id), false)
-  expect(keptDrafts().map(({ id }) => id)).toEqual([...written, ...runs.slice(2 + count)].toReversed())
+  expect(keptDrafts().map(({ id }) => id)).toEqual([...written, ...runs.slice(2)].toReversed())
 })

@@ -1,40 +1,61 @@
 import * as v from 'valibot'
+import { keep } from '../../../ui/keep/kept.ts'
+import { list, work } from '../../../ui/keep/shapes.ts'
+import { writeText } from '../../../ui/keep/storage.ts'
 import { DRAFT_KEY } from '../../core/keep/tab.ts'
 import { type Draft, draftSchema, hasWords } from './draft.ts'
 
-const KEY = 'netsplit.drafts'
-const MOST_DRAFTS = 10
+/** Of the runs that were only edited in *Share*. A written lesson is never dropped. */
+const MOST_FROM_SHARE = 10
 
-/** The drafts in this browser, newest first. Storage is untrusted, so invalid ones are left out. */
-export function keptDrafts(): Draft[] {
-  try {
-    const all: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]')
-    return Array.isArray(all) ? all.filter((one) => v.is(draftSchema, one)) : []
-  } catch {
-    return []
-  }
+export const isDraft = (json: unknown): json is Draft => v.is(draftSchema, json)
+
+/** The newest comes first. */
+export const drafts = keep({
+  key: 'drafts',
+  name: 'your lessons',
+  isWork: true,
+  shape: list(work<Draft>(isDraft), ({ id }) => id),
+})
+
+export const keptDrafts = (): readonly Draft[] => drafts.latest()
+
+/** Each draft as this tab's editor has last opened or stored it. */
+const known = new Map<string, Draft>()
+
+/** Returns a stored draft for the editor. */
+export function takeDraft(id: string): Draft | undefined {
+  const draft = keptDrafts().find((one) => one.id === id)
+  if (draft !== undefined) known.set(id, draft)
+  return draft
 }
 
-/** Stores a draft. With `isOpen`, a reload of this tab opens it. Returns false if storage is blocked or full. */
-export function keepDraft(draft: Draft, isOpen = true): boolean {
-  const others = keptDrafts().filter(({ id, steps }) => id !== draft.id && steps.some(hasWords))
-  const all = [{ ...draft, isFromShare: !isOpen }, ...others]
-  // A run from *Share* never takes the place of a written lesson.
-  const spare = all.length > MOST_DRAFTS ? all.findLast(({ isFromShare }) => isFromShare) : undefined
-  try {
-    localStorage.setItem(KEY, JSON.stringify(all.filter((one) => one !== spare).slice(0, MOST_DRAFTS)))
-    if (isOpen) sessionStorage.setItem(DRAFT_KEY, draft.id)
-    return true
-  } catch {
-    return false
-  }
+/** Looking at another step changes nothing that was written. */
+const isSameLesson = (a: Draft, b: Draft): boolean =>
+  JSON.stringify({ ...a, open: 0 }) === JSON.stringify({ ...b, open: 0 })
+
+/** Whether another tab has changed a draft since this one has opened or stored it. */
+export function hasChangedElsewhere(stored: Draft): boolean {
+  const own = known.get(stored.id)
+  return own !== undefined && !isSameLesson(own, stored)
+}
+
+/** Stores a draft. With `isOpen`, a reload of this tab opens it. */
+export function keepDraft(given: Draft, isOpen = true): void {
+  const draft = { ...given, isFromShare: !isOpen }
+  const all = keptDrafts()
+  const own = known.get(draft.id)
+  const stored = all.find(({ id }) => id === draft.id)
+  const isStale = own !== undefined && stored !== undefined && hasChangedElsewhere(stored)
+  if (isOpen) writeText('tab', DRAFT_KEY, draft.id)
+  if (isStale && isSameLesson(own, draft)) return
+  // The other tab's editor may be open for long, so its drafts without words stay.
+  const others = all.filter((one) => one !== stored && (one.steps.some(hasWords) || !known.has(one.id)))
+  const spare = [draft, ...others].filter((one) => one.isFromShare || !one.steps.some(hasWords)).slice(MOST_FROM_SHARE)
+  known.set(draft.id, draft)
+  const next = [draft, ...others.filter((one) => !spare.includes(one))]
+  drafts.set(next, isStale ? all.map((one) => (one === stored ? own : one)) : all)
 }
 
 /** A reload of this tab shows the run again, not the editor. */
-export function closeDraft(): void {
-  try {
-    sessionStorage.removeItem(DRAFT_KEY)
-  } catch {
-    // Without storage, nothing was recorded.
-  }
-}
+export const closeDraft = (): void => void writeText('tab', DRAFT_KEY, null)

@@ -14,8 +14,8 @@ import { openScenario } from '../../core/open/open-scenario.ts'
 import { useStore } from '../../core/store.ts'
 import { client, displayedMoment } from '../../core/time/playback.ts'
 import { copySteps, stepsToCopy } from './copy-lesson.ts'
-import { type Draft, type DraftStep, fileOf, newStep, problemOf, withoutOpenStep, withStep } from './draft.ts'
-import { closeDraft, keepDraft, keptDrafts } from './kept-drafts.ts'
+import { type Draft, type DraftStep, fileOf, hasWords, newStep, problemOf, withoutOpenStep, withStep } from './draft.ts'
+import { closeDraft, drafts, hasChangedElsewhere, keepDraft, takeDraft } from './kept-drafts.ts'
 import { listActions, useActionList } from './played/action-list.ts'
 import { isPlayedByHand, withoutActions } from './played/played-draft.ts'
 import { setInputs, useInputs } from '../../../ui/controls/row/inputs.ts'
@@ -39,13 +39,35 @@ export const useMaker = create<MakerState>()(() => ({ draft: null, problem: null
 
 const get = useStore.getState
 const complain = (text: string): void => actions.say({ text, tone: 'bad' })
-const NOT_KEPT = 'The browser does not let the page keep this draft. Save it as a file before you reload.'
 
 export function change(edit: (draft: Draft) => Draft): void {
   const before = useMaker.getState().draft
   if (before === null) return
   const draft = edit(before)
-  useMaker.setState({ draft, problem: keepDraft(draft) ? null : NOT_KEPT, deleted: null, withAction: null })
+  useMaker.setState({ draft, problem: null, deleted: null, withAction: null })
+  keepDraft(draft)
+}
+
+// The editor follows what another tab writes in the same draft.
+drafts.use.subscribe(({ value }) => {
+  const { draft } = useMaker.getState()
+  const stored = value.find(({ id }) => id === draft?.id)
+  if (draft === null || stored === undefined || makingOf(get()) !== 'edit' || !hasChangedElsewhere(stored)) return
+  // `keepDraft` is under way if it has found the change itself. It then keeps both versions.
+  queueMicrotask(() => {
+    if (useMaker.getState().draft !== draft || !hasChangedElsewhere(stored) || !drafts.value.includes(stored)) return
+    takeDraft(stored.id)
+    const theirs = { ...stored, open: Math.min(draft.open, stored.steps.length - 1) }
+    if (same(stored.run, draft.run)) useMaker.setState({ draft: theirs, deleted: null, withAction: null })
+    else willOpen(openDraft(theirs))
+  })
+})
+
+/** Opens an earlier version of a draft in place of the current one. */
+export async function restoreDraft(version: Draft): Promise<void> {
+  const current = takeDraft(version.id)
+  if (current !== undefined) drafts.setAside([current.id], current)
+  await openDraft(version)
 }
 
 export const changeStep = (edit: Partial<DraftStep>): void =>
@@ -87,7 +109,7 @@ export async function makeLesson(): Promise<void> {
 
 /** Opens a draft that this browser keeps. Returns false if there is none of this id. */
 export async function continueDraft(id: string): Promise<boolean> {
-  const draft = keptDrafts().find((one) => one.id === id)
+  const draft = takeDraft(id)
   return draft !== undefined && (await openDraft(draft))
 }
 
@@ -190,6 +212,7 @@ export const moveStep = (): void =>
 export function deleteStep(): void {
   const { draft } = useMaker.getState()
   if (draft === null) return
+  if (draft.steps.slice(draft.open, draft.open + 1).some(hasWords)) drafts.setAside([draft.id], draft, 'edited')
   change(withoutOpenStep)
   willOpen(openStep(Math.max(0, draft.open - 1)))
   useMaker.setState({ deleted: draft.steps[draft.open] ?? null })
@@ -204,6 +227,7 @@ export function restoreStep(step: DraftStep): void {
 export async function removeAction(draft: Draft, deleted: DraftStep): Promise<void> {
   const next = await withoutActions(draft, [deleted])
   if (!next.ok) return useMaker.setState({ problem: `${next.error}.` })
+  drafts.setAside([draft.id], withStep(draft, deleted), 'edited')
   if (await openDraft(next.value)) useMaker.setState({ withAction: withStep(draft, deleted) })
 }
 

@@ -1,10 +1,10 @@
-import { type LabProps, Tool } from '../../../ui/index.ts'
+import { EarlierVersions, keptPrograms, type LabProps, Tool } from '../../../ui/index.ts'
 import type { WorkbenchConfig } from '../protocol/config.ts'
 import type { WorkbenchView } from '../view-model/view-types.ts'
 import { AskBar } from './AskBar.tsx'
 import { FullScreen } from './bench/FullScreen.tsx'
 import { useWorkspace, type Workspace } from './bench/use-workspace.ts'
-import { overwrite, usePrograms } from './program-store.ts'
+import { isVersionOf, overwrite } from './program-store.ts'
 
 /** The less common things to do with the program, and the clients' requests. */
 export function ProgramPanel(props: LabProps<WorkbenchView>) {
@@ -28,7 +28,7 @@ export function ProgramPanel(props: LabProps<WorkbenchView>) {
 
 function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
   const { title, starter } = exercise
-  const previous = usePrograms(({ replaced }) => replaced[title])
+  const previous = keptPrograms.earlier.use(({ value }) => value.find((one) => isVersionOf(title, one))?.value)
   return (
     <section className="section">
       <h3 className="section-title">Your program</h3>
@@ -51,6 +51,11 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
         {typeof previous === 'string' && previous !== text && (
           <Tool onClick={() => overwrite(title, { text: previous, ran })}>Restore previous program</Tool>
         )}
+        <EarlierVersions<string>
+          kept={keptPrograms}
+          titleOf={(version) => (isVersionOf(title, version) ? `Program of ${version.value.length} characters` : null)}
+          onRestore={({ value }) => overwrite(title, { text: value, ran })}
+        />
       </div>
     </section>
   )

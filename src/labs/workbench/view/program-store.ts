@@ -1,29 +1,22 @@
 import { create } from 'zustand'
 import type { ScenarioFile } from '../../../kit/index.ts'
 import type { Exercise, TestFailure, TestNews } from '../../../kit/programs.ts'
-import type { ProgramTools } from '../../../ui/index.ts'
+import {
+  chosenInTab,
+  keptPrograms,
+  type ProgramDraft,
+  type Programs,
+  type ProgramTools,
+  type Version,
+} from '../../../ui/index.ts'
 import { exercises } from './exercise-files.ts'
 
-/** The editor's state outside the run. Everything but the test results is stored in local storage. */
-export interface ProgramStore {
-  /** The user's text for each exercise, by its title. */
-  drafts: Readonly<Record<string, Draft>>
-  /** The last draft of each exercise that a file, a link or the starter replaced. */
-  replaced: Readonly<Record<string, string>>
-  /** Titles of the exercises whose tests have all passed. */
-  solved: readonly string[]
-  /** Exercises opened from files. */
-  own: readonly Exercise[]
-  /** The title of the open exercise; null for the built-in exercise of the current run. */
-  chosen: string | null
+/** The editor's state outside the run. The browser keeps all but the test results. */
+export interface ProgramStore extends Programs {
   tests: Tests | null
 }
 
-export interface Draft {
-  text: string
-  /** The last two programs that the user ran. A run with any other program came from someone else. */
-  ran: readonly [last: string, before: string]
-}
+export type Draft = ProgramDraft
 
 /** The tests of one program. */
 export interface Tests {
@@ -42,43 +35,31 @@ export interface TestRow {
   scenario: ScenarioFile | null
 }
 
-const KEY = 'netsplit.programs'
-
 export const usePrograms = create<ProgramStore>()(() => ({
-  drafts: {},
-  replaced: {},
-  solved: [],
-  own: [],
-  chosen: null,
-  ...stored(),
+  ...keptPrograms.value,
+  ...(chosenInTab.value !== undefined && { chosen: chosenInTab.value }),
   tests: null,
 }))
 
-// Without this, two browser tabs would overwrite each other's drafts.
-addEventListener('storage', ({ key }) => {
-  if (key === KEY) usePrograms.setState(({ chosen }) => ({ ...stored(), chosen }))
-})
+// Another tab's choice of an exercise does not change this one's.
+keptPrograms.use.subscribe(({ value }) => usePrograms.setState(({ chosen }) => ({ ...value, chosen })))
 
-/** Reads the local storage. */
-function stored(): Partial<ProgramStore> {
-  try {
-    return JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<ProgramStore>
-  } catch {
-    return {}
-  }
+const change = (part: Partial<Programs>): void => void keptPrograms.set({ ...keptPrograms.value, ...part })
+
+const setAside = (title: string, text: string): void => keptPrograms.setAside(['drafts', title, 'text'], text)
+
+/** Whether this is an earlier version of an exercise's program. */
+export const isVersionOf = (title: string, version: Version): version is Version<string> =>
+  version.path[0] === 'drafts' && version.path[1] === title && typeof version.value === 'string'
+
+for (const [title, text] of Object.entries(keptPrograms.value.replaced)) setAside(title, text)
+if (Object.keys(keptPrograms.value.replaced).length > 0) change({ replaced: {} })
+
+export function choose(chosen: string | null): void {
+  usePrograms.setState({ chosen })
+  chosenInTab.set(chosen)
+  change({ chosen })
 }
-
-function change(part: Partial<ProgramStore>): void {
-  usePrograms.setState(part)
-  const { drafts, replaced, solved, own, chosen } = usePrograms.getState()
-  try {
-    localStorage.setItem(KEY, JSON.stringify({ drafts, replaced, solved, own, chosen }))
-  } catch {
-    // A blocked or full store: it lasts for this visit.
-  }
-}
-
-export const choose = (chosen: string | null): void => change({ chosen })
 
 /** Adds an exercise from a file, replacing an earlier file of that title. Returns it as it is listed. */
 export function addExercise(given: Exercise): Exercise {
@@ -90,7 +71,8 @@ export function addExercise(given: Exercise): Exercise {
   const isTaken = builtIn !== undefined || given.title in Object.prototype
   const exercise = isTaken ? { ...given, title: `${given.title} (from a file)` } : given
   const others = usePrograms.getState().own.filter(({ title }) => title !== exercise.title)
-  change({ own: [...others, exercise].slice(-MAX_OWN), chosen: exercise.title })
+  change({ own: [...others, exercise].slice(-MAX_OWN) })
+  choose(exercise.title)
   return exercise
 }
 const MAX_OWN = 20
@@ -101,9 +83,8 @@ export function write(title: string, draft: Draft): void {
 
 /** Like `write`, but the old text can be restored. */
 export function overwrite(title: string, draft: Draft): void {
-  const { drafts, replaced } = usePrograms.getState()
-  const old = drafts[title]?.text
-  if (old !== undefined && old !== draft.text) change({ replaced: { ...replaced, [title]: old } })
+  const old = keptPrograms.latest().drafts[title]?.text
+  if (old !== undefined && old !== draft.text) setAside(title, old)
   write(title, draft)
 }
 

@@ -14,12 +14,13 @@ import { totalWeight, weightOf } from '../../../../assignments/marks.ts'
 import { NumberInput, useNumberDraft } from '../../../../ui/controls/NumberInput.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
+import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { fileName, save } from '../../../frame/controls/save.ts'
-import { AddToCourse } from '../../course/AddToCourse.tsx'
+import { HomeworkPlace, ToCourse } from '../../course/HomeworkPlace.tsx'
 import { FileButton } from '../../../frame/catalogue/Sheet.tsx'
 import { StudentLink } from '../StudentLink.tsx'
-import { addFiles, change, pick, replaceDraft, useDraft, weigh } from './draft.ts'
+import { addFiles, change, keptDraft, pick, replaceDraft, restoreVersion, useDraft, weigh } from './draft.ts'
 
 const MAX_NOTE = 2_000
 
@@ -36,6 +37,7 @@ export function Summary() {
         value={file.title}
         onChange={({ target }) => change({ title: target.value })}
       />
+      <HomeworkPlace />
       {loaded === null ? <p className="set-empty">The exercises that you tick appear here.</p> : <Tasks {...loaded} />}
       <Rules file={file} />
       <label className="sheet-field">
@@ -60,6 +62,11 @@ export function Summary() {
           </button>
         )}
       </p>
+      <EarlierVersions<AssignmentFile>
+        kept={keptDraft}
+        titleOf={({ value }) => `${value.title || 'Untitled assignment'}, ${plural(value.tasks.length, 'exercise')}`}
+        onRestore={({ value }) => void restoreVersion(value)}
+      />
     </section>
   )
 }
@@ -145,7 +152,7 @@ function Outputs({ file }: { file: AssignmentFile }) {
       <StudentLink kind="assignment" file={file} write={writeAssignmentLink} />
       <div className="set-pair">
         <Tool onClick={saveFile}>Save assignment file</Tool>
-        <AddToCourse item={{ assignment: file }} disabled={file.title.trim() === '' ? 'Give it a title first' : null} />
+        <ToCourse file={file} />
       </div>
       <p>
         {file.title.trim() === ''

@@ -6,6 +6,7 @@ import {
   hasPractice,
   MAX_TASKS,
   OWN,
+  problemText,
   readAssignmentText,
   type Task,
   type TaskFile,
@@ -14,7 +15,8 @@ import { exerciseIn, PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
 import { sizeProblem } from '../../../../files/scenario/limits.ts'
 import { readScenarioText } from '../../../../files/scenario/scenario-text.ts'
-import { recall, remember } from '../../../core/preferences.ts'
+import { keep } from '../../../../ui/keep/kept.ts'
+import { isObject, isSameJson, isText, plain, work } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
 import { practiceKey } from '../../../../assignments/practice-task.ts'
@@ -32,23 +34,64 @@ interface Draft {
 
 const EMPTY: AssignmentFile = { netsplit: 'assignment', format: 1, title: '', note: '', hints: true, tasks: [] }
 
+/** Unlike an assignment file, a draft may have no tasks. */
+const isDraft = (json: unknown): boolean =>
+  isObject(json) && json['netsplit'] === 'assignment' && isText(json['title']) && Array.isArray(json['tasks'])
+
+export const keptDraft = keep({
+  key: 'assignment-draft',
+  name: 'your assignment',
+  isWork: true,
+  shape: work<AssignmentFile | undefined>(isDraft),
+})
+
+const keptOwn = keep({
+  key: 'assignment-exercises',
+  name: 'your assignment',
+  place: 'tab',
+  shape: plain<readonly object[]>((json) => Array.isArray(json) && json.every(isObject), []),
+})
+
 /** The assignment that the teacher is setting. The browser keeps it. */
-export const useDraft = create<Draft>()(() => ({ file: EMPTY, loaded: null, own: [], replaced: null, problem: null }))
+export const useDraft = create<Draft>()(() => ({
+  file: EMPTY,
+  loaded: null,
+  own: keptOwn.value,
+  replaced: null,
+  problem: null,
+}))
+
+/** The kept draft that the one on screen comes from. A change from another tab shows once its tasks have loaded. */
+let shown: AssignmentFile | undefined
+/** The kept draft cannot be opened, so the first change sets it aside. */
+let isUnread = false
+
+/** Each is called after a change that was made in this tab. `isOther` says that another assignment took its place. */
+export const afterDraftChange = new Set<(isOther: boolean) => void>()
 
 let loading = restore()
+
+keptDraft.use.subscribe(({ value }) => {
+  if (value !== shown) loading = restore()
+})
 
 /** The draft once its tasks have loaded. */
 export const loadedDraft = (): Promise<Assignment | null> => loading.then(() => useDraft.getState().loaded)
 
 async function restore(): Promise<void> {
-  try {
-    const read = await assignmentIn(JSON.parse(recall('assignment-draft') ?? 'null'), catalogue)
-    if ('file' in read && useDraft.getState().file === EMPTY)
-      useDraft.setState({ file: read.file, loaded: read, own: withOwn(read.file.tasks) })
-  } catch {
-    // A damaged draft is dropped.
-  }
+  const { value } = keptDraft
+  if (value === undefined) return
+  const read = value.tasks.length === 0 ? null : await assignmentIn(value, catalogue).catch(() => NOT_LOADED)
+  if (value !== keptDraft.value) return
+  shown = value
+  isUnread = read !== null && 'why' in read
+  if (read !== null && 'why' in read)
+    return useDraft.setState({ problem: `Your last assignment cannot be opened. ${problemText(read)}` })
+  const file = read?.file ?? { ...EMPTY, ...value }
+  useDraft.setState({ file, loaded: read, own: withOwn(file.tasks), replaced: null, problem: null })
 }
+
+const NOT_LOADED = { path: [], why: 'Its exercises could not be loaded. Load the page again' }
 
 export function keyOf(task: TaskFile): string {
   if ('practice' in task) return practiceKey(task)
@@ -69,11 +112,22 @@ export function change(part: Partial<AssignmentFile>): void {
   // The first questions bring format 2. An assignment that has some keeps its format, because it may have been sent.
   const isFirst = !hasPractice(before) && hasPractice({ ...before, ...part })
   const file: AssignmentFile = { ...before, ...(isFirst && { format: 2 }), ...part }
-  useDraft.setState({ file, own: withOwn(file.tasks), replaced: null, problem: null })
-  remember('assignment-draft', JSON.stringify(file))
+  store(file, false)
+}
+
+function store(file: AssignmentFile, isOther: boolean): void {
+  const own = withOwn(file.tasks)
+  useDraft.setState({ file, own, replaced: null, problem: null })
+  if (own.length > 0) keptOwn.set(own)
+  if (isUnread) keptDraft.setAside([], shown)
+  const base = shown
+  shown = file
+  isUnread = false
+  keptDraft.set(file, base)
   loading = assignmentIn(file, catalogue).then((read) => {
     if (useDraft.getState().file === file) useDraft.setState({ loaded: 'file' in read ? read : null })
   })
+  for (const listener of afterDraftChange) listener(isOther)
 }
 
 /** Adds a task, replaces the one with its key, or removes it. */
@@ -95,10 +149,20 @@ export function weigh({ key, points }: Task, weight: number): void {
   change({ tasks: useDraft.getState().file.tasks.map((task) => (keyOf(task) === key ? weighed(task) : task)) })
 }
 
+/** The draft that it replaces stays among the earlier versions. */
 export function replaceDraft(file = EMPTY): void {
   const { file: old } = useDraft.getState()
-  change(file)
-  if (old.tasks.length > 0) useDraft.setState({ replaced: old })
+  const isWork = (old.tasks.length > 0 || old.title + old.note !== '') && !isSameJson(old, file)
+  if (isWork) keptDraft.setAside([], old)
+  store(file, file.title === '' || file.title !== old.title)
+  if (isWork) useDraft.setState({ replaced: old })
+}
+
+/** Opens one of the earlier versions. */
+export async function restoreVersion(file: AssignmentFile): Promise<void> {
+  const read = file.tasks.length === 0 ? { file } : await assignmentIn(file, catalogue)
+  if ('why' in read) useDraft.setState({ problem: `This version cannot be opened. ${problemText(read)}` })
+  else replaceDraft(read.file)
 }
 
 /** Adds exercise files as tasks. An assignment file becomes the draft. */

@@ -1,0 +1,9 @@
+import { hasTrouble, useTrouble } from '../../../ui/keep/trouble.ts'
+import { onDemand } from '../../../ui/later.ts'
+
+const Troubles = onDemand(async () => (await import('./Troubles.tsx')).Troubles)
+
+/** Says what the browser cannot keep or read. A page that fills the window hides the notices, so it has its own. */
+export function StorageAlert({ isInAlert = false }: { isInAlert?: boolean }) {
+  return useTrouble(hasTrouble) ? <Troubles isInAlert={isInAlert} /> : null
+}

@@ -1,0 +1,19 @@
+import { keep } from '../../../ui/keep/kept.ts'
+import { isObject, plain, record } from '../../../ui/keep/shapes.ts'
+
+/** How many messages of a finished game the student decided as the protocol does. */
+interface Score {
+  right: number
+  of: number
+}
+
+const isScore = (json: unknown): boolean => isObject(json) && [json['right'], json['of']].every(Number.isInteger)
+
+/** The best score in each role. */
+export const scores = keep({ key: 'roles', name: 'your progress', shape: record(plain<Score>(isScore)) })
+
+export function recordScore(role: string, score: Score): void {
+  const all = scores.latest()
+  const best = all[role]
+  if (best === undefined || score.right * best.of > best.right * score.of) scores.set({ ...all, [role]: score })
+}

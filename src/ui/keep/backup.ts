@@ -1,0 +1,52 @@
+import { isObject, isText } from './shapes.ts'
+import { type Place, PREFIX, storageAt, writeText } from './storage.ts'
+import { OPENED, openedInMemory, refreshAll } from './stored-value.ts'
+import { useTrouble } from './trouble.ts'
+
+/** The texts of each place, by key. */
+type Backup = { netsplit: 'backup'; format: 1 } & Record<Place, Record<string, string>>
+
+const PLACES = ['browser', 'tab'] as const
+
+/** All that the browser keeps for every tab, and all that it has refused to keep. */
+export function writeBackup(): string {
+  const backup: Backup = { netsplit: 'backup', format: 1, browser: storedTexts(), tab: {} }
+  for (const { place, key, text } of useTrouble.getState().unsaved) backup[place][key] = text
+  return JSON.stringify(backup)
+}
+
+function storedTexts(): Record<string, string> {
+  try {
+    const own = Object.entries<string>(storageAt('browser')).filter(([key]) => key.startsWith(PREFIX))
+    return Object.fromEntries(own.map(([key, text]) => [key.slice(PREFIX.length), text]))
+  } catch {
+    return {}
+  }
+}
+
+/** Adds a backup to what the browser keeps. A part that it replaces is set aside. Returns a problem, or null. */
+export function openBackup(text: string): string | null {
+  const backup = parsed(text)
+  if (!isObject(backup)) return 'expected JSON, found a damaged or incomplete file'
+  if (backup['format'] !== 1) return 'format: expected 1; a newer version of Netsplit reads others'
+  const bad = PLACES.find((place) => !isObject(backup[place]) || !Object.values(backup[place]).every(isText))
+  if (bad !== undefined) return `${bad}: expected a text for each key`
+  // In this order, a spare key takes the place of the unreadable data that it stands in for.
+  for (const place of PLACES)
+    for (const [key, data] of Object.entries((backup as Backup)[place]).toSorted(([a], [b]) => a.length - b.length)) {
+      // Preferences are plain words, and are left as they are.
+      const isData = typeof parsed(data) === 'object'
+      const waiting = key.replace(/\.(spare|opened)$/, '') + OPENED
+      if (isData && !writeText(place, waiting, data)) openedInMemory.set(waiting, data)
+      refreshAll()
+    }
+  return null
+}
+
+function parsed(text: string): unknown {
+  try {
+    return JSON.parse(text)
+  } catch {
+    return undefined
+  }
+}
