@@ -85,8 +85,8 @@ const shop = variant<Transactions, Shop>({
 export const lab = labWithVariants<Transactions>(
   {
     id: 'transactions',
-    version: '2',
-    earlier: { '1': {} },
+    version: '3',
+    earlier: { '1': {}, '2': {} },
     handling: ms(1),
     about: {
       title: 'Transactions',

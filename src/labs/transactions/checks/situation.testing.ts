@@ -37,7 +37,8 @@ function inShop({ state, text }: Situation, world: World<Shop>, latest = 'c1'): 
   const prepared = SERVICES.filter((id) => preparedAt(world, id).length > 0)
   if (text.includes('is blocked') && prepared.length === 0) return 'nobody has voted yes'
   const isDecided = !Object.values(deskOf(world)?.tickets ?? {}).some(({ course }) => course === 'voting')
-  const isTold = (id: ProcessId) => world.flights().some(({ to, message }) => to === id && message.type === 'Decision')
+  const isTold = (id: ProcessId) =>
+    world.unsynced(id) > 0 || world.flights().some(({ to, message }) => to === id && message.type === 'Decision')
   if (state === 'busy' && isDecided && prepared.some((id) => isParted(id) && !isTold(id)))
     return 'a prepared service cannot hear the desk'
   if (state !== 'calm') return null

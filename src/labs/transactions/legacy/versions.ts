@@ -7,3 +7,9 @@ export const since2 = {
   /** A session accepts SQL, and names the limit that a statement exceeds. */
   readsSql: (run: Run): boolean => run.rules >= 2,
 }
+
+/** Behaviour that lab version 3 introduced. */
+export const since3 = {
+  /** The desk reports a commit, and a script's condition sees a vote or a commit, only when it is on disk. */
+  waitsForDisk: (run: Run): boolean => run.rules >= 3,
+}

@@ -6,7 +6,7 @@ import { SERVICE_OF, silenceOf, type Step } from '../protocol/shop/steps.ts'
 import type { Shop, Transactions } from '../types.ts'
 import { viewRows } from '../view-model/database/rows-view.ts'
 import { databaseState } from '../view-model/database/states.ts'
-import { baristaOf, booksOf, openTickets, serviceOf } from '../view-model/shop/states.ts'
+import { baristaOf, booksInMemory, deskOf, openTickets, serviceOf } from '../view-model/shop/states.ts'
 import { nameOf } from './shop/labels.ts'
 import { STEPS } from './shop/step-words.ts'
 
@@ -52,8 +52,9 @@ function inDatabase(world: World<Transactions>): [Values, Values] {
 
 function inShop(world: World<Shop>, id: ProcessId): [Values, Values] {
   const isSaga = world.config.commit === 'saga'
-  if (id === 'desk') return (isSaga ? ofOrchestrator : ofCoordinator)(openTickets(world))
-  const books = booksOf(world, id)
+  if (id === 'desk')
+    return (isSaga ? ofOrchestrator : ofCoordinator)(Object.values(deskOf(world)?.tickets ?? openTickets(world)))
+  const books = booksInMemory(world, id)
   if (books === null) {
     const { works = true, makes = [] } = baristaOf(world, id) ?? {}
     return [{}, { frother: works ? 'works' : 'broken', making: list(makes.map(({ order }) => orderText(order))) }]

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { runScenario } from '../../../index.ts'
 import { runPlan } from './database/pasted.testing.ts'
 
 const answers = (plan: string, version: string) =>
@@ -28,5 +29,25 @@ describe('a run of version 1 of the transactions lab', () => {
     ])
     expect(now?.rows).toEqual(old?.rows)
     expect([old, now].map((run) => run?.sessions[2]?.waitsFor)).toEqual([['T2.3'], ['T2.3']])
+  })
+})
+
+describe('a run of version 2', () => {
+  it('sees a vote before it is on disk, so that a crash takes it back', async () => {
+    const scenario = {
+      format: 1,
+      lab: 'transactions',
+      title: 'A crash at the vote',
+      seed: 1,
+      setup: { config: { layout: 'shop', commit: 'twoPhase', guests: 0 } },
+      script: [
+        { at: '1ms', do: { order: 'latte', client: 'c1' } },
+        { when: 'stock has voted yes', do: { crash: 'stock' } },
+      ],
+      expect: ['eventually stock is down and stock has voted yes'],
+      until: '3s',
+    }
+    const reports = await Promise.all([2, 3].map(async (rules) => await runScenario({ ...scenario, rules })))
+    expect(reports.map(({ passed }) => passed)).toEqual([false, true])
   })
 })

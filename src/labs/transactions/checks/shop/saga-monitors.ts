@@ -1,4 +1,4 @@
-import { diskLies, monitor, type World, who } from '../../../../kit/index.ts'
+import { monitor, type World, who } from '../../../../kit/index.ts'
 import { moneyIn } from '../../protocol/shop/books.ts'
 import { CUSTOMERS } from '../../protocol/shop/config.ts'
 import { lookUp } from '../../protocol/shop/ledger.ts'
@@ -67,13 +67,10 @@ export const nothingLeftOver = monitor<Shop, Undone>({
 
 const STEPS: readonly Step[] = ['pay', 'enqueue', 'make']
 
-/** A disk that lies has the service's books until it crashes. */
-const savedBy = (world: World<Shop>, id: string) => (diskLies(world, id) ? booksOf(world, id) : world.durable(id))
-
 /** Whether the service has this step on disk. */
 function isDone(world: World<Shop>, order: string, step: Step): boolean {
-  const disk = savedBy(world, SERVICE_OF[step])
-  return disk?.kind === 'service' && lookUp(disk.answers, keyOf(order, step))?.answer === 'done'
+  const books = booksOf(world, SERVICE_OF[step])
+  return books !== null && lookUp(books.answers, keyOf(order, step))?.answer === 'done'
 }
 
 /** Orders whose notification has not reached the bar, by outbox number. */
@@ -113,19 +110,19 @@ export const toldAfterAll = monitor<Shop, Posted>({
 
 /** The row is committed, but the relay will never read it. */
 function isSkipped(world: World<Shop>, number: number): boolean {
-  const disk = savedBy(world, 'stock')
-  if (disk?.kind !== 'service') return false
-  const row = disk.outbox.find((entry) => entry.number === number)
-  return row !== undefined && !visibleRows(disk, world.config).includes(row)
+  const books = booksOf(world, 'stock')
+  if (books === null) return false
+  const row = books.outbox.find((entry) => entry.number === number)
+  return row !== undefined && !visibleRows(books, world.config).includes(row)
 }
 
 /** Whether the notification is in flight, or the stock will still send it. */
 function willArrive(world: World<Shop>, number: number, lostId: string | null): boolean {
-  const disk = savedBy(world, 'stock')
+  const books = booksOf(world, 'stock')
   const stock = world.state('stock')
   const has = (entries: readonly { number: number }[]): boolean => entries.some((entry) => entry.number === number)
   return (
-    (disk?.kind === 'service' && has(disk.outbox)) ||
+    has(books?.outbox ?? []) ||
     (stock?.kind === 'service' && has(stock.unsent)) ||
     world.flights().some(({ id, message }) => id !== lostId && message.type === 'Cup' && message.number === number)
   )
@@ -140,9 +137,9 @@ export const moneyIsKept = monitor<Shop, null>({
   copy: () => null,
   watch(_memory, event, world) {
     if (event.type !== 'synced' || event.process !== 'till') return null
-    const disk = savedBy(world, 'till')
-    if (disk?.kind !== 'service') return null
-    const money = moneyIn(disk.rows)
+    const books = booksOf(world, 'till')
+    if (books === null) return null
+    const money = moneyIn(books.rows)
     const before = world.config.purse * CUSTOMERS.length
     return money === before ? null : { text: `there were ${before} coins, and now there are ${money}`, nodes: ['till'] }
   },

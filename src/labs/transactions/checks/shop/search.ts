@@ -61,7 +61,7 @@ export const model: SearchModel<Shop> = {
   // Times are kept only for the stage. Without the timer `visit`, a draw only sets that timer.
   unexplored: () => null,
   key: (state, synced) =>
-    state.kind === 'service'
-      ? { ...state, unsynced: state.unsynced.map(({ write, notes }) => [write - synced, notes]) }
+    state.kind === 'service' || state.kind === 'desk'
+      ? { ...state, unsynced: state.unsynced.map((one) => ({ ...one, write: one.write - synced })) }
       : state,
 }

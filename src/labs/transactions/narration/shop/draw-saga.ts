@@ -1,8 +1,8 @@
 import { type Holding, type Inquiry, type ProcessId, who, type World } from '../../../../kit/index.ts'
-import { lookUp } from '../../protocol/shop/ledger.ts'
-import { keyOf } from '../../protocol/shop/steps.ts'
+import type { Service } from '../../protocol/shop/config.ts'
 import type { Shop } from '../../types.ts'
 import { serviceOf } from '../../view-model/shop/states.ts'
+import { answerAt } from '../../view-model/shop/tickets-view.ts'
 
 const WORDS = {
   till: { step: 'pay', order: 'charge', done: 'paid', undo: 'refund', undone: 'refunded' },
@@ -18,9 +18,9 @@ const holdings =
     const words = wordsOf(id)
     const self = serviceOf(world, id)
     if (words === null || self === null) return null
+    const answer = answerAt(world, id as Service, order)?.answer
     if (self.unsent.some((row) => row.order === order))
       return { label: 'message for the bar, in memory', hue: null, kind: 'lacks' }
-    const answer = lookUp(self.books.answers, keyOf(order, words.step))?.answer
     if (answer === 'done') return { label: words.done, hue: 1, kind: 'holds' }
     return answer === 'undone' ? { label: words.undone, hue: null, kind: 'lacks' } : null
   }

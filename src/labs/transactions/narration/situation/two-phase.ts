@@ -21,8 +21,10 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
   const { order, customer, desk } = ticket
   const name = who(customer)
   const prepared = where(ticket, ({ second }) => second === 'due')
+  const saving = where(ticket, ({ isSaving }) => isSaving).filter((id) => obstacle(now.world, id, id) === null)
   const parted = prepared.filter(
-    (id) => obstacle(now.world, 'desk', id) !== null && !isArriving(now, 'Decision', 'desk', id),
+    (id) =>
+      obstacle(now.world, 'desk', id) !== null && !isArriving(now, 'Decision', 'desk', id) && !saving.includes(id),
   )
   const isDeskUp = now.shop.services.some(({ id, status }) => id === 'desk' && status === 'up')
   if (isDeskUp && desk?.course === 'voting') return voting(now, ticket, desk.awaits)
@@ -38,6 +40,7 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
     const text = `${named(prepared)} voted yes to ${name}’s order, and will ask desk for the decision.`
     return waiting(now, [asker, `doubt ${order}`], text, why) ?? told
   }
+  if (saving.length > 0) return ticket.why === null ? underWay(now, customer) : aborting(ticket)
   if (where(ticket, ({ first }) => first === 'ready').some((id) => isArriving(now, 'Prepare', 'desk', id)))
     return underWay(now, customer)
   if (
@@ -94,7 +97,7 @@ function inDoubt(now: Now, ticket: TicketView, parted: readonly ProcessId[], isD
   const { world, config } = now
   const [first = '', name] = [parted[0], who(ticket.customer)]
   const fault = obstacle(world, 'desk', first)
-  const others = where(ticket, ({ second }) => second !== 'due')
+  const others = where(ticket, ({ second, isSaving }) => second !== 'due' && !isSaving)
   const helperOf = (id: ProcessId) => others.find((other) => obstacle(world, id, other) === null)
   const asker = parted.find((id) => helperOf(id) !== undefined)
   const doubt = (id: ProcessId, text: string, why: string) => waiting(now, [id, `doubt ${ticket.order}`], text, why)

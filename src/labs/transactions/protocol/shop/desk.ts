@@ -13,6 +13,7 @@ export const desk: Process<Shop, DeskState> = {
       kind: 'desk',
       tickets: durable?.kind === 'desk' ? durable.tickets : {},
       past: [],
+      unsynced: [],
       crashesAfterVotes: false,
     }
     for (const ticket of Object.values(self.tickets)) {
@@ -46,6 +47,8 @@ export const desk: Process<Shop, DeskState> = {
     else if (env.config.commit === 'saga') saga.onTimeout(self, ticket, env)
     else twoPhase.onTimeout(ticket, env)
   },
+
+  synced: twoPhase.onSynced,
 
   act(self, action) {
     if (action.type === 'crashAfterVotes') self.crashesAfterVotes = true

@@ -2,7 +2,7 @@ import type { ProcessId } from '../../../../kit/index.ts'
 import type { Drink } from './config.ts'
 import type { Step } from './steps.ts'
 
-/** The shop's notes. A service emits them after its disk sync. */
+/** The shop's notes. Those that report a write come after its sync. */
 export type ShopNote =
   | { readonly type: 'received'; readonly order: string; readonly drink: Drink }
   /** The desk has closed an order. */

@@ -31,6 +31,8 @@ export interface DeskState {
   tickets: Readonly<Record<string, Ticket>>
   /** Recently ended orders, kept only for the stage. */
   past: readonly Ticket[]
+  /** Commits that it will report after their sync. */
+  unsynced: readonly { readonly write: WriteId; readonly order: string }[]
   /** The user has asked it to crash when it next has all votes. */
   crashesAfterVotes: boolean
 }

@@ -1,4 +1,4 @@
-import type { Env } from '../../../../kit/index.ts'
+import type { Env, WriteId } from '../../../../kit/index.ts'
 import { SERVICES } from './config.ts'
 import type { ShopMessage, Work } from './messages.ts'
 import type { DeskState, Stamp, Ticket } from './state.ts'
@@ -55,10 +55,10 @@ const PAST = 6
 const isOnDisk = ({ course }: Ticket, { config }: Env<Shop>): boolean =>
   config.commit === 'saga' || course === 'committed'
 
-function save({ tickets }: DeskState, env: Env<Shop>): void {
-  if (env.config.commit === 'saga') return void env.persist({ kind: 'desk', tickets })
+export function save({ tickets }: DeskState, env: Env<Shop>): WriteId {
+  if (env.config.commit === 'saga') return env.persist({ kind: 'desk', tickets })
   const kept = Object.entries(tickets).filter(([, ticket]) => isOnDisk(ticket, env))
-  env.persist({ kind: 'desk', tickets: Object.fromEntries(kept) })
+  return env.persist({ kind: 'desk', tickets: Object.fromEntries(kept) })
 }
 
 export function sendToServices(message: ShopMessage, env: Env<Shop>, beforeSync = false): void {

@@ -1,5 +1,7 @@
 import { commonName, findCycle, graphOf, type Predicate, type Seen, type World } from '../../../../kit/index.ts'
 import { committedValue } from '../../view-model/database/rows-view.ts'
+import { savedDatabase } from '../../view-model/database/saved.ts'
+import { since3 } from '../../legacy/versions.ts'
 import { databaseState, sessionState } from '../../view-model/database/states.ts'
 import { sessionOf } from '../../protocol/database/messages.ts'
 import { dependencies, emptyHistory } from '../../protocol/database/history.ts'
@@ -8,7 +10,6 @@ import { planOf } from '../../protocol/database/statements/plan.ts'
 import { waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Database } from '../../types.ts'
 import { outcomeText } from '../../narration/database/words.ts'
-import { recover } from '../../protocol/database/database.ts'
 
 /** As `commonName` calls them. */
 const ANOMALIES = [
@@ -98,10 +99,9 @@ export const predicates: readonly Predicate<Database>[] = [
 const outcome = (seen: Seen, id: string | undefined): DatabaseOutcome | null =>
   seen.outcome(id as string).outcome as DatabaseOutcome | null
 
-/** While the database is down, its rows are those that it will recover. */
 function committed(world: World<Database>, key: string) {
-  const [id = ''] = world.ids('server')
-  return committedValue((databaseState(world) ?? recover(world.durable(id), world)).store, key)
+  const unsynced = since3.waitsForDisk(world) ? null : databaseState(world)
+  return committedValue((unsynced ?? savedDatabase(world)).store, key)
 }
 
 function waitsOf(world: World<Database>, session: string): readonly string[] {

@@ -1,25 +1,29 @@
 import { type Predicate, SECOND, type World } from '../../../../kit/index.ts'
+import { since3 } from '../../legacy/versions.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import type { Step } from '../../protocol/shop/steps.ts'
 import { outcomeType } from '../predicates.ts'
 import type { Shop } from '../../types.ts'
 import {
   baristaOf,
+  booksInMemory,
   booksOf,
   customerOf,
   deskOf,
   preparedByAll,
   preparedAt,
-  rowOf,
   serviceOf,
   throughputOf,
 } from '../../view-model/shop/states.ts'
+
+const booksSeen: typeof booksOf = (world, id) => (since3.waitsForDisk(world) ? booksOf : booksInMemory)(world, id)
+const rowSeen = (world: World<Shop>, id: string, row: string): number => booksSeen(world, id)?.rows[row] ?? 0
 
 /** A number in the books of a service. */
 const counted = (pattern: string, says: string, service: string, row: string): Predicate<Shop> => ({
   pattern,
   says,
-  holds: (world, [count]) => rowOf(world, service, row) === Number(count),
+  holds: (world, [count]) => rowSeen(world, service, row) === Number(count),
 })
 
 /** The conditions that shop scenarios can use. */
@@ -42,8 +46,8 @@ export const predicates: readonly Predicate<Shop>[] = [
   },
   {
     pattern: 'SERVER has voted yes',
-    says: 'It waits for a decision, and keeps its lock until it has one.',
-    holds: (world, [id]) => preparedAt(world, id as string).length > 0,
+    says: 'Its vote is on disk. It keeps its lock until it has a decision.',
+    holds: (world, [id]) => preparedAt(world, id as string, booksSeen).length > 0,
   },
   {
     pattern: 'SERVER tells SERVER the decision',
@@ -55,7 +59,7 @@ export const predicates: readonly Predicate<Shop>[] = [
   },
   {
     pattern: 'SERVER votes',
-    says: 'It has said yes, though its disk may not have it yet.',
+    says: 'It is going to say yes, though its disk may not have the vote yet.',
     holds: (world, [id]) => serviceOf(world, id as string)?.tasks.some(({ state }) => state === 'prepared') === true,
   },
   {
@@ -66,7 +70,7 @@ export const predicates: readonly Predicate<Shop>[] = [
   {
     pattern: 'SERVER has aborted',
     says: 'The outcome of its last order in two-phase commit.',
-    holds: (world, [id]) => booksOf(world, id as string)?.ended.recent.at(-1)?.[1] === 'aborted',
+    holds: (world, [id]) => booksSeen(world, id as string)?.ended.recent.at(-1)?.[1] === 'aborted',
   },
   {
     pattern: 'the order of CLIENT is over',
@@ -78,7 +82,7 @@ export const predicates: readonly Predicate<Shop>[] = [
   {
     pattern: 'SERVER has committed',
     says: 'The outcome of its last order in two-phase commit.',
-    holds: (world, [id]) => booksOf(world, id as string)?.ended.recent.at(-1)?.[1] === 'committed',
+    holds: (world, [id]) => booksSeen(world, id as string)?.ended.recent.at(-1)?.[1] === 'committed',
   },
   {
     pattern: 'SERVER makes a drink',
@@ -89,7 +93,7 @@ export const predicates: readonly Predicate<Shop>[] = [
     pattern: 'everything is locked',
     says: 'Till, stock, bar and shelf have voted yes to one order and wait for its decision.',
     noted: true,
-    holds: (world) => preparedByAll(world) !== null,
+    holds: (world) => preparedByAll(world, booksSeen) !== null,
   },
   {
     pattern: 'everything has been locked for NUMBER seconds',
@@ -114,7 +118,7 @@ export const predicates: readonly Predicate<Shop>[] = [
     pattern: 'CLIENT has NUMBER coins',
     says: 'What is in the customer’s purse.',
     holds: (world, [customer, count]) =>
-      customerOf(world, customer as string) !== null && rowOf(world, 'till', customer as string) === Number(count),
+      customerOf(world, customer as string) !== null && rowSeen(world, 'till', customer as string) === Number(count),
   },
   {
     pattern: 'CLIENT has had NUMBER drinks',
@@ -146,7 +150,7 @@ function stepOf(world: World<Shop>, customer: string): Step | null {
 }
 
 function mayRefuse(world: World<Shop>, id: string): boolean {
-  if (id !== 'desk') return booksOf(world, id) !== null && preparedAt(world, id).length === 0
+  if (id !== 'desk') return booksSeen(world, id) !== null && preparedAt(world, id, booksSeen).length === 0
   const disk = world.has(id) ? world.durable(id) : null
   return (
     world.has(id) &&
@@ -156,7 +160,7 @@ function mayRefuse(world: World<Shop>, id: string): boolean {
 
 /** The shortest time that any participant has been in doubt. */
 function doubtOf(world: World<Shop>): number {
-  const order = preparedByAll(world)
+  const order = preparedByAll(world, booksSeen)
   const asks = SERVICES.map((id) => serviceOf(world, id)?.tasks.find((task) => task.order === order)?.asks ?? 0)
   return order === null ? 0 : Math.min(...asks) * world.config.voteTimeout
 }

@@ -1,6 +1,4 @@
 import type { ProcessId, Window, World } from '../../../../kit/index.ts'
-import { recover } from '../../protocol/database/database.ts'
-import { emptyHistory } from '../../protocol/database/history.ts'
 import { outcomeText, shownText } from '../../narration/database/words.ts'
 import { isDeadlocked, waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Store } from '../../protocol/database/store/types.ts'
@@ -19,6 +17,7 @@ import { answerFacts, statementFacts } from './line-facts.ts'
 import { levelsOf } from './observe-levels.ts'
 import { viewRing } from './ring-view.ts'
 import { viewRows, withHistory } from './rows-view.ts'
+import { savedDatabase } from './saved.ts'
 import { databaseState, sessionState } from './states.ts'
 
 /** The database, its sessions and its rows. The window may ask for the replay at all `levels`. */
@@ -28,9 +27,7 @@ export function observe(world: World<Database>, window: Window = {}): Transactio
 
 function viewDatabase(world: World<Database>, window: Window): DatabaseView {
   const state = databaseState(world)
-  // A database that is down still has the rows on its disk.
-  const { store } = state ?? recover(world.durable('db'), world)
-  const history = state?.history ?? emptyHistory([])
+  const { store, history } = savedDatabase(world)
   const { config } = world
   const ids = world.ids('client')
   return {

@@ -13,6 +13,7 @@ import type { Database } from '../../types.ts'
 import type { NodeView, RingView } from '../view-types.ts'
 import { anomalyIn, viewGraph } from './graph-view.ts'
 import { replayAt, sentPlan } from './observe-levels.ts'
+import { savedDatabase } from './saved.ts'
 import { databaseState, sessionState } from './states.ts'
 
 /** A longer run would take too long to replay after each transaction. The panel *Levels* still does. */
@@ -24,7 +25,7 @@ const replays = new WeakMap<History, ReturnType<typeof graphsAtLevels>>()
 
 export function viewRing(world: World<Database>): RingView {
   const state = databaseState(world)
-  const history = state?.history ?? NOTHING
+  const history = state === null ? NOTHING : savedDatabase(world).history
   const nodes = nodesOf(world, history)
   const graph = viewGraph(only(history, nodes), world.config.method)
   const isOver = history.overlap && nodes.every((node) => node.state !== 'running')

@@ -1,4 +1,4 @@
-import { type ProcessId, SECOND, type World } from '../../../../kit/index.ts'
+import { diskLies, type ProcessId, SECOND, type World } from '../../../../kit/index.ts'
 import { MEASURED } from '../../protocol/shop/bar.ts'
 import { initialBooks } from '../../protocol/shop/books.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
@@ -21,31 +21,51 @@ export const serviceOf = (world: World<Shop>, id: ProcessId): ServiceState | nul
 export const customerOf = (world: World<Shop>, id: ProcessId): CustomerState | null => find(world, id, 'customer')
 export const baristaOf = (world: World<Shop>, id: ProcessId) => find(world, id, 'barista')
 
-/** A service's books, read from its disk while it is down. With an empty disk, it has those of the start. */
+/** What a process has synced. A disk that lies keeps nothing, so a running process's memory stands for it. */
+function syncedBy(world: World<Shop>, id: ProcessId): Shop['durable'] | null {
+  const state = diskLies(world, id) ? world.state(id) : null
+  if (state?.kind === 'service') return state.books
+  return state?.kind === 'desk' ? { kind: 'desk', tickets: state.tickets } : world.durable(id)
+}
+
+/** A service's books on disk. Only those count, because a crash takes back the rest. An empty disk has those of the start. */
 export function booksOf(world: World<Shop>, id: ProcessId): Books | null {
   if (!world.has(id) || !SERVICES.some((service) => service === id)) return null
-  const disk = world.durable(id)
-  return (
-    serviceOf(world, id)?.books ?? (disk?.kind === 'service' ? disk : initialBooks({ self: id, config: world.config }))
-  )
+  const disk = syncedBy(world, id)
+  return disk?.kind === 'service' ? disk : initialBooks({ self: id, config: world.config })
 }
+
+/** A service's books with the writes that are not synced yet. */
+export const booksInMemory = (world: World<Shop>, id: ProcessId): Books | null =>
+  serviceOf(world, id)?.books ?? booksOf(world, id)
 
 export const rowOf = (world: World<Shop>, id: ProcessId, row: string): number => booksOf(world, id)?.rows[row] ?? 0
 
 /** The orders for which a participant has voted yes and has no decision. */
-export const preparedAt = (world: World<Shop>, id: ProcessId): readonly string[] =>
-  Object.keys(booksOf(world, id)?.prepared ?? {})
+export const preparedAt = (world: World<Shop>, id: ProcessId, read = booksOf): readonly string[] =>
+  Object.keys(read(world, id)?.prepared ?? {})
 
 /** An order for which all four participants are prepared, or null. */
-export function preparedByAll(world: World<Shop>): string | null {
-  const [first = [], ...others] = SERVICES.map((id) => preparedAt(world, id))
+export function preparedByAll(world: World<Shop>, read = booksOf): string | null {
+  const [first = [], ...others] = SERVICES.map((id) => preparedAt(world, id, read))
   return first.find((order) => others.every((orders) => orders.includes(order))) ?? null
 }
 
-/** The desk's open orders; those on its disk while it is down. */
+/**
+ * The desk's open orders, without what it is still writing to its log. A saga is at its last logged step, and two-phase
+ * commit is still at the vote until its commit is logged.
+ */
 export function openTickets(world: World<Shop>): readonly Ticket[] {
-  const disk = world.durable('desk')
-  return Object.values(deskOf(world)?.tickets ?? (disk?.kind === 'desk' ? disk.tickets : {}))
+  const disk = syncedBy(world, 'desk')
+  const logged = disk?.kind === 'desk' ? disk.tickets : {}
+  const known = deskOf(world)?.tickets ?? logged
+  if (world.config.commit === 'saga')
+    return Object.values(logged).map((ticket) => ({ ...ticket, silent: (known[ticket.order] ?? ticket).silent }))
+  return Object.values(known).map((ticket) =>
+    ticket.course === 'committed' && logged[ticket.order] === undefined
+      ? { ...ticket, course: 'voting', heard: SERVICES }
+      : ticket,
+  )
 }
 
 /** Drinks per second, over the last few; null until there are enough. */

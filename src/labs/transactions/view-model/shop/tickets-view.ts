@@ -9,7 +9,11 @@ import type { CellView, TicketView } from './view-types.ts'
 
 /** Ended orders, then open ones. After a crash of the coordinator, some are known only to the participants. */
 export function ticketsOf(world: World<Shop>): readonly TicketView[] {
-  const known = [...(deskOf(world)?.past ?? []), ...openTickets(world)]
+  const open = openTickets(world)
+  const past = deskOf(world)?.past ?? []
+  // A saga is open until the log has its end.
+  const isLogged = ({ order }: Ticket) => world.config.commit !== 'saga' || !open.some((one) => one.order === order)
+  const known = [...past.filter((ticket) => isLogged(ticket)), ...open]
   if (world.config.commit === 'saga') return known.map((ticket) => viewSaga(world, ticket))
   const atServices = SERVICES.flatMap((id) => [
     ...(booksOf(world, id)?.ended.recent ?? []).map(([order]) => order),
@@ -67,6 +71,7 @@ function viewSaga(world: World<Shop>, ticket: Ticket): TicketView {
       second: isUndone ? 'undone' : i === due ? 'due' : 'none',
       failures: failuresAt(world, service, order, first === 'failed'),
       isWasted: ticket.wasted || answer === 'poured',
+      isSaving: false,
     }
   })
   const ending = why === null ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
@@ -101,7 +106,8 @@ function viewTwoPhase(world: World<Shop>, order: string, ticket: Ticket | undefi
   const cells = servicesOf(world).map((service) => twoPhaseCell(world, service, order, ticket))
   const isCommitted = ticket?.course === 'committed' || cells.some(({ second }) => second === 'committed')
   const isHeld =
-    cells.some(({ second }) => second === 'due') || SERVICES.some((id) => taskAt(world, id, order) !== undefined)
+    cells.some(({ second, isSaving }) => second === 'due' || isSaving) ||
+    SERVICES.some((id) => taskAt(world, id, order) !== undefined)
   const ending = isCommitted ? (isWrittenOff(world, order) ? 'writtenOff' : 'done') : 'failed'
   const state =
     ticket === undefined ? (isHeld ? 'lost' : ending) : ticket.course === 'ended' && !isHeld ? ending : 'open'
@@ -133,22 +139,28 @@ function twoPhaseCell(world: World<Shop>, service: Service, order: string, ticke
   const books = booksOf(world, service)
   const end = books === null ? undefined : lookUp(books.ended, order)
   const isPrepared = preparedAt(world, service).includes(order)
-  const hasVoted =
-    isPrepared || end === 'committed' || serviceOf(world, service)?.votes.some((vote) => vote.order === order) === true
+  const self = serviceOf(world, service)
+  const wasPrepared = end === 'committed' || (end === 'aborted' && self?.votes.some((vote) => vote.order === order))
+  const isSaving =
+    self !== null &&
+    (lookUp(self.books.ended, order) !== end || (self.books.prepared[order] !== undefined) !== isPrepared)
   const isRefused = ticket?.steps[STEP_OF[service]] === 'refused'
   const work = taskAt(world, service, order)?.state ?? 'open'
   const votesNo = ticket?.why === `${service} votes no` || (end === 'aborted' && isVotingNo(world, service, order))
   return {
     service,
-    first: hasVoted || work === 'prepared' ? 'done' : isRefused || votesNo ? 'failed' : work,
+    first: isPrepared || wasPrepared ? 'done' : isRefused || votesNo ? 'failed' : work === 'prepared' ? 'ready' : work,
     second: end === undefined ? (isPrepared ? 'due' : 'none') : end === 'committed' ? 'committed' : 'undone',
     failures: failuresAt(world, service, order, isRefused),
     isWasted: false,
+    isSaving,
   }
 }
 
 function blockedSince(world: World<Shop>, order: string): Micros | null {
-  const waiting = SERVICES.filter((id) => taskAt(world, id, order)?.state === 'prepared')
+  const waiting = SERVICES.filter(
+    (id) => taskAt(world, id, order)?.state === 'prepared' && preparedAt(world, id).includes(order),
+  )
   const isOverdue = world.status('desk') === 'down' || waiting.some((id) => (taskAt(world, id, order)?.asks ?? 0) > 0)
   const times = waiting.flatMap((id) => serviceOf(world, id)?.votes.find((vote) => vote.order === order)?.at ?? [])
   return isOverdue && times.length > 0 ? Math.max(...times) : null

@@ -91,6 +91,8 @@ export interface CellView {
   readonly failures: number
   /** The drink was made in vain. */
   readonly isWasted: boolean
+  /** In two-phase commit, its vote or the decision is not on its disk yet. */
+  readonly isSaving: boolean
 }
 
 export interface ServiceView {

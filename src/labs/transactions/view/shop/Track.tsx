@@ -13,7 +13,7 @@ import { between, SagaRoad } from './Roads.tsx'
 import { Blackboard, Slip } from './Votes.tsx'
 import { firstLabel, secondLabel, ticketText } from './words.ts'
 
-const NO_ORDER = { first: 'open', second: 'none', failures: 0, isWasted: false } as const
+const NO_ORDER = { first: 'open', second: 'none', failures: 0, isWasted: false, isSaving: false } as const
 
 /** The progress of one order in each service. */
 export function Track({ shop, ticket: full, layout }: PartProps) {

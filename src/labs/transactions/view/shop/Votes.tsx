@@ -23,6 +23,7 @@ function stateOf(cell: CellView, ticket: TicketView | undefined, isDown: boolean
   if (second === 'undone') return { text: 'Aborted', tone: 'grey', sign: 'undo' }
   if (second === 'due')
     return ticket?.blockedSince == null ? { text: 'Prepared', tone: 'violet' } : { text: 'Blocked', tone: 'warn' }
+  if (cell.isSaving) return { text: 'Saving', tone: 'tx-chalk', isDashed: true }
   if (first === 'ready') return { text: 'Pending', tone: 'tx-chalk', isDashed: true }
   const text = firstLabel(cell, { state: 'open' }, false).replace('|', ' ')
   return first === 'open' || first === 'waits' ? { text } : { text, tone: 'tx-chalk', isDashed: true }

@@ -22,10 +22,11 @@ const DECISIONS = { none: '', due: 'Awaiting|decision', committed: 'Committed', 
 const failed = (times: number): string => (times === 1 ? 'First try|failed' : `${times} tries|failed`)
 
 export function firstLabel(
-  { service, first, failures, isWasted }: CellView,
+  { service, first, failures, isWasted, isSaving }: CellView,
   { state }: Pick<TicketView, 'state'>,
   isSaga: boolean,
 ): string {
+  if (isSaving && first !== 'done') return 'Saving'
   if (failures > 0 && first !== 'done' && first !== 'ready') return failed(failures)
   if (!isSaga) return first === 'failed' ? 'Voted|no' : VOTES[first]
   if (first === 'silent') return 'No|answer'

@@ -1,9 +1,10 @@
-import type { Env, ProcessId } from '../../../../../kit/index.ts'
+import type { Env, ProcessId, WriteId } from '../../../../../kit/index.ts'
 import { answerOf, type Record } from './rules.ts'
 import { SERVICES } from '../config.ts'
 import type { DeskState, Ticket } from '../state.ts'
 import { SERVICE_OF, type Step } from '../steps.ts'
-import { close, currentStep, storeTicket, stamped, sendToServices, workOf } from '../tickets.ts'
+import { close, currentStep, save, storeTicket, stamped, sendToServices, workOf } from '../tickets.ts'
+import { since3 } from '../../../legacy/versions.ts'
 import type { Shop } from '../../../types.ts'
 
 /* The desk as coordinator of two-phase commit: it requests the work, collects the votes and announces the decision. */
@@ -61,9 +62,21 @@ function commit(self: DeskState, ticket: Ticket, env: Env<Shop>): void {
   env.cancelTimer(`votes ${ticket.order}`)
   const { decideBeforeDisk } = env.config.mistakes
   env.trace?.('vote.commit', true, { order: ticket.order, isLogged: !decideBeforeDisk })
-  storeTicket(self, { ...ticket, course: 'committed', heard: [] }, env)
-  env.note({ type: 'decided', order: ticket.order, commit: true, why: null })
-  announce(ticket.order, env, decideBeforeDisk)
+  const { order } = ticket
+  self.tickets = { ...self.tickets, [order]: { ...ticket, course: 'committed', heard: [] } }
+  const write = save(self, env)
+  if (decideBeforeDisk || !since3.waitsForDisk(env)) noteCommit(order, env)
+  else self.unsynced = [...self.unsynced, { write, order }]
+  announce(order, env, decideBeforeDisk)
+}
+
+const noteCommit = (order: string, env: Env<Shop>): void =>
+  env.note({ type: 'decided', order, commit: true, why: null })
+
+/** An order is committed at the moment when the log has its decision. */
+export function onSynced(self: DeskState, synced: WriteId, env: Env<Shop>): void {
+  for (const { write, order } of self.unsynced) if (write <= synced) noteCommit(order, env)
+  self.unsynced = self.unsynced.filter(({ write }) => write > synced)
 }
 
 export function onVotesOverdue(self: DeskState, ticket: Ticket, env: Env<Shop>): void {
