@@ -8,7 +8,7 @@ import type { ReplicaState } from '../protocol/pbft/state.ts'
 import { votersFor } from '../protocol/pbft/votes.ts'
 import type { Generals } from '../types.ts'
 import { commonView } from './participants.ts'
-import { serverState, storedBy } from './server-state.ts'
+import { diskOf, isSaving, serverState, storedBy } from './server-state.ts'
 import type { CellView, GeneralsView, LogView } from './view-types.ts'
 
 /** The window's `last` is the highest number that is shown. */
@@ -57,7 +57,9 @@ function viewLog(world: World<Generals>, last: number | undefined, past?: Pick<S
     ),
     numbers: Array.from({ length: NUMBERS }, (_, i) => {
       const number = to - NUMBERS + 1 + i
-      const cells = all.map((id) => viewCell(replicas.find((one) => one.id === id)?.state, number))
+      const cells = all.map((id) =>
+        withoutUnsynced(world, id, number, viewCell(replicas.find((one) => one.id === id)?.state, number)),
+      )
       return { number, cells }
     }),
   }
@@ -101,7 +103,8 @@ function viewsOf(
   }
   const held = replicas.find(({ id }) => id === primary)?.state.viewChanges.values() ?? []
   const received = [...held].filter((change) => change.view === next).length
-  return { view, viewChange: { view: next, primary, voters: votersOf(next), received } }
+  const voters = votersOf(next).filter((id) => !isSaving(world, id) || diskOf(world, id)?.view === next)
+  return { view, viewChange: { view: next, primary, voters, received } }
 }
 
 function reportsOf(replicas: readonly ReplicaState[], all: readonly ProcessId[]): LogView['reports'] {
@@ -133,5 +136,31 @@ function viewCell(state: ReplicaState | undefined, number: number): CellView {
       executed.flatMap((one) => (one.number === number ? [{ from, digest: one.digest }] : [])),
     ),
     votes: (state.votes.get(number) ?? []).filter((vote) => vote.view === view && vote.type !== 'Checkpoint'),
+  }
+}
+
+/** A replica's own vote counts once it is on disk, and so does “prepared”. Until then, a crash takes them back. */
+function withoutUnsynced(world: World<Generals>, id: ProcessId, number: number, cell: CellView): CellView {
+  if (!isSaving(world, id) || cell.digest === '') return cell
+  const disk = diskOf(world, id)
+  if (number <= (disk?.executed ?? 0)) return cell
+  const slot = disk && slotAt(disk, number)
+  const isLogged = {
+    Prepare: slot?.view === cell.view && slot.digest === cell.digest,
+    Commit: slot?.certificate?.view === cell.view,
+    Checkpoint: true,
+  }
+  const unsynced = cell.votes.filter(
+    ({ type, digest, by }) => !isLogged[type] && digest === cell.digest && by.includes(id),
+  )
+  const own = (type: 'Prepare' | 'Commit') => Number(unsynced.some((vote) => vote.type === type))
+  return {
+    ...cell,
+    state: cell.state === 'prepared' && !isLogged.Commit ? 'proposed' : cell.state,
+    prepares: cell.prepares - own('Prepare'),
+    commits: cell.commits - own('Commit'),
+    votes: cell.votes.map((vote) =>
+      unsynced.includes(vote) ? { ...vote, by: vote.by.filter((one) => one !== id) } : vote,
+    ),
   }
 }

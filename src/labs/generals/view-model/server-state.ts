@@ -1,4 +1,4 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { diskLies, type ProcessId, type World } from '../../../kit/index.ts'
 import type { Stored } from '../protocol/pbft/state.ts'
 import type { Generals, ServerState } from '../types.ts'
 
@@ -11,7 +11,14 @@ export function serverState(world: World<Generals>, id: ProcessId): ServerState 
 /** A replica's stored state, read from its disk while it is down. */
 export function storedBy(world: World<Generals>, id: ProcessId): Stored | null {
   const state = serverState(world, id)
-  if (state?.kind === 'replica') return state.stored
+  return state?.kind === 'replica' ? state.stored : diskOf(world, id)
+}
+
+/** Whether a replica has a write that it has not synced. A disk that lies never shows its writes, so it is left out. */
+export const isSaving = (world: World<Generals>, id: ProcessId): boolean =>
+  world.unsynced(id) > 0 && !diskLies(world, id)
+
+export function diskOf(world: World<Generals>, id: ProcessId): Stored | null {
   const stored = world.durable(id)
   return stored?.kind === 'replica' ? stored : null
 }

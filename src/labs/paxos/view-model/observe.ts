@@ -10,7 +10,7 @@ import { atSlot, type Attempt } from '../protocol/state.ts'
 import { hueOf, NO_OP, valueText } from '../protocol/value.ts'
 import type { Paxos } from '../types.ts'
 import { ballotsOf, chosenValue, spreadValue, viewValue } from './board.ts'
-import { currentLeader, diskOf, logState, registersOf, serverState, valueState } from './servers.ts'
+import { currentLeader, diskOf, logState, registersOf, serverState, syncedBy, valueState } from './servers.ts'
 import type { ClientView, KeyView, LogView, PaxosView, ServerView, SlotView } from './view-types.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import { tracedChoice } from '../checks/monitors/index.ts'
@@ -78,6 +78,7 @@ function viewServer(world: World<Paxos>, id: ProcessId): ServerView {
   const value = valueState(world, id)
   const log = logState(world, id)
   const disk = diskOf(world, id)
+  const synced = syncedBy(world, id)
   const attempt = serverState(world, id)?.attempt ?? null
   const promised = disk?.promised ?? NO_BALLOT
   const vote = disk?.votes.at(0)
@@ -87,7 +88,8 @@ function viewServer(world: World<Paxos>, id: ProcessId): ServerView {
     status: world.status(id),
     role: log?.role ?? 'follower',
     promised: viewBallot(promised),
-    acceptor: { promised: (value ?? disk)?.promised ?? NO_BALLOT, vote: (value ?? disk)?.votes.at(0) ?? null },
+    acceptor: { promised: synced?.promised ?? NO_BALLOT, vote: synced?.votes.at(0) ?? null },
+    isSaving: world.unsynced(id) > 0,
     lastRequest: value === null ? null : world.decision(id),
     isAcceptor: acceptorsAmong([id], world.config).includes(id),
     attempt: attempt && {

@@ -1,4 +1,4 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { diskLies, type ProcessId, type World } from '../../../kit/index.ts'
 import { NO_BALLOT } from '../protocol/ballot.ts'
 import type { Registers } from '../protocol/keys/state.ts'
 import type { LogState, Stable, ValueState } from '../protocol/state.ts'
@@ -25,6 +25,10 @@ export function diskOf(world: World<Paxos>, id: ProcessId): Stable | null {
   const disk = world.has(id) ? world.durable(id) : null
   return disk !== null && 'votes' in disk ? disk : null
 }
+
+/** The promise and the votes that a server has synced, even if its disk only pretends so. */
+export const syncedBy = (world: World<Paxos>, id: ProcessId): Stable | null =>
+  (world.has(id) && diskLies(world, id) ? serverState(world, id) : null) ?? diskOf(world, id)
 
 export function registersOf(world: World<Paxos>, id: ProcessId): Registers {
   const disk = world.has(id) ? world.durable(id) : null

@@ -68,6 +68,8 @@ export interface ServerView {
   /** False for a server of a given state that only proposes. */
   isAcceptor: boolean
   lastRequest: Comparison | null
+  /** Whether its last promise or vote is still on its way to the disk. */
+  isSaving: boolean
   /** Its current ballot, with the promises or votes that it has and needs. */
   attempt: {
     ballot: string

@@ -1,4 +1,4 @@
-import { type ProcessId, type World } from '../../../kit/index.ts'
+import { diskLies, type ProcessId, type World } from '../../../kit/index.ts'
 import { missedBy } from '../narration/story.ts'
 import { answerText, changeBrief, changeText, operationText, resultText } from '../narration/words.ts'
 import { type ClientState, lockOf } from '../protocol/client/state.ts'
@@ -38,7 +38,8 @@ export function observe(world: World<Zoo>): ZooView {
 function viewServer(world: World<Zoo>, id: ProcessId, votes: boolean, reaches: readonly ProcessId[]): ServerView {
   const self = serverState(world, id)
   const durable = world.durable(id)
-  const disk = self ?? (durable?.kind === 'server' ? durable : null)
+  // The log and the epochs are drawn once they are synced, even if the disk only pretends so.
+  const disk = (diskLies(world, id) ? self : null) ?? (durable?.kind === 'server' ? durable : null)
   const role = self?.role
   const first = Math.max(disk?.log.first ?? 0, (disk?.log.length ?? 0) - ENTRIES_SHOWN)
   return {

@@ -15,7 +15,7 @@ import { acceptQuorum, prepareQuorum } from '../../protocol/quorum.ts'
 import { atSlot } from '../../protocol/state.ts'
 import { hueOf, valueText } from '../../protocol/value.ts'
 import type { Paxos } from '../../types.ts'
-import { serverState } from '../../view-model/servers.ts'
+import { serverState, syncedBy } from '../../view-model/servers.ts'
 
 type Phase = 'Prepare' | 'Promise' | 'Accept' | 'Accepted'
 
@@ -26,7 +26,8 @@ const votesIn =
   (slot: Slot) =>
   (world: World<Paxos>, id: ProcessId): Holding | null => {
     const state = serverState(world, id)
-    const vote = state && atSlot(state.votes, slot)
+    const synced = state && syncedBy(world, id)
+    const vote = synced && atSlot(synced.votes, slot)
     const where = state?.kind === 'log' ? `slot ${slot}: ` : 'voted '
     if (vote) return { label: `${where}${valueText(vote.value)}`, hue: hueOf(vote.value.id), kind: 'holds' }
     return state?.kind === 'log' ? { label: `${where}empty`, hue: null, kind: 'lacks' } : null
@@ -160,7 +161,7 @@ function drawBeaten(
   const isBefore = ({ to, arrival }: Trip<Paxos>) => to === news.from && arrival < news.sent.seq
   sketch.ask(`Why does ${who(proposer)}’s ballot ${low} fail?`)
   sketch.bars((world, id) => {
-    const promised = serverState(world, id)?.promised ?? NO_BALLOT
+    const promised = (serverState(world, id) && syncedBy(world, id))?.promised ?? NO_BALLOT
     const hue = promised === note.by ? hueOf(rival.note.value ?? '') : null
     return promised === NO_BALLOT ? null : { label: `promised ${ballotText(promised)}`, hue, kind: 'holds' }
   })

@@ -153,10 +153,10 @@ function rowOf(props: LabProps<PaxosView>, server: ServerView, place: number): T
   }
 }
 
-function requestOf({ status, lastRequest }: ServerView, place: number): Cell {
+function requestOf({ status, lastRequest, isSaving }: ServerView, place: number): Cell {
   if (status === 'down') return { text: 'crashed', color: 'var(--bad)' }
   if (!lastRequest || ownerIn(ballotText(lastRequest.ballot)) === place) return {}
-  const { request, verdict } = comparisonWords(lastRequest)
+  const { request, verdict } = comparisonWords(lastRequest, isSaving)
   return { text: verdict, note: request, color: lastRequest.isRefused ? 'var(--bad)' : undefined }
 }
 

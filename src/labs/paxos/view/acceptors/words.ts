@@ -29,11 +29,12 @@ export function messageWords(message: Message, from: string): string[] {
   }
 }
 
-export function comparisonWords({ ballot, value, promised, isRefused }: Comparison) {
+export function comparisonWords({ ballot, value, promised, isRefused }: Comparison, isSaving: boolean) {
   const theirs = ballotText(ballot)
   const mine = ballotText(promised)
   const sign = ballot < promised ? '<' : ballot > promised ? '>' : '='
-  const result = isRefused ? '✕ refused' : value === null ? '✓ promised' : '✓ accepted'
+  const agreed = isSaving ? 'saving…' : value === null ? '✓ promised' : '✓ accepted'
+  const result = isRefused ? '✕ refused' : agreed
   const brief = `${theirs} ${sign} ${mine} ${result}`
   return {
     request: value === null ? `Prepare ${theirs}` : `Accept ${proposalText({ ballot, value })}`,
