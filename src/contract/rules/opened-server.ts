@@ -14,6 +14,8 @@ export interface ServerChoice {
 export interface OpenedServer {
   readonly choice: ServerChoice
   readonly variables: readonly Variable[]
+  /** Whether its last change to the variables on disk is not synced yet. */
+  readonly isSaving: boolean
   readonly procedures: readonly ListedProcedure[]
   /** Its latest decision that fits the choice. */
   readonly latest: Decision | null

@@ -49,7 +49,8 @@ export class ServerOpener {
       const { latest, notable } = this.#follow(book, choice, JSON.stringify([choice, generation, commandCount]))
       const tested = new Set([latest, notable[0]].flatMap((one) => one?.tests.map(({ rule }) => rule) ?? []))
       const procedures = listProcedures(book, world.configOf(choice.server), [{ id: choice.server, role }], tested)
-      return { choice, variables: book.variables(world, choice.server), procedures, latest, notable }
+      const isSaving = world.unsynced(choice.server) > 0
+      return { choice, variables: book.variables(world, choice.server), isSaving, procedures, latest, notable }
     })
   }
 

@@ -27,7 +27,7 @@ export function Explorer({ opened }: { opened: OpenedServer }) {
   const onChoose = (rule: string) => show(goToRule(choice.server, rule))
   const isTraced = procedures.length > 0
   const isReading = tab === 'algorithm'
-  const values = <Variables variables={variables} changes={decision?.changes ?? []} />
+  const values = <Variables variables={variables} isSaving={opened.isSaving} changes={decision?.changes ?? []} />
   return (
     <div ref={body} className="open-server-body">
       <Header

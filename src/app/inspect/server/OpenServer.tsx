@@ -47,7 +47,11 @@ function Exhibit({ opened }: { opened: OpenedServer }) {
       <div className="open-server-head">
         <h2>Rules of {who(opened.choice.server)}</h2>
       </div>
-      <Variables variables={relevantVariables(opened, decision)} changes={decision?.changes ?? []} />
+      <Variables
+        isSaving={opened.isSaving}
+        variables={relevantVariables(opened, decision)}
+        changes={decision?.changes ?? []}
+      />
       <DecisionView opened={opened} decision={decision} />
     </div>
   )

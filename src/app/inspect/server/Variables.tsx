@@ -1,15 +1,22 @@
 import type { Change } from '../../../contract/rules/decision.ts'
 import type { Variable } from '../../../contract/rules/rulebook.ts'
 
-const PLACES = [
+const PLACES: readonly { kept: Variable['kept']; title: string; hint: string }[] = [
   { kept: 'disk', title: 'On disk', hint: 'Survives a crash' },
   { kept: 'memory', title: 'In memory', hint: 'Lost in a crash' },
-] as const
+]
+const SAVING = { kept: 'disk', title: 'Saving…', hint: 'A crash now loses the last change' } as const
+
+interface VariablesProps {
+  variables: readonly Variable[]
+  changes: readonly Change[]
+  isSaving: boolean
+}
 
 /** A server's variables by where they are kept. Those that the shown decision changed also have their old value. */
-export function Variables({ variables, changes }: { variables: readonly Variable[]; changes: readonly Change[] }) {
+export function Variables({ variables, changes, isSaving }: VariablesProps) {
   const changeOf = ({ name, value }: Variable) => changes.find((one) => one.name === name && one.after === value)
-  return PLACES.map(({ kept, title, hint }) => {
+  return (isSaving ? [SAVING, ...PLACES.slice(1)] : PLACES).map(({ kept, title, hint }) => {
     const here = variables.filter((variable) => variable.kept === kept)
     if (here.length === 0) return null
     return (
