@@ -48,6 +48,6 @@ describe('a run of version 2', () => {
       until: '3s',
     }
     const reports = await Promise.all([2, 3].map(async (rules) => await runScenario({ ...scenario, rules })))
-    expect(reports.map(({ passed }) => passed)).toEqual([false, true])
+    expect(reports.map(({ outcome }) => outcome)).toEqual(['failed', 'passed'])
   })
 })
