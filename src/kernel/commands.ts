@@ -71,13 +71,13 @@ function perform<T extends LabTypes>(
 ): string | null {
   switch (command.type) {
     case 'crash':
-      return lifecycle(core, env, command.keepsWrites === true ? 'kill' : 'crash', command.process, cause)
+      return lifecycle(core, env, command.keepsWrites === true ? 'kill' : 'crash', command.process, cause, world)
     case 'restart':
     case 'pause':
     case 'resume':
     case 'stall':
     case 'wipe':
-      return lifecycle(core, env, command.type, command.process, cause)
+      return lifecycle(core, env, command.type, command.process, cause, world)
     case 'slow':
       return adjust(core, command.process, cause, command, (m) => {
         m.slowness = command.factor
@@ -115,7 +115,7 @@ function perform<T extends LabTypes>(
       return join(core, env, command, cause, world)
     case 'configure':
       return command.restart === true
-        ? reinstall(core, env, command, cause)
+        ? reinstall(core, env, command, cause, world)
         : (configure(core, command.config, command.process, cause) ?? fireDue(core, env, cause))
     case 'workload':
       setWorkload(core, command.workload)
@@ -207,7 +207,7 @@ function join<T extends LabTypes>(
   const machine = core.addMachine(site === undefined ? process : { ...process, site })
   if (neighbour !== undefined) joinSite(core, machine, neighbour, cause)
   if (admission.cuts.length > 0) cutOrMend(core, 'cut', admission.cuts, cause)
-  start(core, env, machine, cause)
+  start(core, env, machine, cause, world)
   return null
 }
 
@@ -369,12 +369,13 @@ function reinstall<T extends LabTypes>(
   env: KernelEnv<T>,
   { config, process }: Extract<Command<T>, { type: 'configure' }>,
   cause: number,
+  world: World<T>,
 ): string | null {
   if (process === undefined) return 'a restart needs a process'
   const why = configure(core, config, process, cause)
   if (why !== null) return why
-  if (core.find(process)?.status !== 'down') lifecycle(core, env, 'kill', process, cause)
-  return lifecycle(core, env, 'restart', process, cause)
+  if (core.find(process)?.status !== 'down') lifecycle(core, env, 'kill', process, cause, world)
+  return lifecycle(core, env, 'restart', process, cause, world)
 }
 
 function configure<T extends LabTypes>(

@@ -249,7 +249,7 @@ export abstract class Execution<T extends LabTypes> implements World<T> {
     const core = this.core
     this.listen()
     for (const setup of this.setup.processes) setDistances(core, core.addMachine(setup).index)
-    for (const machine of core.machines) start(core, this.env, machine, 0)
+    for (const machine of core.machines) start(core, this.env, machine, 0, this)
     if (this.setup.workload) setWorkload(core, this.setup.workload)
     this.tell()
   }

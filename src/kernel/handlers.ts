@@ -21,7 +21,7 @@ import { omissions } from './omission.ts'
 import { hold, holdsFlight } from './network/tray.ts'
 import { mixString } from '../base/hash.ts'
 import type { Micros } from '../base/units.ts'
-import type { LabTypes, OperationId, WriteId } from './types.ts'
+import type { LabTypes, OperationId, WriteId, World } from './types.ts'
 import { beginOperation } from './operations.ts'
 
 /** Each function here runs one handler, and returns whether that counts as a step for the user. */
@@ -197,7 +197,13 @@ export function act<T extends LabTypes>(
 }
 
 /** Boots a process, for the first time or from what its disk kept. */
-export function start<T extends LabTypes>(core: Core<T>, env: KernelEnv<T>, m: Machine<T>, cause: number): void {
+export function start<T extends LabTypes>(
+  core: Core<T>,
+  env: KernelEnv<T>,
+  m: Machine<T>,
+  cause: number,
+  world: World<T>,
+): void {
   const restarted = m.life > 0
   m.life++
   m.status = 'up'
@@ -212,7 +218,8 @@ export function start<T extends LabTypes>(core: Core<T>, env: KernelEnv<T>, m: M
   const initial = restarted ? null : (m.process.initialDisk?.(env) ?? null)
   if (initial !== null) Object.assign(ownDisk(m), { kept: initial, written: initial })
   const { synced } = m.disk
-  m.state = m.process.start(m.disk.kept, env, restarted)
+  const flags = restarted ? m.process.flags?.(env, world) : undefined
+  m.state = m.process.start(m.disk.kept, env, restarted, flags)
   notifyInstantSyncs(env, m, synced)
 }
 

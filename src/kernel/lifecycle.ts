@@ -7,7 +7,7 @@ import { afterSync, start } from './handlers.ts'
 import { findTimer, type Machine, OFF } from './machine.ts'
 import { rememberLate } from './omission.ts'
 import { type LifecycleAction, lifecycleRefusal, unknownProcess } from './refusal.ts'
-import type { LabTypes, ProcessId } from './types.ts'
+import type { LabTypes, ProcessId, World } from './types.ts'
 
 /* The commands crash, restart, pause, stall, resume and wipe. */
 
@@ -18,6 +18,7 @@ export function lifecycle<T extends LabTypes>(
   what: LifecycleAction,
   id: ProcessId,
   cause: number,
+  world: World<T>,
 ): string | null {
   const found = core.find(id)
   if (found === null) return unknownProcess(id)
@@ -37,7 +38,7 @@ export function lifecycle<T extends LabTypes>(
       kill(core, m, { seq: cause, kind: 'command' })
       break
     case 'restart':
-      start(core, env, m, cause)
+      start(core, env, m, cause, world)
       break
     case 'pause':
       m.status = 'paused'

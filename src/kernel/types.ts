@@ -29,6 +29,8 @@ export interface LabTypes {
   rules?: object
   /** What the stage shows of a process's latest traced rules. See `Engine.decide`. */
   decision?: unknown
+  /** What an operator tells a process when restarting it. See `Process.flags`. */
+  flags?: unknown
 }
 
 /** The arguments of `env.trace`. A lab that declares no rules may report any. */
@@ -43,8 +45,10 @@ export type Traced<T extends LabTypes> = T['rules'] extends object
 export interface Process<T extends LabTypes, State = T['state']> {
   /** What its disk holds before the first boot. It survives a crash at any time, but not a wipe. */
   initialDisk?(env: Place<T> & Pick<Env<T>, 'founders'>): LabTypes['durable'] | null
+  /** The command-line flags with which an operator, who sees the whole cluster, restarts it. `start` gets them. */
+  flags?(env: Place<T> & Pick<Env<T>, 'founders'>, world: World<T>): T['flags']
   /** First boot (`durable` is `initialDisk`, or null), and after each crash. */
-  start(durable: T['durable'] | null, env: Env<T>, restarted?: boolean): State
+  start(durable: T['durable'] | null, env: Env<T>, restarted?: boolean, flags?: T['flags']): State
   receive(self: State, from: ProcessId, message: T['message'], env: Env<T>): void
   expire(self: State, timer: T['timer'], env: Env<T>): void
   /** Called when `write` and all earlier writes are synced. */
