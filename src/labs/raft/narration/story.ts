@@ -86,7 +86,7 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
       return withOutcome(tooFewText(world, 'a leader needs') ?? splitVoteText(world, id, note.term), text, [id])
     }
     case 'voted': {
-      const text = `${who(id)} votes for ${who(note.candidate)} in term ${note.term}`
+      const text = `${who(id)} decides to vote for ${who(note.candidate)} in term ${note.term}`
       return withOutcome(splitVoteText(world, id, note.term), text, [id, note.candidate])
     }
     case 'forcedCluster':

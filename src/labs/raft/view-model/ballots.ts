@@ -30,9 +30,15 @@ export function votersOf(server: ServerView, { servers }: RaftView, world: World
   }
 }
 
-/** Its votes in its term, also those that came after it had won. */
+/** Its vote in its term, once that is on disk. Until then a crash takes it back. A lying disk is taken at its word. */
+export const savedVoteOf = ({ term, votedFor, disk }: ServerView): ProcessId | null =>
+  disk.unsynced === 0 || (disk.term === term && disk.votedFor === votedFor) ? votedFor : null
+
+export const isSavingVote = (server: ServerView): boolean => savedVoteOf(server) !== server.votedFor
+
+/** Its saved votes in its term, also those that came after it had won. */
 export const votesCastFor = ({ id, term, wonWith }: ServerView, all: readonly ServerView[]): number =>
-  Math.max(wonWith, all.filter((one) => one.term === term && one.votedFor === id).length)
+  Math.max(wonWith, all.filter((one) => one.term === term && savedVoteOf(one) === id).length)
 
 /** A follower's vote, until it knows that an entry of its term is committed. With `lasts`, until that term's first command. */
 export function voteOf({ role, term, votedFor, recent, lastTerm }: ServerView, lasts: boolean): ProcessId | null {

@@ -192,7 +192,7 @@ function entriesOf(world: World<Raft>, id: ProcessId, hueOf: Shown['hueOf']) {
   const state = serverState(world, id)
   const kept = world.durable(id)
   const log = logOf(world, id)
-  const synced = state === null || kept === null ? lastIndex(log) : log.sharedPrefix(kept.log)
+  const synced = state === null ? lastIndex(log) : log.sharedPrefix(kept?.log ?? NO_LOG)
   return (from: number, to: number): EntryView[] =>
     log.slice(from, to).map((entry) => {
       const { index, term } = entry

@@ -28,6 +28,8 @@ export function hasMajority(
 ): boolean {
   const reached = [...reachedBy(id, servers, world), ...also]
   const sets = [configuration?.voters ?? [], configuration?.outgoing ?? []]
+  // A newcomer knows no voters yet.
+  if (configuration?.voters.length === 0) return false
   return sets.every((set) => set.length === 0 || set.filter((one) => reached.includes(one)).length > set.length / 2)
 }
 
@@ -86,6 +88,10 @@ const SAME_ENTRY = ['index', 'term', 'text', 'client', 'serial'] as const
 
 export const holds = ({ recent, atFork }: ServerView, entry: EntryView): boolean =>
   [...recent, atFork].some((one) => SAME_ENTRY.every((field) => one?.[field] === entry[field]))
+
+/** Whether its entry at this index is still on its way to the disk, so that it does not count as a copy. */
+export const isSaving = ({ recent, disk }: ServerView, { index }: Pick<EntryView, 'index'>): boolean =>
+  disk.unsynced > 0 && recent.some((one) => one.index === index && !one.synced)
 
 /** Whether it has this entry neither in its log nor in its snapshot. */
 export const lacks = (server: ServerView, entry: EntryView): boolean =>

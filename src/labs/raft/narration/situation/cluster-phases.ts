@@ -1,5 +1,7 @@
 import { failedPhase, type Phase, type PhaseDraft, phase, plural, type ToldEvent, who } from '../../../../kit/index.ts'
+import { isVoter } from '../../protocol/membership/config-entry.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
+import { isSaving } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
@@ -17,7 +19,7 @@ export function tallyText(count: string, { configuration }: ServerView): string 
 /** The copies of an entry that a leader knows of. */
 export function copiesText(leader: ServerView, index: number): string {
   const { id, followers, configuration } = leader
-  const own = configuration?.voters.includes(id) || configuration?.outgoing.includes(id) ? 1 : 0
+  const own = configuration !== null && isVoter(configuration, id) && !isSaving(leader, { index }) ? 1 : 0
   const others = followers.filter(({ learner, matchIndex }) => !learner && matchIndex >= index)
   return tallyText(`${own + others.length} confirmed`, leader)
 }

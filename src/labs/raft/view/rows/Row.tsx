@@ -11,8 +11,9 @@ import {
   useShows,
   fitName,
 } from '../../../../ui/index.ts'
+import { savedVoteOf } from '../../view-model/ballots.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { holds } from '../../view-model/reach.ts'
+import { holds, isSaving } from '../../view-model/reach.ts'
 import { describeServer, faceOf } from '../describe.ts'
 import { dataOf, roleWords } from '../stage/RaftMark.tsx'
 import { Check, Ring } from './Check.tsx'
@@ -146,10 +147,10 @@ function Overlap({ server, view, box }: Pick<RowProps, 'server' | 'view'> & { bo
   const place = { y: box.y + box.height / 2, width: box.width / 2, size: Math.min(18, box.height - 10) }
   return (
     <>
-      {holds(server, entry) && (
+      {holds(server, entry) && !isSaving(server, entry) && (
         <Tag {...place} x={box.x + box.width * 0.25} text={`stored entry ${entry.index}`} color={hueColor(entry.hue)} />
       )}
-      {server.term === leader.term && server.votedFor === leader.id && (
+      {server.term === leader.term && savedVoteOf(server) === leader.id && (
         <Tag
           {...place}
           x={box.x + box.width * 0.75}

@@ -1,6 +1,7 @@
 import { plural, who, type WorldView } from '../../../../kit/index.ts'
 import { entriesText, plainText } from '../../narration/labels.ts'
 import { quorumCommitted } from '../../protocol/quorum.ts'
+import { isSavingVote } from '../../view-model/ballots.ts'
 import { factsOf } from '../../view-model/message-facts.ts'
 import { isCut } from '../../view-model/reach.ts'
 import type { DecidedView, RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -218,7 +219,8 @@ export function ofDeleted(
 
 const sign = (a: number, b: number): string => (a < b ? '<' : a > b ? '>' : '=')
 
-function ofVote({ votedFor, term }: ServerView, decided: Extract<DecidedView, { type: 'vote' }>): Remark {
+function ofVote(server: ServerView, decided: Extract<DecidedView, { type: 'vote' }>): Remark {
+  const { votedFor, term } = server
   const { why, lastTerm, lastIndex } = decided
   const { candidateId, lastLogTerm, lastLogIndex } = decided.message
   const logs =
@@ -231,6 +233,8 @@ function ofVote({ votedFor, term }: ServerView, decided: Extract<DecidedView, { 
     oldTerm: `I am in term ${term} already`,
     leaderCurrent: 'I hear a leader',
   }
+  if (why === null && isSavingVote(server))
+    return waiting([`Saves its vote for ${who(candidateId)}`, logs], `Saves its vote for ${who(candidateId)}`)
   return why === null
     ? good([`✓ Yes to ${who(candidateId)}`, logs], `✓ Yes: ${logs}`)
     : bad([`✕ No to ${who(candidateId)}`, reasons[why]], `✕ No: ${reasons[why]}`)

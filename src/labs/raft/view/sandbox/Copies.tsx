@@ -1,7 +1,7 @@
 import { Label } from '../../../../ui/index.ts'
 import { plainText } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
-import { holds } from '../../view-model/reach.ts'
+import { holds, isSaving } from '../../view-model/reach.ts'
 import { hasCommand } from '../describe.ts'
 import type { Grid } from './grid.ts'
 import type { SandboxLayout } from './layout.ts'
@@ -23,7 +23,9 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
   const entry = lost ?? old ?? recent.at(-1)
   const row = rows.find(({ index }) => index === entry?.index)
   if (entry === undefined || row === undefined) return null
-  const columns = servers.flatMap((one) => (holds(one, entry) ? (layout.spots.get(one.id)?.x ?? []) : []))
+  const columns = servers.flatMap((one) =>
+    holds(one, entry) && !isSaving(one, entry) ? (layout.spots.get(one.id)?.x ?? []) : [],
+  )
   const name = entry.kind === 'noop' ? `“term ${entry.term} begins”` : plainText(entry.text)
   const count = `${columns.length} of ${servers.length}`
   const [verdict, color] = lost

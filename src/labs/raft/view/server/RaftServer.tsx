@@ -1,5 +1,6 @@
 import { type Micros, type TimerView, who } from '../../../../kit/index.ts'
 import { Facts, type LabProps, ServerSelect } from '../../../../ui/index.ts'
+import { isSavingVote } from '../../view-model/ballots.ts'
 import type { AnswerView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { conditionOf, roundedTime, tallyOf } from '../describe.ts'
 import { Configuration } from './Configuration.tsx'
@@ -49,6 +50,7 @@ function sentenceOf(server: ServerView, view: RaftView): string {
     return `${who(id)} asks whether it could win term ${term + 1}: it has ${tallyOf(server)} pre-votes.`
   if (role === 'candidate') return `${who(id)} stands for term ${term}: it has ${tallyOf(server)} votes.`
   if (leaderId !== null) return `${who(id)} follows ${who(leaderId)} in term ${term}.`
+  if (isSavingVote(server)) return `${who(id)} saves its vote for ${who(votedFor)} in term ${term}.`
   return votedFor === null
     ? `${who(id)} knows of no leader in term ${term}.`
     : `${who(id)} voted for ${who(votedFor)} in term ${term} and knows of no leader yet.`
@@ -60,6 +62,7 @@ const TIMERS: Readonly<Record<string, string>> = {
   heartbeat: 'sends to all',
   transfer: 'takes the leadership back',
   join: 'asks to join again',
+  bootstrap: 'asks again whether it has run before',
 }
 
 type Fact = [name: string, text: string]

@@ -5,7 +5,7 @@ import type { RaftConfig } from '../../protocol/config.ts'
 import { isVoter } from '../../protocol/membership/config-entry.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
 import { votersOf, votesCastFor } from '../../view-model/ballots.ts'
-import { campaigns, hasMajority, lacks, reachedBy } from '../../view-model/reach.ts'
+import { campaigns, hasMajority, isSaving, lacks, reachedBy } from '../../view-model/reach.ts'
 import { hasCommand, votesOf } from '../describe.ts'
 
 /** Two lines of words below a log, each in ever shorter versions. */
@@ -157,7 +157,7 @@ function leaderNote(server: ServerView, { servers }: RaftView, world: WorldView)
       'confirm',
       isStuck ? ['still leader? No answer', 'still leader?', 'stuck'] : ['still leader?', 'asks'],
     )
-  const holdersOf = (entry: EntryView) => voters.filter((other) => !lacks(other, entry))
+  const holdersOf = (entry: EntryView) => voters.filter((other) => !lacks(other, entry) && !isSaving(other, entry))
   const counts = (world.config as RaftConfig).mistakes.commitEarlierTerms && !last.committed
   const old = counts ? recent.findLast((one) => one.committed && one.term < term && hasCommand(one.kind)) : undefined
   if (old !== undefined)

@@ -1,7 +1,7 @@
 import { who } from '../../../../kit/index.ts'
 import { hueColor } from '../../../../ui/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
-import { votesCastFor } from '../../view-model/ballots.ts'
+import { isSavingVote, votesCastFor } from '../../view-model/ballots.ts'
 import { campaigns } from '../../view-model/reach.ts'
 import { hasCommand } from '../describe.ts'
 
@@ -30,6 +30,8 @@ export const ballotSign: SignOf = (server, all) => {
   const { term, role, status, votedFor, hue } = server
   if (status !== 'up') return null
   const peers = all.filter((one) => one.term === term)
+  if (isSavingVote(server))
+    return { head: ['Saves its vote', 'Saving'], line: ['not on disk yet', 'to disk'], color: hueColor(hue) }
   if (role === 'leader' || campaigns(server)) {
     const votes = votesCastFor(server, all)
     const count = `${votes} of ${all.length}`

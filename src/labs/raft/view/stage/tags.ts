@@ -1,6 +1,6 @@
 import { type SuggestionContext, who, type WorldView } from '../../../../kit/index.ts'
 import { hueColor, type Remark } from '../../../../ui/index.ts'
-import { voteOf } from '../../view-model/ballots.ts'
+import { isSavingVote, voteOf } from '../../view-model/ballots.ts'
 import { clashIn, hasMajority, hasSlowDisk, votersIn } from '../../view-model/reach.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 
@@ -44,5 +44,6 @@ export function voteTag(server: ServerView, { servers }: RaftView, world: WorldV
   const name = candidate === server ? 'itself' : who(vote)
   const isLive = server.status === 'up' && candidate.status === 'up'
   const rank = !isLive ? 'detail' : hasMajority(candidate, servers, world) ? 'subject' : 'state'
+  if (isSavingVote(server)) return tag(rank, ['saves its vote', 'saving', '…'], hueColor(server.hue))
   return tag(rank, [`voted for ${name}`, `voted ${name}`, `for ${name}`, 'voted', '✓'], hueColor(server.hue))
 }
