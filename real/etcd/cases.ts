@@ -20,8 +20,8 @@ export interface Members extends Cluster {
   restart(members: readonly string[]): Promise<void>
   /** As SIGTERM does. */
   stop(member: string): Promise<void>
-  /** Restarts a member that is down with an empty disk. */
-  restartWiped(member: string): Promise<void>
+  /** Restarts members that are down with empty disks, all at once. */
+  restartWiped(members: readonly string[]): Promise<void>
   /** From now on each sync takes this long. */
   slowDisk(member: string, time: number): Promise<void>
   cut(site: Site, from: readonly Site[]): Promise<void>
@@ -248,13 +248,35 @@ const memberWiped: Play = async (cluster, { outcome }) => {
   await cluster.write('Frankfurt', 'x', '1')
   await cluster.wait(1000)
   await cluster.kill(['n3'])
-  await cluster.restartWiped('n3')
+  await cluster.restartWiped(['n3'])
   await cluster.wait(HEALTHY)
   outcome('running after its restart', cluster.running().join(' '))
   outcome('remove it', await cluster.remove('n3'))
   outcome('add it again', await cluster.add('n3', 'Virginia', 'voter'))
   await cluster.wait(3000)
   outcome('its read', await cluster.read('Virginia', 'x'))
+}
+
+const twoWiped: Play = async (cluster, { outcome }) => {
+  await cluster.write('Frankfurt', 'x', '1')
+  await cluster.wait(1000)
+  await cluster.kill(['n1', 'n2'])
+  await cluster.restartWiped(['n1', 'n2'])
+  await cluster.wait(5000)
+  outcome('running after their restart', cluster.running().join(' '))
+  outcome('the survivor’s serializable read', await cluster.read('Dublin', 'x', 'serializable'))
+}
+
+const allWiped: Play = async (cluster, { outcome }) => {
+  await cluster.write('Frankfurt', 'x', '1')
+  await cluster.wait(1000)
+  await cluster.kill(MAJORITY)
+  await cluster.restartWiped(['n1', 'n2'])
+  await cluster.wait(5000)
+  await cluster.restartWiped(['n3'])
+  await cluster.wait(5000)
+  outcome('running after their restarts', cluster.running().join(' '))
+  outcome('read', await cluster.read('Virginia', 'x'))
 }
 
 const learner: Play = async (cluster, { outcome }) => {
@@ -297,6 +319,12 @@ export const cases = [
   caseOf('learner', { sites: { Frankfurt: 3, Dublin: 1 }, roundTrips: TWO_SITES.roundTrips }, learner),
   caseOf('leader’s disk slow', { ...THREE, syncs: true }, slowDisk),
   caseOf('wiped member', THREE, memberWiped),
+  caseOf(
+    'two of three wiped',
+    { sites: { Frankfurt: 2, Dublin: 1 }, roundTrips: { 'Frankfurt - Dublin': 80 } },
+    twoWiped,
+  ),
+  caseOf('all wiped', THREE, allWiped),
   caseOf('leader stopped', THREE, leaderStopped),
   caseOf('one of two down', { ...TWO_SITES, sites: { Frankfurt: 1, Dublin: 1 } }, removeOneOfTwo),
   caseOf('all up', FAR, requests([], ['Frankfurt', 'Dublin', 'Virginia'])),

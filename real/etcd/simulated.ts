@@ -36,9 +36,9 @@ class RaftRun extends LabRun<Raft> implements Members {
     return this.#change({ [as === 'voter' ? 'addServer' : 'addLearner']: member }, isDown ? member : undefined)
   }
 
-  async restartWiped(member: string): Promise<void> {
-    await this.do({ wipe: member })
-    await this.restart([member])
+  async restartWiped(members: readonly string[]): Promise<void> {
+    for (const member of members) await this.do({ wipe: member })
+    await this.restart(members)
   }
 
   slowDisk = (member: string, time: number) => this.do({ sync: `${member} ${time}ms` })

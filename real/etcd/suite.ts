@@ -57,9 +57,9 @@ class Etcd extends Servers implements Members {
     return this.restart(members, `--initial-cluster=${peers.join(',')}`)
   }
 
-  restartWiped(member: string): Promise<void> {
-    this.#find(member).wipes++
-    return this.#bootstrap([member])
+  restartWiped(members: readonly string[]): Promise<void> {
+    for (const member of members) this.#find(member).wipes++
+    return this.#bootstrap(members)
   }
 
   stop = (member: string) => this.kill([member], 'SIGTERM')

@@ -1,6 +1,7 @@
 import type { Micros, ProcessId } from '../../kit/index.ts'
 import type { RaftConfig } from './protocol/config.ts'
 import type { ConfigRequest, JoinAs } from './protocol/membership/conf-change.ts'
+import type { Identity } from './protocol/membership/identity.ts'
 import type { Message } from './protocol/messages.ts'
 import type { Rules } from './protocol/rules.ts'
 import type { Note } from './protocol/notes.ts'
@@ -9,7 +10,16 @@ import type { ClientState, ServerState, Stable } from './protocol/state.ts'
 import type { Command } from './protocol/store.ts'
 import type { Decision, RaftView } from './view-model/view-types.ts'
 
-export type Timer = 'election' | 'heartbeat' | 'quorum' | 'transfer' | 'retry' | 'timeout' | 'join' | 'stop'
+export type Timer =
+  | 'election'
+  | 'heartbeat'
+  | 'quorum'
+  | 'transfer'
+  | 'retry'
+  | 'timeout'
+  | 'join'
+  | 'stop'
+  | 'bootstrap'
 
 /** A user or script action on a server. */
 export type Action =
@@ -46,4 +56,5 @@ export type Raft = {
   view: RaftView
   rules: Rules
   decision: Decision
+  flags: Identity | null
 }

@@ -67,16 +67,11 @@ function persisting(simulation: Simulation<Raft>, problem: () => string | undefi
 
 const unsettled = (simulation: Simulation<Raft>) => persisting(simulation, () => wrongNow(simulation)[0])
 
-/** A peer that missed its removal and its return makes a replaced member exit. The lab's README lists this limit. */
-const hasLostEmptyMember = (world: World<Raft>): boolean =>
-  world.config.strictMembers &&
-  world.ids('server').some((id) => world.status(id) === 'down' && (world.durable(id)?.isWiped ?? !world.durable(id)))
-
 function wrongNow(simulation: Simulation<Raft>): string[] {
   const up = simulation.ids('server').filter((id) => simulation.status(id) === 'up')
   const leader = currentLeader(simulation)
   if (leader === null) {
-    const mayBeStuck = simulation.config.configTakesEffect === 'apply' || hasLostEmptyMember(simulation)
+    const mayBeStuck = simulation.config.configTakesEffect === 'apply'
     return mayBeStuck && !canElect(simulation, up) ? [] : ['nobody leads']
   }
   const state = serverState(simulation, leader) as ServerState

@@ -11,7 +11,7 @@ import { atOnce } from '../scripting/align-timers.ts'
 import type { Raft } from '../types.ts'
 import { controls } from '../view-model/controls.ts'
 import { menu } from '../view-model/menu.ts'
-import { currentLeader, observe, serverState } from '../view-model/observe.ts'
+import { currentLeader, observe } from '../view-model/observe.ts'
 import { readScriptCommand } from '../../../contract/script/script-command.ts'
 
 type Move = (random: Random, world: World<Raft>) => readonly Command<Raft>[]
@@ -25,7 +25,6 @@ export function userMove(random: Random, world: World<Raft>, hasLeases: boolean)
     random,
     world,
   )
-  if (commands.some((one) => wipesSecondMember(one, world))) return []
   return commands.some((one) => isUnsafe(one) || (hasLeases ? breaksLeases(one) : usesLeases(one))) ? [] : commands
 }
 
@@ -33,11 +32,6 @@ function isUnsafe(command: Command<Raft>): boolean {
   if (command.type === 'act') return command.action.type === 'forceNewCluster'
   return readModeOf(command) === 'dirty' || (command.type === 'configure' && command.config.mistakes !== undefined)
 }
-
-/** Two empty members can elect each other. The lab's README lists this limit. */
-const wipesSecondMember = (command: Command<Raft>, world: World<Raft>): boolean =>
-  command.type === 'wipe' &&
-  world.ids('server').some((id) => id !== command.process && serverState(world, id)?.isWiped === true)
 
 function readModeOf(command: Command<Raft>) {
   if (command.type === 'invoke') return command.operation.read

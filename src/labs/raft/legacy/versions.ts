@@ -57,4 +57,14 @@ export const since7 = {
   derivesTimeouts: (run: Versioned): boolean => run.rules >= 7,
 }
 
+/** Behaviour that version 8 introduced. */
+export const since8 = {
+  /** A removed server that restarts with an empty log is a new member, which knows no configuration. */
+  replacesMembers: (run: Versioned): boolean => run.rules >= 8,
+  /** With `strictMembers`, a wiped first member asks its peers before it starts Raft, and not by way of Raft's messages. */
+  asksBeforeBootstrap: (run: Versioned): boolean => run.rules >= 8,
+  /** Every server begins with a data directory, so that a wipe can be told from a crash before the first write. */
+  beginsWithDisk: (run: Versioned): boolean => run.rules >= 8,
+}
+
 type Configured = Versioned & { readonly config: Readonly<Record<'leaderWaitsForDisk' | 'strictMembers', boolean>> }

@@ -49,6 +49,7 @@ const LABELS: Partial<Record<Message['type'], string>> = {
   JoinRequest: 'join',
   JoinReply: 'join reply',
   Removed: 'removed',
+  MemberQuery: 'member?',
 }
 
 /** The notation of a change of the members: `+n4`, `joint: −n1 +n4`. */
@@ -104,6 +105,7 @@ const PAYLOADS: Partial<Record<Message['type'], string>> = {
   ReadIndex: 'ReadIndex',
   NotLeader: 'not leader',
   JoinRequest: 'join?',
+  MemberQuery: 'member?',
 }
 
 export function resultText(result: Result): string {

@@ -2,6 +2,7 @@ import { who } from '../../../kit/index.ts'
 import type { AppendEntries, AppendEntriesReply, Message } from '../protocol/messages.ts'
 import type { Command, Result } from '../protocol/store.ts'
 import { namedText } from './labels.ts'
+import { headerOf } from '../protocol/recovery/cluster.ts'
 
 /** A message in its sender's words. */
 export function says(message: Message): string {
@@ -38,8 +39,12 @@ export function says(message: Message): string {
         : 'I do not have the whole snapshot.'
     case 'JoinRequest':
       return 'Please add me to the cluster.'
+    case 'MemberQuery':
+      return 'My disk is empty. Have I run before?'
     case 'Removed':
-      return 'You have been removed from the cluster for good.'
+      return headerOf(message).isWiped
+        ? 'You have run before, so you cannot return with an empty disk.'
+        : 'You have been removed from the cluster for good.'
     case 'JoinReply':
       return message.accepted ? 'I accept your request to join.' : 'I cannot add you now.'
   }

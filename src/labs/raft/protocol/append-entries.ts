@@ -72,7 +72,7 @@ function storeEntries(self: ServerState, conflict: number, request: AppendEntrie
   for (const entry of request.entries) {
     if (entry.index <= lastIndex(log)) continue
     log.append(entry)
-    if (entry.command.type === 'config') onConfigLogged(self, entry.index, entry.command.config, env)
+    if (entry.command.type === 'config') onConfigLogged(self, entry, entry.command.config, env)
   }
   self.isWiped = false
   env.trace?.('append.store', true, { from: conflict, to: lastIndex(log) })

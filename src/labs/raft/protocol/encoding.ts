@@ -29,6 +29,7 @@ export function size(message: Message): number {
     case 'JoinRequest':
     case 'JoinReply':
     case 'Removed':
+    case 'MemberQuery':
       return 16
     case 'InstallSnapshot':
       return 56 + message.data.length
@@ -86,6 +87,8 @@ export function digest(message: Message): number {
     }
     case 'Removed':
       return 35
+    case 'MemberQuery':
+      return 36
     case 'JoinRequest':
       return mixString(31, message.as)
     case 'JoinReply':

@@ -23,6 +23,7 @@ export type Message =
   | JoinRequest
   | JoinReply
   | Removed
+  | MemberQuery
 
 /** How a read is served. `log` replicates it like a write. */
 export const READ_MODES = ['log', 'readIndex', 'lease', 'followerRead', 'dirty'] as const
@@ -183,7 +184,12 @@ export interface JoinReply {
   readonly leaderHint: ProcessId | null
 }
 
-/** The answer of a forced cluster to a server of an earlier one. */
+/** A first member of etcd without a data directory asks whether it has run before. Only a yes is sent, as `Removed`. */
+interface MemberQuery {
+  readonly type: 'MemberQuery'
+}
+
+/** The answer to a server of an earlier cluster, or to a member of etcd that has lost its disk. */
 interface Removed {
   readonly type: 'Removed'
 }

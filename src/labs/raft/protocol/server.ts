@@ -1,6 +1,6 @@
 import { type Env, type Process, type ProcessId, unreachable } from '../../../kit/index.ts'
 import * as v3 from '../legacy/v3.ts'
-import { since4, since7 } from '../legacy/versions.ts'
+import { since4, since7, since8 } from '../legacy/versions.ts'
 import type { Raft } from '../types.ts'
 import { onAppendEntries } from './append-entries.ts'
 import { countOwnVote, ignoresVote, onRequestVote, onRequestVoteReply } from './election.ts'
@@ -11,9 +11,12 @@ import { beginStop, finishStop } from './leadership/stop.ts'
 import { abortTransfer, handOver, onTimeoutNow, startTransfer, transferRefusal } from './leadership/transfer.ts'
 import { lastIndex } from './log/entry.ts'
 import { firstConfig, switchConfig } from './membership/configuration.ts'
+import { isVoter } from './membership/config-entry.ts'
+import { knows } from './membership/identity.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
-import { turnsWipedAway } from './membership/strict-members.ts'
+import { newIdentity } from './membership/newcomer.ts'
+import { beginBootstrap, continueBootstrap, turnsWipedAway } from './membership/strict-members.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
 import { clusterIdOf, headerOf } from './recovery/cluster.ts'
 import { admits, forceNewCluster, forceRefusal } from './recovery/force.ts'
@@ -27,15 +30,21 @@ import { copyState, emptyDisk, freshState, type ServerState, stableOf } from './
 
 /** A Raft server: “Rules for Servers” of Figure 2. */
 export const server: Process<Raft, ServerState> = {
-  // With `strictMembers`, every server begins with a data directory, so that a wipe can be told from a first start.
-  initialDisk: (env) => givenDisk(env) ?? (since7.hasStrictMembers(env) ? emptyDisk() : null),
+  initialDisk: (env) =>
+    givenDisk(env) ?? (since8.beginsWithDisk(env) || since7.hasStrictMembers(env) ? emptyDisk() : null),
+  flags: newIdentity,
 
-  start(durable, env, restarted) {
+  start(durable, env, restarted, identity) {
     const kept = restarted && env.config.mistakes.emptyDisk ? null : durable
     const self = freshState(kept, firstConfig(env, kept?.cluster))
     self.isWiped ||= restarted === true && durable === null && since7.hasStrictMembers(env)
+    self.identity = identity ?? self.identity
     switchConfig(self, env)
-    if (kept !== durable) env.persist(stableOf(self))
+    if (self.isWiped && durable === null && isVoter(self.config, env.self) && since8.asksBeforeBootstrap(env)) {
+      beginBootstrap(self, env)
+      return self
+    }
+    if (kept !== durable || identity) env.persist(stableOf(self))
     // It may have promised a leader a lease just before it crashed (thesis §6.4.1).
     if (restarted && kept !== null && env.config.checkQuorum) heardFromLeader(self, env)
     if (restarted && kept !== null)
@@ -93,6 +102,7 @@ export const server: Process<Raft, ServerState> = {
       case 'ClientReply':
       case 'NotLeader':
       case 'Removed':
+      case 'MemberQuery':
         return
       default:
         unreachable(message)
@@ -103,6 +113,7 @@ export const server: Process<Raft, ServerState> = {
     if (timer === 'election') return campaign(self, env)
     if (timer === 'transfer') return abortTransfer(self, env)
     if (timer === 'stop') return finishStop(env)
+    if (timer === 'bootstrap') return continueBootstrap(self, env)
     if (timer === 'join') return askToJoinAgain(self, env)
     if (timer === 'quorum') return checkQuorum(self, env)
     if (timer !== 'heartbeat' || self.role !== 'leader') return
@@ -175,10 +186,16 @@ function beat(self: ServerState, env: Env<Raft>): void {
   broadcastHeartbeat(self, env)
 }
 
-/** Deals with messages between clusters, and with those of wiped members. */
+const COUNTED_REPLIES = new Set(['RequestVoteReply', 'PreVoteReply', 'AppendEntriesReply', 'InstallSnapshotReply'])
+
+/** Deals with messages between clusters, and with those of wiped members and newcomers. */
 function isForRaft(self: ServerState, from: ProcessId, message: Raft['message'], env: Env<Raft>): boolean {
-  if (clusterIdOf(headerOf(message)) !== clusterIdOf(self)) return admits(self, from, message, env)
-  return !env.config.strictMembers || !turnsWipedAway(self, from, message, env)
+  const header = headerOf(message)
+  if (self.asksUntil !== null && message.type !== 'Removed') return false
+  if (clusterIdOf(header) !== clusterIdOf(self)) return admits(self, from, message, env)
+  if (env.config.strictMembers && turnsWipedAway(self, from, message, env)) return false
+  // A newcomer's vote or copy must not count as that of the member whose name it has.
+  return knows(self, from, header.identity ?? null) || !COUNTED_REPLIES.has(message.type)
 }
 
 /** The memory stays intact, so the damage shows only if the server restarts before its next write. */

@@ -2,6 +2,7 @@ import type { LeaderClientState, Micros, ProcessId, WriteId } from '../../../kit
 import { type Entry, EntryLog } from './log/entry.ts'
 import { copyProgress, type Progress } from './log/progress.ts'
 import type { ClusterConfig, ConfigRequest, JoinAs } from './membership/conf-change.ts'
+import type { Identity } from './membership/identity.ts'
 import { type PlacedConfig, placedConfigs } from './membership/placed-configs.ts'
 import type { ClientRequest, ReadMode } from './messages.ts'
 import type { Operation, Outcome } from './operations.ts'
@@ -23,6 +24,8 @@ export interface Stable {
   readonly commit: number
   readonly cluster: ForcedCluster | null
   readonly isWiped?: true
+  readonly identity?: Identity
+  readonly hasBootstrappedAgain?: true
 }
 
 export const emptyDisk = (): Stable => ({
@@ -133,6 +136,12 @@ export interface ServerState {
   joiningSince: Micros
   /** With `strictMembers`: it started with a wiped disk, and has stored no entry since. */
   isWiped: boolean
+  /** Until this time it only asks its peers whether it has run before. Null once it runs Raft. */
+  asksUntil: Micros | null
+  /** No peer answered that, so its log may be that of a second cluster, in which other wiped members have not run. */
+  hasBootstrappedAgain: boolean
+  /** Null unless it has taken the name of a removed member. */
+  identity: Identity | null
 
   // Forced recovery
   cluster: ForcedCluster | null
@@ -153,9 +162,9 @@ export interface Erased {
 /** A server's state at startup, built from its disk and the cluster's initial configuration. */
 export function freshState(stable: Stable | null, first: ClusterConfig): ServerState {
   const snapshot = stable?.snapshot ?? null
-  const { store, config } = snapshot === null ? { store: emptyStore(), config: first } : decode(snapshot.data)
+  const { store, ...members } = snapshot === null ? { store: emptyStore(), config: first } : decode(snapshot.data)
   const index = snapshot?.index ?? 0
-  const configs = placedConfigs(stable?.log ?? null, { index, config })
+  const configs = placedConfigs(stable?.log ?? null, { index, ...members })
   return makeState({
     kind: 'server',
     role: 'follower',
@@ -183,6 +192,9 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     joining: null,
     joiningSince: 0,
     isWiped: stable?.isWiped ?? false,
+    asksUntil: null,
+    hasBootstrappedAgain: stable?.hasBootstrappedAgain ?? false,
+    identity: stable?.identity ?? null,
     cluster: stable?.cluster ?? null,
     savedCommit: stable?.commit ?? 0,
     syncedIndex: 0,
@@ -250,6 +262,9 @@ function makeState(of: ServerState): ServerState {
     joining: of.joining,
     joiningSince: of.joiningSince,
     isWiped: of.isWiped,
+    asksUntil: of.asksUntil,
+    hasBootstrappedAgain: of.hasBootstrappedAgain,
+    identity: of.identity,
     cluster: of.cluster,
     savedCommit: of.savedCommit,
     syncedIndex: of.syncedIndex,
@@ -285,7 +300,14 @@ export function stableOf(self: ServerState): Stable {
     commit: knownCommit(self),
     cluster,
   }
-  return self.isWiped ? { ...disk, isWiped: true } : disk
+  const { isWiped, identity, hasBootstrappedAgain } = self
+  if (!isWiped && identity === null && !hasBootstrappedAgain) return disk
+  return {
+    ...disk,
+    ...(isWiped && { isWiped }),
+    ...(identity && { identity }),
+    ...(hasBootstrappedAgain && { hasBootstrappedAgain }),
+  }
 }
 
 /** The last entry that a server knows to be committed, from its leader or from its disk. */

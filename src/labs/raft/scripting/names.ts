@@ -21,12 +21,13 @@ const MESSAGES: Record<Message['type'], true> = {
   JoinRequest: true,
   JoinReply: true,
   Removed: true,
+  MemberQuery: true,
 }
 
 /** The message and timer names that scenarios can use. */
 export const messageTypes = Object.keys(MESSAGES) as Message['type'][]
 export const timerNames = {
-  server: ['election', 'heartbeat', 'quorum', 'transfer', 'join', 'stop'],
+  server: ['election', 'heartbeat', 'quorum', 'transfer', 'join', 'stop', 'bootstrap'],
   client: ['timeout', 'retry'],
 } satisfies Record<string, readonly Timer[]>
 

@@ -3,6 +3,7 @@ import { Watch } from '../../../check/monitor.ts'
 import { type Event, eventSet } from '../../../kernel/event.ts'
 import { Simulation } from '../../../kernel/simulation.ts'
 import type { ProcessId, Setup } from '../../../kernel/types.ts'
+import { labAt } from '../../../contract/definition/rules.ts'
 import { defaultSetup } from '../../../contract/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -17,10 +18,10 @@ export class Cluster {
   readonly events: Event<Raft>[] = []
   readonly watch = new Watch(lab.monitors)
 
-  constructor(servers = 5, change: Partial<Setup<Raft>> = {}) {
+  constructor(servers = 5, change: Partial<Setup<Raft>> = {}, version?: string) {
     const setup = { ...defaultSetup(lab, 1, servers), ...change }
     this.sim = new Simulation<Raft>(
-      lab,
+      labAt(lab, version),
       { setup, commands: [] },
       undefined,
       {

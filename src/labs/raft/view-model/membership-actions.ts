@@ -38,7 +38,7 @@ export function membershipActions(view: RaftView, id: ProcessId): readonly MenuA
     case 'outside':
       return [
         lead,
-        view.recovery.needsWipe ? addAgain(view, id) : change('addVoter', 'Add as a voter'),
+        view.recovery.needsWipe || isEmptyVoter(view, id) ? addAgain(view, id) : change('addVoter', 'Add as a voter'),
         change('addLearner', 'Add as a learner'),
       ]
   }
@@ -62,6 +62,12 @@ export function replaceActions(view: RaftView, id: ProcessId): MenuAction[] {
   ]
 }
 
+/** Whether it runs with an empty log and the first configuration. To be added, it must start again as a newcomer. */
+function isEmptyVoter({ servers }: RaftView, id: ProcessId): boolean {
+  const server = servers.find((one) => one.id === id)
+  return server?.lastIndex === 0 && server.configuration?.voters.includes(id) === true
+}
+
 /** Takes a removed server in, and starts it if it is down. For etcd, an operator must stop it and wipe its old data first. */
 export function addAgain(view: RaftView, id: ProcessId): MenuAction {
   const add = changeConfig(view, { op: 'simple', changes: [{ type: 'addVoter', id }] })
@@ -70,7 +76,7 @@ export function addAgain(view: RaftView, id: ProcessId): MenuAction {
   const restart = { type: 'restart', process: id } as const
   const wipe = { type: 'wipe', process: id } as const
   function steps(): Pick<MenuAction, 'command' | 'also'> {
-    const isStale = needsWipe && lastIndex > 0
+    const isStale = (needsWipe && lastIndex > 0) || isEmptyVoter(view, id)
     if (status !== 'down')
       return isStale
         ? { command: { type: 'crash', process: id, keepsWrites: true }, also: [wipe, add, restart] }

@@ -22,6 +22,7 @@ export const schema: Schema = {
     { name: "JoinRequest", number: 15, type: "JoinRequest" },
     { name: "JoinReply", number: 16, type: "JoinReply" },
     { name: "Removed", number: 17, type: "Removed" },
+    { name: "MemberQuery", number: 18, type: "MemberQuery" },
   ] },
   RequestVote: { kind: "record", tag: "RequestVote", fields: [
     { name: "term", number: 1, type: "int64" },
@@ -118,6 +119,7 @@ export const schema: Schema = {
     { name: "leaderHint", number: 2, type: "string", absent: "null" },
   ] },
   Removed: { kind: "record", tag: "Removed", fields: [] },
+  MemberQuery: { kind: "record", tag: "MemberQuery", fields: [] },
   Entry: { kind: "record", fields: [
     { name: "index", number: 1, type: "int64" },
     { name: "term", number: 2, type: "int64" },

@@ -2,7 +2,7 @@ import { linearizable, monitor } from '../../../../kit/index.ts'
 import { clusterIdOf, inherits } from '../../protocol/recovery/cluster.ts'
 import type { Raft } from '../../types.ts'
 import { history } from '../history-model.ts'
-import { actor, isBetweenClusters, newestCluster } from './memory.ts'
+import { actor, isBetweenClusters, newestCluster, startsAfresh } from './memory.ts'
 
 type Monitor = ReturnType<typeof monitor<Raft, unknown>>
 
@@ -21,7 +21,7 @@ export function inNewestCluster(inner: Monitor): Monitor {
       if (at !== null && (at.state.cluster !== null || memory.cluster > 0)) {
         const cluster = clusterIdOf(at.state)
         // A wiped server belongs to no cluster yet, and the monitor must know that it begins again.
-        const isReset = event.type === 'started' && at.state.isWiped
+        const isReset = startsAfresh(event, at)
         if ((cluster < memory.cluster && !isReset) || isBetweenClusters(at, world)) return null
         if (cluster > memory.cluster) Object.assign(memory, { cluster, own: inner.begin() })
       }

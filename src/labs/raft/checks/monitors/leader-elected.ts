@@ -16,6 +16,7 @@ import {
 import { lastIndex, lastTerm } from '../../protocol/log/entry.ts'
 import { isUpToDate } from '../../protocol/log/log-matching.ts'
 import { mayCampaign } from '../../protocol/membership/configuration.ts'
+import { knows } from '../../protocol/membership/identity.ts'
 import { clusterIdOf } from '../../protocol/recovery/cluster.ts'
 import { votersOf } from '../../protocol/voters.ts'
 import type { Raft } from '../../types.ts'
@@ -93,13 +94,14 @@ const upServers = (world: World<Raft>) => world.ids('server').filter((id) => wor
  * candidates still count on their votes.
  */
 export function canElect(world: World<Raft>, up: readonly string[], candidates = up): boolean {
-  const logs = new Map(up.map((id) => [id, serverState(world, id)?.log]))
+  const running = new Map(up.map((id) => [id, serverState(world, id)]))
   return candidates.some((id) => {
     const state = serverState(world, id)
     if (state === null || !votersOf(state).includes(id) || !mayCampaign(state, id)) return false
     return isQuorum(state, (other) => {
-      const log = logs.get(other)
-      return log !== undefined && isUpToDate(log, lastIndex(state.log), lastTerm(state.log))
+      const voter = running.get(other)
+      if (!voter || !knows(state, other, voter.identity)) return false
+      return isUpToDate(voter.log, lastIndex(state.log), lastTerm(state.log))
     })
   })
 }

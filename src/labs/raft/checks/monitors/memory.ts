@@ -62,6 +62,10 @@ export const isDoomed = (outcome: Raft['outcome'], world: World<Raft>): boolean 
   isWrite(outcome.result) &&
   !inherits(newestCluster(world), outcome.cluster ?? 0, outcome.served.index)
 
+/** Whether it starts with nothing, and is not held to what an earlier server of its name has promised. */
+export const startsAfresh = (event: Event<Raft>, { state }: Actor): boolean =>
+  event.type === 'started' && (state.isWiped || state.identity !== null) && state.log.length === 0
+
 /** Until its new cluster is on disk, a crash takes a server back to the old one. */
 export const isBetweenClusters = ({ id, state }: Actor, world: World<Raft>): boolean =>
   state.cluster !== null && state.cluster.id !== clusterIdOf(world.durable(id))

@@ -1,7 +1,7 @@
 import { HANDLED, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
-import { actor } from './memory.ts'
+import { actor, startsAfresh } from './memory.ts'
 
 /** The candidate chosen by each `voter term`, and the number of votes checked per candidate. Survives crashes. */
 interface Memory {
@@ -19,7 +19,7 @@ export const oneVotePerTerm = monitor<Raft, Memory>({
   copy: ({ votes, seen }) => ({ votes: new Map(votes), seen: new Map(seen) }),
   watch(memory, event, world) {
     const at = actor(event, world)
-    if (event.type === 'started' && at?.state.isWiped && at.state.currentTerm === 0) forget(memory, at.id)
+    if (at !== null && startsAfresh(event, at) && at.state.currentTerm === 0) forget(memory, at.id)
     if (at === null || (at.state.role !== 'candidate' && at.state.role !== 'leader')) return null
     const { currentTerm: term, votesGranted } = at.state
     const seen = memory.seen.get(at.id)
@@ -40,7 +40,7 @@ export const oneVotePerTerm = monitor<Raft, Memory>({
   },
 })
 
-/** In etcd, a server with a wiped disk can only return as a new member, which has not voted yet. */
+/** A new member has not voted yet, whatever its name. */
 function forget({ votes, seen }: Memory, id: ProcessId): void {
   seen.delete(id)
   for (const key of votes.keys()) if (key.startsWith(`${id} `)) votes.delete(key)

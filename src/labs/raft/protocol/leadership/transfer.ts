@@ -4,7 +4,7 @@ import type { Raft } from '../../types.ts'
 import { sendEarly } from './send-early.ts'
 import { startElection } from '../election.ts'
 import { lastIndex } from '../log/entry.ts'
-import { staysVoter } from '../membership/configuration.ts'
+import { NO_CONFIG, staysVoter } from '../membership/configuration.ts'
 import { advanceMembership } from '../membership/membership.ts'
 import type { TimeoutNow } from '../messages.ts'
 import { broadcastHeartbeat } from '../replication.ts'
@@ -54,7 +54,7 @@ export function abortTransfer(self: ServerState, env: Env<Raft>): void {
 
 /** “The TimeoutNow request has the same effect as the target server’s election timer firing” (thesis §3.10), without pre-vote. */
 export function onTimeoutNow(self: ServerState, message: TimeoutNow, env: Env<Raft>): void {
-  if (message.term !== self.currentTerm || self.role === 'leader') return
+  if (message.term !== self.currentTerm || self.role === 'leader' || self.config === NO_CONFIG) return
   if (since4.transfersToVotersOnly(env) && !staysVoter(self, env.self)) return
   startElection(self, env, 'transfer')
 }

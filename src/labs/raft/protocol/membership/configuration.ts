@@ -1,27 +1,34 @@
 import type { Env, ProcessId } from '../../../../kit/index.ts'
 import { since4 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
-import { lastIndex } from '../log/entry.ts'
+import { type Entry, lastIndex } from '../log/entry.ts'
 import { probe } from '../log/progress.ts'
 import type { ForcedCluster } from '../recovery/cluster.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import type { ClusterConfig } from './conf-change.ts'
 import { isVoter, membersOf } from './config-entry.ts'
-import { type PlacedConfig, placedConfigs } from './placed-configs.ts'
+import { knows } from './identity.ts'
+import { placeAfter, type PlacedConfig, placedConfigs } from './placed-configs.ts'
 
 /* Which configuration a server uses. How a leader changes it is in `membership.ts`. */
 
 /** The initial configuration: the first `initialVoters` servers, or all servers if that is 0, or a forced cluster's founder. */
-export function firstConfig(env: Env<Raft>, cluster?: ForcedCluster | null): ClusterConfig {
+export function firstConfig(
+  env: Pick<Env<Raft>, 'config' | 'founders'>,
+  cluster?: ForcedCluster | null,
+): ClusterConfig {
   const { initialVoters } = env.config
   const founders = cluster ? [cluster.founder] : env.founders('server')
   const voters = initialVoters === 0 ? founders : founders.slice(0, initialVoters)
-  return { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false }
+  return { ...NO_CONFIG, voters }
 }
 
+/** A newcomer uses this until its log has the removal of its predecessor. Earlier configurations do not mean it. */
+export const NO_CONFIG: ClusterConfig = { voters: [], outgoing: [], learners: [], learnersNext: [], autoLeave: false }
+
 /** Handles a configuration entry appended to the log. */
-export function onConfigLogged(self: ServerState, index: number, config: ClusterConfig, env: Env<Raft>): void {
-  self.configs = [...self.configs, { index, config }]
+export function onConfigLogged(self: ServerState, entry: Entry, config: ClusterConfig, env: Env<Raft>): void {
+  self.configs = [...self.configs, placeAfter(self.configs.at(-1) as PlacedConfig, entry, config)]
   switchConfig(self, env)
 }
 
@@ -51,9 +58,11 @@ export function onConfigApplied(self: ServerState, index: number, env: Env<Raft>
 
 /** Switches to the configuration in effect. Called after the log changes or a configuration is applied. */
 export function switchConfig(self: ServerState, env: Env<Raft>): void {
-  const next = inEffect(self, env.config.configTakesEffect)
+  const placed = inEffect(self, env.config.configTakesEffect)
+  const next = knows(self, env.self, self.identity, placed) ? placed.config : NO_CONFIG
   if (next === self.config) return
   self.config = next
+  if (next === NO_CONFIG) return
   env.trace?.('config.use', true, next)
   env.note({ type: 'configInEffect', term: self.currentTerm, config: next })
   if (self.role === 'leader') trackMembers(self, env.self)
@@ -64,12 +73,14 @@ export function switchConfig(self: ServerState, env: Env<Raft>): void {
  * its log may be needed (thesis §4.2.2).
  */
 export function mayCampaign(self: ServerState, id: ProcessId): boolean {
+  if (self.config === NO_CONFIG || self.asksUntil !== null) return false
   // A new member of a forced cluster copies old configurations too, which give it no vote.
   if (self.cluster && (self.configs.at(-1) as PlacedConfig).index <= self.cluster.since)
     return self.cluster.founder === id && lastIndex(self.log) >= self.cluster.since
   if (isVoter(self.config, id)) return true
   const [before, last] = self.configs.slice(-2)
-  return last !== undefined && before !== undefined && last.index > self.commitIndex && isVoter(before.config, id)
+  if (last === undefined || before === undefined || last.index <= self.commitIndex) return false
+  return isVoter(before.config, id) && knows(self, id, self.identity, before)
 }
 
 /** Whether the latest configuration in the log, committed or not, keeps this server as a voter. */
@@ -98,8 +109,8 @@ export function trackMembers(self: ServerState, me: ProcessId): void {
  * it was applied, even before a restart. Otherwise the previous one, which must have been committed before the latest
  * could be logged.
  */
-function inEffect({ configs, lastApplied, appliedConfig }: ServerState, when: 'append' | 'apply'): ClusterConfig {
+function inEffect({ configs, lastApplied, appliedConfig }: ServerState, when: 'append' | 'apply'): PlacedConfig {
   const last = configs.at(-1) as PlacedConfig
-  if (when === 'append' || last.index <= Math.max(lastApplied, appliedConfig)) return last.config
-  return (configs.at(-2) ?? last).config
+  if (when === 'append' || last.index <= Math.max(lastApplied, appliedConfig)) return last
+  return configs.at(-2) ?? last
 }

@@ -103,7 +103,7 @@ export function changeConfig(self: ServerState, request: ConfigRequest, env: Env
   const entry = makeEntry(lastIndex(self.log) + 1, self.currentTerm, { type: 'config', op, changes, config })
   env.note({ type: 'configProposed', term: self.currentTerm, index: entry.index, op, changes, config })
   append(self, entry, env)
-  onConfigLogged(self, entry.index, config, env)
+  onConfigLogged(self, entry, config, env)
   broadcastEntries(self, env)
 }
 

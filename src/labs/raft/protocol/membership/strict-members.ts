@@ -1,11 +1,13 @@
-import type { Env, Place, ProcessId } from '../../../../kit/index.ts'
-import { since7 } from '../../legacy/versions.ts'
+import { type Env, ms, type Place, type ProcessId, SECOND } from '../../../../kit/index.ts'
+import * as v7 from '../../legacy/v7.ts'
+import { since7, since8 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import type { Message } from '../messages.ts'
-import { headerOf, withHeader } from '../recovery/cluster.ts'
-import type { ServerState } from '../state.ts'
-import { membersOf } from './config-entry.ts'
-import { isBeingRemoved } from './configuration.ts'
+import { clusterIdOf, headerOf, withHeader } from '../recovery/cluster.ts'
+import { messagesFrom, resetElectionTimer } from '../role.ts'
+import { type ServerState, stableOf } from '../state.ts'
+import { type Identity, isSameIdentity, knows } from './identity.ts'
+import type { PlacedConfig } from './placed-configs.ts'
 
 /* What the setting `strictMembers` adds. */
 
@@ -15,29 +17,60 @@ export const isStrictLearner = (
   place: Pick<Place<Raft>, 'self' | 'config' | 'rules'>,
 ): boolean => since7.hasStrictMembers(place) && config.learners.includes(place.self)
 
+/** etcd's `BootstrapTimeoutEffective`. */
+const BOOTSTRAP_TIMEOUT = SECOND
+/** etcd asks over TCP, which repeats a lost packet. */
+const ASK_EVERY = ms(200)
+
 /**
- * Keeps a member that lost its disk from voting and from counting towards a majority. A peer that knows that it has run
- * before tells it so, and it exits. Returns whether that has dealt with the message.
+ * A first member without a data directory cannot tell a wipe from the cluster's first start. So it asks its peers
+ * whether it has run before, and starts Raft only if none says so in time (etcd's `isMemberBootstrapped`).
  */
+export function beginBootstrap(self: ServerState, env: Env<Raft>): void {
+  self.asksUntil = env.elapsed() + BOOTSTRAP_TIMEOUT
+  continueBootstrap(self, env)
+}
+
+export function continueBootstrap(self: ServerState, env: Env<Raft>): void {
+  if (self.asksUntil === null) return
+  if (env.elapsed() < self.asksUntil) {
+    for (const peer of self.config.voters) if (peer !== env.self) env.send(peer, { type: 'MemberQuery' })
+    return env.setTimer('bootstrap', ASK_EVERY)
+  }
+  self.asksUntil = null
+  self.hasBootstrappedAgain = true
+  env.persist(stableOf(self))
+  resetElectionTimer(env, messagesFrom(null))
+}
+
+/** Makes a member that lost its disk exit, if a peer knows that it has run before. Returns whether that has dealt with the message. */
 export function turnsWipedAway(self: ServerState, from: ProcessId, message: Message, env: Env<Raft>): boolean {
-  if (message.type === 'Removed' && self.isWiped) {
+  if (!since8.asksBeforeBootstrap(env)) return v7.turnsWipedAway(self, from, message, env)
+  const { identity = null, isWiped = false } = headerOf(message)
+  if (message.type === 'Removed') {
+    // The answer repeats the header of the message that caused it, which an earlier member of this name may have sent.
+    if (!isSameIdentity(identity, self.identity) || (isWiped && !self.isWiped)) return true
     env.note({ type: 'exitedEmpty', by: from })
     env.exit()
     return true
   }
-  if (!headerOf(message).isWiped || message.type === 'Removed') return false
-  // It may be about to be added again. Until then it must not count as the member that it was.
-  if (isBeingRemoved(self, from)) return true
-  if (!hasRunBefore(self, from)) return false
-  env.send(from, withHeader({ type: 'Removed' }, self))
+  const isQuery = message.type === 'MemberQuery'
+  const isUnwelcome = isQuery
+    ? hasCountedEntries(self, from, null) || (self.log.length > 0 && !self.hasBootstrappedAgain)
+    : (isWiped && hasCountedEntries(self, from, identity)) || hasLostRemoval(self, from, identity)
+  if (!isUnwelcome) return false
+  const header = { cluster: self.cluster, identity, isWiped: isQuery || !hasLostRemoval(self, from, identity) }
+  env.send(from, withHeader({ type: 'Removed' }, header))
   return true
 }
 
-/**
- * etcd's first members ask their peers whether they have started before (`isMemberBootstrapped`). One that was added
- * later panics if its leader has counted entries that it lacks.
- */
-function hasRunBefore({ configs, progress, role, log }: ServerState, id: ProcessId): boolean {
-  if (role === 'leader' && (progress.get(id)?.match ?? 0) > 0) return true
-  return log.length > 0 && configs[0]?.index === 0 && configs.every(({ config }) => membersOf(config).includes(id))
+/** A member of etcd panics if its leader has counted entries that it lacks. */
+const hasCountedEntries = (self: ServerState, id: ProcessId, identity: Identity | null): boolean =>
+  self.role === 'leader' && (self.progress.get(id)?.match ?? 0) > 0 && knows(self, id, identity)
+
+/** Whether a newcomer was started for a removal that can never commit, because this later leader has committed without it. */
+function hasLostRemoval(self: ServerState, id: ProcessId, identity: Identity | null): boolean {
+  if (identity === null || self.role !== 'leader' || identity.cluster !== clusterIdOf(self)) return false
+  const hasCommittedLater = self.currentTerm > identity.term && self.commitIndex >= self.noopIndex
+  return hasCommittedLater && !knows(self, id, identity, self.configs.at(-1) as PlacedConfig)
 }

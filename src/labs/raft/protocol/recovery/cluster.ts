@@ -1,4 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
+import type { Identity } from '../membership/identity.ts'
 import type { Message } from '../messages.ts'
 
 /** A cluster that an operator has forced. Null stands for the original one. Immutable. */
@@ -22,16 +23,23 @@ export const clusterIdOf = (of: InCluster | null): number => of?.cluster?.id ?? 
 interface Header extends InCluster {
   /** The sender started with a wiped disk, and has stored no entry since. */
   readonly isWiped?: boolean
+  /** The sender's, if it has taken the name of a removed member. */
+  readonly identity?: Identity | null
   /** The sender refuses a request because it is a learner. */
   readonly isLearner?: boolean
 }
 
 export const headerOf = (message: Message): Header => message as Header
 
-export function withHeader(message: Message, { cluster, isWiped, isLearner }: Header): Message {
-  if (!cluster && !isWiped && !isLearner) return message
+export function withHeader(message: Message, { cluster, isWiped, identity, isLearner }: Header): Message {
+  if (!cluster && !isWiped && !identity && !isLearner) return message
   return Object.assign(
-    { ...(cluster && { cluster }), ...(isWiped && { isWiped }), ...(isLearner && { isLearner }) },
+    {
+      ...(cluster && { cluster }),
+      ...(isWiped && { isWiped }),
+      ...(identity && { identity }),
+      ...(isLearner && { isLearner }),
+    },
     message,
   )
 }

@@ -3,7 +3,7 @@ import type { Raft } from '../../types.ts'
 import { applyCommitted } from '../commit.ts'
 import { lastIndex, makeEntry } from '../log/entry.ts'
 import { membersOf } from '../membership/config-entry.ts'
-import { firstConfig } from '../membership/configuration.ts'
+import { firstConfig, switchConfig } from '../membership/configuration.ts'
 import type { PlacedConfig } from '../membership/placed-configs.ts'
 import { isStrictLearner } from '../membership/strict-members.ts'
 import type { Message } from '../messages.ts'
@@ -69,9 +69,14 @@ export function admits(self: ServerState, from: ProcessId, message: Message, env
 }
 
 function enter(self: ServerState, cluster: ForcedCluster, env: Env<Raft>): true {
-  const { joining, joiningSince, log, isWiped } = self
+  const { joining, joiningSince, log, isWiped, identity } = self
   if (lastIndex(log) > 0) env.note({ type: 'startedEmpty' })
-  restartAs(self, { ...freshState(null, firstConfig(env, cluster)), cluster, joining, joiningSince, isWiped }, env)
+  restartAs(
+    self,
+    { ...freshState(null, firstConfig(env, cluster)), cluster, joining, joiningSince, isWiped, identity },
+    env,
+  )
+  if (identity !== null) switchConfig(self, env)
   return true
 }
 

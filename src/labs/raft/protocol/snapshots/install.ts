@@ -66,7 +66,7 @@ function install(self: ServerState, snapshot: Snapshot, from: ProcessId, chunk: 
     return applyCommitted(self, env)
   }
   const { data } = snapshot
-  const { store, config } = decode(data)
+  const { store, config, removals } = decode(data)
   env.note({ type: 'installedSnapshot', index, term, from, dropped: Math.max(0, lastIndex(self.log) - self.log.first) })
   self.log.resetToSnapshot(index, term)
   self.snapshot = { index, term, data }
@@ -74,7 +74,7 @@ function install(self: ServerState, snapshot: Snapshot, from: ProcessId, chunk: 
   self.store = store
   self.commitIndex = index
   self.lastApplied = index
-  onConfigRestored(self, { index, config }, env)
+  onConfigRestored(self, { index, config, removals }, env)
   env.persist(stableOf(self))
 }
 

@@ -1,5 +1,5 @@
 import type { ProcessId } from '../../../../kit/index.ts'
-import type { ClusterConfig } from '../membership/conf-change.ts'
+import type { PlacedConfig } from '../membership/placed-configs.ts'
 import { decodeStore, encodeStore, type Store } from '../store.ts'
 
 /** The state after entry `index`, encoded as text for the disk and for InstallSnapshot (§7). */
@@ -15,10 +15,12 @@ export interface PartialSnapshot extends Snapshot {
   readonly from: ProcessId
 }
 
-export const encode = (store: Store, config: ClusterConfig): string =>
-  JSON.stringify({ config, store: encodeStore(store) })
+type Members = Omit<PlacedConfig, 'index'>
 
-export function decode(data: string): { store: Store; config: ClusterConfig } {
-  const { store, config } = JSON.parse(data) as { store: string; config: ClusterConfig }
-  return { store: decodeStore(store), config }
+export const encode = (store: Store, { config, removals }: Members): string =>
+  JSON.stringify({ config, removals, store: encodeStore(store) })
+
+export function decode(data: string): Members & { store: Store } {
+  const { store, config, removals } = JSON.parse(data) as Members & { store: string }
+  return { store: decodeStore(store), config, removals }
 }

@@ -1,4 +1,5 @@
 import type { Env, ProcessId, WriteId } from '../../../../kit/index.ts'
+import { since8 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { leavesBeforeSync } from '../leadership/send-early.ts'
 import { lastIndex, termAt } from '../log/entry.ts'
@@ -17,8 +18,12 @@ export function takeSnapshotIfDue(self: ServerState, env: Env<Raft>): void {
   const term = termAt(self.log, index)
   if (term === 0 || self.compaction !== null) return
   const configs = self.configs.filter((placed) => placed.index <= index)
-  const { config } = configs.at(-1) as PlacedConfig
-  self.snapshot = { index, term, data: encode(self.store, config) }
+  const placed = configs.at(-1) as PlacedConfig
+  self.snapshot = {
+    index,
+    term,
+    data: encode(self.store, since8.replacesMembers(env) ? placed : { config: placed.config }),
+  }
   self.configs = self.configs.slice(configs.length - 1)
   const write = env.persist(stableOf(self))
   self.compaction = { write, upTo: index - trailingEntries }

@@ -11,6 +11,8 @@ export function Configuration(props: LabProps<RaftView> & { server: ServerView }
       <h3 className="section-title">Configuration</h3>
       {configuration === null ? (
         <p className="raft-note">It is down. When it restarts, it takes the configuration from its log.</p>
+      ) : configuration.voters.length === 0 ? (
+        <p className="raft-note">It is a newcomer, and knows no configuration until a leader sends it the log.</p>
       ) : (
         <Sets {...configuration} />
       )}
