@@ -1,13 +1,13 @@
 import { expect, it } from 'vitest'
-import { Random, stream } from '../../../base/random.ts'
-import { type FaultPlan, faultRun, type FaultRun } from '../../../kit/testing/fault-runs.ts'
-import { plan } from '../checks/fault-plan.testing.ts'
-import { lab } from '../lab.ts'
-import type { ConfigChange } from '../protocol/membership/conf-change.ts'
-import { membersOf } from '../protocol/membership/config-entry.ts'
-import { ETCD_RULES } from '../scripting/etcd.ts'
-import type { Raft } from '../types.ts'
-import { currentLeader, serverState } from '../view-model/observe.ts'
+import { Random, stream } from '../../../../base/random.ts'
+import { type FaultPlan, faultRun, type FaultRun } from '../../../../kit/testing/fault-runs.ts'
+import { plan } from '../../checks/fault-plan.testing.ts'
+import { lab } from '../../lab.ts'
+import type { ConfigChange } from '../../protocol/membership/conf-change.ts'
+import { membersOf } from '../../protocol/membership/config-entry.ts'
+import { ETCD_RULES } from '../../scripting/etcd.ts'
+import type { Raft } from '../../types.ts'
+import { currentLeader, serverState } from '../../view-model/observe.ts'
 
 /** Removes a member, or wipes the servers whose removal is committed and adds one of them again. */
 function replaceMembers({ simulation, count }: FaultRun<Raft>, random: Random): void {
