@@ -91,7 +91,7 @@ export const holds = ({ recent, atFork }: ServerView, entry: EntryView): boolean
 
 /** Whether its entry at this index is still on its way to the disk, so that it does not count as a copy. */
 export const isSaving = ({ recent, disk }: ServerView, { index }: Pick<EntryView, 'index'>): boolean =>
-  disk.unsynced > 0 && recent.some((one) => one.index === index && !one.synced)
+  disk.unsynced > 0 && (index > disk.lastIndex || recent.some((one) => one.index === index && !one.synced))
 
 /** Whether it has this entry neither in its log nor in its snapshot. */
 export const lacks = (server: ServerView, entry: EntryView): boolean =>

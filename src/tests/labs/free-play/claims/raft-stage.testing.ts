@@ -29,8 +29,12 @@ const statesOf = (world: Engine, id = newestCluster(world)?.id ?? 0) =>
 const needs = ({ config }: ServerState) => (config.voters.length >> 1) + 1
 const numbersIn = (text = '') => (text.match(/\b\d+/g) ?? []).map(Number)
 
-function stores(world: Engine, id: string, { index, digest }: Entry): boolean {
-  const log = (serverState(world, id) ?? world.durable(id))?.log
+const latestOf = (world: Engine, id: string) => serverState(world, id) ?? world.durable(id)
+/** A lying disk is taken at its word. */
+const savedOf = (world: Engine, id: string) => (world.unsynced(id) > 0 ? world.durable(id) : latestOf(world, id))
+
+function stores(kept: ReturnType<typeof latestOf>, { index, digest }: Entry): boolean {
+  const log = kept?.log
   return log !== undefined && (index <= log.first || log.at(index - 1)?.digest === digest)
 }
 
@@ -52,9 +56,13 @@ function votes(world: Engine, { view, context }: Now, server: ServerView) {
     const { currentTerm = 0, votedFor } = serverState(world, id) ?? world.durable(id) ?? {}
     return currentTerm > server.term || votedFor === server.id
   }
+  const saved = savedOf(world, server.id)
+  const isSaved = saved?.currentTerm === state?.currentTerm && saved?.votedFor === state?.votedFor
   const named = [...(tally?.granted ?? []), ...(tally?.coming ?? [])]
   return [
-    vote !== undefined && vote.replace('itself', server.id) !== `voted for ${state?.votedFor}` && vote,
+    vote !== undefined &&
+      vote.replace('itself', server.id) !== (isSaved ? `voted for ${state?.votedFor}` : 'saves its vote') &&
+      vote,
     state?.role === 'candidate' &&
       !named.every((id) => hasVoted(id) && votersBy(state).includes(id)) &&
       `votes of ${named.join()}`,
@@ -69,7 +77,8 @@ function copies(world: Engine, { view, context }: Now, server: ServerView) {
   const [count, total] = numbersIn(note.head[0])
   const fits = (entry: Entry) =>
     entryText(commandText(entry.command)) === note.entry &&
-    votersBy(state).filter((id) => stores(world, id, entry)).length === count &&
+    votersBy(state).filter((id) => stores(latestOf(world, id), entry) && stores(savedOf(world, id), entry)).length ===
+      count &&
     entry.index <= state.commitIndex === note.line.includes('committed')
   const isTrue = total === votersBy(state).length && (note.entry === undefined || state.log.slice().some(fits))
   return [!isTrue && `${note.entry}: ${note.head[0]}, ${note.line[0]}`]
@@ -95,7 +104,7 @@ function lag(world: Engine, { view, context }: Now, server: ServerView) {
     ({ commitIndex }) => commitIndex === Math.max(...Object.values(view.lastCommits)),
   )
   if (count === undefined || best?.log.first !== 0) return []
-  const missed = best.log.slice(0, best.commitIndex).filter((entry) => !stores(world, server.id, entry))
+  const missed = best.log.slice(0, best.commitIndex).filter((entry) => !stores(latestOf(world, server.id), entry))
   return [missed.length !== count && `${count} behind, not ${missed.length}`]
 }
 
@@ -134,7 +143,8 @@ function phases(world: Engine, { situation }: Now) {
       .slice(state.commitIndex)
       .some(
         ({ index }) =>
-          votersBy(state).filter((id) => (state.progress.get(id)?.match ?? index) >= index).length === count,
+          votersBy(state).filter((id) => (state.progress.get(id)?.match ?? state.syncedIndex) >= index).length ===
+          count,
       )
   return open.map(({ text }) => {
     const [, id, count, needed] = /^(?:(n\d+): )?(\d+) [\w-]+, (\d+) needed/.exec(text) ?? []
