@@ -10,9 +10,8 @@ import { onPreVote, onPreVoteReply } from './leadership/prevote.ts'
 import { beginStop, finishStop } from './leadership/stop.ts'
 import { abortTransfer, handOver, onTimeoutNow, startTransfer, transferRefusal } from './leadership/transfer.ts'
 import { lastIndex } from './log/entry.ts'
-import { firstConfig, switchConfig } from './membership/configuration.ts'
+import { firstConfig, knows, switchConfig } from './membership/configuration.ts'
 import { isVoter } from './membership/config-entry.ts'
-import { knows } from './membership/identity.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
 import { newIdentity } from './membership/newcomer.ts'
@@ -45,9 +44,10 @@ export const server: Process<Raft, ServerState> = {
       return self
     }
     if (kept !== durable || identity) env.persist(stableOf(self))
+    const isRestored = restarted && kept !== null && (kept.currentTerm > 0 || !since8.beginsWithDisk(env))
     // It may have promised a leader a lease just before it crashed (thesis §6.4.1).
-    if (restarted && kept !== null && env.config.checkQuorum) heardFromLeader(self, env)
-    if (restarted && kept !== null)
+    if (isRestored && env.config.checkQuorum) heardFromLeader(self, env)
+    if (isRestored)
       env.note({ type: 'restored', term: self.currentTerm, entries: lastIndex(self.log), snapshot: self.lastApplied })
     resetElectionTimer(env, messagesFrom(null))
     if (!restarted) leadIfGiven(self, env)

@@ -3,11 +3,11 @@ import { since4 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { type Entry, lastIndex } from '../log/entry.ts'
 import { probe } from '../log/progress.ts'
-import type { ForcedCluster } from '../recovery/cluster.ts'
+import { clusterIdOf, type ForcedCluster } from '../recovery/cluster.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import type { ClusterConfig } from './conf-change.ts'
 import { isVoter, membersOf } from './config-entry.ts'
-import { knows } from './identity.ts'
+import type { Identity } from './identity.ts'
 import { placeAfter, type PlacedConfig, placedConfigs } from './placed-configs.ts'
 
 /* Which configuration a server uses. How a leader changes it is in `membership.ts`. */
@@ -81,6 +81,17 @@ export function mayCampaign(self: ServerState, id: ProcessId): boolean {
   const [before, last] = self.configs.slice(-2)
   if (last === undefined || before === undefined || last.index <= self.commitIndex) return false
   return isVoter(before.config, id) && knows(self, id, self.identity, before)
+}
+
+/**
+ * Whether a configuration, by default the one in effect, means this server by its name. A configuration from before the
+ * removal means the old member, whose votes and entries the newcomer does not have.
+ */
+export function knows(self: ServerState, id: ProcessId, identity: Identity | null, placed?: PlacedConfig): boolean {
+  if (identity === null) return true
+  if (identity.cluster !== clusterIdOf(self)) return identity.cluster < clusterIdOf(self)
+  const { removals } = placed ?? self.configs.find(({ config }) => config === self.config) ?? {}
+  return (removals?.[id]?.index ?? 0) >= identity.index
 }
 
 /** Whether the latest configuration in the log, committed or not, keeps this server as a voter. */

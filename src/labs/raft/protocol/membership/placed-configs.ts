@@ -14,9 +14,9 @@ export interface PlacedConfig {
 /** The configuration of the entry that follows `before`. */
 export function placeAfter(before: PlacedConfig, { index, term }: Entry, config: ClusterConfig): PlacedConfig {
   const members = membersOf(config)
-  let { removals } = before
-  for (const id of membersOf(before.config))
-    if (!members.includes(id)) removals = { ...removals, [id]: { index, term } }
+  const removed = membersOf(before.config).filter((id) => !members.includes(id))
+  if (removed.length === 0) return { index, config, removals: before.removals }
+  const removals = { ...before.removals, ...Object.fromEntries(removed.map((id) => [id, { index, term }])) }
   return { index, config, removals }
 }
 

@@ -6,8 +6,8 @@ import type { Message } from '../messages.ts'
 import { clusterIdOf, headerOf, withHeader } from '../recovery/cluster.ts'
 import { messagesFrom, resetElectionTimer } from '../role.ts'
 import { type ServerState, stableOf } from '../state.ts'
-import { type Identity, isSameIdentity, knows } from './identity.ts'
-import type { PlacedConfig } from './placed-configs.ts'
+import { knows } from './configuration.ts'
+import { type Identity, isSameIdentity } from './identity.ts'
 
 /* What the setting `strictMembers` adds. */
 
@@ -72,5 +72,5 @@ const hasCountedEntries = (self: ServerState, id: ProcessId, identity: Identity 
 function hasLostRemoval(self: ServerState, id: ProcessId, identity: Identity | null): boolean {
   if (identity === null || self.role !== 'leader' || identity.cluster !== clusterIdOf(self)) return false
   const hasCommittedLater = self.currentTerm > identity.term && self.commitIndex >= self.noopIndex
-  return hasCommittedLater && !knows(self, id, identity, self.configs.at(-1) as PlacedConfig)
+  return hasCommittedLater && !knows(self, id, identity, self.configs.at(-1))
 }
