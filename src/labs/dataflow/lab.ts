@@ -34,8 +34,8 @@ const topic = (id: string, title: string, system: System, experiment: Topic<Flow
 
 export const lab: Lab<Flow> = {
   id: 'dataflow',
-  version: '3',
-  earlier: { '1': {}, '2': {} },
+  version: '4',
+  earlier: { '1': {}, '2': {}, '3': {} },
   handling: 100,
   about: {
     title: 'Data processing',

@@ -54,7 +54,7 @@ export type Note = Readonly<
   | ({ type: 'read'; from: Read; holder?: string } & OfTask)
   | ({ type: 'taskFailed'; worker: string; times: number; failsJob: boolean; stuck?: Stuck } & OfTask)
   | { type: 'writeFailed'; part: number; worker: string; node: string }
-  | { type: 'blockMissing'; block: number }
+  | { type: 'blockMissing' | 'blockLost'; block: number }
   | { type: 'diskEmpty' }
   | { type: 'written'; part: number; pipeline: readonly string[] }
   | ({ type: 'committed'; job: number } & OfTask)

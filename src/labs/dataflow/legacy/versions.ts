@@ -35,3 +35,9 @@ export const since3 = {
   /** Lambda's spout reads a backlog as fast as its lines are acked, and not only at the pace of the log. */
   catchesUp: (run: Versioned): boolean => run.rules >= 3,
 }
+
+/** What version 4 does differently. */
+export const since4 = {
+  /** A job fails when the name node knows no replica of a block that it needs. */
+  failsWithoutBlock: (run: Versioned): boolean => run.rules >= 4,
+}

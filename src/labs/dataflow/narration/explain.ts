@@ -2,6 +2,7 @@ import { answer, type Explainer, type WhyNot, type World } from '../../../kit/in
 import { PARENT } from '../protocol/batch/jobs.ts'
 import { isBatch, MASTER, STORE } from '../protocol/config.ts'
 import type { Hosts } from '../protocol/messages.ts'
+import { failureOf } from './failure.ts'
 import type { Flow } from '../types.ts'
 import { observe } from '../view-model/observe.ts'
 import { spoutOf } from '../view-model/states.ts'
@@ -76,7 +77,7 @@ export const explainer: Explainer<Flow> = {
     const open = tasks.find(({ state }) => state !== 'done')
     if (finished || open === undefined) return answers
     if (job?.failed)
-      return [...answers, answer('Why is the job not done?', 'It has failed: one task used up its attempts.')]
+      return [...answers, answer('Why is the job not done?', `It has failed: ${failureOf(job.lostBlock)}.`)]
     const isHeld = (block: number) => machines.some(({ status, blocks }) => status === 'up' && blocks.includes(block))
     const missing = tasks.find(({ stage, part, state }) => !PARENT[stage] && state !== 'done' && !isHeld(part))
     if (missing !== undefined)

@@ -131,6 +131,8 @@ function failureStory(id: string, note: Note): Sentence | null {
         `Reducer ${note.part} on ${note.worker} cannot store its output on ${note.node}, and leaves that node out`,
         [note.worker, note.node],
       )
+    case 'blockLost':
+      return say(`The job fails, because the name node knows no replica of block ${note.block + 1}`, [id], 'bad')
     case 'blockMissing':
       return say(`No live worker has block ${note.block + 1}, so the job waits for one`, [id], 'bad')
     case 'diskEmpty':

@@ -61,6 +61,8 @@ export interface Job {
   excluded: readonly string[]
   /** The blocks that have been reported as missing. */
   missing: readonly number[]
+  /** The block for whose lack it has failed. */
+  lostBlock?: number
   /** A failed job is also done. */
   done: boolean
   failed: boolean

@@ -32,6 +32,16 @@ it('leaves the speed layer of version 2 behind the log, unless catchesUp is swit
   expect((await play(BACKLOG, 2)).problems).toEqual([])
 })
 
+it('lets a job of version 3 outwait the loss of a block', async () => {
+  const script = [
+    { at: '0ms', do: { crash: 'w1 w4 w5' } },
+    { at: '60s', do: { restart: 'w1' } },
+  ]
+  expect((await play({ script, expect: ['the result is exact'], until: '80s' }, 3)).problems).toEqual([])
+  const fails = { script, expect: ['the job has failed'], tells: /knows no replica of block 1/, until: '80s' }
+  expect((await play(fails, 4)).problems).toEqual([])
+})
+
 it('lets Jobs End catch the reducer of version 1 that never gives up', async () => {
   const script = [{ at: '0ms', do: { cut: 'w1 | w2 w3 w4 w5 w6' } }]
   expect((await play({ script, expect: ['violation of "Jobs End"'], until: '300s' }, 1)).problems).toEqual([])

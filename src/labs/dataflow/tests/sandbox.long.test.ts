@@ -18,13 +18,20 @@ const open = (topic: string) =>
 it('is stuck without any copy of a block, and the suggestion leads out', async () => {
   const player = await open('mapreduce')
   for (const id of ['w1', 'w2', 'w4']) player.press({ commands: [{ type: 'crash', process: id }] })
-  player.wait(seconds(55))
+  player.wait(seconds(15))
   const { situation, offers } = player.look()
   expect(situation).toMatchObject({ state: 'stuck', text: 'The job is stuck: every copy of block 4 is down.' })
   expect(situation.why).toContain('w1 is down, w2 is down and w4 is down')
   player.press(must(offers[0], 'a suggestion'))
   player.wait(seconds(20))
   expect(player.look().situation.text).toMatch(/^Job 1 took .* and counted 12 words, which is right/)
+})
+
+it('fails once the name node has given up every copy of a block', async () => {
+  const player = await open('mapreduce')
+  for (const id of ['w1', 'w2', 'w4']) player.press({ commands: [{ type: 'crash', process: id }] })
+  player.wait(seconds(55))
+  expect(player.look().situation.text).toBe('The job has failed, because no replica of block 4 was left.')
 })
 
 it('lists counts that add up to the total', async () => {

@@ -66,6 +66,7 @@ export function observe(world: World<Flow>, window: Window = {}, past?: Past): F
       program: job.program,
       done: job.done,
       failed: job.failed,
+      lostBlock: job.lostBlock ?? null,
       lines: job.lines,
       age: ageOf(world, job),
     },

@@ -152,7 +152,15 @@ export interface FlowView {
   /** The beginning of each block. */
   blocks: readonly { text: string; words: readonly string[]; hasMore: boolean }[]
   machines: readonly MachineView[]
-  job: { id: number; program: Program; done: boolean; failed: boolean; lines: number; age: Micros } | null
+  job: {
+    id: number
+    program: Program
+    done: boolean
+    failed: boolean
+    lostBlock: number | null
+    lines: number
+    age: Micros
+  } | null
   tasks: readonly TaskView[]
   /** The word that the pictures follow, and that the client asks for. */
   followed: Tally

@@ -3,6 +3,7 @@ import { isWordCount } from '../../protocol/batch/functions.ts'
 import { PARENT, STAGES } from '../../protocol/batch/jobs.ts'
 import { MASTER } from '../../protocol/config.ts'
 import type { FlowView, TaskView } from '../../view-model/view-types.ts'
+import { failureOf } from '../failure.ts'
 import { type Fact, taskName } from '../story.ts'
 import { awaited, hindrance, type Now, statusOf, stuck } from './words.ts'
 
@@ -194,16 +195,19 @@ function progress(now: Now): Headline {
   }
 }
 
-function result(now: Now, { failed, program, age, id }: Job): Headline {
+function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headline {
   const { view, world, config } = now
   const { tasks, total, system } = view
   if (failed) {
-    const why = `A task gets ${plural(config.maxAttempts, 'attempt')}. Repeating cannot help against a bad record, or a cut that stays.`
+    const why =
+      lostBlock === null
+        ? `A task gets ${plural(config.maxAttempts, 'attempt')}. Repeating cannot help against a bad record, or a cut that stays.`
+        : 'HDFS keeps three copies, and so survives the loss of two. A new job can read the block when a worker with a copy is back.'
     return {
       state: 'calm',
       tone: 'bad',
       isCertain: true,
-      text: 'The job has failed, because one task used up its attempts.',
+      text: `The job has failed, because ${failureOf(lostBlock)}.`,
       why,
       suggestions: repairs(world),
     }

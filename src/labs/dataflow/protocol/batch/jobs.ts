@@ -97,7 +97,10 @@ export function failAttempt(job: Job, task: Task, { id, worker }: Placed, stuck:
   const { stage, part, failedOn } = task
   const failsJob = failedOn.length >= env.config.maxAttempts
   env.note({ type: 'taskFailed', stage, part, worker, times: failedOn.length, failsJob, ...(stuck && { stuck }) })
-  if (!failsJob) return
+  if (failsJob) failJob(job, env)
+}
+
+export function failJob(job: Job, env: FlowEnv): void {
   Object.assign(job, { done: true, failed: true })
   for (const other of job.tasks) other.running = []
   if (env.config.system === 'lambda') env.setTimer('submit', env.config.batchEvery)

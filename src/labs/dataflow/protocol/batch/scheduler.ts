@@ -1,9 +1,9 @@
-import { since2 } from '../../legacy/versions.ts'
+import { since2, since4 } from '../../legacy/versions.ts'
 import type { FlowEnv } from '../../types.ts'
 import type { Run, Stage } from '../messages.ts'
 import type { Job, Master, Placed, Task } from '../state.ts'
 import { pipelineFor, readersOf } from './hdfs.ts'
-import { lastStage, PARENT, tasksOf } from './jobs.ts'
+import { failJob, lastStage, PARENT, tasksOf } from './jobs.ts'
 import { allowedLocality, cachersOf, type Locality, place } from './placement.ts'
 
 /** Spark copies a task once this share of its stage is done, and it has run for this many medians. */
@@ -22,6 +22,8 @@ export function schedule(self: Master, env: FlowEnv): void {
   for (const task of waiting()) start(self, job, task, 'node', env)
   for (const task of waiting()) start(self, job, task, allowedLocality(task, env), env)
   if (since2.givesUp(env)) reportMissingBlocks(self, job, open, env)
+  const lost = since4.failsWithoutBlock(env) ? waiting().find((task) => isBlockLost(self, job, task, env)) : undefined
+  if (lost !== undefined) return failWithout(job, lost.part, env)
   const { backup, backupAfter } = env.config
   if (backup === 'off' || waiting().length > 0) return
   const limit = backup === 'paper' ? backupAfter || AT_ONCE : speculationLimit(tasks, SPECULATION[backup])
@@ -39,6 +41,21 @@ function reportMissingBlocks(self: Master, job: Job, open: readonly Task[], env:
     job.missing = [...job.missing, part]
     env.note({ type: 'blockMissing', block: part })
   }
+}
+
+/** Until the name node has declared the silent workers dead, it may know a replica. Without any worker, no task can try. */
+function isBlockLost(self: Master, job: Job, { stage, part }: Task, env: FlowEnv): boolean {
+  if (PARENT[stage] !== undefined || !job.missing.includes(part) || inputsOf(self, part, '', env).length > 0)
+    return false
+  const peers = [...self.peers.values()]
+  return peers.some(({ lost }) => !lost) && peers.every(({ lost, dead }) => !lost || dead)
+}
+
+/** Every attempt would end in HDFS's BlockMissingException. */
+function failWithout(job: Job, block: number, env: FlowEnv): void {
+  env.note({ type: 'blockLost', block })
+  job.lostBlock = block
+  failJob(job, env)
 }
 
 /** Goes back from the result only as far as output is missing. */
