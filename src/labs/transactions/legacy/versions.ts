@@ -1,4 +1,4 @@
-type Run = { readonly rules: number }
+export type Run = { readonly rules: number }
 
 /** Behaviour that lab version 2 introduced. A run follows the version that it was created with. */
 export const since2 = {
@@ -12,4 +12,10 @@ export const since2 = {
 export const since3 = {
   /** The desk reports a commit, and a script's condition sees a vote or a commit, only when it is on disk. */
   waitsForDisk: (run: Run): boolean => run.rules >= 3,
+  /** The short `begin` leaves a running transaction open, as BEGIN does. */
+  keepsTransaction: (run: Run): boolean => run.rules >= 3,
+  /** With versions, SET TRANSACTION outside a transaction has no effect. */
+  ignoresEarlySet: (run: Run): boolean => run.rules >= 3,
+  /** A query that is not modelled, such as a sleep, still takes its transaction's snapshot. */
+  sendsEveryQuery: (run: Run): boolean => run.rules >= 3,
 }

@@ -33,6 +33,22 @@ describe('a run of version 1 of the transactions lab', () => {
 })
 
 describe('a run of version 2', () => {
+  const lastAnswers = (plan: string) => ['2', '3'].map((version) => answers(plan, version).at(-1))
+
+  it('rolls a running transaction back at the short begin', () => {
+    expect(lastAnswers('T1: begin; write x = 5; begin; commit; read x')).toEqual(['x = 1', 'x = 5'])
+  })
+
+  it('applies SET TRANSACTION before BEGIN to the session', () => {
+    const set = 'SET TRANSACTION ISOLATION LEVEL REPEATABLE READ'
+    expect(lastAnswers(`T1: ${set}; BEGIN; read x | T2: write x = 5 | T1: read x`)).toEqual(['x = 1', 'x = 5'])
+  })
+
+  it('takes no snapshot at a sleep', () => {
+    const begin = 'BEGIN ISOLATION LEVEL REPEATABLE READ'
+    expect(lastAnswers(`T1: ${begin}; SELECT pg_sleep(1) | T2: write x = 5 | T1: read x`)).toEqual(['x = 5', 'x = 1'])
+  })
+
   it('sees a vote before it is on disk, so that a crash takes it back', async () => {
     const scenario = {
       format: 1,

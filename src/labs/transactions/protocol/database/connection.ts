@@ -1,5 +1,6 @@
-import type { Request, TransactionId } from './store/types.ts'
-import type { Modes, Sql } from './sql/syntax.ts'
+import { type Run, since3 } from '../../legacy/versions.ts'
+import type { Method, Request, TransactionId } from './store/types.ts'
+import { needsTransaction, type Modes, type Sql } from './sql/syntax.ts'
 import { type Answers, computed, isSkipped, SKIPPED } from './statements/computed.ts'
 import { sqlOf } from './statements/read.ts'
 import { type Answer, type Statement, tagged } from './statements/statement.ts'
@@ -31,6 +32,8 @@ export type Routed = { readonly transaction: TransactionId } & (
 export interface Sending {
   readonly session: string
   readonly statement: Statement
+  readonly method: Method
+  readonly run: Run
   /** Why the statement is invalid, or null. */
   readonly problem: string | null
   /** The earlier answers of a transaction. */
@@ -38,10 +41,13 @@ export interface Sending {
 }
 
 /** Assigns a statement to its transaction. `recordOutcome` must follow. */
-export function route(connection: Connection, { session, statement, problem, ...earlier }: Sending): Routed {
+export function route(connection: Connection, sending: Sending): Routed {
+  const { session, problem, run, ...earlier } = sending
   const { open } = connection
+  const isNested = open?.over === false && problem === null && since3.keepsTransaction(run)
+  const statement = isNested ? withSqlBegin(sending.statement) : sending.statement
   const sql = sqlOf(statement)
-  const local = statement.type === 'sql' && sql !== null ? answerLocally(connection, sql) : null
+  const local = statement.type === 'sql' && sql !== null ? answerLocally(connection, sql, sending) : null
   if (local !== null) return { transaction: open?.id ?? '', answer: local }
   const isNew = open === null || statement.type === 'begin'
   const transaction = isNew ? nameOf(session, ++connection.transactions) : open.id
@@ -61,6 +67,12 @@ export function route(connection: Connection, { session, statement, problem, ...
   return { transaction, request: { transaction, alone, statement: sent, ...(hasModes && { begins }) } }
 }
 
+/** The short `begin` starts a new transaction, which SQL's does not do inside one. */
+function withSqlBegin(statement: Statement): Statement {
+  if (statement.type !== 'begin') return statement
+  return { type: 'sql', text: statement.level === undefined ? 'BEGIN' : `BEGIN ISOLATION LEVEL ${statement.level}` }
+}
+
 /** The first transaction of T1 is called T1, too. */
 const nameOf = (session: string, n: number): string => (n === 1 ? session : `${session}.${n}`)
 
@@ -73,20 +85,29 @@ const IN_FAILED_TRANSACTION: Answer = {
 }
 
 /** The answer to SQL that concerns only the session; null if the database has to run it. */
-function answerLocally(connection: Connection, sql: Sql): Answer | null {
+function answerLocally(connection: Connection, sql: Sql, { method, run }: Sending): Answer | null {
   const { open } = connection
   if (sql.type === 'commit' || sql.type === 'rollback') {
     if (open === null) return tagged(sql.type.toUpperCase(), 'there is no transaction in progress')
     return open.over ? tagged('ROLLBACK') : null
   }
   if (open?.over === true) return IN_FAILED_TRANSACTION
-  if (sql.type === 'ignored') return tagged('ignored', sql.why)
+  if (sql.type === 'ignored')
+    return sql.isQuery && open !== null && since3.sendsEveryQuery(run) ? null : tagged('ignored', sql.why)
   if (sql.type === 'setAutocommit') {
     connection.autocommit = sql.on
     return tagged('SET', sql.on && open !== null ? 'the open transaction still needs its COMMIT' : undefined)
   }
   const isOutside = sql.type === 'setTransaction' && open === null
   if (sql.type !== 'setSession' && !isOutside) return null
+  if (
+    isOutside &&
+    needsTransaction(sql) &&
+    connection.autocommit &&
+    method === 'versions' &&
+    since3.ignoresEarlySet(run)
+  )
+    return tagged('SET', 'has no effect outside a transaction, as in PostgreSQL; put it after BEGIN')
   connection.modes = { ...connection.modes, ...sql.modes }
   return tagged(
     'SET',

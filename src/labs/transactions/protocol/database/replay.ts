@@ -1,3 +1,4 @@
+import type { Run } from '../../legacy/versions.ts'
 import { type Connection, newConnection, recordOutcome, route } from './connection.ts'
 import { findRunning, waitsFor } from './store/locks.ts'
 import { type InitialData, openStore } from './store/store.ts'
@@ -29,9 +30,11 @@ export interface Replay {
   readonly events: readonly TransactionEvent[]
 }
 
+const NEWEST: Run = { rules: Infinity }
+
 /** Runs a plan on a new database, without a network. As with *Run next*, a session that waits sends the rest later. */
-export function replay(plan: StatementOrder, rules: Rules, data: InitialData): Replay {
-  const player = new Player(plan, rules, openStore(data))
+export function replay(plan: StatementOrder, rules: Rules, data: InitialData, run: Run = NEWEST): Replay {
+  const player = new Player(plan, rules, openStore(data), run)
   const unsent = [...plan.keys()]
   for (;;) {
     const next = unsent.findIndex((step) => player.isFree(step))
@@ -46,11 +49,13 @@ class Player {
   readonly events: TransactionEvent[] = []
   readonly #plan: StatementOrder
   readonly #rules: Rules
+  readonly #run: Run
   readonly #connections = new Map<string, Connection>()
   /** The step that each transaction awaits an answer to. */
   readonly #pending = new Map<TransactionId, number>()
 
-  constructor(plan: StatementOrder, rules: Rules, store: Store) {
+  constructor(plan: StatementOrder, rules: Rules, store: Store, run: Run) {
+    this.#run = run
     this.#plan = plan
     this.#rules = rules
     this.store = store
@@ -69,12 +74,19 @@ class Player {
       this.turns.flatMap(({ answers }) =>
         answers.filter(({ transaction }) => transaction === id).map(({ answer }) => answer),
       )
-    const routed = route(connection, { session, statement, problem: null, answersOf })
+    const routed = route(connection, {
+      session,
+      statement,
+      method: this.#rules.method,
+      run: this.#run,
+      problem: null,
+      answersOf,
+    })
     const { transaction: by } = routed
     const settled: Settled[] = []
     if ('answer' in routed) settled.push({ by, statement, answer: routed.answer, events: [] })
     else {
-      // The short `begin` rolls back the transaction that its session left open.
+      // Before version 3, the short `begin` rolls back the transaction that its session left open.
       if (before !== undefined && before !== by && findRunning(this.store, before) !== undefined) {
         this.events.push({ type: 'aborted', by: before })
         settled.push(...abandon(this.store, this.#rules, before))

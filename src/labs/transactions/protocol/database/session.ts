@@ -73,6 +73,8 @@ function send(
   const routed = route(self, {
     session: env.self,
     statement,
+    method: env.config.method,
+    run: env,
     problem: (since2.readsSql(env) ? statementProblem : shortProblem)(statement),
     answersOf: (id) => answersOf(self.lines, id),
   })

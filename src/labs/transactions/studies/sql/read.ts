@@ -57,7 +57,10 @@ function place({ setup, steps, notes }: Script, statement: ScriptStatement, mayB
   const { sql, line } = statement
   const hasBegun = steps.some(({ sql: { type } }) => !type.startsWith('set'))
   const leaveOut = (why: string): void => void notes.push({ line, text: `left out: ${why}` })
-  if (sql.type === 'ignored') leaveOut(sql.why)
+  // The first query of a transaction takes its snapshot, even if it reads no table.
+  const before = steps.findLast((one) => one.session === statement.session && one.sql.type !== 'setTransaction')
+  if (sql.type === 'ignored' && sql.isQuery && before?.sql.type === 'begin') steps.push(statement)
+  else if (sql.type === 'ignored') leaveOut(sql.why)
   else if (sql.type === 'dropTables' && hasBegun) leaveOut('tables stay until the end')
   else if (isDefinition(sql)) {
     setup.push(statement)

@@ -1,4 +1,4 @@
-import { isData } from '../../protocol/database/sql/syntax.ts'
+import { isData, needsTransaction } from '../../protocol/database/sql/syntax.ts'
 import type { Level } from '../../protocol/database/statements/statement.ts'
 import type { ScriptStatement } from './read.ts'
 
@@ -55,9 +55,10 @@ function spansOf(steps: readonly ScriptStatement[]): Span[] {
       spans.push(span)
       if (sql.type === 'begin' || !state.autocommit) state.open = Object.assign(span, { last: Infinity })
     }
+    if (needsTransaction(sql) && state.open === null && state.autocommit) continue
     const target = sql.type === 'setSession' ? state : (state.open ?? state)
     // After a query, SET TRANSACTION fails.
-    if (isData(sql) && state.open !== null) state.open.hasQueried = true
+    if ((isData(sql) || sql.type === 'ignored') && state.open !== null) state.open.hasQueried = true
     if ('modes' in sql && !('hasQueried' in target)) target.level = sql.modes.level ?? target.level
     if (isEnd(step) && state.open !== null) {
       state.open.last = i

@@ -138,3 +138,21 @@ describe('a limit of the transactions lab is named', () => {
     [readStatements('write x = 1234567890123'), 'expected a number of at most 12 digits, found 13 digits'],
   ])('%#', (result, error) => expect(result).toEqual({ ok: false, error }))
 })
+
+describe('a script gets the snapshot that PostgreSQL 15 takes', () => {
+  const lastRead = (...opening: string[]) => {
+    const lines = [...opening.map((sql) => `${sql}; -- T1`), 'update t set n = 6 where id = 1; -- T2']
+    const script = [TABLE, ...lines, 'select n from t where id = 1; -- T1'].join('\n')
+    return outcomeOf(script).answers.split('; ').at(-1)
+  }
+  const LEVEL = 'isolation level repeatable read'
+
+  it.each(['pg_sleep(0)', 'txid_current()'])('at a first query of %s', (call) => {
+    expect(lastRead(`begin ${LEVEL}`, `select ${call}`)).toBe('T1 [5]')
+  })
+
+  it('at read committed if SET TRANSACTION comes before BEGIN', () => {
+    expect(lastRead(`set transaction ${LEVEL}`, 'begin', 'select * from t')).toBe('T1 [6]')
+    expect(lastRead('begin', `set transaction ${LEVEL}`, 'select * from t')).toBe('T1 [5]')
+  })
+})

@@ -11,6 +11,7 @@ import { statementProblem } from '../../protocol/database/statements/read.ts'
 import { type Answer, LEVELS } from '../../protocol/database/statements/statement.ts'
 import type { Database } from '../../types.ts'
 import type { LevelView } from '../view-types.ts'
+import type { Run } from '../../legacy/versions.ts'
 import { anomalyIn } from './graph-view.ts'
 import { sessionState } from './states.ts'
 import { valueOf } from './rows-view.ts'
@@ -19,7 +20,7 @@ import { valueOf } from './rows-view.ts'
 export function levelsOf(world: World<Database>): readonly LevelView[] {
   const plan = sentPlan(world)
   if (plan === null) return []
-  return METHODS.flatMap((method) => LEVELS.map((level) => viewLevel(plan, { method, level }, world.config)))
+  return METHODS.flatMap((method) => LEVELS.map((level) => viewLevel(plan, { method, level }, world)))
 }
 
 /** The statements of the run in the order they were sent; null if the run cannot be replayed. */
@@ -39,13 +40,18 @@ export function sentPlan(world: World<Database>): StatementOrder | null {
 
 type Isolation = Pick<Rules, 'method' | 'level'>
 
-export function replayAt(plan: StatementOrder, isolation: Isolation, config: TransactionsConfig) {
-  const { store, turns, events } = replay(plan, { ...isolation, overrideLevel: true, trigger: config.trigger }, config)
+export function replayAt(plan: StatementOrder, isolation: Isolation, config: TransactionsConfig, run?: Run) {
+  const { store, turns, events } = replay(
+    plan,
+    { ...isolation, overrideLevel: true, trigger: config.trigger },
+    config,
+    run,
+  )
   return { store, turns, history: remember(emptyHistory(initialRows(openStore(config))), events, plan.length) }
 }
 
-function viewLevel(plan: StatementOrder, rules: Isolation, config: TransactionsConfig): LevelView {
-  const { store, turns, history } = replayAt(plan, rules, config)
+function viewLevel(plan: StatementOrder, rules: Isolation, world: World<Database>): LevelView {
+  const { store, turns, history } = replayAt(plan, rules, world.config, world)
   const answers = turns
     .flatMap((turn) => turn.answers)
     .filter(({ answer }) => answer.type !== 'aborted' || answer.why !== 'over')

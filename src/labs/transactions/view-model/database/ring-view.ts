@@ -74,7 +74,7 @@ function graphsAtLevels(world: World<Database>, history: History, nodes: readonl
   const hasWeakest = method === 'locks' || history.transactions.at(-1)?.level === LEVELS[0]
   return LEVELS.slice(hasWeakest ? 0 : 1).map((level) => ({
     level,
-    ...viewGraph(only(replayAt(plan, { method, level }, config).history, nodes), method),
+    ...viewGraph(only(replayAt(plan, { method, level }, config, world).history, nodes), method),
   }))
 }
 

@@ -66,7 +66,7 @@ function parseStatement(reader: TokenReader): Sql {
         reader.refuse(`${second.toUpperCase()} is not supported in a query of a table; leave it out`)
       reader.skip()
     }
-    return { type: 'ignored', why: ignored[1] }
+    return { type: 'ignored', why: ignored[1], isQuery: first === 'select' }
   }
   if (reader.took('select')) return parseSelect(reader)
   if (reader.took('insert into', 'insert')) return parseInsert(reader)
@@ -116,13 +116,18 @@ function parseSet(reader: TokenReader): Control {
     reader.take('autocommit', '@@autocommit', 'transaction_isolation', 'default_transaction_isolation') ??
     reader.refuse('SET is only supported for the isolation level and autocommit; leave this one out')
   reader.take('=', 'to')
-  const value = reader.skip().text.toLowerCase().replace('-', ' ')
+  const { text } = reader.skip()
+  const value = text.toLowerCase().replace('-', ' ')
   if (name.endsWith('autocommit')) {
     if (!/^(?:0|1|on|off|true|false)$/.test(value)) reader.refuse(`autocommit is 0 or 1, found “${value}”`)
     return { type: 'setAutocommit', on: /^(?:1|on|true)$/.test(value) }
   }
   const level = LEVELS.find((one) => one === value) ?? reader.fail(`an isolation level (${LEVELS.join(', ')})`)
-  return { type: name === 'transaction_isolation' ? 'setTransaction' : 'setSession', modes: { level } }
+  return {
+    type: name === 'transaction_isolation' ? 'setTransaction' : 'setSession',
+    modes: { level },
+    isMySql: text.includes('-'),
+  }
 }
 
 function parseChange(reader: TokenReader, isUpdate: boolean): Sql {

@@ -2,12 +2,27 @@ import type { Level } from '../statements/statement.ts'
 import type { ColumnType, TypeName, Value } from './values.ts'
 
 /** The syntax tree of one SQL statement. */
-export type Sql = Control | DataStatement | Definition | { readonly type: 'ignored'; readonly why: string }
+export type Sql = Control | DataStatement | Definition | Ignored
+
+/** A statement that is not modelled. If it is a query, it still takes its transaction's snapshot. */
+interface Ignored {
+  readonly type: 'ignored'
+  readonly why: string
+  readonly isQuery: boolean
+}
+
+/** Whether PostgreSQL ignores it outside a transaction. SQL Server's `SNAPSHOT` and MySQL's `'READ-COMMITTED'` apply to the session. */
+export const needsTransaction = (sql: Sql): boolean => sql.type === 'setTransaction' && !sql.isSnapshot && !sql.isMySql
 
 export type DataStatement = Select | Insert | Update | Delete
 
 export type Control =
-  | { readonly type: 'begin' | 'setTransaction' | 'setSession'; readonly modes: Modes; readonly isSnapshot?: boolean }
+  | {
+      readonly type: 'begin' | 'setTransaction' | 'setSession'
+      readonly modes: Modes
+      readonly isSnapshot?: boolean
+      readonly isMySql?: boolean
+    }
   | { readonly type: 'commit' }
   | { readonly type: 'rollback' }
   | { readonly type: 'setAutocommit'; readonly on: boolean }

@@ -28,6 +28,10 @@ export function runStatement(context: Context): Answer {
     case 'commit':
     case 'rollback':
       return tagged(sql.type.toUpperCase())
+    case 'ignored':
+      takeSnapshot(context)
+      context.transaction.command++
+      return tagged('ignored', sql.why)
     default:
       throw new SqlError('0A000', 'tables are defined before the sessions begin; load this in the SQL tab')
   }
@@ -63,14 +67,19 @@ function runShort(context: Context, statement: ShortData): Answer {
   return { type: 'rows', rows: rows.map(([id, value]) => ({ id: valueText(id ?? null), value: value as number })) }
 }
 
+/** From repeatable read on, a transaction keeps the snapshot of its first query. */
+function takeSnapshot({ transaction, execution, rules }: Context): void {
+  if (rules.method === 'versions' && isAtLeast(transaction, 'repeatable read'))
+    execution.snapshot = transaction.snapshot ??= execution.snapshot
+}
+
 function run(context: Context, plan: QueryPlan): readonly Values[] {
   const { transaction, execution, rules } = context
   if (transaction.readOnly && (plan.type !== 'select' || plan.lock !== null)) {
     const what = plan.type === 'select' ? `select for ${plan.lock?.mode}` : plan.type
     throw new SqlError('25006', `cannot execute ${what.toUpperCase()} in a read-only transaction`)
   }
-  if (rules.method === 'versions' && isAtLeast(transaction, 'repeatable read'))
-    execution.snapshot = transaction.snapshot ??= execution.snapshot
+  takeSnapshot(context)
   const scope = scopeFor(context)
   if (plan.type === 'select') {
     const rows = select(context, plan, scope)
