@@ -53,9 +53,12 @@ export async function openAddress(search: string, fragment = '', before: string 
   if (stray) complaints.push(`${stray.slice(0, 40)}: it needs a survey; add one, as in survey=gossip/rounds.`)
   const draft = query.has('embed') ? null : draftBefore()
   if (draft && (await features.continueDraft(draft))) return false
+  const { beat } = entryNow()
   // A kept run has no words, so a lesson link is opened again instead.
   if (!isLessonLink(fragment) && before !== null && (await restore(before))) {
     actions.endWelcome()
+    const step = Number(query.get('step') ?? (beat ?? -1) + 1)
+    if (step > 0) await (await import('../open/open-step.ts')).resumeStep(step - 1)
     return true
   }
   autoplay.isOff = query.has('paused')

@@ -17,6 +17,18 @@ const schema = v.object({
 const digestOf = (key: string, steps: readonly ToldStep[]): number =>
   hashString(JSON.stringify([key, steps.map(({ questions }) => questions)]))
 
+const PAGE_KEY = 'page'
+
+/** Read at once, because the lesson overwrites it on its way to the step. */
+let placeBefore = keptByTab(PAGE_KEY)?.split(' ').map(Number)
+
+/** The page of a step, counted from 1, that was on screen before a reload. Only the first call gets it. */
+export function pageBefore(index: number): number | null {
+  const [step, page = 0] = placeBefore ?? []
+  placeBefore = undefined
+  return step === index && page > 0 ? page + 1 : null
+}
+
 /** The steps that were on screen first. Opening the same lesson again starts it afresh. */
 let first: readonly ToldStep[] | undefined
 
@@ -31,13 +43,15 @@ export function keptAnswers(key: string, steps: readonly ToldStep[]): Partial<Re
   }
 }
 
-/** Stores the answers for a reload, until the returned function is called. */
+/** Stores the answers and the page for a reload, until the returned function is called. */
 export function keepAnswers(key: string, steps: readonly ToldStep[]): () => void {
   const lesson = digestOf(key, steps)
-  const keep = ({ lesson: shown, guessed, found }: Reading): void => {
+  const keep = ({ lesson: shown, guessed, found, place }: Reading): void => {
     // A question that was not answered can still be, after a reload.
     const decided = Object.fromEntries(Object.entries(found).filter(([question]) => question in guessed))
-    if (shown === steps) writeText('tab', KEY, JSON.stringify({ lesson, guessed, found: decided }))
+    if (shown !== steps) return
+    writeText('tab', PAGE_KEY, `${place.step} ${place.page}`)
+    writeText('tab', KEY, JSON.stringify({ lesson, guessed, found: decided }))
   }
   keep(useReading.getState())
   return useReading.subscribe(keep)

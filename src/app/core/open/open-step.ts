@@ -2,6 +2,7 @@ import { pagesOf } from '../../../contract/pace/outline.ts'
 import { stepWithWords } from '../../../files/scenario/steps.ts'
 import { actions } from '../actions.ts'
 import { frameAfter, goToStep, stepCount, stepWithin } from '../lesson/steps.ts'
+import { hasAddedCommands } from '../keep/origin.ts'
 import { hush } from '../notices.ts'
 import { useStore } from '../store.ts'
 import { openNamed } from './open-scenario.ts'
@@ -34,7 +35,8 @@ export async function openStep(query: URLSearchParams, complaints: string[], rea
   await turnToPage(index, readWhole(query, 'page', 1, MOST_PAGES, complaints))
 }
 
-async function turnToPage(index: number, page: number | null): Promise<void> {
+async function turnToPage(index: number, asked: number | null): Promise<void> {
+  const page = asked ?? (await import('../keep/kept-answers.ts')).pageBefore(index)
   const { mode, scenario } = useStore.getState()
   if (page === null) return
   const lesson = mode.type === 'comparison' ? await features.sidesLesson() : scenario
@@ -69,6 +71,18 @@ export async function chooseStep(query: URLSearchParams, readWhole: ReadWhole): 
   if (state.scenario?.playback.stops !== 'steps' || !isAt(state.frame?.moment, arrivalOf(state, index))) return
   modes.markStep(index)
   await turnToPage(index, readWhole(query, 'page', 1, MOST_PAGES, []))
+}
+
+/**
+ * After a reload, returns to the step, counted from 0, that the address names. The restored run does not tell: several
+ * steps may begin at one moment, and the run is saved a little later than the address.
+ */
+export async function resumeStep(index: number): Promise<void> {
+  const state = useStore.getState()
+  if (state.mode.type === 'comparison' || state.scenario?.steps[index] === undefined) return
+  if (isAt(state.frame?.moment, arrivalOf(state, index))) modes.markStep(index)
+  else if (state.step !== index && !hasAddedCommands(state)) await openBeat(index)
+  await turnToPage(index, null)
 }
 
 /** Goes to a step, counted from 0, if the open story or lesson has it. */
