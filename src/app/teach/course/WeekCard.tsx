@@ -7,7 +7,7 @@ import type { Item } from '../../learn/own-course/current.ts'
 import { ItemPicture } from '../../learn/own-course/ItemPicture.tsx'
 import { factsOf, itemOf } from '../../learn/own-course/items.ts'
 import { openItem, openOwnFile } from '../../learn/own-course/open-item.ts'
-import { markAgain } from '../assignment/mark/marking.ts'
+import { markWith } from '../assignment/mark/marking.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { changeWeek, chooseWeek, moveItem, moveWeek, removeItem, removeWeek, useCourseDraft } from './draft.ts'
 import { editHomework } from './edit-homework.ts'
@@ -121,7 +121,7 @@ function ItemActions({ item }: { item: Item }) {
     <>
       {action('Edit', () => editHomework(assignment.file))}
       {action('Mark hand-ins', () => {
-        void markAgain({ source: 'file', opened: assignment, exercise: '' })
+        void markWith(assignment)
         openAssignments('mark')
       })}
     </>

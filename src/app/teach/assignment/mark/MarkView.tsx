@@ -4,11 +4,14 @@ import { plural } from '../../../../kit/text.ts'
 import type { Assignment } from '../../../../assignments/assignment.ts'
 import { MAX_SEEDS } from '../../../../assignments/marking.ts'
 import { seedsText } from '../../../../assignments/marks.ts'
+import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
+import { Tool } from '../../../../ui/Tool.tsx'
 import { useLate } from '../../../../ui/later.ts'
 import { builtInExercises } from '../../../learn/assignment/catalogue.ts'
 import { useDraft } from '../set/draft.ts'
 import { FileButton, Problem } from '../../../frame/catalogue/Sheet.tsx'
-import { markAgain, type MarkChoices, markFiles, useMarking } from './marking.ts'
+import { markAgain, type MarkChoices, markFiles, restoreTable, startNewTable, useMarking } from './marking.ts'
+import { keptTable, type Table } from './kept-table.ts'
 import { MarkTable } from './MarkTable.tsx'
 import { Overview } from './Overview.tsx'
 import './mark.css'
@@ -124,6 +127,12 @@ function Choices() {
         </label>
       )}
       {hasTests && <SeedsField key={chosen} seeds={chosen} />}
+      {files.length > 0 && <Tool onClick={startNewTable}>Start a new table</Tool>}
+      <EarlierVersions<Table>
+        kept={keptTable}
+        titleOf={({ value }) => `${value.assignment?.title || 'Marks'}, ${plural(value.files.length, 'file')}`}
+        onRestore={({ value }) => void restoreTable(value)}
+      />
     </div>
   )
 }

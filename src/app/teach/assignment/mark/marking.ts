@@ -1,5 +1,11 @@
 import { create } from 'zustand'
-import { type Assignment, readAssignmentText, taskIn } from '../../../../assignments/assignment.ts'
+import {
+  type Assignment,
+  assignmentIn,
+  problemText,
+  readAssignmentText,
+  taskIn,
+} from '../../../../assignments/assignment.ts'
 import type { Check } from '../../../../assignments/job.ts'
 import { type Marking, type MarkPlan, planMarking, startMarking } from '../../../../assignments/marking.ts'
 import { marksCsv, type Row } from '../../../../assignments/marks.ts'
@@ -7,6 +13,7 @@ import { type ReadFile, readClassFiles } from '../../../../assignments/unpack.ts
 import type { Seeds } from '../../../../files/exercise/exercise.ts'
 import { readShared } from '../../../../files/saved-runs/read.ts'
 import { useAssigned } from '../../../../ui/assigned.ts'
+import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { actions } from '../../../core/actions.ts'
 import { tools } from '../../../play/program/program-tools.ts'
 import { openRead } from '../../../core/open/open-shared.ts'
@@ -14,7 +21,9 @@ import { fileName, save } from '../../../frame/controls/save.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
 import { loadedDraft } from '../set/draft.ts'
+import { keptRows, keptTable, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
+import { assignmentFor, mismatchOf, statesOtherTitle } from './right-assignment.ts'
 import { sourceFiles } from './source-files.ts'
 
 export interface MarkChoices {
@@ -58,31 +67,116 @@ let marking: Marking | null = null
 /** Goes up with each new marking, so that a slower earlier one gives way. */
 let turn = 0
 
-/** Reads hand-ins and marks them. An assignment file counts only if it came by itself, not in a student's folder. */
+/** The assignment of the table on screen. */
+let marked: Assignment | null = null
+/** The kept table that is on screen. */
+let shown = keptTable.value
+/** Files are added in the order in which they were chosen, and after a kept table is back. */
+let adding: Promise<unknown> = showTable(shown)
+
+/** Adds hand-ins to the table and marks them. An assignment file counts only if it came by itself, not in a folder. */
 export async function markFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
+  const added = adding.then(() => addFiles(files, folders))
+  adding = added.catch(() => undefined)
+  if (await added) await markTheRest()
+}
+
+/** Returns whether there is a new plan. */
+async function addFiles(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<boolean> {
   const handIns: File[] = []
   for (const file of files) {
     const isAlone = files.length <= 2 && file.webkitRelativePath === ''
     if (!isAlone || (await kindOf(file)) !== 'assignment') handIns.push(file)
-    else if (!(await openAssignmentFile(file))) return
+    else if (!(await openAssignmentFile(file))) return false
   }
-  if (handIns.length + folders.length === 0) return await markAgain({})
+  if (handIns.length + folders.length === 0) return await planAgain()
   stopMarking()
-  const mine = ++turn
   set({ state: 'reading', problem: null })
   const read = await readClassFiles(await sourceFiles(handIns, folders))
-  if (mine !== turn) return
-  if (!read.ok) return set({ state: 'idle', problem: read.error })
-  if (read.value.every(({ content }) => !content.ok || content.value.type === 'other')) {
-    const [error] = read.value.flatMap(({ content }) => (content.ok ? [] : content.error))
-    return set({ state: 'idle', problem: `Found no hand-ins (.json) or programs (.js)${error ? `. ${error}` : ''}` })
+  const problem = read.ok ? await takeHandIns(read.value, handIns.length < files.length) : read.error
+  set({ state: 'idle', problem })
+  return problem === null && (await planAgain())
+}
+
+/** Hand-ins of another of the teacher's assignments begin a new table. Returns a problem, or null. */
+async function takeHandIns(added: readonly ReadFile[], hasAssignmentFile: boolean): Promise<string | null> {
+  if (added.every(({ content }) => !content.ok || content.value.type === 'other')) {
+    const [error] = added.flatMap(({ content }) => (content.ok ? [] : content.error))
+    return `Found no hand-ins (.json) or programs (.js)${error ? `. ${error}` : ''}`
   }
-  set({ files: read.value })
-  await markAgain({})
+  const chosen = await chosenAssignment()
+  const known = [chosen, marked, get().opened]
+  const isFixed = hasAssignmentFile || get().source === 'named'
+  const match = await assignmentFor(added, known)
+  const isMarked = get().plan !== null && isSameJson(marked?.file, match?.file)
+  if (match !== null && !isMarked && get().source !== 'named' && statesOtherTitle(get().files, match)) startNewTable()
+  const mismatch = match === null && marked !== null && !isFixed ? mismatchOf(added, marked, false) : null
+  if (mismatch !== null) return `${mismatch}. Start a new table for them`
+  const files = withFiles(get().files, added)
+  // An assignment that the teacher has opened stays with its table, but the draft may have become another one.
+  const best = isFixed || (get().plan !== null && get().source === 'file') ? null : await assignmentFor(files, known)
+  if (best !== null && best !== chosen)
+    set({ exercise: '', ...(best === (await loadedDraft()) ? { source: 'draft' } : { source: 'file', opened: best }) })
+  set({ files })
+  return null
+}
+
+/** Empties the table. It stays among the earlier versions. */
+export function startNewTable(): void {
+  stopMarking()
+  turn++
+  marked = null
+  const table = keptTable.value
+  keep(undefined)
+  if (table !== undefined) keptTable.setAside([], table)
+  set({ files: [], plan: null, title: '', rows: new Map(), seconds: 0, problem: null })
+  if (get().source === 'named') set({ source: 'draft' })
+  useAssigned.setState({ hasMarks: false })
+}
+
+export async function restoreTable(table: Table): Promise<void> {
+  startNewTable()
+  keep(table)
+  await showTable(table)
+}
+
+function keep(table: Table | undefined): void {
+  shown = table
+  keptRows.set(undefined)
+  keptTable.set(table)
+}
+
+// A backup file may bring a table.
+keptTable.use.subscribe(({ value }) => {
+  if (value !== shown) adding = showTable((shown = value))
+})
+
+/** Shows a kept table with the assignment as it was then, and marks what has no row yet. */
+async function showTable(table: Table | undefined): Promise<void> {
+  if (table === undefined) return
+  const { files, exercise, seeds } = table
+  const read = table.assignment && (await assignmentIn(table.assignment, catalogue))
+  if (read !== null && 'why' in read) return set({ problem: `The table cannot be opened. ${problemText(read)}` })
+  const isDraft = read !== null && isSameJson(read.file, (await loadedDraft())?.file)
+  stopMarking()
+  set({ files, exercise, seeds, source: read === null ? 'named' : isDraft ? 'draft' : 'file' })
+  if (read !== null && !isDraft) set({ opened: read })
+  const plan = await planOf(read)
+  const kept = keptRows.value?.table === table.id ? keptRows.value : undefined
+  show(read, plan, new Map(kept?.rows), kept?.seconds ?? 0)
+  if (kept?.isMarking !== false) void markTheRest()
+}
+
+/** Marks with this assignment from now on. The hand-ins of another one are set aside. */
+export async function markWith(assignment: Assignment): Promise<void> {
+  await adding
+  if (statesOtherTitle(get().files, assignment)) startNewTable()
+  await markAgain({ source: 'file', opened: assignment, exercise: '' })
 }
 
 async function openAssignmentFile(file: File): Promise<boolean> {
   const read = await readAssignmentText(await textOf(file), file.name, catalogue)
+  if (read.ok && get().plan !== null && mismatchOf(get().files, read.value, true) !== null) startNewTable()
   set(read.ok ? { source: 'file', opened: read.value, exercise: '', problem: null } : { problem: read.error })
   return read.ok
 }
@@ -90,26 +184,80 @@ async function openAssignmentFile(file: File): Promise<boolean> {
 /** Changes the choices, and marks the same files with them. */
 export async function markAgain(choices: Partial<MarkChoices>): Promise<void> {
   set(choices)
-  const { files, source, opened, seeds, exercise: key } = get()
-  if (files.length === 0) return
-  stopMarking()
-  const mine = ++turn
-  const assignment = source === 'draft' ? await loadedDraft() : source === 'file' ? opened : null
+  if (await planAgain()) await markTheRest()
+}
+
+async function chosenAssignment(): Promise<Assignment | null> {
+  const { source, opened } = get()
+  return source === 'draft' ? await loadedDraft() : source === 'file' ? opened : null
+}
+
+async function planOf(assignment: Assignment | null): Promise<MarkPlan> {
+  const { files, seeds, exercise: key } = get()
   const tasks = assignment?.tasks ?? null
   const chosen = tasks === null ? await taskIn({ exercise: key }, catalogue) : tasks.find((task) => task.key === key)
   const exercise = chosen === undefined || 'why' in chosen ? null : chosen
-  const plan = await planMarking(files, { tasks, exercise, seeds }, catalogue)
-  if (mine !== turn) return
-  set({ plan, title: assignment?.file.title ?? '', rows: new Map(), seconds: 0, problem: null })
-  useAssigned.setState({ hasMarks: true })
-  await markTheRest()
+  return await planMarking(files, { tasks, exercise, seeds }, catalogue)
 }
+
+/** Returns false if there is nothing to mark. */
+async function planAgain(): Promise<boolean> {
+  const { files, source, exercise, seeds } = get()
+  if (files.length === 0) return false
+  stopMarking()
+  const mine = ++turn
+  const assignment = await chosenAssignment()
+  const mismatch = assignment && mismatchOf(files, assignment, source === 'file')
+  const plan = await planOf(assignment)
+  if (mine !== turn) return false
+  if (mismatch !== null) {
+    set({ plan: null, rows: new Map(), problem: `${mismatch}. Open their assignment file, or choose it below` })
+    return false
+  }
+  keep({ id: `${Date.now()}-${mine}`, files, assignment: assignment?.file ?? null, exercise, seeds })
+  const rows = unchangedRows(assignment, plan)
+  show(assignment, plan, rows, rows.size === 0 ? 0 : get().seconds)
+  return true
+}
+
+/** The rows that a new plan shares with the one on screen, so that a late hand-in does not mark the class again. */
+function unchangedRows(assignment: Assignment | null, next: MarkPlan): Map<number, Row> {
+  const { plan, rows } = get()
+  const basis = ({ tasks, withheld, seeds }: MarkPlan) => [
+    tasks.map(({ key, title, points }) => [key, title, points]),
+    withheld,
+    seeds,
+  ]
+  if (plan === null || !isSameJson([marked?.file, basis(plan)], [assignment?.file, basis(next)])) return new Map()
+  const before = new Map(plan.students.map((student, place) => [JSON.stringify(student), rows.get(place)]))
+  return new Map(
+    next.students.flatMap((student, place) => {
+      const row = before.get(JSON.stringify(student))
+      return row === undefined ? [] : [[place, { ...row, same: next.same[place] ?? [] }] as const]
+    }),
+  )
+}
+
+function show(assignment: Assignment | null, plan: MarkPlan, rows: MarkState['rows'], seconds: number): void {
+  marked = assignment
+  set({ plan, title: assignment?.file.title ?? '', rows, seconds, problem: null })
+  useAssigned.setState({ hasMarks: true })
+}
+
+function keepRows(): void {
+  const { plan, rows, seconds, state } = get()
+  if (plan !== null && shown !== undefined)
+    keptRows.set({ table: shown.id, rows: [...rows], seconds, isMarking: state === 'marking' })
+}
+
+addEventListener('pagehide', keepRows)
 
 /** Marks the students who have no row yet. */
 export async function markTheRest(): Promise<void> {
   const { plan, rows, seconds } = get()
   if (plan === null) return
   const places = [...plan.students.keys()].filter((place) => !rows.has(place))
+  marking?.stop()
   const begun = performance.now() - seconds * 1000
   const host = { catalogue, jobs: navigator.hardwareConcurrency || 2, openMarker: pageMarker, after }
   set({ state: 'marking' })
@@ -117,7 +265,7 @@ export async function markTheRest(): Promise<void> {
     set((state) => ({ rows: new Map(state.rows).set(place, row), seconds: (performance.now() - begun) / 1000 })),
   )
   marking = mine
-  await mine.done.finally(() => marking === mine && set({ state: 'idle' }))
+  await mine.done.finally(() => marking === mine && stopMarking())
 }
 
 /** Counts single seconds, so that a laptop's sleep does not use up a student's time. */
@@ -128,15 +276,17 @@ function after(ms: number, callback: () => void): () => void {
 }
 
 export function stopMarking(): void {
+  const wasMarking = marking !== null
   marking?.stop()
   marking = null
   set({ state: 'idle' })
+  if (wasMarking) keepRows()
 }
 
 /** The rows that the last CSV holds. */
 let savedRows: MarkState['rows'] | null = null
 
-// The table lives only in this tab.
+// The table ends with this tab, and the browser does not tell closing from reloading.
 addEventListener('beforeunload', (event) => {
   const { rows } = get()
   if (rows.size > 0 && rows !== savedRows) event.preventDefault()

@@ -1,0 +1,54 @@
+import type { AssignmentFile } from '../../../../assignments/assignment.ts'
+import type { Row } from '../../../../assignments/marks.ts'
+import type { ReadFile } from '../../../../assignments/unpack.ts'
+import type { Seeds } from '../../../../files/exercise/exercise.ts'
+import { keep } from '../../../../ui/keep/kept.ts'
+import { isObject, isSameJson, isText, plain, work } from '../../../../ui/keep/shapes.ts'
+
+/** All that decides a table of marks. */
+export interface Table {
+  /** New with each change, so that rows are never shown for another table. */
+  id: string
+  files: readonly ReadFile[]
+  /** Null if the tasks are those that the hand-ins name. */
+  assignment: AssignmentFile | null
+  exercise: string
+  seeds: Seeds | null
+}
+
+interface Rows {
+  table: string
+  /** Each with the student's place in the plan. */
+  rows: readonly (readonly [number, Row])[]
+  seconds: number
+  isMarking: boolean
+}
+
+const isFile = (json: unknown): boolean => isObject(json) && isText(json['path']) && isObject(json['content'])
+
+const isTable = (json: unknown): boolean =>
+  isObject(json) && isText(json['id']) && Array.isArray(json['files']) && json['files'].every(isFile)
+
+/** It holds students' names, so it ends with its tab. */
+const IN_TAB = { name: 'the table of marks', place: 'tab' } as const
+
+export const keptTable = keep({ ...IN_TAB, key: 'marks', shape: work<Table | undefined>(isTable) })
+
+/** The rows follow from the table. They are kept because marking a class may take minutes. */
+export const keptRows = keep({
+  ...IN_TAB,
+  key: 'marks-rows',
+  shape: plain<Rows | undefined>((json) => isObject(json) && Array.isArray(json['rows'])),
+})
+
+/** A file that the table has already is left out. Another file of the same name gets a number, as a download does. */
+export function withFiles(files: readonly ReadFile[], added: readonly ReadFile[]): ReadFile[] {
+  const all = new Map(files.map((file) => [file.path, file]))
+  for (const { path, content } of added) {
+    let free = path
+    for (let n = 2; all.has(free) && !isSameJson(all.get(free)?.content, content); n++)
+      free = path.replace(/(\.\w+)?$/, ` (${n})$1`)
+    all.set(free, { path: free, content })
+  }
+  return [...all.values()].toSorted((a, b) => (a.path < b.path ? -1 : 1))
+}
