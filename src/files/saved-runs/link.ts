@@ -1,5 +1,5 @@
 import { toBase64Url } from '../../base/base64url.ts'
-import { deflate } from '../../base/deflate.ts'
+import { deflate, deflateAtOnce } from '../../base/deflate.ts'
 import { mix } from '../../base/hash.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { dataOf, formatOf, ONE_FUTURE, type SharedRun } from './shared-run.ts'
@@ -19,9 +19,16 @@ export async function writeLink(lab: AnyLab, shared: SharedRun, other: AnyLab | 
   return `${PREFIX}${formatOf(shared)}.${lab.id}.${await pack(dataOf(lab, shared, false, other))}`
 }
 
+/** A longer link to the same run, for a page that is closing and cannot wait for compression. */
+export const writeLinkAtOnce = (lab: AnyLab, shared: SharedRun): string =>
+  `${PREFIX}${formatOf(shared)}.${lab.id}.${withCheckSum(deflateAtOnce(JSON.stringify(dataOf(lab, shared, false, null))))}`
+
 /** A checksum and the compressed JSON of `data`, in base64url. */
 export async function pack(data: unknown): Promise<string> {
-  const packed = await deflate(JSON.stringify(data))
+  return withCheckSum(await deflate(JSON.stringify(data)))
+}
+
+function withCheckSum(packed: Uint8Array): string {
   const all = new Uint8Array(4 + packed.length)
   new DataView(all.buffer).setInt32(0, checkSum(packed))
   all.set(packed, 4)

@@ -6,7 +6,7 @@ import { viewOf } from './shared-view.ts'
 import { useStore } from '../store.ts'
 import { keepRun, type KeptRun, keptRun, storedRuns } from './kept-runs.ts'
 import { hasActed, hasAddedCommands } from './origin.ts'
-import { packRun } from './pack-run.ts'
+import { packRun, packRunAtOnce } from './pack-run.ts'
 import { rememberTab } from './tab.ts'
 import { beforeLeaving } from '../open/enter-lab.ts'
 import { isPreparation } from '../../../kernel/run.ts'
@@ -67,7 +67,7 @@ export function startKeeping(before: string | null): void {
   })
   addEventListener('pagehide', () => {
     for (const listener of beforeUnloading) listener()
-    void keep()
+    void keep({ isClosing: true })
   })
 }
 
@@ -103,11 +103,11 @@ export async function reloadKeepingRun(): Promise<void> {
   // An engine whose code is missing never answers.
   await Promise.race([stillness(), new Promise((resolve) => setTimeout(resolve, PERIOD_MS))])
   warned = null
-  await keep(true)
+  await keep({ evenIfFresh: true })
   if (warned === null || useStore.getState().run?.commands.length === 0) location.reload()
 }
 
-async function keep(evenIfFresh = false): Promise<void> {
+async function keep({ evenIfFresh = false, isClosing = false } = {}): Promise<void> {
   if (due !== null) clearTimeout(due)
   due = null
   const { run, scenario, generation, origin, tree } = useStore.getState()
@@ -121,8 +121,11 @@ async function keep(evenIfFresh = false): Promise<void> {
   if (runOwner()?.recording !== undefined) return rememberTab(id)
   // Behind a comparison, and right after Back, the browser's address is that of another run.
   const address = placeInAddress() === placeInAddress(query) ? queryOfRun() : query
-  const packed = client.waiting && !useStore.getState().playing ? null : await pack(address)
-  if (packed === null || useStore.getState().generation !== generation) return
+  const parts = client.waiting && !useStore.getState().playing ? null : partsToPack(address)
+  if (parts === null) return
+  // A page that is closing gets no further task, which compression needs.
+  const packed = (isClosing ? packRunAtOnce(...parts) : null) ?? (await packRun(...parts))
+  if (useStore.getState().generation !== generation) return
   const { id: saved, result } = store(packed)
   if (result !== 'too-large') rememberTab(saved, packed.query)
   // The page reports a full or blocked storage by itself, but the user may have closed that notice.
@@ -131,11 +134,12 @@ async function keep(evenIfFresh = false): Promise<void> {
 
 /** Saves the user's last actions before another run opens. */
 function keepLeft(): void {
-  if (due !== null && runOwner() === undefined && hasAddedCommands(useStore.getState()))
-    void pack(query).then((packed) => packed && store(packed))
+  const isDue = due !== null && runOwner() === undefined && hasAddedCommands(useStore.getState())
+  const parts = isDue ? partsToPack(query) : null
+  if (parts !== null) void packRun(...parts).then(store)
 }
 
-async function pack(address: string): Promise<KeptRun | null> {
+function partsToPack(address: string): Parameters<typeof packRun> | null {
   const state = useStore.getState()
   const { lab, run, scenario, fired } = state
   const moment = displayedMoment()
@@ -143,13 +147,7 @@ async function pack(address: string): Promise<KeptRun | null> {
   const view = viewOf(state)
   const shared = { run, plan: planOf(state), fired, moment, view, fingerprint: null, futures: futuresOf(state) }
   const title = scenario?.title ?? (isExperiment(state) ? 'Free play' : 'Free run')
-  return await packRun(lab.engine, shared, {
-    id,
-    title,
-    savedAt: Date.now(),
-    query: address,
-    hasActed: hasActed(state),
-  })
+  return [lab.engine, shared, { id, title, savedAt: Date.now(), query: address, hasActed: hasActed(state) }]
 }
 
 /** The id of the last run that got a warning. */
