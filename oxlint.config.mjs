@@ -112,6 +112,7 @@ const CLOCKS = [
   'Intl',
   'crypto',
 ]
+const STORAGE = ['localStorage', 'sessionStorage'].map((name) => ({ name, message: 'use ui/keep' }))
 const INEXACT = [
   'random',
   'log',
@@ -237,9 +238,14 @@ export default {
       },
     },
     {
+      files: ['src/app/**', 'src/ui/**', 'src/labs/*/view/**'],
+      excludeFiles: ['**/*.test.ts', 'src/ui/keep/storage.ts'],
+      rules: { 'no-restricted-globals': ['error', ...STORAGE] },
+    },
+    {
       files: ['src/app/**'],
       excludeFiles: ['**/*.test.ts', 'src/app/core/address/entries.ts'],
-      rules: { 'no-restricted-globals': ['error', { name: 'history', message: 'use app/core/address' }] },
+      rules: { 'no-restricted-globals': ['error', { name: 'history', message: 'use app/core/address' }, ...STORAGE] },
     },
     {
       files: DETERMINISTIC,

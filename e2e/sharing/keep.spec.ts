@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { runScenario } from '../../src/index.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
-import { expect, test } from '../support/lab-page.ts'
+import { expect, LabPage, test } from '../support/lab-page.ts'
 import { Lab } from '../../src/playwright/lab.ts'
 
 test('a run is there again after a reload, and among the last ones on a fresh page', async ({ lab, page }) => {
@@ -159,4 +159,46 @@ test('a kept run that cannot be opened is reported after a reload', async ({ lab
   await page.reload()
   await pageReady(page)
   await expect(page.getByRole('alert')).toContainText(/Your last run .*The lab is open afresh/)
+})
+
+for (const branches of [0, 1])
+  test(`a reload does not bring back an undone action, beside ${branches} other branches`, async ({ lab, page }) => {
+    await lab.open('?lab=raft')
+    await lab.seek(700)
+    await lab.dispatch({ type: 'crash', process: 'n2' })
+    if (branches > 0) {
+      await lab.seek(600)
+      await lab.dispatch({ type: 'crash', process: 'n1' })
+    }
+    await page.waitForFunction(() => localStorage.getItem('netsplit.runs')?.includes('"commands":1'))
+    await page.keyboard.press('ControlOrMeta+z')
+    await expect.poll(async () => JSON.stringify((await lab.state()).commands)).not.toContain('crash')
+    await lab.settled()
+    await page.reload()
+    await pageReady(page)
+    await expect(page.getByText(/The run is back where it was/)).toBeVisible()
+    expect(JSON.stringify((await lab.state()).commands)).not.toContain('crash')
+    if (branches > 0) await expect((await lab.timeline()).getByRole('button', { name: /Branch/ })).toBeVisible()
+  })
+
+test('a duplicated tab and its original each keep their own course of a run', async ({ lab, page, context }) => {
+  await lab.open('?lab=raft')
+  await lab.dispatch({ type: 'crash', process: 'n1' })
+  await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)
+  const copy = await new LabPage(await context.newPage()).open('?lab=raft')
+  await copy.page.goto('/favicon.svg')
+  const items = await page.evaluate(() => ({ ...sessionStorage }))
+  await copy.page.evaluate((all) => void Object.assign(sessionStorage, all), items)
+  await copy.page.goBack()
+  await pageReady(copy.page)
+  await copy.dispatch({ type: 'crash', process: 'n2' })
+  await page.waitForFunction(() => (JSON.parse(localStorage.getItem('netsplit.runs') ?? '') as unknown[]).length === 2)
+  for (const [tab, crashes] of [
+    [lab, 1],
+    [copy, 2],
+  ] as const) {
+    await tab.page.reload()
+    await pageReady(tab.page)
+    expect(JSON.stringify((await tab.state()).commands).match(/crash/g)).toHaveLength(crashes)
+  }
 })

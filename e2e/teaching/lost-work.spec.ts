@@ -1,0 +1,103 @@
+import { pageReady } from '../../src/playwright/page-ready.ts'
+import { button, card, ECHO, fileOf, handInOf, type } from '../sharing/kept-kinds.ts'
+import { expect, test } from '../support/lab-page.ts'
+import { lessonOf } from './lesson-card.ts'
+
+test('a change to a week’s homework is in the course, also after a rename and a reload', async ({ lab, page }) => {
+  await lab.open('?assignments=course')
+  await button(page, 'Edit: Homework 2: broadcast and partitioning').click()
+  await expect(page.getByText('This is the homework of week')).toBeVisible()
+  await page.getByLabel('Title').fill('Second sheet')
+  await lab.settled()
+  await page.reload()
+  await page.getByRole('checkbox', { name: 'Echo' }).check()
+  await button(page, 'Back to my course').click()
+  await expect(page.getByRole('listitem').filter({ hasText: 'Second sheet' })).toContainText('5 exercises')
+  await expect(page.getByText('Homework 2')).toHaveCount(0)
+
+  await button(page, 'Edit: Second sheet').click()
+  await button(page, 'Start a new one').click()
+  await page.getByLabel('Title').fill('Another')
+  await page.getByRole('checkbox', { name: 'Echo' }).check()
+  await button(page, 'Add to my course').click()
+  for (const title of ['Another', 'Second sheet']) await expect(button(page, `Edit: ${title}`)).toHaveCount(1)
+})
+
+test('a solved program is marked under Exercises', async ({ lab, page }) => {
+  await lab.open('?lab=workbench')
+  await type(page.getByRole('textbox', { name: 'Program' }), ECHO)
+  await button(page, 'Run tests').click()
+  await page.waitForFunction(() => localStorage.getItem('netsplit.programs')?.includes('"solved":["Echo"]'))
+  await lab.open('?practice')
+  await expect(card(page, 'Echo')).toContainText('Solved')
+})
+
+for (const id of ['ring/consistent-hashing', 'raft/elections'])
+  test(`a reload returns to each step and page of ${id}`, async ({ lab, page }) => {
+    test.slow()
+    const { beat, nextBeat } = lessonOf(page)
+    await lab.open(`?scenario=${id}`)
+    for (let shown = await beat(); shown !== null && shown.step <= 7; shown = await nextBeat()) {
+      const { step, page: at } = shown
+      await expect(page).toHaveURL(new RegExp(`step=${step}$`))
+      await page.reload()
+      await pageReady(page)
+      await expect.poll(beat).toMatchObject({ step, page: at })
+    }
+  })
+
+test('a late hand-in of the same file name adds a row, and the same file again adds none', async ({ lab, page }) => {
+  await lab.open('?assignments=mark')
+  for (const [name, rows] of [
+    ['Ada', '1 student'],
+    ['Ben', '2 students'],
+    ['Ben', '2 students'],
+    ['Cy', '3 students'],
+  ] as const) {
+    await page.getByLabel('Choose a zip or files').setInputFiles(handInOf(name))
+    await expect(page.getByText(`${rows} marked`)).toBeVisible()
+  }
+  await expect(page.getByText('Handed in more than once')).toHaveCount(0)
+})
+
+test('hand-ins are marked with their own homework of the course, or refused', async ({ lab, page }) => {
+  const choose = (file: ReturnType<typeof fileOf>) => page.getByLabel('Choose a zip or files').setInputFiles(file)
+  const homework = { title: 'Sheet 1', tasks: [{ exercise: 'echo' }] }
+  const course = { netsplit: 'course', format: 1, title: 'C', weeks: [{ items: [{ assignment: homework }] }] }
+  await lab.open('?assignments=course')
+  await page.getByLabel('Open a course file').setInputFiles(fileOf('course.json', course))
+  await expect(page.getByText('Opened course.json')).toBeVisible()
+  await button(page, 'Assign').click()
+  await page.getByLabel('Title').fill('Quiz')
+  await page.getByRole('checkbox', { name: 'Unique ids' }).check()
+  await button(page, 'Mark').click()
+
+  await choose(handInOf('Cy', 'Unknown'))
+  await expect(page.getByText('These hand-ins are for “Unknown”, not for “Quiz”')).toBeVisible()
+  await expect(page.getByText('Marking is complete')).toHaveCount(0)
+  await choose(handInOf('Ada', 'Sheet 1'))
+  await expect(page.getByRole('heading', { name: 'Sheet 1' })).toBeVisible()
+  await expect(page.getByRole('row', { name: /^Ada .*2 of 2/ })).toBeVisible()
+  await expect(page.getByText('1 student marked')).toBeVisible()
+  await choose(handInOf('Ben', 'Quiz', [{ task: 'unique-ids', code: ECHO }]))
+  await expect(page.getByRole('heading', { name: 'Quiz' })).toBeVisible()
+  await page.getByLabel('Earlier versions').selectOption({ index: 1 })
+  await expect(page.getByRole('row', { name: /^Ada .*2 of 2/ })).toBeVisible()
+})
+
+test('two assignments without a title keep their answers apart', async ({ lab, page }) => {
+  const open = async (second: string) => {
+    const tasks = [{ practice: 'ntp-offset' }, { practice: second }]
+    await lab.open('?lab=ping')
+    await page
+      .getByLabel('Scenario file')
+      .setInputFiles(fileOf('a.json', { netsplit: 'assignment', format: 2, title: '', tasks }))
+    await page.getByLabel('Student ID').fill('s7')
+    await page.locator('.student-tasks').getByRole('button').first().click()
+    await page.getByText('Task 1 of 2').waitFor()
+    return page.getByRole('dialog').getByRole('textbox').first()
+  }
+  await (await open('quorum-sizes')).fill('12')
+  await expect(await open('vector-clocks')).toHaveValue('')
+  await expect(await open('quorum-sizes')).toHaveValue('12')
+})
