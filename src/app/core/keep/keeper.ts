@@ -67,7 +67,7 @@ export function startKeeping(before: string | null): void {
   })
   addEventListener('pagehide', () => {
     for (const listener of beforeUnloading) listener()
-    void keep({ isClosing: true })
+    void keep({ isClosing: due !== null })
   })
 }
 
