@@ -161,24 +161,27 @@ test('a kept run that cannot be opened is reported after a reload', async ({ lab
   await expect(page.getByRole('alert')).toContainText(/Your last run .*The lab is open afresh/)
 })
 
-for (const branches of [0, 1])
-  test(`a reload does not bring back an undone action, beside ${branches} other branches`, async ({ lab, page }) => {
+for (const forks of [0, 1])
+  test(`a reload does not bring back an undone action, after ${forks} forks`, async ({ lab, page }) => {
     await lab.open('?lab=raft')
     await lab.seek(700)
     await lab.dispatch({ type: 'crash', process: 'n2' })
-    if (branches > 0) {
+    if (forks > 0) {
       await lab.seek(600)
       await lab.dispatch({ type: 'crash', process: 'n1' })
     }
     await page.waitForFunction(() => localStorage.getItem('netsplit.runs')?.includes('"commands":1'))
-    await page.keyboard.press('ControlOrMeta+z')
-    await expect.poll(async () => JSON.stringify((await lab.state()).commands)).not.toContain('crash')
-    await lab.settled()
+    while (JSON.stringify((await lab.state()).commands).includes('crash')) {
+      await page.keyboard.press('ControlOrMeta+z')
+      await lab.settled()
+    }
+    const branches = async () => await (await lab.timeline()).getByRole('button', { name: /Branch/ }).allInnerTexts()
+    const before = await branches()
     await page.reload()
     await pageReady(page)
     await expect(page.getByText(/The run is back where it was/)).toBeVisible()
     expect(JSON.stringify((await lab.state()).commands)).not.toContain('crash')
-    if (branches > 0) await expect((await lab.timeline()).getByRole('button', { name: /Branch/ })).toBeVisible()
+    expect(await branches()).toEqual(before)
   })
 
 test('a duplicated tab and its original each keep their own course of a run', async ({ lab, page, context }) => {

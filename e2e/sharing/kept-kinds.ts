@@ -149,8 +149,8 @@ const programs: KeptKind = {
   name: 'your programs',
   async open(lab, which) {
     await lab.open('?lab=workbench')
-    if (which === 1) await lab.page.getByRole('combobox', { name: 'Exercise' }).selectOption('Broadcast')
-    await lab.page.getByRole('heading', { name: which === 0 ? 'Echo' : 'Broadcast', exact: true }).waitFor()
+    if (which === 1) await lab.page.getByRole('combobox', { name: 'Exercise' }).selectOption('Echo')
+    await lab.page.getByRole('heading', { name: which === 0 ? 'Broadcast' : 'Echo', exact: true }).waitFor()
   },
   ...inFields(editor),
   toVersions: (lab) => lab.inspect('Program'),

@@ -25,6 +25,8 @@ test('a change to a week’s homework is in the course, also after a rename and 
 
 test('a solved program is marked under Exercises', async ({ lab, page }) => {
   await lab.open('?lab=workbench')
+  await page.getByRole('combobox', { name: 'Exercise' }).selectOption('Echo')
+  await page.getByRole('heading', { name: 'Echo', exact: true }).waitFor()
   await type(page.getByRole('textbox', { name: 'Program' }), ECHO)
   await button(page, 'Run tests').click()
   await page.waitForFunction(() => localStorage.getItem('netsplit.programs')?.includes('"solved":["Echo"]'))
