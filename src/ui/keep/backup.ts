@@ -1,5 +1,5 @@
 import { isObject, isText } from './shapes.ts'
-import { type Place, PREFIX, storageAt, writeText } from './storage.ts'
+import { type Place, PREFIX, readText, storageAt, writeText } from './storage.ts'
 import { OPENED, openedInMemory, refreshAll } from './stored-value.ts'
 import { useTrouble } from './trouble.ts'
 
@@ -34,13 +34,18 @@ export function openBackup(text: string): string | null {
   // In this order, a spare key takes the place of the unreadable data that it stands in for.
   for (const place of PLACES)
     for (const [key, data] of Object.entries((backup as Backup)[place]).toSorted(([a], [b]) => a.length - b.length)) {
-      // Preferences are plain words, and are left as they are.
-      const isData = typeof parsed(data) === 'object'
-      const waiting = key.replace(/\.(spare|opened)$/, '') + OPENED
-      if (isData && !writeText(place, waiting, data)) openedInMemory.set(waiting, data)
+      add(place, key, data)
       refreshAll()
     }
   return null
+}
+
+function add(place: Place, key: string, text: string): void {
+  if (readText(place, key) === null && writeText(place, key, text)) return
+  // Preferences are plain words, and this browser's own stay.
+  if (typeof parsed(text) !== 'object') return
+  const waiting = key.replace(/\.(spare|opened)$/, '') + OPENED
+  if (!writeText(place, waiting, text)) openedInMemory.set(waiting, text)
 }
 
 function parsed(text: string): unknown {

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { openBackup } from './backup.ts'
 import { keep } from './kept.ts'
 import { fields, isText, list, plain, record, work } from './shapes.ts'
 import { stubStorage } from './storage.testing.ts'
@@ -69,13 +70,14 @@ it('keeps a part that one tab removes while the other changes it', () => {
 it('restores a write that another write of the same instant has erased', () => {
   openTab().write('old', 'x')
   const oldValue = stored() ?? ''
-  openTab().write('a', '1')
+  openTab().set({ texts: { old: 'earlier', a: '1' }, tags: [] })
   const newValue = stored()
   storage.browser.set(`netsplit.${key}`, oldValue)
   listeners.length = 0
-  openTab().write('b', '2')
+  openTab().set({ texts: { old: 'later', b: '2' }, tags: [] })
   for (const listener of listeners) listener({ key: `netsplit.${key}`, oldValue, newValue })
-  expect(openTab().value.texts).toEqual({ old: 'x', a: '1', b: '2' })
+  expect(openTab().value.texts).toEqual({ old: 'later', a: '1', b: '2' })
+  expect(openTab().earlier.value).toMatchObject([{ value: 'earlier' }])
 })
 
 it('shows what a full storage refuses, and stores it when there is room', () => {
@@ -115,4 +117,23 @@ it('keeps a replaced version through any number of small edits', () => {
   for (let i = 0; i < 100; i++) tab.setAside([], { title: 'Semester', i }, 'edited')
   expect(openTab().earlier.value).toHaveLength(30)
   expect(openTab().earlier.value.at(-1)?.value).toEqual({ title: 'Semester' })
+})
+
+it.each([0, 1_000])('adds a backup to other work, with room for %i characters', (room) => {
+  const tab = openTab()
+  tab.set({ texts: { a: 'here', b: '2' }, tags: [] })
+  storage.room.characters = room
+  const browser = { [key]: '{"format":1,"texts":{"a":"saved","c":"3"}}' }
+  expect(openBackup(JSON.stringify({ netsplit: 'backup', format: 1, browser, tab: {} }))).toBeNull()
+  expect(tab.value.texts).toEqual({ a: 'saved', b: '2', c: '3' })
+  expect(tab.earlier.value).toMatchObject([{ value: 'here' }])
+})
+
+it.each([
+  ['{"netsplit":"backup","format":1,"brow', /damaged or incomplete/],
+  ['{"netsplit":"backup","format":2}', /^format: expected 1/],
+  ['{"netsplit":"backup","format":1,"browser":{"runs":[]},"tab":{}}', /^browser: expected a text/],
+])('refuses the backup %s', (text, problem) => {
+  expect(openBackup(text)).toMatch(problem)
+  expect(storage.browser.size).toBe(0)
 })

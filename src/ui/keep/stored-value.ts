@@ -93,7 +93,13 @@ export class StoredValue<T> {
   /** The value on screen, with the change from `base` to `next`. */
   #withChange(base: T, next: T): T {
     const { shape } = this.#kind
-    const json = shape.merge(this.value === shape.empty ? undefined : this.value, base, next, [], this.#onReplaced)
+    return this.#read(
+      shape.merge(this.value === shape.empty ? undefined : this.value, base, next, [], this.#onReplaced),
+    )
+  }
+
+  #read(json: unknown): T {
+    const { shape } = this.#kind
     return json === undefined ? shape.empty : shape.read(json)
   }
 
@@ -109,7 +115,7 @@ export class StoredValue<T> {
     }
     const json = merged(shape, found.json, seen.value, mine, [], this.#onReplaced)
     const text = JSON.stringify(json) ?? null
-    const value = found === seen ? mine : json === undefined ? shape.empty : shape.read(json)
+    const value = found === seen ? mine : this.#read(json)
     const isStored = text === found.text || writeText(place, found.key, text)
     if (isStored) this.#seen = { key: found.key, text, json, value }
     if (isStored && text !== found.text) this.#beforeWrite = found
@@ -168,7 +174,8 @@ export class StoredValue<T> {
     // Tabs see each other's writes after a short delay. If both wrote in that time, this tab's write has erased the other.
     const hasErased = key === PREFIX + own && before?.text === oldValue && readText(this.#kind.place, own) === text
     const theirs = hasErased && newValue !== null && newValue !== text ? this.#parse(own, newValue) : null
-    if (before !== null && theirs !== null) this.set(theirs.value, before.value)
+    if (before !== null && theirs !== null)
+      this.set(this.#read(merged(this.#kind.shape, theirs.json, before.value, this.value, [], this.#onReplaced)))
     this.latest()
   }
 }
