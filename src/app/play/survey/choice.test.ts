@@ -19,10 +19,10 @@ test('My run has a row for a value that the user chose on the way, and every row
   const question = await questionOf(lab, measure)
   if (!question.ok) throw new Error(question.error)
   const choice = completed(lab, question.value, { run, measure, compare: 'w' })
-  expect(choice.rows).toEqual([{ w: '3' }, { w: '5' }])
+  expect(choice.rows).toEqual(['1', '2', '3', '5'].map((w) => ({ w })))
   const plan = await planSurvey(lab, { ...choice, seeds: { first: 1, last: 1 } })
   if (!plan.ok) throw new Error(plan.error)
-  const own = plan.value.rows[1]?.job.run
+  const own = plan.value.rows.at(-1)?.job.run
   expect(own?.setup.config).toMatchObject({ n: 5, w: 5 })
   expect(own?.commands.map(({ command }) => command)).toEqual([{ type: 'configure', config: { r: 1 } }])
 })

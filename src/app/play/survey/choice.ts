@@ -81,8 +81,10 @@ function firstRows(lab: AnyLab, question: Question, job: SurveyJob, compare: str
   const common = { ...question.fixed, ...question.needs?.(own) }
   const needed = withSettings(lab, own, common)
   const setup = needed.ok ? needed.value : own
-  const suggested =
-    question.comparisons.find(({ id }) => id === compare)?.rows ?? rowsOf(compare, valuesAround(lab, setup, compare))
+  // If the user has changed the setting on the way, the values around its first one are of interest too.
+  const around = () =>
+    (own.config === run.setup.config ? [setup] : [run.setup, setup]).flatMap((one) => valuesAround(lab, one, compare))
+  const suggested = question.comparisons.find(({ id }) => id === compare)?.rows ?? rowsOf(compare, around())
   const valid = [rowIn(lab, setup, suggested[0]), ...suggested].flatMap((row) => {
     const read = rowRun(lab, { run, script }, row, { common: needed.ok ? common : {} })
     if (!read.ok || question.refusal?.(read.value.run.setup)) return []
