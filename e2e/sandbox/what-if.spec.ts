@@ -59,6 +59,14 @@ test('a run stands beside its twin, which a hall can guess and the user can go o
   await expect.poll(async () => (await lab.state()).world).toMatchObject({ config: { preVote: false } })
 })
 
+test('the badge and Checks tell bad news that needs no action', async ({ lab, page }) => {
+  await lab.open('?lab=generals&sandbox')
+  await button(page, 'Add a third message').last().click()
+  await expect(lab.caption).toContainText('Blue attacks alone')
+  await expect(page.locator('.top-inspect .badge.warn')).toHaveAttribute('title', 'Blue attacks alone.')
+  await expect((await lab.inspect('Checks')).getByRole('region', { name: 'So far' })).toContainText('attacks alone')
+})
+
 test('the badge, Checks, What if and Many runs tell one outcome', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   const own = new Lab(page)

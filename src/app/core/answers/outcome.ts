@@ -7,6 +7,7 @@ import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { client } from '../time/playback.ts'
 import { reuseUnchanged } from '../worker/reuse-unchanged.ts'
+import { useCaptionWarns } from './warning.ts'
 
 const NOTHING: RunOutcome = []
 /** During playback, the outcome is asked for at most this often. */
@@ -24,37 +25,44 @@ export async function askOutcome(): Promise<RunOutcome> {
   return answer.type === 'outcome' ? answer.outcome : NOTHING
 }
 
-/** The outcome at the moment on screen, a little late during playback. It is empty until something has been done. */
-export function useOutcome(): RunOutcome {
-  useEffect(follow, [])
+/**
+ * The outcome at the moment on screen, a little late during playback. It is empty until the engine has answered.
+ * @param isShown Whether the reader lists it, and so needs it even in a run without a sign of trouble.
+ */
+export function useOutcome(isShown = false): RunOutcome {
+  useEffect(() => follow(isShown), [isShown])
   return useKnown((known) => known.outcome)
 }
 
-/** A run in which nothing has been done has no outcome, so its code need not load. */
-function hasBegun({ run, frame, violations }: PageState): boolean {
+/** The outcome's code need not load for a calm run in which nothing has been done. */
+function isWanted({ run, frame, violations }: PageState): boolean {
   if (run === null || frame === null) return false
+  if (showingReaders > 0 || useCaptionWarns.getState()) return true
   const isDone = run.commands.some((one) => !isPreparation(one) && one.at <= frame.moment.at)
   return isDone || violations.length > 0 || frame.watched.some(({ upshot }) => upshot?.held === false)
 }
 
 let readers = 0
-let unsubscribe = (): void => undefined
+let showingReaders = 0
+let subscriptions: (() => void)[] = []
 let isAsking = false
 /** The frame that the known outcome is about. */
 let askedAt: { generation: number; seq: number | undefined } | undefined
 
 /** All readers share one subscription. */
-function follow(): () => void {
-  if (readers++ === 0) unsubscribe = useStore.subscribe(refresh)
+function follow(isShown: boolean): () => void {
+  if (readers++ === 0) subscriptions = [useStore.subscribe(refresh), useCaptionWarns.subscribe(refresh)]
+  showingReaders += Number(isShown)
   refresh()
   return () => {
-    if (--readers === 0) unsubscribe()
+    showingReaders -= Number(isShown)
+    if (--readers === 0) for (const unsubscribe of subscriptions) unsubscribe()
   }
 }
 
 function refresh(): void {
   const state = useStore.getState()
-  if (!hasBegun(state)) {
+  if (!isWanted(state)) {
     askedAt = undefined
     if (useKnown.getState().outcome !== NOTHING) useKnown.setState({ outcome: NOTHING })
     return
@@ -76,7 +84,7 @@ async function ask(generation: number): Promise<void> {
   const outcome = await askOutcome()
   const took = performance.now() - start
   const state = useStore.getState()
-  if (state.generation === generation && hasBegun(state))
+  if (state.generation === generation && isWanted(state))
     useKnown.setState((known) => ({ outcome: reuseUnchanged(known.outcome, outcome) }))
   if (state.playing || took > QUICK_MS) await rest(Math.max(PLAYING_MS * Number(state.playing), REST_FACTOR * took))
 }

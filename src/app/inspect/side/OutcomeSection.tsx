@@ -1,3 +1,4 @@
+import { formatInstant } from '../../../base/units.ts'
 import { badNews, resultText, type RunResult } from '../../../contract/outcome/result.ts'
 import { askWhy } from '../../core/answers/ask.ts'
 import { useOutcome } from '../../core/answers/outcome.ts'
@@ -6,13 +7,13 @@ const MOST_SHOWN = 6
 
 /** What has gone wrong up to the moment on screen, worst first. */
 export function OutcomeSection() {
-  const outcome = useOutcome()
+  const outcome = useOutcome(true)
   const news = badNews(outcome)
   const leftOut = outcome.find(({ id }) => id === 'left out')
   return (
     <section className="checks" aria-labelledby="outcome-title">
       <h3 id="outcome-title">So far</h3>
-      {news.length === 0 && <p>Nothing has gone wrong.</p>}
+      {news.length === 0 && <p>{outcome.length === 0 ? 'Checking…' : 'Nothing has gone wrong.'}</p>}
       <ul>
         {news.slice(0, MOST_SHOWN).map((result) => (
           <News key={result.id} result={result} />
@@ -25,7 +26,7 @@ export function OutcomeSection() {
 }
 
 function News({ result }: { result: RunResult }) {
-  const { grade, subject } = result
+  const { grade, subject, request, at } = result
   const isBroken = grade === 'broken'
   return (
     <li className="outcome-result" data-state={isBroken ? 'bad' : 'allowed'}>
@@ -33,6 +34,7 @@ function News({ result }: { result: RunResult }) {
         {isBroken ? '✕' : '⚠'}
       </span>
       <p>
+        {request !== undefined && at !== undefined && `At ${formatInstant(at)}: `}
         {resultText(result)}{' '}
         {subject && (
           <button type="button" className="link-button" onClick={() => askWhy(subject)}>

@@ -9,6 +9,7 @@ import { useStore } from '../../core/store.ts'
 import { actions } from '../../core/actions.ts'
 import { isByUser, welcomePart } from '../../core/time/next-stop.ts'
 import { askWhy } from '../../core/answers/ask.ts'
+import { useCaptionWarns } from '../../core/answers/warning.ts'
 import { forceLayout } from '../../frame/force-layout.ts'
 import { headingOf } from '../../frame/stage/heading.ts'
 import { captionOf, READ_MS, type CaptionWords } from '../../frame/caption/caption.ts'
@@ -234,7 +235,8 @@ function useCurrent(state: PageState, free: FreePlay | null): CaptionWords {
   const isReady = lab !== null && frame !== null && run?.lab === lab.engine.id
   const more = { readUpTo, free, hasSuggestion: isFreePlay(state) }
   const told = isReady ? withoutHeading(captionOf({ ...state, lab, frame, ...more }), state) : SILENT
-  const { at } = told
+  const { at, tone } = told
+  useEffect(() => useCaptionWarns.setState(tone === 'bad' || tone === 'allowed'), [tone])
   // Reading takes real time.
   useEffect(() => {
     if (!playing || at === undefined) return
