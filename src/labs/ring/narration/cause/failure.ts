@@ -26,17 +26,10 @@ export function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
   if (reasons.length === 0 && !isSlow) return
   const reason = reasons.join(', and ') || 'the answers take too long'
   const isRead = request.what.type === 'get'
-  sketch.ask(`Why does ${who(client)}’s ${isRead ? 'read' : 'write'} ${completed === null ? 'wait' : 'fail'}?`)
+  const { question, label, ending } = wordsOf(exchange)
+  sketch.ask(question)
   if (!isRead) sketch.bars(holdingOf(exchange.key, exchange.wrote?.note.version.dot))
   const { event, on } = drawEnds(inquiry, exchange, { hasClient: true, ...(!isRead && { hue: HUES.write }) })
-  const label =
-    completed === null ? 'still waits' : completed.outcome.type === 'unknown' && !isRead ? 'not confirmed' : 'failed'
-  const ending =
-    completed === null
-      ? `${who(client)} still waits.`
-      : isRead || exchange.wrote === null
-        ? `${who(client)}’s request fails.`
-        : `${who(client)} gets no confirmation, although the write may stay on some servers.`
   sketch.mark(event, label, { on, tell: ending })
   if (sent.length === 0 || coordinator === null || begun === null || hasSucceeded)
     return sketch.mark(request.invoked, '', { tell: `${who(client)} asks ${who(asked[0]?.to ?? '')}, but ${reason}.` })
@@ -55,13 +48,29 @@ export function drawFailure(inquiry: Inquiry<Ring>, exchange: Exchange): void {
   drawLateEffect(inquiry, exchange)
 }
 
-/** Nobody undoes a write that failed, so repairs spread it. */
+/** A request has failed only if its client was told that it had no effect. */
+function wordsOf({ request: { client, what, completed }, wrote }: Exchange) {
+  const name = who(client)
+  const asked = `${name}’s ${what.type === 'get' ? 'read' : 'write'}`
+  if (completed === null)
+    return { question: `Why does ${asked} wait?`, label: 'still waits', ending: `${name} still waits.` }
+  if (completed.outcome.type !== 'unknown')
+    return { question: `Why does ${asked} fail?`, label: 'failed', ending: `${name}’s request fails.` }
+  if (what.type === 'get')
+    return { question: `Why does ${asked} get no answer?`, label: 'no answer', ending: `${name} gives up waiting.` }
+  const ending = wrote
+    ? `${name} gets no confirmation, although the write may stay on some servers.`
+    : `${name} gets no confirmation, and cannot know whether the write took effect.`
+  return { question: `Why is ${asked} not confirmed?`, label: 'not confirmed', ending }
+}
+
+/** Nobody undoes a write that was not confirmed, so repairs spread it. */
 function drawLateEffect(inquiry: Inquiry<Ring>, write: Exchange): void {
   const { sketch } = inquiry
   const failedAt = write.request.completed?.seq ?? Infinity
   const [late] = write.sent.filter(isLostTrip).flatMap(({ to }) => catchUpOf(inquiry, write, to) ?? [])
   if (write.wrote === null || !late?.trip.end || late.trip.arrival < failedAt) return
-  sketch.ask(`Why does the failed “${textOf(write)}” take effect?`)
+  sketch.ask(`Why does the unconfirmed “${textOf(write)}” take effect?`)
   sketch.arrow(late.trip, late.how, { hue: HUES.write })
   sketch.mark(late.trip.end, 'gets it all the same', {
     verdict: 'allowed',

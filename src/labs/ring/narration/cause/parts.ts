@@ -89,7 +89,9 @@ export function drawEnds(
     outcome?.type === 'read'
       ? values(outcome.values)
       : reply?.message.type === 'Refusal'
-        ? 'failed'
+        ? reply.message.maybe
+          ? 'timed out'
+          : 'refused'
         : reply?.message.type === 'GetReply'
           ? valuesText(reply.message.versions)
           : 'saved'
