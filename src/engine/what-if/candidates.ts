@@ -40,7 +40,7 @@ export function candidatesOf(
     ...withoutDecisions(run, model),
     ...own.filter(({ network }) => !network),
     ...fixes.filter((fix) => !isBug(fix)),
-    ...withoutFaults(run),
+    ...withoutFaults(run, model),
     ...own.filter(({ network }) => network),
   ]
   const all = [...changes, ...withoutSettings(lab, run, changes)]
@@ -48,7 +48,8 @@ export function candidatesOf(
 }
 
 const isAlike = (a: Variation, b: Variation): boolean =>
-  a.label === b.label || (a.config !== undefined && JSON.stringify(a.config) === JSON.stringify(b.config))
+  (a.label === b.label && !a.isRemoved === !b.isRemoved) ||
+  (a.config !== undefined && JSON.stringify(a.config) === JSON.stringify(b.config))
 
 const fixesOf = (lab: AnyLab, config: object): Variation[] =>
   lab.mistakes

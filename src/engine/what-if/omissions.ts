@@ -28,18 +28,25 @@ function clicksIn({ commands }: Run<LabTypes>): Click[] {
   })
 }
 
-/** The latest first. `describe` returns the words that follow “Without”, or null to skip a click. */
-function omissions(run: Run<LabTypes>, describe: (command: Command<LabTypes>, click: Click) => string | null) {
+/** Returns the words that follow “Without”, or null to skip a click. */
+type Describe = (command: Command<LabTypes>, click: Click) => string | null
+
+function labelledClicks(run: Run<LabTypes>, describe: Describe) {
   const labelled = clicksIn(run).flatMap((click) => {
     const label = click.group[0] && describe(click.group[0], click)
     return label ? { ...click, label } : []
   })
-  return labelled
-    .map((one) => ({ ...one, label: numbered(one, labelled) }))
+  return labelled.map((one) => ({ ...one, label: numbered(one, labelled) }))
+}
+
+const indicesOf = ({ first, group }: Click): number[] => group.map((_, i) => first + i)
+
+/** The latest first. */
+const omissions = (run: Run<LabTypes>, describe: Describe, omitsOf = indicesOf): Variation[] =>
+  labelledClicks(run, describe)
     .slice(-MOST_OMITTED)
     .toReversed()
-    .map(({ first, group, label }): Variation => ({ label, isRemoved: true, omits: group.map((_, i) => first + i) }))
-}
+    .map((click) => ({ label: click.label, isRemoved: true, omits: omitsOf(click) }))
 
 /** Tells clicks with the same words apart: `the crash of n2 (the second time)`. */
 function numbered(click: Click & { label: string }, all: readonly (Click & { label: string })[]): string {
@@ -56,20 +63,52 @@ function ordinal(index: number): string {
   return ORDINALS[index] ?? `${n}${(isTeen ? undefined : ENDINGS[n % 10]) ?? 'th'}`
 }
 
-/** Leaves out each of the last faults. The twin's player also drops what then cannot be done, such as a restart. */
-export function withoutFaults(run: Run<LabTypes>): Variation[] {
+type Model = WhatIfModel<LabTypes> | undefined
+
+function describeFault(run: Run<LabTypes>, model: Model): Describe {
   const joined = run.commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
   const servers = serversIn({ processes: [...run.setup.processes, ...joined] })
-  return omissions(run, (command, { group }) => {
+  return (command, { group }) => {
+    if (command.type === 'act') return model?.fault?.(command.action, command.process) ?? null
     if (command.type !== 'cut' && faultText(command, '') === null) return null
     const ids = [...new Set(group.flatMap((one) => targetsOf(one, servers)))]
     if (command.type === 'cut') return cutText(run, command, ids, servers)
     return faultText(command, command.type === 'link' ? whoAll(ids).join(' and ') : namesOf(run, ids))
-  })
+  }
+}
+
+/** Leaves out each of the last faults. The twin's player also drops what then cannot be done, such as a restart. */
+export const withoutFaults = (run: Run<LabTypes>, model: Model): Variation[] =>
+  omissions(run, describeFault(run, model), (click) => withRepairs(run, model, indicesOf(click)))
+
+/** Leaves out all faults together, if there are several. */
+export function withoutAllFaults(run: Run<LabTypes>, model: Model): Variation | undefined {
+  const faults = labelledClicks(run, describeFault(run, model))
+  if (faults.length < 2) return undefined
+  const label = faults.length === 2 ? 'neither fault' : `none of the ${faults.length} faults`
+  return { label, omits: withRepairs(run, model, faults.flatMap(indicesOf)) }
+}
+
+/** Adds the repairs that would have nothing left to repair, but that the kernel does not refuse. */
+function withRepairs({ commands }: Run<LabTypes>, model: Model, omits: readonly number[]): number[] {
+  const inForce = new Map<string, number[]>()
+  const repairs: number[] = []
+  for (const [i, { command }] of commands.entries()) {
+    if (command.type !== 'slow' && command.type !== 'act') continue
+    const key = `${command.type} ${command.process}`
+    const faults = inForce.get(key) ?? []
+    if (command.type === 'slow' ? command.factor <= 1 : model?.isRepair?.(command.action)) {
+      if (faults.length > 0 && faults.every((one) => omits.includes(one))) repairs.push(i)
+      inForce.delete(key)
+    } else if (command.type === 'slow' || model?.fault?.(command.action, command.process)) {
+      inForce.set(key, [...faults, i])
+    }
+  }
+  return [...omits, ...repairs]
 }
 
 /** Leaves out an operator's first decision, and each of the last. A restart counts as one if it follows a decision of the lab's. */
-export function withoutDecisions(run: Run<LabTypes>, model: WhatIfModel<LabTypes> | undefined): Variation[] {
+export function withoutDecisions(run: Run<LabTypes>, model: Model): Variation[] {
   const decisionOf = (command: Command<LabTypes>) =>
     (command.type === 'act' && model?.decision?.(command.action, command.process)) || null
   const since = run.commands.findIndex(({ command }) => decisionOf(command) !== null)
@@ -98,7 +137,8 @@ export function withoutSettings(lab: AnyLab, run: Run<LabTypes>, tried: readonly
     const was = before[part] as Record<string, unknown>
     const given = command.type === 'configure' ? command.config : command.type === 'network' ? command.settings : {}
     const keys = Object.keys(given).filter((key) => !same(was[key], (end[part] as typeof was)[key]))
-    const undoes = (one: Variation) => keys.every((key) => same((one[part] as typeof was | undefined)?.[key], was[key]))
+    const undone = { ...end[part], ...Object.fromEntries(keys.map((key) => [key, was[key]])) }
+    const undoes = (one: Variation) => same({ ...end[part], ...one[part] }, undone)
     if (keys.length === 0 || tried.some(undoes)) return null
     const label = lab.settings.find(({ key }) => keys.includes(key))?.label
     if (part === 'network') return `your change to ${NETWORK_WORDS[keys[0] ?? ''] ?? 'the network'}`
@@ -141,9 +181,20 @@ function faultText(command: Command<LabTypes>, names: string): string | null {
       return `your change to the clock of ${who(command.process)}`
     case 'link':
       return `your change to the link between ${names}`
+    case 'disk':
+      return command.process === undefined ? null : `your change to the disk of ${who(command.process)}`
+    case 'configure':
+      return command.process === undefined ? null : `your change to the settings of ${who(command.process)}`
     case 'message':
-      return command.do === 'drop' ? 'dropping the message' : null
+      return messageFaultText(command.do)
     default:
       return null
   }
+}
+
+function messageFaultText(act: Extract<Command<LabTypes>, { type: 'message' }>['do']): string | null {
+  if (act === 'drop') return 'dropping the message'
+  if (act === 'duplicate') return 'duplicating the message'
+  if (act === 'deliver' || 'before' in act) return null
+  return 'delay' in act ? 'delaying the message' : 'changing the message'
 }

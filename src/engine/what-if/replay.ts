@@ -115,6 +115,5 @@ export const UNNAMED_ROLE = 'unnamed'
 function roleOf({ lab, model }: ModelledLab, world: World<LabTypes>, id: ProcessId): string {
   if (world.status(id) === 'down') return 'down'
   if (model?.roleOf !== undefined) return model.roleOf(world, id)
-  const isSpecial = model === undefined && lab.lane(world, id).weight === 'bold'
-  return `${UNNAMED_ROLE}${isSpecial ? ', bold' : ''}`
+  return `${UNNAMED_ROLE}${lab.lane(world, id).weight === 'bold' ? ', bold' : ''}`
 }

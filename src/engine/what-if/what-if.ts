@@ -4,6 +4,7 @@ import type { Cures } from '../../contract/definition/cures.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { labAt } from '../../contract/definition/rules.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
+import { badNews, isBad } from '../../contract/outcome/result.ts'
 import { actionsIn } from '../../contract/what-if/actions.ts'
 import type { Variation } from '../../contract/what-if/model.ts'
 import { sortTrials, type Trial } from '../../contract/what-if/trials.ts'
@@ -16,6 +17,7 @@ import type { Work } from '../pace/work.ts'
 import { unhashed } from '../timeline/unhashed.ts'
 import { candidatesOf } from './candidates.ts'
 import { verdictOf } from './judge.ts'
+import { withoutAllFaults } from './omissions.ts'
 import { OtherSeeds, type Played } from './other-seeds.ts'
 import { replay } from './replay.ts'
 import { type ModelledLab, twinOf } from './twin.ts'
@@ -63,15 +65,17 @@ function* trials(lab: ModelledLab, cures: Cures<LabTypes> | undefined, job: Tria
     ? [job.variation]
     : withNames(namer, () => candidatesOf(lab, cures, run, own.replayed.wrong))
   const twins = new Map<Trial, Played>()
-  for (const variation of variations) {
+  function* attempt(variation: Variation, group = groupOf(run, variation)): Reporting {
     const twin = yield* playTwin(lab, own, variation, until)
     const verdict = verdictOf(lab, [own.replayed, twin.replayed], until)
-    const runs = [run, twin.side.value] as const
-    const trial = { names: namesOf(variation), group: groupOf(run, variation), runs, until, verdict }
+    const trial = { names: namesOf(variation), group, runs: [run, twin.side.value] as const, until, verdict }
     twins.set(trial, twin)
     yield { type: 'tried', trial }
   }
+  for (const variation of variations) yield* attempt(variation)
   if (job.variation) return
+  const faultless = withNames(namer, () => withoutAllFaults(run, lab.model))
+  if (faultless && survivesEachOmission(own, [...twins.keys()])) yield* attempt(faultless, 'without faults')
   yield { type: 'triedAll' }
   const seeds = new OtherSeeds(lab, own, until)
   const { listed, further, same } = sortTrials([...twins.keys()], true)
@@ -79,6 +83,13 @@ function* trials(lab: ModelledLab, cures: Cures<LabTypes> | undefined, job: Tria
     const luck = yield* seeds.luckOf(twins.get(trial) as Played, trial.verdict, SEEDS.menu)
     yield { type: 'checked', name: trial.names[1], luck }
   }
+}
+
+/** Whether the run's worst news remains, whichever one action is left out. */
+function survivesEachOmission({ replayed }: Played, tried: readonly Trial[]): boolean {
+  const [worst] = badNews(replayed.outcome)
+  const remainsIn = ({ verdict }: Trial) => verdict.outcomes[1].some((one) => one.id === worst?.id && isBad(one))
+  return worst !== undefined && tried.filter(({ group }) => group.startsWith('without')).every(remainsIn)
 }
 
 /** If an action is left out, so are the later ones that cannot be done without it, such as the wipe after a crash. */

@@ -71,6 +71,7 @@ export const lab: Lab<Discovery> = {
   controls,
   situation: async () => (await import('./narration/situation.ts')).situate,
   results: async () => (await import('./narration/results.ts')).results,
+  whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   requestWords,
   rulebook: {
     applies: (_config, role) => role !== 'host',

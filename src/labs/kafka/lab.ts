@@ -69,6 +69,7 @@ export const lab: Lab<Kafka> = {
   controls,
   situation: async () => (await import('./narration/situation/situation.ts')).situate,
   results: async () => (await import('./narration/results.ts')).results,
+  whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   requestWords,
   // *Stop copying* cuts single links, and the headlines judge each link by itself.
   accountsFor: ['down', 'paused', 'cut', 'partial-cut'],

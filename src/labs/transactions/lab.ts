@@ -116,6 +116,7 @@ export const lab = labWithVariants<Transactions>(
     controls,
     situation: async () => (await import('./narration/situation/situation.ts')).situate,
     results: async () => (await import('./narration/results.ts')).results,
+    whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
     // The headlines judge each link by itself.
     accountsFor: ['down', 'paused', 'cut', 'partial-cut'],
     usesOnlyStreams: ({ layout }) => layout === 'database',

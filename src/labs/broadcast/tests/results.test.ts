@@ -14,5 +14,6 @@ it('tells what a cut and a crash each hold up', async () => {
   expect(await sentencesOf(player.timeline)).toEqual([
     'Without the crash of n1, Cleo is missing a message while n3 is cut off from n2. In your run, Ada and Cleo are missing a message.',
     'Without cutting n3 off, Ada is missing a message while n1 is down. In your run, Ada and Cleo are missing a message.',
+    'With neither fault, everyone gets every message. In your run, Ada and Cleo are missing a message.',
   ])
 })

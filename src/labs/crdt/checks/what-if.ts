@@ -4,7 +4,8 @@ import type { Crdt } from '../types.ts'
 
 export const whatIf: WhatIfModel<Crdt> = {
   variations: () => [],
-  decision: ({ type }, process) => (type === 'offline' ? `taking ${who(process)} offline` : null),
+  fault: ({ type }, process) => (type === 'offline' ? `taking ${who(process)} offline` : null),
+  isRepair: ({ type }) => type === 'online',
   settlesIn: () => seconds(5),
   slowSettings: SETTINGS.map(({ key }) => key),
 }

@@ -72,6 +72,8 @@ export const whatIf: WhatIfModel<Gossip> = {
     config.indirectChecks !== twin.indirectChecks && config.streamProbe && twin.streamProbe
       ? 'A server also repeats its ping over TCP, which can hide the effect of helpers when messages are lost.'
       : null,
+  // A bold lane only shows a passing suspicion.
+  roleOf: () => 'running',
   inputs: { columns: `${LEAST_COLUMNS}` },
   settlesIn(config, actions) {
     const { detector, probeInterval, suspicionMult, failTime, heartbeatTimeout } = config

@@ -88,6 +88,7 @@ export const whatIf: WhatIfModel<Raft> = {
     ]
   },
   decision,
+  fault: ({ type }, process) => (type === 'damageDisk' ? `the damage to the disk of ${who(process)}` : null),
   remark: (_played, { config }) =>
     config.readMode === 'lease' && !config.checkQuorum
       ? 'Leases need check-quorum. It is off, so the leader still asks a majority before each read.'

@@ -6,6 +6,7 @@ import {
   type Setup,
   type Variation,
   type WhatIfModel,
+  who,
 } from '../../../kit/index.ts'
 import { quorumLabel, SIBLINGS } from '../checks/cures.ts'
 import { hasLevel, isSloppy, type RingConfig } from '../protocol/config.ts'
@@ -126,6 +127,10 @@ export const whatIf: WhatIfModel<Ring> = {
     const store =
       config.layout === 'ring' ? ofRing(config, serversOf(processes).length, isReshaped, hasFault) : ofShards(config)
     return [...(config.protocol === 'chord' ? ofChord(config) : store), otherLoss(network)]
+  },
+  decision(action, process) {
+    if (action.type === 'remove') return `removing ${who(action.server)}`
+    return action.type === 'leave' ? `${who(process)} leaving the ring` : null
   },
   remark,
   slowSettings: ['n', 'successors', 'versions', 'antiEntropyInterval'],

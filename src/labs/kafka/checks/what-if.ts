@@ -1,0 +1,14 @@
+import { seconds, type WhatIfModel, who } from '../../../kit/index.ts'
+import { SETTINGS } from '../scripting/settings.ts'
+import type { Kafka } from '../types.ts'
+
+export const whatIf: WhatIfModel<Kafka> = {
+  variations: () => [],
+  decision(action, process) {
+    if (action.type === 'stop') return `shutting ${who(process)} down`
+    if (action.type === 'hand') return `moving the leadership to ${who(action.to)}`
+    return action.type === 'elect' ? `the ${action.election} election` : null
+  },
+  settlesIn: () => seconds(5),
+  slowSettings: SETTINGS.map(({ key }) => key),
+}
