@@ -22,8 +22,10 @@ export interface RunResult {
   id: string
   /** What it is about, for the list of what was compared: `who holds the lock`. */
   topic: string
-  /** A clause in the present tense that can be read alone: `n2 and n4 both act as leader`. An amount comes first or last. */
+  /** A clause that can be read alone: `n2 and n4 both act as leader`. An amount comes first or last. */
   says: string
+  /** It was so earlier, and may be over. `says` is then in the past tense: `5 servers were wrongly declared dead`. */
+  isPast?: boolean
   /** Set if `says` is one or more whole sentences. */
   isSentence?: true
   /** The same for any seed, if `says` has a name or number that chance decides: `two servers act as leader`. */

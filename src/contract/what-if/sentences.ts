@@ -3,7 +3,7 @@ import { amountWords } from '../outcome/amounts.ts'
 import { badNews, isBad, type RunResult, severityOf } from '../outcome/result.ts'
 import { withFullStop } from '../situation/sentences.ts'
 import { agreeing, isAccident, type Luck } from './luck.ts'
-import { type Contrast, contrastOf, isOfAmounts, isTradeOff, type TwinVerdict } from './verdict.ts'
+import { type Contrast, contrastOf, isFailureCount, isOfAmounts, isTradeOff, type TwinVerdict } from './verdict.ts'
 
 const MOST_TOPICS = 4
 /** Every run has these results, so naming them says nothing about this one. */
@@ -81,11 +81,16 @@ function sharedClause({ outcomes: [own] }: TwinVerdict, result: RunResult): stri
 const comparedIn = ({ outcomes: [own, twin] }: TwinVerdict): RunResult[] =>
   twin.filter(({ id }) => !UNNAMED.has(id) && own.some((one) => one.id === id))
 
+/** The clause of the weightiest state that both runs have. */
+const sharedState = (verdict: TwinVerdict): string | undefined =>
+  comparedIn(verdict)
+    .map((one) => (one.state === undefined ? undefined : sharedClause(verdict, one)))
+    .find(Boolean)
+
 /** A tie names the worst news of both runs, or else the weightiest state that they share. */
 function tieSentences(verdict: TwinVerdict): string[] {
   const worst = untoldOf(verdict, 1)
-  const results = worst ? [worst] : comparedIn(verdict).filter(({ state }) => state !== undefined)
-  const shared = results.map((one) => sharedClause(verdict, one)).find(Boolean)
+  const shared = worst ? sharedClause(verdict, worst) : sharedState(verdict)
   if (shared) return [clauseOf(verdict), `In both runs, ${shared}`]
   return [worst ? `${clauseOf(verdict)}: ${asClause(worst)}` : clauseOf(verdict)]
 }
@@ -116,8 +121,19 @@ function ownSentence({ told }: TwinVerdict, main: Contrast, hasOtherNews: boolea
   return `In your run, ${own.isSentence ? asClause(own) : saysAfter(told.length > 1 || hasOtherNews ? undefined : twin, own)}`
 }
 
+/** What the runs share, if that matters more than their difference. The fate of the user's own request always leads. */
+function leadingClause(verdict: TwinVerdict, main: Contrast): string | undefined {
+  const worst = badNews(verdict.outcomes[1]).find((one) => !isFailureCount(one))
+  const isOfFate = main.sides[0].request !== undefined
+  const shared = worst && worst.weight > main.weight && !isOfFate ? sharedClause(verdict, worst) : undefined
+  return shared ?? (isFailureCount(main.sides[0]) ? sharedState(verdict) : undefined)
+}
+
 function differenceSentences(verdict: TwinVerdict, main: Contrast): (string | false)[] {
   const clause = clauseOf(verdict)
+  const leading = leadingClause(verdict, main)
+  if (leading !== undefined)
+    return [`${leading}, as in your run`, `The main difference is that ${clause}`, ownSentence(verdict, main, true)]
   const rest = remainingOf(verdict, main)
   const own = ownSentence(verdict, main, rest !== undefined)
   if (rest === undefined) return [clause, own]

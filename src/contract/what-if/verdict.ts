@@ -32,9 +32,15 @@ export interface TwinVerdict {
   hasWorseNetwork: boolean
 }
 
+/** How many automatic requests fail. That only follows from what the topic is about, so it never leads a verdict. */
+export const isFailureCount = ({ id }: RunResult): boolean => id === 'other failures'
+
+/** Less than a client's wait. */
+const COUNT_WEIGHT = 19
+
 export function contrastOf(a: RunResult | undefined, b: RunResult | undefined): Contrast | undefined {
   if (a === undefined || b === undefined) return undefined
-  const common = { sides: [a, b] as const, weight: Math.max(a.weight, b.weight) }
+  const common = { sides: [a, b] as const, weight: isFailureCount(a) ? COUNT_WEIGHT : Math.max(a.weight, b.weight) }
   const relief = Math.sign(severityOf(a) - severityOf(b))
   if (a.state !== b.state || a.which !== b.which || relief !== 0) return { ...common, gain: relief }
   const gain = a.amount && b.amount && savingOf(a.amount, b.amount)

@@ -113,9 +113,12 @@ export function headline(
   const tone = toneOf(situation)
   // A wrong answer or a broken rule has its own result.
   const isWarning = state === 'stuck' || (tells === undefined && (tone === 'bad' || tone === 'allowed'))
-  const isTold = (one: RunResult) =>
-    isBad(one) && (state === 'broken' || (one.kind ?? 'stuck') === 'stuck' || one.kind === 'lab')
-  const isRepeat = others.some(isTold)
+  // Old news does not tell that the system is stuck now, and a failed request does not tell a broken promise.
+  const isTold = ({ kind = 'lab', isPast }: RunResult) =>
+    state === 'broken'
+      ? kind !== 'failed' && kind !== 'stuck'
+      : (kind === 'stuck' || kind === 'lab') && !(isPast && state === 'stuck')
+  const isRepeat = others.filter(isBad).some(isTold)
   const process = about?.[0]
   return {
     id: 'headline',

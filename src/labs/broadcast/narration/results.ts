@@ -66,16 +66,16 @@ function order({ anomaly, valuesDiffer }: ChatView): RunResult {
   if (anomaly === null)
     return { ...common, state: 'kept', weight: 12, says: 'the latest messages are delivered in the right order' }
   const says = {
-    twice: 'a message is delivered twice',
-    total: 'two servers deliver messages in different orders',
-    fifo: 'a message overtakes an earlier one from the same sender',
-    causal: 'a message is delivered before an earlier one that it depends on',
-    none: 'a message is delivered out of order',
+    twice: 'a message was delivered twice',
+    total: 'two servers delivered messages in different orders',
+    fifo: 'a message overtook an earlier one from the same sender',
+    causal: 'a message was delivered before an earlier one that it depends on',
+    none: 'a message was delivered out of order',
   }[anomaly.cure ?? 'twice']
   const state = anomaly.cure ?? 'twice'
-  if (anomaly.tone === 'bad') return { ...common, state, grade: 'broken', says }
+  if (anomaly.tone === 'bad') return { ...common, state, grade: 'broken', isPast: true, says }
   // Chance decides the order of concurrent messages, so that says less than a message that is held up.
-  return { ...common, state, grade: 'allowed', says, ...(state === 'total' && { weight: 40 }) }
+  return { ...common, state, grade: 'allowed', isPast: true, says, ...(state === 'total' && { weight: 40 }) }
 }
 
 function snapshot({ photo, coins: all, owed }: BankView, { context, situation }: Run): RunResult {

@@ -47,8 +47,8 @@ function payment({ view, context }: Run): RunResult | false {
     }
   }
   if (lost > 0) {
-    const says = `a heavier branch undoes the payment, which ${atMerchant > 0 ? 'is mined again' : 'waits for a new block'}`
-    return { ...common, state: 'mined again', grade: 'allowed', says }
+    const says = `a heavier branch undid the payment, which ${atMerchant > 0 ? 'was mined again' : 'waits for a new block'}`
+    return { ...common, state: 'mined again', grade: 'allowed', isPast: atMerchant > 0, says }
   }
   if (isDone) return { ...common, state: 'paid', says: 'Ben ships the goods, and the payment still stands' }
   const says = `Ben has ${isShipped ? 'shipped, with too few confirmations so far' : 'not shipped yet'}`

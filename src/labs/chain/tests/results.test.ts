@@ -10,6 +10,6 @@ it('tells that a cut makes two branches, and that a crash takes hash power away'
   player.press(cutOff(['n1', 'n2', 'n3'], player.look().context.world))
   expect(await sentencesOf(player.timeline)).toEqual([
     'Without the network cut, all honest nodes mine on the same branch. In your run, 2 groups of nodes mine separate branches.',
-    'Without the crash of n4, all 6 nodes keep mining. But in both runs, 2 groups of nodes mine separate branches.',
+    'Without the crash of n4, 2 groups of nodes mine separate branches, as in your run. The main difference is that all 6 nodes keep mining.',
   ])
 })

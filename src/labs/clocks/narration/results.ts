@@ -17,7 +17,7 @@ export const results: LabResults<Clocks> = (played) => {
   const run = { ...played, situation: situate(played.view, played.context) }
   const { view, context, world } = run
   const own = showsNtp(view, context.world)
-    ? [timeServers(run), bound(run)]
+    ? [timeServers(run), bound(run), { ...letters(run), isRepeat: true, weight: 5 }]
     : [letters(run), ...(world.config.start ? [] : [plans(run), wallOrder(run)])]
   return [...own, worstClock(run)].map(
     (one) => one && { ...one, says: one.says.replaceAll('Time server', 'the time server'), at: world.now },
@@ -65,7 +65,14 @@ function wallOrder({ view }: Run): RunResult | false {
   if (orderBy('wall', older, newer) !== 'after')
     return { ...common, state: 'ordered', says: `the wall clocks rightly put ${planOf(newer)} after ${planOf(older)}` }
   const says = `the wall clocks put ${planOf(newer)} before ${planOf(older)}, although it came later`
-  return { ...common, state: 'reversed', grade: 'allowed', says, generally: 'the wall clocks reverse two plans' }
+  return {
+    ...common,
+    state: 'reversed',
+    grade: 'allowed',
+    says,
+    generally: 'the wall clocks reverse two plans',
+    otherwise: 'no two plans are reversed',
+  }
 }
 
 function letters({ view: { friends }, context, situation }: Run): RunResult {
@@ -99,7 +106,8 @@ function timeServers({ view, context }: Run): RunResult {
   })
   if (blocked === undefined) return { ...common, state: 'reached', says: 'every friend can get the time' }
   const subject = { type: 'process', process: blocked.id } as const
-  return { ...common, state: 'blocked', kind: 'stuck', grade: 'allowed', says: blocked.says, subject }
+  const otherwise = 'nobody waits for the time'
+  return { ...common, state: 'blocked', kind: 'stuck', grade: 'allowed', says: blocked.says, otherwise, subject }
 }
 
 function bound({ view: { friends, dial }, situation }: Run): RunResult {
@@ -114,6 +122,7 @@ function bound({ view: { friends, dial }, situation }: Run): RunResult {
     weight: 41,
     says: `${who(wrong.id)}’s clock is ${errorText(wrong.ahead, dial)}, although its error bound is ${spanText(wrong.bound ?? 0, dial)}`,
     generally: 'a clock is outside its error bound',
+    otherwise: 'no clock has an error bound',
     subject: { type: 'process', process: wrong.id },
   }
 }

@@ -2,6 +2,7 @@ import { type LabResults, plural, type RunResult, type Situation, timeOf } from 
 import { isWordCount } from '../protocol/batch/functions.ts'
 import { isBatch, MASTER } from '../protocol/config.ts'
 import type { Flow } from '../types.ts'
+import { isStillCounting } from '../view-model/still-counting.ts'
 import { situate } from './situation/situation.ts'
 import { surplusOf } from './situation/stream.ts'
 import { hindrance, masterName, type Now, quote } from './situation/words.ts'
@@ -49,7 +50,7 @@ function job(now: Now, situation: Situation): RunResult {
   }
   if (latest === null) return { ...common, state: 'none', says: 'no job has started' }
   if (!latest.done) return { ...common, state: 'running', isSetback: true, says: 'the job is still running' }
-  if (latest.failed) return { ...common, state: 'failed', grade: 'allowed', weight: 66, says: 'the job fails' }
+  if (latest.failed) return { ...common, state: 'failed', grade: 'allowed', weight: 66, says: 'the job has failed' }
   if (system === 'rdd' && tasks.some(({ stage, state }) => stage === 'map' && state === 'lost'))
     return {
       ...common,
@@ -105,7 +106,7 @@ function counts(now: Now): RunResult {
   const common = { id: 'counts', topic: 'whether the counts are right' }
   const surplus = state === 'txid' ? total.count - total.truth : surplusOf(now)
   const amount = { title: 'Miscounted words', value: Math.abs(surplus), unit: 'words', margin: 1 }
-  const wrong = { ...common, grade: 'allowed', weight: 70, amount } as const
+  const wrong = { ...common, grade: 'allowed', weight: 70, amount, lasts: true } as const
   if (surplus > 0)
     return {
       ...wrong,
@@ -123,13 +124,16 @@ function counts(now: Now): RunResult {
   return { ...common, state: 'right', weight: 20, says: 'Storm does not count too many words' }
 }
 
-function views({ view: { lambda, followed } }: Now): RunResult {
+function views({ view }: Now): RunResult {
+  const { lambda, followed } = view
+  // A lost word is no lasting error, but the answer lacks it until its line is replayed.
+  const error = lambda.error || (isStillCounting(view) ? 0 : followed.count - followed.truth)
   const common = { id: 'counts', topic: 'whether the count is right' }
   const count = `the count of ${quote(followed.word)}`
-  if (lambda.error === 0) return { ...common, state: 'right', weight: 20, says: `${count} is right` }
-  const state = lambda.error > 0 ? 'high' : 'low'
-  const says = `${count} is too ${state} by ${Math.abs(lambda.error)}`
-  const amount = { title: 'Error of the count', value: Math.abs(lambda.error), unit: '', margin: 1 }
+  if (error === 0) return { ...common, state: 'right', weight: 20, says: `${count} is right` }
+  const state = error > 0 ? 'high' : 'low'
+  const says = `${count} is too ${state} by ${Math.abs(error)}`
+  const amount = { title: 'Error of the count', value: Math.abs(error), unit: '', margin: 1 }
   return { ...common, state, amount, grade: 'allowed', weight: 70, says, generally: `${count} is too ${state}` }
 }
 

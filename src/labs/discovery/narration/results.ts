@@ -27,7 +27,8 @@ function failedRequests({ view: { callers, toll }, world }: Run): RunResult {
     grade: 'allowed',
     weight: 62,
     amount,
-    says: `${plural(value, 'request')} to the foo service ${value > 1 ? 'fail' : 'fails'}`,
+    says: `${plural(value, 'request')} to the foo service failed`,
+    isPast: true,
     generally: 'some requests to the foo service fail',
     subject: callers[0] && { type: 'process', process: callers[0].id },
   }
@@ -74,10 +75,11 @@ function timeListed({ view: { toll } }: Run): RunResult | false {
     id: `listed ${id}`,
     topic: 'how long a dead address stays listed',
     ...timeOf(
-      `the address of the dead ${id} stays listed for`,
+      `the address of the dead ${id} stayed listed for`,
       'Time until a dead address is dropped',
       endedAt - diedAt,
     ),
+    isPast: true,
     weight: 45,
     at: endedAt,
   }

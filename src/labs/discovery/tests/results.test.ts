@@ -7,7 +7,7 @@ it('blames a dead instance for the failed requests while the registry is down', 
   const crashes = ['r1', 'r2', 'f2'].flatMap((process) => [{ type: 'crash', process } as const, 1500])
   const { timeline } = await played(lab, 'watch', [...crashes, 3000])
   expect(await badNewsOf(timeline)).toEqual([
-    expect.stringContaining('requests to the foo service fail'),
+    expect.stringContaining('requests to the foo service failed'),
     'Ada still calls the dead f2',
   ])
   expect(await sentencesOf(timeline)).toContainEqual(

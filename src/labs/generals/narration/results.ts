@@ -1,4 +1,6 @@
-import { amountOf, type LabResults, type Played, type RunResult, who } from '../../../kit/index.ts'
+import { amountOf, type LabResults, type Played, type RunResult, timeOf, toMs, who } from '../../../kit/index.ts'
+import type { Outcome } from '../protocol/operations.ts'
+import { operationText, type StoreOperation } from '../protocol/pbft/messages.ts'
 import type { Generals } from '../types.ts'
 import { liarsOf } from '../view-model/describe.ts'
 import type { ArmiesView, CouncilView, LogView, WallView } from '../view-model/view-types.ts'
@@ -20,14 +22,14 @@ export const results: LabResults<Generals> = (played) => {
     armies && (armies.call ? charges(armies.call, run) : attack(run)),
     ...(wall ? [verdicts(wall, run), runningMonitors(wall, run)] : []),
     council && decisions(council, run),
-    ...(log ? [agreement(log, run), quorum(log, run), viewChanges(log)] : []),
+    ...(log ? [agreement(log, run), quorum(log, run), viewChanges(log), latestRequest(run)] : []),
     (council ?? log) && traitors(run),
-  ].map((one) => one && { ...one, at: run.world.now })
+  ].map((one) => one && { at: run.world.now, ...one })
 }
 
 /** A missed goal is a broken promise only within the algorithm's guarantee. */
 const missed = ({ context }: Run) =>
-  ({ grade: context.violations.length > 0 ? 'broken' : 'allowed', weight: 102 }) as const
+  ({ grade: context.violations.length > 0 ? 'broken' : 'allowed', weight: 102, lasts: true }) as const
 
 function attack(run: Run): RunResult {
   const common = { id: 'attack', topic: 'who attacks', weight: 45 }
@@ -174,9 +176,24 @@ function quorum(log: LogView, { view, context }: Run): RunResult {
   }
 }
 
+/** A liar can delay the user's request for long, and still not stop it. One that fails has its own result. */
+function latestRequest({ operations, since }: Run): RunResult | false {
+  const record = operations.findLast(({ byCommand, call }) => byCommand && call >= since)
+  if (record === undefined || record.return === null || (record.outcome as Outcome).type !== 'ok') return false
+  const request = `${who(record.client)}’s “${operationText(record.what as StoreOperation)}”`
+  return {
+    id: `success at ${toMs(record.call)} ms`,
+    topic: 'the answers to requests',
+    ...timeOf(`${request} succeeds after`, 'Time until the answer', record.return - record.call),
+    weight: 26,
+    at: record.return,
+    subject: { type: 'operation', id: record.id },
+  }
+}
+
 function viewChanges({ view }: LogView): RunResult {
   const amount = { title: 'Latest view', value: view, unit: '', margin: Math.max(2, view / 2) }
-  const common = { id: 'view', topic: 'who is the primary', weight: 25 }
+  const common = { id: 'view', topic: 'who is the primary', weight: 18 }
   if (view === 0) return { ...common, state: 'kept', says: 'the primary is never replaced' }
   return {
     ...common,

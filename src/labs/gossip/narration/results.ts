@@ -10,6 +10,7 @@ import {
 } from '../../../kit/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
+import { doubtsOfCrowd } from '../view-model/beliefs.ts'
 import type { GossipView, RoundCount, RumourView } from '../view-model/view-types.ts'
 import { accusationsIn, FACT } from './facts.ts'
 import { LEAST_COLUMNS } from '../view-model/record.ts'
@@ -17,7 +18,13 @@ import { readIn } from './request-in.ts'
 
 type Curve = NonNullable<RunResult['curve']>
 
-export const results: LabResults<Gossip> = (run) => [...reads(run), ...spread(run), accusation(run), ...detection(run)]
+export const results: LabResults<Gossip> = (run) => [
+  ...reads(run),
+  ...spread(run),
+  accusation(run),
+  takenForDead(run),
+  ...detection(run),
+]
 
 const reads = ({ lines }: Played<Gossip>): RunResult[] =>
   lines.flatMap((line) => {
@@ -155,8 +162,35 @@ const following = (world: Played<Gossip>['world'], id: string) => ({
   follows: 1,
 })
 
+/** The victims of false alarms that have not crashed since, and that a running server still accuses. */
+function stillAccused({ view: { falseAlarms }, world }: Played<Gossip>): number {
+  const doubts = doubtsOfCrowd(world.ids('server').map((id) => (world.status(id) === 'up' ? world.state(id) : null)))
+  const belief = falseAlarms.step === 'declared' ? 'dead' : 'suspects'
+  return falseAlarms.victims.filter(({ node }) => world.status(node) !== 'down' && doubts.get(node)?.[belief]).length
+}
+
+/** The accusation tells this too. It sets a run that has recovered apart from one that has not. */
+function takenForDead(run: Played<Gossip>): RunResult | false {
+  const count = run.view.falseAlarms.step === 'declared' ? stillAccused(run) : 0
+  return (
+    count > 0 && {
+      id: 'taken for dead',
+      topic: 'whether live servers are taken for dead',
+      state: 'some',
+      grade: 'allowed',
+      isRepeat: true,
+      weight: 49,
+      says: `${count} live ${count > 1 ? 'servers are' : 'server is'} still taken for dead`,
+      generally: 'a live server is still taken for dead',
+      otherwise: 'in the end, no live server is taken for dead',
+      at: run.world.now,
+    }
+  )
+}
+
 /** The worst that was done to live servers, and to how many. */
-function accusation({ view, world }: Played<Gossip>): RunResult {
+function accusation(run: Played<Gossip>): RunResult {
+  const { view, world } = run
   const { step, victims } = view.falseAlarms
   const last = victims.at(-1)
   const topic = 'whether live servers are taken for dead'
@@ -165,12 +199,16 @@ function accusation({ view, world }: Played<Gossip>): RunResult {
   const { node, at, seq } = last
   const { length } = victims
   const words = step === 'declared' ? 'wrongly declared dead' : 'wrongly suspected of having crashed'
+  const still = stillAccused(run)
+  const [one, many] = still === length ? ['is', 'are'] : ['was', 'were']
+  const rest = still > 0 && still < length ? `, and ${still} still ${still > 1 ? 'are' : 'is'}` : ''
   return {
     id: 'accusation',
     topic,
+    isPast: still === 0,
     state: step,
     ...(step === 'declared' ? { grade: 'allowed', weight: 50 } : { isSetback: true, weight: 40 }),
-    says: `${length} live ${length > 1 ? 'servers are' : 'server is'} ${words}${length > 2 ? ' by at least one other' : ''}`,
+    says: `${length} live ${length > 1 ? `servers ${many}` : `server ${one}`} ${words}${length > 2 ? ' by at least one other' : ''}${rest}`,
     generally: `at least one live server is ${words}`,
     amount: {
       title: `Live servers that are ${words}`,

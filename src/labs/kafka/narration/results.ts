@@ -135,12 +135,13 @@ function processing({ answers }: Now, { processed: { twice, never } }: GroupView
     topic: `how many records are ${fate}`,
     state: value > 0 ? 'some' : 'none',
     amount: { title, value, unit: 'records', margin: 1 },
-    says: `${value > 1 ? `${value} records are` : `${value || 'no'} record is`} ${fate}`,
+    says: `${value > 1 ? `${value} records were` : value > 0 ? '1 record was' : 'no record is'} ${fate}`,
     weight: 0,
     ...(value > 0 && {
       kind: 'lab',
       grade: 'allowed',
       weight: 101,
+      isPast: true,
       generally: `a record is ${fate}`,
       isRepeat: answers.filter((answer) => answer.code === code).length >= value,
     }),
@@ -162,8 +163,8 @@ function transaction(now: Now, { latest }: TransactionsView): RunResult {
   }
   const harm = { ...common, grade: 'allowed', weight: 58 } as const
   if (state !== 'committed' && last.values.length > 0 && hasTimedOut(now))
-    return { ...harm, state: 'timed out', says: 'the transaction times out and is aborted' }
-  if (state === 'failed') return { ...harm, state, says: 'the transaction fails, and cannot commit' }
+    return { ...harm, state: 'timed out', isPast: true, says: 'the transaction timed out and was aborted' }
+  if (state === 'failed') return { ...harm, state, says: 'the transaction has failed, and cannot commit' }
   if (state === 'unknown') return { ...harm, state, says: 'the producer does not learn how its transaction ended' }
   if (state === 'committed' || state === 'aborted') return { ...common, state, says: `the transaction is ${state}` }
   if (state === 'open') return { ...common, state, says: 'the transaction is still open' }

@@ -31,7 +31,8 @@ function missedPings({ view: { servers }, world }: Played<Ping>): RunResult | fa
   return {
     id: 'missed pings',
     topic: 'the number of missed pings',
-    says: `${missed || 'no'} ${missed > 1 ? 'pings go' : 'ping goes'} unanswered`,
+    says: `${missed || 'no'} ${missed > 1 ? 'pings' : 'ping'} went unanswered`,
+    isPast: true,
     amount,
     weight: 20,
     at: world.now,

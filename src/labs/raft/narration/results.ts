@@ -47,6 +47,10 @@ const ableLeader = ({ world, view }: Played<Raft>) =>
 function majority(run: Played<Raft>): RunResult {
   const { world, view, situation } = run
   const common = { id: 'majority', topic: 'whether writes can commit' }
+  if (world.network.hold) {
+    const says = 'all messages are held, so no write commits'
+    return { ...common, state: 'none', kind: 'stuck', grade: 'allowed', weight: 50, says, at: world.now }
+  }
   const able = ableLeader(run)
   if (able !== undefined) {
     const subject = { type: 'process', process: able } as const
@@ -181,9 +185,11 @@ function outage({ lines, world }: Played<Raft>): RunResult {
   if (first === undefined)
     return { ...common, state: 'none', weight: 0, says: 'more than half of the voters keep running' }
   const time = turns.reduce((sum, { at }, i) => sum + (isLoss(i) ? (turns[i + 1]?.at ?? world.now) - at : 0), 0)
+  const isPast = !isLoss(turns.length - 1)
   return {
     ...common,
-    ...timeOf('at least half of the voters are down for', 'Time without a majority', time),
+    ...timeOf(`at least half of the voters ${isPast ? 'were' : 'are'} down for`, 'Time without a majority', time),
+    isPast,
     state: 'some',
     isSetback: true,
     weight: 25,

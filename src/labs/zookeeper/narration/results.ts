@@ -145,13 +145,13 @@ function lateWrites({ view: { store }, context, world }: Run): RunResult | false
   const write = late('stale') ?? late('refused')
   if (write === undefined) return false
   const isAccepted = write.verdict === 'stale'
-  const does = `the shared file ${isAccepted ? 'accepts' : 'refuses'} a late write`
   return {
     id: 'late writes',
     topic: 'the shared file',
     state: write.verdict,
-    says: `${does} from ${who(write.by)}, who has lost the lock`,
-    generally: does,
+    says: `the shared file ${isAccepted ? 'accepted' : 'refused'} a late write from ${who(write.by)}, who had lost the lock`,
+    isPast: true,
+    generally: `the shared file ${isAccepted ? 'accepts' : 'refuses'} a late write`,
     otherwise: 'no former lock holder writes to the shared file',
     at: world.now,
     subject: { type: 'process', process: 'store' },

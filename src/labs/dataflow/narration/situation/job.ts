@@ -205,7 +205,7 @@ function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headlin
         : 'HDFS keeps three copies, and so survives the loss of two. A new job can read the block when a worker with a copy is back.'
     return {
       state: 'calm',
-      tone: 'bad',
+      tone: 'allowed',
       isCertain: true,
       text: `The job has failed, because ${failureOf(lostBlock)}.`,
       why,

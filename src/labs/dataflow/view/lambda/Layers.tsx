@@ -1,5 +1,6 @@
 import { plural, seconds } from '../../../../kit/index.ts'
 import { type Box, Card, clamp, Label, StagePart, type Wordings } from '../../../../ui/index.ts'
+import { isStillCounting, missingIn } from '../../view-model/still-counting.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import { Tokens } from '../parts/marks.tsx'
 import { COLORS, type Drawn } from './layout.ts'
@@ -40,9 +41,6 @@ function speedNote({ lambda, log }: FlowView): string {
   const open = log.filter(({ isOpen }) => isOpen).length
   return open > 0 ? `${plural(open, 'line')} not done` : behind(lambda.appended - lambda.begun)
 }
-
-const missingIn = (lines: FlowView['log']): number =>
-  lines.reduce((sum, { isMissing, count, truth }) => sum + (isMissing ? truth - count : 0), 0)
 
 /** How far the count of these lines is too high. Words on their way are not missing. */
 const surplusIn = (lines: FlowView['log']): number =>
@@ -104,7 +102,9 @@ function Layer({ view, box, layer, note }: { view: FlowView; box: Box; layer: 'b
   )
 }
 
-function verdictOf({ followed: { count, truth }, lambda, log }: FlowView): { text: Wordings; color: string } {
+function verdictOf(view: FlowView): { text: Wordings; color: string } {
+  const { lambda, followed } = view
+  const { count, truth } = followed
   if (count === truth)
     return {
       text:
@@ -113,8 +113,7 @@ function verdictOf({ followed: { count, truth }, lambda, log }: FlowView): { tex
           : '✓ right',
       color: 'var(--ok)',
     }
-  if (count < truth && missingIn(log) === 0 && log.some(({ isOpen }) => isOpen))
-    return { text: 'still counting', color: 'var(--dim)' }
+  if (isStillCounting(view)) return { text: 'still counting', color: 'var(--dim)' }
   return {
     text: [`⚠\uFE0E too ${count > truth ? 'high' : 'low'}: should be ${truth}`, `⚠\uFE0E should be ${truth}`],
     color: 'var(--warn)',

@@ -28,8 +28,16 @@ function atomicity({ shop }: Now): RunResult {
   }
   const left = shop.tickets.find(({ state }) => state === 'writtenOff')
   if (left === undefined) return { ...common, state: 'whole', weight: 10, says: 'no order ends half done' }
-  const says = `${who(left.customer)} pays, but does not fetch the drink`
-  return { ...common, state: 'written off', grade: 'allowed', weight: 55, says, generally: 'a drink is written off' }
+  const says = `${who(left.customer)} paid, but did not fetch the drink`
+  return {
+    ...common,
+    state: 'written off',
+    grade: 'allowed',
+    isPast: true,
+    weight: 55,
+    says,
+    generally: 'a drink is written off',
+  }
 }
 
 function blockedOrders(now: Now): RunResult {
