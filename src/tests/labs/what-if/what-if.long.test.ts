@@ -56,7 +56,7 @@ it.each([
   ['two crashes', /^Ada’s write “x = 1” is not confirmed/],
   ['a write at three sites', /^Ada’s write “x = 1” takes 1\d\d ms \(\d\d ms in your run\)$/],
   ['news spreads', /^the news “deploy” reaches all running servers in \d+ rounds \(\d rounds in your run\)$/],
-  ['a broken link', /^2 live servers were wrongly suspected of having crashed$/],
+  ['a broken link', /^2 live servers were wrongly suspected of having crashed, and 1 still is$/],
   ['a crash is declared', /^after its crash, g2 is declared dead in 3.9 s \(5.9 s in your run\)$/],
   ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s write “alice = Oslo” is saved$/],
