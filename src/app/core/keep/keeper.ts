@@ -14,6 +14,7 @@ import { startText } from '../../../contract/start/start-of.ts'
 import { isExperiment } from '../mode.ts'
 import { sayAndOffer } from '../notices.ts'
 import { runOwner } from '../worker/filters.ts'
+import { sourcesIn } from '../worker/programs-in.ts'
 import { queryOfRun, placeInAddress } from '../address/entries.ts'
 
 /** The minimum interval between saves of a changing run. */
@@ -116,8 +117,10 @@ async function keep({ evenIfFresh = false, isClosing = false } = {}): Promise<vo
   const isFresh = scenario === null && !isSetUp && run?.commands.every((one) => isPreparation(one) && !hasOwnSetup)
   // Undo can take every action out of a run.
   const hasPast = tree.branches.length > 0 || known.has(id)
+  // The address does not name the exercise of a program.
+  const hasProgram = run !== null && sourcesIn(run.setup.config).length > 0
   // A fresh run has nothing to keep, but a reload must not bring back the run before it.
-  if (!evenIfFresh && isFresh && !hasPast) return rememberTab(id)
+  if (!evenIfFresh && isFresh && !hasPast && !hasProgram) return rememberTab(id)
   if (runOwner()?.recording !== undefined) return rememberTab(id)
   // Behind a comparison, and right after Back, the browser's address is that of another run.
   const address = placeInAddress() === placeInAddress(query) ? queryOfRun() : query

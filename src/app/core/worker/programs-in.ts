@@ -28,6 +28,6 @@ export function programsIn(message: ToEngine): readonly string[] | null {
 }
 
 /** In every lab, a setting named `code` holds a program. */
-const sourcesIn = (...configs: readonly { code?: unknown }[]): string[] => [
+export const sourcesIn = (...configs: readonly { code?: unknown }[]): string[] => [
   ...new Set(configs.flatMap(({ code }) => (typeof code === 'string' && code !== '' ? [code] : []))),
 ]
