@@ -190,7 +190,7 @@ test('a duplicated tab and its original each keep their own course of a run', as
   await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)
   const copy = await new LabPage(await context.newPage()).open('?lab=raft')
   await copy.page.goto('/favicon.svg')
-  const items = await page.evaluate(() => ({ ...sessionStorage }))
+  const items = await page.evaluate(() => Object.fromEntries(Object.entries(sessionStorage)))
   await copy.page.evaluate((all) => void Object.assign(sessionStorage, all), items)
   await copy.page.goBack()
   await pageReady(copy.page)
