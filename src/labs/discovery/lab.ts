@@ -23,8 +23,8 @@ import { pictures } from './view-model/pictures.ts'
 
 export const lab: Lab<Discovery> = {
   id: 'discovery',
-  version: '5',
-  earlier: { '1': {}, '2': {}, '3': {}, '4': {} },
+  version: '6',
+  earlier: { '1': {}, '2': {}, '3': {}, '4': {}, '5': {} },
   handling: ms(1),
   about: {
     title: 'Discovery',

@@ -60,3 +60,9 @@ export const since5 = {
   /** The first leader's key has a revision of its own. Otherwise a watcher that began at a wiped server never gets it. */
   givesFirstKeyRevision: (run: Run): boolean => run.rules >= 5,
 }
+
+/** Behaviour that version 6 introduced. */
+export const since6 = {
+  /** A machine that does not answer the leader is probed through others, and stays if they reach it (SWIM, section 3.1). */
+  probesIndirectly: (run: Run): boolean => run.rules >= 6,
+}

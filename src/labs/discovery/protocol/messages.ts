@@ -38,6 +38,8 @@ export type Query = Readonly<{
 }>
 export type Request = Readonly<{ type: 'Request'; origin: ProcessId; id: number; address: string; service: string }>
 export type KeepAlive = Readonly<{ type: 'KeepAlive'; origin: ProcessId; lease: string; via?: ProcessId }>
+/** A helper passes the leader's probe on to `machine`, and the answer back to `origin`. */
+export type Indirect = Readonly<{ type: 'IndirectProbe' | 'IndirectAlive'; origin: ProcessId; machine: ProcessId }>
 
 /** The registry's responses. `origin` is set on the way to a follower that passes it on. */
 export type Response = Readonly<
@@ -77,6 +79,7 @@ export type Message = Readonly<
   | { type: 'Watch'; revision: number }
   | ({ type: 'Events' } & KeyNews)
   | { type: 'Probe' | 'Alive' | 'ReadMachine' | 'ServerUp' }
+  | Indirect
   | { type: 'MachineRows'; rows: readonly Row[] }
   /** Without a row, it deregisters. `order` rises with each wish of the instances on one machine. */
   | { type: 'Register'; id: number; row: Row | null; order?: number }

@@ -7,7 +7,7 @@ import { leaderOf } from '../view-model/states.ts'
 
 export const messageTypes = [
   'RequestVote Vote Append Appended Write Written Query Waiting Answer KeepAlive Renewed Probe Alive Register',
-  'Watch Events ReadMachine MachineRows Heartbeat ServerUp',
+  'Watch Events ReadMachine MachineRows Heartbeat ServerUp IndirectProbe IndirectAlive',
   'Check CheckReply Request Reply Discover Offer Accept Ack Enrol Members Full ReadPlan Plan ApplyPlan CleanUp',
 ].flatMap((line) => line.split(' ')) as Message['type'][]
 

@@ -1,4 +1,5 @@
 import { type ProcessId, SECOND, type Seen, shownBy, type World } from '../../../kit/index.ts'
+import { since6 } from '../legacy/versions.ts'
 import { fooRows, type Row } from '../protocol/registry/catalog.ts'
 import { freshAddresses, NO_TOLL } from '../checks/fresh-addresses.ts'
 import { fallOf } from '../protocol/config.ts'
@@ -143,7 +144,9 @@ function viewAgent(world: W, id: ProcessId): AgentView {
   const instance = `f${numberOf(id)}`
   const end = stateOf(world, leader, 'server')?.machineEnds[id]
   const isSilent = (a: ProcessId, b: ProcessId) => world.status(a) !== 'up' || world.isCut(a, b) || world.isCut(b, a)
-  const isAwaited = end !== undefined && isSilent(id, leader) && catalog?.lostMachines.includes(id) === false
+  const helpers = since6.probesIndirectly(world) ? [...world.ids('server'), ...world.ids('agent')] : []
+  const isOutOfReach = () => isSilent(id, leader) && helpers.every((one) => isSilent(one, leader) || isSilent(id, one))
+  const isAwaited = end !== undefined && isOutOfReach() && catalog?.lostMachines.includes(id) === false
   const isAsking =
     world.status(id) === 'up' && self?.check !== null && self?.entry?.status === 'passing' && isSilent(instance, id)
   const timeout = isAsking ? world.timers(id).find(({ timer }) => timer === 'check') : undefined

@@ -40,6 +40,8 @@ export const schema: Schema = {
     { name: "MachineRows", number: 33, type: "MachineRows" },
     { name: "Heartbeat", number: 34, type: "Heartbeat" },
     { name: "ServerUp", number: 35, type: "ServerUp" },
+    { name: "IndirectProbe", number: 36, type: "IndirectProbe" },
+    { name: "IndirectAlive", number: 37, type: "IndirectAlive" },
   ] },
   RequestVote: { kind: "record", tag: "RequestVote", fields: [
     { name: "term", number: 1, type: "int64" },
@@ -132,6 +134,14 @@ export const schema: Schema = {
     { name: "status", number: 2, type: "RowStatus" },
   ] },
   ServerUp: { kind: "record", tag: "ServerUp", fields: [] },
+  IndirectProbe: { kind: "record", tag: "IndirectProbe", fields: [
+    { name: "origin", number: 1, type: "string" },
+    { name: "machine", number: 2, type: "string" },
+  ] },
+  IndirectAlive: { kind: "record", tag: "IndirectAlive", fields: [
+    { name: "origin", number: 1, type: "string" },
+    { name: "machine", number: 2, type: "string" },
+  ] },
   Check: { kind: "record", tag: "Check", fields: [
     { name: "id", number: 1, type: "int64" },
     { name: "address", number: 2, type: "string" },

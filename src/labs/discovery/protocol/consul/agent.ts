@@ -5,6 +5,7 @@ import { type Health, type Row, rowOf } from '../registry/catalog.ts'
 import { type Founding, isWarm } from '../start.ts'
 import { addressOf, nextAfter, numberOf, uniform } from '../rules.ts'
 import type { AgentState } from '../state.ts'
+import { passOn } from './machines.ts'
 import { consulSyncInterval } from './sync-interval.ts'
 
 type E = Env<Discovery>
@@ -56,6 +57,7 @@ export const agent: Process<Discovery, AgentState> = {
       env.send(from, { type: 'Written', id: message.id })
     } else if (message.type === 'CheckReply' && message.id === self.check) checked(self, message.status, env)
     else if (message.type === 'Heartbeat' && message.address === self.entry?.address) checked(self, message.status, env)
+    else if ('machine' in message) passOn(from, message, env)
     else if (message.type === 'MachineRows') compare(self, message.rows, env)
     else if (message.type === 'Written' && message.id === self.seq) {
       self.dirty = false

@@ -3,7 +3,7 @@ import { since2, since4 } from '../../legacy/versions.ts'
 import type { Discovery } from '../../types.ts'
 import { apply, type Catalog, type Change, fooRows } from './catalog.ts'
 import { firstSnapshot, NO_SNAPSHOT } from '../start.ts'
-import { announceReturn, onAlive, probeMachines } from '../consul/machines.ts'
+import { announceReturn, onAlive, onIndirect, probeMachines } from '../consul/machines.ts'
 import { extend, renew, takeExpired } from './leases.ts'
 import {
   awaitLeader,
@@ -79,6 +79,7 @@ export const server: Process<Discovery, ServerState> = {
     else if (message.type === 'ReadMachine' && hasLeader(self) && lastContact(self, env) <= MAX_STALE)
       env.send(from, { type: 'MachineRows', rows: self.catalog.rows.filter(({ machine }) => machine === from) })
     else if (message.type === 'Alive' && self.ready) onAlive(self, from, env)
+    else if ('machine' in message) onIndirect(self, from, message, env)
   },
 
   expire: (self, timer, env) => (timer === 'election' ? campaign : timer === 'tick' ? tick : heartbeat)(self, env),
