@@ -12,8 +12,9 @@ const wires = await Promise.all(labs.map(async (lab) => ({ name: lab.id, wire: a
 
 const plain = (value: unknown): unknown => JSON.parse(JSON.stringify(value))
 
-/** A forced Raft cluster names itself in a header of the transport, which is not encoded. */
-const bodyOf = (lab: string, message: object): object => (lab === 'raft' ? { ...message, cluster: undefined } : message)
+/** Raft's servers describe themselves in headers of the transport, which are not encoded. */
+const NO_HEADERS = { cluster: undefined, isWiped: undefined, identity: undefined, isLearner: undefined }
+const bodyOf = (lab: string, message: object): object => (lab === 'raft' ? { ...message, ...NO_HEADERS } : message)
 
 /** Damage can give what is decoded but never encoded: NaN, an unknown enum value, or a oneof without a case. */
 const NEVER_SENT = /expected a number|expected one of .*, found -?\d+$|expected an object, found null$/

@@ -1,5 +1,6 @@
 import { type Entry, makeEntry } from '../protocol/log/entry.ts'
 import type { AppendEntries, Message } from '../protocol/messages.ts'
+import type { Header } from '../protocol/recovery/cluster.ts'
 
 export { schema } from './schema.ts'
 
@@ -10,8 +11,8 @@ export type SentMessage =
   | Exclude<Message, AppendEntries>
   | { [Key in keyof AppendEntries]: Key extends 'entries' ? readonly SentEntry[] : AppendEntries[Key] }
 
-export function toWire(headed: Message & { cluster?: unknown }): SentMessage {
-  const { cluster: _header, ...message } = headed
+export function toWire(headed: Message & Header): SentMessage {
+  const { cluster: _cluster, isWiped: _isWiped, identity: _identity, isLearner: _isLearner, ...message } = headed
   if (message.type !== 'AppendEntries' || !Array.isArray(message.entries)) return message
   const entries = message.entries.map(({ bytes: _bytes, digest: _digest, ...sent }: Entry) => sent)
   return { ...message, entries }

@@ -20,7 +20,7 @@ interface InCluster {
 export const clusterIdOf = (of: InCluster | null): number => of?.cluster?.id ?? 0
 
 /** What travels in headers of the transport, so that the messages' schema does not have it. */
-interface Header extends InCluster {
+export interface Header extends InCluster {
   /** The sender started with a wiped disk, and has stored no entry since. */
   readonly isWiped?: boolean
   /** The sender's, if it has taken the name of a removed member. */
