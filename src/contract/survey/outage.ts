@@ -16,8 +16,8 @@ export interface SiteSurvey<T extends LabTypes = LabTypes> {
     operation(site: number, seed: number, world: World<T>): T['operation']
     isAnswered(outcome: T['outcome']): boolean
   }
-  /** The only servers that surely have a saved write, if writes can go on without all of them. */
-  holders?(outcome: T['outcome']): readonly ProcessId[]
+  /** Whether a write can be saved on these servers alone. Only for a system in which writes can go on without them. */
+  confirmAlone?(world: World<T>, servers: readonly ProcessId[]): boolean
   /** Whether a saved write will be lost, because the servers that took it have been replaced. */
   isDoomed?(outcome: T['outcome'], world: World<T>): boolean
   /** The type of the note that tells of a new leader. */
@@ -42,17 +42,16 @@ const liveSites = (world: World<LabTypes>): number[] =>
 interface Tries {
   first: Micros
   saved?: Micros
-  holders?: readonly ProcessId[] | undefined
   isDoomed?: boolean | undefined
 }
 
-export type Writes = ReadonlyMap<number, Tries>
+type Writes = ReadonlyMap<number, Tries>
 
-/** The clients find their servers. The outage then falls anywhere between two heartbeats. */
-export function warmUp(run: SurveyRun<LabTypes>, survey: SiteSurvey): Writes {
+/** The clients find their servers. The outage then falls anywhere between two heartbeats. Returns how many wrote. */
+export function warmUp(run: SurveyRun<LabTypes>, survey: SiteSurvey): number {
   const writes = writer(run, survey, run.prepare, 0).write(liveSites(run.world))
   run.wait(survey.timeouts(run.world.config).beat * (1 + ((run.setup.seed * GOLDEN_RATIO) % 1)))
-  return writes
+  return writes.size
 }
 
 /**
@@ -63,10 +62,12 @@ export function playOutage(
   run: SurveyRun<LabTypes>,
   survey: SiteSurvey,
   outage: readonly Command<LabTypes>[],
-  before: Writes,
+  written: number,
 ): Measurement {
   const { world } = run
-  const { write, seen } = writer(run, survey, run.act, before.size)
+  const { write, seen } = writer(run, survey, run.act, written)
+  const crashing = outage.flatMap((command) => (command.type === 'crash' ? command.process : []))
+  const mayLose = crashing.length > 0 && survey.confirmAlone?.(world, crashing) === true
   run.act(...outage)
   const failedAt = world.now
   const left = liveSites(world)
@@ -97,7 +98,7 @@ export function playOutage(
       delayed: paused.length,
       newLeader: seen.electedAt === null ? null : toMs(seen.electedAt - failedAt),
       failedAfter: failed.length === 0 ? null : toMs(Math.max(...failed.map(({ first }) => first))),
-      mayLose: [...before.values()].some(({ holders }) => holders?.every((id) => world.status(id) === 'down')),
+      mayLose,
       ...(doomed.length > 0 && { doomed }),
       ...(reads && { reads }),
     },
@@ -156,7 +157,6 @@ function writer(run: SurveyRun<LabTypes>, survey: SiteSurvey, give: SurveyRun<La
         const time = world.now - start
         const saved = survey.isSaved(event.outcome) && {
           saved: time,
-          holders: survey.holders?.(event.outcome),
           isDoomed: survey.isDoomed?.(event.outcome, world),
         }
         if (site !== undefined) writes.set(site, { first: time, ...writes.get(site), ...saved })

@@ -25,8 +25,9 @@ export function failsText(some: readonly Outage[], all: readonly Outage[] = []):
     const others = all.filter(
       (one) => (kind === 'server' ? isOneServer(one) : one.kind === kind) && !some.includes(one),
     )
+    const exceptions = others.map((one) => (one.kind === kind ? one.name : `the one in ${one.name}`))
     if (all.length > 0 && names.length > 2 + others.length)
-      return `any ${kind}${others.length > 0 ? ` (not ${orList(others.map(({ name }) => name))})` : ''}`
+      return `any ${kind}${others.length > 0 ? ` (not ${orList(exceptions)})` : ''}`
     return names.map((name, i) => (kind === 'cable' && i === 0 ? `the cable ${name}` : name))
   })
   return `${orList(parts)} fails`

@@ -139,7 +139,7 @@ export interface Measurement {
     newLeader: number | null
     /** When a write that was sent at the outage failed, though a later one was saved. */
     failedAfter: number | null
-    /** Only servers that failed had confirmed an earlier write. */
+    /** The servers that failed can confirm a write alone. This is computed, and the same for every seed. */
     mayLose: boolean
     /** The sites whose later write was acknowledged, but will be lost. Absent if there are none. */
     doomed?: readonly number[]

@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { playOutage, type SiteSurvey, warmUp, type Writes } from '../../contract/survey/outage.ts'
+import { playOutage, type SiteSurvey, warmUp } from '../../contract/survey/outage.ts'
 import type { SurveyJob } from '../../contract/survey/plan.ts'
 import type { Dot } from '../../contract/survey/survey.ts'
 import type { Run } from '../../kernel/run.ts'
@@ -12,7 +12,7 @@ import { driverOf } from './driver.ts'
 interface Start {
   checkpoint: Checkpoint<LabTypes>
   commands: Dot['commands']
-  writes: Writes
+  written: number
 }
 
 /** The rows of a table come as separate jobs, and share their starts. */
@@ -28,15 +28,15 @@ export async function outagePlayer(
   if (shared?.key !== key) shared = { key, startOf: (goesOn ? laterStarts : freshStarts)(lab, survey, run) }
   const starts = shared
   return (seed) => {
-    const { checkpoint, commands, writes } = starts.startOf(seed)
+    const { checkpoint, commands, written } = starts.startOf(seed)
     const driver = driverOf(Simulation.from<LabTypes>(lab, checkpoint), seed, commands)
-    return { seed, ...playOutage(driver, survey, outage, writes), commands: driver.commands }
+    return { seed, ...playOutage(driver, survey, outage, written), commands: driver.commands }
   }
 }
 
 function startFrom(driver: ReturnType<typeof driverOf>, survey: SiteSurvey): Start {
-  const writes = warmUp(driver, survey)
-  return { writes, checkpoint: driver.world.checkpoint(), commands: driver.commands }
+  const written = warmUp(driver, survey)
+  return { written, checkpoint: driver.world.checkpoint(), commands: driver.commands }
 }
 
 function freshStarts(lab: AnyLab, survey: SiteSurvey, { setup }: Run<LabTypes>) {

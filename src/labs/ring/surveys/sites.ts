@@ -5,6 +5,7 @@ import { quotasOf, unmet, type Use } from '../protocol/levels.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
 import { commonView } from '../view-model/cluster.ts'
 import type { Ring } from '../types.ts'
+import { confirmAlone, rangesOf } from './ranges.ts'
 import { systems } from './systems.ts'
 
 /** One for each seed of the table, so that each cell tries them all. */
@@ -13,9 +14,12 @@ const KEYS = [
   ...'carrot cherry grapes kiwi lemon melon onion peach pear plum'.split(' '),
 ]
 
-const MORE_KEYS = Array.from({ length: 300 }, (_, i) => `crate${i + 1}`)
+/** The search for a key of each set of owners ends here. A range that so many keys miss holds next to no data. */
+const MOST_KEYS = 100_000
 
 let placed = { ring: '', sets: new Map<string, { key: string; owners: readonly string[] }>() }
+
+const setOf = (owners: readonly string[]): string => owners.toSorted().join()
 
 /** The first key of each set of owners. All rows of a table ask about the same ring. */
 function ownerSets(world: World<Ring>) {
@@ -23,25 +27,29 @@ function ownerSets(world: World<Ring>) {
   const ring = JSON.stringify([view, world.config, world.rules])
   if (placed.ring !== ring) {
     placed = { ring, sets: new Map() }
-    for (const key of [...KEYS, ...MORE_KEYS]) {
+    const count = new Set(rangesOf(world).map(({ owners }) => setOf(owners))).size
+    for (let i = 0; i < MOST_KEYS && placed.sets.size < count; i++) {
+      const key = KEYS[i] ?? `crate${i + 1 - KEYS.length}`
       const { owners } = placement(world, view, world.ids('server'), key, keyPlace(world.config, key))
-      const set = owners.toSorted().join()
-      if (!placed.sets.has(set)) placed.sets.set(set, { key, owners })
+      if (!placed.sets.has(setOf(owners))) placed.sets.set(setOf(owners), { key, owners })
     }
   }
   return [...placed.sets.values()]
 }
 
-/** A key with too few owners in reach, if the usual keys would all miss that. */
-function rareKey(world: World<Ring>, site: number, use: Use): string | undefined {
+/** A key that has enough owners in reach, or one that has too few, if none of the usual keys is like that. */
+function rareKey(world: World<Ring>, site: number, use: Use, isServed: boolean): string | undefined {
   const isNear = (id: string) => world.status(id) === 'up' && !world.isCut(`c${site + 1}`, id)
   const quotas = quotasOf(world.config, use, site)
-  const short = ownerSets(world).find(({ owners }) => unmet(quotas, owners.filter(isNear), (id) => siteOf(world, id)))
-  return short && !KEYS.includes(short.key) ? short.key : undefined
+  const found = ownerSets(world).find(
+    ({ owners }) => isServed === (unmet(quotas, owners.filter(isNear), (id) => siteOf(world, id)) === undefined),
+  )
+  return found && !KEYS.includes(found.key) ? found.key : undefined
 }
 
+/** The first two seeds try the rare keys, so that a cell says “all” or “none” only if that holds for every key. */
 const keyOf = (site: number, seed: number, world: World<Ring>, use: Use): string =>
-  (seed === 1 && rareKey(world, site, use)) || (KEYS[(seed + site) % KEYS.length] as string)
+  (seed <= 2 && rareKey(world, site, use, seed === 2)) || (KEYS[(seed + site) % KEYS.length] as string)
 
 export const siteSurvey: SiteSurvey<Ring> = {
   write: (site, value, seed, world) => ({ type: 'put', key: keyOf(site, seed, world, 'w'), value: `${value}kg` }),
@@ -51,14 +59,14 @@ export const siteSurvey: SiteSurvey<Ring> = {
     isAnswered: ({ type }) => type === 'read',
   },
   isSaved: ({ type }) => type === 'written',
-  holders: (outcome) => (outcome.type === 'written' ? outcome.acks : []),
+  confirmAlone,
   systems,
   timeouts: ({ replicaTimeout, clientTimeout }) => ({ beat: replicaTimeout, giveUp: clientTimeout }),
   why: ({ config }) => [
     config.writeLevel
       ? `At ${config.writeLevel}, a write waits for ${levelRule(config, 'w')}. A server at the client’s site coordinates it.`
       : `A write is saved when W = ${config.w} of its key’s N = ${config.n} owners have it${isSloppy(config) ? ', or servers that stand in for them' : ''}. A server that does not own the key passes the write to the nearest owner, and after ${formatDuration(config.replicaTimeout)} of silence to the next.`,
-    `A coordinator gives up a write after ${formatDuration(config.requestTimeout)}, and a client after ${formatDuration(config.clientTimeout)}; only then does it leave a dead server, which a real driver may notice sooner. Owners differ from key to key, so the runs take turns with ${KEYS.length} keys. A saved write may be lost if all servers that confirmed it fail for good before another has it.`,
+    `A coordinator gives up a write after ${formatDuration(config.requestTimeout)}, and a client after ${formatDuration(config.clientTimeout)}; only then does it leave a dead server, which a real driver may notice sooner. Owners differ from key to key, so the runs take turns with ${KEYS.length} keys. A saved write may be lost if all servers that confirmed it fail for good before another has it. A row warns of that if its servers alone can confirm a write of some key.`,
     'A server here syncs its disk before each confirmation, so a power cut loses no saved write. That is not Cassandra’s default: it confirms at once, and syncs every 10 s.',
   ],
 }

@@ -8,7 +8,16 @@ import { pairsOf } from '../../../contract/sites/plan-problem.ts'
 import { cableLinks } from '../../../contract/sites/site-commands.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
 import { harmsChanged, matchedRows } from '../../../contract/survey/site-plans.ts'
-import { folded, mayLose, type Outage, outagesOf, siteJobs, siteRows } from '../../../contract/survey/site-table.ts'
+import {
+  areAll,
+  folded,
+  mayLose,
+  type Outage,
+  outagesOf,
+  SITE_SEEDS,
+  siteJobs,
+  siteRows,
+} from '../../../contract/survey/site-table.ts'
 import { delaysOf, rowName, siteVerdict } from '../../../contract/survey/site-words.ts'
 import { surveyPlayer } from '../../../engine/survey/play.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
@@ -204,6 +213,34 @@ describe.each(PLANS)('random plan %i', (seed) => {
       )
     })
   })
+
+  it.each(Object.entries(LEVELS))('%s may lose writes exactly if the failed servers meet it', async (level, isMet) => {
+    const { below, names, fields } = randomPlan(seed)
+    const copies = Object.values(fields.sites).map((servers) => 1 + below(servers))
+    const plan = { ...fields, copies: Object.fromEntries(names.map((name, i) => [name, copies[i]])) }
+    for (const row of await tableOf(ring, cassandra(plan, level, { tokens: 16 }), [], 1)) {
+      const { kind, name, site = name } = must(row.outages[0], 'an outage')
+      const home = names.indexOf(site)
+      const failed = copies.map((count, i) => (i !== home ? 0 : kind === 'site' ? count : 1))
+      expect(mayLose(row), name).toBe(home >= 0 && isMet(failed, copies, home))
+    }
+  })
+
+  it('alike servers and sites get the same verdict', async () => {
+    const level = must(Object.keys(LEVELS)[seed % 6], 'a level')
+    const { below, names, fields } = randomPlan(seed)
+    const each = 1 + below(Math.floor(9 / names.length))
+    const sites = Object.fromEntries(names.map((name) => [name, each]))
+    const setup = below(2)
+      ? cassandra({ ...fields, sites, copies: 1 + below(each) }, level, { tokens: 16 })
+      : cassandra({ ...fields, sites }, level, { tokens: 16, r: 1, n: 1 + below(Math.min(4, each * names.length)) })
+    const rows = await tableOf(ring, setup, [], SITE_SEEDS.last)
+    for (const kind of ['site', 'server']) {
+      const alike = rows.filter(({ outages }) => outages[0]?.kind === kind)
+      const verdicts = alike.map((row) => JSON.stringify([mayLose(row), areAll('all', row), areAll('none', row)]))
+      expect(new Set(verdicts).size, `${kind}: ${verdicts.join()}`).toBeLessThan(2)
+    }
+  })
 })
 
 const cassandra = (fields: object, w: string, more = {}) =>
@@ -264,6 +301,24 @@ it.each([
 ])('%s may lose writes if %j', async (level, names) => {
   const rows = await tableOf(ring, cassandra({ sites: { A: 3, B: 3 }, roundTrips: '90ms', copies: 3 }, level))
   expect(rows.filter(mayLose).map(({ outages }) => rowName(outages))).toEqual(names)
+})
+
+it.each([
+  ['LOCAL_ONE', { sites: { A: 2, B: 2, C: 2 } }, 'A B C n1 n2 n3 n4 n5 n6'],
+  ['LOCAL_QUORUM', { sites: { A: 2, B: 2, C: 2 } }, ''],
+  ['LOCAL_QUORUM', { sites: { A: 3, B: 3, C: 3 }, copies: 3 }, 'A B C'],
+])('%s in %j may lose writes however near the sites are', async (level, plan, names) => {
+  const rows = await tableOf(ring, cassandra({ ...plan, roundTrips: '1ms' }, level), [], 1)
+  expect(rows.filter(mayLose).map(({ outages }) => outages[0]?.name)).toEqual(names.split(' ').filter(Boolean))
+})
+
+it('counts the stand-ins that confirm a write behind a cut', async () => {
+  const losing = async (sloppyQuorum: boolean) => {
+    const setup = completeSetup(ring, { sites: { A: 2, B: 2, C: 2 }, roundTrips: '9ms', config: { sloppyQuorum } })
+    const cuts = [1, 2].map((site) => ({ type: 'cut', links: cableLinks(setup, 0, site) }) as const)
+    return (await tableOf(ring, setup, cuts, 1)).filter(mayLose).map(({ outages }) => rowName(outages))
+  }
+  expect([await losing(true), await losing(false)]).toEqual([['A fails', 'B fails', 'C fails'], []])
 })
 
 it('after a forced recovery, all depends on the survivor', async () => {

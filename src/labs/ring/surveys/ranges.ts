@@ -1,0 +1,48 @@
+import { type ProcessId, siteOf, type World } from '../../../kit/index.ts'
+import { isSloppy } from '../protocol/config.ts'
+import { quotasOf, unmet } from '../protocol/levels.ts'
+import { type Placement, placement, standIns } from '../protocol/placement.ts'
+import { distinct } from '../protocol/quorum.ts'
+import type { Ring } from '../types.ts'
+import { commonView } from '../view-model/cluster.ts'
+
+interface Range extends Placement {
+  readonly place: number
+}
+
+/** The owners of every range of the ring. A range ends at a token; under modulo placement, each remainder is one. */
+export function rangesOf(world: World<Ring>): Range[] {
+  const view = commonView(world)
+  const servers = world.ids('server')
+  const places = world.config.mistakes.moduloPlacement
+    ? [...servers.keys()]
+    : Object.values(view).flatMap(({ tokens, movingTo = [] }) => [...tokens, ...movingTo])
+  return places.map((place) => ({ place, ...placement(world, view, servers, '', place) }))
+}
+
+/**
+ * Whether these servers alone can confirm a write of some key. The other owners get that write only later, so it is lost
+ * if these fail first. The distances change how likely that is, but not whether it can happen.
+ */
+export function confirmAlone(world: World<Ring>, servers: readonly ProcessId[]): boolean {
+  const ranges = rangesOf(world)
+  return servers.some((coordinator) => {
+    const quotas = quotasOf(world.config, 'w', siteOf(world, coordinator))
+    return ranges.some(({ place, owners, coming }) =>
+      [owners, coming ?? owners].every((ring) => {
+        const asked = [...distinct(ring), ...standInsFor(world, coordinator, place, ring)]
+        const confirming = asked.filter((id) => servers.includes(id))
+        return unmet(quotas, confirming, (id) => siteOf(world, id)) === undefined
+      }),
+    )
+  })
+}
+
+/** Under a sloppy quorum: the servers that replace the owners which the coordinator cannot reach. */
+function standInsFor(world: World<Ring>, coordinator: ProcessId, place: number, owners: readonly ProcessId[]) {
+  if (!isSloppy(world.config)) return []
+  const isInReach = (id: ProcessId) =>
+    world.status(id) === 'up' && !world.isCut(coordinator, id) && !world.isCut(id, coordinator)
+  const missing = owners.filter((id) => !isInReach(id)).length
+  return standIns(commonView(world), place, owners, world).filter(isInReach).slice(0, missing)
+}
