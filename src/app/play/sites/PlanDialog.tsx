@@ -6,7 +6,7 @@ import { namerOf } from '../../../contract/narration/namer.ts'
 import { nameWarnings } from '../../../contract/sites/name-problem.ts'
 import { MOST_SITES } from '../../../contract/sites/plan-problem.ts'
 import { layoutOf, planOf } from '../../../contract/sites/plan.ts'
-import { longestRoundTrip } from '../../../contract/sites/sites.ts'
+import { copiesOf, longestRoundTrip } from '../../../contract/sites/sites.ts'
 import { clientAt } from '../../../contract/survey/outage.ts'
 import { type SiteSystem, systemOf } from '../../../contract/survey/site-system.ts'
 import { hasExampleTrips } from '../../../ui/stage/sites/site-state.ts'
@@ -21,14 +21,21 @@ import { type Draft, draftOf, EXAMPLES, withNewSite } from './draft.ts'
 import { LeftOutLink } from './LeftOutLink.tsx'
 import { SiteFields, SystemFields, TripFields, whyNoMoreServers } from './PlanFields.tsx'
 import { type StageRun, useSiteSurvey, useStageRun } from './stage-run.ts'
-import { readForm, type SystemDraft } from './system-draft.ts'
+import { areNear, readForm, type SystemDraft } from './system-draft.ts'
 import './plan-dialog.css'
 
 /** What was typed, by the plan that it began from. Escape and a click beside the form keep it. */
 const useDrafts = create<Record<string, { draft: Draft; chosen: SystemDraft }>>()(() => ({}))
 
+/** The sites, and whether they are zones or data centres. An example replaces both. */
+interface WholePlan extends Pick<SystemDraft, 'areZones'> {
+  draft: Draft
+}
+
+const EXAMPLE_PLANS = Object.entries(EXAMPLES).map(([label, draft]) => ({ label, draft, areZones: areNear(draft) }))
+
 /** The user's own plan that was applied last, so that the other lab can have it too. */
-const useApplied = create<{ draft?: Draft }>()(() => ({}))
+const useApplied = create<{ plan?: WholePlan }>()(() => ({}))
 
 function close(): void {
   actions.openDialog(null)
@@ -48,7 +55,7 @@ export function PlanDialog() {
 
 /** *Your own servers and sites* proposes the real system, as long as the stage has only an example. */
 const isProposing = ({ dialog, frame }: PageState): boolean =>
-  dialog === 'ownSites' && (frame === null || hasExampleTrips(frame.world)) && !useApplied.getState().draft
+  dialog === 'ownSites' && (frame === null || hasExampleTrips(frame.world)) && !useApplied.getState().plan
 
 function useForm(stage: StageRun, systems: readonly SiteSystem[]) {
   const { setup } = stage
@@ -68,15 +75,18 @@ function useForm(stage: StageRun, systems: readonly SiteSystem[]) {
   })
   const onChange = (sites: Draft) => useDrafts.setState({ [key]: { draft: sites, chosen } })
   const choose = (other: SystemDraft) => useDrafts.setState({ [key]: { draft, chosen: other } })
+  const replace = (other: WholePlan) =>
+    useDrafts.setState({ [key]: { draft: other.draft, chosen: { ...chosen, areZones: other.areZones } } })
   function submit(event: SyntheticEvent<HTMLFormElement>): void {
     event.preventDefault()
     setTried(true)
     if (problem !== null) return focus(event.currentTarget, problem.field)
-    if (!Object.values(EXAMPLES).includes(draft)) useApplied.setState({ draft })
+    const areZones = chosen.system.inZones ? copiesOf(next.config).length === 0 : areNear(draft)
+    if (!Object.values(EXAMPLES).includes(draft)) useApplied.setState({ plan: { draft, areZones } })
     close()
     willOpen(changePlan(stage, next))
   }
-  return { fields: { draft, onChange, marks }, chosen, choose, next, plan, shown, problemId, submit }
+  return { fields: { draft, onChange, marks }, chosen, choose, replace, next, plan, shown, problemId, submit }
 }
 
 function focus(form: HTMLFormElement | null, field: string): void {
@@ -84,7 +94,7 @@ function focus(form: HTMLFormElement | null, field: string): void {
 }
 
 function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSystem[] }) {
-  const { fields, chosen, choose, next, plan, shown, problemId, submit } = useForm(stage, systems)
+  const { fields, chosen, choose, replace, next, plan, shown, problemId, submit } = useForm(stage, systems)
   const { draft, onChange } = fields
   const form = useRef<HTMLFormElement>(null)
   const usual = namerOf(stage.lab, { ...stage.run.setup, ...layoutOf(stage.lab, { ...plan, clients: [] }) })
@@ -103,7 +113,7 @@ function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSyste
         marks={fields.marks}
         onChange={choose}
       />
-      <Examples {...fields} />
+      <Examples plan={{ draft, areZones: chosen.areZones }} onChange={replace} />
       <div className="plan-sites">
         {draft.map((site, place) => (
           <SiteFields
@@ -138,20 +148,21 @@ function Form({ stage, systems }: { stage: StageRun; systems: readonly SiteSyste
 }
 
 /** A second press brings back what the example replaced. */
-function Examples({ draft, onChange }: { draft: Draft; onChange(draft: Draft): void }) {
-  const [own, setOwn] = useState(draft)
-  const applied = useApplied().draft
-  const examples = { ...EXAMPLES, ...(applied && { 'My last plan': applied }) }
-  function choose(example: Draft): void {
-    if (!Object.values(examples).includes(draft)) setOwn(draft)
-    onChange(draft === example ? own : example)
+function Examples({ plan, onChange }: { plan: WholePlan; onChange(plan: WholePlan): void }) {
+  const [own, setOwn] = useState(plan)
+  const applied = useApplied().plan
+  const examples = [...EXAMPLE_PLANS, ...(applied ? [{ label: 'My last plan', ...applied }] : [])]
+  const isShown = ({ draft, areZones }: WholePlan) => draft === plan.draft && areZones === plan.areZones
+  function choose(example: WholePlan): void {
+    if (!examples.some(isShown)) setOwn(plan)
+    onChange(isShown(example) ? own : example)
   }
   return (
     <div className="plan-examples" role="group" aria-label="Examples">
       <span className="dim">Examples</span>
-      {Object.entries(examples).map(([label, example]) => (
-        <Tool key={label} pressed={draft === example} onClick={() => choose(example)}>
-          {label}
+      {examples.map((example) => (
+        <Tool key={example.label} pressed={isShown(example)} onClick={() => choose(example)}>
+          {example.label}
         </Tool>
       ))}
     </div>

@@ -19,7 +19,7 @@ export interface SystemDraft {
 /** Zones of one region are a millisecond or two apart. */
 const LONGEST_BETWEEN_ZONES = ms(5)
 
-const areNear = (draft: Draft): boolean =>
+export const areNear = (draft: Draft): boolean =>
   pairsOf(draft).every(({ a, b }) => (timeOf(tripText(draft, a, b).trim()) ?? Infinity) <= LONGEST_BETWEEN_ZONES)
 
 export function fieldText(lab: AnyLab, config: object, { key, among }: SiteSystem['fields'][number]): string {
