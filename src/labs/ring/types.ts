@@ -58,5 +58,5 @@ export type Action =
   | { readonly type: 'moveToken'; readonly token: number; readonly to: number }
   /** Compares its Merkle trees with this server's now. */
   | { readonly type: 'compareWith'; readonly server: ProcessId }
-  /** Makes all copies of its keys alike, as `nodetool repair` does. */
+  /** Makes all copies of its keys alike, as `nodetool repair --full` does. */
   | { readonly type: 'repair' }

@@ -22,7 +22,7 @@ export const algorithms: readonly Algorithm<Ring>[] = [
       clocks: 'None.',
     },
     guarantees:
-      'A join moves keys only to the newcomer, and a leave moves only the leaver’s keys. With n servers, counting that one, this is 1/n of the keys on average.',
+      'A join moves keys only to the newcomer, and a leave moves only the leaver’s keys. With n servers, counting that one, this is 1/n of all copies on average.',
     checks: ['Only its share moves'],
     why: 'A key’s owner depends only on the next token clockwise. A new token splits one arc, and changes nothing in the others. Random tokens give each server the same share on average. One token each leaves the shares uneven, and many tokens each (virtual nodes) even them out.',
     source:

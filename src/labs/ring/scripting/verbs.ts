@@ -93,7 +93,7 @@ export const verbs: readonly Verb<Ring>[] = [
   },
   {
     name: 'repair',
-    says: 'A server makes all copies of its keys alike, as `nodetool repair` does. It fails if another of their owners does not answer.',
+    says: 'A server makes all copies of its keys alike, as `nodetool repair --full` does. It fails if another of their owners does not answer.',
     example: { repair: 'n1' },
     options: [],
     read: (id, _options, world) => withServer(id, world, (process) => act(process, { type: 'repair' })),

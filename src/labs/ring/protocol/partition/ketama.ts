@@ -24,7 +24,8 @@ export interface Ketama {
 
 /**
  * The continuum of libketama (Richard Jones, last.fm, `ketama.c`), to the byte: 160 points for each server of average
- * weight, at the MD5 of `name-k`, four points to a digest; `name` is `address:port` there. Throws a `RangeError` for a
+ * weight, at the MD5 of `name-k`, four points to a digest; `name` is `address:port` there. libmemcached leaves out the
+ * default port, so for its owners name such a server `192.0.2.1`, not `192.0.2.1:11211`. Throws a `RangeError` for a
  * list without servers or with a name twice.
  */
 export function ketama(servers: readonly Server[]): Ketama {

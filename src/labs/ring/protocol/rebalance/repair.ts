@@ -8,9 +8,9 @@ import { distinct } from '../quorum.ts'
 import type { ServerState } from '../state.ts'
 
 /**
- * An operator's repair, as with `nodetool repair`: all owners of this server's keys end up with the same versions. The
- * server collects the versions from one neighbour after another, and then visits the earlier ones again. It does not
- * begin if a neighbour seems down (Cassandra, `ActiveRepairService.prepareForRepair`).
+ * An operator's repair, as with `nodetool repair --full`: all owners of this server's keys end up with the same
+ * versions. The server collects the versions from one neighbour after another, and then visits the earlier ones again. It
+ * does not begin if a neighbour seems down (Cassandra, `ActiveRepairService.prepareForRepair`).
  */
 export function beginRepair(self: ServerState, env: Env<Ring>): void {
   const neighbours = neighboursOf(self, env)

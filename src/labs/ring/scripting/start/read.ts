@@ -81,6 +81,10 @@ export function write(start: RingStart) {
 export const givenText = ({ value, version }: GivenVersion): string =>
   `${value} ${typeof version === 'number' ? `t=${version}` : vectorText(version)}`
 
+/** Only the order of positions decides who owns a key, so a table of angles or hashes can be scaled. */
+const SCALE_DOWN = 'divide the size and all positions by the same number, and round them'
+const SCALE_UP = 'multiply the size and all positions by the same number, such as 10'
+
 function readSize(given: Given, isChord: boolean): number {
   if (given.isEmpty) return isChord ? 64 : 100
   const size = sizeIn(given)
@@ -93,6 +97,8 @@ function sizeIn(given: Given): number {
   const [, power, bits, unit] = /^(2\s*\^|m\s*[=:])?\s*([1-9]|1[0-6])([ -]?bits?)?$/i.exec(text) ?? []
   if (power ?? unit) return 1 << Number(bits)
   const [, last] = /^0\s*(?:[-–—…]|\.{2,3}|to)\s*(\d+)$/.exec(text) ?? []
+  if (Number(last ?? text) > LIMITS.size)
+    given.refuse(`expected at most ${LIMITS.size} positions, found ${last ?? text}; ${SCALE_DOWN}`)
   if (last === undefined) return given.part(text).integer(2, LIMITS.size, 'a size, such as 100 or 2^9,')
   const size = given.part(last).integer(1, LIMITS.size - 1, 'a last position') + 1
   given.note(`took ${size} positions, with both 0 and ${last}`)
@@ -103,6 +109,8 @@ function sizeIn(given: Given): number {
 export function readPosition(word: Given, size: number): number {
   const position = Number(/^[nk]?(\d+)$/i.exec(word.text)?.[1])
   if (BARE_HEX.test(word.text)) word.expected(`a decimal position, or 0x${word.text} if it is hexadecimal`)
+  if (/^\d*\.\d+$/.test(word.text)) word.refuse(`expected a whole position, found ${word.text}; ${SCALE_UP}`)
+  if (position >= LIMITS.size) word.refuse(`expected a position below ${size}, found ${word.text}; ${SCALE_DOWN}`)
   return position < size ? position : word.expected(`a position from 0 to ${size - 1}`)
 }
 
