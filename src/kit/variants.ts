@@ -71,7 +71,7 @@ function processFor<T extends LabTypes>(role: string, select: Selector<T>): Proc
   const has = (handler: keyof Process<T>): boolean => processes.some((process) => handler in process)
   const byKind = new Map(select.all.flatMap(({ roles, stateKinds }) => stateKinds.map((kind) => [kind, roles[role]])))
   const process: Process<T> = {
-    start: (durable, env) => of(env).start(durable, env),
+    start: (durable, env, restarted) => of(env).start(durable, env, restarted),
     receive: (self, from, message, env) => of(env).receive(self, from, message, env),
     expire: (self, timer, env) => of(env).expire(self, timer, env),
     refusal: (self, action, place) => of(place).refusal?.(self, action, place) ?? null,
