@@ -43,9 +43,10 @@ import { sites } from './scripting/sites.ts'
 
 const common: CommonParts<Ring> = {
   id: 'ring',
-  version: '8',
-  earlier: { '3': { handling: 0 }, '4': {}, '5': {}, '6': {}, '7': {} },
+  version: '9',
+  earlier: { '3': { handling: 0 }, '4': {}, '5': {}, '6': {}, '7': {}, '8': {} },
   handling: ms(1),
+  exitIsShutdown: true,
   about: {
     title: 'Hash ring',
     says: 'Which servers store a key? Consistent hashing, quorums and eventual consistency.',

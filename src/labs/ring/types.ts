@@ -41,6 +41,8 @@ export type Timer =
   | 'repair'
   /** Delays streaming until a join or leave announcement has spread, then drives retries. */
   | 'settle'
+  /** The wait of a server that has just started for its peers' answers. */
+  | 'startup'
   /** The replica timeout and the overall request timeout. */
   | `replica ${RequestId}`
   | `request ${RequestId}`

@@ -82,3 +82,17 @@ export const since8 = {
   /** A disk that was lost before a write began does not excuse the loss of that write. */
   ignoresEarlierLosses: isVersion8,
 }
+
+const isVersion9 = (run: Versioned): boolean => run.rules >= 9
+
+/** Behaviour that version 9 introduced. All of it needs one of Cassandra's levels. */
+export const since9 = {
+  /** A wiped member refuses to start, and a server that starts counts its peers as down until it hears from them. */
+  checksAtStartup: isVersion9,
+  /** Gossip passes heartbeats on, so a server that others hear from does not count as down. */
+  relaysHeartbeats: isVersion9,
+  /** A read repairs before it answers, and not after its answer or its timeout (`BlockingReadRepair`). */
+  repairsFirst: isVersion9,
+  /** A write needs one more confirmation for each future owner (`ConsistencyLevel.blockForWrite`). */
+  countsPendingOwners: isVersion9,
+}

@@ -16,6 +16,7 @@ import {
   siteOf,
 } from '../../../kit/index.ts'
 import { countOf, heardBy } from '../protocol/quorum.ts'
+import { asSaved } from '../view-model/request-view.ts'
 import type { ClientState, Request } from '../protocol/state.ts'
 import type { Ring } from '../types.ts'
 import { draw } from './cause/draw.ts'
@@ -92,7 +93,7 @@ function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operat
   // The request may have been forwarded to an owner.
   for (const id of world.ids('server')) {
     const request = [...(serverState(world, id)?.open.values() ?? [])].find((it) => it.operation === operation)
-    if (request !== undefined) return [first, ...ofRequest(world, id, request)]
+    if (request !== undefined) return [first, ...ofRequest(world, id, asSaved(world, id, request))]
   }
   const forwarded = [...(serverState(world, server)?.forwarded.values() ?? [])]
   const owner = forwarded.find(({ message }) => message.operation === operation)?.tried.at(-1)
@@ -105,8 +106,16 @@ function ofWait(world: World<Ring>, client: ProcessId, server: ProcessId, operat
 
 /** Lists which replicas have answered the coordinator, and what blocks the others. */
 function ofRequest(world: World<Ring>, id: ProcessId, request: Request): Reason[] {
+  if (request.type === 'get' && request.repair !== null && !request.replied) {
+    const { sentTo, holders } = request.repair
+    const old = sentTo.filter((server) => !holders.includes(server))
+    const text = `${who(id)} has enough answers, but they differ. It waits until the newest value is on ${names(old)}.`
+    return [{ text, about: [id, ...old] }, ...blocked(world, id, old).reasons]
+  }
   const answered = heardBy(request)
-  const { need, quotas } = countOf(request, world.configOf(id), (server) => siteOf(world, server))
+  const { need, quotas } = countOf(request, { rules: world.rules, config: world.configOf(id) }, (server) =>
+    siteOf(world, server),
+  )
   const where = quotas.flatMap((quota) => (quota.site === undefined ? [] : `, ${quota.need}${inSite(world, quota)}`))
   const silent = request.asked.map(({ server }) => server).filter((it) => !answered.includes(it))
   const what = request.type === 'get' ? 'answers' : 'acknowledgements'

@@ -54,8 +54,8 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
         id: 'put.quorum',
         code: 'if W replicas have stored it: confirm',
         mistake: 'weakQuorum',
-        says: ({ got, need, servers }, fired) =>
-          `stored by ${listOf(whoAll(servers))}, which counts as ${got} of the ${need} that I need: ${fired ? 'confirm' : 'wait'}`,
+        says: ({ got, need, servers, isOnlyMine }, fired) =>
+          `${isOnlyMine ? 'my own copy, once it is on disk,' : `stored by ${listOf(whoAll(servers))}, which`} counts as ${got} of the ${need} that I need: ${fired ? 'confirm' : 'wait'}`,
       },
     ],
   },
@@ -85,12 +85,12 @@ export const storeProcedures: readonly Procedure<Ring>[] = [
       },
       {
         id: 'get.repair',
-        code: 'after the last answer, if one was old: send it the newest',
+        code: 'if an answer was old: send that replica the newest',
         mistake: 'noHealing',
         applies: ({ readRepair, layout }) => readRepair && layout === 'ring',
-        says: ({ servers, versions, lastWrite }, fired) =>
+        says: ({ servers, versions, lastWrite, isBlocking }, fired) =>
           fired
-            ? `the newest is ${versionedText(versions, lastWrite)}: repair ${listOf(whoAll(servers))}`
+            ? `the newest is ${versionedText(versions, lastWrite)}: repair ${listOf(whoAll(servers))}${isBlocking ? ' before I return it' : ''}`
             : 'all answers are the same',
       },
     ],

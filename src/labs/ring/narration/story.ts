@@ -202,6 +202,12 @@ function tellMembership(id: string, note: Ring['note'], world: World<Ring>): Sen
       return say(`${who(id)} takes ${who(note.server)} out of the ring`, [id, note.server])
     case 'shutOut':
       return say(`${who(id)} hears that it was removed, and stays out of the ring`, [id])
+    case 'refusesToStart':
+      return say(
+        `${who(id)} refuses to start: its disk is empty, and ${who(note.by)} still knows it as a member`,
+        [id, note.by],
+        'bad',
+      )
     case 'passedHints':
       return say(`${who(id)} passes its hints for ${who(note.server)} on to ${who(note.to)}: ${list(note.keys)}`, [
         id,

@@ -6,9 +6,9 @@ import { actorFor, erase, localVersions, save } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
 import { learnView, sendView } from './gossip.ts'
 import { isDeparting } from './membership.ts'
-import type { ClientMessage, Put, ReplicaMessage, RequestId } from './messages.ts'
+import type { Get, Put, ReplicaMessage, RequestId } from './messages.ts'
 import { keyPlace, type Placement, placementOf } from './placement.ts'
-import { distinct, includesReplica, targetsOf } from './quorum.ts'
+import { distinct, includesReplica, pendingOwners, targetsOf } from './quorum.ts'
 import { ask, askOwner, mayStandIn, replanWrites } from './replica-selection.ts'
 import { open, progress, quotasHere, refuse, refusesAsUnavailable, sitesIn } from './request.ts'
 import type { Asked, Forwarded, GetRequest, PutRequest, ServerState } from './state.ts'
@@ -16,14 +16,13 @@ import { put } from './store/shelf.ts'
 import { NOTHING, sameWrite, type Version, type Versions, write, writeLast, writeWithoutDot } from './store/versions.ts'
 import { isLocal, levelOf, type Quota, type Use, within } from './levels.ts'
 
-type Get = Extract<ClientMessage, { type: 'Get' }>
 type Stored = Extract<ReplicaMessage, { type: 'ReplicaStored' }>
 
 /** Any server can coordinate a read. It asks the preference list and replies after R answers (Dynamo §4.5). */
 export function coordinateGet(self: ServerState, { operation, client, key }: Get, env: Env<Ring>): void {
   const place = keyPlace(env.config, key)
   const { owners } = placementOf(env, self.disk.view, key, place)
-  if (refusesAsUnavailable(self, { operation, client }, 'r', owners, env)) return
+  if (refusesAsUnavailable(self, { operation, client }, 'r', owners, [], env)) return
   const quotas = quotasHere('r', env)
   const all = env.config.layout === 'replicas' ? [env.self] : inScope(distinct(owners), 'r', env)
   const readers = quotas === null || env.config.readsAskAll ? all : justEnough(self, all, quotas, env)
@@ -39,6 +38,7 @@ export function coordinateGet(self: ServerState, { operation, client, key }: Get
     replied: false,
     quotas,
     answers: new Map(),
+    repair: null,
   }
   env.trace?.('get.ask', true, { key, readers })
   const id = open(self, request, env)
@@ -75,8 +75,9 @@ export function coordinatePut(self: ServerState, from: ProcessId, message: Put, 
   const place = keyPlace(env.config, key)
   const where = placementOf(env, self.disk.view, key, place)
   const owners = coordinatorsOf(where, env)
-  const refuses = (ring: Placement['coming']) => ring !== null && refusesAsUnavailable(self, message, 'w', ring, env)
-  if (!message.passedOn && (refuses(where.owners) || refuses(where.coming))) return
+  const refuses = (ring: Placement['coming'], pending: readonly ProcessId[] = []) =>
+    ring !== null && refusesAsUnavailable(self, message, 'w', ring, pending, env)
+  if (!message.passedOn && (refuses(where.owners, pendingOwners(where, env)) || refuses(where.coming))) return
   const isMine = owners.includes(env.self)
   if (!isMine && !message.passedOn && levelOf(env.config, 'w') && !isDeparting(self, env))
     return begin(self, message, place, where, null, env)
@@ -155,9 +156,10 @@ export function onReplicaValue(
 export function onReplicaStored(self: ServerState, from: ProcessId, message: Stored, env: Env<Ring>): void {
   if (message.view !== null && learnView(self, message.view, env)) replanWrites(self, env)
   const request = self.open.get(message.request)
-  if (request?.type !== 'put') return
+  if (request === undefined) return
   const ack: Asked = { server: from, inSteadOf: message.hintFor }
-  if (!includesReplica(request.acks, ack)) request.acks.push(ack)
+  if (request.type === 'get') request.repair &&= { ...request.repair, holders: [...request.repair.holders, from] }
+  else if (!includesReplica(request.acks, ack)) request.acks.push(ack)
   progress(self, message.request, request, env)
 }
 

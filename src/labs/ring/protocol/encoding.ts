@@ -40,7 +40,7 @@ export function size(message: Ring['message']): number {
     case 'StreamRequest':
       return 48 + (message.view === undefined ? 0 : viewBytes(message.view))
     case 'Gossip':
-      return 48 + viewBytes(message.view)
+      return 48 + viewBytes(message.view) + clockBytes(message.heartbeats ?? {})
     case 'FindSuccessor':
     case 'FoundSuccessor':
       return 56 + 4 * message.query.path.length

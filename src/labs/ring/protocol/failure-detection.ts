@@ -1,6 +1,7 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import { watchesSilence } from './config.ts'
+import type { Heartbeats } from './messages.ts'
 import type { ServerState } from './state.ts'
 
 /**
@@ -30,6 +31,24 @@ export function countSilence(self: ServerState, peers: readonly ProcessId[], env
   const silenceOf = (id: ProcessId) => ((self.silentRounds[id] ?? 1) - 1) * gossipInterval
   for (const id of peers) if (silenceOf(id) >= downAfter) markUnreachable(self, id, env)
   return peers.filter((id) => silenceOf(id) + gossipInterval >= downAfter / 2)
+}
+
+/** Treats a server as if it had been silent for `downAfter`. */
+export function countAsDown(self: ServerState, server: ProcessId, env: Env<Ring>): void {
+  const { downAfter, gossipInterval, suspectFor } = env.config
+  self.silentRounds = { ...self.silentRounds, [server]: Math.ceil(downAfter / gossipInterval) + 1 }
+  self.suspects.set(server, env.elapsed() + suspectFor)
+}
+
+/**
+ * A new heartbeat ends a server's silence, whoever passes it on (Cassandra, `Gossiper.notifyFailureDetector`). A server
+ * that counts as down must answer itself (`Gossiper.markAlive`).
+ */
+export function hearHeartbeats(self: ServerState, heartbeats: Heartbeats): void {
+  const news = Object.entries(heartbeats).filter(([id, beat]) => beat > (self.heartbeats[id] ?? -1))
+  const alive = news.flatMap(([id]) => (self.suspects.has(id) ? [] : [[id, 0] as const]))
+  self.heartbeats = { ...self.heartbeats, ...Object.fromEntries(news) }
+  self.silentRounds = { ...self.silentRounds, ...Object.fromEntries(alive) }
 }
 
 export function clearSuspicion(self: ServerState, server: ProcessId, env: Env<Ring>): void {

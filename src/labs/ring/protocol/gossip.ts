@@ -1,12 +1,23 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import * as v7 from '../legacy/v7.ts'
-import { since6, since8 } from '../legacy/versions.ts'
+import { since6, since8, since9 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { save } from './disk.ts'
-import { countSilence, suspect } from './failure-detection.ts'
+import { countSilence, hearHeartbeats, suspect } from './failure-detection.ts'
+import type { RingMessage } from './messages.ts'
 import type { ServerState } from './state.ts'
-import { isNewer, isRemoved, type Member, mergeViews, type RingView } from './store/view.ts'
+import { isNewer, isRemoved, knowsMember, type Member, mergeViews, type RingView } from './store/view.ts'
 import { hasLevel, watchesSilence } from './config.ts'
+
+type Gossip = Extract<RingMessage, { type: 'Gossip' }>
+
+/** The monotonic clock serves as the heartbeat, because it also rises across restarts. */
+function gossipOf(self: ServerState, answer: boolean, env: Env<Ring>): Gossip {
+  const message = { type: 'Gossip', view: self.disk.view, answer } as const
+  if (!watchesSilence(env.config) || !since9.relaysHeartbeats(env)) return message
+  const own = knowsMember(self.disk.view) && { [env.self]: Math.floor(env.elapsed()) }
+  return { ...message, heartbeats: { ...self.heartbeats, ...own } }
+}
 
 /** Sends the ring view to one random member, and schedules the next round (Dynamo §4.8.1). */
 export function gossip(self: ServerState, env: Env<Ring>): void {
@@ -16,18 +27,20 @@ export function gossip(self: ServerState, env: Env<Ring>): void {
   if (others.length === 0) return
   const peer = others[Math.floor(env.random() * others.length)] as ProcessId
   self.gossipedTo = peer
-  env.send(peer, { type: 'Gossip', view: self.disk.view, answer: false })
+  env.send(peer, gossipOf(self, false, env))
   env.setTimer('gossipAnswer', env.config.replicaTimeout, { from: peer, types: ['Gossip'], asked: ['Gossip'] })
   // A refused request cannot find out that a server is back, so gossip does (Cassandra, `maybeGossipToUnreachableMember`).
   if (!hasLevel(env.config)) return
   const silent = watchesSilence(env.config)
     ? countSilence(self, others, env)
     : others.filter((id) => self.suspects.has(id))
-  for (const id of silent) if (id !== peer) env.send(id, { type: 'Gossip', view: self.disk.view, answer: false })
+  for (const id of silent) if (id !== peer) env.send(id, gossipOf(self, false, env))
 }
 
 /** Handles gossip. Returns whether the local ring view changed. */
-export function onGossip(self: ServerState, from: ProcessId, view: RingView, answer: boolean, env: Env<Ring>): boolean {
+export function onGossip(self: ServerState, from: ProcessId, message: Gossip, env: Env<Ring>): boolean {
+  const { view, answer, heartbeats } = message
+  if (heartbeats !== undefined) hearHeartbeats(self, heartbeats)
   if (answer && self.gossipedTo === from) {
     self.gossipedTo = null
     env.cancelTimer('gossipAnswer')
@@ -62,7 +75,7 @@ function acceptRemoval(self: ServerState, env: Env<Ring>): void {
 
 /** Sends the ring view to one server without requesting a reply. */
 export const sendView = (self: ServerState, to: ProcessId, env: Env<Ring>): void =>
-  env.send(to, { type: 'Gossip', view: self.disk.view, answer: true })
+  env.send(to, gossipOf(self, true, env))
 
 export function onGossipTimeout(self: ServerState, env: Env<Ring>): void {
   if (self.gossipedTo !== null) suspect(self, self.gossipedTo, env)
@@ -71,15 +84,14 @@ export function onGossipTimeout(self: ServerState, env: Env<Ring>): void {
 
 /** Broadcasts the ring view. Servers that miss it catch up through gossip. */
 export function broadcastView(self: ServerState, env: Env<Ring>): void {
-  for (const id of known(self, env)) env.send(id, { type: 'Gossip', view: self.disk.view, answer: false })
+  for (const id of known(self, env)) env.send(id, gossipOf(self, false, env))
 }
 
 /** The other members. A new server uses all servers as seeds until it knows one that has joined (Dynamo §4.8.2). */
-function known(self: ServerState, env: Env<Ring>): ProcessId[] {
+export function known(self: ServerState, env: Env<Ring>): ProcessId[] {
   const { view } = self.disk
   const members = Object.keys(view).filter((id) => id !== env.self && view[id]?.status !== 'left')
-  const hasJoined = ({ status }: Member) => status !== 'joining' && status !== 'left'
-  const isInRing = !since6.keepsSeeds(env) || Object.values(view).some(hasJoined)
+  const isInRing = !since6.keepsSeeds(env) || knowsMember(view)
   return members.length > 0 && isInRing ? members.toSorted() : env.peers('server').filter((id) => id !== env.self)
 }
 

@@ -16,7 +16,7 @@ export type SearchMessage =
   | { readonly type: 'Found'; readonly operation: string; readonly keys: readonly string[] }
 
 /** Messages between a client and a coordinator. */
-export type ClientMessage =
+type ClientMessage =
   | { readonly type: 'Get'; readonly operation: string; readonly client: ProcessId; readonly key: string }
   | {
       readonly type: 'Put'
@@ -56,6 +56,7 @@ export type ClientMessage =
       readonly unavailable?: Unavailable
     }
 
+export type Get = Extract<ClientMessage, { type: 'Get' }>
 export type Put = Extract<ClientMessage, { type: 'Put' }>
 
 /** Messages between a coordinator and replicas. */
@@ -77,6 +78,8 @@ export type ReplicaMessage =
       readonly erase: boolean
       /** A digest of the ring that the coordinator uses. */
       readonly ring: number
+      /** Set in a read repair that the read waits for. Other repairs are not confirmed. */
+      readonly mustAnswer?: boolean
     }
   /** `view` is the replica's ring view, if it differs from the coordinator's. */
   | {
@@ -103,10 +106,13 @@ export type ReplicaMessage =
  */
 export type Transfer = 'join' | 'leave' | 'copies' | 'leftover'
 
+/** With `downAfter`: the latest heartbeat of each server. A server's heartbeat only ever rises. */
+export type Heartbeats = Readonly<Record<ProcessId, number>>
+
 /** Membership and anti-entropy messages. */
 export type RingMessage =
   /** The sender's ring view. Requests a reply unless `answer` is set. */
-  | { readonly type: 'Gossip'; readonly view: RingView; readonly answer: boolean }
+  | { readonly type: 'Gossip'; readonly view: RingView; readonly answer: boolean; readonly heartbeats?: Heartbeats }
   /** A joining server requests its future ranges. It adds its ring view if a member was lost, as that changes who sends. */
   | { readonly type: 'StreamRequest'; readonly request: RequestId; readonly view?: RingView }
   /** A former owner asks whether the receiver has seen all that its copies have. */

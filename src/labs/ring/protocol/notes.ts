@@ -57,4 +57,6 @@ export type Note =
   | { readonly type: 'removed'; readonly server: ProcessId }
   /** A server has heard that it was removed. */
   | { readonly type: 'shutOut' }
+  /** A server with an empty disk has heard that a member has its address, and exits. */
+  | { readonly type: 'refusesToStart'; readonly by: ProcessId }
   | { readonly type: 'movedToken'; readonly from: number; readonly to: number }

@@ -36,7 +36,7 @@ export function onWriteReplica(self: ServerState, from: ProcessId, message: Writ
   } else {
     mergeItems(self, [{ key, versions }], env)
   }
-  if (message.repair) return
+  if (message.repair && !message.mustAnswer) return
   const { view } = self.disk
   env.send(from, { type: 'ReplicaStored', request, hintFor, view: viewDigest(view) === message.ring ? null : view })
 }

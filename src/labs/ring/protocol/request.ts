@@ -1,12 +1,10 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
-import { hasLevel, isHealingOn, isLastWrite, watchesSilence } from './config.ts'
-import { mergeItems, reconcile } from './disk.ts'
+import { hasLevel, isLastWrite, watchesSilence } from './config.ts'
 import type { RequestId } from './messages.ts'
-import { countOf, distinct, includesReplica } from './quorum.ts'
+import { countOf, heardBy, includesReplica, withPending } from './quorum.ts'
+import { newest, repairAfterwards, repairFirst, withAnswers } from './rebalance/read-repair.ts'
 import type { GetRequest, PutRequest, Request, ServerState } from './state.ts'
-import { NOTHING, sameVersions, type Versions } from './store/versions.ts'
-import { isRemoved, viewDigest } from './store/view.ts'
 import { levelOf, type Quota, quotasOf, type SiteOf, unmet, type Use } from './levels.ts'
 
 export const sitesIn =
@@ -27,13 +25,14 @@ export function refusesAsUnavailable(
   { operation, client }: Pick<Request, 'operation' | 'client'>,
   use: Use,
   owners: readonly ProcessId[],
+  pending: readonly ProcessId[],
   env: Env<Ring>,
 ): boolean {
   const level = levelOf(env.config, use)
   if (!level) return false
   const short = unmet(
-    quotasHere(use, env) ?? [],
-    owners.filter((id) => !self.suspects.has(id)),
+    (quotasHere(use, env) ?? []).map((quota) => withPending(quota, pending, sitesIn(env))),
+    [...owners, ...pending].filter((id) => !self.suspects.has(id)),
     sitesIn(env),
   )
   if (short === undefined) return false
@@ -61,9 +60,9 @@ export const awaitReplicas = (id: RequestId, env: Env<Ring>): void =>
 /** Answers the client when the quorum is reached, and closes the request when all replicas have answered. */
 export function progress(self: ServerState, id: RequestId, request: Request, env: Env<Ring>): void {
   if (request.type === 'get') {
-    if (!request.replied && hasReadQuorum(request, env)) replyGet(request, env)
+    if (!request.replied && isReadReady(self, id, request, env)) replyGet(request, env)
     if (request.replied && request.asked.every(({ server }) => request.answers.has(server))) {
-      repair(self, id, request, env)
+      repairAfterwards(self, id, request, env)
       close(self, id, env)
     }
     return
@@ -72,8 +71,27 @@ export function progress(self: ServerState, id: RequestId, request: Request, env
   if (request.replied && request.asked.every((asked) => includesReplica(request.acks, asked))) close(self, id, env)
 }
 
+/** Whether a read has enough answers and, if it repairs first, enough owners that hold its result. */
+function isReadReady(self: ServerState, id: RequestId, request: GetRequest, env: Env<Ring>): boolean {
+  if (request.repair !== null) request.repair = withAnswers(self, id, request, request.repair, env)
+  else {
+    if (!hasReadQuorum(request, env)) return false
+    request.repair = repairFirst(self, id, request, env)
+    if (request.repair === null) return true
+    awaitReplicas(id, env)
+  }
+  const { got, need } = countOf(withHoldersOnly(request), env, sitesIn(env))
+  return got >= need
+}
+
+/** During a repair, only the answers of the replicas that hold the result count. */
+function withHoldersOnly(request: GetRequest): GetRequest {
+  const { repair, answers } = request
+  return { ...request, answers: new Map([...answers].filter(([server]) => repair?.holders.includes(server) ?? true)) }
+}
+
 function hasReadQuorum(request: GetRequest, env: Env<Ring>): boolean {
-  const { got, need } = countOf(request, env.config, sitesIn(env))
+  const { got, need } = countOf(request, env, sitesIn(env))
   env.trace?.('get.quorum', got >= need, {
     got,
     need,
@@ -85,8 +103,13 @@ function hasReadQuorum(request: GetRequest, env: Env<Ring>): boolean {
 }
 
 function hasWriteQuorum(request: PutRequest, env: Env<Ring>): boolean {
-  const { got, need } = countOf(request, env.config, sitesIn(env))
-  env.trace?.('put.quorum', got >= need, { got, need, servers: distinct(request.acks.map(({ server }) => server)) })
+  const { got, need } = countOf(request, env, sitesIn(env))
+  env.trace?.('put.quorum', got >= need, {
+    got,
+    need,
+    servers: heardBy(request),
+    isOnlyMine: heardBy(request).join() === env.self,
+  })
   return got >= need
 }
 
@@ -94,12 +117,12 @@ export function onRequestTimeout(self: ServerState, id: RequestId, env: Env<Ring
   const request = self.open.get(id)
   if (request === undefined) return
   if (!request.replied) {
-    const { got, need } = countOf(request, env.config, sitesIn(env))
+    const { got, need } = countOf(request.type === 'get' ? withHoldersOnly(request) : request, env, sitesIn(env))
     env.trace?.('request.timeout', true, { got, need })
-    const what = request.type === 'get' ? 'answers' : 'acknowledgements'
+    const what = request.type === 'put' ? 'acknowledgements' : request.repair ? 'copies repaired' : 'answers'
     refuse(request.operation, request.client, `${got} of ${need} ${what} in time`, request.type === 'put', env)
   }
-  if (request.type === 'get') repair(self, id, request, env)
+  if (request.type === 'get') repairAfterwards(self, id, request, env)
   close(self, id, env)
 }
 
@@ -109,49 +132,16 @@ export function refuse(operation: string, client: ProcessId, why: string, maybe:
 
 function replyGet(request: GetRequest, env: Env<Ring>): void {
   request.replied = true
-  const from = [...request.answers.keys()]
-  env.send(request.client, { type: 'GetReply', operation: request.operation, versions: newest(request, env), from })
+  const { versions, from } = request.repair ?? { versions: newest(request, env), from: [...request.answers.keys()] }
+  env.send(request.client, { type: 'GetReply', operation: request.operation, versions, from })
 }
 
 function replyPut(request: PutRequest, env: Env<Ring>): void {
   request.replied = true
   const { operation, versions, dot } = request
-  const acks = distinct(request.acks.map(({ server }) => server))
+  const acks = heardBy(request)
   env.send(request.client, { type: 'PutReply', operation, versions, dot, acks })
 }
-
-/** Read repair (§5): sends the merged versions to replicas that returned stale data. */
-function repair(self: ServerState, id: RequestId, request: GetRequest, env: Env<Ring>): void {
-  if (!env.config.readRepair || !isHealingOn(env.config) || env.config.layout !== 'ring') return
-  if (isRemoved(self.disk.view, env.self)) return
-  const versions = newest(request, env)
-  const { key } = request
-  const lacking = request.asked.filter(
-    ({ server, inSteadOf }) => inSteadOf === null && lacks(request.answers.get(server), versions),
-  )
-  env.trace?.('get.repair', lacking.length > 0, {
-    servers: lacking.map(({ server }) => server),
-    versions,
-    lastWrite: isLastWrite(env.config),
-  })
-  if (lacking.length === 0) return
-  env.note({ type: 'repaired', key, servers: lacking.map(({ server }) => server) })
-  for (const { server } of lacking) {
-    // The coordinator's own copy may have changed after it was read, so merge instead of overwriting.
-    if (server === env.self) mergeItems(self, [{ key, versions }], env)
-    else {
-      const ring = viewDigest(self.disk.view)
-      const message = { type: 'WriteReplica', request: id, key, versions, ring } as const
-      env.send(server, { ...message, hintFor: null, repair: true, erase: false })
-    }
-  }
-}
-
-const lacks = (answer: Versions | undefined, newest: Versions): boolean =>
-  answer !== undefined && !sameVersions(answer, newest)
-
-const newest = (request: GetRequest, env: Env<Ring>): Versions =>
-  [...request.answers.values()].reduce((a, b) => reconcile(a, b, env), NOTHING)
 
 function close(self: ServerState, id: RequestId, env: Env<Ring>): void {
   self.open.delete(id)

@@ -12,11 +12,11 @@ export interface Rules {
   'put.tombstone': { key: string }
   'put.vector': { context: VersionVector; actor: string; stamp: number; before: Versions; after: Versions }
   'put.stamp': { context: VersionVector; actor: string; stamp: number; before: Versions; after: Versions }
-  'put.quorum': Count & { servers: readonly ProcessId[] }
+  'put.quorum': Count & { servers: readonly ProcessId[]; isOnlyMine: boolean }
   'get.ask': { key: string; readers: readonly ProcessId[] }
   'get.answer': Copy & { key: string }
   'get.quorum': Count & Copy & { answers: readonly (readonly [ProcessId, Versions])[] }
-  'get.repair': Copy & { servers: readonly ProcessId[] }
+  'get.repair': Copy & { servers: readonly ProcessId[]; isBlocking: boolean }
   'merge.later': Merge
   'merge.old': Merge
   'merge.newer': Merge

@@ -3,6 +3,7 @@ import * as v3 from '../legacy/v3.ts'
 import { since4, since5 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { antiEntropy, antiEntropyDelay, compareWith, onExchange, onTree } from './anti-entropy.ts'
+import { beginStartup, endStartup, handledAtStartup } from './cassandra/startup.ts'
 import {
   coordinateGet,
   coordinatePut,
@@ -43,13 +44,14 @@ import { hasLevel } from './config.ts'
 export const server: Process<Ring, ServerState> = {
   initialDisk: givenDisk,
 
-  start(durable, env) {
+  start(durable, env, restarted) {
     const self = boot(durable ?? firstDisk(env), env)
     if (durable === null) env.persist(self.disk)
     else if (hasLevel(env.config)) broadcastView(self, env)
     setTimers(env)
     sendNewCopies(self, env)
     const { status, movingTo } = self.disk.view[env.self] as Member
+    if (restarted || status === 'joining') beginStartup(self, env)
     if (status === 'joining') beginJoin(self, env)
     else if (status === 'leaving') beginLeave(self, env)
     else if (status === 'normal' && movingTo !== undefined) announce(self, 'move', env)
@@ -57,47 +59,11 @@ export const server: Process<Ring, ServerState> = {
   },
 
   receive(self, from, message, env) {
+    if (handledAtStartup(self, from, message, env)) return
     clearSuspicion(self, from, env)
-    if (isShutOut(self, from, message, env)) return sendView(self, from, env)
-    switch (message.type) {
-      case 'Get':
-        return coordinateGet(self, message, env)
-      case 'Put':
-        return coordinatePut(self, from, message, env)
-      case 'PutAccepted':
-        return onPutAccepted(self, message.request, env)
-      case 'ReadReplica':
-        return onReadReplica(self, from, message.request, message.key, env)
-      case 'ReplicaValue':
-        return onReplicaValue(self, from, message.request, message.versions, env)
-      case 'WriteReplica':
-        return onWriteReplica(self, from, message, env)
-      case 'ReplicaStored':
-        return onReplicaStored(self, from, message, env)
-      case 'HandOff':
-        return onHandOff(self, from, message, env)
-      case 'HandOffStored':
-        return onHandOffStored(self, message.request, env)
-      case 'Gossip':
-        if (onGossip(self, from, message.view, message.answer, env)) replanWrites(self, env)
-        return
-      case 'StreamRequest':
-        if (message.view !== undefined && learnView(self, message.view, env)) replanWrites(self, env)
-        return onStreamRequest(self, from, env)
-      case 'CheckCopies':
-        return onCheckCopies(self, from, message, env)
-      case 'CopiesChecked':
-        return onCopiesChecked(self, from, message, env)
-      case 'Tree':
-        return onTree(self, from, message, env)
-      case 'Exchange':
-        onExchange(self, from, message, env)
-        return onCompared(self, message.request, env)
-      case 'Find':
-        return onFind(self, from, message, env)
-      default:
-        return
-    }
+    if (isShutOut(self, from, message, env)) sendView(self, from, env)
+    else handle(self, from, message, env)
+    if (self.earlyRequests !== null && self.suspects.size === 0) endStartup(self, env)
   },
 
   expire(self, timer, env) {
@@ -106,6 +72,7 @@ export const server: Process<Ring, ServerState> = {
     else if (timer === 'handoff') onHandoffTimer(self, env)
     else if (timer === 'antiEntropy') antiEntropy(self, env)
     else if (timer === 'settle') onSettle(self, env)
+    else if (timer === 'startup') endStartup(self, env)
     else if (timer === 'repair') onRepairTimeout(self, env)
     else onRequestTimer(self, timer, env)
   },
@@ -134,6 +101,48 @@ export const server: Process<Ring, ServerState> = {
   copy: copyServer,
 }
 
+function handle(self: ServerState, from: ProcessId, message: Ring['message'], env: Env<Ring>): void {
+  switch (message.type) {
+    case 'Get':
+      return coordinateGet(self, message, env)
+    case 'Put':
+      return coordinatePut(self, from, message, env)
+    case 'PutAccepted':
+      return onPutAccepted(self, message.request, env)
+    case 'ReadReplica':
+      return onReadReplica(self, from, message.request, message.key, env)
+    case 'ReplicaValue':
+      return onReplicaValue(self, from, message.request, message.versions, env)
+    case 'WriteReplica':
+      return onWriteReplica(self, from, message, env)
+    case 'ReplicaStored':
+      return onReplicaStored(self, from, message, env)
+    case 'HandOff':
+      return onHandOff(self, from, message, env)
+    case 'HandOffStored':
+      return onHandOffStored(self, message.request, env)
+    case 'Gossip':
+      if (onGossip(self, from, message, env)) replanWrites(self, env)
+      return
+    case 'StreamRequest':
+      if (message.view !== undefined && learnView(self, message.view, env)) replanWrites(self, env)
+      return onStreamRequest(self, from, env)
+    case 'CheckCopies':
+      return onCheckCopies(self, from, message, env)
+    case 'CopiesChecked':
+      return onCopiesChecked(self, from, message, env)
+    case 'Tree':
+      return onTree(self, from, message, env)
+    case 'Exchange':
+      onExchange(self, from, message, env)
+      return onCompared(self, message.request, env)
+    case 'Find':
+      return onFind(self, from, message, env)
+    default:
+      return
+  }
+}
+
 /** A removed server still passes on what clients ask. Its own data stays with it, and it takes none. */
 const FROM_REMOVED: ReadonlySet<Ring['message']['type']> = new Set(['Gossip', 'Put', 'ReadReplica'])
 const TO_REMOVED: typeof FROM_REMOVED = new Set(['Gossip', 'Get', 'Put', 'Find', 'PutAccepted', 'ReplicaValue'])
@@ -155,6 +164,8 @@ function boot(disk: Durable, env: Env<Ring>): ServerState {
     suspects: new Map(),
     stillSilent: [],
     silentRounds: {},
+    heartbeats: {},
+    earlyRequests: null,
     latestWrites: [],
     repairing: null,
     parcels: new Map(),

@@ -1,5 +1,5 @@
 import type { Micros, OpenRequest, OperationId, ProcessId } from '../../../kit/index.ts'
-import type { Put, RequestId, Transfer } from './messages.ts'
+import type { Get, Heartbeats, Put, RequestId, Transfer } from './messages.ts'
 import type { Operation, Outcome } from './operations.ts'
 import type { Item, Shelf } from './store/shelf.ts'
 import type { Dot, Version, Versions, VersionVector } from './store/versions.ts'
@@ -43,6 +43,9 @@ export interface ServerState {
   stillSilent: readonly ProcessId[]
   /** With `downAfter`: its gossip rounds since it last heard from each server. */
   silentRounds: Readonly<Record<ProcessId, number>>
+  heartbeats: Heartbeats
+  /** With `downAfter`, while it starts: the clients' requests that wait until it knows who is up. */
+  earlyRequests: readonly (Get | Put)[] | null
   /** With `downAfter`: the latest writes that clients have sent to it. */
   latestWrites: readonly OperationId[]
   repairing: Repairing | null
@@ -119,6 +122,17 @@ export interface GetRequest extends RequestBase {
   readonly type: 'get'
   readonly owners: readonly ProcessId[]
   answers: Map<ProcessId, Versions>
+  /** With a level: the repair that the reply waits for. Replaced as a whole. */
+  repair: ReadRepair | null
+}
+
+export interface ReadRepair {
+  /** What the read will return, and the replicas whose answers gave it. */
+  readonly versions: Versions
+  readonly from: readonly ProcessId[]
+  readonly sentTo: readonly ProcessId[]
+  /** The replicas that answered with these versions, or have confirmed the repair. */
+  readonly holders: readonly ProcessId[]
 }
 
 export interface PutRequest extends RequestBase {
@@ -244,6 +258,8 @@ export function copyServer(self: ServerState): ServerState {
     suspects: new Map(self.suspects),
     stillSilent: self.stillSilent,
     silentRounds: self.silentRounds,
+    heartbeats: self.heartbeats,
+    earlyRequests: self.earlyRequests,
     latestWrites: self.latestWrites,
     repairing: self.repairing,
     parcels: new Map(self.parcels),

@@ -43,6 +43,7 @@ export const timerNames = {
     'antiEntropy',
     'repair',
     'settle',
+    'startup',
     'replica REQUEST',
     'request REQUEST',
     'forward REQUEST',

@@ -229,7 +229,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
   {
     key: 'downAfter',
     label: 'A server is down after',
-    says: 'With a level: only this long a silence marks a server as down, so a short pause is waited out. 0: one late answer does.',
+    says: 'With a level: only this long a silence marks a server as down, so a short pause is waited out. 0: one late answer does. Above 0, a wiped member also refuses to start, as in Cassandra.',
     source: 'Cassandra: phi_convict_threshold 8, about 18 s',
     kind: duration(0, seconds(60)),
     live: false,
@@ -238,7 +238,7 @@ export const SETTINGS: readonly Setting<Ring>[] = [
   {
     key: 'readsAskAll',
     label: 'A read asks all owners',
-    says: 'Otherwise a read at a level asks only as many as it needs, and the others if one is late. It repairs only those that it has asked.',
+    says: 'Otherwise a read at a level asks only as many as it needs, and the others if one is late.',
     source: 'Dynamo §4.5; Cassandra: off',
     kind: toggle,
     live: false,

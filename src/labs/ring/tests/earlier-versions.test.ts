@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { labAt } from '../../../contract/definition/rules.ts'
 import { lab } from '../lab.ts'
-import { since4 } from '../legacy/versions.ts'
+import { since4, since9 } from '../legacy/versions.ts'
 import { earlierRun, VERSION_3 } from './earlier-versions.testing.ts'
 
 it.each(VERSION_3)('replays the first recorded run of version 3 with %s', (_, change, fingerprints) => {
@@ -34,4 +34,14 @@ describe.each(Object.keys(since4) as (keyof typeof since4)[])('the version switc
     onTestFinished(() => flipped.mockRestore())
     expect(fingerprint()).not.toBe(recorded)
   })
+})
+
+const CASSANDRA = { readLevel: 'QUORUM', writeLevel: 'QUORUM', downAfter: 1_000_000, readsAskAll: false } as const
+
+it.each(Object.keys(since9) as (keyof typeof since9)[])('the switch %s changes a recorded run of version 8', (name) => {
+  const fingerprint = () => earlierRun(labAt(lab, '8'), 1, CASSANDRA)
+  expect(fingerprint()).toBe('c16e3d5b31194f24')
+  const flipped = vi.spyOn(since9, name).mockReturnValue(true)
+  onTestFinished(() => flipped.mockRestore())
+  expect(fingerprint()).not.toBe('c16e3d5b31194f24')
 })

@@ -1,6 +1,8 @@
-import type { Micros, World } from '../../../kit/index.ts'
+import type { Micros, ProcessId, World } from '../../../kit/index.ts'
 import { distinct, heardBy } from '../protocol/quorum.ts'
-import type { Search } from '../protocol/state.ts'
+import type { Request, Search } from '../protocol/state.ts'
+import { lookUp } from '../protocol/store/shelf.ts'
+import { covers } from '../protocol/store/versions.ts'
 import type { RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { clientStates } from './client-view.ts'
@@ -10,11 +12,25 @@ import type { KeyView, RequestView } from './view-types.ts'
 
 const MAX_REQUESTS = 8
 
+/**
+ * A request as the page counts it. A coordinator counts its own copy at once, because its messages wait for its disk.
+ * Until that copy is on disk, nothing is confirmed, and no reply has left.
+ */
+export function asSaved(world: World<Ring>, coordinator: ProcessId, request: Request): Request {
+  if (request.type === 'get' || world.unsynced(coordinator) === 0) return request
+  const disk = world.durable(coordinator)
+  const shelves = disk === null ? [] : [disk.shelf, ...Object.values(disk.hints)]
+  const isSaved = shelves.some((shelf) => covers(lookUp(shelf, request.key, request.place)?.clock ?? {}, request.dot))
+  const acks = request.acks.filter(({ server }) => isSaved || server !== coordinator)
+  return { ...request, acks, replied: request.replied && acks.length > 0 }
+}
+
 export function viewRequests(world: World<Ring>, view: RingView, keys: readonly KeyView[]): RequestView[] {
   const open: (Omit<RequestView, 'key'> & { key: string })[] = []
   for (const coordinator of world.ids('server')) {
     // The newest first: an older request may still wait for a replica that is down.
-    for (const request of [...(serverState(world, coordinator)?.open.values() ?? [])].toReversed()) {
+    for (const counted of [...(serverState(world, coordinator)?.open.values() ?? [])].toReversed()) {
+      const request = asSaved(world, coordinator, counted)
       open.push({
         type: request.type === 'get' ? 'read' : 'write',
         key: request.key,

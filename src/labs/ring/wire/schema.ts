@@ -84,6 +84,7 @@ export const schema: Schema = {
     { name: "repair", number: 5, type: "bool" },
     { name: "erase", number: 6, type: "bool" },
     { name: "ring", number: 7, type: "sint64" },
+    { name: "mustAnswer", number: 8, type: "bool", absent: "undefined" },
   ] },
   ReplicaStored: { kind: "record", tag: "ReplicaStored", fields: [
     { name: "request", number: 1, type: "string" },
@@ -103,6 +104,7 @@ export const schema: Schema = {
   Gossip: { kind: "record", tag: "Gossip", fields: [
     { name: "view", number: 1, type: "ViewEntry", repeated: true },
     { name: "answer", number: 2, type: "bool" },
+    { name: "heartbeats", number: 3, type: "HeartbeatsEntryList", absent: "undefined" },
   ] },
   StreamRequest: { kind: "record", tag: "StreamRequest", fields: [
     { name: "request", number: 1, type: "string" },
@@ -221,6 +223,13 @@ export const schema: Schema = {
     { name: "place", number: 2, type: "int64" },
     { name: "versions", number: 3, type: "Versions" },
     { name: "digest", number: 4, type: "sint64" },
+  ] },
+  HeartbeatsEntry: { kind: "entry", fields: [
+    { name: "key", number: 1, type: "string" },
+    { name: "value", number: 2, type: "int64" },
+  ] },
+  HeartbeatsEntryList: { kind: "box", fields: [
+    { name: "value", number: 1, type: "HeartbeatsEntry", repeated: true },
   ] },
   Copy: { kind: "record", fields: [
     { name: "key", number: 1, type: "string" },

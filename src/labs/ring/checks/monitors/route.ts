@@ -3,6 +3,7 @@ import { countOf, heardBy } from '../../protocol/quorum.ts'
 import { valuesOf } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { serverState } from '../../view-model/cluster.ts'
+import { asSaved } from '../../view-model/request-view.ts'
 import type { Leg, Omission, RequestRoute } from '../../view-model/view-types.ts'
 import { numberQuotas, quotasOf } from '../../protocol/levels.ts'
 
@@ -56,9 +57,10 @@ function withOmission(route: RequestRoute, { process: from, to, message, why }: 
 function withTally(route: RequestRoute, coordinator: ProcessId, world: World<Ring>): RequestRoute {
   if (route.isDone || route.isDecided) return route
   const open = [...(serverState(world, coordinator)?.open.values() ?? [])]
-  const request = open.find(({ operation }) => operation === route.operation)
-  if (request === undefined) return route
-  const count = countOf(request, world.configOf(coordinator), (id) => siteOf(world, id))
+  const found = open.find(({ operation }) => operation === route.operation)
+  if (found === undefined) return route
+  const request = asSaved(world, coordinator, found)
+  const count = countOf(request, { rules: world.rules, config: world.configOf(coordinator) }, (id) => siteOf(world, id))
   const coming = request.type === 'put' ? request.coming : null
   return {
     ...route,

@@ -58,7 +58,9 @@ export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>): Exchan
     sent: all.filter(({ message }) => message.request === id),
     answers: trace
       .trips('ReplicaStored', 'ReplicaValue')
-      .filter(({ to, message }) => to === coordinator && message.request === id),
+      .filter(({ to, message }) => to === coordinator && message.request === id)
+      // A read's answers are values. Its repairs are confirmed too.
+      .filter(({ message }) => (message.type === 'ReplicaValue') === (request.what.type === 'get')),
     reply,
     quorum: outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : [],
   }

@@ -104,8 +104,10 @@ function lastActionPhases(now: StoreContext) {
   const isMended = !isOpen && what.type !== 'find' && what.key === key?.key
   const asked = requestPhases(now, request)
   const mended = isMended ? mending(what) : []
-  // A hint is kept before the request fails, and a narrow caption shows only the last phase.
+  // A narrow caption shows only the last phase. A hint is kept before a request fails, and a level repairs first.
   const end = asked.at(-1)
-  const early = mended.filter((one) => one && end && end.state === 'failed' && (one.at ?? Infinity) <= (end.at ?? 0))
+  const isBefore = ({ id, at = Infinity }: Phase) =>
+    end && (end.state === 'failed' || (id === 'readRepair' && view.levels.r !== '')) && at <= (end.at ?? 0)
+  const early = mended.filter((one) => one && isBefore(one))
   return [...asked.slice(0, -1), ...early, end, ...mended.filter((one) => !early.includes(one))]
 }

@@ -32,6 +32,10 @@ export interface Member {
 
 export const isRemoved = (view: RingView, id: ProcessId): boolean => view[id]?.removed === true
 
+/** Whether the view has a server that has joined and not left. */
+export const knowsMember = (view: RingView): boolean =>
+  Object.values(view).some(({ status }) => status !== 'joining' && status !== 'left')
+
 /** Whether a member's keys have changed owners without being streamed: it was removed, or came back with a new disk. */
 export const hasLostMember = (view: RingView): boolean =>
   Object.values(view).some(({ removed, generation = 0 }) => removed === true || generation > 0)

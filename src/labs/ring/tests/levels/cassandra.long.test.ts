@@ -20,7 +20,7 @@ async function play(setup: object, steps: [number, object][], until: number) {
       lab: 'ring',
       title: 'Cassandra',
       seed: 1,
-      ...(!('sites' in setup) && { servers: 3 }),
+      ...(!('sites' in setup || 'start' in setup) && { servers: 3 }),
       setup: { preset: 'cassandra-5', ...setup },
       script: steps.map(([at, command]) => ({ at: `${at}s`, do: command })),
       until: `${until}s`,
@@ -35,6 +35,7 @@ async function play(setup: object, steps: [number, object][], until: number) {
     config: timeline.world.config,
     outcomes: records.map(({ outcome }) => (outcome as { type: string }).type),
     story: timeline.chronicle.stories.map(({ text }) => text),
+    status: (id: string) => timeline.world.status(id),
     held: (key: string) =>
       timeline.world.ids('server').map((id) => valuesText(copyOn(timeline.world as World<Ring>, id, key))),
   }
@@ -122,4 +123,111 @@ it('keeps its timeouts at any distance, and lets a client wait longer than its c
   expect((await play(far, [], 1)).config).toMatchObject({ requestTimeout: seconds(2), clientTimeout: seconds(6) })
   const patient = { ...far, preset: 'cassandra', roundTrips: '40ms', config: { requestTimeout: '2s' } }
   expect((await play(patient, [], 1)).config).toMatchObject({ clientTimeout: seconds(4) })
+})
+
+const WIPE: [number, object][] = [
+  [1, { write: 'x = 1', via: 'n1' }],
+  [2, { crash: 'n4' }],
+  [2, { wipe: 'n4' }],
+  [3, { restart: 'n4' }],
+]
+const FOUR = { sites: { A: 2, B: 2 }, roundTrips: '40ms', config: { n: 4, w: 'ALL' } }
+
+it('does not start a wiped server until it is removed', async () => {
+  const again: [number, object][] = [...WIPE, [10, { restart: 'n4' }]]
+  const refused = await play(FOUR, again, 30)
+  expect([refused.status('n4'), refused.held('x')]).toEqual(['down', ['1', '1', '1', '–']])
+  expect(refused.story.filter((text) => text.includes('refuses to start'))).toHaveLength(2)
+  const replaced = await play(FOUR, [...again, [11, { remove: 'n4' }], [20, { restart: 'n4' }]], 30)
+  expect([replaced.status('n4'), replaced.held('x')]).toEqual(['up', ['1', '1', '1', '1']])
+})
+
+it('lets a wiped server answer nothing while it has not heard from the ring', async () => {
+  const steps: [number, object][] = [
+    ...WIPE,
+    [3, { read: 'x', via: 'n4', client: 'B' }],
+    [3, { write: 'y = 1', via: 'n1' }],
+  ]
+  const { outcomes, held } = await play(FOUR, steps, 12)
+  expect([outcomes, held('y')]).toEqual([
+    ['written', 'unknown', 'unknown'],
+    ['1', '1', '1', '–'],
+  ])
+})
+
+it('counts its peers as down after a restart, until it hears from them', async () => {
+  const steps: [number, object][] = [
+    [1, { crash: 'n1 n2 n3' }],
+    [60, { restart: 'n1' }],
+    [60, { write: 'x = 1', via: 'n1' }],
+    [65, { write: 'x = 2', via: 'n1' }],
+    [75, { restart: 'n2 n3' }],
+    [75, { read: 'x', via: 'n2' }],
+  ]
+  const { outcomes, held } = await play({ config: QUORUMS }, steps, 97)
+  expect([outcomes, held('x')]).toEqual([
+    ['failed', 'failed', 'read'],
+    ['–', '–', '–'],
+  ])
+})
+
+it('takes a peer for up while others hear from it, so that a write times out and is not refused', async () => {
+  const steps: [number, object][] = [
+    [1, { cut: 'n1 | n3' }],
+    [40, { write: 'x = 1', via: 'n1' }],
+    [45, { crash: 'n3' }],
+    [70, { write: 'y = 1', via: 'n1' }],
+  ]
+  expect((await play({ config: { w: 'ALL' } }, steps, 71)).outcomes).toEqual(['unknown', 'failed'])
+})
+
+const NEW_ON_N2 = { versions: { n1: 'x = old t=1', n2: 'x = new t=2', n3: 'x = old t=1' } }
+
+it('repairs nothing by a read at ONE that has asked all owners', async () => {
+  const start = { servers: '10 30 50 70', keys: 'x: 20', versions: { n2: 'x = old t=1', n3: 'x = new t=2' } }
+  const slow = ['n2', 'n3', 'n4'].map((id): [number, object] => [1, { latency: `${id} > n1 200ms` }])
+  const { outcomes, held } = await play({ start }, [...slow, [2, { read: 'x', via: 'n1' }]], 9)
+  expect([outcomes, held('x')]).toEqual([['read'], ['–', 'old', 'new', '–']])
+})
+
+it('repairs nothing by a read that times out', async () => {
+  const steps: [number, object][] = [
+    [1, { crash: 'n3' }],
+    [2, { read: 'x', via: 'n1' }],
+  ]
+  const { outcomes, held } = await play({ start: NEW_ON_N2, config: { r: 'ALL' } }, steps, 9)
+  expect([outcomes, held('x')]).toEqual([['failed'], ['old', 'new', 'old']])
+})
+
+it.each([
+  ['is slow', { latency: 'n2 > n1 80ms' }],
+  ['is cut off', { cut: 'n2 > n1' }],
+  ['crashes', { crash: 'n1' }],
+])('answers a read at QUORUM only when a quorum has the value, if the old copy %s', async (_, fault) => {
+  const steps: [number, object][] = [
+    [1, { read: 'x', via: 'n2', client: 'c2' }],
+    // n1 has sent its old copy, and has not got the repair.
+    [1.035, fault],
+  ]
+  const network = { latency: '10ms' }
+  const setup = { start: { ...NEW_ON_N2, servers: '10 40 70', keys: 'x: 5' }, network, config: QUORUMS }
+  const [read] = (await play(setup, steps, 3)).records
+  expect(read?.outcome).toMatchObject({ values: ['new'], from: ['n2', 'n1'] })
+  const { held } = await play(setup, steps, Number(read?.return) / 1e6)
+  expect(held('x').filter((value) => value === 'new')).toHaveLength(2)
+})
+
+it('needs one more confirmation for each owner that is still joining', async () => {
+  const start = { servers: '10 40 70', keys: 'x: 5' }
+  const steps = (down: string): [number, object][] => [
+    [1, { join: 'n4' }],
+    [1, { moveToken: 'n4', to: '20' }],
+    [2, { crash: down }],
+    [2.5, { write: 'x = 2', via: 'n1' }],
+    [25, { write: 'x = 3', via: 'n1' }],
+  ]
+  const outcomesWithout = async (down: string) =>
+    (await play({ start, config: { ...QUORUMS, tokens: 1 } }, steps(down), 26)).outcomes
+  expect(await outcomesWithout('n4')).toEqual(['written', 'written'])
+  expect(await outcomesWithout('n3 n4')).toEqual(['unknown', 'failed'])
 })

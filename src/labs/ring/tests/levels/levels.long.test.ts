@@ -160,5 +160,5 @@ it('is unavailable if too few of the future owners are up', () => {
   ring.leave(ring.near[0] ?? '')
   ring.wait(seconds(1))
   ring.write('x', '1', 'n5')
-  expect(ring.write('x', '2', 'n5')).toMatchObject({ unavailable: { need: 5, alive: 4 } })
+  expect(ring.write('x', '2', 'n5')).toMatchObject({ unavailable: { need: 6, alive: 5 } })
 })

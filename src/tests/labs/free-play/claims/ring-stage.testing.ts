@@ -1,6 +1,8 @@
 import { type ProcessId, siteOf, type World } from '../../../../kit/index.ts'
+import { durableCopies } from '../../../../labs/ring/checks/monitors/copies.ts'
+import type { PutRequest } from '../../../../labs/ring/protocol/state.ts'
 import { items } from '../../../../labs/ring/protocol/store/shelf.ts'
-import { valuesOf } from '../../../../labs/ring/protocol/store/versions.ts'
+import { covers, valuesOf } from '../../../../labs/ring/protocol/store/versions.ts'
 import { isChanging } from '../../../../labs/ring/protocol/store/view.ts'
 import type { Ring } from '../../../../labs/ring/types.ts'
 import { allKnowOneRing, commonView, copyOn, diskOf, serverState } from '../../../../labs/ring/view-model/cluster.ts'
@@ -88,6 +90,13 @@ function moveFindings(player: Player, now: Now) {
   return [...findings, real !== shown && `${real} moved, not ${shown}`]
 }
 
+/** A confirmation counts once the write is on that server's disk. */
+const confirmers = (world: World<Ring>, { acks, key, dot }: PutRequest): ProcessId[] =>
+  acks.flatMap(({ server }) => {
+    const isOnDisk = durableCopies(world, key).some((one) => one.server === server && covers(one.versions.clock, dot))
+    return isOnDisk || world.unsynced(server) === 0 ? server : []
+  })
+
 /** The quorum's chip and ticks, against the client's answer or the coordinator's open request. */
 function quorumFindings(world: World<Ring>, { view, situation, context }: Now) {
   const chip = situation.phases?.find(({ id }) => id === 'quorum')?.text ?? ''
@@ -98,7 +107,7 @@ function quorumFindings(world: World<Ring>, { view, situation, context }: Now) {
     .flatMap((id) => [...(serverState(world, id)?.open.values() ?? [])])
     .find(({ operation, replied }) => operation === context.request?.id && !replied)
   const told = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : undefined
-  const heard = told ?? (open?.type === 'get' ? [...open.answers.keys()] : open?.acks.map(({ server }) => server))
+  const heard = told ?? (open?.type === 'get' ? [...open.answers.keys()] : open && confirmers(world, open))
   if (got === undefined || heard === undefined || view.lastRoute === null) return []
   const here = new Set(heard.filter((id) => !name || world.sites?.[siteOf(world, id) ?? 0]?.name === name))
   const ticks = countedBy(view.lastRoute, context.world).flatMap(({ servers }) => servers)

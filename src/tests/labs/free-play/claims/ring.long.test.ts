@@ -206,6 +206,14 @@ const tests: RuleTests<RingLabView> = {
       LONG,
     ),
   },
+  'refuses-to-start': {
+    holds(copy, now) {
+      const process = now.situation.about?.[0] ?? ''
+      copy.press({ commands: [on('restart', process)] })
+      return now.context.faults.length > 1 || subjectOf(now, later(copy))?.status === 'down'
+    },
+    play: { sandbox: 'cassandra-5', steps: ['crash n2', { type: 'wipe', process: 'n2' }, 'restart n2', LONG] },
+  },
   'change-interrupted': {
     holds: (copy, now) => subjectOf(now, settled(copy, now))?.member !== 'normal',
     play: market('add-server', ms(60), on('crash', 'n5'), LONG),
@@ -385,13 +393,15 @@ const tests: RuleTests<RingLabView> = {
 
 const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULES].includes(rule))
 
-/** The data centres run with Cassandra's levels. */
-const topics = lab.topics?.map((topic) =>
-  topic.id === 'sites' ? { ...topic, experiment: { ...topic.experiment, setupOf: 'local-quorum' } } : topic,
-)
+/** The data centres run with Cassandra's levels, and a further sandbox with its preset. */
+const topics = lab.topics?.flatMap((topic) => {
+  if (topic.id !== 'sites') return topic
+  const withSetup = (setupOf: string) => ({ ...topic, experiment: { ...topic.experiment, setupOf } })
+  return [withSetup('local-quorum'), { ...withSetup('old-until-a-repair'), id: 'cassandra-5' }]
+})
 
 testRules({ ...lab, topics } as AnyLab, check as SituationCheck, rules, tests, {
-  sandboxes: ['hashing', 'market', 'copies', 'sites'],
+  sandboxes: ['hashing', 'market', 'copies', 'sites', 'cassandra-5'],
   stage: stageFindings,
 })
 

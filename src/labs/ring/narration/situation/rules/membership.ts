@@ -4,6 +4,7 @@ import { partnersOf } from '../../../view-model/circle-view.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
 import { arrivedOf, isRestoring } from '../../../view-model/table/transfers.ts'
 import type { ChangeView, RingLabView } from '../../../view-model/view-types.ts'
+import { linesOf } from '../../facts.ts'
 import { membershipPhases } from '../membership-phases.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
 import {
@@ -39,6 +40,22 @@ const RESTORES =
   'A removed server hands nothing over. Its keys get new owners, and anti-entropy copies them there from the owners that are left.'
 
 export const MEMBERSHIP_RULES = [
+  rule({
+    id: 'refuses-to-start',
+    claim: 'certain',
+    when({ context: { events, actedAt }, stopped }) {
+      const refusals = linesOf(events, 'refusesToStart').filter(({ at }) => at >= actedAt)
+      return stopped.find(({ id, member }) => member === 'normal' && refusals.some(({ about }) => about[0] === id))
+    },
+    say({ view }, { id }) {
+      const text = joinSentences(
+        `${who(id)} refuses to start: its disk is empty, but it is still a member.`,
+        view.lost[0] && [lostText(view.lost), ''],
+      )
+      const why = `Cassandra does not let a server with an empty disk take a member’s place. Remove ${who(id)} from the ring and restart it. It then joins as a new server, and fetches its keys.`
+      return { ...stuck(text, why, { control: `remove-server=${id}`, label: `Remove ${who(id)}` }), about: [id] }
+    },
+  }),
   rule({
     id: 'change-blocked',
     claim: 'certain',

@@ -18,6 +18,7 @@ import {
   valueAt,
   warning,
 } from '../words.ts'
+import { distinct } from '../../../protocol/quorum.ts'
 import { unmet } from '../../../protocol/levels.ts'
 import { inSite, levelRule } from '../../level-words.ts'
 
@@ -43,8 +44,9 @@ function quorumText({ view: { n, needs, levels }, config }: StoreFacts, { what }
 
 /** The owners whose answer a coordinator still has a chance of. It sends no message twice. */
 const attainable = ({ tally, causes }: Request) =>
-  tally?.owners.filter((id) => id === tally.coordinator || !causes.some(({ from, to }) => to === id || from === id)) ??
-  []
+  distinct([...(tally?.owners ?? []), ...((tally?.hasLevel && tally.coming) || [])]).filter(
+    (id) => id === tally?.coordinator || !causes.some(({ from, to }) => to === id || from === id),
+  )
 
 function waits({ givesUpAt }: Request, text: string): Headline {
   const why = 'A sender is not told that its message did not arrive, so only a timeout ends the wait.'
