@@ -96,6 +96,8 @@ export interface Holding {
   /** A version that it dropped in favour of the one that it still holds. */
   dropped: Version | null
   isOwner: boolean
+  /** Whether its versions are not on its disk yet. */
+  isSaving: boolean
   /** How its copy compares with the others, if that is worth a word. */
   lag: 'old' | 'missing' | 'conflict' | 'unconfirmed' | null
   hints: readonly { for: ProcessId; value: string; versions: readonly Version[] }[]
@@ -115,6 +117,7 @@ export function holdingOf(key: KeyView, id: ProcessId, view: RingLabView): Holdi
     dropped: isRecent ? dropped.lost : null,
     versions: own?.siblings ?? [],
     isOwner,
+    isSaving: key.copies.some(({ server, isSaving }) => server === id && isSaving),
     lag: isSame && !isPartial ? null : lag,
     hints: key.copies.flatMap(({ server, hintFor, versions }) =>
       server === id && hintFor !== null

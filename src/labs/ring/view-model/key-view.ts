@@ -1,6 +1,6 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import { diskLies, type ProcessId, type World } from '../../../kit/index.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
-import { items } from '../protocol/store/shelf.ts'
+import { EMPTY_SHELF, items, lookUp } from '../protocol/store/shelf.ts'
 import { valuesOf, type Versions } from '../protocol/store/versions.ts'
 import { isRemoved, mergeViews, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
@@ -91,9 +91,14 @@ function copiesByKey(world: World<Ring>): Map<string, Copy[]> {
   for (const server of world.ids('server')) {
     const disk = diskOf(world, server)
     if (disk === null) continue
+    const isSyncing = world.unsynced(server) > 0 && !diskLies(world, server)
+    const synced = isSyncing ? (world.durable(server)?.shelf ?? EMPTY_SHELF) : null
     // Avoid the generator: this runs every frame, and most segments of a large ring are empty.
     for (const segment of disk.shelf.segments)
-      for (const { key, versions } of segment) add(key, { server, versions, hintFor: null })
+      for (const { key, place, versions } of segment) {
+        const copy = { server, versions, hintFor: null }
+        add(key, synced === null || lookUp(synced, key, place) === versions ? copy : { ...copy, isSaving: true })
+      }
     for (const [hintFor, shelf] of Object.entries(disk.hints))
       for (const { key, versions } of items(shelf)) add(key, { server, versions, hintFor })
   }

@@ -11,6 +11,7 @@ export type CellKind =
   | 'old'
   | 'conflict'
   | 'unconfirmed'
+  | 'saving'
   | 'siblings'
   | 'deleted'
   | 'leftover'
@@ -75,7 +76,8 @@ function carries(flight: Flying, key: string): boolean {
   return keys.includes(key)
 }
 
-function kindOfCopy({ versions, lag }: Holding): CellKind {
+function kindOfCopy({ versions, lag, isSaving }: Holding): CellKind {
+  if (isSaving && lag !== 'old' && lag !== 'conflict') return 'saving'
   if (lag !== null && lag !== 'missing') return lag
   return versions.length > 1 ? 'siblings' : versions[0]?.value === null ? 'deleted' : 'fresh'
 }

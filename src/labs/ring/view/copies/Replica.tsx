@@ -165,6 +165,7 @@ function noteOf(
   if (view.layout === 'ring' && server.member !== 'normal') return say('dim', conditionOf(view, server))
   if (since !== null) return say('ok', `${since} after the read`, `${since} since`, since)
   if (holding?.dropped) return say('warn', 'dropped: older timestamp', 'dropped one')
+  if (holding?.isSaving) return say('dim', 'not on disk yet', 'saving')
   if (holding?.lag) return say('warn', ...LAGS[holding.lag])
   if (holding?.isOwner === false)
     return isAsked ? say('violet', 'stand-in, has no copy', 'stand-in') : say('dim', 'not an owner', 'no owner', '–')

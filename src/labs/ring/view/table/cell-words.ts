@@ -9,6 +9,7 @@ export const KINDS: Readonly<Record<CellKind, readonly [mark: string, name: stri
   old: ['!', 'old'],
   conflict: ['*', 'in conflict'],
   unconfirmed: ['?', 'unconfirmed'],
+  saving: ['◌', 'not on disk yet'],
   siblings: ['+', 'siblings'],
   deleted: ['†', 'tombstone'],
   leftover: ['○', 'left over'],
@@ -36,6 +37,8 @@ export function cellWordings(cell: Cell): string[] {
       return [`${value}, ${name}`, `${value} ${mark}`]
     case 'unconfirmed':
       return [`${value}, ${name}`, `${mark} ${value}`]
+    case 'saving':
+      return [`${value}, ${name}`, `${value}, saving`, `${mark} ${value}`]
     case 'siblings':
       return [value, `${cell.values.length} siblings`, `${cell.values.length} ${mark}`]
     case 'hint':
