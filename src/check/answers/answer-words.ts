@@ -1,5 +1,5 @@
 import type { JudgedAnswer } from './judged-answer.ts'
-import type { Access } from './store-access.ts'
+import type { Access } from '../ledger/store-access.ts'
 
 export type Words = Pick<JudgedAnswer, 'title' | 'note' | 'text'>
 

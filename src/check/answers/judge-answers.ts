@@ -5,8 +5,8 @@ import { LINEARIZABILITY } from '../linearizability/linearizable.ts'
 import { type Said, staleWords, wordsOf } from './answer-words.ts'
 import { answeredIn, type Evidence, findingsOf, type JudgedLab } from './evidence.ts'
 import type { JudgedAnswer, WrongAnswer } from './judged-answer.ts'
-import { proofOfStale } from './stale-read.ts'
-import { type Access, accessOf } from './store-access.ts'
+import { proofOfStale } from '../ledger/stale-read.ts'
+import { type Access, accessOf } from '../ledger/store-access.ts'
 
 /**
  * Judges the answers of a run, in the order in which they were decided.

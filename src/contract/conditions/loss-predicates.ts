@@ -1,6 +1,6 @@
 import { must } from '../../base/assert.ts'
 import type { OperationRecord } from '../../check/history.ts'
-import { accessOf } from '../../check/answers/store-access.ts'
+import { accessOf } from '../../check/ledger/store-access.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import type { Predicate, Seen } from '../definition/parts/predicate.ts'

@@ -1,5 +1,5 @@
 import { type Evidence, lossesIn } from '../../check/answers/evidence.ts'
-import { accessOf } from '../../check/answers/store-access.ts'
+import { accessOf } from '../../check/ledger/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import type { LostWrite } from './result.ts'

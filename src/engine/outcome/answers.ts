@@ -1,7 +1,7 @@
 import { who } from '../../base/names.ts'
 import { toMs } from '../../base/units.ts'
 import { isLostWrite, isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
-import { accessOf } from '../../check/answers/store-access.ts'
+import { accessOf } from '../../check/ledger/store-access.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { canonical } from '../../check/plain.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'

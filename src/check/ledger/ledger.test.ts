@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import { withNames } from '../../base/names.ts'
 import type { OperationRecord } from '../history.ts'
 import { models } from '../models.ts'
-import type { Evidence, JudgedLab } from './evidence.ts'
-import { judgeAnswers } from './judge-answers.ts'
+import type { Evidence, JudgedLab } from '../answers/evidence.ts'
+import { judgeAnswers } from '../answers/judge-answers.ts'
 
 type What = { type: string; key: string; value?: string; expected?: string }
 type Step = [client: string, call: number, end: number, what: What, outcome?: string | null | string[]]
