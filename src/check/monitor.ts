@@ -62,7 +62,7 @@ export interface Monitor<T extends LabTypes, M = unknown, S = unknown> {
   readonly unpromisedLabel?: string
   /** How the property has turned out, promised or not, or null. Only the page shows it; it is never a violation. */
   upshot?(memory: M): Upshot | null
-  /** The answers to clients that it has found lost or wrong, promised or not. Every frame carries them, so keep few. */
+  /** The latest answers to clients that it has found wrong, promised or not. The ledger enters each new one. */
   wrongAnswers?(memory: M): readonly WrongAnswer[]
 }
 
@@ -109,6 +109,8 @@ export class Watch<T extends LabTypes> implements Observer<T> {
   readonly wants: number
   readonly causes = false
   readonly ids = false
+  /** The event types after which a monitor may have new `wrongAnswers`. */
+  readonly reportsAnswersOn: number
   readonly monitors: readonly Monitor<T>[]
   readonly violations: Violation[] = []
   #memories: unknown[]
@@ -120,6 +122,7 @@ export class Watch<T extends LabTypes> implements Observer<T> {
   constructor(monitors: readonly Monitor<T>[], plan: Subscriptions<T> = planOf(monitors)) {
     this.monitors = monitors
     this.wants = plan.wants
+    this.reportsAnswersOn = plan.reportsAnswersOn
     this.#memories = monitors.map((m) => m.begin())
     this.#gateMemory = plan.gate?.begin()
     this.#events = plan.listeners.map(() => 0)
@@ -177,7 +180,7 @@ export class Watch<T extends LabTypes> implements Observer<T> {
 
   /** Each monitor's `wrongAnswers`, if it keeps them. */
   wrongAnswers(): (readonly WrongAnswer[] | undefined)[] {
-    return this.monitors.map((m, i) => m.wrongAnswers?.(this.#memories[i]).slice())
+    return this.monitors.map((m, i) => m.wrongAnswers?.(this.#memories[i]))
   }
 
   /** Each monitor's `undecided` reason, or null. */
@@ -201,6 +204,7 @@ interface Listeners {
 interface Subscriptions<T extends LabTypes> {
   readonly gate: Gate<T> | null
   readonly wants: number
+  readonly reportsAnswersOn: number
   /** Each monitor's `watch`. Monitors differ in shape, so looking it up for each event is slow. */
   readonly watchers: readonly Monitor<T>['watch'][]
   /** By the number of the event type. */
@@ -215,7 +219,9 @@ function planOf<T extends LabTypes>(monitors: readonly Monitor<T>[]): Subscripti
   assert(others.length === 0, 'the monitors of a lab share one gate')
   const wants = eventSet(monitors.flatMap((m) => m.on))
   const watchers = monitors.map((m) => m.watch.bind(m))
-  const plan = { gate, wants, watchers, listeners: EVENT_TYPES.map((type) => listenersOf(monitors, type)) }
+  const reportsAnswersOn = eventSet(monitors.flatMap((m) => (m.wrongAnswers ? m.on : [])))
+  const listeners = EVENT_TYPES.map((type) => listenersOf(monitors, type))
+  const plan = { gate, wants, reportsAnswersOn, watchers, listeners }
   plans.set(monitors, plan)
   return plan
 }

@@ -2,7 +2,6 @@ import type { Findings } from '../contract/conditions/findings.ts'
 import type { Worded } from '../base/names.ts'
 import type { Result } from '../base/result.ts'
 import type { Micros } from '../base/units.ts'
-import type { WrongAnswer } from '../check/answers/judged-answer.ts'
 import type { OperationRecord } from '../check/history.ts'
 import type { Upshot, Violation } from '../check/monitor.ts'
 import type { MarkJob, MarkNews } from '../assignments/job.ts'
@@ -293,6 +292,8 @@ export interface Frame {
   stepped?: ToldStep
   /** How many events each monitor has watched. */
   watched: readonly Watched[]
+  /** How many acknowledged writes are lost. */
+  lostWrites: number
   /** The violation that stopped the run before the requested instant. */
   stoppedAt?: Violation
   /** Set if the run stopped at the part requested by `stopAtPart`. */
@@ -318,7 +319,6 @@ export interface Watched {
   unpromised: string | null
   unpromisedLabel: string
   upshot: Upshot | null
-  wrongAnswers?: readonly WrongAnswer[]
 }
 
 export interface Chronicle {
@@ -341,8 +341,6 @@ export interface EventLine
   text: string
   about: readonly ProcessId[]
   tone: Tone
-  /** See `Sentence`. */
-  loses?: string
   details?: NonNullable<Sentence['details']>
 }
 

@@ -90,6 +90,16 @@ export { historyText, operationText, type TextbookOperation } from '../check/tex
 export { verdictLines } from '../check/textbook/verdict-words.ts'
 
 export { isWrong, type JudgedAnswer, UNACKNOWLEDGED, type WrongAnswer } from '../check/answers/judged-answer.ts'
+export {
+  type Answered,
+  type Fate,
+  type Instant,
+  type Loss,
+  type SavedWrite,
+  store,
+  type Write,
+  writeIn,
+} from '../check/ledger/store.ts'
 export { LINEARIZABILITY, linearizable } from '../check/linearizability/linearizable.ts'
 export { models } from '../check/models.ts'
 export { type Finding, gate, monitor, type Monitor, type Showing, shownBy, type Upshot } from '../check/monitor.ts'
@@ -155,7 +165,7 @@ export { isInSite, noServerRuns } from '../contract/conditions/common-predicates
 export type { LabFindings, LabOutcomes, ServerFact } from '../contract/conditions/findings.ts'
 export type { LabConsole } from '../contract/definition/console.ts'
 export { amountOf, timeOf } from '../contract/outcome/amounts.ts'
-export type { LabResults, LostWrite, Played, RunResult } from '../contract/outcome/result.ts'
+export type { LabResults, Played, RunResult } from '../contract/outcome/result.ts'
 export { otherLoss } from '../contract/what-if/model.ts'
 export type { Variation, WhatIfModel } from '../contract/what-if/model.ts'
 export type { Cure, Cures } from '../contract/definition/cures.ts'

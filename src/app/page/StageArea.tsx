@@ -78,10 +78,8 @@ function marksDamage(state: PageState): boolean {
   if (narratorOf(state) === 'cues') return outline?.breaksRule === true || violations.length > 0
   const isTalk = scenario ? scenario.playback.pace === 'replay' : presenting !== null || embedded
   if (!isTalk) return false
-  const hasLoss = frame?.watched.some(({ wrongAnswers }) => wrongAnswers?.some(({ verdict }) => verdict === 'lost'))
-  return (
-    violations.length > 0 || hasLoss === true || run?.commands.some(({ command }) => command.type === 'wipe') === true
-  )
+  const hasLoss = (frame?.lostWrites ?? 0) > 0
+  return violations.length > 0 || hasLoss || run?.commands.some(({ command }) => command.type === 'wipe') === true
 }
 
 /** On a slide there is no top bar to say what this is. */

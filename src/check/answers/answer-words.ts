@@ -1,4 +1,4 @@
-import type { JudgedAnswer } from './judged-answer.ts'
+import type { AnswerFinding, JudgedAnswer } from './judged-answer.ts'
 import type { Access } from '../ledger/store-access.ts'
 
 export type Words = Pick<JudgedAnswer, 'title' | 'note' | 'text'>
@@ -11,7 +11,7 @@ export interface Said {
   access: Access | null
 }
 
-const valueOf = ({ values }: Access): string => values.join(' and ') || 'nothing'
+const valueOf = ({ values }: Pick<Access, 'values'>): string => values.join(' and ') || 'nothing'
 
 /** `x = 5` */
 function requestOf({ request, access }: Said): string {
@@ -53,14 +53,19 @@ export function wordsOf(verdict: JudgedAnswer['verdict'], said: Said): Words {
 }
 
 /** @param other The name of the client of `proof`, the newer operation. */
-export function staleWords(who: string, read: Access, other: string, proof: Access): Words {
+export function staleWords(
+  who: string,
+  read: Access,
+  other: string,
+  proof: NonNullable<AnswerFinding['newer']>,
+): Words {
   const old = valueOf(read)
   const value = valueOf(proof)
   const verb = proof.does === 'read' ? 'read' : proof.does === 'append' ? 'appended' : 'saved'
   const did = proof.values.length === 0 ? `deleted ${read.key}` : `${verb} ${value}`
   const isEmpty = read.values.length === 0
   const got = isEmpty ? `${who} found no ${read.key}` : `${who} got the old ${old}`
-  const isOwn = read.record.client === proof.record.client
+  const isOwn = read.client === proof.client
   return {
     title: isEmpty ? `Missing: ${read.key}` : `Old value: ${old}`,
     note: `${isOwn ? 'I' : other} had ${did}`,

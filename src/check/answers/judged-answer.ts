@@ -37,11 +37,18 @@ export interface WrongAnswer extends Partial<Pick<JudgedAnswer, 'code' | 'title'
   at: Micros
 }
 
+/** What the ledger has found about a request at one event. The verdict `right` takes back an earlier loss. */
+export interface AnswerFinding extends Omit<WrongAnswer, 'operation' | 'verdict'> {
+  verdict: WrongAnswer['verdict'] | 'right'
+  /** For a stale read, the operation that proves it so. */
+  newer?: { client: ProcessId; does: string; values: readonly string[] }
+}
+
 /** The `code` of a lost write whose client asked for no acknowledgement, as with Kafka's `acks=0`. */
 export const UNACKNOWLEDGED = 'unacknowledged'
 
 /** Whether a write was acknowledged and then lost. */
-export const isLostWrite = ({ verdict, code }: Pick<JudgedAnswer, 'verdict' | 'code'>): boolean =>
+export const isLostWrite = ({ verdict, code }: { verdict: string; code?: string }): boolean =>
   verdict === 'lost' && code !== UNACKNOWLEDGED
 
 export const isWrong = ({ verdict }: JudgedAnswer): boolean =>

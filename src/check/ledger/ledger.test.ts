@@ -1,14 +1,18 @@
 import { describe, expect, it } from 'vitest'
 import { withNames } from '../../base/names.ts'
-import type { OperationRecord } from '../history.ts'
+import type { Event } from '../../kernel/event.ts'
+import type { LabTypes, World } from '../../kernel/types.ts'
+import { type AnsweringLab, answersIn } from '../answers/answers.ts'
+import type { WrongAnswer } from '../answers/judged-answer.ts'
+import { History } from '../history.ts'
 import { models } from '../models.ts'
-import type { Evidence, JudgedLab } from '../answers/evidence.ts'
-import { judgeAnswers } from '../answers/judge-answers.ts'
+import { monitor, Watch } from '../monitor.ts'
+import { Ledger } from './ledger.ts'
 
 type What = { type: string; key: string; value?: string; expected?: string }
 type Step = [client: string, call: number, end: number, what: What, outcome?: string | null | string[]]
 
-const lab = (promises: 'eventual' | 'linearizable'): JudgedLab => ({
+const lab = (promises: 'eventual' | 'linearizable'): AnsweringLab => ({
   history: {
     model: models.keyValue,
     promises,
@@ -25,7 +29,6 @@ const lab = (promises: 'eventual' | 'linearizable'): JudgedLab => ({
   outcomeText: (outcome) => ({
     text: String(outcome),
     verdict: outcome === 'refused' ? 'failed' : outcome === 'timeout' ? 'open' : 'ok',
-    write: String(outcome),
   }),
 })
 
@@ -33,23 +36,55 @@ const get = { type: 'get', key: 'x' }
 const put = (value: string, key = 'x') => ({ type: 'put', key, value })
 const NAMES: Record<string, string> = { a: 'Ada', b: 'Ben' }
 
-function judged(steps: Step[], more: Partial<Evidence> = {}, promises: 'eventual' | 'linearizable' = 'eventual') {
-  const operations = steps.map(
-    ([client, call, end, what, outcome = 'ok'], i): OperationRecord => ({
-      id: `op${i}`,
-      client,
-      what,
-      call,
-      callSeq: call,
-      return: end,
-      returnSeq: end,
-      outcome,
-    }),
-  )
-  const evidence = { seq: 99, operations, violations: [], stories: [], wrongAnswers: [], ...more }
+/** What one monitor reports, and the event up to which the answers are read. */
+interface More {
+  violations?: { monitor: string; seq: number }[]
+  wrongAnswers?: WrongAnswer[]
+  seq?: number
+}
+
+function entered(steps: Step[], more: More, promises: 'eventual' | 'linearizable' = 'eventual') {
+  const { violations = [], wrongAnswers = [] } = more
+  const reporter = monitor<LabTypes, { seq: number }>({
+    name: violations[0]?.monitor ?? 'Reporter',
+    says: '',
+    source: '',
+    on: ['completed', 'noted'],
+    begin: () => ({ seq: 0 }),
+    copy: (memory) => ({ ...memory }),
+    wrongAnswers: (memory) => wrongAnswers.filter(({ seq }) => seq <= memory.seq),
+    watch(memory, event) {
+      memory.seq = event.seq
+      return violations.some(({ seq }) => seq === event.seq) ? { text: '', nodes: [] } : null
+    },
+  })
+  const events = [
+    ...steps.flatMap(([process, call, end, what, outcome = 'ok'], i) => [
+      { type: 'invoked', process, operation: `op${i}`, what, seq: call },
+      { type: 'completed', process, operation: `op${i}`, outcome, seq: end },
+    ]),
+    ...wrongAnswers.map(({ seq }) => ({ type: 'noted', seq })),
+  ]
+  const watch = new Watch([reporter])
+  const history = new History()
+  const world = {} as World<LabTypes>
+  let ledger = new Ledger(lab(promises), {})
+  for (const one of events.toSorted((a, b) => a.seq - b.seq)) {
+    // All events share one instant, so only their numbers order them.
+    const event = { ...one, at: 0 } as Event<LabTypes>
+    const known = watch.violations.length
+    watch.observe(event, world)
+    history.add(event)
+    ledger = ledger.copy()
+    for (const { operation, finding } of ledger.observe(event, world, watch, known)) history.mark(operation, finding)
+  }
+  return { ledger, records: history.records }
+}
+
+function judged(steps: Step[], more: More = {}, promises: 'eventual' | 'linearizable' = 'eventual') {
   return withNames(
     (id) => NAMES[id] ?? id,
-    () => judgeAnswers(lab(promises), evidence),
+    () => answersIn(lab(promises), entered(steps, more, promises).records, more.seq ?? Infinity),
   )
 }
 
@@ -60,17 +95,7 @@ const STALE: Step[] = [SEVEN, ELEVEN, ['a', 5, 6, get, '7']]
 
 describe('a read', () => {
   it('is stale if it was asked at the very instant of the acknowledgement, but after it', () => {
-    const operations = STALE.map(([client, callSeq, returnSeq, what, outcome = 'ok'], i) => ({
-      id: `op${i}`,
-      client,
-      what,
-      outcome,
-      callSeq,
-      returnSeq,
-      call: i * 60_000,
-      return: (i + 1) * 60_000,
-    }))
-    expect(last([], { operations })).toMatchObject({ verdict: 'stale', against: 'op1' })
+    expect(last(STALE)).toMatchObject({ verdict: 'stale', against: 'op1' })
   })
 
   it('is stale after a newer write was acknowledged, and names that write', () => {
@@ -142,20 +167,38 @@ describe('other answers', () => {
     expect(answers[1]?.text).toBe('Ada cannot tell whether x = 8 was saved.')
   })
 
-  it('are lost from the moment at which a monitor or a story says so', () => {
+  it('are lost from the moment at which a monitor says so', () => {
     const wrongAnswers = [{ operation: 'op0', verdict: 'lost', promised: true, seq: 9, at: 9 } as const]
     expect(last([SEVEN, ELEVEN], { wrongAnswers })).toMatchObject({
       operation: 'op0',
       title: 'Lost: x = 7',
       promise: 'broken',
     })
-    const stories = [{ seq: 9, at: 9, text: '7 is dropped', loses: 'ok' }]
-    expect(last([SEVEN], { stories })).toMatchObject({ verdict: 'lost', promise: 'allowed', text: '7 is dropped' })
-    expect(last([SEVEN], { stories, seq: 8 })?.verdict).toBe('right')
+    expect(last([SEVEN], { wrongAnswers, seq: 8 })?.verdict).toBe('right')
   })
 
   it('are wrong if no order explains them', () => {
     const violations = [{ monitor: 'Linearizability', text: '', nodes: [], at: 6, seq: 6 }]
     expect(last([SEVEN, ['a', 5, 6, get, '99']], { violations })).toMatchObject({ verdict: 'wrong', promise: 'broken' })
+  })
+})
+
+describe('a long run', () => {
+  const writes = Array.from({ length: 3_000 }, (_, i): Step => ['b', 2 * i + 1, 2 * i + 2, put(`v${i}`)])
+
+  it('still finds a read stale whose value was written long ago', () => {
+    expect(last([...writes, ['a', 7_000, 7_001, get, 'v0']])).toMatchObject({ verdict: 'stale', against: 'op2999' })
+  })
+
+  it('does not call a slow read stale, whose value was the newest when it began', () => {
+    const slow: Step = ['a', 200.5, 7_001, get, 'v99']
+    expect(last([...writes, slow])?.verdict).toBe('right')
+  })
+
+  it('counts every wrong and every failed answer', () => {
+    const stale = Array.from({ length: 150 }, (_, i): Step => ['a', 7_000 + 2 * i, 7_001 + 2 * i, get, 'v0'])
+    const failed: Step = ['a', 0.1, 0.2, get, 'timeout']
+    const { others } = entered([failed, ...writes, ...stale], {}).ledger
+    expect(others).toMatchObject({ answered: 3_151, wrong: { count: 150 }, failed: { count: 1 } })
   })
 })

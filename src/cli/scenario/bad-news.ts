@@ -20,8 +20,7 @@ export function badNewsLines(
   named?: { lab: AnyLab; run: AnyRun },
 ): string[] {
   const news = badNews(results).map(({ grade, text }) => `${grade.padEnd(9)} ${text}`)
-  const leftOut = results.flatMap(({ id, text }) => (id === 'left out' ? text : []))
-  const remarks = [...(named ? legend(named.lab, named.run, news) : []), ...leftOut, ...notes]
+  const remarks = [...(named ? legend(named.lab, named.run, news) : []), ...notes]
   const lines = [
     ...(news.length > 0 ? [`What went wrong in ${whose}, worst first:`, ...news] : []),
     ...remarks.map((text) => `note      ${text}`),

@@ -88,7 +88,7 @@ export function commonPredicatesOf(lab: AnyLab): readonly Predicate<LabTypes>[] 
   if (known === undefined) {
     const own = new Set(lab.predicates.map(({ pattern }) => pattern))
     const ofHistory = lab.history === undefined ? [] : historyPredicates(lab.history)
-    known = [...COMMON_PREDICATES, ...lossPredicates(lab), ...ofHistory.filter(({ pattern }) => !own.has(pattern))]
+    known = [...COMMON_PREDICATES, ...lossPredicates(), ...ofHistory.filter(({ pattern }) => !own.has(pattern))]
     ofLabs.set(lab, known)
   }
   return known

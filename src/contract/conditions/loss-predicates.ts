@@ -1,10 +1,6 @@
 import { must } from '../../base/assert.ts'
-import type { OperationRecord } from '../../check/history.ts'
-import { accessOf } from '../../check/ledger/store-access.ts'
-import type { LabTypes, World } from '../../kernel/types.ts'
-import type { AnyLab } from '../definition/definition.ts'
+import type { LabTypes } from '../../kernel/types.ts'
 import type { Predicate, Seen } from '../definition/parts/predicate.ts'
-import { monitorsOf } from '../definition/monitors-of.ts'
 import { lostWritesText } from '../outcome/lost-writes.ts'
 
 export const NO_LOSS = lostWritesText(0)
@@ -18,7 +14,7 @@ export function statedLosses(pattern: string, [count]: readonly string[]): numbe
 }
 
 /** The sentences about the result `lost writes`. */
-export const lossPredicates = (lab: AnyLab): Predicate<LabTypes>[] =>
+export const lossPredicates = (): Predicate<LabTypes>[] =>
   Object.entries({
     [NO_LOSS]:
       'None is lost, not even one that the settings or the operator gave up. As an expectation it means always.',
@@ -28,22 +24,15 @@ export const lossPredicates = (lab: AnyLab): Predicate<LabTypes>[] =>
     pattern,
     says,
     isAboutLoss: true,
-    holds: (_world, args, seen) =>
-      must(seen.lostWrites?.(), 'a run that counts lost writes') === statedLosses(pattern, args),
-    vacuous: (world, _args, seen) => whyNoLossShows(lab, world, seen),
+    holds: (_world, args, seen) => ledgerOf(seen).lostCount === statedLosses(pattern, args),
+    vacuous: (_world, _args, seen) => whyNoLossShows(seen),
   }))
 
-function whyNoLossShows(lab: AnyLab, world: World<LabTypes>, seen: Seen): string | null {
-  if (lab.lostActions !== undefined || seen.lostWrites?.()) return null
-  const records = seen.history?.records ?? []
-  // If the lab names its accepted writes, its event lines report their loss.
-  if (records.some((one) => one.return !== null && lab.outcomeText(one.outcome).write !== undefined)) return null
-  if (!monitorsOf(lab, world.config).some((monitor) => monitor.wrongAnswers !== undefined))
-    return 'nothing in this run looks for lost writes'
-  return records.some((record) => isAcknowledgedWrite(lab, record)) ? null : 'no write was acknowledged'
-}
+const ledgerOf = (seen: Seen) => must(seen.ledger?.(), 'a run that keeps a ledger')
 
-const isAcknowledgedWrite = (lab: AnyLab, record: OperationRecord): boolean =>
-  record.return !== null &&
-  lab.outcomeText(record.outcome).verdict === 'ok' &&
-  (lab.history && accessOf(lab.history, record))?.does !== 'read'
+function whyNoLossShows(seen: Seen): string | null {
+  const { lostCount, looksForLosses, hasSavedWrites } = ledgerOf(seen)
+  if (lostCount > 0) return null
+  if (!looksForLosses) return 'nothing in this run looks for lost writes'
+  return hasSavedWrites ? null : 'no write was acknowledged'
+}

@@ -1,6 +1,7 @@
 import type { Command } from '../../kernel/command.ts'
 import type { Random } from '../../base/random.ts'
 import type { Micros } from '../../base/units.ts'
+import type { Store } from '../../check/ledger/store.ts'
 import type { Monitor } from '../../check/monitor.ts'
 import type { HistoryReader } from '../../check/reader.ts'
 import type { Event } from '../../kernel/event.ts'
@@ -13,7 +14,7 @@ import type { CutModel } from '../cuts/cut-model.ts'
 import type { Explainer } from '../narration/explain.ts'
 import type { ContentsField } from '../narration/contents-view.ts'
 import type { OpenConsole } from './console.ts'
-import type { LabResults, LostWrite } from '../outcome/result.ts'
+import type { LabResults } from '../outcome/result.ts'
 import type { WhatIfModel } from '../what-if/model.ts'
 import type { Cures } from './cures.ts'
 import type { Picture } from './pictures.ts'
@@ -78,6 +79,8 @@ export interface Lab<T extends LabTypes> extends LabBase<T>, Capabilities<T>, Ig
   suggestions?(): Promise<Suggest<T['view']>>
   /** Maps client operations for the history checker. Omit if there is nothing to check. */
   readonly history?: HistoryReader<T['operation'], T['outcome']>
+  /** How the ledger finds lost writes in a run with these settings. Without a store, they are not checked. */
+  store?(config: T['config']): Store<T> | undefined
   readonly monitors: readonly Monitor<T>[]
   readonly mistakes: readonly Mistake<T>[]
   readonly predicates: readonly Predicate<T>[]
@@ -172,8 +175,6 @@ interface Analyses<T extends LabTypes> {
   readonly studies?: Readonly<Record<string, () => Promise<Study>>>
   /** The questions that many runs answer. Loaded on demand. */
   surveys?(): Promise<readonly Survey<T>[]>
-  /** The lost writes of a lab whose writes are actions on a server, and no operations. */
-  lostActions?(view: T['view']): readonly LostWrite[]
   /** Hints for hunts. Loaded when a hunt starts. */
   readonly hunt?: () => Promise<HuntHints<T>>
   /** Allows a search of every order. Loaded when one starts. */
@@ -277,12 +278,14 @@ export interface LabBase<T extends LabTypes> {
   /** An operation in a few words: `x ← 5`. */
   operationText(what: T['operation']): string
   /**
-   * An outcome in a word or two. The verdict is `open` if it is unknown whether the operation took effect. `write` names
-   * an accepted write, so that a story can report its loss. A comparison shows `headline` in large type, if `text` is only a detail. */
+   * An outcome in a word or two. The verdict is `open` if it is unknown whether the operation took effect.
+   * A comparison shows `headline` in large type, if `text` is only a detail.
+   */
   outcomeText(outcome: T['outcome']): {
     text: string
     verdict: 'ok' | 'failed' | 'open'
-    write?: string
+    /** Set if `text` would only repeat the request. */
+    isDone?: true
     headline?: string
   }
   /** A message in a word or two, for its mark on the stage. */

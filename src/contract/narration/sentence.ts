@@ -14,8 +14,6 @@ export interface Sentence {
   action?: LabTypes['action']
   /** Who gave that command, in the words that `text` begins with. */
   actor?: string
-  /** The accepted write that this event loses, as `outcomeText` names it. */
-  loses?: string
   /** A few words for harm that remains after the system recovers: `New cluster forced`. Every export shows them. */
   damage?: string
   /** One of the lab's `defineFacts`, by which its situation finds this event. Users of the library read it too. */

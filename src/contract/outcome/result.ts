@@ -11,8 +11,11 @@ import type { SuggestionContext, ToldEvent } from '../situation/suggestion.ts'
 /** What came of a run up to one moment: its results, worst first. Every summary of a run reads this list. */
 export type RunOutcome = readonly RunResult[]
 
-/** Green, amber and red: all is well, the settings or the faults allow this harm, or a promise is broken. */
-export type Grade = 'fine' | 'allowed' | 'broken'
+/**
+ * Green, amber and red: all is well, the settings or the faults allow this harm, or a promise is broken. Grey is
+ * neither good nor bad news: the topic does not look for it, or cannot tell yet.
+ */
+export type Grade = 'fine' | 'allowed' | 'broken' | 'not checked'
 
 /** A broken rule, lost writes, a wrong or a failed answer, something that cannot go on, or a result of the lab's own. */
 export type ResultKind = 'rule' | 'loss' | 'wrong' | 'failed' | 'stuck' | 'lab'
@@ -78,16 +81,6 @@ export interface Amount {
   margin: number
 }
 
-/** A write that was acknowledged to its client, and that no server will return any more. */
-export interface LostWrite {
-  /** `x = 5`. Absent if a long run no longer keeps the request. */
-  name?: string | undefined
-  at: Micros
-  /** Whether these settings promise that it cannot happen. */
-  promised: boolean
-  subject?: Subject
-}
-
 /** A run up to one moment, with the facts that its headline has. */
 export interface Played<T extends LabTypes> {
   world: World<T>
@@ -112,7 +105,7 @@ type Graded = Pick<RunResult, 'grade' | 'isRepeat'>
 
 export const gradeOf = ({ grade = 'fine' }: Graded): Grade => grade
 
-export const isBad = (result: Graded): boolean => gradeOf(result) !== 'fine'
+export const isBad = ({ grade }: Graded): boolean => grade === 'allowed' || grade === 'broken'
 
 /** How bad it is. A wrong answer or a loss is worse than a refusal, even if the settings allow both. */
 export function severityOf(result: RunResult): number {

@@ -4,7 +4,6 @@ import type { Violation } from '../../check/monitor.ts'
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { Sentence } from '../narration/sentence.ts'
-import type { LostWrite } from '../outcome/result.ts'
 
 /** The harm that remains after the system recovers, and the wipes that led to it. Every export shows it. */
 export interface Damage {
@@ -23,7 +22,7 @@ interface Known {
   commands: readonly TimedCommand<LabTypes>[]
   stories: readonly (Pick<Sentence, 'kind' | 'command' | 'about' | 'damage'> & { seq: number; at: Micros })[]
   violations: readonly Violation[]
-  lost: readonly LostWrite[]
+  lost: number
 }
 
 /** The first violation of each rule, up to the event `seq`. */
@@ -47,7 +46,7 @@ export function damageOf({ commands, stories, violations, lost }: Known, seq: nu
     return isDone ? command.process : []
   })
   const other = [...new Set(stories.flatMap((line) => (line.seq <= seq && line.damage) || []))]
-  return { lost: lost.length, broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
+  return { lost, broken: firstViolations(violations, seq), wiped: [...new Set(wiped)], other }
 }
 
 /** The page's damage for a file: with the user's own names, or only with ids. */

@@ -9,6 +9,7 @@ import { statedLosses } from '../../contract/conditions/loss-predicates.ts'
 import { inReport, namerOf } from '../../contract/narration/namer.ts'
 import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
+import { nameOfLost } from '../outcome/losses.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { lossRemark } from './loss-note.ts'
 import { measure } from './measure.ts'
@@ -120,8 +121,8 @@ function violationLines({ chronicle, seq }: Timeline): string[] {
 }
 
 function lossLines(timeline: Timeline): string[] {
-  const lost = timeline.lostWrites()
-  const lines = lost.map(({ name = 'a write', at }) => `${name} was lost at ${toMs(at)} ms`)
+  const lost = timeline.ledger.lostWrites()
+  const lines = lost.map((one) => `${nameOfLost(timeline, one) ?? 'a write'} was lost at ${toMs(one.at)} ms`)
   return [`measured: ${lostWritesText(lost.length)}`, ...limited(lines)]
 }
 

@@ -13,7 +13,7 @@ export function lossRemark(timeline: Timeline, checks: readonly Condition[]): Fi
   const atoms = checks.flatMap(atomsIn)
   const isReassuring = atoms.some((atom) => atom.predicate.pattern === NO_VIOLATION && timeline.holds(atom))
   if (!isReassuring && !atoms.some(isAboutLoss)) return undefined
-  const { length: count } = timeline.lostWrites()
+  const count = timeline.ledger.lostCount
   if (count === 0) return undefined
   // A check of `not no acknowledged write is lost` passes with a false sentence.
   const isStated = (atom: Atom) => timeline.holds(atom) !== (atom.predicate.pattern === NO_LOSS)

@@ -100,7 +100,7 @@ export class Comparer {
 
   #figures(): ComparedFigure[] {
     const [a, b] = this.#sides.map((side) => measured(side, this.#job.until)) as [(number | null)[], (number | null)[]]
-    const answered = this.#sides.map(({ chronicle }) => chronicle.answered)
+    const answered = this.#sides.map(({ ledger }) => ledger.answered)
     return [
       { label: 'Operations answered', unit: 'count', values: answered as [number, number] },
       ...runMetrics(this.#lab).map(({ label, unit }, i) => ({

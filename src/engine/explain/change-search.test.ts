@@ -49,11 +49,11 @@ it('follows a write to its answer without heartbeats and disk syncs, and back th
   line.act({ type: 'invoke', client: 'c1', operation: { command: { type: 'put', key: 'x', value: '7' } } })
   const steps: number[] = []
   const told: string[] = []
-  while (line.chronicle.answered === 0 && go(line, 1)) {
+  while (line.ledger.answered === 0 && go(line, 1)) {
     steps.push(line.moment.steps)
     told.push((await tellStep(line))?.text ?? '')
   }
-  expect(line.chronicle.answered).toBe(1)
+  expect(line.ledger.answered).toBe(1)
   expect(told.length).toBeLessThanOrEqual(12)
   expect(told.filter((text) => text.includes('x = 7')).length).toBeGreaterThanOrEqual(4)
   expect(told.filter((text) => /AppendEntries|disk|after it was sent/.test(text))).toEqual([])

@@ -13,9 +13,8 @@ import type {
   WhyNot,
 } from '../../contract/narration/explain.ts'
 import { reasonText } from '../../contract/narration/why-words.ts'
-import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { EventLine } from '../messages.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import { wrongAnswersOf } from '../timeline/answers-of.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { drawCause } from './diagram/draw-cause.ts'
@@ -119,7 +118,7 @@ class Answerer {
   #ofOperation(id: string): { sections: Section[]; event: Event<LabTypes> | null } {
     const record = this.#timeline.chronicle.operation(id)
     if (record === null) return { sections: [], event: null }
-    const wrong = judgeTimeline(this.#timeline).find((answer) => answer.operation === id && isWrong(answer))
+    const wrong = wrongAnswersOf(this.#timeline).find((answer) => answer.operation === id)
     if (wrong !== undefined) return this.#ofEvent(this.#past.event(wrong.seq))
     const done = record.returnSeq !== null && record.returnSeq <= this.#timeline.seq
     return this.#ofEvent(this.#past.event(done ? (record.returnSeq as number) : record.callSeq))

@@ -2,7 +2,7 @@ import type { Sited } from '../../contract/sites/sites.ts'
 import { splitSentences } from '../../contract/sites/split-sentences.ts'
 import { who } from '../../base/names.ts'
 import { formatDuration, MS } from '../../base/units.ts'
-import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import {
   causeOf,
@@ -19,7 +19,7 @@ import { between } from '../../contract/narration/why-not.ts'
 import type { Command } from '../../kernel/command.ts'
 import type { Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
+import { wrongAnswersOf } from '../timeline/answers-of.ts'
 import type { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { faultsText } from './faults-text.ts'
@@ -52,7 +52,7 @@ export class Reasoner {
 
   #ofWrongAnswer(subject: Subject): string[] | null {
     if (subject.type !== 'event' && subject.type !== 'operation') return null
-    const wrong = judgeTimeline(this.#timeline).filter(isWrong)
+    const wrong = wrongAnswersOf(this.#timeline)
     const asked = wrong.findLast(({ seq, operation }) =>
       subject.type === 'event' ? seq === subject.seq : operation === subject.id,
     )

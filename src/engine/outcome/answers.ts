@@ -1,27 +1,28 @@
 import { who } from '../../base/names.ts'
 import { toMs } from '../../base/units.ts'
+import { answersIn } from '../../check/answers/answers.ts'
 import { isLostWrite, isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import { accessOf } from '../../check/ledger/store-access.ts'
+import type { Tally, Totals } from '../../check/ledger/totals.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import { canonical } from '../../check/plain.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { timeOf } from '../../contract/outcome/amounts.ts'
 import type { RunResult } from '../../contract/outcome/result.ts'
+import type { Timeline } from '../timeline/timeline.ts'
 
 const topic = 'the answers to requests'
 
-export interface Requests {
-  /** The requests that the user or a script made. */
-  own: readonly OperationRecord[]
-  /** Those requests, and the workload's. */
-  all: readonly OperationRecord[]
-  answers: readonly JudgedAnswer[]
-  /** Whether a request that is still open counts as failed. */
-  isOverdue: boolean
+/** The results that depend only on what clients were told. With `isOverdue`, an open request counts as failed. */
+export function requestResults(timeline: Timeline, isOverdue: boolean): RunResult[] {
+  return [...ownAnswers(timeline, isOverdue), ...otherAnswers(timeline.ledger.others)]
 }
 
 /** The answer to each of the user's requests, and its wait. */
-export function ownAnswers(lab: AnyLab, { own, all, answers, isOverdue }: Requests): RunResult[] {
+function ownAnswers({ lab, ledger, chronicle, seq }: Timeline, isOverdue: boolean): RunResult[] {
+  const own = ledger.ownRequests()
+  const all = chronicle.history.records
+  const answers = answersIn(lab, own, seq)
   const answerOf = new Map(answers.map((answer) => [answer.operation, answer]))
   const counts = new Map<string, number>()
   const ordinals = ordinalsOf(own)
@@ -65,15 +66,14 @@ function ordinalsOf(records: readonly OperationRecord[]): string[] {
 
 const hasFailed = ({ verdict }: JudgedAnswer): boolean => verdict === 'refused' || verdict === 'unknown'
 
-const gradeOfWrong = (wrong: readonly JudgedAnswer[]) =>
-  wrong.some(({ promise }) => promise === 'broken') ? 'broken' : 'allowed'
+const gradeOfHarm = (isBroken: boolean) => (isBroken ? 'broken' : 'allowed')
 
 function harmOf(answer: JudgedAnswer | undefined, isOverdue: boolean): Partial<RunResult> & { weight: number } {
   if (answer === undefined && !isOverdue) return { isSetback: true, weight: 60 }
   if (answer === undefined || hasFailed(answer)) return { kind: 'failed', grade: 'allowed', weight: 60 }
   if (!isWrong(answer)) return { weight: 30 }
   const kind = answer.verdict === 'lost' ? 'loss' : 'wrong'
-  return { kind, grade: gradeOfWrong([answer]), weight: 100, isRepeat: isLostWrite(answer) }
+  return { kind, grade: gradeOfHarm(answer.promise === 'broken'), weight: 100, isRepeat: isLostWrite(answer) }
 }
 
 function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | undefined, ordinal: string) {
@@ -111,51 +111,43 @@ function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | un
 }
 
 /** Sums up the requests of a workload, and those that prepared the run. */
-export function otherAnswers(answers: readonly JudgedAnswer[], hasWorkload: boolean): RunResult[] {
-  if (answers.length === 0) return []
+function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: Totals): RunResult[] {
+  if (answered === 0) return []
   const one = hasWorkload ? 'automatic request' : 'request before your first action'
   const many = one.replace('request', 'requests')
-  const wrong = answers.filter(isWrong)
-  const failed = answers.filter(hasFailed)
-  const amount = { title: 'Failed requests', value: (100 * failed.length) / answers.length, unit: '%', margin: 10 }
+  const amount = { title: 'Failed requests', value: (100 * failed.count) / answered, unit: '%', margin: 10 }
+  const answers = { id: 'other answers', topic, state: 'right', weight: 0, says: `no ${one} gets a wrong answer` }
+  const loss = 'a write is sent and then lost'
   return [
-    wrong.length > 0
-      ? wrongAnswersSummary(wrong, one, many)
-      : { id: 'other answers', topic, state: 'right', weight: 0, says: `no ${one} gets a wrong answer` },
+    {
+      ...answers,
+      ...(dropped.count > 0 && { ...harmIn(dropped), kind: 'loss', says: loss, generally: loss }),
+      ...(wrong.count > 0 && {
+        ...harmIn(wrong),
+        kind: 'wrong',
+        says: `${wrong.count} ${wrong.count > 1 ? `${many} get` : `${one} gets`} a wrong answer`,
+        generally: `some ${many} get a wrong answer`,
+      }),
+    },
     {
       id: 'other failures',
       topic: 'the share of failed requests',
       weight: 28,
       amount,
       says: `no ${one} fails`,
-      ...(failed.length > 0 && {
+      ...(failed.count > 0 && {
         kind: 'failed',
         grade: 'allowed',
-        says: `${failed.length} of ${answers.length} ${many} ${failed.length > 1 ? 'fail' : 'fails'}`,
+        says: `${failed.count} of ${answered} ${many} ${failed.count > 1 ? 'fail' : 'fails'}`,
         generally: `some ${many} fail`,
-        ...firstOccurrence(failed),
+        ...firstOf(failed),
       }),
     },
   ]
 }
 
-function wrongAnswersSummary(wrong: readonly JudgedAnswer[], one: string, many: string): RunResult {
-  const { length } = wrong.filter(({ verdict }) => verdict !== 'lost')
-  const isRepeat = wrong.every(isLostWrite)
-  const loss = isRepeat ? 'an acknowledged write is lost' : 'a write is sent and then lost'
-  return {
-    id: 'other answers',
-    topic,
-    kind: length > 0 ? 'wrong' : 'loss',
-    grade: gradeOfWrong(wrong),
-    state: 'wrong',
-    weight: 70,
-    says: length > 0 ? `${length} ${length > 1 ? `${many} get` : `${one} gets`} a wrong answer` : loss,
-    generally: length > 0 ? `some ${many} get a wrong answer` : loss,
-    isRepeat,
-    ...firstOccurrence(wrong),
-  }
-}
+const harmIn = (tally: Tally) =>
+  ({ state: 'wrong', grade: gradeOfHarm(tally.isBroken), weight: 70, ...firstOf(tally) }) as const
 
-const firstOccurrence = ([first]: readonly JudgedAnswer[]) =>
+const firstOf = ({ first }: Tally) =>
   first && ({ at: first.at, subject: { type: 'operation', id: first.operation } } as const)

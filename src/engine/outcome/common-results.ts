@@ -2,8 +2,7 @@ import { listOf } from '../../contract/narration/list-of.ts'
 import { who, whoAll } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { Violation } from '../../check/monitor.ts'
-import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
-import { isBad, type LostWrite, type RunResult } from '../../contract/outcome/result.ts'
+import { isBad, type RunResult } from '../../contract/outcome/result.ts'
 import { type Situation, toneOf } from '../../contract/situation/situation.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
 import type { Watched } from '../messages.ts'
@@ -53,27 +52,6 @@ export function unpromisedRules(watched: readonly Watched[], violations: readonl
     weight: 85,
     at: now,
   } satisfies RunResult
-}
-
-export function lostWrites(lost: readonly LostWrite[]): RunResult {
-  const [first] = lost
-  const common = { id: 'lost writes', topic: 'the lost writes', kind: 'loss' } as const
-  const amount = { title: 'Lost writes', value: lost.length, unit: 'writes', margin: 1 }
-  if (first === undefined) return { ...common, state: 'none', amount, weight: 0, says: lostWritesText(0) }
-  const names = lost.flatMap(({ name }) => name ?? [])
-  return {
-    ...common,
-    state: 'lost',
-    amount,
-    grade: lost.some(({ promised }) => promised) ? 'broken' : 'allowed',
-    weight: 105,
-    says:
-      lostWritesText(lost.length) + (names.length === lost.length && names.length <= 2 ? ` (${firstTwo(names)})` : ''),
-    generally: 'an acknowledged write is lost',
-    at: lost.at(-1)?.at,
-    lasts: true,
-    subject: first.subject,
-  }
 }
 
 const MOST_NAMED = 4
@@ -136,11 +114,4 @@ export function headline(
       isRepeat,
     }),
   }
-}
-
-/** Says so if a long run has more answers than were judged. */
-export function unjudgedAnswers(answered: number, judged: number): RunResult | undefined {
-  if (answered <= judged) return undefined
-  const says = `this run is long, so ${answered - judged} of its ${answered} answers were not judged one by one`
-  return { id: 'left out', topic: 'the answers to requests', says, weight: 0 }
 }

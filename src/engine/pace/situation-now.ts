@@ -1,4 +1,5 @@
 import { withNames } from '../../base/names.ts'
+import { latestAnswers } from '../../check/answers/answers.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import type { Viewer } from '../../contract/pace/stretch.ts'
 import { happened } from '../../contract/situation/happened.ts'
@@ -6,7 +7,6 @@ import { headlineOf, type ShownHeadline } from '../../contract/situation/headlin
 import type { Situate, Situation } from '../../contract/situation/situation.ts'
 import type { SuggestionContext } from '../../contract/situation/suggestion.ts'
 import { withinLimits } from '../../contract/situation/what-happened.ts'
-import { judgeTimeline } from '../timeline/judge-timeline.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { viewWorld } from '../worker/world-view.ts'
 
@@ -14,9 +14,6 @@ import { viewWorld } from '../worker/world-view.ts'
 export interface Narrator extends Viewer {
   situate: Situate<unknown>
 }
-
-/** As many answers as the page judges. */
-const LATEST_ANSWERS = 24
 
 /** The situation and the headline that the page would show at the timeline's moment. */
 export function situationNow(
@@ -34,7 +31,6 @@ export function situationNow(
 export function contextNow(timeline: Timeline, { inputs, selected }: Omit<Viewer, 'window'>): SuggestionContext {
   const { lab, world, chronicle, witness } = timeline
   const { stories, history } = witness.near ?? chronicle
-  const losses = chronicle.stories.filter(({ loses }) => loses !== undefined).map(withNamedText)
   return withNames(namerOf(lab, world), () => {
     const shown = viewWorld(lab, world, witness.losses.at(world.now))
     const now = { world: shown, at: world.now, playing: true, selected, inputs, mayBegin: true }
@@ -43,7 +39,7 @@ export function contextNow(timeline: Timeline, { inputs, selected }: Omit<Viewer
       stories,
       operations: history.records,
       violations: chronicle.violations.map(withNamedText),
-      answers: judgeTimeline(timeline, LATEST_ANSWERS, losses),
+      answers: latestAnswers(lab, history.records, timeline.seq),
     })
     context.events = context.events.map(withNamedText)
     return context

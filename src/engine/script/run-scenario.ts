@@ -14,7 +14,7 @@ import { lossRemark } from '../checks/loss-note.ts'
 import { resultsOf } from '../checks/results.ts'
 import { type Found, walkSteps } from './walk-steps.ts'
 import { checkWrongMoves } from './check-wrong-moves.ts'
-import type { WrongAnswer } from '../../check/answers/judged-answer.ts'
+import type { LostWrite } from '../../check/ledger/saved-writes.ts'
 import { inReport, namesField } from '../../contract/narration/namer.ts'
 
 /** A scenario's result. Times are simulated milliseconds, or null if the event never happened. */
@@ -59,8 +59,8 @@ export interface ScenarioRun {
   fired: readonly Fired[]
   /** The client history. Long runs keep only the recent part. */
   operations: readonly OperationRecord[]
-  /** The acknowledged operations that a monitor has found lost. */
-  lost: readonly WrongAnswer[]
+  /** The acknowledged writes that are lost at the end. */
+  lost: readonly LostWrite[]
   /** Each run of a lesson that has several, as a scenario of its own. */
   runs?: readonly { lab: AnyLab; scenario: Scenario; done: ScenarioRun }[]
   /** The first other run of its evidence that failed, if all else passed. */
@@ -292,9 +292,7 @@ function ended(
     run: played,
     stories: timeline.chronicle.stories,
     fired: timeline.fired,
-    lost: timeline.witness
-      .watched()
-      .flatMap(({ wrongAnswers = [] }) => wrongAnswers.filter(({ verdict }) => verdict === 'lost')),
+    lost: timeline.ledger.lostWrites(),
     operations: timeline.chronicle.history.records,
   }
 }

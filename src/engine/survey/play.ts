@@ -37,7 +37,7 @@ export async function surveyPlayer(newest: AnyLab, job: SurveyJob): Promise<(see
     const setup = { ...run.setup, seed }
     const timeline = new Timeline(lab, { ...run, setup }, { script, spacing: 0, recorders, metrics: true })
     timeline.seek(until)
-    const outcome = outcomeOf(timeline, parts, JUDGED)
+    const outcome = outcomeOf(timeline, parts)
     return { seed, value: valueOf(timeline, outcome), costs: [], commands: [], ...failuresOf(timeline, outcome) }
   }
 }
@@ -56,8 +56,6 @@ function valueReader(lab: AnyLab, metric: string, until: Micros) {
 
 /** A request that is open at the end is overdue after this many times the run's slowest success. Others are still under way. */
 const OVERDUE = 2
-/** Judging a read scans the whole history, so only the latest answers are judged, and those that a monitor names. */
-const JUDGED = 2000
 
 const isWrongAnswer = (result: RunResult): boolean =>
   isBad(result) && (result.kind === 'wrong' || result.kind === 'loss')

@@ -53,7 +53,7 @@ export function factsNow(timeline: Timeline, support: Support, touched: Touched,
   const requests = chronicle.history.records
     .filter(({ byCommand, call }) => byCommand && call >= since)
     .slice(-touched.commands.length - RECENT)
-  const { length: lost } = timeline.lostWrites()
+  const lost = timeline.ledger.lostCount
   return firstPassing(timeline, [
     lost > 0 ? [lostWritesText(lost)] : [],
     ...stoppedServers(timeline, touched).map((id) => [`${id} is down`]),

@@ -1,6 +1,8 @@
 import { withNames } from '../../base/names.ts'
 import { inReport, namerOf, namesField } from '../../contract/narration/namer.ts'
-import { History, type OperationRecord } from '../../check/history.ts'
+import type { AnswerFinding } from '../../check/answers/judged-answer.ts'
+import { History, lastChangeOf, type OperationRecord } from '../../check/history.ts'
+import type { Ledger } from '../../check/ledger/ledger.ts'
 import type { Violation } from '../../check/monitor.ts'
 import type { Micros } from '../../base/units.ts'
 import { eventCode, eventSet, type Event } from '../../kernel/event.ts'
@@ -29,8 +31,6 @@ export interface Refusal {
 export interface ChronicleStretch {
   readonly stories: readonly EventLine[]
   readonly operations: readonly OperationRecord[]
-  /** How many operations had been answered. */
-  readonly answered: number
 }
 
 /**
@@ -45,8 +45,8 @@ export class RunChronicle implements Seen {
   undecided: () => readonly string[] = () => []
   /** What a monitor shows. Set by the monitors' owner. */
   shown: (monitor: string) => unknown = () => undefined
-  /** How many acknowledged writes are lost at the displayed moment. Set by the timeline. */
-  lostWrites?: () => number
+  /** The ledger at the displayed moment. Set by its owner. */
+  ledger?: () => Ledger
   /** Finds an operation that is no longer kept. */
   recall: (id: OperationId) => OperationRecord | null = () => null
   readonly history: History
@@ -55,14 +55,15 @@ export class RunChronicle implements Seen {
   /** Nothing has been trimmed from this event number on. */
   completeFrom = 0
   told = 0
-  /** How many operations were answered. */
-  answered: number
   readonly #lab: AnyLab
   readonly #recorders: Recorders | null
   readonly #names = new Map<string, OperationId>()
   readonly #recalled = new Map<OperationId, OperationRecord | null>()
   /** The client whose next operation was requested by a command. */
   #asked: ProcessId | null = null
+
+  /** The event of the last finding about an operation. */
+  #lastFinding = 0
 
   /** The settings after the last command. */
   #settings: Settings
@@ -77,7 +78,6 @@ export class RunChronicle implements Seen {
     this.#recorders = recorders
     this.#settings = settingsOf(settings)
     this.history = new History(before?.operations)
-    this.answered = before?.answered ?? 0
     if (before !== null) this.stories.push(...before.stories)
   }
 
@@ -111,10 +111,16 @@ export class RunChronicle implements Seen {
     if (event.type === 'refused') this.refusals.push({ ...this.#command, seq, at: event.at, why: event.why })
     const byCommand = event.type === 'invoked' && event.process === this.#asked
     if (byCommand) this.#asked = null
-    if (event.type === 'completed') this.answered++
     this.history.add(event, byCommand)
     if ((TELLING & kind) !== 0) this.told++
     this.#trim()
+  }
+
+  /** Adds the ledger's finding to an operation. */
+  mark(id: OperationId, finding: AnswerFinding): void {
+    this.history.mark(id, finding)
+    this.#lastFinding = finding.seq
+    this.told++
   }
 
   /** The commands that prepare an experiment are not told. */
@@ -161,8 +167,7 @@ export class RunChronicle implements Seen {
 
   /** The latest stories and operations, to store with a checkpoint. */
   recent(): ChronicleStretch {
-    const { stories, history, answered } = this
-    return { stories: stories.slice(-BEFORE), operations: history.records.slice(-BEFORE), answered }
+    return { stories: this.stories.slice(-BEFORE), operations: this.history.records.slice(-BEFORE) }
   }
 
   /** The operation that was begun last. */
@@ -190,7 +195,7 @@ export class RunChronicle implements Seen {
   }
 
   /** Merges a replayed section from before `completeFrom` with the notable items kept for the whole run. */
-  around({ stories, history }: RunChronicle): Omit<ChronicleStretch, 'answered'> {
+  around({ stories, history }: RunChronicle): ChronicleStretch {
     const operations = this.history.records.filter(({ byCommand }) => byCommand === true)
     return {
       stories: surrounded(this.stories.filter(isNotable), stories, ({ seq }) => seq),
@@ -208,11 +213,11 @@ export class RunChronicle implements Seen {
       this.stories.splice(0, this.stories.length, ...stories)
       this.history.keep(operations)
       this.completeFrom = near.completeFrom
-      this.answered = near.answered
-    } else this.answered -= this.history.records.filter(({ returnSeq }) => (returnSeq ?? 0) > seq).length
+    }
     this.#settings = settingsOf(settings)
     this.#asked = null
     this.#recalled.clear()
+    this.#lastFinding = Math.min(this.#lastFinding, seq)
     keepWhile(this.stories, (story) => story.seq <= seq)
     keepWhile(this.violations, (violation) => violation.seq <= seq)
     keepWhile(this.refusals, (refusal) => refusal.seq <= seq)
@@ -221,12 +226,12 @@ export class RunChronicle implements Seen {
     this.told++
   }
 
-  /** Operations that began or ended after event number `seq`. */
+  /** Operations that began, ended or got a finding after event number `seq`. */
   operationsSince(seq: number): OperationRecord[] {
     const { records } = this.history
-    let first = records.length
+    let first = this.#lastFinding > seq ? 0 : records.length
     while (first > 0 && !isSettledBefore(records[first - 1] as OperationRecord, seq)) first--
-    return records.slice(first).filter(({ callSeq, returnSeq }) => callSeq > seq || (returnSeq ?? 0) > seq)
+    return records.slice(first).filter((record) => lastChangeOf(record) > seq)
   }
 }
 

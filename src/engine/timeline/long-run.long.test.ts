@@ -54,7 +54,7 @@ const expected = early.toSorted((a, b) => a - b).map((at) => [at, short.show(at)
 
 test('a page that looks back in a long run is told what happened before that moment', () => {
   const end = long.show(40 * SECOND)
-  expect(long.timeline.chronicle.answered).toBeGreaterThan(4_000)
+  expect(long.timeline.ledger.answered).toBeGreaterThan(4_000)
   expect(end.all.operations.length).toBeLessThan(2_600)
   expect(long.timeline.chronicle.history.records.length).toBeLessThan(2_600)
   for (const [at, { stories, operations }] of expected.toReversed()) {
@@ -83,5 +83,5 @@ test('who acts at a moment of long ago goes on with what was told before it', ()
   const straight = short.show(at + SECOND)
   expect(after.stories).toEqual(straight.stories)
   expect(after.operations).toEqual(straight.operations)
-  expect(long.timeline.chronicle.answered).toBe(short.timeline.chronicle.answered)
+  expect(long.timeline.ledger.answered).toBe(short.timeline.ledger.answered)
 })

@@ -1,5 +1,6 @@
 import type { Micros } from '../../base/units.ts'
 import { History, type OperationRecord } from '../../check/history.ts'
+import type { Ledger } from '../../check/ledger/ledger.ts'
 import type { Violation } from '../../check/monitor.ts'
 import type { Command } from '../../kernel/command.ts'
 import { eventSet } from '../../kernel/event.ts'
@@ -9,8 +10,6 @@ import { sharedCommands } from '../../contract/run/branch.ts'
 import type { Condition } from '../../contract/conditions/condition.ts'
 import type { Known } from '../../contract/conditions/condition-names.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
-import { lostWritesOf } from '../../contract/outcome/lost-writes.ts'
-import type { LostWrite } from '../../contract/outcome/result.ts'
 import type { Expectation, Script } from '../../contract/script/script.ts'
 import type { Recorders } from './recorders.ts'
 import type { RunChronicle } from './chronicle.ts'
@@ -76,13 +75,14 @@ export class Timeline {
     this.witness = new Witness(lab, run.setup, recorders, { measures, keepsOverview })
     this.chronicle = this.witness.chronicle
     this.chronicle.recall = (id) => this.#recall(id)
-    this.chronicle.lostWrites = () => this.lostWrites().length
     this.#script = new ScriptRunner(lab, this.chronicle, script, fired)
     this.expectations = expectations.length === 0 ? null : new Expectations(lab, expectations)
     this.#checkpoints = new Checkpoints(options.spacing ?? 1_000)
     this.branches = new Branches(options.tree)
-    if (original === undefined) this.#sim = new Simulation<LabTypes>(lab, run, undefined, this.witness, 'decisions')
-    else {
+    if (original === undefined) {
+      this.#sim = new Simulation<LabTypes>(lab, run, undefined, this.witness, 'decisions')
+      this.ledger.begin(this.#sim)
+    } else {
       this.#sim = Simulation.from<LabTypes>(lab, original.#sim.checkpoint(), original.#sim.commands)
       this.witness.continueFrom(original.witness, this.#sim)
       this.#script.continueFrom(original.#script)
@@ -101,6 +101,10 @@ export class Timeline {
 
   get world(): World<LabTypes> {
     return this.#sim
+  }
+  /** What clients were told up to this moment. */
+  get ledger(): Ledger {
+    return this.witness.ledger
   }
   get moment(): Moment {
     return { at: this.#sim.now, steps: this.#sim.steps }
@@ -358,12 +362,6 @@ export class Timeline {
   /** Whether a condition holds now. */
   holds(condition: Condition): boolean {
     return this.#script.holds(condition, this.#sim)
-  }
-
-  /** The acknowledged writes that are lost now. */
-  lostWrites(): LostWrite[] {
-    const { lab, world, chronicle } = this
-    return lostWritesOf(lab, this.witness.evidence(this.seq), () => lab.observe(world, {}, chronicle))
   }
 
   /** The names that conditions about this run may use. */

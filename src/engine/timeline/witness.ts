@@ -2,7 +2,7 @@ import { withNames } from '../../base/names.ts'
 import { inReport, namerOf } from '../../contract/narration/namer.ts'
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
-import type { Evidence } from '../../check/answers/evidence.ts'
+import { Ledger } from '../../check/ledger/ledger.ts'
 import { type Violation, Watch } from '../../check/monitor.ts'
 import { type Event, eventCode, eventSet } from '../../kernel/event.ts'
 import { type Observer, Simulation } from '../../kernel/simulation.ts'
@@ -23,6 +23,7 @@ import type { OverviewRecorder } from '../diagram/overview.ts'
 /** The witness state that is stored with each checkpoint and restored on rewind. */
 export interface Memory {
   readonly watch: Watch<LabTypes>
+  readonly ledger: Ledger
   readonly losses: LossMemory
   readonly metrics: MetricsRecorder | null
   readonly recent: ChronicleStretch
@@ -35,7 +36,7 @@ const ROUTINE = eventSet(['sent', 'delivered', 'expired', 'wrote', 'synced'])
 export type Replay = (from: Micros, observer: Observer<LabTypes>) => Simulation<LabTypes>
 
 /**
- * A timeline's only observer. Monitors and metrics follow the displayed moment. The chronicle and overview are written
+ * A timeline's only observer. Monitors, ledger and metrics follow the displayed moment. The chronicle and overview are written
  * on first execution and extend to the furthest instant reached.
  */
 export class Witness implements Observer<LabTypes> {
@@ -49,6 +50,7 @@ export class Witness implements Observer<LabTypes> {
   readonly #lab: AnyLab
   readonly #recorders: Recorders | null
   #watch: Watch<LabTypes>
+  #ledger: Ledger
   #losses = new LossMemory()
   #metrics: MetricsRecorder | null
   /** Metrics at the furthest instant reached. The same object as `#metrics` until a rewind. */
@@ -67,6 +69,8 @@ export class Witness implements Observer<LabTypes> {
     this.#recorders = recorders
     this.chronicle = new RunChronicle(lab, { ...setup, workload: setup.workload ?? null }, recorders)
     this.#watch = new Watch(monitorsOf(lab, setup.config))
+    this.#ledger = new Ledger(lab, setup.config)
+    this.chronicle.ledger = () => this.#ledger
     this.#metrics = does.measures ? new (this.#told().MetricsRecorder)(lab) : null
     this.#allMetrics = this.#metrics
     this.#overview = does.keepsOverview ? new (this.#told().OverviewRecorder)(lab) : null
@@ -96,6 +100,7 @@ export class Witness implements Observer<LabTypes> {
       withNames(namerOf(this.#lab, world), () => this.#watch.observe(event, world, code), true)
     else if (this.#recorders?.isReport) inReport(world, () => this.#watch.observe(event, world, code))
     else this.#watch.observe(event, world, code)
+    const findings = this.#ledger.observe(event, world, this.#watch, before)
     this.#metrics?.observe(event, world)
     if (event.type === 'lost') this.#losses.add(this.#lab, event)
     const { seq } = event
@@ -105,6 +110,7 @@ export class Witness implements Observer<LabTypes> {
     if ((ROUTINE & kind) !== 0 && this.#lab.isTold?.(event, world) !== true) chronicle.known = seq
     // Read the step count from `world`, because the timeline has no reference to its simulation during boot.
     else chronicle.add(event, world instanceof Simulation ? world.steps : 0, world)
+    for (const { operation, finding } of findings) chronicle.mark(operation, finding)
     if (!isNew) return
     if (this.#overview !== null && (this.#overview.wants & kind) !== 0) this.#overview.add(event, world)
     if (this.#watch.violations.length > before) this.chronicle.violations.push(...this.#watch.violations.slice(before))
@@ -133,7 +139,6 @@ export class Witness implements Observer<LabTypes> {
     const undecided = this.#watch.undecided()
     const unpromised = this.#watch.unpromised()
     const upshots = this.#watch.upshots()
-    const wrongAnswers = this.#watch.wrongAnswers()
     return this.#watch.monitors.map((m, i) => ({
       monitor: m.name,
       events: this.#watch.watched[i] ?? 0,
@@ -141,15 +146,12 @@ export class Witness implements Observer<LabTypes> {
       unpromised: unpromised[i] ?? null,
       unpromisedLabel: m.unpromisedLabel ?? 'not promised',
       upshot: upshots[i] ?? null,
-      ...(wrongAnswers[i] && { wrongAnswers: wrongAnswers[i] }),
     }))
   }
 
-  /** What is known of the answers up to the displayed moment, whose last event is `seq`. */
-  evidence(seq: number): Evidence {
-    const { history, violations, stories } = this.chronicle
-    const wrongAnswers = this.#watch.wrongAnswers().flatMap((found) => found ?? [])
-    return { seq, operations: history.records, violations, stories, wrongAnswers }
+  /** What clients were told up to the displayed moment. */
+  get ledger(): Ledger {
+    return this.#ledger
   }
 
   /** Messages lost shortly before the displayed moment. */
@@ -176,17 +178,19 @@ export class Witness implements Observer<LabTypes> {
 
   memory(): Memory {
     const metrics = this.#metrics?.copy() ?? null
-    return { watch: this.#watch.copy(), losses: this.#losses.copy(), metrics, recent: this.chronicle.recent() }
+    const recent = this.chronicle.recent()
+    return { watch: this.#watch.copy(), ledger: this.#ledger.copy(), losses: this.#losses.copy(), metrics, recent }
   }
 
   /** Restores the state of a checkpoint. `seq` is the checkpoint's last event, and `settings` were in force there. */
-  goBackTo({ watch, losses, metrics, recent }: Memory, seq: number, settings: Settings): void {
+  goBackTo({ watch, ledger, losses, metrics, recent }: Memory, seq: number, settings: Settings): void {
     this.#near = null
     if (seq < this.chronicle.completeFrom) {
       this.#near = new RunChronicle(this.#lab, settings, this.#recorders, recent)
       this.#near.known = this.#near.completeFrom = seq
     }
     this.#watch = watch.copy()
+    this.#ledger = ledger.copy()
     this.#losses = losses.copy()
     this.#metrics = metrics?.copy() ?? null
   }
@@ -194,13 +198,13 @@ export class Witness implements Observer<LabTypes> {
   /** Takes over what another witness knows of the run up to the moment of `sim`. */
   continueFrom(other: Witness, sim: Simulation<LabTypes>): void {
     this.#watch = other.#watch.copy()
+    this.#ledger = other.#ledger.copy()
     this.#losses = other.#losses.copy()
-    const { stories, history, answered } = other.#near ?? other.chronicle
+    const { stories, history } = other.#near ?? other.chronicle
     const { chronicle } = this
     chronicle.stories.push(...stories)
     chronicle.history.keep(history.records)
     chronicle.violations.push(...other.violations)
-    chronicle.answered = answered
     chronicle.truncate(sim.seq, sim)
   }
 
@@ -226,7 +230,7 @@ export class Witness implements Observer<LabTypes> {
 
   #wanted(): number {
     const told = this.#recorders !== null && this.#lab.isTold !== undefined ? ROUTINE : 0
-    const own = this.#watch.wants | CHRONICLED | LOSSES | told
+    const own = this.#watch.wants | this.#ledger.wants | CHRONICLED | LOSSES | told
     return own | (this.#spy?.wants ?? 0) | (this.#metrics?.wants ?? 0) | (this.#overview?.wants ?? 0)
   }
 

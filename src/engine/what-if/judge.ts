@@ -1,5 +1,5 @@
 import { formatInstant, type Micros } from '../../base/units.ts'
-import { isBad, resultText, type RunOutcome, severityOf } from '../../contract/outcome/result.ts'
+import { isBad, type RunOutcome, severityOf } from '../../contract/outcome/result.ts'
 import {
   type Contrast,
   contrastsOf,
@@ -37,7 +37,7 @@ export function verdictOf({ model }: ModelledLab, [own, twin]: Two<Replayed>, un
     inputs: { ...model?.inputs, ...main?.sides[0].inputs, ...(main && main.gain < 0 && main.sides[1].inputs) },
     window: main?.sides.toSorted((a, b) => severityOf(b) - severityOf(a))[0]?.window ?? {},
     caveats: caveatsOf(own, twin),
-    remark: model?.remark?.(own.setup, twin.setup) ?? leftOutRemark(own, twin),
+    remark: model?.remark?.(own.setup, twin.setup) ?? null,
     hasWorseNetwork: isWorse(twin.setup.network, own.setup.network),
   }
 }
@@ -98,11 +98,6 @@ const delayOf = ({ latency }: NetworkSettings): number =>
 
 const isWorse = (network: NetworkSettings, other: NetworkSettings): boolean =>
   network.loss > other.loss || (network.latency.type === other.latency.type && delayOf(network) > delayOf(other))
-
-function leftOutRemark(...both: Two<Replayed>): string | null {
-  const result = both.flatMap(({ outcome }) => outcome).find(({ id }) => id === 'left out')
-  return result ? resultText(result) : null
-}
 
 function roleCaveat(name: string, role: string, played: string): string {
   const when = 'when your action hits it'

@@ -1,6 +1,6 @@
 import { nameIds, who, withNames } from '../../base/names.ts'
 import { type Micros, SECOND } from '../../base/units.ts'
-import { isWrong, type JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import { same } from '../../check/plain.ts'
 import { namerOf } from '../../contract/narration/namer.ts'
 import { type RunOutcome, worstFirst } from '../../contract/outcome/result.ts'
@@ -8,10 +8,12 @@ import { actionsIn, namedIn, serversIn, targetsOf } from '../../contract/what-if
 import type { TimedCommand } from '../../kernel/run.ts'
 import type { LabTypes, ProcessId, Setup, World } from '../../kernel/types.ts'
 import type { ComparedSide } from '../compare/compare-job.ts'
-import { judgedAnswers, outcomeOf, ownRequests, requestResults } from '../outcome/outcome.ts'
+import { requestResults } from '../outcome/answers.ts'
+import { outcomeOf } from '../outcome/outcome.ts'
 import { seek, type Work } from '../pace/work.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { wrongAnswersOf } from '../timeline/answers-of.ts'
 import type { ModelledLab } from './twin.ts'
 
 /** A run that has been played to its end. */
@@ -79,7 +81,7 @@ export function* replay(
     (): Replayed => ({
       outcome: worstFirst([...late, ...atEnd.filter(({ id }) => !lateIds.has(id))]),
       setup,
-      wrong: judgedAnswers(timeline).findLast(isWrong),
+      wrong: wrongAnswersOf(timeline).at(-1),
       hits,
       refusals: chronicle.refusals.flatMap(({ index, at, why }) =>
         asked.has(at) ? { index, at, why: nameIds(why) } : [],
@@ -93,7 +95,7 @@ export function* replay(
 /** Returns whether any request was open. */
 function* awaitAnswers(timeline: Timeline): Work<boolean> {
   const { at } = timeline.moment
-  const isOpen = () => ownRequests(timeline).some((one) => one.return === null)
+  const isOpen = () => timeline.ledger.ownRequests().some((one) => one.return === null)
   for (let wait = SECOND / 10; wait < 2 * PATIENCE && isOpen(); wait *= 2) yield* seek(timeline, at + wait)
   return timeline.moment.at > at
 }

@@ -52,6 +52,7 @@ export class FrameSender {
       world: viewWorld(timeline.lab, world, timeline.witness.losses.at(world.now)),
       view: timeline.lab.observe(world, window, timeline.chronicle),
       watched: timeline.witness.watched(),
+      lostWrites: timeline.ledger.lostCount,
       ...more,
     })
   }

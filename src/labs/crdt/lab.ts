@@ -64,7 +64,6 @@ export const lab: Lab<Crdt> = {
   situation: async () => (await import('./narration/situation.ts')).situate,
   whatIf: async () => (await import('./checks/what-if.ts')).whatIf,
   results: async () => (await import('./narration/results.ts')).results,
-  lostActions: ({ lostAt }) => lostAt.map((at) => ({ at, promised: false })),
   // The headlines compare the laptops' states, which repeated merges bring together.
   accountsFor: ['down', 'paused', 'cut', 'loss', 'duplication', 'delay'],
   topics,

@@ -21,7 +21,6 @@ import { verbs } from './scripting/verbs.ts'
 import type { Gossip } from './types.ts'
 import { controls } from './view-model/controls.ts'
 import { lane } from './view-model/lane.ts'
-import { lostActions } from './narration/request-in.ts'
 import { observe } from './view-model/observe.ts'
 
 export const lab: Lab<Gossip> = {
@@ -91,7 +90,6 @@ export const lab: Lab<Gossip> = {
   arrival,
   routineText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,
-  lostActions,
   whatIf: async () => (await import('./surveys/what-if.ts')).whatIf,
   hunt: async () => (await import('./checks/hunt.ts')).hints,
   tests: async () => await import('./checks/findings.ts'),

@@ -1,5 +1,6 @@
 import { nameIn } from './narration/names.ts'
 import { hasSites, isInSite, type Lab, ms, serversWithClients } from '../../kit/index.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { history } from './checks/history-model.ts'
 import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
@@ -111,6 +112,7 @@ export const lab: Lab<Raft> = {
   contents,
   sites,
   history,
+  store: () => savedWrites,
   monitors,
   metrics,
   jumps: [

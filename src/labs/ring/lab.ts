@@ -7,6 +7,7 @@ import {
   serversWithClients,
   variant,
 } from '../../kit/index.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
@@ -92,6 +93,7 @@ const common: CommonParts<Ring> = {
   presets: PRESETS,
   sites,
   history,
+  store: (config) => (config.protocol === 'chord' ? undefined : savedWrites),
   jumps: [
     { id: 'repair', label: 'Repair', says: 'Replicas are made alike.', notes: ['repaired', 'healed', 'handedBack'] },
     {

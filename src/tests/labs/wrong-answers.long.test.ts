@@ -8,7 +8,7 @@ import { namerOf } from '../../contract/narration/namer.ts'
 import { resultSentences } from '../../contract/what-if/sentences.ts'
 import { trialsOf } from './what-if/twins.testing.ts'
 import { explain } from '../../engine/explain/explain.ts'
-import { judgeTimeline } from '../../engine/timeline/judge-timeline.ts'
+import { wrongAnswersOf } from '../../engine/timeline/answers-of.ts'
 import { recorders } from '../../engine/timeline/recorders.ts'
 import { Timeline } from '../../engine/timeline/timeline.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -65,7 +65,7 @@ class Player {
   }
 
   get wrong() {
-    return withNames(this.names, () => judgeTimeline(this.line)).filter(isWrong)
+    return withNames(this.names, () => wrongAnswersOf(this.line))
   }
 
   get answer() {
@@ -215,7 +215,7 @@ describe('Raft', () => {
   it('gives no wrong answer to a workload under a cut', () => {
     const player = new Player(raft, 5).do({ type: 'workload', workload: raft.defaults.workload }, 2000)
     player.cut([player.leader], 3000)
-    expect(judgeTimeline(player.line).length).toBeGreaterThan(30)
+    expect(player.line.ledger.answered).toBeGreaterThan(30)
     expect(player.wrong).toEqual([])
   })
 })

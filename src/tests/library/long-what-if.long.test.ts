@@ -23,8 +23,8 @@ test('whatIf compares a write that 600 reads follow', async () => {
   expect(differences).toContain('answer c1 at 100 ms')
 })
 
-test('a run that is too long to keep every answer says so', async () => {
-  const run = await outage(2_100)
-  expect((await run.results()).map(({ id }) => id)).toContain('left out')
-  expect((await run.whatIf({ w: 'EACH_QUORUM' })).caveats.join()).toContain('were not judged')
+test('a write stays in the outcome, however many requests follow', async () => {
+  const run = await outage(2_600)
+  expect((await run.results()).map(({ id }) => id)).toContain('answer c1 at 100 ms')
+  expect((await run.whatIf({ w: 'EACH_QUORUM' })).differences).toContain('answer c1 at 100 ms')
 })

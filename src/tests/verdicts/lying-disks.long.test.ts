@@ -11,7 +11,7 @@ import { parsedFile } from '../labs/support/scenarios.testing.ts'
 
 const verdictsOf = ({ result, lost }: ScenarioRun): string[] => [
   ...new Set(result.violations.map(({ monitor }) => monitor).filter((name) => !READ_DISKS.includes(name))),
-  ...lost.map(({ operation }) => operation),
+  ...lost.map(({ operation }) => String(operation)),
 ]
 
 it.each(labsWithFaultPlans.filter(isTestedInFull))(

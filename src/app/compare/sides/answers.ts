@@ -1,6 +1,5 @@
 import type { Micros } from '../../../base/units.ts'
-import { castName } from '../../../base/cast.ts'
-import { judgeAnswers } from '../../../check/answers/judge-answers.ts'
+import { findingAt, latestAnswers } from '../../../check/answers/answers.ts'
 import type { JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import type { Frame } from '../../../engine/messages.ts'
 import { asked } from '../../../check/formats/input.ts'
@@ -24,7 +23,7 @@ export interface Said {
   why: string
   /** The newer value that a stale answer has missed. */
   missed?: string
-  /** It was acknowledged, and a monitor has since found it lost. */
+  /** It was acknowledged, and has since been lost. */
   isLost?: boolean
 }
 
@@ -76,16 +75,12 @@ export function answersIn({
   frame,
   operations,
 }: Pick<SideShown, 'lab' | 'operations'> & { frame: Frame }): readonly JudgedAnswer[] {
-  const wrongAnswers = frame.watched.flatMap((watched) => watched.wrongAnswers ?? [])
-  const evidence = { seq: frame.seq, operations, violations: [], stories: [], wrongAnswers, name: castName }
-  return judgeAnswers(lab.engine, evidence, MOST_JUDGED)
+  return latestAnswers(lab.engine, operations, frame.seq)
 }
 
-/** The acknowledged operations that a monitor has found lost, by the moment on screen. */
-export const lostIn = ({ frame }: SideShown) =>
-  (frame?.watched ?? []).flatMap(({ wrongAnswers = [] }) =>
-    wrongAnswers.flatMap(({ operation, verdict }) => (verdict === 'lost' ? operation : [])),
-  )
+/** The operations whose writes are lost by the moment on screen. */
+export const lostIn = ({ frame, operations }: SideShown) =>
+  operations.flatMap((record) => (findingAt(record, frame?.seq ?? 0)?.verdict === 'lost' ? record.id : []))
 
 /** The latest request up to an instant, of any type or of this one, and other than `except`. */
 export function latestExchange(

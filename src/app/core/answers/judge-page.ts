@@ -1,21 +1,16 @@
-import { judgeAnswers } from '../../../check/answers/judge-answers.ts'
+import { latestAnswers } from '../../../check/answers/answers.ts'
 import type { JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import { type MarkedFaults, markedFaults } from '../../../contract/situation/marked-faults.ts'
 import { reuseUnchanged } from '../worker/reuse-unchanged.ts'
 import type { PageState } from '../state.ts'
 
-/** How many of the latest answers are judged for each frame. */
-const LATEST = 24
-
 let last: Partial<Pick<PageState, 'frame' | 'operations'>> & { answers: readonly JudgedAnswer[] } = { answers: [] }
 
 /** Returns the same list while no verdict changes. */
-export function judgePage({ lab, run, frame, operations, violations, stories }: PageState): readonly JudgedAnswer[] {
+export function judgePage({ lab, run, frame, operations }: PageState): readonly JudgedAnswer[] {
   if (frame === last.frame && operations === last.operations) return last.answers
   if (lab === null || frame === null || run?.lab !== lab.engine.id) return last.answers
-  const wrongAnswers = frame.watched.flatMap((watched) => watched.wrongAnswers ?? [])
-  const evidence = { seq: frame.seq, operations, violations, stories, wrongAnswers }
-  last = { frame, operations, answers: reuseUnchanged(last.answers, judgeAnswers(lab.engine, evidence, LATEST)) }
+  last = { frame, operations, answers: reuseUnchanged(last.answers, latestAnswers(lab.engine, operations, frame.seq)) }
   return last.answers
 }
 

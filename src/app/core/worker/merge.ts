@@ -1,5 +1,5 @@
 import { withPageText } from '../names.ts'
-import type { OperationRecord } from '../../../check/history.ts'
+import { lastChangeOf, type OperationRecord, recordAt } from '../../../check/history.ts'
 import { trimOperations, trimStories } from '../../../contract/run/kept.ts'
 import type { Chronicle } from '../../../engine/messages.ts'
 import { reuseUnchanged } from './reuse-unchanged.ts'
@@ -23,7 +23,7 @@ function mergeList<T extends { seq: number }>(known: readonly T[], news: readonl
   return news.length === 0 ? kept : [...kept, ...news]
 }
 
-/** An operation that began before `after` and ended later is sent again and replaces its old record. */
+/** An operation that began before `after` and changed later is sent again and replaces its old record. */
 function mergeOperations(
   known: readonly OperationRecord[],
   news: readonly OperationRecord[],
@@ -44,17 +44,8 @@ function mergeOperations(
 
 /** Rewinds the operations to their state at event `after`. */
 function wound(known: readonly OperationRecord[], after: number): OperationRecord[] {
-  return known
-    .filter((record) => record.callSeq <= after)
-    .map((record) => (record.returnSeq !== null && record.returnSeq > after ? reopened(record) : record))
+  return known.filter((record) => record.callSeq <= after).map((record) => recordAt(record, after))
 }
-
-const reopened = (record: OperationRecord): OperationRecord => ({
-  ...record,
-  return: null,
-  returnSeq: null,
-  outcome: null,
-})
 
 const lastEvents = new WeakMap<readonly OperationRecord[], number>()
 
@@ -62,7 +53,7 @@ const lastEvents = new WeakMap<readonly OperationRecord[], number>()
 function lastEvent(operations: readonly OperationRecord[]): number {
   let last = lastEvents.get(operations)
   if (last === undefined) {
-    last = operations.reduce((most, { callSeq, returnSeq }) => Math.max(most, callSeq, returnSeq ?? 0), 0)
+    last = operations.reduce((most, record) => Math.max(most, lastChangeOf(record)), 0)
     lastEvents.set(operations, last)
   }
   return last

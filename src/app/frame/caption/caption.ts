@@ -182,12 +182,12 @@ function requestOf(
   const seq = asked.returnSeq
   if (seq === null || seq > frame.seq) return { waiting: { text: `${what}. No answer yet`, tone: 'plain', seq: null } }
   if (isRead(known, asked.return ?? Infinity)) return null
-  const { text, verdict, write } = engine.outcomeText(asked.outcome)
+  const { text, verdict, isDone } = engine.outcomeText(asked.outcome)
   // A refusal breaks no promise.
   const tone = verdict === 'ok' ? 'good' : 'allowed'
   if (important !== undefined && (important.seq > seq || tone === 'good')) return null
   // The answer to an accepted write would only repeat the request.
-  const answer = write === undefined ? `${what}. Answer: ${text}` : `Done: ${request}`
+  const answer = isDone ? `Done: ${request}` : `${what}. Answer: ${text}`
   return {
     held: { text: since.find((story) => story.seq === seq)?.text ?? answer, tone, seq, at: asked.return ?? undefined },
   }

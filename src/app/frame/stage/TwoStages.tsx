@@ -1,6 +1,6 @@
 import { memo, type ReactNode, useMemo, useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
-import { judgeAnswers } from '../../../check/answers/judge-answers.ts'
+import { latestAnswers } from '../../../check/answers/answers.ts'
 import type { StageChoice } from '../../../contract/definition/pictures.ts'
 import { markedFaults } from '../../../contract/situation/marked-faults.ts'
 import type { AnyRun, Frame } from '../../../engine/messages.ts'
@@ -81,7 +81,6 @@ const IDLE = {
   study: () => nothing,
 }
 const NO_VERBS = { crash: false, cut: false, hasMenus: false }
-const LATEST_ANSWERS = 24
 const MOST_DESCRIBED = 12
 
 const Stage = memo(function Stage({ lab, run, frame, ...props }: Shared & { run: StagedRun; frame: Frame }) {
@@ -90,10 +89,7 @@ const Stage = memo(function Stage({ lab, run, frame, ...props }: Shared & { run:
     world,
     moment: { at },
   } = frame
-  const answers = useMemo(() => {
-    const wrongAnswers = frame.watched.flatMap((watched) => watched.wrongAnswers ?? [])
-    return judgeAnswers(lab.engine, { ...run, seq: frame.seq, wrongAnswers }, LATEST_ANSWERS)
-  }, [lab, run, frame])
+  const answers = useMemo(() => latestAnswers(lab.engine, run.operations, frame.seq), [lab, run, frame])
   const servers = props.playing ? [] : world.processes.filter(({ beside }) => beside === null).slice(0, MOST_DESCRIBED)
   return (
     <>

@@ -2,7 +2,7 @@ import { who } from '../../../base/names.ts'
 import { type CSSProperties, memo, useMemo } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Micros } from '../../../base/units.ts'
-import { judgeAnswers } from '../../../check/answers/judge-answers.ts'
+import { answersIn } from '../../../check/answers/answers.ts'
 import { isWrong, type JudgedAnswer } from '../../../check/answers/judged-answer.ts'
 import { isWhole } from '../../../check/history.ts'
 import { onDemand } from '../../../ui/later.ts'
@@ -35,17 +35,17 @@ function ThrottledHistory() {
   return <RunHistory {...useSlowRun()} />
 }
 
-const RunHistory = memo(function RunHistory({ records, at, stories, acted }: ReturnType<typeof useSlowRun>) {
+const RunHistory = memo(function RunHistory({ records, at, acted }: ReturnType<typeof useSlowRun>) {
   const lab = useStore((s) => s.lab?.engine ?? null)
   const run = useStore((s) => s.run)
   const conflict = useStore(useShallow(conflictOf))
-  const hasLoss = useStore((s) => answersOf(s).some(({ verdict }) => verdict === 'lost'))
+  const hasLoss = useStore((s) => (s.frame?.lostWrites ?? 0) > 0)
   const whole = useMemo(() => isWhole(records), [records])
   const view = useStore((s) => s.lab?.view)
   const { told, later } = useMemo(() => {
     if (lab === null) return { told: null, later: [] }
     const isLater = ({ call }: { call: Micros }) => call > at
-    const all = toldByRun(lab, records, at, stories)
+    const all = toldByRun(lab, records, at)
     const bars = inOrder(
       all.bars,
       acted.filter((bar) => !isLater(bar)),
@@ -54,7 +54,7 @@ const RunHistory = memo(function RunHistory({ records, at, stories, acted }: Ret
       told: { ...all, bars, ...(!whole && { operations: [], model: null }) },
       later: inOrder(toldByRun(lab, records.filter(isLater), Infinity).bars, acted.filter(isLater)),
     }
-  }, [lab, records, at, stories, whole, acted])
+  }, [lab, records, at, whole, acted])
   const faults = useMemo(() => (run === null ? [] : faultSpans(run, at)), [run, at])
   const clients = useMemo(
     () => run?.setup.processes.flatMap(({ id, role }) => (role === 'client' ? [who(id)] : [])) ?? NO_CLIENTS,
@@ -105,20 +105,14 @@ function useSlowRun() {
     () => (lab?.view.requestIn === undefined || frame === null ? NO_BARS : actionBars(lab.view, frame.view, stories)),
     [lab, frame, stories],
   )
-  return { records, at: frame?.moment.at ?? 0, stories, acted }
+  return { records, at: frame?.moment.at ?? 0, acted }
 }
 
-/** The page judges only the latest answers. An older one is judged when it is listed, by putting it last. */
+/** The ledger's verdicts on these requests. */
 function judge(ids: readonly string[]): JudgedAnswer[] {
-  const state = useStore.getState()
-  const { lab, frame, operations, violations } = state
-  if (lab === null || frame === null) return []
-  const latest = answersOf(state)
-  const older = new Set(ids.filter((id) => !latest.some(({ operation }) => operation === id)))
-  const ordered = operations.filter(({ id }) => !older.has(id)).concat(operations.filter(({ id }) => older.has(id)))
-  const evidence = { seq: frame.seq, operations: ordered, violations, stories: [], wrongAnswers: [] }
-  const more = older.size === 0 ? [] : judgeAnswers(lab.engine, evidence, older.size)
-  return [...more.filter(({ operation }) => older.has(operation)), ...latest]
+  const { lab, frame, operations } = useStore.getState()
+  const listed = operations.filter(({ id }) => ids.includes(id))
+  return lab === null || frame === null ? [] : answersIn(lab.engine, listed, frame.seq)
 }
 
 /** Stops at a request's answer, or at its start if it has none. */

@@ -9,7 +9,7 @@ const MOST_SHOWN = 6
 export function OutcomeSection() {
   const outcome = useOutcome(true)
   const news = badNews(outcome)
-  const leftOut = outcome.find(({ id }) => id === 'left out')
+  const unchecked = outcome.filter(({ grade }) => grade === 'not checked')
   return (
     <section className="checks" aria-labelledby="outcome-title">
       <h3 id="outcome-title">So far</h3>
@@ -20,7 +20,11 @@ export function OutcomeSection() {
         ))}
       </ul>
       {news.length > MOST_SHOWN && <p className="check-source">And {news.length - MOST_SHOWN} more.</p>}
-      {leftOut && <p className="check-source">{resultText(leftOut)}</p>}
+      {unchecked.map((result) => (
+        <p key={result.id} className="check-source">
+          {resultText(result)}
+        </p>
+      ))}
     </section>
   )
 }

@@ -1,5 +1,6 @@
 import type { Micros } from '../../../base/units.ts'
 import type { OperationRecord } from '../../../check/history.ts'
+import type { Ledger } from '../../../check/ledger/ledger.ts'
 import type { LabTypes, World } from '../../../kernel/types.ts'
 
 /**
@@ -37,8 +38,8 @@ export interface Seen {
   /** What the monitor of this name `shows`. Read it with `shownBy`, which knows its type. */
   shown?(monitor: string): unknown
   outcome(operation: string): { done: boolean; outcome: unknown; what?: unknown }
-  /** How many acknowledged writes are lost. Absent where that is unknown, as in a search. */
-  lostWrites?(): number
+  /** What clients were told, and which writes are lost. A search keeps no ledger. */
+  ledger?(): Ledger
   /** The client history. Long runs keep only the latest part. */
   readonly history?: { readonly records: readonly OperationRecord[] }
 }

@@ -1,6 +1,5 @@
 import { must } from '../../../base/assert.ts'
 import type { Micros } from '../../../base/units.ts'
-import { isWrong } from '../../../check/answers/judged-answer.ts'
 import type { Instant } from '../../../contract/cause/diagram.ts'
 import type { Noted, Requested, Trace, Trip } from '../../../contract/cause/sketch.ts'
 import type { Sentence } from '../../../contract/narration/sentence.ts'
@@ -8,7 +7,7 @@ import type { Event, EventType } from '../../../kernel/event.ts'
 import type { Simulation } from '../../../kernel/simulation.ts'
 import type { LabTypes, MessageId, ProcessId, World } from '../../../kernel/types.ts'
 import type { AnyEvent } from '../../messages.ts'
-import { judgeTimeline } from '../../timeline/judge-timeline.ts'
+import { wrongAnswersOf } from '../../timeline/answers-of.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
 
 /** The steps that are searched before the subject, and after it if it lies further back than that. */
@@ -108,7 +107,7 @@ export class Recording implements Trace<LabTypes> {
 
   requests(): readonly Requested<LabTypes>[] {
     return this.#list('requests', () => {
-      const wrongs = judgeTimeline(this.#timeline).filter((answer) => isWrong(answer) && answer.seq <= this.end.seq)
+      const wrongs = wrongAnswersOf(this.#timeline).filter((answer) => answer.seq <= this.end.seq)
       const answers = new Map(this.events('completed').map((event) => [event.operation, event]))
       return this.events('invoked').map((invoked): Requested<LabTypes> => {
         const { operation: id, process: client, what } = invoked

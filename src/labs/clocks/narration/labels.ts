@@ -1,6 +1,6 @@
 import { capitalize, formatDuration, onPage, type Micros, MS } from '../../../kit/index.ts'
 import type { ClocksConfig } from '../protocol/config.ts'
-import { type Stamps, type Version, versionId } from '../protocol/conflicts.ts'
+import { type Stamps, type Version } from '../protocol/conflicts.ts'
 import { DINNER } from '../protocol/dinner.ts'
 import { compareVectors, type VectorClock } from '../protocol/logical-clocks.ts'
 import type { Message } from '../protocol/messages.ts'
@@ -23,10 +23,10 @@ export function operationText(what: Operation): string {
 }
 
 /** An outcome in a word or two. */
-export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open'; write?: string } {
+export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open'; isDone?: true } {
   switch (outcome.type) {
     case 'decided':
-      return { text: `decided ${outcome.version.value}`, verdict: 'ok', write: versionId(outcome.version) }
+      return { text: `decided ${outcome.version.value}`, verdict: 'ok', isDone: true }
     case 'heard':
       return { text: `heard by ${capitalize(outcome.by)}`, verdict: 'ok' }
     case 'refused':

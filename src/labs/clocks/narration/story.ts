@@ -9,7 +9,7 @@ import {
   who,
   type World,
 } from '../../../kit/index.ts'
-import { type Decision, versionId } from '../protocol/conflicts.ts'
+import type { Decision } from '../protocol/conflicts.ts'
 import { DINNER } from '../protocol/dinner.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -78,7 +78,7 @@ function tellNote(id: string, note: Note, world: World<Clocks>): Sentence | null
       if (world.config.commitWait && writtenAt(note.lost, world) < writtenAt(note.by, world))
         return say(`${who(id)} keeps ${note.by.value}, which was written after ${note.lost.value}`, [id])
       const loss = say(lossText(note.lost, note.by, world.config.stamp), [id, note.lost.writer], 'bad')
-      return { ...loss, loses: versionId(note.lost), brief: `${who(id)} dropped ${note.lost.value}`, isTurn: true }
+      return { ...loss, brief: `${who(id)} dropped ${note.lost.value}`, isTurn: true }
     }
     case 'refused': {
       const ahead = formatDuration(roughly(note.ahead))

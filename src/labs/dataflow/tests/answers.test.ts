@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest'
+import { wrongAnswersOf } from '../../../engine/timeline/answers-of.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { readScenarioOf } from '../../../files/scenario/scenario.ts'
 import { lab } from '../lab.ts'
@@ -29,12 +30,8 @@ it.each([
   ['raven', 'plain', []],
   ['sat', 'txid', []],
 ])('judges the answer for “%s” with the state %s', (word, state, expected) => {
-  const wrong = afterAsking(word, state)
-    .witness.watched()
-    .flatMap(({ wrongAnswers = [] }) => wrongAnswers)
-  expect(wrong.map(({ promised, title, note }) => `${promised ? 'broken' : 'allowed'}: ${title}, ${note}`)).toEqual(
-    expected,
-  )
+  const wrong = wrongAnswersOf(afterAsking(word, state))
+  expect(wrong.map(({ promise, title, note }) => `${promise}: ${title}, ${note}`)).toEqual(expected)
 })
 
 it('puts the whole result into a frame only on request', () => {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { seconds } from '../../../base/units.ts'
 import { isWrong } from '../../../check/answers/judged-answer.ts'
 import { beginWhatIf } from '../../../engine/what-if/what-if.ts'
-import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
+import { answersIn } from '../../../check/answers/answers.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { readScenarioOf } from '../../../files/scenario/scenario.ts'
@@ -22,7 +22,8 @@ async function callAfter(lookup: string, victim: string, wait: number) {
   line.seek(seconds(2 + wait))
   line.act({ type: 'invoke', client: 'c1', operation: { type: 'ask', each: true } })
   line.seek(seconds(5 + wait))
-  const answer = judgeTimeline(line)[0] ?? expect.fail('the call is not answered')
+  const answer =
+    answersIn(line.lab, line.chronicle.history.records, line.seq)[0] ?? expect.fail('the call is not answered')
   if (!isWrong(answer)) return answer.title
   for (const news of await beginWhatIf(line.lab, { run: line.run(), at: line.moment.at })) {
     if (typeof news === 'number') continue

@@ -1,13 +1,10 @@
-import { castName, type LostWrite, type Micros, type Sentence } from '../../../kit/index.ts'
+import { castName, type Micros, type Sentence } from '../../../kit/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import type { Gossip } from '../types.ts'
 import type { AnswerView, GossipView } from '../view-model/view-types.ts'
 
 export const readIn = ({ details }: Sentence) =>
   details?.type === 'read' ? (details as { type: 'read' } & Omit<AnswerView, 'at' | 'isWrite'>) : null
-
-export const lostActions = ({ lostWrites }: GossipView): LostWrite[] =>
-  lostWrites.map(({ name, lostAt }) => ({ name: `“${name}”`, at: lostAt, promised: false }))
 
 /** The write or read of Ada or Ben that an event line tells. */
 export function requestIn(line: Sentence & { at: Micros }, { lostWrites }: GossipView) {

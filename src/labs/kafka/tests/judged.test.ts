@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, it } from 'vitest'
+import { wrongAnswersOf } from '../../../engine/timeline/answers-of.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { readScenarioFile } from '../../../files/scenario/scenario-file.ts'
 import { lab } from '../lab.ts'
@@ -13,10 +14,7 @@ async function wrongIn(name: string, edit = (text: string) => text): Promise<str
   const { run, script, until } = read.value.scenario
   const timeline = new Timeline(read.value.lab, run, { script })
   timeline.seek(until)
-  return timeline.witness
-    .watched()
-    .flatMap(({ wrongAnswers = [] }) => wrongAnswers)
-    .map(({ promised, title, note }) => `${promised ? 'broken' : 'allowed'}: ${title}, ${note}`)
+  return wrongAnswersOf(timeline).map(({ promise, title, note }) => `${promise}: ${title}, ${note}`)
 }
 
 it('a record that acks=1 loses is allowed, and one that a bug loses with acks=all breaks a promise', async () => {

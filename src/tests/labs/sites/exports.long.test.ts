@@ -33,7 +33,7 @@ async function open() {
         commands: timeline.run().commands,
         stories: timeline.chronicle.stories,
         violations: timeline.chronicle.violations,
-        lost: [],
+        lost: 0,
       },
       timeline.seq,
       timeline.moment.at,

@@ -21,7 +21,7 @@ it('a forced recovery is judged as allowed, marked as damage, and exported as a 
   }
   const { answers, events: stories, violations, at } = look().context
   expect(answers.map(({ verdict, promise }) => `${verdict}, ${promise}`)).toEqual(['lost, allowed', 'stale, allowed'])
-  expect(damageText(damageOf({ commands: [], stories, violations, lost: [] }, Infinity, at))).toBe('New cluster forced')
+  expect(damageText(damageOf({ commands: [], stories, violations, lost: 0 }, Infinity, at))).toBe('New cluster forced')
   const source = await exportedTest(player, 'Recovery')
   expect(source).toContain("forceNewCluster: 'n5'")
   expect(await failingStep(lab, source), source).toBeNull()

@@ -6,8 +6,7 @@ import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { badNews, isBad, type RunOutcome } from '../../../contract/outcome/result.ts'
 import { toneOf } from '../../../contract/situation/situation.ts'
 import { contrastsOf } from '../../../contract/what-if/verdict.ts'
-import { loadOutcomeParts, outcomeOf, ownRequests } from '../../../engine/outcome/outcome.ts'
-import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
+import { loadOutcomeParts, outcomeOf } from '../../../engine/outcome/outcome.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
 import { paired } from '../../../engine/what-if/paired.ts'
 import { labs } from '../../../index.ts'
@@ -35,8 +34,8 @@ function expectAllWarnings(player: Player, outcome: RunOutcome): void {
   const bad = outcome.filter(isBad)
   const { situation } = player.look()
   if (['bad', 'allowed'].includes(toneOf(situation))) expect(bad, `the headline “${situation.text}”`).not.toEqual([])
-  const own = new Set(ownRequests(timeline).map(({ id }) => id))
-  for (const { operation, verdict, promise, text } of judgeTimeline(timeline, 24)) {
+  const own = new Set(timeline.ledger.ownRequests().map(({ id }) => id))
+  for (const { operation, verdict, promise, text } of player.look().context.answers) {
     if (verdict === 'right') continue
     const isIt = own.has(operation)
       ? ({ subject }: RunOutcome[number]) => same(subject, { type: 'operation', id: operation })
@@ -52,10 +51,11 @@ function expectAllWarnings(player: Player, outcome: RunOutcome): void {
 
 /** Law 3. */
 function expectNothingForgotten(before: RunOutcome, after: RunOutcome): void {
-  const lasting = before.filter((one) => isBad(one) && ['rules', 'lost writes'].includes(one.id))
+  const lasting = before.filter(
+    (one) => isBad(one) && ['rules', 'lost writes', 'other answers', 'other failures'].includes(one.id),
+  )
   const answers = before.filter((one) => one.request !== undefined && isBad(one) && one.at !== undefined)
-  const saysSo = after.some(({ id }) => id === 'left out')
-  for (const { id, says } of [...lasting, ...(saysSo ? [] : answers)])
+  for (const { id, says } of [...lasting, ...answers])
     expect(after.find((one) => one.id === id)?.grade, says).toMatch(/allowed|broken/)
 }
 

@@ -9,7 +9,7 @@ import { reportOf } from '../../../contract/what-if/report.ts'
 import { clauseOf, sentenceOf } from '../../../contract/what-if/sentences.ts'
 import { sortTrials, type Trial } from '../../../contract/what-if/trials.ts'
 import { stageInstant } from '../../../contract/what-if/verdict.ts'
-import { judgeTimeline } from '../../../engine/timeline/judge-timeline.ts'
+import { answersIn } from '../../../check/answers/answers.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import { unscripted } from '../../../engine/what-if/what-if.ts'
 import { labs, Simulation } from '../../../index.ts'
@@ -200,7 +200,9 @@ it.each(topics)(
         stage.seek(verdict.at)
         const { subject, state, id: result } = must(verdict.told[0], 'a difference').sides[1]
         if (subject?.type !== 'operation' || !result.startsWith('answer')) continue
-        const shown = judgeTimeline(stage).find(({ operation }) => operation === subject.id)
+        const shown = answersIn(stage.lab, stage.chronicle.history.records, stage.seq).find(
+          ({ operation }) => operation === subject.id,
+        )
         expect(shown?.verdict ?? 'unknown').toBe(state?.startsWith('read') ? 'right' : state)
       }
     }

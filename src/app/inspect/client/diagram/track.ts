@@ -46,14 +46,8 @@ export interface DrawnHistory {
 
 const read = new WeakMap<OperationRecord, Operation | null>()
 
-/** A run's history up to an instant. Operations that return later are pending. `stories` report lost writes. */
-export function toldByRun(
-  lab: AnyLab,
-  records: readonly OperationRecord[],
-  at: Micros,
-  stories: readonly EventLine[] = [],
-): DrawnHistory {
-  const lost = new Set(stories.flatMap((story) => (story.at <= at ? (story.loses ?? []) : [])))
+/** A run's history up to an instant. Operations that return later are pending. */
+export function toldByRun(lab: AnyLab, records: readonly OperationRecord[], at: Micros): DrawnHistory {
   const bars: Bar[] = []
   const operations: Operation[] = []
   for (const record of records) {
@@ -67,7 +61,7 @@ export function toldByRun(
       call: record.call,
       end: waits ? null : record.return,
       text: lab.operationText(record.what),
-      ...(waits ? WAITING : toldBy(lab.outcomeText(record.outcome), lost)),
+      ...(waits ? WAITING : toldBy(lab, record, at)),
       place: operation === null ? null : operations.length - 1,
       key: (operation?.input as { key?: unknown } | undefined)?.key ?? null,
     })
@@ -92,9 +86,14 @@ export function actionBars(
 }
 
 const WAITING = { told: 'waiting …', verdict: 'waiting' } as const
-const LOST = { told: 'accepted, then lost', verdict: 'failed' } as const
-const toldBy = ({ text, verdict, write }: ReturnType<AnyLab['outcomeText']>, lost: ReadonlySet<string>) =>
-  write !== undefined && lost.has(write) ? LOST : { told: text, verdict }
+
+/** An answer that the ledger has found wrong does not look like a success. */
+function toldBy(lab: AnyLab, { outcome, findings }: OperationRecord, at: Micros): Pick<Bar, 'told' | 'verdict'> {
+  const { text, verdict } = lab.outcomeText(outcome)
+  const found = findings?.findLast((finding) => finding.at <= at)?.verdict ?? 'right'
+  if (found === 'right') return { told: text, verdict }
+  return { told: found === 'lost' ? 'accepted, then lost' : `${text} (${found})`, verdict: 'failed' }
+}
 
 /** The same object for the same record, so that what has not changed is not sent again. */
 function operationOf(lab: AnyLab, record: OperationRecord, waits: boolean): Operation | null {

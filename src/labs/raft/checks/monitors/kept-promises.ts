@@ -1,5 +1,4 @@
 import {
-  type Event,
   type EventOf,
   type Finding,
   HANDLED,
@@ -10,7 +9,6 @@ import {
   serialOf,
   who,
   type World,
-  type WrongAnswer,
 } from '../../../../kit/index.ts'
 import { entryAt } from '../../protocol/log/entry.ts'
 import { clusterIdOf, type ForcedCluster, inherits } from '../../protocol/recovery/cluster.ts'
@@ -36,8 +34,6 @@ export interface Promised {
 interface Memory {
   promised: Log<Promised>
   leaders: Map<ProcessId, number>
-  /** The latest lost writes. The list is replaced. */
-  lost: readonly WrongAnswer[]
   /** The newest forced cluster. Only its leaders are checked. */
   cluster: ForcedCluster | null
   /** Acknowledged writes that the newest cluster lacks. */
@@ -57,7 +53,6 @@ export const keptPromises = monitor<Raft, Memory, Pick<Memory, 'promised' | 'giv
   begin: () => ({
     promised: new Log(),
     leaders: new Map(),
-    lost: [],
     cluster: null,
     givenUp: [],
     doomed: [],
@@ -68,25 +63,27 @@ export const keptPromises = monitor<Raft, Memory, Pick<Memory, 'promised' | 'giv
   upshot: ({ givenUp: { length } }) =>
     length === 0 ? null : { held: false, text: `The new cluster lacks ${plural(length, 'acknowledged write')}` },
   unpromised: ({ givenUp }) => (givenUp[0] ? 'Forcing it gave them up. All other writes are still checked.' : null),
-  wrongAnswers: ({ lost }) => lost,
   watch(memory, event, world) {
     if (event.type === 'completed') return remember(memory, event, world)
-    if (memory.doomed.length > 0) giveUpDoomed(memory, event, world)
+    if (memory.doomed.length > 0) giveUpDoomed(memory, world)
     const at = actor(event, world)
     if (at === null || isBetweenClusters(at, world) || clusterIdOf(at.state) < clusterIdOf(memory)) return null
     if (clusterIdOf(at.state) > clusterIdOf(memory)) {
-      Object.assign(memory, { cluster: at.state.cluster, leaders: new Map(), givenUp: [], doomed: [] })
-      giveUp(memory, writesLacking(memory.cluster, memory.promised), event)
+      const { cluster } = at.state
+      Object.assign(memory, {
+        cluster,
+        leaders: new Map(),
+        givenUp: writesLacking(cluster, memory.promised),
+        doomed: [],
+      })
     }
     if (at.state.role !== 'leader' || memory.leaders.get(at.id) === at.state.currentTerm) return null
     memory.leaders.set(at.id, at.state.currentTerm)
-    let first: Finding | null = null
     for (const promise of memory.promised) {
       const broken = brokenBy(at.id, at.state, promise)
-      if (broken !== null) lose(memory, promise, event)
-      first ??= broken
+      if (broken !== null) return broken
     }
-    return first
+    return null
   },
 })
 
@@ -109,15 +106,13 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
     const lacking = writesLacking(memory.cluster, [promise])
     memory.doomed = [...memory.doomed, ...lacking]
     memory.lateWrites += lacking.length
-    giveUpDoomed(memory, event, world)
+    giveUpDoomed(memory, world)
   }
   for (const id of memory.leaders.keys()) {
     const state = world.state(id)
     if (state?.kind !== 'server' || state.role !== 'leader') continue
     const broken = brokenBy(id, state, promise)
-    if (broken === null) continue
-    lose(memory, promise, event)
-    return broken
+    if (broken !== null) return broken
   }
   return null
 }
@@ -125,27 +120,12 @@ function remember(memory: Memory, event: EventOf<Raft, 'completed'>, world: Worl
 export const writesLacking = (cluster: ForcedCluster | null, promised: Iterable<Promised>): Promised[] =>
   [...promised].filter((one) => one.write && !inherits(cluster, one.cluster, one.index))
 
-function giveUpDoomed(memory: Memory, event: Event<Raft>, world: World<Raft>): void {
+function giveUpDoomed(memory: Memory, world: World<Raft>): void {
   const running = world.ids('server').flatMap((id) => (world.status(id) === 'down' ? [] : clusterAt(world, id)))
   const ended = memory.doomed.filter(({ cluster }) => !running.includes(cluster))
   if (ended.length === 0) return
   memory.doomed = memory.doomed.filter(({ cluster }) => running.includes(cluster))
-  giveUp(memory, ended, event)
-}
-
-function giveUp(memory: Memory, writes: readonly Promised[], event: Event<Raft>): void {
-  memory.givenUp = [...memory.givenUp, ...writes]
-  for (const write of writes.slice(-MOST_GIVEN_UP)) lose(memory, write, event, false)
-}
-
-const MOST_LOST = 8
-const MOST_GIVEN_UP = 100
-
-function lose(memory: Memory, { client, serial, write }: Promised, { seq, at }: Event<Raft>, promised = true): void {
-  const operation = `${client}#${serial}`
-  if (!write || memory.lost.some((lost) => lost.operation === operation)) return
-  const oldest = memory.lost.filter((one) => one.promised === promised).at(promised ? -MOST_LOST : -MOST_GIVEN_UP)
-  memory.lost = [...memory.lost.filter((one) => one !== oldest), { operation, verdict: 'lost', promised, seq, at }]
+  memory.givenUp = [...memory.givenUp, ...ended]
 }
 
 function brokenBy(id: ProcessId, { currentTerm: term, log, cluster }: ServerState, promise: Promised): Finding | null {

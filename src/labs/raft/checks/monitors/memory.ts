@@ -38,7 +38,8 @@ export function isQuorum({ config }: Pick<ServerState, 'config'>, has: (id: Proc
   return outgoing.length === 0 || isMajority(outgoing.filter(has).length, outgoing.length)
 }
 
-function keptBy(world: World<Raft>, id: ProcessId) {
+/** A server's memory, or its disk while it is down. */
+export function keptBy(world: World<Raft>, id: ProcessId) {
   const state = world.state(id)
   return state?.kind === 'server' ? state : world.durable(id)
 }

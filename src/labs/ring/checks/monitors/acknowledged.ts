@@ -7,7 +7,6 @@ import { covers, dotText, isLater, sameDot, type Version } from '../../protocol/
 import type { Ring } from '../../types.ts'
 import { commonView } from '../../view-model/cluster.ts'
 import { durableCopies, durableShelves, durableVersions, replacedKeys, type Shelves } from './copies.ts'
-import { confirm, copyLostWrites, findLosses, type LostWrites, noLostWrites } from './lost-writes.ts'
 import { completedKey, type OpenKeys } from './open-keys.ts'
 import { copyWrites, follows, learn, type Writes } from './writes.ts'
 import { isBySite, levelOf, quotasOf, unmet } from '../../protocol/levels.ts'
@@ -133,11 +132,10 @@ interface SurvivalMemory extends Promises {
   shelves: Shelves
   due: Set<string>
   lie: string | null
-  losses: LostWrites
 }
 
 /** An acknowledged write survives unless another supersedes it. */
-export const survives = monitor<Ring, SurvivalMemory>({
+export const survives = monitor<Ring, SurvivalMemory, Writes>({
   name: 'Acknowledged writes survive',
   says: 'With fewer than W disks lost or removed since its write began, an acknowledged version is on some member’s disk, or one whose writer had seen it. Where the last write wins, one with a later stamp will do.',
   source: 'DeCandia et al. 2007 §4.4; Preguiça et al. 2012',
@@ -149,7 +147,6 @@ export const survives = monitor<Ring, SurvivalMemory>({
     shelves: new Map(),
     due: new Set(),
     lie: null,
-    losses: noLostWrites(),
   }),
   copy: (memory) => ({
     ...copyPromises(memory),
@@ -158,12 +155,11 @@ export const survives = monitor<Ring, SurvivalMemory>({
     shelves: memory.shelves,
     due: new Set(memory.due),
     lie: memory.lie,
-    losses: copyLostWrites(memory.losses),
   }),
   unpromised: ({ lie }) => lie,
-  wrongAnswers: ({ losses }) => losses.lost.map(({ answer }) => answer),
+  shows: ({ writes }) => writes,
   watch(memory, event, world) {
-    learn(memory.writes, event)
+    learn(memory.writes, event, world)
     const request = track(memory, event, world)
     if (request !== null && event.type === 'completed' && event.outcome.type === 'written') {
       const { key, ...terms } = request
@@ -175,7 +171,6 @@ export const survives = monitor<Ring, SurvivalMemory>({
           { ...terms, version: known.version, removedAcks },
         ])
         memory.due.add(key)
-        confirm(memory.losses, event, key, known)
       }
     }
     if (event.type === 'changed') lowerPromises(memory, needed(world))
@@ -184,9 +179,7 @@ export const survives = monitor<Ring, SurvivalMemory>({
     if (event.type === 'invoked' || event.type === 'changed') return null
     memory.lie ??= brokenByLie(event, world)
     // A deletion that keeps no tombstone leaves nothing to find.
-    const finding = memory.lie !== null || world.config.mistakes.noTombstones ? null : lost(memory, world)
-    findLosses(memory.losses, event, world, finding !== null, request?.key)
-    return finding
+    return memory.lie !== null || world.config.mistakes.noTombstones ? null : lost(memory, world)
   },
 })
 

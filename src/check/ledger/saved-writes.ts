@@ -1,0 +1,123 @@
+import { Log } from '../../base/log.ts'
+import type { Micros } from '../../base/units.ts'
+import type { LabTypes, OperationId } from '../../kernel/types.ts'
+import { type AnswerFinding, UNACKNOWLEDGED } from '../answers/judged-answer.ts'
+import { type Chain, chainOf, itemsOf } from './chain.ts'
+import type { Fate, Instant, SavedWrite, Store, Write } from './store.ts'
+
+/** A write that was confirmed to its client, and that the system will not return again. */
+export interface LostWrite {
+  /** Null if it was no request. */
+  readonly operation: OperationId | null
+  /** Absent if a monitor has reported the loss. */
+  readonly write?: SavedWrite
+  /** Whether these settings promise that it cannot happen. */
+  readonly promised: boolean
+  readonly seq: number
+  readonly at: Micros
+}
+
+type Now = Instant<LabTypes>
+
+/** Tells the ledger that a request's write is lost, or is back. */
+type Report = (operation: OperationId, finding: AnswerFinding) => void
+
+/** The confirmed writes that nothing has replaced, and all that were lost. */
+export class SavedWrites {
+  readonly #store: Store<LabTypes> | undefined
+  #saved = new Map<string, Chain<SavedWrite>>()
+  #lost = new Log<LostWrite>()
+  /** The keys of the writes whose fate is `unsure`. */
+  #unsure = new Set<string>()
+  /** Until an event has endangered some key, a write cannot be gone by the time it is confirmed. */
+  #isAtRisk = false
+
+  constructor(store: Store<LabTypes> | undefined) {
+    this.#store = store
+  }
+
+  /** Oldest first. */
+  get lost(): Log<LostWrite> {
+    return this.#lost
+  }
+
+  /** Whether it is known of every saved write that it is lost, or that it is not. */
+  get isChecked(): boolean {
+    return this.#store !== undefined && this.#unsure.size === 0
+  }
+
+  /** Whether any write was confirmed, or was there from the start. */
+  get hasAny(): boolean {
+    return this.#saved.size > 0
+  }
+
+  copy(): SavedWrites {
+    const twin = new SavedWrites(this.#store)
+    twin.#saved = new Map(this.#saved)
+    twin.#lost = this.#lost.copy()
+    twin.#unsure = new Set(this.#unsure)
+    twin.#isAtRisk = this.#isAtRisk
+    return twin
+  }
+
+  addInitial(write: Write<unknown>): void {
+    this.#saved.set(write.key, { item: savedWrite(write, null, 0, 0), rest: this.#saved.get(write.key) ?? null })
+  }
+
+  /** Enters a confirmed write. It may have been lost while its confirmation was on the way. */
+  confirm(write: Write<unknown>, operation: OperationId | null, begun: number, now: Now, report: Report): void {
+    const store = this.#store as Store<LabTypes>
+    const fresh = savedWrite(write, operation, begun, now.event.seq)
+    const earlier = this.#saved.get(write.key) ?? null
+    const stays = (old: SavedWrite) => !(store.replaces?.(fresh, old, now) ?? old.confirmed < begun)
+    const rest = write.isAdded ? earlier : chainOf(itemsOf(earlier).filter(stays))
+    const item = this.#isAtRisk ? this.#settle(fresh, store.inspect(now)(fresh), now, report) : fresh
+    this.#saved.set(write.key, item === null ? rest : { item, rest })
+  }
+
+  /** Looks for the writes that this event may have lost or brought back. A violation may have lost any. */
+  examine(now: Now, report: Report): void {
+    const store = this.#store
+    if (store === undefined) return
+    const endangered = now.isViolation ? 'all' : store.endangers(now)
+    if (endangered === null && this.#unsure.size === 0) return
+    this.#isAtRisk = true
+    if (this.#saved.size === 0) return
+    const keys = endangered === 'all' ? [...this.#saved.keys()] : new Set([...this.#unsure, ...(endangered ?? [])])
+    const fateOf = store.inspect(now)
+    this.#unsure.clear()
+    for (const key of keys) {
+      const before = itemsOf(this.#saved.get(key) ?? null)
+      const after = before.map((write) => this.#settle(write, fateOf(write), now, report))
+      if (after.some((write, i) => write !== before[i]))
+        this.#saved.set(key, chainOf(after.filter((write) => write !== null)))
+    }
+  }
+
+  /** Enters a loss that a monitor has found. */
+  addLoss(loss: LostWrite): void {
+    this.#lost.append(loss)
+  }
+
+  /** Acts on a write's fate. Returns what is kept of the write. */
+  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite | null {
+    const { operation, isLost } = write
+    if (fate === 'replaced') return null
+    if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
+    if (fate === 'held' && isLost) {
+      this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))
+      if (operation !== null) report(operation, { verdict: 'right', promised: false, seq, at })
+      return { ...write, isLost: false }
+    }
+    if (typeof fate === 'string' || isLost) return write
+    const lost = { ...write, isLost: true }
+    if (fate.code !== UNACKNOWLEDGED) this.#lost.append({ operation, write: lost, promised: fate.promised, seq, at })
+    if (operation !== null) report(operation, { ...fate, verdict: 'lost', seq, at })
+    return lost
+  }
+}
+
+function savedWrite(write: Write<unknown>, operation: OperationId | null, begun: number, confirmed: number) {
+  const { key, value, name, isAdded, data } = write
+  return { key, value, name, isAdded, data, operation, begun, confirmed, isLost: false } as SavedWrite
+}

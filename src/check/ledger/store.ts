@@ -1,0 +1,95 @@
+import type { Event, EventType } from '../../kernel/event.ts'
+import type { LabTypes, OperationId, World } from '../../kernel/types.ts'
+import type { WrongAnswer } from '../answers/judged-answer.ts'
+import type { OperationRecord } from '../history.ts'
+import type { Access } from './store-access.ts'
+
+/**
+ * What is particular to one lab about lost writes. A write is lost if a client was told that it is saved, nothing has
+ * rightly replaced it, and the system will not return it again. The ledger keeps the writes and counts the losses, so a
+ * store has no memory. `D` is what the lab needs to recognise a write on its servers.
+ */
+export interface Store<T extends LabTypes, D = unknown> {
+  /** The event types that it needs, besides commands, requests, notes, crashes and wipes. */
+  readonly on?: readonly EventType[]
+  /** The data that a run starts with. It counts as saved. */
+  initial?(world: World<T>): readonly Write<D>[]
+  /** The writes of which this event tells a client that they are saved. `answer` is set if it ends a request. */
+  confirms(now: Instant<T>, answer: Answered<T> | null): Write<D> | readonly Write<D>[] | null
+  /**
+   * Whether `later` rightly replaces `earlier`, which has the same key. By default it does if it began after `earlier`
+   * was confirmed.
+   */
+  replaces?(later: SavedWrite<D>, earlier: SavedWrite<D>, now: Instant<T>): boolean
+  /** Whether a write whose outcome is unknown to its client has taken effect. A later write then makes it old. */
+  hasTakenEffect?(write: Access, world: World<T>): boolean
+  /** The keys whose writes this event may have lost or brought back. It is called for most events, so keep it cheap. */
+  endangers(now: Instant<T>): 'all' | readonly string[] | null
+  /** Looks at the servers, and returns a function that tells what has become of a write. */
+  inspect(now: Instant<T>): (write: SavedWrite<D>) => Fate
+}
+
+/** Erases the type of the lab's data, so that the store fits in a lab. */
+export function store<T extends LabTypes, D>(definition: Store<T, D>): Store<T> {
+  return definition as Store<T>
+}
+
+/** An event, and what is known just after it. */
+export interface Instant<T extends LabTypes> {
+  readonly event: Event<T>
+  readonly world: World<T>
+  /** Whether a monitor reports a violation at this event. */
+  readonly isViolation: boolean
+  /** Whether some write is lost at present. */
+  readonly hasLosses: boolean
+  /** What the monitor of this name `shows`. Read it with `shownBy`. */
+  shown(monitor: string): unknown
+  /** Whether a request that is open, or whose outcome is unknown, may have given the key this value. Null is no value. */
+  mayHaveWritten(key: string, value: string | null): boolean
+}
+
+/** A request that has just ended. `access` is null unless the lab's `history` makes it one of a key-value store. */
+export interface Answered<T extends LabTypes> {
+  readonly record: OperationRecord
+  readonly what: T['operation']
+  readonly outcome: T['outcome']
+  readonly access: Access | null
+}
+
+export interface Write<D> {
+  /** Only a write to the same key can replace it. */
+  readonly key: string
+  /** Null for a delete. */
+  readonly value: string | null
+  /** What the outcome calls it. The default is `x = 5`. */
+  readonly name?: string
+  /** Set if it adds to the key and replaces nothing, like a record in a log. */
+  readonly isAdded?: boolean
+  readonly data: D
+}
+
+export interface SavedWrite<D = unknown> extends Write<D> {
+  /** Null for a write that is no request: an action on a server, or the data that the run starts with. */
+  readonly operation: OperationId | null
+  /** The events at which it began, and at which it was confirmed. */
+  readonly begun: number
+  readonly confirmed: number
+  readonly isLost: boolean
+}
+
+/**
+ * - `held`: the system will return it. If it was lost, it is back.
+ * - `replaced`: a write that was not confirmed has rightly taken its place. The ledger forgets it.
+ * - `unchanged`: the servers prove nothing new.
+ * - `unsure`: it depends on something under way. The ledger asks again after each event, and claims nothing meanwhile.
+ */
+export type Fate = 'held' | 'replaced' | 'unchanged' | 'unsure' | Loss
+
+/** A loss, with the words for its client's bubble if the usual ones do not fit. */
+export type Loss = Omit<WrongAnswer, 'operation' | 'verdict' | 'seq' | 'at'>
+
+/** The write of a key-value store that this answer confirms, or null. */
+export function writeIn<D>({ access }: Answered<LabTypes>, data: D): Write<D> | null {
+  if (access === null || access.end === Infinity || (access.does !== 'write' && access.does !== 'append')) return null
+  return { key: access.key, value: access.values[0] ?? null, isAdded: access.does === 'append', data }
+}

@@ -1,0 +1,49 @@
+import type { LostWrite } from '../../check/ledger/saved-writes.ts'
+import { lostWritesText } from '../../contract/outcome/lost-writes.ts'
+import type { RunResult } from '../../contract/outcome/result.ts'
+import type { Timeline } from '../timeline/timeline.ts'
+
+const COMMON = { id: 'lost writes', topic: 'the lost writes', kind: 'loss' } as const
+
+/** The result `lost writes`: some were found, none was, or they were not checked. */
+export function lostWrites(timeline: Timeline): RunResult {
+  const { ledger } = timeline
+  const lost = ledger.lostWrites()
+  const [first] = lost
+  const amount = { title: 'Lost writes', value: lost.length, unit: 'writes', margin: 1 }
+  if (first === undefined && ledger.knowsAllLosses)
+    return { ...COMMON, state: 'none', amount, weight: 0, says: lostWritesText(0) }
+  if (first === undefined) {
+    const why = ledger.looksForLosses ? 'yet: the last copy of one is on its way' : 'in this topic'
+    return {
+      ...COMMON,
+      state: 'not checked',
+      grade: 'not checked',
+      weight: 0,
+      says: `lost writes are not checked ${why}`,
+    }
+  }
+  const names = lost.length > 2 ? [] : lost.flatMap((one) => nameOfLost(timeline, one) ?? [])
+  return {
+    ...COMMON,
+    state: 'lost',
+    amount,
+    grade: lost.some(({ promised }) => promised) ? 'broken' : 'allowed',
+    weight: 105,
+    says: lostWritesText(lost.length) + (names.length === lost.length ? ` (${names.join(' and ')})` : ''),
+    generally: 'an acknowledged write is lost',
+    at: lost.at(-1)?.at,
+    lasts: true,
+    subject: first.operation === null ? { type: 'event', seq: first.seq } : { type: 'operation', id: first.operation },
+  }
+}
+
+/** `x = 5`. Undefined if a monitor has reported the loss, and a long run no longer keeps the request. */
+export function nameOfLost({ lab, chronicle }: Timeline, { write, operation }: LostWrite): string | undefined {
+  if (write?.name !== undefined) return write.name
+  if (write !== undefined && !write.isAdded)
+    return write.value === null ? `the deletion of ${write.key}` : `${write.key} = ${write.value}`
+  const record = operation === null ? null : chronicle.history.find(operation)
+  if (record === null) return undefined
+  return lab.requestWords?.(record.what, record.outcome)?.request ?? `“${lab.operationText(record.what)}”`
+}

@@ -1,0 +1,127 @@
+import {
+  type Fate,
+  type Instant,
+  type ProcessId,
+  type SavedWrite,
+  store,
+  type World,
+  writeIn,
+} from '../../../kit/index.ts'
+import { entryAt } from '../protocol/log/entry.ts'
+import { inherits } from '../protocol/recovery/cluster.ts'
+import { decode } from '../protocol/snapshots/snapshot-value.ts'
+import type { ServerState } from '../protocol/state.ts'
+import { apply, copyStore, emptyStore } from '../protocol/store.ts'
+import type { Raft } from '../types.ts'
+import { clusterAt, isBetweenClusters, isQuorum, keptBy, newestCluster } from './monitors/memory.ts'
+
+/** Where a write was acknowledged. */
+interface Place {
+  readonly index: number
+  readonly cluster: number
+  /** Its cluster had already been replaced by a forced one. */
+  readonly isLate: boolean
+}
+
+type Saved = SavedWrite<Place>
+
+const TURNING_POINTS = new Set(['becameLeader', 'steppedDown', 'forcedCluster', 'expelled', 'startedEmpty'])
+
+/** A write is lost if a leader lacks it, if no server has it, or if a cluster was forced without it. */
+export const savedWrites = store<Raft, Place>({
+  on: ['synced', 'mended'],
+  confirms({ world }, answer) {
+    if (answer?.outcome.type !== 'ok') return null
+    const { served, cluster = 0 } = answer.outcome
+    return writeIn(answer, { index: served.index, cluster, isLate: cluster < (newestCluster(world)?.id ?? 0) })
+  },
+  // The log orders even the writes that overlap.
+  replaces: ({ data: later, begun }, { data: earlier, confirmed }) =>
+    later.cluster === earlier.cluster && (earlier.index < later.index || confirmed < begun),
+  endangers({ event, hasLosses }) {
+    if (event.type === 'noted') return TURNING_POINTS.has(event.note.type) ? 'all' : null
+    return event.type === 'wiped' || event.type === 'crashed' || (event.type === 'mended' && hasLosses) ? 'all' : null
+  },
+  inspect(now) {
+    const { world } = now
+    const newest = newestCluster(world)
+    const copies = world.ids('server').map((id) => new Copy(id, now))
+    const members = copies.filter(({ id }) => clusterAt(world, id) === (newest?.id ?? 0))
+    const leaders = members.filter((copy) => copy.leads())
+    const isForming = members.every(({ id, state }) => state !== null && isBetweenClusters({ id, state }, world))
+    return (write) => {
+      if (!inherits(newest, write.data.cluster, write.data.index)) return isForming ? 'unsure' : givenUp(write, world)
+      if (leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))) return { promised: true }
+      return write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
+    }
+  },
+})
+
+/** An old cluster returns its later writes until its last server stops. */
+function givenUp({ data: { cluster, isLate } }: Saved, world: World<Raft>): Fate {
+  const isServed = world.ids('server').some((id) => world.status(id) !== 'down' && clusterAt(world, id) === cluster)
+  return isLate && isServed ? 'unchanged' : { promised: false }
+}
+
+/** One server's memory, or its disk while it is down. */
+class Copy {
+  readonly id: ProcessId
+  readonly state: ServerState | null
+  readonly #now: Instant<Raft>
+  #values: ReadonlyMap<string, string> | undefined
+
+  constructor(id: ProcessId, now: Instant<Raft>) {
+    this.id = id
+    this.state = now.world.state(id) as ServerState | null
+    this.#now = now
+  }
+
+  /** Whether it is a leader that no later term has replaced. */
+  leads(): boolean {
+    const { state } = this
+    const { world } = this.#now
+    const termOf = (id: ProcessId) => (world.has(id) ? (keptBy(world, id)?.currentTerm ?? 0) : 0)
+    return state?.role === 'leader' && isQuorum(state, (id) => termOf(id) <= state.currentTerm)
+  }
+
+  reachesQuorum(): boolean {
+    const { world } = this.#now
+    const isReached = (id: ProcessId) => world.has(id) && world.status(id) === 'up' && !world.isCut(this.id, id)
+    return this.state !== null && isQuorum(this.state, isReached)
+  }
+
+  /**
+   * Whether it would answer a read with the write, or with an unconfirmed one that followed it. After a wipe, indexes
+   * and terms are used again, so a log's length proves nothing.
+   */
+  has(write: Saved): boolean {
+    const { key, value, isAdded, operation, data } = write
+    const log = keptBy(this.#now.world, this.id)?.log
+    const entry = log && entryAt(log, data.index)
+    const isLogged = entry !== undefined && `${entry.client}#${entry.serial}` === operation
+    const fits = (held: string | undefined) => (isAdded ? held?.includes(value ?? '') : (held ?? null) === value)
+    if (isLogged && (data.index > (this.state?.lastApplied ?? 0) || fits(this.state?.store.values.get(key))))
+      return true
+    const held = this.#finalValues().get(key)
+    if (fits(held)) return true
+    const mayHaveHadIt = isLogged || data.index <= (log?.first ?? 0)
+    return mayHaveHadIt && (this.#isOverwritten(write) || this.#now.mayHaveWritten(key, held ?? null))
+  }
+
+  #isOverwritten({ key, data }: Saved): boolean {
+    const later = keptBy(this.#now.world, this.id)?.log.slice(data.index) ?? []
+    return later.some(({ command }) => command.type !== 'get' && 'key' in command && command.key === key)
+  }
+
+  /** Its store, after it has applied all of its log. */
+  #finalValues(): ReadonlyMap<string, string> {
+    if (this.#values !== undefined) return this.#values
+    const { world } = this.#now
+    const { state } = this
+    const kept = keptBy(world, this.id)
+    const final = state ? copyStore(state.store) : kept?.snapshot ? decode(kept.snapshot.data).store : emptyStore()
+    const env = { config: world.config, now: () => world.now }
+    for (const entry of kept?.log.slice(state?.lastApplied ?? kept.snapshot?.index) ?? []) apply(final, entry, env)
+    return (this.#values = final.values)
+  }
+}

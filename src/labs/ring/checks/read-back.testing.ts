@@ -1,0 +1,38 @@
+import { seconds } from '../../../base/units.ts'
+import { ask, type Driven, type ReadBack, toldByHistory, type ToldWrite } from '../../../kit/testing/read-back.ts'
+import { isLastWrite } from '../protocol/config.ts'
+import type { Operation } from '../protocol/operations.ts'
+import type { Ring } from '../types.ts'
+import { history } from './history-model.ts'
+
+export const readBack: ReadBack<Ring> = {
+  write(run, random, value) {
+    const key = random.pick(['mango', 'x', 'y'])
+    const operation: Operation = random.int(6) === 0 ? { type: 'delete', key } : { type: 'put', key, value }
+    run.apply({ type: 'invoke', client: random.pick(run.world.ids('client')), operation })
+  },
+  told: (run) => toldByHistory(history, run),
+  settle: (run) => run.wait(seconds(run.world.sites ? 40 : 4)),
+  read(run, key) {
+    const { config } = run.world
+    const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: config.n }
+    run.apply({ type: 'configure', config: all })
+    const running = run.world.ids('server').filter((id) => run.world.status(id) === 'up')
+    // Every replica answers by itself, and a strict quorum may ask only some.
+    const answers = running.flatMap((via) => {
+      const outcome = ask(run, 'c1', { type: 'get', key, via }, seconds(run.world.sites ? 7 : 1))
+      return outcome?.type === 'read' ? [outcome.values] : []
+    })
+    return config.layout === 'replicas' ? [...new Set(answers.flat())] : (answers[0] ?? null)
+  },
+  // A client that has not seen a write replaces it only by its timestamp, and not from the other side of a cut.
+  replaces(later, earlier, usual, run) {
+    const isBlind = !isLastWrite(run.world.config) || wasCut(run, earlier)
+    return usual === 'yes' && later.client !== earlier.client && isBlind ? 'maybe' : usual
+  },
+}
+
+function wasCut({ operations, commands }: Driven<Ring>, { operation }: ToldWrite): boolean {
+  const end = operations.find(({ id }) => id === operation)?.return ?? 0
+  return commands.some(({ at, command }) => command.type === 'cut' && at <= end)
+}

@@ -1,0 +1,58 @@
+import type { LostWrite } from '../../../check/ledger/saved-writes.ts'
+import type { Certainty, ToldWrite } from '../../../kit/testing/read-back.ts'
+
+export type Replaces = (later: ToldWrite, earlier: ToldWrite) => Certainty
+
+/** A write replaces one that was confirmed before it began. One whose outcome is unknown may take effect at any time. */
+export function inOrderOfRequests(later: ToldWrite, earlier: ToldWrite): Certainty {
+  if (later === earlier || later.isAdded || later.confirmed < earlier.begun) return 'no'
+  return earlier.confirmed < later.begun && later.confirmed < Infinity ? 'yes' : 'maybe'
+}
+
+const textOf = ({ key, value, operation }: ToldWrite) => `${key} = ${value} (${operation ?? 'no request'})`
+
+/**
+ * Works out from one key's writes and its last read which of them are lost, and compares that with the ledger.
+ * Returns the disagreements.
+ */
+export function disagreements(
+  writes: readonly ToldWrite[],
+  read: readonly string[],
+  lost: readonly LostWrite[],
+  replaces: Replaces,
+): string[] {
+  const isText = writes.some(({ isAdded }) => isAdded)
+  const isRead = ({ value }: ToldWrite) =>
+    value === null ? read.length === 0 || isText : read.some((one) => one === value || (isText && one.includes(value)))
+  const lossOf = ({ operation, key, value }: ToldWrite) =>
+    lost.find(
+      (one) =>
+        one.operation === operation && (operation !== null || (one.write?.key === key && one.write.value === value)),
+    )
+  const sources = writes.filter(isRead)
+  const confirmed = writes.filter((write) => write.confirmed < Infinity)
+  const found = `the read returns ${read.join(' and ') || 'nothing'}`
+  return confirmed.flatMap((write) => {
+    const loss = lossOf(write)
+    if (isRead(write)) {
+      const isTheSource = !sources.some((other) => other !== write && other.value === write.value)
+      const isDecided =
+        isTheSource && !(isText && write.value === null) && !confirmed.some((one) => replaces(one, write) === 'yes')
+      return loss && isDecided ? `false alarm: ${textOf(write)} counts as lost, but ${found}` : []
+    }
+    const successor = sources.find((one) => one.value !== null && replaces(one, write) === 'yes')
+    if (
+      successor !== undefined &&
+      sources.every(({ value }, i) => sources.findIndex((one) => one.value === value) === i)
+    )
+      return loss && loss.seq > successor.confirmed
+        ? `false alarm: ${textOf(write)} counts as lost, but ${textOf(successor)} had replaced it`
+        : []
+    if (sources.some((one) => replaces(one, write) !== 'no')) return []
+    // Of several missing writes, the last one is lost, and may have replaced the others.
+    const rivals = confirmed.filter((one) => replaces(one, write) !== 'no')
+    const isLast = !rivals.some((one) => one.begun > write.confirmed)
+    const isExcused = rivals.some((one) => lossOf(one) || sources.some((source) => replaces(source, one) !== 'no'))
+    return isLast && !loss && !isExcused ? `false comfort: ${textOf(write)} does not count as lost, but ${found}` : []
+  })
+}

@@ -1,0 +1,141 @@
+import { Random, stream } from '../../../base/random.ts'
+import { SECOND } from '../../../base/units.ts'
+import type { AnyLab } from '../../../contract/definition/definition.ts'
+import type { Topic } from '../../../contract/definition/parts/topic.ts'
+import { lostWrites } from '../../../engine/outcome/losses.ts'
+import type { Timeline } from '../../../engine/timeline/timeline.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
+import type { Driven, ReadBack } from '../../../kit/testing/read-back.ts'
+import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { offeredMoves, typesOf } from '../free-play/offered-moves.testing.ts'
+import { Player } from '../free-play/player.testing.ts'
+import { randomMove } from '../free-play/random-move.testing.ts'
+import { disagreements, inOrderOfRequests, type Replaces } from './expected-losses.testing.ts'
+
+export interface OracleCase {
+  lab: AnyLab
+  topic: Topic<LabTypes>
+  readBack: ReadBack
+  check: SituationCheck
+}
+
+export interface OracleResult {
+  faults: string[]
+  keys: number
+  /** The keys that could not be read back, and so decide nothing. */
+  unread: number
+  lost: number
+  timeline: Timeline
+}
+
+/** The share of keys that may be unreadable, as after the loss of a majority. */
+export const MOST_UNREAD = 0.15
+
+const MOVES = 14
+/** In seconds of playback: moves that overlap, and ordinary pauses. */
+const GAPS = [0.02, 0.2, 1, 3, 10]
+/** No client wrote what an edited message carries, so its value decides nothing. */
+const EDITS = ['message:replace', 'inject']
+
+/** Writes under random faults, ends the faults, reads every key back, and compares the result with the outcome. */
+export async function oracleRun(subject: OracleCase, seed: number): Promise<OracleResult> {
+  const { lab, topic, readBack } = subject
+  const player = await Player.open(lab, topic, { seed })
+  const random = new Random(stream(seed, `oracle ${topic.id}`))
+  const run = driven(player)
+  for (let i = 0; i < MOVES; i++) {
+    const dice = i === 0 ? 0 : random.int(10)
+    if (dice < 4) readBack.write(run, random, `v${100 + i}`)
+    else if (dice < 5) loseDisks(run, random, player.speed)
+    else makeMove(player, random, subject, dice < 7)
+    player.wait(random.pick(GAPS) * SECOND * player.speed)
+  }
+  endFaults(player)
+  readBack.settle(run)
+  const { timeline } = player
+  const writes = readBack.told(run)
+  const before = lossesIn(timeline)
+  const keys = [...new Set(writes.map(({ key }) => key))]
+  const reads = keys.map((key) => readBack.read(run, key))
+  const replaces: Replaces = (later, earlier) => {
+    const usual = inOrderOfRequests(later, earlier)
+    return readBack.replaces?.(later, earlier, usual, run) ?? usual
+  }
+  const after = lossesIn(timeline)
+  const faults = Object.entries({ before, after }).flatMap(([when, { lost, problems }]) => {
+    const ofKeys = keys.flatMap((key, i) => {
+      const ofKey = writes.filter((write) => write.key === key)
+      return reads[i] ? disagreements(ofKey, reads[i], lost, replaces) : []
+    })
+    return [...problems, ...ofKeys].map((text) => `${when} the reads, ${text}`)
+  })
+  const unread = reads.filter((values) => values === null).length
+  return { faults, keys: keys.length, unread, lost: after.lost.length, timeline }
+}
+
+/** The ledger's lost writes, which the outcome must count. */
+function lossesIn(timeline: Timeline) {
+  const lost = timeline.ledger.lostWrites()
+  const { amount, says } = lostWrites(timeline)
+  return { lost, problems: amount?.value === lost.length ? [] : [`the outcome says that ${says}`] }
+}
+
+const driven = (player: Player): Driven => ({
+  get world() {
+    return player.timeline.world
+  },
+  get commands() {
+    return player.timeline.run().commands
+  },
+  get operations() {
+    return player.timeline.chronicle.history.records
+  },
+  get seq() {
+    return player.timeline.seq
+  },
+  apply: (command) => player.timeline.act(command),
+  wait: (time) => player.wait(time),
+})
+
+/** Crashes and wipes one, some or all servers, and usually restarts them. */
+function loseDisks(run: Driven, random: Random, speed: number): void {
+  const servers = run.world.processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))
+  const share = random.pick([0, 0, 0.5, 0.5, 1])
+  const one = random.pick(servers)
+  const hit = servers.filter((id) => id === one || random.unit() < share)
+  for (const type of ['crash', 'wipe', 'restart'] as const) {
+    for (const process of hit) if (type !== 'restart' || random.int(8) > 0) run.apply({ type, process })
+    if (random.int(3) === 0) run.wait(SECOND * speed)
+  }
+}
+
+/** A common fault or repair, or else any type of move that the page offers, each as likely as the others. */
+function makeMove(player: Player, random: Random, { check, readBack }: OracleCase, isCommon: boolean): void {
+  const screen = player.look()
+  const exempt = [...EDITS, ...Object.keys(readBack.exempt ?? {})]
+  const offered = (
+    isCommon ? [randomMove(player, random, undefined, screen)] : offeredMoves(player, screen, random, check)
+  ).filter((move) => move.begin === undefined && !typesOf(move).some((type) => exempt.includes(type)))
+  // There are many settings, so they would crowd out the rest.
+  const isSetting = random.int(4) === 0
+  const fitting = offered.filter((move) => typesOf(move).some((type) => type.startsWith('configure')) === isSetting)
+  const types = [...new Set((fitting.length > 0 ? fitting : offered).map((move) => typesOf(move).at(-1)))]
+  if (types.length === 0) return
+  const type = random.pick(types)
+  player.press(random.pick(offered.filter((move) => typesOf(move).at(-1) === type)))
+}
+
+/** Undoes the faults that the page lists, until none is left. Changed settings of the lab stay. */
+function endFaults(player: Player): void {
+  const { timeline } = player
+  timeline.act({ type: 'workload', workload: null })
+  for (let round = 0; round < 3; round++) {
+    for (const { undo } of player.look().context.faults) player.press({ commands: undo })
+    const { world } = timeline
+    if (world.cuts().length > 0) timeline.act({ type: 'mend', links: world.cuts() })
+    for (const { id: process } of world.processes) {
+      const status = world.status(process)
+      if (status !== 'up') timeline.act({ type: status === 'down' ? 'restart' : 'resume', process })
+    }
+  }
+}
