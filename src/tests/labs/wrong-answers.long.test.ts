@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { withNames } from '../../base/names.ts'
 import { ms } from '../../base/units.ts'
-import { isWrong } from '../../check/answers/judged-answer.ts'
 import type { AnyLab } from '../../contract/definition/definition.ts'
 import { defaultSetup, freshRun } from '../../contract/definition/setup.ts'
 import { namerOf } from '../../contract/narration/namer.ts'

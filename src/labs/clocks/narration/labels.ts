@@ -1,6 +1,6 @@
 import { capitalize, formatDuration, onPage, type Micros, MS } from '../../../kit/index.ts'
 import type { ClocksConfig } from '../protocol/config.ts'
-import { type Stamps, type Version } from '../protocol/conflicts.ts'
+import type { Stamps, Version } from '../protocol/conflicts.ts'
 import { DINNER } from '../protocol/dinner.ts'
 import { compareVectors, type VectorClock } from '../protocol/logical-clocks.ts'
 import type { Message } from '../protocol/messages.ts'
