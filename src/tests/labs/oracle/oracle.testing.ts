@@ -25,6 +25,8 @@ export interface OracleResult {
   /** The keys that could not be read back, and so decide nothing. */
   unread: number
   lost: number
+  /** The last event before the reads. */
+  readFrom: number
   timeline: Timeline
 }
 
@@ -54,6 +56,7 @@ export async function oracleRun(subject: OracleCase, seed: number): Promise<Orac
   readBack.settle(run)
   const { timeline } = player
   const writes = readBack.told(run)
+  const readFrom = timeline.seq
   const before = lossesIn(timeline)
   const keys = [...new Set(writes.map(({ key }) => key))]
   const reads = keys.map((key) => readBack.read(run, key))
@@ -70,7 +73,7 @@ export async function oracleRun(subject: OracleCase, seed: number): Promise<Orac
     return [...problems, ...ofKeys].map((text) => `${when} the reads, ${text}`)
   })
   const unread = reads.filter((values) => values === null).length
-  return { faults, keys: keys.length, unread, lost: after.lost.length, timeline }
+  return { faults, keys: keys.length, unread, lost: after.lost.length, readFrom, timeline }
 }
 
 /** The ledger's lost writes, which the outcome must count. */
