@@ -10,7 +10,7 @@ import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { offeredMoves, typesOf } from '../free-play/offered-moves.testing.ts'
 import { Player } from '../free-play/player.testing.ts'
 import { randomMove } from '../free-play/random-move.testing.ts'
-import { disagreements, inOrderOfRequests, type Replaces } from './expected-losses.testing.ts'
+import { disagreements, inOrderOfRequests, type Replaces } from '../../../kit/testing/expected-losses.ts'
 
 export interface OracleCase {
   lab: AnyLab

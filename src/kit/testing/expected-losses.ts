@@ -1,5 +1,5 @@
-import type { LostWrite } from '../../../check/ledger/saved-writes.ts'
-import type { Certainty, ToldWrite } from '../../../kit/testing/read-back.ts'
+import type { LostWrite } from '../../check/ledger/saved-writes.ts'
+import type { Certainty, ToldWrite } from './read-back.ts'
 
 export type Replaces = (later: ToldWrite, earlier: ToldWrite) => Certainty
 
