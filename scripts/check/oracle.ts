@@ -20,16 +20,19 @@ for (const { id, subject } of await oracleCases(lab === undefined ? undefined : 
 async function agrees(id: string, subject: OracleCase): Promise<boolean> {
   const sum = { keys: 0, unread: 0, lossy: 0, failed: 0 }
   for (let seed = first; seed < first + seeds; seed++) {
-    const { faults, keys, unread, lost, readFrom, timeline } = await oracleRun(subject, seed).catch((error: unknown) => ({
-      faults: [error instanceof Error && seeds === 1 ? (error.stack ?? '') : String(error)],
-      keys: 0,
-      unread: 0,
-      lost: 0,
-      readFrom: 0,
-      timeline: null,
-    }))
+    const { faults, keys, unread, lost, readFrom, timeline } = await oracleRun(subject, seed).catch(
+      (error: unknown) => ({
+        faults: [error instanceof Error && seeds === 1 ? (error.stack ?? '') : String(error)],
+        keys: 0,
+        unread: 0,
+        lost: 0,
+        readFrom: 0,
+        timeline: null,
+      }),
+    )
     if (seeds === 1)
-      for (const { at, text } of timeline?.chronicle.stories.filter(({ seq }) => seq <= readFrom) ?? []) console.log(`${at / 1000} ms  ${text}`)
+      for (const { at, text } of timeline?.chronicle.stories.filter(({ seq }) => seq <= readFrom) ?? [])
+        console.log(`${at / 1000} ms  ${text}`)
     for (const fault of faults.slice(0, seeds === 1 ? Infinity : 1)) console.log(`${id}, seed ${seed}: ${fault}`)
     sum.keys += keys
     sum.unread += unread

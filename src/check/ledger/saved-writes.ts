@@ -71,8 +71,14 @@ export class SavedWrites {
     const earlier = this.#saved.get(write.key) ?? null
     const stays = (old: SavedWrite) => !(store.replaces?.(fresh, old, now) ?? old.confirmed < begun)
     const rest = write.isAdded ? earlier : chainOf(itemsOf(earlier).filter(stays))
+    // A confirmation can arrive after that of the write that has replaced it.
+    const replacesFresh = (old: SavedWrite) => !old.isAdded && !old.isLost && store.replaces?.(old, fresh, now)
+    if (store.replaces !== undefined && itemsOf(rest).some(replacesFresh)) {
+      this.#saved.set(write.key, rest)
+      return
+    }
     const item = this.#isAtRisk ? this.#settle(fresh, store.inspect(now)(fresh), now, report) : fresh
-    this.#saved.set(write.key, item === null ? rest : { item, rest })
+    this.#saved.set(write.key, { item, rest })
   }
 
   /** Looks for the writes that this event may have lost or brought back. A violation may have lost any. */
@@ -89,8 +95,7 @@ export class SavedWrites {
     for (const key of keys) {
       const before = itemsOf(this.#saved.get(key) ?? null)
       const after = before.map((write) => this.#settle(write, fateOf(write), now, report))
-      if (after.some((write, i) => write !== before[i]))
-        this.#saved.set(key, chainOf(after.filter((write) => write !== null)))
+      if (after.some((write, i) => write !== before[i])) this.#saved.set(key, chainOf(after))
     }
   }
 
@@ -99,10 +104,9 @@ export class SavedWrites {
     this.#lost.append(loss)
   }
 
-  /** Acts on a write's fate. Returns what is kept of the write. */
-  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite | null {
+  /** Acts on a write's fate. Returns the write, marked as lost or not. */
+  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite {
     const { operation, isLost } = write
-    if (fate === 'replaced') return null
     if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
     if (fate === 'held' && isLost) {
       this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))

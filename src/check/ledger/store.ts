@@ -79,11 +79,10 @@ export interface SavedWrite<D = unknown> extends Write<D> {
 
 /**
  * - `held`: the system will return it. If it was lost, it is back.
- * - `replaced`: a write that was not confirmed has rightly taken its place. The ledger forgets it.
- * - `unchanged`: the servers prove nothing new.
+ * - `unchanged`: the servers prove nothing new, or a write that is not confirmed has rightly taken its place.
  * - `unsure`: it depends on something under way. The ledger asks again after each event, and claims nothing meanwhile.
  */
-export type Fate = 'held' | 'replaced' | 'unchanged' | 'unsure' | Loss
+export type Fate = 'held' | 'unchanged' | 'unsure' | Loss
 
 /** A loss, with the words for its client's bubble if the usual ones do not fit. */
 export type Loss = Omit<WrongAnswer, 'operation' | 'verdict' | 'seq' | 'at'>

@@ -111,7 +111,7 @@ function wordsOf(lab: AnyLab, record: OperationRecord, answer: JudgedAnswer | un
 }
 
 /** Sums up the requests of a workload, and those that prepared the run. */
-function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: Totals): RunResult[] {
+export function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: Totals): RunResult[] {
   if (answered === 0) return []
   const one = hasWorkload ? 'automatic request' : 'request before your first action'
   const many = one.replace('request', 'requests')

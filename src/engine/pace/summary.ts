@@ -1,6 +1,8 @@
 import type { Micros } from '../../base/units.ts'
+import { worstFirst } from '../../contract/outcome/result.ts'
 import { actionsOf, type RunSummary, settingsApart } from '../../contract/pace/played.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
+import { otherAnswers } from '../outcome/answers.ts'
 import { loadOutcomeParts, outcomeOf } from '../outcome/outcome.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -8,7 +10,7 @@ import { tellAction } from './tell-action.ts'
 import { inSlices, seek, type Work } from './work.ts'
 
 /** Replays a run to sum it up. Each call of the result does about `steps` steps, and returns null until it is done. */
-export async function lookForSummary(shown: Timeline, until: Micros) {
+export async function lookForSummary(shown: Timeline, until: Micros, sharedAt: Micros) {
   const { lab } = shown
   const run = shown.run()
   const takesWrites = (await lab.tests?.())?.takesWrites
@@ -18,8 +20,11 @@ export async function lookForSummary(shown: Timeline, until: Micros) {
     const actions = []
     for (const action of actionsOf(lab, run.commands, { speed: 0, apart: settingsApart(lab, run.commands) }))
       if (action.at < until) actions.push(yield* tellAction(timeline, run, action))
+    yield* seek(timeline, sharedAt)
+    const workload = otherAnswers(timeline.ledger.others)
     yield* seek(timeline, until)
-    const outcome = outcomeOf(timeline, parts)
+    const rest = outcomeOf(timeline, parts).filter(({ id }) => !workload.some((one) => one.id === id))
+    const outcome = worstFirst([...workload, ...rest])
     const stops = takesWrites ? yield* stopsOf(new Timeline(lab, run), takesWrites, actions[0]?.at ?? until, until) : []
     return { type: 'summary', summary: { actions, outcome, stops } }
   }

@@ -69,7 +69,7 @@ export async function replayActions(
       () => () => ({ type: 'outline', outline: null }) as const,
     )
   if (question.type === 'summary')
-    return await (await import('../pace/summary.ts')).lookForSummary(timeline, question.until)
+    return await (await import('../pace/summary.ts')).lookForSummary(timeline, question.until, question.sharedAt)
   return question.type === 'test'
     ? await (await import('../test-export/write-test.ts')).lookForTest(timeline, question.replay, question.titles)
     : await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, question.replay)

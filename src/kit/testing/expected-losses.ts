@@ -1,10 +1,32 @@
 import type { LostWrite } from '../../check/ledger/saved-writes.ts'
-import type { Certainty, ToldWrite } from './read-back.ts'
+import type { Certainty, Driven, ReadBack, ToldWrite } from './read-back.ts'
 
-export type Replaces = (later: ToldWrite, earlier: ToldWrite) => Certainty
+type Replaces = (later: ToldWrite, earlier: ToldWrite) => Certainty
+
+/**
+ * Reads every key of a run that has settled, and compares what is missing with the ledger's lost writes from before
+ * and after the reads. A key that cannot be read decides nothing.
+ */
+export function readAllBack(run: Driven, readBack: ReadBack, lostWrites: () => readonly LostWrite[]) {
+  const writes = readBack.told(run)
+  const keys = [...new Set(writes.map(({ key }) => key))]
+  const before = lostWrites()
+  const reads = keys.map((key) => readBack.read(run, key))
+  const replaces: Replaces = (later, earlier) => {
+    const usual = inOrderOfRequests(later, earlier)
+    return readBack.replaces?.(later, earlier, usual, run) ?? usual
+  }
+  const faults = Object.entries({ before, after: lostWrites() }).flatMap(([when, lost]) =>
+    keys.flatMap((key, i) => {
+      const ofKey = writes.filter((write) => write.key === key)
+      return reads[i] ? disagreements(ofKey, reads[i], lost, replaces).map((text) => `${when} the reads, ${text}`) : []
+    }),
+  )
+  return { faults, keys: keys.length, unread: reads.filter((values) => values === null).length }
+}
 
 /** A write replaces one that was confirmed before it began. One whose outcome is unknown may take effect at any time. */
-export function inOrderOfRequests(later: ToldWrite, earlier: ToldWrite): Certainty {
+function inOrderOfRequests(later: ToldWrite, earlier: ToldWrite): Certainty {
   if (later === earlier || later.isAdded || later.confirmed < earlier.begun) return 'no'
   return earlier.confirmed < later.begun && later.confirmed < Infinity ? 'yes' : 'maybe'
 }
@@ -15,7 +37,7 @@ const textOf = ({ key, value, operation }: ToldWrite) => `${key} = ${value} (${o
  * Works out from one key's writes and its last read which of them are lost, and compares that with the ledger.
  * Returns the disagreements.
  */
-export function disagreements(
+function disagreements(
   writes: readonly ToldWrite[],
   read: readonly string[],
   lost: readonly LostWrite[],

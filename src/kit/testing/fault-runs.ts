@@ -1,6 +1,8 @@
 import { must } from '../../base/assert.ts'
 import { Random, stream } from '../../base/random.ts'
-import type { Micros } from '../../base/units.ts'
+import { type Micros, SECOND } from '../../base/units.ts'
+import { History } from '../../check/history.ts'
+import { Ledger } from '../../check/ledger/ledger.ts'
 import { type Monitor, type Violation, Watch } from '../../check/monitor.ts'
 import type { Command } from '../../kernel/command.ts'
 import { type Event, eventCode, eventSet, type EventType } from '../../kernel/event.ts'
@@ -10,9 +12,11 @@ import type { LabTypes, ProcessId, Setup } from '../../kernel/types.ts'
 import type { Lab } from '../../contract/definition/definition.ts'
 import { monitorsOf } from '../../contract/definition/monitors-of.ts'
 import { labAt } from '../../contract/definition/rules.ts'
+import { readAllBack } from './expected-losses.ts'
 import { cutOff, type Odds, usualFault } from './faults.ts'
 import { HarshFaults, harshSettings, type Tolerance } from './harsh-faults.ts'
 import { PageFaults } from './page-faults.ts'
+import { type Driven, loseDisks, type ReadBack } from './read-back.ts'
 
 /** How a lab is tested under random faults. Its `checks/fault-plan.testing.ts` exports one as `plan`. */
 export interface FaultPlan<T extends LabTypes> {
@@ -26,6 +30,11 @@ export interface FaultPlan<T extends LabTypes> {
   readonly failedSeeds?: readonly number[]
   /** The types of move that the product offers and the plan never makes, each with its reason. */
   readonly exempt?: Readonly<Record<string, string>>
+  /**
+   * For a protocol whose safety needs its disks. After a harsh run has passed, it wipes some or all of them, reads
+   * every key back, and demands that the ledger lists the writes that are missing.
+   */
+  readonly wipesLast?: ReadBack<T>
   /** The limits of harsh runs, and those of their seeds that exposed a bug. */
   readonly harsh: Tolerance<T> & { readonly failedSeeds?: readonly number[] }
 }
@@ -71,6 +80,8 @@ export interface FaultRun<T extends LabTypes> {
   readonly simulation: Simulation<T>
   readonly random: Random
   readonly watch: Watch<T>
+  readonly ledger: Ledger
+  readonly history: History
   /** Adds to a coverage counter. Every note is counted under its type automatically. */
   readonly count: (counter: string, by?: number) => void
 }
@@ -141,15 +152,41 @@ export function faultRun<T extends LabTypes>(
   } else script.heal(run)
   const problem = script.afterHealing(run)
   const [violation] = watch.violations
-  return {
+  const result = {
     seed,
     failure: violation === undefined ? problem : `${violation.monitor}: ${violation.text}`,
-    violations: watch.violations,
+    violations: [...watch.violations],
     counts,
     fingerprint: simulation.fingerprint(),
     run: simulation.run,
     until: simulation.now,
   }
+  if (result.failure !== null || !isHarsh || plan.wipesLast === undefined) return result
+  const failure = wrongLosses(run, plan.wipesLast)
+  return failure === null ? result : { ...result, failure, run: simulation.run, until: simulation.now }
+}
+
+function wrongLosses<T extends LabTypes>(run: FaultRun<T>, readBack: ReadBack<T>): string | null {
+  const { simulation, ledger, history, random } = run
+  if (ledger.lostCount > 0) return 'a write counts as lost, although no disk was wiped'
+  const driven: Driven<T> = {
+    world: simulation,
+    get commands() {
+      return simulation.run.commands
+    },
+    get operations() {
+      return history.records
+    },
+    get seq() {
+      return simulation.seq
+    },
+    apply: (command) => simulation.apply(command),
+    wait: (time) => simulation.advanceTo(simulation.now + time),
+  }
+  loseDisks(driven, random, SECOND)
+  reviveAll(simulation)
+  readBack.settle(driven)
+  return readAllBack(driven, readBack, () => ledger.lostWrites()).faults[0] ?? null
 }
 
 function startRun<T extends LabTypes>(
@@ -159,6 +196,8 @@ function startRun<T extends LabTypes>(
   counts: Record<string, number>,
 ): FaultRun<T> {
   const watch = new Watch<T>(script.monitors ?? monitorsOf(lab, script.setup.config))
+  const ledger = new Ledger(lab, script.setup.config)
+  const history = new History()
   const observed = eventSet(['noted', ...(script.observes ?? [])])
   const count = (counter: string, by = 1): void => {
     counts[counter] = (counts[counter] ?? 0) + by
@@ -167,17 +206,21 @@ function startRun<T extends LabTypes>(
   const bootEvents: Event<T>[] = []
   let run: FaultRun<T> | null = null
   const simulation = new Simulation<T>(lab, { setup: script.setup, commands: [] }, undefined, {
-    wants: watch.wants | observed,
+    wants: watch.wants | ledger.wants | observed,
     causes: false,
     observe(event, world) {
+      const known = watch.violations.length
       watch.observe(event, world)
+      ledger.observe(event, world, watch, known)
+      history.add(event)
       if (event.type === 'noted') count(event.note.type)
       if ((observed & (1 << eventCode(event.type))) === 0) return
       if (run === null) bootEvents.push(event)
       else script.observe?.(event, run)
     },
   })
-  run = { simulation, random, watch, count }
+  ledger.begin(simulation)
+  run = { simulation, random, watch, ledger, history, count }
   for (const event of bootEvents) script.observe?.(event, run)
   return run
 }

@@ -72,8 +72,20 @@ export function ask<T extends LabTypes>(
 ): T['outcome'] | null {
   const before = run.seq
   run.apply({ type: 'invoke', client, operation })
-  const asked = () => run.operations.findLast((one) => one.client === client && one.callSeq > before && one.byCommand)
+  const asked = () => run.operations.findLast((one) => one.client === client && one.callSeq > before)
   for (let waited = 0; waited < patience && asked()?.return === null; waited += patience / 50)
     run.wait(Math.ceil(patience / 50))
   return asked()?.outcome ?? null
+}
+
+/** Crashes and wipes one, some or all servers, and usually restarts them. */
+export function loseDisks(run: Driven, random: Random, pause: Micros): void {
+  const servers = run.world.processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))
+  const share = random.pick([0, 0, 0.5, 0.5, 1])
+  const one = random.pick(servers)
+  const hit = servers.filter((id) => id === one || random.unit() < share)
+  for (const type of ['crash', 'wipe', 'restart'] as const) {
+    for (const process of hit) if (type !== 'restart' || random.int(8) > 0) run.apply({ type, process })
+    if (random.int(3) === 0) run.wait(pause)
+  }
 }

@@ -67,6 +67,8 @@ export interface SlideJob extends Pick<SlideOptions, 'format'> {
   omitsTable?: boolean | undefined
   /** Leaves out the last slide, with the diagram of *Why?*. */
   omitsCause?: boolean | undefined
+  /** For a run that was played by hand, the moment on screen. The result has its figures. */
+  sharedAt?: number | undefined
 }
 
 /** That frame also films a run that was played by hand. */

@@ -30,8 +30,10 @@ export async function makeSlides(
   const file = of.source ?? builtIn
   if (file === null) throw new Error('expected a story or lesson, found a shared run; open the lesson’s link or file')
   const seed = builtIn === null || builtIn.seed === file.seed ? undefined : file.seed
+  const { scenario, frame } = useStore.getState()
+  const sharedAt = scenario === null ? frame?.moment.at : undefined
   return await inHiddenPage(
-    { format, file, id: of.id, seed, url, notes, omitsTable: of.omitsTable, omitsCause: of.omitsCause },
+    { format, file, id: of.id, seed, url, notes, omitsTable: of.omitsTable, omitsCause: of.omitsCause, sharedAt },
     { ...options, signal },
   )
 }

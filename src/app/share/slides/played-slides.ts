@@ -1,5 +1,5 @@
 import { must } from '../../../base/assert.ts'
-import { formatInstant } from '../../../base/units.ts'
+import { formatInstant, type Micros } from '../../../base/units.ts'
 import { forAudience, type RunSummary } from '../../../contract/pace/played.ts'
 import { brokenText, damageText } from '../../../contract/run/damage.ts'
 import { spelled } from '../../core/names.ts'
@@ -18,8 +18,11 @@ const shown = (text: string): string => printable(forAudience(spelled(text)))
 const stepAt = ({ scenario, script }: PageState, index: number) =>
   script[scenario?.steps.at(index)?.part ?? -1]?.at ?? 0
 
-const summaryOf = async (state: PageState): Promise<RunSummary> =>
-  answerOf(await client.ask({ type: 'summary', until: stepAt(state, -1) }), 'summary').summary
+/** Sums up the run at the moment that was shared, or at its last step if that is later. */
+async function summaryOf(state: PageState, sharedAt = stepAt(state, -1)): Promise<RunSummary> {
+  const until = Math.max(sharedAt, stepAt(state, -1))
+  return answerOf(await client.ask({ type: 'summary', until, sharedAt }), 'summary').summary
+}
 
 type Told = Pick<Slide, 'title' | 'words' | 'notes'>
 
@@ -62,15 +65,17 @@ export function outcomesOnMap(): (own: Told) => Promise<Omit<Told, 'title'>> {
 }
 
 /** What came of the run. The page stands at the last step. */
-export async function resultSlide(): Promise<Slide> {
+export async function resultSlide(sharedAt: Micros | undefined): Promise<Slide> {
   const state = useStore.getState()
   const { world, moment } = must(state.frame, 'a frame')
-  const damage = damageNow(state)
+  const summary = await summaryOf(state, sharedAt)
+  const lost = summary.outcome.find(({ id }) => id === 'lost writes')?.amount?.value ?? 0
+  const damage = { ...damageNow(state), lost }
   const { title, lines } = resultOf(must(state.lab, 'a lab').engine, {
-    ...(await summaryOf(state)),
+    ...summary,
     damage,
     world,
-    end: moment.at,
+    end: Math.max(moment.at, sharedAt ?? 0),
     operations: state.operations,
     headline: state.scenario?.steps.at(-1)?.title ?? '',
   })

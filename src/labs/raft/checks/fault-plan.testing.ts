@@ -24,6 +24,7 @@ import { BACKTRACKING } from '../protocol/log/backtracking.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 import { history as reader } from './history-model.ts'
+import { readBack } from './read-back.testing.ts'
 import { hastyChange, membershipFault, membershipSwitches } from './membership.testing.ts'
 import { MISTAKE_PLANS, type MistakePlan } from './mistake-plans.testing.ts'
 import { canSpare, endConditions, unrecovered } from './settled.testing.ts'
@@ -44,6 +45,7 @@ const GAP = { min: ms(60), max: ms(500) }
  */
 export const plan: FaultPlan<Raft> = {
   stream: 'chaos',
+  wipesLast: readBack,
   harsh: {
     mayWipe: () => false,
     failedSeeds: [20270250, 20273701, 20270472, 20271220, 20272417, 20273083, 857801126, 857801306],

@@ -21,4 +21,12 @@ export const readBack: ReadBack<Raft> = {
     }
     return null
   },
+  // A forced cluster does not replace what the old one has confirmed beside it.
+  replaces(later, earlier, usual, { operations }) {
+    const [a, b] = [later, earlier].map(({ operation }) => {
+      const outcome = operations.find(({ id }) => id === operation)?.outcome as Raft['outcome'] | null
+      return outcome && history.cluster?.(outcome)
+    })
+    return usual === 'yes' && a !== b ? 'maybe' : usual
+  },
 }

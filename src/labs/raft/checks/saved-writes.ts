@@ -35,9 +35,11 @@ export const savedWrites = store<Raft, Place>({
     const { served, cluster = 0 } = answer.outcome
     return writeIn(answer, { index: served.index, cluster, isLate: cluster < (newestCluster(world)?.id ?? 0) })
   },
-  // The log orders even the writes that overlap.
-  replaces: ({ data: later, begun }, { data: earlier, confirmed }) =>
-    later.cluster === earlier.cluster && (earlier.index < later.index || confirmed < begun),
+  // One log orders even the writes that overlap. Two clusters that run side by side have no order.
+  replaces({ data: later, begun }, { data: earlier, confirmed }) {
+    if (later.cluster === earlier.cluster) return earlier.index < later.index || confirmed < begun
+    return later.cluster > earlier.cluster && !earlier.isLate && confirmed < begun
+  },
   endangers({ event, hasLosses }) {
     if (event.type === 'noted') return TURNING_POINTS.has(event.note.type) ? 'all' : null
     return event.type === 'wiped' || event.type === 'crashed' || (event.type === 'mended' && hasLosses) ? 'all' : null

@@ -1,4 +1,5 @@
 import { ms } from '../../../base/units.ts'
+import { Ledger } from '../../../check/ledger/ledger.ts'
 import { Watch } from '../../../check/monitor.ts'
 import { type Event, eventSet } from '../../../kernel/event.ts'
 import { Simulation } from '../../../kernel/simulation.ts'
@@ -17,6 +18,7 @@ export class Cluster {
   readonly sim: Simulation<Raft>
   readonly events: Event<Raft>[] = []
   readonly watch = new Watch(lab.monitors)
+  readonly ledger = new Ledger(lab, lab.defaults.config)
 
   constructor(servers = 5, change: Partial<Setup<Raft>> = {}, version?: string) {
     const setup = { ...defaultSetup(lab, 1, servers), ...change }
@@ -25,9 +27,14 @@ export class Cluster {
       { setup, commands: [] },
       undefined,
       {
-        wants: this.watch.wants | eventSet(['noted', 'completed', 'invoked', 'sent', 'delivered', 'lost', 'refused']),
+        wants:
+          this.watch.wants |
+          this.ledger.wants |
+          eventSet(['noted', 'completed', 'invoked', 'sent', 'delivered', 'lost', 'refused']),
         observe: (event, world) => {
+          const known = this.watch.violations.length
           this.watch.observe(event, world)
+          this.ledger.observe(event, world, this.watch, known)
           this.events.push(event)
         },
       },

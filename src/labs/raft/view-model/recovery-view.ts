@@ -29,9 +29,9 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     founder: newest?.founder ?? null,
     needsWipe: since7.hasStrictMembers(world),
     former,
-    givenUp: givenUp.length,
+    lost: past?.ledger?.().lostCount ?? 0,
     lateWrites,
-    doomed: doomed.length,
+    doomed: notReplaced(doomed).length,
     survivors: [],
   }
   if (up.some(hasMajority)) return view
@@ -46,7 +46,8 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
 }
 
 function lossAt(founder: ProcessId, state: ServerState, promised: readonly Promised[]): SurvivorView {
-  const lost = writesLacking({ id: Infinity, founder, since: knownCommit(state) + 1, parent: state.cluster }, promised)
+  const forced = { id: Infinity, founder, since: knownCommit(state) + 1, parent: state.cluster }
+  const lost = notReplaced(writesLacking(forced, promised))
   const latest = lost.slice(-MOST_LISTED).map(({ client, serial, index, write }) => {
     const entry = entryAt(state.log, index)
     return {
@@ -57,4 +58,11 @@ function lossAt(founder: ProcessId, state: ServerState, promised: readonly Promi
     }
   })
   return { id: founder, count: lost.length, latest }
+}
+
+/** A write that a later one has replaced cannot be lost any more. An append replaces nothing. */
+function notReplaced(writes: readonly Promised[]): Promised[] {
+  const keyOf = ({ write }: Promised) => (write && 'key' in write ? write.key : '')
+  const last = new Map(writes.flatMap((one) => (one.write?.type === 'append' ? [] : [[keyOf(one), one.index]])))
+  return writes.filter((one) => one.index >= (last.get(keyOf(one)) ?? 0))
 }

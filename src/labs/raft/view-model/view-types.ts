@@ -55,8 +55,8 @@ export interface RecoveryView {
   needsWipe: boolean
   /** The servers of earlier clusters. */
   former: readonly ProcessId[]
-  /** The number of acknowledged writes that are lost with them. */
-  givenUp: number
+  /** The number of acknowledged writes that are lost. */
+  lost: number
   /** The number of writes that old clusters acknowledged after the forcing, and of those whose cluster still runs. */
   lateWrites: number
   doomed: number

@@ -1,7 +1,6 @@
 import { Random, stream } from '../../../base/random.ts'
 import { ms, seconds } from '../../../base/units.ts'
 import { checkSessions, SESSION_LEVELS } from '../../../check/consistency/sessions.ts'
-import { History } from '../../../check/history.ts'
 import { readRecords } from '../../../check/reader.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { ProcessId, Setup } from '../../../kernel/types.ts'
@@ -68,7 +67,6 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
   const hints = version === undefined && new Random(stream(seed, 'ring hints')).chance(0.25) ? 'coordinator' : 'next'
   const dice = new Random(stream(seed, 'ring rebalancing'))
   const rebalancing = version === undefined && { streamCopies: dice.chance(0.4), dropMoved: dice.chance(0.4) }
-  const operations = new History()
   const receipts = new Receipts()
   const setup = drawnSetup(seed, random, { hints, ...rebalancing, ...config })
   const isOperated = version === undefined && !EARLY_SEEDS.includes(seed)
@@ -90,7 +88,6 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
     observes: ['invoked', 'completed', 'wiped', 'changed'],
     observe(event, { simulation, count }) {
       receipts.add(event, simulation)
-      operations.add(event)
       if (event.type === 'noted' && event.note.type === 'wrote' && event.note.beside > 0) count('siblings')
       if (event.type === 'completed' && !('why' in event.outcome)) count('answered')
     },
@@ -98,14 +95,14 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
       if (isOperated) repair(simulation, setup.config, operator.retired)
       else healAll(simulation)
     },
-    afterHealing({ simulation, count }) {
+    afterHealing({ simulation, count, ledger, history: operations }) {
       simulation.advanceTo(seconds(28))
       // The session guarantees of Terry et al. 1994. The ring promises only the weakest.
       const { broken } = checkSessions(readRecords(history, operations.records).operations)
       for (const level of SESSION_LEVELS) if (broken[level] !== null) count(level)
       if (broken.eventual !== null) return 'a client read a value that nobody wrote'
       if (!allAgree(simulation)) return 'replicas still differ after healing and anti-entropy'
-      return isOperated ? (notRecovered(simulation) ?? receipts.stranded(simulation)) : null
+      return isOperated ? (notRecovered(simulation) ?? receipts.stranded(simulation, ledger)) : null
     },
   }
 }

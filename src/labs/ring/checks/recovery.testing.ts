@@ -1,4 +1,5 @@
 import { seconds } from '../../../base/units.ts'
+import type { Ledger } from '../../../check/ledger/ledger.ts'
 import type { Event } from '../../../kernel/event.ts'
 import type { Simulation } from '../../../kernel/simulation.ts'
 import type { OperationId, ProcessId, World } from '../../../kernel/types.ts'
@@ -83,21 +84,25 @@ export class Receipts {
     this.#writes.push({ key, dot: event.outcome.dot, w, n: config.n, losses: this.#losses })
   }
 
-  /** Only `dropMoved` brings a left-over copy to the owners after a lower N, or after W of them have lost their disks. */
-  stranded(world: World<Ring>): string | null {
+  /**
+   * Only `dropMoved` brings a left-over copy to the owners after a lower N, or after W of them have lost their disks.
+   * Without it, the write is lost, and the ledger must say so.
+   */
+  stranded(world: World<Ring>, ledger: Ledger): string | null {
     const { config } = world
     if (config.layout !== 'ring') return null
     const view = commonView(world)
     const shelves = durableShelves(world)
     for (const { key, dot, w, losses } of this.#writes) {
-      if (!config.dropMoved && this.#losses - losses >= w) continue
       const version = durableVersions(world, key, shelves).find((one) => sameDot(one.dot, dot))
       const { owners } = placement(world, view, world.ids('server'), key, keyPlace(config, key))
       if (version === undefined || owners.length === 0) continue
       const isKnown = ({ clock, siblings }: Versions) =>
         covers(clock, dot) || (isLastWrite(config) && siblings.some((other) => isLater(other, version, world)))
-      if (!owners.some((id) => isKnown(copyOn(world, id, key) ?? NOTHING)))
-        return `${key} (${dotText(dot)}) was acknowledged and is on none of its owners after healing`
+      if (owners.some((id) => isKnown(copyOn(world, id, key) ?? NOTHING))) continue
+      const text = `${key} (${dotText(dot)}) was acknowledged and is on none of its owners after healing`
+      if (config.dropMoved || this.#losses - losses < w) return text
+      if (!ledger.lostWrites().some(({ write }) => write?.key === key)) return `${text}, but does not count as lost`
     }
     return null
   }

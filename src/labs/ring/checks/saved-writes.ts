@@ -111,7 +111,7 @@ function fateOf(write: Saved, copies: readonly { server: ProcessId; versions: Ve
     const later = made?.get(dotText(other.dot))
     return later?.version.stamp === other.stamp && isReplacedBy(later, write, world)
   }
-  if (present.some((other) => !sameDot(other.dot, data.version.dot) && succeeds(other))) return 'replaced'
+  if (present.some((other) => !sameDot(other.dot, data.version.dot) && succeeds(other))) return 'unchanged'
   if (value === null && present.every((other) => other.value === null)) return 'held'
   if (value === null && world.config.mistakes.noTombstones)
     return copies.some(({ server }) => server === data.by) ? { promised: now.isViolation, ...RETURNED } : 'unchanged'

@@ -5,12 +5,12 @@ import type { Topic } from '../../../contract/definition/parts/topic.ts'
 import { lostWrites } from '../../../engine/outcome/losses.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
-import type { Driven, ReadBack } from '../../../kit/testing/read-back.ts'
+import { type Driven, loseDisks, type ReadBack } from '../../../kit/testing/read-back.ts'
 import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { offeredMoves, typesOf } from '../free-play/offered-moves.testing.ts'
 import { Player } from '../free-play/player.testing.ts'
 import { randomMove } from '../free-play/random-move.testing.ts'
-import { disagreements, inOrderOfRequests, type Replaces } from '../../../kit/testing/expected-losses.ts'
+import { readAllBack } from '../../../kit/testing/expected-losses.ts'
 
 export interface OracleCase {
   lab: AnyLab
@@ -48,39 +48,22 @@ export async function oracleRun(subject: OracleCase, seed: number): Promise<Orac
   for (let i = 0; i < MOVES; i++) {
     const dice = i === 0 ? 0 : random.int(10)
     if (dice < 4) readBack.write(run, random, `v${100 + i}`)
-    else if (dice < 5) loseDisks(run, random, player.speed)
+    else if (dice < 5) loseDisks(run, random, SECOND * player.speed)
     else makeMove(player, random, subject, dice < 7)
     player.wait(random.pick(GAPS) * SECOND * player.speed)
   }
   endFaults(player)
   readBack.settle(run)
   const { timeline } = player
-  const writes = readBack.told(run)
   const readFrom = timeline.seq
-  const before = lossesIn(timeline)
-  const keys = [...new Set(writes.map(({ key }) => key))]
-  const reads = keys.map((key) => readBack.read(run, key))
-  const replaces: Replaces = (later, earlier) => {
-    const usual = inOrderOfRequests(later, earlier)
-    return readBack.replaces?.(later, earlier, usual, run) ?? usual
-  }
-  const after = lossesIn(timeline)
-  const faults = Object.entries({ before, after }).flatMap(([when, { lost, problems }]) => {
-    const ofKeys = keys.flatMap((key, i) => {
-      const ofKey = writes.filter((write) => write.key === key)
-      return reads[i] ? disagreements(ofKey, reads[i], lost, replaces) : []
-    })
-    return [...problems, ...ofKeys].map((text) => `${when} the reads, ${text}`)
+  const miscounts: string[] = []
+  const { faults, keys, unread } = readAllBack(run, readBack, () => {
+    const lost = timeline.ledger.lostWrites()
+    const { amount, says } = lostWrites(timeline)
+    if (amount?.value !== lost.length) miscounts.push(`the outcome says that ${says}`)
+    return lost
   })
-  const unread = reads.filter((values) => values === null).length
-  return { faults, keys: keys.length, unread, lost: after.lost.length, readFrom, timeline }
-}
-
-/** The ledger's lost writes, which the outcome must count. */
-function lossesIn(timeline: Timeline) {
-  const lost = timeline.ledger.lostWrites()
-  const { amount, says } = lostWrites(timeline)
-  return { lost, problems: amount?.value === lost.length ? [] : [`the outcome says that ${says}`] }
+  return { faults: [...miscounts, ...faults], keys, unread, lost: timeline.ledger.lostCount, readFrom, timeline }
 }
 
 const driven = (player: Player): Driven => ({
@@ -99,18 +82,6 @@ const driven = (player: Player): Driven => ({
   apply: (command) => player.timeline.act(command),
   wait: (time) => player.wait(time),
 })
-
-/** Crashes and wipes one, some or all servers, and usually restarts them. */
-function loseDisks(run: Driven, random: Random, speed: number): void {
-  const servers = run.world.processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))
-  const share = random.pick([0, 0, 0.5, 0.5, 1])
-  const one = random.pick(servers)
-  const hit = servers.filter((id) => id === one || random.unit() < share)
-  for (const type of ['crash', 'wipe', 'restart'] as const) {
-    for (const process of hit) if (type !== 'restart' || random.int(8) > 0) run.apply({ type, process })
-    if (random.int(3) === 0) run.wait(SECOND * speed)
-  }
-}
 
 /** A common fault or repair, or else any type of move that the page offers, each as likely as the others. */
 function makeMove(player: Player, random: Random, { check, readBack }: OracleCase, isCommon: boolean): void {

@@ -31,9 +31,9 @@ function withLoss({ context, lines, request, view }: Facts, text: string[], why:
   const lost = context.answers.filter(({ verdict, promise }) => verdict === 'lost' && promise === 'allowed')
   const tells = lost.findLast(({ seq }) => seq >= (lines[0]?.seq ?? Infinity))
   if (request?.wrong && request.wrong.verdict !== 'lost') return calm(request.wrong.text, why, { tells: request.wrong })
-  const { givenUp } = view.recovery
-  const count = `${plural(givenUp, 'acknowledged write')} ${givenUp === 1 ? 'is' : 'are'} lost.`
-  const first = tells ? (givenUp === 1 ? [tells.text, count] : [count]) : otherwise ? [otherwise] : request?.fate
+  const { lost: total } = view.recovery
+  const count = `${plural(total, 'acknowledged write')} ${total === 1 ? 'is' : 'are'} lost.`
+  const first = tells ? (total === 1 ? [tells.text, count] : [count]) : otherwise ? [otherwise] : request?.fate
   const wordings = text.flatMap((one) => first?.map((news) => `${news} ${one}`) ?? one)
   return (request?.isOpen ? busy : calm)(joinSentences(wordings), why, { tells, tone: 'allowed' })
 }
@@ -55,7 +55,7 @@ export const RECOVERY_RULES = [
     say(facts, id) {
       const { leader, view, election } = facts
       const text = [`${who(id)} ${leader ? 'leads' : 'starts'} a new cluster of one.`, 'A new cluster is forced.']
-      const isWhole = leader !== undefined && view.recovery.givenUp === 0
+      const isWhole = leader !== undefined && view.recovery.lost === 0
       const told = withLoss(facts, text, WHY.forced, isWhole ? 'No acknowledged write is lost.' : undefined)
       return { ...told, ...(!leader && { state: 'busy', ...election.waits }), about: [id] }
     },

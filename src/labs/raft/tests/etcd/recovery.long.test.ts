@@ -5,7 +5,7 @@ import { userMove } from '../../checks/user-moves.testing.ts'
 import { DEFAULT_CONFIG } from '../../protocol/config.ts'
 import { observe } from '../../view-model/observe.ts'
 import { Cluster } from '../cluster.testing.ts'
-import { ETCD, put } from './etcd.testing.ts'
+import { ETCD } from './etcd.testing.ts'
 
 const SEEDS = Array.from({ length: IS_EXHAUSTIVE ? 300 : 16 }, (_, i) => i + 1)
 
@@ -26,7 +26,7 @@ function disturb(cluster: Cluster, random: Random): void {
   const id = random.pick(servers)
   const links = servers.flatMap((from) => (from === process ? [] : { from, to: process }))
   const add = { type: 'changeConfig', op: 'simple', changes: [{ type: 'addVoter', id }] } as const
-  cluster.ask(random.pick(sim.ids('client')), put(`${sim.now}`))
+  cluster.ask(random.pick(sim.ids('client')), { type: 'put', key: `k${sim.seq}`, value: '1' })
   for (const command of userMove(random, sim, false)) sim.apply(command)
   sim.apply({ type: random.chance(0.15) ? 'crash' : 'restart', process })
   if (random.chance(0.3)) sim.apply(sim.cuts()[0] ? { type: 'mend', links: sim.cuts() } : { type: 'cut', links })

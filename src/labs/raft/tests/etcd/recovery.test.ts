@@ -31,14 +31,13 @@ const links = OLD.flatMap((a) =>
   ]),
 )
 const viewOf = ({ sim, watch }: Cluster) => observe(sim, {}, { shown: (name) => watch.shown(name) })
-const lostIn = ({ watch }: Cluster) =>
-  watch.wrongAnswers().flatMap((all = []) => all.map((one) => [one.operation, one.promised]))
+const lostIn = ({ ledger }: Cluster) => ledger.lostWrites().map((one) => [one.operation, one.promised])
 
-/** n4 knows that x = 1 is committed, holds x = 2 without knowing it, and never gets x = 3. */
+/** n4 knows that x = 1 is committed, holds x = 2 without knowing it, and never gets y = 3. */
 function disaster(change = {}): Cluster {
   const cluster = etcd(5, change).ask('c1', put('1')).run(500).ask('c1', put('2'))
   cluster.until(() => cluster.server('n4').log.length === 3, 'x = 2').sim.apply({ type: 'cut', links })
-  return each(cluster.ask('c1', put('3')).run(500), 'crash', OLD)
+  return each(cluster.ask('c1', { type: 'put', key: 'y', value: '3' }).run(500), 'crash', OLD)
 }
 
 it.each([false, true])('loses exactly the writes that it listed beforehand (restarted: %s)', (isRestarted) => {
@@ -48,7 +47,7 @@ it.each([false, true])('loses exactly the writes that it listed beforehand (rest
     id: 'n4',
     latest: [
       { text: 'x ← 2', isHeld: true },
-      { text: 'x ← 3', isHeld: false },
+      { text: 'y ← 3', isHeld: false },
     ],
   })
   force(cluster).ask('c4', { type: 'get', key: 'x' }).run(2_500)

@@ -1,0 +1,20 @@
+import { describe, expect, it } from 'vitest'
+import { oracleCases } from './cases.testing.ts'
+import { oracleRun } from './oracle.testing.ts'
+
+const cases = await oracleCases()
+
+describe.each(cases.flatMap(({ id, subject }) => (subject ? [[id.split(' ')[0], id, subject] as const] : [])))(
+  'the %s lab, %s',
+  (_, id, subject) => {
+    it('counts as lost exactly the writes that cannot be read back', async () => {
+      for (const seed of [1, 2, 3, 4, ...(FOUND[id] ?? [])])
+        expect((await oracleRun(subject, seed)).faults, `npm run oracle -- ${id} --seeds 1 --from ${seed}`).toEqual([])
+    })
+  },
+)
+
+/** Seeds on which the oracle has found a fault. */
+const FOUND: Record<string, number[]> = {
+  'ring market': [18],
+}
