@@ -156,6 +156,7 @@ export class Ledger {
       world,
       isViolation: watch.violations.length > known,
       hasLosses: this.lostCount > 0,
+      isAtRisk: this.#writes.isAtRisk,
       shown: (monitor) => watch.shown(monitor),
       mayHaveWritten: this.#mayHaveWritten,
     }

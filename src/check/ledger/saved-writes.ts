@@ -51,6 +51,10 @@ export class SavedWrites {
     return this.#saved.size > 0
   }
 
+  get isAtRisk(): boolean {
+    return this.#isAtRisk
+  }
+
   copy(): SavedWrites {
     const twin = new SavedWrites(this.#store)
     twin.#saved = new Map(this.#saved)
@@ -67,17 +71,19 @@ export class SavedWrites {
   /** Enters a confirmed write. It may have been lost while its confirmation was on the way. */
   confirm(write: Write<unknown>, operation: OperationId | null, begun: number, now: Now, report: Report): void {
     const store = this.#store as Store<LabTypes>
-    const fresh = savedWrite(write, operation, begun, now.event.seq)
+    const fresh = savedWrite(write, write.operation ?? operation, begun, now.event.seq)
     const earlier = this.#saved.get(write.key) ?? null
+    if (write.isOnce && earlier !== null) return
     const stays = (old: SavedWrite) => !(store.replaces?.(fresh, old, now) ?? old.confirmed < begun)
-    const rest = write.isAdded ? earlier : chainOf(itemsOf(earlier).filter(stays))
+    const peers = write.isAdded ? [] : itemsOf(earlier).filter(stays)
+    const rest = write.isAdded ? earlier : chainOf(peers)
     // A confirmation can arrive after that of the write that has replaced it.
     const replacesFresh = (old: SavedWrite) => !old.isAdded && !old.isLost && store.replaces?.(old, fresh, now)
     if (store.replaces !== undefined && itemsOf(rest).some(replacesFresh)) {
       this.#saved.set(write.key, rest)
       return
     }
-    const item = this.#isAtRisk ? this.#settle(fresh, store.inspect(now)(fresh), now, report) : fresh
+    const item = this.#isAtRisk ? this.#settle(fresh, store.inspect(now)(fresh, peers), now, report) : fresh
     this.#saved.set(write.key, { item, rest })
   }
 
@@ -94,7 +100,7 @@ export class SavedWrites {
     this.#unsure.clear()
     for (const key of keys) {
       const before = itemsOf(this.#saved.get(key) ?? null)
-      const after = before.map((write) => this.#settle(write, fateOf(write), now, report))
+      const after = before.map((write) => this.#settle(write, fateOf(write, before), now, report))
       if (after.some((write, i) => write !== before[i])) this.#saved.set(key, chainOf(after))
     }
   }

@@ -25,8 +25,11 @@ export interface Store<T extends LabTypes, D = unknown> {
   hasTakenEffect?(write: Access, world: World<T>): boolean
   /** The keys whose writes this event may have lost or brought back. It is called for most events, so keep it cheap. */
   endangers(now: Instant<T>): 'all' | readonly string[] | null
-  /** Looks at the servers, and returns a function that tells what has become of a write. */
-  inspect(now: Instant<T>): (write: SavedWrite<D>) => Fate
+  /**
+   * Looks at the servers, and returns a function that tells what has become of a write. `peers` are the saved writes of
+   * its key that nothing has replaced, such as those that overlapped it. They may include the write itself.
+   */
+  inspect(now: Instant<T>): (write: SavedWrite<D>, peers: readonly SavedWrite<D>[]) => Fate
 }
 
 /** Erases the type of the lab's data, so that the store fits in a lab. */
@@ -42,6 +45,8 @@ export interface Instant<T extends LabTypes> {
   readonly isViolation: boolean
   /** Whether some write is lost at present. */
   readonly hasLosses: boolean
+  /** Whether an earlier event has endangered some key. */
+  readonly isAtRisk: boolean
   /** What the monitor of this name `shows`. Read it with `shownBy`. */
   shown(monitor: string): unknown
   /** Whether a request that is open, or whose outcome is unknown, may have given the key this value. Null is no value. */
@@ -65,6 +70,10 @@ export interface Write<D> {
   readonly name?: string
   /** Set if it adds to the key and replaces nothing, like a record in a log. */
   readonly isAdded?: boolean
+  /** Set if many answers confirm this one write, like a chosen value. Only the key's first confirmation is entered. */
+  readonly isOnce?: boolean
+  /** The request that made it, if this event does not end that request. */
+  readonly operation?: OperationId | null
   readonly data: D
 }
 
