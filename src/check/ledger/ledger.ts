@@ -41,7 +41,7 @@ export class Ledger {
   readonly #lab: LedgerLab
   readonly #config: object
   readonly #store: Store<LabTypes> | undefined
-  #open = new Map<OperationId, { record: OperationRecord; maker: Maker }>()
+  #open = new Map<OperationId, { record: OperationRecord; maker: Maker; finding?: AnswerFinding }>()
   #command: { client: ProcessId; maker: Maker } | null = null
   /** The user's requests that are over. A later finding adds another version of the record. */
   #own = new Log<OperationRecord>()
@@ -207,6 +207,7 @@ export class Ledger {
       access.settled = event.seq
     const proof = access === null ? null : this.#judge(access)
     const { seq, at } = event
+    if (open.finding !== undefined) this.#find(record.id, { ...open.finding, seq, at })
     if (proof !== null) {
       const promised = broken.length > 0 || (history?.promises === 'linearizable' && access?.cluster === proof.cluster)
       this.#find(record.id, { verdict: 'stale', promised, seq, at, against: proof.id, newer: proof })
@@ -255,6 +256,9 @@ export class Ledger {
   }
 
   readonly #find = (operation: OperationId, finding: AnswerFinding): void => {
+    const open = this.#open.get(operation)
+    // A store may take a write from the reply that is about to end its request.
+    if (open !== undefined && finding.verdict === 'lost') return void this.#open.set(operation, { ...open, finding })
     this.#found.push({ operation, finding })
     const own = this.#ownRecord(operation)
     if (own !== undefined) return this.#own.append(withFinding(own, finding))

@@ -84,7 +84,7 @@ export class SavedWrites {
       return
     }
     const item = this.#isAtRisk ? this.#settle(fresh, store.inspect(now)(fresh, peers), now, report) : fresh
-    this.#saved.set(write.key, { item, rest })
+    this.#saved.set(write.key, item === null ? rest : { item, rest })
   }
 
   /** Looks for the writes that this event may have lost or brought back. A violation may have lost any. */
@@ -101,7 +101,7 @@ export class SavedWrites {
     for (const key of keys) {
       const before = itemsOf(this.#saved.get(key) ?? null)
       const after = before.map((write) => this.#settle(write, fateOf(write, before), now, report))
-      if (after.some((write, i) => write !== before[i])) this.#saved.set(key, chainOf(after))
+      if (after.some((write, i) => write !== before[i])) this.#saved.set(key, chainOf(after.filter((write) => write !== null)))
     }
   }
 
@@ -110,9 +110,10 @@ export class SavedWrites {
     this.#lost.append(loss)
   }
 
-  /** Acts on a write's fate. Returns the write, marked as lost or not. */
-  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite {
+  /** Acts on a write's fate. Returns the write, marked as lost or not, or null if it is replaced. */
+  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite | null {
     const { operation, isLost } = write
+    if (fate === 'replaced') return null
     if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
     if (fate === 'held' && isLost) {
       this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))

@@ -88,10 +88,11 @@ export interface SavedWrite<D = unknown> extends Write<D> {
 
 /**
  * - `held`: the system will return it. If it was lost, it is back.
+ * - `replaced`: a peer has rightly taken its place, or it has rightly ended, like an ephemeral znode. It is forgotten.
  * - `unchanged`: the servers prove nothing new, or a write that is not confirmed has rightly taken its place.
  * - `unsure`: it depends on something under way. The ledger asks again after each event, and claims nothing meanwhile.
  */
-export type Fate = 'held' | 'unchanged' | 'unsure' | Loss
+export type Fate = 'held' | 'replaced' | 'unchanged' | 'unsure' | Loss
 
 /** A loss, with the words for its client's bubble if the usual ones do not fit. */
 export type Loss = Omit<WrongAnswer, 'operation' | 'verdict' | 'seq' | 'at'>
