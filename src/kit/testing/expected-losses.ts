@@ -71,6 +71,8 @@ function disagreements(
         ? `false alarm: ${textOf(write)} counts as lost, but ${textOf(successor)} had replaced it`
         : []
     if (sources.some((one) => replaces(one, write) !== 'no')) return []
+    // A delete promises only that the values which it replaces are gone.
+    if (write.value === null && sources.length > 0 && sources.every((one) => replaces(write, one) !== 'yes')) return []
     // Of several missing writes, the last one is lost, and may have replaced the others.
     const rivals = confirmed.filter((one) => replaces(one, write) !== 'no')
     const isLast = !rivals.some((one) => one.begun > write.confirmed)

@@ -3,6 +3,7 @@ import { ask, type Driven, type ReadBack, toldByHistory, type ToldWrite } from '
 import { isLastWrite } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import type { Ring } from '../types.ts'
+import { commonView } from '../view-model/cluster.ts'
 import { history } from './history-model.ts'
 
 export const readBack: ReadBack<Ring> = {
@@ -15,7 +16,11 @@ export const readBack: ReadBack<Ring> = {
   settle: (run) => run.wait(seconds(run.world.sites ? 40 : 4)),
   read(run, key) {
     const { config } = run.world
-    const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: config.n }
+    const view = commonView(run.world)
+    const members = Object.values(view).filter(({ status }) => status === 'normal').length
+    // After every disk was wiped at once, all servers wait to join a ring that has no member and no data.
+    if (config.layout === 'ring' && Object.values(view).every(({ status }) => status === 'joining')) return []
+    const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: Math.max(1, Math.min(config.n, members)) }
     run.apply({ type: 'configure', config: all })
     const running = run.world.ids('server').filter((id) => run.world.status(id) === 'up')
     // Every replica answers by itself, and a strict quorum may ask only some.

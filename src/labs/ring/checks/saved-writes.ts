@@ -23,9 +23,9 @@ import {
   type Version,
   type Versions,
 } from '../protocol/store/versions.ts'
-import { isChanging } from '../protocol/store/view.ts'
+import { isChanging, mergeViews, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
-import { commonView, diskOf, hasDeparted, newestView } from '../view-model/cluster.ts'
+import { diskOf, hasDeparted } from '../view-model/cluster.ts'
 import { survives } from './monitors/acknowledged.ts'
 import { durableVersions } from './monitors/copies.ts'
 import type { MadeWrite } from './monitors/writes.ts'
@@ -84,7 +84,8 @@ function endangeredBy(note: Ring['note'], mayReturn: boolean): 'all' | readonly 
 /** A former owner's copy counts only while the ring changes, or if `dropMoved` sends it to the owners. */
 function readableCopies(world: World<Ring>): (key: string) => { server: ProcessId; versions: Versions }[] {
   const servers = world.ids('server')
-  const view = newestView(world, commonView(world))
+  // Gossip will take every change to all servers.
+  const view = servers.reduce<RingView>((all, id) => mergeViews(all, diskOf(world, id)?.view ?? {}, world), {})
   const disks = servers.flatMap((server) => {
     const disk = diskOf(world, server)
     return disk === null || hasDeparted(view, server, disk) ? [] : { server, disk }

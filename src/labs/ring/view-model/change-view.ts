@@ -1,13 +1,21 @@
 import type { ProcessId, World } from '../../../kit/index.ts'
 import type { Deliveries } from '../checks/monitors/deliveries.ts'
 import type { RingChange } from '../protocol/state.ts'
-import { afterMove, comingCircle, isRemoved, type RingView } from '../protocol/store/view.ts'
+import { afterMove, comingCircle, isRemoved, mergeViews, type RingView } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { viewCircle } from './circle-view.ts'
 import { clientStates } from './client-view.ts'
 import { serverState } from './cluster.ts'
 import { copiesToRestore, transfersBetween } from './table/transfers.ts'
 import type { Activity, ChangeView, KeyView } from './view-types.ts'
+
+/** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
+export function newestView(world: World<Ring>, common: RingView): RingView {
+  return world.ids('server').reduce((view, id) => {
+    const self = serverState(world, id)
+    return self?.changed ? mergeViews(view, self.disk.view, world) : view
+  }, common)
+}
 
 /** The latest change of the ring. A client's own request ends it, and a workload does not. */
 export function viewChange(

@@ -3,7 +3,7 @@ import { keyPlace } from '../protocol/placement.ts'
 import type { Durable, ServerState } from '../protocol/state.ts'
 import { lookUp } from '../protocol/store/shelf.ts'
 import type { Versions } from '../protocol/store/versions.ts'
-import { mergeViews, type RingView, viewDigest } from '../protocol/store/view.ts'
+import { type RingView, viewDigest } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 
 export function serverState(world: World<Ring>, id: ProcessId): ServerState | null {
@@ -43,14 +43,6 @@ export function commonView(world: World<Ring>): RingView {
   let best: { view: RingView; count: number } = { view: {}, count: 0 }
   for (const vote of votes.values()) if (vote.count > best.count) best = vote
   return best.view
-}
-
-/** The common view with the changes that gossip has yet to spread, so that the picture shows an action at once. */
-export function newestView(world: World<Ring>, common: RingView): RingView {
-  return world.ids('server').reduce((view, id) => {
-    const self = serverState(world, id)
-    return self?.changed ? mergeViews(view, self.disk.view, world) : view
-  }, common)
 }
 
 /** Whether the server with this disk has left or was removed. With a new disk it is a newcomer. */

@@ -16,5 +16,5 @@ describe.each(cases.flatMap(({ id, subject }) => (subject ? [[id.split(' ')[0], 
 
 /** Seeds on which the oracle has found a fault. */
 const FOUND: Record<string, number[]> = {
-  'ring market': [18],
+  'ring market': [18, 69],
 }

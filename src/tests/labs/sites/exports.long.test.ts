@@ -63,7 +63,7 @@ async function open() {
     async result(this: void) {
       const { world, at: end } = player.look().context
       const operations = timeline.chronicle.history.records
-      const { summary } = must((await lookForSummary(timeline, end))(Infinity), 'a summary')
+      const { summary } = must((await lookForSummary(timeline, end, end))(Infinity), 'a summary')
       return resultOf(raft, { ...summary, damage: damage(), world, end, operations, headline: 'Calm' })
     },
   }
