@@ -11,6 +11,7 @@ import {
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { keysMonitors, logMonitors, valueMonitors } from './checks/monitors/index.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { logServerOfAnyVersion, valueServerOfAnyVersion } from './legacy/v1.ts'
 import { hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
 import { requestWords } from './narration/request-words.ts'
@@ -146,6 +147,7 @@ export const lab = labWithVariants<Paxos>(
     settings: commonSettings,
     presets: PRESETS,
     history,
+    store: ({ mode }) => savedWrites[mode],
     jumps: [
       { id: 'ballot', label: 'Ballot', says: 'A server begins a ballot.', notes: ['began'] },
       { id: 'chosen', label: 'Learned', says: 'A server learns that a value is chosen.', notes: ['learned'] },
