@@ -3,6 +3,7 @@ import { type FaultKind, clientName, labWithVariants, ms, type Study, type Topic
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { armyMonitors, generalMonitors, replicaMonitors } from './checks/monitors/index.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { hue, label, outcomeText, requestWords, payload, requestText } from './narration/labels.ts'
 import { actionText, arrival, story } from './narration/story.ts'
 import { general } from './protocol/byzantine/general.ts'
@@ -170,6 +171,7 @@ export const lab = labWithVariants<Generals>(
     lane,
     settings: commonSettings,
     history,
+    store: ({ problem }) => (problem === 'replicas' ? savedWrites : undefined),
     jumps: [
       { id: 'decision', label: 'Decision', says: 'A general decides, or dawn comes.', notes: ['decided', 'dawned'] },
       {
