@@ -2,6 +2,7 @@ import { clientName, labWithVariants, ms, randomKey, serversWithClients, variant
 import { everyoneIsServed, oneAtATime } from './checks/lock-monitors.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { oneLeader } from './checks/one-leader.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { COUNTED } from './checks/tally.ts'
 import { history, operationText, savedWritesStay } from './checks/writes.ts'
 import { label, outcomeText, payload, writeIn } from './narration/labels.ts'
@@ -145,6 +146,7 @@ export const lab = labWithVariants<Election>(
     observe,
     settings: commonSettings,
     history,
+    store: ({ algorithm }) => (algorithm === 'bully' ? savedWrites : undefined),
     jumps: [
       { id: 'won', label: 'Election won', says: 'A server begins to lead.', notes: ['won'] },
       { id: 'entered', label: 'Entry', says: 'A server enters the critical section.', notes: ['entered'] },

@@ -54,9 +54,11 @@ export const explainer: Explainer<Election> = {
     return [{ question: `Why do ${names(leaders)} lead together?`, reasons: whyWon(world, leaders[0] as ProcessId) }]
   },
 
-  wrongAnswer({ asked: { outcome }, answer, world }) {
+  wrongAnswer({ asked: { outcome }, answer, event, world }) {
     if (!('by' in outcome)) return null
     const { by } = outcome
+    if (answer.verdict === 'lost' && (event.type === 'wiped' || event.type === 'crashed'))
+      return [{ text: `${event.process} had the last copy, and its disk has not kept it.`, about: world.ids('server') }]
     const others = world.ids('server').filter((id) => id !== by)
     const because = blocked(world, by, others).reasons.flatMap((reason) => reason.because ?? [])
     const text =

@@ -1,9 +1,8 @@
-import { type Predicate, type ProcessId, shownBy, type World } from '../../../kit/index.ts'
+import { type Predicate, type ProcessId, type World } from '../../../kit/index.ts'
 import { formulaOf } from '../checks/formulas.ts'
 import { standstill } from '../checks/lock-monitors.ts'
 import { COUNTED, isQuiet, totalOf } from '../checks/tally.ts'
 import { tallyIn, watchedIn } from '../checks/watched.ts'
-import { savedWritesStay } from '../checks/writes.ts'
 import type { Election } from '../types.ts'
 import { electionOf, leaderOf, leadersIn, lockOf, serversThatAre, storeOf } from '../view-model/states.ts'
 
@@ -92,8 +91,8 @@ export const storePredicates: Predicates = [
   {
     pattern: 'a saved write is lost',
     isAboutLoss: true,
-    says: 'A client was told “ok”, and the data of another leader has erased its write.',
-    holds: (_world, _args, seen) => (shownBy(seen, savedWritesStay) ?? 0) > 0,
+    says: 'A client was told “ok”, and no server has its write any more.',
+    holds: (_world, _args, seen) => (seen.ledger?.().lostCount ?? 0) > 0,
   },
 ]
 

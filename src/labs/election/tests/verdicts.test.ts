@@ -67,6 +67,14 @@ script:
   - { at: 1400ms, do: [{ release: n2 > c2 }] }
 expect: [always not a saved write is lost within 1399ms, a saved write is lost]`,
 
+  'a wipe of all servers loses every saved write': `
+setup: { config: { algorithm: bully } }
+script:
+  - { at: 100ms, do: [${Array.from({ length: 10 }, (_, i) => `{ write: k${i} = 1 }`).join(', ')}] }
+  - { at: 1s, do: [{ crash: n1 }, { crash: n2 }, { crash: n3 }] }
+  - { at: 2s, do: [{ wipe: n1 }, { wipe: n2 }, { wipe: n3 }] }
+expect: [always no acknowledged write is lost within 1999ms, 10 acknowledged writes are lost]`,
+
   'a duplicated request is not blamed on the lock': `
 setup: { config: { algorithm: central } }
 script:
