@@ -2,6 +2,7 @@ import { clientName, type Lab, ms, type ProcessSetup, randomKey, seconds } from 
 import { history } from './checks/history.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { requestWords } from './narration/request-words.ts'
 import { actionText, story } from './narration/story.ts'
 import { arrival, hue, lane, operationText, outcomeText, payload } from './narration/words.ts'
@@ -85,6 +86,7 @@ export const lab: Lab<Zoo> = {
   settings: SETTINGS,
   presets: PRESETS,
   history,
+  store: () => savedWrites,
   monitors,
   cures: async () => (await import('./checks/cures.ts')).cures,
   whatIf: async () => (await import('./checks/what-if.ts')).whatIf,

@@ -4,7 +4,6 @@ import { type Txn, walk } from '../protocol/data/tree.ts'
 import { epochOf, type Zxid, zxidOf, zxidText } from '../protocol/data/zxid.ts'
 import { isServing, type ServerState } from '../protocol/server/state.ts'
 import { serverState } from '../view-model/states.ts'
-import { withLostWrites } from './lost-writes.ts'
 import { noteMonitor } from './note-monitor.ts'
 
 const ZAB = 'Junqueira, Reed & Serafini 2011'
@@ -28,7 +27,7 @@ function hasTxn({ snapshot, log }: ServerState, zxid: Zxid): boolean {
 }
 
 /** Remembers the last commit of each recent epoch. One History covers the commits before it. */
-const commitsStay = noteMonitor<number, Txn>(
+const committedStays = noteMonitor<number, Txn>(
   { name: 'Committed Stays', says: 'A committed transaction is in the history of every later leader.', source: ZAB },
   (note, id, lastCommits, world) => {
     const lacks = (leader: ProcessId, txn: Txn): string | null => {
@@ -54,8 +53,6 @@ const commitsStay = noteMonitor<number, Txn>(
     )
   },
 )
-
-const committedStays = withLostWrites(commitsStay, hasTxn)
 
 const ephemeralsFollowTheirSession = noteMonitor<number, Zxid>(
   {

@@ -147,18 +147,3 @@ it('answers a read with syncFirst only after a delayed server has caught up', ()
   run.advanceTo(run.now + ms(500))
   expect(lab.observe(run, {}).clients[1]?.last?.text).toBe('sync, get /a → 2')
 })
-
-it.each([
-  [false, []],
-  [true, ['c1#2']],
-])('names the confirmed writes that a new leader lacks (electById: %s)', (electById, lost) => {
-  const mistakes = { ...lab.defaults.config.mistakes, electById }
-  const { run, watch, write } = started({ topic: 'zab', clients: 1, mistakes })
-  write('c1', '1')
-  run.apply({ type: 'crash', process: 'n2', keepsWrites: true })
-  write('c1', '2')
-  run.apply({ type: 'crash', process: 'n3', keepsWrites: true })
-  run.apply({ type: 'restart', process: 'n2' })
-  run.advanceTo(run.now + seconds(2))
-  expect(watch.wrongAnswers().flatMap((found) => found?.map(({ operation }) => operation) ?? [])).toEqual(lost)
-})
