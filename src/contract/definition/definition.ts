@@ -299,7 +299,7 @@ export interface LabBase<T extends LabTypes> {
   /** The value that determines a message's colour, such as its term; null for none. */
   hue(message: T['message']): number | null
   /** Builds the view data, limited to the visible window. */
-  observe(world: World<T>, window: Window, past?: Pick<Seen, 'shown' | 'history'>): T['view']
+  observe(world: World<T>, window: Window, past?: Pick<Seen, 'shown' | 'history' | 'ledger'>): T['view']
 }
 
 export interface About {

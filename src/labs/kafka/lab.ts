@@ -2,6 +2,7 @@ import { stageName } from './view-model/names.ts'
 import { type Lab, ms, type ProcessSetup } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
+import { savedWrites } from './checks/saved-writes.ts'
 import { arrival, hue, label, operationText, outcomeText, payload } from './narration/labels.ts'
 import { requestWords } from './narration/request-words.ts'
 import { actionText, story } from './narration/story.ts'
@@ -77,6 +78,7 @@ export const lab: Lab<Kafka> = {
   topics,
   pictures,
   monitors,
+  store: () => savedWrites,
   watches: (monitor, { transactions, group }) =>
     (monitor !== 'All or Nothing' || transactions) &&
     ((monitor !== 'One Owner' && monitor !== 'Processed Once') || group !== 'none'),

@@ -1,7 +1,7 @@
 import { between, names, type Reason, who, type WrongCase } from '../../../kit/index.ts'
 import { partitionIn } from '../protocol/cluster.ts'
 import type { Kafka } from '../types.ts'
-import { metadataOf, replicaOf } from '../view-model/world.ts'
+import { brokerState, metadataOf, replicaOf } from '../view-model/world.ts'
 
 /** Explains a record that was lost, repeated, skipped, or read although it was aborted. */
 export function whyWrong(found: WrongCase<Kafka>): readonly Reason[] | null {
@@ -47,6 +47,8 @@ function whyLost({ asked, then, world }: WrongCase<Kafka>, partition: string, va
     acks === '0' || holders.length === 0
       ? `With acks=${acks}, the producer counted “${value}” as written, although no copy was safe.`
       : `With acks=${acks}, “${value}” was acknowledged while only ${names(holders)} had it.`
+  if (brokerState(world, leader ?? '')?.replicas.get(partition)?.role !== 'leader')
+    return [{ text: first, about: holders, because }, { text: 'Then the last copy was lost with a disk or its cache.' }]
   const last = holders.includes(leader ?? '')
     ? `${who(leader ?? '')} lost it before it was on disk, and then became the leader.`
     : `${who(leader ?? '')} became the leader without it, and the leader’s log is the one that counts.`

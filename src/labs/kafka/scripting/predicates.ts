@@ -173,9 +173,9 @@ export const predicates: readonly Predicate<Kafka>[] = [
   {
     pattern: 'a record with acks WORD is lost',
     isAboutLoss: true,
-    says: 'The partition’s leader lacks a recently acknowledged record.',
+    says: 'The partition’s leader lacks a record that was acknowledged.',
     words: ACKS,
-    holds: (world, [acks]) => hasLost(world, acks as Acks),
+    holds: (world, [acks], seen) => hasLost(world, acks as Acks, seen),
   },
   {
     pattern: 'epochs of PARTITION on SERVER are VALUE',
@@ -236,10 +236,16 @@ function valuesOn(world: World<Kafka>, broker: ProcessId | undefined, id?: Parti
 }
 
 /** Whether the current leader lacks a record that was acknowledged. */
-const hasLost = (world: World<Kafka>, acks: Acks): boolean =>
-  exposedIn(world).some((one) => {
+const hasLost = (world: World<Kafka>, acks: Acks, seen: Seen): boolean =>
+  exposedIn(world, seen).some((one) => {
     const leader = stateOf(world, one.partition)?.leader ?? null
-    return one.acks === acks && leader !== null && world.status(leader) !== 'down' && !one.holders.includes(leader)
+    return (
+      one.acks === acks &&
+      !one.isKept &&
+      leader !== null &&
+      world.status(leader) !== 'down' &&
+      !one.holders.includes(leader)
+    )
   })
 
 const timesVisible = (world: World<Kafka>, value: string | undefined): number =>

@@ -1,14 +1,15 @@
-import type { ProcessId, World } from '../../../kit/index.ts'
+import type { ProcessId, Seen, World } from '../../../kit/index.ts'
+import type { Acknowledged } from '../checks/saved-writes.ts'
+import { isSameSend } from '../checks/monitors/receipts.ts'
 import { partitionIn } from '../protocol/cluster.ts'
 import { metadataOf, replicaOf } from './world.ts'
-import type { Queued, Receipt } from '../protocol/producer/state.ts'
 import type { LogRecord } from '../protocol/record.ts'
 import type { Kafka } from '../types.ts'
 import type { ExposedView } from './view-types.ts'
 
-/** Compares the producers' acknowledgements with the logs. */
-export const exposedIn = (world: World<Kafka>): readonly ExposedView[] =>
-  world.ids('client').flatMap((id) => {
+/** Compares the producers' acknowledgements with the logs. Producers remember few, so the lost ones come from the ledger. */
+export function exposedIn(world: World<Kafka>, seen?: Pick<Seen, 'ledger'>): readonly ExposedView[] {
+  const recent = world.ids('client').flatMap((id) => {
     const state = world.state(id)
     if (state?.kind !== 'producer') return []
     return [
@@ -18,17 +19,32 @@ export const exposedIn = (world: World<Kafka>): readonly ExposedView[] =>
       ),
     ].flatMap((one) => exposure(world, id, one))
   })
+  const losses = seen?.ledger?.().lostWrites()
+  if (losses === undefined) return recent
+  const lost = losses.flatMap(({ write }) => (write?.data as Acknowledged | undefined) ?? [])
+  return [
+    ...lost.flatMap((one) => exposure(world, one.producer, { line: one, offset: one.offset ?? 0 })),
+    ...recent.flatMap((one) =>
+      one.acks === '0' ? one : lost.some((loss) => isSameSend(loss, one)) ? [] : { ...one, isKept: true },
+    ),
+  ]
+}
 
-type Placed = Pick<Receipt, 'line' | 'offset'>
+type Line = Omit<Acknowledged, 'producer' | 'offset'>
 
-const replicasOf = (world: World<Kafka>, { partition }: Queued): readonly ProcessId[] =>
+interface Placed {
+  readonly line: Line
+  readonly offset: number
+}
+
+const replicasOf = (world: World<Kafka>, { partition }: Line): readonly ProcessId[] =>
   partitionIn(metadataOf(world), partition)?.replicas ?? []
 
-const isRecordOf = (record: LogRecord | undefined, producer: ProcessId, { line, value }: Queued): boolean =>
+const isRecordOf = (record: LogRecord | undefined, producer: ProcessId, { line, value }: Line): boolean =>
   record?.producer === producer && record.line === line && record.value === value
 
 /** With acks=0 the producer learns no offset, so the logs are searched. A record that may still arrive is left out. */
-function locate(world: World<Kafka>, producer: ProcessId, line: Queued): Placed[] {
+function locate(world: World<Kafka>, producer: ProcessId, line: Line & { since: number }): Placed[] {
   const replicas = replicasOf(world, line)
   for (const broker of replicas) {
     const log = replicaOf(world, broker, line.partition)?.log

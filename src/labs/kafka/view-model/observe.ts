@@ -19,7 +19,7 @@ const CELLS = 14
 const MAX_CELLS = 60
 
 /** The window's `partition`, `cells` and `first` select the part of the logs that is on screen. */
-export function observe(world: World<Kafka>, window: Window, past?: Pick<Seen, 'shown'>): KafkaView {
+export function observe(world: World<Kafka>, window: Window, past?: Pick<Seen, 'shown' | 'ledger'>): KafkaView {
   const metadata = metadataOf(world)
   const chosen = Math.min(Math.max(0, window['partition'] ?? 0), metadata.partitions.length - 1)
   const partitions = metadata.partitions.map((one, i) =>
@@ -33,7 +33,7 @@ export function observe(world: World<Kafka>, window: Window, past?: Pick<Seen, '
     consumers: world.ids('consumer').map((id) => viewConsumer(world, id, partitions)),
     groups: [],
     transactions: null,
-    exposed: exposedIn(world),
+    exposed: exposedIn(world, past),
     traffic: trafficIn(world),
     countdowns: countdownsIn(world),
   }

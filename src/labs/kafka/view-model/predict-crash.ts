@@ -53,7 +53,8 @@ export const hasRunningLeader = ({ leader, replicas }: PartitionView): boolean =
  * lacked stay lost, unless a broker that may lead next has them.
  */
 export const lostRecords = (view: KafkaView): readonly ExposedView[] =>
-  view.exposed.filter(({ partition: id, holders, writtenOn }) => {
+  view.exposed.filter(({ partition: id, holders, writtenOn, isKept }) => {
+    if (isKept) return false
     const partition = view.partitions.find((one) => one.id === id)
     const latest = partition?.leader ?? partition?.lastLeader ?? partition?.isr[0]
     if (partition === undefined || latest === undefined || writtenOn.includes(latest)) return false

@@ -62,6 +62,8 @@ export interface ExposedView {
   durableOn: readonly ProcessId[]
   /** The brokers that have it, or had it when they last ran. */
   writtenOn: readonly ProcessId[]
+  /** Set if the ledger does not count it as lost. A leader that has yet to learn of its election may still copy it. */
+  isKept?: boolean
 }
 
 export interface TransactionsView {

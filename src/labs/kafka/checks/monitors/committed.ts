@@ -11,23 +11,17 @@ import {
   type Durability,
   remember,
 } from './durability.ts'
-import { type Judged, judgeReceipts, nothingJudged } from './receipts.ts'
 
-export const committedStays = monitor<Kafka, Durability & Judged>({
+export const committedStays = monitor<Kafka, Durability, string | null>({
   name: 'Committed Stays',
   says: 'A record that was below a high watermark is in the log of every later leader. Exceptions: min.insync.replicas brokers with a complete copy have crashed, or an election was unclean.',
   source: 'Kafka’s design documentation: a committed message is not lost as long as one in-sync replica is alive',
-  on: ['noted', 'wiped', 'completed'],
-  begin: () => ({ ...newDurability(), ...nothingJudged() }),
-  copy: (memory) => ({ ...memory, ...copyDurability(memory) }),
+  on: ['noted', 'wiped'],
+  begin: newDurability,
+  copy: copyDurability,
   unpromised: ({ waived }) => waived,
-  wrongAnswers: ({ wrong }) => wrong,
-  watch(memory, event, world) {
-    const finding = findLoss(memory, event, world)
-    if (event.type === 'completed' || (event.type === 'noted' && event.note.type === 'leads'))
-      judgeReceipts(memory, event, world, memory.waived === null)
-    return finding
-  },
+  shows: ({ waived }) => waived,
+  watch: findLoss,
 })
 
 function findLoss(promised: Durability, event: Event<Kafka>, world: World<Kafka>): Finding | null {

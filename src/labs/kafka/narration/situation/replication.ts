@@ -66,6 +66,8 @@ function loss(now: Now): KafkaHeadline | null {
   if (lost === undefined || ownRecords(now).some(({ line }) => line > lost.line)) return null
   const alike = lostRecords(view).filter(({ acks, holders }) => acks === lost.acks && holders[0] === lost.holders[0])
   const values = alike.toSorted((a, b) => a.line - b.line).map(({ value }) => value)
+  const all = lostRecords(view).filter(({ acks }) => acks !== '0').length
+  const isMixed = lost.acks !== '0' && all > values.length
   const isBug = lost.acks === 'all' && Object.values(config.mistakes).includes(true)
   const cure =
     lost.acks === 'all'
@@ -74,7 +76,9 @@ function loss(now: Now): KafkaHeadline | null {
   return {
     state: 'calm',
     tone: isBug ? 'bad' : 'allowed',
-    text: lossText(now, lost, values.length),
+    text: isMixed
+      ? `${all} acknowledged records are lost, among them ${quote(lost)}.`
+      : lossText(now, lost, values.length),
     why: `${ACKS[lost.acks]} The latest leader has no copy of ${quotes(values)}, and its log is the one that counts: every other broker truncates its own to match.`,
     tells: answers.findLast(({ operation, verdict }) => operation === lost.operation && verdict === 'lost'),
     suggestions: [cure, ...repairs(now.world, lost.holders)],

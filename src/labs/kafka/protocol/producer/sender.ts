@@ -53,6 +53,7 @@ function attempt(self: ProducerState, batch: Batch, env: Env<Kafka>): boolean {
 
 export function onProduceReply(self: ProducerState, reply: MessageOf<'ProduceReply'>, env: Env<Kafka>): void {
   const batch = self.batches.find(({ request }) => request === reply.request)
+  self.answered = batch?.lines
   if (batch === undefined) return
   const { partition, refusal, offset, leader, leaderEpoch } = reply
   const known = self.partitions.find(({ id }) => id === partition)

@@ -26,6 +26,8 @@ export interface ProducerState extends Client {
   finished: readonly Finished[]
   /** The last acknowledged records of each partition and leader epoch, for the view. */
   receipts: readonly Receipt[]
+  /** The records that the latest reply was about. Only the ledger reads them. */
+  answered?: readonly Queued[]
 }
 
 export interface Receipt {
