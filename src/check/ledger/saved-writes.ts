@@ -101,7 +101,8 @@ export class SavedWrites {
     for (const key of keys) {
       const before = itemsOf(this.#saved.get(key) ?? null)
       const after = before.map((write) => this.#settle(write, fateOf(write, before), now, report))
-      if (after.some((write, i) => write !== before[i])) this.#saved.set(key, chainOf(after.filter((write) => write !== null)))
+      if (after.some((write, i) => write !== before[i]))
+        this.#saved.set(key, chainOf(after.filter((write) => write !== null)))
     }
   }
 
@@ -111,11 +112,13 @@ export class SavedWrites {
   }
 
   /** Acts on a write's fate. Returns the write, marked as lost or not, or null if it is replaced. */
-  #settle(write: SavedWrite, fate: Fate, { event: { seq, at } }: Now, report: Report): SavedWrite | null {
+  #settle(write: SavedWrite, fate: Fate, now: Now, report: Report): SavedWrite | null {
+    const { seq, at } = now.event
     const { operation, isLost } = write
     if (fate === 'replaced') return null
     if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
-    if (fate === 'held' && isLost) {
+    // A client that writes the same value again does not bring the lost write back.
+    if (fate === 'held' && isLost && !now.mayHaveWritten(write.key, write.value)) {
       this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))
       if (operation !== null) report(operation, { verdict: 'right', promised: false, seq, at })
       return { ...write, isLost: false }
