@@ -67,7 +67,7 @@ export interface Write<D> {
   /** Null for a delete. */
   readonly value: string | null
   /** What the outcome calls it. The default is `x = 5`. */
-  readonly name?: string
+  readonly name?: string | undefined
   /** Set if it adds to the key and replaces nothing, like a record in a log. */
   readonly isAdded?: boolean
   /** Set if many answers confirm this one write, like a chosen value. Only the key's first confirmation is entered. */

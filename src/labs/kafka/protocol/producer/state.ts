@@ -27,7 +27,7 @@ export interface ProducerState extends Client {
   /** The last acknowledged records of each partition and leader epoch, for the view. */
   receipts: readonly Receipt[]
   /** The records that the latest reply was about. Only the ledger reads them. */
-  answered?: readonly Queued[]
+  answered?: readonly Queued[] | undefined
 }
 
 export interface Receipt {
