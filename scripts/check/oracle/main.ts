@@ -1,8 +1,8 @@
 // Compares the outcome's lost writes with what clients can read back, over many seeds of each topic that confirms writes.
 // `npm run oracle -- [LAB [TOPIC]] [--seeds 1000] [--from 1]`. With `--seeds 1` it also prints the run's event lines.
 import { parseArgs } from 'node:util'
-import { oracleCases } from '../../src/tests/labs/oracle/cases.testing.ts'
-import { MOST_UNREAD, type OracleCase, oracleRun } from '../../src/tests/labs/oracle/oracle.testing.ts'
+import { oracleCases } from '../../../src/tests/labs/oracle/cases.testing.ts'
+import { MOST_UNREAD, type OracleCase, oracleRun } from '../../../src/tests/labs/oracle/oracle.testing.ts'
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
