@@ -1,5 +1,6 @@
 import { assert } from '../src/base/assert.ts'
 import { ms, SECOND } from '../src/base/units.ts'
+import { Ledger } from '../src/check/ledger/ledger.ts'
 import { Watch } from '../src/check/monitor.ts'
 import { Simulation } from '../src/kernel/simulation.ts'
 import type { Setup } from '../src/kernel/types.ts'
@@ -70,7 +71,18 @@ function monitored(rate: number, seconds: number): number {
   let events = 0
   const times = rounds(() => {
     const watch = new Watch(lab.monitors)
-    const simulation = new Simulation<Raft>(lab, { setup: shippedSetup(rate), commands: [] }, undefined, watch)
+    const setup = shippedSetup(rate)
+    const ledger = new Ledger(lab, setup.config)
+    const simulation = new Simulation<Raft>(lab, { setup, commands: [] }, undefined, {
+      wants: watch.wants | ledger.wants,
+      causes: false,
+      ids: false,
+      observe(event, world) {
+        const known = watch.violations.length
+        watch.observe(event, world)
+        ledger.observe(event, world, watch, known)
+      },
+    })
     runWithCheckpoints(simulation, seconds)
     events = simulation.seq
     return simulation
