@@ -99,7 +99,9 @@ export function begunRecord(event: EventOf<LabTypes, 'invoked'>, byCommand: bool
 }
 
 export function endedRecord(record: OperationRecord, event: EventOf<LabTypes, 'completed'>): OperationRecord {
-  return { ...record, return: event.at, returnSeq: event.seq, outcome: event.outcome }
+  const { id, client, what, call, callSeq } = record
+  const ended = { id, client, what, call, callSeq, return: event.at, returnSeq: event.seq, outcome: event.outcome }
+  return record.byCommand ? { ...ended, byCommand: true } : ended
 }
 
 export const withFinding = (record: OperationRecord, finding: AnswerFinding): OperationRecord => ({

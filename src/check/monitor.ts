@@ -148,7 +148,7 @@ export class Watch<T extends LabTypes> implements Observer<T> {
   }
 
   /** What the monitor of this name `shows`. Undefined if it does not watch this run. */
-  shown(name: string): unknown {
+  readonly shown = (name: string): unknown => {
     const i = this.monitors.findIndex((m) => m.name === name)
     return this.monitors[i]?.shows?.(this.#memories[i])
   }

@@ -15,7 +15,7 @@ export interface KeyHistory {
 export const NO_HISTORY: KeyHistory = { recent: [], droppedBy: null, unknown: null }
 
 /** Up to this length, nothing is dropped. Only then can a value that nobody wrote be told from an old one. */
-const SHORT = 8
+const SHORT = 6
 /** Only a read that stays open for very long can need more operations than this. */
 const LONGEST = 256
 
@@ -23,7 +23,6 @@ const LONGEST = 256
 export function withAccess(history: KeyHistory, access: Access, horizon: number): KeyHistory {
   const { droppedBy, unknown } = history
   if (access.end === Infinity) return { ...history, unknown: { item: access, rest: unknown } }
-  if (access.does === 'read' && isPlainlyFresh(access, history)) return history
   const recent = [...history.recent, access]
   if (recent.length <= SHORT) return { recent, droppedBy, unknown }
   // Every read that is still to come begins after this write, which so replaces all that had ended before it.
@@ -37,10 +36,9 @@ export function withAccess(history: KeyHistory, access: Access, horizon: number)
  * The operation that proves a read stale, or null.
  * @param open The writes to its key that have not ended.
  */
-export function proofAgainst(read: Access, history: KeyHistory, open: () => readonly Access[]): Access | null {
-  if (isPlainlyFresh(read, history)) return null
+export function proofAgainst(read: Access, history: KeyHistory, open: readonly Access[]): Access | null {
   const { recent, droppedBy, unknown } = history
-  const others = [...recent, ...open()]
+  const others = [...recent, ...open]
   const seen = new Set([read, ...recent].flatMap(({ does, values }) => (does === 'read' ? values : [])))
   const isText = recent.some(({ does }) => does === 'append')
   for (let link = unknown; link !== null; link = link.rest) {
@@ -59,8 +57,11 @@ export function proofAgainst(read: Access, history: KeyHistory, open: () => read
   )
 }
 
-/** The usual case: it returns the last write, which overlapped no other operation that is kept. */
-function isPlainlyFresh({ values }: Access, { recent }: KeyHistory): boolean {
+/**
+ * The usual case: it returns the last write, which overlapped no other operation that is kept. Such a read
+ * proves nothing that the write does not, so it need not be kept.
+ */
+export function isPlainlyFresh({ values }: Access, { recent }: KeyHistory): boolean {
   const last = recent.at(-1)
   if (last?.does !== 'write' || values.length > 1 || last.values[0] !== values[0]) return false
   return (recent.at(-2)?.end ?? 0) < last.call

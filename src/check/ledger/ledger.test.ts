@@ -84,7 +84,7 @@ function entered(steps: Step[], more: More, promises: 'eventual' | 'linearizable
 function judged(steps: Step[], more: More = {}, promises: 'eventual' | 'linearizable' = 'eventual') {
   return withNames(
     (id) => NAMES[id] ?? id,
-    () => answersIn(lab(promises), entered(steps, more, promises).records, more.seq ?? Infinity),
+    () => answersIn(lab(promises), entered(steps, more, promises).records, more.seq ?? 99),
   )
 }
 
@@ -184,15 +184,19 @@ describe('other answers', () => {
 })
 
 describe('a long run', () => {
+  const END = { seq: Infinity }
   const writes = Array.from({ length: 3_000 }, (_, i): Step => ['b', 2 * i + 1, 2 * i + 2, put(`v${i}`)])
 
   it('still finds a read stale whose value was written long ago', () => {
-    expect(last([...writes, ['a', 7_000, 7_001, get, 'v0']])).toMatchObject({ verdict: 'stale', against: 'op2999' })
+    expect(last([...writes, ['a', 7_000, 7_001, get, 'v0']], END)).toMatchObject({
+      verdict: 'stale',
+      against: 'op2999',
+    })
   })
 
   it('does not call a slow read stale, whose value was the newest when it began', () => {
     const slow: Step = ['a', 200.5, 7_001, get, 'v99']
-    expect(last([...writes, slow])?.verdict).toBe('right')
+    expect(last([...writes, slow], END)?.verdict).toBe('right')
   })
 
   it('counts every wrong and every failed answer', () => {

@@ -9,7 +9,7 @@ import { LINEARIZABILITY } from '../linearizability/linearizable.ts'
 import type { Violation, Watch } from '../monitor.ts'
 import type { HistoryReader } from '../reader.ts'
 import { itemsOf } from './chain.ts'
-import { type KeyHistory, NO_HISTORY, proofAgainst, withAccess } from './key-history.ts'
+import { isPlainlyFresh, type KeyHistory, NO_HISTORY, proofAgainst, withAccess } from './key-history.ts'
 import { type LostWrite, SavedWrites } from './saved-writes.ts'
 import { type Access, accessOf } from './store-access.ts'
 import type { Answered, Instant, Store } from './store.ts'
@@ -157,7 +157,7 @@ export class Ledger {
       isViolation: watch.violations.length > known,
       hasLosses: this.lostCount > 0,
       isAtRisk: this.#writes.isAtRisk,
-      shown: (monitor) => watch.shown(monitor),
+      shown: watch.shown,
       mayHaveWritten: this.#mayHaveWritten,
     }
     const confirmed = this.#store.confirms(now, answer)
@@ -221,18 +221,21 @@ export class Ledger {
     const { key, does, end } = access
     if (does === 'none' || (does === 'read' && end === Infinity)) return null
     const history = this.#keys.get(key) ?? NO_HISTORY
-    const proof = does === 'read' ? proofAgainst(access, history, () => this.#openWrites(key)) : null
-    const [oldest] = this.#open.values()
+    if (does === 'read' && isPlainlyFresh(access, history)) return null
+    const proof = does === 'read' ? proofAgainst(access, history, this.#openWrites(key)) : null
+    const oldest = this.#open.values().next().value
     if (proof === null) this.#keys.set(key, withAccess(history, access, oldest?.record.callSeq ?? Infinity))
     return proof
   }
 
   #openWrites(key: string): Access[] {
     const { history } = this.#lab
-    return [...this.#open.values()].flatMap(({ record }) => {
+    const writes: Access[] = []
+    for (const { record } of this.#open.values()) {
       const access = history && accessOf(history, record)
-      return access?.key === key && access.does !== 'read' ? access : []
-    })
+      if (access?.key === key && access.does !== 'read') writes.push(access)
+    }
+    return writes
   }
 
   readonly #mayHaveWritten = (key: string, value: string | null): boolean =>

@@ -26,7 +26,7 @@ function told(
     outcomeText: (text: string) => ({
       text,
       verdict: text === 'unknown' ? 'open' : 'ok',
-      write: text === 'written' ? 'w1' : undefined,
+      ...(text === 'written' && { isDone: true }),
     }),
   }
   const empty = { scenario: null, script: [], fired: [], stories: [], operations: [], playing: true }

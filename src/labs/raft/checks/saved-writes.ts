@@ -29,7 +29,7 @@ const TURNING_POINTS = new Set(['becameLeader', 'steppedDown', 'forcedCluster', 
 
 /** A write is lost if a leader lacks it, if no server has it, or if a cluster was forced without it. */
 export const savedWrites = store<Raft, Place>({
-  on: ['synced', 'mended'],
+  on: ['mended'],
   confirms({ world }, answer) {
     if (answer?.outcome.type !== 'ok') return null
     const { served, cluster = 0 } = answer.outcome
@@ -45,19 +45,37 @@ export const savedWrites = store<Raft, Place>({
     return event.type === 'wiped' || event.type === 'crashed' || (event.type === 'mended' && hasLosses) ? 'all' : null
   },
   inspect(now) {
-    const { world } = now
-    const newest = newestCluster(world)
-    const copies = world.ids('server').map((id) => new Copy(id, now))
-    const members = copies.filter(({ id }) => clusterAt(world, id) === (newest?.id ?? 0))
-    const leaders = members.filter((copy) => copy.leads())
-    const isForming = members.every(({ id, state }) => state !== null && isBetweenClusters({ id, state }, world))
-    return (write) => {
-      if (!inherits(newest, write.data.cluster, write.data.index)) return isForming ? 'unsure' : givenUp(write, world)
-      if (leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))) return { promised: true }
-      return write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
-    }
+    let fateOf: ((write: Saved) => Fate) | undefined
+    return (write) => (isPlainlyHeld(write, now.world) ? 'held' : (fateOf ??= inspectAll(now))(write))
   },
 })
+
+/** The usual case, which must be quick: no cluster was forced, and every leader has applied the write. */
+function isPlainlyHeld({ key, value, isLost }: Saved, world: World<Raft>): boolean {
+  let isHeld = false
+  for (const id of world.ids('server')) {
+    const kept = keptBy(world, id)
+    if (isLost || kept?.cluster) return false
+    if (kept === null || !('role' in kept) || kept.role !== 'leader') continue
+    isHeld = (kept.store.values.get(key) ?? null) === value
+    if (!isHeld) return false
+  }
+  return isHeld
+}
+
+function inspectAll(now: Instant<Raft>): (write: Saved) => Fate {
+  const { world } = now
+  const newest = newestCluster(world)
+  const copies = world.ids('server').map((id) => new Copy(id, now))
+  const members = copies.filter(({ id }) => clusterAt(world, id) === (newest?.id ?? 0))
+  const leaders = members.filter((copy) => copy.leads())
+  const isForming = members.every(({ id, state }) => state !== null && isBetweenClusters({ id, state }, world))
+  return (write) => {
+    if (!inherits(newest, write.data.cluster, write.data.index)) return isForming ? 'unsure' : givenUp(write, world)
+    if (leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))) return { promised: true }
+    return write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
+  }
+}
 
 /** An old cluster returns its later writes until its last server stops. */
 function givenUp({ data: { cluster, isLate } }: Saved, world: World<Raft>): Fate {

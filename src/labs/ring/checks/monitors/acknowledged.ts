@@ -8,7 +8,7 @@ import type { Ring } from '../../types.ts'
 import { commonView } from '../../view-model/cluster.ts'
 import { durableCopies, durableShelves, durableVersions, replacedKeys, type Shelves } from './copies.ts'
 import { completedKey, type OpenKeys } from './open-keys.ts'
-import { copyWrites, follows, learn, type Writes } from './writes.ts'
+import { copyWrites, follows, learnMade, type MadeWrite, type Writes } from './writes.ts'
 import { isBySite, levelOf, quotasOf, unmet } from '../../protocol/levels.ts'
 
 /** What both monitors must know to judge an acknowledgement. */
@@ -125,7 +125,7 @@ export const onEnoughDisks = monitor<Ring, Promises>({
 })
 
 interface SurvivalMemory extends Promises {
-  writes: Writes
+  writes: Writes<MadeWrite>
   /** Acknowledged versions that are not superseded yet, by key. */
   acknowledged: Map<string, readonly Acknowledged[]>
   /** The disks at the last check, and the keys that have to be checked again. */
@@ -135,7 +135,7 @@ interface SurvivalMemory extends Promises {
 }
 
 /** An acknowledged write survives unless another supersedes it. */
-export const survives = monitor<Ring, SurvivalMemory, Writes>({
+export const survives = monitor<Ring, SurvivalMemory, Writes<MadeWrite>>({
   name: 'Acknowledged writes survive',
   says: 'With fewer than W disks lost or removed since its write began, an acknowledged version is on some member’s disk, or one whose writer had seen it. Where the last write wins, one with a later stamp will do.',
   source: 'DeCandia et al. 2007 §4.4; Preguiça et al. 2012',
@@ -159,7 +159,7 @@ export const survives = monitor<Ring, SurvivalMemory, Writes>({
   unpromised: ({ lie }) => lie,
   shows: ({ writes }) => writes,
   watch(memory, event, world) {
-    learn(memory.writes, event, world)
+    if (event.type === 'noted') learnMade(memory.writes, event, world)
     const request = track(memory, event, world)
     if (request !== null && event.type === 'completed' && event.outcome.type === 'written') {
       const { key, ...terms } = request

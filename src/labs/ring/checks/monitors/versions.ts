@@ -38,7 +38,7 @@ export const siblingsAreConcurrent = monitor<Ring, Past, Past>({
     memory.lastRoute = memory.route ?? memory.lastRoute
     memory.activity = activityAfter(memory.activity, event, memory.route, world.config.n)
     memory.deliveries = deliveriesAfter(memory.deliveries, event, world)
-    learn(memory.writes, event, world)
+    learn(memory.writes, event)
     if (event.type !== 'noted' || !('key' in event.note)) return null
     const { key } = event.note
     const siblings = copyOn(world, event.process, key)?.siblings ?? []
