@@ -1,5 +1,5 @@
 import { Log } from '../../base/log.ts'
-import { type Event, type EventOf, eventCode, eventSet } from '../../kernel/event.ts'
+import { type Event, type EventOf, eventCode, eventSet, HANDLED } from '../../kernel/event.ts'
 import { isPreparation } from '../../kernel/run.ts'
 import { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes, OperationId, ProcessId, World } from '../../kernel/types.ts'
@@ -12,7 +12,7 @@ import { itemsOf } from './chain.ts'
 import { isPlainlyFresh, type KeyHistory, NO_HISTORY, proofAgainst, withAccess } from './key-history.ts'
 import { type LostWrite, SavedWrites } from './saved-writes.ts'
 import { type Access, accessOf } from './store-access.ts'
-import type { Answered, Instant, Store } from './store.ts'
+import type { Answered, Instant, Store, Write } from './store.ts'
 import { noTotals, oneMore, type Totals } from './totals.ts'
 
 /** The parts of a lab that the ledger needs. */
@@ -24,6 +24,13 @@ export interface LedgerLab {
 
 /** Who made a request: the user or a script, the commands that prepare a run, or the workload. */
 type Maker = 'user' | 'preparation' | 'workload'
+
+interface Open {
+  record: OperationRecord
+  maker: Maker
+  finding?: AnswerFinding
+  made?: readonly Write<unknown>[]
+}
 
 interface Found {
   operation: OperationId
@@ -41,7 +48,8 @@ export class Ledger {
   readonly #lab: LedgerLab
   readonly #config: object
   readonly #store: Store<LabTypes> | undefined
-  #open = new Map<OperationId, { record: OperationRecord; maker: Maker; finding?: AnswerFinding }>()
+  #open = new Map<OperationId, Open>()
+  #trigger: Event<LabTypes> | null = null
   #command: { client: ProcessId; maker: Maker } | null = null
   /** The user's requests that are over. A later finding adds another version of the record. */
   #own = new Log<OperationRecord>()
@@ -128,6 +136,7 @@ export class Ledger {
     const twin = new Ledger(this.#lab, this.#config)
     twin.#open = new Map(this.#open)
     twin.#command = this.#command
+    twin.#trigger = this.#trigger
     twin.#own = this.#own.copy()
     twin.#others = { ...this.#others }
     twin.#answered = this.#answered
@@ -151,19 +160,25 @@ export class Ledger {
     if (event.type === 'crashed') this.#abandon(event.process)
     const answer = event.type === 'completed' ? this.#end(event, world, watch.violations.slice(known)) : null
     if (this.#store === undefined) return
+    if (HANDLED.includes(event.type)) this.#trigger = event
     const now: Instant<LabTypes> = {
       event,
       world,
+      trigger: this.#trigger,
       isViolation: watch.violations.length > known,
       hasLosses: this.lostCount > 0,
       isAtRisk: this.#writes.isAtRisk,
       shown: watch.shown,
       mayHaveWritten: this.#mayHaveWritten,
     }
+    const learned = this.#store.learns?.(now)
+    const open = learned && this.#open.get(learned.operation)
+    if (open) this.#open.set(learned.operation, { ...open, made: (open.made ?? []).concat(learned.write) })
     const confirmed = this.#store.confirms(now, answer)
+    const begun = answer?.record.callSeq ?? (this.#trigger?.type === 'acted' ? this.#trigger : event).seq
     if (confirmed !== null)
       for (const write of 'key' in confirmed ? [confirmed] : confirmed)
-        this.#writes.confirm(write, answer?.record.id ?? null, answer?.record.callSeq ?? event.seq, now, this.#find)
+        this.#writes.confirm(write, answer?.record.id ?? null, begun, now, this.#find)
     this.#writes.examine(now, this.#find)
   }
 
@@ -213,7 +228,7 @@ export class Ledger {
       this.#find(record.id, { verdict: 'stale', promised, seq, at, against: proof.id, newer: proof })
     } else if (isOk && broken.some(({ monitor }) => monitor === LINEARIZABILITY))
       this.#find(record.id, { verdict: 'wrong', promised: true, seq, at })
-    return { record, what: record.what, outcome: record.outcome, access }
+    return { record, what: record.what, outcome: record.outcome, access, made: open.made ?? [] }
   }
 
   /** Adds an operation to its key's history. For a stale read, it returns the operation that proves it so. */

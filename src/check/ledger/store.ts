@@ -14,8 +14,10 @@ export interface Store<T extends LabTypes, D = unknown> {
   readonly on?: readonly EventType[]
   /** The data that a run starts with. It counts as saved. */
   initial?(world: World<T>): readonly Write<D>[]
+  /** The writes that an open request makes at this event, if its answer will not name them. See `Answered.made`. */
+  learns?(now: Instant<T>): { operation: OperationId; write: Write<D> | readonly Write<D>[] } | null
   /** The writes of which this event tells a client that they are saved. `answer` is set if it ends a request. */
-  confirms(now: Instant<T>, answer: Answered<T> | null): Write<D> | readonly Write<D>[] | null
+  confirms(now: Instant<T>, answer: Answered<T, D> | null): Write<D> | readonly Write<D>[] | null
   /**
    * Whether `later` rightly replaces `earlier`, which has the same key. By default it does if it began after `earlier`
    * was confirmed.
@@ -41,6 +43,8 @@ export function store<T extends LabTypes, D>(definition: Store<T, D>): Store<T> 
 export interface Instant<T extends LabTypes> {
   readonly event: Event<T>
   readonly world: World<T>
+  /** The latest event that has run a handler, among the store's types. For a note, that handler has made it. */
+  readonly trigger: Event<T> | null
   /** Whether a monitor reports a violation at this event. */
   readonly isViolation: boolean
   /** Whether some write is lost at present. */
@@ -54,11 +58,13 @@ export interface Instant<T extends LabTypes> {
 }
 
 /** A request that has just ended. `access` is null unless the lab's `history` makes it one of a key-value store. */
-export interface Answered<T extends LabTypes> {
+export interface Answered<T extends LabTypes, D = unknown> {
   readonly record: OperationRecord
   readonly what: T['operation']
   readonly outcome: T['outcome']
   readonly access: Access | null
+  /** The writes that the store's `learns` has reported for it. */
+  readonly made: readonly Write<D>[]
 }
 
 export interface Write<D> {
@@ -80,7 +86,7 @@ export interface Write<D> {
 export interface SavedWrite<D = unknown> extends Write<D> {
   /** Null for a write that is no request: an action on a server, or the data that the run starts with. */
   readonly operation: OperationId | null
-  /** The events at which it began, and at which it was confirmed. */
+  /** The events at which its request or action began, and at which it was confirmed. */
   readonly begun: number
   readonly confirmed: number
   readonly isLost: boolean

@@ -46,11 +46,11 @@ function disagreements(
   const isText = writes.some(({ isAdded }) => isAdded)
   const isRead = ({ value }: ToldWrite) =>
     value === null ? read.length === 0 || isText : read.some((one) => one === value || (isText && one.includes(value)))
-  const lossOf = ({ operation, key, value }: ToldWrite) =>
-    lost.find(
-      (one) =>
-        one.operation === operation && (operation !== null || (one.write?.key === key && one.write.value === value)),
-    )
+  const lossOf = ({ operation, key, value, begun }: ToldWrite) =>
+    lost.find(({ operation: id, write }) => {
+      if (id !== null || operation !== null) return id === operation
+      return begun > 0 ? write?.begun === begun : write?.key === key && write.value === value
+    })
   const sources = writes.filter(isRead)
   const confirmed = writes.filter((write) => write.confirmed < Infinity)
   const found = `the read returns ${read.join(' and ') || 'nothing'}`

@@ -33,6 +33,8 @@ export interface Driven<T extends LabTypes = LabTypes> {
   readonly world: World<T>
   readonly commands: readonly TimedCommand<T>[]
   readonly operations: readonly OperationRecord[]
+  /** The actions that processes have taken from the user, with their events. Only the oracle lists them. */
+  readonly actions?: readonly { process: ProcessId; action: T['action']; seq: number }[]
   /** The number of the latest event. */
   readonly seq: number
   apply(command: Command<T>): void
@@ -40,7 +42,7 @@ export interface Driven<T extends LabTypes = LabTypes> {
 }
 
 export interface ToldWrite {
-  /** Null if it was no request. The ledger's entry is then found by its key and value. */
+  /** Null if it was no request. The ledger's entry is then found by `begun`, or at 0 by its key and value. */
   operation: OperationId | null
   client: ProcessId
   key: string
@@ -88,4 +90,10 @@ export function loseDisks(run: Driven, random: Random, pause: Micros): void {
     for (const process of hit) if (type !== 'restart' || random.int(8) > 0) run.apply({ type, process })
     if (random.int(3) === 0) run.wait(pause)
   }
+}
+
+/** Waits until the messages in flight have arrived. A slow one may hold the last copy of a write. */
+export function awaitFlights({ world, wait }: Pick<Driven, 'world' | 'wait'>): void {
+  const arrivals = world.flights().map(({ arrivesAt }) => arrivesAt)
+  wait(Math.max(world.now, ...arrivals.filter(Number.isFinite)) - world.now + 1)
 }

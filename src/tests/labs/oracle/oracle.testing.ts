@@ -76,6 +76,12 @@ const driven = (player: Player): Driven => ({
   get operations() {
     return player.timeline.chronicle.history.records
   },
+  get actions() {
+    const { stories } = player.timeline.chronicle
+    return stories.flatMap(({ action, about: [process = ''], seq }, i) =>
+      action === undefined || stories[i + 1]?.kind === 'refusal' ? [] : { process, action, seq: seq + 1 },
+    )
+  },
   get seq() {
     return player.timeline.seq
   },
