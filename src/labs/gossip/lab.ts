@@ -2,6 +2,7 @@ import { type Lab, ms } from '../../kit/index.ts'
 import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
+import { savedNews } from './checks/saved-news.ts'
 import { arrival } from './narration/arrival.ts'
 import { contents } from './narration/contents.ts'
 import { facts, payload } from './narration/payload.ts'
@@ -72,6 +73,7 @@ export const lab: Lab<Gossip> = {
   pictures,
   settings: SETTINGS,
   presets,
+  store: () => savedNews,
   monitors,
   metrics,
   jumps: [

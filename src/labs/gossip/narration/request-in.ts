@@ -15,8 +15,11 @@ export function requestIn(line: Sentence & { at: Micros }, { lostWrites }: Gossi
       text: `write ${action.value}`,
       told: `accepted by ${line.about[0]}`,
     }
-    const isLost = lostWrites.some(({ server, at }) => server === line.about[0] && at === line.at)
-    return isLost ? { ...write, flaw: { word: 'lost', note: 'no server has it any more' } } : write
+    const loss = lostWrites.findLast(
+      (one) => one.server === line.about[0] && one.at === line.at && valueIn(one.rumour) === action.value,
+    )
+    const note = loss?.isBeaten ? 'an earlier write has won' : 'no server has it any more'
+    return loss ? { ...write, flaw: { word: 'lost', note } } : write
   }
   const told = readIn(line)
   if (told === null) return null

@@ -1,22 +1,19 @@
-import type { World } from '../../../kit/index.ts'
+import type { Seen } from '../../../kit/index.ts'
 import { valueIn } from '../protocol/stamps.ts'
-import type { Gossip } from '../types.ts'
-import { carries, type Trail } from './trails.ts'
 import type { Cost, GossipView, RumourView, Write } from './view-types.ts'
 import { numbered } from './words.ts'
 
-/** Null while a server has the write, or a message may still bring it to one. */
-export function lossOf(
-  world: World<Gossip>,
-  write: Write,
+/** The ledger's lost writes. One that a server still knows was beaten by a higher timestamp. */
+export function lossesIn(
+  past: Pick<Seen, 'ledger'> | undefined,
   rumours: readonly RumourView[],
   costs: readonly [string, Cost][],
-  trails: readonly Trail[],
-): GossipView['lostWrite'] {
-  const { rumour } = write
-  if (rumours.some(({ id }) => id === rumour) || world.flights().some(({ message }) => carries(message, rumour)))
-    return null
-  const name = numbered(valueIn(rumour), rumours.filter(({ text }) => text === valueIn(rumour)).length)
-  const lostAt = trails.find(({ id }) => id === rumour)?.lostAt ?? write.at
-  return { ...write, name, lostAt, wasSent: costs.some(([id]) => id === rumour) }
+): GossipView['lostWrites'] {
+  return (past?.ledger?.().lostWrites() ?? []).map(({ write, at: lostAt }) => {
+    const data = write?.data as Write
+    const { rumour } = data
+    const name = numbered(valueIn(rumour), rumours.filter(({ text }) => text === valueIn(rumour)).length)
+    const isBeaten = rumours.some(({ id }) => id === rumour)
+    return { ...data, name, lostAt, isBeaten, wasSent: costs.some(([id]) => id === rumour) }
+  })
 }

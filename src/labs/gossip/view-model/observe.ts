@@ -30,7 +30,7 @@ import {
 } from './beliefs.ts'
 import { viewFocus } from './focus-view.ts'
 import { chooseInquiry, endOf, isOpen, pickInquiry } from './detection/leads.ts'
-import { lossOf } from './lost-write.ts'
+import { lossesIn } from './lost-write.ts'
 import { viewNewcomer } from './newcomer.ts'
 import { outlookOf } from './outlook.ts'
 import { viewRecord } from './record.ts'
@@ -56,7 +56,7 @@ const NONE = [] as const
  * `window.focus` is the index of the selected server, if any. With `window.follows` the stage follows the probe of it.
  * `window.news` and `window.falseAlarms` keep the stage on that subject.
  */
-export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 'shown'>): GossipView {
+export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 'shown' | 'ledger'>): GossipView {
   const isSwim = world.config.detector === 'swim'
   const ids = world.ids('server')
   const selected = ids[window['focus'] ?? -1]
@@ -77,8 +77,8 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
   const pinned = (['news', 'falseAlarms'] as const).find((subject) => window[subject] === 1) ?? null
   const inquiry = read === null && pinned === null && isSwim ? chooseInquiry(world, doubts) : null
   const leftAt = news?.standing === 'left' ? (news.at[0] ?? 0) : 0
-  const { costs = [], trails = [], pastCuts = [], writes = [] } = shownBy(past, boundedRetelling) ?? {}
-  const losses = writes.map((write) => lossOf(world, write, rumours, costs, trails))
+  const { costs = [], trails = [], pastCuts = [] } = shownBy(past, boundedRetelling) ?? {}
+  const losses = lossesIn(past, rumours, costs)
   return {
     inquiry: picked ?? (inquiry !== null && isInFront(inquiry, rumours[0], leftAt, world.now) ? inquiry : null),
     isPicked: picked !== null,
@@ -106,8 +106,8 @@ export function observe(world: World<Gossip>, window: Window, past?: Pick<Past, 
     cost: costs.findLast(([rumour]) => rumour === latest)?.[1] ?? NO_COST,
     record: viewRecord(trails, rumours, world),
     pastCuts,
-    lostWrite: losses.at(-1) ?? null,
-    lostWrites: losses.filter((loss) => loss !== null),
+    lostWrite: losses.find(({ rumour, isBeaten }) => !isBeaten && rumour === trails.at(-1)?.id) ?? null,
+    lostWrites: losses,
     news,
     wrong: matrix === null ? null : countWrong(world, ids, matrix),
     totals: totalsOf(states),

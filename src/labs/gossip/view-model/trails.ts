@@ -21,8 +21,6 @@ export interface Trail {
   of: number
   /** The latest rumours that its first server knew. It is an update of those, and concurrent with the others. */
   follows: readonly string[]
-  /** When a copy was last lost, with its server or its message. */
-  lostAt: Micros | null
   /** The messages in flight that carry it as anti-entropy. They differ from gossip only by their channel. */
   syncs: Set<Gossip['message']>
   /** The round in which all running servers first knew. */
@@ -77,7 +75,6 @@ function newTrail(id: string, origin: ProcessId, earlier: readonly Trail[], worl
     holders: new Set(),
     of: world.ids('server').filter((one) => world.status(one) !== 'down').length,
     follows: earlier.flatMap((one) => (one.holders.has(origin) ? one.id : [])),
-    lostAt: null,
     syncs: new Set(),
     doneIn: null,
     counts: [],
@@ -101,7 +98,6 @@ function follow(
     trail.calls = [...recent, { seq: event.seq, from, to, at: world.now, outcome }]
   }
   if (event.type === 'lost') {
-    trail.lostAt = world.now
     trail.isDisturbed ||= event.why === 'cut' && trail.doneIn === null
     if (!isSync) add(event.why === 'cut' || event.why === 'down' ? event.why : 'lost', 'lost')
   } else if (trail.holders.has(to)) {
@@ -132,7 +128,6 @@ function learn(trail: Trail, id: ProcessId, from: ProcessId | null, isSync: bool
 
 function forget(trail: Trail, id: ProcessId, world: World<Gossip>): void {
   if (!trail.holders.delete(id)) return
-  trail.lostAt = world.now
   trail.learners = trail.learners.map((one) => (one.id === id ? { crashedAt: world.now, ...one } : one))
   if (trail.doneIn !== null) return
   trail.isDisturbed = true

@@ -47,7 +47,7 @@ export interface GossipView {
   /** The latest few, the newest first. */
   rumours: readonly RumourView[]
   /** The latest write, if no server and no message has it any more. */
-  lostWrite: (Write & { name: string; wasSent: boolean; lostAt: Micros }) | null
+  lostWrite: (Write & { name: string; wasSent: boolean; isBeaten: boolean; lostAt: Micros }) | null
   /** All such writes, also earlier ones. */
   lostWrites: readonly NonNullable<GossipView['lostWrite']>[]
   /** Who told whom the newest rumour. */

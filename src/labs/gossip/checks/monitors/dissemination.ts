@@ -2,7 +2,7 @@ import { type Event, HANDLED, type Micros, monitor, type ProcessId, type World }
 import { updateText } from '../../protocol/messages.ts'
 import { retransmitLimit } from '../../protocol/timing.ts'
 import type { Gossip } from '../../types.ts'
-import type { Cost, Period, Write } from '../../view-model/view-types.ts'
+import type { Cost, Period } from '../../view-model/view-types.ts'
 import { copyTrail, extendTrails, type Trail } from '../../view-model/trails.ts'
 import { changedBy } from './memory.ts'
 
@@ -14,13 +14,9 @@ interface Memory {
   /** By rumour. A server could not keep this, because a crash erases its memory. */
   costs: Map<string, Cost>
   trails: Trail[]
-  /** The latest ones, oldest first. */
-  writes: readonly Write[]
   cutSince: Micros | null
   pastCuts: readonly Period[]
 }
-
-const MAX_WRITES = 100
 
 export const NO_COST: Cost = { sent: 0, lost: 0 }
 const MOST_CUTS = 20
@@ -28,7 +24,7 @@ const MOST_CUTS = 20
 export const boundedRetelling = monitor<
   Gossip,
   Memory,
-  { costs: [string, Cost][] } & Pick<Memory, 'pastCuts' | 'writes' | 'trails'>
+  { costs: [string, Cost][] } & Pick<Memory, 'pastCuts' | 'trails'>
 >({
   name: 'Bounded retelling',
   says: 'No server tells an update more often than the multiplier × ⌈log10(n + 1)⌉ times.',
@@ -39,7 +35,6 @@ export const boundedRetelling = monitor<
     mult: 0,
     costs: new Map(),
     trails: [],
-    writes: [],
     cutSince: null,
     pastCuts: [],
   }),
@@ -49,18 +44,12 @@ export const boundedRetelling = monitor<
     costs: new Map(memory.costs),
     trails: memory.trails.map(copyTrail),
   }),
-  shows: ({ costs, pastCuts, writes, trails }) => ({ costs: [...costs], pastCuts, writes, trails }),
+  shows: ({ costs, pastCuts, trails }) => ({ costs: [...costs], pastCuts, trails }),
   watch(memory, event, world) {
     extendTrails(memory.trails, event, world)
     if (event.type === 'sent' || event.type === 'lost') return countCopy(memory, event)
     if (event.type === 'cut' || event.type === 'mended') return timeCut(memory, world)
-    if (event.type === 'noted') {
-      if (event.note.type === 'tells')
-        memory.writes = [...memory.writes, { rumour: event.note.rumour, server: event.process, at: world.now }].slice(
-          -MAX_WRITES,
-        )
-      return null
-    }
+    if (event.type === 'noted') return null
     const changed = changedBy(event, world)
     if (changed === null) return null
     const { id, self } = changed

@@ -47,7 +47,9 @@ export const REQUEST_RULES = [
     when: ({ lostWrites, last, actedAt, isPicked }) =>
       !isPicked &&
       last !== undefined &&
-      lostWrites.findLast(({ lostAt }) => (last.type === 'act' ? lostAt > actedAt : lostAt >= actedAt)),
+      lostWrites.findLast(
+        ({ lostAt, isBeaten }) => !isBeaten && (last.type === 'act' ? lostAt > actedAt : lostAt >= actedAt),
+      ),
     say({ actedAt, last }, { name, server, at, wasSent }) {
       if (last?.type !== 'crash') return calm(`“${name}” is lost: no running server has it.`, IN_MEMORY, 'allowed')
       const reason = wasSent

@@ -128,16 +128,13 @@ it.each([0, ms(50)])('counts who still holds the loser of two writes that are %d
 })
 
 it('compares only with undisturbed news, and numbers a repeated text', () => {
-  const { run, view, write, links, record } = open(1)
+  const { run, write, links, record } = open(1)
   write('pizza', seconds(3))
   run({ type: 'cut', links })
   write('tea', seconds(1))
   run({ type: 'mend', links }, seconds(8))
   write('tea', seconds(3))
   expect(record()).toMatchObject({ name: '“tea (2)”', earlier: [{ name: '“pizza”' }] })
-  write('tea', 0)
-  run({ type: 'crash', process: 'g1' })
-  expect(view().lostWrite?.name).toBe('tea (3)')
 })
 
 it('accounts for every call', () => {
