@@ -2,6 +2,7 @@ import { type Lab, ms, serversWithClients } from '../../kit/index.ts'
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors, watches } from './checks/monitors.ts'
+import { savedUpdates } from './checks/saved-updates.ts'
 import { savedBy } from './checks/values.ts'
 import { story } from './narration/story.ts'
 import { actionText, label, nameOf, outcomeText, requestWords, payload, requestText } from './narration/words.ts'
@@ -70,6 +71,7 @@ export const lab: Lab<Crdt> = {
   pictures,
   settings: SETTINGS,
   history,
+  store: () => savedUpdates,
   monitors,
   watches,
   jumps: [

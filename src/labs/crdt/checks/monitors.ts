@@ -11,10 +11,9 @@ import {
 import { idText, quote } from '../narration/words.ts'
 import type { CrdtConfig } from '../protocol/config.ts'
 import { countOf } from '../protocol/counter.ts'
-import { hasSeen, type Id, isSameId } from '../protocol/ids.ts'
+import { deviceOf, hasSeen, type Id, isSameId } from '../protocol/ids.ts'
 import type { Saved } from '../protocol/state.ts'
 import type { Crdt } from '../types.ts'
-import { trackUpdates, type Updates } from './lost-updates.ts'
 import { trackIds, type UsedIds } from './used-ids.ts'
 import { hasSameUpdates, prematureWrite, replicaState, savedBy, valueOf } from './values.ts'
 
@@ -28,17 +27,20 @@ const updateIn = (event: Event<Crdt>) => (event.type === 'noted' && event.note.t
 
 const stateless = { on: ['noted'], begin: () => null, copy: () => null } as const
 
-/** It also remembers the latest updates, so that the page can say when a crash or a lost disk has taken one. */
-export const sameValue = monitor<Crdt, Updates, Updates>({
+type Latest = Readonly<Record<ProcessId, Id>>
+
+/** It shows each replica's latest update, so that the page can say when its disk lacks that one. */
+export const sameValue = monitor<Crdt, { latest: Latest }, Latest>({
   name: 'Same Updates, Same Value',
   says: 'Two replicas that have seen the same updates hold the same value, in whatever order these arrived.',
   source: 'Shapiro et al. 2011: strong eventual consistency',
-  on: ['noted', 'crashed', 'wiped'],
-  begin: () => ({ latest: {}, recent: [], onDisk: {}, wiped: [] }),
+  on: ['noted'],
+  begin: () => ({ latest: {} }),
   copy: (memory) => ({ ...memory }),
-  shows: (memory) => ({ ...memory }),
+  shows: ({ latest }) => latest,
   watch(memory, event, world) {
-    trackUpdates(memory, event, world)
+    const made = updateIn(event)?.id
+    if (made !== undefined) memory.latest = { ...memory.latest, [deviceOf(made.actor)]: made }
     const { id, saved } = changed(event, world) ?? {}
     if (id === undefined || saved === undefined) return null
     let own: string | undefined
@@ -168,17 +170,20 @@ const causesFirst = monitor<Crdt, null>({
   },
 })
 
-const uniqueIds = monitor<Crdt, UsedIds>({
+/** It shows whether an id was used twice. */
+export const uniqueIds = monitor<Crdt, UsedIds & { isReused: boolean }, boolean>({
   name: 'Unique Ids',
   says: 'Each update has a higher id than its author’s earlier ones, because a replica ignores an id that it has passed.',
   source: 'Roh et al. 2011',
   on: ['noted', 'sent', 'started'],
-  begin: () => ({ sent: {}, used: {} }),
+  begin: () => ({ sent: {}, used: {}, isReused: false }),
+  shows: ({ isReused }) => isReused,
   copy: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     trackIds(memory, event, world)
     const id = updateIn(event)?.id
     if (id === undefined || event.type !== 'noted' || !hasSeen(memory.used, id)) return null
+    memory.isReused = true
     const highest = { ...id, counter: memory.used[id.actor] ?? 0 }
     const how = isSameId(id, highest) ? 'for a second operation' : `after it has already used ${idText(highest)}`
     return { text: `${who(event.process)} uses the id ${idText(id)} ${how}`, nodes: [event.process] }

@@ -1,5 +1,4 @@
 import { plural, type ProcessId, seconds, type Seen, shownBy, type Window, type World } from '../../../kit/index.ts'
-import { lostUpdates } from '../checks/lost-updates.ts'
 import { rightCount, sameValue, staysRemoved } from '../checks/monitors.ts'
 import { agreementOf, isOversold, keysOf, prematureWrite, replicaState, savedBy, valueOf } from '../checks/values.ts'
 import { idText, opsText, ownerOf, quote, shortText, signed, totalsText } from '../narration/words.ts'
@@ -21,20 +20,19 @@ const isSyncRare = ({ syncEvery }: CrdtConfig): boolean => syncEvery >= seconds(
 
 export function observe(world: World<Crdt>, _window: Window, past?: Pick<Seen, 'shown'>): CrdtView {
   const { data, tickets, removeIsFinal, mistakes } = world.config
-  const updates = shownBy(past, sameValue)
+  const latest = shownBy(past, sameValue)
   return {
     data,
     tickets,
     removeIsFinal,
     mistakes,
-    devices: world.ids('server').map((id) => viewDevice(world, id, updates?.latest[id])),
+    devices: world.ids('server').map((id) => viewDevice(world, id, latest?.[id])),
     agreement: agreementOf(world),
     wrong: wrongResult(world, past),
     rightCount: shownBy(past, rightCount) ?? null,
     returned: shownBy(past, staysRemoved)?.item ?? null,
     alsoReturned: shownBy(past, staysRemoved)?.others ?? [],
     isOversold: isOversold(world),
-    lostAt: lostUpdates(world, updates),
     isSyncRare: isSyncRare(world.config),
   }
 }

@@ -1,4 +1,4 @@
-import type { Micros, ProcessId, Status } from '../../../kit/index.ts'
+import type { ProcessId, Status } from '../../../kit/index.ts'
 import type { CrdtConfig } from '../protocol/config.ts'
 import type { Id, Vector } from '../protocol/ids.ts'
 import type { Tag } from '../protocol/set.ts'
@@ -17,8 +17,6 @@ export interface CrdtView extends Pick<CrdtConfig, 'data' | 'tickets' | 'removeI
   returned: string | null
   alsoReturned: readonly string[]
   isOversold: boolean
-  /** For each saved update that no device has any more: when its last disk was lost. */
-  lostAt: readonly Micros[]
   /** Synchronisations are so rare that each is worth a look. */
   isSyncRare: boolean
 }
