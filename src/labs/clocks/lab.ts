@@ -1,6 +1,7 @@
 import { type Lab, ms, who } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
+import { savedDecisions } from './checks/saved-decisions.ts'
 import { label, nameOf, operationText, outcomeText, requestWords, roughly } from './narration/labels.ts'
 import { arrival, spell, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
@@ -76,6 +77,8 @@ export const lab: Lab<Clocks> = {
   pictures,
   settings: SETTINGS,
   presets: PRESETS,
+  // A given diagram refuses all requests.
+  store: ({ start }) => (start ? undefined : savedDecisions),
   monitors,
   jumps: [
     { id: 'decision', label: 'Decision', says: 'A friend decides.', notes: ['decided'] },

@@ -1,32 +1,15 @@
-import {
-  type Event,
-  formatDuration,
-  instantAt,
-  type Micros,
-  onPage,
-  say,
-  type Sentence,
-  who,
-  type World,
-} from '../../../kit/index.ts'
-import type { Decision } from '../protocol/conflicts.ts'
+import { type Event, formatDuration, onPage, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import { writtenAt } from '../checks/saved-decisions.ts'
 import { DINNER } from '../protocol/dinner.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
 import { isTooDistant } from '../protocol/ntp/time-keeping.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import type { Clocks } from '../types.ts'
-import { storedBy } from '../view-model/observe.ts'
 import { FACT } from './facts.ts'
 import { aheadText, lossText, operationText, roughly, valuesText, withNames } from './labels.ts'
 import { diagramOf } from '../protocol/diagram.ts'
 import { diagramStory } from './diagram-story.ts'
-
-/** The true time of a write, or NaN if its writer has forgotten it. Under commit wait, a later write replaces it rightly. */
-function writtenAt({ writer, event }: Decision, world: World<Clocks>): Micros {
-  const written = storedBy(world, writer)?.recentEvents.find(({ number }) => number === event)
-  return written === undefined ? NaN : instantAt(world.clock(writer), written.at)
-}
 
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
 export function story(event: Event<Clocks>, world: World<Clocks>): Sentence | null {

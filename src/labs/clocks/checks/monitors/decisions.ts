@@ -33,7 +33,7 @@ function learn(followed: Followed, event: Event<Clocks>): void {
 }
 
 /** Whether a decision followed another, directly or through others; null if one of them is too old to be remembered. */
-function follows(followed: Followed, later: Decision, earlier: Decision): boolean | null {
+export function follows(followed: Followed, later: Decision, earlier: Decision): boolean | null {
   const a = followed.get(versionId(earlier))
   const b = followed.get(versionId(later))
   return a === undefined || b === undefined ? null : (b.follows[a.chain] ?? 0) >= earlier.event
@@ -61,11 +61,12 @@ const remembers = {
   copy: (followed: Followed): Followed => new Map(followed),
 }
 
-export const decisionsSurvive = monitor<Clocks, { followed: Followed; dropped: string | null }>({
+export const decisionsSurvive = monitor<Clocks, { followed: Followed; dropped: string | null }, Followed>({
   on: remembers.on,
   begin: () => ({ followed: new Map(), dropped: null }),
   copy: ({ followed, dropped }) => ({ followed: new Map(followed), dropped }),
   unpromised: ({ dropped }) => dropped,
+  shows: ({ followed }) => followed,
   name: 'Decisions Survive',
   says: 'Only a decision that descends from another may replace it. Last-write-wins does not promise this, so it is not checked there.',
   source: 'DeCandia et al. 2007 §4.4; Kingsbury 2013',
