@@ -1,6 +1,7 @@
 import { clientName, type Lab, ms, seconds, serversWithClients, who } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
+import { savedPayments } from './checks/saved-payments.ts'
 import { actionText, facts, operationText, outcomeText, requestWords, payload, story } from './narration/story.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { size } from './protocol/messages.ts'
@@ -67,6 +68,7 @@ export const lab: Lab<Chain> = {
   topics,
   settings: SETTINGS,
   presets: PRESETS,
+  store: () => savedPayments,
   monitors,
   jumps: [
     { id: 'block', label: 'New block', says: 'A node finds a block.', notes: ['mined'] },

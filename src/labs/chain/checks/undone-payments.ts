@@ -1,49 +1,21 @@
-import { monitor, type OperationId, plural, type WrongAnswer } from '../../../kit/index.ts'
-import { isBackground } from '../protocol/block.ts'
+import { monitor } from '../../../kit/index.ts'
 import type { Chain } from '../types.ts'
-import { receiptsOf } from '../view-model/states.ts'
+import { walletState } from '../view-model/states.ts'
 
-const MOST_KEPT = 20
-
-interface Memory {
-  /** The latest payments that users made. */
-  made: readonly { operation: OperationId; payment: string; client: string; isAccepted: boolean }[]
-  lost: readonly WrongAnswer[]
-}
-
-/** Never reports a violation. It finds the payments that a wallet accepted and then saw undone. */
-export const paymentsLast = monitor<Chain, Memory>({
+/** Never reports a violation. It notices when a wallet that has accepted its own payment sees it undone. */
+export const paymentsLast = monitor<Chain, { isBroken: boolean }>({
   name: 'Accepted Payments Last',
   says: 'A payment that a wallet has accepted stays in the chain.',
   source: 'Nakamoto 2008, §11',
-  on: ['invoked', 'completed', 'noted'],
-  begin: () => ({ made: [], lost: [] }),
+  on: ['noted'],
+  begin: () => ({ isBroken: false }),
   copy: (memory) => ({ ...memory }),
-  unpromised: ({ lost }) =>
-    lost.length === 0 ? null : 'Confirmations make it unlikely that a payment is undone, but never impossible.',
-  wrongAnswers: ({ lost }) => lost,
+  unpromised: ({ isBroken }) =>
+    isBroken ? 'Confirmations make it unlikely that a payment is undone, but never impossible.' : null,
   watch(memory, event, world) {
-    if (event.type === 'invoked') {
-      const { operation, process: client } = event
-      const payment = receiptsOf(world, client).find((one) => one.operation === operation)?.payment
-      if (payment !== undefined && !isBackground(payment))
-        memory.made = [...memory.made, { operation, payment: payment.id, client, isAccepted: false }].slice(-MOST_KEPT)
-    } else if (event.type === 'completed' && event.outcome.type === 'ok') {
-      memory.made = memory.made.map((one) => (one.operation === event.operation ? { ...one, isAccepted: true } : one))
-    } else if (event.type === 'noted' && event.note.type === 'undone') {
-      const { note, process, seq, at } = event
-      const made = memory.made.find((one) => one.isAccepted && one.client === process && one.payment === note.payment)
-      if (made === undefined) return null
-      const had = plural(note.had, 'confirmation')
-      const words = {
-        title: 'Payment undone',
-        note: `It had ${had}`,
-        text: `The payment had ${had}, and a heavier branch has undone it.`,
-      }
-      const answer = { operation: made.operation, verdict: 'lost', promised: false, seq, at, ...words } as const
-      memory.made = memory.made.filter((one) => one !== made)
-      memory.lost = [...memory.lost, answer].slice(-MOST_KEPT)
-    }
+    if (event.type !== 'noted' || event.note.type !== 'undone') return null
+    const receipt = walletState(world, event.process)?.receipts.get(event.note.payment)
+    memory.isBroken ||= receipt?.payment.from === event.process && event.note.had >= world.config.confirmations
     return null
   },
 })
