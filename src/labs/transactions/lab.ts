@@ -2,8 +2,10 @@ import { nounOf, stageName } from './narration/names.ts'
 import { labWithVariants, ms, type SearchModel, variant } from '../../kit/index.ts'
 import { mistakes as databaseMistakes } from './checks/database/mistakes.ts'
 import { monitors as databaseMonitors } from './checks/database/monitors.ts'
+import { savedRows } from './checks/database/saved-rows.ts'
 import { mistakes as shopMistakes } from './checks/shop/mistakes.ts'
 import { monitors as shopMonitors } from './checks/shop/monitors.ts'
+import { savedOrders } from './checks/shop/saved-orders.ts'
 import { acceptingOperations } from './legacy/server-operations.ts'
 import { story as databaseStory } from './narration/database/story.ts'
 import { actionText, hue, label, operationText, outcomeText, requestWords } from './narration/labels.ts'
@@ -124,6 +126,7 @@ export const lab = labWithVariants<Transactions>(
       applies: (_config, role) => role === 'server',
       load: async () => (await import('./narration/rulebook.ts')).rulebook,
     },
+    store: ({ layout }) => (layout === 'database' ? savedRows : savedOrders),
     cures: async () => (await import('./checks/cures.ts')).cures,
     pictures,
     topics,
