@@ -1,6 +1,7 @@
 import { clientName, type Lab, ms, type ProcessSetup, seconds } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
+import { savedKeys } from './checks/saved-keys.ts'
 import { requestWords } from './narration/request-words.ts'
 import { actionText, arrival, label, lane, operationText, payload, story } from './narration/story.ts'
 import { agent } from './protocol/consul/agent.ts'
@@ -82,6 +83,7 @@ export const lab: Lab<Discovery> = {
   pictures,
   settings: SETTINGS,
   presets: PRESETS,
+  store: () => savedKeys,
   monitors,
   jumps: [
     { id: 'failed', label: 'Failed request', says: 'A request to foo fails.', notes: ['failed'] },

@@ -1,4 +1,4 @@
-import { type Micros, monitor, type OperationId, type ProcessId, type WrongAnswer } from '../../../kit/index.ts'
+import { monitor, type OperationId, type ProcessId, type WrongAnswer } from '../../../kit/index.ts'
 import type { Discovery } from '../types.ts'
 import { isStale } from '../view-model/states.ts'
 
@@ -10,7 +10,7 @@ interface Call {
 
 interface Memory {
   open: ReadonlyMap<OperationId, Call>
-  wrong: readonly (Call & { operation: OperationId; got: string; seq: number; at: Micros })[]
+  wrong: readonly WrongAnswer[]
 }
 
 const KEPT = 8
@@ -37,23 +37,19 @@ export const staleCalls = monitor<Discovery, Memory>({
     const call = memory.open.get(operation)
     if (call === undefined) return null
     memory.open = new Map([...memory.open].filter(([id]) => id !== operation))
-    if (outcome.verdict !== 'ok' && call.address !== null)
-      memory.wrong = [...memory.wrong.slice(1 - KEPT), { ...call, operation, got: outcome.text, seq, at }]
+    if (outcome.verdict === 'ok' || call.address === null) return null
+    const words = {
+      title: call.address.startsWith('lb') ? 'Balancer down' : 'Stale address',
+      note: outcome.text,
+      text: `The call to foo tried the dead ${call.address}: ${outcome.text}.`,
+    }
+    memory.wrong = [
+      ...memory.wrong.slice(1 - KEPT),
+      { operation, verdict: 'stale', promised: false, seq, at, ...words },
+    ]
     return null
   },
   unpromised: ({ wrong }) => (wrong.length === 0 ? null : 'Every method needs time to notice a death.'),
   unpromisedLabel: '',
-  wrongAnswers: ({ wrong }) =>
-    wrong.map(
-      ({ operation, address, got, seq, at }): WrongAnswer => ({
-        operation,
-        seq,
-        at,
-        verdict: 'stale',
-        promised: false,
-        title: address?.startsWith('lb') ? 'Balancer down' : 'Stale address',
-        note: got,
-        text: `The call to foo tried the dead ${address}: ${got}.`,
-      }),
-    ),
+  wrongAnswers: ({ wrong }) => wrong,
 })
