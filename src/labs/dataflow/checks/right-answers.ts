@@ -10,7 +10,7 @@ interface Memory {
   /** The most lines that a spout has sent. A new spout starts further back. */
   lines: number
   promised: boolean
-  wrong: readonly Omit<WrongAnswer, 'text'>[]
+  wrong: readonly WrongAnswer[]
 }
 
 const KEPT = 8
@@ -36,12 +36,16 @@ export const rightAnswers = monitor<Flow, Memory>({
     memory.asked.delete(operation)
     const truth = trueCount(corpusOf(world), word, Math.max(memory.lines, linesSent(world)))
     if (outcome.type !== 'answer' || outcome.count <= truth) return null
-    const words = { title: `Too high: ${outcome.count}`, note: `the true count is ${truth}` }
+    const note = `the true count is ${truth}`
+    const words = {
+      title: `Too high: ${outcome.count}`,
+      note,
+      text: `The answer is too high: ${outcome.count}, but ${note}.`,
+    }
     memory.wrong = [...memory.wrong.slice(1 - KEPT), { operation, verdict: 'wrong', promised, seq, at, ...words }]
     return null
   },
   unpromised: ({ promised, wrong }) =>
     promised || wrong.length === 0 ? null : 'Without transaction ids, a replayed line is counted again.',
-  wrongAnswers: ({ wrong }) =>
-    wrong.map((one) => ({ ...one, text: `The answer is ${one.title?.toLowerCase()}, but ${one.note}.` })),
+  wrongAnswers: ({ wrong }) => wrong,
 })
