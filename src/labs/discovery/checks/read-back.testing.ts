@@ -1,5 +1,6 @@
 import { seconds } from '../../../base/units.ts'
 import { ask, type ReadBack } from '../../../kit/testing/read-back.ts'
+import type { ServerState } from '../protocol/registry/server-state.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'
 import type { Discovery } from '../types.ts'
 
@@ -17,7 +18,11 @@ export const readBack: ReadBack<Discovery> = {
       const puts = what.type === 'write' ? what.changes.filter((change) => change.type === 'put') : []
       return puts.map(({ key, value }) => ({ operation, client, key, value, begun, confirmed }))
     }),
-  settle: (run) => run.wait(seconds(6)),
+  /** Split votes can delay an election. */
+  settle(run) {
+    const isLed = () => run.world.ids('server').some((id) => (run.world.state(id) as ServerState | null)?.ready)
+    for (let round = 0; round < 10 && (round === 0 || !isLed()); round++) run.wait(seconds(6))
+  },
   /** No request reads a key. So an empty write shows that a leader serves, and then its keys are read off the stage. */
   read(run, key) {
     const servers = run.world.ids('server')
