@@ -58,8 +58,8 @@ export const readBack: ReadBack<Clocks> = {
     // A restart ends a commit wait, which would hold up the reads.
     for (const type of hadCommitWait(run) ? (['crash', 'restart'] as const) : [])
       for (const process of friends) run.apply({ type, process })
-    const [hub] = friends
-    const tell = (via = hub, to = hub) => {
+    const [hub = ''] = friends
+    const tell = (via: string, to: string) => {
       for (const key of KEYS)
         if (via !== to)
           run.apply({ type: 'invoke', client: clientOf(run, via), operation: { type: 'tell', key, via, to } })

@@ -20,7 +20,7 @@ it('counts an update that only a lost disk had as a lost write', async () => {
   const loss = (['crash', 'wipe', 'restart'] as const).map((type) => ({ type, process: 'n1' }))
   const { timeline } = await played(lab as AnyLab, 'counter', [20_000, offline, 100, like, 100, ...loss, 1000])
   const [worst] = badNews(outcomeOf(timeline, await loadOutcomeParts(timeline.lab)))
-  expect(worst).toMatchObject({ says: '1 acknowledged write is lost', grade: 'allowed' })
+  expect(worst).toMatchObject({ says: '1 acknowledged write is lost (+1)', grade: 'allowed' })
 })
 
 it('offers to leave out going offline', async () => {

@@ -4,7 +4,7 @@ import { sessionOf } from '../../protocol/database/messages.ts'
 import { answersOf, hasSucceeded } from '../../protocol/database/session.ts'
 import { valueText } from '../../protocol/database/sql/values.ts'
 import { committedTuples } from '../../protocol/database/store/heap.ts'
-import type { TransactionId, Tuple } from '../../protocol/database/store/types.ts'
+import type { Stamp, TransactionId, Tuple } from '../../protocol/database/store/types.ts'
 import type { Database } from '../../types.ts'
 
 /** The commit that wrote a row: its transaction, its number in the database, and its event. */
@@ -33,13 +33,13 @@ export const savedRows = store<Database, Commit>({
     if (database?.kind !== 'database' || session?.kind !== 'session' || session.current === null) return null
     const writes = new Map<string, Write<Commit>>()
     for (const row of database.store.tuples) {
-      const isEnded = row.xmax?.by === by
-      const stamp = isEnded ? row.xmax : row.xmin
+      const isEnded: boolean = row.xmax?.by === by
+      const stamp: Stamp | null = isEnded ? row.xmax : row.xmin
       if (stamp?.by !== by) continue
       const data = { by, number: stamp.commit ?? 0, seq: event.seq }
       const value = isEnded ? null : valueOf(row, world)
-      const name = value?.startsWith('(') ? `the row ${value}` : undefined
-      writes.set(row.key, { key: row.key, value, name, data })
+      const named = value?.startsWith('(') ? { name: `the row ${value}` } : {}
+      writes.set(row.key, { key: row.key, value, ...named, data })
     }
     return { operation: session.current.operation, write: [...writes.values()] }
   },
