@@ -78,8 +78,9 @@ const driven = (player: Player): Driven => ({
   },
   get actions() {
     const { stories } = player.timeline.chronicle
-    return stories.flatMap(({ action, about: [process = ''], seq }, i) =>
-      action === undefined || stories[i + 1]?.kind === 'refusal' ? [] : { process, action, seq: seq + 1 },
+    const refused = new Set(stories.flatMap(({ kind, seq }) => (kind === 'refusal' ? seq - 1 : [])))
+    return stories.flatMap(({ action, about: [process = ''], seq }) =>
+      action === undefined || refused.has(seq) ? [] : { process, action, seq: seq + 1 },
     )
   },
   get seq() {
