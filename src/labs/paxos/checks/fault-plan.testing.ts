@@ -7,6 +7,7 @@ import { lab } from '../lab.ts'
 import { type Mode, MODES, type PaxosConfig } from '../protocol/config.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Paxos } from '../types.ts'
+import { readBack } from './read-back.testing.ts'
 
 /** The request that must succeed after healing. */
 const LAST: Record<Mode, Operation> = {
@@ -17,6 +18,7 @@ const LAST: Record<Mode, Operation> = {
 
 export const plan: FaultPlan<Paxos> = {
   stream: 'paxos chaos',
+  wipesLast: readBack,
   harsh: { mayWipe: () => false },
   minCoverage: {
     'a beaten ballot': { counter: 'beaten', share: 0.2 },
