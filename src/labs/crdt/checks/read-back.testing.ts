@@ -15,7 +15,7 @@ const LETTER = /[\u4e00-\u9fff]/gu
 const OWN_KEY = /^v1\d\d$|[\u4e00-\u9fff]/
 
 /** Each update that a device took or may have taken, whether from its owner's request or on the device itself. */
-function updatesOf({ actions = [], operations }: Run) {
+function updatesOf({ actions = [], operations, world }: Run) {
   const direct = actions.map(({ process, action, seq }) => ({
     what: action as Request,
     told: { operation: null, client: `c${process.slice(1)}`, begun: seq, confirmed: seq + 1 },
@@ -27,7 +27,13 @@ function updatesOf({ actions = [], operations }: Run) {
       ? []
       : { what: what as Request, told: { operation: id, client, begun: callSeq, confirmed } }
   })
-  return [...direct, ...asked]
+  // The sandbox's first actions have no event lines, so their outcome counts as unknown.
+  const first = FIRST_UPDATES[world.config.data].flatMap((one) =>
+    one.type === 'act'
+      ? { what: one.action as Request, told: { operation: null, client: '', begun: 0, confirmed: Infinity } }
+      : [],
+  )
+  return [...first, ...direct, ...asked]
 }
 
 function requestFor(run: Run, device: string, pick: <T>(items: readonly T[]) => T, value: string): Request {
@@ -63,8 +69,7 @@ function isCounted(run: Run, count: number, begun: number): boolean | null {
   let sums = new Set([run.world.config.tickets])
   const counts = updatesOf(run).flatMap(({ what, told }) => (what.type === 'count' ? { by: what.by, ...told } : []))
   const own = counts.find((one) => one.begun === begun)?.by ?? 0
-  const first = FIRST_UPDATES.counter.flatMap((one) => (one.type === 'act' && 'by' in one.action ? one.action : []))
-  for (const { by } of [...first, ...counts.filter((one) => one.begun !== begun)])
+  for (const { by } of counts.filter((one) => one.begun !== begun))
     sums = new Set([...sums].flatMap((sum) => [sum, sum + by]))
   return sums.has(count) === sums.has(count - own) ? null : sums.has(count - own)
 }
