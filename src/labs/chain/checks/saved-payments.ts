@@ -13,7 +13,14 @@ export const savedPayments = store<Chain, Payment>({
     const data = receiptsOf(world, process).findLast((one) => one.operation === operation)?.payment
     return data ? { operation, write: { key: data.id, value: data.id, isAdded: true, data } } : null
   },
-  confirms: (_now, answer) => (answer?.outcome.type === 'ok' ? answer.made : null),
+  confirms({ event, world }, answer) {
+    if (answer?.outcome.type === 'ok') return answer.made
+    if (event.type !== 'noted' || event.note.type !== 'shipped' || event.note.confirmations === 0) return null
+    // An attacker's node pays without a request, so only the merchant accepts that payment.
+    const data = walletState(world, event.process)?.receipts.get(event.note.payment)?.payment
+    if (data === undefined || world.ids('client').includes(data.from)) return null
+    return { key: data.id, value: data.id, name: `payment of ${plural(data.amount, 'coin')}`, isOnce: true, data }
+  },
   endangers({ event, world, hasLosses }) {
     if (event.type === 'started') return event.restarted ? 'all' : null
     if (event.type !== 'noted') return event.type === 'crashed' || event.type === 'wiped' ? 'all' : null
@@ -33,13 +40,14 @@ export const savedPayments = store<Chain, Payment>({
     const workOf = (id: ProcessId) => lastTip(world, id)?.work ?? 0
     const most = Math.max(...nodes.map(workOf))
     const heaviest = nodes.filter((id) => workOf(id) === most)
-    return ({ data: payment }) => {
+    return ({ data: payment, operation }) => {
+      const wallet = operation === null ? payment.to : payment.from
       const isAt = (id: ProcessId) => hasPayment(world, id, payment)
       if (heaviest.every(isAt)) return 'held'
-      const isUndone = note?.type === 'undone' && event.type === 'noted' && event.process === payment.from
+      const isUndone = note?.type === 'undone' && event.type === 'noted' && event.process === wallet
       if (!isUndone && nodes.some(isAt)) return 'unchanged'
       if (note?.type !== 'undone' && note?.type !== 'reorganised') return { promised: false }
-      const depth = isUndone ? note.had : walletState(world, payment.from)?.receipts.get(payment.id)?.confirmations
+      const depth = isUndone ? note.had : walletState(world, wallet)?.receipts.get(payment.id)?.confirmations
       const had = depth ? plural(depth, 'confirmation') : 'been accepted'
       const text = `The payment had ${had}, and a heavier branch has undone it.`
       return { promised: false, title: 'Payment undone', note: `It had ${had}`, text }
