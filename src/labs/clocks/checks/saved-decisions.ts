@@ -69,7 +69,7 @@ const keeps = (other: Version, version: Version, now: Instant<Clocks>): boolean 
 function fateOf({ key, data: version, isLost }: SavedWrite<Version>, now: Instant<Clocks>): Fate {
   const { event, world } = now
   const note = event.type === 'noted' ? event.note : null
-  const loss = { promised: now.isViolation }
+  const loss = { promised: now.isViolation || (note?.type === 'overruled' && world.config.mistakes.lastWriteIsSafe) }
   if (note?.type === 'overruled' && isSame(note.lost, version)) return keeps(note.by, version, now) ? 'unchanged' : loss
   if (note?.type === 'overruled' && isLost) return 'unchanged'
   const friends = world.ids('server')

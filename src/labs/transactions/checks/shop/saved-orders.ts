@@ -32,7 +32,9 @@ export const savedOrders = store<Shop, string>({
       const lacking = KEEPERS.find((service) => !hasOrder(world, service, order))
       if (lacking === undefined) return 'held'
       const text = `The drink was served, but the ${lacking} does not have the order in its books.`
-      return { promised: isViolation, title: 'Order lost', note: `The ${lacking} lacks it`, text }
+      // A mistake breaks its promise before the drink is served.
+      const promised = isViolation || Object.values(world.config.mistakes).includes(true)
+      return { promised, title: 'Order lost', note: `The ${lacking} lacks it`, text }
     },
 })
 
