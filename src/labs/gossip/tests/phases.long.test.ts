@@ -116,11 +116,11 @@ it('calls a write lost that died with its only server', async () => {
   expect(press(reads('c1', 'g2'))).toBe('g2 has no news: the write of “secret” at g1 was confirmed, but is lost.')
 })
 
-it('tells the loss of a write that is not the latest', async () => {
+it('does not call a write lost that a later one has replaced', async () => {
   const { press } = await open()
   press(writes('c1', 'g1', 'tea'))
   press(writes('c2', 'g2', 'milk'))
-  expect(press(order('crash', 'g1'), seconds(8))).toMatch(/^“tea” is lost: g1 confirmed it/)
+  expect(press(order('crash', 'g1'), seconds(8))).not.toContain('is lost')
 })
 
 it('does not blame a later crash for a lost write', async () => {
