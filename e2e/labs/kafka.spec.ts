@@ -21,7 +21,7 @@ test('with a dropped server.properties, the page says what a crash loses, and is
   await lab.advance(150)
   await expect(answer).toContainText('Yes: “5. Beside the lake')
   await lab.choose('b1', /^Crash/)
-  await lab.until('b2 leads p0')
+  await lab.until('a record with acks 1 is lost')
   await expect(answer).toContainText(/Yes: “5. Beside the lake.*The current leader of p0 has no copy/)
 })
 
@@ -44,7 +44,7 @@ test('the opening story names its processes plainly, and lists its first writes'
 
 test('a lost record stays on the stage after its last copy is gone', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro')
-  await lab.until('b2 leads p0')
+  await lab.until('a record with acks 1 is lost')
   const copy = page.getByRole('button', { name: /^3: fox.*lost/ })
   await expect(copy).toBeVisible()
   await lab.until('not fox is on b1')

@@ -35,7 +35,7 @@ export const endangered = (view: KafkaView, crashed: ProcessId, unclean: boolean
     const next = leaderAfter(view, partition, crashed, unclean)
     return view.exposed.filter((one) => {
       // It was lost before this crash.
-      if (one.partition !== id || (!isDown && !one.holders.includes(crashed))) return false
+      if (one.partition !== id || (!isDown && !one.isKept && !one.holders.includes(crashed))) return false
       if (next !== null) return !one.holders.includes(next)
       // The partition waits for another complete copy, or else for this broker.
       const others = stillEligible(view, partition, crashed)
