@@ -3,13 +3,14 @@ import type { AnyLab } from '../../../contract/definition/definition.ts'
 import { lostWrites } from '../../../engine/outcome/losses.ts'
 import { played } from '../../../tests/labs/what-if/twins.testing.ts'
 import { lab } from '../lab.ts'
+import type { Action } from '../types.ts'
 
 const loses = (process: string) => (['crash', 'wipe', 'restart'] as const).map((type) => ({ type, process }))
 const play = async (topic: string, steps: Parameters<typeof played>[2]) =>
   (await played(lab as AnyLab, topic, steps)).timeline
 const lossesAfter = async (...run: Parameters<typeof play>) => lostWrites(await play(...run)).says
 
-const does = (action: object) => ({ type: 'act', process: 'n1', action }) as const
+const does = (action: Action) => ({ type: 'act', process: 'n1', action }) as const
 const offline = does({ type: 'offline' })
 
 it('counts every update that a lost disk had alone', async () => {
@@ -19,7 +20,7 @@ it('counts every update that a lost disk had alone', async () => {
 })
 
 it('does not count an item that was removed again', async () => {
-  const changes = ['add', 'remove'].map((type) => does({ type, item: 'tea' }))
+  const changes = (['add', 'remove'] as const).map((type) => does({ type, item: 'tea' }))
   const steps = [5000, offline, ...changes, does({ type: 'add', item: 'rice' }), 100, ...loses('n1')]
   expect(await lossesAfter('set', steps)).toBe('1 acknowledged write is lost (add rice)')
 })
