@@ -3,7 +3,6 @@ import { expect, it } from 'vitest'
 import { must } from '../../../base/assert.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { explain } from '../../../engine/explain/explain.ts'
-import { ownRequests } from '../../../engine/outcome/outcome.ts'
 import { badNewsOf, cutBetween, sentencesOf } from './told.testing.ts'
 import { played, trialsOf } from './twins.testing.ts'
 
@@ -77,7 +76,7 @@ it('says that servers were declared dead when the cluster is whole again', async
 it('does not say that a write failed if its client cannot know', async () => {
   const write = ask({ type: 'put', key: 'alice', value: 'Oslo', via: 'n2' })
   const timeline = await play('ring', 'copies', [crash('n2'), write, 2000])
-  const { id } = must(ownRequests(timeline)[0], 'a request')
+  const { id } = must(timeline.ledger.ownRequests()[0], 'a request')
   const why = JSON.stringify(await explain(timeline, { type: 'operation', id }))
   expect(why).toContain('cannot know whether the write took effect')
   expect(why).not.toMatch(/fails|fail\?/)

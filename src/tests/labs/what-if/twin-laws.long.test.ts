@@ -9,7 +9,6 @@ import { actionsIn } from '../../../contract/what-if/actions.ts'
 import { resultSentences, sentenceOf } from '../../../contract/what-if/sentences.ts'
 import type { Trial } from '../../../contract/what-if/trials.ts'
 import { setupAt } from '../../../contract/what-if/variation.ts'
-import { ownRequests } from '../../../engine/outcome/outcome.ts'
 import { situationNow } from '../../../engine/pace/situation-now.ts'
 import { recorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
@@ -31,7 +30,7 @@ function timelineAt(lab: AnyLab, run: Run<LabTypes>, at: number): Timeline {
 function endOf(timeline: Timeline, { narrator }: Player) {
   // Under some faults the page does not trust the lab's headline, but the lab still knows that nothing moves.
   const { view, context } = situationNow(timeline, { ...narrator, inputs: {} })
-  const requests = ownRequests(timeline)
+  const requests = timeline.ledger.ownRequests()
   const ended = requests.filter((one) => one.return !== null)
   return {
     isStuck: narrator.situate(view, context).state === 'stuck',

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { SECOND } from '../../../base/units.ts'
 import { badNews, isBad, type RunOutcome, type RunResult } from '../../../contract/outcome/result.ts'
 import { explain } from '../../../engine/explain/explain.ts'
-import { loadOutcomeParts, outcomeOf, ownRequests } from '../../../engine/outcome/outcome.ts'
+import { loadOutcomeParts, outcomeOf } from '../../../engine/outcome/outcome.ts'
 import type { Player, Screen } from '../free-play/player.testing.ts'
 import { LAW_SEEDS, roughRun, SANDBOXES } from './rough-run.testing.ts'
 
@@ -29,7 +29,7 @@ function expectHeadlineTold(screen: Screen, outcome: RunOutcome, log: string): v
 
 /** “Failed” means “without effect”, so it is never said of a request whose client cannot know. */
 async function expectNoFalseFailure({ timeline }: Player, log: string): Promise<void> {
-  const open = ownRequests(timeline).filter(
+  const open = timeline.ledger.ownRequests().filter(
     (one) => one.return !== null && timeline.lab.outcomeText(one.outcome).verdict === 'open',
   )
   for (const { id } of open.slice(-2)) {
