@@ -87,6 +87,7 @@ test('a teacher sets homework, three students hand it in, one of them twice, and
     .getByRole('button', { name: 'Questions: one more' })
     .click()
   await page.getByLabel('Title').fill('Week 5')
+  await download(page, 'Save my copy')
   const link = page.getByLabel('Link for the students')
   await expect(link).toHaveValue(/week-5/)
   await page.goto(await link.inputValue())

@@ -17,7 +17,7 @@ import {
   VARIANT,
   wholeNumber,
 } from './practice-task.ts'
-import { HEX, originOf, SECRET_FORMAT, type Secured, secretProblem } from './secret.ts'
+import { HEX, originOf, SECRET_FORMAT, type Secured, secretProblem, withSecret } from './secret.ts'
 
 /** An assignment as its file and its link hold it. `docs/FORMATS.md` explains every field. */
 export interface AssignmentFile extends Secured {
@@ -149,8 +149,27 @@ function practiceTask(said: PracticeFile, kinds: readonly Kind[], assignment: Se
   const why = versionProblem(kind, questionVersion)
   if (why !== null) return { path: ['questionVersion'], why }
   const title = `${kind.title} (${difficulty})`
-  const source = { origin: assignment && originOf(assignment), hasSecret: assignment?.secret !== undefined }
-  return { type: 'practice', key: practiceKey(said), title, points, kind, difficulty, questionVersion, ...source }
+  return {
+    type: 'practice',
+    key: practiceKey(said),
+    title,
+    points,
+    kind,
+    difficulty,
+    questionVersion,
+    ...sourceOf(assignment),
+  }
+}
+
+const sourceOf = (assignment: Secured | null): Pick<PracticeTask, 'origin' | 'hasSecret'> => ({
+  origin: assignment && originOf(assignment),
+  hasSecret: assignment?.secret !== undefined,
+})
+
+/** A loaded assignment with this secret. */
+export function loadedWithSecret({ file: before, tasks }: Assignment, secret: string): Assignment {
+  const file = withSecret(before, secret)
+  return { file, tasks: tasks.map((task) => (task.type === 'practice' ? { ...task, ...sourceOf(file) } : task)) }
 }
 
 export const hasPractice = ({ tasks }: AssignmentFile): boolean => tasks.some((task) => 'practice' in task)

@@ -7,6 +7,7 @@ import { jobOf } from './job-of.ts'
 import { lacksSecret, markPractice, NEEDS_SECRET } from './mark-practice.ts'
 import { rounded, type Row, type TaskMark, totalWeight, weightedMark } from './marks.ts'
 import { sameAnswers } from './same-answers.ts'
+import { SECRET_FORMAT } from './secret.ts'
 import { type Skipped, type Student, studentsOf } from './students.ts'
 import type { ReadFile } from './unpack.ts'
 
@@ -37,21 +38,34 @@ export async function planMarking(files: readonly ReadFile[], choices: Choices, 
   const { exercise, seeds } = choices
   const tasks = [...(choices.tasks ?? (exercise === null ? [] : [exercise]))]
   const { students, skipped } = studentsOf(files, tasks, exercise?.key ?? null)
-  const named = choices.tasks === null ? students.flatMap(({ answers }) => answers) : []
+  const answers = students.flatMap((student) => student.answers)
+  const named = choices.tasks === null ? answers : []
   for (const key of new Set(named.map(({ task }) => task))) {
     const task = key.startsWith(OWN) || key === exercise?.key ? null : await taskIn(namedTask(key, named), from)
     if (task !== null && !('why' in task) && task.key === key) tasks.push(task)
   }
-  const withheld = tasks.filter((task) => isWithheld(task, named)).map(({ key }) => key)
-  const marked = tasks.filter(({ key }) => !withheld.includes(key))
+  const handedOut = tasks.map((task) => asHandedOut(task, answers))
+  const withheld = handedOut.filter((task) => isWithheld(task, answers)).map(({ key }) => key)
+  const marked = handedOut.filter(({ key }) => !withheld.includes(key))
   return { tasks: marked, withheld, students, same: sameAnswers(students, marked), skipped, seeds }
 }
 
+/**
+ * An assignment without a secret has never been handed out in format 3. So hand-ins of format 2 answer its questions of
+ * that format, as those of the sample semester of 1.5.0 do.
+ */
+function asHandedOut(task: Task, answers: readonly Answer[]): Task {
+  if (task.type !== 'practice' || task.origin?.format !== SECRET_FORMAT || task.origin.secretHash !== undefined)
+    return task
+  const isEarlier = answers.some((answer) => answer.task === task.key && answer.origin?.format === 2)
+  return isEarlier ? { ...task, origin: { ...task.origin, format: 2 } } : task
+}
+
 /** Questions that cannot be marked for anybody get no column, because its zeros would look like real marks. */
-function isWithheld(task: Task, named: readonly Answer[]): boolean {
+function isWithheld(task: Task, answers: readonly Answer[]): boolean {
   if (task.type !== 'practice') return false
   if (task.origin !== null) return lacksSecret(task)
-  return named.every((answer) => answer.task !== task.key || lacksSecret(task, answer.origin))
+  return answers.every((answer) => answer.task !== task.key || lacksSecret(task, answer.origin))
 }
 
 /** A task of questions has as many as the longest hand-in. */

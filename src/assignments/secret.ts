@@ -42,6 +42,9 @@ export function withSecret<T extends Secured>(file: T, secret: string): T {
   return { ...rest, format: SECRET_FORMAT, secret } as T
 }
 
+/** New secrets, by the titles of their assignments. */
+export type Secrets = ReadonlyMap<string, string>
+
 /** Why a file may not have these fields, or null. */
 export function secretProblem({ format, secret, secretHash }: Secured): { field: string; why: string } | null {
   const field = secret !== undefined ? 'secret' : secretHash !== undefined ? 'secretHash' : null

@@ -1,15 +1,9 @@
-import { type AssignmentFile, protectionOf } from '../../assignments/assignment.ts'
-import type { Course } from '../../assignments/course/read-course.ts'
 import { newSecret } from '../../assignments/secret.ts'
 import { same } from '../../check/plain.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import type { Path } from '../../files/shape/path.ts'
 import { BadInput } from '../bad-input.ts'
 import { nameOf, STDIN } from '../files.ts'
-
-/** The assignments that have questions, and have not been handed out. */
-export const awaitingSecret = ({ assignments }: Course): AssignmentFile[] =>
-  [...assignments.values()].map(({ file }) => file).filter((file) => protectionOf(file) === 'no-secret-yet')
 
 /**
  * Gives each of these assignments a new secret, in whichever of the teacher's texts holds it. Comments and layout stay

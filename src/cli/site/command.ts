@@ -6,7 +6,7 @@ import { protectionOf } from '../../assignments/assignment.ts'
 import { readTitledLink } from '../../assignments/assignment-link.ts'
 import type { CourseFile } from '../../assignments/course/course-file.ts'
 import { writeCourseLink } from '../../assignments/course/course-link.ts'
-import type { Course } from '../../assignments/course/read-course.ts'
+import { assignmentsOf } from '../../assignments/course/course-secrets.ts'
 import { SECRET_FORMAT } from '../../assignments/secret.ts'
 import { listOf, plural } from '../../kit/text.ts'
 import { BadInput } from '../bad-input.ts'
@@ -14,7 +14,7 @@ import { makeFolder, nameOf, writeOutput } from '../files.ts'
 import { courseAt, type CourseOnDisk } from '../grade/course-on-disk.ts'
 import { home } from '../home.ts'
 import { complain, print } from '../print.ts'
-import { addSecrets, awaitingSecret } from './add-secrets.ts'
+import { addSecrets } from './add-secrets.ts'
 
 /** The page looks for this tag. Its content is the course's link, which has only letters, digits and `=._-`. */
 const TAG = '<meta name="netsplit-course"'
@@ -31,7 +31,7 @@ export async function siteCommand(given: readonly string[], { out }: { out?: str
   const { texts, warnings = [], notes = [] } = course
   for (const warning of warnings) complain(`warning: ${warning}`)
   for (const note of notes) complain(`note: ${note}`)
-  warnOfQuestions(course)
+  warnOfQuestions(course.file)
   if (out === undefined) throw new BadInput('site: expected --out FOLDER, the folder to write the site into')
   const own = [...texts.keys()].map((one) => resolve(one)).find((one) => one.startsWith(resolve(out) + sep))
   if (own !== undefined)
@@ -50,8 +50,8 @@ export async function siteCommand(given: readonly string[], { out }: { out?: str
   return 0
 }
 
-function warnOfQuestions({ assignments }: Course): void {
-  for (const { file } of assignments.values()) {
+function warnOfQuestions(course: CourseFile): void {
+  for (const file of assignmentsOf(course)) {
     const protection = protectionOf(file)
     if (protection === 'earlier-format')
       complain(
@@ -64,7 +64,9 @@ function warnOfQuestions({ assignments }: Course): void {
 
 /** Writes a secret into the teacher's files for each assignment that needs one. Returns the course with those secrets. */
 async function handOut(path: string, course: CourseOnDisk, out: string): Promise<CourseFile> {
-  const titles = awaitingSecret(course).map(({ title }) => title)
+  const titles = assignmentsOf(course.file)
+    .filter((file) => protectionOf(file) === 'no-secret-yet')
+    .map(({ title }) => title)
   if (titles.length === 0) return course.file
   const published = await protectedTitlesIn(out)
   const lost = titles.find((title) => published.includes(title))
@@ -88,8 +90,8 @@ async function protectedTitlesIn(out: string): Promise<string[]> {
   const page = await readFile(join(out, 'index.html'), 'utf8').catch(() => '')
   const [, link = ''] = new RegExp(`${TAG} content="([^"]*)"`).exec(page) ?? []
   const read = await readTitledLink('course', link, Infinity)
-  const items = read.ok ? (read.value as CourseFile).weeks.flatMap((week) => week.items) : []
-  return items.flatMap((item) => ('assignment' in item && item.assignment.secretHash ? [item.assignment.title] : []))
+  const published = read.ok ? assignmentsOf(read.value as CourseFile) : []
+  return published.filter(({ secretHash }) => secretHash !== undefined).map(({ title }) => title)
 }
 
 /** The folder will be published, so it must not be one with the teacher's own files. Hidden ones, such as `.git`, may stay. */

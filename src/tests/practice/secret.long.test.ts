@@ -108,7 +108,8 @@ describe('a student learns nothing', () => {
     const edit = (text: string) => text.replace('"format": 3', `"format": ${format}`)
     const withoutHash = (text: string) => edit(text).replace(/"secretHash".*/, '')
     for (const change of [edit, withoutHash])
-      for (const assignment of [undefined, STUDENTS, { ...SET, format }]) await expectNothingLearnt(assignment, change)
+      for (const assignment of [undefined, STUDENTS, SET, { ...SET, format }])
+        await expectNothingLearnt(assignment, change)
     await expectNothingLearnt({ ...SET, format })
     expect(await expectNothingLearnt({ ...STUDENTS, format })).toContain('secretHash: expected this field only in')
   })
@@ -120,6 +121,12 @@ describe('a student learns nothing', () => {
       expect((await questionOf(task.kind, variant)).figure).not.toEqual((await questionOf(task.kind, address)).figure)
     }
   })
+})
+
+it('a hand-in of format 2 keeps its marks with an assignment that has never had a secret', async () => {
+  const handIn = await handInFor({ ...SET, format: 2 })
+  expect((await grade(handIn, SET)).row?.mark).toBe(3)
+  expect((await grade(handIn, TEACHERS)).row?.tasks[0]?.problem).toContain('in format 2')
 })
 
 it('without the secret, a program keeps its results, and the questions are left out of the total', async () => {

@@ -22,6 +22,9 @@ const KEPT =
 const OTHER_ID =
   'You answered the questions of another student ID. Enter that ID again to get your answers back, or answer the new questions'
 
+const TEACHERS_COPY =
+  'This is the teacher’s copy, which can show the answers. Students should get the link, or the file from “Save for students”'
+
 const TO_TASKS = (
   <Tool className="button quiet" onClick={closeQuestions}>
     Whole assignment
@@ -66,6 +69,7 @@ export function StudentPage() {
             {!file.hints && ' Hints are switched off.'}
           </p>
           {!allWork.hasUnsaved && <p className="sheet-lead">{KEPT}</p>}
+          <Problem text={file.secret === undefined ? null : TEACHERS_COPY} />
           <div className="student-meter" aria-hidden="true">
             {tasks.map((task) => (
               <span key={task.key} className="sheet-meter" style={{ flex: weightOf(task) || 1 }}>

@@ -1,6 +1,12 @@
 import { create } from 'zustand'
 import { same } from '../../../check/plain.ts'
-import { type Assignment, assignmentIn, readAssignmentText, type Task } from '../../../assignments/assignment.ts'
+import {
+  type Assignment,
+  assignmentIn,
+  protectionOf,
+  readAssignmentText,
+  type Task,
+} from '../../../assignments/assignment.ts'
 import { readAssignmentLink } from '../../../assignments/assignment-link.ts'
 import { writeAnswers } from '../../../assignments/hand-in.ts'
 import type { Exercise } from '../../../files/exercise/exercise.ts'
@@ -57,7 +63,15 @@ export async function openFromFile(file: File): Promise<void> {
   else actions.say({ text: `${read.error}.`, tone: 'bad' })
 }
 
+const NOT_HANDED_OUT =
+  'This assignment has not been handed out, so its questions are not drawn yet. Open its file under Lessons, For teachers, and choose Save my copy. That gives you the link and the file for students.'
+
 export function openAssignment(assignment: Assignment): void {
+  if (protectionOf(assignment.file) === 'no-secret-yet') {
+    // A page that fills the window would hide the notice.
+    actions.openDialog(null)
+    return actions.say({ text: NOT_HANDED_OUT, tone: 'bad' })
+  }
   resume(assignment)
   writeText('tab', TAB_KEY, JSON.stringify(assignment.file))
   actions.pause()

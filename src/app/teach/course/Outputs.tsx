@@ -1,16 +1,17 @@
 import { stringify } from 'yaml'
 import { type CourseFile, forStudents } from '../../../assignments/course/course-file.ts'
 import { writeCourseLink } from '../../../assignments/course/course-link.ts'
+import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
 import { readScenarioText } from '../../../files/scenario/scenario-text.ts'
 import { plural } from '../../../kit/text.ts'
 import { EarlierVersions } from '../../../ui/keep/EarlierVersions.tsx'
-import { Tool } from '../../../ui/Tool.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { openManual } from '../../core/pages/open-manual.ts'
 import { FileButton } from '../../frame/catalogue/Sheet.tsx'
+import { HandOut } from '../assignment/HandOut.tsx'
 import { StudentLink } from '../assignment/StudentLink.tsx'
-import { addFiles, keptCourse, restoreVersion, startFromSample, startNew } from './draft.ts'
+import { addFiles, keptCourse, restoreVersion, setSecrets, startFromSample, startNew } from './draft.ts'
 
 /** In YAML, or in JSON if the course is beyond the limits for YAML. */
 function saveCourse(file: CourseFile, suffix: string): void {
@@ -35,14 +36,15 @@ export function Outputs({ file }: { file: CourseFile }) {
           <b>
             {plural(file.weeks.length, 'week')}, {plural(items, 'item')}
           </b>
-          <StudentLink kind="course" file={file} write={writeCourseLink} />
-          <div className="set-pair">
-            <Tool onClick={() => saveCourse(forStudents(file), 'course')}>Save for students</Tool>
-            <Tool onClick={() => saveCourse(file, 'teacher-copy')}>Save my copy</Tool>
-          </div>
+          <HandOut
+            assignments={assignmentsOf(file)}
+            link={<StudentLink kind="course" file={file} write={writeCourseLink} />}
+            onSaveForStudents={() => saveCourse(forStudents(file), 'course')}
+            onSaveCopy={(secrets) => saveCourse(setSecrets(secrets), 'teacher-copy')}
+          />
           <p>
-            Only your copy has your speaker notes. After a change, send the new link: students keep their progress. For
-            one address all semester,{' '}
+            Only your copy has your speaker notes and marks the questions. After a change, send the new link: students
+            keep their progress. For one address all semester,{' '}
             <button type="button" className="link-button" onClick={() => openManual('TEACHING', 'host-the-page')}>
               host it yourself
             </button>

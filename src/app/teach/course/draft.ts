@@ -1,7 +1,7 @@
 import * as v from 'valibot'
 import { parse } from 'yaml'
 import { create } from 'zustand'
-import { type AssignmentFile, problemText } from '../../../assignments/assignment.ts'
+import { type AssignmentFile, problemText, protectionOf } from '../../../assignments/assignment.ts'
 import {
   type CourseFile,
   courseSchema,
@@ -11,7 +11,9 @@ import {
   MAX_WEEKS,
   type WeekFile,
 } from '../../../assignments/course/course-file.ts'
+import { assignmentsOf, courseWithSecrets, inheritedSecrets } from '../../../assignments/course/course-secrets.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
+import type { Secrets } from '../../../assignments/secret.ts'
 import { sizeProblem } from '../../../files/scenario/limits.ts'
 import { keep as keepInBrowser } from '../../../ui/keep/kept.ts'
 import { isSameJson, work } from '../../../ui/keep/shapes.ts'
@@ -20,6 +22,7 @@ import { itemOf, sources } from '../../learn/own-course/items.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
 import { kindOf, textOf } from '../../core/open/file-kind.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
+import { noteSaved } from '../assignment/saved-copies.ts'
 import SAMPLE from './sample-semester.yaml?raw'
 
 interface Draft extends Course {
@@ -32,7 +35,7 @@ interface Draft extends Course {
 
 const NEW_WEEK: WeekFile = { title: '', note: '', items: [] }
 const EMPTY: Course = {
-  file: { netsplit: 'course', format: 1, title: '', about: '', weeks: [NEW_WEEK] },
+  file: { netsplit: 'course', format: 2, title: '', about: '', weeks: [NEW_WEEK] },
   assignments: new Map(),
 }
 
@@ -82,7 +85,7 @@ keptCourse.use.subscribe(({ value }) => value !== shown && void restore())
 
 /** Keeps the course on screen among the earlier versions, unless the teacher has written none of it. */
 function setAside(why: 'replaced' | 'edited'): void {
-  if (shown !== undefined && !isSameJson(shown, EMPTY.file)) keptCourse.setAside([], shown, why)
+  if (shown !== undefined && !isSameJson({ ...shown, format: 2 }, EMPTY.file)) keptCourse.setAside([], shown, why)
 }
 
 function keep(course: Partial<Course>, text?: string): void {
@@ -117,6 +120,18 @@ export async function restoreVersion(file: CourseFile): Promise<void> {
 /** With a `text`, the page reports the change and offers to undo it. */
 export const change = (part: Partial<CourseFile>, text?: string): void =>
   keep({ file: { ...get().file, ...part } }, text)
+
+/** Gives assignments their new secrets, and returns the course. */
+export function setSecrets(secrets: Secrets): CourseFile {
+  const isRenewed = (file: AssignmentFile) => secrets.has(file.title) && protectionOf(file) !== 'no-secret-yet'
+  if (assignmentsOf(get().file).some(isRenewed)) setAside('replaced')
+  if (secrets.size > 0) keep(courseWithSecrets(get(), secrets))
+  return get().file
+}
+
+/** A new version of the course on screen, with the secrets that its assignments have there. */
+const withInheritedSecrets = (course: Course): Course =>
+  courseWithSecrets(course, inheritedSecrets(assignmentsOf(course.file), assignmentsOf(get().file)))
 
 export function changeWeek(index: number, part: Partial<WeekFile>, text?: string): void {
   change({ weeks: get().file.weeks.map((week, i) => (i === index ? { ...week, ...part } : week)) }, text)
@@ -208,7 +223,10 @@ export async function addOwn(item: ItemFile): Promise<void> {
   const name = `“${itemOf(item).title}”`
   if ('why' in read) return set({ problem: `${name} cannot be added: ${read.why}` })
   if (place !== -1) setAside('edited')
-  keep(read, place === -1 ? `Added ${name} to week ${week + 1}` : `Replaced ${name} in week ${place + 1}`)
+  keep(
+    withInheritedSecrets(read),
+    place === -1 ? `Added ${name} to week ${week + 1}` : `Replaced ${name} in week ${place + 1}`,
+  )
 }
 
 /** The course's assignment of this title, and the index of its week. */
@@ -239,6 +257,11 @@ export async function withHomework(title: string, assignment: AssignmentFile): P
   }
 }
 
+function openCourse(course: Course, name: string): void {
+  noteSaved(assignmentsOf(course.file))
+  replace(course.file.title === get().file.title ? withInheritedSecrets(course) : course, `Opened ${name}`)
+}
+
 /** A course file becomes the draft. Files of lessons, challenges and assignments go into the chosen week. */
 export async function addFiles(files: readonly File[]): Promise<void> {
   await restored
@@ -248,13 +271,14 @@ export async function addFiles(files: readonly File[]): Promise<void> {
       course,
       files.filter((one) => one !== course),
     )
-    if (read.ok) replace(read.value, `Opened ${course.name}`)
+    if (read.ok) openCourse(read.value, course.name)
     return set({ problem: read.ok ? (get().problem ?? read.value.warnings?.[0] ?? null) : read.error })
   }
   const problems: string[] = []
   for (const file of files) {
     const tooLarge = sizeProblem(file.name, 'a file', file.size)
     const read = tooLarge === null ? await readItemText(await textOf(file), file.name, sources) : null
+    if (read?.ok && 'assignment' in read.value) noteSaved([read.value.assignment])
     if (read?.ok) await addOwn(read.value)
     const problem = tooLarge ?? (read?.ok === false ? read.error : get().problem)
     if (problem !== null) problems.push(problem)

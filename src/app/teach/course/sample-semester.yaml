@@ -1,5 +1,5 @@
 netsplit: course
-format: 1
+format: 2
 title: Distributed Systems
 about: Take each week’s lessons before its lecture.
 weeks:
@@ -21,7 +21,6 @@ weeks:
       - lesson: clocks/vector-clocks
       - lesson: clocks/last-write-wins
       - assignment:
-          format: 2
           title: "Homework 1: retries and clocks"
           tasks:
             - { practice: rpc-retries, count: 2, questionVersion: 2 }
@@ -47,7 +46,6 @@ weeks:
       - lesson: ring/consistent-hashing
       - lesson: ring/chord
       - assignment:
-          format: 2
           title: "Homework 2: broadcast and partitioning"
           tasks:
             - { practice: causal-delivery, count: 2 }
@@ -72,7 +70,6 @@ weeks:
       - lesson: crdt/merge-laws
       - lesson: crdt/sets
       - assignment:
-          format: 2
           title: "Homework 3: replication"
           tasks:
             - { practice: quorum-sizes, count: 2 }
@@ -99,7 +96,6 @@ weeks:
       - lesson: raft/reads
       - lesson: cap/what-a-cut-costs
       - assignment:
-          format: 2
           title: "Homework 4: Raft"
           tasks:
             - { practice: raft-election, count: 2 }
@@ -125,7 +121,6 @@ weeks:
       - lesson: transactions/shop-two-phase
       - lesson: transactions/shop-saga
       - assignment:
-          format: 2
           title: "Homework 5: Paxos and transactions"
           tasks:
             - { practice: paxos-proposal, count: 2 }
@@ -150,7 +145,6 @@ weeks:
       - lesson: chain/proof-of-work
       - lesson: chain/longest-chain
       - assignment:
-          format: 2
           title: "Homework 6: systems and Byzantine faults"
           tasks:
             - { practice: zookeeper-lock, count: 2 }

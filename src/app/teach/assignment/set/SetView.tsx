@@ -27,8 +27,8 @@ export function SetView() {
         <p className="sheet-lead">Tick the exercises and send your students the link. Nobody needs an account.</p>
         <Problem text={problem} />
         <p className="set-about">
-          Only exercises that the page can mark are listed. Those done by hand differ for each student. They suit
-          homework, not exams, because the page can compute every answer.{' '}
+          Only exercises that the page can mark are listed. Those done by hand differ for each student. Their marks and
+          answers need a secret that only you have. They suit homework, not exams.{' '}
           <button type="button" className="link-button" onClick={() => openPractice('export')}>
             Export for Moodle, Canvas or paper
           </button>

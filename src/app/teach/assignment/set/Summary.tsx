@@ -11,6 +11,7 @@ import {
 } from '../../../../assignments/assignment.ts'
 import { writeAssignmentLink } from '../../../../assignments/assignment-link.ts'
 import { totalWeight, weightOf } from '../../../../assignments/marks.ts'
+import { type Secrets, withoutSecret } from '../../../../assignments/secret.ts'
 import { NumberInput, useNumberDraft } from '../../../../ui/controls/NumberInput.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
@@ -19,8 +20,9 @@ import { Tool } from '../../../../ui/Tool.tsx'
 import { fileName, save } from '../../../frame/controls/save.ts'
 import { HomeworkPlace, ToCourse } from '../../course/HomeworkPlace.tsx'
 import { FileButton } from '../../../frame/catalogue/Sheet.tsx'
+import { HandOut } from '../HandOut.tsx'
 import { StudentLink } from '../StudentLink.tsx'
-import { addFiles, change, keptDraft, pick, replaceDraft, restoreVersion, useDraft, weigh } from './draft.ts'
+import { addFiles, change, keptDraft, pick, replaceDraft, restoreVersion, setSecret, useDraft, weigh } from './draft.ts'
 
 const MAX_NOTE = 2_000
 
@@ -95,15 +97,6 @@ function Rules({ file }: { file: AssignmentFile }) {
           <Switch id="set-id" on={file.requireId === true} onSwitch={(requireId) => change({ requireId })} />
         </label>
       )}
-      {hasPractice(file) && file.format === 1 && (
-        <p className="set-caution">
-          This assignment has format 1, so a student can look up the answers in Practice. Format 2 draws other
-          questions: change only if you have not sent the link.{' '}
-          <button type="button" className="link-button" onClick={() => replaceDraft({ ...file, format: 2 })}>
-            Use format 2
-          </button>
-        </p>
-      )}
     </>
   )
 }
@@ -144,21 +137,43 @@ function TaskLine({ task, onRemove }: { task: Task; onRemove(): void }) {
   )
 }
 
+const saveAssignment = (file: AssignmentFile, suffix: string): void =>
+  save(fileName([file.title, suffix], 'json'), new Blob([writeAssignment(file)], { type: 'application/json' }))
+
 function Outputs({ file }: { file: AssignmentFile }) {
-  const saveFile = () =>
-    save(fileName([file.title, 'assignment'], 'json'), new Blob([writeAssignment(file)], { type: 'application/json' }))
+  const link = <StudentLink kind="assignment" file={file} write={writeAssignmentLink} />
+  const saveCopy = (secrets: Secrets) => {
+    const secret = secrets.get(file.title)
+    saveAssignment(secret === undefined ? file : setSecret(secret), 'teacher-copy')
+  }
   return (
     <div className="set-outputs">
-      <StudentLink kind="assignment" file={file} write={writeAssignmentLink} />
-      <div className="set-pair">
-        <Tool onClick={saveFile}>Save assignment file</Tool>
-        <ToCourse file={file} />
-      </div>
-      <p>
-        {file.title.trim() === ''
-          ? 'To add it to your course, give it a title above.'
-          : 'Keep the file or the course: marking reads the exercises from it.'}
-      </p>
+      {hasPractice(file) ? (
+        <HandOut
+          assignments={[file]}
+          link={link}
+          onSaveForStudents={() => saveAssignment(withoutSecret(file), 'assignment')}
+          onSaveCopy={saveCopy}
+        >
+          <ToCourse file={file} />
+        </HandOut>
+      ) : (
+        <>
+          {link}
+          <div className="set-pair">
+            <Tool onClick={() => saveAssignment(withoutSecret(file), 'assignment')}>Save assignment file</Tool>
+            <ToCourse file={file} />
+          </div>
+        </>
+      )}
+      <p>{adviceFor(file)}</p>
     </div>
   )
+}
+
+function adviceFor(file: AssignmentFile): string {
+  if (file.title.trim() === '') return 'To add it to your course, give it a title above.'
+  return hasPractice(file)
+    ? 'Keep your copy for marking, and do not send it to students.'
+    : 'Keep the file or the course: marking reads the exercises from it.'
 }

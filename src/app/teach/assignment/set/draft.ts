@@ -3,14 +3,16 @@ import {
   type Assignment,
   type AssignmentFile,
   assignmentIn,
-  hasPractice,
   MAX_TASKS,
   OWN,
   problemText,
+  protectionOf,
   readAssignmentText,
   type Task,
   type TaskFile,
 } from '../../../../assignments/assignment.ts'
+import { inheritedSecrets } from '../../../../assignments/course/course-secrets.ts'
+import { withSecret } from '../../../../assignments/secret.ts'
 import { exerciseIn, PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
 import { sizeProblem } from '../../../../files/scenario/limits.ts'
@@ -20,6 +22,8 @@ import { isObject, isSameJson, isText, plain, work } from '../../../../ui/keep/s
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
 import { practiceKey } from '../../../../assignments/practice-task.ts'
+import { noteSaved } from '../saved-copies.ts'
+import { formatOf } from './draft-format.ts'
 
 interface Draft {
   file: AssignmentFile
@@ -107,12 +111,23 @@ function withOwn(tasks: readonly TaskFile[]): object[] {
   return [...new Map(all.map((exercise) => [keyOf({ exercise }), exercise])).values()]
 }
 
+/** The draft when it last had questions of an earlier format. */
+let earlier: AssignmentFile | null = null
+
 export function change(part: Partial<AssignmentFile>): void {
   const before = useDraft.getState().file
-  // The first questions bring format 2. An assignment that has some keeps its format, because it may have been sent.
-  const isFirst = !hasPractice(before) && hasPractice({ ...before, ...part })
-  const file: AssignmentFile = { ...before, ...(isFirst && { format: 2 }), ...part }
+  if (protectionOf(before) === 'earlier-format') earlier = before
+  const file = { ...before, ...part }
+  store({ ...file, format: formatOf(file, earlier) }, false)
+}
+
+/** Gives the draft a new secret, and returns it. */
+export function setSecret(secret: string): AssignmentFile {
+  const before = useDraft.getState().file
+  const file = withSecret(before, secret)
+  if (protectionOf(before) !== 'no-secret-yet') keptDraft.setAside([], before)
   store(file, false)
+  return file
 }
 
 function store(file: AssignmentFile, isOther: boolean): void {
@@ -154,6 +169,7 @@ export function replaceDraft(file = EMPTY): void {
   const { file: old } = useDraft.getState()
   const isWork = (old.tasks.length > 0 || old.title + old.note !== '') && !isSameJson(old, file)
   if (isWork) keptDraft.setAside([], old)
+  earlier = null
   store(file, file.title === '' || file.title !== old.title)
   if (isWork) useDraft.setState({ replaced: old })
 }
@@ -175,11 +191,17 @@ export async function addFiles(files: readonly File[]): Promise<void> {
   if (problems.length > 0) useDraft.setState({ problem: problems.join('. ') })
 }
 
+function openAsDraft(file: AssignmentFile): void {
+  const secret = inheritedSecrets([file], [useDraft.getState().file]).get(file.title)
+  noteSaved([file])
+  replaceDraft(secret === undefined ? file : withSecret(file, secret))
+}
+
 async function addFile(file: File): Promise<string | null> {
   const text = await textOf(file)
   if ((await kindOf(file)) === 'assignment') {
     const read = await readAssignmentText(text, file.name, catalogue)
-    if (read.ok) replaceDraft(read.value.file)
+    if (read.ok) openAsDraft(read.value.file)
     return read.ok ? null : read.error
   }
   const lab = await catalogue.labs[PROGRAM_LAB]?.()

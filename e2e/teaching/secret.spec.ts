@@ -1,0 +1,211 @@
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import type { Page } from '@playwright/test'
+import { axeOf } from '../support/axe.ts'
+import { expect, test } from '../support/lab-page.ts'
+
+const KIND = 'Who can win with these logs?'
+const SAMPLE_HOMEWORK = /^Homework 1: retries/
+const NEEDS_SECRET = /^Questions are marked only with the teacher’s copy/
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
+const linkOf = (page: Page) => page.getByLabel('Link for the students')
+const fileOf = (name: string, text: string) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) })
+
+type Saved = ReturnType<typeof fileOf>
+
+async function download(page: Page, name: string): Promise<Saved> {
+  const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()])
+  return fileOf(file.suggestedFilename(), readFileSync(await file.path(), 'utf8'))
+}
+
+async function linkIn(page: Page): Promise<string> {
+  await expect(linkOf(page)).toHaveValue(/#/)
+  return await linkOf(page).inputValue()
+}
+
+/** Stands for another person's browser, or for one that has deleted what it kept. */
+async function inCleanBrowser(page: Page, address: string): Promise<void> {
+  await page.goto('/favicon.svg')
+  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
+  await page.goto(address)
+}
+
+async function setHomework(page: Page): Promise<void> {
+  await page.getByRole('checkbox', { name: KIND }).check()
+  await page.getByLabel('Title').fill('Week 5')
+}
+
+async function blankHandIn(page: Page): Promise<Saved> {
+  await page.getByLabel('Your name').fill('Ada')
+  await page.getByLabel('Student ID').fill('a7')
+  return await download(page, 'Save hand-in')
+}
+
+const mark = (page: Page, ...files: Saved[]) => page.getByLabel('Choose a zip or files').setInputFiles(files)
+
+/** The table has a square for each question, and the feedback its worked answer. */
+async function expectAnswers(page: Page): Promise<void> {
+  await expect(button(page, /^Question 1\. .*Expected/).first()).toBeVisible()
+  expect((await download(page, 'Feedback for Ada')).buffer.toString()).toContain('The answer is')
+}
+
+async function expectRefusal(page: Page): Promise<void> {
+  await expect(page.getByRole('alert').filter({ hasText: NEEDS_SECRET })).toBeVisible()
+  await expect(page.getByRole('region', { name: 'Marks' })).toBeHidden()
+  await expect(button(page, 'Save feedback')).toBeHidden()
+}
+
+test('the link waits for the teacher’s saved copy, and this browser marks with it after the draft is gone', async ({
+  page,
+}) => {
+  test.slow()
+  await page.goto('?assignments')
+  await setHomework(page)
+  await expect(page.getByText('Save your copy to get the link')).toBeVisible()
+  await expect(linkOf(page).or(button(page, 'Save for students'))).toBeHidden()
+  expect((await axeOf(page).analyze()).violations).toEqual([])
+  const { secret } = JSON.parse((await download(page, 'Save my copy')).buffer.toString()) as { secret: string }
+  await expect(button(page, 'Save my copy')).toBeFocused()
+  const theirs = (await download(page, 'Save for students')).buffer.toString()
+  expect(theirs).toContain('secretHash')
+  expect(theirs).not.toContain(secret)
+
+  await page.getByLabel('Note to the students').fill('Due in May')
+  await expect(linkOf(page)).toBeVisible()
+  await button(page, 'Questions: one more').click()
+  await page.reload()
+  await expect(page.getByText('Save your copy again')).toBeVisible()
+  await expect(linkOf(page)).toBeHidden()
+  expect((await download(page, 'Save my copy')).buffer.toString()).toContain(secret)
+  const link = await linkIn(page)
+  await button(page, 'Start a new one').click()
+
+  await page.goto(link)
+  const handIn = await blankHandIn(page)
+  await page.goto('?assignments=mark')
+  await mark(page, handIn)
+  await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
+  await expectAnswers(page)
+})
+
+test('a student learns nothing under Mark, and the teacher’s copy marks in any browser', async ({ page }) => {
+  test.slow()
+  await page.goto('?assignments')
+  await setHomework(page)
+  const mine = await download(page, 'Save my copy')
+  const theirs = await download(page, 'Save for students')
+  await inCleanBrowser(page, await linkIn(page))
+  const handIn = await blankHandIn(page)
+
+  await page.goto('?assignments=mark')
+  await mark(page, handIn)
+  await expectRefusal(page)
+  await mark(page, theirs)
+  await expect(page.getByRole('heading', { name: 'Week 5' })).toBeVisible()
+  await expectRefusal(page)
+
+  // The student opens the students' copy as a draft, and gives it a secret of their own.
+  await inCleanBrowser(page, '?assignments')
+  await page.getByLabel('Open an assignment file').setInputFiles(theirs)
+  await expect(page.getByText('This is the students’ copy')).toBeVisible()
+  await expect(linkOf(page)).toBeHidden()
+  await download(page, 'Save my copy with a new secret')
+  await button(page, 'Mark').click()
+  await mark(page, handIn)
+  await expect(
+    page.getByRole('cell', { name: /^These answers are for an assignment with another secret/ }),
+  ).toBeVisible()
+  expect((await download(page, 'Feedback for Ada')).buffer.toString()).not.toContain('The answer is')
+
+  await inCleanBrowser(page, '?assignments=mark')
+  const edited = handIn.buffer.toString().replace('"format": 3', '"format": 2')
+  await mark(page, fileOf('edited.json', edited.replace(/"secretHash".*/, '')))
+  await expect(page.getByRole('cell', { name: /^These answers are not for the questions/ })).toBeVisible()
+  expect((await download(page, 'Feedback for Ada')).buffer.toString()).not.toContain('The answer is')
+
+  await inCleanBrowser(page, '?assignments=mark')
+  await mark(page, handIn)
+  await expectRefusal(page)
+  await mark(page, mine)
+  await expectAnswers(page)
+
+  await inCleanBrowser(page, '?lab=ping')
+  await page.getByLabel('Scenario file').setInputFiles(mine)
+  await expect(page.getByText('This is the teacher’s copy')).toBeVisible()
+})
+
+test('the sample semester has other homework for each teacher, which only that teacher’s copy marks', async ({
+  page,
+}) => {
+  test.slow()
+  const handOut = async () => {
+    await inCleanBrowser(page, '?assignments=course')
+    await expect(page.getByText('Save your copy to get the link')).toBeVisible()
+    await expect(linkOf(page)).toBeHidden()
+    const copy = await download(page, 'Save my copy')
+    expect((await download(page, 'Save for students')).buffer.toString()).not.toContain('secret:')
+    await inCleanBrowser(page, await linkIn(page))
+    await button(page, SAMPLE_HOMEWORK).click()
+    return { copy, handIn: await blankHandIn(page) }
+  }
+  const other = await handOut()
+  const { copy, handIn } = await handOut()
+  const digests = [other.handIn, handIn].flatMap(({ buffer }) => buffer.toString().match(/"digest".*/g) ?? [])
+  expect(new Set(digests).size).toBe(16)
+
+  // The student's browser has the sample semester too.
+  await page.goto('?assignments=mark')
+  await mark(page, handIn)
+  await expectRefusal(page)
+  await mark(page, other.copy)
+  await expect(page.getByRole('cell', { name: /with another secret\. Mark them [^.]*$/ }).last()).toBeVisible()
+  await mark(page, copy)
+  await expectAnswers(page)
+})
+
+const COURSE = `netsplit: course
+format: 2
+title: Systems
+weeks:
+  - items:
+      - assignment: { title: Week 5, tasks: [{ practice: raft-election }] }
+`
+
+test('a course written by hand must be handed out, and keeps its questions when it is opened again', async ({
+  page,
+}) => {
+  await page.goto('?lab=ping')
+  await page.getByLabel('Scenario file').setInputFiles(fileOf('course.yaml', COURSE))
+  await button(page, /^Week 5/).click()
+  await expect(page.getByText('This assignment has not been handed out').first()).toBeVisible()
+
+  await inCleanBrowser(page, '?assignments=course')
+  await page.getByLabel('Open a course file').setInputFiles(fileOf('course.yaml', COURSE))
+  await expect(page.getByText('1 week, 1 item')).toBeVisible()
+  const [secret = 'none'] = /secret: .*/.exec((await download(page, 'Save my copy')).buffer.toString()) ?? []
+  await page.getByLabel('Open a course file').setInputFiles(fileOf('course.yaml', `${COURSE}  - title: Exam\n`))
+  await expect(page.getByText('2 weeks, 1 item')).toBeVisible()
+  await expect(linkOf(page)).toBeVisible()
+  await button(page, 'Edit: Week 5').click()
+  await expect(linkOf(page)).toHaveValue(/#assignment/)
+  expect(secret).toContain(JSON.parse((await download(page, 'Save my copy')).buffer.toString()).secret)
+})
+
+test('an assignment of format 2 keeps its link and its marks, until it is reused under another title', async ({
+  page,
+}) => {
+  const saved = (name: string) => join(import.meta.dirname, '../../src/files/saved-runs/saved/bcac9334/class', name)
+  await page.goto('?assignments')
+  await page.getByLabel('Open an assignment file').setInputFiles(saved('assignment.json'))
+  await expect(page.getByText('students can get the answers by marking their own hand-in')).toBeVisible()
+  const link = await linkIn(page)
+  const title = await page.getByLabel('Title').inputValue()
+  await page.getByLabel('Title').fill('Next week')
+  await expect(page.getByText('Save your copy to get the link')).toBeVisible()
+  await page.getByLabel('Title').fill(title)
+  await expect(linkOf(page)).toHaveValue(link)
+  await button(page, 'Mark').click()
+  await page.getByLabel('Choose a zip or files').setInputFiles(saved('hand-in.json'))
+  await expect(page.getByRole('row', { name: /^Zoë Müller.*1 of 1/ })).toBeVisible()
+})

@@ -1,0 +1,132 @@
+import { existsSync, readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { Readable } from 'node:stream'
+import { afterAll, beforeAll, expect, test } from 'vitest'
+import type { AssignmentFile } from '../../assignments/assignment.ts'
+import { readTitledLink } from '../../assignments/assignment-link.ts'
+import type { CourseFile } from '../../assignments/course/course-file.ts'
+import { assignmentsOf } from '../../assignments/course/course-secrets.ts'
+import { home } from '../../cli/home.ts'
+import { netsplit, netsplitWith, scratch } from '../../cli/tests/netsplit.testing.ts'
+import { handInFor } from './hand-in.testing.ts'
+
+const builtPage = home.page
+
+// The smallest page that the command can copy.
+beforeAll(() => {
+  const { folder, file } = scratch()
+  file('index.html', '<title>Netsplit</title>')
+  file('sw.js', 'VERSION=""')
+  home.page = folder
+})
+afterAll(() => void (home.page = builtPage))
+
+const SAMPLE = readFileSync('src/app/teach/course/sample-semester.yaml', 'utf8')
+const HEAD = 'netsplit: course\nformat: 2\nweeks:\n  - items:\n'
+const TASKS = 'tasks: [{ practice: raft-repair, count: 2 }]'
+const HOMEWORK = `      - assignment: { title: One, ${TASKS} }\n`
+
+const secretsIn = (path: string): string[] => readFileSync(path, 'utf8').match(/\b[\da-f]{32}\b/g) ?? []
+
+/** Writes a site, and reads the assignments that its visitors get. */
+async function publish(course: string, out = join(scratch().folder, 'site')) {
+  const finished = await netsplit('site', course, '--out', out)
+  expect(finished.status, finished.stderr).toBe(0)
+  const [, link = ''] = /content="(.*)"/.exec(readFileSync(join(out, 'index.html'), 'utf8')) ?? []
+  const read = await readTitledLink('course', link, Infinity)
+  return { ...finished, out, assignments: read.ok ? assignmentsOf(read.value as CourseFile) : [] }
+}
+
+async function marksOf(assignment: AssignmentFile | undefined, teachersFile: string) {
+  const handIn = scratch().file('a.json', await handInFor(assignment as AssignmentFile))
+  const { stdout, stderr } = await netsplit('grade', handIn, '--assignment', teachersFile)
+  return stdout + stderr
+}
+
+test('the sample semester gets secrets for each teacher, which stay in the teacher’s file and mark the hand-ins', async () => {
+  const mine = scratch().file('course.yaml', SAMPLE)
+  const site = await publish(mine)
+  const other = await publish(scratch().file('course.yaml', SAMPLE))
+  expect(site.stdout).toContain(`Added a secret for 6 assignments to ${mine}`)
+  expect(new Set([...site.assignments, ...other.assignments].map(({ secretHash }) => secretHash)).size).toBe(12)
+  expect(secretsIn(mine)).toHaveLength(6)
+  for (const secret of secretsIn(mine)) expect(JSON.stringify(site.assignments)).not.toContain(secret)
+  expect(await marksOf(site.assignments[5], mine)).toMatch(/Ada 7 +8 of 8/)
+  expect(await marksOf(other.assignments[5], mine)).toContain('with another secret')
+  expect(await marksOf({ ...(site.assignments[5] as AssignmentFile), title: 'Quiz' }, mine)).toMatch(
+    /expected hand-ins for an assignment of .*“Homework 1.*found some for “Quiz”/,
+  )
+})
+
+test('a later version of a site keeps its questions, and only new homework gets a new secret', async () => {
+  const { file } = scratch()
+  const course = file('c.yaml', HEAD + HOMEWORK)
+  const first = await publish(course)
+  const again = await publish(course, first.out)
+  expect(again.assignments).toEqual(first.assignments)
+  expect(again.stdout).not.toContain('Added')
+  file('c.yaml', readFileSync(course, 'utf8') + HOMEWORK.replace('One', 'Two'))
+  const { assignments } = await publish(course, first.out)
+  expect(assignments).toMatchObject([first.assignments[0], { title: 'Two', secretHash: expect.any(String) }])
+})
+
+test('a file that has lost its secret does not replace the questions of a site', async () => {
+  const { file } = scratch()
+  const { out } = await publish(file('c.yaml', HEAD + HOMEWORK))
+  const page = readFileSync(join(out, 'index.html'), 'utf8')
+  const course = file('c.yaml', HEAD + HOMEWORK)
+  const { status, stderr } = await netsplit('site', course, '--out', out)
+  expect([status, stderr]).toEqual([2, expect.stringContaining('expected the secret with which “One” was written')])
+  expect(readFileSync(join(out, 'index.html'), 'utf8')).toBe(page)
+  expect(secretsIn(course)).toEqual([])
+})
+
+const AS_JSON = {
+  netsplit: 'course',
+  format: 2,
+  weeks: [{ items: [{ assignment: { title: 'One', tasks: [{ practice: 'raft-repair' }] } }] }],
+}
+const BLOCK = `${HEAD}      # Due in May.\n      - assignment:\n          title: Für Ada 🙂\n          ${TASKS}\n`
+
+test.each([
+  ['a block with a comment', 'c.yaml', BLOCK],
+  ['Windows’ line ends', 'c.yaml', BLOCK.replaceAll('\n', '\r\n')],
+  ['braces', 'c.yaml', HEAD + HOMEWORK],
+  ['braces over two lines', 'c.yaml', HEAD + HOMEWORK.replace('One, ', 'One,\n          ')],
+  ['one homework in two weeks', 'c.yaml', `${HEAD}${HOMEWORK}  - items:\n${HOMEWORK}`],
+  ['indented JSON', 'c.json', JSON.stringify(AS_JSON, null, 2)],
+  ['JSON in one line', 'c.json', JSON.stringify(AS_JSON)],
+])('adding the secret changes nothing else in a file with %s', async (_, name, text) => {
+  const course = scratch().file(name, text)
+  const { assignments } = await publish(course)
+  expect(new Set(secretsIn(course)).size).toBe(1)
+  expect(readFileSync(course, 'utf8').replaceAll(/"?secret"?: "\w+",?\s+/g, '')).toBe(text)
+  expect(await marksOf(assignments[0], course)).toContain('1 with full marks')
+})
+
+test('an assignment in a file of its own gets its secret there', async () => {
+  const { file } = scratch()
+  const homework = file('one.yaml', `netsplit: assignment\nformat: 3\ntitle: One\n${TASKS}\n`)
+  const course = file('c.yaml', `${HEAD}      - assignment: one.yaml\n`)
+  const { assignments } = await publish(course)
+  expect(secretsIn(course)).toEqual([])
+  expect(await marksOf(assignments[0], homework)).toContain('1 with full marks')
+})
+
+test('homework of an earlier format keeps its questions and its file, with a warning', async () => {
+  const text = HEAD.replace('2', '1') + HOMEWORK + HOMEWORK.replace('One', 'Two, format: 2')
+  const course = scratch().file('c.yaml', text)
+  const { assignments, stderr } = await publish(course)
+  expect(assignments.map(({ format }) => format)).toEqual([1, 2])
+  expect(stderr).toMatch(/“One” has format 1, so a student can get its answers[^]*“Two” has format 2/)
+  expect(readFileSync(course, 'utf8')).toBe(text)
+  expect(await marksOf(assignments[1], course)).toContain('1 with full marks')
+})
+
+test('no site is written if its secret cannot be kept', async () => {
+  const out = join(scratch().folder, 'site')
+  const stdin = () => Readable.from([Buffer.from(HEAD + HOMEWORK)])
+  const { status, stderr } = await netsplitWith({ stdin }, 'site', '-', '--out', out)
+  expect([status, stderr]).toEqual([2, expect.stringContaining('a course file that can keep the secret of “One”')])
+  expect(existsSync(join(out, 'index.html'))).toBe(false)
+})
