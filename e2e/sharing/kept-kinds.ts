@@ -1,4 +1,6 @@
 import type { Locator, Page } from '@playwright/test'
+import { writeAnswers } from '../../src/assignments/hand-in.ts'
+import type { Secured } from '../../src/assignments/secret.ts'
 import { expect, type LabPage } from '../support/lab-page.ts'
 import { lessonOf } from '../teaching/lesson-card.ts'
 
@@ -249,6 +251,31 @@ const answers: KeptKind = {
   fromVersions: (lab) => toQuestion(lab, 0),
 }
 
+/** What the teacher's file of each of two assignments holds. */
+const teachersCopy = (which: Which) => ({ ...HOMEWORK, format: 3, title: WORDS[which], secret: WORDS[which].repeat(8) })
+
+const secrets: KeptKind = {
+  key: 'assignment-secrets',
+  name: 'the secrets of your assignments',
+  open: (lab) => lab.open('?assignments=mark'),
+  async make({ page }, which) {
+    await labelled(page, 'Open an assignment file').setInputFiles(fileOf('mine.json', teachersCopy(which)))
+    await page.getByRole('option', { name: WORDS[which] }).waitFor({ state: 'attached' })
+  },
+  /** A hand-in gets a row only with the secret. */
+  async expectOnScreen({ page }, which) {
+    const tasks = QUESTIONS.map(([kind]) => ({ task: `practice:${kind}:medium` }))
+    const buffer = Buffer.from(writeAnswers({ name: 'Cleo' }, teachersCopy(which) as Secured, tasks))
+    await labelled(page, 'Choose a zip or files').setInputFiles({
+      name: `${which}.json`,
+      mimeType: 'text/plain',
+      buffer,
+    })
+    await expect(page.getByRole('heading', { name: WORDS[which] })).toBeVisible()
+    await expect(page.getByRole('row', { name: /^Cleo .*0 of 2/ })).toBeVisible()
+  },
+}
+
 const STUDENTS = ['Ada', 'Ben'] as const
 
 const marks: KeptKind = {
@@ -266,4 +293,4 @@ const marks: KeptKind = {
   },
 }
 
-export const KINDS = [lessons, practice, roles, runs, programs, drafts, course, assignment, answers, marks]
+export const KINDS = [lessons, practice, roles, runs, programs, drafts, course, assignment, answers, secrets, marks]

@@ -10,8 +10,8 @@ export const statedOrigins = (files: readonly ReadFile[]): Origin[] =>
   )
 
 /**
- * The candidate that most hand-ins are for, or null if none of them is for any. Among candidates of one title, the secret
- * decides, and then their order.
+ * The candidate that most hand-ins are for, or null if none of them is for any. Among candidates of one title, that
+ * with the hand-ins' secret comes first, a teacher's copy before the students', and otherwise their order decides.
  */
 export function matchAssignment(
   candidates: readonly AssignmentFile[],
@@ -22,8 +22,9 @@ export function matchAssignment(
     const byTitle = stated.filter((one) => plainId(one.title) === plainId(title))
     return { file, titles: byTitle.length, secrets: byTitle.filter((one) => one.secretHash === secretHash).length }
   })
+  const canMark = ({ file, secrets }: (typeof scored)[number]) => secrets > 0 && file.secret !== undefined
   const [best] = scored
     .filter(({ titles }) => titles > 0)
-    .toSorted((a, b) => b.titles - a.titles || b.secrets - a.secrets)
+    .toSorted((a, b) => b.titles - a.titles || b.secrets - a.secrets || +canMark(b) - +canMark(a))
   return best?.file ?? null
 }

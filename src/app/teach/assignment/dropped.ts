@@ -8,7 +8,9 @@ export async function openDropped(files: readonly File[], folders: readonly File
   const kinds = await Promise.all(files.slice(0, LOOKED_AT).map(kindOf))
   const isClass = folders.length > 0 || kinds.includes('class')
   const [file] = files
-  const course = files[kinds.indexOf('course')]
+  // Under Mark, a course file supplies the assignment, unless it comes with the files that it names.
+  const isForMarking = tab === 'mark' && kinds.every((kind) => kind === 'course' || kind === 'class')
+  const course = isForMarking ? undefined : files[kinds.indexOf('course')]
   if (course === undefined ? tab === 'course' && !isClass : tab !== null) {
     openAssignments('course')
     await (await import('../course/draft.ts')).addFiles(files)

@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { parseWholeRange } from '../../../../base/typed/amounts.ts'
 import { plural } from '../../../../kit/text.ts'
 import type { Assignment } from '../../../../assignments/assignment.ts'
+import { NEEDS_SECRET } from '../../../../assignments/mark-practice.ts'
 import { MAX_SEEDS } from '../../../../assignments/marking.ts'
 import { seedsText } from '../../../../assignments/marks.ts'
 import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
@@ -16,12 +17,16 @@ import { MarkTable } from './MarkTable.tsx'
 import { Overview } from './Overview.tsx'
 import './mark.css'
 
+const OPEN_YOUR_COPY = `${NEEDS_SECRET}. Open the file that you saved with “Save my copy”`
+
 const take = (files: File[]) => void markFiles(files)
 
 /** A place to drop the hand-ins, and then their marks. */
 export function MarkView() {
   const { plan, problem, state, title } = useMarking()
   const [isOver, setOver] = useState(false)
+  const needsSecret = plan !== null && plan.withheld.length > 0
+  const hasTable = plan !== null && (plan.tasks.length > 0 || !needsSecret)
   const buttons = (
     <div className="mark-buttons">
       <FileButton className={plan === null ? 'button primary' : 'button'} onFiles={take}>
@@ -45,7 +50,7 @@ export function MarkView() {
         {plan !== null && buttons}
       </div>
       {plan === null && <p className="sheet-lead">Every answer is run again on this computer. Nothing is uploaded.</p>}
-      <Problem text={problem} />
+      <Problem text={problem ?? (needsSecret ? OPEN_YOUR_COPY : null)} />
       <p className="visually-hidden" role="status">
         {state === 'reading' && 'Reading the files'}
       </p>
@@ -58,8 +63,8 @@ export function MarkView() {
         </div>
       )}
       <Choices />
-      {plan !== null && <Overview plan={plan} />}
-      {plan !== null && <MarkTable plan={plan} />}
+      {hasTable && <Overview plan={plan} />}
+      {hasTable && <MarkTable plan={plan} />}
     </div>
   )
 }

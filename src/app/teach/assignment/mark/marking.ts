@@ -20,10 +20,11 @@ import { openRead } from '../../../core/open/open-shared.ts'
 import { fileName, save } from '../../../frame/controls/save.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
+import { noteSaved } from '../saved-copies.ts'
 import { loadedDraft } from '../set/draft.ts'
 import { keptRows, keptTable, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
-import { assignmentFor, mismatchOf, statesOtherTitle } from './right-assignment.ts'
+import { assignmentFor, assignmentInCourse, mismatchOf, statesOtherTitle } from './right-assignment.ts'
 import { sourceFiles } from './source-files.ts'
 
 export interface MarkChoices {
@@ -74,7 +75,7 @@ let shown = keptTable.value
 /** Files are added in the order in which they were chosen, and after a kept table is back. */
 let adding: Promise<unknown> = showTable(shown)
 
-/** Adds hand-ins to the table and marks them. An assignment file counts only if it came by itself, not in a folder. */
+/** Adds hand-ins to the table and marks them. An assignment or a course counts only if it came by itself. */
 export async function markFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
   const added = adding.then(() => addFiles(files, folders))
   adding = added.catch(() => undefined)
@@ -84,16 +85,19 @@ export async function markFiles(files: readonly File[], folders: readonly FileSy
 /** Returns whether there is a new plan. */
 async function addFiles(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<boolean> {
   const handIns: File[] = []
+  let hasAssignmentFile = false
   for (const file of files) {
     const isAlone = files.length <= 2 && file.webkitRelativePath === ''
-    if (!isAlone || (await kindOf(file)) !== 'assignment') handIns.push(file)
-    else if (!(await openAssignmentFile(file))) return false
+    const kind = isAlone ? await kindOf(file) : null
+    if (kind !== 'assignment' && kind !== 'course') handIns.push(file)
+    else if (!(await openAssignmentFile(file, kind))) return false
+    hasAssignmentFile ||= kind === 'assignment'
   }
   if (handIns.length + folders.length === 0) return await planAgain()
   stopMarking()
   set({ state: 'reading', problem: null })
   const read = await readClassFiles(await sourceFiles(handIns, folders))
-  const problem = read.ok ? await takeHandIns(read.value, handIns.length < files.length) : read.error
+  const problem = read.ok ? await takeHandIns(read.value, hasAssignmentFile) : read.error
   set({ state: 'idle', problem })
   return problem === null && (await planAgain())
 }
@@ -174,8 +178,12 @@ export async function markWith(assignment: Assignment): Promise<void> {
   await markAgain({ source: 'file', opened: assignment, exercise: '' })
 }
 
-async function openAssignmentFile(file: File): Promise<boolean> {
-  const read = await readAssignmentText(await textOf(file), file.name, catalogue)
+async function openAssignmentFile(file: File, kind: 'assignment' | 'course'): Promise<boolean> {
+  const read =
+    kind === 'course'
+      ? await assignmentInCourse(file, get().files)
+      : await readAssignmentText(await textOf(file), file.name, catalogue)
+  if (read.ok) noteSaved([read.value.file])
   if (read.ok && get().plan !== null && mismatchOf(get().files, read.value, true) !== null) startNewTable()
   set(read.ok ? { source: 'file', opened: read.value, exercise: '', problem: null } : { problem: read.error })
   return read.ok

@@ -1,9 +1,32 @@
-import type { Assignment } from '../../../../assignments/assignment.ts'
+import { type Assignment, assignmentIn } from '../../../../assignments/assignment.ts'
+import { assignmentsOf } from '../../../../assignments/course/course-secrets.ts'
 import type { Answer } from '../../../../assignments/hand-in.ts'
 import { matchAssignment, statedOrigins } from '../../../../assignments/match-assignment.ts'
 import type { ReadFile } from '../../../../assignments/unpack.ts'
+import { fail, ok, type Result } from '../../../../base/result.ts'
+import { catalogue } from '../../../learn/assignment/catalogue.ts'
+import { readCourseFiles } from '../../../learn/own-course/open-course.ts'
 import { restored, useCourseDraft } from '../../course/draft.ts'
+import { noteSaved, savedCopies } from '../saved-copies.ts'
 import { loadedDraft } from '../set/draft.ts'
+
+/** The assignments of the course file that was last opened for marking. */
+let ofOpenedCourse: readonly Assignment[] = []
+
+/** Reads a course file, and returns its assignment for these hand-ins. Without hand-ins, that is its first. */
+export async function assignmentInCourse(course: File, files: readonly ReadFile[]): Promise<Result<Assignment>> {
+  const read = await readCourseFiles(course, [])
+  if (!read.ok) return read
+  const own = assignmentsOf(read.value.file)
+  noteSaved(own)
+  ofOpenedCourse = [...read.value.assignments.values()]
+  const stated = statedOrigins(files)
+  const match = stated.length === 0 ? own[0] : matchAssignment(own, stated)
+  const assignment = match && read.value.assignments.get(match.title)
+  if (assignment) return ok(assignment)
+  const wanted = stated[0] ? `${quoted(stated[0].title.slice(0, 200))}, which the hand-ins are for` : 'an assignment'
+  return fail(`${course.name}: expected ${wanted}, found none in this course`)
+}
 
 /** The assignment that these hand-ins were written for, among `first` and the others that the teacher has here. */
 export async function assignmentFor(
@@ -13,13 +36,12 @@ export async function assignmentFor(
   const stated = statedOrigins(files)
   if (stated.length === 0) return null
   await restored
-  const all = [...first, await loadedDraft(), ...useCourseDraft.getState().assignments.values()]
+  const all = [...first, ...ofOpenedCourse, await loadedDraft(), ...useCourseDraft.getState().assignments.values()]
   const known = all.filter((one) => one !== null)
-  const match = matchAssignment(
-    known.map(({ file }) => file),
-    stated,
-  )
-  return known.find(({ file }) => file === match) ?? null
+  const match = matchAssignment([...known.map(({ file }) => file), ...Object.values(savedCopies.latest())], stated)
+  if (match === null) return null
+  const read = known.find(({ file }) => file === match) ?? (await assignmentIn(match, catalogue))
+  return 'why' in read ? null : read
 }
 
 /** Whether the hand-ins state a title, and none of them states that of this assignment. */
