@@ -28,6 +28,7 @@ test('For teachers opens on a sample semester, and leads to hosting; an address 
   await expect(page.getByRole('navigation', { name: 'Weeks' }).getByRole('button')).toHaveCount(12)
   await page.getByRole('button', { name: 'Remove week 12' }).click()
   await expect(page.getByText(/^11 weeks, \d+ items$/)).toBeVisible()
+  await page.getByRole('button', { name: 'Save my copy' }).click()
   await expect(page.getByLabel('Link for the students')).toHaveValue(/#course=1\./)
   await page.getByRole('button', { name: 'host it yourself' }).click()
   await expect(page.getByRole('heading', { name: 'Host the page' })).toBeFocused()

@@ -207,5 +207,5 @@ test('an assignment of format 2 keeps its link and its marks, until it is reused
   await expect(linkOf(page)).toHaveValue(link)
   await button(page, 'Mark').click()
   await page.getByLabel('Choose a zip or files').setInputFiles(saved('hand-in.json'))
-  await expect(page.getByRole('row', { name: /^Zoë Müller.*1 of 1/ })).toBeVisible()
+  await expect(page.getByRole('row', { name: /^Zoë Müller.*1 of 2/ })).toBeVisible()
 })
