@@ -16,8 +16,10 @@ export const NO_HISTORY: KeyHistory = { recent: [], droppedBy: null, unknown: nu
 
 /** Up to this length, nothing is dropped. Only then can a value that nobody wrote be told from an old one. */
 const SHORT = 6
-/** Only a read that stays open for very long can need more operations than this. */
-const LONGEST = 256
+/** A key keeps this many reads. Each can only prove that another read went back to an older value. */
+const MOST_READS = 8
+/** More writes are needed only while a request stays open for very long. */
+const MOST_WRITES = 256
 
 /** @param horizon The event at which the oldest open request began. */
 export function withAccess(history: KeyHistory, access: Access, horizon: number): KeyHistory {
@@ -27,9 +29,15 @@ export function withAccess(history: KeyHistory, access: Access, horizon: number)
   if (recent.length <= SHORT) return { recent, droppedBy, unknown }
   // Every read that is still to come begins after this write, which so replaces all that had ended before it.
   const base = recent.findLast(({ does, end }) => does === 'write' && end < Math.min(horizon, access.call))
-  const first = Math.max(recent.length - LONGEST, base ? recent.findIndex(({ end }) => end > base.call) : 0)
-  const dropped = recent.findLast(({ does }, i) => i < first && does !== 'read')
-  return { recent: recent.slice(first), droppedBy: dropped?.end ?? droppedBy, unknown }
+  const reads = recent.filter(({ does }) => does === 'read')
+  const writes = recent.filter(({ does }) => does !== 'read')
+  const writesFrom = Math.max(base?.call ?? 0, writes.at(-MOST_WRITES - 1)?.end ?? 0)
+  const readsFrom = Math.max(writesFrom, reads.at(-MOST_READS - 1)?.end ?? 0)
+  return {
+    recent: recent.filter(({ does, end }) => end > (does === 'read' ? readsFrom : writesFrom)),
+    droppedBy: writes.findLast(({ end }) => end <= writesFrom)?.end ?? droppedBy,
+    unknown,
+  }
 }
 
 /**
@@ -37,20 +45,28 @@ export function withAccess(history: KeyHistory, access: Access, horizon: number)
  * @param open The writes to its key that have not ended.
  */
 export function proofAgainst(read: Access, history: KeyHistory, open: readonly Access[]): Access | null {
+  // A long outage leaves many unknown writes. Only a read that seems stale has to be compared with all of them.
+  return proofAmong(read, history, open, false) && proofAmong(read, history, open, true)
+}
+
+function proofAmong(read: Access, history: KeyHistory, open: readonly Access[], isThorough: boolean): Access | null {
   const { recent, droppedBy, unknown } = history
   const others = [...recent, ...open]
-  const seen = new Set([read, ...recent].flatMap(({ does, values }) => (does === 'read' ? values : [])))
-  const isText = recent.some(({ does }) => does === 'append')
-  for (let link = unknown; link !== null; link = link.rest) {
+  const isText = others.some(({ does }) => does === 'append')
+  const isWritten = (value: string | undefined) => others.some((one) => one.does === 'write' && one.values[0] === value)
+  const seen = [read, ...recent].flatMap(({ does, values }) => (does === 'read' ? values : []))
+  let isExplained = seen.every(isWritten)
+  for (let link = unknown; link !== null && (isThorough || !isExplained); link = link.rest) {
     const { does, values } = link.item
-    if (isText || does === 'append' || values.every((value) => seen.has(value))) others.push(link.item)
+    if (!isText && does !== 'append' && !values.every((value) => seen.includes(value))) continue
+    others.push(link.item)
+    isExplained = seen.every(isWritten)
   }
-  const unexplained = read.values.filter(
-    (value) => !others.some((one) => one.does === 'write' && one.values[0] === value),
-  )
+  // What no kept write explains is from a dropped one. For a read that finds nothing, that would be a delete.
+  const sources = read.values.length === 0 ? [[]] : read.values.map((value) => [value])
   if (droppedBy !== null)
-    for (const value of unexplained)
-      others.push({ ...read, does: 'write', values: [value], call: 0, end: droppedBy, settled: droppedBy })
+    for (const values of sources.filter(([value]) => !isWritten(value)))
+      others.push({ ...read, does: 'write', values, call: 0, end: droppedBy, settled: droppedBy })
   return proofOfStale(
     read,
     others.toSorted((a, b) => a.call - b.call),

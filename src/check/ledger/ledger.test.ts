@@ -199,6 +199,15 @@ describe('a long run', () => {
     expect(last([...writes, slow], END)?.verdict).toBe('right')
   })
 
+  it('keeps the writes that overlapped, however many reads follow', () => {
+    const reads = (value: string | null) =>
+      Array.from({ length: 300 }, (_, i): Step => ['a', 10 + 2 * i, 11 + 2 * i, get, value])
+    const deleted: Step[] = [['b', 1, 6, put('7')], ['c', 2, 3, { type: 'delete', key: 'x' }], ...reads(null)]
+    expect(judged(deleted, END).filter(({ verdict }) => verdict !== 'right')).toEqual([])
+    const replaced: Step[] = [SEVEN, ['b', 3, 6, put('8')], ['c', 4, 5, put('9')], ...reads('8')]
+    expect(last([...replaced, ['a', 700, 701, get, '7']], END)?.verdict).toBe('stale')
+  })
+
   it('counts every wrong and every failed answer', () => {
     const stale = Array.from({ length: 150 }, (_, i): Step => ['a', 7_000 + 2 * i, 7_001 + 2 * i, get, 'v0'])
     const failed: Step = ['a', 0.1, 0.2, get, 'timeout']

@@ -253,9 +253,10 @@ export class Ledger {
     return writes
   }
 
-  readonly #mayHaveWritten = (key: string, value: string | null): boolean =>
-    [...itemsOf(this.#keys.get(key)?.unknown ?? null), ...this.#openWrites(key)].some(({ does, values: [written] }) =>
-      does === 'append' ? value?.endsWith(written ?? '') : (written ?? null) === value,
+  readonly #mayHaveWritten = (key: string, value: string | null, after = 0): boolean =>
+    [...itemsOf(this.#keys.get(key)?.unknown ?? null), ...this.#openWrites(key)].some(
+      ({ does, call, values: [written] }) =>
+        call > after && (does === 'append' ? value?.endsWith(written ?? '') : (written ?? null) === value),
     )
 
   /** Enters the wrong answers that monitors have added to their lists. */

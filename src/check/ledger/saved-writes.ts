@@ -118,7 +118,7 @@ export class SavedWrites {
     if (fate === 'replaced') return null
     if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
     // A client that writes the same value again does not bring the lost write back.
-    if (fate === 'held' && isLost && !now.mayHaveWritten(write.key, write.value)) {
+    if (fate === 'held' && isLost && !now.mayHaveWritten(write.key, write.value, write.confirmed)) {
       this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))
       if (operation !== null) report(operation, { verdict: 'right', promised: false, seq, at })
       return { ...write, isLost: false }

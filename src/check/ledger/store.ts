@@ -53,8 +53,11 @@ export interface Instant<T extends LabTypes> {
   readonly isAtRisk: boolean
   /** What the monitor of this name `shows`. Read it with `shownBy`. */
   shown(monitor: string): unknown
-  /** Whether a request that is open, or whose outcome is unknown, may have given the key this value. Null is no value. */
-  mayHaveWritten(key: string, value: string | null): boolean
+  /**
+   * Whether a request that is open, or whose outcome is unknown, may have given the key this value. Null is no value.
+   * @param after Only the requests that began after this event count.
+   */
+  mayHaveWritten(key: string, value: string | null, after?: number): boolean
 }
 
 /** A request that has just ended. `access` is null unless the lab's `history` makes it one of a key-value store. */

@@ -16,13 +16,28 @@ export function readAllBack(run: Driven, readBack: ReadBack, lostWrites: () => r
     const usual = inOrderOfRequests(later, earlier)
     return readBack.replaces?.(later, earlier, usual, run) ?? usual
   }
-  const faults = Object.entries({ before, after: lostWrites() }).flatMap(([when, lost]) =>
+  const after = lostWrites()
+  const faults = Object.entries({ before, after }).flatMap(([when, lost]) =>
     keys.flatMap((key, i) => {
       const ofKey = writes.filter((write) => write.key === key)
       return reads[i] ? disagreements(ofKey, reads[i], lost, replaces).map((text) => `${when} the reads, ${text}`) : []
     }),
   )
-  return { faults, keys: keys.length, unread: reads.filter((values) => values === null).length }
+  return {
+    faults: [...faults, ...miscounts(after, run)],
+    keys: keys.length,
+    unread: reads.filter((values) => values === null).length,
+  }
+}
+
+/** Each loss must be another write, and one whose request has ended. */
+function miscounts(lost: readonly LostWrite[], { operations }: Driven): string[] {
+  const names = lost.map(({ operation, write }) => `${write?.key} = ${write?.value} (${operation ?? write?.confirmed})`)
+  return lost.flatMap(({ operation }, i) => {
+    if (names.indexOf(names[i] ?? '') < i) return `${names[i]} counts twice`
+    const isKnown = operation === null || operations.some(({ id, returnSeq }) => id === operation && returnSeq !== null)
+    return isKnown ? [] : `${names[i]} counts as lost, but no such request has ended`
+  })
 }
 
 /** A write replaces one that was confirmed before it began. One whose outcome is unknown may take effect at any time. */
@@ -54,22 +69,19 @@ function disagreements(
   const sources = writes.filter(isRead)
   const confirmed = writes.filter((write) => write.confirmed < Infinity)
   const found = `the read returns ${read.join(' and ') || 'nothing'}`
-  return confirmed.flatMap((write) => {
+  return writes.flatMap((write) => {
     const loss = lossOf(write)
+    if (write.confirmed === Infinity) return loss ? `false alarm: ${textOf(write)} was never confirmed` : []
+    // A successor that was lost first, as to a slow clock, has not taken the write's place.
+    const hasReplaced = (one: ToldWrite, seq: number) => one.confirmed < seq && (lossOf(one)?.seq ?? Infinity) >= seq
+    const successor = loss && confirmed.find((one) => replaces(one, write) === 'yes' && hasReplaced(one, loss.seq))
+    if (successor) return `false alarm: ${textOf(write)} counts as lost, but ${textOf(successor)} had replaced it`
     if (isRead(write)) {
       const isTheSource = !sources.some((other) => other !== write && other.value === write.value)
       const isDecided =
         isTheSource && !(isText && write.value === null) && !confirmed.some((one) => replaces(one, write) === 'yes')
       return loss && isDecided ? `false alarm: ${textOf(write)} counts as lost, but ${found}` : []
     }
-    const successor = sources.find((one) => one.value !== null && replaces(one, write) === 'yes')
-    if (
-      successor !== undefined &&
-      sources.every(({ value }, i) => sources.findIndex((one) => one.value === value) === i)
-    )
-      return loss && loss.seq > successor.confirmed
-        ? `false alarm: ${textOf(write)} counts as lost, but ${textOf(successor)} had replaced it`
-        : []
     if (sources.some((one) => replaces(one, write) !== 'no')) return []
     // A delete promises only that the values which it replaces are gone.
     if (write.value === null && sources.length > 0 && sources.every((one) => replaces(write, one) !== 'yes')) return []

@@ -34,7 +34,7 @@ type Saved = SavedWrite<MadeWrite>
 
 /** A write is lost if a timestamp has overruled it, or if it is on no server from which a read can get it. */
 export const savedWrites = store<Ring, MadeWrite>({
-  on: ['started', 'changed', 'synced', 'lost'],
+  on: ['started', 'changed', 'delivered', 'lost'],
   initial: (world) =>
     [...givenVersions(world)].flatMap(([key, { siblings }]) =>
       siblings.map((version) => ({ key, value: version.value, data: { ...GIVEN, version } })),
@@ -49,6 +49,8 @@ export const savedWrites = store<Ring, MadeWrite>({
     durableVersions(world, key).some((version) => version.value === value),
   endangers({ event, world, hasLosses }) {
     if (event.type === 'noted') return endangeredBy(event.note, hasLosses || world.config.mistakes.noTombstones)
+    // A read repair brings a value that has already met the one that it overrules, so no note tells of that.
+    if (event.type === 'delivered') return isRepair(event.message) ? [event.message.key] : null
     if (event.type === 'crashed') return event.unsynced > 0 || diskLies(world, event.process) ? 'all' : null
     if (event.type === 'started') return event.restarted || event.at > 0 ? 'all' : null
     return event.type === 'wiped' || (event.type === 'changed' && event.what === 'config') ? 'all' : null
@@ -72,12 +74,15 @@ function givenVersions(world: World<Ring>): Map<string, Versions> {
   return all
 }
 
+const isRepair = (message: Ring['message']): message is Extract<Ring['message'], { type: 'WriteReplica' }> =>
+  message.type === 'WriteReplica' && message.repair
+
 const RING_CHANGES = new Set(['joining', 'joined', 'leaving', 'left', 'removed', 'movedToken', 'moved'])
 
-/** @param mayReturn Whether a copy that moves can bring back a lost write, or a deleted value. */
+/** @param mayReturn Whether a new write can bring back a lost write, or a deleted value. */
 function endangeredBy(note: Ring['note'], mayReturn: boolean): 'all' | readonly string[] | null {
   if (RING_CHANGES.has(note.type)) return 'all'
-  if (!mayReturn && note.type !== 'overruled' && note.type !== 'droppedCopies') return null
+  if (!mayReturn && (note.type === 'wrote' || note.type === 'passedOn')) return null
   return 'keys' in note && typeof note.keys !== 'number' ? note.keys : 'key' in note ? [note.key] : null
 }
 
@@ -90,6 +95,9 @@ function readableCopies(world: World<Ring>): (key: string) => { server: ProcessI
     const disk = diskOf(world, server)
     return disk === null || hasDeparted(view, server, disk) ? [] : { server, disk }
   })
+  // A ring without a member never serves again, whatever its newcomers hold.
+  const hasMember = Object.values(view).some(({ status }) => status === 'normal' || status === 'leaving')
+  if (world.config.layout === 'ring' && !hasMember) return () => []
   const movesAll = world.config.layout === 'ring' && (world.config.dropMoved || isChanging(view))
   return (key) => {
     const place = keyPlace(world.config, key)

@@ -100,6 +100,19 @@ describe('the ring', () => {
     expect((await resultOf(player, 'lost writes'))?.says).toBe('3 acknowledged writes are lost')
   })
 
+  it('counts a write that a read repair overrules', async () => {
+    const player = play(await copies(), [
+      { type: 'configure', config: { w: 1, r: 3, antiEntropyInterval: 0, handoffInterval: 10 * SECOND } },
+      cut('n1 c1', 'n2 n3 c2 c3'),
+      ask('c1', put('x', 'A', { via: 'n1' })),
+      1_000,
+      ask('c2', put('x', 'B', { via: 'n2' })),
+      1_000,
+    ])
+    play(player, [heal(player), ask('c2', { type: 'get', key: 'x', via: 'n2' }), 30_000])
+    expect((await resultOf(player, 'lost writes'))?.says).toBe('1 acknowledged write is lost (x = A)')
+  })
+
   it('calls a read stale that returns an unconfirmed write after a later, confirmed one', async () => {
     const player = play(await copies(), [
       { type: 'configure', config: { w: 2, r: 1, antiEntropyInterval: 0 } },

@@ -29,9 +29,9 @@ function expectHeadlineTold(screen: Screen, outcome: RunOutcome, log: string): v
 
 /** “Failed” means “without effect”, so it is never said of a request whose client cannot know. */
 async function expectNoFalseFailure({ timeline }: Player, log: string): Promise<void> {
-  const open = timeline.ledger.ownRequests().filter(
-    (one) => one.return !== null && timeline.lab.outcomeText(one.outcome).verdict === 'open',
-  )
+  const open = timeline.ledger
+    .ownRequests()
+    .filter((one) => one.return !== null && timeline.lab.outcomeText(one.outcome).verdict === 'open')
   for (const { id } of open.slice(-2)) {
     const why = JSON.stringify(await explain(timeline, { type: 'operation', id }))
     expect(why, log).not.toMatch(/’s (request|read|write|delete) (fails?|failed)|the failed|"failed"/)
