@@ -18,7 +18,7 @@ interface HandOutProps {
 }
 
 const FIRST_SAVE =
-  'Save your copy to get the link for your students. It holds a new secret: nobody can mark the questions or see their answers without it.'
+  'Save your copy to get the link for your students. Your copy gets a secret, which is needed to mark the questions and show their answers.'
 const NEXT_SAVE = 'A title or an exercise has changed. Save your copy again to get the new link.'
 
 const CAUTIONS = {

@@ -61,5 +61,11 @@ function Caution({ kind, length }: { kind: string; length: number }) {
       : isLocal
         ? 'This link works only on this computer.'
         : length > SAFE_LINK && 'Some programs cut a link this long.'
-  return why && <p className="set-caution">{why} Students can also drop the file on their own Netsplit page.</p>
+  return (
+    why && (
+      <p className="set-caution">
+        {why} You can send the file for students, which they drop on their own Netsplit page.
+      </p>
+    )
+  )
 }
