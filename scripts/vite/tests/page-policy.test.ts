@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { FOLDER, singleSources, withPolicy } from './page-policy.ts'
+import { FOLDER, singleSources, withPolicy } from '../page-policy.ts'
 
 const page =
   '<head>\n    <meta charset="utf-8" />\n    <script>go()</script>\n<style>a{}</style><script type="module" src="a.js"></script></head>'
