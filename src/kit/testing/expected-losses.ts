@@ -59,8 +59,10 @@ function disagreements(
   replaces: Replaces,
 ): string[] {
   const isText = writes.some(({ isAdded }) => isAdded)
-  const isRead = ({ value }: ToldWrite) =>
-    value === null ? read.length === 0 || isText : read.some((one) => one === value || (isText && one.includes(value)))
+  const isRead = ({ value, isAdded }: ToldWrite) =>
+    value === null
+      ? read.length === 0 || isText
+      : read.some((one) => (isAdded ? one.includes(value) : isText ? one.startsWith(value) : one === value))
   const lossOf = ({ operation, key, value, begun }: ToldWrite) =>
     lost.find(({ operation: id, write }) => {
       if (id !== null || operation !== null) return id === operation
@@ -71,7 +73,8 @@ function disagreements(
   const found = `the read returns ${read.join(' and ') || 'nothing'}`
   return writes.flatMap((write) => {
     const loss = lossOf(write)
-    if (write.confirmed === Infinity) return loss ? `false alarm: ${textOf(write)} was never confirmed` : []
+    if (write.confirmed === Infinity)
+      return loss?.write?.key === write.key ? `false alarm: ${textOf(write)} was never confirmed` : []
     // A successor that was lost first, as to a slow clock, has not taken the write's place.
     const hasReplaced = (one: ToldWrite, seq: number) => one.confirmed < seq && (lossOf(one)?.seq ?? Infinity) >= seq
     const successor = loss && confirmed.find((one) => replaces(one, write) === 'yes' && hasReplaced(one, loss.seq))

@@ -70,17 +70,20 @@ function inspectAll(now: Instant<Raft>): (write: Saved) => Fate {
   const members = copies.filter(({ id }) => clusterAt(world, id) === (newest?.id ?? 0))
   const leaders = members.filter((copy) => copy.leads())
   const isForming = members.every(({ id, state }) => state !== null && isBetweenClusters({ id, state }, world))
+  const running = copies.filter(({ state }) => state !== null)
   return (write) => {
-    if (!inherits(newest, write.data.cluster, write.data.index)) return isForming ? 'unsure' : givenUp(write, world)
-    if (leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))) return { promised: true }
-    return write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
+    const { cluster, index, isLate } = write.data
+    const kept = write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
+    if (inherits(newest, cluster, index)) {
+      const isGone = leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))
+      return isGone ? { promised: true } : kept
+    }
+    if (isForming) return 'unsure'
+    if ((leaders.length > 0 ? leaders : members).every((copy) => copy.returns(write))) return kept
+    // An old cluster returns its later writes until the last server that has them stops.
+    const isServed = isLate && running.some((copy) => clusterAt(world, copy.id) === cluster && copy.has(write))
+    return isServed ? 'unchanged' : { promised: false }
   }
-}
-
-/** An old cluster returns its later writes until its last server stops. */
-function givenUp({ data: { cluster, isLate } }: Saved, world: World<Raft>): Fate {
-  const isServed = world.ids('server').some((id) => world.status(id) !== 'down' && clusterAt(world, id) === cluster)
-  return isLate && isServed ? 'unchanged' : { promised: false }
 }
 
 /** One server's memory, or its disk while it is down. */
@@ -115,17 +118,21 @@ class Copy {
    * and terms are used again, so a log's length proves nothing.
    */
   has(write: Saved): boolean {
-    const { key, value, isAdded, operation, data } = write
+    const { key, operation, data } = write
     const log = keptBy(this.#now.world, this.id)?.log
     const entry = log && entryAt(log, data.index)
     const isLogged = entry !== undefined && `${entry.client}#${entry.serial}` === operation
-    const fits = (held: string | undefined) => (isAdded ? held?.includes(value ?? '') : (held ?? null) === value)
-    if (isLogged && (data.index > (this.state?.lastApplied ?? 0) || fits(this.state?.store.values.get(key))))
-      return true
-    const held = this.#finalValues().get(key)
-    if (fits(held)) return true
+    const isApplied = data.index <= (this.state?.lastApplied ?? 0)
+    if (isLogged && (!isApplied || fits(write, this.state?.store.values.get(key)))) return true
+    if (this.returns(write)) return true
     const mayHaveHadIt = isLogged || data.index <= (log?.first ?? 0)
-    return mayHaveHadIt && (this.#isOverwritten(write) || this.#now.mayHaveWritten(key, held ?? null))
+    const held = this.#finalValues().get(key) ?? null
+    return mayHaveHadIt && (this.#isOverwritten(write) || this.#now.mayHaveWritten(key, held))
+  }
+
+  /** Whether its key has the write's value, from whichever write. A client cannot tell the difference. */
+  returns(write: Saved): boolean {
+    return fits(write, this.#finalValues().get(write.key))
   }
 
   #isOverwritten({ key, data }: Saved): boolean {
@@ -145,3 +152,6 @@ class Copy {
     return (this.#values = final.values)
   }
 }
+
+const fits = ({ value, isAdded }: Saved, held: string | undefined): boolean =>
+  isAdded ? held?.includes(value ?? '') === true : (held ?? null) === value

@@ -121,7 +121,9 @@ export const writesLacking = (cluster: ForcedCluster | null, promised: Iterable<
   [...promised].filter((one) => one.write && !inherits(cluster, one.cluster, one.index))
 
 function giveUpDoomed(memory: Memory, world: World<Raft>): void {
-  const running = world.ids('server').flatMap((id) => (world.status(id) === 'down' ? [] : clusterAt(world, id)))
+  // A server without a log, such as a newcomer, keeps no cluster going.
+  const isServing = (id: ProcessId) => world.status(id) !== 'down' && (world.state(id) as ServerState).log.length > 0
+  const running = world.ids('server').flatMap((id) => (isServing(id) ? clusterAt(world, id) : []))
   const ended = memory.doomed.filter(({ cluster }) => !running.includes(cluster))
   if (ended.length === 0) return
   memory.doomed = memory.doomed.filter(({ cluster }) => running.includes(cluster))
