@@ -29,7 +29,7 @@ export const SANDBOXES = (
   )
 ).flat()
 
-export type Sandbox = (typeof SANDBOXES)[number]
+type Sandbox = (typeof SANDBOXES)[number]
 
 /** Makes moves of every kind that the product offers, and yields the run after each gap, with the moves so far. */
 export async function* roughRun({ id, lab, topic, check }: Sandbox, seed: number) {
