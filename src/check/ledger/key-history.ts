@@ -56,7 +56,8 @@ function proofAmong(read: Access, history: KeyHistory, open: readonly Access[], 
   const isWritten = (value: string | undefined) => others.some((one) => one.does === 'write' && one.values[0] === value)
   const seen = [read, ...recent].flatMap(({ does, values }) => (does === 'read' ? values : []))
   let isExplained = seen.every(isWritten)
-  for (let link = unknown; link !== null && (isThorough || !isExplained); link = link.rest) {
+  for (let link = unknown; link !== null; link = link.rest) {
+    if (isExplained && !isThorough) break
     const { does, values } = link.item
     if (!isText && does !== 'append' && !values.every((value) => seen.includes(value))) continue
     others.push(link.item)

@@ -116,8 +116,8 @@ export function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: 
   const one = hasWorkload ? 'automatic request' : 'request before your first action'
   const many = one.replace('request', 'requests')
   const amount = { title: 'Failed requests', value: (100 * failed.count) / answered, unit: '%', margin: 10 }
-  const answers = { id: 'other answers', topic, state: 'right', weight: 0, says: `no ${one} gets a wrong answer` }
-  const loss = 'a write is sent and then lost'
+  const answers = { id: 'other answers', topic, state: 'right', weight: 0, says: `no ${one} got a wrong answer` }
+  const loss = 'a write was sent and then lost'
   return [
     {
       ...answers,
@@ -125,8 +125,8 @@ export function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: 
       ...(wrong.count > 0 && {
         ...harmIn(wrong),
         kind: 'wrong',
-        says: `${wrong.count} ${wrong.count > 1 ? `${many} get` : `${one} gets`} a wrong answer`,
-        generally: `some ${many} get a wrong answer`,
+        says: `${wrong.count} ${wrong.count > 1 ? many : one} got a wrong answer`,
+        generally: `some ${many} got a wrong answer`,
       }),
     },
     {
@@ -134,12 +134,13 @@ export function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: 
       topic: 'the share of failed requests',
       weight: 28,
       amount,
-      says: `no ${one} fails`,
+      says: `no ${one} failed`,
       ...(failed.count > 0 && {
         kind: 'failed',
         grade: 'allowed',
-        says: `${failed.count} of ${answered} ${many} ${failed.count > 1 ? 'fail' : 'fails'}`,
-        generally: `some ${many} fail`,
+        says: `${failed.count} of ${answered} ${many} failed or timed out`,
+        generally: `some ${many} failed or timed out`,
+        isPast: true,
         ...firstOf(failed),
       }),
     },
@@ -147,7 +148,7 @@ export function otherAnswers({ answered, hasWorkload, failed, wrong, dropped }: 
 }
 
 const harmIn = (tally: Tally) =>
-  ({ state: 'wrong', grade: gradeOfHarm(tally.isBroken), weight: 70, ...firstOf(tally) }) as const
+  ({ state: 'wrong', grade: gradeOfHarm(tally.isBroken), weight: 70, isPast: true, ...firstOf(tally) }) as const
 
 const firstOf = ({ first }: Tally) =>
   first && ({ at: first.at, subject: { type: 'operation', id: first.operation } } as const)

@@ -140,5 +140,5 @@ until: 8s`,
 ])('%s marks as lost: %s', async (lab, _title, operations, fields) => {
   const { lost, result } = await playScenario(lab, fields)
   expect(result.undone).toEqual([])
-  expect(lost.map(({ operation }) => operation).toSorted()).toEqual(operations)
+  expect(lost.map(({ operation }) => String(operation)).toSorted()).toEqual(operations)
 })

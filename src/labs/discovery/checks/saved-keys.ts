@@ -1,5 +1,5 @@
 import { type ProcessId, type SavedWrite, store, type World } from '../../../kit/index.ts'
-import { apply, type Catalog } from '../protocol/registry/catalog.ts'
+import { apply, type Catalog, type Change } from '../protocol/registry/catalog.ts'
 import type { Discovery } from '../types.ts'
 
 /** How far the registry had come when it confirmed a write. */
@@ -30,7 +30,7 @@ export const savedKeys = store<Discovery, Place>({
     const newest = Math.max(...copies.map(({ term }) => term))
     const leaders = copies.filter(({ term, leads }) => leads && term === newest)
     return (write) => {
-      const isIn = ({ catalog }: { catalog: Catalog }) => has(catalog, write)
+      const isIn = (copy: Copy) => has(copy, write)
       if (leaders.some(isIn)) return 'held'
       if (leaders.length === 0 && copies.some(isIn)) return 'unchanged'
       return { promised: isViolation, title: `Lost: ${write.key} = ${write.value}` }
@@ -38,18 +38,30 @@ export const savedKeys = store<Discovery, Place>({
   },
 })
 
+interface Copy {
+  catalog: Catalog
+  /** Those of its log, which may be compacted. */
+  changes: readonly Change[]
+  term: number
+  leads: boolean
+}
+
 /** A server's catalogue after all of its log, from its memory or else from its disk. */
-function copyOn(world: World<Discovery>, id: ProcessId) {
+function copyOn(world: World<Discovery>, id: ProcessId): Copy | [] {
   const kept = world.state(id) ?? world.durable(id)
   if (kept?.kind !== 'server') return []
   const changes = kept.log.flatMap((entry) => entry.changes)
   const catalog = changes.reduce((before, change) => apply(before, change, world), kept.base.catalog)
-  return { catalog, term: kept.term, leads: 'role' in kept && kept.role === 'leader' }
+  return { catalog, changes, term: kept.term, leads: 'role' in kept && kept.role === 'leader' }
 }
 
-/** Another value in a catalogue that has come further is from a later write, whose client got no answer. */
-function has({ keys, index, restores, snapshot }: Catalog, { key, value, data, isLost }: SavedWrite<Place>): boolean {
-  const held = keys[key]?.value
-  const reached = restores > data.restores ? (snapshot?.index ?? 0) : index
-  return held === value || (!isLost && held !== undefined && reached > data.index)
+/** Another value is from a later write, whose client got no answer, or else a restore has brought it back. */
+function has({ catalog, changes }: Copy, { key, value, data, isLost }: SavedWrite<Place>): boolean {
+  const held = catalog.keys[key]?.value
+  if (held === value) return true
+  if (isLost || held === undefined) return false
+  const placeOf = (put: string | null) =>
+    changes.findLastIndex((change) => change.type === 'put' && change.key === key && change.value === put)
+  if (placeOf(value) >= 0) return placeOf(held) > placeOf(value)
+  return catalog.index > data.index && (catalog.restores === data.restores || placeOf(held) >= 0)
 }

@@ -17,5 +17,6 @@ describe.each(cases.flatMap(({ id, subject }) => (subject ? [[id.split(' ')[0], 
 /** Seeds on which the oracle has found a fault. */
 const FOUND: Record<string, number[]> = {
   'raft consensus': [633, 931, 944, 991],
+  'discovery dns': [410, 421],
   'ring market': [18, 69],
 }
