@@ -14,7 +14,7 @@ import { firstConfig, knows, switchConfig } from './membership/configuration.ts'
 import { isVoter } from './membership/config-entry.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
-import { newIdentity } from './membership/newcomer.ts'
+import { newIdentity, turnsNewcomerAway } from './membership/newcomer.ts'
 import { beginBootstrap, continueBootstrap, turnsWipedAway } from './membership/strict-members.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
 import { clusterIdOf, headerOf } from './recovery/cluster.ts'
@@ -193,6 +193,7 @@ function isForRaft(self: ServerState, from: ProcessId, message: Raft['message'],
   const header = headerOf(message)
   if (self.asksUntil !== null && message.type !== 'Removed') return false
   if (clusterIdOf(header) !== clusterIdOf(self)) return admits(self, from, message, env)
+  if (turnsNewcomerAway(self, from, message, env)) return false
   if (env.config.strictMembers && turnsWipedAway(self, from, message, env)) return false
   // A newcomer's vote or copy must not count as that of the member whose name it has.
   return knows(self, from, header.identity ?? null) || !COUNTED_REPLIES.has(message.type)

@@ -3,7 +3,7 @@ import * as v7 from '../../legacy/v7.ts'
 import { since7, since8 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import type { Message } from '../messages.ts'
-import { clusterIdOf, headerOf, withHeader } from '../recovery/cluster.ts'
+import { headerOf, withHeader } from '../recovery/cluster.ts'
 import { messagesFrom, resetElectionTimer } from '../role.ts'
 import { type ServerState, stableOf } from '../state.ts'
 import { knows } from './configuration.ts'
@@ -49,7 +49,7 @@ export function turnsWipedAway(self: ServerState, from: ProcessId, message: Mess
   const { identity = null, isWiped = false } = headerOf(message)
   if (message.type === 'Removed') {
     // The answer repeats the header of the message that caused it, which an earlier member of this name may have sent.
-    if (!isSameIdentity(identity, self.identity) || (isWiped && !self.isWiped)) return true
+    if (!isSameIdentity(identity, self.identity) || !isWiped || !self.isWiped) return true
     env.note({ type: 'exitedEmpty', by: from })
     env.exit()
     return true
@@ -57,20 +57,12 @@ export function turnsWipedAway(self: ServerState, from: ProcessId, message: Mess
   const isQuery = message.type === 'MemberQuery'
   const isUnwelcome = isQuery
     ? hasCountedEntries(self, from, null) || (self.log.length > 0 && !self.hasBootstrappedAgain)
-    : (isWiped && hasCountedEntries(self, from, identity)) || hasLostRemoval(self, from, identity)
+    : isWiped && hasCountedEntries(self, from, identity)
   if (!isUnwelcome) return false
-  const header = { cluster: self.cluster, identity, isWiped: isQuery || !hasLostRemoval(self, from, identity) }
-  env.send(from, withHeader({ type: 'Removed' }, header))
+  env.send(from, withHeader({ type: 'Removed' }, { cluster: self.cluster, identity, isWiped: true }))
   return true
 }
 
 /** A member of etcd panics if its leader has counted entries that it lacks. */
 const hasCountedEntries = (self: ServerState, id: ProcessId, identity: Identity | null): boolean =>
   self.role === 'leader' && (self.progress.get(id)?.match ?? 0) > 0 && knows(self, id, identity)
-
-/** Whether a newcomer was started for a removal that can never commit, because this later leader has committed without it. */
-function hasLostRemoval(self: ServerState, id: ProcessId, identity: Identity | null): boolean {
-  if (identity === null || self.role !== 'leader' || identity.cluster !== clusterIdOf(self)) return false
-  const hasCommittedLater = self.currentTerm > identity.term && self.commitIndex >= self.noopIndex
-  return hasCommittedLater && !knows(self, id, identity, self.configs.at(-1))
-}

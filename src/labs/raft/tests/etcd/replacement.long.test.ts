@@ -9,7 +9,10 @@ import { ETCD_RULES } from '../../scripting/etcd.ts'
 import type { Raft } from '../../types.ts'
 import { currentLeader, serverState } from '../../view-model/observe.ts'
 
-/** Removes a member, or wipes the servers whose removal is committed and adds one of them again. */
+/**
+ * Removes a member, or wipes the servers whose removal is committed. Then it adds one of them again, unless it has first
+ * crashed every member that knows of the commit.
+ */
 function replaceMembers({ simulation, count }: FaultRun<Raft>, random: Random): void {
   const process = currentLeader(simulation)
   const leader = process === null ? null : serverState(simulation, process)
@@ -25,9 +28,16 @@ function replaceMembers({ simulation, count }: FaultRun<Raft>, random: Random): 
     if (last.config.voters.length > 2) change({ type: 'remove', id: random.pick(last.config.voters) })
     return
   }
-  for (const id of removed)
+  const informed = servers.filter((id) => (serverState(simulation, id)?.commitIndex ?? 0) >= last.index)
+  const crashed = random.chance(0.3) ? informed : []
+  for (const id of crashed) simulation.apply({ type: 'crash', process: id })
+  for (const id of removed) {
     for (const type of ['crash', 'wipe', 'restart'] as const) simulation.apply({ type, process: id })
-  change({ type: 'addVoter', id: random.pick(removed) })
+    if (serverState(simulation, id)?.identity?.index !== last.removals?.[id]?.index) count('old identity')
+  }
+  for (const id of crashed) simulation.apply({ type: 'restart', process: id })
+  if (crashed.length > 0) count('forgotten commit')
+  else change({ type: 'addVoter', id: random.pick(removed) })
   if (removed.length > 1) count('several newcomers')
 }
 
@@ -54,5 +64,8 @@ it.each([
 ])('members are replaced safely under random faults, with %s', (_, config) => {
   const runs = SEEDS.map((seed) => faultRun(lab, withReplacements, seed, { config }))
   expect(runs.flatMap(({ seed, failure }) => (failure === null ? [] : `seed ${seed}: ${failure}`))).toEqual([])
-  expect(runs.filter(({ counts }) => counts['several newcomers']).length).toBeGreaterThan(SEEDS.length / 10)
+  const seedsWith = (counter: string) => runs.filter(({ counts }) => counts[counter]).map(({ seed }) => seed)
+  expect(seedsWith('old identity')).toEqual([])
+  for (const counter of ['several newcomers', 'forgotten commit'])
+    expect(seedsWith(counter).length).toBeGreaterThan(SEEDS.length / 10)
 })

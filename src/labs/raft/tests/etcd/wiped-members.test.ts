@@ -78,6 +78,35 @@ describe('members that are removed, wiped and added again', () => {
     expect([cluster.server('n3').votedFor, leaders(cluster)]).toEqual(['n2', ['n1']])
   })
 
+  it.each([1, 2])('are newcomers although no disk says that the removal is committed, after %d starts', (starts) => {
+    const cluster = apply(saved(3, DEFAULT_CONFIG), ...on('n3', 'crash'), change('remove', 'n3')).run(500)
+    apply(cluster, ...on('n3', 'wipe', 'restart'), change('addVoter', 'n3')).run(500)
+    for (const id of ['n2', 'n3']) apply(cluster, ...on(id, 'crash'), change('remove', id)).run(1_000)
+    apply(cluster, ...on('n1', 'crash'), ...on('n3', 'wipe', 'restart')).run(100)
+    if (starts === 2) apply(cluster, ...on('n3', 'crash', 'restart'))
+    apply(cluster, ...on('n2', 'restart')).run(2_000)
+    apply(cluster, cut('n1', 'n2 n3'), ...on('n1', 'restart')).run(3_000)
+    expect([leaders(cluster), cluster.watch.violations]).toEqual([['n1'], []])
+  })
+
+  it('exit if the removal is lost, and return when they are removed and added again', () => {
+    const cluster = apply(saved(5, DEFAULT_CONFIG), ...on('n5', 'crash', 'wipe'), cut('n1', 'n2 n3 n4 n5'))
+    apply(cluster, change('remove', 'n5'), ...on('n5', 'restart')).run(3_000)
+    expect(running(cluster)).toBe('n1 n2 n3 n4')
+    press(heal(cluster).run(1_000), membershipActions, 'n5', 'remove').run(1_000)
+    apply(press(cluster, membershipActions, 'n5', 'addVoter'), ...on('n5', 'restart')).run(2_000)
+    expect([running(cluster), valueAt(cluster, 'n5'), cluster.watch.violations]).toEqual(['n1 n2 n3 n4 n5', '1', []])
+    expect(cluster.server('n5').config.voters).toContain('n5')
+  })
+
+  it('differ from a member with an empty log but its own disk, which votes until its removal is committed', () => {
+    const cluster = apply(new Cluster(3, { config: DEFAULT_CONFIG, seed: 1 }), ...on('n3', 'crash'))
+    apply(cluster, { type: 'fire', process: 'n1', timer: 'election' }).run(500)
+    apply(cluster, cut('n1', 'n2 n3'), change('remove', 'n3')).run(50)
+    apply(cluster, ...on('n1', 'crash'), ...on('n3', 'restart')).run(3_000)
+    expect([cluster.leader, running(cluster)]).toEqual(['n2', 'n2 n3'])
+  })
+
   it('start again as newcomers if they were running with an empty disk', () => {
     const cluster = apply(saved(5, DEFAULT_CONFIG), cut('n5', 'n1 n2 n3 n4'), ...on('n5', 'crash', 'wipe', 'restart'))
     apply(cluster, change('remove', 'n5')).run(500)
