@@ -15,7 +15,7 @@ import { isVoter } from './membership/config-entry.ts'
 import { askToJoin, askToJoinAgain, onJoinReply, onJoinRequest } from './membership/join.ts'
 import { advanceMembership, changeConfig, changeRefusal } from './membership/membership.ts'
 import { newIdentity, turnsNewcomerAway } from './membership/newcomer.ts'
-import { beginBootstrap, continueBootstrap, turnsWipedAway } from './membership/strict-members.ts'
+import { beginBootstrap, continueBootstrap, learnWhoHasRun, turnsWipedAway } from './membership/strict-members.ts'
 import { answerParked, answerReads, onReadIndex, onReadIndexReply } from './reads.ts'
 import { clusterIdOf, headerOf } from './recovery/cluster.ts'
 import { admits, forceNewCluster, forceRefusal } from './recovery/force.ts'
@@ -57,6 +57,7 @@ export const server: Process<Raft, ServerState> = {
 
   receive(self, from, message, env) {
     if (!isForRaft(self, from, message, env)) return
+    learnWhoHasRun(self, from, message, env)
     if (message.type === 'RequestVote' && ignoresVote(self, message, env)) return
     if ('term' in message && isNewTerm(self, message.term, env)) adoptTerm(self, message.term, from, env)
     switch (message.type) {

@@ -25,7 +25,7 @@ export interface Stable {
   readonly cluster: ForcedCluster | null
   readonly isWiped?: true
   readonly identity?: Identity
-  readonly hasBootstrappedAgain?: true
+  readonly notYetRun?: readonly ProcessId[]
 }
 
 export const emptyDisk = (): Stable => ({
@@ -138,8 +138,8 @@ export interface ServerState {
   isWiped: boolean
   /** Until this time it only asks its peers whether it has run before. Null once it runs Raft. */
   asksUntil: Micros | null
-  /** No peer answered that, so its log may be that of a second cluster, in which other wiped members have not run. */
-  hasBootstrappedAgain: boolean
+  /** If no peer answered that, it may be in a second cluster. These members are not known to have run there. Immutable. */
+  notYetRun: readonly ProcessId[]
   /** Null unless it has taken the name of a removed member. */
   identity: Identity | null
 
@@ -193,7 +193,7 @@ export function freshState(stable: Stable | null, first: ClusterConfig): ServerS
     joiningSince: 0,
     isWiped: stable?.isWiped ?? false,
     asksUntil: null,
-    hasBootstrappedAgain: stable?.hasBootstrappedAgain ?? false,
+    notYetRun: stable?.notYetRun ?? [],
     identity: stable?.identity ?? null,
     cluster: stable?.cluster ?? null,
     savedCommit: stable?.commit ?? 0,
@@ -263,7 +263,7 @@ function makeState(of: ServerState): ServerState {
     joiningSince: of.joiningSince,
     isWiped: of.isWiped,
     asksUntil: of.asksUntil,
-    hasBootstrappedAgain: of.hasBootstrappedAgain,
+    notYetRun: of.notYetRun,
     identity: of.identity,
     cluster: of.cluster,
     savedCommit: of.savedCommit,
@@ -300,13 +300,13 @@ export function stableOf(self: ServerState): Stable {
     commit: knownCommit(self),
     cluster,
   }
-  const { isWiped, identity, hasBootstrappedAgain } = self
-  if (!isWiped && identity === null && !hasBootstrappedAgain) return disk
+  const { isWiped, identity, notYetRun } = self
+  if (!isWiped && identity === null && notYetRun.length === 0) return disk
   return {
     ...disk,
     ...(isWiped && { isWiped }),
     ...(identity && { identity }),
-    ...(hasBootstrappedAgain && { hasBootstrappedAgain }),
+    ...(notYetRun.length > 0 && { notYetRun }),
   }
 }
 

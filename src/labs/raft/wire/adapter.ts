@@ -12,7 +12,14 @@ export type SentMessage =
   | { [Key in keyof AppendEntries]: Key extends 'entries' ? readonly SentEntry[] : AppendEntries[Key] }
 
 export function toWire(headed: Message & Header): SentMessage {
-  const { cluster: _cluster, isWiped: _isWiped, identity: _identity, isLearner: _isLearner, ...message } = headed
+  const {
+    cluster: _cluster,
+    isWiped: _isWiped,
+    identity: _identity,
+    notYetRun: _notYetRun,
+    isLearner: _isLearner,
+    ...message
+  } = headed
   if (message.type !== 'AppendEntries' || !Array.isArray(message.entries)) return message
   const entries = message.entries.map(({ bytes: _bytes, digest: _digest, ...sent }: Entry) => sent)
   return { ...message, entries }

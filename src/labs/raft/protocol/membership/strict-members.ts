@@ -38,9 +38,25 @@ export function continueBootstrap(self: ServerState, env: Env<Raft>): void {
     return env.setTimer('bootstrap', ASK_EVERY)
   }
   self.asksUntil = null
-  self.hasBootstrappedAgain = true
+  self.notYetRun = self.config.voters.filter((id) => id !== env.self)
   env.persist(stableOf(self))
   resetElectionTimer(env, messagesFrom(null))
+}
+
+/**
+ * A member of etcd announces itself with an entry in the log, so all its peers learn that it has run. Here the leader
+ * learns that from the member's first copy, and tells its followers.
+ */
+export function learnWhoHasRun(self: ServerState, from: ProcessId, message: Message, env: Env<Raft>): void {
+  if (self.notYetRun.length === 0) return
+  const isFromLeader = message.type === 'AppendEntries' || message.type === 'InstallSnapshot'
+  const hasCopied = 'matchIndex' in message && message.matchIndex > 0
+  if (!isFromLeader && !hasCopied) return
+  const { notYetRun = [] } = headerOf(message)
+  const left = self.notYetRun.filter((id) => (isFromLeader ? notYetRun.includes(id) : id !== from))
+  if (left.length === self.notYetRun.length) return
+  self.notYetRun = left
+  env.persist(stableOf(self))
 }
 
 /** Makes a member that lost its disk exit, if a peer knows that it has run before. Returns whether that has dealt with the message. */
@@ -56,7 +72,7 @@ export function turnsWipedAway(self: ServerState, from: ProcessId, message: Mess
   }
   const isQuery = message.type === 'MemberQuery'
   const isUnwelcome = isQuery
-    ? hasCountedEntries(self, from, null) || (self.log.length > 0 && !self.hasBootstrappedAgain)
+    ? hasCountedEntries(self, from, null) || (self.log.length > 0 && !self.notYetRun.includes(from))
     : isWiped && hasCountedEntries(self, from, identity)
   if (!isUnwelcome) return false
   env.send(from, withHeader({ type: 'Removed' }, { cluster: self.cluster, identity, isWiped: true }))

@@ -25,19 +25,22 @@ export interface Header extends InCluster {
   readonly isWiped?: boolean
   /** The sender's, if it has taken the name of a removed member. */
   readonly identity?: Identity | null
+  /** The first members that the sender does not know to have run in its cluster. */
+  readonly notYetRun?: readonly ProcessId[]
   /** The sender refuses a request because it is a learner. */
   readonly isLearner?: boolean
 }
 
 export const headerOf = (message: Message): Header => message as Header
 
-export function withHeader(message: Message, { cluster, isWiped, identity, isLearner }: Header): Message {
-  if (!cluster && !isWiped && !identity && !isLearner) return message
+export function withHeader(message: Message, { cluster, isWiped, identity, notYetRun, isLearner }: Header): Message {
+  if (!cluster && !isWiped && !identity && !notYetRun?.length && !isLearner) return message
   return Object.assign(
     {
       ...(cluster && { cluster }),
       ...(isWiped && { isWiped }),
       ...(identity && { identity }),
+      ...(notYetRun?.length && { notYetRun }),
       ...(isLearner && { isLearner }),
     },
     message,

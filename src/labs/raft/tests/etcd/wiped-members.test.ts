@@ -138,6 +138,22 @@ describe('with the preset etcd', () => {
     ])
   })
 
+  it('two wiped members exit beside one that was wiped earlier and has caught up', () => {
+    const cluster = apply(saved(3, ETCD), cut('n3', 'n1 n2'), ...on('n3', 'crash', 'wipe', 'restart')).run(2_000)
+    apply(cluster, { type: 'act', process: 'n1', action: { type: 'transfer', to: 'n2' } }).run(1_000)
+    expect(valueAt(heal(cluster).run(3_000), 'n3')).toBe('1')
+    apply(cluster, ...on('n1 n2', 'crash', 'wipe'), ...on('n3', 'crash'), ...on('n1 n2 n3', 'restart')).run(900)
+    expect(running(cluster)).toBe('n3')
+  })
+
+  it.each(['n1', 'n2', 'n3'])('in a cluster that wiped members founded, %s knows that the others have run', (kept) => {
+    const cluster = apply(saved(3, ETCD), ...on('n1 n2 n3', 'crash', 'wipe'), ...on('n1 n2', 'restart')).run(6_000)
+    apply(cluster, ...on('n3', 'restart')).run(3_000)
+    const others = cluster.servers.filter((id) => id !== kept).join(' ')
+    apply(cluster, ...on('n1 n2 n3', 'crash'), ...on(others, 'wipe'), ...on('n1 n2 n3', 'restart')).run(900)
+    expect(running(cluster)).toBe(kept)
+  })
+
   it('a wiped member that started behind a cut exits when the leader that counted its entries reaches it', () => {
     const cluster = apply(saved(3, ETCD), cut('n3', 'n1 n2'), ...on('n3', 'crash', 'wipe', 'restart')).run(3_000)
     expect([running(cluster), running(heal(cluster).run(1_000))]).toEqual(['n1 n2 n3', 'n1 n2'])
