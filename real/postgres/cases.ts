@@ -1,20 +1,21 @@
 import { Random, stream } from '../../src/base/random.ts'
 import { StatementWriter } from './statements.ts'
-import { TABLES, type TableSample } from './tables.ts'
+import { relatedTables, TABLES, type TableSample } from './tables.ts'
 import type { Case } from './transcript.ts'
 
 export const LEVELS = ['read committed', 'repeatable read', 'serializable'] as const
 export type Level = (typeof LEVELS)[number]
 
+/** The tables of this seed and all later ones have foreign keys. */
+const FIRST_RELATED = 2001
+
 /** A random interleaving of two to four sessions. A seed gives the same statements at every level. */
 export function randomCase(seed: number, level: Level): Case {
   const random = new Random(stream(seed, 'postgres'))
-  const left = [...TABLES]
-  const tables = Array.from(
-    { length: random.pick([1, 1, 1, 1, 2, 2, 3, 4]) },
-    () => left.splice(random.int(left.length), 1)[0] as TableSample,
-  )
-  const writer = new StatementWriter(random, tables)
+  const isRelated = seed >= FIRST_RELATED
+  const tables = isRelated ? relatedTables(random) : unrelatedTables(random)
+  // The writer prefers the first table, which would always be the parent.
+  const writer = new StatementWriter(random, isRelated && random.chance(0.5) ? tables.toReversed() : tables)
   const sessions = Array.from({ length: random.pick([2, 2, 2, 3, 3, 3, 4]) }, (_, i) =>
     sessionOf(random, writer, `ISOLATION LEVEL ${level.toUpperCase()}`).map((sql) => ({ session: `T${i + 1}`, sql })),
   )
@@ -26,6 +27,14 @@ export function randomCase(seed: number, level: Level): Case {
     `INSERT INTO ${name} VALUES ${rows.map((row) => `(${row})`).join(', ')}`,
   ])
   return { setup, steps }
+}
+
+function unrelatedTables(random: Random): TableSample[] {
+  const left = [...TABLES]
+  return Array.from(
+    { length: random.pick([1, 1, 1, 1, 2, 2, 3, 4]) },
+    () => left.splice(random.int(left.length), 1)[0] as TableSample,
+  )
 }
 
 /** A statement outside of a transaction runs at read committed, unless the session has set its level. */
@@ -51,6 +60,20 @@ const CONSTRUCTS = [
   ...'23502|23505|23514|25P02|40P01|concurrent update|read/write dependencies'.split('|'),
 ]
 
+/** The two kinds of cases. Each has its own recording. */
+export const KINDS = [
+  { file: 'recording.ndjson', has: (seed: number) => seed < FIRST_RELATED, constructs: CONSTRUCTS },
+  {
+    file: 'foreign-keys.ndjson',
+    has: (seed: number) => seed >= FIRST_RELATED,
+    constructs: [
+      ...'CASCADE|RESTRICT|SET NULL|NO ACTION|FOREIGN KEY|waits for|concurrent update'.split('|'),
+      '23503 insert or update',
+      '23503 update or delete',
+    ],
+  },
+] as const
+
 /** The constructs that occur in none of these texts. */
-export const missingConstructs = (texts: readonly string[]): string[] =>
-  CONSTRUCTS.filter((construct) => !texts.some((text) => text.includes(construct)))
+export const missingConstructs = (constructs: readonly string[], texts: readonly string[]): string[] =>
+  constructs.filter((construct) => !texts.some((text) => text.includes(construct)))

@@ -5,18 +5,21 @@ import { DEFAULT_CONFIG } from '../../src/labs/transactions/protocol/config.ts'
 import { replay } from '../../src/labs/transactions/protocol/database/replay.ts'
 import { orderOf } from '../../src/labs/transactions/protocol/database/statements/plan.ts'
 import { paste, runPlan } from '../../src/labs/transactions/tests/database/pasted.testing.ts'
-import { LEVELS, missingConstructs, randomCase } from './cases.ts'
+import { KINDS, LEVELS, missingConstructs, randomCase } from './cases.ts'
 import { labTranscript, scriptOf, type Transcript, waitsOrFails } from './transcript.ts'
 
-const recorded = readFileSync(new URL('recording.ndjson', import.meta.url), 'utf8')
-  .trim()
-  .split(/\r?\n/)
-  .map(
-    (line) =>
-      JSON.parse(line) as { seed: number; level: (typeof LEVELS)[number]; script: string; transcript: Transcript },
-  )
+const recordingIn = (file: string) =>
+  readFileSync(new URL(file, import.meta.url), 'utf8')
+    .trim()
+    .split(/\r?\n/)
+    .map(
+      (line) =>
+        JSON.parse(line) as { seed: number; level: (typeof LEVELS)[number]; script: string; transcript: Transcript },
+    )
 
-describe('the transactions lab and the recorded answers of PostgreSQL', () => {
+describe.each(KINDS)('the transactions lab and the answers of PostgreSQL in $file', ({ file, constructs }) => {
+  const recorded = recordingIn(file)
+
   it.each(LEVELS)('agree at %s', (level) => {
     const cases = recorded.filter((one) => one.level === level)
     expect(cases.length).toBeGreaterThan(50)
@@ -26,12 +29,19 @@ describe('the transactions lab and the recorded answers of PostgreSQL', () => {
   it('are compared on 200 cases of the generator, with every construct and many waits and errors', () => {
     expect(recorded).toHaveLength(200)
     expect(recorded.filter(({ seed, level, script }) => scriptOf(randomCase(seed, level)) !== script)).toEqual([])
-    expect(missingConstructs(recorded.flatMap(({ script, transcript }) => [script, ...transcript]))).toEqual([])
+    expect(
+      missingConstructs(
+        constructs,
+        recorded.flatMap(({ script, transcript }) => [script, ...transcript]),
+      ),
+    ).toEqual([])
     expect(recorded.filter(({ transcript }) => waitsOrFails(transcript)).length).toBeGreaterThan(200 / 3)
   })
 })
 
-describe('random SQL in the transactions lab', () => {
+describe.each(KINDS)('the random SQL of $file in the transactions lab', ({ file }) => {
+  const recorded = recordingIn(file)
+
   it.each(['versions', 'locks'] as const)(
     'with %s has the same answers over the network, and no anomaly at serializable',
     (method) => {

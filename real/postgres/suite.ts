@@ -1,13 +1,13 @@
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { parseArgs } from 'node:util'
 import { type Sandbox, SetupError, type Suite } from '../suite.ts'
-import { type Level, LEVELS, missingConstructs, randomCase } from './cases.ts'
+import { KINDS, type Level, LEVELS, missingConstructs, randomCase } from './cases.ts'
 import { Player } from './player.ts'
 import { startPostgres } from './server.ts'
 import { type Case, labTranscript, scriptOf, type Transcript, waitsOrFails } from './transcript.ts'
 
 const OPTIONS = {
-  seeds: { type: 'string', default: '1..2000' },
+  seeds: { type: 'string', default: '1..3000' },
   cache: { type: 'string' },
   record: { type: 'boolean' },
 } as const
@@ -44,7 +44,10 @@ export const suite: Suite = {
       if (results.filter(({ verdict }) => verdict === 'different').length >= MAX_DIFFERENCES) break
       if (seed % 200 === 0) console.error(`seed ${seed} of ${last}`)
     }
-    if (values.record === true) record(results, postgres.version)
+    for (const { file, has } of values.record === true ? KINDS : []) {
+      const own = results.filter(({ seed }) => has(seed))
+      if (own.length > 0) record(file, own, postgres.version)
+    }
     return report(results, postgres.version)
   },
 }
@@ -115,7 +118,11 @@ function report(results: readonly Result[], version: string): boolean {
   }
   // A few seeds, chosen to look at a difference, need not cover everything.
   const isSample = results.length < RECORDED
-  const missing = isSample ? [] : missingConstructs(results.flatMap(({ script, real }) => [script, ...(real[0] ?? [])]))
+  const missing = KINDS.flatMap(({ has, constructs }) => {
+    const own = results.filter(({ seed }) => has(seed))
+    const texts = own.flatMap(({ script, real }) => [script, ...(real[0] ?? [])])
+    return own.length < RECORDED ? [] : missingConstructs(constructs, texts)
+  })
   const isTame = !isSample && table.some((row) => 3 * row['wait or fail'] < row.cases)
   if (missing.length > 0) console.log(`No case has: ${missing.join(', ')}`)
   if (isTame) console.log('In less than a third of the cases does a statement wait or fail')
@@ -141,12 +148,12 @@ function differenceText({ seed, level, script, lab, real: [real = []] }: Result)
 }
 
 /** Records each seed at one level, in turn. Cases in which PostgreSQL varies are left out; those that differ are not. */
-function record(results: readonly Result[], version: string): void {
+function record(file: string, results: readonly Result[], version: string): void {
   const cases = results
     .filter(({ seed, level, verdict }) => level === LEVELS[seed % LEVELS.length] && !verdict.startsWith('varies'))
     .slice(0, RECORDED)
     .map(({ seed, level, script, real }) => JSON.stringify({ version, seed, level, script, transcript: real[0] }))
   if (cases.length < RECORDED)
     throw new SetupError(`--record needs ${RECORDED} cases, found ${cases.length}; give more seeds`)
-  writeFileSync(new URL('recording.ndjson', import.meta.url), `${cases.join('\n')}\n`)
+  writeFileSync(new URL(file, import.meta.url), `${cases.join('\n')}\n`)
 }

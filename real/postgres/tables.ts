@@ -1,3 +1,5 @@
+import type { Random } from '../../src/base/random.ts'
+
 export interface ColumnSample {
   readonly name: string
   readonly type: 'integer' | 'decimal' | 'text' | 'boolean'
@@ -73,3 +75,55 @@ export const TABLES: readonly TableSample[] = [
     unique: [],
   },
 ]
+
+const ACTIONS = ['NO ACTION', 'NO ACTION', 'RESTRICT', 'CASCADE', 'CASCADE', 'SET NULL']
+
+/** Tables with foreign keys, parents first. Each key has random actions. */
+export function relatedTables(random: Random): readonly TableSample[] {
+  const references = (target: string): string =>
+    `REFERENCES ${target}${random.chance(0.3) ? '' : ` ON DELETE ${random.pick(ACTIONS)} ON UPDATE ${random.pick(ACTIONS)}`}`
+  const id = column('id', 'integer', '1 2 3 4')
+  const code = column('code', 'text', "'a' 'b' 'c' NULL")
+  const teams: TableSample = {
+    name: 'teams',
+    definition: 'id int PRIMARY KEY, code text UNIQUE, budget int',
+    rows: ["1, 'a', 10", "2, 'b', 20", '3, NULL, 30'],
+    key: [id],
+    others: [column('budget', 'integer', '10 20 0'), code],
+    unique: ['id', 'code'],
+  }
+  const players: TableSample = {
+    name: 'players',
+    definition: `id int PRIMARY KEY, team bigint ${references('teams')}, goals int`,
+    rows: ['1, 2, 0', '2, NULL, 1', '5, 2, 1'],
+    key: [id],
+    others: [column('team', 'integer', '1 2 3 4 NULL'), column('goals', 'integer', '0 1 2')],
+    unique: ['id'],
+  }
+  const badges: TableSample = {
+    name: 'badges',
+    definition: `player int NOT NULL ${references('players')}, code varchar(1) ${references('teams (code)')}`,
+    rows: ["1, 'b'", '5, NULL'],
+    key: [column('player', 'integer', '1 2 3')],
+    others: [code],
+    unique: [],
+  }
+  const staff: TableSample = {
+    name: 'staff',
+    definition: `id int PRIMARY KEY, boss int ${references('staff')}`,
+    rows: ['3, 2', '2, 1', '1, NULL'],
+    key: [id],
+    others: [column('boss', 'integer', '1 2 3 4 NULL')],
+    unique: ['id'],
+  }
+  const stock = TABLES.find(({ name }) => name === 'stock') as TableSample
+  const orders: TableSample = {
+    name: 'orders',
+    definition: `id int PRIMARY KEY, item text, shop int, UNIQUE (shop, item), FOREIGN KEY (item, shop) ${references('stock (item, shop)')}`,
+    rows: ["1, 'tea', 2", "2, 'nut', NULL"],
+    key: [id],
+    others: [column('shop', 'integer', '1 2 NULL'), column('item', 'text', "'tea' 'jam' NULL")],
+    unique: ['id', 'shop, item'],
+  }
+  return random.pick([[teams, players], [teams, players], [teams, players, badges], [staff], [stock, orders]])
+}

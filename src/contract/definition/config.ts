@@ -57,6 +57,8 @@ export function readConfig(lab: AnyLab, fields: Record<string, unknown>, mistake
 export function changeRefusal(lab: AnyLab, now: object, change: object): string | null {
   const next = configured(lab, now, change)
   const isChanged = ({ key }: Setting<LabTypes>): boolean => Object.hasOwn(change, key)
+  const refusalOf = (setting: Setting<LabTypes>, config: object): string | null =>
+    setting.refusal?.(config, Number(lab.version)) ?? null
   const wrong = (lab.settings as readonly Setting<LabTypes>[]).filter(
     (setting) => refusalOf(setting, next) !== null && (isChanged(setting) || refusalOf(setting, now) === null),
   )
@@ -72,8 +74,6 @@ export const configWarnings = (lab: AnyLab, config: object, name: 'key' | 'label
     const warning = setting.warning?.(config)
     return warning ? `${name === 'key' ? 'setup.config.' : ''}${setting[name]}: ${warning}` : []
   })
-
-const refusalOf = (setting: Setting<LabTypes>, config: object): string | null => setting.refusal?.(config) ?? null
 
 /** Lowercases the first letter and drops the full stop, for use inside another sentence. */
 const asClause = (sentence: string): string =>

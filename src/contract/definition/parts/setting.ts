@@ -25,8 +25,11 @@ export interface Setting<T extends LabTypes> {
   applies?(config: T['config']): boolean
   /** Whether it is listed with the client settings. */
   ofClients?: boolean
-  /** An error message if this value conflicts with the rest of the configuration; otherwise null. */
-  refusal?(config: T['config']): string | null
+  /**
+   * An error message if this value conflicts with the rest of the configuration; otherwise null. `rules` is the lab's
+   * version, and is absent for the newest.
+   */
+  refusal?(config: T['config'], rules?: number): string | null
   /** A clause that says why this value is allowed but probably not meant; otherwise null. */
   warning?(config: T['config']): string | null
 }

@@ -1,5 +1,7 @@
 export type Run = { readonly rules: number }
 
+export const NEWEST: Run = { rules: Infinity }
+
 /** Behaviour that lab version 2 introduced. A run follows the version that it was created with. */
 export const since2 = {
   /** Statements run on the engine that is compared with PostgreSQL. Version 1 has its own store (`v1.ts`). */
@@ -18,4 +20,6 @@ export const since3 = {
   ignoresEarlySet: (run: Run): boolean => run.rules >= 3,
   /** A query that is not modelled, such as a sleep, still takes its transaction's snapshot. */
   sendsEveryQuery: (run: Run): boolean => run.rules >= 3,
+  /** Foreign keys and GENERATED ALWAYS are enforced. Version 2 leaves them out (`v2.ts`). */
+  enforcesConstraints: (run: Run): boolean => run.rules >= 3,
 }

@@ -21,6 +21,8 @@ export interface DatabaseView {
   method: Method
   /** Some statements name isolation levels, so that choosing another must override them. */
   planNamesLevels: boolean
+  /** Set in a run of rules that leave out foreign keys and GENERATED ALWAYS. */
+  ignoresConstraints?: true
   /** In the example of the two doctors, the names of the first sessions. */
   doctors: readonly string[] | null
   sessions: readonly SessionView[]

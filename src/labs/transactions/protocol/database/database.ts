@@ -43,7 +43,7 @@ export const database: Process<Database, DatabaseState> = {
 
 export function recover(durable: Database['durable'] | null, env: Pick<DatabaseEnv, 'config' | 'rules'>) {
   if (!since2.followsPostgres(env)) return v1.recover(durable, env.config)
-  const fresh = openStore(env.config)
+  const fresh = openStore(env.config, env)
   const store = durable !== null && 'tuples' in durable ? reopen(fresh.catalog, durable) : fresh
   return { store, rows: initialRows(store) }
 }

@@ -1,4 +1,4 @@
-import type { Run } from '../../legacy/versions.ts'
+import { NEWEST, type Run } from '../../legacy/versions.ts'
 import { type Connection, newConnection, recordOutcome, route } from './connection.ts'
 import { findRunning, waitsFor } from './store/locks.ts'
 import { type InitialData, openStore } from './store/store.ts'
@@ -30,11 +30,9 @@ export interface Replay {
   readonly events: readonly TransactionEvent[]
 }
 
-const NEWEST: Run = { rules: Infinity }
-
 /** Runs a plan on a new database, without a network. As with *Run next*, a session that waits sends the rest later. */
 export function replay(plan: StatementOrder, rules: Rules, data: InitialData, run: Run = NEWEST): Replay {
-  const player = new Player(plan, rules, openStore(data), run)
+  const player = new Player(plan, rules, openStore(data, run), run)
   const unsent = [...plan.keys()]
   for (;;) {
     const next = unsent.findIndex((step) => player.isFree(step))

@@ -69,8 +69,8 @@ export const SETTINGS: readonly Setting<Database>[] = [
     source: 'this lab',
     kind: text(MAX_SQL),
     live: false,
-    refusal({ schema }) {
-      const problem = schemaProblem(schema)
+    refusal({ schema }, rules = Infinity) {
+      const problem = schemaProblem(schema, { rules })
       return problem === null ? null : `Statement ${(problem.line ?? 0) + 1}: ${problem.message}.`
     },
   },

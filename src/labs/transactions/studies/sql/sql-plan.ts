@@ -15,6 +15,8 @@ export interface SqlRequest {
   readonly texts: Readonly<Record<string, string>>
   /** The table at the beginning; empty, as the text has it. */
   readonly rows: string
+  /** The script is for a run whose rules leave out foreign keys and GENERATED ALWAYS. */
+  readonly ignoresConstraints?: boolean | undefined
 }
 
 /** A problem keeps the script from running. A note says what was left out or assumed. */
@@ -46,7 +48,7 @@ export function* sqlPlan(request: SqlRequest): Generator<StudyProgress, SqlPlan>
   return planSql(request, LONGEST_BOX)
 }
 
-export function planSql({ texts, rows }: SqlRequest, longest: number): SqlPlan {
+export function planSql({ texts, rows, ignoresConstraints = false }: SqlRequest, longest: number): SqlPlan {
   const findings: Finding[] = []
   const add = (kind: Finding['kind'], text: string, at?: Located): void =>
     void findings.push({ kind, text, at: at === undefined ? null : { box: at.box, line: at.line } })
@@ -54,6 +56,8 @@ export function planSql({ texts, rows }: SqlRequest, longest: number): SqlPlan {
   const steps = withImplicitBegins(written, (at) =>
     add('note', 'no transaction is begun, so one begins here, as in Oracle', at),
   )
+  for (const at of ignoresConstraints ? setup.filter(needsEnforcing) : [])
+    add('problem', 'this run has earlier rules, without foreign keys and GENERATED ALWAYS; open the lab afresh', at)
   const rowsProblem = problemOfRows(rows.trim())
   if (rowsProblem !== null) add('problem', `Rows: ${rowsProblem}`)
   const tables = findings.some(isProblem) ? null : tablesOf(setup, steps, rows.trim())
@@ -93,6 +97,10 @@ export function planSql({ texts, rows }: SqlRequest, longest: number): SqlPlan {
   const sorted = findings.toSorted((a, b) => (a.at?.box === b.at?.box ? (a.at?.line ?? 0) - (b.at?.line ?? 0) : 0))
   return { config, problems: firstProblems(sorted), findings: sorted, lines: steps.map(({ line }) => line) }
 }
+
+const needsEnforcing = ({ sql }: ScriptStatement): boolean =>
+  ('constraints' in sql && sql.constraints.some(({ type }) => type === 'foreign key')) ||
+  (sql.type === 'createTable' && sql.columns.some(({ isGenerated }) => isGenerated === true))
 
 const isProblem = ({ kind }: Finding): boolean => kind === 'problem'
 

@@ -47,7 +47,7 @@ export function replayAt(plan: StatementOrder, isolation: Isolation, config: Tra
     config,
     run,
   )
-  return { store, turns, history: remember(emptyHistory(initialRows(openStore(config))), events, plan.length) }
+  return { store, turns, history: remember(emptyHistory(initialRows(openStore(config, run))), events, plan.length) }
 }
 
 function viewLevel(plan: StatementOrder, rules: Isolation, world: World<Database>): LevelView {

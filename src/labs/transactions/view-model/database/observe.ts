@@ -1,4 +1,5 @@
 import type { ProcessId, Window, World } from '../../../../kit/index.ts'
+import { since3 } from '../../legacy/versions.ts'
 import { outcomeText, shownText } from '../../narration/database/words.ts'
 import { isDeadlocked, waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Store } from '../../protocol/database/store/types.ts'
@@ -34,6 +35,7 @@ function viewDatabase(world: World<Database>, window: Window): DatabaseView {
     status: world.status('db'),
     level: state?.history.transactions.at(-1)?.level ?? config.level,
     method: config.method,
+    ...(!since3.enforcesConstraints(world) && { ignoresConstraints: true }),
     planNamesLevels: [...orderOf(config.plan), ...ids.flatMap((id) => sessionState(world, id)?.lines ?? [])].some(
       ({ statement }) => levelIn(statement) !== undefined,
     ),

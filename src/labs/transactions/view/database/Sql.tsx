@@ -71,7 +71,7 @@ export function Sql(props: Props) {
   )
 }
 
-function Tools({ world, begin, study }: Props) {
+function Tools({ view, world, begin, study }: Props) {
   const { texts, rows, findings } = useSqlDraft()
   const [isReading, setReading] = useState(false)
   const stop = useRef<() => void>(() => undefined)
@@ -91,7 +91,7 @@ function Tools({ world, begin, study }: Props) {
     setReading(true)
     stop.current = study(
       'sql',
-      { texts, rows },
+      { texts, rows, ignoresConstraints: view.database?.ignoresConstraints },
       {
         progress: () => undefined,
         failed: (text) => finish([{ kind: 'problem', at: null, text }]),

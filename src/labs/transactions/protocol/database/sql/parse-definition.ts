@@ -1,5 +1,5 @@
 import { call, parseExpression, parseType, parseWhere } from './parse-query.ts'
-import type { ColumnDefinition, Constraint, Definition } from './syntax.ts'
+import type { ColumnDefinition, Constraint, Definition, References } from './syntax.ts'
 import type { TokenReader } from './token-reader.ts'
 
 /** Parses what follows CREATE. */
@@ -14,7 +14,7 @@ export function parseCreate(reader: TokenReader): Definition {
   const constraints: Constraint[] = []
   reader.inBrackets(() =>
     reader.list(() => {
-      if (isAtConstraint(reader)) constraints.push(...parseConstraint(reader, null))
+      if (isAtConstraint(reader)) constraints.push(parseConstraint(reader, null))
       else columns.push(parseColumn(reader, constraints))
     }),
   )
@@ -31,7 +31,7 @@ export function parseAlter(reader: TokenReader): Definition {
   const name = reader.tableName()
   if (!reader.took('add') || !isAtConstraint(reader))
     reader.refuse('ALTER TABLE can only add a constraint; make other changes in CREATE TABLE')
-  return { type: 'addConstraints', name, constraints: parseConstraint(reader, null) }
+  return { type: 'addConstraints', name, constraints: [parseConstraint(reader, null)] }
 }
 
 function parseIndex(reader: TokenReader, type: 'index' | 'unique'): Definition {
@@ -54,29 +54,36 @@ const isAtConstraint = (reader: TokenReader): boolean =>
   (/^(?:key|index)$/.test(reader.peek()) &&
     (reader.peek(1) === '(' || (reader.peek(2) === '(' && !/char|numeric|decimal|^int$/.test(reader.peek(1)))))
 
-/** A constraint of this column, or of the table for null. Empty for a foreign key. */
-function parseConstraint(reader: TokenReader, column: string | null): Constraint[] {
+/** A constraint of this column, or of the table for null. */
+function parseConstraint(reader: TokenReader, column: string | null): Constraint {
   let name = reader.took('constraint') ? reader.name() : null
-  if (reader.took('check'))
-    return [{ type: 'check', name, condition: reader.inBrackets(() => parseExpression(reader)) }]
-  if (reader.took('foreign key') && reader.peek() === '(') parseNames(reader)
-  if (reader.peek() === 'references') return skipReferences(reader)
+  if (reader.took('check')) return { type: 'check', name, condition: reader.inBrackets(() => parseExpression(reader)) }
+  const own = column === null ? [] : [column]
+  const columns = reader.took('foreign key') && reader.peek() === '(' ? parseNames(reader) : own
+  if (reader.took('references')) return { type: 'foreign key', name, columns, ...parseReferences(reader) }
   const kind =
     reader.take('primary key', 'unique key', 'unique index', 'unique', 'key', 'index') ??
     reader.fail('PRIMARY KEY, UNIQUE, CHECK, NOT NULL, DEFAULT or a comma')
   if (column === null && reader.isAtName) name = reader.name()
   const type = kind === 'primary key' ? kind : kind.startsWith('unique') ? 'unique' : 'index'
-  return [{ type, name, columns: column === null ? parseNames(reader) : [column] }]
+  return { type, name, columns: column === null ? parseNames(reader) : own }
 }
 
-function skipReferences(reader: TokenReader): Constraint[] {
-  reader.remark('the foreign key is left out: it is not checked, takes no locks and does not cascade')
-  reader.skip()
-  reader.tableName()
-  if (reader.peek() === '(') parseNames(reader)
-  while (reader.took('on delete', 'on update'))
-    reader.expect('cascade', 'restrict', 'no action', 'set null', 'set default')
-  return []
+/** Parses what follows REFERENCES. */
+function parseReferences(reader: TokenReader): Omit<References, 'type' | 'name' | 'columns'> {
+  const parent = reader.tableName()
+  const parentColumns = reader.peek() === '(' ? parseNames(reader) : null
+  let onDelete: References['onDelete'] = 'no action'
+  let onUpdate: References['onUpdate'] = 'no action'
+  while (reader.peek() === 'on') {
+    const event = reader.expect('on delete', 'on update')
+    const action = reader.expect('cascade', 'restrict', 'no action', 'set null', 'set default')
+    if (event === 'on delete') onDelete = action
+    else onUpdate = action
+  }
+  const clause = reader.take('match', 'deferrable', 'not deferrable', 'initially', 'not valid')
+  if (clause !== null) reader.refuse(`${clause.toUpperCase()} is not supported; leave it out`)
+  return { parent, parentColumns, onDelete, onUpdate }
 }
 
 /** Adds the column's constraints to `constraints`. */
@@ -85,9 +92,9 @@ function parseColumn(reader: TokenReader, constraints: Constraint[]): ColumnDefi
   let initial: ColumnDefinition['initial'] = reader.peek().endsWith('serial') ? 'serial' : null
   const type = parseType(reader)
   let notNull = false
+  let isGenerated = false
   while (reader.token !== undefined && !/^[,)]$/.test(reader.peek())) {
-    if (reader.peek() === 'generated' && reader.peek(1) === 'always')
-      reader.remark('GENERATED ALWAYS works like BY DEFAULT: a statement may set the column')
+    if (reader.peek() === 'generated' && reader.peek(1) === 'always') isGenerated = true
     if (reader.took('not null')) notNull = true
     else if (reader.took('comment')) reader.skip()
     else if (reader.took('default')) initial = parseExpression(reader)
@@ -97,9 +104,9 @@ function parseColumn(reader: TokenReader, constraints: Constraint[]): ColumnDefi
     } else if (reader.took('unsigned')) {
       const condition = call('>=', { type: 'column', table: null, name }, { type: 'literal', value: 0, of: 'integer' })
       constraints.push({ type: 'check', name: null, condition })
-    } else if (!reader.took('null')) constraints.push(...parseConstraint(reader, name))
+    } else if (!reader.took('null')) constraints.push(parseConstraint(reader, name))
   }
-  return { name, type, notNull: notNull || initial === 'serial', initial }
+  return { name, type, notNull: notNull || initial === 'serial', initial, ...(isGenerated && { isGenerated }) }
 }
 
 /** SQL Server's `IDENTITY(1, 1)`. */

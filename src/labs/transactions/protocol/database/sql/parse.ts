@@ -76,8 +76,7 @@ function parseStatement(reader: TokenReader): Sql {
   if (reader.took('alter table')) return parseAlter(reader)
   if (!reader.took('drop table if exists', 'drop table')) return parseControl(reader)
   const names = reader.list(() => reader.tableName())
-  reader.take('cascade')
-  return { type: 'dropTables', names }
+  return { type: 'dropTables', names, cascades: reader.took('cascade') }
 }
 
 function parseControl(reader: TokenReader): Control {

@@ -1,4 +1,4 @@
-import type { Select, SubqueryKind } from './syntax.ts'
+import type { ReferentialAction, Select, SubqueryKind } from './syntax.ts'
 import type { ColumnType, TypeName, Value } from './values.ts'
 
 /**
@@ -29,6 +29,22 @@ export interface Column {
   readonly type: ColumnType
   readonly notNull: boolean
   readonly initial: Term | 'serial'
+  /** GENERATED ALWAYS: no statement may give it a value. */
+  readonly isGenerated?: boolean
+}
+
+/** Each row of `child` that has no NULL in its columns needs a row of `parent` with the same values. */
+export interface ForeignKey {
+  readonly name: string
+  readonly child: KeyColumns
+  readonly parent: KeyColumns
+  readonly onDelete: ReferentialAction
+  readonly onUpdate: ReferentialAction
+}
+
+export interface KeyColumns {
+  readonly table: string
+  readonly columns: readonly number[]
 }
 
 export interface Index {
@@ -41,6 +57,8 @@ export interface Index {
 
 export interface Catalog {
   readonly tables: readonly Table[]
+  /** In the order of creation, which is the order in which they are checked. */
+  readonly foreignKeys: readonly ForeignKey[]
   /** The one table is that of the setting `rows`, and answers to any name. */
   readonly isDefault: boolean
 }

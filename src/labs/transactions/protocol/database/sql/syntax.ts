@@ -111,7 +111,7 @@ export type Definition =
     }
   /** CREATE INDEX and ALTER TABLE … ADD. */
   | { readonly type: 'addConstraints'; readonly name: string; readonly constraints: readonly Constraint[] }
-  | { readonly type: 'dropTables'; readonly names: readonly string[] }
+  | { readonly type: 'dropTables'; readonly names: readonly string[]; readonly cascades: boolean }
 
 export interface ColumnDefinition {
   readonly name: string
@@ -119,9 +119,28 @@ export interface ColumnDefinition {
   readonly notNull: boolean
   /** `serial` takes the next number of a sequence. */
   readonly initial: Expression | 'serial' | null
+  /** GENERATED ALWAYS: no statement may give it a value. */
+  readonly isGenerated?: boolean
 }
 
-export type Constraint = { readonly name: string | null } & (
+/** What happens to the rows that reference a key when that key is deleted or updated. */
+export type ReferentialAction = 'no action' | 'restrict' | 'cascade' | 'set null' | 'set default'
+
+export interface References {
+  readonly type: 'foreign key'
+  readonly name: string | null
+  readonly columns: readonly string[]
+  readonly parent: string
+  /** Null for the parent's primary key. */
+  readonly parentColumns: readonly string[] | null
+  readonly onDelete: ReferentialAction
+  readonly onUpdate: ReferentialAction
+}
+
+export type Constraint = References | TableConstraint
+
+/** A constraint that concerns one table alone. */
+export type TableConstraint = { readonly name: string | null } & (
   | { readonly type: 'check'; readonly condition: Expression }
   | {
       readonly type: 'primary key' | 'unique' | 'index'

@@ -16,7 +16,7 @@ import { checkConstraints, deleteTuple, differ, findDuplicate, finishIndexes, ke
 
 /** UPDATE and DELETE. */
 export function change(context: Context, plan: ChangePlan, scope: Scope): void {
-  const { execution } = context
+  const { transaction, execution } = context
   const { scan, outputs } = plan
   const scanning: Scanning = { context, scan, cursor: cursorAt(context, scan.slot), scope, purpose: 'change' }
   const report = (tuple: Tuple): void => {
@@ -28,6 +28,9 @@ export function change(context: Context, plan: ChangePlan, scope: Scope): void {
     if (found === null) break
     const tuple =
       context.rules.method === 'locks' ? found : lockCurrent(scanning, (one) => modeFor(scanning, plan, one), 'wait')
+    // Only the action of a foreign key finds rows that are newer than the transaction's snapshot.
+    if (tuple !== null && keepsSnapshot(context) && (tuple.xmin.commit ?? 0) > (transaction.snapshot ?? Infinity))
+      throw concurrentChange(tuple.xmin.by)
     if (tuple !== null && plan.type === 'update')
       storeTuple(context, scan.table, updated(scan.table, tuple, plan.set, at(scanning, tuple)), tuple)
     else if (tuple !== null) {

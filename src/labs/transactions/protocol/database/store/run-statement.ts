@@ -6,6 +6,7 @@ import type { QueryPlan } from '../sql/plans.ts'
 import { type DataStatement, isData, type Modes } from '../sql/syntax.ts'
 import { type Values, valueText } from '../sql/values.ts'
 import { ALL, type Answer, type ShortData, tagged } from '../statements/statement.ts'
+import { enforceForeignKeys } from './foreign-keys.ts'
 import { isAtLeast } from './heap.ts'
 import { change, insert } from './modify.ts'
 import { scopeFor, select } from './select.ts'
@@ -86,23 +87,26 @@ function run(context: Context, plan: QueryPlan): readonly Values[] {
     transaction.command++
     return rows
   }
-  if (plan.type === 'insert') insert(context, plan, scope)
-  else change(context, plan, scope)
-  if (rules.trigger === true) checkSum(context)
-  transaction.command++
+  if (execution.checks === null) {
+    if (plan.type === 'insert') insert(context, plan, scope)
+    else change(context, plan, scope)
+  }
+  const commands = 1 + enforceForeignKeys(context)
+  if (rules.trigger === true) checkSum(context, commands)
+  transaction.command += commands
   return execution.returned
 }
 
-/** The trigger reads all rows at the transaction's level, with the statement's writes. */
-function checkSum(context: Context): void {
+/** The trigger reads all rows at the transaction's level, with the writes of the statement's `commands`. */
+function checkSum(context: Context, commands: number): void {
   const { store, transaction } = context
   if (keyValueTable(store.catalog) === null) return
-  transaction.command++
+  transaction.command += commands
   try {
     const rows = select(context, shortQuery(ALL, store.catalog, -1), scopeFor(context))
     const sum = rows.reduce((all, [, value]) => all + Number(value), 0)
     if (sum < 0) throw new SqlError('P0001', `all rows together would be ${sum}, and a trigger forbids less than 0`)
   } finally {
-    transaction.command--
+    transaction.command -= commands
   }
 }

@@ -14,6 +14,9 @@ const TUPLE_LOCKS_PER_PAGE = 2
 const isTracked = ({ rules, transaction }: Context): boolean =>
   rules.method === 'versions' && transaction.level === 'serializable' && rules.snapshotForSerializable !== true
 
+/** The transaction's snapshot decides who ran at the same time, also while a foreign key is checked with a newer one. */
+const firstSnapshot = ({ transaction, execution }: Context): number => transaction.snapshot ?? execution.snapshot
+
 const failure = (by: TransactionId): Conflict =>
   new Conflict('dangerous', by, 'could not serialize access due to read/write dependencies among transactions')
 
@@ -31,14 +34,15 @@ export function lockForReading(context: Context, lock: ReadLock): void {
 /** Called for each tuple that a scan looks at. Records a conflict to the writer whose change the scan cannot see. */
 export function checkRead(context: Context, tuple: Tuple, isVisible: boolean): void {
   if (!isTracked(context)) return
-  const { store, transaction: reader, execution } = context
+  const { store, transaction: reader } = context
+  const snapshot = firstSnapshot(context)
   if (reader.doomedBy !== null) throw failure(reader.doomedBy)
   const stamp = isVisible ? tuple.xmax : tuple.xmin
-  if (stamp === null || (stamp.commit ?? Infinity) <= execution.snapshot) return
+  if (stamp === null || (stamp.commit ?? Infinity) <= snapshot) return
   const writer = store.transactions.find(({ id }) => id === stamp.by)
   if (writer === undefined || writer === reader || writer.level !== 'serializable' || writer.doomedBy !== null) return
   // A read-only transaction can be ordered before a committed writer, unless it sees what that writer had to precede.
-  const seesOut = writer.earliestOut !== null && writer.earliestOut.commit <= execution.snapshot
+  const seesOut = writer.earliestOut !== null && writer.earliestOut.commit <= snapshot
   if (!reader.readOnly || writer.commit === null || seesOut) addConflict(context, reader, writer)
 }
 
@@ -65,10 +69,10 @@ export function checkIndexWrite(context: Context, table: string, index: number):
 
 function conflictsIn(context: Context, covers: (lock: ReadLock) => boolean): void {
   if (!isTracked(context)) return
-  const { store, transaction: writer, execution } = context
+  const { store, transaction: writer } = context
   if (writer.doomedBy !== null) throw failure(writer.doomedBy)
   for (const reader of store.transactions) {
-    const overlaps = (reader.commit ?? Infinity) > execution.snapshot
+    const overlaps = (reader.commit ?? Infinity) > firstSnapshot(context)
     if (reader !== writer && overlaps && reader.doomedBy === null && reader.readLocks.some(covers))
       addConflict(context, reader, writer)
   }

@@ -52,6 +52,8 @@ export const newExecution = (by: TransactionId, statement: Statement, snapshot: 
   proposed: null,
   conflicting: null,
   unindexed: null,
+  changes: [],
+  checks: null,
   returned: [],
   events: [],
 })

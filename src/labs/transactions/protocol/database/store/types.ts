@@ -164,9 +164,19 @@ export interface Execution {
   conflicting: number | null
   /** A new tuple that some indexes still lack. */
   unindexed: { readonly tuple: number; readonly arbiters: readonly number[] } | null
+  /** The rows that it has changed, if there are foreign keys to check. */
+  changes: readonly RowChange[]
+  /** How many foreign key checks are done, and the snapshot of the one under way. Null until the statement's own work is done. */
+  checks: { readonly done: number; readonly snapshot: number | null } | null
   /** The changed rows, for the count and for RETURNING. */
   returned: readonly Values[]
   events: readonly TransactionEvent[]
+}
+
+/** The ids of a row's tuples before and after. An insert has no `old`, and a delete no `fresh`. */
+export interface RowChange {
+  readonly old: number | null
+  readonly fresh: number | null
 }
 
 /** The progress of a scan or a query. Its fields are replaced, never changed. */

@@ -50,12 +50,18 @@ function recordWrite({ execution }: Context, row: string, { by, write }: Stamp, 
   execution.events = [...execution.events, { type: 'wrote', by, row, write, value }]
 }
 
+function queueChecks({ store, execution }: Context, old: Tuple | undefined, fresh: Tuple | undefined): void {
+  if (store.catalog.foreignKeys.length > 0)
+    execution.changes = [...execution.changes, { old: old?.id ?? null, fresh: fresh?.id ?? null }]
+}
+
 /** Deletes a tuple that the transaction has locked. */
 export function deleteTuple(context: Context, old: Tuple): void {
   checkWrite(context, old, null)
   const xmax = stamp(context)
   Object.assign(old, { xmax, keysChanged: true })
   recordWrite(context, old.key, xmax, null)
+  queueChecks(context, old, undefined)
 }
 
 /** Stores a new row, or a new version of a locked one. `finishIndexes` must follow. */
@@ -129,6 +135,11 @@ export function finishIndexes(context: Context, table: Table): Tuple | null {
   // A wait may have put other writes to the key before this one.
   tuple.xmin = { ...tuple.xmin, write: ++store.counter }
   recordWrite(context, tuple.key, tuple.xmin, tuple)
+  queueChecks(
+    context,
+    store.tuples.find(({ next }) => next === id),
+    tuple,
+  )
   return tuple
 }
 
