@@ -83,6 +83,7 @@ function processFor<T extends LabTypes>(role: string, select: Selector<T>): Proc
   // The kernel refuses commands for missing handlers, so add only those that some variant has.
   if (has('initialDisk')) process.initialDisk = (env) => of(env).initialDisk?.(env) ?? null
   if (has('synced')) process.synced = (self, write, env) => of(env).synced?.(self, write, env)
+  if (has('killed')) process.killed = (self, env) => of(env).killed?.(self, env)
   if (has('invoke')) process.invoke = (self, operation, env) => of(env).invoke?.(self, operation, env)
   if (has('act')) process.act = (self, action, env) => of(env).act?.(self, action, env)
   if (has('dueOnConfigure')) process.dueOnConfigure = (self, place) => of(place).dueOnConfigure?.(self, place) ?? null

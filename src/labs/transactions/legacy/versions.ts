@@ -14,6 +14,8 @@ export const since2 = {
 export const since3 = {
   /** The desk reports a commit, and a script's condition sees a vote or a commit, only when it is on disk. */
   waitsForDisk: (run: Run): boolean => run.rules >= 3,
+  /** A service that is killed before a sync reports the writes that its machine keeps. */
+  reportsKeptWrites: (run: Run): boolean => run.rules >= 3,
   /** The short `begin` leaves a running transaction open, as BEGIN does. */
   keepsTransaction: (run: Run): boolean => run.rules >= 3,
   /** With versions, SET TRANSACTION outside a transaction has no effect. */

@@ -49,6 +49,7 @@ export const desk: Process<Shop, DeskState> = {
   },
 
   synced: twoPhase.onSynced,
+  killed: twoPhase.onKilled,
 
   act(self, action) {
     if (action.type === 'crashAfterVotes') self.crashesAfterVotes = true

@@ -24,6 +24,7 @@ export const server: Process<Shop> = {
   receive: (self, from, message, env) => BY_KIND[self.kind].receive(self, from, message, env),
   expire: (self, timer, env) => BY_KIND[self.kind].expire(self, timer, env),
   synced: (self, write, env) => BY_KIND[self.kind].synced?.(self, write, env),
+  killed: (self, env) => BY_KIND[self.kind].killed?.(self, env),
   act: (self, action, env) => BY_KIND[self.kind].act?.(self, action, env),
   refusal: (_self, action, { self: id }) => refusalOf(action.type, id),
   copy: (self) => BY_KIND[self.kind].copy(self),

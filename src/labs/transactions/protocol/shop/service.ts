@@ -1,4 +1,5 @@
-import type { Env, Process, ProcessId } from '../../../../kit/index.ts'
+import type { Env, Process, ProcessId, WriteId } from '../../../../kit/index.ts'
+import { since3 } from '../../legacy/versions.ts'
 import * as bar from './bar.ts'
 import { added, blocking, initialBooks, write } from './books.ts'
 import { finishStep, onCommand } from './saga/commands.ts'
@@ -45,10 +46,11 @@ export const service: Process<Shop, ServiceState> = {
     startReadyWork(self, env)
   },
 
-  synced(self, written, env) {
-    const isSynced = ({ write: number }: ServiceState['unsynced'][number]): boolean => number <= written
-    for (const { notes } of self.unsynced.filter(isSynced)) for (const note of notes) env.note(note)
-    self.unsynced = self.unsynced.filter((entry) => !isSynced(entry))
+  synced: reportWrites,
+
+  // The machine outlives the process, and finishes its writes.
+  killed(self, env) {
+    if (since3.reportsKeptWrites(env)) reportWrites(self, Infinity, env)
   },
 
   act(self, action, env) {
@@ -57,6 +59,12 @@ export const service: Process<Shop, ServiceState> = {
   },
 
   copy: (self) => ({ ...self }),
+}
+
+function reportWrites(self: ServiceState, written: WriteId, env: Env<Shop>): void {
+  const isSynced = ({ write: number }: ServiceState['unsynced'][number]): boolean => number <= written
+  for (const { notes } of self.unsynced.filter(isSynced)) for (const note of notes) env.note(note)
+  self.unsynced = self.unsynced.filter((entry) => !isSynced(entry))
 }
 
 function onMessage(self: ServiceState, from: ProcessId, message: Shop['message'], env: Env<Shop>): void {

@@ -53,8 +53,9 @@ export function onVote(self: DeskState, from: ProcessId, ticket: Ticket, yes: bo
   const isShort = heard.length < SERVICES.length
   env.trace?.('vote.wait', isShort, { order, count: heard.length })
   if (isShort) return storeTicket(self, { ...ticket, heard }, env)
-  if (self.crashesAfterVotes) env.exit()
-  else commit(self, ticket, env)
+  if (!self.crashesAfterVotes) return commit(self, ticket, env)
+  onKilled(self, env)
+  env.exit()
 }
 
 /** Persists the decision before announcing it. */
@@ -78,6 +79,9 @@ export function onSynced(self: DeskState, synced: WriteId, env: Env<Shop>): void
   for (const { write, order } of self.unsynced) if (write <= synced) noteCommit(order, env)
   self.unsynced = self.unsynced.filter(({ write }) => write > synced)
 }
+
+/** The machine outlives the process, and finishes its writes. */
+export const onKilled = (self: DeskState, env: Env<Shop>): void => onSynced(self, Infinity, env)
 
 export function onVotesOverdue(self: DeskState, ticket: Ticket, env: Env<Shop>): void {
   env.trace?.('votes.timeout', true, { order: ticket.order, count: ticket.heard.length })
