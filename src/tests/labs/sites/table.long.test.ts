@@ -321,6 +321,19 @@ it('counts the stand-ins that confirm a write behind a cut', async () => {
   expect([await losing(true), await losing(false)]).toEqual([['A fails', 'B fails', 'C fails'], []])
 })
 
+it.each([
+  ['80ms', true, 'A B C'],
+  ['80ms', false, ''],
+  ['20ms', true, ''],
+])(
+  'counts the stand-ins for owners that are %s away, with sloppyQuorum %s',
+  async (roundTrips, sloppyQuorum, names) => {
+    const config = { sloppyQuorum, replicaTimeout: ms(50) }
+    const rows = await tableOf(ring, completeSetup(ring, { sites: { A: 3, B: 3, C: 3 }, roundTrips, config }), [], 1)
+    expect(rows.filter(mayLose).map(({ outages }) => outages[0]?.name)).toEqual(names.split(' ').filter(Boolean))
+  },
+)
+
 it('after a forced recovery, all depends on the survivor', async () => {
   const force = { type: 'act', process: 'n5', action: { type: 'forceNewCluster' } } as const
   const rows = await tableOf(raft, ETCD, [...['n1', 'n2', 'n3', 'n4'].map(crash), force])
