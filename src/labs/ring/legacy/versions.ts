@@ -93,6 +93,6 @@ export const since9 = {
   relaysHeartbeats: isVersion9,
   /** A read repairs before it answers, and not after its answer or its timeout (`BlockingReadRepair`). */
   repairsFirst: isVersion9,
-  /** A write needs one more confirmation for each future owner (`ConsistencyLevel.blockForWrite`). */
+  /** A write needs one more confirmation for each future owner (`ConsistencyLevel.blockForWrite`), unless evicted. */
   countsPendingOwners: isVersion9,
 }

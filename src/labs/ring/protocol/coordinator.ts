@@ -1,6 +1,7 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since4, since7 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
+import { viewForWrites } from './cassandra/eviction.ts'
 import { isLastWrite, isSloppy, watchesSilence } from './config.ts'
 import { actorFor, erase, localVersions, save } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
@@ -73,7 +74,7 @@ export function coordinatePut(self: ServerState, from: ProcessId, message: Put, 
   if (isDuplicate(self, message, env)) return
   const { key, attempt } = message
   const place = keyPlace(env.config, key)
-  const where = placementOf(env, self.disk.view, key, place)
+  const where = placementOf(env, viewForWrites(self, env), key, place)
   const owners = coordinatorsOf(where, env)
   const refuses = (ring: Placement['coming'], pending: readonly ProcessId[] = []) =>
     ring !== null && refusesAsUnavailable(self, message, 'w', ring, pending, env)
@@ -101,7 +102,7 @@ export function coordinatePut(self: ServerState, from: ProcessId, message: Put, 
 function forward(self: ServerState, { message, tried }: Forwarded, env: Env<Ring>): void {
   const { key, attempt } = message
   const place = keyPlace(env.config, key)
-  const where = placementOf(env, self.disk.view, key, place)
+  const where = placementOf(env, viewForWrites(self, env), key, place)
   const untried = nearestFirst(coordinatorsOf(where, env), env).filter((id) => !tried.includes(id))
   // The ring may have changed since the last attempt.
   if (untried.includes(env.self)) return begin(self, message, place, where, null, env)
@@ -200,7 +201,8 @@ function begin(
   }
   if (keepsCopy && !forgetful) save(self, { shelf: put(self.disk.shelf, key, place, versions) }, env)
   if (forgetful) erase(self, key, env)
-  const strict = inSteadOf === null && !isSloppy(env.config) && where.coming === null
+  const isStable = where.coming === null && viewForWrites(self, env) === self.disk.view
+  const strict = inSteadOf === null && !isSloppy(env.config) && isStable
   env.note({
     type: 'wrote',
     key,

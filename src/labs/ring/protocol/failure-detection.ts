@@ -1,5 +1,6 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
+import { hearOfJoiner } from './cassandra/eviction.ts'
 import { watchesSilence } from './config.ts'
 import type { Heartbeats } from './messages.ts'
 import type { ServerState } from './state.ts'
@@ -46,6 +47,7 @@ export function countAsDown(self: ServerState, server: ProcessId, env: Env<Ring>
  */
 export function hearHeartbeats(self: ServerState, heartbeats: Heartbeats): void {
   const news = Object.entries(heartbeats).filter(([id, beat]) => beat > (self.heartbeats[id] ?? -1))
+  for (const [id] of news) hearOfJoiner(self, id)
   const alive = news.flatMap(([id]) => (self.suspects.has(id) ? [] : [[id, 0] as const]))
   self.heartbeats = { ...self.heartbeats, ...Object.fromEntries(news) }
   self.silentRounds = { ...self.silentRounds, ...Object.fromEntries(alive) }

@@ -2,6 +2,7 @@ import type { Env, ProcessId } from '../../../kit/index.ts'
 import * as v7 from '../legacy/v7.ts'
 import { since6, since8, since9 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
+import { evictSilentJoiners } from './cassandra/eviction.ts'
 import { save } from './disk.ts'
 import { countSilence, hearHeartbeats, suspect } from './failure-detection.ts'
 import type { RingMessage } from './messages.ts'
@@ -16,7 +17,9 @@ function gossipOf(self: ServerState, answer: boolean, env: Env<Ring>): Gossip {
   const message = { type: 'Gossip', view: self.disk.view, answer } as const
   if (!watchesSilence(env.config) || !since9.relaysHeartbeats(env)) return message
   const own = knowsMember(self.disk.view) && { [env.self]: Math.floor(env.elapsed()) }
-  return { ...message, heartbeats: { ...self.heartbeats, ...own } }
+  // A server that has just started would take an evicted joiner's last heartbeat for a new one.
+  const others = Object.entries(self.heartbeats).filter(([id]) => !self.evicted.includes(id))
+  return { ...message, heartbeats: { ...Object.fromEntries(others), ...own } }
 }
 
 /** Sends the ring view to one random member, and schedules the next round (Dynamo §4.8.1). */
@@ -31,6 +34,7 @@ export function gossip(self: ServerState, env: Env<Ring>): void {
   env.setTimer('gossipAnswer', env.config.replicaTimeout, { from: peer, types: ['Gossip'], asked: ['Gossip'] })
   // A refused request cannot find out that a server is back, so gossip does (Cassandra, `maybeGossipToUnreachableMember`).
   if (!hasLevel(env.config)) return
+  evictSilentJoiners(self, env)
   const silent = watchesSilence(env.config)
     ? countSilence(self, others, env)
     : others.filter((id) => self.suspects.has(id))

@@ -1,6 +1,7 @@
 import { type Env, hasSites, type Place, type ProcessId } from '../../../kit/index.ts'
 import { since4, since5, since8 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
+import { mayBeEvicted } from './cassandra/eviction.ts'
 import { acksNeeded, isSloppy } from './config.ts'
 import { save } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
@@ -101,6 +102,8 @@ export function onStreamRequest(self: ServerState, from: ProcessId, env: Env<Rin
 export function onRangeReceived(self: ServerState, from: ProcessId, keys: number, last: boolean, env: Env<Ring>): void {
   const { moving } = self
   if (moving === null || moving.sends || !moving.settled) return
+  if (mayBeEvicted(moving, env)) return announce(self, 'join', env)
+  moving.fetchedAt = env.elapsed()
   moving.keys += keys
   if (!last) return
   moving.waitsFor = moving.waitsFor.filter((id) => id !== from)
@@ -193,7 +196,10 @@ const setStatus = (self: ServerState, status: MemberStatus, env: Env<Ring>): voi
   setMember(self, env.self, { status }, env)
 
 function askForRanges(self: ServerState, moving: Moving, env: Env<Ring>): void {
-  if (!moving.settled) moving.waitsFor = presentMembers(self, env)
+  if (!moving.settled) {
+    moving.waitsFor = presentMembers(self, env)
+    moving.fetchedAt = env.elapsed()
+  }
   const remaining = moving.waitsFor.filter((id) => self.disk.view[id]?.status !== 'left')
   // The keys of a departed server have gone to others, which may have answered already.
   if (remaining.length < moving.waitsFor.length && since8.skipsDeparted(env))
@@ -214,6 +220,7 @@ const newMove = (type: Moving['type']): Moving => ({
   sends: type === 'leave',
   waitsFor: [],
   settled: false,
+  fetchedAt: 0,
   passesHints: false,
   keys: 0,
   leaves: new Set(),

@@ -1,6 +1,7 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since4, since5, since7, since8 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
+import { viewForWrites } from './cassandra/eviction.ts'
 import { hasLevel, isSloppy } from './config.ts'
 import { keepHint, localVersions, mergeItems } from './disk.ts'
 import { isSuspected, suspect } from './failure-detection.ts'
@@ -29,7 +30,7 @@ export function replanWrites(self: ServerState, env: Env<Ring>): void {
   if (env.config.layout !== 'ring') return
   for (const [id, request] of self.open) {
     if (request.type !== 'put' || request.replied) continue
-    const { owners, coming } = placementOf(env, self.disk.view, request.key, request.place)
+    const { owners, coming } = placementOf(env, viewForWrites(self, env), request.key, request.place)
     request.owners = owners
     request.coming = coming
     const asked = request.asked.map(({ server, inSteadOf }) => inSteadOf ?? server)

@@ -3,6 +3,7 @@ import * as v3 from '../legacy/v3.ts'
 import { since4, since5 } from '../legacy/versions.ts'
 import type { Ring } from '../types.ts'
 import { antiEntropy, antiEntropyDelay, compareWith, onExchange, onTree } from './anti-entropy.ts'
+import { hearOfJoiner } from './cassandra/eviction.ts'
 import { beginStartup, endStartup, handledAtStartup } from './cassandra/startup.ts'
 import {
   coordinateGet,
@@ -60,9 +61,12 @@ export const server: Process<Ring, ServerState> = {
 
   receive(self, from, message, env) {
     if (handledAtStartup(self, from, message, env)) return
+    const { evicted } = self
     clearSuspicion(self, from, env)
+    hearOfJoiner(self, from)
     if (isShutOut(self, from, message, env)) sendView(self, from, env)
     else handle(self, from, message, env)
+    if (self.evicted !== evicted) replanWrites(self, env)
     if (self.earlyRequests !== null && self.suspects.size === 0) endStartup(self, env)
   },
 
@@ -165,6 +169,8 @@ function boot(disk: Durable, env: Env<Ring>): ServerState {
     stillSilent: [],
     silentRounds: {},
     heartbeats: {},
+    joinerSilence: {},
+    evicted: [],
     earlyRequests: null,
     latestWrites: [],
     repairing: null,

@@ -44,6 +44,10 @@ export interface ServerState {
   /** With `downAfter`: its gossip rounds since it last heard from each server. */
   silentRounds: Readonly<Record<ProcessId, number>>
   heartbeats: Heartbeats
+  /** With `downAfter`: its gossip rounds since it last heard of each joiner, also through others. */
+  joinerSilence: Readonly<Record<ProcessId, number>>
+  /** The silent joiners that its writes leave out. */
+  evicted: readonly ProcessId[]
   /** With `downAfter`, while it starts: the clients' requests that wait until it knows who is up. */
   earlyRequests: readonly (Get | Put)[] | null
   /** With `downAfter`: the latest writes that clients have sent to it. */
@@ -191,6 +195,8 @@ export interface Moving {
   waitsFor: ProcessId[]
   /** Whether the announcement has had time to spread. */
   settled: boolean
+  /** When a joining server first asked for its keys, or last received some. */
+  fetchedAt: Micros
   /** A leaving server has handed over its keys, and now passes its hints on. */
   passesHints: boolean
   /** The number of keys that a joining server has received. */
@@ -259,6 +265,8 @@ export function copyServer(self: ServerState): ServerState {
     stillSilent: self.stillSilent,
     silentRounds: self.silentRounds,
     heartbeats: self.heartbeats,
+    joinerSilence: self.joinerSilence,
+    evicted: self.evicted,
     earlyRequests: self.earlyRequests,
     latestWrites: self.latestWrites,
     repairing: self.repairing,

@@ -7,20 +7,22 @@ import { countAsDown } from '../failure-detection.ts'
 import { known, sendView } from '../gossip.ts'
 import type { ServerState } from '../state.ts'
 import { knowsMember, type Member } from '../store/view.ts'
+import { evictAllJoiners } from './eviction.ts'
 
 /* How a server starts with `downAfter`, as in Cassandra. */
 
 const checksAtStartup = (env: Env<Ring>): boolean => watchesSilence(env.config) && since9.checksAtStartup(env)
 
 /**
- * Counts all peers as down until they are heard from (`Gossiper.addSavedEndpoint`). Clients wait for one round trip, so
- * that a healthy cluster does not refuse them (`StartupClusterConnectivityChecker`).
+ * Counts all peers as down until they are heard from (`Gossiper.addSavedEndpoint`). Clients wait until all have answered,
+ * or for `requestTimeout`, so that a healthy cluster does not refuse them (`StartupClusterConnectivityChecker`).
  */
 export function beginStartup(self: ServerState, env: Env<Ring>): void {
   if (!checksAtStartup(env)) return
   for (const id of known(self, env)) countAsDown(self, id, env)
+  evictAllJoiners(self, env)
   self.earlyRequests = []
-  env.setTimer('startup', env.config.replicaTimeout)
+  env.setTimer('startup', env.config.requestTimeout)
 }
 
 /** Serves the clients that have waited. */

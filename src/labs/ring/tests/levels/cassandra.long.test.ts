@@ -231,3 +231,79 @@ it('needs one more confirmation for each owner that is still joining', async () 
   expect(await outcomesWithout('n4')).toEqual(['written', 'written'])
   expect(await outcomesWithout('n3 n4')).toEqual(['unknown', 'failed'])
 })
+
+const JOIN: [number, object][] = [
+  [1, { join: 'n4' }],
+  [1, { moveToken: 'n4', to: '20' }],
+]
+const BEFORE_JOIN = { start: { servers: '10 40 70', keys: 'x: 5' }, config: { ...QUORUMS, tokens: 1 } }
+
+it.each(['n2', 'n3'])('stops counting a dead joiner after 30 s, also after a restart, with %s down', async (down) => {
+  const steps: [number, object][] = [
+    ...JOIN,
+    [2, { crash: `n4 ${down}` }],
+    [29, { write: 'x = 1', via: 'n1' }],
+    [36, { write: 'x = 2', via: 'n1' }],
+    [40, { crash: 'n1' }],
+    [41, { restart: 'n1' }],
+    [45, { write: 'x = 3', via: 'n1' }],
+    [50, { restart: 'n4' }],
+    [53, { write: 'x = 4', via: 'n1' }],
+  ]
+  const { outcomes, held } = await play(BEFORE_JOIN, steps, 54)
+  expect([outcomes, held('x')[3]]).toEqual([['failed', 'written', 'written', 'written'], '4'])
+})
+
+it.each([
+  [{ pause: 'n4' }, { resume: 'n4' }],
+  [{ cut: 'n4 | n1 n2 n3' }, { heal: 'all' }],
+])('lets a joiner fetch the writes that went on without it after %j', async (fault, cure) => {
+  const steps: [number, object][] = [
+    ...JOIN,
+    // Only n2 has not streamed its keys when n4 falls silent.
+    [3, { pause: 'n2' }],
+    [7, fault],
+    [8, { resume: 'n2' }],
+    [45, { write: 'x = new', via: 'n1' }],
+    [51, cure],
+  ]
+  const { outcomes, held, story } = await play(BEFORE_JOIN, steps, 59)
+  expect([outcomes, held('x')[3]]).toEqual([['written'], 'new'])
+  expect(story.filter((text) => text.includes('n4 has joined'))).toHaveLength(1)
+})
+
+it('serves its first client after a restart in a healthy cluster with a slow network', async () => {
+  const setup = { network: { latency: '80ms' }, config: QUORUMS }
+  const steps: [number, object][] = [
+    [1, { crash: 'n1' }],
+    [3, { restart: 'n1' }],
+    [3, { write: 'x = 1', via: 'n1' }],
+  ]
+  expect((await play(setup, steps, 7)).outcomes).toEqual(['written'])
+})
+
+it('needs a peer’s own answer to count it as up after a restart', async () => {
+  const steps: [number, object][] = [
+    [1, { cut: 'n1 | n3' }],
+    [2, { crash: 'n1' }],
+    [3, { restart: 'n1' }],
+    [60, { write: 'x = 1', via: 'n1' }],
+    [61, { heal: 'all' }],
+    [64, { write: 'x = 2', via: 'n1' }],
+  ]
+  expect((await play({ config: { w: 'ALL' } }, steps, 65)).outcomes).toEqual(['failed', 'written'])
+})
+
+it('lets reads at QUORUM go back in time across a join, because a read repairs no future owner', async () => {
+  const versions = { n1: 'x = new t=2', n2: 'x = old t=1', n3: 'x = old t=1' }
+  const steps: [number, object][] = [
+    ...JOIN,
+    [3, { cut: 'n2 > n4' }],
+    [7, { read: 'x', via: 'n3', client: 'c3' }],
+    [8, { heal: 'all' }],
+    [15, { crash: 'n1' }],
+    [16, { read: 'x', via: 'n2', client: 'c2' }],
+  ]
+  const { records } = await play({ ...BEFORE_JOIN, start: { ...BEFORE_JOIN.start, versions } }, steps, 18)
+  expect(records.map(({ outcome }) => outcome)).toMatchObject([{ values: ['new'] }, { values: ['old'] }])
+})
