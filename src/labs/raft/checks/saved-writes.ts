@@ -24,6 +24,7 @@ interface Place {
 }
 
 type Saved = SavedWrite<Place>
+type Inspector = (write: Saved, peers: readonly Saved[]) => Fate
 
 const TURNING_POINTS = new Set(['becameLeader', 'steppedDown', 'forcedCluster', 'expelled', 'startedEmpty'])
 
@@ -45,8 +46,8 @@ export const savedWrites = store<Raft, Place>({
     return event.type === 'wiped' || event.type === 'crashed' || (event.type === 'mended' && hasLosses) ? 'all' : null
   },
   inspect(now) {
-    let fateOf: ((write: Saved) => Fate) | undefined
-    return (write) => (isPlainlyHeld(write, now.world) ? 'held' : (fateOf ??= inspectAll(now))(write))
+    let fateOf: Inspector | undefined
+    return (write, peers) => (isPlainlyHeld(write, now.world) ? 'held' : (fateOf ??= inspectAll(now))(write, peers))
   },
 })
 
@@ -63,7 +64,7 @@ function isPlainlyHeld({ key, value, isLost }: Saved, world: World<Raft>): boole
   return isHeld
 }
 
-function inspectAll(now: Instant<Raft>): (write: Saved) => Fate {
+function inspectAll(now: Instant<Raft>): Inspector {
   const { world } = now
   const newest = newestCluster(world)
   const copies = world.ids('server').map((id) => new Copy(id, now))
@@ -71,17 +72,17 @@ function inspectAll(now: Instant<Raft>): (write: Saved) => Fate {
   const leaders = members.filter((copy) => copy.leads())
   const isForming = members.every(({ id, state }) => state !== null && isBetweenClusters({ id, state }, world))
   const running = copies.filter(({ state }) => state !== null)
-  return (write) => {
+  return (write, peers) => {
     const { cluster, index, isLate } = write.data
     const kept = write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
     if (inherits(newest, cluster, index)) {
-      const isGone = leaders.some((copy) => !copy.has(write)) || !copies.some((copy) => copy.has(write))
+      const isGone = leaders.some((copy) => !copy.has(write, peers)) || !copies.some((copy) => copy.has(write, peers))
       return isGone ? { promised: true } : kept
     }
     if (isForming) return 'unsure'
     if ((leaders.length > 0 ? leaders : members).every((copy) => copy.returns(write))) return kept
     // An old cluster returns its later writes until the last server that has them stops.
-    const isServed = isLate && running.some((copy) => clusterAt(world, copy.id) === cluster && copy.has(write))
+    const isServed = isLate && running.some((copy) => clusterAt(world, copy.id) === cluster && copy.has(write, peers))
     return isServed ? 'unchanged' : { promised: false }
   }
 }
@@ -117,7 +118,7 @@ class Copy {
    * Whether it would answer a read with the write, or with an unconfirmed one that followed it. After a wipe, indexes
    * and terms are used again, so a log's length proves nothing.
    */
-  has(write: Saved): boolean {
+  has(write: Saved, peers: readonly Saved[]): boolean {
     const { key, operation, data } = write
     const log = keptBy(this.#now.world, this.id)?.log
     const entry = log && entryAt(log, data.index)
@@ -127,7 +128,8 @@ class Copy {
     if (this.returns(write)) return true
     const mayHaveHadIt = isLogged || data.index <= (log?.first ?? 0)
     const held = this.#finalValues().get(key) ?? null
-    return mayHaveHadIt && (this.#isOverwritten(write) || this.#now.mayHaveWritten(key, held))
+    const isExtended = (later: Saved) => !write.isLost && later.data.index > data.index && this.returns(later)
+    return mayHaveHadIt && (this.#isOverwritten(write) || peers.some(isExtended) || this.#now.mayHaveWritten(key, held))
   }
 
   /** Whether its key has the write's value, from whichever write. A client cannot tell the difference. */

@@ -141,7 +141,8 @@ test('wipes and broken rules stay in the result and the traces, long after they 
   player.wait(2 * SECOND)
   const rules = [...new Set(timeline.chronicle.violations.map(({ monitor }) => monitor))]
   const { title, lines } = await result()
-  expect(title).toBe(`Result: the rules “${rules[0]}” and “${rules[1]}” are broken`)
+  expect(title).toBe('Result: 1 acknowledged write is lost (x = 1)')
+  expect(lines).toContain(`The rules “${rules[0]}” and “${rules[1]}” are broken.`)
   expect(lines).toContain('Wiped disks: n1, n2, n3.')
   const events = traceOf(timeline, 0, timeline.moment.at)
   const diagram = mermaid(raft, ['n1'], events.slice(-9), new Map(), damage())

@@ -214,7 +214,9 @@ function drawReadAfterWrite(inquiry: Inquiry<Ring>, read: Exchange): void {
   const dot = seen?.versions.siblings.at(-1)?.dot
   const write = dot ? writeOf(inquiry, key, dot) : against && exchangeOf(trace, against)
   const written = write?.wrote?.note.version.dot
-  if (write?.request.wrong?.verdict === 'lost') return drawSavedWrite(inquiry, write)
+  // A lost deletion shows in the value that has come back.
+  if (write?.request.wrong?.verdict === 'lost' && write.request.what.type !== 'delete')
+    return drawSavedWrite(inquiry, write)
   if (request.wrong !== null && write === undefined) return
   const earlier = against?.what.type === 'get' ? exchangeOf(trace, against) : undefined
   const all = [read, write, earlier].filter((one) => one !== undefined)

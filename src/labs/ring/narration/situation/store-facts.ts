@@ -190,7 +190,6 @@ function copyFacts(context: StoreContext, key: KeyView) {
     hints,
     /** The value that has lost to a later timestamp. */
     beaten,
-    isBeatenPrepared: beaten && !writesOf(context).some((one) => one.type === 'put' && one.value === beaten),
     differing: differingOwners(context, key),
     isComparing: isAntiEntropyOn(context),
     repaired: linesOf(since, 'healed', 'handedBack').flatMap(receiversOf),

@@ -17,7 +17,7 @@ import { linesOf } from '../facts.ts'
 import { arrangedPhases } from './phases.ts'
 import { repairPhases } from './repair-phases.ts'
 import { requestPhases } from './request-phases.ts'
-import { COPY_RULES, PREPARED_VALUE_REPLACED } from './rules/copies.ts'
+import { COPY_RULES } from './rules/copies.ts'
 import { DISK_WIPED, KEY_LOST, KEYS_LOST, LAST_COPY_REMOVED } from './rules/losses.ts'
 import { MEMBERSHIP_RULES } from './rules/membership.ts'
 import { NO_SERVER, OUTAGE_RULES } from './rules/outages.ts'
@@ -37,7 +37,6 @@ export const STORE_RULES = [
   ...REPLAY_RULES,
   UNAVAILABLE,
   ...FAILURE_RULES,
-  PREPARED_VALUE_REPLACED,
   ...ANSWER_RULES,
   LAST_COPY_REMOVED,
   ...MEMBERSHIP_RULES,

@@ -308,8 +308,8 @@ it('does not call a first key confirmed when its disk is wiped', async () => {
 it('tells no lost write of Ada’s when a first value loses to a later timestamp', async () => {
   const { player, play } = await market()
   for (const move of [order('crash', 'n2'), 'n=3', 'w=1', 'write']) play(move)
-  expect(play(order('restart', 'n2'), ms(2000))).toBe('A write with a later timestamp has replaced 1kg.')
-  expect(player.look().situation.tells).toMatchObject({ verdict: 'lost', note: 'It was overwritten' })
+  expect(play(order('restart', 'n2'), ms(2000))).toBe('All 3 copies agree: mango = 2kg. It is later than 1kg.')
+  expect(player.timeline.ledger.lostWrites()).toEqual([])
 })
 
 it('names the value that has replaced a confirmed write', async () => {

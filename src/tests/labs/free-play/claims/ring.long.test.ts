@@ -136,9 +136,6 @@ const tests: RuleTests<RingLabView> = {
     play: threeCopies(cut('n4'), 'write', LONG, heal, on('crash', 'n3'), { type: 'cut', links: LINK }, 'read', LONG),
   },
   failed: { play: market(on('crash', 'n2'), 'read', LONG) },
-  'prepared-value-replaced': {
-    play: market('crash n2', 'n=3', LONG, 'w=1', writes('c2', 'n3', '5kg'), LONG, 'restart n2', seconds(2)),
-  },
   found: { play: market(asks('c1', { type: 'find', value: '7kg' }), LONG) },
   siblings: {
     play: market(

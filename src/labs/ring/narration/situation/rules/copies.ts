@@ -20,13 +20,6 @@ function differenceText(key: KeyView, ids: readonly ProcessId[]): string {
   return parts.slice(0, 2).join(', but ')
 }
 
-/** The checker would tell it as a write of the user's that is lost. */
-export const PREPARED_VALUE_REPLACED = rule({
-  id: 'prepared-value-replaced',
-  when: ({ copies, lostWrite }) => lostWrite && copies?.isBeatenPrepared && clip(copies.beaten ?? ''),
-  say: ({ lostWrite: tells }, old) => ({ ...warning(`A write with a later timestamp has replaced ${old}.`), tells }),
-})
-
 const OWN_REPAIR =
   'A repair compares a server’s Merkle trees with those of the other owners of its keys, and they exchange what differs. All of them must answer.'
 
