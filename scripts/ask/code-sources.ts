@@ -101,6 +101,8 @@ const manual = CONTENTS.flatMap(({ pages }) => pages).flatMap(({ id, title, text
   text
     .replaceAll(/^```[^]*?^```/gm, '')
     .split(/^#{2,3} /m)
+    // The headings of the notes on upgrading only repeat the names of labs and features.
+    .slice(0, id === 'UPGRADING' ? 1 : undefined)
     .map((section, i): Source => {
       const [heading = ''] = section.split('\n')
       const common = { kind: 'manual', lab: '', body: [id, section.match(/\*[A-Z][\w ]+\*/g)].join(' ') } as const
