@@ -21,7 +21,7 @@ export const readBack: ReadBack<Ring> = {
     // After every disk was wiped at once, all servers wait to join a ring that has no member and no data.
     if (config.layout === 'ring' && Object.values(view).every(({ status }) => status === 'joining')) return []
     const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: Math.max(1, Math.min(config.n, members)) }
-    run.apply({ type: 'configure', config: all })
+    run.apply({ type: 'configure', config: { ...all, sloppyQuorum: false } })
     const running = run.world.ids('server').filter((id) => run.world.status(id) === 'up')
     // Every replica answers by itself, and a strict quorum may ask only some.
     const answers = running.flatMap((via) => {
@@ -32,8 +32,11 @@ export const readBack: ReadBack<Ring> = {
   },
   // A client that has not seen a write replaces it only by its timestamp, and not from the other side of a cut.
   replaces(later, earlier, usual, run) {
-    const isBlind = !isLastWrite(run.world.config) || wasCut(run, earlier)
-    return usual === 'yes' && later.client !== earlier.client && isBlind ? 'maybe' : usual
+    const what = run.operations.find(({ id }) => id === later.operation)?.what as Operation | undefined
+    const hasSeen = later.client === earlier.client && !(what !== undefined && 'blind' in what && what.blind)
+    const hadSiblings = run.commands.some(({ command }) => command.type === 'configure' && 'versions' in command.config)
+    const isOrdered = isLastWrite(run.world.config) && !hadSiblings && !wasCut(run, earlier)
+    return usual === 'yes' && !hasSeen && !isOrdered ? 'maybe' : usual
   },
 }
 

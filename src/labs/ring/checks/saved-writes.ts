@@ -89,16 +89,17 @@ function endangeredBy(note: Ring['note'], mayReturn: boolean): 'all' | readonly 
 /** A former owner's copy counts only while the ring changes, or if `dropMoved` sends it to the owners. */
 function readableCopies(world: World<Ring>): (key: string) => { server: ProcessId; versions: Versions }[] {
   const servers = world.ids('server')
+  const isRing = world.config.layout === 'ring'
   // Gossip will take every change to all servers.
   const view = servers.reduce<RingView>((all, id) => mergeViews(all, diskOf(world, id)?.view ?? {}, world), {})
   const disks = servers.flatMap((server) => {
     const disk = diskOf(world, server)
-    return disk === null || hasDeparted(view, server, disk) ? [] : { server, disk }
+    return disk === null || (isRing && hasDeparted(view, server, disk)) ? [] : { server, disk }
   })
   // A ring without a member never serves again, whatever its newcomers hold.
-  const hasMember = Object.values(view).some(({ status }) => status === 'normal' || status === 'leaving')
-  if (world.config.layout === 'ring' && !hasMember) return () => []
-  const movesAll = world.config.layout === 'ring' && (world.config.dropMoved || isChanging(view))
+  const hasMember = disks.some(({ server, disk }) => ['normal', 'leaving'].includes(disk.view[server]?.status ?? ''))
+  if (isRing && !hasMember) return () => []
+  const movesAll = isRing && (world.config.dropMoved || isChanging(view))
   return (key) => {
     const place = keyPlace(world.config, key)
     const owners = movesAll ? servers : placement(world, view, servers, key, place).owners

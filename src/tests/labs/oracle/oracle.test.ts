@@ -18,5 +18,7 @@ describe.each(cases.flatMap(({ id, subject }) => (subject ? [[id.split(' ')[0], 
 const FOUND: Record<string, number[]> = {
   'raft consensus': [633, 931, 944, 991],
   'discovery dns': [410, 421],
+  'ring hashing': [412],
+  'ring copies': [405],
   'ring market': [18, 69],
 }
