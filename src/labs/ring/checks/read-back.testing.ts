@@ -23,12 +23,13 @@ export const readBack: ReadBack<Ring> = {
     const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: Math.max(1, Math.min(config.n, members)) }
     run.apply({ type: 'configure', config: { ...all, sloppyQuorum: false } })
     const running = run.world.ids('server').filter((id) => run.world.status(id) === 'up')
-    // Every replica answers by itself, and a strict quorum may ask only some.
+    // Every replica answers by itself. If they still differ, the key decides nothing.
     const answers = running.flatMap((via) => {
       const outcome = ask(run, 'c1', { type: 'get', key, via }, seconds(run.world.sites ? 7 : 1))
       return outcome?.type === 'read' ? [outcome.values] : []
     })
-    return config.layout === 'replicas' ? [...new Set(answers.flat())] : (answers[0] ?? null)
+    const isSplit = config.layout === 'replicas' && new Set(answers.map(String)).size > 1
+    return isSplit ? null : (answers[0] ?? null)
   },
   // A client that has not seen a write replaces it only by its timestamp, and not from the other side of a cut.
   replaces(later, earlier, usual, run) {
