@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { oracleCases } from './cases.testing.ts'
-import { oracleRun } from './oracle.testing.ts'
+import { lossesWithoutFaults, oracleRun } from './oracle.testing.ts'
+
+/** Last write wins drops one of two concurrent writes, and discovery's moves restore snapshots. */
+const LOSES_WITHOUT_FAULTS = /^(ring|clocks conflicts|discovery)/
 
 const cases = await oracleCases()
 
@@ -10,6 +13,10 @@ describe.each(cases.flatMap(({ id, subject }) => (subject ? [[id.split(' ')[0], 
     it('counts as lost exactly the writes that cannot be read back', async () => {
       for (const seed of [1, 2, 3, 4, ...(FOUND[id] ?? [])])
         expect((await oracleRun(subject, seed)).faults, `npm run oracle -- ${id} --seeds 1 --from ${seed}`).toEqual([])
+    })
+
+    it.runIf(!LOSES_WITHOUT_FAULTS.test(id))('loses none of several writes that overlap', async () => {
+      expect(await lossesWithoutFaults(subject, 1)).toEqual([])
     })
   },
 )

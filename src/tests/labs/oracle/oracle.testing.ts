@@ -66,6 +66,19 @@ export async function oracleRun(subject: OracleCase, seed: number): Promise<Orac
   return { faults: [...miscounts, ...faults], keys, unread, lost: timeline.ledger.lostCount, readFrom, timeline }
 }
 
+/** Makes writes that overlap, without any fault. Reading back cannot tell which of two such writes came first. */
+export async function lossesWithoutFaults({ lab, topic, readBack }: OracleCase, seed: number) {
+  const player = await Player.open(lab, topic, { seed })
+  const random = new Random(stream(seed, `overlaps ${topic.id}`))
+  const run = driven(player)
+  for (let i = 0; i < MOVES; i++) {
+    readBack.write(run, random, `v${100 + i}`)
+    player.wait(random.pick(GAPS.slice(0, 3)) * SECOND * player.speed)
+  }
+  readBack.settle(run)
+  return player.timeline.ledger.lostWrites()
+}
+
 const driven = (player: Player): Driven => ({
   get world() {
     return player.timeline.world
