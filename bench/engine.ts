@@ -2,6 +2,7 @@ import { assert } from '../src/base/assert.ts'
 import { ms, SECOND } from '../src/base/units.ts'
 import { Ledger } from '../src/check/ledger/ledger.ts'
 import { Watch } from '../src/check/monitor.ts'
+import { eventCode } from '../src/kernel/event.ts'
 import { Simulation } from '../src/kernel/simulation.ts'
 import type { Setup } from '../src/kernel/types.ts'
 import { defaultSetup } from '../src/contract/definition/setup.ts'
@@ -79,8 +80,9 @@ function monitored(rate: number, seconds: number): number {
       ids: false,
       observe(event, world) {
         const known = watch.violations.length
-        watch.observe(event, world)
-        ledger.observe(event, world, watch, known)
+        const code = eventCode(event.type)
+        watch.observe(event, world, code)
+        ledger.observe(event, world, watch, known, code)
       },
     })
     runWithCheckpoints(simulation, seconds)

@@ -43,9 +43,8 @@ export function readRecords(
 /** One operation, or null for one that did not happen. */
 export function readRecord(reader: HistoryReader, record: OperationRecord): Operation | null {
   const { client, call, what } = record
-  const open: Operation = { client, call, return: null, input: reader.input(what) }
-  if (record.return === null) return open
-  const answer = reader.answer(record.outcome, what)
-  if (answer.type === 'never') return null
-  return answer.type === 'unknown' ? open : { ...open, return: record.return, output: answer.output }
+  const input = reader.input(what)
+  const answer = record.return === null ? undefined : reader.answer(record.outcome, what)
+  if (answer?.type === 'returned') return { client, call, return: record.return, input, output: answer.output }
+  return answer?.type === 'never' ? null : { client, call, return: null, input }
 }

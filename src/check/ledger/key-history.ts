@@ -16,6 +16,8 @@ export const NO_HISTORY: KeyHistory = { recent: [], droppedBy: null, unknown: nu
 
 /** Up to this length, nothing is dropped. Only then can a value that nobody wrote be told from an old one. */
 const SHORT = 6
+/** Afterwards, every checkpoint holds at least this many operations of each key. */
+const FEWEST = 3
 /** A key keeps this many reads. Each can only prove that another read went back to an older value. */
 const MOST_READS = 8
 /** More writes are needed only while a request stays open for very long. */
@@ -26,7 +28,7 @@ export function withAccess(history: KeyHistory, access: Access, horizon: number)
   const { droppedBy, unknown } = history
   if (access.end === Infinity) return { ...history, unknown: { item: access, rest: unknown } }
   const recent = [...history.recent, access]
-  if (recent.length <= SHORT) return { recent, droppedBy, unknown }
+  if (recent.length <= (droppedBy === null ? SHORT : FEWEST)) return { recent, droppedBy, unknown }
   // Every read that is still to come begins after this write, which so replaces all that had ended before it.
   const base = recent.findLast(({ does, end }) => does === 'write' && end < Math.min(horizon, access.call))
   const reads = recent.filter(({ does }) => does === 'read')

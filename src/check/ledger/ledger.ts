@@ -37,7 +37,8 @@ interface Found {
   finding: AnswerFinding
 }
 
-const ALWAYS = eventSet(['commanded', 'invoked', 'completed', 'noted', 'crashed', 'wiped'])
+const ALWAYS = eventSet(['commanded', 'refused', 'invoked', 'completed', 'noted', 'crashed', 'wiped'])
+const HANDLERS = eventSet(HANDLED)
 
 /**
  * What a run's clients were told. It enters each request when it ends, judges its answer once, and follows each
@@ -124,10 +125,17 @@ export class Ledger {
    * @param watch The monitors, which have already seen the event.
    * @param known How many violations they had reported before it.
    */
-  observe(event: Event<LabTypes>, world: World<LabTypes>, watch: Watch<LabTypes>, known: number): readonly Found[] {
+  observe(
+    event: Event<LabTypes>,
+    world: World<LabTypes>,
+    watch: Watch<LabTypes>,
+    known: number,
+    code = eventCode(event.type),
+  ): readonly Found[] {
     if (this.#found.length > 0) this.#found = []
-    const kind = 1 << eventCode(event.type)
-    if ((this.wants & kind) !== 0 || watch.violations.length > known) this.#enter(event, world, watch, known)
+    const kind = 1 << code
+    const wanted = this.#writes.isUnsure ? this.wants | watch.wants : this.wants
+    if ((wanted & kind) !== 0 || watch.violations.length > known) this.#enter(event, world, watch, known, kind)
     if ((watch.reportsAnswersOn & kind) !== 0) this.#askMonitors(watch)
     return this.#found
   }
@@ -147,20 +155,10 @@ export class Ledger {
     return twin
   }
 
-  #enter(event: Event<LabTypes>, world: World<LabTypes>, watch: Watch<LabTypes>, known: number): void {
-    if (event.type === 'commanded' && event.command.type === 'invoke') {
-      const command = world instanceof Simulation ? world.commands.at(event.index) : undefined
-      this.#command = {
-        client: event.command.client,
-        maker: command && isPreparation(command) ? 'preparation' : 'user',
-      }
-    }
-    if (event.type === 'refused') this.#command = null
-    if (event.type === 'invoked') this.#begin(event)
-    if (event.type === 'crashed') this.#abandon(event.process)
-    const answer = event.type === 'completed' ? this.#end(event, world, watch.violations.slice(known)) : null
+  #enter(event: Event<LabTypes>, world: World<LabTypes>, watch: Watch<LabTypes>, known: number, kind: number): void {
+    const answer = this.#follow(event, world, watch, known)
     if (this.#store === undefined) return
-    if (HANDLED.includes(event.type)) this.#trigger = event
+    if ((HANDLERS & kind & this.wants) !== 0) this.#trigger = event
     const now: Instant<LabTypes> = {
       event,
       world,
@@ -180,6 +178,29 @@ export class Ledger {
       for (const write of 'key' in confirmed ? [confirmed] : confirmed)
         this.#writes.confirm(write, answer?.record.id ?? null, begun, now, this.#find)
     this.#writes.examine(now, this.#find)
+  }
+
+  /** Follows the requests. Returns the one that this event ends. */
+  #follow(event: Event<LabTypes>, world: World<LabTypes>, watch: Watch<LabTypes>, known: number) {
+    switch (event.type) {
+      case 'completed':
+        return this.#end(event, world, watch.violations.slice(known))
+      case 'invoked':
+        this.#begin(event)
+        break
+      case 'commanded':
+        if (event.command.type === 'invoke')
+          this.#command = { client: event.command.client, maker: makerOf(event, world) }
+        break
+      case 'refused':
+        this.#command = null
+        break
+      case 'crashed':
+        this.#abandon(event.process)
+        break
+      default:
+    }
+    return null
   }
 
   #begin(event: EventOf<LabTypes, 'invoked'>): void {
@@ -293,6 +314,11 @@ export class Ledger {
       if (this.#own.at(place)?.id === operation) return this.#own.at(place)
     return undefined
   }
+}
+
+function makerOf({ index }: EventOf<LabTypes, 'commanded'>, world: World<LabTypes>): Maker {
+  const command = world instanceof Simulation ? world.commands.at(index) : undefined
+  return command && isPreparation(command) ? 'preparation' : 'user'
 }
 
 const isAbout = (operation: OperationId) => (wrong: WrongAnswer) => wrong.operation === operation

@@ -46,6 +46,10 @@ export class SavedWrites {
     return this.#store !== undefined && this.#unsure.size === 0
   }
 
+  get isUnsure(): boolean {
+    return this.#unsure.size > 0
+  }
+
   /** Whether any write was confirmed, or was there from the start. */
   get hasAny(): boolean {
     return this.#saved.size > 0

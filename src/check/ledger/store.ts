@@ -99,7 +99,8 @@ export interface SavedWrite<D = unknown> extends Write<D> {
  * - `held`: the system will return it. If it was lost, it is back.
  * - `replaced`: a peer has rightly taken its place, or it has rightly ended, like an ephemeral znode. It is forgotten.
  * - `unchanged`: the servers prove nothing new, or a write that is not confirmed has rightly taken its place.
- * - `unsure`: it depends on something under way. The ledger asks again after each event, and claims nothing meanwhile.
+ * - `unsure`: it depends on something under way. The ledger asks again after each event that the store or a monitor wants,
+ *   and claims nothing meanwhile.
  */
 export type Fate = 'held' | 'replaced' | 'unchanged' | 'unsure' | Loss
 

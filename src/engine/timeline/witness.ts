@@ -100,7 +100,7 @@ export class Witness implements Observer<LabTypes> {
       withNames(namerOf(this.#lab, world), () => this.#watch.observe(event, world, code), true)
     else if (this.#recorders?.isReport) inReport(world, () => this.#watch.observe(event, world, code))
     else this.#watch.observe(event, world, code)
-    const findings = this.#ledger.observe(event, world, this.#watch, before)
+    const findings = this.#ledger.observe(event, world, this.#watch, before, code)
     this.#metrics?.observe(event, world)
     if (event.type === 'lost') this.#losses.add(this.#lab, event)
     const { seq } = event

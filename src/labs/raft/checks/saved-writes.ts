@@ -30,7 +30,7 @@ const TURNING_POINTS = new Set(['becameLeader', 'steppedDown', 'forcedCluster', 
 
 /** A write is lost if a leader lacks it, if no server has it, or if a cluster was forced without it. */
 export const savedWrites = store<Raft, Place>({
-  on: ['synced', 'mended'],
+  on: ['mended'],
   confirms({ world }, answer) {
     if (answer?.outcome.type !== 'ok') return null
     const { served, cluster = 0 } = answer.outcome
