@@ -102,6 +102,11 @@ export class Ledger {
     return this.#writes.lost.slice()
   }
 
+  /** The writes that were lost for a while, oldest first. */
+  returnedWrites(): LostWrite[] {
+    return this.#writes.returned.slice()
+  }
+
   get lostCount(): number {
     return this.#writes.lost.length
   }

@@ -27,6 +27,7 @@ export class SavedWrites {
   readonly #store: Store<LabTypes> | undefined
   #saved = new Map<string, Chain<SavedWrite>>()
   #lost = new Log<LostWrite>()
+  #returned = new Log<LostWrite>()
   /** The keys of the writes whose fate is `unsure`. */
   #unsure = new Set<string>()
   /** Until an event has endangered some key, a write cannot be gone by the time it is confirmed. */
@@ -39,6 +40,11 @@ export class SavedWrites {
   /** Oldest first. */
   get lost(): Log<LostWrite> {
     return this.#lost
+  }
+
+  /** The losses that have ended, because the write has come back. */
+  get returned(): Log<LostWrite> {
+    return this.#returned
   }
 
   /** Whether it is known of every saved write that it is lost, or that it is not. */
@@ -63,6 +69,7 @@ export class SavedWrites {
     const twin = new SavedWrites(this.#store)
     twin.#saved = new Map(this.#saved)
     twin.#lost = this.#lost.copy()
+    twin.#returned = this.#returned.copy()
     twin.#unsure = new Set(this.#unsure)
     twin.#isAtRisk = this.#isAtRisk
     return twin
@@ -123,7 +130,9 @@ export class SavedWrites {
     if (fate === 'unsure' && !isLost) this.#unsure.add(write.key)
     // A client that writes the same value again does not bring the lost write back.
     if (fate === 'held' && isLost && !now.mayHaveWritten(write.key, write.value, write.confirmed)) {
-      this.#lost = new Log(this.#lost.slice().filter((loss) => loss.write !== write))
+      const losses = this.#lost.slice()
+      for (const loss of losses) if (loss.write === write) this.#returned.append(loss)
+      this.#lost = new Log(losses.filter((loss) => loss.write !== write))
       if (operation !== null) report(operation, { verdict: 'right', promised: false, seq, at })
       return { ...write, isLost: false }
     }

@@ -38,6 +38,29 @@ export function lostWrites(timeline: Timeline): RunResult {
   }
 }
 
+/** A write that has come back is not lost, but clients could miss it meanwhile, so the bad news stays. */
+export function returnedWrites({ ledger }: Timeline): RunResult | undefined {
+  const returned = ledger.returnedWrites()
+  const [first] = returned
+  if (first === undefined) return undefined
+  const times =
+    returned.length === 1 ? 'an acknowledged write was' : `${returned.length} times, an acknowledged write was`
+  return {
+    id: 'returned writes',
+    topic: 'whether writes were lost for a while',
+    kind: 'loss',
+    state: 'returned',
+    grade: returned.some(({ promised }) => promised) ? 'broken' : 'allowed',
+    isPast: true,
+    weight: 75,
+    says: `${times} lost and came back`,
+    generally: 'an acknowledged write was lost and came back',
+    otherwise: 'no write was lost and came back',
+    at: first.at,
+    subject: { type: 'event', seq: first.seq },
+  }
+}
+
 /** `x = 5`. Undefined if a monitor has reported the loss, and a long run no longer keeps the request. */
 export function nameOfLost({ lab, chronicle }: Timeline, { write, operation }: LostWrite): string | undefined {
   if (write?.name !== undefined) return write.name

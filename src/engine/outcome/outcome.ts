@@ -10,7 +10,7 @@ import { situationNow } from '../pace/situation-now.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { requestResults } from './answers.ts'
 import { headline, rules, runningServers, unpromisedRules } from './common-results.ts'
-import { lostWrites } from './losses.ts'
+import { lostWrites, returnedWrites } from './losses.ts'
 
 /** The lab's functions from which an outcome is computed. They load on demand. */
 export interface OutcomeParts {
@@ -38,6 +38,7 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
     const found = [
       ...requestResults(timeline, situation.state === 'stuck'),
       lostWrites(timeline),
+      returnedWrites(timeline),
       rules(context.violations),
       unpromisedRules(witness.watched(), context.violations, world.now),
       runningServers(world),

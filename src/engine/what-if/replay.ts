@@ -81,7 +81,7 @@ export function* replay(
     (): Replayed => ({
       outcome: worstFirst([...late, ...atEnd.filter(({ id }) => !lateIds.has(id))]),
       setup,
-      wrong: wrongAnswersOf(timeline).at(-1),
+      wrong: wrongAnswersOf(timeline).at(-1) ?? lastReturned(timeline),
       hits,
       refusals: chronicle.refusals.flatMap(({ index, at, why }) =>
         asked.has(at) ? { index, at, why: nameIds(why) } : [],
@@ -90,6 +90,12 @@ export function* replay(
       restsIn: model?.restsIn?.(world.config) ?? 0,
     }),
   )
+}
+
+/** The answer whose write was lost last, as it was before that came back. */
+function lastReturned(timeline: Timeline): JudgedAnswer | undefined {
+  const loss = timeline.ledger.returnedWrites().at(-1)
+  return loss && wrongAnswersOf(timeline, loss.seq).at(-1)
 }
 
 /** Returns whether any request was open. */

@@ -100,6 +100,18 @@ describe('the ring', () => {
     expect((await resultOf(player, 'lost writes'))?.says).toBe('3 acknowledged writes are lost')
   })
 
+  it('keeps the bad news of a write that a lower N had stranded for a while', async () => {
+    const player = play(
+      await copies(),
+      ['x', 'y', 'z'].flatMap((key) => [ask('c1', put(key, '1')), 500]),
+    )
+    play(player, [...each('crash', 'n1'), ...each('wipe', 'n1'), { type: 'configure', config: { n: 1, r: 1, w: 1 } }])
+    expect((await resultOf(player, 'lost writes'))?.state).toBe('lost')
+    play(player, [{ type: 'configure', config: { n: 3 } }, 1_000])
+    expect((await resultOf(player, 'lost writes'))?.state).toBe('none')
+    expect(await resultOf(player, 'returned writes')).toMatchObject({ grade: 'allowed', isPast: true })
+  })
+
   it('counts a write that a read repair overrules', async () => {
     const player = play(await copies(), [
       { type: 'configure', config: { w: 1, r: 3, antiEntropyInterval: 0, handoffInterval: 10 * SECOND } },
