@@ -84,7 +84,7 @@ test('a teacher sets an assignment, a student hands it in, and the teacher marks
     /^Average1 of 2/,
     /^=1\+1.*0 of 2/,
     /^Warm-up: /,
-    /^Cy.*Unreadable/,
+    /^Cy.*Not marked/,
     /^a\.json is cut off/,
     /^Zoë Müller.*2 of 2/,
   ])

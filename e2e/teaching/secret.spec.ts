@@ -114,9 +114,11 @@ test('a student learns nothing under Mark, and the teacher’s copy marks in any
   await button(page, 'Mark').click()
   await mark(page, handIn)
   await expect(
-    page.getByRole('cell', { name: /^These answers are for an assignment with another secret/ }),
+    page.getByRole('cell', { name: /These answers are for an assignment with another secret/ }),
   ).toBeVisible()
-  expect((await download(page, 'Feedback for Ada')).buffer.toString()).not.toContain('The answer is')
+  await expect(page.getByRole('row', { name: /^Ada .*Not marked/ })).toBeVisible()
+  await expect(page.getByText('Marking is complete')).toHaveCount(0)
+  await expect(button(page, 'Feedback for Ada')).toBeHidden()
 
   await inCleanBrowser(page, '?assignments=mark')
   const edited = handIn.buffer.toString().replace('"format": 3', '"format": 2')

@@ -4,6 +4,7 @@ import { questionOf } from '../practice/question.ts'
 import type { Answer } from './hand-in.ts'
 import type { Check } from './job.ts'
 import { MISSING, rounded, type TaskMark } from './marks.ts'
+import { otherOrigin } from './other-assignment.ts'
 import { type Origin, plainId, type PracticeTask, referenceOf, variantsOf } from './practice-task.ts'
 import { SECRET_FORMAT } from './secret.ts'
 
@@ -48,15 +49,4 @@ export async function markPractice(
     sum += score
   }
   return { task: task.key, mark: rounded(sum), of: task.points, checks, problem: null }
-}
-
-function otherOrigin(own: Origin | null, stated: Origin | undefined): string | null {
-  if (own === null || stated === undefined) return null
-  if (plainId(own.title) !== plainId(stated.title))
-    return `These answers are for an assignment with the title “${stated.title.slice(0, 100)}”. Mark them under that title`
-  if (own.format !== stated.format)
-    return `These answers are for an assignment in format ${stated.format}. Mark them with the file that you sent`
-  return own.secretHash === stated.secretHash
-    ? null
-    : 'These answers are for an assignment with another secret. Mark them with the copy that you saved for their link'
 }

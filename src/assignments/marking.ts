@@ -1,11 +1,12 @@
 import { same } from '../check/plain.ts'
 import type { Seeds } from '../files/exercise/exercise.ts'
-import { type Catalogue, OWN, type Task, type TaskFile, taskFileOf, taskIn } from './assignment.ts'
+import { type Assignment, type Catalogue, OWN, type Task, type TaskFile, taskFileOf, taskIn } from './assignment.ts'
 import type { Answer } from './hand-in.ts'
 import { type Check, type Marker, type MarkJob, RUN_LIMIT_SECONDS } from './job.ts'
 import { jobOf } from './job-of.ts'
 import { lacksSecret, markPractice, NEEDS_SECRET } from './mark-practice.ts'
 import { rounded, type Row, type TaskMark, totalWeight, weightedMark } from './marks.ts'
+import { refusedIfOther } from './other-assignment.ts'
 import { sameAnswers } from './same-answers.ts'
 import { SECRET_FORMAT } from './secret.ts'
 import { type Skipped, type Student, studentsOf } from './students.ts'
@@ -27,19 +28,20 @@ export interface MarkPlan {
 export const MAX_SEEDS = 10_000
 
 interface Choices {
-  /** The assignment's tasks. Without them, the tasks are the built-in ones that the hand-ins name. */
-  tasks: readonly Task[] | null
+  /** Without it, the tasks are the built-in ones that the hand-ins name. */
+  assignment: Assignment | null
   /** The exercise of programs that came without a hand-in. */
   exercise: Task | null
   seeds: Seeds | null
 }
 
 export async function planMarking(files: readonly ReadFile[], choices: Choices, from: Catalogue): Promise<MarkPlan> {
-  const { exercise, seeds } = choices
-  const tasks = [...(choices.tasks ?? (exercise === null ? [] : [exercise]))]
-  const { students, skipped } = studentsOf(files, tasks, exercise?.key ?? null)
+  const { assignment, exercise, seeds } = choices
+  const tasks = [...(assignment?.tasks ?? (exercise === null ? [] : [exercise]))]
+  const own = assignment === null ? files : files.map((file) => refusedIfOther(file, assignment))
+  const { students, skipped } = studentsOf(own, tasks, exercise?.key ?? null)
   const answers = students.flatMap((student) => student.answers)
-  const named = choices.tasks === null ? answers : []
+  const named = assignment === null ? answers : []
   for (const key of new Set(named.map(({ task }) => task))) {
     const task = key.startsWith(OWN) || key === exercise?.key ? null : await taskIn(namedTask(key, named), from)
     if (task !== null && !('why' in task) && task.key === key) tasks.push(task)

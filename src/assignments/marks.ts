@@ -28,7 +28,7 @@ export interface Row {
   weightedOf: number
   /** Notes that name the students with identical answers. */
   same: readonly string[]
-  /** No file could be read. Such a row has no mark, and counts in no average. */
+  /** Each file is damaged or for another assignment. Such a row has no mark, and counts in no average. */
   isUnreadable: boolean
   /** The student's hand-ins that do not count, the latest first. */
   earlier: readonly (Pick<Row, 'saved' | 'mark' | 'weighted'> & { file: string })[]

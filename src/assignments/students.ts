@@ -11,7 +11,7 @@ export interface Student extends Author {
   answers: Answer[]
   /** Problems that belong to no task, such as a damaged file. */
   notes: string[]
-  /** None of the files could be read, so there is nothing to mark. */
+  /** Each file is damaged or for another assignment, so there is nothing to mark. */
   isUnreadable: boolean
   /** The hand-ins that this one replaces, the latest first. */
   earlier: readonly Student[]
@@ -88,11 +88,16 @@ const emptyRow = (person: string): Student => ({
  * those of two people who may only share a name.
  */
 function latestOf(rows: readonly Student[]): Student[] {
-  const titleOf = ({ answers }: Student) => plainId(answers.find(({ origin }) => origin)?.origin?.title ?? '')
+  const assignmentOf = ({ answers }: Student) => {
+    const { title = '', secretHash = '' } = answers.find(({ origin }) => origin)?.origin ?? {}
+    return `${plainId(title)} ${secretHash}`
+  }
   return [...groupsOf(rows, ({ person }) => person).values()].flatMap((own) => {
     const [latest, ...others] = own.toSorted((a, b) => +a.isUnreadable - +b.isUnreadable || compare(b.saved, a.saved))
     if (latest === undefined || (latest.id === '' && accountIn(latest.files[0] ?? '') === null)) return own
-    const replaced = others.filter((one) => one.isUnreadable || (one.saved !== '' && titleOf(one) === titleOf(latest)))
+    const replaced = others.filter(
+      (one) => one.isUnreadable || (one.saved !== '' && assignmentOf(one) === assignmentOf(latest)),
+    )
     const all = [latest, ...replaced]
     const joined = {
       ...latest,

@@ -87,7 +87,7 @@ async function planOf(
   const assignment = choose?.(files) ?? null
   const tasks = assignment?.tasks ?? null
   const exercise = options.exercise === undefined ? null : await exerciseTask(options.exercise, tasks, catalogue)
-  const plan = await planMarking(files, { tasks, exercise, seeds }, catalogue)
+  const plan = await planMarking(files, { assignment, exercise, seeds }, catalogue)
   if (plan.students.length === 0)
     throw new BadInput(`${given.join(', ')}: expected hand-ins (.json or .js), found none`)
   if (plan.withheld.length > 0) {

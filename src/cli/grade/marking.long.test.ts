@@ -60,8 +60,8 @@ const assignmentOf = async (...tasks: TaskFile[]) =>
 async function mark(files: Files, ...tasks: TaskFile[]) {
   const found = await read(files)
   if (!found.ok) throw new Error(found.error)
-  const set = tasks.length === 0 ? null : (await assignmentOf(...tasks)).tasks
-  const plan = await planMarking(found.value, { tasks: set, exercise: null, seeds: SEEDS }, catalogue)
+  const set = tasks.length === 0 ? null : await assignmentOf(...tasks)
+  const plan = await planMarking(found.value, { assignment: set, exercise: null, seeds: SEEDS }, catalogue)
   const rows: Row[] = []
   await startMarking(plan, [...plan.students.keys()], inlineHost(), (place, row) => (rows[place] = row)).done
   return { plan, rows, lines: rows.map((row) => [row.name, row.mark, remarksOf(row, plan.tasks)[0] ?? '']) }

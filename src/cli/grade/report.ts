@@ -59,7 +59,7 @@ function printMarks({ seeds, tasks, students, skipped }: Marks): void {
       'id',
       (row) => row.id,
     ),
-    { head: 'mark', cell: (row: Row) => (row.isUnreadable ? 'unreadable' : `${row.mark} of ${row.of}`) },
+    { head: 'mark', cell: (row: Row) => (row.isUnreadable ? 'not marked' : `${row.mark} of ${row.of}`) },
     ...only(
       hasWeights(tasks),
       'weighted',
@@ -91,8 +91,7 @@ function printMarks({ seeds, tasks, students, skipped }: Marks): void {
   print('', ...warnings, ...skipped.map(({ file, why }) => `skipped ${file}: ${why}`))
   const marked = students.filter(({ isUnreadable }) => !isUnreadable)
   const full = marked.filter(({ mark, of }) => of > 0 && mark === of).length
-  const unread =
-    marked.length < students.length ? `; ${plural(students.length - marked.length, 'unreadable hand-in')}` : ''
+  const unread = marked.length < students.length ? `; ${students.length - marked.length} not marked` : ''
   const used = new Set((seeds === null ? students.flatMap(seedsOfRow) : [seeds]).map(seedsText))
   const which = used.size > 1 ? '; each program has its own seeds' : [...used].map((text) => `; seeds ${text}`).join('')
   print(`${plural(marked.length, 'student')}, ${full} with full marks${which}${unread}`)

@@ -52,13 +52,15 @@ it('gives part marks, and none for the answers to other questions', async () => 
     JSON.parse((await netsplit('grade', folder, '--json', ...args)).stdout).students
   expect((await grade()).map(({ mark }) => mark)).toEqual([3, 2, 0, 0, 3, 3])
   const rows = await grade('--assignment', file('set.json', JSON.stringify(FILE)))
-  expect(rows.map(({ weighted, tasks }) => [weighted, tasks[0]?.problem])).toEqual([
+  expect(
+    rows.map(({ weighted, tasks, isUnreadable, notes }) => (isUnreadable ? notes : [weighted, tasks[0]?.problem])),
+  ).toEqual([
     [6, null],
     [4, null],
     [0, expect.stringContaining('ID “c”')],
     [0, expect.stringContaining('no student ID')],
-    [0, expect.stringContaining('“Week 4”')],
-    [0, expect.stringContaining('in format 1')],
+    [expect.stringContaining('“Week 4”')],
+    [expect.stringContaining('in format 1')],
   ])
   expect(rows.map(({ same }) => same.join())).toEqual(['Same answers as Cleo', '', 'Same answers as Ada', '', '', ''])
 })

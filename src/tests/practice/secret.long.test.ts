@@ -126,7 +126,7 @@ describe('a student learns nothing', () => {
 it('a hand-in of format 2 keeps its marks with an assignment that has never had a secret', async () => {
   const handIn = await handInFor({ ...SET, format: 2 })
   expect((await grade(handIn, SET)).row?.mark).toBe(3)
-  expect((await grade(handIn, TEACHERS)).row?.tasks[0]?.problem).toContain('in format 2')
+  expect((await grade(handIn, TEACHERS)).row?.notes[0]).toContain('in format 2')
 })
 
 it('without the secret, a program keeps its results, and the questions are left out of the total', async () => {
@@ -144,4 +144,22 @@ it.each([
   [{ secret: SECRET, format: 2 }, 'secret'],
 ])('refuses an assignment with %j', async (bad, field) => {
   expect(await assignmentIn({ ...SET, ...bad }, catalogueOnDisk())).toMatchObject({ path: [field] })
+})
+
+it.each([
+  ['another secret', withSecret(SET, newSecret())],
+  ['the title “Week 6”', { ...TEACHERS, title: 'Week 6', tasks: [{ practice: 'ntp-offset' }] }],
+])('a hand-in for an assignment with %s gets no mark, and replaces none', async (why, other) => {
+  const { folder, file } = scratch()
+  const savedAt = (text: string, saved: string) => JSON.stringify({ ...JSON.parse(text), saved })
+  file('a1.json', savedAt(HAND_IN, '2026-03-01T01:00:00Z'))
+  file('a2.json', savedAt(await handInFor(other), '2026-03-01T02:00:00Z'))
+  file('b.json', JSON.stringify({ ...JSON.parse(await handInFor(other)), name: 'Zed', id: 'z' }))
+  const csv = join(folder, 'marks.csv')
+  const given = ['--assignment', file('set.json', JSON.stringify(TEACHERS)), '--csv', csv]
+  expect(JSON.parse((await netsplit('grade', folder, '--json', ...given)).stdout).students).toMatchObject([
+    { mark: 3, isUnreadable: false, earlier: [], notes: [expect.stringMatching(`^a2.json: .*${why}`)] },
+    { name: 'Zed', isUnreadable: true, notes: [expect.stringMatching(`^b.json: .*${why}`)] },
+  ])
+  expect(readFileSync(csv, 'utf8')).toMatch(/^"Zed",,3,,.*"unreadable"/m)
 })

@@ -108,7 +108,7 @@ const StudentRow = memo(function StudentRow(props: { plan: MarkPlan; place: numb
         </th>
         {isUnreadable ? (
           <td className="mark-sum" colSpan={columns}>
-            Unreadable, so no mark
+            Not marked
           </td>
         ) : (
           <>

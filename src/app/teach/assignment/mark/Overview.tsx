@@ -24,7 +24,7 @@ export function Overview({ plan: { students, tasks } }: { plan: MarkPlan }) {
             : `${marks.length} of ${students.length - unreadable} marked`}
         </b>
         <span className="visually-hidden" role="status">
-          {left === 0 && 'Marking is complete'}
+          {left === 0 && (unreadable === 0 ? 'Marking is complete' : `${plural(unreadable, 'student')} not marked`)}
         </span>
         <span
           className="sheet-meter"
@@ -50,7 +50,7 @@ export function Overview({ plan: { students, tasks } }: { plan: MarkPlan }) {
       {unreadable > 0 && (
         <p className="mark-note">
           <b>{unreadable}</b>
-          <small>unreadable</small>
+          <small>not marked</small>
         </p>
       )}
       <Histogram marks={marks.map(Math.floor)} points={Math.floor(points)} />

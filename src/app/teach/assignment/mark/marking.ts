@@ -205,7 +205,7 @@ async function planOf(assignment: Assignment | null): Promise<MarkPlan> {
   const tasks = assignment?.tasks ?? null
   const chosen = tasks === null ? await taskIn({ exercise: key }, catalogue) : tasks.find((task) => task.key === key)
   const exercise = chosen === undefined || 'why' in chosen ? null : chosen
-  return await planMarking(files, { tasks, exercise, seeds }, catalogue)
+  return await planMarking(files, { assignment, exercise, seeds }, catalogue)
 }
 
 /** Returns false if there is nothing to mark. */
