@@ -103,3 +103,19 @@ test('two assignments without a title keep their answers apart', async ({ lab, p
   await expect(await open('vector-clocks')).toHaveValue('')
   await expect(await open('quorum-sizes')).toHaveValue('12')
 })
+
+test('assignments of one title with other secrets keep their answers apart', async ({ lab, page }) => {
+  const open = async (version: object) => {
+    const file = { netsplit: 'assignment', title: 'Week 3', tasks: [{ practice: 'ntp-offset' }], ...version }
+    await lab.open('?lab=ping')
+    await page.getByLabel('Scenario file').setInputFiles(fileOf('a.json', file))
+    await page.getByLabel('Student ID').fill('s7')
+    await expect(page.getByText('another student ID')).toHaveCount(0)
+    await page.locator('.student-tasks').getByRole('button').first().click()
+    await button(page, 'Whole assignment').waitFor()
+    return page.getByRole('dialog').getByRole('textbox').first()
+  }
+  const versions = [{ format: 2 }, ...['a', 'b'].map((digit) => ({ format: 3, secretHash: digit.repeat(32) }))]
+  for (const [i, version] of versions.entries()) await (await open(version)).fill(`1${i}`)
+  for (const [i, version] of versions.entries()) await expect(await open(version)).toHaveValue(`1${i}`)
+})

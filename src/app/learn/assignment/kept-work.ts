@@ -2,6 +2,7 @@ import * as v from 'valibot'
 import { hashString } from '../../../base/hash.ts'
 import type { Assignment, Task } from '../../../assignments/assignment.ts'
 import type { Answer } from '../../../assignments/hand-in.ts'
+import { originOf } from '../../../assignments/secret.ts'
 import { keep } from '../../../ui/keep/kept.ts'
 import { fields, isObject, isText, list, optional, type Path, plain, record, work } from '../../../ui/keep/shapes.ts'
 import { type PracticeTask, referenceOf, variantsOf } from '../../../assignments/practice-task.ts'
@@ -90,7 +91,7 @@ export const isAnswered = (json: unknown): json is Answered => v.is(answerSchema
 /** The work on one assignment. */
 interface Entry {
   title: string
-  /** Tells assignments without a title apart. Releases up to 1.5.0 keep one entry for all of those. */
+  /** Tells assignments of one title apart. Releases up to 1.5.0 keep one entry for each title. */
   digest?: string
   tasks: Work['tasks']
 }
@@ -124,8 +125,10 @@ export const allWork = keep({
   ),
 })
 
-/** Work is kept by title, so that it survives a corrected link. Without a title, it is kept by the list of tasks. */
-function identityOf({ file: { title }, tasks }: Assignment): Identity {
+/** Work is kept by title and secret, so that it survives a corrected link. With neither, it is kept by the list of tasks. */
+function identityOf({ file, tasks }: Assignment): Identity {
+  const { title, secretHash } = originOf(file)
+  if (secretHash !== undefined) return { title, digest: secretHash }
   if (title.trim() !== '') return { title }
   return { title, digest: hashString(JSON.stringify(tasks.map(({ key }) => key).toSorted())).toString(36) }
 }
@@ -143,7 +146,9 @@ export const pathOf = (assignment: Assignment, task: string, variant: string): P
 export function keptWork(assignment: Assignment): Work {
   const { name, id, assignments } = allWork.value
   const named = (identity: Identity) => assignments.find((one) => nameOf(one) === nameOf(identity))
-  return { name, id, tasks: (named(identityOf(assignment)) ?? named({ title: assignment.file.title }))?.tasks ?? {} }
+  const { title, secretHash } = originOf(assignment.file)
+  const found = named(identityOf(assignment)) ?? (secretHash === undefined ? named({ title }) : undefined)
+  return { name, id, tasks: found?.tasks ?? {} }
 }
 
 export function keepWork(assignment: Assignment, { name, id, tasks }: Work): void {
