@@ -1,6 +1,6 @@
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { button, card, ECHO, fileOf, handInOf, type } from '../sharing/kept-kinds.ts'
-import { expect, test } from '../support/lab-page.ts'
+import { expect, LabPage, test } from '../support/lab-page.ts'
 import { lessonOf } from './lesson-card.ts'
 
 test('a change to a week’s homework is in the course, also after a rename and a reload', async ({ lab, page }) => {
@@ -118,4 +118,26 @@ test('assignments of one title with other secrets keep their answers apart', asy
   const versions = [{ format: 2 }, ...['a', 'b'].map((digit) => ({ format: 3, secretHash: digit.repeat(32) }))]
   for (const [i, version] of versions.entries()) await (await open(version)).fill(`1${i}`)
   for (const [i, version] of versions.entries()) await expect(await open(version)).toHaveValue(`1${i}`)
+})
+
+test('each tab keeps the homework that it is editing', async ({ lab, page, context }) => {
+  const other = new LabPage(await context.newPage())
+  for (const [i, tab] of [lab, other].entries()) {
+    await tab.open('?assignments=course')
+    await tab.page.getByRole('button', { name: `Edit: Homework ${i + 1}` }).click()
+    await expect(tab.page.getByLabel('Title')).toHaveValue(new RegExp(`^Homework ${i + 1}`))
+  }
+  await page.reload()
+  await expect(page.getByLabel('Title')).toHaveValue(/^Homework 1/)
+  await page.getByLabel('Title').fill('First')
+  await lab.settled()
+  await expect(other.page.getByLabel('Title')).toHaveValue(/^Homework 2/)
+  await other.page.getByLabel('Title').fill('Second')
+  await button(other.page, 'Back to my course').click()
+  for (const title of ['First', 'Second']) await expect(button(other.page, `Edit: ${title}`)).toHaveCount(1)
+  await expect(page.getByLabel('Title')).toHaveValue('First')
+
+  await button(other.page, 'Edit: First').click()
+  await other.page.getByRole('textbox', { name: 'Note to the students' }).fill('By Friday')
+  await expect(page.getByRole('textbox', { name: 'Note to the students' })).toHaveValue('By Friday')
 })

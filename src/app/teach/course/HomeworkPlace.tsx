@@ -1,13 +1,15 @@
 import type { AssignmentFile } from '../../../assignments/assignment.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
+import { draftId, useDraft } from '../assignment/set/draft.ts'
 import { AddToCourse } from './AddToCourse.tsx'
 import { homeworkIn, useCourseDraft } from './draft.ts'
-import { editedTitle } from './edit-homework.ts'
+import { editedTitles } from './edit-homework.ts'
 
 /** The index of the week whose homework is being edited. */
 function useEditedWeek(): number | undefined {
-  const title = editedTitle.use(({ value }) => value)
+  const id = useDraft(draftId)
+  const title = editedTitles.use(({ value }) => value[id])
   return useCourseDraft(({ file }) => (title === undefined ? undefined : homeworkIn(file, title)?.week))
 }
 

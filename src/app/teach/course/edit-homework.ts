@@ -1,9 +1,9 @@
 import type { AssignmentFile } from '../../../assignments/assignment.ts'
 import { keep } from '../../../ui/keep/kept.ts'
-import { isSameJson, isText, plain } from '../../../ui/keep/shapes.ts'
+import { isSameJson, isText, plain, record } from '../../../ui/keep/shapes.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { willOpen } from '../../core/open/pending.ts'
-import { afterDraftChange, replaceDraft, useDraft } from '../assignment/set/draft.ts'
+import { afterDraftChange, draftId, followOtherTab, replaceDraft, useDraft } from '../assignment/set/draft.ts'
 import { afterCourseChange, homeworkIn, useCourseDraft, withHomework } from './draft.ts'
 
 /*
@@ -11,12 +11,23 @@ import { afterCourseChange, homeworkIn, useCourseDraft, withHomework } from './d
  * change to either one is a change to both.
  */
 
-/** The title that the course has for the draft. Undefined if the draft is no homework of the course. */
-export const editedTitle = keep({
+/** The title that the course has for each draft that is one of its homeworks, by the draft's id. */
+export const editedTitles = keep({
   key: 'assignment-in-course',
   name: 'your assignment',
-  shape: plain<string | undefined>(isText),
+  shape: record(plain<string>(isText)),
 })
+
+/** More than anybody has tabs. */
+const MOST_DRAFTS = 30
+
+const editedTitle = (): string | undefined => editedTitles.latest()[draftId()]
+
+function setEditedTitle(title: string | undefined): void {
+  const others = Object.entries(editedTitles.latest()).filter(([id]) => id !== draftId())
+  const all = title === undefined ? others : [...others, [draftId(), title] as const]
+  editedTitles.set(Object.fromEntries(all.slice(-MOST_DRAFTS)))
+}
 
 /** A change is being copied from one to the other, and must not be copied back. */
 let isCopying = false
@@ -32,33 +43,39 @@ function copying(copy: () => void): void {
 
 export function editHomework(file: AssignmentFile): void {
   copying(() => replaceDraft(file))
-  editedTitle.set(file.title)
+  setEditedTitle(file.title)
   openAssignments('set')
 }
 
 async function copyToCourse(): Promise<void> {
-  const title = editedTitle.latest()
+  const title = editedTitle()
   const { file } = useDraft.getState()
   if (title === undefined) return
   const change = await withHomework(title, file)
   // A later change is on its way.
-  if (useDraft.getState().file !== file || editedTitle.value !== title) return
+  if (useDraft.getState().file !== file || editedTitle() !== title) return
   if (typeof change === 'string')
     return useDraft.setState({ problem: `Your course does not have this change: ${change}` })
   copying(change)
-  editedTitle.set(file.title)
+  setEditedTitle(file.title)
 }
 
 afterDraftChange.add((isOther) => {
-  if (isCopying) return
-  if (isOther) editedTitle.set(undefined)
-  else willOpen(copyToCourse())
+  if (!isCopying && !isOther) willOpen(copyToCourse())
 })
 
 afterCourseChange.add((before) => {
-  const title = editedTitle.latest()
+  const title = editedTitle()
   if (isCopying || title === undefined) return
   const now = homeworkIn(useCourseDraft.getState().file, title)?.file
-  if (now === undefined) editedTitle.set(undefined)
+  if (now === undefined) setEditedTitle(undefined)
   else if (!isSameJson(now, homeworkIn(before, title)?.file)) copying(() => replaceDraft(now))
+})
+
+useCourseDraft.subscribe(({ file }, before) => {
+  if (isCopying || file === before.file) return
+  const title = editedTitle()
+  if (title === undefined) return
+  const [now, old] = [file, before.file].map((course) => homeworkIn(course, title)?.file)
+  if (now !== undefined && old !== undefined && !isSameJson(now, old)) followOtherTab(now)
 })

@@ -49,6 +49,26 @@ export const keptDraft = keep({
   shape: work<AssignmentFile | undefined>(isDraft),
 })
 
+/** Tells the kept draft from the assignments that were there before it. */
+const keptId = keep({ key: 'assignment-draft-id', name: 'your assignment', shape: plain(isText, '') })
+
+/** What this tab is editing. It stays when another tab makes another assignment the kept draft. */
+const inTab = keep({
+  key: 'assignment-in-tab',
+  name: 'your assignment',
+  place: 'tab',
+  shape: plain<{ id: string; file: AssignmentFile } | undefined>(
+    (json) => isObject(json) && isText(json['id']) && isDraft(json['file']),
+  ),
+})
+
+/** The same in all tabs that edit the same draft. */
+export const draftId = (): string => inTab.value?.id ?? keptId.value
+
+const isApart = (): boolean => keptId.latest() !== draftId()
+
+const keptFile = (): AssignmentFile | undefined => (isApart() ? inTab.value?.file : keptDraft.value)
+
 const keptOwn = keep({
   key: 'assignment-exercises',
   name: 'your assignment',
@@ -75,19 +95,27 @@ export const afterDraftChange = new Set<(isOther: boolean) => void>()
 
 let loading = restore()
 
-keptDraft.use.subscribe(({ value }) => {
-  if (value !== shown) loading = restore()
+keptDraft.use.subscribe(() => {
+  if (keptFile() !== shown) loading = restore()
 })
+
+/** Shows what another tab has made of this tab's assignment, unless that arrives as the kept draft. */
+export function followOtherTab(file: AssignmentFile): void {
+  if (!isApart()) return
+  inTab.set({ id: draftId(), file })
+  loading = restore()
+}
 
 /** The draft once its tasks have loaded. */
 export const loadedDraft = (): Promise<Assignment | null> => loading.then(() => useDraft.getState().loaded)
 
 async function restore(): Promise<void> {
-  const { value } = keptDraft
+  const value = keptFile()
   if (value === undefined) return
   const read = value.tasks.length === 0 ? null : await assignmentIn(value, catalogue).catch(() => NOT_LOADED)
-  if (value !== keptDraft.value) return
+  if (value !== keptFile()) return
   shown = value
+  inTab.set({ id: draftId(), file: value })
   isUnread = read !== null && 'why' in read
   if (read !== null && 'why' in read)
     return useDraft.setState({ problem: `Your last assignment cannot be opened. ${problemText(read)}` })
@@ -130,14 +158,22 @@ export function setSecret(secret: string): AssignmentFile {
   return file
 }
 
+const isWritten = ({ tasks, title, note }: AssignmentFile): boolean => tasks.length > 0 || title + note !== ''
+
 function store(file: AssignmentFile, isOther: boolean): void {
   const own = withOwn(file.tasks)
   useDraft.setState({ file, own, replaced: null, problem: null })
   if (own.length > 0) keptOwn.set(own)
   if (isUnread) keptDraft.setAside([], shown)
-  const base = shown
+  const other = isApart() ? keptDraft.latest() : undefined
+  // The tab that was editing it may be closed.
+  if (other !== undefined && isWritten(other)) keptDraft.setAside([], other)
+  const base = other ?? shown
+  const id = isOther ? Math.random().toString(36).slice(2) : draftId()
   shown = file
   isUnread = false
+  inTab.set({ id, file })
+  keptId.set(id)
   keptDraft.set(file, base)
   loading = assignmentIn(file, catalogue).then((read) => {
     if (useDraft.getState().file === file) useDraft.setState({ loaded: 'file' in read ? read : null })
@@ -167,7 +203,7 @@ export function weigh({ key, points }: Task, weight: number): void {
 /** The draft that it replaces stays among the earlier versions. */
 export function replaceDraft(file = EMPTY): void {
   const { file: old } = useDraft.getState()
-  const isWork = (old.tasks.length > 0 || old.title + old.note !== '') && !isSameJson(old, file)
+  const isWork = isWritten(old) && !isSameJson(old, file)
   if (isWork) keptDraft.setAside([], old)
   earlier = null
   store(file, file.title === '' || file.title !== old.title)
