@@ -141,3 +141,19 @@ test('each tab keeps the homework that it is editing', async ({ lab, page, conte
   await other.page.getByRole('textbox', { name: 'Note to the students' }).fill('By Friday')
   await expect(page.getByRole('textbox', { name: 'Note to the students' })).toHaveValue('By Friday')
 })
+
+test('a table of marks keeps its assignment when another one is started', async ({ lab, page }) => {
+  const set = async (title: string) => {
+    await page.getByLabel('Title').fill(title)
+    await page.getByRole('checkbox', { name: 'Echo' }).check()
+    await button(page, 'Mark').click()
+  }
+  await lab.open('?assignments=set')
+  await set('Week 3')
+  await page.getByLabel('Choose a zip or files').setInputFiles(handInOf('Ada', 'Week 3'))
+  await expect(page.getByText('1 student marked')).toBeVisible()
+  await button(page, 'Assign').click()
+  await button(page, 'Start a new one').click()
+  await set('Week 4')
+  await expect(page.getByRole('combobox', { name: 'Assignment' }).locator(':checked')).toContainText('Week 3')
+})

@@ -21,7 +21,7 @@ import { fileName, save } from '../../../frame/controls/save.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
 import { noteSaved } from '../saved-copies.ts'
-import { loadedDraft } from '../set/draft.ts'
+import { loadedDraft, useDraft } from '../set/draft.ts'
 import { keptRows, keptTable, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
 import { assignmentFor, assignmentInCourse, mismatchOf, statesOtherTitle } from './right-assignment.ts'
@@ -153,6 +153,13 @@ function keep(table: Table | undefined): void {
 // A backup file may bring a table.
 keptTable.use.subscribe(({ value }) => {
   if (value !== shown) adding = showTable((shown = value))
+})
+
+// A table stays with the assignment that it was marked with, whatever becomes of the draft.
+useDraft.subscribe(({ loaded }) => {
+  const { source, plan } = get()
+  if (source === 'draft' && plan !== null && !isSameJson(loaded?.file, marked?.file))
+    set({ source: marked === null ? 'named' : 'file', opened: marked ?? get().opened })
 })
 
 /** Shows a kept table with the assignment as it was then, and marks what has no row yet. */
