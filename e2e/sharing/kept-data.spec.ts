@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
-import { button, type KeptKind, KINDS, textIn, type, type Which } from './kept-kinds.ts'
+import { button, fileOf, type KeptKind, KINDS, textIn, type, type Which } from './kept-kinds.ts'
 
 const newTab = async ({ page }: LabPage) => new LabPage(await page.context().newPage())
 
@@ -126,4 +126,23 @@ for (const kind of KINDS)
       await expectKept(kind, lab, 0)
       expect(await storedText(page, kind)).toBe(damaged)
     })
+  })
+
+for (const label of ['Your name', 'Student ID'])
+  test(`if two tabs fill in “${label}”, the page says so and keeps both versions`, async ({ lab }) => {
+    const other = await newTab(lab)
+    await deafen(other)
+    const file = fileOf('a.json', { netsplit: 'assignment', format: 1, title: 'A', tasks: [{ exercise: 'echo' }] })
+    for (const tab of [lab, other]) {
+      await tab.open('?lab=ping')
+      await tab.page.getByLabel('Scenario file').setInputFiles(file)
+      await tab.page.getByLabel(label).waitFor()
+    }
+    await lab.page.getByLabel(label).fill('3333')
+    await expect.poll(() => other.page.evaluate(() => localStorage['netsplit.assignment-work'])).toContain('3333')
+    await other.page.getByLabel(label).fill('4444')
+    await expect(other.page.getByText('had a different version of your answers')).toBeVisible()
+    await other.page.getByLabel('Earlier versions').selectOption({ index: 1 })
+    await expect(other.page.getByLabel(label)).toHaveValue('3333')
+    await expect(other.page.getByLabel('Earlier versions')).toContainText('4444')
   })

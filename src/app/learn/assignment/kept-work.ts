@@ -117,8 +117,8 @@ export const allWork = keep({
   isWork: true,
   shape: fields<Pick<Work, 'name' | 'id'> & { assignments: readonly Entry[] }>(
     {
-      name: plain(isText, ''),
-      id: plain(isText, ''),
+      name: work(isText, ''),
+      id: work(isText, ''),
       assignments: list({ ...entry, fits: (json) => isObject(json) && isText(json['title']) }, nameOf),
     },
     1,
