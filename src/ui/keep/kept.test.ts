@@ -119,6 +119,13 @@ it('keeps a replaced version through any number of small edits', () => {
   expect(openTab().earlier.value.at(-1)?.value).toEqual({ title: 'Semester' })
 })
 
+it('lets no edit push out replaced work, even if that has a newer version of its title', () => {
+  const tab = openTab()
+  for (const year of [1, 2]) tab.setAside([], { title: 'Semester', year })
+  for (let i = 0; i < 40; i++) tab.setAside([], { title: `Title ${i}` }, 'edited')
+  expect(tab.earlier.value.filter(({ why }) => why === 'replaced')).toHaveLength(2)
+})
+
 it.each([0, 1_000])('adds a backup to other work, with room for %i characters', (room) => {
   const tab = openTab()
   tab.set({ texts: { a: 'here', b: '2' }, tags: [] })

@@ -51,11 +51,12 @@ export function keep<T>(kind: Kind<T>): Kept<T> {
 const groupOf = ({ path, why, value }: Version): string =>
   JSON.stringify([path, why, isObject(value) && value['title']])
 
-/** Drops the oldest versions, but first those with a newer one like them: many small edits never push out a semester. */
+/** Drops the oldest versions, but first those from before an edit, and then those with a newer one like them. */
 function withinLimits(versions: readonly Version[]): readonly Version[] {
   const isWithin = versions.length <= MOST_VERSIONS && JSON.stringify(versions).length <= MOST_CHARACTERS
   if (isWithin || versions.length === 1) return versions
   const groups = versions.map(groupOf)
+  const edited = versions.findLastIndex(({ why }, i) => why === 'edited' && i > 0)
   const superseded = groups.findLastIndex((group, i) => groups.indexOf(group) < i)
-  return withinLimits(versions.toSpliced(superseded, 1))
+  return withinLimits(versions.toSpliced(edited === -1 ? superseded : edited, 1))
 }

@@ -162,9 +162,18 @@ export function addWeek(): void {
   chooseWeek(weeks.length)
 }
 
+/** The course after the last removal. The version from before a series of removals has all that they removed. */
+let reduced: CourseFile | undefined
+
+function removing(remove: () => void): void {
+  const before = shown
+  if (before !== reduced) setAside('edited')
+  remove()
+  if (before !== undefined) reduced = shown
+}
+
 export function removeWeek(index: number): void {
-  setAside('edited')
-  change({ weeks: get().file.weeks.toSpliced(index, 1) }, `Removed week ${index + 1}`)
+  removing(() => change({ weeks: get().file.weeks.toSpliced(index, 1) }, `Removed week ${index + 1}`))
 }
 
 export function moveWeek(index: number, by: 1 | -1): void {
@@ -180,8 +189,7 @@ const itemsIn = (week: number): readonly ItemFile[] => get().file.weeks[week]?.i
 const without = (week: number, item: ItemFile) => itemsIn(week).filter((one) => keyOfItem(one) !== keyOfItem(item))
 
 export function removeItem(week: number, item: ItemFile): void {
-  setAside('edited')
-  changeWeek(week, { items: without(week, item) }, `Removed “${itemOf(item).title}”`)
+  removing(() => changeWeek(week, { items: without(week, item) }, `Removed “${itemOf(item).title}”`))
 }
 
 /** Why an item cannot go into a week, or null. */
