@@ -74,6 +74,11 @@ for (const kind of KINDS)
         await type(field(other.page), '4444')
         await expect(other.page.getByText(`had a different version of ${kind.name}`)).toBeVisible()
         await expect.poll(() => textIn(field(lab.page))).toBe('4444')
+        if (kind.key === 'course-draft') {
+          const notice = await other.page.locator('.storage-troubles').last().boundingBox()
+          const list = await other.page.getByLabel('Earlier versions').boundingBox()
+          expect(Number(notice?.x) + Number(notice?.width)).toBeLessThan(Number(list?.x))
+        }
         await button(other.page, 'Close this notice').last().click()
         await restore(kind, other)
         await expect.poll(() => textIn(field(other.page))).toBe('3333')
