@@ -172,3 +172,21 @@ test('a series of removals from a course sets one version aside', async ({ lab, 
   await versions.selectOption({ index: 1 })
   await expect(page.getByText('12 weeks, 65 items')).toBeVisible()
 })
+
+test('the way back to a lesson survives a reload', async ({ lab, page }) => {
+  const { beat } = lessonOf(page)
+  await lab.open('?scenario=raft/elections&step=4')
+  const before = await lab.fingerprint()
+  await button(page, 'Try it yourself').click()
+  await lab.choose('n2', /^Crash/)
+  await expect(lab.server('n2')).not.toHaveAttribute('data-status', 'up')
+  for (let i = 0; i < 2; i++) {
+    await page.reload()
+    await pageReady(page)
+    await expect(page.getByText('You are on your own now.')).toBeVisible()
+    await expect(lab.server('n2')).not.toHaveAttribute('data-status', 'up')
+  }
+  await button(page, 'Back to the lesson').click()
+  await expect.poll(beat).toMatchObject({ step: 4 })
+  await expect.poll(() => lab.fingerprint()).toBe(before)
+})

@@ -38,6 +38,8 @@ export const modes = {
   /** Goes on in free play. `detour` is the way back, and `question` stays above the stage. */
   leaveGuide: (detour: Detour | null, question: string | undefined, playing: boolean): void =>
     update({ mode: unguided(get().mode, detour), question, playing }),
+  /** Gives a restored free run its way back. */
+  resumeDetour: (detour: Detour): void => update({ mode: withRunMode(get().mode, { type: 'free', detour }) }),
   /** Turns free play into an experiment. */
   experiment(): void {
     const { mode, detour } = get()

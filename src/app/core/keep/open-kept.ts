@@ -9,13 +9,29 @@ import { keepAs } from './keeper.ts'
 import { runLeftAt } from './tab.ts'
 import { useStore } from '../store.ts'
 import { clusterIn } from '../address/place.ts'
-import { queryOfRun, leaveLink } from '../address/entries.ts'
+import { queryNow, queryOfRun, leaveLink } from '../address/entries.ts'
+import { openRunOf } from '../address/address.ts'
+import { detourOf } from '../lesson/detour.ts'
+import { modes } from '../mode-actions.ts'
+import type { Detour } from '../state.ts'
 
 /** After a reload, opens the run that was on screen at this address. If it cannot be opened, the page says why. */
 export async function restoreRun(id: string): Promise<boolean> {
   const run = keptRun(id)
   if (run === undefined || queryOfRun(run.query) !== queryOfRun()) return false
-  return await openRunOrLab(await read(run))
+  const result = await read(run)
+  const detour = result.ok && result.value.shared.plan === null ? await lessonLeft() : null
+  const isOpen = await openRunOrLab(result)
+  if (isOpen && detour !== null) modes.resumeDetour(detour)
+  return isOpen
+}
+
+/** A free run at the address of a lesson's step has left that lesson. Opens the step to get the way back to it. */
+async function lessonLeft(): Promise<Detour | null> {
+  const query = queryNow()
+  if (!query.has('scenario') || !query.has('step')) return null
+  await openRunOf(query, '')
+  return detourOf(useStore.getState())
 }
 
 /** After Back or Forward, opens the run in which the user had acted at this address. */
