@@ -17,7 +17,7 @@ test('Checks and the client’s history show a write that every disk has lost', 
 
 test('a topic that does not look for lost writes says so', async ({ lab, page }) => {
   await lab.open('?lab=ping&sandbox')
-  await lab.dispatch({ crash: (await lab.state()).world.processes[0]?.id })
+  await lab.dispatch({ crash: 'a1' })
   await lab.inspect('Checks')
   await expect(page.getByText('Lost writes are not checked in this topic.')).toBeVisible()
 })
