@@ -32,6 +32,13 @@ function breakAnew({ world, servers, wait }: ReturnType<typeof quietRing>, rando
   return near.filter((id) => world.status(id) === 'up')
 }
 
+/** With `cassandra-5`, a server that has just restarted serves clients only after it has waited for its peers. */
+function lateAnswer({ world, outcomes, wait }: ReturnType<typeof quietRing>) {
+  const { length } = outcomes
+  wait(world.config.requestTimeout)
+  return outcomes[length]
+}
+
 it.each(CONFIGS)('a request succeeds through any server that reaches enough owners, with %s', (_, config) => {
   let pastFirstOwner = 0
   for (const seed of SEEDS) {
@@ -46,10 +53,10 @@ it.each(CONFIGS)('a request succeeds through any server that reaches enough owne
         for (const process of ['c1', 'c2']) ring.world.apply({ type: 'move', process, beside: via })
         const where = `seed ${seed}, ${key} via ${via}`
         if (reached >= ring.world.config.w) {
-          expect(ring.write(key, via, via)?.type, where).toBe('written')
+          expect((ring.write(key, via, via) ?? lateAnswer(ring))?.type, where).toBe('written')
           if (!owners.includes(via) && !running.includes(owners[0])) pastFirstOwner++
         }
-        if (reached >= ring.world.config.r) expect(ring.read(key, via)?.type, where).toBe('read')
+        if (reached >= ring.world.config.r) expect((ring.read(key, via) ?? lateAnswer(ring))?.type, where).toBe('read')
       }
     }
     expect(ring.violations()).toEqual([])

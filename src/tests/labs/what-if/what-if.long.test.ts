@@ -58,7 +58,7 @@ it.each([
   ['news spreads', /^the news “deploy” reaches all running servers in \d+ rounds \(\d rounds in your run\)$/],
   ['a broken link', /^2 live servers were wrongly suspected of having crashed, and 1 still is$/],
   ['a crash is declared', /^after its crash, g2 is declared dead in 3.9 s \(5.9 s in your run\)$/],
-  ['an owner is down', /^no acknowledged write is lost$/],
+  ['an owner is down', /^Ben reads corn = 6kg$/],
   ['two of three copies are down', /^Ada’s write “alice = Oslo” is saved$/],
   ['an owner returns', /^n3 lacks the latest value of “alice”$/],
   ['a join', /^the new server n5 takes its share of the ring from 4 servers$/],
