@@ -25,6 +25,8 @@ const PLAYING_MS = 5_000
 let id = newId()
 let due: ReturnType<typeof setTimeout> | null = null
 let dueAt = 0
+/** How many saves are waiting for their compression. */
+let packing = 0
 /** The run's address when it last changed. After Back, the browser's address is already that of another run. */
 let query = ''
 
@@ -68,7 +70,7 @@ export function startKeeping(before: string | null): void {
   })
   addEventListener('pagehide', () => {
     for (const listener of beforeUnloading) listener()
-    void keep({ isClosing: due !== null })
+    void keep({ isClosing: due !== null || packing > 0 })
   })
 }
 
@@ -124,15 +126,22 @@ async function keep({ evenIfFresh = false, isClosing = false } = {}): Promise<vo
   if (runOwner()?.recording !== undefined) return rememberTab(id)
   // Behind a comparison, and right after Back, the browser's address is that of another run.
   const address = placeInAddress() === placeInAddress(query) ? queryOfRun() : query
-  const parts = client.waiting && !useStore.getState().playing ? null : partsToPack(address)
+  // The engine's answer is about to change the run, but a page that is closing cannot wait for it.
+  if (client.waiting && !useStore.getState().playing && !isClosing) return keepWithin(PERIOD_MS)
+  const parts = partsToPack(address)
   if (parts === null) return
   // A page that is closing gets no further task, which compression needs.
-  const packed = (isClosing ? packRunAtOnce(...parts) : null) ?? (await packRun(...parts))
+  const packed = (isClosing ? packRunAtOnce(...parts) : null) ?? (await compress(parts))
   if (useStore.getState().generation !== generation) return
   const { id: saved, result } = store(packed)
   if (result !== 'too-large') rememberTab(saved, packed.query)
   // The page reports a full or blocked storage by itself, but the user may have closed that notice.
   if (result === 'too-large' || (result === 'refused' && evenIfFresh)) warn(saved)
+}
+
+function compress(parts: Parameters<typeof packRun>): Promise<KeptRun> {
+  packing++
+  return packRun(...parts).finally(() => packing--)
 }
 
 /** Saves the user's last actions before another run opens. */
