@@ -147,9 +147,26 @@ test('a student learns nothing under Mark, and the teacher’s copy marks in any
   await mark(page, handIn, mine, { ...handIn, name: 'again.json' })
   await expectAnswers(page)
 
+  await inCleanBrowser(page, '?assignments=mark')
+  await mark(page, theirs)
+  await mark(page, handIn, mine, { ...handIn, name: 'again.json' })
+  await expectAnswers(page)
+
   await inCleanBrowser(page, '?lab=ping')
   await page.getByLabel('Scenario file').setInputFiles(mine)
   await expect(page.getByText('This is the teacher’s copy')).toBeVisible()
+})
+
+test('a student’s assignment among the hand-ins does not mark the class', async ({ page }) => {
+  const json = (name: string, content: object) => fileOf(`${name}.json`, JSON.stringify(content))
+  const handIn = (name: string) =>
+    json(name, { netsplit: 'hand-in', format: 1, name, assignment: 'Week 3', answers: [{ task: 'echo' }] })
+  const tasks = [{ exercise: 'echo', weight: 50 }, { practice: 'quorum-sizes' }]
+  const forged = json('eve', { netsplit: 'assignment', format: 3, title: 'Week 3', secret: 'e'.repeat(32), tasks })
+  await page.goto('?assignments=mark')
+  await mark(page, handIn('Ada'), handIn('Ben'), forged)
+  await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
+  expect(await page.evaluate(() => localStorage.getItem('netsplit.assignment-secrets'))).toBeNull()
 })
 
 test('the sample semester has other homework for each teacher, which only that teacher’s copy marks', async ({

@@ -1,7 +1,9 @@
 import { type AssignmentFile, protectionOf, readAssignmentText } from '../../../assignments/assignment.ts'
 import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
+import { statedOrigins } from '../../../assignments/match-assignment.ts'
 import { plainId } from '../../../assignments/practice-task.ts'
 import { originOf } from '../../../assignments/secret.ts'
+import type { ReadFile } from '../../../assignments/unpack.ts'
 import { same } from '../../../check/plain.ts'
 import { keep } from '../../../ui/keep/kept.ts'
 import { isObject, isText, plain, record } from '../../../ui/keep/shapes.ts'
@@ -33,11 +35,11 @@ export function noteSaved(files: readonly AssignmentFile[]): void {
   if (Object.keys(copies).length > 0) savedCopies.set({ ...savedCopies.value, ...copies })
 }
 
-/** Notes the teacher's copies in a file, and returns whether it has any. */
-export async function noteCopiesIn(file: File): Promise<boolean> {
-  const copies = Object.values(copiesOf(await assignmentsIn(file)))
-  noteSaved(copies)
-  return copies.length > 0
+/** Whether a file has the secret of most of these hand-ins, which only their teacher knows. */
+export async function hasSecretOf(file: File, handIns: readonly ReadFile[]): Promise<boolean> {
+  const hashes = Object.values(copiesOf(await assignmentsIn(file))).map((copy) => originOf(copy).secretHash)
+  const stated = statedOrigins(handIns)
+  return 2 * stated.filter(({ secretHash }) => hashes.includes(secretHash)).length > stated.length
 }
 
 /** Whether a saved file can mark this teacher's copy as it is. A change to its note or its hints does not matter. */

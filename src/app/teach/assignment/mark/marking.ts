@@ -16,7 +16,7 @@ import { newId } from '../../../../ui/keep/new-id.ts'
 import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf, textOf } from '../../../core/open/file-kind.ts'
-import { noteCopiesIn, noteSaved } from '../saved-copies.ts'
+import { hasSecretOf, noteSaved } from '../saved-copies.ts'
 import { loadedDraft, useDraft } from '../set/draft.ts'
 import { keptHandMarks, keptRows, keptTable, lastTableOf, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
@@ -73,7 +73,7 @@ let adding: Promise<unknown> = showTable(shown)
 
 /**
  * Adds hand-ins to the table and marks them. Among several hand-ins, an assignment or a course may be a student's. It
- * then counts only if it has a secret, and only as one more of the teacher's copies from which the hand-ins choose.
+ * then counts only if it has the secret of most hand-ins.
  */
 export async function markFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
   const added = adding.then(() => addFiles(files, folders))
@@ -84,13 +84,15 @@ export async function markFiles(files: readonly File[], folders: readonly FileSy
 /** Returns whether there is a new plan. */
 async function addFiles(files: readonly File[], folders: readonly FileSystemEntry[]): Promise<boolean> {
   const handIns: File[] = []
+  const doubtful: [File, 'assignment' | 'course'][] = []
   let hasAssignmentFile = false
   for (const file of files) {
     const kind = file.webkitRelativePath === '' ? await kindOf(file) : null
     if (kind !== 'assignment' && kind !== 'course') {
       handIns.push(file)
     } else if (files.length > 2) {
-      if (!(await noteCopiesIn(file))) handIns.push(file)
+      handIns.push(file)
+      doubtful.push([file, kind])
     } else {
       if (!(await openAssignmentFile(file, kind))) return false
       hasAssignmentFile ||= kind === 'assignment'
@@ -100,7 +102,13 @@ async function addFiles(files: readonly File[], folders: readonly FileSystemEntr
   stopMarking()
   set({ state: 'reading', problem: null })
   const read = await readClassFiles(await sourceFiles(handIns, folders))
-  const problem = read.ok ? await takeHandIns(read.value, hasAssignmentFile) : read.error
+  let added = read.ok ? read.value : []
+  for (const [file, kind] of doubtful) {
+    if (!(await hasSecretOf(file, added)) || !(await openAssignmentFile(file, kind))) continue
+    hasAssignmentFile ||= kind === 'assignment'
+    added = added.filter(({ path }) => path !== file.name.normalize('NFC'))
+  }
+  const problem = read.ok ? await takeHandIns(added, hasAssignmentFile) : read.error
   set({ state: 'idle', problem })
   return problem === null && (await planAgain())
 }
