@@ -262,7 +262,7 @@ test('a teacher sets a written question, and marks each answer by hand', async (
   await expect(page.getByLabel('Comment for Ada: Blocking')).toHaveValue('Or aborted. ')
   await expect(row('Average')).toContainText('3.5 of 4')
   const csv = (await download(page, 'Save CSV')).buffer.toString()
-  expect(csv).toMatch(/"Ada",3.5,4,3.5,.*"'=1\+1 <b>.*\r\n"Ben",,4,,.*"not marked yet"/)
+  expect(csv).toMatch(/"Ada",3.5,4,3.5,.*"'=1\+1 <b>.*,"Or aborted. ?"\r\n"Ben",,4,,.*"not marked yet"/)
   await points('Ada').press('Enter')
   await expect(points('Ben')).toBeFocused()
   await page.keyboard.type('0')

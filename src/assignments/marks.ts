@@ -95,7 +95,7 @@ export const earlierText = ({ earlier, weightedOf }: Row): string =>
   earlier
     .map(
       ({ weighted, saved, marks }) =>
-        `${weighted} of ${weightedOf}${marks.includes(null) ? ' so far' : ''} (${savedText(saved)})`,
+        `${weighted} of ${weightedOf}${marks.includes(null) ? ' without its unmarked answers' : ''} (${savedText(saved)})`,
     )
     .join(', ')
 
@@ -181,7 +181,7 @@ const LATER = ['Student ID', 'Weighted mark', 'Weighted out of', 'Same answers',
 export function marksCsv({ seeds, tasks, students }: Marks): string {
   const head = ['Name', 'Mark', 'Out of', ...tasks.map(({ title }) => title), 'Notes', 'Files', 'Seeds', ...LATER]
   const written = [...tasks.entries()].filter(([, { key }]) => key.startsWith(WRITTEN))
-  head.push(...written.map(([, { title }]) => `Answer: ${title}`))
+  head.push(...written.flatMap(([, { title }]) => [`Answer: ${title}`, `Comment: ${title}`]))
   const rows = students.map((row) => [
     row.name,
     finalMark(row, 'mark'),
@@ -197,7 +197,7 @@ export function marksCsv({ seeds, tasks, students }: Marks): string {
     row.isUnreadable ? 'unreadable' : isFinal(row) ? 'marked' : 'not marked yet',
     row.saved,
     earlierText(row),
-    ...written.map(([i]) => row.tasks[i]?.written?.answer ?? ''),
+    ...written.map(([i]) => row.tasks[i]?.written).flatMap((one) => [one?.answer ?? '', one?.comment ?? '']),
   ])
   return `\uFEFF${csvText([head, ...rows])}`
 }
