@@ -143,7 +143,8 @@ function identityOf({ file, tasks }: Assignment): Identity {
   const { title, secretHash } = originOf(file)
   if (secretHash !== undefined) return { title, digest: secretHash }
   if (title.trim() !== '') return { title }
-  return { title, digest: hashString(JSON.stringify(tasks.map(({ key }) => key).toSorted())).toString(36) }
+  const names = tasks.map((task) => (task.type === 'written' ? task.key + task.question : task.key))
+  return { title, digest: hashString(JSON.stringify(names.toSorted())).toString(36) }
 }
 
 /** The path of an answer among the earlier versions. */
