@@ -29,7 +29,7 @@ export type GradePart = Marks & { places: readonly number[] }
 export async function tellMarks(parts: readonly GradePart[], options: MarksOptions): Promise<number> {
   const { seeds, tasks, skipped } = parts[0] as GradePart
   const placed = parts.flatMap(({ students, places }) => students.map((row, i) => ({ row, place: places[i] ?? 0 })))
-  const students = placed.toSorted((a, b) => a.place - b.place).map(({ row }) => completed(row))
+  const students = placed.toSorted((a, b) => a.place - b.place).map(({ row }) => row)
   const averaged = tasks.map((task, i) => ({ ...task, average: averageOf(students, (row) => row.tasks[i]?.mark) }))
   const marks = { seeds, tasks: averaged, students, skipped }
   const counted = students.map((row) => ({ ...row, unmarked: unmarkedIn([row]) }))
@@ -38,14 +38,6 @@ export async function tellMarks(parts: readonly GradePart[], options: MarksOptio
   else printMarks(marks)
   if (options.csv !== undefined) await writeOutput(options.csv, '--csv', marksCsv(marks))
   return 0
-}
-
-/** The reports of earlier releases lack the later fields. */
-function completed(row: Row): Row {
-  const later: Partial<Row> = row
-  const { id = '', saved = '', weighted = row.mark, weightedOf = row.of, same = [], isUnreadable = false } = later
-  const earlier = (later.earlier ?? []).map((one) => ({ ...one, marks: (one as Partial<typeof one>).marks ?? [] }))
-  return { ...row, id, saved, weighted, weightedOf, same, isUnreadable, earlier }
 }
 
 /** From the lowest seed of any program to the highest. */

@@ -128,7 +128,7 @@ export function dataOf(newest: AnyLab, shared: SharedRun, whole = false, other: 
   }
 }
 
-/** The lowest format that can express the run, so that older pages can read it. */
+/** The lowest format that can express the run, as docs/FORMATS.md lists them. */
 export function formatOf({ run, futures: { name, branches }, beside }: SharedRun): 1 | 2 | 3 | 4 | 5 {
   if (run.setup.sites ?? beside?.run.setup.sites) return 5
   if ([run, beside?.run, ...branches].some((one) => one?.commands.some(({ command }) => 'also' in command))) return 5
