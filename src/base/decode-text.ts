@@ -1,10 +1,15 @@
 import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
 import { fail, ok, type Result } from './result.ts'
 
+/** The beginning of a file, to tell its kind. U+FFFD stands for bytes that cannot be read. */
+export const decodeStart = (bytes: Uint8Array, length: number): string => legacyHookDecode(bytes.subarray(0, length))
+
+export const encodingOf = (bytes: Uint8Array) => getBOMEncoding(bytes) ?? 'utf-8'
+
 /** The text of a file in UTF-8, or in UTF-16 with a byte order mark. Any other file is refused. */
 export function decodeText(bytes: Uint8Array, name: string): Result<string> {
   try {
-    const text: string = new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8', { fatal: true }).decode(bytes)
+    const text: string = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
     return text.includes('\0') ? fail(refusal(text, name)) : ok(text)
   } catch {
     return fail(refusal(legacyHookDecode(bytes), name))

@@ -1,5 +1,5 @@
 import { createInterface } from 'node:readline'
-import { decodeText } from '../../base/decode-text.ts'
+import { decodeText, encodingOf } from '../../base/decode-text.ts'
 import { readConfig } from '../../features/definition/config.ts'
 import { configFileLines } from '../../features/definition/config-file.ts'
 import type { LabConsole } from '../../features/definition/console.ts'
@@ -74,12 +74,12 @@ async function* typed(session: LabConsole): AsyncGenerator<readonly string[]> {
   }
 }
 
-/** Yields complete lines as they arrive. UTF-16, which has zero bytes, is read to its end first. */
+/** Yields complete lines as they arrive. UTF-16 is read to its end first. */
 async function* piped(): AsyncGenerator<readonly string[]> {
   let pending = Buffer.alloc(0)
   for await (const chunk of currentIo().stdin()) {
     pending = Buffer.concat([pending, chunk])
-    const end = pending.subarray(0, 4).includes(0) ? 0 : pending.lastIndexOf(NEWLINE) + 1
+    const end = encodingOf(pending) === 'utf-8' ? pending.lastIndexOf(NEWLINE) + 1 : 0
     if (end > 0) yield linesOf(pending.subarray(0, end))
     pending = pending.subarray(end)
     if (pending.length > MAX_PENDING_BYTES)

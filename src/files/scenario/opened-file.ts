@@ -1,5 +1,5 @@
 import { withoutFences } from '../../base/code-fence.ts'
-import { binaryProblem, decodeText, decodeTextOrAnsi } from '../../base/decode-text.ts'
+import { binaryProblem, decodeStart, decodeText, decodeTextOrAnsi } from '../../base/decode-text.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { isHistoryJson } from '../../check/formats/history-file.ts'
 import { parseJson } from './json-text.ts'
@@ -55,7 +55,7 @@ export function readOpenedFile(bytes: Uint8Array, name: string): Result<OpenedFi
 function isOversizedSql(bytes: Uint8Array, name: string): boolean {
   // A character or a byte order mark has at most four bytes.
   if (bytes.length <= 4 * (MAX_SQL_CHARACTERS + 1)) return false
-  return looksLikeSql(decodeTextOrAnsi(bytes.subarray(0, 80_000)), name)
+  return looksLikeSql(decodeStart(bytes, 80_000), name)
 }
 
 /** A `.sql` file, or a transcript or notes with a line that begins with a statement, perhaps after a prompt. */

@@ -13,7 +13,7 @@ export async function kindOf(file: File): Promise<'class' | 'assignment' | 'cour
 }
 
 /** Empty if the file cannot be read. */
-export async function textOf(file: File): Promise<string> {
+export async function textOf(file: Blob): Promise<string> {
   const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
   return decodeTextOrAnsi(bytes)
 }

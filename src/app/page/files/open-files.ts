@@ -52,12 +52,7 @@ export async function openFiles(files: readonly File[], folders: readonly FileSy
 
 /** A backup may be larger than any other JSON file, so only its beginning is read. */
 async function isBackup(file: File): Promise<boolean> {
-  return /^\s*\{\s*"netsplit"\s*:\s*"backup"/.test(
-    await file
-      .slice(0, 100)
-      .text()
-      .catch(() => ''),
-  )
+  return /^\s*\{\s*"netsplit"\s*:\s*"backup"/.test(await textOf(file.slice(0, 100)))
 }
 
 async function warnOfText(file: File, read: Sided | { scenario: Scenario }): Promise<void> {
