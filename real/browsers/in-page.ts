@@ -19,7 +19,7 @@ export async function begin(scenario: string | null): Promise<void> {
   await document.fonts.ready
   if (scenario === null) return
   // A story's guide loads late, and only with it does an action end the story.
-  for (let tries = 0; tries < 100 && !document.querySelector('.scene-progress, .beats'); tries++)
+  for (let tries = 0; tries < 100 && !document.querySelector('.beats'); tries++)
     await new Promise((resolve) => setTimeout(resolve, 50))
 }
 

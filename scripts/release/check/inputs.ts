@@ -33,8 +33,8 @@ export const engineOf =
   (path) =>
     engines(path) && (!path.startsWith('src/labs/') || path.startsWith(`src/labs/${lab}/`))
 
-/** A suite also reads what all suites share, and some open the built page. */
-export const realSuites = allBut(UNIT_TEST, PAGE_TEST)
+/** A suite also reads what all suites share, and some open the built page with the helpers of its tests. */
+export const realSuites = allBut(UNIT_TEST, /\.spec\.ts$/)
 
 /** `files` are the project's own. Build first, so that the built files are those of this source. */
 export const digestOfInputs = (root: string, files: readonly string[], reads: Reads): string =>
