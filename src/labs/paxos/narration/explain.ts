@@ -11,7 +11,8 @@ import {
   drawTwoValues,
   drawUnsafeProposal,
 } from './cause/counterexamples.ts'
-import { confirmedWrites, drawFinishing, drawLateWrite, drawTwoOwners } from './cause/keys.ts'
+import { confirmedWrites, drawLateWrite, drawTwoOwners } from './cause/contradictions.ts'
+import { drawFinishing } from './cause/keys.ts'
 import { drawElection, drawGap, drawLeader, drawNoLeader, drawOldLeader, victoryOf } from './cause/leading.ts'
 import { drawNoQuorum, hasQuorum } from './cause/reach.ts'
 import { drawRequest } from './cause/requests.ts'

@@ -15,20 +15,18 @@ import { registerOf } from '../../protocol/keys/state.ts'
 import { hueOf } from '../../protocol/value.ts'
 import type { Paxos } from '../../types.ts'
 import { registersOf } from '../../view-model/servers.ts'
-import { forgetting, smallQuorum } from './lapses.ts'
-import { askerOf, labelOf, talkOf } from './reach.ts'
-import { drawSteps, mistakesAt, type Note, onePerLink, type Scene, type Step } from './scene.ts'
+import { labelOf, talkOf } from './reach.ts'
+import { mistakesAt, type Note, onePerLink, type Scene } from './scene.ts'
 
 /* The reads and writes of a key. */
 
-type Request = Requested<Paxos>
+export type Request = Requested<Paxos>
 
-const BROKEN = { verdict: 'broken' } as const
-/** The wrong answer may follow from another request's mistake, so this many are searched. */
-const MOST_SEARCHED = 12
+export const BROKEN = { verdict: 'broken' } as const
 
-const keyOf = ({ what }: Request): string => ('key' in what ? what.key : '')
-const rowText = (key: string, { value }: Row): string => (value === null ? `no value for ${key}` : `${key} = ${value}`)
+export const keyOf = ({ what }: Request): string => ('key' in what ? what.key : '')
+export const rowText = (key: string, { value }: Row): string =>
+  value === null ? `no value for ${key}` : `${key} = ${value}`
 
 const rowOf = (name: string, { ballot, value }: Row, isNewest = false): StateRow => ({
   name,
@@ -42,7 +40,7 @@ const rowOf = (name: string, { ballot, value }: Row, isNewest = false): StateRow
 })
 
 /** The messages of one type in a request's last phase that used this type. */
-function lastPhase<K extends KeyMessage['type']>(scene: Scene, { id }: Request, type: K): Trip<Paxos, K>[] {
+export function lastPhase<K extends KeyMessage['type']>(scene: Scene, { id }: Request, type: K): Trip<Paxos, K>[] {
   const stepOf = ({ message }: Trip<Paxos>) => ('step' in message ? message.step : '')
   const own = scene.trips(type).filter((trip) => stepOf(trip).startsWith(`${id}/`))
   const last = Math.max(...own.map((trip) => Number(stepOf(trip).split('/')[1])))
@@ -57,7 +55,7 @@ const quorumOf = <One extends Trip<Paxos>>(answers: readonly One[], size: number
     .slice(0, size - 1)
 
 /** The rows on which a coordinator decided a request. */
-interface Reading {
+export interface Reading {
   request: Request
   server: ProcessId
   ballot: Ballot
@@ -69,7 +67,7 @@ interface Reading {
   isSkipped: boolean
 }
 
-function readingOf(scene: Scene, request: Request): Reading | null {
+export function readingOf(scene: Scene, request: Request): Reading | null {
   const [prepare] = lastPhase(scene, request, 'KeyPrepare')
   if (prepare === undefined) return null
   const { from: server, message, sent } = prepare
@@ -110,7 +108,7 @@ function drawExchange(scene: Scene, requests: readonly Trip<Paxos>[], answers: r
   }
 }
 
-function drawReading(scene: Scene, reading: Reading, more = ''): void {
+export function drawReading(scene: Scene, reading: Reading, more = ''): void {
   const { request, server, ballot, event, rows, newest, answers, isSkipped } = reading
   const key = keyOf(request)
   const asked = isSkipped ? lastPhase(scene, request, 'KeyPrepare') : lastPhase(scene, request, 'KeyRead')
@@ -123,7 +121,7 @@ function drawReading(scene: Scene, reading: Reading, more = ''): void {
   })
 }
 
-function drawRows({ sketch }: Scene, key: string): void {
+export function drawRows({ sketch }: Scene, key: string): void {
   sketch.bars((world, id) => {
     const { committed, accepted } = registerOf({ registers: registersOf(world, id) }, key)
     if (accepted?.value && accepted.ballot > committed.ballot)
@@ -133,11 +131,11 @@ function drawRows({ sketch }: Scene, key: string): void {
   })
 }
 
-const commitsOf = (scene: Scene, key: string): Note<'committed'>[] =>
+export const commitsOf = (scene: Scene, key: string): Note<'committed'>[] =>
   scene.notes('committed').filter(({ note }) => note.key === key)
 
 /** The first replica to save a row, and its messages to these others. */
-function drawCommit(scene: Scene, key: string, ballot: Ballot, others: readonly ProcessId[]): void {
+export function drawCommit(scene: Scene, key: string, ballot: Ballot, others: readonly ProcessId[]): void {
   const first = commitsOf(scene, key).find(({ note }) => note.ballot === ballot)
   if (first === undefined) return
   const text = rowText(key, first.note)
@@ -178,11 +176,11 @@ export function drawFinishing(scene: Scene, finishes: Note<'finishes'>): void {
   sketch.mark(finishes, 'finishes it', { tell })
 }
 
-const isPlain = (scene: Scene, request: Request): boolean =>
+export const isPlain = (scene: Scene, request: Request): boolean =>
   lastPhase(scene, request, 'KeyPrepare').length === 0 && lastPhase(scene, request, 'KeyCommit').length > 0
 
 /** A write that skips Paxos, beside the row that it meets. */
-function drawPlainWrite(scene: Scene, request: Request): void {
+export function drawPlainWrite(scene: Scene, request: Request): void {
   const commits = lastPhase(scene, request, 'KeyCommit')
   const taken = talkOf(scene, request).taken?.end
   const [first] = commits
@@ -243,156 +241,4 @@ export function drawRound(scene: Scene, request: Request): boolean {
   const tell = `A quorum votes in the same ballot, so no other write has come between. ${who(server)} commits.`
   if (commit) scene.sketch.mark(commit, `saves ${rowText(key, commit.note)}`, { verdict: 'fine', tell })
   return true
-}
-
-/** The step at which a reading came to miss an earlier write. */
-function missOf(scene: Scene, { request, server, event, rows, isSkipped }: Reading, missed: Note<'committed'>): Step[] {
-  const key = keyOf(request)
-  const text = rowText(key, missed.note)
-  const tell = `It should read again after the promises, and would then find ${text}. That rule is off.`
-  if (isSkipped) return [{ event, on: server, label: 'skips the read', mistake: 'readWithPromises', tell, ...BROKEN }]
-  const holders = scene
-    .notes('committed', 'keyVote')
-    .filter(({ note }) => note.key === key && note.ballot === missed.note.ballot)
-  const losses = rows.flatMap(({ from }) => {
-    const held = holders.findLast(({ process, seq }) => process === from && seq < event.seq)
-    return held === undefined ? [] : forgetting(scene, from, held, event.seq, `row ${text}`)
-  })
-  return losses.length > 0
-    ? losses
-    : smallQuorum(
-        scene,
-        event,
-        rows.map(({ from }) => from),
-      )
-}
-
-/** A write appears after an answer that had excluded it. Returns whether it has found the reason. */
-export function drawLateWrite(scene: Scene, committed: Note<'committed'>): boolean {
-  const { sketch } = scene
-  const { key, value } = committed.note
-  const finishings = scene.notes('finishes').filter(({ note }) => note.key === key && note.value === value)
-  const origin = finishings.reduceRight(
-    (ballot, { note }) => (note.ballot === ballot ? note.from : ballot),
-    committed.note.ballot,
-  )
-  const vote = scene.notes('keyVote').find(({ note }) => note.key === key && note.ballot === origin)
-  const reading = requestsFor(scene, key)
-    .filter(
-      (one) =>
-        one.invoked.seq < committed.seq &&
-        !lastPhase(scene, one, 'KeyPropose').some(({ message }) => message.proposal.value === null),
-    )
-    .flatMap((one) =>
-      one.what.type === 'serialRead' || one.completed?.outcome.type !== 'applied' ? (readingOf(scene, one) ?? []) : [],
-    )
-    .find(({ ballot, newest, event }) => ballot > origin && newest.ballot < origin && event.seq < committed.seq)
-  if (vote === undefined || reading === undefined || !scene.world.config.mistakes.readsDoNotPropose) return false
-  const text = rowText(key, committed.note)
-  sketch.ask(`Why does ${text} appear after an answer without it?`)
-  drawRows(scene, key)
-  sketch.mark(vote, `votes for ${value}`, {
-    tell: `${who(vote.process)} votes for ${text} in ballot ${ballotText(origin)}, but no quorum has yet.`,
-  })
-  drawReading(scene, reading, ' It should propose an empty update, which would outrank that vote. That rule is off.')
-  sketch.mark(reading.event, 'answers without proposing', {
-    on: reading.server,
-    mistake: 'readsDoNotPropose',
-    ...BROKEN,
-  })
-  const finishes = finishings.findLast(({ note }) => note.ballot === committed.note.ballot)
-  if (finishes) {
-    sketch.arrow(scene.trace.broughtBy(finishes), 'promise')
-    sketch.mark(finishes, 'finishes it', {
-      tell: `${who(finishes.process)} hears of the old vote, and finishes that write.`,
-    })
-  }
-  sketch.mark(committed, `saves ${text}`, {
-    tell: `${text} is saved, although an earlier answer had excluded it.`,
-    ...BROKEN,
-  })
-  return true
-}
-
-/** The latest requests for a key, newest first. */
-const requestsFor = ({ trace, end }: Scene, key: string): Request[] =>
-  trace
-    .requests()
-    .filter((one) => keyOf(one) === key && one.invoked.seq < end.seq)
-    .slice(-MOST_SEARCHED)
-    .toReversed()
-
-/** The step that made the answers for a key contradict each other. Returns whether it has found one. */
-export function drawContradiction(scene: Scene, request: Request): boolean {
-  const key = keyOf(request)
-  const requests = requestsFor(scene, key)
-  const commits = commitsOf(scene, key)
-  const plain = requests.filter((one) => isPlain(scene, one))
-  const isOverruled = (one: Request) => {
-    const [first] = lastPhase(scene, one, 'KeyCommit')
-    return commits.some(
-      ({ seq, note }) => seq < (first?.sent.seq ?? 0) && note.ballot > (first?.message.row.ballot ?? 0),
-    )
-  }
-  const named = plain.find(({ id }) => id === request.id || id === request.wrong?.against)
-  const culprit = named ?? plain.find(isOverruled) ?? plain[0]
-  drawRows(scene, key)
-  if (culprit !== undefined) {
-    drawPlainWrite(scene, culprit)
-    return true
-  }
-  for (const reading of requests.flatMap((one) => readingOf(scene, one) ?? [])) {
-    const missed = commits.findLast(
-      ({ note }) =>
-        note.ballot > reading.newest.ballot &&
-        note.ballot !== reading.ballot &&
-        (note.ballot < reading.ballot || note.value !== reading.newest.value) &&
-        commits.some((one) => one.note.ballot === note.ballot && one.seq < reading.event.seq),
-    )
-    const steps = missed === undefined ? [] : missOf(scene, reading, missed)
-    if (missed === undefined || steps.length === 0) continue
-    drawCommit(
-      scene,
-      key,
-      missed.note.ballot,
-      reading.rows.map(({ from }) => from),
-    )
-    drawReading(scene, reading)
-    drawSteps(scene, steps)
-    return true
-  }
-  const late = commits.findLast(({ note }) => scene.notes('finishes').some((one) => one.note.ballot === note.ballot))
-  if (late !== undefined && drawLateWrite(scene, late)) return true
-  return request.wrong?.verdict === 'lost' && drawLostRow(scene, request)
-}
-
-/** Each replica that had saved a write has lost it. */
-function drawLostRow(scene: Scene, request: Request): boolean {
-  const key = keyOf(request)
-  const ballot = lastPhase(scene, request, 'KeyCommit')[0]?.message.row.ballot ?? 0
-  const copies = commitsOf(scene, key).filter(({ note }) => note.ballot === ballot)
-  const losses = copies.flatMap((copy) =>
-    forgetting(scene, copy.process, copy, scene.end.seq, `row ${rowText(key, copy.note)}`),
-  )
-  if (losses.length === 0) return false
-  drawCommit(scene, key, ballot, scene.acceptors)
-  drawSteps(scene, losses)
-  return true
-}
-
-/** The writes of a key that were confirmed, newest first. */
-export const confirmedWrites = (scene: Scene, key: string): Request[] =>
-  requestsFor(scene, key).filter(({ completed }) => ['applied', 'written'].includes(completed?.outcome.type ?? ''))
-
-/** Why two people were each told that a key is theirs. */
-export function drawTwoOwners(scene: Scene, key: string): void {
-  const writes = confirmedWrites(scene, key)
-  const valueOf = ({ what }: Request) => ('value' in what ? what.value : '')
-  const [second] = writes
-  const first = second && writes.find((one) => valueOf(one) !== valueOf(second))
-  if (!first || !second?.completed || !drawContradiction(scene, second)) return
-  scene.sketch.ask(`Why does “${key}” have two owners?`)
-  scene.sketch.arrow(talkOf(scene, second).answers[0], 'it is yours')
-  const tell = `${askerOf(second)} is told that ${key} = ${valueOf(second)} is saved. So was ${askerOf(first)}, for ${valueOf(first)}.`
-  scene.sketch.mark(second.completed, 'a second owner', { tell, ...BROKEN })
 }
