@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test'
 import { runExported } from '../support/exported-tests.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { delayWorkers } from '../support/lag.ts'
+import { button, expectKept, KINDS } from './kept-kinds.ts'
 
 /** The local storage of a browser that used a release, the assignment's link, and the fingerprints of the last runs. */
 interface Kept {
@@ -13,7 +14,6 @@ interface Kept {
 }
 
 const SAVED = join(import.meta.dirname, '../../src/files/saved-runs/saved')
-const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 
 /** Gives each test of the group the storage of this release. */
 function startWith(release: string): Kept {
@@ -244,3 +244,52 @@ for (const [release, names] of Object.entries(PLAYED))
       expect(await runExported(sources)).toEqual({ raft: 'passed', ring: 'passed' })
     })
   })
+
+test.describe('1090aa47', () => {
+  const kept = startWith('1090aa47')
+  const saved = (path: string) => join(SAVED, '1090aa47', path)
+
+  test('progress, runs, programs and drafts are kept', async ({ lab }) => {
+    test.slow()
+    const keys = ['lessons', 'practice', 'roles', 'programs', 'drafts', 'course-draft', 'assignment-draft']
+    for (const kind of KINDS.filter(({ key }) => keys.includes(key))) await expectKept(kind, lab, 0)
+    await openLastRun(lab, 'raft')
+    expect((await lab.state()).commands).toMatchObject([{ command: { type: 'crash', process: 'n2' } }])
+  })
+
+  test('earlier versions are kept', async ({ lab, page }) => {
+    await lab.open('?assignments=course')
+    await page.getByRole('combobox', { name: 'Earlier versions' }).selectOption({ index: 1 })
+    await expect(page.getByLabel('Title of the course')).toHaveValue('Systems 102')
+  })
+
+  test('the student’s answers to homework with a secret are kept', async ({ lab, page }) => {
+    await lab.open(`?again${kept.assignment}`)
+    await expect(page.getByLabel('Your answer: Blocking')).toHaveValue('It may have committed.')
+    const { answers, secretHash } = JSON.parse(readFileSync(saved('class/hand-in.json'), 'utf8')) as Record<
+      string,
+      unknown
+    >
+    expect(await handIn(page)).toMatchObject({ format: 3, name: 'Zoë Müller', secretHash, answers })
+  })
+
+  async function expectMarked(lab: LabPage): Promise<void> {
+    const { page } = lab
+    await lab.open('?assignments=mark')
+    await page.getByLabel('Choose a zip or files').setInputFiles(saved('class/hand-in.json'))
+    await expect(page.getByLabel('Points of 4 for Zoë Müller: Blocking')).toHaveValue('3.5')
+    await expect(page.getByLabel('Comment for Zoë Müller: Blocking')).toHaveValue('Or aborted.')
+  }
+
+  test('the teacher’s secret, points and comment are kept', ({ lab }) => expectMarked(lab))
+
+  test('a backup brings all that back, and what the storage had refused', async ({ lab, page }) => {
+    await page.evaluate(() => localStorage.clear())
+    await lab.open('?lab=ping')
+    await page.getByLabel('Scenario file').setInputFiles(saved('browser/backup.json'))
+    await expect(page.getByText('The backup is open')).toBeVisible()
+    await expectMarked(lab)
+    await lab.open('?assignments=set')
+    await expect(page.getByRole('textbox', { name: 'Note to the students' })).toHaveValue('Due in May')
+  })
+})

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
-import { button, fileOf, type KeptKind, KINDS, textIn, type, type Which } from './kept-kinds.ts'
+import { button, expectKept, fileOf, type KeptKind, KINDS, textIn, type } from './kept-kinds.ts'
 
 const newTab = async ({ page }: LabPage) => new LabPage(await page.context().newPage())
 
@@ -20,12 +20,6 @@ const storedText = (page: Page, { key, isInTab }: KeptKind, ending = '') =>
     `netsplit.${key}${ending}`,
     isInTab,
   ] as const)
-
-async function expectKept(kind: KeptKind, lab: LabPage, which: Which): Promise<void> {
-  if (kind.expectKept !== undefined) return void (await kind.expectKept(lab, which))
-  await kind.open(lab, which)
-  await kind.expectOnScreen(lab, which)
-}
 
 /** Opens the oldest of the earlier versions. */
 async function restore(kind: KeptKind, lab: LabPage): Promise<void> {

@@ -30,6 +30,12 @@ export interface KeptKind {
   replace?(lab: LabPage): Promise<unknown>
 }
 
+export async function expectKept(kind: KeptKind, lab: LabPage, which: Which): Promise<void> {
+  if (kind.expectKept !== undefined) return void (await kind.expectKept(lab, which))
+  await kind.open(lab, which)
+  await kind.expectOnScreen(lab, which)
+}
+
 export const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true })
 const labelled = (page: Page, name: string) => page.getByLabel(name, { exact: true })
 export const card = (page: Page, title: string) =>

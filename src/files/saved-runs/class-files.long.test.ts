@@ -23,3 +23,17 @@ it('a recording of e246d58b replays with its fingerprint and outcome', async () 
   const { stdout } = await netsplit('run', saved('echo.recording'))
   expect(stdout).toContain('fingerprint df7a30bc1429173f, the same; the recorded outcome is “passed”')
 })
+
+it('a hand-in of 1090aa47 keeps its questions, which the secret gives, and its written answer', async () => {
+  const file = (name: string) => join(import.meta.dirname, 'saved/1090aa47/class', name)
+  const grade = async (copy: string) =>
+    (await netsplit('grade', file('hand-in.json'), '--assignment', file(copy), '--json')).stdout
+  const notAnswered = { of: 1, checks: [{ passed: false }], problem: null }
+  const tasks = [
+    { checks: [{ why: expect.stringContaining('Expected 4, found “3”') }] },
+    ...Array.from({ length: 4 }, () => notAnswered),
+    { written: { answer: 'It may have committed.' } },
+  ]
+  expect(JSON.parse(await grade('teacher-copy.json'))).toMatchObject({ students: [{ name: 'Zoë Müller', tasks }] })
+  expect(await grade('for-students.json')).not.toContain('Expected 4')
+})

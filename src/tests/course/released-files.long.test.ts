@@ -27,3 +27,21 @@ test.each([
   if (!link.ok) throw new Error(link.error)
   for (const { value } of [file, link]) expect(value.file.weeks.flatMap(({ items }) => items)).toHaveLength(count)
 })
+
+test('a course of 1090aa47 keeps its reading, exercises and homework, in both copies and in its link', async () => {
+  const text = (path: string) => readFileSync(`src/files/saved-runs/saved/1090aa47/${path}`, 'utf8')
+  const { course: link } = JSON.parse(text('browser/storage.json')) as { course: string }
+  const items = (secret: 'secret' | 'secretHash') => [
+    { chapter: 'raft' },
+    { practice: 'raft-election' },
+    { role: 'follower' },
+    { exercise: 'echo' },
+    { assignment: { format: 3, title: 'Quorums', [secret]: expect.any(String) } },
+  ]
+  for (const [read, secret] of [
+    [await readCourseText(text('course/teacher-copy.yaml'), 'course.yaml', sources), 'secret'],
+    [await readCourseText(text('course/for-students.yaml'), 'course.yaml', sources), 'secretHash'],
+    [await readCourseLink(link, sources), 'secretHash'],
+  ] as const)
+    expect(read).toMatchObject({ ok: true, value: { file: { format: 2, weeks: [{ items: items(secret) }] } } })
+})
