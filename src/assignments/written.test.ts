@@ -138,7 +138,7 @@ test('the command line shows each answer as text, and says what is not marked ye
   expect(stdout).toMatch(/Ada +Ada7 +0 of 7 so far +not marked yet +0 /)
   expect(stdout).toContain('Answer of Ada (Ada7) to “Why”:\n  > =1+1;@SUM(A1)\n  > ::error::\uFFFD[2J"x"\n')
   expect(stdout).toContain('1 written answer not marked yet')
-  expect(readFileSync(csv, 'utf8')).toContain(`,"'=1+1;'@SUM(A1) ::error:: [2J""x""",""\r\n`)
+  expect(readFileSync(csv, 'utf8')).toContain(`,"'=1+1;'@SUM(A1) ::error:: [2J""x""","","",""\r\n`)
   expect(JSON.parse((await netsplit('grade', ada, ...options, '--json')).stdout)).toMatchObject({
     tasks: [{ average: null }, { average: 0 }],
     students: [{ unmarked: 1, tasks: [{ mark: null }, { mark: 0 }] }],
