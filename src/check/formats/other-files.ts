@@ -28,7 +28,7 @@ const KINDS: readonly OtherKind[] = [
     name: 'something that is no text',
     advice: 'docs/JUDGING-HISTORIES.md shows what a history looks like',
     // oxlint-disable-next-line no-control-regex -- these are what tells noise from text
-    is: (head) => /[\u0000-\u0008\u000E-\u001A]/.test(head) || head.split('\uFFFD').length > head.length / 50 + 1,
+    is: (head) => /[\u0000-\u0008\u000E-\u001A]/.test(head),
   },
   {
     name: 'a web page',
