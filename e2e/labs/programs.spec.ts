@@ -12,8 +12,7 @@ test('a link brings a program, which runs to the fingerprint that it has in Node
   await lab.seek(1_000)
   await lab.seek(3_000)
   expect(await lab.fingerprint()).toBe(fingerprint)
-  // The sandbox checks that `eval` is refused before it starts a program, and Firefox logs that refusal.
-  expect(lab.said.splice(0).filter((line) => !line.includes('blocked a JavaScript eval'))).toEqual([])
+  lab.expectOnlyRefusedEval()
 })
 
 async function rewrite(program: Locator, text: string): Promise<void> {

@@ -53,6 +53,7 @@ for (const kind of KINDS)
         await kind.open(third, 0)
         expect(await third.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(/Ada|Ben/)
       } else for (const which of [0, 1] as const) await expectKept(kind, third, which)
+      lab.expectOnlyRefusedEval()
     })
 
     const { field, replace } = kind

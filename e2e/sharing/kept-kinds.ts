@@ -95,7 +95,7 @@ const practice: KeptKind = {
   open: (lab, which) => lab.open(`?practice=${QUESTIONS[which][0]}`),
   async make({ page }) {
     await page.getByRole('dialog').getByRole('textbox').first().waitFor()
-    for (const field of await page.getByRole('dialog').getByRole('textbox').all()) await field.fill('77')
+    for (const field of await page.getByRole('dialog').getByRole('textbox').all()) await type(field, '77')
     await button(page, 'Check').click()
     await button(page, 'Check again').waitFor()
   },
@@ -145,10 +145,10 @@ const runs: KeptKind = {
 
 const editor = (page: Page) => page.getByRole('textbox', { name: 'Program' })
 
-/** Replaces a field's text by keyboard, which also suits the program editor. */
+/** Replaces a field's text by keyboard. In a stock Firefox, React does not notice Playwright's `fill`. */
 export async function type(field: Locator, text: string): Promise<void> {
   await field.press('ControlOrMeta+a')
-  await field.page().keyboard.insertText(text)
+  await field.page().keyboard.type(text)
 }
 
 const programs: KeptKind = {
@@ -235,7 +235,7 @@ const answers: KeptKind = {
   async open(lab, which) {
     await lab.open('?lab=ping')
     await labelled(lab.page, 'Scenario file').setInputFiles(fileOf('week-1.json', HOMEWORK))
-    await lab.page.getByLabel('Student ID').fill('s7')
+    await type(lab.page.getByLabel('Student ID'), 's7')
     await toQuestion(lab, which)
   },
   ...inFields((page) => page.getByRole('dialog').getByRole('textbox').first()),
@@ -305,7 +305,7 @@ const handMarks: KeptKind = {
     await labelled(page, 'Choose a zip or files').setInputFiles(files)
     await pointsOf(page, which).waitFor()
   },
-  make: ({ page }, which) => pointsOf(page, which).fill(String(which + 1)),
+  make: ({ page }, which) => type(pointsOf(page, which), String(which + 1)),
   expectOnScreen: ({ page }, which) => expect(pointsOf(page, which)).toHaveValue(String(which + 1)),
 }
 

@@ -287,6 +287,11 @@ export class LabPage {
     if (box === null) throw new Error(`${id} is not on the page`)
     return { x: box.x + box.width / 2, y: box.y + box.height / 2 }
   }
+
+  /** The sandbox checks that `eval` is refused before it starts a program, and Firefox logs that refusal. */
+  expectOnlyRefusedEval(): void {
+    expect(this.said.splice(0).filter((line) => !line.includes('blocked a JavaScript eval'))).toEqual([])
+  }
 }
 
 async function expand(button: Locator): Promise<void> {
