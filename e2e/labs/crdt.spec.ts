@@ -151,7 +151,7 @@ test('a crash says that it has lost the latest typing, and the laptop restarts f
   await openText(lab)
   await benTypes(lab, 'x')
   await lab.dispatch({ type: 'crash', process: 'n2' })
-  await expect(lab.caption).toContainText('Its latest update was not safe on its disk')
+  await expect(lab.caption).toContainText('Ben’s update (type “x”) is lost')
   await page.getByRole('button', { name: 'Restart the laptop of Ben', exact: true }).click()
   await expect(fieldOf(page, 'Ben')).toHaveValue('Hello!')
 })
