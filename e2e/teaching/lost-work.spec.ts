@@ -113,6 +113,7 @@ test('no student’s name outlasts the tab with the table of marks @firefox', as
   await reopened.page.evaluate((all) => all.forEach(([key, text]) => sessionStorage.setItem(key, text)), session)
   await reopened.open('?lab=ping')
   expect(await reopened.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain('Zelda')
+  lab.expectOnlyRefusedEval()
 })
 
 test('a reload returns to the question of a course’s homework, and to its list of tasks', async ({ lab, page }) => {
