@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from '@playwright/test'
+import { originOf } from '../../src/assignments/secret.ts'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { saveAndCheckCopy } from './teachers-copy.ts'
@@ -157,16 +158,41 @@ test('a student learns nothing under Mark, and the teacher’s copy marks in any
   await expect(page.getByText('This is the teacher’s copy')).toBeVisible()
 })
 
-test('a student’s assignment among the hand-ins does not mark the class', async ({ page }) => {
+test.describe('assignment files among hand-ins', () => {
   const json = (name: string, content: object) => fileOf(`${name}.json`, JSON.stringify(content))
-  const handIn = (name: string) =>
-    json(name, { netsplit: 'hand-in', format: 1, name, assignment: 'Week 3', answers: [{ task: 'echo' }] })
-  const tasks = [{ exercise: 'echo', weight: 50 }, { practice: 'quorum-sizes' }]
-  const forged = json('eve', { netsplit: 'assignment', format: 3, title: 'Week 3', secret: 'e'.repeat(32), tasks })
-  await page.goto('?assignments=mark')
-  await mark(page, handIn('Ada'), handIn('Ben'), forged)
-  await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
-  expect(await page.evaluate(() => localStorage.getItem('netsplit.assignment-secrets'))).toBeNull()
+  const copy = (title: string, secret: string, weight: number) => {
+    const tasks = [{ exercise: 'echo', weight }, { practice: 'quorum-sizes' }]
+    return json(title, { netsplit: 'assignment', format: 3, title, secret, tasks })
+  }
+  const handIn = (name: string, secret?: string) => {
+    const { title, ...origin } = originOf({ title: 'Week 3', format: 3, ...(secret && { secret }) })
+    return json(name, { netsplit: 'hand-in', ...origin, name, assignment: title, answers: [{ task: 'echo' }] })
+  }
+  const secretsIn = (page: Page) => page.evaluate(() => localStorage.getItem('netsplit.assignment-secrets'))
+  const teachers = 'a'.repeat(32)
+  const eves = 'e'.repeat(32)
+  test.beforeEach(({ page }) => page.goto('?assignments=mark'))
+
+  test('a student’s does not mark the class, with it or later', async ({ page }) => {
+    const forged = [handIn('Eve', eves), copy('Week 3', eves, 50)]
+    await mark(page, handIn('Ada'), handIn('Ben'), ...forged)
+    await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
+    await mark(page, handIn('Cy'), handIn('Di'))
+    await mark(page, ...forged, handIn('Eva', eves))
+    await expect(page.getByRole('row', { name: /^Eva / })).toBeVisible()
+    await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
+    expect(await secretsIn(page)).toBeNull()
+  })
+
+  test('of two copies with one secret, that with their title marks them', async ({ page }) => {
+    await mark(page, handIn('Ada', teachers), copy('Week 3', teachers, 30), copy('Week 4', teachers, 40))
+    await expect(page.getByRole('row', { name: /^Ada .*0 of 3\d/ })).toBeVisible()
+  })
+
+  test('copies without hand-ins are all opened', async ({ page }) => {
+    await mark(page, ...['Week 1', 'Week 2', 'Week 3'].map((title) => copy(title, teachers, 1)))
+    await expect.poll(() => secretsIn(page)).toMatch(/Week 1.*Week 2.*Week 3/)
+  })
 })
 
 test('the sample semester has other homework for each teacher, which only that teacher’s copy marks', async ({

@@ -1,7 +1,7 @@
 import { type AssignmentFile, protectionOf, readAssignmentText } from '../../../assignments/assignment.ts'
 import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
 import { statedOrigins } from '../../../assignments/match-assignment.ts'
-import { plainId } from '../../../assignments/practice-task.ts'
+import { type Origin, plainId } from '../../../assignments/practice-task.ts'
 import { originOf } from '../../../assignments/secret.ts'
 import type { ReadFile } from '../../../assignments/unpack.ts'
 import { same } from '../../../check/plain.ts'
@@ -24,7 +24,9 @@ export const savedCopies = keep({
   shape: record(plain<AssignmentFile>(isCopy)),
 })
 
-const keyOf = (file: AssignmentFile): string => `${originOf(file).secretHash} ${plainId(file.title)}`
+const keyOfOrigin = ({ secretHash, title }: Origin): string => `${secretHash} ${plainId(title)}`
+
+const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
 
 const copiesOf = (files: readonly AssignmentFile[]): typeof savedCopies.value =>
   Object.fromEntries(files.filter((file) => protectionOf(file) === 'teacher-copy').map((file) => [keyOf(file), file]))
@@ -35,11 +37,20 @@ export function noteSaved(files: readonly AssignmentFile[]): void {
   if (Object.keys(copies).length > 0) savedCopies.set({ ...savedCopies.value, ...copies })
 }
 
-/** Whether a file has the secret of most of these hand-ins, which only their teacher knows. */
-export async function hasSecretOf(file: File, handIns: readonly ReadFile[]): Promise<boolean> {
-  const hashes = Object.values(copiesOf(await assignmentsIn(file))).map((copy) => originOf(copy).secretHash)
-  const stated = statedOrigins(handIns)
-  return 2 * stated.filter(({ secretHash }) => hashes.includes(secretHash)).length > stated.length
+/**
+ * Whether a file has the title and the secret of most hand-ins, which only their teacher knows. Those in the table count
+ * too if they have one of its titles, so that a late student cannot outvote the class.
+ */
+export async function hasSecretOf(
+  file: File,
+  added: readonly ReadFile[],
+  table: readonly ReadFile[],
+): Promise<boolean> {
+  const copies = copiesOf(await assignmentsIn(file))
+  const titles = Object.values(copies).map(({ title }) => plainId(title))
+  const earlier = statedOrigins(table).filter(({ title }) => titles.includes(plainId(title)))
+  const stated = [...earlier, ...statedOrigins(added)]
+  return 2 * stated.filter((origin) => keyOfOrigin(origin) in copies).length > stated.length
 }
 
 /** Whether a saved file can mark this teacher's copy as it is. A change to its note or its hints does not matter. */

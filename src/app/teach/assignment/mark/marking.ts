@@ -73,7 +73,7 @@ let adding: Promise<unknown> = showTable(shown)
 
 /**
  * Adds hand-ins to the table and marks them. Among several hand-ins, an assignment or a course may be a student's. It
- * then counts only if it has the secret of most hand-ins.
+ * then counts only if it has the title and the secret of most hand-ins.
  */
 export async function markFiles(files: readonly File[], folders: readonly FileSystemEntry[] = []): Promise<void> {
   const added = adding.then(() => addFiles(files, folders))
@@ -86,11 +86,14 @@ async function addFiles(files: readonly File[], folders: readonly FileSystemEntr
   const handIns: File[] = []
   const doubtful: [File, 'assignment' | 'course'][] = []
   let hasAssignmentFile = false
-  for (const file of files) {
-    const kind = file.webkitRelativePath === '' ? await kindOf(file) : null
+  const kinds: Awaited<ReturnType<typeof kindOf>>[] = []
+  for (const file of files) kinds.push(file.webkitRelativePath === '' ? await kindOf(file) : null)
+  const hasHandIns = folders.length > 0 || kinds.some((kind) => kind !== 'assignment' && kind !== 'course')
+  for (const [i, file] of files.entries()) {
+    const kind = kinds[i]
     if (kind !== 'assignment' && kind !== 'course') {
       handIns.push(file)
-    } else if (files.length > 2) {
+    } else if (hasHandIns && files.length > 2) {
       handIns.push(file)
       doubtful.push([file, kind])
     } else {
@@ -104,7 +107,7 @@ async function addFiles(files: readonly File[], folders: readonly FileSystemEntr
   const read = await readClassFiles(await sourceFiles(handIns, folders))
   let added = read.ok ? read.value : []
   for (const [file, kind] of doubtful) {
-    if (!(await hasSecretOf(file, added)) || !(await openAssignmentFile(file, kind))) continue
+    if (!(await hasSecretOf(file, added, get().files)) || !(await openAssignmentFile(file, kind))) continue
     hasAssignmentFile ||= kind === 'assignment'
     added = added.filter(({ path }) => path !== file.name.normalize('NFC'))
   }
