@@ -1,4 +1,4 @@
-import { existsSync, readFileSync } from 'node:fs'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, beforeAll, expect, test } from 'vitest'
@@ -70,6 +70,15 @@ test('a later version of a site keeps its questions, and only new homework gets 
   file('c.yaml', readFileSync(course, 'utf8') + HOMEWORK.replace('One', 'Two'))
   const { assignments } = await publish(course, first.out)
   expect(assignments).toMatchObject([first.assignments[0], { title: 'Two', secretHash: expect.any(String) }])
+})
+
+test('a file in a Windows code page keeps its bytes when it gets a secret', async () => {
+  const course = scratch().file('c.yaml', '')
+  const comment = `# ${String.fromCharCode(...Array.from({ length: 128 }, (_, i) => 128 + i))}\n`
+  writeFileSync(course, HEAD + HOMEWORK + comment, 'latin1')
+  await publish(course)
+  expect(secretsIn(course)).toHaveLength(1)
+  expect(readFileSync(course, 'latin1')).toContain(comment)
 })
 
 test('a file that has lost its secret does not replace the questions of a site', async () => {
