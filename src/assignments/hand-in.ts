@@ -90,6 +90,7 @@ export const isProgramName = (name: string): boolean => /\.m?js(\.txt)?$/i.test(
 export function readHandIn(bytes: Uint8Array, name: string): Result<HandIn> {
   // An accent in a comment or a name must not cost the mark.
   const said = withoutFences(decodeTextOrAnsi(bytes))
+  if (isProgramName(name) && said.includes('\0')) return damaged({}, `${name} is not text in UTF-8. ${AGAIN}`)
   const isOwnFile = /^\s*\{[^]*"netsplit(Report)?"\s*:/.test(said)
   if (isProgramName(name) && !isOwnFile)
     return ok({ type: 'program', code: said.replaceAll(/\r\n?/g, '\n'), exercise: null })

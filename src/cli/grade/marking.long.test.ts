@@ -145,6 +145,7 @@ test('a zip from Moodle gives a row for each student, and a bad file costs only 
     [moodle('Di', 5, 'work.json')]: handIn('Di', `${ECHO} // hangs`),
     [moodle('Ed', 6, 'work.json')]: handIn('Ed', 'server({ on: { echo() { for (;;); } } })'),
     [moodle('Flo', 7, 'secret.zip')]: await zip({ 'echo.js': ECHO }, { password: 'x', zipCrypto: true }),
+    [moodle('Fran', 8, 'echo.js')]: Buffer.from(ECHO, 'utf16le'),
     'guskim_LATE_1234_56789_echo-1.js': 'server({',
     '__MACOSX/._work.json': 'x',
     '../grades.xlsx': 'x',
@@ -157,6 +158,7 @@ test('a zip from Moodle gives a row for each student, and a bad file costs only 
     ['Di', 0, 'A run did not end within 60 seconds'],
     ['Ed', 0, expect.stringMatching(/^Quiet \(seed 501\): .*line 1/)],
     ['Flo', 0, 'echo.js: its zip has a password; pack it again without one'],
+    ['Fran', 0, 'echo.js is not text in UTF-8. Ask for it again'],
     ['guskim', 0, 'Line 1: Unexpected token'],
     ['Zoë Müller', 1, 'report.pdf is neither a hand-in (.json) nor a program (.js)'],
   ])
