@@ -69,10 +69,7 @@ async function runSidesOnce(file: string, text: string, seed: number, host: RunO
   const sided = await sidesIn(text, file, { seed })
   if (sided === null) return { failure: null }
   try {
-    const done = await runSides(sided, {
-      ...host,
-      showsNames: sided.sides.some(({ scenario }) => scenario.run.setup.sites),
-    })
+    const done = await runSides(sided, { ...host, showsNames: true })
     const { outcome, warnings } = done
     const notes = done.sides.flatMap(({ name, result }) => result.notes?.map((note) => `${name}: ${note}`) ?? [])
     if (outcome === 'passed') return { failure: null, warnings, notes }
