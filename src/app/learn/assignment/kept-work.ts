@@ -138,7 +138,7 @@ export const allWork = keep({
   ),
 })
 
-/** Work is kept by title and secret, so that it survives a corrected link. With neither, it is kept by the list of tasks. */
+/** Work is kept by title and secret, so that it survives a corrected link. With neither, it is kept by its tasks and written questions. */
 function identityOf({ file, tasks }: Assignment): Identity {
   const { title, secretHash } = originOf(file)
   if (secretHash !== undefined) return { title, digest: secretHash }

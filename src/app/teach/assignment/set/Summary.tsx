@@ -109,7 +109,7 @@ function Rules({ file }: { file: AssignmentFile }) {
           <Switch id="set-id" on={file.requireId === true} onSwitch={(requireId) => change({ requireId })} />
         </label>
       )}
-      {!hasPractice(file) && file.tasks.some((task) => 'written' in task) && (
+      {file.tasks.some((task) => 'written' in task) && (
         <p className="set-caution">
           Hand-ins name the title and the headings, so keep them once you have sent the link.
         </p>
