@@ -35,5 +35,7 @@ it('a hand-in of 1090aa47 keeps its questions, which the secret gives, and its w
     { written: { answer: 'It may have committed.' } },
   ]
   expect(JSON.parse(await grade('teacher-copy.json'))).toMatchObject({ students: [{ name: 'Zoë Müller', tasks }] })
-  expect(await grade('for-students.json')).not.toContain('Expected 4')
+  expect(JSON.parse(await grade('for-students.json'))).toMatchObject({
+    students: [{ tasks: tasks.slice(-1), notes: [expect.stringContaining('only with the teacher’s copy')] }],
+  })
 })
