@@ -70,15 +70,18 @@ function stylesOf({ name, note, color, result }: TimeLane, size: number) {
   }
 }
 
+/** Keeps rounding errors from making a text touch its note, or the note of the lane above. */
+const HAIRLINE = 0.05
+
 /** A text with a note below it. Without room for both, the note is left out. */
 function writePair(writer: Writer, [first, second]: [Style, Style], box: Box, share: number): Written[] {
   const has = ({ text }: Style) => wordingsOf(text).some(Boolean)
   if (!has(first)) return writeIn(writer, second, box, share)
-  const height = Math.min(box.height / 2, first.size * 1.25)
+  const height = Math.min(box.height / 2 - 2 * HAIRLINE, first.size * 1.25)
   if (!has(second) || height < writer.least * 1.2) return writeIn(writer, first, box, share)
   const y = box.y + box.height / 2
   return [
-    ...writeIn(writer, first, { ...box, y: y - height - 0.001, height }, share),
+    ...writeIn(writer, first, { ...box, y: y - height - HAIRLINE, height }, share),
     ...writeIn(writer, second, { ...box, y, height }, share),
   ]
 }

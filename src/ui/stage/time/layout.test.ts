@@ -78,6 +78,21 @@ it('every lane keeps its name, and its bars stay on its own track', () => {
   })
 })
 
+it('a bracket stays on a thin track', () => {
+  const spans = [{ from: 0, to: 500, look: 'bracket' as const }]
+  const lanes = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ id: name, name, spans }))
+  const layout = layOutTime({ domain: [0, 1000], lanes }, { ...WIDE, height: 120 }, LEAST)
+  const bars = layout.lanes.flatMap((one) => one.spans.map(({ box }) => contains(one.track, box)))
+  expect(bars).toEqual(lanes.map(() => true))
+})
+
+it('a lane that is exactly as high as a name and a note keeps its name', () => {
+  const lanes = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => ({ id: name, name, note: 'note' }))
+  const chart: TimeChart = { domain: [0, 1000], headings: [{ text: 'a' }], moments: [{ at: 0, text: 'a' }], lanes }
+  const layout = layOutTime(chart, { x: 0, y: 0, width: 910, height: 287 }, LEAST)
+  expect(layout.lanes.map(({ texts }) => texts[0]?.text)).toEqual(lanes.map(({ name }) => name))
+})
+
 const DELAYS: TimeChart = {
   domain: [5e6, 15e6],
   origin: 5e6,

@@ -69,7 +69,7 @@ function barsOf({ lane, track }: Band, { chart, slice, size, isDown, writer }: C
       : span.climbs
         ? inset(track, 0, room * 0.08)
         : span.look === 'bracket'
-          ? { ...track, y: y + 5, height: 6 }
+          ? { ...track, y: y + Math.min(5, room / 5), height: Math.min(6, room / 4) }
           : { ...track, y: y + offset - thick / 2, height: thick }
     const exact = slice(strip, span.from, span.to)
     const width = Math.max(2, exact.width)
