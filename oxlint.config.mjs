@@ -203,10 +203,17 @@ export default {
     'typescript/unbound-method': 'off',
     'react/rules-of-hooks': 'error',
     'react/exhaustive-deps': 'error',
+    // These two repeat the rule above.
+    'react/memo-dependencies': 'off',
+    'react/exhaustive-effect-dependencies': 'off',
     'unicorn/require-post-message-target-origin': 'off',
     'unicorn/prefer-add-event-listener': 'off',
     'unicorn/consistent-function-scoping': 'off',
     'typescript/no-unsafe-type-assertion': 'off',
+    // A lab whose types are not known has `never` for the keys of its settings.
+    'typescript/no-unsafe-never': 'off',
+    // `void` keeps a callback from returning a value, such as one that Playwright would copy out of the page.
+    'typescript/no-meaningless-void-operator': 'off',
     'typescript/consistent-type-imports': 'error',
     'no-await-in-loop': 'off',
     'no-console': 'off',

@@ -4,7 +4,6 @@ import { defineConfig } from 'vite'
 import { scenarioIndex } from './scripts/vite/scenario-index.ts'
 import { embedBeside, embedText } from './scripts/vite/embed-scripts.ts'
 import { licences } from './scripts/vite/licences.ts'
-import { motionRegistry } from './scripts/vite/motion-registry.ts'
 import { offline } from './scripts/vite/offline.ts'
 import { pageStart } from './scripts/vite/page-start.ts'
 import { TARGET } from './scripts/vite/browsers.ts'
@@ -27,7 +26,6 @@ export default defineConfig({
   plugins: [
     react(),
     entryPoints(),
-    motionRegistry(),
     commonArrays(),
     scenarioIndex(),
     chapters(),

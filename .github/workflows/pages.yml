@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm test -- --part source,package
@@ -50,7 +50,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - uses: actions/download-artifact@v8
@@ -59,15 +59,14 @@ jobs:
       - run: npm test -- --built --part ${{ matrix.part }}
         env:
           EXHAUSTIVE: '1'
-  # What a user does in a fresh clone, on other systems and on the oldest and newest Node.
+  # What a user does in a fresh clone, on other systems and on the newest Node.
   clone:
     strategy:
       fail-fast: false
       matrix:
         include:
-          - { os: windows-latest, node: '24' }
-          - { os: macos-latest, node: '24' }
-          - { os: ubuntu-latest, node: '20.19' }
+          - { os: windows-latest, node: '26' }
+          - { os: macos-latest, node: '26' }
           - { os: ubuntu-latest, node: latest }
     runs-on: ${{ matrix.os }}
     steps:

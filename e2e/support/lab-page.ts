@@ -96,7 +96,7 @@ export class LabPage {
   /** Goes through a story's beats to its first task, or else to its end. */
   async playStory({ atEachStop }: { atEachStop?: () => Promise<void> } = {}): Promise<void> {
     await this.page.locator('.beat-progress').waitFor({ state: 'attached' })
-    for (let shown = await this.page.evaluate(() => window.netsplit.beat()); shown !== null; ) {
+    for (let shown = await this.page.evaluate(() => window.netsplit.beat()); shown !== null;) {
       await atEachStop?.()
       const isLast = shown.step === shown.steps && (await this.page.locator('.beats').count()) > 0
       shown = shown.kind === 'do' || isLast ? null : await this.page.evaluate(() => window.netsplit.nextBeat())
@@ -105,7 +105,7 @@ export class LabPage {
 
   /** Goes from beat to beat until the caption has these words. */
   async readOnTo(words: string): Promise<void> {
-    for (let shown = await this.page.evaluate(() => window.netsplit.beat()); shown !== null; ) {
+    for (let shown = await this.page.evaluate(() => window.netsplit.beat()); shown !== null;) {
       const isThere = (await this.caption.innerText()).includes(words)
       shown = isThere ? null : await this.page.evaluate(() => window.netsplit.nextBeat())
     }

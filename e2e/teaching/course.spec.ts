@@ -289,7 +289,7 @@ for (const [story, lesson] of [
     await lab.open(`?scenario=${story}`)
     const { beat, nextBeat } = lessonOf(page)
     const onward = page.getByRole('button', { name: 'Go on with the lesson' })
-    for (let shown = await beat(); shown !== null && !(await onward.isVisible()); ) shown = await nextBeat()
+    for (let shown = await beat(); shown !== null && !(await onward.isVisible());) shown = await nextBeat()
     await onward.click()
     await expect(page).toHaveURL(new RegExp(`scenario=${lesson}`))
     const { beats = [] } = fileAt(builtInFiles().find(({ id }) => id === lesson)?.path ?? '')

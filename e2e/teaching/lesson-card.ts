@@ -24,13 +24,13 @@ export function lessonOf(page: Page) {
     /** Goes on to the first page of this step. */
     async next(step: number) {
       await expect(lesson).toBeVisible()
-      for (let shown = await beat(); shown !== null && shown.step < step; ) shown = await nextBeat()
+      for (let shown = await beat(); shown !== null && shown.step < step;) shown = await nextBeat()
       await at(step)
     },
     /** Goes on until this is on screen. */
     async turnTo(wanted: Locator) {
       await expect(lesson).toBeVisible()
-      for (let shown = await beat(); shown !== null && !(await wanted.first().isVisible()); ) shown = await nextBeat()
+      for (let shown = await beat(); shown !== null && !(await wanted.first().isVisible());) shown = await nextBeat()
       await expect(wanted.first()).toBeVisible()
     },
   }

@@ -55,7 +55,7 @@ export async function press(name: string, within = 'body'): Promise<void> {
 export async function crashAndRun(ms: number): Promise<string> {
   const stopAt = async (target: number) => {
     await new Promise((resolve) => setTimeout(resolve, 1_000))
-    for (let before = ''; ; ) {
+    for (let before = ''; ;) {
       const { commands, atMs } = await netsplit.seek(target)
       const now = JSON.stringify([commands, atMs])
       await new Promise((resolve) => setTimeout(resolve, 300))

@@ -153,7 +153,7 @@ async function play(browser: Browser, visit: Visit, expected: Result | undefined
 /** Parts load late. Waits until the sizes are as expected or, for the reference, until they stand still. */
 async function settledSizes(browser: Browser, expected: Sizes | undefined): Promise<Sizes> {
   const end = performance.now() + SETTLE_MS
-  for (let before: Sizes | undefined; ; ) {
+  for (let before: Sizes | undefined; ;) {
     await sleep(expected === undefined ? 500 : 200)
     const sizes = await call(browser, measure, PARTS)
     const isDone = expected === undefined ? isDeepStrictEqual(sizes, before) : differences(sizes, expected).length === 0

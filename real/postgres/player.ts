@@ -83,7 +83,7 @@ export class Player {
   /** Returns the waiting statements once every statement has its answer, or is blocked without a deadlock. */
   async #untilQuiet(): Promise<{ step: number; on: string[] }[]> {
     const busy = (): Session[] => this.#sessions.filter(({ pending }) => pending !== null)
-    for (const start = Date.now(); Date.now() - start < GIVE_UP_MS; ) {
+    for (const start = Date.now(); Date.now() - start < GIVE_UP_MS;) {
       await Promise.race([
         Promise.all(busy().map(async ({ pending }) => await pending?.done)),
         sleep(2 * DEADLOCK_TIMEOUT_MS),

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { writeFile } from 'node:fs/promises'
 import { join } from 'node:path'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { labsOnDisk } from '../../src/cli/loaders.ts'
 import { protobuf } from '../../src/wire/codec/framing.ts'
 import { bytesOf, type Field } from '../../src/wire/codec/schema.ts'
@@ -32,7 +32,9 @@ export const suite: Suite = {
 }
 
 async function agrees(folder: string, name: string, wire: Wire): Promise<boolean> {
-  const random = anyMessages(wire.schema).map(([, any]) => fc.sample(any, { seed: 1, numRuns: RANDOM_PER_TYPE }))
+  const random = await Promise.all(
+    anyMessages(wire.schema).map(([, any]) => fc.sample(any, { seed: 1, numRuns: RANDOM_PER_TYPE })),
+  )
   const bytesFor = (message: object) => encodeWith(wire, message, 'protobuf')
   const sent = (await sentMessages(name, 20_000, 10)).map(bytesFor)
   const alone = (bytes: Uint8Array): boolean => isUnchanged(folder, 'Envelope', 'lab.proto', bytes)

@@ -71,7 +71,7 @@ if (one === undefined || one === WORKBENCH) {
   if (existsSync(FIREFOX))
     await step(
       `The sandbox of programs in ${FIREFOX}`,
-      () => script('build') || node('--experimental-websocket', '--import', 'tsx', sandbox, FIREFOX),
+      () => script('build') || node('--import', 'tsx', sandbox, FIREFOX),
     )
 }
 if (one === undefined || existsSync(inSource(`labs/${one}/checks/figures.ts`)))

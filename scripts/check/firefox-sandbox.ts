@@ -1,5 +1,5 @@
 // What the sandbox of users' programs promises, in a Firefox that is installed: over http, from disk and inside another page.
-// `node --experimental-websocket --import tsx scripts/check/firefox-sandbox.ts [PATH]`, after `npm run build`.
+// `node --import tsx scripts/check/firefox-sandbox.ts [PATH]`, after `npm run build`.
 // It speaks WebDriver BiDi itself (w3.org/TR/webdriver-bidi), because Playwright drives only newer versions.
 import { type ChildProcess, spawn } from 'node:child_process'
 import { mkdtempSync, rmSync } from 'node:fs'

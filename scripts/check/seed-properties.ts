@@ -1,4 +1,4 @@
 // The seed of every property test. `npm run check:long` varies it.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 fc.configureGlobal({ seed: Number(process.env['PROPERTY_SEED'] ?? 1) })

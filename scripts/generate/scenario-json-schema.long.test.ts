@@ -10,7 +10,7 @@ import { parsedFile } from '../../src/tests/labs/support/scenarios.testing.ts'
 const root = join(import.meta.dirname, '../..')
 await update(root, schemas)
 const schema = await scenarioJsonSchema()
-const validator = new Validator(schema, '7')
+const validator = new Validator(schema, { defaultDraft: '7' })
 const ready = readdirSync(join(root, 'src/labs'), { recursive: true, encoding: 'utf8' }).filter((file) =>
   /[\\/](scenarios|lessons|challenges)[\\/]/.test(file),
 )
@@ -30,7 +30,7 @@ describe('the JSON Schema of comparisons', async () => {
   })
 
   it.each(files)('finds nothing wrong with %s, and a setting that its lab has not', (file) => {
-    const known = new Validator(ofSides, '7')
+    const known = new Validator(ofSides, { defaultDraft: '7' })
     const value = parsedFile(join(root, 'src/comparisons', file)) as { sides: { setup: object }[] }
     expect(known.validate(value).errors).toEqual([])
     const [one, other] = value.sides

@@ -58,7 +58,7 @@ const built = await build({
     ssr: true,
     outDir,
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     rolldownOptions: {
       input: Object.fromEntries(Object.entries(ENTRIES).map(([name, file]) => [name, join(root, file)])),

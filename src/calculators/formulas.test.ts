@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { calculators as c } from '../index.ts'
 import { type Kind, readQuantity, YEAR } from './quantity.ts'
@@ -14,19 +14,19 @@ test('majorities and downtime', () => {
   expect(c.downtime(999, 0.5)).toBeCloseTo(0.5, 10)
 })
 
-test('an even cluster is down longer than the odd one below it', () => {
-  fc.assert(
+test('an even cluster is down longer than the odd one below it', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 5 }), share, (m, up) => c.downtime(2 * m, up) > c.downtime(2 * m - 1, up)),
   )
 })
 
-test('the tail', () => {
+test('the tail', async () => {
   expect(c.tail(0.01, 100)).toBeCloseTo(0.634, 3)
   expect(c.tail(0.0001, 2000)).toBeCloseTo(0.181, 3)
   expect(c.tailBudget(0.01, 100)).toBeCloseTo(0.0001, 5)
   expect(c.quorumTail(0.01, 3, 2)).toBeCloseTo(0.000298, 9)
   expect([c.kthAnswer(3, 5, 0, 6), c.kthAnswer(5, 5, 0, 6)]).toEqual([3, 5])
-  fc.assert(
+  await fc.assert(
     fc.property(share, fc.integer({ min: 0, max: 5000 }), (p, n) => {
       const chance = c.tail(p, n)
       return chance >= 0 && chance <= 1 && c.tail(p, n + 1) >= chance && c.tail(p + 0.0005, n) >= chance

@@ -45,7 +45,7 @@ export function* shrinkStep(
   if (broken === null) throw new RangeError('there is nothing to shrink: the run broke nothing')
   const search = new Shrinker(huntTarget, broken, healAt, mostRuns, patience)
   let best = search.ending(file, broken)
-  for (let size = -1; size !== sizeOf(best) && !search.exhausted; ) {
+  for (let size = -1; size !== sizeOf(best) && !search.exhausted;) {
     size = sizeOf(best)
     best = yield* search.fewerCommands(best)
     best = yield* search.fewerServers(best)
@@ -135,7 +135,7 @@ class Shrinker {
   *fewerCommands(file: ScenarioFile): Search<ScenarioFile> {
     let best = file
     for (let chunk = Math.ceil(this.#steps(best).length / 2); chunk >= 1; chunk = Math.floor(chunk / 2)) {
-      for (let from = 0; from < this.#steps(best).length && !this.exhausted; ) {
+      for (let from = 0; from < this.#steps(best).length && !this.exhausted;) {
         const steps = this.#steps(best)
         const fewer = steps.filter((step, i) => step.kept || i < from || i >= from + chunk)
         const next = fewer.length === steps.length ? best : yield* this.#try(best, withSteps(best, fewer))

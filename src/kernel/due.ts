@@ -3,14 +3,7 @@ import type { Channel, LabTypes, MessageId } from './types.ts'
 
 /** An agenda entry. Immutable, so that checkpoints can share it. */
 export type Due<T extends LabTypes> =
-  | Flight<T>
-  | TimerCode
-  | TimerDue
-  | SyncDue
-  | WorkDue
-  | BreakDue
-  | ExitDue
-  | Deferred<T>
+  Flight<T> | TimerCode | TimerDue | SyncDue | WorkDue | BreakDue | ExitDue | Deferred<T>
 
 /** A message in flight. `from` and `to` are process indices. */
 export interface Flight<T extends LabTypes> {

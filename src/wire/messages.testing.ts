@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { assemble, type Composite, type Field, isMap, type Plain, type Schema } from './codec/schema.ts'
 
 const whole = fc.oneof(fc.nat(300), fc.maxSafeInteger())

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { decodeMessage, DecodeError, encodeMessage } from '../index.ts'
 import { encode } from './codec/encode.ts'
@@ -149,7 +149,7 @@ describe('pasted text', () => {
     expect(() => decodePasted(null, bytes(101), 'protobuf')).toThrow('nested at most 100 deep')
   })
 
-  it('of any bytes comes back from hex and base64, and is decoded or refused with an offset', () => {
+  it('of any bytes comes back from hex and base64, and is decoded or refused with an offset', async () => {
     const property = fc.property(fc.uint8Array(), fc.constantFrom('detect' as const, ...FORMATS), (bytes, format) => {
       expect(readPasted(hexOf(bytes), 'hex')).toMatchObject({ value: { bytes } })
       expect(readPasted(Buffer.from(bytes).toString('base64'), 'base64')).toMatchObject({ value: { bytes } })
@@ -159,7 +159,7 @@ describe('pasted text', () => {
         expect(error).toBeInstanceOf(DecodeError)
       }
     })
-    fc.assert(property, { numRuns: 500 })
+    await fc.assert(property, { numRuns: 500 })
   })
 })
 

@@ -52,7 +52,7 @@ export async function takeFilm(browser: Browser, { name, address, stepMs, script
   /** Films in real time, however long a screenshot takes. */
   const watchUntil = async (selector: string) => {
     const start = Date.now()
-    for (let filmed = 0; (await page.locator(selector).count()) === 0; ) {
+    for (let filmed = 0; (await page.locator(selector).count()) === 0;) {
       const due = Math.ceil(((Date.now() - start) * FPS) / 1000)
       if (due > LONGEST_WAIT_SECONDS * FPS) throw new Error(`${name}: ${selector} never appeared`)
       await hold(due - filmed)

@@ -1,4 +1,4 @@
-import type { Checker, Type } from 'typescript/unstable/sync'
+import { type Checker, SignatureKind, type Type } from 'typescript/sync'
 import type { Composite, Enum, Field, Schema } from '../../../src/wire/codec/schema.ts'
 
 type Shape = Omit<Field, 'name' | 'number'>
@@ -83,14 +83,14 @@ class Deriver {
       .filter((property) => tag === undefined || property.name !== 'type')
       .map((property) => ({
         name: property.name,
-        ...this.#shape(membersOf(this.#checker.getTypeOfSymbol(property) as Type), property.name, name),
+        ...this.#shape(membersOf(this.#checker.getTypeOfSymbol(property)), property.name, name),
       }))
     this.#composite(name, 'record', fields, tag)
   }
 
   #tags(type: Type): string[] {
     const property = this.#checker.getPropertyOfType(type, 'type')
-    const members = property === undefined ? [] : membersOf(this.#checker.getTypeOfSymbol(property) as Type)
+    const members = property === undefined ? [] : membersOf(this.#checker.getTypeOfSymbol(property))
     return members.flatMap((one) => (one.isStringLiteralType() ? [one.value] : []))
   }
 
@@ -163,7 +163,10 @@ class Deriver {
     if (scalars.size === 1 && scalar !== undefined) return scalar
     if (members.length > 1) return this.#once(key, field, parent, (name) => this.#oneof(name, members))
     if (this.#checker.isTupleType(only)) return this.#once(key, field, parent, (name) => this.#tuple(name, only))
-    if (!(only.isObjectType() || only.isIntersectionType()) || this.#checker.getSignaturesOfType(only, 0).length > 0)
+    if (
+      !(only.isObjectType() || only.isIntersectionType()) ||
+      this.#checker.getSignaturesOfType(only, SignatureKind.Call).length > 0
+    )
       this.#refuse(only, `${parent}.${field}`, 'it is not plain data')
     const tags = this.#tags(only)
     const tag = tags.length === 1 ? tags[0] : undefined

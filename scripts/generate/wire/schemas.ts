@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { API, type Project, type Type } from 'typescript/unstable/sync'
+import { API, type Project, type Type } from 'typescript/sync'
 import { must } from '../../../src/base/assert.ts'
 import { home } from '../../../src/cli/home.ts'
 import { labsOnDisk } from '../../../src/cli/loaders.ts'
@@ -24,7 +24,9 @@ export async function labSchemas(only: readonly string[] = []): Promise<LabSchem
   const loaders = labsOnDisk()
   const api = new API({ cwd: ROOT })
   try {
-    const [project] = api.updateSnapshot({ openProject: join(ROOT, 'tsconfig.core.json') }).getProjects() as [Project]
+    const [project] = api.createSnapshot({ openProjects: [join(ROOT, 'tsconfig.core.json')] }).getProjects() as [
+      Project,
+    ]
     const found: LabSchema[] = []
     for (const lab of only.length > 0 ? only : Object.keys(loaders)) {
       const { withPrograms, actionsAreOutput, messageTypes = [] } = await must(loaders[lab], `the lab ${lab}`)()
@@ -55,7 +57,7 @@ function sentType({ checker, program }: Project, lab: string): Type {
   if (sent !== undefined) return checker.getDeclaredTypeOfSymbol(sent)
   const definition = checker.getTypeOfSymbol(must(exported('lab.ts', 'lab'), `the export “lab” of ${lab}`))
   const [types] = checker.getTypeArguments(definition as never) as [Type]
-  return checker.getTypeOfSymbol(must(checker.getPropertyOfType(types, 'message'), 'the message type')) as Type
+  return checker.getTypeOfSymbol(must(checker.getPropertyOfType(types, 'message'), 'the message type'))
 }
 
 export function schemaSource(schema: Schema): string {

@@ -56,14 +56,7 @@ export function releaseSteps(firstSeed: number): Step[] {
     script('firefox', ['test:firefox'], builtPage),
     {
       name: 'firefox sandbox',
-      command: [
-        process.execPath,
-        '--experimental-websocket',
-        '--import',
-        'tsx',
-        'scripts/check/firefox-sandbox.ts',
-        FIREFOX,
-      ],
+      command: [process.execPath, '--import', 'tsx', 'scripts/check/firefox-sandbox.ts', FIREFOX],
       reads: builtPage,
     },
     ...foldersWith('real', 'suite.ts').map(realSuite),

@@ -45,7 +45,7 @@ export async function settled(): Promise<void> {
   const observer = new MutationObserver(() => (hasChanged = true))
   observer.observe(document.body, { subtree: true, childList: true, attributes: true, characterData: true })
   try {
-    for (let quiet = 0; quiet < QUIET_FRAMES; ) {
+    for (let quiet = 0; quiet < QUIET_FRAMES;) {
       hasChanged = false
       await afterPaint()
       const reason = unfinished(hasChanged)

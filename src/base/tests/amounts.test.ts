@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { parseDelay, parseShare, parseWhole, parseWholeRange } from '../typed/amounts.ts'
 import { DELAY_PATTERN } from '../typed/patterns.ts'
@@ -33,10 +33,10 @@ it('reads shares, and refuses what may be something else', () => {
 })
 
 // Fingerprints depend on the last bit.
-it('divides per cents by 100, and rounds a time once', () => {
+it('divides per cents by 100, and rounds a time once', async () => {
   const digits = fc.stringMatching(/^\d{1,2}(\.\d{1,9})?$/)
   const units = fc.constantFrom(...Object.entries({ us: 1, µs: 1, ms: 1e3, s: 1e6, min: 6e7 }))
-  fc.assert(
+  await fc.assert(
     fc.property(digits, units, (text, [unit, length]) => {
       expect(parseShare(`${text}%`)).toBe(Number(text) / 100)
       expect(parseDuration(text + unit)).toBe(Math.round(Number(text) * length))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { hashString, mix, mixNumber, mixString, mixValue } from '../hash.ts'
 import { draw, stream } from '../random.ts'
@@ -79,15 +79,15 @@ function inverse(odd: number): number {
 }
 
 describe('mixValue', () => {
-  it('does not count the order in which keys were added', () => {
-    fc.assert(
+  it('does not count the order in which keys were added', async () => {
+    await fc.assert(
       fc.property(json, (value) => mixValue(0, value) === mixValue(0, turned(value))),
       { numRuns: 500 },
     )
   })
 
-  it('does not count a key whose value is undefined', () => {
-    fc.assert(
+  it('does not count a key whose value is undefined', async () => {
+    await fc.assert(
       fc.property(fc.dictionary(fc.string(), json), (record) => {
         const padded = { ...record, absent: undefined, '': record[''] }
         return mixValue(0, padded) === mixValue(0, { ...record, absent: undefined })
@@ -97,8 +97,8 @@ describe('mixValue', () => {
     expect(mixValue(0, { a: 1, b: undefined })).toBe(mixValue(0, { a: 1 }))
   })
 
-  it('changes with any one leaf of a nested value', () => {
-    fc.assert(
+  it('changes with any one leaf of a nested value', async () => {
+    await fc.assert(
       fc.property(json, leaf, (value, other) => {
         for (const path of leaves(value)) {
           if (same(valueAt(value, path), other)) continue

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Agenda } from '../agenda.ts'
 import { Heap, type Timed } from '../heap.ts'
@@ -17,8 +17,8 @@ function drain<T>(from: { pop(): T | undefined }): T[] {
 }
 
 describe('Heap', () => {
-  it('gives what a sorted array gives, ties by order, with pushes and pops mixed', () => {
-    fc.assert(
+  it('gives what a sorted array gives, ties by order, with pushes and pops mixed', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.option(fc.nat(8), { freq: 3 }), { maxLength: 100 }), (plan) => {
         const heap = new Heap<Timed>()
         let model: Timed[] = []
@@ -45,8 +45,8 @@ describe('Heap', () => {
 })
 
 describe('Agenda', () => {
-  it('takes out just what is asked, in due order, and stays an agenda', () => {
-    fc.assert(
+  it('takes out just what is asked, in due order, and stays an agenda', async () => {
+    await fc.assert(
       fc.property(instants, fc.nat(6), (ats, k) => {
         const items = timed(ats)
         const agenda = agendaOf(items)
@@ -58,8 +58,8 @@ describe('Agenda', () => {
     )
   })
 
-  it('copies by its entries: neither of the two sees what happens to the other', () => {
-    fc.assert(
+  it('copies by its entries: neither of the two sees what happens to the other', async () => {
+    await fc.assert(
       fc.property(instants, instants, (ats, more) => {
         const agenda = agendaOf(timed(ats))
         const twin = new Agenda<Timed>(agenda.copyEntries())
@@ -71,10 +71,10 @@ describe('Agenda', () => {
     )
   })
 
-  it('gives of thousands what a heap gives, whether due at once, within a day, in days or in years', () => {
+  it('gives of thousands what a heap gives, whether due at once, within a day, in days or in years', async () => {
     const span = fc.constantFrom(1, 500, 8_192, 20_000, 1_000_000, 3_000_000, 500_000_000)
     const plan = fc.array(fc.tuple(span, fc.nat(999), fc.nat(4)), { minLength: 50, maxLength: 50 })
-    fc.assert(
+    await fc.assert(
       fc.property(plan, fc.nat(50), (steps, copiedAt) => {
         const heap = new Heap<number>()
         let agenda = new Agenda<number>(undefined, manyOf)

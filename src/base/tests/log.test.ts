@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Log } from '../log.ts'
 
@@ -75,8 +75,8 @@ function execute(pairs: Pair[], step: Step, item: number): void {
 }
 
 describe('Log', () => {
-  it('under crash, fork and append: no view ever sees another’s items', () => {
-    fc.assert(
+  it('under crash, fork and append: no view ever sees another’s items', async () => {
+    await fc.assert(
       fc.property(steps, (plan) => {
         const pairs: Pair[] = [{ log: new Log(), model: [], first: 0 }]
         plan.forEach((step, item) => {
@@ -88,8 +88,8 @@ describe('Log', () => {
     )
   })
 
-  it('answers at, last, slice and length like an array', () => {
-    fc.assert(
+  it('answers at, last, slice and length like an array', async () => {
+    await fc.assert(
       fc.property(steps, fc.integer({ min: 0, max: 20 }), fc.integer({ min: 0, max: 20 }), (plan, from, to) => {
         const pairs: Pair[] = [{ log: new Log(), model: [], first: 0 }]
         plan.forEach((step, item) => execute(pairs, step, item))
@@ -106,14 +106,14 @@ describe('Log', () => {
     )
   })
 
-  it('finds just as long a shared prefix as there is behind what was dropped', () => {
+  it('finds just as long a shared prefix as there is behind what was dropped', async () => {
     const lengthShared = (x: Pair, y: Pair): number => {
       const shorter = Math.min(x.model.length, y.model.length)
       let end = Math.min(shorter, Math.max(x.first, y.first))
       while (end < shorter && x.model[end] === y.model[end]) end++
       return end
     }
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (plan) => {
         const pairs: Pair[] = [{ log: new Log(), model: [], first: 0 }]
         plan.forEach((step, item) => execute(pairs, step, item))
@@ -139,9 +139,9 @@ describe('Log', () => {
     ])
   })
 
-  it('finds a new difference between logs that were built apart and compared before', () => {
+  it('finds a new difference between logs that were built apart and compared before', async () => {
     const items = Array.from({ length: 600 }, (_, position) => position)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(items.length - 1), (changed) => {
         const a = new Log(items)
         const b = new Log(items)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { applyPatch, patcher } from '../patch.ts'
 
@@ -14,7 +14,7 @@ const { value } = fc.letrec<{ value: unknown }>((tie) => ({
   ),
 }))
 
-test('any sequence of values arrives as it was sent, and earlier ones stay as they were', () => {
+test('any sequence of values arrives as it was sent, and earlier ones stay as they were', async () => {
   const arrives = (values: object[]): void => {
     const patchTo = patcher()
     const heard: unknown[] = []
@@ -22,7 +22,7 @@ test('any sequence of values arrives as it was sent, and earlier ones stay as th
     expect(heard).toEqual(values)
     expect(JSON.stringify(heard)).toBe(JSON.stringify(values))
   }
-  fc.assert(fc.property(fc.array(fc.record({ value })), arrives), { numRuns: 1_000 })
+  await fc.assert(fc.property(fc.array(fc.record({ value })), arrives), { numRuns: 1_000 })
 })
 
 const crowd = (down: number) => ({ servers: Array.from({ length: 1_000 }, (_, id) => ({ id, up: id !== down })) })

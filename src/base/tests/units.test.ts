@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatDuration, formatInstant, ms, parseDuration, seconds, toMs } from '../units.ts'
 
@@ -47,8 +47,8 @@ describe('units', () => {
     ])
   })
 
-  it('reads back what it writes, to the hundredth of its unit', () => {
-    fc.assert(
+  it('reads back what it writes, to the hundredth of its unit', async () => {
+    await fc.assert(
       fc.property(fc.nat(100_000_000), (t) => {
         const back = parseDuration(formatDuration(t)) as number
         return Math.abs(back - t) <= (t < 1_000 ? 0 : t < 1_000_000 ? 5 : 5_000)

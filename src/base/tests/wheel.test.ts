@@ -1,8 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { TURN, Wheel } from '../wheel.ts'
 
-it('gives what a sorted list gives, with orders and times of any kind, pushes and pops mixed', () => {
+it('gives what a sorted list gives, with orders and times of any kind, pushes and pops mixed', async () => {
   // Few times, so that chains are long; halves, so that one holds several; an order for each, and no two alike.
   const at = fc.oneof(
     fc.nat(6),
@@ -13,7 +13,7 @@ it('gives what a sorted list gives, with orders and times of any kind, pushes an
     selector: ([, order]) => order,
     maxLength: 600,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(plan, fc.integer({ min: 2, max: 9 }), fc.nat(1e9), (items, every, start) => {
       const wheel = new Wheel<number>()
       wheel.turnTo(start)

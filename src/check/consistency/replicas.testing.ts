@@ -39,7 +39,7 @@ export function playReplicas(steps: readonly Step[], causal: boolean): Played {
   let post: Post[] = []
   let now = 0
   const deliver = (): void => {
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       const ready = post.filter(({ to, write, at }) => at <= now && (!causal || isKnown(played, copies, write, to)))
       for (const { to, write } of ready) copies[to]?.add(write)
       post = post.filter((one) => !ready.includes(one))

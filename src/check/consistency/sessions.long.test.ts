@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { judgeLevels, type Level } from './levels.ts'
 import { checkHistory } from '../linearizability/linearizability.ts'
@@ -126,7 +126,7 @@ describe('the strongest level that a history keeps', () => {
 })
 
 describe('random histories', () => {
-  it('that are linearizable break nothing, and the clients agree', () => {
+  it('that are linearizable break nothing, and the clients agree', async () => {
     let judged = 0
     const operation = fc.record({
       client: fc.nat(2),
@@ -143,7 +143,7 @@ describe('random histories', () => {
       point: fc.nat(6),
       lies: fc.nat(15),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 9 }), (raw) => {
         const operations = raw.map(({ client, call, lasts, input, key }): Operation => {
           return {
@@ -169,9 +169,9 @@ describe('random histories', () => {
     expect(judged).toBeGreaterThan(500)
   })
 
-  it('of a causally consistent store break nothing below linearizability, which most of them break', () => {
+  it('of a causally consistent store break nothing below linearizability, which most of them break', async () => {
     let stale = 0
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (raw) => {
         const { operations } = playReplicas(raw, true)
         expect(checkSessions(operations).broken).toEqual(UNBROKEN)
@@ -182,10 +182,10 @@ describe('random histories', () => {
     expect(stale).toBeGreaterThan(100)
   })
 
-  it('of copies that anybody may ask: what is found broken is broken, and each level is found broken often', () => {
+  it('of copies that anybody may ask: what is found broken is broken, and each level is found broken often', async () => {
     const found = new Map<SessionLevel, number>()
     const there = new Map<SessionLevel, number>()
-    fc.assert(
+    await fc.assert(
       fc.property(steps, (raw) => {
         const played = playReplicas(raw, false)
         const { broken } = checkSessions(played.operations)

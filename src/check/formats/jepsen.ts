@@ -52,7 +52,7 @@ export function eventsOfLog(text: string): Result<JepsenEvent[]> {
   return attempt(() => {
     const events: JepsenEvent[] = []
     let line = 0
-    for (let from = 0; from < text.length; ) {
+    for (let from = 0; from < text.length;) {
       const end = text.indexOf('\n', from)
       const to = end === -1 ? text.length : end
       const event = eventOfLine(text.slice(from, to), ++line)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { bruteForce, isOrder } from './brute.testing.ts'
 import { checkHistory } from './linearizability.ts'
@@ -65,9 +65,9 @@ describe('the search for an order agrees with trying all orders', () => {
     return verdict
   }
 
-  it('for a model of which it knows nothing, and for one that says what only reads', () => {
+  it('for a model of which it knows nothing, and for one that says what only reads', async () => {
     const seen = new Map<string, number>()
-    fc.assert(
+    await fc.assert(
       fc.property(small, (raw) => {
         const operations = history(raw)
         const verdict = agrees(bare(models.casRegister), operations, false)
@@ -79,8 +79,8 @@ describe('the search for an order agrees with trying all orders', () => {
     expect(Math.min(seen.get('ok') ?? 0, seen.get('illegal') ?? 0)).toBeGreaterThan(200)
   })
 
-  it('and where everything returned, no longer order exists than the longest', () => {
-    fc.assert(
+  it('and where everything returned, no longer order exists than the longest', async () => {
+    await fc.assert(
       fc.property(small, (raw) => {
         const operations = history(raw).map((o) => ({ ...o, return: o.return ?? o.call + 3 }))
         agrees(models.casRegister, operations, true)
@@ -90,7 +90,7 @@ describe('the search for an order agrees with trying all orders', () => {
     )
   })
 
-  it('for states that are objects, with and without an equality and a hash of their own', () => {
+  it('for states that are objects, with and without an equality and a hash of their own', async () => {
     type Bag = { left: number[]; right: number[] }
     const set: Model<Bag, { add?: number }, number> = {
       init: () => ({ left: [], right: [] }),
@@ -102,7 +102,7 @@ describe('the search for an order agrees with trying all orders', () => {
     const sum = ({ left, right }: Bag) => [...left, ...right].reduce((x, y) => x + y, 0)
     const inOrder = (items: number[]) => items.toSorted((x, y) => x - y).join()
     const alike = (a: Bag, b: Bag) => inOrder(a.left) === inOrder(b.left) && inOrder(a.right) === inOrder(b.right)
-    fc.assert(
+    await fc.assert(
       fc.property(small, (raw) => {
         const operations = history(raw).map(
           (o, i): Operation<{ add?: number }, number> => ({

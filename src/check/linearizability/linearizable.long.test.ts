@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { checkHistory } from './linearizability.ts'
 import { models } from '../models.ts'
@@ -73,20 +73,23 @@ function answer(state: unknown, input: unknown): unknown {
 const lie = (input: unknown, told: number): unknown => ((input as { type: string }).type === 'read' ? told : told === 0)
 
 describe('a key that is watched', () => {
-  it.each([false, true])('is judged after each return as the whole history up to there is (copied: %s)', (copies) => {
-    const seen = { ok: 0, illegal: 0, long: 0 }
-    fc.assert(
-      fc.property(happenings, (raw) => {
-        const verdicts = play(raw, copies)
-        const bad = verdicts.findIndex(([, whole]) => whole === 'illegal')
-        const upTo = bad === -1 ? verdicts : verdicts.slice(0, bad + 1)
-        for (const [watched, whole] of upTo) expect(watched).toBe(whole)
-        for (const [watched] of bad === -1 ? [] : verdicts.slice(bad)) expect(watched).toBe('illegal')
-        seen[bad === -1 ? 'ok' : 'illegal']++
-        if (upTo.length > 20) seen.long++
-      }),
-      { numRuns: 600 },
-    )
-    expect(Math.min(seen.ok, seen.illegal, seen.long)).toBeGreaterThan(40)
-  })
+  it.each([false, true])(
+    'is judged after each return as the whole history up to there is (copied: %s)',
+    async (copies) => {
+      const seen = { ok: 0, illegal: 0, long: 0 }
+      await fc.assert(
+        fc.property(happenings, (raw) => {
+          const verdicts = play(raw, copies)
+          const bad = verdicts.findIndex(([, whole]) => whole === 'illegal')
+          const upTo = bad === -1 ? verdicts : verdicts.slice(0, bad + 1)
+          for (const [watched, whole] of upTo) expect(watched).toBe(whole)
+          for (const [watched] of bad === -1 ? [] : verdicts.slice(bad)) expect(watched).toBe('illegal')
+          seen[bad === -1 ? 'ok' : 'illegal']++
+          if (upTo.length > 20) seen.long++
+        }),
+        { numRuns: 600 },
+      )
+      expect(Math.min(seen.ok, seen.illegal, seen.long)).toBeGreaterThan(40)
+    },
+  )
 })

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { linearizationPoints } from './points.ts'
 import type { Operation } from '../operation.ts'
 
-it('every point lies between call and return, and none before the one before it', () => {
+it('every point lies between call and return, and none before the one before it', async () => {
   const effects = fc.array(fc.tuple(fc.nat(50), fc.nat(9), fc.option(fc.nat(9))), { maxLength: 12 })
-  fc.assert(
+  await fc.assert(
     fc.property(effects, (raw) => {
       // Operations around moments in order: that order can always be.
       const moments = raw.map(([at]) => at).toSorted((x, y) => x - y)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { CONSISTENCY_MODELS, type ConsistencyModel, judgeModel } from './judge.ts'
 import type { TextbookOperation as Operation } from './textbook-history.ts'
@@ -76,7 +76,7 @@ const histories = fc.noBias(fc.array(drawn, { minLength: 4, maxLength: 9 })).map
 
 it.each(CONSISTENCY_MODELS)(
   'agrees with brute force on what is %s, and gives true witnesses',
-  (model) => {
+  async (model) => {
     const counts = { yes: 0, no: 0, unknown: 0, inapplicable: 0 }
     const agrees = fc.property(histories, (operations) => {
       const found = judgeModel({ operations, initial: {} }, model)
@@ -92,7 +92,7 @@ it.each(CONSISTENCY_MODELS)(
       expect(views.map((view) => new Set(view).size)).toEqual(found.orders.map(({ process }) => viewOf(process).length))
       expect(fit(views, true)).toBe(true)
     })
-    fc.assert(agrees, { numRuns: 10_000 })
+    await fc.assert(agrees, { numRuns: 10_000 })
     expect(Math.min(counts.yes, counts.no)).toBeGreaterThan(1000)
   },
   60_000,

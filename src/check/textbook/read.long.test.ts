@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { layouts, printTable } from '../../base/typed/layouts.testing.ts'
 import { isTextbookHistory, readTextbookHistory } from './read.ts'
@@ -19,7 +19,7 @@ const NOTATIONS: ((isWrite: boolean, key: string, value: string) => string)[] = 
   (isWrite, key, value) => (isWrite ? `write(${key === 'x' ? '' : `${key},`}${value}) -> ok` : `r(${key})=${value}`),
 ]
 
-it('reads a history in any notation and layout as the same history, or refuses it', () => {
+it('reads a history in any notation and layout as the same history, or refuses it', async () => {
   const operation = fc.tuple(fc.boolean(), fc.constantFrom('x', 'y'), fc.constantFrom('0', '1', '23', 'a', 'NIL'))
   const rows = fc.array(fc.array(operation, { minLength: 1, maxLength: 3 }), { minLength: 2, maxLength: 4 })
   const fitting = layouts.map((layout) => ({
@@ -47,7 +47,7 @@ it('reads a history in any notation and layout as the same history, or refuses i
       text,
     ).toEqual(all)
   })
-  fc.assert(property, { seed: 65_537, numRuns: 3000 })
+  await fc.assert(property, { seed: 65_537, numRuns: 3000 })
   expect(outcomes.same).toBeGreaterThan(outcomes.refused)
 })
 

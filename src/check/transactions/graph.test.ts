@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { isDeepStrictEqual } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import { cyclicPart } from './cyclic-part.ts'
@@ -94,8 +94,8 @@ function everyCycle(graph: Graph, path: Edge[] = []): Edge[][] {
 const ORDER = ['G0', 'G1c', 'G-single', 'G-nonadjacent', 'G2-item', 'G2']
 
 describe('a search for cycles', () => {
-  it('agrees with one that tries all paths', () => {
-    fc.assert(
+  it('agrees with one that tries all paths', async () => {
+    await fc.assert(
       fc.property(fc.array(edge, { maxLength: 12 }), search, (edges, { level, method }) => {
         const graph = graphOf(edges)
         const excluded = everyCycle(graph).filter((cycle) => excludes(level, nameOf(cycle), method))
@@ -110,8 +110,8 @@ describe('a search for cycles', () => {
     )
   })
 
-  it('finds each kind, also beside worse ones, and in the cyclic part of the graph', () => {
-    fc.assert(
+  it('finds each kind, also beside worse ones, and in the cyclic part of the graph', async () => {
+    await fc.assert(
       fc.property(fc.array(edge, { maxLength: 12 }), fc.constantFrom(...KINDS), (edges, kind) => {
         const graph = graphOf(edges)
         const rank = (cycle: readonly Edge[] | null): number => (cycle === null ? Infinity : cycle.length)
@@ -125,8 +125,8 @@ describe('a search for cycles', () => {
     )
   })
 
-  it('finds with the last transaction what it finds in the whole graph', () => {
-    fc.assert(
+  it('finds with the last transaction what it finds in the whole graph', async () => {
+    await fc.assert(
       fc.property(fc.array(edge, { maxLength: 12 }), search, (edges, how) => {
         let first = null
         for (let id = 0; id < 6 && first === null; id++) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { LEVELS } from './graph.ts'
 import { judgeTransactions } from './judge.ts'
@@ -87,8 +87,8 @@ describe('a history of transactions', () => {
 })
 
 describe('a verdict', () => {
-  it('finds nothing where transactions took effect one by one', () => {
-    fc.assert(
+  it('finds nothing where transactions took effect one by one', async () => {
+    await fc.assert(
       fc.property(serialHistory, (all) => {
         expect(LEVELS.map((level) => brokenBy(all, level))).toEqual(LEVELS.map(() => null))
       }),
@@ -96,9 +96,9 @@ describe('a verdict', () => {
     )
   })
 
-  it('agrees with a search through all serial orders', () => {
+  it('agrees with a search through all serial orders', async () => {
     const seen = { ok: 0, broken: 0, strict: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(anyHistory, (all) => {
         const { unordered, repeated } = judgeTransactions(all)
         for (const isStrict of [false, true]) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Edn } from '../formats/edn.ts'
 import type { Step, Transaction } from './transaction.ts'
 import { transaction } from './transactions.testing.ts'

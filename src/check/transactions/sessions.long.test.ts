@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { readHistoryFile } from '../formats/history-file.ts'
 import { judgeTransactions } from './judge.ts'
@@ -74,8 +74,8 @@ describe('the order within a process', () => {
       })
   }
 
-  it('is kept by every serial history', () => {
-    fc.assert(
+  it('is kept by every serial history', async () => {
+    await fc.assert(
       fc.property(serialHistory, (all) => {
         expect(judgeTransactions(withProcesses(all)).findings).toEqual([])
       }),
@@ -83,7 +83,7 @@ describe('the order within a process', () => {
     )
   })
 
-  it('agrees with a search through all serial orders that respect it', () => {
+  it('agrees with a search through all serial orders that respect it', async () => {
     let onlyBySession = 0
     const property = fc.property(anyHistory, (drawn) => {
       const all = withProcesses(drawn)
@@ -103,7 +103,7 @@ describe('the order within a process', () => {
       else if (unordered.session.length === 0 && repeated.length === 0) expect(isSerial(chained, false)).toBe(true)
       if (found !== null && brokenBy(all) === null) onlyBySession++
     })
-    fc.assert(property, { numRuns: 1_000 })
+    await fc.assert(property, { numRuns: 1_000 })
     expect(onlyBySession).toBeGreaterThan(10)
   })
 })

@@ -17,7 +17,7 @@ function server() {
       ({ message }: Error) => message,
     )
   const wait = (time: number): void => {
-    for (const end = state.now + ms(time); state.now < end; ) queue.advance((state.now += ms(10)))
+    for (const end = state.now + ms(time); state.now < end;) queue.advance((state.now += ms(10)))
   }
   return { state, ask, wait, askMany: (length: number) => Promise.all(Array.from({ length }, () => ask())) }
 }

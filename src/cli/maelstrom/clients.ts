@@ -81,7 +81,7 @@ export class Clients {
       idle.push(client)
       wake()
     }
-    for (let due = rate > 0 ? start : end; due < end; ) {
+    for (let due = rate > 0 ? start : end; due < end;) {
       void work(idle.splice(random.int(idle.length), 1)[0] as number)
       due += (random.unit() * 2 * SECOND) / rate
       if (due > this.now) await this.sleep(Math.min(due, end) - this.now)

@@ -47,7 +47,7 @@ export function kafkaWorkload(test: Test, clients: Clients, random: Random) {
   async function readAll(client: number): Promise<void> {
     const offsets: Offsets = new Map([...highest.keys()].map((key) => [key, 0]))
     // Only a node that makes no progress runs out of time.
-    for (let idle = 0; offsets.size > 0 && idle <= test.recoveryTime; ) {
+    for (let idle = 0; offsets.size > 0 && idle <= test.recoveryTime;) {
       const before = clients.now
       if (!(await poll(clients, client, offsets))) {
         await clients.sleep(POLL_AGAIN)

@@ -21,16 +21,7 @@ import { print, printJson, printTable } from '../print.ts'
 import { browsers } from '../render/browsers.ts'
 
 type Valued =
-  | 'seed'
-  | 'difficulty'
-  | 'questionVersion'
-  | 'count'
-  | 'format'
-  | 'out'
-  | 'key'
-  | 'versions'
-  | 'title'
-  | 'note'
+  'seed' | 'difficulty' | 'questionVersion' | 'count' | 'format' | 'out' | 'key' | 'versions' | 'title' | 'note'
 type Options = Partial<Record<Valued, string> & Record<'list' | 'json', boolean>>
 
 /** `netsplit practice`: lists the kinds, prints questions, or exports them. */

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { attempt, exerciseOf, solutionOf } from '../../../scripts/check/exercises.ts'
 import { must } from '../../base/assert.ts'
@@ -103,12 +103,12 @@ describe('the sandbox and a trusted program write the same JSON', () => {
     return done
   }
 
-  it('for any JSON value', () => {
+  it('for any JSON value', async () => {
     const code = sendAndSave('m.value')
     const same = (value: unknown): void => {
       expect(effects(box, code, value)).toEqual(effects(trusted, code, value))
     }
-    fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), same), { numRuns: 300 })
+    await fc.assert(fc.property(fc.jsonValue({ stringUnit: 'binary' }), same), { numRuns: 300 })
   })
 
   it('up to 500 levels in a message, and refuse more', () => {

@@ -117,7 +117,7 @@ async function finish(
     signal?.aborted === true ? 'cancelled' : performance.now() >= endsAt ? 'time' : isMemoryLow() ? 'memory' : null
   for (let reason = whyStop(); ; reason = whyStop()) {
     if (reason !== null) return search.stop(reason)
-    for (const until = performance.now() + SLICE_MS; performance.now() < until; ) {
+    for (const until = performance.now() + SLICE_MS; performance.now() < until;) {
       const result = search.advance(10)
       if (result !== null) return result
     }

@@ -129,7 +129,7 @@ describe('strides', () => {
       { at: 0, steps: 0 },
     ]
     const way: Stride[] = []
-    for (let from = start; ; ) {
+    for (let from = start; ;) {
       const found = comparer.stride(from, 1)
       if (found === null) break
       way.push(found)

@@ -43,7 +43,7 @@ export class ChangeSearch {
 
   /** Searches about `steps` more steps. Returns whether it found something, or null if it is not finished. */
   goOn(steps: number): boolean | null {
-    for (let done = 0; done < steps; ) {
+    for (let done = 0; done < steps;) {
       const step = this.#work.next()
       if (step.done === true) return step.value
       done += step.value

@@ -10,7 +10,7 @@ const SLICE = 1_000
 export const inSlices =
   <T>(work: Work<T>) =>
   (steps: number): T | null => {
-    for (let done = 0; done < steps; ) {
+    for (let done = 0; done < steps;) {
       const step = work.next()
       if (step.done === true) return step.value
       done += step.value

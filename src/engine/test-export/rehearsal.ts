@@ -138,7 +138,7 @@ export class Rehearsal {
     }
     const record = () => chronicle.history.records.findLast(({ callSeq, byCommand }) => byCommand && callSeq > since)
     if (!awaits || record() === undefined) return undefined
-    for (const end = this.now + REQUEST_LIMIT; record()?.return === null && this.timeline.stepForward(end); ) yield 1
+    for (const end = this.now + REQUEST_LIMIT; record()?.return === null && this.timeline.stepForward(end);) yield 1
     const ended = record() as OperationRecord
     this.isSound &&= ended.return !== null
     if (!this.isSound) return undefined

@@ -5,8 +5,7 @@ import { clauseTokens, type Token } from './condition.ts'
 import type { Claim, Expectation } from '../script/script.ts'
 
 type Said =
-  | string
-  | { expect: string; text?: string | undefined; after?: string | undefined; within?: string | undefined }
+  string | { expect: string; text?: string | undefined; after?: string | undefined; within?: string | undefined }
 
 interface Window {
   after: Micros

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { Cut, CutHistory, CutMessage } from './cut-model.ts'
 import { contentsOf, latestConsistent } from './judge.ts'
@@ -40,9 +40,9 @@ const everyCut = ({ lanes }: CutHistory): Cut[] =>
 
 const isConsistent = (history: CutHistory, cut: Cut): boolean => contentsOf(history, cut).orphans.length === 0
 
-test('a cut is consistent exactly if it is closed under happened-before, and exactly if its vectors pass the test', () => {
+test('a cut is consistent exactly if it is closed under happened-before, and exactly if its vectors pass the test', async () => {
   const seen = new Set<boolean>()
-  fc.assert(
+  await fc.assert(
     fc.property(computation, ({ history, causes }) => {
       for (const cut of everyCut(history)) {
         const inside = new Set(
@@ -62,8 +62,8 @@ test('a cut is consistent exactly if it is closed under happened-before, and exa
   expect(seen.size).toBe(2)
 })
 
-test('at every cut, sent − received = in flight − orphans', () => {
-  fc.assert(
+test('at every cut, sent − received = in flight − orphans', async () => {
+  await fc.assert(
     fc.property(computation, ({ history }) =>
       everyCut(history).every((cut) => {
         const sent = history.messages.filter((one) => one.sent <= (cut[one.from] ?? 0))
@@ -75,8 +75,8 @@ test('at every cut, sent − received = in flight − orphans', () => {
   )
 })
 
-test('the recovery line is the greatest consistent cut at or before a cut', () => {
-  fc.assert(
+test('the recovery line is the greatest consistent cut at or before a cut', async () => {
+  await fc.assert(
     fc.property(computation, fc.nat(), ({ history }, pick) => {
       const cuts = everyCut(history)
       const cut = cuts[pick % cuts.length] ?? []

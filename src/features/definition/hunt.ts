@@ -5,16 +5,7 @@ import type { ScriptCommand } from '../script/script.ts'
 
 /** `afterWords` crashes a server right after it sends a message. `act` is a lab-specific user action. */
 export type FaultKind =
-  | 'crash'
-  | 'afterWords'
-  | 'pause'
-  | 'stall'
-  | 'isolate'
-  | 'cut'
-  | 'oneWay'
-  | 'clock'
-  | 'messages'
-  | 'act'
+  'crash' | 'afterWords' | 'pause' | 'stall' | 'isolate' | 'cut' | 'oneWay' | 'clock' | 'messages' | 'act'
 
 /**
  * Optional hints for hunts, loaded by the lab's `hunt`. The built-in faults (crashes, cuts, pauses, clocks, loss) work

@@ -25,7 +25,7 @@ export function withMeanwhile({ lab, role }: Part, run: Run<LabTypes>, you: Proc
     while (sim.steps < last.steps) sim.step()
     messages = 0
     const changes: Meanwhile['changes'][number][] = []
-    for (let value = firstFact(); sim.steps < turn.steps - 1; ) {
+    for (let value = firstFact(); sim.steps < turn.steps - 1;) {
       sim.step()
       if (firstFact() === value) continue
       value = firstFact()

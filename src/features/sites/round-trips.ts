@@ -9,9 +9,7 @@ type Row = readonly (Time | null)[]
 
 /** One time for all, one for each pair such as `Frankfurt - Dublin`, or a matrix. */
 export type RoundTrips =
-  | Time
-  | readonly Row[]
-  | Readonly<Record<string, Time | Row | Readonly<Record<string, Time | null>>>>
+  Time | readonly Row[] | Readonly<Record<string, Time | Row | Readonly<Record<string, Time | null>>>>
 
 export const TRIPS_FORM =
   'expected a time with its unit, one for each pair, as in { Dublin - Paris: 18ms }, or a matrix'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
@@ -72,14 +72,12 @@ describe('what pretends to be a run', () => {
     const data = dataOf(raft, sharedOf(anyLine(raft, 3)), true) as Plain
     expect(data['branches']).not.toHaveLength(0)
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), fc.jsonValue(), async (path, value) => {
+      fc.property(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), fc.jsonValue(), async (path, value) => {
         sound(await readShared(labs, spoilt(data, path, value), nothing, 'run.json'))
       }),
       { numRuns: runsOf(300) },
     )
-    await fc.assert(
-      fc.asyncProperty(fc.jsonValue(), async (value) => sound(await readShared(labs, value, nothing, 'x'))),
-    )
+    await fc.assert(fc.property(fc.jsonValue(), async (value) => sound(await readShared(labs, value, nothing, 'x'))))
   })
 
   it('never makes the reader of links throw, whatever the fragment', async () => {
@@ -93,7 +91,7 @@ describe('what pretends to be a run', () => {
       fc.tuple(fc.nat(link.length - 1), fc.string()).map(([n, s]) => link.slice(0, n) + s + link.slice(n + 1)),
     )
     await fc.assert(
-      fc.asyncProperty(fragments, async (fragment) => sound(await readLink(labs, fragment, nothing))),
+      fc.property(fragments, async (fragment) => sound(await readLink(labs, fragment, nothing))),
       { numRuns: runsOf(300) },
     )
   })

@@ -94,8 +94,7 @@ export interface Orders {
 
 /** A scenario and its lab, or an error with its path. */
 export type ScenarioRead =
-  | { ok: true; value: { lab: AnyLab; scenario: Scenario } }
-  | { ok: false; error: string; path: Path }
+  { ok: true; value: { lab: AnyLab; scenario: Scenario } } | { ok: false; error: string; path: Path }
 
 /** Overrides for a scenario file. */
 export interface ScenarioChange {

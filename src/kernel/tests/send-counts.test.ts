@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { SendCounts } from '../network/send-counts.ts'
 
 describe('SendCounts', () => {
-  it('counts like a map, whatever the places, and a copy goes its own way', () => {
+  it('counts like a map, whatever the places, and a copy goes its own way', async () => {
     const place = fc.oneof(fc.nat(9), fc.nat(20_000))
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(place, { maxLength: 400 }), fc.array(place, { maxLength: 100 }), (before, after) => {
         const counts = new SendCounts()
         const model = new Map<number, number>()

@@ -28,7 +28,7 @@ export function takenBack<T extends LabTypes>(
   for (const seed of seeds) {
     const { run, until } = faultRun(lab, plan, seed, options)
     const world = new Simulation<T>(lab, run)
-    for (let failures = 0; failures < MOST_FAILURES && world.step(until); ) {
+    for (let failures = 0; failures < MOST_FAILURES && world.step(until);) {
       for (const process of world.ids('server').filter((id) => world.unsynced(id) > 0)) {
         failures++
         const before = claims(lab.observe(world, {}), process)

@@ -11,15 +11,7 @@ import type { Command } from './protocol/store.ts'
 import type { Decision, RaftView } from './view-model/view-types.ts'
 
 export type Timer =
-  | 'election'
-  | 'heartbeat'
-  | 'quorum'
-  | 'transfer'
-  | 'retry'
-  | 'timeout'
-  | 'join'
-  | 'stop'
-  | 'bootstrap'
+  'election' | 'heartbeat' | 'quorum' | 'transfer' | 'retry' | 'timeout' | 'join' | 'stop' | 'bootstrap'
 
 /** A user or script action on a server. */
 export type Action =

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Unreadable } from '../../features/run/search-model.ts'
 import { Encoder } from '../encoder.ts'
@@ -10,7 +10,7 @@ function keyOf(value: unknown, isOrdered = true): string {
   return encoder.finish().join()
 }
 
-test('two values have one key exactly if they are equal', () => {
+test('two values have one key exactly if they are equal', async () => {
   const { value } = fc.letrec((tie) => ({
     value: fc.oneof(
       { maxDepth: 3 },
@@ -19,7 +19,7 @@ test('two values have one key exactly if they are equal', () => {
       fc.dictionary(fc.constantFrom('a', 'b', 'c'), tie('value'), { noNullPrototype: true }),
     ),
   }))
-  const values = fc.sample(value, { numRuns: 3_000 })
+  const values = await fc.sample(value, { numRuns: 3_000 })
   const texts = new Set(values.map((one) => JSON.stringify(one)))
   expect(new Set(values.map((one) => keyOf(one))).size).toBe(texts.size)
   expect(values.every((one) => keyOf(one) === keyOf(JSON.parse(JSON.stringify(one))))).toBe(true)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { SECOND } from '../../base/units.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
@@ -29,10 +29,11 @@ async function historyOf(file: object) {
 }
 
 /** Random cuts, and the consistent one before each. */
-const cutsOf = (history: CutHistory): Cut[] =>
-  fc
-    .sample(fc.tuple(...history.lanes.map((lane) => fc.integer({ min: lane.earlier, max: eventCount(lane) }))), 100)
-    .flatMap((cut) => [cut, latestConsistent(history, cut)])
+async function cutsOf(history: CutHistory): Promise<Cut[]> {
+  const anyCut = fc.tuple(...history.lanes.map((lane) => fc.integer({ min: lane.earlier, max: eventCount(lane) })))
+  const cuts = await fc.sample(anyCut, { numRuns: 100 })
+  return cuts.flatMap((cut) => [cut, latestConsistent(history, cut)])
+}
 
 const ROUGH = { loss: 0.1, duplication: 0.1 }
 
@@ -41,7 +42,7 @@ test.each([1, 2, 3, 4])(
   async (seed) => {
     const setup = { workload: { rate: 20 * seed }, network: ROUGH }
     const { history, model } = await historyOf({ lab: 'clocks', seed, setup })
-    const verdicts = cutsOf(history).map((cut) => {
+    const verdicts = (await cutsOf(history)).map((cut) => {
       const contents = contentsOf(history, cut)
       const marks = model?.count?.(contents).marks?.flat()
       expect(marks?.includes('bad')).toBe(contents.orphans.length > 0)
@@ -54,7 +55,7 @@ test.each([1, 2, 3, 4])(
 test.each([1, 2, 3, 4])('every consistent cut counts 400 coins, and a snapshot is one, seed %i', async (seed) => {
   const setup = { config: { topic: 'snapshots' }, workload: { rate: 10 * seed, readShare: 0.1 }, network: ROUGH }
   const { history, model } = await historyOf({ lab: 'broadcast', seed, setup, until: '5s' })
-  for (const cut of cutsOf(history)) {
+  for (const cut of await cutsOf(history)) {
     const contents = contentsOf(history, cut)
     expect(model?.count?.(contents).isRight).toBe(contents.orphans.length === 0)
   }
@@ -69,7 +70,7 @@ test.each([1, 2, 3, 4])('a crash takes back unsynced payments, so consistent cut
     do: [{ crash: `n${1 + (i % 4)}` }, { restart: `n${1 + (i % 4)}` }],
   }))
   const { history, model } = await historyOf({ lab: 'broadcast', seed, setup, script })
-  for (const cut of [...cutsOf(history), ...history.cuts.map((own) => own.cut)]) {
+  for (const cut of [...(await cutsOf(history)), ...history.cuts.map((own) => own.cut)]) {
     const contents = contentsOf(history, cut)
     expect(model?.count?.(contents).isRight).toBe(contents.orphans.length === 0)
   }

@@ -63,7 +63,7 @@ describe.each(Object.keys(labs))('the %s lab', async (name) => {
     straight.advanceTo(end)
     const checkpoints = [new Simulation<LabTypes>(lab, { setup, commands: [] }).checkpoint()]
     const last = (): Checkpoint<LabTypes> => checkpoints.at(-1) as Checkpoint<LabTypes>
-    for (let sim = Simulation.from<LabTypes>(lab, last()); sim.step(end); ) {
+    for (let sim = Simulation.from<LabTypes>(lab, last()); sim.step(end);) {
       checkpoints.push(sim.checkpoint())
       sim = Simulation.from<LabTypes>(lab, last())
     }

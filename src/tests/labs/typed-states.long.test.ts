@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { layouts, printTable } from '../../base/typed/layouts.testing.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
@@ -61,7 +61,7 @@ it('tries every lab that has given states', () => {
   expect([...new Set(TABLES.map(([id]) => id))].toSorted()).toEqual(Object.keys(labs).toSorted())
 })
 
-it.each(TABLES)('%s reads its %s in any layout as the same state, or refuses them', (id, field, head, row) => {
+it.each(TABLES)('%s reads its %s in any layout as the same state, or refuses them', async (id, field, head, row) => {
   const outcomes = { same: 0, refused: 0 }
   // The order of rows counts in Clocks, and for letters on a ring. Only Raft's and Paxos's rows need no names.
   const keepsNames = id === 'clocks'
@@ -79,7 +79,7 @@ it.each(TABLES)('%s reads its %s in any layout as the same state, or refuses the
     else expect(typed.error, text).toMatch(/found/)
     outcomes[typed.error === undefined ? 'same' : 'refused']++
   })
-  fc.assert(property, { seed: 65_537, numRuns: 600 })
+  await fc.assert(property, { seed: 65_537, numRuns: 600 })
   expect(outcomes.same).toBeGreaterThan(2 * outcomes.refused)
 })
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import { DecodeError, FORMATS } from '../../wire/codec/schema.ts'
@@ -38,7 +38,7 @@ describe.each(wires.flatMap(({ name, wire }) => (wire ? [[name, wire] as const] 
 
     it('come back unchanged with any contents; damaged, they are decoded or refused with an offset', {
       timeout: 60_000,
-    }, () => {
+    }, async () => {
       const damage = fc.record({
         at: fc.nat(),
         remove: fc.constantFrom(0, 1, 2, 1_000_000),
@@ -59,7 +59,7 @@ describe.each(wires.flatMap(({ name, wire }) => (wire ? [[name, wire] as const] 
             }
           }
         })
-        fc.assert(property, { numRuns: 8 })
+        await fc.assert(property, { numRuns: 8 })
       }
     })
   },

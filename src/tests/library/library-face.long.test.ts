@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { bruteForce, isOrder } from '../../check/linearizability/brute.testing.ts'
 import * as library from '../../index.ts'
@@ -244,7 +244,7 @@ const ANSWERS: Record<keyof typeof asked, readonly unknown[]> = {
 }
 
 describe('checkHistory against trying all orders', () => {
-  it.each(Object.keys(asked) as (keyof typeof asked)[])('of thousands of small histories: %s', (name) => {
+  it.each(Object.keys(asked) as (keyof typeof asked)[])('of thousands of small histories: %s', async (name) => {
     const model = models[name]
     const whole = together(model)
     const seen = { ok: 0, illegal: 0 }
@@ -253,7 +253,7 @@ describe('checkHistory against trying all orders', () => {
       input: asked[name] as fc.Arbitrary<{ type: string }>,
       told: fc.nat(9),
     })
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(one, { minLength: 1, maxLength: 6 }), fc.integer({ min: 0, max: 12 }), (raw, maxSteps) => {
         const operations = raw.map(({ client, call, lasts, input, told }): AnyOperation => {
           const isFlag = input.type === 'cas' || name === 'mutex'

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { must } from '../../base/assert.ts'
 import { parseShare, parseTimeRange, parseWhole } from '../../base/typed/amounts.ts'
@@ -12,8 +12,8 @@ import { percent } from '../../kit/text.ts'
 
 const time = fc.oneof(fc.nat(2000), fc.nat(2_000_000), fc.nat(2_000_000_000))
 
-it('reads every time, range and count that is printed', () => {
-  fc.assert(
+it('reads every time, range and count that is printed', async () => {
+  await fc.assert(
     fc.property(time, time, (min, length) => {
       const max = min + length
       expect(parseTimeRange(rangeText(min, max))).toEqual({ min, max })
@@ -29,8 +29,8 @@ it('reads every time, range and count that is printed', () => {
   )
 })
 
-it('reads every share that is printed', () => {
-  fc.assert(
+it('reads every share that is printed', async () => {
+  await fc.assert(
     fc.property(fc.nat(100_000), (count) => {
       const text = percent(count / 100_000, 3)
       expect(parseShare(text)).toBeCloseTo(count / 100_000, 12)

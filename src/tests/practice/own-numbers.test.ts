@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { must } from '../../base/assert.ts'
 import { practiceKinds } from '../../cli/loaders.ts'
@@ -100,7 +100,7 @@ it.each<[string, string[], string]>([
   expect(solved(kind, ...typed)).toMatch(/^✕ .*(?:such as|as in|write it like) “/)
 })
 
-it('answers or refuses any text, and never throws', () => {
+it('answers or refuses any text, and never throws', async () => {
   const token = fc.constantFrom(
     ...'A b T1 T2 r1(x) w(y) c2 read 1 2 3.1 - : , ; | ( ) [ ] = at'.split(' '),
     ' ',
@@ -116,5 +116,5 @@ it('answers or refuses any text, and never throws', () => {
       expect(solved(kind, typed)).not.toMatch(/undefined|NaN|^$/)
     },
   )
-  fc.assert(property, { seed: 1, numRuns: runsOf(1500) })
+  await fc.assert(property, { seed: 1, numRuns: runsOf(1500) })
 })

@@ -74,7 +74,7 @@ export class StoredValue<T> {
   latest(): T {
     this.#sync(this.value)
     const { key } = this.#kind
-    for (let waiting = key + OPENED; this.#takeIn(waiting); ) waiting += OPENED
+    for (let waiting = key + OPENED; this.#takeIn(waiting);) waiting += OPENED
     if (this.#seen.key === key) this.#takeIn(key + SPARE)
     return this.value
   }

@@ -106,7 +106,7 @@ function protobufItem(bytes: Uint8Array, at: number, end: number, groups: readon
 /** The offset after the end of the innermost of the open `groups`. */
 function groupEnd(bytes: Uint8Array, from: number, end: number, groups: readonly number[]): number {
   if (groups.length > MAX_DEPTH) throw new DecodeError(from, `messages may be nested at most ${MAX_DEPTH} deep`)
-  for (let at = from; at < end; ) {
+  for (let at = from; at < end;) {
     const { wireType, to } = protobufItem(bytes, at, end, groups)
     if (wireType === GROUP_END) return to
     at = to

@@ -1,11 +1,11 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { reuseUnchanged } from './reuse-unchanged.ts'
 
 const plain = () => fc.jsonValue({ maxDepth: 3 })
 
-test('what comes out equals the newer value, and neither is changed', () => {
-  fc.assert(
+test('what comes out equals the newer value, and neither is changed', async () => {
+  await fc.assert(
     fc.property(plain(), plain(), (before, now) => {
       const kept = JSON.stringify([before, now])
       expect(reuseUnchanged(before, now)).toEqual(now)
@@ -14,8 +14,8 @@ test('what comes out equals the newer value, and neither is changed', () => {
   )
 })
 
-test('a value that says the same is the older one', () => {
-  fc.assert(fc.property(plain(), (value) => Object.is(reuseUnchanged(value, structuredClone(value)), value)))
+test('a value that says the same is the older one', async () => {
+  await fc.assert(fc.property(plain(), (value) => Object.is(reuseUnchanged(value, structuredClone(value)), value)))
 })
 
 test('a part that says the same is the older part', () => {

@@ -7,8 +7,7 @@ type Lists = Pick<ForeignHistory, 'operations' | 'failed' | 'lines' | 'ends' | '
 
 /** A history on its way between a worker and the page. */
 export type HistorySlice =
-  | { type: 'slice'; lists: Lists }
-  | { type: 'end'; rest: Omit<ForeignHistory, keyof Lists>; timed: boolean }
+  { type: 'slice'; lists: Lists } | { type: 'end'; rest: Omit<ForeignHistory, keyof Lists>; timed: boolean }
 
 /** Takes a history apart. */
 export function* slicesOf({

@@ -48,7 +48,7 @@ export function placesOf({ states, edges }: SearchGraph): number[] {
 /** The edges of a shortest path from the start to a state. */
 export function pathTo({ edges }: SearchGraph, state: number): SearchGraph['edges'] {
   const path = []
-  for (let at = state; at !== 0; ) {
+  for (let at = state; at !== 0;) {
     const edge = edges.find(({ to }) => to === at)
     if (edge === undefined) break
     path.unshift(edge)

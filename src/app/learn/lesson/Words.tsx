@@ -66,9 +66,9 @@ function table({ header, rows }: Tokens.Table, reading: Reading): ReactNode {
   const row = (cells: readonly Tokens.TableCell[], key: number) => (
     <tr key={key}>
       {cells.map(({ header: isHeader, align, tokens }, i) =>
-        // oxlint-disable-next-line react/no-array-index-key
         createElement(
           isHeader ? 'th' : 'td',
+          // oxlint-disable-next-line react/no-array-index-key
           { key: i, style: { textAlign: align ?? 'left' } },
           inline(tokens, reading),
         ),

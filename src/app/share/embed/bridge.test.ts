@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ok } from '../../../base/result.ts'
 import type { FromLab, LabState } from '../../../embed/protocol.ts'
@@ -157,7 +157,7 @@ test('10,000 messages of noise, wrong origins and wrong versions change nothing,
     fc.record({ data: valid, from: fc.constant({ source: {} }) }),
   )
   let answers = 0
-  for (const { data, from } of fc.sample(wrong, { numRuns: 10_000 })) {
+  for (const { data, from } of await fc.sample(wrong, { numRuns: 10_000 })) {
     const marked = typeof data === 'object' && data !== null && Object.hasOwn(data, 'netsplit')
     if (marked && Object.keys(from).length === 0) answers++
     hear(data, from)

@@ -8,7 +8,7 @@ const PATIENCE_MS = 60_000
 
 /** Waits until the element is there, and all of it is loaded and computed. Rejects with a sentence for the user. */
 export async function finished(find: () => Element | null, still?: () => Promise<unknown>): Promise<Element> {
-  for (const end = performance.now() + PATIENCE_MS; performance.now() < end; ) {
+  for (const end = performance.now() + PATIENCE_MS; performance.now() < end;) {
     await still?.()
     // A picture that has just loaded needs a paint to lay itself out.
     const wasLoading = loads.size > 0

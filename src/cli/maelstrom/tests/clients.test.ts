@@ -20,6 +20,7 @@ it('keeps the rate on a machine that stands still for 0.3 s of every 0.4 s', asy
     timeLimit: '20',
   })
   let operations = 0
+  // oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- only its clock is used
   await new Clients(bridge as Bridge, test).generate(async () => operations++, new Random(stream(1, 'test')))
   expect(operations / 20).toBeCloseTo(100, -1)
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -213,7 +213,7 @@ describe('a mutated file is read or told, and never throws', () => {
   it('in its bytes', async () => {
     const edit = fc.record({ at: fc.nat(), drop: fc.nat({ max: 8 }), put: fc.oneof(fc.string(), SIGNS) })
     await fc.assert(
-      fc.asyncProperty(files, fc.array(edit, { minLength: 1, maxLength: 6 }), async ([text, name], edits) => {
+      fc.property(files, fc.array(edit, { minLength: 1, maxLength: 6 }), async ([text, name], edits) => {
         let changed = text
         for (const { at, drop, put } of edits) {
           const place = at % (changed.length + 1)
@@ -227,7 +227,7 @@ describe('a mutated file is read or told, and never throws', () => {
 
   it('cut off anywhere', async () => {
     await fc.assert(
-      fc.asyncProperty(files, fc.nat(), async ([text, name], at) => {
+      fc.property(files, fc.nat(), async ([text, name], at) => {
         await expectCalm(text.slice(0, at % text.length), name)
       }),
       { numRuns: 200 },
@@ -236,7 +236,7 @@ describe('a mutated file is read or told, and never throws', () => {
 
   it('in its structure', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.nat(), fc.oneof(fc.jsonValue(), WORDS), fc.boolean(), async (place, value, asYaml) => {
+      fc.property(fc.nat(), fc.oneof(fc.jsonValue(), WORDS), fc.boolean(), async (place, value, asYaml) => {
         const changed = mutate(whole, place, value)
         await expectCalm(asYaml ? stringify(changed) : JSON.stringify(changed), asYaml ? 'f.yaml' : 'f.json')
       }),
@@ -249,7 +249,7 @@ describe('a mutated file is read or told, and never throws', () => {
       ' ',
     )
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.constantFrom(...words), { maxLength: 14 }), async (said) => {
+      fc.property(fc.array(fc.constantFrom(...words), { maxLength: 14 }), async (said) => {
         const script = [{ at: '0s', when: said.slice(0, 5).join(' ') }]
         await expectCalm(JSON.stringify({ ...(whole as object), script, expect: [said.join(' ')] }), 'f.json')
         await expectCalm(JSON.stringify({ ...(whole as object), script: [], expect: [said.join(' ')] }), 'f.json')
@@ -261,7 +261,7 @@ describe('a mutated file is read or told, and never throws', () => {
   it('made of noise', async () => {
     const noise = fc.uint8Array({ maxLength: 300 }).map((bytes) => new TextDecoder().decode(bytes))
     await fc.assert(
-      fc.asyncProperty(fc.oneof(noise, fc.string({ unit: 'grapheme' }), fc.string({ unit: SIGNS })), (text) =>
+      fc.property(fc.oneof(noise, fc.string({ unit: 'grapheme' }), fc.string({ unit: SIGNS })), (text) =>
         expectCalm(text, 'f.yaml'),
       ),
       { numRuns: 500 },

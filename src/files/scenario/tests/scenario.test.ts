@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it } from 'vitest'
@@ -86,7 +86,7 @@ describe('a scenario file', () => {
     const file = readFileSync(join(import.meta.dirname, '../../../labs/raft/scenarios/leader-isolated.json'), 'utf8')
     const whole: unknown = JSON.parse(file)
     await fc.assert(
-      fc.asyncProperty(fc.nat(), fc.jsonValue(), async (place, value) => {
+      fc.property(fc.nat(), fc.jsonValue(), async (place, value) => {
         const read = await readScenario(labs, mutate(whole, place, value))
         if (!read.ok) expect(read.error).toMatch(/\S/)
       }),

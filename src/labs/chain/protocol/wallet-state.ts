@@ -5,8 +5,7 @@ import type { Status } from './messages.ts'
 
 /** `takeBack` spends the coin of the wallet's last payment again, to itself, with five times the fee. */
 export type Operation =
-  | { readonly type: 'pay'; readonly amount: number; readonly background?: boolean }
-  | { readonly type: 'takeBack' }
+  { readonly type: 'pay'; readonly amount: number; readonly background?: boolean } | { readonly type: 'takeBack' }
 export type Outcome =
   | { readonly type: 'ok'; readonly confirmations: number }
   | { readonly type: 'failed'; readonly why: string }

@@ -146,7 +146,7 @@ function viewBlocks({ world, payment, span }: Scope, head: Entry, floor: number)
   )
   const paidAt = spend?.entry.block.height ?? floor
   const views: BlockView[] = []
-  for (let at = head, height = head.block.height; height > floor; ) {
+  for (let at = head, height = head.block.height; height > floor;) {
     const { id, parent, miner, nonce, payments } = at.block
     // A group ends at the payment's block, because confirmations count from its height.
     const below = Math.max(paidAt < height ? paidAt : floor, floor, span * (Math.ceil(height / span) - 1))

@@ -8,7 +8,7 @@ const VALUES = ['0', '1', '2', '3']
 function drawHistory(dice: Dice, processes: number) {
   const operations = upTo(processes).flatMap((number) => {
     const times: [number, number][] = []
-    for (let start = dice.pick([0, 0, 2, 4]); start < LAST - 2 && times.length < (processes > 3 ? 2 : 3); ) {
+    for (let start = dice.pick([0, 0, 2, 4]); start < LAST - 2 && times.length < (processes > 3 ? 2 : 3);) {
       const end = Math.min(LAST, start + dice.pick([3, 3, 5, 5, 7, 11]))
       times.push([start, end])
       start = end + dice.pick([1, 1, 3])

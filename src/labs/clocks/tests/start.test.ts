@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { defaultSetup } from '../../../features/definition/setup.ts'
 import { keptStartProblem, loadStart, readStart } from '../../../features/start/read-start.ts'
@@ -27,7 +27,7 @@ function read(file: Record<string, unknown>) {
 
 const cell = fc.record({ lane: fc.nat(2), slot: fc.integer({ min: 1, max: 5 }) })
 
-it('gives any drawing the stamps of its run, and counts the cuts in which no message comes from the future', () => {
+it('gives any drawing the stamps of its run, and counts the cuts in which no message comes from the future', async () => {
   const drawings = fc.property(fc.array(fc.tuple(cell, fc.option(cell)), { minLength: 4 }), (strokes) => {
     let given = read({ diagram: 'A; B; C' })
     for (const [from, to] of strokes) {
@@ -54,7 +54,7 @@ it('gives any drawing the stamps of its run, and counts the cuts in which no mes
     )
     expect(consistentCuts(given.state, 0).count).toBe(consistent.length)
   })
-  fc.assert(drawings, { numRuns: 40 })
+  await fc.assert(drawings, { numRuns: 40 })
 })
 
 it('holds a multicast until what its sender had delivered, and not what it had only received', () => {

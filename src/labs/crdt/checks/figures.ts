@@ -4,7 +4,7 @@ import type { Request } from '../protocol/requests.ts'
 import { Devices } from './devices.ts'
 
 const NOTES = 'Kleppmann, Distributed Systems (Cambridge notes), Eventual consistency'
-const AUTOMERGE = 'Automerge 3.5.0'
+const AUTOMERGE = 'Automerge 3.6.0'
 
 const typed = (at: number, insert: string): Request => ({ type: 'edit', at, remove: 0, insert })
 const backwards = (word: string): Request[] => Array.from(word, (char) => typed(0, char)).toReversed()
@@ -80,7 +80,7 @@ const tombstones: FigureCheck = {
   prepare: () => (seed) => {
     const random = new Random(stream(seed, 'tombstones'))
     const devices = new Devices(3, { text: '' }, seed)
-    for (let insertions = 0; insertions < 60; ) {
+    for (let insertions = 0; insertions < 60;) {
       const insert = random.chance(0.6) ? 'x' : ''
       insertions += insert.length
       devices.request(random.pick(devices.ids), { type: 'keystroke', percent: random.int(101), insert })

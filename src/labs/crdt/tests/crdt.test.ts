@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { defaultSetup, ms, Simulation } from '../../../kit/index.ts'
 import { Devices } from '../checks/devices.ts'
@@ -64,8 +64,8 @@ describe('an edit', () => {
 describe('a text field', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'b', '\u0301', '😀', '😁', '\n'), maxLength: 8 })
 
-  it('finds an edit that gives the new text, wherever the caret is', () => {
-    fc.assert(
+  it('finds an edit that gives the new text, wherever the caret is', async () => {
+    await fc.assert(
       fc.property(text, text, fc.nat(16), (before, after, caret) => {
         const { at, remove, insert } = editBetween(before, after, caret)
         expect(Array.from(before).toSpliced(at, remove, insert).join('')).toBe(after)
@@ -97,7 +97,7 @@ it('shortens a text between emoji, not inside one', () => {
   expect(shortText('ab👩‍👩‍👧cd', 6)).toBe('ab…')
 })
 
-it('merges sets in any order, any number of times', () => {
+it('merges sets in any order, any number of times', async () => {
   const tags = fc
     .array(fc.constantFrom('none', 'live', 'removed'), { maxLength: 6 })
     .map((kinds) =>
@@ -105,7 +105,7 @@ it('merges sets in any order, any number of times', () => {
         kind === 'none' ? [] : { id: { counter: i + 1, actor: 'n1' }, item: 'milk', removed: kind === 'removed' },
       ),
     )
-  fc.assert(
+  await fc.assert(
     fc.property(tags, tags, tags, (a, b, c) => {
       expect(mergeTags(a, b)).toEqual(mergeTags(b, a))
       expect(mergeTags(mergeTags(a, b), c)).toEqual(mergeTags(a, mergeTags(b, c)))

@@ -86,7 +86,7 @@ function earlyZero(seed: number): number[] {
   let isDone = false
   const mistakes = { ...lab.defaults.config.mistakes, shortIds: true }
   const run = stormRun(seed, { text: 'a b c d e f g h i j', mistakes }, (note) => (isDone ||= note.type === 'treeDone'))
-  for (let going = true; going; ) going = run.step(seconds(1)) && !isDone
+  for (let going = true; going;) going = run.step(seconds(1)) && !isDone
   return [run.flights().some(({ message }) => ['Line', 'Word', 'Ack'].includes(message.type)) ? 1 : 0]
 }
 

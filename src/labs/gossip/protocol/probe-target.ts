@@ -9,7 +9,7 @@ import type { ServerState } from './state.ts'
  * members. With two servers, 4 of 7 ticks probe.
  */
 export function nextInOrder(self: ServerState, env: Env<Gossip>): ProcessId | null {
-  for (let skipped = 0; skipped < self.members.known; ) {
+  for (let skipped = 0; skipped < self.members.known;) {
     if (self.place >= self.order.size) {
       newRound(self, env)
       skipped++

@@ -40,7 +40,7 @@ export class Queue {
   take(bytes: number, limit: number, isDue?: (update: Update) => boolean): Updates {
     const taken: Telling[] = []
     let free = bytes
-    for (let i = 0; i < this.#items.length; ) {
+    for (let i = 0; i < this.#items.length;) {
       const item = this.#items[i] as Telling
       if (item.bytes > free || isDue?.(item.update) === false) {
         if (free < SMALLEST) break

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { defaultSetup } from '../../../features/definition/setup.ts'
 import { linksBetween } from '../../../features/script/script-command.ts'
@@ -20,7 +20,7 @@ const cases = fc.record({
   }),
 })
 
-it('answers a write and a read through each server of a majority that is up and connected', () => {
+it('answers a write and a read through each server of a majority that is up and connected', async () => {
   const property = fc.property(cases, ({ seed, size, faults, hitsLeader, config }) => {
     const cluster = new Cluster(size, defaultSetup(lab, seed, size, { ...lab.defaults.config, ...config }))
     const { sim, servers } = cluster
@@ -51,5 +51,5 @@ it('answers a write and a read through each server of a majority that is up and 
       expect(cluster.outcome(client)).toMatchObject({ result: { value: via } })
     }
   })
-  fc.assert(property, { numRuns: runsOf(200) })
+  await fc.assert(property, { numRuns: runsOf(200) })
 })

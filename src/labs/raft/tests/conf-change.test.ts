@@ -164,8 +164,8 @@ describe('a change of the configuration', () => {
   const list = fc.array(change, { maxLength: 8 })
   const start = fc.uniqueArray(fc.constantFrom('n1', 'n2', 'n3', 'n4', 'n5'), { minLength: 1 })
 
-  it('comes through a joint configuration to what one change after the other gives (confchange/quick_test.go)', () => {
-    fc.assert(
+  it('comes through a joint configuration to what one change after the other gives (confchange/quick_test.go)', async () => {
+    await fc.assert(
       fc.property(start, list, (voters, wanted) => {
         const before = { ...EMPTY, voters: voters.toSorted() }
         const joint = applyConfChange(before, { op: 'enterJoint', changes: wanted }, 1)
@@ -187,8 +187,8 @@ describe('a change of the configuration', () => {
     )
   })
 
-  it('never lets two majorities decide apart after a simple change (§4.1)', () => {
-    fc.assert(
+  it('never lets two majorities decide apart after a simple change (§4.1)', async () => {
+    await fc.assert(
       fc.property(start, list, fc.subarray(['n1', 'n2', 'n3', 'n4', 'n5']), (voters, wanted, side) => {
         const after = applyConfChange({ ...EMPTY, voters }, { op: 'simple', changes: wanted }, 1)
         if ('error' in after) return

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { ms } from '../../../base/units.ts'
 import { runScenario, Simulation } from '../../../index.ts'
@@ -67,7 +67,7 @@ it('a server keeps its version in a crash, and a downgrade takes it back', async
   expect(result.outcome).toBe('passed')
 })
 
-it('no edit makes the engine throw', () => {
+it('no edit makes the engine throw', async () => {
   const names = ['AppendEntries', 'AppendEntriesReply', 'RequestVote', 'ClientRequest', 'ClientReply', 'NotLeader']
   const changes = names.flatMap((name) =>
     (schema[name] as Composite).fields.flatMap(({ name: field }, _, all) => [
@@ -83,5 +83,5 @@ it('no edit makes the engine throw', () => {
     for (const id of ['n1', 'n2']) sim.apply(install(id, schemaChange, 0))
     sim.advanceTo(ms(1_200))
   })
-  fc.assert(property, { numRuns: runsOf(60) })
+  await fc.assert(property, { numRuns: runsOf(60) })
 })

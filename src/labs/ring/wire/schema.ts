@@ -104,7 +104,7 @@ export const schema: Schema = {
   Gossip: { kind: "record", tag: "Gossip", fields: [
     { name: "view", number: 1, type: "ViewEntry", repeated: true },
     { name: "answer", number: 2, type: "bool" },
-    { name: "heartbeats", number: 3, type: "HeartbeatsEntryList", absent: "undefined" },
+    { name: "heartbeats", number: 3, type: "ContextEntryList", absent: "undefined" },
   ] },
   StreamRequest: { kind: "record", tag: "StreamRequest", fields: [
     { name: "request", number: 1, type: "string" },
@@ -224,12 +224,8 @@ export const schema: Schema = {
     { name: "versions", number: 3, type: "Versions" },
     { name: "digest", number: 4, type: "sint64" },
   ] },
-  HeartbeatsEntry: { kind: "entry", fields: [
-    { name: "key", number: 1, type: "string" },
-    { name: "value", number: 2, type: "int64" },
-  ] },
-  HeartbeatsEntryList: { kind: "box", fields: [
-    { name: "value", number: 1, type: "HeartbeatsEntry", repeated: true },
+  ContextEntryList: { kind: "box", fields: [
+    { name: "value", number: 1, type: "ContextEntry", repeated: true },
   ] },
   Copy: { kind: "record", fields: [
     { name: "key", number: 1, type: "string" },

@@ -32,7 +32,7 @@ function withColumns(text: string): string {
 function readSteps(text: string, field: Given, inRow?: string): TypedStep[] {
   const steps: TypedStep[] = []
   let current = inRow
-  for (let rest = text.replace(GAP, ''); rest !== '' && steps.length <= LIMITS.steps; ) {
+  for (let rest = text.replace(GAP, ''); rest !== '' && steps.length <= LIMITS.steps;) {
     const found =
       STEP.exec(rest) ??
       field

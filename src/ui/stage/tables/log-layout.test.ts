@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Box, boxAround, overlaps, type Point, steps } from '../geometry.ts'
 import { inset } from '../scene/layout.ts'
@@ -17,7 +17,7 @@ const frames = fc.record({
 const around = (label: Point & { text: string }) =>
   boxAround(label, textWidth(label.text, LEAST_SIZE) / 2, LEAST_SIZE / 2)
 
-it('entries, names and indexes stay apart and in the box, and each entry has room for legible text', () => {
+it('entries, names and indexes stay apart and in the box, and each entry has room for legible text', async () => {
   const check = (count: number, frame: LogFrame) => {
     const { at, cell, names, indexes } = layOutLogs(idsOf(count), frame)
     const cells = steps(0, count, 1).flatMap((log) =>
@@ -32,7 +32,7 @@ it('entries, names and indexes stay apart and in the box, and each entry has roo
     expect(indexes.map(around).filter(isOutside)).toEqual([])
     expect(Math.min(cell.width, cell.height)).toBeGreaterThanOrEqual(LEAST_SIZE)
   }
-  fc.assert(fc.property(between(1, 9), frames, check))
+  await fc.assert(fc.property(between(1, 9), frames, check))
 })
 
 it.each([

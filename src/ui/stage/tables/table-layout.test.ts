@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Box, overlaps } from '../geometry.ts'
 import { inset } from '../scene/layout.ts'
@@ -40,7 +40,7 @@ const holds = (outer: Box, { x, y, width, height }: Box) =>
   x + width < outer.x + outer.width + 0.1 &&
   y + height < outer.y + outer.height + 0.1
 
-it('any table keeps its text in its cells, its cells apart, and its type legible', () => {
+it('any table keeps its text in its cells, its cells apart, and its type legible', async () => {
   const check = (table: TableData, box: Box, least: number) => {
     const { card, cells, title, foot, size } = layOutTable(table, box, least)
     const texts = [
@@ -59,12 +59,12 @@ it('any table keeps its text in its cells, its cells apart, and its type legible
     expect(faults).toEqual([])
     expect(holds(box, card)).toBe(true)
   }
-  fc.assert(fc.property(tables(phrase(14, 4), 8, 14), boxes(280, 90), fc.constantFrom(13, 14), check), {
+  await fc.assert(fc.property(tables(phrase(14, 4), 8, 14), boxes(280, 90), fc.constantFrom(13, 14), check), {
     numRuns: runsOf(150),
   })
 })
 
-it('a table of five short rows is shown whole on any stage', () => {
+it('a table of five short rows is shown whole on any stage', async () => {
   const check = (table: TableData, box: Box) => {
     const { cells, shown } = layOutTable(table, box, 14)
     expect(shown).toBe(table.rows.length)
@@ -72,7 +72,7 @@ it('a table of five short rows is shown whole on any stage', () => {
       cells.map(({ cell }) => [cell.text, cell.note ?? '']),
     )
   }
-  fc.assert(fc.property(tables(phrase(3, 2), 4, 5), boxes(330, 440), check))
+  await fc.assert(fc.property(tables(phrase(3, 2), 4, 5), boxes(330, 440), check))
 })
 
 const rowsOf = (count: number, cells: (Cell | string)[]) => Array.from({ length: count }, () => ({ cells }))

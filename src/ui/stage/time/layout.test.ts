@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type Box, overlaps } from '../geometry.ts'
 import { layOutTime } from './layout.ts'
@@ -60,15 +60,15 @@ const always = (check: (layout: ReturnType<typeof layOutTime>, box: Box) => void
     { numRuns: 200 },
   )
 
-it('no text is too small, leaves the box or touches another', () => {
-  always(({ written }, box) => {
+it('no text is too small, leaves the box or touches another', async () => {
+  await always(({ written }, box) => {
     expect(written.filter((one) => one.size < LEAST || !contains(box, one.box))).toEqual([])
     expect(written.filter((a, i) => written.slice(0, i).some((b) => overlaps(a.box, b.box)))).toEqual([])
   })
 })
 
-it('every lane keeps its name, and its bars stay on its own track', () => {
-  always(({ lanes, isDown }, box) => {
+it('every lane keeps its name, and its bars stay on its own track', async () => {
+  await always(({ lanes, isDown }, box) => {
     for (const [i, { lane, track, texts, spans }] of lanes.entries()) {
       expect(isDown || texts.some((one) => String(lane.name).startsWith(one.text.replace('…', '')))).toBe(true)
       expect(contains(box, track)).toBe(true)

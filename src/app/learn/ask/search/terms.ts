@@ -42,7 +42,7 @@ export function termsOf(text: string): string[] {
   const words = wordsOf(text)
   const stemmed = words.map(stemOf)
   const ours: string[] = []
-  for (let at = 0; at < words.length; ) {
+  for (let at = 0; at < words.length;) {
     const synonym = (count: number) => OURS.get(stemmed.slice(at, at + count).join(' '))
     let length = LONGEST_SYNONYM
     while (length > 1 && synonym(length) === undefined) length--

@@ -81,7 +81,7 @@ function pull(attempt: Attempt, env: FlowEnv): void {
 export function readLocally(self: Worker, env: FlowEnv): void {
   for (const attempt of self.attempts.values()) {
     const { job, stage, part, attempt: id } = attempt.run
-    for (let isNew = true; isNew; ) {
+    for (let isNew = true; isNew;) {
       const source = attempt.pulling.find(({ holder }) => holder === env.self)?.source ?? -1
       const file = fileName(env.config, job, PARENT[stage] ?? stage, source)
       const rows = self.files.get(file)?.[part]

@@ -16,7 +16,7 @@ export function pathTo(view: GossipView, id: ProcessId | null): ProcessId[] {
   const learners = view.record?.learners ?? []
   const path = lineTo(learners, id).flatMap((i) => learners[i]?.id ?? [])
   if (path.length > 0) return path
-  for (let one = serverOf(view, id), by = Infinity; one !== undefined && !path.includes(one.id); ) {
+  for (let one = serverOf(view, id), by = Infinity; one !== undefined && !path.includes(one.id);) {
     path.unshift(one.id)
     if (one.heard === null || one.heard.at > by) break
     by = one.heard.at

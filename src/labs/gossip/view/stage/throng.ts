@@ -6,7 +6,7 @@ export type Spot = Pick<Dot, 'x' | 'y' | 'r'>
 export function throng(count: number, width: number, height: number, taken: readonly Box[] = []): Spot[] {
   const rows = (pitch: number) => {
     const spots: Spot[] = []
-    for (let y = pitch * 0.4; y < height * 0.92 - pitch; ) {
+    for (let y = pitch * 0.4; y < height * 0.92 - pitch;) {
       const step = pitch * (0.55 + (1.15 * y) / height)
       for (let x = step * 0.6; x < width - step * 0.6; x += step) {
         const jitter = (turn: number) => step * 0.36 * (((spots.length ** 2 * turn) % 1) - 0.5)

@@ -14,11 +14,7 @@ export type Assignment = readonly { readonly member: ProcessId; readonly partiti
 
 /** Why a coordinator refuses a member, by Kafka's names. */
 export type GroupRefusal =
-  | 'NOT_COORDINATOR'
-  | 'COORDINATOR_NOT_AVAILABLE'
-  | 'UNKNOWN_MEMBER'
-  | 'ILLEGAL_GENERATION'
-  | 'REBALANCE_IN_PROGRESS'
+  'NOT_COORDINATOR' | 'COORDINATOR_NOT_AVAILABLE' | 'UNKNOWN_MEMBER' | 'ILLEGAL_GENERATION' | 'REBALANCE_IN_PROGRESS'
 
 /** Between members and the broker that leads the partition `offsets`. Each answer has the number of its request. */
 export type GroupMessage =

@@ -2,11 +2,7 @@ import type { Position } from '../groups/messages.ts'
 import type { Marker, PartitionId } from '../record.ts'
 
 export type TransactionRefusal =
-  | 'NOT_COORDINATOR'
-  | 'COORDINATOR_NOT_AVAILABLE'
-  | 'CONCURRENT_TRANSACTIONS'
-  | 'PRODUCER_FENCED'
-  | 'ILLEGAL_GENERATION'
+  'NOT_COORDINATOR' | 'COORDINATOR_NOT_AVAILABLE' | 'CONCURRENT_TRANSACTIONS' | 'PRODUCER_FENCED' | 'ILLEGAL_GENERATION'
 
 /** `id` is the `transactional.id`. A retry has the same `n`. */
 interface Request {

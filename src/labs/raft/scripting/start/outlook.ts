@@ -51,7 +51,7 @@ export function safeIndex(servers: readonly GivenServer[], leader: ProcessId | n
   const followers = servers.filter(({ term }) => term <= (leading?.term ?? -1))
   const isCurrent = leading !== undefined && isMajority(followers.length, servers.length)
   const held = servers.map(({ log }) => new Map([[log.join(), log]]))
-  for (let known = 0; ; ) {
+  for (let known = 0; ;) {
     const options = held.map((logs) => [...logs.values()])
     const votes = (log: Terms) => options.filter((own) => own.some((one) => mayVote(one, log))).length
     const winners = options.flat().filter((log) => isMajority(votes(log), servers.length))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { lab } from '../../lab.ts'
 import { violationsOf } from '../../scripting/start/open-terms.ts'
@@ -30,7 +30,7 @@ function stateOf(run: Cluster, hasVotes: boolean) {
   return completed({ logs, terms, votes, leader, commit: leader === null ? 0 : run.server(leader).commitIndex }, IDS)
 }
 
-it('a state that a run reaches breaks no invariant; a run from it raises no alarm and keeps what was safe', () => {
+it('a state that a run reaches breaks no invariant; a run from it raises no alarm and keeps what was safe', async () => {
   const property = fc.property(fc.nat(), moves, moves, fc.boolean(), (seed, before, after, hasVotes) => {
     const first = new Cluster(5, { seed, config, network })
     play(first, before, () => {
@@ -54,7 +54,7 @@ it('a state that a run reaches breaks no invariant; a run from it raises no alar
     expect(prefixes.size).toBeLessThan(2)
     expect(second.watch.violations.filter(({ monitor }) => monitor !== 'A Leader Is Elected')).toEqual([])
   })
-  fc.assert(property, { numRuns: IS_EXHAUSTIVE ? 150 : 30 })
+  await fc.assert(property, { numRuns: IS_EXHAUSTIVE ? 150 : 30 })
 })
 
 it('accepts votes for one candidate from two terms, if the terms are left open', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { Given } from '../../../../features/start/given.ts'
 import { assumptionsOf, type JudgedStart, loadStart, readStart } from '../../../../features/start/read-start.ts'
@@ -171,7 +171,7 @@ it('blames a round trip that is longer than the election timeout', () => {
   ])
 })
 
-it('answers and plays any state, whatever it breaks', () => {
+it('answers and plays any state, whatever it breaks', async () => {
   const three = <V>(one: fc.Arbitrary<V>) => fc.tuple(one, one, one)
   const server = fc.constantFrom('n1', 'n2', 'n3')
   const log = fc.array(fc.constantFrom('1', '1', '2', '3', '_'), { maxLength: 4 }).map((terms) => terms.join(' '))
@@ -189,5 +189,5 @@ it('answers and plays any state, whatever it breaks', () => {
     expect(findings().length).toBeGreaterThan(2)
     expect(cluster().run(600).sim.now).toBe(600_000)
   })
-  fc.assert(property, { numRuns: runsOf(150), seed: 1 })
+  await fc.assert(property, { numRuns: runsOf(150), seed: 1 })
 })

@@ -26,9 +26,7 @@ export type ChordMessage =
 export type ChordTimer = 'stabilize' | 'join' | `call ${number}`
 
 export type ChordAction =
-  | { readonly type: 'lookup'; readonly id: number }
-  | { readonly type: 'stabilize' }
-  | { readonly type: 'fixFingers' }
+  { readonly type: 'lookup'; readonly id: number } | { readonly type: 'stabilize' } | { readonly type: 'fixFingers' }
 
 export type ChordNote =
   | { readonly type: 'forwarded'; readonly id: number; readonly to: number }

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { clockwise, type Member, presentCircle, ringOf, type RingView } from '../../protocol/store/view.ts'
 import { viewCircle } from '../../view-model/circle-view.ts'
@@ -32,8 +32,8 @@ function both(ring: RingView) {
 }
 
 describe('the circle as it is drawn', () => {
-  it('gives every pixel of the band to the server that the lookup gives its place to', () => {
-    fc.assert(
+  it('gives every pixel of the band to the server that the lookup gives its place to', async () => {
+    await fc.assert(
       fc.property(view, fc.array(fc.double({ min: -10, max: 10, noNaN: true }), { maxLength: 40 }), (ring, angles) => {
         const { picture, lookup } = both(ring)
         for (const angle of angles) expect(ownerAt(picture, placeAt(angle))).toBe(lookup(placeAt(angle)))
@@ -41,8 +41,8 @@ describe('the circle as it is drawn', () => {
     )
   })
 
-  it('draws stretches that cover the circle once, each of the owner that the lookup gives all of it to', () => {
-    fc.assert(
+  it('draws stretches that cover the circle once, each of the owner that the lookup gives all of it to', async () => {
+    await fc.assert(
       fc.property(view, fc.array(place, { maxLength: 20 }), (ring, places) => {
         const { picture, lookup } = both(ring)
         const drawn = stretches(picture)
@@ -68,8 +68,8 @@ describe('the circle as it is drawn', () => {
     for (const { from, to, owner } of drawn) expect(owner).toBe(lookup(Math.floor((from + to) / 2)))
   })
 
-  it('turns places into angles and back', () => {
-    fc.assert(
+  it('turns places into angles and back', async () => {
+    await fc.assert(
       fc.property(place, (at) => {
         const off = Math.abs(placeAt(angleOf(at)) - at)
         expect(Math.min(off, CIRCLE - off)).toBeLessThanOrEqual(2)

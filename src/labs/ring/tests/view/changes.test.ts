@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { CircleView } from '../../view-model/view-types.ts'
 import { ownerAt } from '../../view-model/circle-view.ts'
@@ -18,8 +18,8 @@ const circle = fc.uniqueArray(fc.integer({ min: 0, max: 4000 }), { minLength: 1,
   ),
 )
 
-test('what is marked as coming is just what changes its owner, with the owner to come', () => {
-  fc.assert(
+test('what is marked as coming is just what changes its owner, with the owner to come', async () => {
+  await fc.assert(
     fc.property(circle, circle, fc.array(fc.integer({ min: 0, max: CIRCLE - 1 })), (now, then, places) => {
       const marked = changes(now, then)
       for (const place of places) {

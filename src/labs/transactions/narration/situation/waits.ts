@@ -22,15 +22,7 @@ export interface Now extends Pick<SuggestionContext, 'world'> {
 
 /** What *Why?* can explain about an order. With `waits`, it is about the process that waits and the one that it awaits. */
 export type ClaimId =
-  | 'torn'
-  | 'blocked'
-  | 'decided'
-  | 'undone'
-  | 'waits'
-  | 'queued'
-  | 'lost cup'
-  | 'unanswered'
-  | 'written off'
+  'torn' | 'blocked' | 'decided' | 'undone' | 'waits' | 'queued' | 'lost cup' | 'unanswered' | 'written off'
 
 export const claim = (id: ClaimId, order: string, ...about: ProcessId[]): Subject =>
   subjects.headline(id, { key: order, about })

@@ -66,5 +66,4 @@ export interface DatabaseState {
 }
 
 export type DatabaseDurable =
-  | { readonly kind: 'session'; readonly transactions: number }
-  | ({ readonly kind: 'database' } & (StoredData | Kept))
+  { readonly kind: 'session'; readonly transactions: number } | ({ readonly kind: 'database' } & (StoredData | Kept))

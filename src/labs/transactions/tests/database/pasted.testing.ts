@@ -18,7 +18,7 @@ export function runPlan(change: Partial<TransactionsConfig>, labVersion = lab.ve
   const look = (levels = 0) => must(lab.observe(simulation, { levels }).database, 'the database')
   const waited: number[] = []
   simulation.advanceTo(ms(5))
-  for (let view = look(); view.turn !== null; ) {
+  for (let view = look(); view.turn !== null;) {
     const client = view.turn
     const { n, statement } = must(view.sessions.find(({ id }) => id === client)?.next[0], 'a statement')
     simulation.apply({ type: 'invoke', client, operation: { type: 'planned', n, statement } })

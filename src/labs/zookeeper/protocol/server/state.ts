@@ -113,15 +113,7 @@ export interface ClientConnection {
 }
 
 export type ServerTimer =
-  | 'resendVote'
-  | 'finalize'
-  | 'connect'
-  | 'leaderSilent'
-  | 'initLimit'
-  | 'tick'
-  | 'expiry'
-  | 'reap'
-  | 'notify'
+  'resendVote' | 'finalize' | 'connect' | 'leaderSilent' | 'initLimit' | 'tick' | 'expiry' | 'reap' | 'notify'
 
 export type ServerNote = Readonly<
   | { type: 'looking'; reason: QuitReason; leader: ProcessId }
