@@ -59,7 +59,7 @@ test('two labs answer the same requests under the same cut, live, and the compar
 
   // One of the two goes on alone, with all tools of its lab.
   await expect(there.getByRole('button', { name: 'Inspect' })).toHaveAttribute('aria-expanded', 'true')
-  await there.getByRole('button', { name: 'Open The eager store alone' }).click()
+  await there.getByRole('button', { name: 'Open alone: The eager store' }).click()
   await expect(there).toHaveCount(0)
   expect(await other.evaluate(async () => (await window.netsplit.state()).lab)).toBe('ring')
 })

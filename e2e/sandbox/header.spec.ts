@@ -44,7 +44,7 @@ test('an intro and a lesson have a short header, and More has the rest', async (
   await lab.open('?scenario=raft/elections')
   await expectHeader([expect.stringMatching(/^Outline/)])
   await lab.switchTo('?scenario=raft/intro')
-  const place = ['Lab: Raft. All labs', 'Topic: Consensus']
+  const place = ['Lab: Raft, Consensus. All labs', 'Topic: Consensus']
   await expectHeader([...place, 'Intro', 'Free play'])
   for (const name of ['Share', 'Exercises']) {
     await lab.more(name)

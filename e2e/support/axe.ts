@@ -10,9 +10,19 @@ export function axeOf(page: Page): AxeBuilder {
   const analyze = axe.analyze.bind(axe)
   axe.analyze = async () => {
     await page.evaluate(stopTransitions)
-    return await analyze()
+    const results = await analyze()
+    return { ...results, violations: results.violations.flatMap(withoutDrawnText) }
   }
   return axe
+}
+
+type Violation = Awaited<ReturnType<AxeBuilder['analyze']>>['violations'][number]
+
+/** Axe takes all that is drawn on a figure for its label, such as a server's timer. The guide lists this exception. */
+function withoutDrawnText(violation: Violation): Violation[] {
+  if (violation.id !== 'label-content-name-mismatch') return [violation]
+  const nodes = violation.nodes.filter(({ html }) => !html.startsWith('<g '))
+  return nodes.length > 0 ? [{ ...violation, nodes }] : []
 }
 
 function stopTransitions(): void {

@@ -27,7 +27,8 @@ export function LabPicker({ hasTabs }: { hasTabs: boolean }) {
   const isLesson = number !== undefined || (comparison === null && scenario?.playback.isLocked && !scenario.challenge)
   const topic = current === undefined || current.title === title ? title : `${title}: ${current.title}`
   const name = isWelcome ? 'Distributed systems you can break' : ((guide ?? scenario)?.title ?? topic)
-  const labName = guide === null ? `${title}. All labs` : `${title}, ${guide.title}`
+  const place = current === undefined ? title : `${title}, ${current.title}`
+  const labName = guide === null ? `${place}. All labs` : `${title}, ${guide.title}`
   return (
     <nav
       className="labs"

@@ -52,7 +52,7 @@ function Record({ index, side }: { index: 0 | 1; side: SideShown }) {
       <Tool
         className="button small"
         title={`Continue with this cluster alone, with all tools of the ${side.lab.engine.about.title} lab`}
-        label={`Open ${side.name} alone`}
+        label={`Open alone: ${side.name}`}
         onClick={() => openAlone(index)}
       >
         Open alone
