@@ -64,8 +64,9 @@ test('stage, diagram, logs and history are files that stand alone; the run is a 
       ).toBe(true)
     expect(read.marks, subject).toBeGreaterThan(least)
     expect(svg).toMatch(/@font-face\{font-family:"?Inter Variable"?;[^}]*src:url\(data:/)
-    // Nothing is left that only this page could fill in.
-    expect(svg.replace('http://www.w3.org/2000/svg', '')).not.toMatch(/var\(--|https?:|NaN|undefined|<foreignObject/)
+    // Nothing is left that only this page could fill in. A font's base64 may spell NaN by chance.
+    const markup = svg.replace('http://www.w3.org/2000/svg', '').replaceAll(/base64,[\w+/=]+/g, '')
+    expect(markup).not.toMatch(/var\(--|https?:|NaN|undefined|<foreignObject/)
     const png = await readPng(desk, pixels)
     expect([png.width, png.height]).toEqual([2 * read.width, 2 * read.height])
     expect(png.colors, subject).toBeGreaterThan(20)
