@@ -74,7 +74,7 @@ test('plays as soon as its code can be loaded', async ({ lab, page }) => {
   const { atMs } = await lab.state()
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(atMs)
   await expect(page.getByRole('alert')).toHaveText('')
-  expect(refused).toBeGreaterThan(2)
+  expect(lab.said.splice(0)).toHaveLength(2)
 })
 
 test('gives the same fingerprint on a page where no worker can start', async ({ browser }) => {

@@ -41,10 +41,7 @@ export class LabPage {
         this.said.push(`${message.type()}: ${message.text()}`)
     })
     page.on('pageerror', (error) => this.said.push(`error: ${error.message}`))
-    page.on('requestfailed', (request) => {
-      // A worker that is ended while it loads cancels its requests.
-      if (request.failure()?.errorText !== 'net::ERR_ABORTED') this.said.push(`failed: ${request.url()}`)
-    })
+    page.on('requestfailed', (request) => this.said.push(`failed: ${request.url()}`))
   }
 
   /** Opens an address, paused at the instant at which it opens. */
