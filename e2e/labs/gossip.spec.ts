@@ -174,6 +174,7 @@ test('the sandbox traces news, answers on both sides of a cut, and agrees after 
 test('an added server asks its seeds, and the picture shows who knows of it', async ({ lab, page }) => {
   await lab.open('?lab=gossip&sandbox=rounds')
   await page.getByRole('button', { name: /^Cut between/ }).click()
+  await expect(page.getByRole('button', { name: /^Heal the cut/ })).toBeVisible()
   await page.getByRole('button', { name: 'Add a server' }).press('Enter')
   await expect(page.locator('[data-tag="g16"]')).toHaveText('g16 is new')
   await lab.advance(4_000)
