@@ -98,7 +98,8 @@ export class Bridge {
   sleep(duration: Micros): Promise<void> {
     return new Promise((resolve) => {
       if (this.#isOver) return
-      const timer = setTimeout(() => this.#timers.delete(timer) && !this.#isOver && resolve(), toMs(duration))
+      const wait = Math.max(0, toMs(duration))
+      const timer = setTimeout(() => this.#timers.delete(timer) && !this.#isOver && resolve(), wait)
       this.#timers.add(timer)
     })
   }
@@ -133,7 +134,7 @@ export class Bridge {
         if (this.#test.logs.stderr) complain(lines.map((line) => `${node}: ${line}`).join('\n'))
         this.#newLogLines.set(node, (this.#newLogLines.get(node) ?? 0) + lines.length)
       },
-      failed: (what) => this.stop('failed', `${node} ${what}`, node),
+      failed: (what) => this.#programFailed(node, what),
       cannotStart: (code) => this.stop('cannotStart', code),
     })
     this.programs.set(node, program)
@@ -208,7 +209,7 @@ export class Bridge {
       if (this.#goesOn()) this.run.simulation.advanceTo(this.now)
       this.#flush()
     }
-    this.#wake = { at, timer: setTimeout(advance, Math.ceil(toMs(at - this.now))) }
+    this.#wake = { at, timer: setTimeout(advance, Math.max(0, Math.ceil(toMs(at - this.now)))) }
   }
 
   /** Ends the test if the lag is too great, before time advances and clients give up. */
@@ -245,12 +246,25 @@ export class Bridge {
     const waiting = running.reduce((sum, [node, program]) => sum + program.unread + traffic.inFlightTo(node), 0)
     const bytes = running.reduce((sum, [, program]) => sum + program.unreadBytes, 0)
     if (waiting <= MAX_WAITING && bytes <= MAX_UNREAD_BYTES) return
+    const { text, isEndless } = this.#flood()
+    this.stop(isEndless ? 'failed' : 'slow', `${waiting} messages are waiting. ${text}`)
+  }
+
+  /** A flood can pile up inside a program and end it, while little is waiting here. */
+  #programFailed(node: string, what: string): void {
+    const { text, isEndless } = this.#flood()
+    const cause = isEndless && this.traffic.sent > MAX_WAITING ? `${text} ` : ''
+    this.stop('failed', `${cause}${node} ${what}`, node)
+  }
+
+  #flood(): { text: string; isEndless: boolean } {
+    const { sent, commonestType } = this.traffic
     const requests = this.run.history.filter((entry) => 'request' in entry).length
     const nodes = this.#test.nodes.length
-    const text = `The nodes sent ${traffic.sent} messages for ${requests} requests, and ${waiting} are waiting. The commonest type is "${traffic.commonestType}".`
     // Flooding a value to all nodes, with acknowledgements, takes 2n² messages.
-    if (traffic.sent / requests < Math.max(100, 4 * nodes * nodes)) this.stop('slow', text)
-    else this.stop('failed', `${text} Is it passed on for ever?`)
+    const isEndless = sent / requests >= Math.max(100, 4 * nodes * nodes)
+    const text = `The nodes sent ${sent} messages for ${requests} requests. The commonest type is "${commonestType}".`
+    return { text: isEndless ? `${text} Is it passed on for ever?` : text, isEndless }
   }
 }
 

@@ -91,7 +91,7 @@ export class Clients {
       }
       if (this.now >= end) break
     }
-    await this.sleep(Math.max(0, end - this.now))
+    await this.sleep(end - this.now)
     while (idle.length < concurrency) await anyAnswer()
   }
 }

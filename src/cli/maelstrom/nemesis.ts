@@ -91,7 +91,7 @@ export class Nemesis {
   async #alternate(fault: Fault, start: Micros): Promise<void> {
     const random = new Random(stream(this.#test.seed, `nemesis ${fault}`))
     for (const [i, at] of faultTimes(fault, this.#test).entries()) {
-      if (at > 0) await this.#bridge.sleep(Math.max(0, start + at - this.#bridge.now))
+      if (at > 0) await this.#bridge.sleep(start + at - this.#bridge.now)
       if (i % 2 === 1) this.#heal(fault)
       else if (this.#inject(fault, random)) this.happened.add(fault)
     }
