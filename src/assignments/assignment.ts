@@ -49,6 +49,8 @@ export type TaskFile = (
 export interface Assignment {
   file: AssignmentFile
   tasks: readonly Task[]
+  /** About the text of the file that it was read from. */
+  warning?: string | undefined
 }
 
 /** `key` names the task in hand-ins. `points` is the highest mark, and `weight` what that counts for, if not the same. */

@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { withoutFences } from '../base/code-fence.ts'
-import { decodeTextOrAnsi } from '../base/decode-text.ts'
+import { roughText } from '../base/decode-text.ts'
+import { guessText } from '../files/guess-text.ts'
 import { fail, ok, type Result } from '../base/result.ts'
 import { PROGRAM_LAB } from '../files/exercise/exercise.ts'
 import { list, text } from '../files/scenario/schema/values.ts'
@@ -37,11 +38,12 @@ export interface Author {
 export const NOBODY: Author = { name: '', id: '', saved: '' }
 
 /** What a file of a student holds. A program that came alone has no task yet. */
-export type HandIn =
+export type HandIn = { warning?: string } & (
   | { type: 'answers'; author: Author; answers: readonly Answer[] }
   | { type: 'damaged'; author: Author; why: string }
   | { type: 'program'; code: string; exercise: string | null }
   | { type: 'other'; what: string }
+)
 
 export const MAX_NAME = 100
 
@@ -88,13 +90,21 @@ export const isProgramName = (name: string): boolean => /\.m?js(\.txt)?$/i.test(
 
 /** Reads a hand-in, a saved run or a program. Nothing is executed. */
 export function readHandIn(bytes: Uint8Array, name: string): Result<HandIn> {
+  const rough = roughText(bytes)
+  if (!isProgramName(name) && !/\.json$/i.test(name) && !rough.includes('"netsplit'))
+    return ok({ type: 'other', what: NOT_A_HAND_IN })
   // An accent in a comment or a name must not cost the mark.
-  const said = withoutFences(decodeTextOrAnsi(bytes))
-  if (isProgramName(name) && said.includes('\0')) return damaged({}, `${name} is not text in UTF-8. ${AGAIN}`)
+  const decoded = guessText(bytes, name)
+  if (!decoded.ok) return damaged(fieldsAtStart(rough), `${name} is not text in UTF-8. ${AGAIN}`)
+  const { text: said, warning } = decoded.value
+  const read = handInIn(withoutFences(said), name)
+  return read.ok && warning !== undefined ? ok({ ...read.value, warning }) : read
+}
+
+function handInIn(said: string, name: string): Result<HandIn> {
   const isOwnFile = /^\s*\{[^]*"netsplit(Report)?"\s*:/.test(said)
   if (isProgramName(name) && !isOwnFile)
     return ok({ type: 'program', code: said.replaceAll(/\r\n?/g, '\n'), exercise: null })
-  if (!said.includes('"netsplit') && !/\.json$/i.test(name)) return ok({ type: 'other', what: NOT_A_HAND_IN })
   const file = readScenarioText(said, name)
   if (!file.ok) return damaged(fieldsAtStart(said), isCutOff(said) ? `${name} is cut off. ${AGAIN}` : file.error)
   const data = Object(file.value.value) as Record<string, unknown>

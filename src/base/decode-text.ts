@@ -1,8 +1,8 @@
 import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
 import { fail, ok, type Result } from './result.ts'
 
-/** The beginning of a file, to tell its kind. U+FFFD stands for bytes that cannot be read. */
-export const decodeStart = (bytes: Uint8Array, length: number): string => legacyHookDecode(bytes.subarray(0, length))
+/** A file's text for telling its kind. U+FFFD stands for bytes that cannot be read, so do not keep or show it. */
+export const roughText = (bytes: Uint8Array): string => legacyHookDecode(bytes)
 
 export const encodingOf = (bytes: Uint8Array) => getBOMEncoding(bytes) ?? 'utf-8'
 
@@ -10,22 +10,18 @@ export const encodingOf = (bytes: Uint8Array) => getBOMEncoding(bytes) ?? 'utf-8
 export function decodeText(bytes: Uint8Array, name: string): Result<string> {
   try {
     const text: string = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
-    return text.includes('\0') ? fail(refusal(text, name)) : ok(text)
+    return text.includes('\0') ? fail(notText(name)) : ok(text)
   } catch {
-    return fail(refusal(legacyHookDecode(bytes), name))
+    return fail(refusal(roughText(bytes), name))
   }
 }
 
-/** For files that may also be in Windows-1252, which includes Latin-1 and which Windows calls ANSI. */
-export function decodeTextOrAnsi(bytes: Uint8Array): string {
-  const text = decodeText(bytes, '')
-  return text.ok ? text.value : legacyHookDecode(bytes, 'windows-1252')
-}
+export const notText = (name: string): string =>
+  `${name}: expected text, found a binary file or another encoding; save it as UTF-8 text`
 
 /** In `text`, U+FFFD stands for the bytes that could not be read. */
 function refusal(text: string, name: string): string {
-  if (text.includes('\0'))
-    return `${name}: expected text, found a binary file or another encoding; save it as UTF-8 text`
+  if (text.includes('\0')) return notText(name)
   const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length
   return `${name}:${line}: this line is not UTF-8; save the file with the encoding UTF-8`
 }

@@ -2,6 +2,7 @@ import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
+import { guessText } from '../files/guess-text.ts'
 import { type Micros, parseDuration, toMs } from '../base/units.ts'
 import { parseInstant, parseWhole, parseWholeRange } from '../base/typed/amounts.ts'
 import type { AnyLab } from '../features/definition/definition.ts'
@@ -81,6 +82,18 @@ export async function openFile(file: string, expected = A_SCENARIO): Promise<Ope
 
 export function warnOfText(text: string, file: string): void {
   for (const warning of warningsIn(text, nameOf(file))) complain(`warning: ${warning}`)
+}
+
+/** The text of a course, an assignment or one of their parts. */
+export async function readTeachersText(file: string, expected: string): Promise<string> {
+  const bytes = await bytesOf(file, expected)
+  const tooLarge = sizeProblem(nameOf(file), 'a file', bytes.length)
+  if (tooLarge !== null) throw new BadInput(tooLarge)
+  const read = guessText(bytes, nameOf(file))
+  if (!read.ok) throw new BadInput(read.error)
+  const { text, warning } = read.value
+  if (warning !== undefined) complain(`warning: ${warning}`)
+  return text
 }
 
 /** The text of a scenario file. */

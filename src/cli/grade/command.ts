@@ -1,5 +1,4 @@
 import { join, resolve } from 'node:path'
-import { decodeTextOrAnsi } from '../../base/decode-text.ts'
 import {
   type Assignment,
   type Catalogue,
@@ -19,7 +18,7 @@ import type { ReadFile } from '../../assignments/unpack.ts'
 import type { Seeds } from '../../files/exercise/exercise.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput } from '../bad-input.ts'
-import { bytesOf, warnOfText, expectOutput, makeFolder, readJobs, readSeeds, writeOutput } from '../files.ts'
+import { readTeachersText, warnOfText, expectOutput, makeFolder, readJobs, readSeeds, writeOutput } from '../files.ts'
 import { INTERRUPTED, interruptible } from '../io.ts'
 import { complain } from '../print.ts'
 import { exerciseOf, exercisePath } from '../program/read.ts'
@@ -113,7 +112,7 @@ function seedsOf({ seeds }: Options): Seeds | null {
 }
 
 async function textOf(file: string, expected: string): Promise<string> {
-  const text = decodeTextOrAnsi(await bytesOf(file, expected))
+  const text = await readTeachersText(file, expected)
   warnOfText(text, file)
   return text
 }

@@ -1,10 +1,9 @@
 import { dirname, resolve } from 'node:path'
 import { type Course, readCourseText } from '../../assignments/course/read-course.ts'
-import { decodeTextOrAnsi } from '../../base/decode-text.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { BadInput } from '../bad-input.ts'
 import { builtInNames } from '../built-in.ts'
-import { bytesOf, nameOf } from '../files.ts'
+import { nameOf, readTeachersText } from '../files.ts'
 import { catalogueOnDisk } from './catalogue.ts'
 
 export interface CourseOnDisk extends Course {
@@ -17,7 +16,7 @@ export async function courseAt(path: string, known: ReadonlyMap<string, string> 
   const texts = new Map(known)
   const textAt = async (file: string, expected: string): Promise<Result<string>> => {
     try {
-      const text = texts.get(file) ?? decodeTextOrAnsi(await bytesOf(file, expected))
+      const text = texts.get(file) ?? (await readTeachersText(file, expected))
       texts.set(file, text)
       return ok(text)
     } catch (error) {

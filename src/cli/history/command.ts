@@ -1,4 +1,4 @@
-import { decodeStart, decodeText } from '../../base/decode-text.ts'
+import { decodeText, roughText } from '../../base/decode-text.ts'
 import { otherFile } from '../../check/formats/other-files.ts'
 import { readInitial } from '../../check/linearizability/first-value.ts'
 import { modelFor, readHistoryFile } from '../../check/formats/history-file.ts'
@@ -120,6 +120,6 @@ async function readText(file: string): Promise<string> {
   const bytes = await bytesOf(file, 'a file with a history')
   const text = decodeText(bytes, nameOf(file))
   if (text.ok) return text.value
-  const advice = otherFile(decodeStart(bytes, 10_000))
+  const advice = otherFile(roughText(bytes.subarray(0, 10_000)))
   throw new BadInput(advice === null ? text.error : `${nameOf(file)}: ${advice}`)
 }

@@ -1,8 +1,7 @@
 import { existsSync } from 'node:fs'
 import { cp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
-import { windows1252fromString } from '@exodus/bytes/single-byte.js'
-import { decodeText } from '../../base/decode-text.ts'
+import { encodeLike } from '../../files/guess-text.ts'
 import { hashString } from '../../base/hash.ts'
 import { type AssignmentFile, hasPractice, protectionOf } from '../../assignments/assignment.ts'
 import { readTitledLink } from '../../assignments/assignment-link.ts'
@@ -86,11 +85,8 @@ async function handOut(path: string, course: CourseOnDisk, published: readonly A
   const changed = addSecrets(titles, course.texts)
   const { file } = await courseAt(path, new Map([...course.texts, ...changed]))
   // No site may exist whose secret is not on disk.
-  for (const [name, text] of changed) {
-    // A file in any code page gets its own bytes back.
-    const content = decodeText(await readFile(name), name).ok ? text : windows1252fromString(text)
-    await writeOutput(name, 'site must keep a new secret', content)
-  }
+  for (const [name, text] of changed)
+    await writeOutput(name, 'site must keep a new secret', encodeLike(await readFile(name), text))
   print(
     `Added a secret for ${plural(titles.length, 'assignment')} to ${listOf([...changed.keys()])}.`,
     'Marking needs it, and so does the next version of this site. Keep a backup, and do not publish it.',

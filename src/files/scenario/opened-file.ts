@@ -1,5 +1,6 @@
 import { withoutFences } from '../../base/code-fence.ts'
-import { binaryProblem, decodeStart, decodeText, decodeTextOrAnsi } from '../../base/decode-text.ts'
+import { decodeText, roughText } from '../../base/decode-text.ts'
+import { guessText } from '../guess-text.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { isHistoryJson } from '../../check/formats/history-file.ts'
 import { parseJson } from './json-text.ts'
@@ -33,29 +34,37 @@ export function readOpenedFile(bytes: Uint8Array, name: string): Result<OpenedFi
     return ok({ type: 'recording', bytes })
   if (isOversizedSql(bytes, name))
     return fail(`${name}: expected at most ${MAX_SQL_CHARACTERS} characters of SQL, found ${bytes.length} bytes`)
+  const type = typeOf(roughText(bytes), name)
+  if (type === 'config') return readConfig(bytes, name)
   const decoded = decodeText(bytes, name)
-  if (!decoded.ok) return ansiConfigIn(bytes, name) ?? decoded
+  if (!decoded.ok) return decoded
   const text = decoded.value
-  if (looksLikeSql(text, name)) return ok({ type: 'script', lab: 'transactions', text })
-  if (isHistoryJson(text) || (isTextbookHistory(text) && !OWN_FIELD.test(text))) return ok({ type: 'history', text })
-  if (isTrace(text) || TRACE_NAME.test(name)) {
+  if (type === 'script') return ok({ type, lab: 'transactions', text })
+  if (type === 'history') return ok({ type, text })
+  if (type === 'trace') {
     const trace = readTrace(text, name)
-    return trace.ok ? ok({ type: 'trace', trace: trace.value }) : trace
+    return trace.ok ? ok({ type, trace: trace.value }) : trace
   }
-  const config = configIn(text, name)
-  if (config !== null) return config
-  if (HISTORY_NAME.test(name) && !SCENARIO_START.test(text)) return ok({ type: 'history', text })
   const tooBig = sizeProblem(name, /"netsplit"\s*:\s*"run"/.test(text) ? 'a saved run' : 'a scenario', bytes.length)
   if (tooBig !== null) return fail(tooBig)
   const data = runIn(text)
-  return ok(data === null ? { type: 'scenario', text } : { type: 'run', data })
+  return ok(data === null ? { type, text } : { type: 'run', data })
+}
+
+/** A saved run counts as a scenario until it is parsed. */
+function typeOf(text: string, name: string): 'script' | 'history' | 'trace' | 'config' | 'scenario' {
+  if (looksLikeSql(text, name)) return 'script'
+  if (isHistoryJson(text) || (isTextbookHistory(text) && !OWN_FIELD.test(text))) return 'history'
+  if (isTrace(text) || TRACE_NAME.test(name)) return 'trace'
+  if (CONFIG_NAME.test(name) || looksLikeProperties(text) || looksLikeDeployment(text, name)) return 'config'
+  return HISTORY_NAME.test(name) && !SCENARIO_START.test(text) ? 'history' : 'scenario'
 }
 
 /** Looks only at the start, because the text of a whole dump may not fit into memory. */
 function isOversizedSql(bytes: Uint8Array, name: string): boolean {
   // A character or a byte order mark has at most four bytes.
   if (bytes.length <= 4 * (MAX_SQL_CHARACTERS + 1)) return false
-  return looksLikeSql(decodeStart(bytes, 80_000), name)
+  return looksLikeSql(roughText(bytes.subarray(0, 80_000)), name)
 }
 
 /** A `.sql` file, or a transcript or notes with a line that begins with a statement, perhaps after a prompt. */
@@ -74,16 +83,14 @@ const HISTORY_NAME = /\.(log|edn|txt)$/i
 /** Notepad adds `.txt` to the name of every file. */
 const SCENARIO_START = /^\s*(?:#[^\n]*\s+)*(?:---\s+)?(?:\{\s*)?["']?(?:format|lab|title|\$schema|netsplit)["']?\s*:/
 
-/** Java reads files of settings as ISO 8859-1 (java.util.Properties), so only these need not be Unicode. */
-function ansiConfigIn(bytes: Uint8Array, name: string): Result<OpenedFile> | null {
-  const text = decodeTextOrAnsi(bytes)
-  return binaryProblem(text) === null ? configIn(text, name) : null
-}
-
-function configIn(text: string, name: string): Result<OpenedFile> | null {
-  if (!CONFIG_NAME.test(name) && !looksLikeProperties(text) && !looksLikeDeployment(text, name)) return null
-  const tooBig = sizeProblem(name, 'a file of settings', text.length)
-  return tooBig === null ? ok({ type: 'config', text }) : fail(tooBig)
+/**
+ * Java reads files of settings as ISO 8859-1 (java.util.Properties), so only these need not be Unicode. The settings that
+ * count are ASCII, so the guess needs no warning, which might quote a password.
+ */
+function readConfig(bytes: Uint8Array, name: string): Result<OpenedFile> {
+  const tooBig = sizeProblem(name, 'a file of settings', bytes.length)
+  const read = tooBig === null ? guessText(bytes, name) : fail(tooBig)
+  return read.ok ? ok({ type: 'config', text: read.value.text }) : read
 }
 
 const CONFIG_NAME = /\.properties$/i

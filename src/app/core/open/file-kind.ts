@@ -1,10 +1,10 @@
-import { decodeTextOrAnsi } from '../../../base/decode-text.ts'
+import { roughText } from '../../../base/decode-text.ts'
 import { MAX_BYTES } from '../../../files/scenario/limits.ts'
 
 /** `class` is a zip or a hand-in. */
 export async function kindOf(file: File): Promise<'class' | 'assignment' | 'course' | null> {
   if (/\.zip$/i.test(file.name)) return 'class'
-  const text = file.size > MAX_BYTES ? '' : await textOf(file)
+  const text = file.size > MAX_BYTES ? '' : await roughTextOf(file)
   const kind = /(?:^|[{,]\s*)["']?netsplit["']?\s*:\s*["']?(hand-in|assignment)\b/im.exec(text)?.[1]
   if (kind === 'hand-in') return 'class'
   // A course may hold assignments. One that lacks its first line must still get a course's errors.
@@ -13,7 +13,7 @@ export async function kindOf(file: File): Promise<'class' | 'assignment' | 'cour
 }
 
 /** Empty if the file cannot be read. */
-export async function textOf(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
-  return decodeTextOrAnsi(bytes)
-}
+export const bytesOf = async (file: Blob): Promise<Uint8Array> =>
+  new Uint8Array(await file.arrayBuffer().catch(() => new ArrayBuffer(0)))
+
+export const roughTextOf = async (file: Blob): Promise<string> => roughText(await bytesOf(file))

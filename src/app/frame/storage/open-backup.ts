@@ -1,12 +1,18 @@
+import { decodeText } from '../../../base/decode-text.ts'
 import { openBackup } from '../../../ui/keep/backup.ts'
 import { actions } from '../../core/actions.ts'
-import { textOf } from '../../core/open/file-kind.ts'
+import { bytesOf } from '../../core/open/file-kind.ts'
 
 export async function openBackupFile(file: File): Promise<void> {
-  const problem = openBackup(await textOf(file))
-  if (problem === null)
-    return actions.say({ text: 'The backup is open. Your work is where you left it.', tone: 'plain' })
+  const text = decodeText(await bytesOf(file), file.name)
+  if (!text.ok) return refuse(text.error)
+  const problem = openBackup(text.value)
+  if (problem !== null) return refuse(`${file.name}: ${problem}`)
+  actions.say({ text: 'The backup is open. Your work is where you left it.', tone: 'plain' })
+}
+
+function refuse(error: string): void {
   // A page that fills the window would hide the notice.
   actions.openDialog(null)
-  actions.say({ text: `${file.name}: ${problem}.`, tone: 'bad' })
+  actions.say({ text: `${error}.`, tone: 'bad' })
 }

@@ -1,12 +1,6 @@
 import { create } from 'zustand'
 import { same } from '../../../check/plain.ts'
-import {
-  type Assignment,
-  assignmentIn,
-  protectionOf,
-  readAssignmentText,
-  type Task,
-} from '../../../assignments/assignment.ts'
+import { type Assignment, assignmentIn, protectionOf, type Task } from '../../../assignments/assignment.ts'
 import { readAssignmentLink } from '../../../assignments/assignment-link.ts'
 import { writeAnswers } from '../../../assignments/hand-in.ts'
 import type { Exercise } from '../../../files/exercise/exercise.ts'
@@ -21,7 +15,7 @@ import { openNamed } from '../../core/open/open-scenario.ts'
 import { openProgram } from '../../play/program/open-program.ts'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { catalogue } from './catalogue.ts'
-import { textOf } from '../../core/open/file-kind.ts'
+import { readAssignmentFile } from './assignment-file.ts'
 import { TAB_KEY } from '../../core/pages/open-assignments.ts'
 import {
   allWork,
@@ -96,7 +90,7 @@ function openAt(assignment: Assignment, page: string): void {
 }
 
 export async function openFromFile(file: File): Promise<void> {
-  const read = await readAssignmentText(await textOf(file), file.name, catalogue)
+  const read = await readAssignmentFile(file)
   if (read.ok) openAssignment(read.value)
   else actions.say({ text: `${read.error}.`, tone: 'bad' })
 }

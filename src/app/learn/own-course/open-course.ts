@@ -3,12 +3,11 @@ import { readCourseLink, writeCourseLink } from '../../../assignments/course/cou
 import { forStudents } from '../../../assignments/course/course-file.ts'
 import { type Course, readCourseText } from '../../../assignments/course/read-course.ts'
 import { isCourseLink, isLessonLink } from '../../../files/saved-runs/address-text.ts'
-import { sizeProblem } from '../../../files/scenario/limits.ts'
 import { writeText } from '../../../ui/keep/storage.ts'
 import { actions } from '../../core/actions.ts'
 import { remember } from '../../core/preferences.ts'
 import { useStore } from '../../core/store.ts'
-import { textOf } from '../../core/open/file-kind.ts'
+import { textOf } from '../../core/open/file-text.ts'
 import { itemsOf, useOwnCourse } from './current.ts'
 import { siteCourse, TAB_KEY, tabCourse } from './kept-course.ts'
 import { ownCourseOf, sources } from './items.ts'
@@ -74,9 +73,12 @@ export const openFromFiles = async (course: File, others: readonly File[]): Prom
 
 /** Reads a course file. The files that it names must be among the others. */
 export async function readCourseFiles(course: File, others: readonly File[]): Promise<Result<Course>> {
+  const warnings = new Set<string>()
   const read = async (file: File): Promise<Result<string>> => {
-    const tooLarge = sizeProblem(file.name, 'a file', file.size)
-    return tooLarge === null ? ok(await textOf(file)) : fail(tooLarge)
+    const decoded = await textOf(file)
+    if (!decoded.ok) return decoded
+    if (decoded.value.warning !== undefined) warnings.add(decoded.value.warning)
+    return ok(decoded.value.text)
   }
   const { find, unused } = namedFiles(others)
   const named = async (path: string): Promise<Result<string>> => {
@@ -85,10 +87,10 @@ export async function readCourseFiles(course: File, others: readonly File[]): Pr
   }
   const text = await read(course)
   const result = text.ok ? await readCourseText(text.value, course.name, { ...sources, textOf: named }) : text
+  if (!result.ok) return result
   const [extra] = unused()
-  return result.ok && extra !== undefined
-    ? fail(`${course.name} does not name ${extra.name}; leave that file out`)
-    : result
+  if (extra !== undefined) return fail(`${course.name} does not name ${extra.name}; leave that file out`)
+  return ok({ ...result.value, warnings: [...warnings, ...(result.value.warnings ?? [])] })
 }
 
 function follow(course: Course): void {

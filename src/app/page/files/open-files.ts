@@ -10,7 +10,7 @@ import type { Sided } from '../../../files/comparison/sides.ts'
 import { notesOf } from '../../../files/scenario/scenario-file.ts'
 import type { Scenario } from '../../../files/scenario/scenario.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
-import { textOf } from '../../core/open/file-kind.ts'
+import { roughTextOf } from '../../core/open/file-kind.ts'
 import { hush } from '../../core/notices.ts'
 
 /** Opens a user's file. On error, shows a notice and keeps the current run. */
@@ -52,11 +52,11 @@ export async function openFiles(files: readonly File[], folders: readonly FileSy
 
 /** A backup may be larger than any other JSON file, so only its beginning is read. */
 async function isBackup(file: File): Promise<boolean> {
-  return /^\s*\{\s*"netsplit"\s*:\s*"backup"/.test(await textOf(file.slice(0, 100)))
+  return /^\s*\{\s*"netsplit"\s*:\s*"backup"/.test(await roughTextOf(file.slice(0, 100)))
 }
 
 async function warnOfText(file: File, read: Sided | { scenario: Scenario }): Promise<void> {
-  const [warning] = warningsIn(await textOf(file), file.name)
+  const [warning] = warningsIn(await roughTextOf(file), file.name)
   const notes = notesOf(read).map((note) => `${note}.`)
   if (warning !== undefined) actions.say({ text: [`${warning}.`, ...notes].join(' '), tone: 'bad' })
   else if (notes.length > 0) actions.say({ text: notes.join(' '), tone: 'plain' })

@@ -2,11 +2,12 @@ import { contentIn } from '../../../files/saved-runs/html-file.ts'
 import { actions } from '../../core/actions.ts'
 import { openRunOf } from '../../core/address/address.ts'
 import { leaveLink } from '../../core/address/entries.ts'
-import { textOf } from '../../core/open/file-kind.ts'
+import { roughTextOf } from '../../core/open/file-kind.ts'
 
 /** Opens the run or lesson in a file from *Share*, *HTML file*. The file's own code does not run. */
 export async function openHtmlFile(file: File): Promise<void> {
-  const content = contentIn(await textOf(file))
+  // Only the link and its query are taken from the file.
+  const content = contentIn(await roughTextOf(file))
   // A page that fills the window would hide the run or the notice.
   actions.openDialog(null)
   if (content === null) {

@@ -1,4 +1,4 @@
-import { type AssignmentFile, protectionOf, readAssignmentText } from '../../../assignments/assignment.ts'
+import { type AssignmentFile, protectionOf } from '../../../assignments/assignment.ts'
 import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
 import { statedOrigins } from '../../../assignments/match-assignment.ts'
 import { type Origin, plainId } from '../../../assignments/practice-task.ts'
@@ -7,8 +7,8 @@ import type { ReadFile } from '../../../assignments/unpack.ts'
 import { same } from '../../../check/plain.ts'
 import { keep } from '../../../ui/keep/kept.ts'
 import { isObject, isText, plain, record } from '../../../ui/keep/shapes.ts'
-import { kindOf, textOf } from '../../core/open/file-kind.ts'
-import { catalogue } from '../../learn/assignment/catalogue.ts'
+import { kindOf } from '../../core/open/file-kind.ts'
+import { readAssignmentFile } from '../../learn/assignment/assignment-file.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
 
 const isCopy = (json: unknown): boolean =>
@@ -72,6 +72,6 @@ async function assignmentsIn(file: File): Promise<AssignmentFile[]> {
     const course = await readCourseFiles(file, [])
     return course.ok ? assignmentsOf(course.value.file) : []
   }
-  const read = await readAssignmentText(await textOf(file), file.name, catalogue)
+  const read = await readAssignmentFile(file)
   return read.ok ? [read.value.file] : []
 }

@@ -12,13 +12,13 @@ import {
 import { assignmentsOf, courseWithSecrets, inheritedSecrets } from '../../../assignments/course/course-secrets.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
 import type { Secrets } from '../../../assignments/secret.ts'
-import { sizeProblem } from '../../../files/scenario/limits.ts'
 import { keep as keepInBrowser } from '../../../ui/keep/kept.ts'
 import { isSameJson, work } from '../../../ui/keep/shapes.ts'
 import { recall, remember } from '../../core/preferences.ts'
 import { itemOf, sources } from '../../learn/own-course/items.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
-import { kindOf, textOf } from '../../core/open/file-kind.ts'
+import { kindOf } from '../../core/open/file-kind.ts'
+import { textOf } from '../../core/open/file-text.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
 import { noteSaved } from '../assignment/saved-copies.ts'
 import SAMPLE from './sample-semester.yaml?raw'
@@ -232,14 +232,20 @@ export async function addFiles(files: readonly File[]): Promise<void> {
     return set({ problem: read.ok ? (get().problem ?? read.value.warnings?.[0] ?? null) : read.error })
   }
   const problems: string[] = []
-  for (const file of files) {
-    const tooLarge = sizeProblem(file.name, 'a file', file.size)
-    const read = tooLarge === null ? await readItemText(await textOf(file), file.name, sources) : null
-    if (read?.ok && 'assignment' in read.value) noteSaved([read.value.assignment])
-    if (read?.ok) await addOwn(read.value)
-    const problem = tooLarge ?? (read?.ok === false ? read.error : get().problem)
-    if (problem !== null) problems.push(problem)
-    else problems.push(...warningsIn(await textOf(file), file.name))
-  }
+  for (const file of files) problems.push(...(await addItemFile(file)))
   if (problems.length > 0) set({ problem: problems.join('. ') })
+}
+
+/** Returns the file's problem, or else its warnings. */
+async function addItemFile(file: File): Promise<readonly string[]> {
+  const decoded = await textOf(file)
+  if (!decoded.ok) return [decoded.error]
+  const { text, warning } = decoded.value
+  const read = await readItemText(text, file.name, sources)
+  if (!read.ok) return [read.error]
+  if ('assignment' in read.value) noteSaved([read.value.assignment])
+  await addOwn(read.value)
+  const { problem } = get()
+  if (problem !== null) return [problem]
+  return [warning, ...warningsIn(text, file.name)].filter((one) => one !== undefined)
 }

@@ -1,11 +1,5 @@
 import { create } from 'zustand'
-import {
-  type Assignment,
-  assignmentIn,
-  problemText,
-  readAssignmentText,
-  taskIn,
-} from '../../../../assignments/assignment.ts'
+import { type Assignment, assignmentIn, problemText, taskIn } from '../../../../assignments/assignment.ts'
 import { withHandMarks } from '../../../../assignments/mark-written.ts'
 import { type Marking, type MarkPlan, planMarking, startMarking } from '../../../../assignments/marking.ts'
 import type { Row } from '../../../../assignments/marks.ts'
@@ -15,7 +9,8 @@ import { useAssigned } from '../../../../ui/assigned.ts'
 import { newId } from '../../../../ui/keep/new-id.ts'
 import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
-import { kindOf, textOf } from '../../../core/open/file-kind.ts'
+import { kindOf } from '../../../core/open/file-kind.ts'
+import { readAssignmentFile } from '../../../learn/assignment/assignment-file.ts'
 import { hasSecretOf, noteSaved } from '../saved-copies.ts'
 import { loadedDraft, useDraft } from '../set/draft.ts'
 import { keptHandMarks, keptRows, keptTable, lastTableOf, type Table, withFiles } from './kept-table.ts'
@@ -224,10 +219,7 @@ export async function markWith(assignment: Assignment): Promise<void> {
 }
 
 async function openAssignmentFile(file: File, kind: 'assignment' | 'course'): Promise<boolean> {
-  const read =
-    kind === 'course'
-      ? await assignmentInCourse(file, get().files)
-      : await readAssignmentText(await textOf(file), file.name, catalogue)
+  const read = kind === 'course' ? await assignmentInCourse(file, get().files) : await readAssignmentFile(file)
   if (read.ok) noteSaved([read.value.file])
   if (read.ok && get().plan !== null && mismatchOf(get().files, read.value, true) !== null) switchTable(read.value)
   set(read.ok ? { source: 'file', opened: read.value, exercise: '', problem: null } : { problem: read.error })

@@ -16,13 +16,13 @@ import { inheritedSecrets } from '../../../../assignments/course/course-secrets.
 import { SECRET_FORMAT, withSecret } from '../../../../assignments/secret.ts'
 import { exerciseIn, PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
-import { sizeProblem } from '../../../../files/scenario/limits.ts'
 import { readScenarioText } from '../../../../files/scenario/scenario-text.ts'
 import { keep } from '../../../../ui/keep/kept.ts'
 import { newId } from '../../../../ui/keep/new-id.ts'
 import { isObject, isSameJson, isText, plain, work } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
-import { kindOf, textOf } from '../../../core/open/file-kind.ts'
+import { kindOf } from '../../../core/open/file-kind.ts'
+import { textOf } from '../../../core/open/file-text.ts'
 import { practiceKey } from '../../../../assignments/practice-task.ts'
 import { WRITTEN_FORMAT, writtenKey, type WrittenQuestion } from '../../../../assignments/written-task.ts'
 import { noteSaved } from '../saved-copies.ts'
@@ -224,8 +224,9 @@ export async function restoreVersion(file: AssignmentFile): Promise<void> {
 export async function addFiles(files: readonly File[]): Promise<void> {
   const problems: string[] = []
   for (const file of files) {
-    const problem = sizeProblem(file.name, 'a file', file.size) ?? (await addFile(file))
-    if (problem !== null) problems.push(problem)
+    const read = await textOf(file)
+    const problem = read.ok ? ((await addFile(file, read.value.text)) ?? read.value.warning) : read.error
+    if (problem !== undefined) problems.push(problem)
   }
   if (problems.length > 0) useDraft.setState({ problem: problems.join('. ') })
 }
@@ -236,8 +237,7 @@ function openAsDraft(file: AssignmentFile): void {
   replaceDraft(secret === undefined ? file : withSecret(file, secret))
 }
 
-async function addFile(file: File): Promise<string | null> {
-  const text = await textOf(file)
+async function addFile(file: File, text: string): Promise<string | null> {
   if ((await kindOf(file)) === 'assignment') {
     const read = await readAssignmentText(text, file.name, catalogue)
     if (read.ok) openAsDraft(read.value.file)
