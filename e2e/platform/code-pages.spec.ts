@@ -12,7 +12,7 @@ const COURSE = {
 
 const inLatin1 = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'latin1') })
 
-const warningOf = (name: string) => new RegExp(`${name} is not UTF-8, so it was read as Windows-1252, .*${TITLE}`)
+const warningOf = (name: string) => new RegExp(`${name} is not UTF-8, so it was read as Windows-1252: “${TITLE}”`)
 
 test('wherever a teacher’s file in Latin-1 opens, the page shows how it was read', async ({ lab, page }) => {
   for (const [address, field, content] of [

@@ -4,6 +4,8 @@ import { fail, ok, type Result } from './result.ts'
 /** A file's text for telling its kind. U+FFFD stands for bytes that cannot be read, so do not keep or show it. */
 export const roughText = (bytes: Uint8Array): string => legacyHookDecode(bytes)
 
+export const hasByteOrderMark = (bytes: Uint8Array): boolean => getBOMEncoding(bytes) !== null
+
 export const encodingOf = (bytes: Uint8Array) => getBOMEncoding(bytes) ?? 'utf-8'
 
 /** The text of a file in UTF-8, or in UTF-16 with a byte order mark. Any other file is refused. */

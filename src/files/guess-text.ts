@@ -1,6 +1,6 @@
 import { guess_bytes as guessBytes } from 'ftfy-js'
 import { encodeText } from 'ftfy-js/bad-codecs'
-import { notText } from '../base/decode-text.ts'
+import { hasByteOrderMark, notText } from '../base/decode-text.ts'
 import { fail, ok, type Result } from '../base/result.ts'
 
 export interface GuessedText {
@@ -18,18 +18,23 @@ const CODE_PAGES: Readonly<Record<string, string>> = { 'sloppy-windows-1252': 'W
 export function guessText(bytes: Uint8Array, name: string): Result<GuessedText> {
   try {
     const [text, encoding] = guessBytes(bytes)
-    if (text.includes('\0')) return fail(notText(name))
     const codePage = CODE_PAGES[encoding]
+    // A byte order mark promises Unicode, so such a file has mixed encodings.
+    if (text.includes('\0') || (codePage !== undefined && hasByteOrderMark(bytes))) return fail(notText(name))
     return ok({ text: text.replace(/^\uFEFF/, ''), warning: codePage && warningOf(text, name, codePage) })
   } catch {
     return fail(notText(name))
   }
 }
 
-/** A file's new text, in the encoding of its old bytes. Whatever its real code page is, unchanged parts keep their bytes. */
+/** Encodes a file's new text. A file in any code page keeps the bytes of its unchanged parts, and Unicode stays Unicode. */
 export const encodeLike = (bytes: Uint8Array, text: string): Uint8Array => encodeText(text, guessBytes(bytes)[1])
 
+/** It stops at digits and punctuation, so it never reaches into a secret. */
+const WORD_BEYOND_ASCII = /[A-Za-z]{0,12}(?:\P{ASCII}[A-Za-z]{0,12}){1,12}/gu
+const QUOTED_WORDS = 5
+
 function warningOf(text: string, name: string, codePage: string): string {
-  const [word] = /\S{0,20}\P{ASCII}\S{0,20}/u.exec(text) ?? []
-  return `${name} is not UTF-8, so it was read as ${codePage}, which gives “${word}”. If that is wrong, save the file with the encoding UTF-8`
+  const words = [...new Set(text.match(WORD_BEYOND_ASCII))].slice(0, QUOTED_WORDS)
+  return `${name} is not UTF-8, so it was read as ${codePage}: “${words.join('”, “')}”. Letters of other code pages come out wrong, so save the file with the encoding UTF-8`
 }

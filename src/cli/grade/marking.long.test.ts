@@ -152,7 +152,7 @@ test('a zip from Moodle gives a row for each student, and a bad file costs only 
   }
   const { lines, plan } = await mark({ 'class.zip': await zip(files) }, { exercise: OWN })
   expect(lines).toEqual([
-    ['Ada', 1, expect.stringContaining('echo.js is not UTF-8, so it was read as Windows-1252, which gives “café”')],
+    ['Ada', 1, expect.stringContaining('echo.js is not UTF-8, so it was read as Windows-1252: “café”')],
     ['Bo', 0, expect.stringMatching(/^Quiet \(seed 501\): /)],
     ['Cy', 0, 'work.json is cut off. Ask for it again'],
     ['Di', 0, 'A run did not end within 60 seconds'],

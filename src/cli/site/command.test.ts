@@ -112,7 +112,7 @@ test('site reads Windows-1252, and warns of words that a # cuts off, as run does
   const warningsOf = async (...args: string[]) => (await netsplit(...args)).stderr.match(/\w+\.yaml.* is left out/g)
   const ofLesson = 'mine.yaml:3:8: “#2” is left out'
   expect(await warningsOf('site', course)).toEqual(['c.yaml:3:8: “#1 für 5 €” is left out', ofLesson])
-  expect((await netsplit('site', course)).stderr).toContain('was read as Windows-1252, which gives “für”')
+  expect((await netsplit('site', course)).stderr).toContain('was read as Windows-1252: “für”')
   expect(await warningsOf('run', lesson)).toEqual([ofLesson])
 })
 

@@ -1,5 +1,5 @@
 import { withoutFences } from '../../base/code-fence.ts'
-import { decodeText, roughText } from '../../base/decode-text.ts'
+import { binaryProblem, decodeText, roughText } from '../../base/decode-text.ts'
 import { guessText } from '../guess-text.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { isHistoryJson } from '../../check/formats/history-file.ts'
@@ -85,12 +85,15 @@ const SCENARIO_START = /^\s*(?:#[^\n]*\s+)*(?:---\s+)?(?:\{\s*)?["']?(?:format|l
 
 /**
  * Java reads files of settings as ISO 8859-1 (java.util.Properties), so only these need not be Unicode. The settings that
- * count are ASCII, so the guess needs no warning, which might quote a password.
+ * count are ASCII. No warning is shown, because it could quote a password.
  */
 function readConfig(bytes: Uint8Array, name: string): Result<OpenedFile> {
   const tooBig = sizeProblem(name, 'a file of settings', bytes.length)
   const read = tooBig === null ? guessText(bytes, name) : fail(tooBig)
-  return read.ok ? ok({ type: 'config', text: read.value.text }) : read
+  if (!read.ok) return read
+  const { text } = read.value
+  const problem = binaryProblem(text)
+  return problem === null ? ok({ type: 'config', text }) : fail(`${name}: ${problem}`)
 }
 
 const CONFIG_NAME = /\.properties$/i

@@ -228,16 +228,23 @@ export async function addFiles(files: readonly File[]): Promise<void> {
       course,
       files.filter((one) => one !== course),
     )
-    if (read.ok) openCourse(read.value, course.name)
-    return set({ problem: read.ok ? (get().problem ?? read.value.warnings?.[0] ?? null) : read.error })
+    if (!read.ok) return showProblems([read.error])
+    openCourse(read.value, course.name)
+    return showProblems([get().problem, ...(read.value.warnings ?? [])])
   }
-  const problems: string[] = []
+  const problems: Problems = []
   for (const file of files) problems.push(...(await addItemFile(file)))
-  if (problems.length > 0) set({ problem: problems.join('. ') })
+  showProblems(problems)
 }
 
-/** Returns the file's problem, or else its warnings. */
-async function addItemFile(file: File): Promise<readonly string[]> {
+type Problems = (string | null | undefined)[]
+
+function showProblems(problems: Problems): void {
+  const problem = problems.filter(Boolean).join('. ')
+  if (problem !== '') set({ problem })
+}
+
+async function addItemFile(file: File): Promise<Problems> {
   const decoded = await textOf(file)
   if (!decoded.ok) return [decoded.error]
   const { text, warning } = decoded.value
@@ -245,7 +252,5 @@ async function addItemFile(file: File): Promise<readonly string[]> {
   if (!read.ok) return [read.error]
   if ('assignment' in read.value) noteSaved([read.value.assignment])
   await addOwn(read.value)
-  const { problem } = get()
-  if (problem !== null) return [problem]
-  return [warning, ...warningsIn(text, file.name)].filter((one) => one !== undefined)
+  return [get().problem, warning, ...warningsIn(text, file.name)]
 }

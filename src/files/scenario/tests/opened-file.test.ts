@@ -51,6 +51,14 @@ describe('an opened file', () => {
     expect(readOpenedFile(bytes, 'f.txt')).toEqual({ ok: true, value: { type: 'config', text: '# Größe\nacks=all' } })
   })
 
+  it.each([
+    ['is binary', 'PK\u0003\u0004é', 'expected plain text, found a binary file'],
+    ['mixes UTF-8 and ISO 8859-1', 'ï»¿acks=0\n# café', 'expected text, found a binary file or another encoding'],
+  ])('of settings is refused if it %s', (_name, text, error) => {
+    const read = readOpenedFile(Buffer.from(text, 'latin1'), 'f.properties')
+    expect(read).toEqual({ ok: false, error: expect.stringContaining(error) })
+  })
+
   it('in a code page is refused with the line and the encoding to choose', () => {
     const bytes = Uint8Array.from(SCENARIO.slice(0, 30), (sign) => sign.charCodeAt(0))
     expect(readOpenedFile(bytes, 'f.yaml')).toEqual({

@@ -23,7 +23,7 @@ export async function assignmentInCourse(course: File, files: readonly ReadFile[
   const stated = statedOrigins(files)
   const match = stated.length === 0 ? own[0] : matchAssignment(own, stated)
   const assignment = match && read.value.assignments.get(match.title)
-  if (assignment) return ok({ ...assignment, warning: read.value.warnings?.[0] })
+  if (assignment) return ok({ ...assignment, warning: read.value.warnings?.join('. ') || undefined })
   const wanted = stated[0] ? `${quoted(stated[0].title.slice(0, 200))}, which the hand-ins are for` : 'an assignment'
   return fail(`${course.name}: expected ${wanted}, found none in this course`)
 }
