@@ -4,7 +4,7 @@ test('help explains the marks on the stage, the terms of the lab, and the keys',
   await lab.open('?lab=ring')
   await page.keyboard.press('?')
   const help = page.getByRole('dialog', { name: 'Help' })
-  await expect(help.getByText('On the stage')).toBeVisible()
+  await expect(help.getByRole('heading', { name: 'On the stage' })).toBeVisible()
   await expect(help.locator('.help-legend li').first()).toContainText(/server|key/i)
   await help.getByText(/terms explained/).click()
   await expect(help.getByRole('term').filter({ hasText: /^quorum$/i })).toBeVisible()
