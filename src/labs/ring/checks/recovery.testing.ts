@@ -10,7 +10,7 @@ import { covers, type Dot, dotText, isLater, NOTHING, sameDot, type Versions } f
 import { isChanging, viewDigest } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { commonView, copyOn, diskOf } from '../view-model/cluster.ts'
-import { durableShelves, durableVersions } from './monitors/copies.ts'
+import { durableCopies, durableShelves, durableVersions } from './monitors/copies.ts'
 import { completedKey, type OpenKeys } from './monitors/open-keys.ts'
 import { ownStatus, TUNINGS } from './operator.testing.ts'
 
@@ -86,7 +86,7 @@ export class Receipts {
 
   /**
    * Only `dropMoved` brings a left-over copy to the owners after a lower N, or after W of them have lost their disks.
-   * Without it, the write is lost, and the ledger must say so.
+   * Without it, the write is lost, and the ledger must say so, unless it was deleted and no owner has a value.
    */
   stranded(world: World<Ring>, ledger: Ledger): string | null {
     const { config } = world
@@ -99,14 +99,21 @@ export class Receipts {
       if (version === undefined || owners.length === 0) continue
       const isKnown = ({ clock, siblings }: Versions) =>
         covers(clock, dot) || (isLastWrite(config) && siblings.some((other) => isLater(other, version, world)))
-      if (owners.some((id) => isKnown(copyOn(world, id, key) ?? NOTHING))) continue
+      const owned = owners.map((id) => copyOn(world, id, key) ?? NOTHING)
+      if (owned.some(isKnown)) continue
       const text = `${key} (${dotText(dot)}) was acknowledged and is on none of its owners after healing`
       if (config.dropMoved || this.#losses - losses < w) return text
+      const isDeleted =
+        version.value === null ||
+        durableCopies(world, key, shelves).some(({ versions }) => isKnown(versions) && hasNoValue(versions))
+      if (isDeleted && owned.every(hasNoValue)) continue
       if (!ledger.lostWrites().some(({ write }) => write?.key === key)) return `${text}, but does not count as lost`
     }
     return null
   }
 }
+
+const hasNoValue = ({ siblings }: Versions) => siblings.every(({ value }) => value === null)
 
 const running = (simulation: Simulation<Ring>) =>
   simulation.ids('server').filter((id) => simulation.status(id) === 'up')

@@ -1,4 +1,5 @@
 import { ms, seconds } from '../../../base/units.ts'
+import { Ledger } from '../../../check/ledger/ledger.ts'
 import { Watch } from '../../../check/monitor.ts'
 import { eventSet } from '../../../kernel/event.ts'
 import { Simulation } from '../../../kernel/simulation.ts'
@@ -25,14 +26,17 @@ export function quietRing(servers: number, change: Partial<RingConfig>, version?
 
 export function ringWith(setup: Setup<Ring>, engine = lab) {
   const watch = new Watch(lab.monitors)
+  const ledger = new Ledger(engine, setup.config)
   const told: string[] = []
   const refused: string[] = []
   const notes: Ring['note'][] = []
   const outcomes: Outcome[] = []
   const world = new Simulation<Ring>(engine, { setup, commands: [] }, undefined, {
-    wants: watch.wants | eventSet(['completed', 'noted', 'refused']),
+    wants: watch.wants | ledger.wants | eventSet(['completed', 'noted', 'refused']),
     observe(event, at) {
+      const known = watch.violations.length
       watch.observe(event, at)
+      ledger.observe(event, at, watch, known)
       if (event.type === 'completed') outcomes.push(event.outcome)
       if (event.type === 'refused') refused.push(event.why)
       if (event.type === 'noted') notes.push(event.note)
@@ -69,6 +73,8 @@ export function ringWith(setup: Setup<Ring>, engine = lab) {
     holders: (key: string) => [...new Set(durableCopies(world, key).map(({ server }) => server))].toSorted(),
     view: () => observe(world, {}, watch),
     violations: () => watch.violations,
+    /** The values of the writes that count as lost. Null is a delete. */
+    lost: () => ledger.lostWrites().map(({ write }) => write?.value),
     /** A server's tokens in the most common ring view. */
     tokens: (id: ProcessId) => commonView(world)[id]?.tokens ?? [],
     /** The run's stories. */
