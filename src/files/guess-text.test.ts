@@ -55,6 +55,7 @@ test.each([
 
 test.each([
   ['UTF-8', Buffer.from(TEXT)],
+  ['UTF-8 with a byte order mark', Buffer.from(`\uFEFF${TEXT}`)],
   ['UTF-16', UTF_16],
   ['Windows-1252', WINDOWS_1252],
 ])('a file in %s is written back with its own bytes', (_name, bytes) => {

@@ -27,8 +27,11 @@ export function guessText(bytes: Uint8Array, name: string): Result<GuessedText> 
   }
 }
 
-/** Encodes a file's new text. A file in any code page keeps the bytes of its unchanged parts, and Unicode stays Unicode. */
-export const encodeLike = (bytes: Uint8Array, text: string): Uint8Array => encodeText(text, guessBytes(bytes)[1])
+/** Encodes a file's new text. Its unchanged parts keep their bytes, and its byte order mark stays. */
+export function encodeLike(bytes: Uint8Array, text: string): Uint8Array {
+  const [before, encoding] = guessBytes(bytes)
+  return encodeText(before.startsWith('\uFEFF') ? `\uFEFF${text}` : text, encoding)
+}
 
 /** It stops at digits and punctuation, so it never reaches into a secret. */
 const WORD_BEYOND_ASCII = /[A-Za-z]{0,12}(?:\P{ASCII}[A-Za-z]{0,12}){1,12}/gu
