@@ -18,7 +18,7 @@ const TELLING = ms(400)
 /** Crashes, lost disks, cuts, loss and wrong clocks. Then each friend tells the next, twice around, and all must agree. */
 export const plan: FaultPlan<Clocks> = {
   stream: 'clocks chaos',
-  harsh: { mayWipe: () => true },
+  harsh: { mayWipe: () => true, failedSeeds: [922945576] },
   failedSeeds: [256889080, 256890416, 256892317],
   minCoverage: {
     siblings: { counter: 'siblings', share: 0.3 },
@@ -102,7 +102,8 @@ function heal(simulation: Simulation<Clocks>): void {
   simulation.apply({ type: 'workload', workload: null })
   simulation.apply({ type: 'mend', links: simulation.cuts() })
   simulation.apply({ type: 'network', settings: { ...simulation.network, loss: 0 } })
-  for (const id of simulation.ids('server')) {
+  // A wrong time server would set the watches wrong again, and the friends would refuse each other's notes.
+  for (const id of [...simulation.ids('time'), ...simulation.ids('server')]) {
     // The old correction would now be wrong; a restart clears it.
     if (simulation.status(id) !== 'down') simulation.apply({ type: 'crash', process: id })
     simulation.apply({ type: 'clock', process: id, offset: 0 })
