@@ -6,7 +6,16 @@ import type { OperationId, ProcessId, World } from '../../../kernel/types.ts'
 import { acksNeeded, answersNeeded, isLastWrite, isSloppy, type RingConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'
-import { covers, type Dot, dotText, isLater, NOTHING, sameDot, type Versions } from '../protocol/store/versions.ts'
+import {
+  covers,
+  type Dot,
+  dotText,
+  isLater,
+  NOTHING,
+  sameDot,
+  type Version,
+  type Versions,
+} from '../protocol/store/versions.ts'
 import { isChanging, viewDigest } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { commonView, copyOn, diskOf } from '../view-model/cluster.ts'
@@ -103,9 +112,13 @@ export class Receipts {
       if (owned.some(isKnown)) continue
       const text = `${key} (${dotText(dot)}) was acknowledged and is on none of its owners after healing`
       if (config.dropMoved || this.#losses - losses < w) return text
+      const isAcknowledgedDelete = (one: Version) =>
+        one.value === null && this.#writes.some((write) => write.key === key && sameDot(write.dot, one.dot))
       const isDeleted =
         version.value === null ||
-        durableCopies(world, key, shelves).some(({ versions }) => isKnown(versions) && hasNoValue(versions))
+        durableCopies(world, key, shelves).some(
+          ({ versions }) => isKnown(versions) && versions.siblings.every(isAcknowledgedDelete),
+        )
       if (isDeleted && owned.every(hasNoValue)) continue
       if (!ledger.lostWrites().some(({ write }) => write?.key === key)) return `${text}, but does not count as lost`
     }
