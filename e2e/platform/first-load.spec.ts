@@ -35,7 +35,7 @@ test('a lab that is only played loads no parser of programs, scenarios or histor
   await lab.open()
   await lab.choose('n1', /^Crash/)
   await expect(lab.server('n1')).toHaveAttribute('data-status', 'down')
-  await page.waitForLoadState('networkidle')
+  await lab.settled()
   expect(loaded).toContain(chunkOf('src/engine/worker/session.ts'))
   const rare = [
     'acorn/dist/acorn.mjs',

@@ -130,7 +130,8 @@ test.describe('without a service worker', () => {
     await lab.choose('n1', /^Crash/)
     await lab.advance(200)
     const before = await lab.fingerprint()
-    await page.waitForLoadState('networkidle')
+    // The caption loads parts of its own after an action, and only the dialog is to fail.
+    await lab.settled()
     await context.setOffline(true)
     await page.getByRole('button', { name: 'Lessons', exact: true }).click()
     await expect(page.getByRole('alert')).toContainText('could not be loaded')
