@@ -31,6 +31,23 @@ describe('a delete that stays with a former owner', () => {
     expect(run.lost()).toEqual(lost)
   })
 
+  it('is no loss of the value that it replaced, if the owner has neither', () => {
+    const run = quietRing(5, UNREPAIRED)
+    const [owner, second, third] = run.owners('x')
+    run.world.apply({ type: 'crash', process: owner })
+    run.write('x', '1', second)
+    run.world.apply({ type: 'crash', process: third })
+    run.world.apply({ type: 'invoke', client: 'c1', operation: { type: 'delete', key: 'x', via: second } })
+    run.wait(seconds(1))
+    run.world.apply({ type: 'configure', config: { n: 1 } })
+    for (const process of [owner, third]) run.world.apply({ type: 'restart', process })
+    run.wait(seconds(5))
+    expect(run.copy(third, 'x')?.siblings).toMatchObject([{ value: '1' }])
+    expect(run.copy(second, 'x')?.siblings).toMatchObject([{ value: null }])
+    expect(run.read('x', owner)).toMatchObject({ type: 'read', values: [] })
+    expect(run.lost()).toEqual([])
+  })
+
   it('raises no alarm in a fault run in which the owner has an older delete', () => {
     expect(faultRun(lab, plan, 1_034_721_766, {}).failure).toBeNull()
   })
