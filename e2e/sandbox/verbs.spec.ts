@@ -105,6 +105,7 @@ test('a cut is one wall, or letters where a side is not together, with one Heal'
   await expect(walls).toHaveCount(1)
   await expect(letters).toHaveCount(0)
   await heal.click()
+  await expect(walls).toHaveCount(0)
   await lab.choose('n2', 'Cut it off')
   await expect(letters).toHaveText(['A', 'B', 'A'])
   await expect(walls).toHaveCount(0)
