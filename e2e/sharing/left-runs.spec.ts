@@ -1,6 +1,7 @@
 import type { Page } from '@playwright/test'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
+import { delayWorkers, holdWorkers } from '../support/lag.ts'
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const crashed = (lab: LabPage) =>
@@ -114,6 +115,8 @@ for (const viewport of [
   })
 
 test('an experiment returns as one after a reload elsewhere, and from Last runs', async ({ lab, page }) => {
+  // The page checks a reopened run by its fingerprint. A save falls due meanwhile.
+  await delayWorkers(page, 2_000, 'fingerprint')
   await lab.open('?lab=raft&experiment')
   await lab.dispatch({ type: 'crash', process: 'n2' })
   await lab.chooseLab('Paxos')
@@ -131,6 +134,31 @@ test('an experiment returns as one after a reload elsewhere, and from Last runs'
   await expect(page).toHaveURL(/\?lab=raft&topic=[\w-]+&experiment$/)
   await expect(page.getByRole('group', { name: 'Things to try' }).getByRole('button').first()).toBeVisible()
 })
+
+for (const way of ['a reload', 'Back', 'Back after a reload'])
+  test(`a run that is left while it replays after ${way} is not overwritten by the next`, async ({ lab, page }) => {
+    const kept = () =>
+      page.evaluate(() => JSON.parse(localStorage.getItem('netsplit.runs') ?? '[]') as { lab: string }[])
+    const keptOf = async (id: string) => (await kept()).filter((run) => run.lab === id)
+    await lab.open('?lab=raft&experiment')
+    await lab.dispatch({ type: 'crash', process: 'n2' })
+    await expect.poll(() => keptOf('raft')).toMatchObject([{ commands: 1 }])
+    if (way !== 'a reload') {
+      await lab.chooseLab('Paxos')
+      await expect(page).toHaveURL(/paxos/)
+      if (way === 'Back after a reload') await page.reload().then(() => pageReady(page))
+      await lab.settled()
+    }
+    const release = await holdWorkers(page)
+    await (way === 'a reload' ? page.reload() : page.goBack())
+    await expect(button(page, 'Raft')).toHaveAttribute('aria-pressed', 'true')
+    await button(page, 'Hash ring').click()
+    await expect(button(page, 'Hash ring')).toHaveAttribute('aria-pressed', 'true')
+    await release()
+    await lab.dispatch({ type: 'crash', process: 'n3' })
+    await expect.poll(() => keptOf('ring')).toHaveLength(1)
+    expect(await keptOf('raft')).toMatchObject([{ commands: 1 }])
+  })
 
 test('Free play resumes after links in the same tab, and a watched scenario does not displace it', async ({
   lab,

@@ -87,13 +87,13 @@ async function openPage(): Promise<void> {
   if (!embedded) followAddress()
   await openPageOfAddress()
   if (!embedded) willOpen(followAssignment())
-  void firstFrame.then(() => willOpen(startServices(restored ? before : null)))
+  void firstFrame.then(() => willOpen(startServices()))
 }
 
 /** Starts saving changes, opens the dialogs that need a run, and follows what the command line serves. */
-async function startServices(restored: string | null): Promise<void> {
+async function startServices(): Promise<void> {
   willOpen(import('./page/keep-focus.ts').then(({ keepFocus }) => keepFocus()))
-  if (!embedded) (await keeping).startKeeping(restored)
+  if (!embedded) (await keeping).startKeeping()
   const question = firstAddress.query.get('ask')
   const setting = firstAddress.query.get('setting')
   if (setting !== null && !embedded) (await import('./play/settings/open-setting.ts')).openSetting(setting)

@@ -3,6 +3,7 @@ import { client, displayedMoment, halt } from '../time/playback.ts'
 import { futuresOf, planOf, stillness } from './shared-now.ts'
 import { noteInputs } from './seen-inputs.ts'
 import { viewOf } from './shared-view.ts'
+import type { PageState } from '../state.ts'
 import { useStore } from '../store.ts'
 import { keepRun, type KeptRun, keptRun, storedRuns } from './kept-runs.ts'
 import { hasActed, hasAddedCommands } from './origin.ts'
@@ -36,10 +37,22 @@ const known = new Map<string, string>()
 
 export const keptId = (): string => id
 
+/** Also if the run before it was still replaying, and so had no frame yet. */
+const hasOpenedRun = (state: PageState, last: PageState): boolean =>
+  state.frame === null && (last.frame !== null || state.run !== last.run)
+
+// This cannot wait for `startKeeping`, because the user may leave a restored run before its first frame.
+useStore.subscribe((state, last) => {
+  if (hasOpenedRun(state, last)) id = newId()
+})
+
 /** Each is called when the tab reloads or follows a link. */
 export const beforeUnloading = new Set<() => void>()
 
-/** Saves the run on screen under the id that it had before, so that it is listed once. */
+/**
+ * Saves the run under the id that it had before, so that it is listed once. Call it right after `client.open`: after
+ * any wait another run may be on screen, and would overwrite the stored one.
+ */
 export function keepAs(before: string): void {
   id = before
   const link = known.get(id) ?? keptRun(id)?.link
@@ -48,9 +61,9 @@ export function keepAs(before: string): void {
   rememberTab(id, query)
 }
 
-/** Starts autosaving the current run whenever it has something to lose. `before` is its earlier id, if any. */
-export function startKeeping(before: string | null): void {
-  keepAs(before ?? id)
+/** Starts autosaving the current run whenever it has something to lose. */
+export function startKeeping(): void {
+  keepAs(id)
   beforeLeaving.add(keepLeft)
   // A scenario may be open already.
   keepWithin(PERIOD_MS)
@@ -59,11 +72,8 @@ export function startKeeping(before: string | null): void {
     if (isTakenOver(value.find((run) => run.id === id))) keepWithin(0)
   })
   useStore.subscribe((state, last) => {
-    if (state.frame === null && last.frame !== null) {
-      id = newId()
-      // A reload before the first save must not bring back the run before this one.
-      rememberTab(id)
-    }
+    // A reload before the first save must not bring back the run before this one.
+    if (hasOpenedRun(state, last)) rememberTab(id)
     if (state.frame !== null && (last.frame === null || state.generation !== last.generation)) keepAs(id)
     const hasChanged = state.run !== last.run || state.tree !== last.tree
     if (hasChanged || (!state.playing && (state.frame !== last.frame || last.playing))) keepWithin(PERIOD_MS)

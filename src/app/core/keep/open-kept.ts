@@ -19,7 +19,7 @@ import type { Detour } from '../state.ts'
 export async function restoreRun(id: string): Promise<boolean> {
   const run = keptRun(id)
   if (run === undefined || queryOfRun(run.query) !== queryOfRun()) return false
-  const result = await read(run)
+  const result = await readToContinue(run)
   const detour = result.ok && result.value.shared.plan === null ? await lessonLeft() : null
   const isOpen = await openRunOrLab(result)
   if (isOpen && detour !== null) modes.resumeDetour(detour)
@@ -37,12 +37,11 @@ async function lessonLeft(): Promise<Detour | null> {
 /** After Back or Forward, opens the run in which the user had acted at this address. */
 export async function restoreWork(): Promise<boolean> {
   const run = keptRun(runLeftAt(queryOfRun()))
-  const isOpen =
+  return (
     run !== undefined &&
     (run.commands > 0 || clusterIn(new URLSearchParams(run.query)) !== undefined) &&
     (await restoreRun(run.id))
-  if (isOpen && useStore.getState().notices.bad === null) keepAs(run.id)
-  return isOpen
+  )
 }
 
 /** Opens one of the last runs. */
@@ -57,12 +56,18 @@ export async function openKept(id: string): Promise<void> {
 /** Goes on with a stored run under its own id. Returns false if it is gone, or would replay differently. */
 export async function continueKept(id: string): Promise<boolean> {
   const run = keptRun(id)
-  const result = run && (await read(run))
+  const result = run && (await readToContinue(run))
   if (!result?.ok || !result.value.sameVersion) return false
   leaveLink()
   await openRead(result)
-  keepAs(id)
   return true
+}
+
+/** The run keeps its id, unless it would replay differently. The stored one then stays as it is. */
+async function readToContinue(run: KeptRun) {
+  const result = await read(run)
+  if (!result.ok || !result.value.sameVersion) return result
+  return { ...result, value: { ...result.value, onOpen: () => keepAs(run.id) } }
 }
 
 /** The address that a run was kept with says whether it is an experiment. */

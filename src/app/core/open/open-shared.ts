@@ -56,7 +56,13 @@ function offer(read: ReadRun): void {
 }
 
 /** A kept run may be the experiment of a topic, and the user's own work. */
-type Opened = ReadRun & { experiment?: Topic<LabTypes> | undefined; cluster?: Cluster; isOwn?: boolean }
+interface Opened extends ReadRun {
+  experiment?: Topic<LabTypes> | undefined
+  cluster?: Cluster
+  isOwn?: boolean
+  /** Called as soon as it is the page's run, before it has replayed. */
+  onOpen?: () => void
+}
 
 /** Shows a run as it was shared, and checks its fingerprint. */
 export async function openShared(read: Opened, owner?: RunOwner): Promise<boolean> {
@@ -95,6 +101,7 @@ export async function openShared(read: Opened, owner?: RunOwner): Promise<boolea
     steps: moment.steps,
     tree: { ...futures, redoable: false },
   })
+  read.onOpen?.()
   if (owner !== undefined) addFilter('owner', owner)
   const reached = await fingerprintReached()
   if (reached === null) return true
