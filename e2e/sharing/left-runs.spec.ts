@@ -158,7 +158,26 @@ for (const way of ['a reload', 'Back', 'Back after a reload'])
     await lab.dispatch({ type: 'crash', process: 'n3' })
     await expect.poll(() => keptOf('ring')).toHaveLength(1)
     expect(await keptOf('raft')).toMatchObject([{ commands: 1 }])
+    await expect(page).toHaveURL(/lab=ring/)
+    await page.goBack()
+    await crashed(lab).toEqual(['n2'])
   })
+
+test('a lab that is chosen while a run reopens does not get that run’s way back to a lesson', async ({ lab, page }) => {
+  await lab.open('?scenario=raft/elections&step=3')
+  await lab.choose('n5', /^Pause it/)
+  await expect(button(page, 'Back to the lesson')).toBeVisible()
+  await page.waitForFunction(() => localStorage.getItem('netsplit.runs')?.includes('Free run'))
+  await delayWorkers(page, 1_000)
+  await page.reload()
+  await expect(button(page, 'Raft')).toHaveAttribute('aria-pressed', 'true')
+  await button(page, 'Hash ring').click()
+  await pageReady(page)
+  await lab.settled()
+  await expect(button(page, 'Hash ring')).toHaveAttribute('aria-pressed', 'true')
+  await expect(button(page, 'Back to the lesson')).toHaveCount(0)
+  await expect(page.getByText('The run is back where it was')).toHaveCount(0)
+})
 
 test('Free play resumes after links in the same tab, and a watched scenario does not displace it', async ({
   lab,

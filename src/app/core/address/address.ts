@@ -58,7 +58,9 @@ export async function openAddress(search: string, fragment = '', before: string 
   if (!isLessonLink(fragment) && before !== null && (await restore(before))) {
     actions.endWelcome()
     const step = Number(query.get('step') ?? (beat ?? -1) + 1)
-    if (step > 0) await (await import('../open/open-step.ts')).resumeStep(step - 1)
+    // The user may have chosen another run during the replay.
+    const isShown = (await import('../keep/keeper.ts')).keptId() === before
+    if (step > 0 && isShown) await (await import('../open/open-step.ts')).resumeStep(step - 1)
     return true
   }
   autoplay.isOff = query.has('paused')

@@ -150,14 +150,19 @@ function followState(state: PageState, before: PageState): void {
   const { dialog } = state
   const closes = dialog !== before.dialog && !isPage(dialog) && pageInAddress() !== undefined
   const isNew = state.place !== before.place || (state.mode !== before.mode && placeOf(state) !== placeOf(before))
-  if (isNew && !hasLink()) {
-    const place = placeOf(state)
-    if (!isCovered(state)) trail.own = place
-    if (place === placeInAddress()) leftRuns.delete(trail.own)
-    else move({ place, hash: '', ...(!isPage(dialog) && { page: '' }) }, isPage(dialog))
-  }
+  if (isNew) namePlace(state)
   if (closes && pageInAddress() !== undefined) move({ page: '', hash: linkOr() }, true)
   if (isCoursePage(dialog) && before.dialog !== dialog) namePage(dialog)
+}
+
+/** Puts the run or comparison on screen into the address, unless a link names it. */
+export function namePlace(state: PageState): void {
+  const { dialog, embedded } = state
+  if (embedded || hasLink()) return
+  const place = placeOf(state)
+  if (!isCovered(state)) trail.own = place
+  if (place === placeInAddress()) leftRuns.delete(trail.own)
+  else move({ place, hash: '', ...(!isPage(dialog) && { page: '' }) }, isPage(dialog))
 }
 
 /** From the address to the mode. */
@@ -169,7 +174,7 @@ async function followEntry(): Promise<void> {
   if (place !== was.place) {
     modes.endComparison()
     if (place !== trail.own) await returnTo(place)
-    if (!isCovered(get())) trail.own = place
+    if (!isCovered(get())) trail.own = trail.place
     leftRuns.delete(trail.own)
   } else if (step !== null && step !== was.step) await (await import('../open/open-step.ts')).openBeat(Number(step) - 1)
   await openPageOfAddress()

@@ -37,13 +37,13 @@ const known = new Map<string, string>()
 
 export const keptId = (): string => id
 
-/** Also if the run before it was still replaying, and so had no frame yet. */
-const hasOpenedRun = (state: PageState, last: PageState): boolean =>
+/** Whether an update replaces the run. A run that is still replaying has no frame, so the runs are compared too. */
+const replacesRun = (state: PageState, last: PageState): boolean =>
   state.frame === null && (last.frame !== null || state.run !== last.run)
 
-// This cannot wait for `startKeeping`, because the user may leave a restored run before its first frame.
+// This precedes the listeners of `startKeeping`, because the user may leave a restored run before its first frame.
 useStore.subscribe((state, last) => {
-  if (hasOpenedRun(state, last)) id = newId()
+  if (replacesRun(state, last)) id = newId()
 })
 
 /** Each is called when the tab reloads or follows a link. */
@@ -55,6 +55,11 @@ export const beforeUnloading = new Set<() => void>()
  */
 export function keepAs(before: string): void {
   id = before
+  noteRun()
+}
+
+/** Notes the stored link and the address of the run on screen. */
+function noteRun(): void {
   const link = known.get(id) ?? keptRun(id)?.link
   if (link !== undefined) known.set(id, link)
   query = queryOfRun()
@@ -63,7 +68,7 @@ export function keepAs(before: string): void {
 
 /** Starts autosaving the current run whenever it has something to lose. */
 export function startKeeping(): void {
-  keepAs(id)
+  noteRun()
   beforeLeaving.add(keepLeft)
   // A scenario may be open already.
   keepWithin(PERIOD_MS)
@@ -73,8 +78,8 @@ export function startKeeping(): void {
   })
   useStore.subscribe((state, last) => {
     // A reload before the first save must not bring back the run before this one.
-    if (hasOpenedRun(state, last)) rememberTab(id)
-    if (state.frame !== null && (last.frame === null || state.generation !== last.generation)) keepAs(id)
+    if (replacesRun(state, last)) rememberTab(id)
+    if (state.frame !== null && (last.frame === null || state.generation !== last.generation)) noteRun()
     const hasChanged = state.run !== last.run || state.tree !== last.tree
     if (hasChanged || (!state.playing && (state.frame !== last.frame || last.playing))) keepWithin(PERIOD_MS)
     else if (state.frame !== last.frame) keepWithin(PLAYING_MS)

@@ -5,7 +5,7 @@ import { findScenario } from '../open/find-scenario.ts'
 import { openRead, openRunOrLab } from '../open/open-shared.ts'
 import { type KeptRun, keptRun } from './kept-runs.ts'
 import { unpackRun } from './unpack-run.ts'
-import { keepAs } from './keeper.ts'
+import { keepAs, keptId } from './keeper.ts'
 import { runLeftAt } from './tab.ts'
 import { useStore } from '../store.ts'
 import { clusterIn } from '../address/place.ts'
@@ -22,7 +22,7 @@ export async function restoreRun(id: string): Promise<boolean> {
   const result = await readToContinue(run)
   const detour = result.ok && result.value.shared.plan === null ? await lessonLeft() : null
   const isOpen = await openRunOrLab(result)
-  if (isOpen && detour !== null) modes.resumeDetour(detour)
+  if (detour !== null && keptId() === id) modes.resumeDetour(detour)
   return isOpen
 }
 
@@ -63,7 +63,7 @@ export async function continueKept(id: string): Promise<boolean> {
   return true
 }
 
-/** The run keeps its id, unless it would replay differently. The stored one then stays as it is. */
+/** Reads a run so that it opens under its stored id. One that would replay differently must not overwrite the stored one. */
 async function readToContinue(run: KeptRun) {
   const result = await read(run)
   if (!result.ok || !result.value.sameVersion) return result

@@ -60,7 +60,7 @@ interface Opened extends ReadRun {
   experiment?: Topic<LabTypes> | undefined
   cluster?: Cluster
   isOwn?: boolean
-  /** Called as soon as it is the page's run, before it has replayed. */
+  /** Called right after the run opens, before its replay. */
   onOpen?: () => void
 }
 
@@ -103,7 +103,14 @@ export async function openShared(read: Opened, owner?: RunOwner): Promise<boolea
   })
   read.onOpen?.()
   if (owner !== undefined) addFilter('owner', owner)
+  const { place } = useStore.getState()
   const reached = await fingerprintReached()
+  if (useStore.getState().place !== place) {
+    // The user has chosen another run meanwhile. The address does not follow by itself while its own run opens.
+    const { namePlace } = await import('../address/follow.ts')
+    namePlace(useStore.getState())
+    return true
+  }
   if (reached === null) return true
   if (reached === 'broken') {
     await openFresh(engine)
