@@ -53,7 +53,9 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
   /** The leader, or a server that may be the next one, has its entry. */
   const maySurvive = heads.some(entryAt)
   const what = command.type === 'cas' ? `swap of ${command.key}` : named(commandText(command))
-  const told = { name: who(request.client), what, command, answer, isOpen, isCommitted }
+  /** The words for an end without a result. */
+  const failure = outcome?.type === 'failed' ? 'was refused' : 'got no answer'
+  const told = { name: who(request.client), what, command, answer, failure, isOpen, isCommitted }
   const refusal = outcome?.type === 'failed' && outcome.byLearner && `${told.name}’s ${what} was refused by a learner.`
   const found = { via, mode, askedMode, lines, own, logged, committed, maySurvive }
   return {
@@ -61,9 +63,10 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
     ...told,
     ...found,
     /** In full, and in short. */
-    fate: refusal
-      ? [refusal, `${told.name}’s request was refused.`]
-      : [fateText(told), `${told.name}’s request ${answer ? 'was answered' : isOpen ? 'waits' : 'got no answer'}.`],
+    fate: [
+      refusal || fateText(told),
+      `${told.name}’s request ${answer ? 'was answered' : isOpen ? 'waits' : failure}.`,
+    ],
     /** Its client sent it again when it was already committed. */
     isRepeated: linesOf(own, 'retried').some(({ seq }) => seq > (committed?.seq ?? Infinity)),
     isUnderWay: mode === null ? !isCommitted && !isEarly && (isOpen || maySurvive) : isOpen,
@@ -78,16 +81,16 @@ function requestFacts({ view, context, world, config, leader, electable }: Clust
   }
 }
 
-type Told = Record<'name' | 'what', string> &
+type Told = Record<'name' | 'what' | 'failure', string> &
   Record<'isOpen' | 'isCommitted', boolean> & { command: Command; answer: { result: Result } | undefined }
 
 /** Where a request stands, in a few words. */
-function fateText({ name, what, command, answer, isCommitted, isOpen }: Told): string {
+function fateText({ name, what, command, answer, failure, isCommitted, isOpen }: Told): string {
   const result = answer?.result
   if (command.type === 'get' && result?.type === 'value')
     return `${name} read ${result.value === null ? `${command.key}: it has no value` : named(`${command.key} = ${result.value}`)}.`
   if (result?.type === 'swapped' && !result.swapped) return `${name}’s swap changed nothing: the key had another value.`
   if (isCommitted && command.type === 'delete') return `${name}’s delete is committed, and removes ${command.key}.`
   if (isCommitted && command.type !== 'get') return `${name}’s ${what} is committed.`
-  return `${name}’s ${what} ${isOpen ? 'waits' : answer ? 'got an “ok” without waiting for a majority' : 'got no answer'}.`
+  return `${name}’s ${what} ${isOpen ? 'waits' : answer ? 'got an “ok” without waiting for a majority' : failure}.`
 }

@@ -138,9 +138,9 @@ export const REQUEST_RULES = [
     claim: true,
     when: ({ request, world }) =>
       world.cuts[0] && request?.isStranded && !request.answer && !request.maySurvive && request,
-    say(facts, { name, what, client, isOpen, id }) {
+    say(facts, { name, what, client, failure, isOpen, id }) {
       const subject = `${name}’s ${what}`
-      if (!isOpen) return outcome(facts, `${subject} got no answer: that side has no majority.`, { tone: 'allowed' })
+      if (!isOpen) return outcome(facts, `${subject} ${failure}: that side has no majority.`, { tone: 'allowed' })
       const waits = until(facts.context, dueAt(facts.world, client, 'timeout'))
       if (!facts.leader)
         return busy(`${subject} cannot reach the majority, which elects a leader.`, subjects.request({ id }), waits)

@@ -143,3 +143,15 @@ it('counts a candidate’s votes among all voters in its accessible name, as the
   const { view, context } = look()
   expect(describeServer(view, context.world, 'n5')).toMatch(/^n5, candidate of term \d+, 1 of 5 votes$/)
 })
+
+it.each([
+  ['c1', 'n1', 'Ada’s read of x got no answer'],
+  ['c4', 'n4', 'Ben’s read of x was refused'],
+])('tells silence from a refusal, when %s reads at %s without a majority', async (client, via, words) => {
+  const { step, cut } = await open()
+  step(each('crash', 'n2 n3'))
+  step(cut('n1'), 1_000)
+  // The client gives up before it tries a server that is silent.
+  step({ commands: [{ type: 'configure', config: { clientRetry: ms(300), clientTimeout: ms(300) } }] })
+  expect(step({ commands: [invoke(client, { type: 'get', key: 'x' }, via)] }, 400)).toContain(words)
+})
