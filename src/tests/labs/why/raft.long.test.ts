@@ -76,6 +76,16 @@ describe.each(SEEDS)('Why? in Raft, with seed %i', (seed) => {
     expect(cards).toContain(`not on disk yet: ${ids.leader}`)
   })
 
+  it('asks about a refusal if the headline tells one', async () => {
+    const { ids, command, each, read: readAt, look, why } = await raftMoves(seed)
+    each('crash', [ids.leader, ids.a, ids.b], 1_000)
+    // The client gives up before it tries a server that is silent.
+    command({ type: 'configure', config: { clientRetry: ms(300), clientTimeout: ms(300) } }, 0)
+    readAt(ids.c, 400)
+    expect(look().headline.text).toContain('read of x was refused')
+    expect(read(await why()).question).toMatch(/^Why is \w+’s request refused\?$/)
+  })
+
   it('draws a read by the mechanism that served it', async () => {
     const { ids, write, each, read: readAt, control, look, why } = await raftMoves(seed)
     write(ids.leader, '1', 300)

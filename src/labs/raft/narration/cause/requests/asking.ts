@@ -59,6 +59,12 @@ export function drawAsking(
   })
 }
 
+/** The question about a request that has no result. */
+export function whyNoResult({ client, completed }: Requested<Raft>): string {
+  if (completed?.outcome.type === 'failed') return `Why is ${who(client)}’s request refused?`
+  return `Why does ${who(client)} get no answer${completed ? '' : ' yet'}?`
+}
+
 /** The last step of a request without an answer. */
 export function markNoAnswer({ trace, sketch }: Inquiry<Raft>, request: Requested<Raft>, reason = ''): void {
   const { client, completed, what } = request

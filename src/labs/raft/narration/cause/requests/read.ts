@@ -20,7 +20,7 @@ import {
   stateIn,
   votersIn,
 } from '../lookups.ts'
-import { drawAsking, markNoAnswer, requestsOf } from './asking.ts'
+import { drawAsking, markNoAnswer, requestsOf, whyNoResult } from './asking.ts'
 
 export const HOW: Record<ReadMode, readonly [label: string, sentence: string]> = {
   dirty: ['does not check', 'answers from its own copy, without asking anybody'],
@@ -72,7 +72,7 @@ export function drawRead(inquiry: Inquiry<Raft>, request: Requested<Raft>): bool
   const { causes, clause } = obstacleOf(inquiry, [question, index], trace.worldAfter(until))
   sketch.fault(causes)
   markNoAnswer(inquiry, request, opening(clause))
-  sketch.ask(`Why does ${who(client)} get no answer${completed === null ? ' yet' : ''}?`)
+  sketch.ask(whyNoResult(request))
   return true
 }
 

@@ -7,7 +7,7 @@ import { drawCommit, drawShortfall } from '../logs/commit.ts'
 import { type Commit, commitOf, erasuresOf, type Logged } from '../logs/copies.ts'
 import { drawAnswer, drawLoss } from '../logs/loss.ts'
 import { commandWords, entryWords, has, keyOf } from '../lookups.ts'
-import { drawAsking, markNoAnswer, repliesTo, requestsOf } from './asking.ts'
+import { drawAsking, markNoAnswer, repliesTo, requestsOf, whyNoResult } from './asking.ts'
 import { drawLostWrite, loggedFor } from './logged.ts'
 import { drawRead, markValue } from './read.ts'
 import { drawRetry } from './retry.ts'
@@ -114,7 +114,7 @@ function drawLogged(
   const obstacle = reply ? sketch.obstacle(reply) : ''
   sketch.fault(reply)
   markNoAnswer(inquiry, request, obstacle && opening(`The answer is lost, because ${obstacle}`))
-  if (isRead) return sketch.ask(`Why does ${who(client)} get no answer${completed ? '' : ' yet'}?`)
+  if (isRead) return sketch.ask(whyNoResult(request))
   if (commit === undefined) return sketch.ask(`Why is ${text} not ${completed ? 'confirmed' : 'saved yet'}?`)
   const isLate = completed !== null && commit.seq > completed.seq
   sketch.ask(

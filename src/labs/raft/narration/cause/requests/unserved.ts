@@ -8,7 +8,7 @@ import { reachedIn } from '../elections/majority.ts'
 import { faultsAround, obstacleOf } from '../faults.ts'
 import { MISSING, serversCard } from '../cards.ts'
 import { commandWords, leadersIn, stateIn, votersIn } from '../lookups.ts'
-import { markNoAnswer, repliesTo, requestsOf } from './asking.ts'
+import { markNoAnswer, repliesTo, requestsOf, whyNoResult } from './asking.ts'
 
 /** Tries at this many servers are drawn. */
 const MOST_TRIES = 3
@@ -64,5 +64,5 @@ export function drawUnserved(inquiry: Inquiry<Raft>, request: Requested<Raft>): 
       reason = 'A learner serves no such request. '
   }
   markNoAnswer(inquiry, request, reason)
-  sketch.ask(`Why does ${who(client)} get no answer${completed === null ? ' yet' : ''}?`)
+  sketch.ask(whyNoResult(request))
 }
