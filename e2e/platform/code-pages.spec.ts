@@ -1,4 +1,4 @@
-import { button, ECHO } from '../sharing/kept-kinds.ts'
+import { button } from '../sharing/kept-kinds.ts'
 import { expect, test } from '../support/lab-page.ts'
 
 const TITLE = 'Größe'
@@ -12,9 +12,9 @@ const COURSE = {
 
 const inLatin1 = (name: string, text: string) => ({ name, mimeType: 'text/plain', buffer: Buffer.from(text, 'latin1') })
 
-const warningOf = (name: string) => new RegExp(`${name} is not UTF-8, so it was read as Windows-1252: “${TITLE}”`)
+const REFUSAL = /a\.json:\d+: this line is not UTF-8; save the file with the encoding UTF-8/
 
-test('wherever a teacher’s file in Latin-1 opens, the page shows how it was read', async ({ lab, page }) => {
+test('wherever a teacher’s file opens, one in Latin-1 is refused', async ({ lab, page }) => {
   for (const [address, field, content] of [
     ['?lab=ping', 'Scenario file', ASSIGNMENT],
     ['?lab=ping', 'Scenario file', COURSE],
@@ -25,24 +25,15 @@ test('wherever a teacher’s file in Latin-1 opens, the page shows how it was re
   ] as const) {
     await lab.open(address)
     await page.getByLabel(field).setInputFiles(inLatin1('a.json', JSON.stringify(content, null, 1)))
-    await expect(page.getByRole('alert').filter({ hasText: warningOf('a.json') }), address).toBeVisible()
+    await expect(page.getByRole('alert').filter({ hasText: REFUSAL }), address).toBeVisible()
   }
 })
 
-test('a week of a course shows how a file in Latin-1 was read', async ({ lab, page }) => {
+test('a week of a course refuses a file in Latin-1', async ({ lab, page }) => {
   await lab.open('?assignments=course')
   for (const name of ['Start an empty course', 'Add to week 1', 'Your own']) await button(page, name).click()
   await page
     .getByLabel('Add a lesson, exercise or assignment file')
     .setInputFiles(inLatin1('a.json', JSON.stringify(ASSIGNMENT)))
-  await expect(page.getByRole('alert').filter({ hasText: warningOf('a.json') })).toBeVisible()
-})
-
-test('the table of marks shows how a program in Latin-1 was read', async ({ lab, page }) => {
-  await lab.open('?assignments=mark')
-  await page
-    .getByLabel('Choose a zip or files')
-    .setInputFiles([inLatin1('a.json', JSON.stringify(ASSIGNMENT)), inLatin1('echo.js', `// ${TITLE}\n${ECHO}`)])
-  await expect(page.getByRole('table')).toContainText(warningOf('echo.js'))
-  await expect(page.getByRole('alert').filter({ hasText: warningOf('a.json') })).toBeVisible()
+  await expect(page.getByRole('alert').filter({ hasText: REFUSAL })).toBeVisible()
 })

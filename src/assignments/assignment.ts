@@ -49,7 +49,7 @@ export type TaskFile = (
 export interface Assignment {
   file: AssignmentFile
   tasks: readonly Task[]
-  /** About the text of the file that it was read from. */
+  /** About the text of the course file that it was read from. */
   warning?: string | undefined
 }
 

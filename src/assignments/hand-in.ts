@@ -1,7 +1,6 @@
 import * as v from 'valibot'
 import { withoutFences } from '../base/code-fence.ts'
 import { roughText } from '../base/decode-text.ts'
-import { guessText } from '../files/guess-text.ts'
 import { fail, ok, type Result } from '../base/result.ts'
 import { PROGRAM_LAB } from '../files/exercise/exercise.ts'
 import { list, text } from '../files/scenario/schema/values.ts'
@@ -38,12 +37,11 @@ export interface Author {
 export const NOBODY: Author = { name: '', id: '', saved: '' }
 
 /** What a file of a student holds. A program that came alone has no task yet. */
-export type HandIn = { warning?: string } & (
+export type HandIn =
   | { type: 'answers'; author: Author; answers: readonly Answer[] }
   | { type: 'damaged'; author: Author; why: string }
   | { type: 'program'; code: string; exercise: string | null }
   | { type: 'other'; what: string }
-)
 
 export const MAX_NAME = 100
 
@@ -81,8 +79,7 @@ const LATER_FORMATS = schemaWith(fields({ ...asked, digest: short }))
 export function writeAnswers(author: Partial<Author>, assignment: Secured, answers: readonly Answer[]): string {
   const { title, format, secretHash } = originOf(assignment)
   const file = { netsplit: 'hand-in', format, ...author, assignment: title, secretHash, answers }
-  // Text that is pasted from a PDF may hold U+FFFD. Unescaped, it makes the reader take the file for binary.
-  return `${JSON.stringify(file, null, 1).replaceAll('\uFFFD', String.raw`\ufffd`)}\n`
+  return `${JSON.stringify(file, null, 1)}\n`
 }
 
 /** Notepad adds `.txt` to the name of every file. */
@@ -90,18 +87,10 @@ export const isProgramName = (name: string): boolean => /\.m?js(\.txt)?$/i.test(
 
 /** Reads a hand-in, a saved run or a program. Nothing is executed. */
 export function readHandIn(bytes: Uint8Array, name: string): Result<HandIn> {
-  const rough = roughText(bytes)
-  if (!isProgramName(name) && !/\.json$/i.test(name) && !rough.includes('"netsplit'))
+  // An odd byte in a comment or a name must not cost the mark.
+  const said = withoutFences(roughText(bytes))
+  if (!isProgramName(name) && !/\.json$/i.test(name) && !said.includes('"netsplit'))
     return ok({ type: 'other', what: NOT_A_HAND_IN })
-  // An accent in a comment or a name must not cost the mark.
-  const decoded = guessText(bytes, name)
-  if (!decoded.ok) return damaged(fieldsAtStart(rough), `${name} is not text in UTF-8. ${AGAIN}`)
-  const { text: said, warning } = decoded.value
-  const read = handInIn(withoutFences(said), name)
-  return read.ok && warning !== undefined ? ok({ ...read.value, warning }) : read
-}
-
-function handInIn(said: string, name: string): Result<HandIn> {
   const isOwnFile = /^\s*\{[^]*"netsplit(Report)?"\s*:/.test(said)
   if (isProgramName(name) && !isOwnFile)
     return ok({ type: 'program', code: said.replaceAll(/\r\n?/g, '\n'), exercise: null })

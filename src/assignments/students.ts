@@ -64,7 +64,6 @@ export function studentsOf(
     row.files.push(path)
     row.answers.push(...answers)
     row.notes.push(...notesOn(handIn, path, task))
-    if (handIn.warning !== undefined) row.notes.push(handIn.warning)
     row.id ||= id
     row.saved ||= saved
     row.isUnreadable &&= handIn.type === 'damaged' || handIn.type === 'other'

@@ -1,38 +1,37 @@
-import { getBOMEncoding, legacyHookDecode, TextDecoder } from '@exodus/bytes/encoding-lite.js'
+import { getBOMEncoding, legacyHookDecode, TextDecoder, TextEncoder } from '@exodus/bytes/encoding-lite.js'
 import { fail, ok, type Result } from './result.ts'
 
-/** A file's text for telling its kind. U+FFFD stands for bytes that cannot be read, so do not keep or show it. */
+/** A file's text as Node reads a program: U+FFFD stands for bytes that are not UTF-8. A byte order mark may say UTF-16. */
 export const roughText = (bytes: Uint8Array): string => legacyHookDecode(bytes)
 
-export const hasByteOrderMark = (bytes: Uint8Array): boolean => getBOMEncoding(bytes) !== null
+/** A file's text in ISO 8859-1, unless a byte order mark names another encoding. */
+export const latin1Text = (bytes: Uint8Array): string => legacyHookDecode(bytes, 'iso-8859-1')
 
 export const encodingOf = (bytes: Uint8Array) => getBOMEncoding(bytes) ?? 'utf-8'
 
 /** The text of a file in UTF-8, or in UTF-16 with a byte order mark. Any other file is refused. */
 export function decodeText(bytes: Uint8Array, name: string): Result<string> {
   try {
-    const text: string = new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes)
-    return text.includes('\0') ? fail(notText(name)) : ok(text)
+    return asText(new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes), name)
   } catch {
-    return fail(refusal(roughText(bytes), name))
+    return fail(refusal(bytes, name))
   }
 }
 
-export const notText = (name: string): string =>
+/** Binary files, UTF-32 and UTF-16 without a mark may decode without an error, but they leave NULs. */
+export const asText = (text: string, name: string): Result<string> =>
+  text.includes('\0') ? fail(notText(name)) : ok(text)
+
+const notText = (name: string): string =>
   `${name}: expected text, found a binary file or another encoding; save it as UTF-8 text`
 
-/** In `text`, U+FFFD stands for the bytes that could not be read. */
-function refusal(text: string, name: string): string {
-  if (text.includes('\0')) return notText(name)
-  const line = text.slice(0, text.indexOf('\uFFFD')).split('\n').length
+function refusal(bytes: Uint8Array, name: string): string {
+  if (encodingOf(bytes) !== 'utf-8')
+    return `${name}: this UTF-16 text is cut off or damaged; save the file with the encoding UTF-8`
+  if (bytes.includes(0)) return notText(name)
+  // Only valid bytes survive the round trip.
+  const again: Uint8Array = new TextEncoder().encode(new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes))
+  const firstInvalid = bytes.findIndex((byte, i) => byte !== again[i])
+  const line = roughText(bytes.subarray(0, firstInvalid)).split(/\r\n?|\n/).length
   return `${name}:${line}: this line is not UTF-8; save the file with the encoding UTF-8`
 }
-
-/** Why a decoded file is no text, or null. Tabs, line and page breaks, backspace, escape and DOS's end mark are text. */
-export function binaryProblem(text: string): string | null {
-  const isBinary = (code: number) => code < 8 || (code > 13 && code < 26) || (code > 27 && code < 32)
-  for (let i = 0; i < text.length; i++) if (isBinary(text.charCodeAt(i))) return BINARY
-  return text.startsWith('%PDF-') ? BINARY : null
-}
-
-const BINARY = 'expected plain text, found a binary file such as a zip, a PDF or a Word document; save it as .txt'

@@ -2,7 +2,7 @@ import { createReadStream, existsSync, readFileSync } from 'node:fs'
 import { mkdir, readFile, stat, writeFile } from 'node:fs/promises'
 import { availableParallelism } from 'node:os'
 import { dirname, join, resolve } from 'node:path'
-import { guessText } from '../files/guess-text.ts'
+import { decodeText } from '../base/decode-text.ts'
 import { type Micros, parseDuration, toMs } from '../base/units.ts'
 import { parseInstant, parseWhole, parseWholeRange } from '../base/typed/amounts.ts'
 import type { AnyLab } from '../features/definition/definition.ts'
@@ -89,11 +89,9 @@ export async function readTeachersText(file: string, expected: string): Promise<
   const bytes = await bytesOf(file, expected)
   const tooLarge = sizeProblem(nameOf(file), 'a file', bytes.length)
   if (tooLarge !== null) throw new BadInput(tooLarge)
-  const read = guessText(bytes, nameOf(file))
+  const read = decodeText(bytes, nameOf(file))
   if (!read.ok) throw new BadInput(read.error)
-  const { text, warning } = read.value
-  if (warning !== undefined) complain(`warning: ${warning}`)
-  return text
+  return read.value
 }
 
 /** The text of a scenario file. */

@@ -1,6 +1,6 @@
 import { nameIds } from '../base/names.ts'
 import { inReport } from '../features/narration/namer.ts'
-import { binaryProblem, decodeText } from '../base/decode-text.ts'
+import { decodeText } from '../base/decode-text.ts'
 import { formatInstant } from '../base/units.ts'
 import { runSides } from '../engine/compare/run-sides.ts'
 import { EVENT_LIMIT, runTest } from '../engine/search/exercise.ts'
@@ -210,8 +210,6 @@ function warn(file: string, warnings: readonly string[] = []): void {
 async function readInput(file: string): Promise<string> {
   const read = decodeText(await bytesOf(file, 'a text file'), nameOf(file))
   if (!read.ok) throw new BadInput(read.error)
-  const problem = binaryProblem(read.value)
-  if (problem !== null) throw new BadInput(`--input: ${nameOf(file)}: ${problem}`)
   if (read.value === '') throw new BadInput(`--input: expected a text, but ${nameOf(file)} is empty`)
   return read.value
 }

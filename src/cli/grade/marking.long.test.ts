@@ -146,19 +146,21 @@ test('a zip from Moodle gives a row for each student, and a bad file costs only 
     [moodle('Ed', 6, 'work.json')]: handIn('Ed', 'server({ on: { echo() { for (;;); } } })'),
     [moodle('Flo', 7, 'secret.zip')]: await zip({ 'echo.js': ECHO }, { password: 'x', zipCrypto: true }),
     [moodle('Fran', 8, 'echo.js')]: Buffer.from(ECHO, 'utf16le'),
+    [moodle('Gil', 9, 'work.json')]: Buffer.from(handIn('Gil', `${ECHO} // café`), 'latin1'),
     'guskim_LATE_1234_56789_echo-1.js': 'server({',
     '__MACOSX/._work.json': 'x',
     '../grades.xlsx': 'x',
   }
   const { lines, plan } = await mark({ 'class.zip': await zip(files) }, { exercise: OWN })
   expect(lines).toEqual([
-    ['Ada', 1, expect.stringContaining('echo.js is not UTF-8, so it was read as Windows-1252: “café”')],
+    ['Ada', 1, ''],
     ['Bo', 0, expect.stringMatching(/^Quiet \(seed 501\): /)],
     ['Cy', 0, 'work.json is cut off. Ask for it again'],
     ['Di', 0, 'A run did not end within 60 seconds'],
     ['Ed', 0, expect.stringMatching(/^Quiet \(seed 501\): .*line 1/)],
     ['Flo', 0, 'echo.js: its zip has a password; pack it again without one'],
-    ['Fran', 0, 'echo.js is not text in UTF-8. Ask for it again'],
+    ['Fran', 0, expect.stringMatching(/^Line 1: Unexpected character/)],
+    ['Gil', 1, ''],
     ['guskim', 0, 'Line 1: Unexpected token'],
     ['Zoë Müller', 1, 'report.pdf is neither a hand-in (.json) nor a program (.js)'],
   ])

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import { decodeText } from '../../base/decode-text.ts'
+import { decodeText, roughText } from '../../base/decode-text.ts'
 import { type Attempt, beginAttempt, rewinds } from '../../engine/search/exercise.ts'
 import { exerciseProblem } from '../../hunt/exercise-problem.ts'
 import { type Exercise, PROGRAM_LAB } from '../../files/exercise/exercise.ts'
@@ -47,14 +47,18 @@ export async function readBoth(
     throw new BadInput(
       `${command}: ${file} is a program; --exercise says what it is for: ${exerciseNames().join(', ')}`,
     )
-  return { name: nameOf(file), code: await textOf(file, 'a program'), exercise: await exerciseOf(exercise) }
+  // As in marking, an odd byte in a comment does no harm.
+  const code = withUnixLines(roughText(await bytesOf(file, 'a program')))
+  return { name: nameOf(file), code, exercise: await exerciseOf(exercise) }
 }
 
 export async function textOf(file: string, expected: string): Promise<string> {
   const text = decodeText(await bytesOf(file, expected), nameOf(file))
   if (!text.ok) throw new BadInput(text.error)
-  return text.value.replaceAll(/\r\n?/g, '\n')
+  return withUnixLines(text.value)
 }
+
+const withUnixLines = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
 
 /** The program's errors, each with its file and line. */
 export function problemLines({ name, code }: Pick<Submission, 'name' | 'code'>): string[] {

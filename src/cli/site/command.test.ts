@@ -1,4 +1,4 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { join, sep } from 'node:path'
 import { expect, test } from 'vitest'
 import { ok } from '../../base/result.ts'
@@ -101,18 +101,31 @@ test.each([
   expect((await netsplit('site', course)).stderr).toMatch(error)
 })
 
-test('site reads Windows-1252, and warns of words that a # cuts off, as run does', async () => {
+test('a course or an assignment in a code page is refused, with the line and the encoding to choose', async () => {
+  const { folder, file } = scratch()
+  // “Курс” in Windows-1251, and “Cvičení” in Windows-1250.
+  const course = courseOf('lesson: raft/elections').replace('title: A', 'title: \xCA\xF3\xF0\xF1')
+  const assignment = 'netsplit: assignment\nformat: 3\ntitle: Cvi\xE8en\xED\ntasks:\n  - exercise: echo\n'
+  for (const args of [
+    ['site', file('c.yaml', Buffer.from(course, 'latin1')), '--out', join(folder, 'site')],
+    ['grade', folder, '--assignment', file('a.yaml', Buffer.from(assignment, 'latin1'))],
+  ])
+    expect(await netsplit(...args)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('.yaml:3: this line is not UTF-8; save the file with the encoding UTF-8'),
+    })
+})
+
+test('site warns of words that a # cuts off, as run does', async () => {
   const { file } = scratch()
   const lesson = file(
     'mine.yaml',
     LESSON.replace('Mine', 'Part #2').replace('seed: 1', 'seed: 1 #any\nabout: A # later'),
   )
-  const course = file('c.yaml', '')
-  writeFileSync(course, courseOf('lesson: mine.yaml').replace('title: A', 'title: Teil #1 f\xFCr 5 \x80'), 'latin1')
+  const course = file('c.yaml', courseOf('lesson: mine.yaml').replace('title: A', 'title: Teil #1 für 5 €'))
   const warningsOf = async (...args: string[]) => (await netsplit(...args)).stderr.match(/\w+\.yaml.* is left out/g)
   const ofLesson = 'mine.yaml:3:8: “#2” is left out'
   expect(await warningsOf('site', course)).toEqual(['c.yaml:3:8: “#1 für 5 €” is left out', ofLesson])
-  expect((await netsplit('site', course)).stderr).toContain('was read as Windows-1252: “für”')
   expect(await warningsOf('run', lesson)).toEqual([ofLesson])
 })
 

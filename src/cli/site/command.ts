@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs'
 import { cp, readdir, readFile, rm, stat } from 'node:fs/promises'
 import { join, resolve, sep } from 'node:path'
-import { encodeLike } from '../../files/guess-text.ts'
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
 import { hashString } from '../../base/hash.ts'
 import { type AssignmentFile, hasPractice, protectionOf } from '../../assignments/assignment.ts'
 import { readTitledLink } from '../../assignments/assignment-link.ts'
@@ -92,6 +92,14 @@ async function handOut(path: string, course: CourseOnDisk, published: readonly A
     'Marking needs it, and so does the next version of this site. Keep a backup, and do not publish it.',
   )
   return file
+}
+
+/** Encodes a file's new text as its old `bytes` were, with their byte order mark. */
+function encodeLike(bytes: Uint8Array, text: string): Uint8Array {
+  const encoding = getBOMEncoding(bytes)
+  if (encoding === null) return Buffer.from(text)
+  const marked = Buffer.from(`\uFEFF${text}`, encoding === 'utf-8' ? 'utf8' : 'utf16le')
+  return encoding === 'utf-16be' ? marked.swap16() : marked
 }
 
 /** The assignments of an earlier site in this folder. */

@@ -1,6 +1,5 @@
 import { withoutFences } from '../../base/code-fence.ts'
-import { binaryProblem, decodeText, roughText } from '../../base/decode-text.ts'
-import { guessText } from '../guess-text.ts'
+import { asText, decodeText, latin1Text, roughText } from '../../base/decode-text.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { isHistoryJson } from '../../check/formats/history-file.ts'
 import { parseJson } from './json-text.ts'
@@ -84,16 +83,14 @@ const HISTORY_NAME = /\.(log|edn|txt)$/i
 const SCENARIO_START = /^\s*(?:#[^\n]*\s+)*(?:---\s+)?(?:\{\s*)?["']?(?:format|lab|title|\$schema|netsplit)["']?\s*:/
 
 /**
- * Java reads files of settings as ISO 8859-1 (java.util.Properties), so only these need not be Unicode. The settings that
- * count are ASCII. No warning is shown, because it could quote a password.
+ * Kafka reads a `.properties` file as ISO 8859-1 (`Utils.loadProps`). The other forms are UTF-8, and the settings that
+ * count are ASCII, so an odd byte in a comment does no harm.
  */
 function readConfig(bytes: Uint8Array, name: string): Result<OpenedFile> {
   const tooBig = sizeProblem(name, 'a file of settings', bytes.length)
-  const read = tooBig === null ? guessText(bytes, name) : fail(tooBig)
-  if (!read.ok) return read
-  const { text } = read.value
-  const problem = binaryProblem(text)
-  return problem === null ? ok({ type: 'config', text }) : fail(`${name}: ${problem}`)
+  if (tooBig !== null) return fail(tooBig)
+  const text = asText(CONFIG_NAME.test(name) ? latin1Text(bytes) : roughText(bytes), name)
+  return text.ok ? ok({ type: 'config', text: text.value }) : text
 }
 
 const CONFIG_NAME = /\.properties$/i

@@ -149,7 +149,7 @@ const USUAL: Readonly<Record<string, string>> = {
 function kindProblem(text: string): string | null {
   if (/^\s*$/.test(text)) return 'an empty file'
   // oxlint-disable-next-line no-control-regex -- these are what tells noise from text
-  return /[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFD]/.test(text) ? 'something that is no text' : null
+  return /[\u0000-\u0008\u000B\u000C\u000E-\u001F]/.test(text) ? 'something that is no text' : null
 }
 
 /**

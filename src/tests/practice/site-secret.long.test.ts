@@ -1,7 +1,8 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { roughText } from '../../base/decode-text.ts'
 import type { AssignmentFile } from '../../assignments/assignment.ts'
 import { readTitledLink } from '../../assignments/assignment-link.ts'
 import type { CourseFile } from '../../assignments/course/course-file.ts'
@@ -72,13 +73,18 @@ test('a later version of a site keeps its questions, and only new homework gets 
   expect(assignments).toMatchObject([first.assignments[0], { title: 'Two', secretHash: expect.any(String) }])
 })
 
-test('a file in a Windows code page keeps its bytes when it gets a secret', async () => {
-  const course = scratch().file('c.yaml', '')
-  const comment = `# ${String.fromCharCode(...Array.from({ length: 128 }, (_, i) => 128 + i))}\n`
-  writeFileSync(course, HEAD + HOMEWORK + comment, 'latin1')
+test.each([
+  ['UTF-8', (text: string) => Buffer.from(text)],
+  ['UTF-8 with a byte order mark', (text: string) => Buffer.from(`\uFEFF${text}`)],
+  ['UTF-16, little end first', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le')],
+  ['UTF-16, big end first', (text: string) => Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
+])('a file in %s keeps its bytes and its mark when it gets a secret', async (_name, encode) => {
+  const start = `# Größe 🙂\n${HEAD}`
+  const course = scratch().file('c.yaml', encode(start + HOMEWORK))
   await publish(course)
-  expect(secretsIn(course)).toHaveLength(1)
-  expect(readFileSync(course, 'latin1')).toContain(comment)
+  const after = readFileSync(course)
+  expect(after.subarray(0, encode(start).length)).toEqual(encode(start))
+  expect(roughText(after)).toMatch(/secret: /)
 })
 
 test('a file that has lost its secret does not replace the questions of a site', async () => {

@@ -1,4 +1,4 @@
-import { binaryProblem, decodeText } from '../../../base/decode-text.ts'
+import { decodeText } from '../../../base/decode-text.ts'
 import { readOpenedFile } from '../../../files/scenario/opened-file.ts'
 import { actions } from '../actions.ts'
 import { useStore } from '../store.ts'
@@ -30,7 +30,7 @@ export async function openText(file: File): Promise<boolean> {
     ? null
     : read.value === ''
       ? 'expected a text, found an empty file'
-      : (binaryProblem(read.value) ?? setting.refusal?.({ text: read.value }))
+      : setting.refusal?.({ text: read.value })
   if (!read.ok) refuse(read.error)
   else if (problem) refuse(`${file.name}: ${problem}`)
   else {

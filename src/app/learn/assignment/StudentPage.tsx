@@ -71,7 +71,6 @@ export function StudentPage() {
           </p>
           {!allWork.hasUnsaved && <p className="sheet-lead">{KEPT}</p>}
           <Problem text={file.secret === undefined ? null : TEACHERS_COPY} />
-          <Problem text={assignment.warning ?? null} />
           <div className="student-meter" aria-hidden="true">
             {tasks.map((task) => (
               <span key={task.key} className="sheet-meter" style={{ flex: weightOf(task) || 1 }}>

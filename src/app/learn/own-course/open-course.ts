@@ -1,4 +1,4 @@
-import { fail, ok, type Result } from '../../../base/result.ts'
+import { fail, type Result } from '../../../base/result.ts'
 import { readCourseLink, writeCourseLink } from '../../../assignments/course/course-link.ts'
 import { forStudents } from '../../../assignments/course/course-file.ts'
 import { type Course, readCourseText } from '../../../assignments/course/read-course.ts'
@@ -73,24 +73,17 @@ export const openFromFiles = async (course: File, others: readonly File[]): Prom
 
 /** Reads a course file. The files that it names must be among the others. */
 export async function readCourseFiles(course: File, others: readonly File[]): Promise<Result<Course>> {
-  const warnings = new Set<string>()
-  const read = async (file: File): Promise<Result<string>> => {
-    const decoded = await textOf(file)
-    if (!decoded.ok) return decoded
-    if (decoded.value.warning !== undefined) warnings.add(decoded.value.warning)
-    return ok(decoded.value.text)
-  }
   const { find, unused } = namedFiles(others)
   const named = async (path: string): Promise<Result<string>> => {
     const file = find(path)
-    return file.ok ? await read(file.value) : file
+    return file.ok ? await textOf(file.value) : file
   }
-  const text = await read(course)
+  const text = await textOf(course)
   const result = text.ok ? await readCourseText(text.value, course.name, { ...sources, textOf: named }) : text
   if (!result.ok) return result
   const [extra] = unused()
   if (extra !== undefined) return fail(`${course.name} does not name ${extra.name}; leave that file out`)
-  return ok({ ...result.value, warnings: [...warnings, ...(result.value.warnings ?? [])] })
+  return result
 }
 
 function follow(course: Course): void {

@@ -247,10 +247,10 @@ function showProblems(problems: Problems): void {
 async function addItemFile(file: File): Promise<Problems> {
   const decoded = await textOf(file)
   if (!decoded.ok) return [decoded.error]
-  const { text, warning } = decoded.value
+  const text = decoded.value
   const read = await readItemText(text, file.name, sources)
   if (!read.ok) return [read.error]
   if ('assignment' in read.value) noteSaved([read.value.assignment])
   await addOwn(read.value)
-  return [get().problem, warning, ...warningsIn(text, file.name)]
+  return [get().problem, ...warningsIn(text, file.name)]
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readOpenedFile } from '../opened-file.ts'
+import { readScenarioText } from '../scenario-text.ts'
 
 const SCENARIO = 'format: 1\nlab: raft\ntitle: Naïve cut 🙂\n'
 
@@ -44,26 +45,39 @@ describe('an opened file', () => {
   it('may contain the replacement character', () => {
     const text = `${SCENARIO}about: \uFFFD`
     expect(readOpenedFile(utf8(text), 'f.yaml')).toEqual({ ok: true, value: { type: 'scenario', text } })
-  })
-
-  it('of settings may be in ISO 8859-1', () => {
-    const bytes = Uint8Array.from('# Größe\nacks=all', (sign) => sign.charCodeAt(0))
-    expect(readOpenedFile(bytes, 'f.txt')).toEqual({ ok: true, value: { type: 'config', text: '# Größe\nacks=all' } })
+    expect(readScenarioText(text, 'f.yaml')).toMatchObject({ value: { value: { about: '\uFFFD' } } })
   })
 
   it.each([
-    ['is binary', 'PK\u0003\u0004é', 'expected plain text, found a binary file'],
-    ['mixes UTF-8 and ISO 8859-1', 'ï»¿acks=0\n# café', 'expected text, found a binary file or another encoding'],
-  ])('of settings is refused if it %s', (_name, text, error) => {
-    const read = readOpenedFile(Buffer.from(text, 'latin1'), 'f.properties')
-    expect(read).toEqual({ ok: false, error: expect.stringContaining(error) })
+    ['f.properties', '# Größe\nacks=all'],
+    ['f.txt', '# Gr\uFFFD\uFFFDe\nacks=all'],
+  ])('of settings, %s, may have a comment in ISO 8859-1', (name, text) => {
+    const bytes = Buffer.from('# Größe\nacks=all', 'latin1')
+    expect(readOpenedFile(bytes, name)).toEqual({ ok: true, value: { type: 'config', text } })
   })
 
-  it('in a code page is refused with the line and the encoding to choose', () => {
-    const bytes = Uint8Array.from(SCENARIO.slice(0, 30), (sign) => sign.charCodeAt(0))
+  it.each([
+    ['in a code page', 'a: 1\nb: 2\nc: \xEF\n', 3],
+    ['with a valid U+FFFD before the bad byte', 'a: \xEF\xBF\xBD\nb: 2\nc: \xE9\n', 3],
+    ['with a byte order mark', '\xEF\xBB\xBFa: 1\n\xE9', 2],
+    ['whose lines end in CR', 'a: 1\rb: \x9F\r', 2],
+    ['whose lines end in CR LF', 'a: 1\r\nb: \xE9\r\n', 2],
+    ['that is cut within a character', 'a: 1\nb: \xEF\xBF', 2],
+    ['with surrogates written one by one', 'a: 1\nb: \xED\xA0\xBD\xED\xB8\x80', 2],
+  ])('%s is refused with the line and the encoding to choose', (_name, text, line) => {
+    expect(readOpenedFile(Buffer.from(text, 'latin1'), 'f.yaml')).toEqual({
+      ok: false,
+      error: `f.yaml:${line}: this line is not UTF-8; save the file with the encoding UTF-8`,
+    })
+  })
+
+  it.each([
+    ['is cut within a character', encoded(`\uFEFF${SCENARIO}`, 2, true).subarray(0, -1)],
+    ['has half a surrogate pair', encoded('\uFEFFtitle: \uD83D\n', 2, false)],
+  ])('in UTF-16 is refused if it %s', (_name, bytes) => {
     expect(readOpenedFile(bytes, 'f.yaml')).toEqual({
       ok: false,
-      error: 'f.yaml:3: this line is not UTF-8; save the file with the encoding UTF-8',
+      error: 'f.yaml: this UTF-16 text is cut off or damaged; save the file with the encoding UTF-8',
     })
   })
 

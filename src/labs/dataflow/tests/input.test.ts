@@ -22,7 +22,7 @@ it.each([
   ['dataflow/word-count', 'raven '.repeat(50_000), 'at most 250 kB'],
   ['dataflow/word-count', '1 2 3', 'at least one word'],
   ['dataflow/word-count', 'PK\u0003\u0004\u0014\0\0\0word/document.xml', 'found a binary file'],
-  ['dataflow/word-count', '%PDF-1.4\n1 0 obj', 'found a binary file'],
+  ['dataflow/word-count', Buffer.from('%PDF-1.4\n%\xE2\xE3\xCF\xD3\n1 0 obj\0', 'latin1'), 'found a binary file'],
   ['ping/a-server-crashes', 'raven', 'a lab that counts a text'],
 ])('refuses an input that %s cannot count (%#)', async (scenario, text, error) => {
   const { status, stderr } = await netsplit('run', scenario, '--input', file('bad.txt', text))

@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import { binaryProblem, decodeText, seconds } from '../../../kit/index.ts'
+import { decodeText, seconds } from '../../../kit/index.ts'
 import { type LabProps, Tool } from '../../../ui/index.ts'
 import type { Config } from '../protocol/config.ts'
 import { MAX_TEXT_BYTES, textProblem } from '../protocol/text/corpus.ts'
@@ -16,7 +16,7 @@ export function OwnText({ begin, close, world }: Pick<LabProps<unknown>, 'begin'
   const [text, setText] = useState('')
   const [error, setError] = useState<string | null>(null)
   const submit = (given: string) => {
-    const problem = binaryProblem(given) ?? textProblem(given)
+    const problem = textProblem(given)
     if (problem === null) onText(given)
     else setError(`Text: ${problem}`)
   }

@@ -58,7 +58,8 @@ describe.each(SAMPLES)('%s', (name, count, config, implied) => {
       crlf,
       text.replaceAll('\n', '\r'),
       `\uFEFF${text}`,
-      text.replaceAll(' ', '\u00A0'),
+      Buffer.from(text.replaceAll(' ', '\u00A0'), name.endsWith('.properties') ? 'latin1' : 'utf8'),
+      `${text}# Größe 🙂\n`,
       text.replaceAll('\n', '  \n'),
       Buffer.from(`\uFEFF${crlf}`, 'utf16le'),
       Buffer.from(`\uFEFF${crlf}`, 'utf16le').swap16(),
@@ -66,6 +67,10 @@ describe.each(SAMPLES)('%s', (name, count, config, implied) => {
     ]
     for (const variant of variants) expect(drop(name, variant)).toEqual(drop(name))
   })
+})
+
+it('reads a .properties file as ISO 8859-1, so it shows what Kafka makes of a no-break space in UTF-8', () => {
+  expect(drop('a.properties', 'acks=\u00A0all')).toBe('a.properties:1 acks: expected one of all, 1, 0, found “Â all”')
 })
 
 describe('the report', () => {

@@ -225,8 +225,8 @@ export async function addFiles(files: readonly File[]): Promise<void> {
   const problems: string[] = []
   for (const file of files) {
     const read = await textOf(file)
-    const problem = read.ok ? ((await addFile(file, read.value.text)) ?? read.value.warning) : read.error
-    if (problem !== undefined) problems.push(problem)
+    const problem = read.ok ? await addFile(file, read.value) : read.error
+    if (problem !== null) problems.push(problem)
   }
   if (problems.length > 0) useDraft.setState({ problem: problems.join('. ') })
 }
