@@ -44,8 +44,8 @@ const BEN_TO_THE_END = [5, 6, 7, 8, 9].map((n) => ({ type: 'move', process: 'c4'
 
 export const lab: Lab<Raft> = {
   id: 'raft',
-  version: '8',
-  earlier: { '3': { handling: 0 }, '4': {}, '5': {}, '6': {}, '7': {} },
+  version: '9',
+  earlier: { '3': { handling: 0 }, '4': {}, '5': {}, '6': {}, '7': {}, '8': {} },
   handling: ms(1),
   about: {
     title: 'Raft',

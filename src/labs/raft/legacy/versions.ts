@@ -69,4 +69,12 @@ export const since8 = {
   flushesCommit: (run: Versioned): boolean => run.rules >= 8,
 }
 
+/** Behaviour that version 9 introduced. */
+export const since9 = {
+  /** A server that has forgotten its leader is free to vote, unless it has promised a lease (etcd raft's `inLease`). */
+  forgetsLeader: (run: Versioned): boolean => run.rules >= 9,
+  /** With lease reads, a promise also holds against a candidate whose term the server has learned from a reply. */
+  keepsPromiseInTerm: (run: Versioned): boolean => run.rules >= 9,
+}
+
 type Configured = Versioned & { readonly config: Readonly<Record<'leaderWaitsForDisk' | 'strictMembers', boolean>> }

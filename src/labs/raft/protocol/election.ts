@@ -1,5 +1,5 @@
 import type { Env, ProcessId } from '../../../kit/index.ts'
-import { since6 } from '../legacy/versions.ts'
+import { since6, since9 } from '../legacy/versions.ts'
 import type { Raft } from '../types.ts'
 import { advanceCommit } from './commit.ts'
 import { leaderIsCurrent } from './leadership/contact.ts'
@@ -63,7 +63,10 @@ export function onRequestVote(self: ServerState, from: ProcessId, request: Reque
  * election timeout (thesis §4.2.3). Elections for a leadership transfer are exempt.
  */
 export function ignoresVote(self: ServerState, request: RequestVote, env: Env<Raft>): boolean {
-  if (!env.config.checkQuorum || request.transfer || request.term <= self.currentTerm) return false
+  if (!env.config.checkQuorum || request.transfer || request.term < self.currentTerm) return false
+  // A late reply may have brought the candidate's term already. A vote in that term would still break a lease.
+  const guardsLease = env.config.readMode === 'lease' && self.leaderId === null && since9.keepsPromiseInTerm(env)
+  if (request.term === self.currentTerm && !guardsLease) return false
   const hasLeader = leaderIsCurrent(self, env)
   env.trace?.('vote.leader', hasLeader, { request, role: self.role })
   if (!hasLeader) return false

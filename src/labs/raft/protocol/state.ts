@@ -87,7 +87,7 @@ export interface ServerState {
   held: readonly { readonly request: ClientRequest; readonly due: Micros; readonly until: Micros }[]
 
   // Contact between leader and followers (thesis §4.2.3, §6.2). Times are on the server's own clock.
-  /** Until this time, it considers its leader current. */
+  /** Until this time, it considers its leader current, unless it forgets that leader first. */
   leaderCurrentUntil: Micros
   /** The last round it started as a leader or pre-candidate: the time, made strictly increasing. */
   round: Micros

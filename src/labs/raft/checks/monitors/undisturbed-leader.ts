@@ -48,6 +48,8 @@ export const undisturbedLeader = monitor<Raft, Memory>({
     else if (event.type === 'delivered') hear(memory, event, world)
     else if (event.type === 'noted' && world.config.preVote) {
       const { note } = event
+      // A server that is told to campaign gives up its leader, however recently it has heard from it.
+      if (note.type === 'becamePreCandidate') memory.heard.delete(event.process)
       if (note.type === 'becamePreCandidate') memory.asked.set(event.process, event.at)
       if (note.type === 'becameLeader') memory.elected.set(event.process, event.at)
       if (note.type === 'becameCandidate' && note.after !== 'transfer')
@@ -95,6 +97,8 @@ function judge(
     const followers = world.ids('server').filter((id) => {
       const heard = memory.heard.get(id)
       if (id === candidate || heard?.leader !== leader || heard.term !== state.currentTerm) return false
+      const follower = world.state(id)
+      if (follower?.kind !== 'server' || follower.currentTerm !== heard.term) return false
       return world.status(id) === 'up' && heard.since < begun && elapsed(world.clock(id), now) < heard.until
     })
     if (!isQuorum(state, (id) => id === leader || followers.includes(id))) continue

@@ -34,7 +34,7 @@ const upToDate = <Id>(id: Id) =>
 const hearsLeader = <Id>(id: Id, deed: string) =>
   ({
     id,
-    code: lines('if I lead, or have heard a leader within the', `    shortest election timeout: ${deed}`),
+    code: lines('if I lead, or have heard my leader within the', `    shortest election timeout: ${deed}`),
     refuses: true,
     says: ({ role }: Rules['vote.leader'], fired: boolean) =>
       fired ? `${role === 'leader' ? 'I lead' : 'I have just heard from a leader'}: ${deed}` : 'I hear no leader',

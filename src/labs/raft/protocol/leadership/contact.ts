@@ -1,5 +1,5 @@
 import type { Awaited, Env, Micros, ProcessId } from '../../../../kit/index.ts'
-import { since4 } from '../../legacy/versions.ts'
+import { since4, since9 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { becomeFollower } from '../role.ts'
 import type { ServerState } from '../state.ts'
@@ -39,9 +39,25 @@ export function heardFromLeader(self: ServerState, env: Env<Raft>): void {
   self.leaderCurrentUntil = env.elapsed() + env.config.electionTimeoutMin
 }
 
-/** Whether this server is the leader or has heard from one recently. */
+/** Whether this server is the leader or has heard from its leader recently (etcd raft's `inLease`). */
 export function leaderIsCurrent(self: ServerState, env: Env<Raft>): boolean {
-  return self.role === 'leader' || env.elapsed() < self.leaderCurrentUntil
+  if (self.role === 'leader') return true
+  return env.elapsed() < self.leaderCurrentUntil && (self.leaderId !== null || keepsPromise(self, env))
+}
+
+/**
+ * A server forgets its leader when it campaigns, learns of a later term or restarts. It must still refuse to vote if that
+ * leader may hold a lease (thesis §6.4.1). A forced campaign ends the promise, unless the cluster reads by lease.
+ */
+function keepsPromise({ role }: ServerState, env: Env<Raft>): boolean {
+  if (!since9.forgetsLeader(env)) return true
+  return allowsLeases(env) && (role === 'follower' || env.config.readMode === 'lease')
+}
+
+/** A single read may ask for a lease, except in etcd. Its servers keep no promise unless the cluster reads by lease. */
+function allowsLeases(env: Env<Raft>): boolean {
+  const { checkQuorum: hasPromises, periodicQuorumCheck: isEtcd, readMode } = env.config
+  return hasPromises && (!isEtcd || readMode === 'lease' || !since9.forgetsLeader(env))
 }
 
 /**
@@ -90,7 +106,8 @@ const FOLLOWER_REPLIES: Awaited = Object.freeze({
  * and lasts for the minimum election timeout, reduced by the clock drift bound. A leadership transfer voids it, because
  * that election does not wait (§3.10).
  */
-export const holdsLease = (self: ServerState, env: Env<Raft>): boolean => env.elapsed() < leaseEnd(self, env)
+export const holdsLease = (self: ServerState, env: Env<Raft>): boolean =>
+  allowsLeases(env) && env.elapsed() < leaseEnd(self, env)
 
 /** When the lease ends, on the leader's clock; 0 without one. */
 export function leaseEnd(self: ServerState, env: Pick<Env<Raft>, 'self' | 'config'>): Micros {
