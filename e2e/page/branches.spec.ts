@@ -1,6 +1,6 @@
 import { expect, test } from '../support/lab-page.ts'
 
-test('acting in the past keeps the future as a branch: switched to, named, deleted; undo and redo', async ({
+test('acting in the past keeps the future as a branch: switched to, named, deleted, put back; undo and redo', async ({
   lab,
   page,
 }) => {
@@ -31,9 +31,23 @@ test('acting in the past keeps the future as a branch: switched to, named, delet
   await expect.poll(() => lab.fingerprint()).toBe(other)
   await page.keyboard.press('b')
   await expect(dialog).toContainText('Parts at 1.000 s')
-  await dialog.getByRole('button', { name: 'Delete n2 stays up' }).click()
-  await expect(dialog).toContainText('There is one future so far')
+  const remove = dialog.getByRole('button', { name: 'Delete n2 stays up' })
+  for (const key of ['Enter', 'ControlOrMeta+z']) {
+    await remove.press('Enter')
+    await expect(dialog.getByRole('status')).toContainText('Deleted “n2 stays up”.')
+    await expect(dialog).toContainText('There is one future so far')
+    await expect(dialog.getByRole('button', { name: 'Undo' })).toBeFocused()
+    await page.keyboard.press(key)
+    await expect(dialog.getByRole('status')).toHaveText('“n2 stays up” is back.')
+  }
+  await remove.click()
+  await expect(remove).toHaveCount(0)
   await page.keyboard.press('Escape')
+  await page.keyboard.press('ControlOrMeta+z')
+  await page.locator('.scrubber-rail').click()
+  await expect.poll(() => lab.fingerprint()).toBe(main)
+  await page.locator('.scrubber-rail').click()
+  await expect.poll(() => lab.fingerprint()).toBe(other)
 
   await page.keyboard.press('ControlOrMeta+z')
   await expect.poll(async () => (await lab.state()).commands).toHaveLength(1)

@@ -107,6 +107,8 @@ export type ToEngine =
   /** Deletes or renames a branch. Null means the current one. */
   | { type: 'prune'; run: number; turn: number; branch: number; window: Window }
   | { type: 'rename'; run: number; turn: number; branch: number | null; name: string; window: Window }
+  /** Undoes the deletion of a branch, but never a command. */
+  | { type: 'restore'; run: number; turn: number; window: Window }
   | { type: 'ask'; run: number; id: number; question: Question }
   | { type: 'cancel'; id: number }
   /** Opens a server in all later frames, or none. */
@@ -273,6 +275,8 @@ export interface Tree {
   name: string
   branches: readonly Branch[]
   redoable: boolean
+  /** The name of the deleted branch that the next undo puts back. */
+  deleted?: string
 }
 
 export interface Frame {

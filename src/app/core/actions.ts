@@ -70,6 +70,7 @@ export const actions: PageActions = {
     client.switchTo(id)
   },
   deleteBranch: (id) => client.prune(id),
+  restoreBranch: () => client.restore(),
   nameBranch: (id, name) => client.rename(id, name.trim().slice(0, 60)),
   openLab: (id, change = {}) => willOpen(openLab(id, change)),
   goOn: () => willOpen(lesson().then(({ goOn }) => goOn())),

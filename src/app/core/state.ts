@@ -247,6 +247,8 @@ export interface PageActions {
   /** Switches branch at the same instant. */
   switchBranch(id: number): void
   deleteBranch(id: number): void
+  /** Puts back the branch that `tree.deleted` names. */
+  restoreBranch(): void
   /** Renames a branch. Null means the current one. */
   nameBranch(id: number | null, name: string): void
   /** Opens a lab afresh: with another number of servers or another seed, if given. */

@@ -22,12 +22,21 @@ interface UndoEntry {
   left: Branch | null
 }
 
+/** A deleted branch on the undo stack, and its place in the list. */
+interface Deletion {
+  deleted: Branch
+  index: number
+}
+
+const isDeletion = (entry: UndoEntry | Deletion | undefined): entry is Deletion =>
+  entry !== undefined && 'deleted' in entry
+
 /** The inactive branches and the undo and redo stacks, stored as command lists. */
 export class Branches {
   #name: string
   #others: readonly Branch[]
   #next: number
-  #done: UndoEntry[] = []
+  #done: (UndoEntry | Deletion)[] = []
   #undone: UndoEntry[] = []
 
   constructor({ name = FIRST_BRANCH, branches = [] }: Partial<Tree> = {}) {
@@ -37,7 +46,9 @@ export class Branches {
   }
 
   get tree(): Tree {
-    return { name: this.#name, branches: this.#others, redoable: this.#undone.length > 0 }
+    const last = this.#done.at(-1)
+    const tree = { name: this.#name, branches: this.#others, redoable: this.#undone.length > 0 }
+    return isDeletion(last) ? { ...tree, deleted: last.deleted.name } : tree
   }
 
   /** Records an action for undo. With `keeps`, the discarded future is saved as a branch. */
@@ -51,10 +62,11 @@ export class Branches {
     this.#name = `Branch ${this.#next++}`
   }
 
-  /** Returns the run as it was before the last action, or null if the undo stack is empty. */
+  /** Returns the run as it was before the last action, or null if no action is on top of the undo stack. */
   undo(now: Future, moment: Moment): UndoEntry | null {
-    const entry = this.#done.pop()
-    if (entry === undefined) return null
+    const entry = this.#done.at(-1)
+    if (entry === undefined || isDeletion(entry)) return null
+    this.#done.pop()
     this.#undone.push({ ...entry, future: now, name: this.#name, moment })
     this.#name = entry.name
     this.#others = this.#others.filter(({ id }) => id !== entry.left?.id)
@@ -83,13 +95,26 @@ export class Branches {
     const here = { ...now, id, name: this.#name }
     this.#others = this.#others.map((branch) => (branch === target ? here : branch))
     this.#name = target.name
-    this.#done = []
+    this.#done = this.#done.filter(isDeletion)
     this.#undone = []
     return target
   }
 
   remove(id: number): void {
-    this.#others = this.#others.filter((branch) => branch.id !== id)
+    const index = this.#others.findIndex((branch) => branch.id === id)
+    const deleted = this.#others[index]
+    if (deleted === undefined) return
+    this.#done.push({ deleted, index })
+    this.#others = this.#others.toSpliced(index, 1)
+  }
+
+  /** Puts a deleted branch back. False unless deleting it was the last thing done. */
+  restore(): boolean {
+    const entry = this.#done.at(-1)
+    if (!isDeletion(entry)) return false
+    this.#done.pop()
+    this.#others = this.#others.slice(1 - MOST_BRANCHES).toSpliced(entry.index, 0, entry.deleted)
+    return true
   }
 
   /** Renames a branch. A null id means the current one. */

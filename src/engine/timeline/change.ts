@@ -3,7 +3,10 @@ import type { ToEngine } from '../messages.ts'
 import type { Timeline } from './timeline.ts'
 
 /** The requests that change a run or its branches. */
-export type Change = Extract<ToEngine, { type: 'command' | 'undo' | 'redo' | 'switch' | 'prune' | 'rename' }>
+export type Change = Extract<
+  ToEngine,
+  { type: 'command' | 'undo' | 'redo' | 'switch' | 'prune' | 'restore' | 'rename' }
+>
 
 /**
  * Applies a change. If it restores a branch, returns the moment to show after that branch has been replayed. Otherwise
@@ -25,6 +28,9 @@ export function change(timeline: Timeline, message: Change): Place | null {
     }
     case 'prune':
       timeline.branches.remove(message.branch)
+      return null
+    case 'restore':
+      timeline.branches.restore()
       return null
     case 'rename':
       timeline.branches.rename(message.branch, message.name)

@@ -193,6 +193,35 @@ describe('Timeline', () => {
     expect(line.switchTo(99)).toBe(false)
   })
 
+  it('puts deleted branches back by undo, as the same runs in the same places', () => {
+    const line = timeline(9)
+    line.seek(LENGTH)
+    const end = line.fingerprint()
+    for (const process of ['n4', 'n5', 'n2']) {
+      line.seek(ms(1_000))
+      line.act({ type: 'crash', process }, [], true)
+    }
+    const { tree } = line.branches
+    const [main = 0, second = 0, third = 0] = tree.branches.map(({ id }) => id)
+    for (const id of [second, main]) line.branches.remove(id)
+    expect(line.branches.tree).toMatchObject({ deleted: 'Main', branches: [{ id: third }] })
+    // Neither a later action nor a visit to another branch ends the offer.
+    line.act({ type: 'crash', process: 'n3' })
+    expect(line.branches.restore()).toBe(false)
+    line.undo()
+    line.switchTo(third)
+    line.switchTo(third)
+    line.seek(ms(2_000))
+    const shown = line.fingerprint()
+    line.undo()
+    line.undo()
+    expect(line.fingerprint()).toBe(shown)
+    expect(line.branches.tree).toEqual({ ...tree, branches: [...tree.branches.slice(0, 2), expect.anything()] })
+    line.switchTo(main)
+    line.seek(LENGTH)
+    expect(line.fingerprint()).toBe(end)
+  })
+
   it('restores by undo the future that the command had left, and by redo the one that it had made', () => {
     const line = timeline(9)
     line.seek(LENGTH)

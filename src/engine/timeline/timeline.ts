@@ -297,8 +297,12 @@ export class Timeline {
     for (const next of also) this.#do(next, { joined: true })
   }
 
-  /** Undoes the last action, including joined commands, and moves to its moment. False if there is none. */
+  /**
+   * Undoes the deletion of a branch, or else the last action with its joined commands, and moves to that action's moment.
+   * False if there is neither.
+   */
   undo(): boolean {
+    if (this.branches.restore()) return true
     const { moment } = this
     const entry = this.branches.undo(this.#future(), moment)
     if (entry === null) return this.#undoLast()

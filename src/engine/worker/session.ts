@@ -169,7 +169,7 @@ export class Session {
   }
 
   #change(timeline: Timeline, message: Change): void {
-    if (message.type !== 'prune' && message.type !== 'rename') this.#interrupt()
+    if (!['prune', 'restore', 'rename'].includes(message.type)) this.#interrupt()
     this.#sender.commandsChanged()
     const back = change(timeline, message)
     if (back === null) this.#show(timeline, message.window)

@@ -216,6 +216,10 @@ export class EngineClient {
     this.#send({ type: 'prune', branch, window: this.#window })
   }
 
+  restore(): void {
+    this.#send({ type: 'restore', window: this.#window })
+  }
+
   rename(branch: number | null, name: string): void {
     this.#send({ type: 'rename', branch, name, window: this.#window })
   }

@@ -5,6 +5,7 @@ import { commandText } from '../../../features/narration/common-story.ts'
 import { actions } from '../../core/actions.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { useStore } from '../../core/store.ts'
+import { DeletedBranch } from './DeletedBranch.tsx'
 import { forkOf } from '../../frame/dock/fork.ts'
 import { BeforeAndNow } from './BeforeAndNow.tsx'
 import { type Outcome, outcomesOf, sentenceOf, summaryOf } from './outcomes.ts'
@@ -40,6 +41,7 @@ export function BranchesDialog() {
           <Row key={branch.id} branch={branch} from={forks[i] ?? 0} />
         ))}
       </ul>
+      <DeletedBranch />
       {branches.length === 0 && <p>There is one future so far. Go back in time and do something else.</p>}
       <footer>
         <span className="dim">Or beside the same run with another seed, or one setting changed:</span>
