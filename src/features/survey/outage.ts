@@ -16,6 +16,8 @@ export interface SiteSurvey<T extends LabTypes = LabTypes> {
     operation(site: number, seed: number, world: World<T>): T['operation']
     isAnswered(outcome: T['outcome']): boolean
   }
+  /** In a system that spreads its keys: the share of them for which this site's client gets no service, from 0 to 1. */
+  failingKeys?(world: World<T>, site: number, request: 'write' | 'read'): number
   /** Whether a write can be saved on these servers alone. Only for a system in which writes can go on without them. */
   confirmAlone?(world: World<T>, servers: readonly ProcessId[]): boolean
   /** Whether a saved write will be lost, because the servers that took it have been replaced. */
@@ -94,6 +96,14 @@ export function playOutage(
   )
   const failed = paused.filter(({ first, saved }) => saved > first)
   const reads = readAt(run, survey, left)
+  const failures = [
+    ...left.filter((site) => settled[site] === undefined).map((site) => ({ site, request: 'write' as const })),
+    ...(reads ?? []).filter((one) => !one.isAnswered).map(({ site }) => ({ site, request: 'read' as const })),
+  ]
+  const failingKeys = failures.flatMap(({ site, request }) => {
+    const share = survey.failingKeys?.(world, site, request)
+    return share === undefined ? [] : { site, request, share }
+  })
   const costs = settled.map((time) => (time === undefined ? null : toMs(time)))
   return {
     value: costs.every((time) => time === null) ? null : toMs(Math.max(0, ...paused.map(({ saved }) => saved))),
@@ -106,6 +116,7 @@ export function playOutage(
       mayLose,
       ...(doomed.length > 0 && { doomed }),
       ...(reads && { reads }),
+      ...(failingKeys.length > 0 && { failingKeys }),
     },
   }
 }

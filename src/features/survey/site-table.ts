@@ -54,8 +54,16 @@ export interface OutageRun extends Dot {
   of: Outage
 }
 
+/** How many of a cell's writes or reads fail, from 0 to 1. In a row of several outages, the least and the most. */
+export interface Failing {
+  least: number
+  most: number
+  of: 'keys' | 'runs'
+}
+
 export interface SiteCell {
   saved: 'all' | 'some' | 'none'
+  failing: Failing
   /** Its writes are acknowledged, but will be lost. */
   isDoomed?: true
   /** Of the saved writes, in rising order. */
@@ -64,7 +72,7 @@ export interface SiteCell {
   /** The run to watch: one that failed, or else the median. */
   example: OutageRun
   /** If reads are tried: in how many runs they were answered, and a run in which one failed, or else any. */
-  reads?: { answered: 'all' | 'some' | 'none'; count: number; example: OutageRun }
+  reads?: { answered: 'all' | 'some' | 'none'; failing: Failing; example: OutageRun }
 }
 
 /** What an outage does, compared with none. The worst is first. */
@@ -116,29 +124,56 @@ function cellsOf(all: readonly OutageRun[]): SiteRow['cells'] {
     const example = runs.find(({ costs }) => costs[site] === (saved === 'all' ? middleOf(times) : null))
     const isDoomed = runs.some(({ outage }) => outage?.doomed?.includes(site))
     const reads = readsOf(runs, site)
+    const failing = failingOf(runs, site, 'write', ({ costs }) => costs[site] === null)
     return example
-      ? { saved, times, runs: runs.length, example, ...(isDoomed && { isDoomed }), ...(reads && { reads }) }
+      ? { saved, failing, times, runs: runs.length, example, ...(isDoomed && { isDoomed }), ...(reads && { reads }) }
       : null
   })
 }
 
 function readsOf(runs: readonly OutageRun[], site: number): SiteCell['reads'] {
-  const failed = runs.filter(({ outage }) => outage?.reads?.some((one) => one.site === site && !one.isAnswered))
-  const example = failed[0] ?? runs[0]
+  const fails = ({ outage }: OutageRun) => outage?.reads?.some((one) => one.site === site && !one.isAnswered) === true
+  const example = runs.find(fails) ?? runs[0]
   if (example?.outage?.reads === undefined) return undefined
-  const count = runs.length - failed.length
-  return { answered: count === 0 ? 'none' : count < runs.length ? 'some' : 'all', count, example }
+  const answered = runs.every(fails) ? 'none' : runs.some(fails) ? 'some' : 'all'
+  return { answered, failing: failingOf(runs, site, 'read', fails), example }
 }
 
-/** A cell's reads, if they fare otherwise than its writes. */
-export const otherReads = ({ reads, saved }: SiteCell): SiteCell['reads'] =>
-  reads?.answered === saved ? undefined : reads
+/** The share of keys, if the lab has computed one. Failures that the keys' owners do not explain are counted in runs. */
+function failingOf(
+  runs: readonly OutageRun[],
+  site: number,
+  request: 'write' | 'read',
+  fails: (run: OutageRun) => boolean,
+): Failing {
+  const byOutage = [...new Set(runs.map(({ of }) => of))].map((outage) => runs.filter(({ of }) => of === outage))
+  const ofRuns = byOutage.map((some) => some.filter(fails).length / some.length)
+  const ofKeys = runs
+    .filter(fails)
+    .map(({ outage }) => outage?.failingKeys?.find((one) => one.site === site && one.request === request)?.share ?? 0)
+  const isPartial = (share: number) => share > 0 && share < 1
+  const isByKey = ofRuns.every(isPartial) && ofKeys.every(isPartial)
+  const shares = isByKey ? ofKeys : ofRuns
+  return { least: Math.min(...shares), most: Math.max(...shares), of: isByKey ? 'keys' : 'runs' }
+}
 
-const RANKS = { none: 0, some: 1, all: 2 }
+/** `36% of keys`, or `28–41% of keys`. No share is rounded to none or to all. */
+export function failingText({ least, most, of }: Failing): string {
+  const percent = (share: number) =>
+    share < 0.01 ? Number((100 * share).toPrecision(1)) : Math.min(99, Math.round(100 * share))
+  return `${[...new Set([least, most].map(percent))].join('–')}% of ${of}`
+}
+
+/** Empty unless the share is one of keys. Shares of runs differ by chance. */
+const keysText = (failing: Failing | undefined): string => (failing?.of === 'keys' ? failingText(failing) : '')
+
+/** A cell's reads, if they fare otherwise than its writes. */
+export const otherReads = ({ reads, saved, failing }: SiteCell): SiteCell['reads'] =>
+  reads?.answered === saved && keysText(reads.failing) === keysText(failing) ? undefined : reads
 
 /** Whether reads fail at a site where writes do better. */
 export const hasWorseReads = ({ cells }: Pick<SiteRow, 'cells'>): boolean =>
-  cells.some((cell) => cell?.reads && RANKS[cell.reads.answered] < RANKS[cell.saved])
+  cells.some((cell) => cell && (otherReads(cell)?.failing.most ?? 0) > cell.failing.most)
 
 /** Disks alone make no such difference between two medians, in milliseconds. */
 export const isSlower = (cell: SiteCell, other: SiteCell): boolean =>
@@ -147,11 +182,11 @@ export const isSlower = (cell: SiteCell, other: SiteCell): boolean =>
 function effectOf(row: Omit<SiteRow, 'effect'>, now: SiteRow['cells']): SiteRow['effect'] {
   const somewhere = (test: (cell: SiteCell, before: SiteCell) => boolean) =>
     row.cells.some((cell, site) => cell && now[site] && test(cell, now[site]))
-  const stopsReads = somewhere((cell, before) => (cell.reads?.count ?? 0) < (before.reads?.count ?? 0))
+  const stopsReads = somewhere((cell, before) => (cell.reads?.failing.most ?? 0) > (before.reads?.failing.most ?? 0))
   if (areAll('none', row) && areAll('none', { cells: now })) return stopsReads ? 'stopsReads' : 'nothing'
   if (areAll('none', row)) return 'stops'
   if (keepsAny(now) && !keepsAny(row.cells)) return 'dooms'
-  if (somewhere((cell, before) => cell.times.length < before.times.length)) return 'stopsSome'
+  if (somewhere((cell, before) => cell.failing.most > before.failing.most)) return 'stopsSome'
   if (stopsReads) return 'stopsReads'
   if (mayLose(row)) return 'loses'
   if (row.runs.some(({ outage }) => outage?.newLeader)) return 'elects'
@@ -164,7 +199,10 @@ function effectOf(row: Omit<SiteRow, 'effect'>, now: SiteRow['cells']): SiteRow[
 /** The first row, and then the worst first. Outages with the same result share a row. */
 export function folded(rows: readonly SiteRow[]): SiteRow[] {
   const groups: SiteRow[] = []
-  for (const row of rows.slice(1).toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect))) {
+  const worstFirst = rows
+    .slice(1)
+    .toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect) || mostKeys(b) - mostKeys(a))
+  for (const row of worstFirst) {
     const group = groups.find((one) => isAlike(one, row))
     if (group === undefined) groups.push({ ...row })
     else {
@@ -176,12 +214,22 @@ export function folded(rows: readonly SiteRow[]): SiteRow[] {
   return [...rows.slice(0, 1), ...groups]
 }
 
+const mostKeys = ({ cells }: SiteRow): number =>
+  Math.max(0, ...cells.map((cell) => (cell?.failing.of === 'keys' ? cell.failing.most : 0)))
+
+/** The servers of one site share a row whatever their shares of keys, which it gives as a range. */
+function haveLikeShares(one: SiteRow, other: SiteRow): boolean {
+  const sharesOf = ({ cells }: SiteRow) => cells.flatMap((cell) => [cell?.failing, cell?.reads?.failing].map(keysText))
+  const sites = new Set([...one.outages, ...other.outages].map(({ site }) => site))
+  return sharesOf(one).join() === sharesOf(other).join() || (sites.size === 1 && !sites.has(undefined))
+}
+
 const otherReadsKey = ({ cells }: SiteRow): string => cells.map((cell) => cell && otherReads(cell)?.answered).join()
 
 const isAlike = (one: SiteRow, other: SiteRow): boolean =>
   one.effect === other.effect &&
   mayLose(one) === mayLose(other) &&
-  (one.effect === 'nothing' || otherReadsKey(one) === otherReadsKey(other)) &&
+  (one.effect === 'nothing' || (otherReadsKey(one) === otherReadsKey(other) && haveLikeShares(one, other))) &&
   // Other servers can win after a site's failure than after a server's or a cable's.
   (one.effect !== 'elects' || one.outages[0]?.kind === other.outages[0]?.kind) &&
   (one.effect === 'nothing' ||

@@ -6,6 +6,7 @@ import { rangeText } from './comparisons.ts'
 import type { SiteSurvey } from './outage.ts'
 import {
   areAll,
+  failingText,
   hasWorseReads,
   mayLose,
   middleOf,
@@ -50,13 +51,15 @@ export const timesText = (times: readonly number[]): string =>
 export function readsText(cell: SiteCell): string {
   const reads = otherReads(cell)
   if (reads === undefined) return ''
-  return { all: 'reads go on', some: 'some reads stop', none: 'reads stop' }[reads.answered]
+  const some = reads.failing.of === 'keys' ? `reads of ${failingText(reads.failing)} stop` : 'some reads stop'
+  return { all: 'reads go on', some, none: 'reads stop' }[reads.answered]
 }
 
 export const cellText = (cell: SiteCell): string => [writesText(cell), readsText(cell)].filter(Boolean).join('; ')
 
-function writesText({ saved, times, runs, isDoomed }: SiteCell): string {
+function writesText({ saved, failing, times, runs, isDoomed }: SiteCell): string {
   if (isDoomed) return `acknowledged in ${timesText(times)}, but will be lost`
+  if (failing.of === 'keys') return `stopped for ${failingText(failing)}, others saved in ${timesText(times)}`
   return saved === 'none'
     ? 'stopped'
     : `${saved === 'some' ? `${times.length} of ${runs} ` : ''}saved in ${timesText(times)}`

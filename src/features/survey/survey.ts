@@ -147,6 +147,8 @@ export interface Measurement {
     doomed?: readonly number[]
     /** The read that each site's client makes last, if the lab tries reads. */
     reads?: readonly { site: number; tries: number; isAnswered: boolean }[]
+    /** For each later write or read that failed: the share of all keys for which it would. This is computed. */
+    failingKeys?: readonly { site: number; request: 'write' | 'read'; share: number }[]
   }
 }
 

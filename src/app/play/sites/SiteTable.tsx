@@ -1,4 +1,11 @@
-import { folded, mayLose, otherReads, type SiteCell, type SiteRow } from '../../../features/survey/site-table.ts'
+import {
+  failingText,
+  folded,
+  mayLose,
+  otherReads,
+  type SiteCell,
+  type SiteRow,
+} from '../../../features/survey/site-table.ts'
 import { cellText, delaysOf, MAY_LOSE, readsText, rowName, timesText } from '../../../features/survey/site-words.ts'
 import type { StageRun } from './stage-run.ts'
 import { watchDelay, watchRead, watchWrite } from './watch.ts'
@@ -98,12 +105,8 @@ function Heading({ stage, row, name, mayWatch, note }: RowProps & { note: string
   )
 }
 
-const markOf = ({ saved, times, runs }: SiteCell, { lab }: StageRun): string =>
-  ({
-    all: '✓',
-    some: `✕ ${Math.ceil((100 * (runs - times.length)) / runs)}% of ${lab.sites?.hasCopies ? 'keys' : 'runs'}`,
-    none: '✕ stopped',
-  })[saved]
+const markOf = ({ saved, failing }: SiteCell): string =>
+  ({ all: '✓', some: `✕ ${failingText(failing)}`, none: '✕ stopped' })[saved]
 
 function Cells({ stage, row, name, mayWatch }: RowProps) {
   if (row.cells.every((cell) => cell === null))
@@ -133,7 +136,7 @@ function Cells({ stage, row, name, mayWatch }: RowProps) {
               title={cellText(cell)}
               onClick={() => watchWrite(stage, cell.example, site)}
             >
-              <strong>{cell.isDoomed ? '✕ will be lost' : markOf(cell, stage)}</strong>{' '}
+              <strong>{cell.isDoomed ? '✕ will be lost' : markOf(cell)}</strong>{' '}
               {cell.saved === 'all' && !cell.isDoomed && timesText(cell.times)}
             </button>
             {reads && (
