@@ -7,12 +7,15 @@ import {
   type Outcome,
   type Replay,
 } from '../../features/pace/played.ts'
+import { resultText } from '../../features/outcome/result.ts'
 import { firstViolations } from '../../features/run/damage.ts'
 import { headlineOf } from '../../features/situation/headline.ts'
 import type { Situate } from '../../features/situation/situation.ts'
 import type { Answer } from '../messages.ts'
+import { loadOutcomeParts, type OutcomeParts } from '../outcome/outcome.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
+import { badHeadline, findBadNews, type NewsReader } from './bad-news.ts'
 import { findStretch } from './find-stretch.ts'
 import { contextNow, type Narrator, situationNow } from './situation-now.ts'
 import { tellAction } from './tell-action.ts'
@@ -35,7 +38,7 @@ const MOST_INSTANTS = 200
  * result does about `steps` steps, and returns null until the answer is known.
  */
 export const lookForOutcomes = async (shown: Timeline, replay: Replay) =>
-  inSlices(findOutcomes(shown, await shown.lab.situation?.(), replay))
+  inSlices(findOutcomes(shown, await loadOutcomeParts(shown.lab), replay))
 
 export const narratorAt = (situate: Situate<unknown>, { inputs }: Replay, acted: Micros): Narrator => ({
   situate,
@@ -46,11 +49,12 @@ export const narratorAt = (situate: Situate<unknown>, { inputs }: Replay, acted:
 
 export function* findOutcomes(
   shown: Timeline,
-  situate: Situate<unknown> | undefined,
+  parts: OutcomeParts,
   replay: Replay,
 ): Work<Extract<Answer, { type: 'outcomes' }>> {
   const { lab, reached } = shown
   const run = shown.run()
+  const { situate } = parts
   const { speed, removed } = replay
   const all = actionsOf(lab, run.commands, replay)
   const actions = all.filter(({ id }) => !removed.includes(id))
@@ -73,14 +77,10 @@ export function* findOutcomes(
     // The user stopped watching at their next action, even if that is removed.
     const seen = (all.find(({ at }) => at > acted)?.at ?? replay.seen + 1) - 1
     const end = (actions[i + 1]?.at ?? Math.max(seen, acted + ahead) + 1) - 1
-    if (narrator)
-      yield* comeToRest(timeline, narrator, yield* lastCaption(timeline, narrator, seen, end), { seen, end, speed })
-    const { at, headline } = narrator
-      ? { at: timeline.moment.at, headline: headlineNow(timeline, narrator) }
-      : yield* lastEvent(timeline, end)
+    const { at, headline } = yield* followAction(timeline, { parts, narrator }, { seen, end, speed })
     // A setting also ends the news of the action before it, and an earlier headline then returns.
     const isOld = headline === before || outcomes.some((one) => one.headline === headline)
-    const isUneventful = narrator && isOld && action.commands.every(isSetting) && !hasBadNews(timeline, narrator)
+    const isUneventful = narrator && isOld && action.commands.every(isSetting) && !badHeadline(timeline, narrator)
     // A step stands before the commands of its instant.
     outcomes.push({ at: Math.max(at, acted + 1), headline: isUneventful ? deed : headline, action: told })
   }
@@ -88,6 +88,28 @@ export function* findOutcomes(
   yield* seek(timeline, until)
   const broken = timeline.chronicle.violations.filter(({ at }) => at <= until).map(({ monitor }) => monitor)
   return { type: 'outcomes', outcomes, until, broken: [...new Set(broken)] }
+}
+
+/** The user has `seen` an action up to one instant, and it may be followed up to `end`. */
+interface Watch {
+  seen: Micros
+  end: Micros
+  speed: number
+}
+
+/** Plays from an action to where it comes to rest. The outcome always has the bad news that the user saw last. */
+function* followAction(timeline: Timeline, reader: NewsReader, watch: Watch): Work<Outcome> {
+  const { narrator } = reader
+  const { seen, end, speed } = watch
+  const acted = timeline.moment.at
+  if (narrator) yield* comeToRest(timeline, narrator, yield* lastCaption(timeline, narrator, seen, end), watch)
+  else yield* seek(timeline, (yield* lastEvent(timeline, acted, end)).at)
+  const precision = SECONDS_TO_REST.effect * speed * SECOND
+  const { at, untold } =
+    seen > acted ? yield* findBadNews(timeline, reader, seen, precision) : { at: timeline.moment.at, untold: undefined }
+  yield* seek(timeline, at)
+  const headline = narrator ? headlineNow(timeline, narrator) : (yield* lastEvent(timeline, acted, at)).headline
+  return { at, headline: untold ? `${headline} ${resultText(untold)}` : headline }
 }
 
 /** When the last caption that the user has `seen` began. An action still under way then is followed up to `end`. */
@@ -115,7 +137,7 @@ function* comeToRest(
   timeline: Timeline,
   narrator: Narrator,
   captionAt: Micros,
-  { seen, end, speed }: { seen: Micros; end: Micros; speed: number },
+  { seen, end, speed }: Watch,
 ): Work<void> {
   yield* seek(timeline, Math.max(captionAt, seen))
   const { failedAt = 0 } = situationNow(timeline, narrator).headline
@@ -156,19 +178,15 @@ function* calmest(timeline: Timeline, narrator: Narrator, end: Micros, pause: Mi
   return best.at
 }
 
-const hasBadNews = (timeline: Timeline, narrator: Narrator): boolean =>
-  ['bad', 'allowed'].includes(situationNow(timeline, narrator).headline.tone)
-
 export const headlineNow = (timeline: Timeline, narrator: Narrator): string =>
   situationNow(timeline, narrator).headline.text
 
 /** For a lab without a situation: its bad news up to `end`, the last success or loss, or the last event that is no routine. */
-function* lastEvent(timeline: Timeline, end: Micros): Work<Outcome> {
-  const acted = timeline.moment.at
+function* lastEvent(timeline: Timeline, acted: Micros, end: Micros): Work<Outcome> {
   yield* seek(timeline, end)
   const news = headlineOf(undefined, contextNow(timeline, { inputs: {}, selected: null }))
   if (news !== undefined) return { at: news.at ?? end, headline: news.text }
-  const lines = timeline.chronicle.stories.filter(({ at, isRoutine }) => at >= acted && isRoutine !== true)
+  const lines = timeline.chronicle.stories.filter(({ at, isRoutine }) => at >= acted && at <= end && isRoutine !== true)
   const line = lines.findLast(({ tone }) => tone === 'good' || tone === 'bad') ?? lines.at(-1)
   return { at: line?.at ?? end, headline: line?.named ?? line?.text ?? '' }
 }

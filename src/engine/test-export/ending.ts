@@ -1,4 +1,4 @@
-import { gradeOf, isBad, resultText, type RunResult } from '../../features/outcome/result.ts'
+import { gradeOf, harmCount, isBad, resultText, type RunResult } from '../../features/outcome/result.ts'
 import { type OutcomeParts, outcomeOf } from '../outcome/outcome.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { keyText, literal } from './source.ts'
@@ -25,13 +25,9 @@ function isAsserted(result: RunResult): boolean {
   return isBad(result) || (result.state !== undefined && result.id !== 'headline')
 }
 
-/**
- * The fields that a test expects of a result. An amount is included only if it counts harm, because a time or a share
- * would change with any earlier wait.
- */
+/** The fields that a test expects of a result. */
 function fieldsOf(result: RunResult) {
-  const { state, amount } = result
-  const isCount = isBad(result) && amount !== undefined && amount.unit !== 'ms' && amount.unit !== '%'
-  const value = isCount && Number.isInteger(amount.value) ? amount.value : undefined
+  const { state } = result
+  const value = harmCount(result)
   return state === undefined && value === undefined ? { grade: gradeOf(result) } : { state, value }
 }

@@ -1,6 +1,7 @@
 import type { Micros } from '../../base/units.ts'
 import { actionsOf, isSetting, keptCommands, type Replay, type UserAction } from '../../features/pace/played.ts'
-import type { Situate } from '../../features/situation/situation.ts'
+import type { OutcomeParts } from '../outcome/outcome.ts'
+import { badResults } from '../pace/bad-news.ts'
 import { findOutcomes, headlineNow, narratorAt } from '../pace/outcomes.ts'
 import { seek, type Work } from '../pace/work.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
@@ -18,20 +19,21 @@ export interface SeenAction extends UserAction {
   facts: readonly string[]
   /** Those of the facts that the headline reports, or that have come true since the last outcome. */
   news: readonly string[]
-  /** Whether another run shows the same headline, answers, refusals and violations. */
+  /** Whether another run shows the same headline, answers, refusals, violations and other bad news. */
   isShownBy(timeline: Timeline): boolean
 }
 
 export interface Reader {
   support: Support
-  situate: Situate<unknown> | undefined
+  parts: OutcomeParts
 }
 
 /** Replays the run without its removed actions, and notes the outcome of each other one. */
-export function* seenActions(shown: Timeline, replay: Replay, { support, situate }: Reader): Work<SeenAction[]> {
+export function* seenActions(shown: Timeline, replay: Replay, { support, parts }: Reader): Work<SeenAction[]> {
+  const { situate } = parts
   const { lab } = shown
   const run = shown.run()
-  const { outcomes } = yield* findOutcomes(shown, situate, replay)
+  const { outcomes } = yield* findOutcomes(shown, parts, replay)
   const commands = keptCommands(lab, run.commands, replay)
   const timeline = new Timeline(lab, { ...run, commands }, { recorders: pageRecorders })
   const seen: SeenAction[] = []
@@ -61,6 +63,7 @@ export function* seenActions(shown: Timeline, replay: Replay, { support, situate
       JSON.stringify([
         narrator && headlineNow(other, narrator),
         ...verdictsOf(other),
+        [...badResults(other, parts).keys()],
         asked.map((id) => support?.lastValueRead?.(other.world, id)),
       ])
     const looked = look(timeline)

@@ -16,7 +16,7 @@ import { scenarioOfRun, timeText, withNamedPreset } from '../../files/scenario/s
 import { SCENARIO_DEFAULTS, type ScenarioFile } from '../../files/scenario/scenario-schema.ts'
 import { namesOf } from '../checks/findings.ts'
 import type { AnyRun } from '../messages.ts'
-import { loadOutcomeParts, type OutcomeParts } from '../outcome/outcome.ts'
+import { loadOutcomeParts } from '../outcome/outcome.ts'
 import { inSlices, seek, type Work } from '../pace/work.ts'
 import { pageRecorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -45,7 +45,6 @@ const TIMINGS: readonly Timing[] = [
 
 interface Job extends Reader {
   lab: AnyLab
-  parts: OutcomeParts
   titles: TestTitles
   actions: readonly SeenAction[]
 }
@@ -57,14 +56,13 @@ interface Job extends Reader {
 export async function lookForTest(shown: Timeline, replay: Replay, titles: TestTitles) {
   const { lab } = shown
   const [support, parts] = await Promise.all([lab.tests?.(), loadOutcomeParts(lab)])
-  const { situate } = parts
   const run = { ...shown.run(), commands: keptCommands(lab, shown.run().commands, replay) }
   const until = Math.max(SECOND, run.commands.at(-1)?.at ?? 0)
   const plain = await scenarioOfRun(lab, run, { title: 'Test', about: '', until, broken: [], marksScripted: true })
   const file = plain.ok ? ok(await withNamedPreset(lab, plain.value, run.setup)) : plain
   function* write(): Work<{ type: 'test'; test: Result<ExportedTest> }> {
-    const actions = yield* seenActions(shown, replay, { support, situate })
-    const job = { lab, parts, titles, actions, support, situate }
+    const actions = yield* seenActions(shown, replay, { support, parts })
+    const job = { lab, parts, titles, actions, support }
     return { type: 'test', test: file.ok ? yield* firstFaithful(job, run, file.value) : file }
   }
   return inSlices(write())

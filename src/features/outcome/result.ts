@@ -107,6 +107,12 @@ export const gradeOf = ({ grade = 'fine' }: Graded): Grade => grade
 
 export const isBad = ({ grade }: Graded): boolean => grade === 'allowed' || grade === 'broken'
 
+/** The amount of a bad result, if it counts harm. A time or a share does not, because any wait changes it. */
+export function harmCount(result: RunResult): number | undefined {
+  const { value, unit } = result.amount ?? {}
+  return isBad(result) && unit !== 'ms' && unit !== '%' && Number.isInteger(value) ? value : undefined
+}
+
 /** How bad it is. A wrong answer or a loss is worse than a refusal, even if the settings allow both. */
 export function severityOf(result: RunResult): number {
   if (result.grade === 'broken') return 4

@@ -1,13 +1,15 @@
 import { must } from '../../../base/assert.ts'
 import type { Micros } from '../../../base/units.ts'
 import { actionsOf, forAudience, isSetting } from '../../../features/pace/played.ts'
+import { badNews, resultText } from '../../../features/outcome/result.ts'
+import { loadOutcomeParts, outcomeOf } from '../../../engine/outcome/outcome.ts'
 import { lookForOutcomes } from '../../../engine/pace/outcomes.ts'
 import { replayOf } from './hand-played.testing.ts'
 import type { Player } from './player.testing.ts'
 
 /**
  * Each exported step must have the page's headline, and tell a failure if the page did before the next action. Settings
- * that leave a harmless headline as it was are told in its place.
+ * that leave a harmless headline as it was are told in its place. Late bad news may follow the headline.
  */
 export async function exportFindings(player: Player): Promise<string[]> {
   const replay = replayOf(player)
@@ -17,6 +19,11 @@ export async function exportFindings(player: Player): Promise<string[]> {
   const shownAt = (at: Micros) => {
     player.timeline.seek(at)
     return player.look().headline
+  }
+  const parts = await loadOutcomeParts(player.timeline.lab)
+  const outcomeAt = (at: Micros) => {
+    player.timeline.seek(at)
+    return outcomeOf(player.timeline, parts)
   }
   return steps.flatMap(({ at, headline, action }, i) => {
     const next = steps[i + 1]?.action?.at
@@ -31,6 +38,9 @@ export async function exportFindings(player: Player): Promise<string[]> {
       shownAt(Math.max(0, (action?.at ?? 0) - 1)).text === shown.text
     const usual = isUneventful ? forAudience(`You ${action?.text}.`) : shown.text
     const said = last.failedAt !== undefined && isMilder ? last.text : usual
-    return headline === said ? [] : `You ${action?.text}: the export says “${headline}”, and the page “${said}”`
+    const late = badNews(outcomeAt(at)).map((one) => `${said} ${resultText(one)}`)
+    return [said, ...late].includes(headline)
+      ? []
+      : `You ${action?.text}: the export says “${headline}”, and the page “${said}”`
   })
 }
