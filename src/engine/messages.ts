@@ -184,7 +184,7 @@ export type Question =
   /** The moment before the user's first action, and the outcome of each. The run stays where it is. */
   | { type: 'outcomes'; replay: Replay }
   /** The workload's figures are those of `sharedAt`, even if an action is followed beyond that. */
-  | { type: 'summary'; until: Micros; sharedAt: Micros }
+  | { type: 'summary'; until: Micros; sharedAt: Micros; speed: number }
   /** Asks for the next results for the menu of *What if…*. With a `job`, the trials start again. */
   | { type: 'trials'; job?: TrialJob }
   /** The user's actions as the source of a Playwright test. The run stays where it is. */

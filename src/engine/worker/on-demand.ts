@@ -68,8 +68,7 @@ export async function replayActions(
       // Offline, a scenario still plays, at a constant speed.
       () => () => ({ type: 'outline', outline: null }) as const,
     )
-  if (question.type === 'summary')
-    return await (await import('../pace/summary.ts')).lookForSummary(timeline, question.until, question.sharedAt)
+  if (question.type === 'summary') return await (await import('../pace/summary.ts')).lookForSummary(timeline, question)
   return question.type === 'test'
     ? await (await import('../test-export/write-test.ts')).lookForTest(timeline, question.replay, question.titles)
     : await (await import('../pace/outcomes.ts')).lookForOutcomes(timeline, question.replay)

@@ -118,7 +118,8 @@ export function settingText({ kind }: Setting<LabTypes>): (value: never) => stri
     case 'choice':
       return String
     case 'text':
-      return (text: string) => `${text.length} characters`
+      return (text: string) =>
+        text === '' ? 'none' : /^.{1,40}$/.test(text) ? `“${text}”` : `${text.length} characters`
   }
 }
 

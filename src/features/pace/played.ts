@@ -41,6 +41,8 @@ export interface Outcome {
 /** What a deck says about a whole run. */
 export interface RunSummary {
   actions: readonly NonNullable<Outcome['action']>[]
+  /** The user's changes of settings during the run. Each text follows “You”. */
+  settings: readonly string[]
   outcome: RunOutcome
   /** When the cluster could take no write, if the lab can tell. `to` is null if that lasts. */
   stops: readonly { from: Micros; to: Micros | null }[]

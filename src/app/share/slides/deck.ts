@@ -69,6 +69,8 @@ export interface SlideJob extends Pick<SlideOptions, 'format'> {
   omitsCause?: boolean | undefined
   /** For a run that was played by hand, the moment on screen. The result has its figures. */
   sharedAt?: number | undefined
+  /** For such a run, the settings that the user changed before it began. Each text follows “You”. */
+  setupChanges?: readonly string[] | undefined
 }
 
 /** That frame also films a run that was played by hand. */

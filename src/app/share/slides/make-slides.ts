@@ -4,7 +4,7 @@ import { scenarioFile } from '../../core/open/catalogue.ts'
 import { useStore } from '../../core/store.ts'
 import type { SlideJob } from './deck.ts'
 import { inHiddenPage } from './hidden-page.ts'
-import { publicAddress, type SlideSubject, subjectOf } from './subject.ts'
+import { isPlayed, publicAddress, type SlideSubject, subjectOf } from './subject.ts'
 
 /** The implementation of `window.netsplit.slides`. */
 export async function slidesCall(options: SlideOptions): Promise<SlideFile<Blob>> {
@@ -32,8 +32,10 @@ export async function makeSlides(
   const seed = builtIn === null || builtIn.seed === file.seed ? undefined : file.seed
   const { scenario, frame } = useStore.getState()
   const sharedAt = scenario === null ? frame?.moment.at : undefined
+  const setupChanges = isPlayed(file) ? await (await import('./opened-setups.ts')).setupChangesOnPage() : undefined
+  const { id, omitsTable, omitsCause } = of
   return await inHiddenPage(
-    { format, file, id: of.id, seed, url, notes, omitsTable: of.omitsTable, omitsCause: of.omitsCause, sharedAt },
+    { format, file, id, seed, url, notes, omitsTable, omitsCause, sharedAt, setupChanges },
     { ...options, signal },
   )
 }

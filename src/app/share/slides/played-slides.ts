@@ -1,5 +1,5 @@
 import { must } from '../../../base/assert.ts'
-import { formatInstant, type Micros } from '../../../base/units.ts'
+import { formatInstant } from '../../../base/units.ts'
 import { forAudience, type RunSummary } from '../../../features/pace/played.ts'
 import { brokenText, damageText } from '../../../features/run/damage.ts'
 import { spelled } from '../../core/names.ts'
@@ -9,7 +9,7 @@ import { answerOf } from '../../core/test-snapshot.ts'
 import { client } from '../../core/time/playback.ts'
 import { freePlayReader } from '../../frame/caption/use-free-play.ts'
 import { damageNow } from '../../frame/stage/damage-now.ts'
-import type { Slide } from './deck.ts'
+import type { Slide, SlideJob } from './deck.ts'
 import { asMarkdown, printable } from './notes.ts'
 import { resultOf, roughly } from './result.ts'
 
@@ -21,7 +21,8 @@ const stepAt = ({ scenario, script }: PageState, index: number) =>
 /** Sums up the run at the moment that was shared, or at its last step if that is later. */
 async function summaryOf(state: PageState, sharedAt = stepAt(state, -1)): Promise<RunSummary> {
   const until = Math.max(sharedAt, stepAt(state, -1))
-  return answerOf(await client.ask({ type: 'summary', until, sharedAt }), 'summary').summary
+  const speed = state.scenario?.steps[0]?.speed ?? 0
+  return answerOf(await client.ask({ type: 'summary', until, sharedAt, speed }), 'summary').summary
 }
 
 type Told = Pick<Slide, 'title' | 'words' | 'notes'>
@@ -65,7 +66,7 @@ export function outcomesOnMap(): (own: Told) => Promise<Omit<Told, 'title'>> {
 }
 
 /** What came of the run. The page stands at the last step. */
-export async function resultSlide(sharedAt: Micros | undefined): Promise<Slide> {
+export async function resultSlide({ sharedAt, setupChanges = [] }: SlideJob): Promise<Slide> {
   const state = useStore.getState()
   const { world, moment } = must(state.frame, 'a frame')
   const summary = await summaryOf(state, sharedAt)
@@ -73,6 +74,7 @@ export async function resultSlide(sharedAt: Micros | undefined): Promise<Slide> 
   const damage = { ...damageNow(state), lost }
   const { title, lines } = resultOf(must(state.lab, 'a lab').engine, {
     ...summary,
+    settings: [...setupChanges, ...summary.settings],
     damage,
     world,
     end: Math.max(moment.at, sharedAt ?? 0),

@@ -4,7 +4,6 @@ import type { OperationRecord } from '../../../check/history.ts'
 import { same } from '../../../check/plain.ts'
 import { hasMistake } from '../../../features/definition/config.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
-import { settingText } from '../../../features/narration/change-words.ts'
 import type { WorldView } from '../../../features/narration/world-view.ts'
 import { badNews, isBad, resultText } from '../../../features/outcome/result.ts'
 import type { RunSummary } from '../../../features/pace/played.ts'
@@ -50,7 +49,8 @@ export function resultOf(lab: AnyLab, run: Ended): { title: string; lines: strin
     down.length > 0 && `Not running at the end: ${listOf(whoAll(down), { max: 9 })}.`,
     world.cuts.length > 0 && 'The network is still cut.',
     worst === undefined && `Last step: ${run.headline}`,
-    settingsText(lab, world.config),
+    mistakesText(lab, world.config),
+    run.settings.length > 0 && `Settings: ${run.settings.join('; ')}.`,
   ]
   return {
     title: title || pause ? `Result: ${title?.says ?? pause}` : 'Result',
@@ -68,24 +68,10 @@ function requestsText({ operations, actions, outcome, end }: Ended): string {
   return `Requests served correctly: ${served.length} of ${asked.length}. The longest wait was ${roughly(longest)}.`
 }
 
-/** The mistakes, and the settings that differ from the lab's defaults, or from the preset that explains most of them. */
-function settingsText(lab: AnyLab, config: object): string {
-  const now = config as Record<string, never>
-  const differing = (base: object) =>
-    lab.settings.filter(
-      ({ key, kind }) => kind.type !== 'text' && now[key] !== undefined && !same(now[key], (base as typeof now)[key]),
-    )
-  const [closest] = [undefined, ...(lab.presets ?? [])]
-    .map((preset) => {
-      const changed = differing({ ...lab.defaults.config, ...preset?.config })
-      // A preset is named only if it stands for several settings.
-      return { preset, changed, items: changed.length + (preset ? 2 : 0) }
-    })
-    .toSorted((a, b) => a.items - b.items)
-  const texts = [
-    ...lab.mistakes.filter((one) => hasMistake(lab, config, one)).map(({ label }) => `the mistake “${label}”`),
-    ...(closest?.preset ? [`the preset “${closest.preset.label}”`] : []),
-    ...(closest?.changed ?? []).map((one) => `“${one.label}” ${settingText(one)(now[one.key] as never)}`),
-  ]
-  return texts.length === 0 ? '' : `Settings: ${listOf(texts, { max: 10 })}.`
+/** A mistake explains a result even if the topic or story switched it on. */
+function mistakesText(lab: AnyLab, config: object): string {
+  const labels = lab.mistakes.filter((one) => hasMistake(lab, config, one)).map(({ label }) => `“${label}”`)
+  return labels.length === 0
+    ? ''
+    : `The run has the ${labels.length > 1 ? 'mistakes' : 'mistake'} ${listOf(labels, { max: 9 })}.`
 }

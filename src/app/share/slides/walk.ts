@@ -65,7 +65,7 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
     onProgress(step, steps)
   }
   if (sites && !job.omitsTable) slides.push(await sites.tableSlide())
-  if (played) slides.push(await played.resultSlide(job.sharedAt))
+  if (played) slides.push(await played.resultSlide(job))
   if (played && !job.omitsCause) slides.push(...(await (await import('./cause-slide.ts')).causeSlides()))
   return { title, lang, labels, slides: assemble(job, slides, links.start), colors: themeColors() }
 }

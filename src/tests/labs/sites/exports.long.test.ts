@@ -65,7 +65,10 @@ async function open() {
     async result(this: void) {
       const { world, at: end } = player.look().context
       const operations = timeline.chronicle.history.records
-      const { summary } = must((await lookForSummary(timeline, end, end))(Infinity), 'a summary')
+      const { summary } = must(
+        (await lookForSummary(timeline, { until: end, sharedAt: end, speed: player.speed }))(Infinity),
+        'a summary',
+      )
       return resultOf(raft, { ...summary, damage: damage(), world, end, operations, headline: 'Calm' })
     },
   }
@@ -109,7 +112,9 @@ test('settings that change no headline are the headline, and reach the result', 
   setTimeouts()
   player.wait(SECOND)
   expect((await outcomesOf(player, replayOf(player)))[1]?.headline).toMatch(ALL_THREE)
-  expect((await result()).lines.at(-1)).toContain('“Heartbeat every” 100 ms')
+  expect((await result()).lines.at(-1)).toMatch(
+    /^Settings: changed .* to 2 s, .* to 1 s, “Heartbeat every” .* to 100 ms\.$/,
+  )
 })
 
 test('a test names a site only if all its servers were meant', async () => {
