@@ -30,7 +30,9 @@ test('npm start serves the built page without a service worker, and the other fi
     expect(await (await get('netsplit-small.html')).text()).toContain('id="netsplit-content"')
     await page.goto(`${address}?paused&ask=leader+crashes`)
     await expect(page.getByRole('dialog')).toContainText(/What .* leader crashes/, { timeout: 0 })
-    expect(paths.filter((path) => !path.startsWith('/assets/') && path !== '/favicon.svg')).toEqual(['/', '/'])
+    await page.goto(`${address}?chapter=clocks`)
+    await expect(page.getByRole('figure').first()).toBeVisible({ timeout: 0 })
+    expect(paths.filter((path) => !path.startsWith('/assets/') && path !== '/favicon.svg')).toEqual(['/', '/', '/'])
     expect(await page.evaluate(() => navigator.serviceWorker.getRegistrations())).toEqual([])
   } finally {
     if (server.kill()) await once(server, 'exit')

@@ -1,49 +1,14 @@
-import { join } from 'node:path'
-import { build, type Rolldown } from 'vite'
 import { isOfLab, isScenario, type Item, type Source } from '../../src/app/learn/ask/search/item.ts'
 import { ranked } from '../../src/app/learn/ask/search/rank.ts'
 import { SearchIndex } from '../../src/app/learn/ask/search/search-index.ts'
 import { shortlist } from '../../src/app/learn/ask/search/shortlist.ts'
 import { termsOf } from '../../src/app/learn/ask/search/terms.ts'
-import { chapterFiles } from '../chapters/files.ts'
-import { contentFiles } from '../vite/scenario-index.ts'
-import { sourcesOfChapter } from './chapter-sources.ts'
-import { programSources, sourceOfFile } from './file-sources.ts'
 
 /** The code of the modules `ask-items`, `ask-terms` and `ask-related`. Each exports JSON as text. */
-export async function indexModules(root: string, labs?: readonly string[]): Promise<Map<string, string>> {
-  const { index, related } = buildIndex(await allSources(root, labs))
+export function indexModules(sources: readonly Source[]): Map<string, string> {
+  const { index, related } = buildIndex(sources)
   const parts = Object.entries({ ...index.toJSON(), related })
   return new Map(parts.map(([name, part]) => [`ask-${name}`, `export default ${JSON.stringify(JSON.stringify(part))}`]))
-}
-
-/** Everything that can be found. With `labs`, only the summaries of their files, for the course's search. */
-export async function allSources(root: string, labs?: readonly string[]): Promise<Source[]> {
-  const files = contentFiles(root, labs).map(sourceOfFile)
-  if (labs !== undefined) return files.map((file) => ({ ...file, body: '' }))
-  return [
-    ...files,
-    ...chapterFiles(root).flatMap(sourcesOfChapter),
-    ...programSources(root),
-    ...(await codeSources(root)),
-  ]
-}
-
-/** One bundle loads much faster than its hundreds of modules. */
-async function codeSources(root: string): Promise<Source[]> {
-  const { output } = (await build({
-    root,
-    configFile: false,
-    logLevel: 'error',
-    ssr: { noExternal: true },
-    build: {
-      write: false,
-      ssr: join(root, 'scripts/ask/code-sources.ts'),
-      rolldownOptions: { output: { codeSplitting: false } },
-    },
-  })) as Rolldown.RolldownOutput
-  const address = `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
-  return ((await import(address)) as { sources: Source[] }).sources
 }
 
 /** The index, and each scenario's two related questions. Both these and its lesson are found by its own words. */

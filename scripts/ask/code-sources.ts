@@ -1,4 +1,4 @@
-// The items that are written as code or found by `import.meta.glob`. `build-index.ts` bundles and runs this file.
+// The items that are written as code or found by `import.meta.glob`. `write-modules.ts` bundles and runs this file.
 import type { LabCard } from '../../src/app/frame/catalogue/lab-card.ts'
 import { allTerms } from '../../src/app/frame/catalogue/terms.ts'
 import type { Source } from '../../src/app/learn/ask/search/item.ts'

@@ -2,6 +2,9 @@ import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { resolve } from 'node:path'
 
+/** What editors and file managers leave. */
+const LITTER = /\/\.DS_Store$|\.swp$|~$/
+
 /** By path. A server asks at every page load, and reads only the files that were touched. */
 const known = new Map<string, { version: string; digest: string }>()
 
@@ -10,7 +13,7 @@ export function digestOf(root: string, paths: readonly string[], ignored?: RegEx
   const hash = createHash('sha256')
   const add = (path: string): void => {
     const file = resolve(root, path)
-    const stats = ignored?.test(path) ? undefined : statSync(file, { throwIfNoEntry: false })
+    const stats = ignored?.test(path) || LITTER.test(path) ? undefined : statSync(file, { throwIfNoEntry: false })
     if (stats === undefined) return
     if (stats.isDirectory()) for (const name of readdirSync(file).toSorted()) add(`${path}/${name}`)
     else hash.update(`${path}\0${contentDigest(file, `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`)}`)

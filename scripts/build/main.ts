@@ -2,7 +2,7 @@
 import { copyFileSync } from 'node:fs'
 import { basename, resolve } from 'node:path'
 import { parseArgs } from 'node:util'
-import { BESIDE_PAGE, chapters, library, page, ROOT, singleFile } from './outputs.ts'
+import { BESIDE_PAGE, library, page, ROOT, singleFile } from './outputs.ts'
 import { type Output, update } from './update.ts'
 
 const [target = '', ...viteFlags] = process.argv.slice(2)
@@ -24,9 +24,7 @@ const queue = outputs.values()
 const work = async () => {
   for (const output of queue) await update(ROOT, output, console.error)
 }
-// Two builds at once would both write the chapters.
-const first = target === 'library' ? Promise.resolve() : update(ROOT, chapters, console.error)
-for (const result of await Promise.allSettled([first.then(work), first.then(work, () => undefined)])) {
+for (const result of await Promise.allSettled([work(), work()])) {
   if (result.status === 'fulfilled') continue
   console.error((result.reason as Error).message)
   process.exitCode = 1

@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterEach, beforeEach, expect, it } from 'vitest'
+import { CODE } from './inputs.ts'
 import { page } from './outputs.ts'
 import { type Output, update } from './update.ts'
 
@@ -10,7 +11,7 @@ const COPY = `const fs = require('fs'), text = fs.readFileSync('src/a.ts', 'utf8
 fs.writeFileSync('out.txt', text)
 if (text === 'edit') fs.writeFileSync('src/a.ts', 'edited')
 if (text === 'fail') { console.error('no good'); process.exit(1) }`
-const output: Output = { name: 'a copy', commands: [[process.execPath, 'copy.cjs']], files: ['out.txt'] }
+const output: Output = { name: 'a copy', commands: [[process.execPath, 'copy.cjs']], reads: [CODE], files: ['out.txt'] }
 
 let root = ''
 let builds = 0
@@ -65,9 +66,26 @@ it('builds again after an edit during the build', async () => {
   expect(copy()).toBe('edited')
 })
 
+it('builds what it needs first, and is built again only if that has come out differently', async () => {
+  write('second.cjs', "require('fs').cpSync('out.txt', 'second.txt')")
+  const commands = [[process.execPath, 'second.cjs']] as const
+  const second: Output = { name: 'a second copy', commands, reads: [], needs: [output], files: ['second.txt'] }
+  write('src/a.ts', 'two')
+  await updated(second)
+  expect([builds, readFileSync(join(root, 'second.txt'), 'utf8')]).toEqual([2, 'two'])
+  write('src/b.ts', '')
+  await updated(second)
+  expect(builds).toBe(3)
+})
+
+it('builds again when its excerpt of other files has changed', async () => {
+  for (const title of ['One', 'One', 'Two']) await updated({ ...output, excerpt: () => title })
+  expect(builds).toBe(2)
+})
+
 it('builds the page again if any file of it is missing, but not for a template beside it', async () => {
   write('page.cjs', "require('fs').cpSync('src/a.ts', 'dist/program.d.ts')")
-  const site: Output = { ...page([], 'dist'), commands: [[process.execPath, 'page.cjs']] }
+  const site: Output = { ...page([], 'dist'), needs: [], commands: [[process.execPath, 'page.cjs']] }
   await updated(site)
   write('dist/netsplit.html', '')
   await updated(site)

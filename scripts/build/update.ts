@@ -2,6 +2,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { dirname, join } from 'node:path'
 import { x } from 'tinyexec'
 import { digestOf } from './digest.ts'
+import type { Files } from './inputs.ts'
 
 /** Something that is built from the source. */
 export interface Output {
@@ -9,20 +10,17 @@ export interface Output {
   name: string
   /** Programs with their arguments, which run in turn. */
   commands: readonly (readonly [string, ...string[]])[]
+  /** The source files that they read. */
+  reads: readonly Files[]
+  /** The outputs that they read, which are built first. */
+  needs?: readonly Output[]
+  /** The part that they read of any other files. */
+  excerpt?: () => unknown
   /** The files and folders that they write. */
   files: readonly string[]
   /** Other outputs' files in these folders. */
   ignored?: RegExp
 }
-
-/** Everything that any build reads. npm lists the installed versions in the last file. */
-const INPUTS = [
-  ...'src docs public scripts bench index.html LICENSE package.json vite.config.ts'.split(' '),
-  ...['base', 'core', 'app', 'worker', 'node'].map((part) => `tsconfig.${part}.json`),
-  'node_modules/.package-lock.json',
-]
-/** Tests, the generated schemas, and what editors and file managers leave. */
-const NO_INPUT = /\.test\.tsx?$|^public\/\w+\.schema\.json$|\/\.DS_Store$|\.swp$|~$/
 
 const updates = new Map<string, Promise<unknown>>()
 
@@ -44,10 +42,16 @@ export const forget = (root: string, output: Output): void => rmSync(stampOf(roo
 const stampOf = (root: string, { name }: Output): string => join(root, 'node_modules/.cache/stamps', name)
 
 async function buildIfChanged(root: string, output: Output, say: (line: string) => void): Promise<void> {
-  const { name, commands, files, ignored } = output
+  const { name, commands, reads, needs = [], excerpt, files, ignored } = output
+  await Promise.all(needs.map((needed) => update(root, needed, say)))
   const stamp = stampOf(root, output)
   // Taken before the build, so that an edit during the build causes another.
-  const inputs = `${JSON.stringify(commands)} ${digestOf(root, INPUTS, NO_INPUT)}`
+  const inputs = JSON.stringify([
+    commands,
+    reads.map((kind) => digestOf(root, kind.paths, kind.ignored)),
+    needs.map((needed) => digestOf(root, needed.files)),
+    excerpt?.(),
+  ])
   const state = () => `${inputs} ${digestOf(root, files, ignored)}`
   if (existsSync(stamp) && readFileSync(stamp, 'utf8') === state()) return
   say(`Building ${name}…`)

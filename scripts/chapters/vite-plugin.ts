@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Plugin } from 'vite'
-import { chapters as built, CHAPTERS_FOLDER } from '../build/outputs.ts'
+import { must } from '../../src/base/assert.ts'
+import { chapters as outputs } from '../build/outputs.ts'
 import { update } from '../build/update.ts'
 import { chapterFiles, chapterPaths } from './files.ts'
 import { virtualModule } from '../vite/virtual-module.ts'
@@ -13,10 +14,12 @@ import { virtualModule } from '../vite/virtual-module.ts'
 export function chapters(labs?: readonly string[]): Plugin[] {
   let root = ''
   let mode = ''
-  const names = () => (labs === undefined ? chapterPaths(root).map(({ name }) => name) : [])
-  const read = async (file: string) => {
-    await update(root, built, () => undefined)
-    return readFileSync(join(root, CHAPTERS_FOLDER, file), 'utf8')
+  const names = () => (labs === undefined ? [...outputs.keys()] : [])
+  const read = async (name = '') => {
+    const output = must(outputs.get(name), `a chapter called ${name}`)
+    await update(root, output, () => undefined)
+    const [data = '', text = ''] = output.files.map((file) => readFileSync(join(root, file), 'utf8'))
+    return { data, text }
   }
   const modules: Plugin = {
     name: 'netsplit:chapters',
@@ -25,7 +28,7 @@ export function chapters(labs?: readonly string[]): Plugin[] {
     },
     ...virtualModule('chapters|chapter-files|chapter/.+', async function (id) {
       for (const { path } of chapterPaths(root)) this.addWatchFile(path)
-      if (id.includes('/')) return await read(`chapter-${id.split('/')[1]}.js`)
+      if (id.includes('/')) return (await read(id.split('/')[1])).data
       if (id.endsWith('files'))
         return `export default new Map([${names()
           .map((name) => `['${name}', () => import('virtual:chapter/${name}')]`)
@@ -33,7 +36,7 @@ export function chapters(labs?: readonly string[]): Plugin[] {
       return `export default ${JSON.stringify(labs === undefined ? chapterFiles(root).map(({ entry }) => entry) : [])}`
     }),
   }
-  // `npm start` shows the page first. Its server builds the chapters when one is asked for (`on-request.ts`).
+  // `npm start` shows the page first. Its server builds a chapter when it is asked for (`on-request.ts`).
   const later: Plugin = {
     name: 'netsplit:chapters-later',
     enforce: 'pre',
@@ -50,7 +53,7 @@ export function chapters(labs?: readonly string[]): Plugin[] {
     async renderStart() {
       if (mode !== 'production') return
       for (const name of names())
-        this.emitFile({ type: 'asset', name: `text-${name}.js`, source: await read(`text-${name}.js`) })
+        this.emitFile({ type: 'asset', name: `text-${name}.js`, source: (await read(name)).text })
     },
     transformIndexHtml: (_html, { bundle = {} }) =>
       Object.values(bundle).flatMap((file) => {

@@ -1,24 +1,32 @@
-// Writes each chapter as two scripts: its data, and its text as HTML, which a page shows before the rest has loaded.
+// `write.js NAME FOLDER`, as `bundle-compiler.ts` builds it. Writes a chapter as two scripts: its data, and its text as
+// HTML, which a page shows before the rest has loaded.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { uneval } from 'devalue'
 import { createElement } from 'react'
 import { renderToString } from 'react-dom/server'
 import { Article } from '../../src/app/read/text/Article.tsx'
-import { labsOnDisk } from '../../src/cli/loaders.ts'
-import { CHAPTERS_FOLDER, ROOT } from '../build/outputs.ts'
+import { must } from '../../src/base/assert.ts'
+import { withScenarios } from '../../src/cli/scenario/lab-scenarios.ts'
+import type { AnyLab } from '../../src/features/definition/definition.ts'
 import { compileChapter } from './compile.ts'
 import { chapterFiles } from './files.ts'
 
-const folder = join(ROOT, CHAPTERS_FOLDER)
-const labs = labsOnDisk()
-mkdirSync(folder, { recursive: true })
-for (const file of chapterFiles(ROOT)) {
-  const chapter = await compileChapter(ROOT, labs, file)
-  const html = renderToString(createElement(Article, { chapter }))
-  writeFileSync(join(folder, `chapter-${chapter.name}.js`), `export default ${uneval(chapter)}\n`)
-  writeFileSync(
-    join(folder, `text-${chapter.name}.js`),
-    `document.getElementById('root').innerHTML=${JSON.stringify(html)}\n`,
-  )
+const [name, folder = ''] = process.argv.slice(2)
+const engines = Object.entries(import.meta.glob<AnyLab>('/src/labs/*/lab.ts', { import: 'lab' }))
+const labs = engines.map(([path, load]) => {
+  const lab = must(path.split('/').at(-2), 'a folder')
+  return [lab, withScenarios(lab, load)] as const
+})
+const file = chapterFiles('.').find(({ entry }) => entry.name === name)
+
+try {
+  const chapter = await compileChapter('.', Object.fromEntries(labs), must(file, `a chapter called ${name}`))
+  const html = JSON.stringify(renderToString(createElement(Article, { chapter })))
+  mkdirSync(folder, { recursive: true })
+  writeFileSync(join(folder, `chapter-${name}.js`), `export default ${uneval(chapter)}\n`)
+  writeFileSync(join(folder, `text-${name}.js`), `document.getElementById('root').innerHTML=${html}\n`)
+} catch (error) {
+  console.error((error as Error).message)
+  process.exitCode = 1
 }

@@ -2,13 +2,12 @@ import { readFileSync } from 'node:fs'
 import { basename, extname, join } from 'node:path'
 import { stripVTControlCharacters } from 'node:util'
 import type { Connect, Plugin, PreviewServer } from 'vite'
-import { BESIDE_PAGE, chapters, CHAPTERS_FOLDER, localAskIndex, localPage, ROOT, schemas } from '../build/outputs.ts'
+import { askIndex, BESIDE_PAGE, chapterCompiler, chapters, localPage, ROOT, schemas } from '../build/outputs.ts'
 import { forget, type Output, update } from '../build/update.ts'
-import { chapterPaths } from '../chapters/files.ts'
 
 /** Editors read the schemas from disk. They are written when the page has had time to load. */
 const SCHEMAS_AFTER_MS = 30_000
-const INDEX_AFTER_MS = 3_000
+const PARTS_AFTER_MS = 1_000
 const TYPES: Record<string, string> = { '.html': 'text/html', '.json': 'application/json', '.js': 'text/javascript' }
 
 type Server = Pick<PreviewServer, 'config' | 'middlewares'>
@@ -21,14 +20,14 @@ export const pageOnRequest = (isForced: boolean): Plugin => ({
   name: 'netsplit:page-on-request',
   async configurePreviewServer(server) {
     const { logger } = server.config
-    if (isForced) for (const output of [localPage, localAskIndex]) forget(ROOT, output)
-    logger.info('Netsplit builds its page first if the source has changed, which can take half a minute.')
+    if (isForced)
+      for (const output of [localPage, askIndex, chapterCompiler, ...chapters.values()]) forget(ROOT, output)
+    logger.info('Netsplit builds its page first if the source has changed, which takes a few seconds.')
     await update(ROOT, localPage, logger.info)
     serveFiles(server)
-    for (const file of localAskIndex.files) serveFile(server, localAskIndex, file, 'assets/')
-    updateLater(server, localAskIndex, INDEX_AFTER_MS)
-    for (const { name } of chapterPaths(ROOT))
-      serveFile(server, chapters, `${CHAPTERS_FOLDER}/chapter-${name}.js`, 'assets/')
+    for (const part of [askIndex, ...chapters.values()])
+      for (const file of part.files) serveFile(server, part, file, 'assets/')
+    for (const part of [chapterCompiler, askIndex]) updateLater(server, part, PARTS_AFTER_MS)
     server.middlewares.use(afterUpdate(server, localPage, isPage, (_request, _response, next) => next()))
   },
 })

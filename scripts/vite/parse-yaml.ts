@@ -1,6 +1,6 @@
 // Parsing the scenarios takes a tenth of a build, so builds share the results through a file.
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
+import { dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { deserialize, serialize } from 'node:v8'
 import { parse } from 'yaml'
@@ -13,7 +13,8 @@ let parsed: ByPath | undefined
 let saving: NodeJS.Immediate | undefined
 
 /** The content of a YAML or JSON file. */
-export function parseYaml(path: string, text = readFileSync(path, 'utf8')): unknown {
+export function parseYaml(file: string, text = readFileSync(file, 'utf8')): unknown {
+  const path = resolve(file)
   parsed ??= load()
   if (parsed.get(path)?.text !== text) {
     parsed.set(path, { text, value: parse(text) })

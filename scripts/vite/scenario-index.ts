@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs'
 import { basename, dirname, extname, join } from 'node:path'
-import { normalizePath, type Plugin } from 'vite'
+import type { Plugin } from 'vite'
 import type { CoursePlace, Difficulty } from '../../src/files/scenario/course.ts'
 import { parseYaml } from './parse-yaml.ts'
 import { virtualModule } from './virtual-module.ts'
@@ -99,7 +99,7 @@ const read = (path: string, id: string, kind: string): Found => ({
   id,
   kind,
   path,
-  said: parseYaml(normalizePath(path)) as Said,
+  said: parseYaml(path) as Said,
 })
 
 export function summaryOf({ id, kind, said }: Found) {

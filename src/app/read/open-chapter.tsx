@@ -6,11 +6,15 @@ import { client } from '../core/time/playback.ts'
 import { keepForOffline } from '../frame/offline/register.ts'
 import { Reader } from './Reader.tsx'
 
+const WHILE_LOADING =
+  import.meta.env.MODE === 'start' ? 'Building this chapter, and playing its figures…' : 'Loading the chapter…'
+
 /** Shows the chapter with this name, in the place of the lab. Its text may already be on the page (`start.ts`). */
 export async function openChapter(root: HTMLElement, name: string): Promise<void> {
   client.close()
   applyTheme(new URLSearchParams(location.search).get('theme'), [])
   onFirstPaint()
+  root.querySelector('.loading')?.replaceChildren(WHILE_LOADING)
   const chapter = (await files.get(name.toLowerCase())?.())?.default
   if (chapter === undefined) return createRoot(root).render(<Unknown name={name} />)
   document.title = `${chapter.title} · Netsplit`

@@ -4,7 +4,7 @@ import { SearchIndex } from './search/search-index.ts'
 
 export const WHILE_LOADING =
   import.meta.env.MODE === 'start'
-    ? 'Waiting for the search index. After a fresh “npm start”, building it can take half a minute.'
+    ? 'Waiting for the search index. After a fresh “npm start”, building it takes a few seconds.'
     : 'Loading…'
 
 let loading: Promise<SearchIndex> | undefined
