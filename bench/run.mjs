@@ -2,9 +2,11 @@
 // measurably slower than anybody will ever run it.
 import { spawnSync } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
-import { build } from 'vite'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
+const installed = spawnSync(process.execPath, ['scripts/build/install.mjs', 'bench'], { cwd: root, stdio: 'inherit' })
+if (installed.status !== 0) process.exit(1)
+const { build } = await import('vite')
 await build({ root, logLevel: 'warn' })
 const outDir = `${root}node_modules/.cache/bench`
 await build({

@@ -17,7 +17,7 @@ export const suite: Suite = {
       const counts = `${sum('steps')} steps, ${sum('concurrent')} merges of concurrent updates, ${sum('conflicts')} steps with conflicts`
       console.log(`  ${kind}: ${runs.length} runs, ${counts}, ${different.length} different`)
       for (const { seed, difference } of different.slice(0, 3)) console.log(`\nseed ${seed}\n${difference}`)
-      return different.length === 0
+      return different.length === 0 && sum('concurrent') > 0
     })
     return passed.every(Boolean)
   },

@@ -13,6 +13,8 @@ export const suite: Suite = {
       `${runs} runs, ${sum('arrivals')} arrivals, ${sum('heldBack')} held back, ${differences.length} different`,
     )
     for (const difference of differences.slice(0, 3)) console.log(difference)
-    return differences.length === 0
+    const noticesFifo = [1, 2, 3, 4, 5].some((seed) => compare(seed, { order: 'fifo' }).difference !== null)
+    if (!noticesFifo) console.log('The comparison does not notice a weaker order.')
+    return differences.length === 0 && sum('heldBack') > 0 && noticesFifo
   },
 }
