@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util'
-import { changesBetween, isRevision, projectFiles, snapshot } from './changes/git.ts'
+import { changesBetween, isRevision, projectFiles, snapshot } from '../release/check/git.ts'
 import { isTest } from './changes/paths.ts'
 import { labsIn, select, type Selection } from './changes/select.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { describeLeftOut } from './describe.ts'
-import { projectFiles } from './git.ts'
+import { projectFiles } from '../../release/check/git.ts'
 import { EVERY_LAB_SPEC, MANUAL_SPECS, READERS } from './paths.ts'
 import { select } from './select.ts'
 
