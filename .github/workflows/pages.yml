@@ -30,7 +30,7 @@ jobs:
             dist-node
             dist-single
           retention-days: 3
-  # The other parts of `npm test -- --all`, side by side.
+  # The other parts of `npm test -- --release`, side by side.
   check:
     needs: build
     runs-on: ubuntu-latest
@@ -56,7 +56,7 @@ jobs:
       - uses: actions/download-artifact@v8
         with:
           name: build
-      - run: npm test -- --built --part ${{ matrix.part }}
+      - run: npm test -- --release --built --part ${{ matrix.part }}
         env:
           EXHAUSTIVE: '1'
   # What a user does in a fresh clone, on other systems and on the newest Node.

@@ -4,18 +4,20 @@ const LONG = '{src,scripts,real}/**/*.long.test.ts'
 const TIMED = 'src/**/*.timed.test.ts'
 const SAMPLES = '/sample.testing.ts'
 
+/** The slow tests that CI leaves to the release check. Page tests have the tag `@release` instead. */
+export const RELEASE_ONLY = [
+  'src/labs/!(raft|gossip|ring|workbench)/**/!(earlier-versions).long.test.ts',
+  'src/tests/labs/free-play/claims/!(raft|gossip|ring*).long.test.ts',
+]
+
 /**
  * The unit tests of `vitest run --mode MODE`.
  * - `long`: slow tests, and all the cases of those that the quick check samples.
  * - `unsampled`: the quick check without the files that `long` runs in full.
  * - `timed`: tests that depend on the wall clock or on the machine's speed.
  * - `properties`: property tests, to run them with another `PROPERTY_SEED`.
- *
- * In any mode, `TEST_LIST` may name a file that lists the tests to run, one on each line.
  */
 export function testFiles(mode: string): { include: string[]; exclude: string[] } {
-  const list = process.env['TEST_LIST']
-  if (list !== undefined) return { include: readFileSync(list, 'utf8').split('\n'), exclude: [] }
   if (mode === 'long') return { include: [LONG, ...containing(SAMPLES)], exclude: [] }
   if (mode === 'timed') return { include: [TIMED, ...containing("MODE === 'timed'")], exclude: [] }
   if (mode === 'properties') return { include: containing("'fast-check'"), exclude: [LONG, TIMED] }

@@ -1,4 +1,4 @@
-import { copyFileSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { copyFileSync, existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { xSync } from 'tinyexec'
@@ -6,7 +6,6 @@ import { ROOT } from '../../build/outputs.ts'
 
 /** Git ignores it, but the library's tests reach the labs through it. */
 const GENERATED = 'src/labs.generated.ts'
-const TEXT = /\.(tsx?|mjs|css)$|\/(scenarios|lessons|challenges)\//
 
 function git(args: string[], env: Record<string, string> = {}): string {
   const { exitCode, stdout, stderr } = xSync('git', args, { nodeOptions: { cwd: ROOT, env, maxBuffer: 2 ** 26 } })
@@ -41,9 +40,8 @@ export function changesBetween(base: string, tree: string): Map<string, number> 
   return new Map(rows.map(([added, removed, path = '']) => [path, Number(added) + Number(removed) || 0]))
 }
 
-/** Every file of the project by its path, with its text if it can refer to other files. */
-export function projectFiles(): Map<string, string> {
+/** The path of every file of the project. */
+export function projectFiles(): string[] {
   const paths = [GENERATED, ...entries(['ls-files', '--cached', '--others', '--exclude-standard', '-z'])]
-  const present = paths.filter((path) => existsSync(join(ROOT, path)))
-  return new Map(present.map((path) => [path, TEXT.test(path) ? readFileSync(join(ROOT, path), 'utf8') : '']))
+  return paths.filter((path) => existsSync(join(ROOT, path)))
 }

@@ -7,8 +7,6 @@ import { parseArgs } from 'node:util'
 import { x } from 'tinyexec'
 import { ROOT } from '../../build/outputs.ts'
 import { changesBetween, gitPath, isRevision, projectFiles, snapshot } from './git.ts'
-import { COMPARISONS, isDoc, isTest, ownerOf } from '../../check/changes/paths.ts'
-import { labsIn } from '../../check/changes/select.ts'
 import { refuse } from '../../check/options.ts'
 import { digestOfInputs, engines } from './inputs.ts'
 import {
@@ -24,7 +22,7 @@ import {
   type Slice,
   type Step,
 } from './progress.ts'
-import { releaseSteps } from './steps.ts'
+import { COMPARISONS, foldersWith, releaseSteps } from './steps.ts'
 import { summary } from './summary.ts'
 
 const PROGRESS_FILE = gitPath('release-check.json')
@@ -43,8 +41,7 @@ const lastRelease = options.since ?? listedRelease()
 if (!isRevision(lastRelease))
   refuse(`--since: expected the last release's commit in this clone, found “${lastRelease}”`)
 
-const files = projectFiles()
-const labs = [...labsIn(files), COMPARISONS]
+const labs = [...foldersWith('src/labs', 'lab.ts'), COMPARISONS]
 const progress = loadProgress()
 const steps = releaseSteps(progress.firstSeed)
 const names = [...steps.map(({ name }) => name), ...labs.map((lab) => `random ${lab}`)]
@@ -54,7 +51,7 @@ const failed: string[] = []
 const build = await x('npm', ['run', '-s', 'prepack'], { nodeOptions: { cwd: ROOT, stdio: 'inherit' } })
 if (build.exitCode !== 0) process.exit(1)
 // Taken before any step runs, so that an edit during the check repeats the steps that it can affect.
-const paths = [...files.keys()]
+const paths = projectFiles()
 const digests = new Map(steps.map((step) => [step, digestOfInputs(ROOT, paths, step.reads)]))
 const digestOfEngines = digestOfInputs(ROOT, paths, engines)
 const isDue = (step: Step): boolean => progress.steps[step.name]?.digest !== digests.get(step)
@@ -107,8 +104,9 @@ function save(): void {
 /** For each lab, the lines of its engine and content that have changed since the last release. */
 function changedLines(): Map<string, number> {
   const changes = [...changesBetween(lastRelease, snapshot())].filter(
-    ([path]) => !isDoc(path) && !isTest(path) && !/\/(view|tests|pictures|chapters|recorded)\//.test(path),
+    ([path]) => !/\.(md|test\.ts)$|\/(view|tests|pictures|recorded)\//.test(path),
   )
+  const ownerOf = (path: string) => /^src\/(?:labs\/)?([^/]+)\//.exec(path)?.[1]
   const linesOf = (lab: string) => changes.reduce((sum, [path, lines]) => sum + (ownerOf(path) === lab ? lines : 0), 0)
   return new Map(labs.map((lab) => [lab, linesOf(lab)]))
 }

@@ -8,7 +8,7 @@ import { home } from '../../../src/cli/home.ts'
 import { readShard } from '../../../src/cli/shards/shard.ts'
 import { faultRun } from '../../../src/kit/testing/fault-runs.ts'
 import { labsWithFaultPlans, loadFaultPlan, replayHint } from '../../../src/tests/labs/support/fault-plans.testing.ts'
-import { COMPARISONS } from '../../check/changes/paths.ts'
+import { COMPARISONS } from './steps.ts'
 import { NO_SEEDS, type Seeds, type Slice } from './progress.ts'
 
 /** The proportions of `check:long`. */

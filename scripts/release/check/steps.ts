@@ -5,15 +5,18 @@ import { FIREFOX } from '../../check/browser.mjs'
 import { builtPage, engineOf, engines, everything, type Reads, realSuites, unitTests } from './inputs.ts'
 import type { Step } from './progress.ts'
 
+/** The comparisons of two labs get random runs as if they were one more lab. */
+export const COMPARISONS = 'comparisons'
+
 /** The suite of etcd compares times of a few milliseconds. The other suites mostly wait, or use one core. */
 const NEEDS_IDLE_MACHINE = ['etcd']
 
 const shards = (total: number): string[] => Array.from({ length: total }, (_, i) => `${i + 1}/${total}`)
 
-/** A part of `npm test -- --all`. */
+/** A part of `npm test -- --release`. */
 const part = (parts: string, reads: Reads, shard?: string): Step => ({
   name: `tests ${parts} ${shard ?? ''}`.trim(),
-  command: ['tsx', 'scripts/check/check.ts', '--every-lab', `--part=${parts}`, ...(shard ? [`--shard=${shard}`] : [])],
+  command: ['tsx', 'scripts/check/check.ts', '--release', `--part=${parts}`, ...(shard ? [`--shard=${shard}`] : [])],
   reads,
 })
 
@@ -35,7 +38,7 @@ const realSuite = (suite: string): Step => ({
   sharesMachine: !NEEDS_IDLE_MACHINE.includes(suite),
 })
 
-const foldersWith = (parent: string, file: string): string[] =>
+export const foldersWith = (parent: string, file: string): string[] =>
   readdirSync(ROOT + parent).filter((name) => existsSync(`${ROOT}${parent}/${name}/${file}`))
 
 /** In the order in which they run. The tests come in shards, so that an interruption loses minutes only. */

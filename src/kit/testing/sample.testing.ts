@@ -1,9 +1,9 @@
 const MODE = (import.meta as { env?: { MODE?: string } }).env?.MODE
 
-/** Whether this is `npm run test:full`, which also runs every test file that imports this one. */
+/** Whether these are the slow tests, which include every test file that imports this one. */
 export const IS_FULL = MODE === 'long'
 
-/** Every n-th case in `npm test`, beginning with the first, and all of them in `npm run test:full`. */
+/** Every n-th case in `npm test`, beginning with the first, and all of them with the slow tests. */
 export const sample = <T>(cases: readonly T[], n: number): T[] => cases.filter((_, i) => IS_FULL || i % n === 0)
 
 /** A property test's number of runs: a fifth of them in `npm test`. */
