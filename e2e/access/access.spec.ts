@@ -54,7 +54,7 @@ test('Space plays and pauses after a button was clicked, and presses one that Ta
   expect((await lab.state()).playing).toBe(false)
 })
 
-test('neither the caption nor a screen reader tells a refused action as done', async ({ lab, page }) => {
+test('neither the caption nor a screen reader tells a refused action as done @release', async ({ lab, page }) => {
   const spoken = (hasText: string) => page.locator('.visually-hidden > [aria-live]', { hasText })
   await lab.open('?lab=raft&sandbox')
   await lab.dispatch({ type: 'crash', process: 'n2' })
@@ -85,7 +85,7 @@ test('says in words what happens', async ({ lab, page }) => {
   await expect(spoken.filter({ hasText: `${view.leader} leads term 2 without ${old}` })).toBeAttached()
 })
 
-test('in a narrow window Inspect lies over the stage, which keeps its size', async ({ lab, page }) => {
+test('in a narrow window Inspect lies over the stage, which keeps its size @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   await lab.open()
   await lab.seek(900)
@@ -102,7 +102,7 @@ test('in a narrow window Inspect lies over the stage, which keeps its size', asy
   await expect(page.getByRole('complementary', { name: 'Inspect' })).toBeHidden()
 })
 
-test('on a phone nothing in the top bar covers another, and each lab can be opened', async ({ lab, page }) => {
+test('on a phone nothing in the top bar covers another, and each lab can be opened @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open()
   await expect(page.getByRole('button', { name: 'Lab: Raft' })).toBeVisible()

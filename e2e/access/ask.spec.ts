@@ -57,7 +57,7 @@ test('it says when nothing fits or a text is cut, and opens settings and tools',
   await expect(page.getByLabel('Bandwidth of a link')).toBeFocused()
 })
 
-test('a scenario ends with two related questions, without loading the index', async ({ lab, page }) => {
+test('a scenario ends with two related questions, without loading the index @release', async ({ lab, page }) => {
   const fetched: string[] = []
   page.on('request', (request) => fetched.push(request.url()))
   await page.goto('/?scenario=raft/leader-crash')
@@ -70,7 +70,7 @@ test('a scenario ends with two related questions, without loading the index', as
   expect(fetched.filter((address) => /ask-(items|terms)/.test(address))).toEqual([])
 })
 
-test('a speaker shows two answers and returns to the same step', async ({ lab, page }) => {
+test('a speaker shows two answers and returns to the same step @release', async ({ lab, page }) => {
   const { choose } = partsOf(page)
   await lab.open('?scenario=raft/elections&step=4')
   const before = await lab.state()
@@ -90,7 +90,7 @@ for (const place of [
   'raft/leader-crash&seed=7&caption=99',
   'cap/one-cut&caption=3',
 ]) {
-  test(`a speaker returns to the same words of ${place}`, async ({ lab, page }) => {
+  test(`a speaker returns to the same words of ${place} @release`, async ({ lab, page }) => {
     await page.goto(`/?scenario=${place}`)
     await lab.settled()
     await page.keyboard.press('f')

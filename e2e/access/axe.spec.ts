@@ -14,7 +14,7 @@ type Theme = (typeof THEMES)[number]
 
 // One page load for each size: labs, panels and dialogs are opened on it, and the theme is changed by the page's own key.
 for (const size of oneIn(2, SIZES)) {
-  test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window`, async ({
+  test(`axe finds nothing serious at ${size.width} × ${size.height}, and nothing is wider than the window @release`, async ({
     lab,
     page,
   }) => {

@@ -155,7 +155,7 @@ test('own names replace the ids in all of Raft, but not in data', async ({ lab, 
   await expect(page.locator('body')).not.toContainText('a (a)')
 })
 
-test('own names replace the ids in all of the ring', async ({ lab, page }) => {
+test('own names replace the ids in all of the ring @release', async ({ lab, page }) => {
   const crawl = new Crawl(await lab.open('?lab=ring&experiment'))
   await crawl.play('ring', SITES)
   await crawl.look('map')

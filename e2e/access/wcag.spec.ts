@@ -37,7 +37,7 @@ test('the welcome waits, has a title, and plays when it is asked to', async ({ p
   await expect(page.getByRole('heading', { name: /timer ran out first/ })).toBeVisible()
 })
 
-test('an embed, a comparison of two labs and a calculator wait, and have titles', async ({ lab, page }) => {
+test('an embed, a comparison of two labs and a calculator wait, and have titles @release', async ({ lab, page }) => {
   await lab.openPlaying('?embed&lab=raft&sandbox')
   await expect(button(page, 'Play')).toBeVisible()
   await lab.openPlaying('?scenario=cap/one-cut')
@@ -47,7 +47,7 @@ test('an embed, a comparison of two labs and a calculator wait, and have titles'
 })
 
 for (const [name, title] of Object.entries({ raft: /^Raft/, gossip: /^Gossip/, ring: /ring|hashing/i })) {
-  test(`the sandbox of ${name} waits for the first action, and speaks it`, async ({ lab, page }) => {
+  test(`the sandbox of ${name} waits for the first action, and speaks it @release`, async ({ lab, page }) => {
     await lab.openPlaying(`?lab=${name}&sandbox`)
     await expect(page).toHaveTitle(title)
     await expect(button(page, 'Play')).toBeVisible()
@@ -104,7 +104,7 @@ test('a lesson takes the focus at its start and at a question, and its servers t
   await expect(words(page)).toBeFocused()
 })
 
-test('the start dialog speaks its answers, and an exercise names its question and what was missed', async ({
+test('the start dialog speaks its answers, and an exercise names its question and what was missed @release', async ({
   lab,
   page,
 }) => {
@@ -133,7 +133,7 @@ test('in forced colours the scrubber, a switch and the chosen tab are drawn', as
   expect(new Set([ground, on, await fill('.switch', '::before')]).size).toBe(3)
 })
 
-test('at 200 % zoom a lesson shows its stage and its words together', async ({ lab, page }) => {
+test('at 200 % zoom a lesson shows its stage and its words together @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 640, height: 360 })
   await lab.openPlaying('?scenario=raft/elections&step=3')
   await expect(lab.server('n1')).toBeInViewport({ ratio: 1 })
@@ -141,7 +141,7 @@ test('at 200 % zoom a lesson shows its stage and its words together', async ({ l
   await expect(page.locator('.beat-next')).toBeInViewport()
 })
 
-test('a click moves a shard’s handle as a drag does', async ({ lab, page }) => {
+test('a click moves a shard’s handle as a drag does @release', async ({ lab, page }) => {
   await lab.openPlaying('?scenario=ring/shards')
   while (!(await lab.caption.innerText()).includes('blue handles'))
     await page.evaluate(() => window.netsplit.nextBeat())

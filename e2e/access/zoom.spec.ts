@@ -9,7 +9,7 @@ const WINDOWS = [
 ]
 
 for (const viewport of WINDOWS) {
-  test(`in a window of ${viewport.width} × ${viewport.height} every server and every tool can be reached`, async ({
+  test(`in a window of ${viewport.width} × ${viewport.height} every server and every tool can be reached @release`, async ({
     lab,
     page,
   }) => {

@@ -45,7 +45,7 @@ test('Lessons offers each text at the head of its chapter, and Back returns to t
   await expect(page.getByRole('dialog', { name: 'Lessons' })).toBeVisible()
 })
 
-test('a lesson’s outline links to its chapter, and Back returns to the step', async ({ lab, page }) => {
+test('a lesson’s outline links to its chapter, and Back returns to the step @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/elections&step=4')
   await readAndReturn(lab, async () => {
     await page
@@ -57,7 +57,7 @@ test('a lesson’s outline links to its chapter, and Back returns to the step', 
   await expect(page).toHaveURL(/step=4/)
 })
 
-test('Rules links to the chapter of its algorithm, and Back returns even to an untouched run', async ({
+test('Rules links to the chapter of its algorithm, and Back returns even to an untouched run @release', async ({
   lab,
   page,
 }) => {
@@ -83,7 +83,7 @@ test('a run that the browser cannot keep stays on screen, and the chapter gets a
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
 })
 
-test('a teacher sets a chapter as reading, and students find it in a link and on a site', async ({
+test('a teacher sets a chapter as reading, and students find it in a link and on a site @release', async ({
   lab,
   page,
 }, info) => {

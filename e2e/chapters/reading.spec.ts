@@ -20,7 +20,8 @@ const topsOf = (page: Page) =>
   page.locator('article :is(h2, figcaption)').evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top))
 
 for (const { name } of chapterPaths(ROOT)) {
-  test(`the chapter ${name} draws every figure, plays in one engine, and is accessible`, async ({ page }) => {
+  const tag = name === 'raft' ? '' : ' @release'
+  test(`the chapter ${name} draws every figure, plays in one engine, and is accessible${tag}`, async ({ page }) => {
     await read(page, `?chapter=${name}`)
     for (const figure of await page.locator('figure[id]').all())
       await expect(figure.locator('.clip-stage svg, .cause-drawing, .survey-dots path').first()).toBeVisible()
@@ -34,7 +35,9 @@ for (const { name } of chapterPaths(ROOT)) {
     expect((await axeOf(page).analyze()).violations).toEqual([])
   })
 
-  test(`on a phone, the text of ${name} comes first, and does not move when the figures come`, async ({ page }) => {
+  test(`on a phone, the text of ${name} comes first, and does not move when the figures come @release`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 390, height: 664 })
     let free = (): void => undefined
     const isFree = new Promise<void>((resolve) => (free = resolve))

@@ -20,7 +20,7 @@ test('the element passes on every parameter of the manual, and the first example
   expect(height).toBeGreaterThanOrEqual(240)
 })
 
-test('on a slide of Marp, the clicker moves the deck while the lab has the focus', async ({ page }) => {
+test('on a slide of Marp, the clicker moves the deck while the lab has the focus @release', async ({ page }) => {
   const body = `<script src="netsplit-embed.classic.js"></script>
     <script>document.addEventListener('keydown', ({ key }) => (document.title += key))</script>
     <div data-marpit-svg><netsplit-lab lab="ping" size="slide"></netsplit-lab></div>`
@@ -32,7 +32,7 @@ test('on a slide of Marp, the clicker moves the deck while the lab has the focus
   await expect(page).toHaveTitle('PageDown')
 })
 
-test('a lab whose height comes from a stylesheet is 16 / 10, and so is one in a deck', async ({ page }) => {
+test('a lab whose height comes from a stylesheet is 16 / 10, and so is one in a deck @release', async ({ page }) => {
   const body = `<script src="netsplit-embed.classic.js"></script>
     <style>body > netsplit-lab { height: 400px }</style><netsplit-lab lab="ping"></netsplit-lab>
     <div data-marpit-svg><netsplit-lab lab="ping" style="width: 480px"></netsplit-lab></div>`

@@ -37,7 +37,9 @@ test('the clicker takes fragments and steps in the slide’s order, also beside 
   await expect(shown).toHaveCount(1)
 })
 
-test('the next slide’s lab loads ahead, and shows its last outcome before the deck moves on', async ({ page }) => {
+test('the next slide’s lab loads ahead, and shows its last outcome before the deck moves on @release', async ({
+  page,
+}) => {
   const beats = [{ tell: 'The start.' }, { delay: '5s', tell: 'The outcome.' }]
   const scenario = JSON.stringify({ format: 1, lab: 'raft', title: 'Slow', seed: 1, speed: 0.01, beats, until: '60s' })
   const slide = `${scriptAt()}<netsplit-lab scenario-src="slow.json" clicker></netsplit-lab>`
@@ -61,7 +63,7 @@ test('the next slide’s lab loads ahead, and shows its last outcome before the 
   await waitingAt(later, 1)
 })
 
-test('a script on one slide does not change where the others load from', async ({ page }) => {
+test('a script on one slide does not change where the others load from @release', async ({ page }) => {
   await page.route('**/other/*.js', async (route) =>
     route.fulfill({ response: await route.fetch({ url: route.request().url().replace('/other', '') }) }),
   )

@@ -65,7 +65,7 @@ test('labs are drawn in slides from Markdown and vertical ones, and follow fragm
   await deck.close()
 })
 
-test('a phone that is turned shows its labs in both views, and the overview shows those of all slides', async ({
+test('a phone that is turned shows its labs in both views, and the overview shows those of all slides @release', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 844 })
@@ -84,7 +84,7 @@ test('a phone that is turned shows its labs in both views, and the overview show
   await deck.close()
 })
 
-test('a deck that is opened for print by its own settings shows each lab at its step', async ({ page }) => {
+test('a deck that is opened for print by its own settings shows each lab at its step @release', async ({ page }) => {
   const deck = await openDeck(page, "view: 'print', pdfSeparateFragments: true")
   await expect.poll(() => page.locator('netsplit-lab').count()).toBe(5)
   const titleOf = (i: number) => page.locator('#order').nth(i).frameLocator('iframe').locator('.caption h2')
@@ -94,7 +94,7 @@ test('a deck that is opened for print by its own settings shows each lab at its 
   await deck.close()
 })
 
-test('the speaker’s view shows the labs of both its previews', async ({ page }) => {
+test('the speaker’s view shows the labs of both its previews @release', async ({ page }) => {
   const deck = await openDeck(page)
   await expect(server(page, 'markdown')).toBeVisible()
   const opened = page.waitForEvent('popup')

@@ -128,7 +128,7 @@ for (const [where, open] of Object.entries(PLACES)) {
   })
 }
 
-test('a lab waits for the speaker at the end of its step, and a pause by hand holds', async ({ page }) => {
+test('a lab waits for the speaker at the end of its step, and a pause by hand holds @release', async ({ page }) => {
   const place = await serveFolder(examples, '/')
   const deck = new DeckPage(page)
   await page.goto(`${place.url}reveal/index.html`)

@@ -44,7 +44,7 @@ for (const [what, attributes, sentence] of [
   ['an unknown lab', 'lab="chess"', /^lab: there is no lab called “chess”/],
   ['a wrong step', 'scenario="raft/leader-crash" step="9"', /^step: expected a whole number from 1 to 6, found 9\.$/],
 ] as const) {
-  test(`${what} is told in one sentence, which stands in the lab’s place`, async ({ page }) => {
+  test(`${what} is told in one sentence, which stands in the lab’s place @release`, async ({ page }) => {
     const place = await openPage(page, attributes)
     const alert = page.locator('netsplit-lab').getByRole('alert')
     await expect(alert).toBeVisible()

@@ -5,7 +5,7 @@ const NOTES = `<!doctype html><meta charset="utf-8"><title>Notes</title>
 <netsplit-lab lab="ping"></netsplit-lab>
 <script src="netsplit-embed.classic.js"></script>`
 
-test('a lab on a zoomed page is drawn when only its lower half is scrolled into view', async ({ page }) => {
+test('a lab on a zoomed page is drawn when only its lower half is scrolled into view @release', async ({ page }) => {
   await page.route('**/zoomed.html', (route) => route.fulfill({ contentType: 'text/html', body: NOTES }))
   await page.goto('/zoomed.html')
   const lab = page.locator('netsplit-lab')

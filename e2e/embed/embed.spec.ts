@@ -87,7 +87,7 @@ test('a page drives its labs, and nobody else does; on paper and in previews the
   await place.close()
 })
 
-test('a lab is drawn at any fraction of a pixel, and below any text', async ({ page }) => {
+test('a lab is drawn at any fraction of a pixel, and below any text @release', async ({ page }) => {
   const place = await serveFolder(examples, '/')
   await page.route('**/notes.html', (route) => route.fulfill({ contentType: 'text/html', body: NOTES }))
   await page.goto(`${place.url}notes.html`)

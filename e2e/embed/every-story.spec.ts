@@ -43,7 +43,9 @@ const FOLDERS = [...new Set(STORIES.map((story) => story.folder))]
 // `acks` stands for the comparisons.
 for (const folder of FOLDERS.filter((one) => isTestedInFull(one) || one === 'acks')) {
   const stories = STORIES.filter((story) => story.folder === folder).slice(0, IS_EXHAUSTIVE ? undefined : 1)
-  test(`stories of ${folder} wait at each beat under their words, and print the same moment`, async ({ page }) => {
+  test(`stories of ${folder} wait at each beat under their words, and print the same moment @release`, async ({
+    page,
+  }) => {
     // With reduced motion a lab jumps to its beat, so nothing is animated.
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await page.setViewportSize({ width: 800, height: 600 })

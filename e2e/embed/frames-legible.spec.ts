@@ -22,7 +22,7 @@ for (const [i, { name, width, leastPx, open }] of PLACES.entries())
   for (const [k, { id, crash, stories }] of LABS.entries()) {
     // A slide has the least room. The other places take turns.
     if (!IS_EXHAUSTIVE && open !== onSlide && k !== Math.max(0, i - 1)) continue
-    test(`${id} has whole words of ${leastPx} px ${name}`, async ({ lab, page }) => {
+    test(`${id} has whole words of ${leastPx} px ${name} @release`, async ({ lab, page }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' })
       await page.setViewportSize({ width, height: 768 })
       const frame = await open(lab, id)
@@ -64,7 +64,7 @@ test('a lab that is alone on a slide of Marp fills it, with words of 20 px', asy
   expect(await findingsOf(frame, 20 / (await zoomOf(frame)))).toEqual([])
 })
 
-test('the CAP comparison keeps its clients on a slide', async ({ page }) => {
+test('the CAP comparison keeps its clients on a slide @release', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 })
   await openDeck(page, ['<netsplit-lab scenario="cap/intro" step="4" clicker></netsplit-lab>'])
   await waitingAt(page.locator('netsplit-lab'), 4)
@@ -74,7 +74,7 @@ test('the CAP comparison keeps its clients on a slide', async ({ page }) => {
   expect(await findingsOf(frame, 20 / (await zoomOf(frame)))).toEqual([])
 })
 
-test('choosing a client in a presentation leaves the clicker its B', async ({ lab, page }) => {
+test('choosing a client in a presentation leaves the clicker its B @release', async ({ lab, page }) => {
   await presented(lab, 'raft')
   await page.getByRole('button', { name: 'Write or read as Ben' }).click()
   await lab.settled()

@@ -30,7 +30,7 @@ const marp = (view: string) =>
 const slidev = (classes: string) =>
   `<div id="slideshow"><p class="slidev-page"><i data-slidev-clicks-start="1" class="slidev-vclick-target ${classes}"></i>${LAB}</p></div>`
 
-test('a lab leaves the arrows to Marp’s overview, and waits for Slidev’s v-click.hide', async ({ page }) => {
+test('a lab leaves the arrows to Marp’s overview, and waits for Slidev’s v-click.hide @release', async ({ page }) => {
   for (const [deck, isTaken] of [
     [marp(''), true],
     [marp('overview'), false],
@@ -45,7 +45,7 @@ test('a lab leaves the arrows to Marp’s overview, and waits for Slidev’s v-c
   }
 })
 
-test('the page that Moodle has made an embed leads to the whole page', async ({ page, context }) => {
+test('the page that Moodle has made an embed leads to the whole page @release', async ({ page, context }) => {
   await open(page, '/pluginfile.php/7/mod_resource/content/1/netsplit.html?embed=1', built(TEMPLATES.small))
   await expect(page.locator('.shell')).toHaveAttribute('data-embedded')
   const offer = page.getByRole('button', { name: 'Open all of Netsplit' })

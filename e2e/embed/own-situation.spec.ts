@@ -59,7 +59,7 @@ test('the manual’s recipe: own logs, a clicker, a live crash, a reload and a p
   }
 })
 
-test('after a live crash in a story, the clicker goes on to its next beat', async ({ page }) => {
+test('after a live crash in a story, the clicker goes on to its next beat @release', async ({ page }) => {
   await openDeck(page, [`<netsplit-lab scenario="gossip/intro" size="slide"></netsplit-lab>${fragmentsTo(2)}`])
   const lab = page.locator('netsplit-lab')
   await waitingAt(lab, 1)
@@ -127,7 +127,7 @@ test('a run’s link and a run file keep the moment, live and printed', async ({
   expect(full.said.splice(0).filter((line) => !line.startsWith('failed: '))).toEqual([])
 })
 
-test('a step closes a server’s menu, and Esc gives the arrow keys back to the deck', async ({ page }) => {
+test('a step closes a server’s menu, and Esc gives the arrow keys back to the deck @release', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await openDeck(page, [`<netsplit-lab scenario="raft/elections"></netsplit-lab>${fragmentsTo(2)}`, 'The end'])
   const lab = page.locator('netsplit-lab')
@@ -148,7 +148,7 @@ test('a step closes a server’s menu, and Esc gives the arrow keys back to the 
   await expect.poll(() => slideOf(page)).toBe(1)
 })
 
-test('a step is reached although another frame arrives while its code loads', async ({ page }) => {
+test('a step is reached although another frame arrives while its code loads @release', async ({ page }) => {
   await page.route(`**/${chunkOf('src/app/core/lesson/lesson-controller.ts')}`, async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 1_000))
     await route.continue()
@@ -171,7 +171,7 @@ test('a step is reached although another frame arrives while its code loads', as
 })
 
 for (const story of ['ring/intro', 'gossip/intro'])
-  test(`at 320 × 240, ${story} gives most of the frame to its stage`, async ({ lab, page }) => {
+  test(`at 320 × 240, ${story} gives most of the frame to its stage @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 320, height: 240 })
     await lab.open(`?embed&scenario=${story}&step=2`)
     await expect.poll(async () => (await page.evaluate(() => window.netsplit.beat()))?.step).toBe(2)
@@ -185,7 +185,7 @@ for (const [width, height] of [
   [480, 300],
   [720, 400],
 ] as const)
-  test(`at ${width} × ${height}, free play gives half of the frame to its stage`, async ({ lab, page }) => {
+  test(`at ${width} × ${height}, free play gives half of the frame to its stage @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height })
     await lab.open('?embed&lab=raft&sandbox')
     await lab.dispatch({ type: 'crash', process: await lab.leader() })
@@ -196,7 +196,7 @@ for (const [width, height] of [
       await expect(part).toBeInViewport({ ratio: 1 })
   })
 
-test('a lesson whose first beats share an instant opens at the first', async ({ lab, page }) => {
+test('a lesson whose first beats share an instant opens at the first @release', async ({ lab, page }) => {
   await lab.open('?lab=ping')
   await page.evaluate(() => window.netsplit.open('clocks/consistency-models'))
   expect(await page.evaluate(() => window.netsplit.beat())).toMatchObject({ step: 1, kind: 'tell' })

@@ -51,7 +51,7 @@ test('Raft on a slide takes a write and a read after a crash and a cut', async (
   await expect(lab).toHaveNoViolation()
 })
 
-test('the ring on a slide takes a write and a read after a crash and a cut', async ({ page }) => {
+test('the ring on a slide takes a write and a read after a crash and a cut @release', async ({ page }) => {
   const lab = await onSlide(page, 'lab=ring servers=5')
   await crashByMenu(lab, 'n5')
   await lab.cut(['n4'], ['n3'])
@@ -66,7 +66,7 @@ test('the ring on a slide takes a write and a read after a crash and a cut', asy
   await expect(lab).toHaveNoViolation()
 })
 
-test('gossip on a slide spreads a rumour on one side of a cut, and notices a crash', async ({ page }) => {
+test('gossip on a slide spreads a rumour on one side of a cut, and notices a crash @release', async ({ page }) => {
   const lab = await onSlide(page, 'lab=gossip servers=6')
   await crashByMenu(lab, 'g6')
   await lab.cut(['g5'], ['g1', 'g2', 'g3', 'g4'])

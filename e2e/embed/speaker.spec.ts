@@ -30,7 +30,7 @@ test('the speaker view shows the audience’s step, and either window takes the 
   await expect.poll(() => slideNumber(page)).toBe(0)
 })
 
-test('↓ and ↑ take a lab’s steps, except in a vertical stack', async ({ page }) => {
+test('↓ and ↑ take a lab’s steps, except in a vertical stack @release', async ({ page }) => {
   await openDeck(page, [STORY, `<section>${STORY}</section><section>Below</section>`])
   const alone = page.locator('netsplit-lab').first()
   const stacked = page.locator('netsplit-lab').last()
@@ -46,7 +46,9 @@ test('↓ and ↑ take a lab’s steps, except in a vertical stack', async ({ pa
   expect(await page.evaluate('Reveal.getIndices().v')).toBe(1)
 })
 
-test('a speaker who improvises on a slide can write and read, and sees no words of a lesson', async ({ page }) => {
+test('a speaker who improvises on a slide can write and read, and sees no words of a lesson @release', async ({
+  page,
+}) => {
   await openDeck(page, ['<netsplit-lab scenario="raft/replication" clicker></netsplit-lab>'])
   const lab = page.locator('netsplit-lab')
   const inside = lab.frameLocator('iframe')

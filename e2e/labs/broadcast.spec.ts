@@ -4,7 +4,7 @@ import { expect, test } from '../support/lab-page.ts'
 const chatOf = (page: Page, name: string) => page.getByRole('group', { name: `${name}’s chat`, exact: true })
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-test('an answer overtakes its question, and waits for it under causal order', async ({ lab, page }) => {
+test('an answer overtakes its question, and waits for it under causal order @release', async ({ lab, page }) => {
   await lab.open('?scenario=broadcast/answer-before-question')
   await lab.seek(100)
   await expect(chatOf(page, 'Cleo').locator('[data-flag="early"]')).toContainText('Me!')
@@ -17,7 +17,7 @@ test('an answer overtakes its question, and waits for it under causal order', as
   await expect(lab.server('n3')).toHaveAccessibleName('n3, Cleo’s chat shows “Who wants cake?”, then “Me!”')
 })
 
-test('the dock replays the same commands in total order, and the values agree', async ({ lab, page }) => {
+test('the dock replays the same commands in total order, and the values agree @release', async ({ lab, page }) => {
   await lab.open('?lab=broadcast&experiment')
   await button(page, 'Add and double').click()
   await lab.until('3 messages were broadcast')
@@ -30,7 +30,7 @@ test('the dock replays the same commands in total order, and the values agree', 
   await expect(chatOf(page, 'Ben').locator('[data-value]')).toHaveText('220')
 })
 
-test('the photograph fills in, and catches the coins in flight', async ({ lab, page }) => {
+test('the photograph fills in, and catches the coins in flight @release', async ({ lab, page }) => {
   const photo = page.getByRole('group', { name: /^Snapshot: / })
   await lab.open('?scenario=broadcast/counting-with-markers')
   await lab.seek(80)

@@ -1,13 +1,13 @@
 import { expect, test } from '../support/lab-page.ts'
 
-test('each press tries one nonce', async ({ lab, page }) => {
+test('each press tries one nonce @release', async ({ lab, page }) => {
   await lab.open('?scenario=chain/intro&step=1')
   await page.getByRole('button', { name: 'Try a nonce' }).first().click()
   await expect(page.getByText('1 try', { exact: true })).toBeVisible()
   await expect(page.getByRole('heading', { name: /^This hash misses/ })).toBeVisible()
 })
 
-test('a changed block is mined again try by try, and a real header is checked', async ({ lab, page }) => {
+test('a changed block is mined again try by try, and a real header is checked @release', async ({ lab, page }) => {
   test.slow()
   await lab.open('?scenario=chain/intro&step=6')
   const broken = page.locator('.chain-block[data-look="invalid"]')
@@ -28,7 +28,7 @@ test('a changed block is mined again try by try, and a real header is checked', 
   await expect(page.getByText('expected 160 hex digits')).toBeVisible()
 })
 
-test('blocks of one height stand in one column, and an undone payment looks undone', async ({ lab, page }) => {
+test('blocks of one height stand in one column, and an undone payment looks undone @release', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?scenario=chain/intro-forks&step=5')
   await expect(page.getByText('Shipped, unpaid')).toBeVisible()
@@ -42,7 +42,10 @@ test('blocks of one height stand in one column, and an undone payment looks undo
   expect(lower).toBeCloseTo(upper, -1)
 })
 
-test('an undone payment is judged lost, and more confirmations are offered as the cure', async ({ lab, page }) => {
+test('an undone payment is judged lost, and more confirmations are offered as the cure @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=chain&topic=forks&experiment')
   await lab.seek(10_000)
   await page.getByRole('button', { name: 'Cut n1 and n2 off' }).click()
@@ -55,7 +58,7 @@ test('an undone payment is judged lost, and more confirmations are offered as th
   await expect(page.getByRole('button', { name: /^With \d+ confirmations/ }).first()).toBeVisible()
 })
 
-test('the sliders run the same race again, and the odds go down to 0.1 %', async ({ lab, page }) => {
+test('the sliders run the same race again, and the odds go down to 0.1 % @release', async ({ lab, page }) => {
   await lab.open('?scenario=chain/shipped-too-early')
   await lab.seek(100_000)
   await expect(page.getByText('Shipped, unpaid')).toBeVisible()
@@ -69,7 +72,7 @@ test('the sliders run the same race again, and the odds go down to 0.1 %', async
   await expect(page.locator('.chain-race[data-stolen]')).toHaveCount(100)
 })
 
-test('a merchant sees no secret block, and is robbed if he ships early', async ({ lab, page }) => {
+test('a merchant sees no secret block, and is robbed if he ships early @release', async ({ lab, page }) => {
   await lab.open('?scenario=chain/double-spend&step=8')
   await expect(page.locator('.chain-block[data-look="secret"]')).toHaveCount(0)
   await lab.open('?scenario=chain/double-spend&step=5')
@@ -77,7 +80,7 @@ test('a merchant sees no secret block, and is robbed if he ships early', async (
   await expect(page.getByText('n4 needs only two blocks')).toBeVisible()
 })
 
-test('beside Raft, each side runs its own part of the script', async ({ lab, page, context }) => {
+test('beside Raft, each side runs its own part of the script @release', async ({ lab, page, context }) => {
   await page.goto('/?scenario=raft-and-chain/intro&step=3')
   await expect(page.getByText('Shipped, paid')).toBeVisible()
   await expect(page.getByText('no answer').first()).toBeVisible()
@@ -91,7 +94,7 @@ test('beside Raft, each side runs its own part of the script', async ({ lab, pag
   await expect(other.getByText('Shipped, paid')).toBeVisible()
 })
 
-test('the sign of a secret branch counts only its dashed blocks as secret', async ({ lab, page }) => {
+test('the sign of a secret branch counts only its dashed blocks as secret @release', async ({ lab, page }) => {
   await lab.open('?lab=chain&topic=attacks&sandbox')
   for (const process of ['n1', 'n2', 'n3']) await lab.dispatch({ type: 'pause', process })
   await lab.dispatch({ type: 'fire', process: 'n4', timer: 'mine' })

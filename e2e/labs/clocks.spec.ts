@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('one counter hides a clash between two plans, and vectors show it', async ({ lab, page }) => {
+test('one counter hides a clash between two plans, and vectors show it @release', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro')
   const boards = [
     /Which plan wins/,
@@ -20,7 +20,7 @@ test('one counter hides a clash between two plans, and vectors show it', async (
   await expect(page.getByRole('button', { name: 'Go on with the lesson' })).toBeVisible()
 })
 
-test('a fast wall clock loses a later plan, and Lamport clocks keep it', async ({ lab, page }) => {
+test('a fast wall clock loses a later plan, and Lamport clocks keep it @release', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-conflicts&step=5')
   await expect(page.getByRole('img', { name: '12:00:45 beats 12:00:35. The newer Curry is lost.' })).toBeVisible()
   await expect(lab.server('ben')).toHaveAccessibleName(/20 s ahead/)
@@ -30,7 +30,7 @@ test('a fast wall clock loses a later plan, and Lamport clocks keep it', async (
   await expect(lab.server('ben')).toHaveAccessibleName(/holds Curry/)
 })
 
-test('under last write wins, a click on a plan shows the steps of two friends, and two are compared', async ({
+test('under last write wins, a click on a plan shows the steps of two friends, and two are compared @release', async ({
   lab,
   page,
 }) => {
@@ -40,7 +40,7 @@ test('under last write wins, a click on a plan shows the steps of two friends, a
   await expect(page.getByRole('img', { name: /Curry came later, but is lost/ })).toBeVisible()
 })
 
-test('two events are compared with the keyboard alone, and only vectors call them concurrent', async ({
+test('two events are compared with the keyboard alone, and only vectors call them concurrent @release', async ({
   lab,
   page,
 }) => {
@@ -56,7 +56,10 @@ test('two events are compared with the keyboard alone, and only vectors call the
   await expect(lab.caption).toContainText('Ben 4 < Cathy 5 looks ordered')
 })
 
-test('a clock that is set 400 ms ahead is said to be so, whatever NTP has corrected', async ({ lab, page }) => {
+test('a clock that is set 400 ms ahead is said to be so, whatever NTP has corrected @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=clocks')
   await lab.seek(700)
   await lab.menu('ben')
@@ -64,7 +67,7 @@ test('a clock that is set 400 ms ahead is said to be so, whatever NTP has correc
   await expect(lab.caption).toContainText('You set the clock of Ben 400 ms ahead')
 })
 
-test('a lost write is listed as lost, and the panels use the stage’s names and no second notation', async ({
+test('a lost write is listed as lost, and the panels use the stage’s names and no second notation @release', async ({
   lab,
   page,
 }) => {
@@ -89,13 +92,13 @@ test('a lost write is listed as lost, and the panels use the stage’s names and
   })
 })
 
-test('the clocks keep running while a slow request is under way', async ({ lab, page }) => {
+test('the clocks keep running while a slow request is under way @release', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-ntp&step=4')
   await page.getByRole('button', { name: 'Send a slow request' }).click()
   await expect(lab.server('alice')).toContainText(/12:00:(09|1[0-3])/)
 })
 
-test('a slow request makes the measured offset wrong by half of the detour', async ({ lab, page }) => {
+test('a slow request makes the measured offset wrong by half of the detour @release', async ({ lab, page }) => {
   await lab.open('?scenario=clocks/intro-ntp&step=4')
   await expect(page.locator('.clocks-result')).toContainText(/12:00:03.*\+.*3 s.*12:00:06/)
   await expect(lab.server('alice')).toHaveAccessibleName(/on time/)
@@ -111,7 +114,7 @@ for (const [width, height] of [
   [1440, 900],
   [390, 844],
 ] as const) {
-  test(`axe finds nothing serious in the clocks lab at ${width} × ${height}`, async ({ lab, page }) => {
+  test(`axe finds nothing serious in the clocks lab at ${width} × ${height} @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height })
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open('?scenario=clocks/last-write-loses-the-dinner')
@@ -130,7 +133,7 @@ for (const [width, height] of [
   })
 }
 
-test('all tabs of Inspect fit beside the badge of Checks', async ({ lab, page }) => {
+test('all tabs of Inspect fit beside the badge of Checks @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1440, height: 900 })
   await lab.open('?scenario=clocks/last-write-loses-the-dinner')
   await lab.seek(1_000)
@@ -140,7 +143,10 @@ test('all tabs of Inspect fit beside the badge of Checks', async ({ lab, page })
   await expect.poll(() => tabs.evaluate((row) => row.scrollWidth - row.clientWidth)).toBe(0)
 })
 
-test('the river shows every step of two letters, and stays when the last write wins', async ({ lab, page }) => {
+test('the river shows every step of two letters, and stays when the last write wins @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=clocks&topic=logical&sandbox')
   for (const move of ['Alice proposes Pizza', 'Alice tells Ben', 'Ben proposes Sushi', 'Ben tells Alice']) {
     await lab.suggested(move)
@@ -152,7 +158,7 @@ test('the river shows every step of two letters, and stays when the last write w
   await expect(page.locator('[data-event]')).toHaveCount(6)
 })
 
-test('a saved last-write run that names the shown clock opens at its moment, with its fingerprint', async ({
+test('a saved last-write run that names the shown clock opens at its moment, with its fingerprint @release', async ({
   lab,
   page,
 }) => {

@@ -100,7 +100,7 @@ test('two labs are presented, leave their story at an early action, and repeat t
   await expect(play).toBeVisible()
 })
 
-test('a store that took a write behind the cut gets no tick for consistency, and the hint leads to the stale read', async ({
+test('a store that took a write behind the cut gets no tick for consistency, and the hint leads to the stale read @release', async ({
   lab,
   page,
 }) => {
@@ -128,7 +128,10 @@ test('a store that took a write behind the cut gets no tick for consistency, and
   await expect(eager).toHaveText(/Not consistent.*Available/)
 })
 
-test('on a phone every server shows its key and value, and Share saves both stores at 16:9', async ({ lab, page }) => {
+test('on a phone every server shows its key and value, and Share saves both stores at 16:9 @release', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open(await linkTo(IN_STEPS))
   await lessonOf(page).next(2)
@@ -149,7 +152,7 @@ test('on a phone every server shows its key and value, and Share saves both stor
     expect(svg.includes(part), part).toBe(true)
 })
 
-test('a comparison does not take the names of the lab that it covers', async ({ lab, page }) => {
+test('a comparison does not take the names of the lab that it covers @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka')
   await lab.switchTo('?scenario=paxos-and-raft/leader-cut-off')
   await lab.seek(1500)

@@ -30,7 +30,10 @@ async function openText(lab: LabPage): Promise<void> {
   await expect(fieldOf(lab.page, 'Ada')).toHaveValue('Hello!')
 }
 
-test('the reader takes a laptop offline, types on both sides and sees the texts merge', async ({ lab, page }) => {
+test('the reader takes a laptop offline, types on both sides and sees the texts merge @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=crdt/intro')
   await page.getByRole('button', { name: 'Take Ada offline' }).first().click()
   await expect(lab.caption).toContainText('type something')
@@ -50,7 +53,7 @@ test('the reader takes a laptop offline, types on both sides and sees the texts 
   await expect(bens).toHaveCSS('border-bottom-style', 'dashed')
 })
 
-test('the caret, a selection and a composition stay in place when another laptop’s edit arrives', async ({
+test('the caret, a selection and a composition stay in place when another laptop’s edit arrives @release', async ({
   lab,
   page,
 }) => {
@@ -78,7 +81,10 @@ test('the caret, a selection and a composition stay in place when another laptop
   await expect(fieldOf(page, 'Ben')).toHaveValue('>>👩‍👩‍👧 He\u0301日本.!')
 })
 
-test('a paste works, and one that is too long is refused without losing either text', async ({ lab, page }) => {
+test('a paste works, and one that is too long is refused without losing either text @release', async ({
+  lab,
+  page,
+}) => {
   await openText(lab)
   await select(page, 0, 5)
   await page.keyboard.press('ControlOrMeta+c')
@@ -98,7 +104,10 @@ test('a paste works, and one that is too long is refused without losing either t
   await expect.poll(async () => (await stored(lab))[0]).toBe(`${'🎉'.repeat(493)}!\nHello`)
 })
 
-test('the map’s fields write, refuse a long value, and settle a conflict for its winner', async ({ lab, page }) => {
+test('the map’s fields write, refuse a long value, and settle a conflict for its winner @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=crdt&topic=map&experiment')
   await lab.seek(1000)
   const timeOn = (name: string) => page.getByRole('textbox', { name: `Time on ${name}’s laptop`, exact: true })
@@ -119,7 +128,7 @@ test('the map’s fields write, refuse a long value, and settle a conflict for i
   expect(await entries()).toEqual(['time = 6 pm', 'time = 6 pm'])
 })
 
-test('the set’s field adds items, and three laptops on a phone show four of them', async ({ lab, page }) => {
+test('the set’s field adds items, and three laptops on a phone show four of them @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?lab=crdt')
   const file = {
@@ -144,7 +153,7 @@ test('the set’s field adds items, and three laptops on a phone show four of th
   await expect(page.locator('[data-device="n3"] [data-item]')).toHaveCount(4)
 })
 
-test('a crash says that it has lost the latest typing, and the laptop restarts from its screen', async ({
+test('a crash says that it has lost the latest typing, and the laptop restarts from its screen @release', async ({
   lab,
   page,
 }) => {
@@ -156,7 +165,7 @@ test('a crash says that it has lost the latest typing, and the laptop restarts f
   await expect(fieldOf(page, 'Ben')).toHaveValue('Hello!')
 })
 
-test('an exported picture has the texts, as text', async ({ lab, page }) => {
+test('an exported picture has the texts, as text @release', async ({ lab, page }) => {
   await openText(lab)
   const typed = '<b>&e\u0301👩‍👩‍👧'
   await benTypes(lab, typed)
@@ -178,7 +187,7 @@ test('an exported picture has the texts, as text', async ({ lab, page }) => {
   await expect(page.locator('.stage b')).toHaveCount(0)
 })
 
-test('slides and videos show the texts', async ({ lab, page }) => {
+test('slides and videos show the texts @release', async ({ lab, page }) => {
   test.slow()
   // Both paint each of their pictures from an SVG.
   const painted: string[] = []
@@ -216,7 +225,7 @@ test('slides and videos show the texts', async ({ lab, page }) => {
   }
 })
 
-test('emptying a field of the map deletes its key on every laptop', async ({ lab, page }) => {
+test('emptying a field of the map deletes its key on every laptop @release', async ({ lab, page }) => {
   await lab.open('?scenario=crdt/early-and-twice')
   await lab.advance(1000)
   const timeOf = (name: string) => page.getByRole('textbox', { name: `Time on ${name}’s laptop` })
@@ -227,7 +236,7 @@ test('emptying a field of the map deletes its key on every laptop', async ({ lab
   await expect(timeOf('Ben')).toHaveValue('')
 })
 
-test('the reader merges three counters by hand, one message at a time', async ({ lab, page }) => {
+test('the reader merges three counters by hand, one message at a time @release', async ({ lab, page }) => {
   await lab.open('?scenario=crdt/merge-laws&step=9')
   const laptop = (name: string) => page.getByRole('button', { name: new RegExp(`^${name}’s laptop, online`) })
   for (const [from, to, sum] of [

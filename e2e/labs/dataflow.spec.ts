@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import type { WorldView } from '../../src/features/narration/world-view.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('a crash loses a finished map, which runs again on another copy of its block', async ({ lab, page }) => {
+test('a crash loses a finished map, which runs again on another copy of its block @release', async ({ lab, page }) => {
   await lab.open('?scenario=dataflow/intro&step=5')
   await expect(page.getByText('map 4: done on w4')).toBeVisible()
   await lab.readOnTo('pairs are lost')
@@ -14,7 +14,7 @@ test('a crash loses a finished map, which runs again on another copy of its bloc
   await expect(page.locator('[data-word="raven"]')).toContainText('3 ✓')
 })
 
-test('a user’s text is spread over the workers, stays across topics, and its result is saved', async ({
+test('a user’s text is spread over the workers, stays across topics, and its result is saved @release', async ({
   lab,
   page,
 }) => {
@@ -46,7 +46,7 @@ test('a user’s text is spread over the workers, stays across topics, and its r
   await expect(page.locator('[data-word="ворон"]')).toContainText('2 ✓')
 })
 
-test('a replay counts words twice, and with exactly once their repeats are skipped', async ({ lab, page }) => {
+test('a replay counts words twice, and with exactly once their repeats are skipped @release', async ({ lab, page }) => {
   await lab.open('?scenario=dataflow/intro-storm&step=5')
   await expect(page.locator('[data-lost-word="raven"]')).toBeVisible()
   await lab.caption.getByRole('button', { name: 'Replay the line' }).click()
@@ -63,7 +63,9 @@ test('a replay counts words twice, and with exactly once their repeats are skipp
   await expect(page.locator('.df-token[data-is="extra"]')).toHaveCount(0)
 })
 
-test('Drop a word, pressed just as the words arrive, drops a later one, which the caption names', async ({ lab }) => {
+test('Drop a word, pressed just as the words arrive, drops a later one, which the caption names @release', async ({
+  lab,
+}) => {
   await lab.open('?lab=dataflow&topic=storm&experiment')
   // The click comes from the page, before the dock has caught up with the stage.
   await lab.dock.locator('[data-control="drop"]').evaluate(async (drop: HTMLElement) => {
@@ -80,13 +82,13 @@ test('Drop a word, pressed just as the words arrive, drops a later one, which th
   await expect(lab.caption).toContainText(/“\p{L}+” is lost, so line \d+/u)
 })
 
-test('Storm draws a worker once, however many tasks it has', async ({ lab, page }) => {
+test('Storm draws a worker once, however many tasks it has @release', async ({ lab, page }) => {
   await lab.open('?lab=dataflow&topic=storm&sandbox&servers=4')
   await expect(page.locator('.stage-picture').getByText('w1', { exact: true })).toHaveCount(1)
   await expect(page.locator('[data-task="count 1"]')).toHaveText('task on w1')
 })
 
-test('Lambda keeps its whole log in view, and Ada says what she got', async ({ lab, page }) => {
+test('Lambda keeps its whole log in view, and Ada says what she got @release', async ({ lab, page }) => {
   await lab.open('?lab=dataflow&topic=lambda&sandbox')
   await lab.seek(59_500)
   await expect(page.locator('[data-line]')).toHaveCount(30)
@@ -95,20 +97,23 @@ test('Lambda keeps its whole log in view, and Ada says what she got', async ({ l
   await expect(page.getByText('got 22')).toBeVisible()
 })
 
-test('a backup stays on stage as the winner, and the straggler’s attempt is struck out', async ({ lab, page }) => {
+test('a backup stays on stage as the winner, and the straggler’s attempt is struck out @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=dataflow/stragglers&step=6')
   await expect(page.locator('[data-attempt="4"][data-state="won"]')).toContainText('the backup wins')
   await expect(page.locator('[data-attempt="4"][data-state="killed"]')).toContainText('killed')
 })
 
-test('Spark’s partitions show their worker on a phone', async ({ lab, page }) => {
+test('Spark’s partitions show their worker on a phone @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?scenario=dataflow/intro-spark&step=2')
   await expect(page.locator('[data-step][data-worker="w4"]')).toHaveCount(2)
   await expect(page.getByText('on w4', { exact: true })).toBeVisible()
 })
 
-test('a text file dropped on the page is counted, and Share offers a file for it', async ({ lab, page }) => {
+test('a text file dropped on the page is counted, and Share offers a file for it @release', async ({ lab, page }) => {
   await lab.open('?scenario=dataflow/word-count')
   const drop = (words: number) =>
     page.evaluate((count) => {

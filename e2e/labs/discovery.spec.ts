@@ -1,6 +1,6 @@
 import { expect, test } from '../support/lab-page.ts'
 
-test('discovery: requests pile up at the old address, the new instance stands elsewhere, and Why? explains it', async ({
+test('discovery: requests pile up at the old address, the new instance stands elsewhere, and Why? explains it @release', async ({
   lab,
   page,
 }) => {
@@ -18,7 +18,10 @@ test('discovery: requests pile up at the old address, the new instance stands el
   await expect(page.getByRole('figure', { name: 'Why does Ada keep calling f2’s old address?' })).toBeVisible()
 })
 
-test('discovery: requests go on without the registry, and the race follows its sliders', async ({ lab, page }) => {
+test('discovery: requests go on without the registry, and the race follows its sliders @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=discovery')
   await lab.crash('Crash registry')
   await lab.advance(6000)
@@ -35,7 +38,7 @@ test('discovery: requests go on without the registry, and the race follows its s
   await expect(page.locator('[data-server="f1"]')).toBeVisible()
 })
 
-test('discovery: a shorter TTL brings fewer failures and more lookups', async ({ lab, page }) => {
+test('discovery: a shorter TTL brings fewer failures and more lookups @release', async ({ lab, page }) => {
   const count = async (name: RegExp) =>
     Number.parseInt((await page.getByRole('img', { name }).getAttribute('aria-label')) ?? '', 10)
   await lab.open('?scenario=discovery/dns&step=6')
@@ -47,7 +50,7 @@ test('discovery: a shorter TTL brings fewer failures and more lookups', async ({
   expect(await count(/^\d+ requests,/)).toBeLessThan(12)
 })
 
-test('discovery: the charts of the lessons follow their sliders', async ({ lab, page }) => {
+test('discovery: the charts of the lessons follow their sliders @release', async ({ lab, page }) => {
   await lab.open('?scenario=discovery/config-file&step=10')
   const waits = page.locator('[data-stage-part="waits"]')
   await expect(waits).toContainText(/average 1\d s/)
@@ -58,7 +61,10 @@ test('discovery: the charts of the lessons follow their sliders', async ({ lab, 
   await expect(page.locator('[data-stage-part="watch-lane"]')).toContainText('check every 30 s')
 })
 
-test('discovery: the agent reports a death, and the panels show lists, agents and load', async ({ lab, page }) => {
+test('discovery: the agent reports a death, and the panels show lists, agents and load @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=discovery&topic=watch&experiment')
   await lab.crash('Crash f2’s process')
   await lab.advance(5000)
@@ -71,7 +77,7 @@ test('discovery: the agent reports a death, and the panels show lists, agents an
   await expect(page.getByRole('row', { name: /^f1 [1-9]/ })).toBeVisible()
 })
 
-test('discovery: a call to a stale address is judged, and its cure is replayed', async ({ lab, page }) => {
+test('discovery: a call to a stale address is judged, and its cure is replayed @release', async ({ lab, page }) => {
   await lab.open('?lab=discovery&topic=hardcoded&experiment')
   await lab.crash('Crash f2’s process')
   await lab.advance(10_000)
@@ -85,7 +91,7 @@ test('discovery: a call to a stale address is judged, and its cure is replayed',
   )
 })
 
-test('discovery: a load balancer closes the road to a dead instance, and the others go on serving', async ({
+test('discovery: a load balancer closes the road to a dead instance, and the others go on serving @release', async ({
   lab,
   page,
 }) => {
@@ -97,14 +103,14 @@ test('discovery: a load balancer closes the road to a dead instance, and the oth
   await expect(page.locator('[data-gauge="served"]')).toHaveText(/^\d\dserved since then$/)
 })
 
-test('discovery: the power button restarts a dead process', async ({ lab, page }) => {
+test('discovery: the power button restarts a dead process @release', async ({ lab, page }) => {
   await lab.open('?lab=discovery&topic=dns&sandbox')
   await lab.crash('Crash f2’s process')
   await page.locator('[data-power="f2"][aria-label="Restart f2"]').click()
   await expect(lab.server('f2')).toHaveAttribute('data-running', 'true')
 })
 
-test('discovery: checks carry no word on a phone, where it would cover a name', async ({ lab, page }) => {
+test('discovery: checks carry no word on a phone, where it would cover a name @release', async ({ lab, page }) => {
   const words = page.locator('.sd-street').getByText('check', { exact: true })
   await lab.open('?scenario=discovery/intro-balancer')
   await lab.seek(1630)
@@ -122,7 +128,10 @@ test('discovery: the registry’s servers are whole on a low phone', async ({ la
   await expect(page.getByRole('button', { name: 'r2, registry server' })).toBeInViewport({ ratio: 0.8 })
 })
 
-test('the word on a load balancer’s check covers no name, in a high or a low window', async ({ lab, page }) => {
+test('the word on a load balancer’s check covers no name, in a high or a low window @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=discovery/intro-balancer')
   await expect(page.locator('[data-message]').getByText('check', { exact: true })).toHaveCount(3)
   for (const height of [720, 640, 570]) {

@@ -3,7 +3,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 const counterOf = (page: Page) => page.getByRole('group', { name: 'Message counter' })
 
-test('the counter reaches its formula, and the reversed ring costs more', async ({ lab, page }) => {
+test('the counter reaches its formula, and the reversed ring costs more @release', async ({ lab, page }) => {
   await lab.open('?lab=election&topic=ring&experiment')
   await lab.until('the round is over', 1_000)
   await expect(counterOf(page).locator('[data-formula]')).toHaveText('3n − 1 = 14 ✓')
@@ -14,7 +14,7 @@ test('the counter reaches its formula, and the reversed ring costs more', async 
   await expect(counterOf(page)).toContainText('n(n + 1)/2 = 15')
 })
 
-test('one crashed server keeps another from the lock', async ({ lab, page }) => {
+test('one crashed server keeps another from the lock @release', async ({ lab, page }) => {
   await lab.open('?lab=election&topic=mutex&experiment')
   await lab.until('the round is over', 1_000)
   await lab.choose('n4', /^Crash/)
@@ -24,7 +24,7 @@ test('one crashed server keeps another from the lock', async ({ lab, page }) => 
   await expect(counterOf(page).locator('[data-formula]')).toHaveCount(0)
 })
 
-test('the same cut gives the bully two leaders, and Raft one', async ({ page }) => {
+test('the same cut gives the bully two leaders, and Raft one @release', async ({ page }) => {
   await page.goto('?scenario=bully-and-raft/intro&step=2')
   const leadersOf = (name: string) =>
     page.getByRole('region', { name, exact: true }).getByRole('button', { name: /^n\d, leader/ })
@@ -32,7 +32,7 @@ test('the same cut gives the bully two leaders, and Raft one', async ({ page }) 
   await expect(leadersOf('Raft')).toHaveCount(1)
 })
 
-test('only a starter says that it starts, and a cut makes two rings once they skip', async ({ lab, page }) => {
+test('only a starter says that it starts, and a cut makes two rings once they skip @release', async ({ lab, page }) => {
   await lab.open('?lab=election&topic=ring&sandbox')
   for (const command of [{ cut: 'n5 | others' }, { configure: { skipDead: true } }, { elect: 'n1' }]) {
     await page.evaluate((verb) => window.netsplit.dispatch(verb), command)

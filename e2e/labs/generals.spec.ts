@@ -10,7 +10,7 @@ async function chooseTraitor({ page }: LabPage, id: string): Promise<void> {
   await page.keyboard.press('Escape')
 }
 
-test('one more acknowledgement leaves an army alone as well', async ({ lab, page }) => {
+test('one more acknowledgement leaves an army alone as well @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro')
   await lab.playStory()
   expect([await standing(lab, 'A1'), await standing(lab, 'A2')]).toEqual(['stays', 'attacks'])
@@ -24,7 +24,10 @@ test('one more acknowledgement leaves an army alone as well', async ({ lab, page
   await expect(page.getByText(/up to 16 messengers.*8 patterns.*alone in 1 of them/)).toBeVisible()
 })
 
-test('a user plays the traitor by keyboard: what it says to whom, and a message on its way', async ({ lab, page }) => {
+test('a user plays the traitor by keyboard: what it says to whom, and a message on its way @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playStory()
   const toL2 = page.getByRole('button', { name: /^C tells L2: retreat/ })
@@ -42,7 +45,7 @@ test('a user plays the traitor by keyboard: what it says to whom, and a message 
   await expect(page.getByRole('row', { name: 'C differs retreat attack attack' })).toBeVisible()
 })
 
-test('among three generals, one lying lieutenant overrules a loyal commander', async ({ lab, page }) => {
+test('among three generals, one lying lieutenant overrules a loyal commander @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playStory()
   await lab.doTask('Let L2 lie instead')
@@ -54,7 +57,7 @@ test('among three generals, one lying lieutenant overrules a loyal commander', a
   await expect(page.locator('[data-server="C"]')).toContainText('not obeyed')
 })
 
-test('Checks marks the rule that three generals break, and the win of four', async ({ lab, page }) => {
+test('Checks marks the rule that three generals break, and the win of four @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playStory()
   await lab.doTask('Let L2 lie instead')
@@ -74,7 +77,7 @@ test('Checks marks the rule that three generals break, and the win of four', asy
   await expect(rule).toHaveAttribute('data-state', 'open')
 })
 
-test('on a phone, a traitor’s switches are as large as a finger', async ({ lab, page }) => {
+test('on a phone, a traitor’s switches are as large as a finger @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.playStory()
@@ -85,7 +88,7 @@ test('on a phone, a traitor’s switches are as large as a finger', async ({ lab
   expect(await heightOf(/^L2 tells L1/)).toBeGreaterThanOrEqual(44)
 })
 
-test('a second traitor splits four generals', async ({ lab, page }) => {
+test('a second traitor splits four generals @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.readOnTo('Every board shows the same messages')
   await lab.allControls()
@@ -94,7 +97,7 @@ test('a second traitor splits four generals', async ({ lab, page }) => {
   await expect(lab.caption).toContainText('The traitors win: L1 attacks, while L2 retreats')
 })
 
-test('the words of a loyal general cannot be changed, and the card says why', async ({ lab, page }) => {
+test('the words of a loyal general cannot be changed, and the card says why @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await lab.allControls()
   await chooseTraitor(lab, '')
@@ -107,13 +110,13 @@ test('the words of a loyal general cannot be changed, and the card says why', as
   await expect(page.locator('.message-card')).toContainText('C is loyal')
 })
 
-test('a challenge does not show which letter is fatal', async ({ lab, page }) => {
+test('a challenge does not show which letter is fatal @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/one-messenger')
   await expect(page.locator('.generals-armies')).toContainText('Attack')
   await expect(page.locator('.generals-armies')).not.toContainText('alone')
 })
 
-test('in a challenge the run stays its own: a traitor lies by command, and only allowed settings begin anew', async ({
+test('in a challenge the run stays its own: a traitor lies by command, and only allowed settings begin anew @release', async ({
   lab,
   page,
 }) => {
@@ -133,7 +136,7 @@ test('in a challenge the run stays its own: a traitor lies by command, and only 
   await expect(task.getByText('Both armies attack, and the enemy knows the plan')).toBeVisible()
 })
 
-test('the monitors disagree across a cut, and agree again when it is healed', async ({ lab, page }) => {
+test('the monitors disagree across a cut, and agree again when it is healed @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
   await lab.playStory()
   await expect(lab.caption).toContainText('Nothing has crashed')
@@ -143,7 +146,7 @@ test('the monitors disagree across a cut, and agree again when it is healed', as
   await expect(lab.caption).toContainText('The monitors agree: every server is up')
 })
 
-test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page }) => {
+test('a crash of the East looks to m1 exactly like the cut @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-monitors')
   await lab.playStory()
   await expect(lab.caption).toContainText('Nothing has crashed')
@@ -155,7 +158,7 @@ test('a crash of the East looks to m1 exactly like the cut', async ({ lab, page 
   await expect(beliefs).toHaveText([/s1\s*up/, /s2\s*down/])
 })
 
-test('PBFT survives one lying replica, and a second one splits the loyal ones', async ({ lab, page }) => {
+test('PBFT survives one lying replica, and a second one splits the loyal ones @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-pbft')
   await lab.playStory()
   const tray = (id: string) => page.getByRole('img', { name: `${id} has counted` })
@@ -168,7 +171,7 @@ test('PBFT survives one lying replica, and a second one splits the loyal ones', 
   expect((await viewOf(lab)).log?.split).toMatchObject({ number: 1, sides: [{ id: 'r2' }, { id: 'r3' }] })
 })
 
-test('the suggestion to try three generals shows the failure', async ({ lab, page }) => {
+test('the suggestion to try three generals shows the failure @release', async ({ lab, page }) => {
   await lab.open('?lab=generals&experiment')
   await lab.chooseTopic('Byzantine generals')
   await lab.suggested('Try only 3 generals')
@@ -178,7 +181,7 @@ test('the suggestion to try three generals shows the failure', async ({ lab, pag
   await expect(page.getByRole('switch', { name: 'Signatures' })).toBeChecked()
 })
 
-test('a cut through PBFT is a wall, behind which too few vote for the next view', async ({ lab, page }) => {
+test('a cut through PBFT is a wall, behind which too few vote for the next view @release', async ({ lab, page }) => {
   await lab.open('?lab=generals&topic=pbft&sandbox')
   for (const command of [{ cut: 'r0 r1 | others' }, { write: 'x = 1' }])
     await page.evaluate((verb) => window.netsplit.dispatch(verb), command)
@@ -189,7 +192,7 @@ test('a cut through PBFT is a wall, behind which too few vote for the next view'
   await expect(page.getByRole('img', { name: 'Votes for view 1 from r0, r1: r1 has 2 of 3' })).toBeVisible()
 })
 
-test('a restarted primary of an old view has no crown, and a liar can be stopped', async ({ lab, page }) => {
+test('a restarted primary of an old view has no crown, and a liar can be stopped @release', async ({ lab, page }) => {
   await lab.open('?lab=generals&topic=pbft&sandbox')
   await page.evaluate(async () => {
     await window.netsplit.dispatch({ crash: 'r0' })

@@ -46,7 +46,7 @@ test('a crash, a rumour and a leave, by mouse and by keyboard, and what the othe
   await expect(page.locator('.operation')).toContainText([/write milk.*done/, /write tea.*lost/])
 })
 
-test('by click: a rumour starts at the server that is picked, one is paused, a stroke cuts, and loss is set', async ({
+test('by click: a rumour starts at the server that is picked, one is paused, a stroke cuts, and loss is set @release', async ({
   lab,
   page,
 }) => {
@@ -106,7 +106,10 @@ test('a paused server is wrongly declared dead, and a replay with a longer timeo
   await expect(page.locator('.caption')).toContainText('g4 was suspected of having crashed, but refuted that in time')
 })
 
-test('servers keep their order when one leaves the story, and a survivor shows its table', async ({ lab, page }) => {
+test('servers keep their order when one leaves the story, and a survivor shows its table @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=gossip/intro-detection&step=4')
   const places = () => lab.settled().then(() => Promise.all(['g1', 'g2', 'g5'].map((id) => lab.place(id))))
   const before = await places()
@@ -119,7 +122,7 @@ test('servers keep their order when one leaves the story, and a survivor shows i
   await expect(page.getByText('g1’s member table')).toBeVisible()
 })
 
-test('a cut-off server is held dead, and shows its probe on request', async ({ lab, page }) => {
+test('a cut-off server is held dead, and shows its probe on request @release', async ({ lab, page }) => {
   await lab.open('?lab=gossip&seed=1&servers=30')
   await lab.choose('g5', 'Cut it off')
   await lab.advance(20_000)
@@ -195,7 +198,7 @@ test('an added server asks its seeds, and the picture shows who knows of it', as
   await expect(lab.server('g5').locator('.gossip-departure')).toBeVisible()
 })
 
-test('push and pull are compared in rounds on one run, and many servers are marks', async ({ lab, page }) => {
+test('push and pull are compared in rounds on one run, and many servers are marks @release', async ({ lab, page }) => {
   await lab.open('?lab=gossip&sandbox=rounds')
   await lab.write('pizza')
   await lab.advance(3_000)
@@ -215,7 +218,10 @@ test('push and pull are compared in rounds on one run, and many servers are mark
   await expect(page.locator('.gossip-stage')).toContainText('Push-pull: servers still missing')
 })
 
-test('What if… has both curves on a phone, and its stages stay on the news after a join', async ({ lab, page }) => {
+test('What if… has both curves on a phone, and its stages stay on the news after a join @release', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await lab.open('?lab=gossip&sandbox=rounds')
   await lab.write('pizza')
@@ -254,7 +260,7 @@ interface Point {
   y: number
 }
 
-test('a stalled server is wrong about the others: its row, its lane, its suspicions and its health say so', async ({
+test('a stalled server is wrong about the others: its row, its lane, its suspicions and its health say so @release', async ({
   lab,
   page,
 }) => {
@@ -315,7 +321,7 @@ test('a crowd is a canvas that keys walk over; who is doubted is named, and noth
   expect(await problems(page, '.gossip-crowd')).toEqual([])
 })
 
-test('the stage of a short phone keeps its height when free play begins', async ({ lab, page }) => {
+test('the stage of a short phone keeps its height when free play begins @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await lab.open('?scenario=gossip/intro')
   await page.evaluate(() => window.netsplit.dispatch({ crash: 'g2' }))
@@ -332,7 +338,7 @@ test('the stage of a short phone keeps its height when free play begins', async 
   expect(heights).toHaveLength(1)
 })
 
-test('the member table compares arriving news with its row', async ({ lab, page }) => {
+test('the member table compares arriving news with its row @release', async ({ lab, page }) => {
   await lab.open('?scenario=gossip/merging-tables')
   await lab.seek(100)
   await page.getByRole('button', { name: 'Deliver the news from g2: “g4 suspect #2”' }).press('Enter')

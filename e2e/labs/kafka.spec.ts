@@ -2,7 +2,10 @@ import type { Page } from '@playwright/test'
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('with a dropped server.properties, the page says what a crash loses, and is right', async ({ lab, page }) => {
+test('with a dropped server.properties, the page says what a crash loses, and is right @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=kafka')
   const text = 'node.id=1\r\ngroup.initial.rebalance.delay.ms=0\r\nacks=1\r\nnum.partitions=1\r\n'
   const dataTransfer = await page.evaluateHandle((content) => {
@@ -25,7 +28,7 @@ test('with a dropped server.properties, the page says what a crash loses, and is
   await expect(answer).toContainText(/Yes: “5. Beside the lake.*The current leader of p0 has no copy/)
 })
 
-test('a word that acks=1 lost survives the same crash with acks=all', async ({ lab }) => {
+test('a word that acks=1 lost survives the same crash with acks=all @release', async ({ lab }) => {
   await lab.open('?scenario=kafka/intro')
   await lab.readOnTo('holds the ack back')
   await expect(lab.server('w1')).toContainText(/foxacks=1: lost.*foxwaiting/)
@@ -35,14 +38,14 @@ test('a word that acks=1 lost survives the same crash with acks=all', async ({ l
   await expect(lab.server('c1')).toContainText('Thequickbrownfox')
 })
 
-test('the opening story names its processes plainly, and lists its first writes', async ({ lab }) => {
+test('the opening story names its processes plainly, and lists its first writes @release', async ({ lab }) => {
   await lab.open('?scenario=kafka/intro')
   await lab.until('c1 has read brown')
   await expect(lab.server('w1')).toContainText('Producer')
   await expect(await lab.inspect('Events')).toContainText('writes brown')
 })
 
-test('a lost record stays on the stage after its last copy is gone', async ({ lab, page }) => {
+test('a lost record stays on the stage after its last copy is gone @release', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro')
   await lab.until('a record with acks 1 is lost')
   const copy = page.getByRole('button', { name: /^3: fox.*lost/ })
@@ -52,7 +55,7 @@ test('a lost record stays on the stage after its last copy is gone', async ({ la
   await expect(lab.server('w1')).toContainText('but lost')
 })
 
-test('the lesson on acks leads to the same crash side by side', async ({ lab, page }) => {
+test('the lesson on acks leads to the same crash side by side @release', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/committed&step=99')
   await page.evaluate('netsplit.nextBeat()')
   await page.getByRole('link', { name: /acks=1 and acks=all under the same crash/ }).click()
@@ -60,7 +63,10 @@ test('the lesson on acks leads to the same crash side by side', async ({ lab, pa
     await expect(page.getByRole('region', { name, exact: true })).toContainText('Broker 1')
 })
 
-test('suggestions lead to a lost record, and the picture says which settings allowed it', async ({ lab, page }) => {
+test('suggestions lead to a lost record, and the picture says which settings allowed it @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=kafka&topic=replication&experiment')
   await lab.until('c1 has read quick')
   const steps = { 'Stop copying': 100, 'Send a word that nobody copies': 300, 'Crash the leader now': 900 }
@@ -76,7 +82,7 @@ test('suggestions lead to a lost record, and the picture says which settings all
   await expect(page.locator('.kafka-plaque').last()).toHaveAttribute('data-tone', 'allowed')
 })
 
-test('each record shows who has processed it, also after that consumer has crashed', async ({ lab, page }) => {
+test('each record shows who has processed it, also after that consumer has crashed @release', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/saved-after-the-work')
   await lab.until('2 records were processed twice')
   await expect(page.locator('[data-verdict="twice"]')).toHaveText([/^m1A(da)?A/, /^m2A(da)?A/])
@@ -85,7 +91,7 @@ test('each record shows who has processed it, also after that consumer has crash
   await expect(page.locator('[data-verdict="never"]')).toHaveText(['m3never', 'm4never', 'm5never'])
 })
 
-test('the stage offers acks=0', async ({ lab, page }) => {
+test('the stage offers acks=0 @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka')
   await page.getByRole('combobox', { name: 'The producer waits for' }).selectOption('acks=0')
   await lab.dock.getByRole('button', { name: /^Send/ }).click()
@@ -93,7 +99,7 @@ test('the stage offers acks=0', async ({ lab, page }) => {
   await expect(lab.server('w1')).toContainText('no ack')
 })
 
-test('consumers take over one partition each, and a third needs a new one', async ({ lab, page }) => {
+test('consumers take over one partition each, and a third needs a new one @release', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro-groups')
   await lab.readOnTo('gets no partition')
   await expect(page.getByRole('button', { name: /^p1, read by c2/ })).toBeVisible()
@@ -108,7 +114,7 @@ test('consumers take over one partition each, and a third needs a new one', asyn
   await expect(lab.server('k1')).toBeVisible()
 })
 
-test('the eager protocol repeats the run, and pauses every partition', async ({ lab, page }) => {
+test('the eager protocol repeats the run, and pauses every partition @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka&topic=groups&experiment')
   await page.getByRole('combobox', { name: 'Rebalance protocol' }).selectOption('Eager')
   await expect(page.getByText('Eager rebalance')).toBeVisible()
@@ -123,7 +129,7 @@ const presser = (lab: { page: Page; advance(ms: number): Promise<unknown> }) => 
   await lab.advance(700)
 }
 
-test('a transaction is hidden until it commits, and an aborted one for ever', async ({ lab, page }) => {
+test('a transaction is hidden until it commits, and an aborted one for ever @release', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?scenario=kafka/intro-transactions')
   await lab.readOnTo('Both pink boots are stored')
@@ -141,7 +147,7 @@ test('a transaction is hidden until it commits, and an aborted one for ever', as
   expect(violations).toEqual([])
 })
 
-test('a producer whose transaction timed out is fenced until it restarts', async ({ lab, page }) => {
+test('a producer whose transaction timed out is fenced until it restarts @release', async ({ lab, page }) => {
   await lab.open('?scenario=kafka/intro-transactions')
   await lab.readOnTo('Both pink boots are stored')
   // Any other action leaves the story, which would commit.
@@ -152,7 +158,7 @@ test('a producer whose transaction timed out is fenced until it restarts', async
   await expect(page.locator('[data-server="c1"]')).toContainText('green leftgreen right is missing')
 })
 
-test('the controller’s menu elects the preferred leaders', async ({ lab }) => {
+test('the controller’s menu elects the preferred leaders @release', async ({ lab }) => {
   await lab.open('?lab=kafka')
   await lab.choose('b2', /^Let b2 lead p0/)
   await lab.until('b2 leads p0')
@@ -164,7 +170,7 @@ test('the controller’s menu elects the preferred leaders', async ({ lab }) => 
   ).toBeAttached()
 })
 
-test('a crash between work and commit shows what the next reader repeats', async ({ lab, page }) => {
+test('a crash between work and commit shows what the next reader repeats @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka&topic=groups&sandbox')
   const stage = page.getByRole('group', { name: 'The consumer group and its partitions' })
   for (const name of [/^Add a consumer/, /^Send/]) await presser(lab)(name)
@@ -176,7 +182,7 @@ test('a crash between work and commit shows what the next reader repeats', async
   await expect(page.locator('[data-verdict="twice"]').first()).toHaveText('m3BenCleo')
 })
 
-test('records that reach no broker stay with the producer, on its side of the cut', async ({ lab, page }) => {
+test('records that reach no broker stay with the producer, on its side of the cut @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka&topic=groups&sandbox')
   await lab.advance(1_000)
   await lab.dispatch({ type: 'crash', process: 'b1' })
@@ -189,7 +195,7 @@ test('records that reach no broker stay with the producer, on its side of the cu
   await expect(page.getByRole('button', { name: /^Heal the cut/ })).toHaveCount(1)
 })
 
-test('a deposed leader keeps a faded crown and its clients behind one wall', async ({ lab, page }) => {
+test('a deposed leader keeps a faded crown and its clients behind one wall @release', async ({ lab, page }) => {
   await lab.open('?lab=kafka&topic=replication&sandbox')
   await lab.advance(1_000)
   await page.evaluate("netsplit.dispatch({ cut: 'b1 | others' })")

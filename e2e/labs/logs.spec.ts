@@ -45,7 +45,7 @@ test('of 5,000 entries those on screen are drawn, and sent, and no more', async 
   await expect(logs(page)).toContainText(`of ${last.toLocaleString('en')}`)
 })
 
-test('a long log is gone through by wheel, by keys, and in one jump to its ends and its commit', async ({
+test('a long log is gone through by wheel, by keys, and in one jump to its ends and its commit @release', async ({
   lab,
   page,
 }) => {
@@ -91,7 +91,7 @@ test('a long log is gone through by wheel, by keys, and in one jump to its ends 
   expect(violations.map(({ id }) => id)).toEqual([])
 })
 
-test('the end of a log is followed while it grows; a place in the middle stays', async ({ lab, page }) => {
+test('the end of a log is followed while it grows; a place in the middle stays @release', async ({ lab, page }) => {
   test.slow()
   const last = await openLong(lab, page)
   const { view } = await lab.advance(200)

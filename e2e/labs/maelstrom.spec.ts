@@ -5,7 +5,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 const ROOT = join(import.meta.dirname, '../..')
 
-test('a recording opens at its first wrong answer, rewinds, explains it and cannot be changed', async ({
+test('a recording opens at its first wrong answer, rewinds, explains it and cannot be changed @release', async ({
   lab,
   page,
 }) => {
@@ -37,7 +37,7 @@ test('a recording opens at its first wrong answer, rewinds, explains it and cann
   await expect(page.getByRole('button', { name: 'Save the recording' })).toBeVisible()
 })
 
-test('the story ties each node to the state that it was given', async ({ lab, page }) => {
+test('the story ties each node to the state that it was given @release', async ({ lab, page }) => {
   await lab.open('?scenario=maelstrom/intro&step=2')
   await lab.caption.getByRole('button', { name: 'n2 reads' }).click()
   await expect(page.locator('[data-behind="0"]')).toContainText('sum = 3')
@@ -45,14 +45,14 @@ test('the story ties each node to the state that it was given', async ({ lab, pa
   await expect(page.locator('.stage')).toContainText('Added 3')
 })
 
-test('the experiment lets the user send the nodes’ lines', async ({ lab, page }) => {
+test('the experiment lets the user send the nodes’ lines @release', async ({ lab, page }) => {
   await lab.open('?lab=maelstrom&experiment')
   await page.getByRole('button', { name: 'Let n1 add 1' }).click()
   await lab.advance(300)
   await expect(page.locator('[data-behind="0"]')).toContainText('sum = 1')
 })
 
-test('--open serves the recording, also after a reload', async ({ page }) => {
+test('--open serves the recording, also after a reload @release', async ({ page }) => {
   let interrupt = (): void => {}
   let address = ''
   const options = ['-w', 'echo', '--node-count', '1', '--time-limit', '0.2', '--open', '--out', scratch().folder]
@@ -84,7 +84,7 @@ test('--open serves the recording, also after a reload', async ({ page }) => {
 })
 
 for (const [id, server] of Object.entries({ maelstrom: 'n1', workbench: 'n0' }))
-  test(`${id}: a caption that only tells an action or its refusal has no Why?`, async ({ lab }) => {
+  test(`${id}: a caption that only tells an action or its refusal has no Why? @release`, async ({ lab }) => {
     await lab.open(`?lab=${id}&experiment`)
     await lab.dispatch({ type: 'crash', process: 'c1' })
     await expect(lab.caption).toContainText('You crashed')

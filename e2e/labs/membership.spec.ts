@@ -65,7 +65,7 @@ test('servers are taken in, made learners, removed and promoted by click and by 
   expect(view.leader).toBe(one)
 })
 
-test('a read is asked for in the way that was chosen, and its answer says where it comes from', async ({
+test('a read is asked for in the way that was chosen, and its answer says where it comes from @release', async ({
   lab,
   page,
 }) => {

@@ -35,7 +35,7 @@ test('a typed and drawn diagram gets its stamps and cuts, and travels in a link 
   await expect(page.getByRole('button', { name: 'd at Q, receives from b, 3' })).toBeVisible()
 })
 
-test('pasted rows fill the table, bad input is named, and closing loses nothing', async ({ lab, page }) => {
+test('pasted rows fill the table, bad input is named, and closing loses nothing @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&experiment')
   await (await lab.settings()).getByRole('button', { name: 'Start from your own state' }).click()
   await page.getByRole('button', { name: 'Clear' }).click()
@@ -67,7 +67,7 @@ test('a history is judged while it is drawn, and its address opens it again', as
   await expect(page.getByRole('textbox', { name: 'History' })).toHaveValue(/B: R\(x\)1 @.*\nP1: W\(x\)2 @/)
 })
 
-test('a dropped file with rows opens in the editor, which axe accepts', async ({ lab, page }) => {
+test('a dropped file with rows opens in the editor, which axe accepts @release', async ({ lab, page }) => {
   await lab.open('?lab=ping')
   const file = { name: 'homework.txt', mimeType: 'text/plain', buffer: Buffer.from('P1: W(x)1 R(x)0\r\n') }
   await page.locator('input[type="file"]').first().setInputFiles(file)
@@ -117,7 +117,7 @@ test('the run that answers a question plays, travels in a link, and leaves no mi
   await expect.poll(() => lab.fingerprint()).toBe(fingerprint)
 })
 
-test('at 1280 × 720 the answers are in view, and a broken state starts anyway', async ({ lab, page }) => {
+test('at 1280 × 720 the answers are in view, and a broken state starts anyway @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?lab=raft&experiment')
   await lab.more('Start from your own state')
@@ -142,7 +142,7 @@ test('at 1280 × 720 the answers are in view, and a broken state starts anyway',
   await expect.poll(() => lab.fingerprint()).toBe(fingerprint)
 })
 
-test('More and Settings lead to the form for one’s own servers and sites', async ({ lab, page }) => {
+test('More and Settings lead to the form for one’s own servers and sites @release', async ({ lab, page }) => {
   const site = page.getByRole('textbox', { name: 'Site 1', exact: true })
   await lab.open('?scenario=raft/intro')
   await lab.more('Your own servers and sites')

@@ -1,7 +1,10 @@
 import { expect, test } from '../support/lab-page.ts'
 import { legibilityFindings } from '../support/legibility.ts'
 
-test('the board says when a value is chosen, and why a later proposer gives up its own', async ({ lab, page }) => {
+test('the board says when a value is chosen, and why a later proposer gives up its own @release', async ({
+  lab,
+  page,
+}) => {
   // The stairs need this height for all four rounds.
   await page.setViewportSize({ width: 1440, height: 1000 })
   await lab.open('?lab=paxos&seed=1')
@@ -22,7 +25,7 @@ test('the board says when a value is chosen, and why a later proposer gives up i
   await expect(disks).toContainText('n3 never votes in ballot 1.1, because it has promised ballot 1.3')
 })
 
-test('a duel chooses nothing until the user switches on the random wait', async ({ lab, page }) => {
+test('a duel chooses nothing until the user switches on the random wait @release', async ({ lab, page }) => {
   await lab.openPlaying('?scenario=paxos/duel')
   await expect(lab.caption).toContainText('A duel: n1 wants blue, but n2 wants orange')
   await expect(page.getByRole('button', { name: 'Let n1 answer' })).toBeVisible()
@@ -41,7 +44,7 @@ test('a duel chooses nothing until the user switches on the random wait', async 
   await expect(wait).not.toBeChecked()
 })
 
-test('a write fills a slot of the log, and a second insert of a key is declined', async ({ lab, page }) => {
+test('a write fills a slot of the log, and a second insert of a key is declined @release', async ({ lab, page }) => {
   const ask = async (name: RegExp) => {
     await lab.allControls()
     await page.getByRole('button', { name }).click()
@@ -62,13 +65,13 @@ test('a write fills a slot of the log, and a second insert of a key is declined'
   await expect(page.getByRole('img', { name: 'On the disk of n1: saved Ann' })).toBeVisible()
 })
 
-test('the board tells promises that are given from those that are received', async ({ lab, page }) => {
+test('the board tells promises that are given from those that are received @release', async ({ lab, page }) => {
   await lab.open('?scenario=paxos/intro&step=6')
   await expect(page.locator('[data-kind="promised"]')).toHaveCount(2)
   await expect(page.getByRole('group', { name: 'Ballots' })).toContainText('1 of 2 received')
 })
 
-test('equal votes in different rounds are not shown as chosen', async ({ lab, page }) => {
+test('equal votes in different rounds are not shown as chosen @release', async ({ lab, page }) => {
   await lab.open('?scenario=paxos/two-of-three-say-x')
   await lab.until('n3 votes for x')
   const board = page.getByRole('group', { name: 'Ballots' })
@@ -78,7 +81,7 @@ test('equal votes in different rounds are not shown as chosen', async ({ lab, pa
   await expect(board.locator('[data-state="chosen"]')).toHaveCount(0)
 })
 
-test('each mistake of the lesson puts out its own property', async ({ lab, page }) => {
+test('each mistake of the lesson puts out its own property @release', async ({ lab, page }) => {
   const failed = page.locator('[data-property]:is([data-state="broken"], [data-state="stalls"])')
   for (const [step, names] of [
     [1, []],
@@ -93,7 +96,7 @@ test('each mistake of the lesson puts out its own property', async ({ lab, page 
   }
 })
 
-test('after a crash of the leader, the story shows who reported the vote', async ({ lab, page }) => {
+test('after a crash of the leader, the story shows who reported the vote @release', async ({ lab, page }) => {
   await lab.open('?scenario=paxos/intro-log')
   await lab.playStory()
   await expect(page.locator('.paxos-speeches')).toContainText('n2 had voted for it')
@@ -105,7 +108,10 @@ test('after a crash of the leader, the story shows who reported the vote', async
   await expect(page.getByRole('group', { name: 'The home: lamp on, door open' })).toBeVisible()
 })
 
-test('the stage draws heartbeats, messages to a crashed server and requests for a key', async ({ lab, page }) => {
+test('the stage draws heartbeats, messages to a crashed server and requests for a key @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=paxos/intro-log')
   await lab.seek(265)
   await expect(page.locator('[data-message][data-type="Heartbeat"][data-to="n1"]')).toBeVisible()
@@ -114,7 +120,7 @@ test('the stage draws heartbeats, messages to a crashed server and requests for 
   await expect(page.locator('[data-message][data-type="Request"]')).toHaveCount(2)
 })
 
-test('a promise reports its vote in whole words on a phone', async ({ lab, page }) => {
+test('a promise reports its vote in whole words on a phone @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?scenario=paxos/intro&step=6')
   await expect(page.locator('.paxos-token[data-kind="promised"]')).toHaveText([
@@ -123,7 +129,10 @@ test('a promise reports its vote in whole words on a phone', async ({ lab, page 
   ])
 })
 
-test('without reported votes a second value is chosen, and the stage names the mistake', async ({ lab, page }) => {
+test('without reported votes a second value is chosen, and the stage names the mistake @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=paxos&topic=value&experiment')
   const press = async (name: string) => {
     await lab.suggested(name)
@@ -144,7 +153,7 @@ for (const [topic, request] of [
   ['log', /^Write lamp/],
   ['keys', /^Let Eve claim/],
 ] as const)
-  test(`nine servers of the topic ${topic} are legible on a phone`, async ({ lab, page }) => {
+  test(`nine servers of the topic ${topic} are legible on a phone @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 390, height: 844 })
     await lab.open(`?lab=paxos&topic=${topic}&experiment&servers=9`)
     await page.getByRole('button', { name: request }).first().click()
@@ -153,7 +162,10 @@ for (const [topic, request] of [
     expect(await legibilityFindings(page, 13, 33)).toEqual([])
   })
 
-test('the stage shows who overtook whom, and both winners; a shortcut works in a menu', async ({ lab, page }) => {
+test('the stage shows who overtook whom, and both winners; a shortcut works in a menu @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=paxos&experiment')
   await lab.advance(10)
   await lab.suggested('Let two propose at once')
@@ -171,7 +183,7 @@ test('the stage shows who overtook whom, and both winners; a shortcut works in a
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
 })
 
-test('the acceptor table compares a request that the user delivers', async ({ lab, page }) => {
+test('the acceptor table compares a request that the user delivers @release', async ({ lab, page }) => {
   await lab.open('?scenario=paxos/accepted-after-the-choice')
   await lab.seek(10)
   await page.getByRole('button', { name: 'Deliver to n3: n1: Accept (2.1, blue)' }).press('Enter')

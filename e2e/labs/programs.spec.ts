@@ -50,7 +50,10 @@ test('a program is written on the page and tested, and a failed test opens the r
   await expect(program).not.toContainText('save(self.seen)')
 })
 
-test('the opening story’s instruction, followed literally, passes the tests @workbench', async ({ lab, page }) => {
+test('the opening story’s instruction, followed literally, passes the tests @workbench @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=workbench/intro')
   await page.getByRole('textbox', { name: 'Program' }).locator('.cm-line').nth(3).click()
   await page.keyboard.type('reply(m, { echo: m.echo })')
@@ -88,7 +91,7 @@ test('the first failure is one request to one server, and one click mends it @wo
   )
 })
 
-test('an echo that is right only for 7 gets the run of a failed test @workbench', async ({ lab, page }) => {
+test('an echo that is right only for 7 gets the run of a failed test @workbench @release', async ({ lab, page }) => {
   await lab.open('?scenario=workbench/intro')
   await rewrite(
     page.getByRole('textbox', { name: 'Program' }),
@@ -99,7 +102,7 @@ test('an echo that is right only for 7 gets the run of a failed test @workbench'
   await expect(page.getByText('This run fails the')).toBeVisible()
 })
 
-test('hints come one at a time, and the reference opens beside the code @workbench', async ({ lab, page }) => {
+test('hints come one at a time, and the reference opens beside the code @workbench @release', async ({ lab, page }) => {
   await lab.open('?lab=workbench')
   await page.getByRole('button', { name: 'Hint 1 of 3' }).click()
   await expect(page.getByText('A message on a cut link is lost.')).toBeVisible()

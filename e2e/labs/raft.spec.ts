@@ -22,7 +22,7 @@ test('the opening story shows two leaders and their logs, and healing overwrites
   await expect(page.locator('[data-entry$=":4"]')).toContainText(Array(5).fill('x = 7'))
 })
 
-test('a first visit on a phone has the timers below the servers, and no bubble on the heartbeats’ paths', async ({
+test('a first visit on a phone has the timers below the servers, and no bubble on the heartbeats’ paths @release', async ({
   lab,
   page,
 }) => {
@@ -148,7 +148,10 @@ for (const servers of [1, 3, 9])
     { width: 1280, height: 720 },
     { width: 390, height: 664 },
   ])
-    test(`${servers} servers stay legible through a cut and a crash, ${size.width} wide`, async ({ lab, page }) => {
+    test(`${servers} servers stay legible through a cut and a crash, ${size.width} wide @release`, async ({
+      lab,
+      page,
+    }) => {
       // A new entry drops past the line of its term.
       await page.emulateMedia({ reducedMotion: 'reduce' })
       await page.setViewportSize(size)
@@ -172,7 +175,7 @@ for (const servers of [1, 3, 9])
       await check()
     })
 
-test('each entry has its term in print', async ({ lab, page }) => {
+test('each entry has its term in print @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/figure-7')
   await lab.seek(0)
   await expect(page.locator('[data-row="n7"] text').filter({ hasText: /^\d$/ })).toHaveText(
@@ -183,7 +186,7 @@ test('each entry has its term in print', async ({ lab, page }) => {
   await expect(logs.locator('[data-entry="n5:11"]')).toContainText('term 7')
 })
 
-test('paused replies that arrive together can each be clicked', async ({ lab, page }) => {
+test('paused replies that arrive together can each be clicked @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/replaced-leader-commits')
   await lab.seek(143)
   const replies = page.locator('[data-message*=">n1#"]')
@@ -191,7 +194,10 @@ test('paused replies that arrive together can each be clicked', async ({ lab, pa
   for (const reply of await replies.all()) await reply.click({ trial: true })
 })
 
-test('a scenario shows the clients that speak, clear of the banners, and its own picture', async ({ lab, page }) => {
+test('a scenario shows the clients that speak, clear of the banners, and its own picture @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=raft/stale-read-dirty')
   await lab.until('read returned 5')
   await expect(page.locator('[data-speaker]')).toContainText([/Cleo.*Saved: x = 7/, /Eve.*Cleo had saved 7/])
@@ -202,7 +208,7 @@ test('a scenario shows the clients that speak, clear of the banners, and its own
   await expect(page.locator('[data-voters]')).toContainText(/(not a member.*){2}needs 2 of 3, has 2/)
 })
 
-test('the panels call clients by their names', async ({ lab }) => {
+test('the panels call clients by their names @release', async ({ lab }) => {
   await lab.open('?scenario=raft/empty-disk')
   await lab.until('write succeeded')
   const server = await lab.inspect('Server')
@@ -214,7 +220,7 @@ test('the panels call clients by their names', async ({ lab }) => {
   await expect(checks).not.toContainText(/\bc\d\b/)
 })
 
-test('an old leader stays old when its successor crashes', async ({ lab }) => {
+test('an old leader stays old when its successor crashes @release', async ({ lab }) => {
   await lab.open('?scenario=raft/intro')
   await lab.playStory()
   await lab.dispatch({ type: 'crash', process: 'n4' })
@@ -222,7 +228,7 @@ test('an old leader stays old when its successor crashes', async ({ lab }) => {
   await expect(lab.server('n1')).toContainText('old leader')
 })
 
-test('a removed server leaves, the read mode appears when it matters, and the size control stays put', async ({
+test('a removed server leaves, the read mode appears when it matters, and the size control stays put @release', async ({
   lab,
   page,
 }) => {
@@ -245,7 +251,7 @@ test('a removed server leaves, the read mode appears when it matters, and the si
   await expect.poll(async () => (await lab.state()).world).toMatchObject({ cuts: [] })
 })
 
-test('a joining server’s entries keep clear of their terms', async ({ lab, page }) => {
+test('a joining server’s entries keep clear of their terms @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   await page.getByRole('button', { name: 'Servers: one more' }).click()
   await lab.advance(900)

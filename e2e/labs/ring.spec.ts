@@ -102,7 +102,7 @@ test('an owner crashes, another keeps a hint, and the hint goes home: on the sta
   await expect(page.getByText('Hints that wait: 0')).toBeVisible()
 })
 
-test('N, R and W change while the run goes on, and the picture says what that buys', async ({ lab, page }) => {
+test('N, R and W change while the run goes on, and the picture says what that buys @release', async ({ lab, page }) => {
   await open(lab, page, 6, 8)
   const card = await lab.inspect('N, R and W')
   await expect(card.getByText(/R \+ W = 4 > 3/).last()).toBeVisible()
@@ -146,7 +146,7 @@ test('a token is dragged, a server joins and leaves, and cannot leave twice', as
   await page.keyboard.press('Escape')
 })
 
-test('the ladder: a replica that is paused falls behind its leader; ranges take no new server', async ({
+test('the ladder: a replica that is paused falls behind its leader; ranges take no new server @release', async ({
   lab,
   page,
 }) => {
@@ -204,7 +204,7 @@ test('a join counts the keys that move, and a server is dragged or moved by its 
   await expect(lab.server('n6')).toHaveAccessibleName(/^n6 at 80, /)
 })
 
-test('the table follows a join, more copies, a typed key and a departure', async ({ lab, page }) => {
+test('the table follows a join, more copies, a typed key and a departure @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox=market')
   const press = async (name: string, role: 'button' | 'menuitem' = 'button') => {
     await page.locator('.ring-tools').getByRole(role, { name }).click()
@@ -284,7 +284,7 @@ test('a stale read shows one key and its copies, until a click on the ring', asy
   await expect(page.locator('.ring-key')).toHaveCount(10)
 })
 
-test('answers say how long they took, and a lost write shows the timestamps', async ({ lab, page }) => {
+test('answers say how long they took, and a lost write shows the timestamps @release', async ({ lab, page }) => {
   const ada = page.locator('[data-says="c1"] .ring-speech')
   const picture = page.locator('.ring-picture')
   const after = async (command: object, time = 250) => {
@@ -319,7 +319,7 @@ test('answers say how long they took, and a lost write shows the timestamps', as
   await expect(picture.locator('.ring-route')).toHaveText('n2 is down')
 })
 
-test('with one copy, a wall leaves each key on its owner’s side', async ({ lab, page }) => {
+test('with one copy, a wall leaves each key on its owner’s side @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&sandbox=market')
   await lab.cut('Between Ada and Ben')
   await lab.advance(10)
@@ -338,7 +338,10 @@ test('with one copy, a wall leaves each key on its owner’s side', async ({ lab
   expect(onBensSide).toEqual(['apples', 'aubergine', 'broccoli', 'mango'])
 })
 
-test('virtual nodes even out the shares, and siblings are merged as the user chooses', async ({ lab, page }) => {
+test('virtual nodes even out the shares, and siblings are merged as the user chooses @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=ring&sandbox')
   await lab.advance(1)
   const size = () => page.locator('.ring-band').evaluate((band) => Math.round(band.getBoundingClientRect().width))
@@ -411,7 +414,7 @@ test('Copies draws the write, a stale read beside it, and the overlap once R is 
   await expect(page.locator('[data-client="c3"]')).toContainText('Got mocha')
 })
 
-test('Shards shares the same requests anew when a boundary moves', async ({ lab, page }) => {
+test('Shards shares the same requests anew when a boundary moves @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=shards&experiment')
   await lab.until('there are 24 keys')
   // A request joins its pile when the client has the answer.
@@ -422,7 +425,7 @@ test('Shards shares the same requests anew when a boundary moves', async ({ lab,
   await expect(page.locator('[data-of="n2"]')).toHaveAttribute('data-load', '16')
 })
 
-test('a link keeps the picture, and a run without one opens on the ring', async ({ lab, page }) => {
+test('a link keeps the picture, and a run without one opens on the ring @release', async ({ lab, page }) => {
   const link = () => page.evaluate(() => window.netsplit.link())
   await open(lab, page, 3, 1)
   const plain = await link()
@@ -437,7 +440,10 @@ test('a link keeps the picture, and a run without one opens on the ring', async 
   }
 })
 
-test('a bad key is refused in words, and a read of an unknown key shows its servers', async ({ lab, page }) => {
+test('a bad key is refused in words, and a read of an unknown key shows its servers @release', async ({
+  lab,
+  page,
+}) => {
   await open(lab, page, 6, 8)
   await lab.dock.getByRole('textbox', { name: 'Key' }).fill('a b')
   await expect(page.getByRole('alert').filter({ hasText: 'A key is 1 to 24' })).toBeVisible()
@@ -446,7 +452,7 @@ test('a bad key is refused in words, and a read of an unknown key shows its serv
   await expect(page.locator('[data-row="x"] [data-kind="missing"]')).toHaveCount(3)
 })
 
-test('Copies names a conflict and an unconfirmed write', async ({ lab, page }) => {
+test('Copies names a conflict and an unconfirmed write @release', async ({ lab, page }) => {
   await openCafe(lab, page)
   const press = async (name: string | RegExp, ms = 200) => {
     await page.getByRole('button', { name }).first().click()
@@ -471,7 +477,10 @@ test('Copies names a conflict and an unconfirmed write', async ({ lab, page }) =
   await expect(lab.server('n1')).not.toContainText('old value')
 })
 
-test('the lesson on consistent hashing judges a second drag, and labels every virtual node', async ({ lab, page }) => {
+test('the lesson on consistent hashing judges a second drag, and labels every virtual node @release', async ({
+  lab,
+  page,
+}) => {
   const heading = page.getByRole('region', { name: 'Lesson' }).getByRole('heading')
   const dragTo = async (position: number) => {
     await lab.settled()
@@ -497,14 +506,14 @@ test('the lesson on consistent hashing judges a second drag, and labels every vi
   await expect(page.locator('.ring-picture').getByText(/^n\d at \d+$/)).toHaveCount(8)
 })
 
-test('Chord passes a lookup along its fingers', async ({ lab, page }) => {
+test('Chord passes a lookup along its fingers @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=chord&experiment')
   await page.getByRole('button', { name: 'Look up key 54' }).click()
   await lab.until('the lookup of 54 found n58')
   await expect(page.locator('[data-stage-part="lookup"]')).toContainText(/asks n41.*asks n47.*names n58/)
 })
 
-test('the labels of Copies lie over its frames, and siblings show their vectors', async ({ lab, page }) => {
+test('the labels of Copies lie over its frames, and siblings show their vectors @release', async ({ lab, page }) => {
   await lab.open('?scenario=ring/try-siblings')
   await lab.until('drink has 2 siblings on n2')
   await lab.advance(40)
@@ -513,7 +522,7 @@ test('the labels of Copies lie over its frames, and siblings show their vectors'
   await expect(page.locator('[data-stage-part="vectors"]')).toContainText(/both are kept|replaces/)
 })
 
-test('a press on a covered hash compares it in both Merkle trees', async ({ lab, page }) => {
+test('a press on a covered hash compares it in both Merkle trees @release', async ({ lab, page }) => {
   await lab.open('?scenario=ring/merkle-trees&step=5')
   await page.getByRole('button', { name: 'Hash 2 on level 1 of n1: covered' }).click()
   await expect(page.getByRole('button', { name: 'Hash 2 on level 1 of n2: differs' })).toBeVisible()

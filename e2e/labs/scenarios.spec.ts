@@ -25,7 +25,7 @@ async function expectLegible(page: Page, id: string, until: string): Promise<voi
 }
 
 for (const name of labsOnPage) {
-  test(`the scenarios of the ${name} lab are legible, and end as in Node @firefox @${name}`, async ({
+  test(`the scenarios of the ${name} lab are legible, and end as in Node @firefox @${name} @release`, async ({
     lab,
     page,
     browserName,
@@ -91,7 +91,7 @@ test('refuses a bad scenario in a sentence, and the run on screen goes on', asyn
   expect((await lab.advance(100)).atMs).toBeCloseTo(before.atMs + 100, 0)
 })
 
-test('is picked from the list by keyboard', async ({ lab, page }) => {
+test('is picked from the list by keyboard @release', async ({ lab, page }) => {
   await lab.open()
   await page.getByRole('button', { name: /^Lab:/ }).press('Enter')
   await page.getByRole('menuitem', { name: 'Questions it answers…' }).press('Enter')

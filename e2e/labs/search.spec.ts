@@ -44,7 +44,10 @@ test('tries every order of a program inside a sandbox', async ({ lab, page }) =>
   await expect(lab.caption).toContainText('The search starts here.')
 })
 
-test('a beat is reached, and states its result, only when its search is drawn @paxos', async ({ lab, page }) => {
+test('a beat is reached, and states its result, only when its search is drawn @paxos @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=paxos/every-order&step=3')
   const finished = page.getByRole('group', { name: '1000 random runs, of which 0 broke a rule' })
   const signs = [
@@ -54,7 +57,7 @@ test('a beat is reached, and states its result, only when its search is drawn @p
   expect(await Promise.all(signs.map((sign) => sign.then(() => finished.count())))).toEqual([1, 1])
 })
 
-test('random runs whose worker dies show the error, and no count @paxos', async ({ page }) => {
+test('random runs whose worker dies show the error, and no count @paxos @release', async ({ page }) => {
   await page.addInitScript(`{
     const post = Worker.prototype.postMessage
     Worker.prototype.postMessage = function (message) {
@@ -69,7 +72,7 @@ test('random runs whose worker dies show the error, and no count @paxos', async 
   await expect(page.getByText('broke a rule')).toBeHidden()
 })
 
-test('searches a program in stages, goes on from a goal, and shows changed fields', async ({ lab, page }) => {
+test('searches a program in stages, goes on from a goal, and shows changed fields @release', async ({ lab, page }) => {
   const code = 'server({ on: { generate: (self, m) => reply(m, { id: me + (self.n = (self.n ?? 0) + 1) }) } })'
   await lab.open(`#${(await linkOf('unique-ids', code)).link}`)
   await lab.suggested('Try every order')

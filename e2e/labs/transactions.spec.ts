@@ -7,7 +7,10 @@ import { expect, type LabPage, test } from '../support/lab-page.ts'
 const database = async (lab: LabPage) =>
   ((await lab.state()).view as unknown as TransactionsView).database as NonNullable<TransactionsView['database']>
 
-test('a user loses an update by keyboard, and sees which level would have prevented it', async ({ lab, page }) => {
+test('a user loses an update by keyboard, and sees which level would have prevented it @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=transactions')
   const run = async (session: string, statement: string): Promise<void> => {
     await page.getByRole('button', { name: `${session}, run next: ${statement}`, exact: true }).press('Enter')
@@ -51,7 +54,7 @@ async function runNext(lab: LabPage, page: Page, times: number): Promise<void> {
   }
 }
 
-test('pasted SQL has its problems beside their lines, and the boxes take turns', async ({ lab, page }) => {
+test('pasted SQL has its problems beside their lines, and the boxes take turns @release', async ({ lab, page }) => {
   await lab.open('?lab=transactions')
   await page.getByRole('button', { name: 'Edit SQL' }).click()
   const one = page.getByLabel('SQL of T1')
@@ -78,7 +81,7 @@ test('pasted SQL has its problems beside their lines, and the boxes take turns',
   await expect(page.getByRole('button', { name: /^With serializable/ })).toContainText('is refused')
 })
 
-test('an opened SQL file runs again in the same order at another level', async ({ lab, page }) => {
+test('an opened SQL file runs again in the same order at another level @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await page.getByLabel('Scenario file').setInputFiles(DOCTORS)
   await expect(page.getByRole('button', { name: /^T1, run next: BEGIN ISOLATION LEVEL/ })).toBeVisible()
@@ -96,7 +99,10 @@ test('an opened SQL file runs again in the same order at another level', async (
   await expect.poll(async () => (await database(lab)).lines.at(-1)?.answer).toBe('count = 1')
 })
 
-test('two doctors both go home, and the replay at serializable refuses one and stops', async ({ lab, page }) => {
+test('two doctors both go home, and the replay at serializable refuses one and stops @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=transactions/intro')
   await lab.playStory()
   await expect(page.getByText('Nobody is on call!')).toBeVisible()
@@ -110,7 +116,7 @@ test('two doctors both go home, and the replay at serializable refuses one and s
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-test('the coffee shop blocks when its coordinator crashes after the votes', async ({ lab, page }) => {
+test('the coffee shop blocks when its coordinator crashes after the votes @release', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-two-phase')
   await lab.readOnTo('all four are blocked')
   await expect(page.getByRole('img', { name: /^Dev’s order.*Blocked$/ })).toContainText('all blocked')
@@ -120,7 +126,7 @@ test('the coffee shop blocks when its coordinator crashes after the votes', asyn
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-test('a service’s no is on the counter before the desk decides', async ({ lab, page }) => {
+test('a service’s no is on the counter before the desk decides @release', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-two-phase')
   await lab.until('stock has aborted')
   await lab.advance(10)
@@ -128,14 +134,14 @@ test('a service’s no is on the counter before the desk decides', async ({ lab,
   await expect(lab.server('desk')).toContainText('no decision')
 })
 
-test('the caption calls a customer by the name on the stage', async ({ lab }) => {
+test('the caption calls a customer by the name on the stage @release', async ({ lab }) => {
   await lab.open('?scenario=transactions/intro-sagas')
   await lab.seek(10)
   await lab.dispatch({ type: 'crash', process: 'c1' })
   await expect(lab.caption).toContainText('You crashed Ada')
 })
 
-test('a saga refunds once, although its orchestrator crashes on the way', async ({ lab, page }) => {
+test('a saga refunds once, although its orchestrator crashes on the way @release', async ({ lab, page }) => {
   await lab.open('?scenario=transactions/intro-sagas')
   await lab.readOnTo('the refund is on its way')
   await expect(
@@ -151,7 +157,7 @@ test('a saga refunds once, although its orchestrator crashes on the way', async 
   await expect((await lab.inspect('Events')).getByText('You repaired both machines')).toHaveCount(1)
 })
 
-test('in a presentation, Run next plays until the answer arrives', async ({ lab, page }) => {
+test('in a presentation, Run next plays until the answer arrives @release', async ({ lab, page }) => {
   await lab.openPlaying('?lab=transactions&tools=all')
   await page.getByRole('button', { name: 'Edit SQL' }).click()
   await page.getByRole('button', { name: 'Fill in an example' }).click()
@@ -169,7 +175,7 @@ test('in a presentation, Run next plays until the answer arrives', async ({ lab,
 
 const WIDE = new URL('../../src/labs/transactions/tests/database/scripts/wide-table-skew.sql', import.meta.url)
 
-test('a presented wide table shows the column that changes, and statements in full', async ({ lab, page }) => {
+test('a presented wide table shows the column that changes, and statements in full @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?lab=transactions&tools=all')
   await page.getByLabel('Scenario file').setInputFiles(fileURLToPath(WIDE))
@@ -188,7 +194,7 @@ test('a presented wide table shows the column that changes, and statements in fu
   await expect(page.getByText('Repeatable read allows it')).toBeVisible()
 })
 
-test('a service that is cut from the desk waits, and shows the rule that binds it', async ({ lab, page }) => {
+test('a service that is cut from the desk waits, and shows the rule that binds it @release', async ({ lab, page }) => {
   await lab.open('?lab=transactions&topic=two-phase&sandbox')
   await lab.dock.getByRole('button', { name: 'Order a latte' }).click()
   await lab.until('everything is locked')
@@ -205,7 +211,7 @@ test('a service that is cut from the desk waits, and shows the rule that binds i
   await expect(lab.caption).toContainText('committed in all four databases')
 })
 
-test('a doctor who counts one stays, and his sign-off is struck out', async ({ lab, page }) => {
+test('a doctor who counts one stays, and his sign-off is struck out @release', async ({ lab, page }) => {
   await lab.open('?lab=transactions&topic=isolation&sandbox')
   for (const session of ['T1', 'T1', 'T1', 'T1', 'T2', 'T2', 'T2', 'T2']) {
     await page.getByRole('button', { name: `${session}, run next` }).click()

@@ -2,7 +2,7 @@ import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { lessonOf } from '../teaching/lesson-card.ts'
 
-test('a paused holder and its successor both believe in the lock, and only fencing keeps the first out', async ({
+test('a paused holder and its successor both believe in the lock, and only fencing keeps the first out @release', async ({
   lab,
   page,
 }) => {
@@ -25,7 +25,7 @@ test('a paused holder and its successor both believe in the lock, and only fenci
   await expect(page.locator('[data-version="lost"]')).toHaveText('Ben’s work: overwritten')
 })
 
-test('the scissors cut a holder’s line, and its session expires', async ({ lab, page }) => {
+test('the scissors cut a holder’s line, and its session expires @release', async ({ lab, page }) => {
   await lab.open('?lab=zookeeper&topic=locks&experiment')
   await lab.seek(2500)
   await page.getByRole('button', { name: 'Cut Ada’s line' }).click()
@@ -35,7 +35,10 @@ test('the scissors cut a holder’s line, and its session expires', async ({ lab
   await lab.until('c1 waits for /lock')
 })
 
-test('a read at a delayed server is judged stale, and a sync waits behind the write', async ({ lab, page }) => {
+test('a read at a delayed server is judged stale, and a sync waits behind the write @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=zookeeper&topic=znodes&experiment')
   await lab.seek(3000)
   for (const name of ['Delay n2', 'Write a new value', 'Read at the slow server']) {
@@ -52,7 +55,7 @@ test('a read at a delayed server is judged stale, and a sync waits behind the wr
   await expect(lab.caption).not.toContainText('old')
 })
 
-test('ballots are drawn only during an election, and the caption tells of it', async ({ lab, page }) => {
+test('ballots are drawn only during an election, and the caption tells of it @release', async ({ lab, page }) => {
   await lab.open('?lab=zookeeper&topic=zab&experiment')
   await lab.seek(2500)
   await expect(page.locator('[data-ballot]')).toHaveCount(0)
@@ -64,7 +67,7 @@ test('ballots are drawn only during an election, and the caption tells of it', a
   await expect(page.locator('[data-ballot]')).toHaveCount(0)
 })
 
-test('a line that heals in time keeps its session', async ({ lab, page }) => {
+test('a line that heals in time keeps its session @release', async ({ lab, page }) => {
   await lab.open('?scenario=zookeeper/coordination&step=6')
   const { lesson, at } = lessonOf(page)
   await at(6)
@@ -74,19 +77,22 @@ test('a line that heals in time keeps its session', async ({ lab, page }) => {
   await expect(page.locator('.stage')).not.toContainText('new session')
 })
 
-test('a partition that isolates Ada leaves Ben’s line whole', async ({ lab, page }) => {
+test('a partition that isolates Ada leaves Ben’s line whole @release', async ({ lab, page }) => {
   await lab.open('?scenario=zookeeper/coordination&step=4')
   await expect(page.getByRole('button', { name: 'Heal Ada’s line' })).toBeVisible()
   await expect(page.getByRole('button', { name: 'Heal Ben’s line' })).toHaveCount(0)
 })
 
-test('in the lesson on Zab, the later epoch wins against the higher number', async ({ lab, page }) => {
+test('in the lesson on Zab, the later epoch wins against the higher number @release', async ({ lab, page }) => {
   await lab.open('?scenario=zookeeper/zab&step=11')
   await lessonOf(page).at(11)
   await expect(page.locator('[data-role="leader"]')).toHaveAttribute('data-server', 'n1')
 })
 
-test('the story of the lock goes on in a second run when the reader chooses fencing', async ({ lab, page }) => {
+test('the story of the lock goes on in a second run when the reader chooses fencing @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=zookeeper/intro&step=6')
   await expect(page.locator('[data-version="lost"]')).toBeAttached()
   await page.getByRole('button', { name: 'File checks the numbers', exact: true }).click()
@@ -94,7 +100,7 @@ test('the story of the lock goes on in a second run when the reader chooses fenc
   await expect(page.locator('[data-version="lost"]')).toHaveCount(0)
 })
 
-test('a pasted zkCli session runs in the console and shows in every tree', async ({ lab, page }) => {
+test('a pasted zkCli session runs in the console and shows in every tree @release', async ({ lab, page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?lab=zookeeper&topic=znodes&experiment')
   await lab.seek(3000)
@@ -113,7 +119,7 @@ test('a pasted zkCli session runs in the console and shows in every tree', async
   expect((await axeOf(page).analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([])
 })
 
-test('the console’s examples work and stay, and a typo gets a suggestion', async ({ lab, page }) => {
+test('the console’s examples work and stay, and a typo gets a suggestion @release', async ({ lab, page }) => {
   await lab.open('?lab=zookeeper&topic=znodes&experiment')
   await lab.seek(3000)
   await page.getByRole('button', { name: 'Console' }).click()
@@ -135,7 +141,10 @@ test('the console’s examples work and stay, and a typo gets a suggestion', asy
   await expect(output).toContainText('Did you mean create?')
 })
 
-test('a dropped zoo.cfg starts its ensemble, and Zab elects a successor for a killed leader', async ({ lab, page }) => {
+test('a dropped zoo.cfg starts its ensemble, and Zab elects a successor for a killed leader @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=zookeeper&topic=zab&experiment')
   await lab.seek(2500)
   await lab.crash('Crash leader’s process')
@@ -152,7 +161,7 @@ test('a dropped zoo.cfg starts its ensemble, and Zab elects a successor for a ki
   await expect(page.locator('[data-server="n5"]')).toBeAttached()
 })
 
-test('the holder of the lock is explained by both faults', async ({ lab, page }) => {
+test('the holder of the lock is explained by both faults @release', async ({ lab, page }) => {
   await lab.open('?lab=zookeeper&topic=locks&experiment')
   await lab.seek(2500)
   await lab.dispatch({ type: 'crash', process: 'n3' })

@@ -19,7 +19,7 @@ const piecesOnSlide = (page: Page) =>
   })
 
 for (const algorithm of ['raft/raft', 'transactions/two-phase-commit'])
-  test(`the slides of ${algorithm} show each procedure once, and whole`, async ({ lab, page }) => {
+  test(`the slides of ${algorithm} show each procedure once, and whole @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1280, height: 720 })
     await lab.open(`?rules=${algorithm}&present`)
     // A rule that is switched off gets a note, which makes its procedure taller.
@@ -65,7 +65,7 @@ test('Print gives the whole algorithm in black while Rules is open, and otherwis
   expect(await sheets()).toBe(1)
 })
 
-test('a beat indents a rule of several lines, and in a hall shows only its reason', async ({ lab, page }) => {
+test('a beat indents a rule of several lines, and in a hall shows only its reason @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   const rule = page.locator('[data-rule="term.newer"][aria-current]')
   await lab.open('?scenario=raft/elections&step=11')

@@ -54,7 +54,7 @@ test('a stage that breaks leaves time, panels and tools', async ({ page }) => {
   await expect(stage).toContainText('mended')
 })
 
-test('a mark that throws while it moves does not stop the clock', async ({ page }) => {
+test('a mark that throws while it moves does not stop the clock @release', async ({ page }) => {
   await replaceParts(
     page,
     `Stage: ({ cursor }) => {
@@ -69,7 +69,7 @@ test('a mark that throws while it moves does not stop the clock', async ({ page 
   await expect(page.locator('.clock')).toContainText('1.200')
 })
 
-test('a dialog that breaks can be closed', async ({ page }) => {
+test('a dialog that breaks can be closed @release', async ({ page }) => {
   // The table of keys throws when the dialog reads it.
   await page.route('**/assets/HelpDialog-*.js', async (route) => {
     const answer = await route.fetch()

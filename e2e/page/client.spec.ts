@@ -37,7 +37,7 @@ test('judges the run up to the moment on show, and goes on as it grows', async (
   await expect.poll(async () => Number(await verdict(page).getAttribute('data-judged'))).toBeLessThan(early)
 })
 
-test('shows when each operation takes effect, walks by keyboard, and moves the run', async ({ lab, page }) => {
+test('shows when each operation takes effect, walks by keyboard, and moves the run @release', async ({ lab, page }) => {
   await lab.open()
   await lab.dispatch({ type: 'workload', workload: WORKLOAD })
   await lab.advance(1_500)
@@ -65,7 +65,7 @@ test('shows when each operation takes effect, walks by keyboard, and moves the r
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
 })
 
-test('shows which levels a run with a stale read keeps, and the two operations that break the next', async ({
+test('shows which levels a run with a stale read keeps, and the two operations that break the next @release', async ({
   lab,
   page,
 }) => {
@@ -158,7 +158,7 @@ test('a history of 60,000 operations is read while the page goes on @timed', asy
   expect(await page.evaluate(() => (window as unknown as { longest: number }).longest)).toBeLessThan(10_000)
 })
 
-test('a history of 60,000 operations is drawn once while the run plays', async ({ lab, page }) => {
+test('a history of 60,000 operations is drawn once while the run plays @release', async ({ lab, page }) => {
   await lab.open()
   await drop(page, 'long.edn', long(60_000, '-5'))
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'illegal')

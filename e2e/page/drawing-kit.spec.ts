@@ -3,7 +3,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 test.use({ ownContext: true, hasTouch: true, serviceWorkers: 'block' })
 
-test('a bubble fits its words in the substitute font, and again when the page’s font arrives late', async ({
+test('a bubble fits its words in the substitute font, and again when the page’s font arrives late @release', async ({
   page,
 }) => {
   let release: () => void = () => undefined
@@ -30,7 +30,7 @@ test('a bubble fits its words in the substitute font, and again when the page’
   expect(after.error).toBeLessThan(after.box * 0.04)
 })
 
-test('Ada looks the same in every story, and Ben does not look like her', async ({ page }) => {
+test('Ada looks the same in every story, and Ben does not look like her @release', async ({ page }) => {
   const coloursOf = (name: string) =>
     page
       .locator(`.stage [data-person="${name}"]`)
@@ -62,7 +62,7 @@ async function swipe(page: Page, fingersAt: (share: number) => Finger[]): Promis
   await session.detach()
 }
 
-test('two fingers zoom the timeline without seeking, and a tap seeks', async ({ lab, page }) => {
+test('two fingers zoom the timeline without seeking, and a tap seeks @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&tools=all')
   await lab.seek(3_000)
   const { x = 0, y = 0, width = 0 } = (await page.locator('.lane-plot').boundingBox()) ?? {}

@@ -31,7 +31,10 @@ test('the header opens the topic on screen, and topics, Back and a reload keep t
   await expect(suggestions(page).first()).toBeVisible()
 })
 
-test('a story ends with Free play, and the speed’s pop-up lies on top of its buttons', async ({ lab, page }) => {
+test('a story ends with Free play, and the speed’s pop-up lies on top of its buttons @release', async ({
+  lab,
+  page,
+}) => {
   const script = [{ at: '10ms', title: 'The end', pause: true }]
   await lab.open('?lab=ping')
   const story = { format: 1, lab: 'ping', title: 'T', question: 'Who is there?', seed: 1, script, until: '1s' }
@@ -67,7 +70,7 @@ test('the headline says what is stuck and why, and the suggestion is the way out
   expect((await lab.state()).world).toMatchObject({ cuts: [] })
 })
 
-test('a cause leads to its moment', async ({ lab }) => {
+test('a cause leads to its moment @release', async ({ lab }) => {
   await lab.open('?lab=ping&experiment')
   await lab.seek(2_000)
   await lab.dispatch({ type: 'crash', process: 'a2' })
@@ -76,12 +79,15 @@ test('a cause leads to its moment', async ({ lab }) => {
   await expect(lab.page.getByRole('slider', { name: 'Moment' })).toHaveAttribute('aria-valuetext', /^2\.000/)
 })
 
-test('an unknown topic is named, with the known ones', async ({ lab, page }) => {
+test('an unknown topic is named, with the known ones @release', async ({ lab, page }) => {
   await lab.open('?lab=zookeeper&topic=zap&experiment')
   await expect(page.getByRole('alert')).toContainText('no topic called “zap”; expected one of locks, znodes, zab')
 })
 
-test('a long title stands whole above the stage, and a phone keeps a story’s question', async ({ lab, page }) => {
+test('a long title stands whole above the stage, and a phone keeps a story’s question @release', async ({
+  lab,
+  page,
+}) => {
   const title = 'A leader that is cut off from the others goes on answering reads from its own copy'
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?lab=ping')
@@ -99,7 +105,7 @@ test('a long title stands whole above the stage, and a phone keeps a story’s q
   await expect(page.getByRole('main', { name: 'Both clusters' }).getByRole('heading', { name: /\?$/ })).toBeVisible()
 })
 
-test('on a phone a server’s menu is a sheet below the server, without keys', async ({ lab, page }) => {
+test('on a phone a server’s menu is a sheet below the server, without keys @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open()
   await lab.seek(700)
@@ -112,7 +118,7 @@ test('on a phone a server’s menu is a sheet below the server, without keys', a
   await expect(menu.locator('kbd:visible')).toHaveCount(0)
 })
 
-test('a named sandbox outlasts a reload, and any other name opens the plain one', async ({ lab, page }) => {
+test('a named sandbox outlasts a reload, and any other name opens the plain one @release', async ({ lab, page }) => {
   const servers = page.locator('[data-server]')
   await lab.open('?lab=ring&sandbox=true')
   await expect(servers).toHaveCount(5)

@@ -16,7 +16,7 @@ const CROWD = {
   until: '600s',
 }
 
-test('a hundred messages in flight each have a mark, which is born, moves and goes', async ({ lab, page }) => {
+test('a hundred messages in flight each have a mark, which is born, moves and goes @release', async ({ lab, page }) => {
   await lab.open()
   await page.evaluate((file) => window.netsplit.open(file), CROWD)
   const { world } = (await lab.seek(30_000)) as { world: { flights: { id: string }[] } }

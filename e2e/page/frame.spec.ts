@@ -27,7 +27,7 @@ test('a first visit says what the site is and offers one action, once', async ({
   await expect(button(page, 'Timeline')).toBeVisible()
 })
 
-test('a link to a lab has no welcome, and a call of window.netsplit ends it', async ({ lab, page }) => {
+test('a link to a lab has no welcome, and a call of window.netsplit ends it @release', async ({ lab, page }) => {
   await page.goto('/?lab=raft')
   await expect(button(page, 'Timeline')).toBeVisible()
   await page.goto('/')
@@ -37,7 +37,10 @@ test('a link to a lab has no welcome, and a call of window.netsplit ends it', as
   await expect(welcome(page)).toBeHidden()
 })
 
-test('Inspect and Timeline do not exist while closed, and stay as the user left them', async ({ lab, page }) => {
+test('Inspect and Timeline do not exist while closed, and stay as the user left them @release', async ({
+  lab,
+  page,
+}) => {
   const parts = page.locator('.side, .space-time')
   await lab.open()
   await expect(parts).toHaveCount(0)
@@ -83,7 +86,7 @@ const STORY = {
   until: '2s',
 }
 
-test('a story waits at its key moment, and plays on when the user acts', async ({ lab, page }) => {
+test('a story waits at its key moment, and plays on when the user acts @release', async ({ lab, page }) => {
   await lab.open()
   await page.evaluate(async (story) => void (await window.netsplit.open(story)), STORY)
   await expect(button(page, 'Speed: 2×')).toBeVisible()
@@ -96,7 +99,10 @@ test('a story waits at its key moment, and plays on when the user acts', async (
   await expect(lab.caption).not.toContainText('The key moment')
 })
 
-test('a comparison of two labs leaves the speed and the address behind it as they were', async ({ lab, page }) => {
+test('a comparison of two labs leaves the speed and the address behind it as they were @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=paxos')
   const speed = await page.getByRole('button', { name: /^Speed/ }).textContent()
   await page.getByRole('button', { name: /^Lab:/ }).click()
@@ -121,7 +127,7 @@ test('the scrubber marks important events; a press near one and the keys go to i
   await expect.poll(async () => (await lab.state()).atMs).toBe(1_000)
 })
 
-test('a press on a story’s dot opens that beat, also in another of its runs', async ({ lab, page }) => {
+test('a press on a story’s dot opens that beat, also in another of its runs @release', async ({ lab, page }) => {
   await lab.open('?scenario=ring/intro')
   const dots = page.locator('.scrubber-stop')
   const step = async () => (await page.evaluate(() => window.netsplit.beat()))?.step

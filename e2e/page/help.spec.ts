@@ -24,7 +24,7 @@ test('after Why? the run plays on where it was', async ({ lab, page }) => {
   expect((await lab.state()).atMs).toBeGreaterThanOrEqual(400)
 })
 
-test('a letter crashes only the server that has the focus', async ({ lab, page }) => {
+test('a letter crashes only the server that has the focus @release', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(400)
   await lab.server('n2').click()
@@ -37,7 +37,7 @@ test('a letter crashes only the server that has the focus', async ({ lab, page }
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'down')
 })
 
-test('a lab whose picture is data shows its text, warnings and status', async ({ lab }) => {
+test('a lab whose picture is data shows its text, warnings and status @release', async ({ lab }) => {
   await lab.open('?lab=ping')
   await lab.dispatch({ type: 'crash', process: 'a2' })
   await lab.advance(3_000)
@@ -46,7 +46,7 @@ test('a lab whose picture is data shows its text, warnings and status', async ({
   await expect(lab.server('a1')).toHaveAccessibleName(/^a1, pings a2/)
 })
 
-test('on a phone the outcome of a crash is in sight, and help is under More', async ({ lab, page }) => {
+test('on a phone the outcome of a crash is in sight, and help is under More @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open()
   await lab.seek(700)

@@ -76,7 +76,10 @@ for (const { id, path } of sweptLabs.flatMap((name) => builtIn(name, 'scenarios'
   })
 }
 
-test('a presented stage keeps its labels at 20 px under a caption that is two lines taller', async ({ lab, page }) => {
+test('a presented stage keeps its labels at 20 px under a caption that is two lines taller @release', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?present&scenario=generals/intro-pbft')
   await page.evaluate(() => window.netsplit.beat())
@@ -84,7 +87,7 @@ test('a presented stage keeps its labels at 20 px under a caption that is two li
   expect((await legibilityFindings(page, 20)).filter((finding) => finding.endsWith(' px'))).toEqual([])
 })
 
-test('cap/intro has no text under 20 px when it is presented', async ({ lab, page }) => {
+test('cap/intro has no text under 20 px when it is presented @release', async ({ lab, page }) => {
   test.slow()
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?present&scenario=cap/intro')

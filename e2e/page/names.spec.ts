@@ -23,7 +23,7 @@ test('a client has one name on the page, and its id in the API', async ({ lab, p
   await expect(page.locator('.why-diagram')).not.toContainText(/c4|←/)
 })
 
-test('a teacher’s lesson in steps keeps the ids in the panels', async ({ lab, page }) => {
+test('a teacher’s lesson in steps keeps the ids in the panels @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&tools=all')
   const steps = [
     { delay: '1s', title: 'Write', words: 'c4 writes.', do: WRITE },

@@ -42,7 +42,7 @@ test('a rule’s switch plants its mistake, and the run breaks', async ({ lab, p
   expect((await lab.state()).violations).toContainEqual(expect.objectContaining({ monitor: 'Log Matching' }))
 })
 
-test('a message leads to its receiver’s decision', async ({ lab, page }) => {
+test('a message leads to its receiver’s decision @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/figure-7')
   await lab.seek(10)
   await page.locator('[data-message="n1>n6#1"]').press('Enter')
@@ -50,7 +50,7 @@ test('a message leads to its receiver’s decision', async ({ lab, page }) => {
   await expect(inside(page, 'n6').locator('[aria-current]')).toContainText('too short')
 })
 
-test('no server is open on the first visit, and on a phone its menu opens one', async ({ page }) => {
+test('no server is open on the first visit, and on a phone its menu opens one @release', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('/')
   await page.getByRole('button', { name: 'Raft lab ›' }).click()
@@ -62,7 +62,7 @@ test('no server is open on the first visit, and on a phone its menu opens one', 
   await expect(inside(page, 'n2').locator('[data-variable="currentTerm"]')).toBeInViewport()
 })
 
-test('a message’s card has a line to it, and an opened server follows its menu', async ({ lab, page }) => {
+test('a message’s card has a line to it, and an opened server follows its menu @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?scenario=raft/figure-7')
   await lab.seek(10)
@@ -110,7 +110,7 @@ test('an address opens an algorithm, and a beat shows a refusal without the part
   await expect(server.locator('[data-variable="lastApplied"]')).toHaveCount(0)
 })
 
-test('in a hall the clicker turns the algorithm’s slides, and a server’s rules stay open as the story goes on', async ({
+test('in a hall the clicker turns the algorithm’s slides, and a server’s rules stay open as the story goes on @release', async ({
   lab,
   page,
 }) => {
@@ -132,7 +132,7 @@ test('in a hall the clicker turns the algorithm’s slides, and a server’s rul
   await expect(server.locator('.rule[aria-current]')).toBeVisible()
 })
 
-test('the rules open at a lesson’s recap too', async ({ lab, page }) => {
+test('the rules open at a lesson’s recap too @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?scenario=broadcast/total-order&step=10')
   await page.getByRole('button', { name: 'Finish' }).click()

@@ -101,7 +101,7 @@ test('acting before the key moment drops the rest of the story, and leads back t
   await expect(lab.server('a3')).toHaveAttribute('data-status', 'up')
 })
 
-test('a control that begins the run again during the story also leads back to it', async ({ lab, page }) => {
+test('a control that begins the run again during the story also leads back to it @release', async ({ lab, page }) => {
   await lab.openPlaying(await linkTo(GENERALS))
   const stop = page.getByRole('button', { name: 'Let them compare orders' })
   await expect(stop).toBeAttached()
@@ -123,7 +123,10 @@ test('a link to a story’s key moment keeps its question and its answer', async
   await expect(lab.caption).toContainText('Nobody tells a1.')
 })
 
-test('a story goes on in the runs that its controls begin, and Back returns through them', async ({ lab, page }) => {
+test('a story goes on in the runs that its controls begin, and Back returns through them @release', async ({
+  lab,
+  page,
+}) => {
   await lab.openPlaying(await linkTo(GENERALS))
   await lab.playStory()
   const first = await lab.fingerprint()
@@ -147,7 +150,10 @@ test('a story goes on in the runs that its controls begin, and Back returns thro
   await expect(lab.caption).toContainText('Three generals are too few')
 })
 
-test('a script with pauses keeps its step numbers, its later parts and its other answers', async ({ lab, page }) => {
+test('a script with pauses keeps its step numbers, its later parts and its other answers @release', async ({
+  lab,
+  page,
+}) => {
   const script = [
     { at: '50ms', title: 'On the way.' },
     { at: '100ms', title: 'Crash one.', say: '1. a_b * 2 <i> “term”', pause: true },
@@ -167,7 +173,7 @@ test('a script with pauses keeps its step numbers, its later parts and its other
 })
 
 for (const id of ['raft/stale-read-lease', 'election/two-leaders', 'cap/one-cut'])
-  test(`${id} stops on its answer, and goes on in free play`, async ({ lab, page }) => {
+  test(`${id} stops on its answer, and goes on in free play @release`, async ({ lab, page }) => {
     const named = (name: string) => page.getByRole('button', { name, exact: true })
     const dots = page.getByRole('slider', { name: 'Step' })
     await lab.open(`?scenario=${id}`)
@@ -205,7 +211,7 @@ for (const id of ['raft/stale-read-lease', 'election/two-leaders', 'cap/one-cut'
     expect(await lab.fingerprint()).toBe(print)
   })
 
-test('to a program, a closing pause is the only beat', async ({ lab, page }) => {
+test('to a program, a closing pause is the only beat @release', async ({ lab, page }) => {
   await lab.open('?scenario=crdt/likes')
   expect(await page.evaluate(() => window.netsplit.beat())).toMatchObject({ step: 1, steps: 1 })
   await expect(lab.caption).toContainText('Both show 5.')

@@ -50,7 +50,7 @@ test('a number out of range gets one sentence, and the run goes on', async ({ la
   await expect.poll(async () => (await configOf(lab)).heartbeatInterval).toBe(50_000)
 })
 
-test('a comma stands before a fraction, in every field for a number', async ({ lab, page }) => {
+test('a comma stands before a fraction, in every field for a number @release', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
   const dialog = await lab.settings()
@@ -73,7 +73,7 @@ test('a comma stands before a fraction, in every field for a number', async ({ l
   await expect.poll(async () => (await worldOf(lab)).network.loss).toBe(0.04)
 })
 
-test('the WAN preset changes latencies and timeouts, and one undo takes it back', async ({ lab }) => {
+test('the WAN preset changes latencies and timeouts, and one undo takes it back @release', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
   const dialog = await lab.settings()
@@ -88,7 +88,7 @@ test('the WAN preset changes latencies and timeouts, and one undo takes it back'
   expect((await lab.state()).commands).toEqual([])
 })
 
-test('all settings have a range, a source and a mark; some wait for a fresh run', async ({ lab }) => {
+test('all settings have a range, a source and a mark; some wait for a fresh run @release', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
   const dialog = await lab.settings()
@@ -132,7 +132,7 @@ test('a mistake leads to a violation, and the run stops there if asked', async (
   await expect.poll(async () => (await lab.state()).atMs).toBe(atMs)
 })
 
-test('timers that are aligned expire together', async ({ lab }) => {
+test('timers that are aligned expire together @release', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
   const dialog = await lab.settings()
@@ -184,7 +184,7 @@ test('a message shows what it says, and is dropped by keyboard', async ({ lab, p
   expect((await worldOf(lab)).flights.map((flight) => flight.id)).not.toContain(id)
 })
 
-test('what a message says is edited by keyboard, and a bad value is named', async ({ lab, page }) => {
+test('what a message says is edited by keyboard, and a bad value is named @release', async ({ lab, page }) => {
   // The card waits for the engine to send the contents.
   await delayWorkers(page, 200)
   await lab.open()
@@ -211,7 +211,7 @@ test('what a message says is edited by keyboard, and a bad value is named', asyn
     .toMatchObject([{ command: { type: 'message', id, do: { replace: { type: 'AppendEntries', term: 9 } } } }])
 })
 
-test('a message to a server that is down cannot be delivered, and says why', async ({ lab, page }) => {
+test('a message to a server that is down cannot be delivered, and says why @release', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
   let flights = (await worldOf(lab)).flights
@@ -228,7 +228,7 @@ test('a message to a server that is down cannot be delivered, and says why', asy
   await expect(page.locator(`[data-message="${id}"]`)).toBeFocused()
 })
 
-test('the workload has a rate, a mix and keys, which change while it runs', async ({ lab }) => {
+test('the workload has a rate, a mix and keys, which change while it runs @release', async ({ lab }) => {
   await lab.open()
   await lab.seek(700)
   const dialog = (await lab.settings()).getByRole('region', { name: 'Workload' })
@@ -278,7 +278,10 @@ for (const viewport of [
   { width: 1024, height: 768 },
   { width: 390, height: 844 },
 ]) {
-  test(`beside the settings the stage and the time stay in reach, ${viewport.width} wide`, async ({ lab, page }) => {
+  test(`beside the settings the stage and the time stay in reach, ${viewport.width} wide @release`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize(viewport)
     await lab.open()
     await lab.seek(700)

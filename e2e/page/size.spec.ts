@@ -34,7 +34,7 @@ test('the projector size makes type larger, is remembered, and goes away again b
 })
 
 for (const screen of SCREENS) {
-  test(`nothing is cut off or overlaps at projector size, ${screen.width} wide`, async ({ lab, page }) => {
+  test(`nothing is cut off or overlaps at projector size, ${screen.width} wide @release`, async ({ lab, page }) => {
     await page.setViewportSize(screen)
     await lab.open('?size=projector')
     await lab.until('there is a leader')
@@ -60,7 +60,7 @@ test('beside a lesson the rows keep inside at every width, at both sizes @long',
   }
 })
 
-test('a server is clicked and a link cut where they are seen, at projector size', async ({ lab, page }) => {
+test('a server is clicked and a link cut where they are seen, at projector size @release', async ({ lab, page }) => {
   await lab.open('?size=projector')
   await lab.until('there is a leader')
   const leader = await lab.leader()

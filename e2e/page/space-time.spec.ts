@@ -28,7 +28,7 @@ test('a crash is a mark and a hatched span on its lane, a restart another mark',
   await expect(page.locator('[data-mark="started"]')).toHaveAttribute('data-lane', 'n3')
 })
 
-test('a cut is shaded over all lanes, and says so', async ({ lab, page }) => {
+test('a cut is shaded over all lanes, and says so @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/leader-isolated&tools=all')
   await lab.until('there is a stale leader')
   await expect(page.locator('[data-span="cut"]').first()).toBeAttached()
@@ -72,7 +72,7 @@ test('a click seeks, and picks out the process of the lane', async ({ lab, page 
   await expect(page.locator('.lane-name[data-selected]')).toHaveText('n4')
 })
 
-test('a drag scrubs, and the scrubber leads anywhere in the run', async ({ lab, page }) => {
+test('a drag scrubs, and the scrubber leads anywhere in the run @release', async ({ lab, page }) => {
   await lab.open('?tools=all')
   await lab.seek(4_000)
   await lab.seek(3_500)
@@ -111,7 +111,7 @@ test('the keyboard moves it, from mark to mark too, and says where it is', async
   await expect(moment(page)).toHaveAttribute('aria-valuetext', '0.000 s simulated')
 })
 
-test('names the message under the pointer, and leads to its delivery', async ({ lab, page }) => {
+test('names the message under the pointer, and leads to its delivery @release', async ({ lab, page }) => {
   await lab.open('?tools=all')
   await lab.seek(800)
   await expect(page.locator('[data-diagram] > .lane-messages path').first()).toBeAttached()
@@ -133,13 +133,13 @@ test('names the message under the pointer, and leads to its delivery', async ({ 
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(500)
 })
 
-test('on a slide the scrubber alone is left', async ({ lab, page }) => {
+test('on a slide the scrubber alone is left @release', async ({ lab, page }) => {
   await lab.open('?embed')
   await expect(page.getByRole('slider', { name: 'Moment' })).toBeVisible()
   await expect(plot(page)).toHaveCount(0)
 })
 
-test('the wheel and the keys lead from the whole run to single messages, which are added up while they are many', async ({
+test('the wheel and the keys lead from the whole run to single messages, which are added up while they are many @release', async ({
   lab,
   page,
 }) => {
@@ -188,7 +188,7 @@ test('the wheel and the keys lead from the whole run to single messages, which a
   await expect(follow).toHaveCount(0)
 })
 
-test('messages in flight do not outlive their run', async ({ lab, page }) => {
+test('messages in flight do not outlive their run @release', async ({ lab, page }) => {
   await lab.open('?tools=all')
   // A scenario opens paused, so the page cannot know yet where these messages end.
   await page.evaluate(() => window.netsplit.open('raft/leader-isolated'))
@@ -201,7 +201,7 @@ test('messages in flight do not outlive their run', async ({ lab, page }) => {
   await expect(flying).toHaveAttribute('data-messages', '0')
 })
 
-test('the diagram fits a story that is over, however long the clock runs on, and names its outcome', async ({
+test('the diagram fits a story that is over, however long the clock runs on, and names its outcome @release', async ({
   lab,
   page,
 }) => {

@@ -5,7 +5,7 @@ for (const [id, title] of [
   ['clocks', 'Clocks'],
   ['transactions', 'Transactions'],
 ] as const)
-  test(`${id} opens after a client was answered in Raft`, async ({ lab, page }) => {
+  test(`${id} opens after a client was answered in Raft @release`, async ({ lab, page }) => {
     await lab.open()
     await lab.until('there is a leader')
     await lab.write()

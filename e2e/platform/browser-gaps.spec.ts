@@ -23,7 +23,7 @@ test('a presentation opens and ends without the full-screen API and with Broadca
   await expect(lab.server('n1')).toBeVisible()
 })
 
-test('the card of a message is HTML, and fits the window over a scaled stage', async ({ lab, page }) => {
+test('the card of a message is HTML, and fits the window over a scaled stage @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 990, height: 800 })
   await lab.open('?lab=raft&size=projector')
   await lab.until('there is a leader')
@@ -39,7 +39,10 @@ test('the card of a message is HTML, and fits the window over a scaled stage', a
   await expect.poll(async () => (await lab.state()).commands).toMatchObject([{ command: { do: 'drop' } }])
 })
 
-test('a click outside a dialog closes it without closedby, and a drag out of it does not', async ({ lab, page }) => {
+test('a click outside a dialog closes it without closedby, and a drag out of it does not @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=raft')
   await page.getByRole('button', { name: 'Share', exact: true }).click()
   const dialog = page.getByRole('dialog')
@@ -53,7 +56,7 @@ test('a click outside a dialog closes it without closedby, and a drag out of it 
   await expect(dialog).toBeHidden()
 })
 
-test('Share starts the media stack before it asks for an encoder', async ({ lab, page }) => {
+test('Share starts the media stack before it asks for an encoder @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   const calls = await page.evaluateHandle(() => {
     const made: string[] = []
@@ -65,7 +68,7 @@ test('Share starts the media stack before it asks for an encoder', async ({ lab,
   await expect.poll(() => calls.evaluate((made) => made.slice(0, 2))).toEqual(['media', 'encoder'])
 })
 
-test('on a Mac, the help names the command key', async ({ lab, page }) => {
+test('on a Mac, the help names the command key @release', async ({ lab, page }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'platform', { value: 'MacIntel' }))
   await lab.open('?lab=raft')
   await page.keyboard.press('?')

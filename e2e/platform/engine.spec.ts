@@ -34,7 +34,7 @@ async function endWorker(page: Page, how: 'error' | 'silence'): Promise<void> {
   }, how)
 }
 
-test('comes back at its moment when its worker falls silent', async ({ lab, page }) => {
+test('comes back at its moment when its worker falls silent @release', async ({ lab, page }) => {
   await holdWorkers(page)
   await lab.open()
   await lab.seek(1_000)
@@ -95,7 +95,7 @@ test('gives the same fingerprint on a page where no worker can start', async ({ 
   await context.close()
 })
 
-test('answers quickly in a long run, with what happened last, and judges it by what the engine saw', async ({
+test('answers quickly in a long run, with what happened last, and judges it by what the engine saw @release', async ({
   lab,
   page,
 }) => {
@@ -157,7 +157,7 @@ test('comes back each time when its worker is ended at forty random moments @lon
   }
 })
 
-test('play() resolves in a run that has nothing to do', async ({ lab, page }) => {
+test('play() resolves in a run that has nothing to do @release', async ({ lab, page }) => {
   await lab.open('?lab=transactions')
   await lab.seek(5_000)
   expect(await page.evaluate(async () => (await window.netsplit.play(1)).playing)).toBe(true)

@@ -56,7 +56,7 @@ test('a link of each lab comes in this browser to the fingerprint that it has in
 test.describe('in Firefox', () => {
   test.skip(({ browserName }) => browserName !== 'firefox', 'other browsers have tests of their own for this')
 
-  test('the component opens and says nothing @firefox', async ({ lab, page }) => {
+  test('the component opens and says nothing @firefox @release', async ({ lab, page }) => {
     const place = await serveFolder(`${root}dist-examples`, '/')
     await page.goto(`${place.url}plain/index.html`)
     const caption = page.locator('#lab').frameLocator('iframe').getByRole('region', { name: 'Caption' })
@@ -67,7 +67,7 @@ test.describe('in Firefox', () => {
     await place.close()
   })
 
-  test('a frame opens and says nothing @firefox', async ({ lab, page }) => {
+  test('a frame opens and says nothing @firefox @release', async ({ lab, page }) => {
     await page.route('**/frame.html', (route) =>
       route.fulfill({
         contentType: 'text/html',

@@ -52,7 +52,7 @@ const LINE =
     ? { latencyMs: 2_000, bytesPerSecond: 50_000 }
     : { latencyMs: 400, bytesPerSecond: 250_000 }
 
-test('on a slow line the page says that it is loading, and then plays', async ({ page }) => {
+test('on a slow line the page says that it is loading, and then plays @release', async ({ page }) => {
   const server = await serveFolder(dist, '/', LINE)
   await page.goto(server.url, { waitUntil: 'commit' })
   await expect(page.getByRole('status').filter({ hasText: 'Loading' })).toBeVisible()

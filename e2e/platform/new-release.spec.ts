@@ -76,7 +76,7 @@ const WORKER_OF_1_2 = `
   onactivate = (event) => event.waitUntil(clients.claim())
   onfetch = (event) => event.respondWith(fetch(event.request).catch(() => caches.match(event.request.url.split('?')[0], { ignoreVary: true })))`
 
-test('the whole copy of 1.2.0 stays whole through an update that fails, its second try and the next', async ({
+test('the whole copy of 1.2.0 stays whole through an update that fails, its second try and the next @release', async ({
   lab,
   page,
 }) => {

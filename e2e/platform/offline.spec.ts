@@ -144,7 +144,7 @@ test.describe('without a service worker', () => {
     expect(lab.said.splice(0).join()).toContain('ERR_INTERNET_DISCONNECTED')
   })
 
-  test('the reload after a missing panel keeps a chosen lab that nobody acted on', async ({ lab, page }) => {
+  test('the reload after a missing panel keeps a chosen lab that nobody acted on @release', async ({ lab, page }) => {
     await page.route('**/assets/ClientPanel-*.js', (route) => route.abort())
     await lab.open()
     await lab.chooseLab('Paxos')
@@ -178,7 +178,10 @@ test.describe('without a service worker', () => {
     expect(lab.said.splice(0).join()).toContain('ERR_FAILED')
   })
 
-  test('a part of the engine that cannot be loaded keeps the run, and loads on the next try', async ({ lab, page }) => {
+  test('a part of the engine that cannot be loaded keeps the run, and loads on the next try @release', async ({
+    lab,
+    page,
+  }) => {
     const part = `**/assets/${chunkOf('src/engine/explain/explain.ts')}`
     await lab.open()
     await lab.choose('n1', /^Crash/)
@@ -216,7 +219,7 @@ test('opens from disk as one file, with its workers', async ({ lab, page }) => {
   expect(await lab.fingerprint()).toBe(fromDisk)
 })
 
-test('a browser that is too old gets one sentence, also from the single file', async ({ page }) => {
+test('a browser that is too old gets one sentence, also from the single file @release', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(HTMLElement.prototype, 'popover'))
   for (const address of ['/', pathToFileURL(`${root}dist-single/netsplit.html`).href]) {
     await page.goto(address)

@@ -3,7 +3,7 @@ import { expect, test } from '../../src/playwright/index.ts'
 // oxlint-disable-next-line no-empty-pattern -- A plain undefined would mean the project’s own address.
 test.use({ baseURL: async ({}, provide) => await provide(undefined) })
 
-test('visit takes a query, and every lab with a leader names it', async ({ lab }) => {
+test('visit takes a query, and every lab with a leader names it @release', async ({ lab }) => {
   test.slow()
   await lab.visit('?lab=election&seed=7')
   await lab.runUntil('everyone follows n5')

@@ -15,7 +15,7 @@ test('state() waits for a link that was just pasted', async ({ lab, page }) => {
   expect(state).toMatchObject({ lab: 'ring', seed: 9, atMs: 700 })
 })
 
-test('a lesson opens at its first beat, although the second has the same instant', async ({ lab, page }) => {
+test('a lesson opens at its first beat, although the second has the same instant @release', async ({ lab, page }) => {
   await lab.open()
   const lesson = { lab: 'raft', beats: [{ tell: 'First.' }, { tell: 'Second.' }] }
   const beat = await page.evaluate((file) => window.netsplit.open(file).then(() => window.netsplit.beat()), lesson)
@@ -35,7 +35,7 @@ test('settled() waits for late code and a late engine', async ({ lab, page }) =>
   expect(await lab.server('a2').getAttribute('data-status')).toBe('down')
 })
 
-test('?paused, pause() and play(0) stop the clock, and a speed that is too low gets a warning', async ({
+test('?paused, pause() and play(0) stop the clock, and a speed that is too low gets a warning @release', async ({
   lab,
   page,
 }) => {

@@ -14,7 +14,7 @@ test('an unknown option fails, and names the nearest', async ({ lab }) => {
   expect(() => expectFixtureOptions('use', { labQueue: 1, labScript: '' })).not.toThrow()
 })
 
-test('the leader and a failure’s story have the user’s names', async ({ lab }) => {
+test('the leader and a failure’s story have the user’s names @release', async ({ lab }) => {
   const sites = { 'EU (Paris)': 'kube-1, kube-2', Rome: '10.0.1.23' }
   await lab.open({ lab: 'raft', setup: { sites, roundTrips: '0.5ms', leaderIn: 'eu (paris)' } })
   await expect(lab).toHaveLeader({ withinMs: 5_000 })
@@ -60,12 +60,12 @@ test('a lost write fails its own matcher, and is among the results', async ({ la
   await expect(expect(lab).not.toHaveResults({ rule: { state: 'kept' } })).rejects.toThrow('did you mean rules?')
 })
 
-test('a misspelt sentence or verb gets the one that was meant, and nothing before it', async ({ lab }) => {
+test('a misspelt sentence or verb gets the one that was meant, and nothing before it @release', async ({ lab }) => {
   await expect(lab.holds('n1 is dwon')).rejects.toThrow(/^“n1 is dwon” .* the nearest is “PROCESS is down”/)
   await expect(lab.dispatch({ confgure: {} })).rejects.toThrow(/^unknown verb “confgure”.*did you mean configure\?$/)
 })
 
-test('a damaged link rejects, unless the test is about that', async ({ lab, page }) => {
+test('a damaged link rejects, unless the test is about that @release', async ({ lab, page }) => {
   await lab.crash('n2')
   const cut = (await lab.link()).slice(0, -30)
   await expect(lab.visit(cut)).rejects.toThrow(/^link: This link is damaged/)
@@ -79,7 +79,7 @@ test('a damaged link rejects, unless the test is about that', async ({ lab, page
 test.describe('in the ring’s market', () => {
   test.use({ labQuery: '?lab=ring&sandbox=market' })
 
-  test('the ten keys are there when a test begins', async ({ lab }) => {
+  test('the ten keys are there when a test begins @release', async ({ lab }) => {
     expect(await lab.state()).toMatchObject({ atMs: 1_800, playing: false })
     await lab.dispatch({ slow: 'n3 x 2' })
     for (const key of 'apples aubergine broccoli banana orange mango pepper corn lime tomato'.split(' '))
@@ -105,7 +105,7 @@ test('the matcher plays a scenario to its verdict', async ({ lab }) => {
   await expect(lab).not.toMeetExpectations()
 })
 
-test('a ready-made scenario that the test has changed only warns', async ({ lab }, { annotations }) => {
+test('a ready-made scenario that the test has changed only warns @release', async ({ lab }, { annotations }) => {
   await lab.open('raft/leader-crash')
   for (const server of ['n1', 'n2', 'n3']) await lab.crash(server)
   await lab.advance(30_000)
@@ -140,14 +140,14 @@ unmet(
 test.describe('without labStrict', () => {
   test.use({ labStrict: false })
 
-  test('a failed expectation warns once', async ({ lab }, { annotations }) => {
+  test('a failed expectation warns once @release', async ({ lab }, { annotations }) => {
     await lab.open(expecting('always n1 is down'))
     expect((await lab.advance(2_000)).expectations).toEqual([{ text: 'always n1 is down', ok: false, at: 0 }])
     await expect(lab).toHaveNoViolation()
     expect(annotations).toMatchObject([{ type: 'warning', description: expect.stringContaining('always n1 is down') }])
   })
 
-  test('a check on nothing passes with a warning', async ({ lab }, { annotations }) => {
+  test('a check on nothing passes with a warning @release', async ({ lab }, { annotations }) => {
     await expect(lab).toBeLinearizable()
     expect(annotations).toMatchObject([{ type: 'warning', description: expect.stringContaining('no operation') }])
   })

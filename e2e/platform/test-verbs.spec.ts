@@ -42,7 +42,7 @@ test('verbs are read and refused as in a scenario', async ({ lab }) => {
   expect((await lab.write('x = 7', { via: 'n2' })).status).toBe('unknown')
 })
 
-test('each side of a comparison reads a verb in its own way', async ({ lab }) => {
+test('each side of a comparison reads a verb in its own way @release', async ({ lab }) => {
   await lab.open('{ servers: 3, script: [], sides: [{ name: Raft, lab: raft }, { name: Ring, lab: ring }] }')
   await lab.advance(1_000)
   await lab.dispatch({ write: 'x = 5' })
@@ -92,7 +92,7 @@ test('a failure says what was found, and its command opens the moment', async ({
   }
 })
 
-test('gossip writes, reads and reports in a released cluster too', async ({ lab }) => {
+test('gossip writes, reads and reports in a released cluster too @release', async ({ lab }) => {
   await lab.visit('?lab=gossip&servers=6')
   await lab.seek(0)
   await lab.write('deploy', { via: 'g2' })
@@ -111,7 +111,7 @@ test('gossip writes, reads and reports in a released cluster too', async ({ lab 
   ])
 })
 
-test('the ring reports the copies that differ', async ({ lab }) => {
+test('the ring reports the copies that differ @release', async ({ lab }) => {
   await lab.open({ lab: 'ring', servers: 3, setup: { config: { n: 3, r: 1, w: 1 } } })
   await lab.dispatch({ cut: 'n3 | others' })
   await lab.write('x = 5', { via: 'n1' })

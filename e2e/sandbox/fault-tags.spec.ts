@@ -31,7 +31,7 @@ test('a fault that the picture does not draw has a tag, which ends it by keyboar
   await expect(tags.first()).toContainText(/cut/i)
 })
 
-test('a lab’s own fault has a tag too', async ({ lab, page }) => {
+test('a lab’s own fault has a tag too @release', async ({ lab, page }) => {
   await lab.open('?lab=dataflow&topic=spark&sandbox')
   await strike(lab, [{ type: 'act', process: 'w2', action: { type: 'throttle', factor: 10 } }])
   await groupOf(page).getByRole('button', { name: 'w2’s tasks 10× slower' }).click()
@@ -43,7 +43,7 @@ for (const [query, width, height] of [
   ['&present', 1024, 768],
   ['&embed&controls=none', 800, 450],
 ] as const)
-  test(`many faults neither cover nor move the stage at ${width} × ${height}`, async ({ lab, page }) => {
+  test(`many faults neither cover nor move the stage at ${width} × ${height} @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width, height })
     await lab.open(`?lab=ring&sandbox=market${query}`)
     await strike(lab, MANY)
@@ -69,7 +69,7 @@ for (const [query, width, height] of [
       .toMatchObject({ command: { type: 'clock', process: 'n1', driftPpm: 0 } })
   })
 
-test('a challenge that allows one change of a clock keeps its tag, and says why', async ({ lab, page }) => {
+test('a challenge that allows one change of a clock keeps its tag, and says why @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/outlive-the-lease')
   await strike(lab, [{ clock: 'n1 -50%' }])
   const tag = groupOf(page).getByRole('button', { name: 'n1’s clock 0.5×' })

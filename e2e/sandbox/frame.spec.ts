@@ -14,7 +14,7 @@ const dockBoxes = (page: Page) =>
   )
 
 for (const viewport of [LAPTOP, PHONE]) {
-  test(`the unfolded dock keeps every box while a story is left, at ${viewport.width} px @kafka`, async ({
+  test(`the unfolded dock keeps every box while a story is left, at ${viewport.width} px @kafka @release`, async ({
     lab,
     page,
   }) => {
@@ -47,7 +47,7 @@ test('the tabs open the main labs, and Intro and Free play are one switch', asyn
   await expect(page).toHaveURL(/sandbox=market$/)
 })
 
-test('All labs leads with consensus, ends with Ping and Maelstrom, has nothing twice, and names consistent hashing', async ({
+test('All labs leads with consensus, ends with Ping and Maelstrom, has nothing twice, and names consistent hashing @release', async ({
   lab,
   page,
 }) => {
@@ -85,7 +85,7 @@ test('Start again keeps the settings, and its notice covers neither a control no
   await expect((await lab.settings()).locator('.settings-scroll button').first()).toHaveText('Start again')
 })
 
-test('the buttons beside Play step to the next change and back', async ({ lab }) => {
+test('the buttons beside Play step to the next change and back @release', async ({ lab }) => {
   await lab.open('?lab=ping&sandbox')
   const { atMs } = await lab.seek(2_000)
   await lab.dispatch({ type: 'crash', process: 'a2' })
@@ -97,7 +97,7 @@ test('the buttons beside Play step to the next change and back', async ({ lab })
   await expect.poll(now).toBeLessThan(later)
 })
 
-test('presses on the stage fill in a one-way cut, and Crash stays armed in a crowd', async ({ lab, page }) => {
+test('presses on the stage fill in a one-way cut, and Crash stays armed in a crowd @release', async ({ lab, page }) => {
   await lab.open('?lab=gossip&sandbox&servers=24')
   await lab.seek(500)
   await lab.cut('One way …')
@@ -109,7 +109,7 @@ test('presses on the stage fill in a one-way cut, and Crash stays armed in a cro
   await expect(page.locator('[data-server][data-status="down"]')).toHaveCount(2)
 })
 
-test('Present has the same dock in one row, with Settings behind a menu and a key', async ({ lab, page }) => {
+test('Present has the same dock in one row, with Settings behind a menu and a key @release', async ({ lab, page }) => {
   await page.setViewportSize(LAPTOP)
   await lab.open('?lab=raft&sandbox&present')
   await expect(lab.tool('cut')).toBeInViewport({ ratio: 1 })
@@ -126,7 +126,7 @@ test('Present has the same dock in one row, with Settings behind a menu and a ke
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
 })
 
-test('on a phone, the choices of Crash and Cut cover no server', async ({ lab, page }) => {
+test('on a phone, the choices of Crash and Cut cover no server @release', async ({ lab, page }) => {
   await page.setViewportSize(PHONE)
   for (const address of ['?lab=gossip&sandbox=rounds', '?lab=ring&sandbox=market']) {
     await lab.open(address)
@@ -145,7 +145,7 @@ test('on a phone, the choices of Crash and Cut cover no server', async ({ lab, p
   }
 })
 
-test('a story’s dock has only playback, until the reader acts or asks for more', async ({ lab, page }) => {
+test('a story’s dock has only playback, until the reader acts or asks for more @release', async ({ lab, page }) => {
   const write = lab.dock.getByRole('button', { name: 'Write' })
   await lab.open('?scenario=raft/intro')
   await expect(lab.dock.getByRole('button')).toHaveText(['', 'All controls'])
@@ -164,7 +164,7 @@ test('a story’s dock has only playback, until the reader acts or asks for more
   }
 })
 
-test('the welcome leads to the lab, and its header to the intro', async ({ lab, page }) => {
+test('the welcome leads to the lab, and its header to the intro @release', async ({ lab, page }) => {
   await page.goto('/')
   await page.getByRole('button', { name: 'Raft lab ›' }).click()
   await expect(page.getByRole('region', { name: 'Welcome' })).toBeHidden()
@@ -174,7 +174,7 @@ test('the welcome leads to the lab, and its header to the intro', async ({ lab, 
   await expect(page.getByRole('region', { name: 'Intro', exact: true })).toBeVisible()
 })
 
-test('Delete is in the dock, and one switch slows a server and ends that', async ({ lab, page }) => {
+test('Delete is in the dock, and one switch slows a server and ends that @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   await lab.dock.getByRole('button', { name: 'Delete' }).click()
   for (const checked of [false, true]) {

@@ -56,7 +56,10 @@ test('an intro and a lesson have a short header, and More has the rest', async (
 })
 
 for (const hasAssignment of [false, true]) {
-  test(`no two items of the header overlap${hasAssignment ? ' during an assignment' : ''}`, async ({ lab, page }) => {
+  test(`no two items of the header overlap${hasAssignment ? ' during an assignment' : ''} @release`, async ({
+    lab,
+    page,
+  }) => {
     if (hasAssignment) {
       await lab.open('?course')
       for (const name of ['For teachers', 'Assign']) await page.getByRole('button', { name, exact: true }).click()

@@ -47,7 +47,7 @@ const SHOWS: Record<string, (lab: LabPage, value: number) => Promise<void>> = {
 }
 
 for (const [name, shows] of oneIn(2, Object.entries(SHOWS))) {
-  test(`a dot of ${name} opens as a run that shows its value`, async ({ lab }) => {
+  test(`a dot of ${name} opens as a run that shows its value @release`, async ({ lab }) => {
     await lab.open(`?survey=${name}&survey.runs=20`)
     for (const which of ['least', 'greatest']) {
       await shows(lab, await watch(lab, which))
@@ -65,12 +65,12 @@ test('a dot of ring/old-reads opens as a run with that read', async ({ lab }) =>
   }
 })
 
-test('a count of 0 old reads is doubted only where the quorums can miss', async ({ lab, page }) => {
+test('a count of 0 old reads is doubted only where the quorums can miss @release', async ({ lab, page }) => {
   await lab.open('?survey=ring/old-reads&survey.runs=20&survey.rows=w:3,r:1;w:2,r:1')
   await expect(page.locator('.survey-caption')).toContainText('The 0 for W = 2, R = 1 is no guarantee')
 })
 
-test('the suggested rows have no more copies than servers', async ({ lab, page }) => {
+test('the suggested rows have no more copies than servers @release', async ({ lab, page }) => {
   await lab.open('?survey=ring/old-reads&survey.runs=20&survey.compare=n')
   await expect(page.getByRole('rowheader')).toHaveText([/2/, /3/])
   await expect(page.getByLabel('Compare').getByRole('option')).toHaveText([
@@ -82,7 +82,7 @@ test('the suggested rows have no more copies than servers', async ({ lab, page }
   ])
 })
 
-test('“Was that luck?” after a join charts the moved share, and an ineffective row gets a warning', async ({
+test('“Was that luck?” after a join charts the moved share, and an ineffective row gets a warning @release', async ({
   lab,
   page,
 }) => {
@@ -152,7 +152,7 @@ test('the link keeps the user’s settings and rows, also in an embed with more 
   expect(await results(lab)).toBe(table)
 })
 
-test('My run repeats the user’s commands, and its link holds them', async ({ lab, page }) => {
+test('My run repeats the user’s commands, and its link holds them @release', async ({ lab, page }) => {
   await lab.open('?lab=ping')
   const command = { type: 'crash', process: 'a1' }
   await lab.dispatch(command)
@@ -182,7 +182,7 @@ test('Stop and leaving end the workers', async ({ lab, page }) => {
   await expect(page.getByText('did you mean gossipNodes?')).toBeVisible()
 })
 
-test('a partial chart says so beside its save buttons and in its files’ names', async ({ page }) => {
+test('a partial chart says so beside its save buttons and in its files’ names @release', async ({ page }) => {
   await page.goto('/?survey=gossip/rounds&survey.rows=servers:1000&survey.runs=1000')
   await page.locator('.survey-dots path').first().waitFor()
   await press(page, 'Stop')
@@ -194,7 +194,7 @@ test('a partial chart says so beside its save buttons and in its files’ names'
   }
 })
 
-test('a speaker goes from a lesson to its survey, and back after a dot', async ({ lab, page }) => {
+test('a speaker goes from a lesson to its survey, and back after a dot @release', async ({ lab, page }) => {
   await lab.open('?scenario=ring/consistent-hashing&step=2')
   await page.keyboard.press('f')
   await lab.settled()
@@ -216,7 +216,7 @@ async function openAsFile(page: Page): Promise<void> {
   await chartOf(page).waitFor()
 }
 
-test('the HTML file presents the same chart, and plays its dots', async ({ lab, page }) => {
+test('the HTML file presents the same chart, and plays its dots @release', async ({ lab, page }) => {
   await lab.open('?survey=raft/failover&survey.compare=loss&survey.runs=20')
   const table = await results(lab)
   await openAsFile(page)
@@ -231,7 +231,7 @@ async function showCode(page: Page): Promise<void> {
   await page.keyboard.press('Enter')
 }
 
-test('Q over a chart gives the chart’s link', async ({ lab, page }) => {
+test('Q over a chart gives the chart’s link @release', async ({ lab, page }) => {
   await lab.open('?survey=ring/balance&servers=7&survey.runs=20&present')
   const table = await results(lab)
   await showCode(page)
@@ -263,7 +263,7 @@ test('a run that is too long for a link outlasts a reload of its HTML file, and 
   await expect(page.getByRole('dialog').getByRole('alert')).toContainText('too long for a link')
 })
 
-test('a wrong topic and a parameter without its survey are reported', async ({ page }) => {
+test('a wrong topic and a parameter without its survey are reported @release', async ({ page }) => {
   await page.goto('/?survey=gossip/rounds&survey.runs=20&topic=typo')
   await chartOf(page).waitFor()
   await expect(page.getByText('gossip has no topic called “typo”')).toBeVisible()
@@ -271,7 +271,7 @@ test('a wrong topic and a parameter without its survey are reported', async ({ p
   await expect(page.getByText('survey.runs: it needs a survey')).toBeVisible()
 })
 
-test('a read after a write of several copies leads to the overlap and its price', async ({ lab, page }) => {
+test('a read after a write of several copies leads to the overlap and its price @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=copies&sandbox')
   for (const act of [() => lab.read(), () => lab.write('5kg'), () => lab.read()]) {
     await expect(page.locator('.survey-luck')).toBeHidden()
@@ -285,7 +285,7 @@ test('a read after a write of several copies leads to the overlap and its price'
   await expect(chartOf(page).getByRole('status')).toContainText(/a write takes \d+ ms instead of/)
 })
 
-test('Why? puts the chart’s medians beside those of the Raft paper', async ({ lab, page }) => {
+test('Why? puts the chart’s medians beside those of the Raft paper @release', async ({ lab, page }) => {
   await lab.open('?survey=raft/failover&survey.compare=figure-16&survey.rows=electionTimeoutMax:155ms&survey.runs=20')
   const median = await watch(lab, 'median')
   expect(await sinceCrash(lab, /wins term/, 3000)).toBeCloseTo(median, 0)

@@ -42,7 +42,7 @@ test('Forward completes one phase at a time, and a done phase leads back to its 
   expect((await lab.state()).atMs).toBe(moments[0])
 })
 
-test('Auto and a chosen speed both survive sharing', async ({ lab, page }) => {
+test('Auto and a chosen speed both survive sharing @release', async ({ lab, page }) => {
   const share = async () => {
     await page.getByRole('button', { name: 'Share', exact: true }).click()
     const link = await page.getByRole('textbox', { name: 'Link' }).inputValue()
@@ -63,7 +63,7 @@ test('Auto and a chosen speed both survive sharing', async ({ lab, page }) => {
   await expect(speed(lab)).toHaveText('Auto')
 })
 
-test('Why? leaves the servers in their places, and a narrower stage leaves no second cut behind', async ({
+test('Why? leaves the servers in their places, and a narrower stage leaves no second cut behind @release', async ({
   lab,
   page,
 }) => {

@@ -32,7 +32,7 @@ for (const [name, sandbox] of Object.entries({ raft: '', gossip: 'rounds', ring:
     expect(findings).toEqual([])
   })
 
-test('a phone shows the present phase with its number, the labs first, and the settings behind one button', async ({
+test('a phone shows the present phase with its number, the labs first, and the settings behind one button @release', async ({
   lab,
   page,
 }) => {
@@ -50,7 +50,10 @@ test('a phone shows the present phase with its number, the labs first, and the s
   await expect(page.getByRole('dialog', { name: 'Settings' })).toBeVisible()
 })
 
-test('a link’s notice leaves the stage alone, and the reader’s first action plays on', async ({ lab, page }) => {
+test('a link’s notice leaves the stage alone, and the reader’s first action plays on @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=raft&sandbox')
   await lab.cut()
   await lab.advance(400)

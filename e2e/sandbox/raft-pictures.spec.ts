@@ -36,7 +36,10 @@ test('in the circle, a click or a key cuts one link, its menu heals one directio
   await expect(button(lab, 'Heal the cut between n1, n2, n4, n5 and n3')).toBeVisible()
 })
 
-test('both pictures say who voted for whom in a race, and which votes are on their way', async ({ lab, page }) => {
+test('both pictures say who voted for whom in a race, and which votes are on their way @release', async ({
+  lab,
+  page,
+}) => {
   await open(lab)
   await lab.suggested('Let two candidates race')
   const { commands } = await lab.pause()
@@ -70,7 +73,7 @@ test('the whole store opens in both pictures, and loss is set and said on the st
   await expect(page.getByRole('region', { name: 'Active faults' })).toBeHidden()
 })
 
-test('a link keeps the circle, also in a presentation', async ({ lab, page }) => {
+test('a link keeps the circle, also in a presentation @release', async ({ lab, page }) => {
   await open(lab)
   await button(lab, 'Circle').click()
   await lab.write()
@@ -80,7 +83,7 @@ test('a link keeps the circle, also in a presentation', async ({ lab, page }) =>
   await expect(page.locator('[data-presenting] .raft-circle')).toContainText('not sure yet')
 })
 
-test('a server that is added during a cut stands on one side', async ({ lab, page }) => {
+test('a server that is added during a cut stands on one side @release', async ({ lab, page }) => {
   await open(lab)
   await lab.dispatch({ cut: 'n4 n5 | others' })
   await button(lab, 'Servers: one more').click()
@@ -90,7 +93,7 @@ test('a server that is added during a cut stands on one side', async ({ lab, pag
 })
 
 for (const servers of [1, 6, 9])
-  test(`the circle of ${servers} is legible during an election`, async ({ lab, page }) => {
+  test(`the circle of ${servers} is legible during an election @release`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await open(lab, `&servers=${servers}`)
     await button(lab, 'Circle').click()
@@ -108,7 +111,7 @@ for (const servers of [1, 6, 9])
     }
   })
 
-test('the stage keeps its height when an action ends the story', async ({ lab, page }) => {
+test('the stage keeps its height when an action ends the story @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/intro')
   await lab.settled()
   const heights = await page.locator('.stage-slot').evaluateHandle((slot) => {
@@ -121,7 +124,7 @@ test('the stage keeps its height when an action ends the story', async ({ lab, p
   expect(await heights.evaluate((seen) => [...seen])).toHaveLength(1)
 })
 
-test('the options open over the stage, and a press outside closes them', async ({ lab, page }) => {
+test('the options open over the stage, and a press outside closes them @release', async ({ lab, page }) => {
   await open(lab, '&topic=sites')
   await button(lab, 'Options').click()
   const options = page.getByRole('dialog', { name: 'Options' })
@@ -135,7 +138,7 @@ test('the options open over the stage, and a press outside closes them', async (
   await expect(options).toBeHidden()
 })
 
-test('a short phone shows power buttons and scissors when they are asked for, and a note on pointing', async ({
+test('a short phone shows power buttons and scissors when they are asked for, and a note on pointing @release', async ({
   lab,
   page,
 }) => {
@@ -154,7 +157,7 @@ test('a short phone shows power buttons and scissors when they are asked for, an
   await expect(page.locator('.raft-logs')).toContainText('on disk')
 })
 
-test('a survivor lists the lost writes before it forces a new cluster', async ({ lab, page }) => {
+test('a survivor lists the lost writes before it forces a new cluster @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   await lab.dispatch({ cut: 'n4 n5 | others' })
   await lab.write()

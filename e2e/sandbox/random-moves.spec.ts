@@ -156,7 +156,7 @@ for (const size of SIZES) {
     })
 
     for (const [name, spans] of Object.entries(SPANS))
-      test(`${MOVES} random moves in ${name} move no control and hide no text`, async ({ lab, page }) => {
+      test(`${MOVES} random moves in ${name} move no control and hide no text @release`, async ({ lab, page }) => {
         if (size.width === SHORT_PHONE.width) await page.setViewportSize(SHORT_PHONE)
         const random = new Random(stream(SEED, `${name} ${size.width}`))
         const { topics = [] } = must(await labsOnDisk()[name]?.(), name)

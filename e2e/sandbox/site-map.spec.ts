@@ -72,7 +72,7 @@ for (const [where, name, query, sizes] of [
   ['in Present', 'ring', '&present', [LAPTOP]],
   ['on a slide', 'raft', '&embed', [SLIDE]],
 ] as const)
-  test(`the sites of ${name} are legible ${where}`, async ({ lab, page }) => {
+  test(`the sites of ${name} are legible ${where} @release`, async ({ lab, page }) => {
     await page.setViewportSize(sizes[0])
     await lab.open(`?lab=${name}&topic=sites&sandbox${query}`)
     await expect(page.locator('.shell')).not.toContainText(/Clockwise|Saved [2-9]kg/)

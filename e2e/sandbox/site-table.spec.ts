@@ -126,7 +126,7 @@ test('the slides of an outage have its phases, notes and own names, the table, a
   await expect(lab.server('n1'), 'the unfolded table must not cover the map').toBeVisible()
 })
 
-test('a picture waits for the table, and every export keeps a wipe in sight', async ({ lab, page }) => {
+test('a picture waits for the table, and every export keeps a wipe in sight @release', async ({ lab, page }) => {
   const save = async (name: string) => {
     const [file] = await Promise.all([
       page.waitForEvent('download'),

@@ -74,7 +74,7 @@ async function walk(lab: LabPage, { id, lab: engine, topic, check }: (typeof SAN
 }
 
 for (const name of labsOnPage)
-  test(`the stage of ${name} is red or amber only if the outcome is`, async ({ lab, page }) => {
+  test(`the stage of ${name} is red or amber only if the outcome is @release`, async ({ lab, page }) => {
     test.slow()
     await page.emulateMedia({ reducedMotion: 'reduce' })
     const findings: string[] = []

@@ -4,7 +4,7 @@ import { expect, test } from '../support/lab-page.ts'
 import { oneIn } from '../../src/kit/testing/exhaustive.testing.ts'
 
 for (const name of oneIn(3, ['raft/failover', 'gossip/rounds', 'gossip/detection', 'ring/balance', 'ring/old-reads']))
-  test(`the page and the command line write the same runs of ${name}`, async ({ lab, page }, info) => {
+  test(`the page and the command line write the same runs of ${name} @release`, async ({ lab, page }, info) => {
     const file = info.outputPath('runs.csv')
     const args = ['survey', name, '--vary', 'servers=4,5', '--seeds', '1..20', '--jobs', '2', '--csv', file]
     await x(process.execPath, ['dist-node/netsplit.js', ...args], { throwOnError: true })

@@ -96,7 +96,7 @@ test('a stroke shows its sides before it cuts', async ({ lab, page }) => {
   await expectSides(lab, 'n1,n2 | n3,n4,n5')
 })
 
-test('a cut is one wall, or letters where a side is not together, with one Heal', async ({ lab, page }) => {
+test('a cut is one wall, or letters where a side is not together, with one Heal @release', async ({ lab, page }) => {
   await openPaused(lab, '?lab=paxos&sandbox')
   const walls = page.locator('.cut-wall')
   const letters = page.locator('.side-mark')
@@ -113,7 +113,7 @@ test('a cut is one wall, or letters where a side is not together, with one Heal'
   await expectSides(lab, 'n1,n2,n3')
 })
 
-test('a worker that is cut off has one Heal, and its links have none', async ({ lab, page }) => {
+test('a worker that is cut off has one Heal, and its links have none @release', async ({ lab, page }) => {
   await openPaused(lab, '?lab=dataflow&servers=10')
   await lab.choose('w2', 'Cut it off')
   await expect(page.getByRole('button', { name: /^Heal the cut between/ })).toHaveCount(1)
@@ -122,7 +122,7 @@ test('a worker that is cut off has one Heal, and its links have none', async ({ 
 
 // The random moves check this in the sandboxes of all labs.
 for (const name of labsOnPage.filter(isTestedInFull)) {
-  test(`the power buttons of ${name} cover nothing`, async ({ lab, page }) => {
+  test(`the power buttons of ${name} cover nothing @release`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await openPaused(lab, `?lab=${name}&experiment`)
     for (const size of [
@@ -139,7 +139,7 @@ for (const name of labsOnPage.filter(isTestedInFull)) {
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, ownContext: true })
-  test('a finger has 44 px for a power button, and its server opens the sheet', async ({ lab, page }) => {
+  test('a finger has 44 px for a power button, and its server opens the sheet @release', async ({ lab, page }) => {
     await openPaused(lab)
     const power = page.locator('[data-power="n3"]')
     expect((await power.boundingBox())?.width).toBeGreaterThanOrEqual(43.5)

@@ -88,7 +88,7 @@ test('the badge, Checks, What if and Many runs tell one outcome', async ({ lab, 
   await expect(page.getByRole('heading', { level: 2, name: `My run: how often ${news}` })).toBeVisible()
 })
 
-test('on a slide, a click plays a run and its twin, and the next one leaves', async ({ lab, page }) => {
+test('on a slide, a click plays a run and its twin, and the next one leaves @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   const own = new Lab(page)
   await own.dispatch({ isolate: 'n2' })

@@ -86,7 +86,7 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   }
 })
 
-test('a moved step stays when another step’s action is removed', async ({ lab, page }) => {
+test('a moved step stays when another step’s action is removed @release', async ({ lab, page }) => {
   await playWithSlip(lab)
   for (const name of ['Share', 'Make a lesson', 'Step 2']) await press(page, name)
   await lab.settled()
@@ -100,7 +100,7 @@ test('a moved step stays when another step’s action is removed', async ({ lab,
   await expect(status).toHaveText(moved)
 })
 
-test('the lesson editor removes an action, and exports the words on screen', async ({ lab, page }) => {
+test('the lesson editor removes an action, and exports the words on screen @release', async ({ lab, page }) => {
   const commands = async () => JSON.stringify((await lab.state()).commands)
   await playWithSlip(lab)
   for (const name of ['Share', 'Make a lesson', 'Step 3']) await press(page, name)

@@ -6,12 +6,12 @@ test('opens what the address asks for', async ({ lab, page }) => {
   await expect(page.locator('html')).toHaveAttribute('data-theme', 'night')
 })
 
-test('opens another lab', async ({ lab }) => {
+test('opens another lab @release', async ({ lab }) => {
   await lab.open('?lab=ping')
   expect((await lab.state()).lab).toBe('ping')
 })
 
-test('opens what was copied out of a sentence', async ({ lab, page }) => {
+test('opens what was copied out of a sentence @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/leader-crash&amp;seed=7).')
   expect(await lab.state()).toMatchObject({ lab: 'raft', seed: 7 })
   await lab.open('?lab=ping&seed=9')
@@ -39,7 +39,7 @@ for (const [query, field] of [
   ['?lab=chess', 'lab'],
   ['?scenario=raft/nothing', 'scenario'],
 ] as const) {
-  test(`says what is wrong with ${query}, and opens without it`, async ({ lab, page }) => {
+  test(`says what is wrong with ${query}, and opens without it @release`, async ({ lab, page }) => {
     await lab.open(query)
     await expect(page.getByRole('alert')).toContainText(field)
     expect((await lab.state()).lab).toBe('raft')

@@ -76,7 +76,7 @@ test('Back, Forward and a reload return to each page @long', async ({ lab, page 
   ])
 })
 
-test('Back through a page returns to the step at which it was opened', async ({ lab, page }) => {
+test('Back through a page returns to the step at which it was opened @release', async ({ lab, page }) => {
   const { at, goTo } = lessonOf(page)
   await lab.open('?scenario=ring/why-distribute&step=2')
   await button(page, 'Lessons').click()

@@ -36,7 +36,10 @@ test('a run is there again after a reload, and among the last ones on a fresh pa
   expect(await lab.fingerprint()).toBe(fingerprint)
 })
 
-test('sites and own names work in a program’s calls, and are there again after a reload', async ({ lab, page }) => {
+test('sites and own names work in a program’s calls, and are there again after a reload @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=raft')
   const own = new Lab(page)
   const sites = { 'São Paulo': ['sao 1', 'sao-2'], Dublin: 2, 'us-east-1': 1 }
@@ -59,7 +62,7 @@ test('sites and own names work in a program’s calls, and are there again after
   expect(await own.holds('"São Paulo" is up and shop is cut from us-east-1')).toBe(true)
 })
 
-test('a reload does not bring back a run that the user has left for a fresh one', async ({ lab, page }) => {
+test('a reload does not bring back a run that the user has left for a fresh one @release', async ({ lab, page }) => {
   await lab.open()
   await lab.dispatch({ type: 'crash', process: 'n2' })
   await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)
@@ -87,7 +90,7 @@ test('a run that the browser cannot keep is said to be lost before it is', async
   await expect(page.getByRole('dialog', { name: 'Last runs' })).toContainText('This browser keeps no runs')
 })
 
-test('a run that is too long for a link is there again after a reload, too', async ({ lab, page }) => {
+test('a run that is too long for a link is there again after a reload, too @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(700)
   // Random letters, so that packing them makes them little shorter.
@@ -106,7 +109,7 @@ test('a run that is too long for a link is there again after a reload, too', asy
   expect((await lab.state()).commands).toEqual(commands)
 })
 
-test('a reload keeps the run in other modes of a lab, and the coffee shop can be shared @kafka', async ({
+test('a reload keeps the run in other modes of a lab, and the coffee shop can be shared @kafka @release', async ({
   lab,
   page,
 }) => {
@@ -162,7 +165,7 @@ test('a kept run that cannot be opened is reported after a reload', async ({ lab
 })
 
 for (const forks of [0, 1])
-  test(`a reload does not bring back an undone action, after ${forks} forks`, async ({ lab, page }) => {
+  test(`a reload does not bring back an undone action, after ${forks} forks @release`, async ({ lab, page }) => {
     await lab.open('?lab=raft')
     await lab.seek(700)
     await lab.dispatch({ type: 'crash', process: 'n2' })

@@ -34,7 +34,7 @@ test('the lit tabs, Back and Forward keep an experiment, and Start again can be 
   await crashed(lab).toEqual(['n2'])
 })
 
-test('a run whose settings make it another topic’s is kept beside that topic’s run', async ({ lab, page }) => {
+test('a run whose settings make it another topic’s is kept beside that topic’s run @release', async ({ lab, page }) => {
   await lab.open('?lab=gossip&experiment')
   const place = await button(page, 'Intro').boundingBox()
   await lab.dispatch({ type: 'crash', process: 'g2' })
@@ -64,7 +64,7 @@ for (const viewport of [
   { width: 1280, height: 720 },
   { width: 390, height: 664 },
 ])
-  test(`no way through the header resets a run, at ${viewport.width} px`, async ({ lab, page }) => {
+  test(`no way through the header resets a run, at ${viewport.width} px @release`, async ({ lab, page }) => {
     const isPhone = viewport.width < 640
     const press = (name: string) =>
       button(page, name)
@@ -179,7 +179,7 @@ test('a lab that is chosen while a run reopens does not get that run’s way bac
   await expect(page.getByText('The run is back where it was')).toHaveCount(0)
 })
 
-test('Free play resumes after links in the same tab, and a watched scenario does not displace it', async ({
+test('Free play resumes after links in the same tab, and a watched scenario does not displace it @release', async ({
   lab,
   page,
 }) => {
@@ -199,7 +199,7 @@ test('Free play resumes after links in the same tab, and a watched scenario does
   await crashed(lab).toEqual(['n2'])
 })
 
-test('Back and Forward keep what was done in a story and in a comparison', async ({ lab, page }) => {
+test('Back and Forward keep what was done in a story and in a comparison @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/intro')
   await lab.dispatch({ type: 'crash', process: 'n2' })
   await page.evaluate(() => window.netsplit.open('cap/intro'))
@@ -217,7 +217,7 @@ test('Back and Forward keep what was done in a story and in a comparison', async
   await crashed(lab).toEqual(['n2'])
 })
 
-test('advance right after a click that starts a run advances the new run', async ({ lab, page }) => {
+test('advance right after a click that starts a run advances the new run @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(5_000)
   const { atMs, playing } = await button(page, 'Free play').evaluate((one: HTMLElement) => {

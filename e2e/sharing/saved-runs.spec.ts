@@ -18,7 +18,7 @@ const isComparison = ({ link }: SavedLink): boolean => /^#run=[34]\./.test(link)
 for (const release of readdirSync(SAVED)) {
   const links = JSON.parse(readFileSync(join(SAVED, release, 'links.json'), 'utf8')) as SavedLink[]
 
-  test(`links that were made by ${release} open as they were`, async ({ lab, page }) => {
+  test(`links that were made by ${release} open as they were @release`, async ({ lab, page }) => {
     const runs = links.filter((link) => !isComparison(link))
     for (const [i, { name, link, fingerprint }] of oneIn(4, runs).entries())
       await test.step(name, async () => {
@@ -32,7 +32,7 @@ for (const release of readdirSync(SAVED)) {
   })
 
   for (const { name, link } of links.filter(isComparison)) {
-    test(`the comparison ${name} that was shared by ${release} opens as it was`, async ({ lab, page }) => {
+    test(`the comparison ${name} that was shared by ${release} opens as it was @release`, async ({ lab, page }) => {
       await lab.open(link)
       await expect(
         page.getByText('This is the moment that was shared: the fingerprints of both are the same.'),

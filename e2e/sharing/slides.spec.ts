@@ -48,7 +48,7 @@ test('a lesson of my own becomes slides with notes and links, and its question s
   expect((await lab.state()).atMs).toBe(0)
 })
 
-test('a comparison opens in Playwright, answers for each side, and is filmed', async ({ lab: own, page }) => {
+test('a comparison opens in Playwright, answers for each side, and is filmed @release', async ({ lab: own, page }) => {
   test.slow()
   await own.open('?lab=ping')
   const lab = new Lab(page)
@@ -69,7 +69,7 @@ test('a comparison opens in Playwright, answers for each side, and is filmed', a
   expect(await lab.fingerprint()).toBe(fingerprint)
 })
 
-test('a lesson with runs of two labs becomes slides', async ({ lab, page }) => {
+test('a lesson with runs of two labs becomes slides @release', async ({ lab, page }) => {
   test.slow()
   await lab.open('?lab=ping')
   const beats = [{ tell: 'This is Raft.' }, { run: { lab: 'gossip' }, tell: 'This is gossip.' }]

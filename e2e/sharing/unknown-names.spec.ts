@@ -1,6 +1,8 @@
 import { expect, test } from '../../src/playwright/index.ts'
 
-test('names that do not exist are refused with those that do, in questions, matchers and commands', async ({ lab }) => {
+test('names that do not exist are refused with those that do, in questions, matchers and commands @release', async ({
+  lab,
+}) => {
   await expect(lab.holds('not n9 is up')).rejects.toThrow(
     /no process called n9 in “not n9 is up”; expected one of n1, n2/,
   )
@@ -26,7 +28,7 @@ test('names that do not exist are refused with those that do, in questions, matc
   expect((await lab.state()).commands).toEqual([])
 })
 
-test('a server that joins later may be named before it is there', async ({ lab }) => {
+test('a server that joins later may be named before it is there @release', async ({ lab }) => {
   const script = [{ at: '500ms', do: { join: 'n4' } }]
   await lab.open({
     format: 1,
@@ -43,7 +45,7 @@ test('a server that joins later may be named before it is there', async ({ lab }
   await expect(lab.page.locator('[data-server]')).toHaveCount(4)
 })
 
-test('an unknown lab, scenario or option fails with the nearest match', async ({ lab }) => {
+test('an unknown lab, scenario or option fails with the nearest match @release', async ({ lab }) => {
   await expect(lab.open('raft/votes-twise')).rejects.toThrow('did you mean raft/votes-twice?')
   await expect(lab.open({ lab: 'gosip' })).rejects.toThrow('did you mean gossip?')
   await expect(lab.open('raft/votes-twice', { sead: 7 } as never)).rejects.toThrow('did you mean seed?')

@@ -63,7 +63,7 @@ test('opens a JSON file that is dropped on the page, with the fingerprint that i
   expect(await lab.fingerprint()).toBe(expected.fingerprint)
 })
 
-test('shows where to drop while a file is over the page, and no longer when it has left', async ({
+test('shows where to drop while a file is over the page, and no longer when it has left @release', async ({
   lab,
   page,
 }, info) => {
@@ -77,7 +77,10 @@ test('shows where to drop while a file is over the page, and no longer when it h
   await expect(page.getByText('Drop a scenario or a history to open it')).toBeHidden()
 })
 
-test('takes a file that is dropped while the rest of the page is still on its way', async ({ lab, page }, info) => {
+test('takes a file that is dropped while the rest of the page is still on its way @release', async ({
+  lab,
+  page,
+}, info) => {
   const file = info.outputPath('late.json')
   writeFileSync(file, '')
   let letThrough = (): void => undefined
@@ -94,7 +97,7 @@ test('takes a file that is dropped while the rest of the page is still on its wa
   letThrough()
 })
 
-test('opens a YAML file by keyboard through the scenario list', async ({ lab, page }, info) => {
+test('opens a YAML file by keyboard through the scenario list @release', async ({ lab, page }, info) => {
   const file = info.outputPath('own.yaml')
   writeFileSync(file, yaml)
   // Before the page opens: a browser takes a while to hand its dialogs to the test.
@@ -162,7 +165,7 @@ test('says in one sentence what is wrong with a file, and the run on screen goes
   }
 })
 
-test('refuses a folder without hand-ins, and several files', async ({ lab, page }, info) => {
+test('refuses a folder without hand-ins, and several files @release', async ({ lab, page }, info) => {
   const folder = info.outputPath('my-scenarios')
   mkdirSync(folder, { recursive: true })
   const files = ['a.json', 'b.json'].map((name) => join(folder, name))

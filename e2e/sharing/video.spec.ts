@@ -32,7 +32,7 @@ test('a stretch is saved as a GIF of 16:9 on a phone too, and the page is as it 
   await expect(lab.server('n1')).toBeInViewport()
 })
 
-test('a link plays from the beginning, presents, or is embedded', async ({ lab, page }) => {
+test('a link plays from the beginning, presents, or is embedded @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(2_000)
   await lab.dispatch({ type: 'crash', process: 'n2' })

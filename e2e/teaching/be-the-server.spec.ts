@@ -33,7 +33,7 @@ test('an acceptor that errs sees what follows, keeps its game, and ends with the
   await expect(game.getByRole('navigation', { name: 'Messages' })).toContainText(/of \d+/)
 })
 
-test('a follower hears what happened between its turns, and gives its new commitIndex', async ({ page }) => {
+test('a follower hears what happened between its turns, and gives its new commitIndex @release', async ({ page }) => {
   await page.goto('/?be=follower.1')
   const button = (name: RegExp) => page.getByRole('button', { name })
   const field = page.getByLabel('What is your commitIndex afterwards?')

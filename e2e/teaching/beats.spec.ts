@@ -66,7 +66,7 @@ test('the reader does a task in their own way, goes back, and lets Show me do it
   expect(await lab.fingerprint()).toBe(shown)
 })
 
-test('an action that does not do the task says so, and the clicker does it', async ({ lab, page }) => {
+test('an action that does not do the task says so, and the clicker does it @release', async ({ lab, page }) => {
   const { lesson, at } = lessonOf(page)
   const task = { do: 'Crash n1.', done: 'n1 is down', showMe: { crash: 'n1' } }
   await lab.open(await linkTo(lessonWith({ tell: 'Five servers.' }, task, { tell: 'Down.' }), 'step=2&present'))
@@ -80,7 +80,7 @@ test('an action that does not do the task says so, and the clicker does it', asy
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'up')
 })
 
-test('a fresh run has no leftovers, and Back returns to the run before', async ({ lab, page }) => {
+test('a fresh run has no leftovers, and Back returns to the run before @release', async ({ lab, page }) => {
   const { lesson, at, next } = lessonOf(page)
   await lab.open(await linkTo(ANY_CRASH, 'step=3'))
   await at(3)
@@ -92,7 +92,10 @@ test('a fresh run has no leftovers, and Back returns to the run before', async (
   await expect(lab.server('n1')).toHaveAttribute('data-status', 'down')
 })
 
-test('a step beyond the end opens the last beat, and Share shares the run on screen', async ({ lab, page }) => {
+test('a step beyond the end opens the last beat, and Share shares the run on screen @release', async ({
+  lab,
+  page,
+}) => {
   const { at } = lessonOf(page)
   await lab.open('?scenario=raft/elections&step=99')
   await at(ELECTIONS.length)
@@ -105,7 +108,7 @@ test('a step beyond the end opens the last beat, and Share shares the run on scr
   expect(await lab.fingerprint()).toBe(fingerprint)
 })
 
-test('a lesson includes a story, whose suggested control does its task', async ({ lab, page }) => {
+test('a lesson includes a story, whose suggested control does its task @release', async ({ lab, page }) => {
   const { lesson, turnTo } = lessonOf(page)
   await lab.open(await linkTo(lessonWith({ story: 'intro' }, { tell: 'The lesson goes on.' })))
   await turnTo(lesson.getByRole('button', { name: 'Show me' }))
@@ -115,7 +118,7 @@ test('a lesson includes a story, whose suggested control does its task', async (
   await turnTo(lesson.getByText('The lesson goes on.'))
 })
 
-test('a story opens at a step, and takes the keys and the clicker to its end', async ({ lab, page }) => {
+test('a story opens at a step, and takes the keys and the clicker to its end @release', async ({ lab, page }) => {
   const { beat } = lessonOf(page)
   const title = lab.caption.getByRole('heading')
   await lab.open(`?scenario=raft/intro&step=${STOPS.length - 1}`)
@@ -132,7 +135,7 @@ test('a story opens at a step, and takes the keys and the clicker to its end', a
   await expect(title).toHaveText(STOPS.at(-1) ?? '')
 })
 
-test('the editor copies a story', async ({ lab, page }) => {
+test('the editor copies a story @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/intro')
   await lab.more('Share')
   await page.getByRole('button', { name: 'Edit a copy' }).click()
@@ -141,7 +144,7 @@ test('the editor copies a story', async ({ lab, page }) => {
   await lab.readOnTo(STOPS.at(-1) ?? '')
 })
 
-test('the editor makes a lesson of a script with pauses', async ({ lab, page }) => {
+test('the editor makes a lesson of a script with pauses @release', async ({ lab, page }) => {
   const script = [{ when: 'there is a leader', title: 'A leader.', say: 'It has the votes.', pause: true }]
   await lab.openPlaying(await linkTo({ format: 1, lab: 'raft', title: 'T', seed: 35, speed: 1, until: '3s', script }))
   await page.getByRole('button', { name: 'Share', exact: true }).click()
@@ -184,7 +187,7 @@ for (const [where, query, width, height] of [
   ['in a lecture hall', 'present', 1280, 720],
   ['on a phone', '', 390, 844],
 ] as const) {
-  test(`no word of a very long step is clipped ${where}`, async ({ lab, page }) => {
+  test(`no word of a very long step is clipped ${where} @release`, async ({ lab, page }) => {
     const words = Array.from({ length: 150 }, (_, i) => `word${i}`)
     const steps = [{ title: 'Long', words: words.join(' ') }]
     const { lesson, beat, nextBeat } = lessonOf(page)
@@ -200,7 +203,7 @@ for (const [where, query, width, height] of [
   })
 }
 
-test('a story in beats keeps the dock, and ends in free play on the same run', async ({ lab, page }) => {
+test('a story in beats keeps the dock, and ends in free play on the same run @release', async ({ lab, page }) => {
   const title = lab.caption.getByRole('heading')
   const task = { do: 'Write.', done: 'entry 2 is committed everywhere', control: 'write' }
   const story = lessonWith({ tell: 'A leader.', when: 'there is a leader' }, task, {
@@ -224,7 +227,7 @@ test('a story in beats keeps the dock, and ends in free play on the same run', a
   await expect(title).toHaveText('Committed.')
 })
 
-test('a task with two actions stays paused after the first', async ({ lab, page }) => {
+test('a task with two actions stays paused after the first @release', async ({ lab, page }) => {
   const { at } = lessonOf(page)
   const task = { do: 'Crash two.', done: '3 servers are up', actions: 2, showMe: [{ crash: 'n1' }, { crash: 'n2' }] }
   await lab.open(await linkTo(lessonWith(task, { tell: 'Three are left.' })))
@@ -237,7 +240,7 @@ test('a task with two actions stays paused after the first', async ({ lab, page 
   await expect(lab.server('n1')).toHaveAttribute('data-status', 'up')
 })
 
-test('a task that waits lets time pass until its condition, and no further', async ({ lab, page }) => {
+test('a task that waits lets time pass until its condition, and no further @release', async ({ lab, page }) => {
   const { lesson, at } = lessonOf(page)
   const task = {
     do: 'Crash the leader.',
@@ -255,7 +258,7 @@ test('a task that waits lets time pass until its condition, and no further', asy
   await at(2)
 })
 
-test('the control of a task starts the next beat’s run', async ({ lab, page }) => {
+test('the control of a task starts the next beat’s run @release', async ({ lab, page }) => {
   const { lesson, at } = lessonOf(page)
   const beats = [
     { do: 'Isolate them.', control: 'level=serializable' },

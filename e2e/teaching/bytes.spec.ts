@@ -35,7 +35,7 @@ test('a teacher’s step opens a message as bytes, and a field lights up in all 
   await expect(sheet.getByRole('heading', { name: 'RequestVote from n1 to n3' })).toBeVisible()
 })
 
-test('the lab menu opens the story, whose message can be edited', async ({ lab, page }) => {
+test('the lab menu opens the story, whose message can be edited @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/intro')
   await page.getByRole('button', { name: /^Lab:/ }).click()
   await page.getByRole('menuitem', { name: /^Messages as bytes/ }).click()
@@ -55,7 +55,10 @@ test('the lab menu opens the story, whose message can be edited', async ({ lab, 
   await expect(tool).toBeHidden()
 })
 
-test('a renamed field misses an old reader in JSON, and a renumbered one in protobuf', async ({ lab, page }) => {
+test('a renamed field misses an old reader in JSON, and a renumbered one in protobuf @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?bytes')
   await page.getByRole('button', { name: 'Renaming' }).click()
   const tool = page.getByRole('region', { name: 'Bytes' })
@@ -72,7 +75,7 @@ test('a renamed field misses an old reader in JSON, and a renumbered one in prot
   await expect(tool).toContainText('The old reader thinks that age is 0')
 })
 
-test('each beat of the story is legible, and the last leads to the lesson', async ({ lab, page }) => {
+test('each beat of the story is legible, and the last leads to the lesson @release', async ({ lab, page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   await lab.open('?bytes')
@@ -88,7 +91,7 @@ test('each beat of the story is legible, and the last leads to the lesson', asyn
   await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible()
 })
 
-test('the reader of the lesson orders an upgrade wrongly, and then rightly', async ({ lab, page }) => {
+test('the reader of the lesson orders an upgrade wrongly, and then rightly @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/changing-messages&step=14')
   const lesson = page.getByRole('region', { name: 'Lesson' })
   await lesson.getByRole('button', { name: 'n1, then n3' }).click()
@@ -99,7 +102,10 @@ test('the reader of the lesson orders an upgrade wrongly, and then rightly', asy
   await expect(page.locator('[data-fate="kept"]')).toHaveCount(2)
 })
 
-test('any lab’s messages can be shown, and what is pasted is compared, decoded or refused', async ({ lab, page }) => {
+test('any lab’s messages can be shown, and what is pasted is compared, decoded or refused @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=ring')
   await lab.more('Messages as bytes…')
   const sheet = page.getByRole('region', { name: 'Bytes' })
@@ -123,7 +129,10 @@ test('any lab’s messages can be shown, and what is pasted is compared, decoded
   await expect(sheet.getByRole('img', { name: /: \d+ bytes$/ })).toHaveCount(3)
 })
 
-test('the Upgrade panel changes the schema, upgrades a server and measures the change', async ({ lab, page }) => {
+test('the Upgrade panel changes the schema, upgrades a server and measures the change @release', async ({
+  lab,
+  page,
+}) => {
   await lab.openPlaying('?lab=raft')
   await lab.inspect('Upgrade')
   await page.getByRole('textbox', { name: 'Schema change' }).fill('rename AppendEntries.trem to epoch')

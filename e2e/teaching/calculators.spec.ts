@@ -30,7 +30,10 @@ test('a calculator follows its fields, refuses impossible input, and measures a 
 })
 
 for (const id of oneIn(3, ['cluster', 'tail', 'little', 'capacity', 'rollout', 'election', 'sync', 'retries']))
-  test(`the calculator ${id} asks a question, and is legible at both ends of its one slider`, async ({ lab, page }) => {
+  test(`the calculator ${id} asks a question, and is legible at both ends of its one slider @release`, async ({
+    lab,
+    page,
+  }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open(`?calculator=${id}`)
     const sheet = page.getByRole('region', { name: 'Calculators' })
@@ -47,7 +50,10 @@ for (const id of oneIn(3, ['cluster', 'tail', 'little', 'capacity', 'rollout', '
 
 const lesson = { format: 1, lab: 'raft', title: 'A teacher’s lesson', seed: 1, servers: 7, until: '1s' }
 
-test('a teacher’s step has its calculator beside the stage, with numbers from the run', async ({ lab, page }) => {
+test('a teacher’s step has its calculator beside the stage, with numbers from the run @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open()
   const steps = [{ title: 'Sizes', words: 'Look.', highlight: ['calculator cluster up=90% run'] }]
   await page.evaluate((file) => window.netsplit.open(file), { ...lesson, steps })
@@ -57,7 +63,7 @@ test('a teacher’s step has its calculator beside the stage, with numbers from 
   await expect(page.locator('[data-server="n7"]')).toBeVisible()
 })
 
-test('a beat has its calculator in place of the stage, and reports a wrong field', async ({ lab, page }) => {
+test('a beat has its calculator in place of the stage, and reports a wrong field @release', async ({ lab, page }) => {
   await lab.open()
   const beats = ['servers=3', 'sevrers=3'].map((field) => ({
     delay: '1ms',
@@ -74,7 +80,7 @@ test('a beat has its calculator in place of the stage, and reports a wrong field
   )
 })
 
-test('the reader of the lesson on disks slows one by a click', async ({ lab, page }) => {
+test('the reader of the lesson on disks slows one by a click @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/slow-disks&step=7')
   await page.getByRole('button', { name: 'Slow the disk of n2' }).click()
   await expect(page.locator('[data-server="n2"]')).toContainText(/80\sms/)
@@ -83,7 +89,7 @@ test('the reader of the lesson on disks slows one by a click', async ({ lab, pag
   await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('still takes 65')
 })
 
-test('the reader sets an alert, and drags a varint across 127', async ({ lab, page }) => {
+test('the reader sets an alert, and drags a varint across 127 @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/metrics-and-logs&step=6')
   await page.getByRole('slider', { name: 'Alert above' }).fill('400')
   await expect(page.locator('[data-alert]')).toHaveCount(1)
@@ -93,7 +99,7 @@ test('the reader sets an alert, and drags a varint across 127', async ({ lab, pa
   await expect(page.getByRole('group', { name: 'term 127 takes 1 byte' })).toBeVisible()
 })
 
-test('the tools’ pages and pictures have no accessibility violation', async ({ lab, page }) => {
+test('the tools’ pages and pictures have no accessibility violation @release', async ({ lab, page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const places = [

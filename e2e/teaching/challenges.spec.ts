@@ -36,7 +36,7 @@ test('a challenge is judged as one works at it, and what is handed in is verifie
   await expect(page).not.toHaveURL(/two-leaders-by-mistake/)
 })
 
-test('a challenge greys out what it does not allow, and Undo takes a move back', async ({ lab, page }) => {
+test('a challenge greys out what it does not allow, and Undo takes a move back @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/two-leaders-by-mistake')
   const task = page.getByRole('region', { name: 'Exercise' })
   await expect(task.getByText('Not solved yet')).toBeVisible()
@@ -53,7 +53,7 @@ test('a challenge greys out what it does not allow, and Undo takes a move back',
   await expect(lab.server('n3')).toHaveAttribute('data-status', 'up')
 })
 
-test('a challenge opens with a leader, starts again there, and the dock does not offer its mistake', async ({
+test('a challenge opens with a leader, starts again there, and the dock does not offer its mistake @release', async ({
   lab,
   page,
 }) => {

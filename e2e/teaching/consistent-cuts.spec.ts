@@ -51,7 +51,7 @@ test('a cut is moved by keyboard and mouse, judged with names, and saved in a pi
   await expect(page.getByRole('slider', { name: 'Space-time diagram' })).toBeVisible()
 })
 
-test('a task takes the reader’s own cut, or shows one @clocks', async ({ lab, page }) => {
+test('a task takes the reader’s own cut, or shows one @clocks @release', async ({ lab, page }) => {
   const { handle, verdict } = toolOf(page)
   const { lesson, at } = lessonOf(page)
   await lab.open('?scenario=clocks/consistent-cuts&step=5')
@@ -70,7 +70,7 @@ test('a task takes the reader’s own cut, or shows one @clocks', async ({ lab, 
   await expect(handle('Alice')).toHaveAttribute('aria-valuenow', '2')
 })
 
-test('on a phone, a finger drags a handle down its lane @clocks', async ({ lab, page, context }) => {
+test('on a phone, a finger drags a handle down its lane @clocks @release', async ({ lab, page, context }) => {
   const { handle, verdict } = toolOf(page)
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?scenario=clocks/consistent-cuts&step=5')
@@ -83,7 +83,10 @@ test('on a phone, a finger drags a handle down its lane @clocks', async ({ lab, 
   await expect(verdict).toContainText('Consistent cut')
 })
 
-test('a snapshot’s cut counts the coins, and one move counts a payment twice @broadcast', async ({ lab, page }) => {
+test('a snapshot’s cut counts the coins, and one move counts a payment twice @broadcast @release', async ({
+  lab,
+  page,
+}) => {
   const { tool, handle } = toolOf(page)
   await lab.open('?scenario=broadcast/a-state-that-never-was')
   await lab.seek(900)

@@ -31,7 +31,7 @@ test('the course continues a lesson at the step where it was left', async ({ lab
   await expect(page).toHaveURL(/\?scenario=ring\/why-distribute&step=3$/)
 })
 
-test('a lesson with two sides continues too, and a finished lesson counts as done', async ({ lab, page }) => {
+test('a lesson with two sides continues too, and a finished lesson counts as done @release', async ({ lab, page }) => {
   const { course, cards } = partsOf(page)
   const kept = { 'ring/why-distribute': { step: 9, of: 9 }, 'cap/what-a-cut-costs': { step: 4, of: 9, left: 3 } }
   await page.addInitScript((text) => localStorage.setItem('netsplit.lessons', text), JSON.stringify(kept))
@@ -76,7 +76,7 @@ test('the address names the open course, Back closes it, and a reload keeps the 
   await expect(page).not.toHaveURL(/course/)
 })
 
-test('everything has a picture, and the search filters by lab and topic', async ({ lab, page }) => {
+test('everything has a picture, and the search filters by lab and topic @release', async ({ lab, page }) => {
   const { course, cards, search, show } = partsOf(page)
   await lab.open('?course')
   for (const kind of ['Labs', 'Lessons', 'Exercises']) {
@@ -104,7 +104,7 @@ test('everything has a picture, and the search filters by lab and topic', async 
   await expect.poll(async () => (await lab.state()).lab).toBe('ring')
 })
 
-test('the list of chapters follows the scroll, and scrolls to a chapter', async ({ lab, page }) => {
+test('the list of chapters follows the scroll, and scrolls to a chapter @release', async ({ lab, page }) => {
   const { course } = partsOf(page)
   await lab.open('?course')
   const contents = course.getByRole('navigation', { name: 'Contents' })
@@ -152,7 +152,7 @@ test('the search lists one definition and then the lesson, or says that a subjec
 })
 
 for (const theme of ['paper', 'night']) {
-  test(`axe finds nothing on the Course page in the ${theme} theme`, async ({ lab, page }) => {
+  test(`axe finds nothing on the Course page in the ${theme} theme @release`, async ({ lab, page }) => {
     const { course, search, show } = partsOf(page)
     const findings = async () => (await axeOf(page).analyze()).violations
     await lab.open(`?course&theme=${theme}`)
@@ -166,7 +166,7 @@ for (const theme of ['paper', 'night']) {
   })
 }
 
-test('the menu of labs has them by subject, each with a picture and its topics', async ({ lab, page }) => {
+test('the menu of labs has them by subject, each with a picture and its topics @release', async ({ lab, page }) => {
   await lab.open()
   await page.getByRole('button', { name: 'Lab: Raft' }).click()
   const menu = page.getByRole('menu', { name: 'Labs' })
@@ -180,7 +180,7 @@ test('the menu of labs has them by subject, each with a picture and its topics',
   await expect(page.getByRole('button', { name: 'Lab: Gossip' })).toBeFocused()
 })
 
-test('the menu of labs opens a topic of another lab', async ({ lab, page }) => {
+test('the menu of labs opens a topic of another lab @release', async ({ lab, page }) => {
   await lab.open()
   await page.getByRole('button', { name: /^Lab:/ }).click()
   await page.getByRole('menuitem', { name: 'PBFT' }).click()
@@ -221,14 +221,17 @@ test('a lesson of the short path leads to the next one, from its recap and from 
   await expect(page).toHaveURL(/scenario=ring\/consistent-hashing/)
 })
 
-test('the menu of labs offers the lesson on the current topic', async ({ lab, page }) => {
+test('the menu of labs offers the lesson on the current topic @release', async ({ lab, page }) => {
   await lab.open('?scenario=generals/intro-byzantine')
   await page.getByRole('button', { name: /^Lab:/ }).click()
   await page.getByRole('menuitem', { name: /^Lesson .*Byzantine/ }).click()
   await expect(page).toHaveURL(/scenario=generals\/three-generals/)
 })
 
-test('a lesson’s title opens its steps, its neighbours and its lab, and Back returns', async ({ lab, page }) => {
+test('a lesson’s title opens its steps, its neighbours and its lab, and Back returns @release', async ({
+  lab,
+  page,
+}) => {
   const title = page.getByRole('button', { name: /^Outline: / })
   await lab.open('?scenario=cap/what-a-cut-costs')
   await title.click()
@@ -248,7 +251,7 @@ test('a lesson’s title opens its steps, its neighbours and its lab, and Back r
   await expect(page).toHaveURL(/lab=raft&.*sandbox/)
 })
 
-test('leaving the course returns to the comparison that it covered', async ({ lab, page }) => {
+test('leaving the course returns to the comparison that it covered @release', async ({ lab, page }) => {
   await lab.open('?scenario=cap/intro')
   const comparison = page.locator('.shell[data-sides]')
   const back = page.getByRole('button', { name: 'Back to the comparison' })
@@ -284,7 +287,7 @@ for (const [story, lesson] of [
   ['generals/intro', 'generals/two-generals'],
   ['cap/intro', 'cap/what-a-cut-costs'],
 ] as const) {
-  test(`the last button of ${story} goes on in its lesson, after the story`, async ({ lab, page }) => {
+  test(`the last button of ${story} goes on in its lesson, after the story @release`, async ({ lab, page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' })
     await lab.open(`?scenario=${story}`)
     const { beat, nextBeat } = lessonOf(page)
@@ -298,7 +301,7 @@ for (const [story, lesson] of [
   })
 }
 
-test('the last lesson moves between labs, forwards and back', async ({ lab, page }) => {
+test('the last lesson moves between labs, forwards and back @release', async ({ lab, page }) => {
   const { lesson } = partsOf(page)
   await lab.open('?scenario=raft/end-to-end&step=6')
   await lesson.getByRole('button', { name: 'Store the receipt' }).click()
@@ -309,7 +312,10 @@ test('the last lesson moves between labs, forwards and back', async ({ lab, page
   await lessonOf(page).at(6)
 })
 
-test('the last lesson counts the sales of its Kafka run, and shares that run @kafka', async ({ lab, page }) => {
+test('the last lesson counts the sales of its Kafka run, and shares that run @kafka @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=raft/end-to-end&step=14')
   for (const name of [/: all, .*Sales: 7$/, /: by offset, .*Sales: 4$/, /: by key, .*Sales: 3$/])
     await expect(page.getByRole('img', { name })).toBeVisible()

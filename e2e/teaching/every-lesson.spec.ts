@@ -44,7 +44,7 @@ for (const lab of labs)
     const ofLab = lessons.filter(({ id }) => id.startsWith(`${lab}/`))
     for (const [i, { id }] of ofLab.entries()) {
       const views = IS_EXHAUSTIVE || i === 0 ? VIEWS : TIGHTEST
-      test(`every beat of ${id} is legible: ${views.map(({ name }) => name).join(', ')}`, async () => {
+      test(`every beat of ${id} is legible: ${views.map(({ name }) => name).join(', ')} @release`, async () => {
         // A page mostly waits for its next paint, so the views run side by side.
         const found = await Promise.all(views.map(async (view) => await findingsOf(await open(id, view), view)))
         expect(found.flat()).toEqual([])

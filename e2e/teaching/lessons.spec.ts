@@ -45,7 +45,7 @@ test('a lesson in steps is played page by page, by keys and by mouse; Back resto
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-test('a lesson goes on when its action was done by hand, and does not do it again', async ({ lab, page }) => {
+test('a lesson goes on when its action was done by hand, and does not do it again @release', async ({ lab, page }) => {
   const { at } = lessonOf(page)
   await lab.open(await inSteps('step=4'))
   await at(4)
@@ -91,7 +91,10 @@ for (const viewport of [
   { width: 720, height: 450 },
   { width: 390, height: 844 },
 ]) {
-  test(`a click on an entry asks Why?, and the words stay in sight, ${viewport.width} wide`, async ({ lab, page }) => {
+  test(`a click on an entry asks Why?, and the words stay in sight, ${viewport.width} wide @release`, async ({
+    lab,
+    page,
+  }) => {
     await page.setViewportSize(viewport)
     await lab.open(await logsInSteps('step=6'))
     const { lesson, at } = lessonOf(page)
@@ -103,7 +106,7 @@ for (const viewport of [
 }
 
 for (const place of ['raft/safety&step=2', 'generals/two-generals&step=2']) {
-  test(`all choices of ${place} are in sight without scrolling`, async ({ lab, page }) => {
+  test(`all choices of ${place} are in sight without scrolling @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1440, height: 900 })
     await lab.open(`?scenario=${place}`)
     const { lesson, at } = lessonOf(page)
@@ -118,7 +121,7 @@ const LESSONS = ['raft/elections', 'gossip/failure-detection', 'ring/quorums'].c
   IS_EXHAUSTIVE ? ['raft/replication', 'raft/safety', 'raft/reads', 'raft/membership', 'ring/consistent-hashing'] : [],
 )
 
-test('a lesson whose first step waits for a condition opens where it holds', async ({ lab, page }) => {
+test('a lesson whose first step waits for a condition opens where it holds @release', async ({ lab, page }) => {
   await lab.open('?scenario=zookeeper/coordination')
   await lessonOf(page).at(1)
   await expect.poll(async () => (await lab.state()).atMs).toBeGreaterThan(0)
@@ -127,7 +130,7 @@ test('a lesson whose first step waits for a condition opens where it holds', asy
 })
 
 for (const id of LESSONS) {
-  test(`${id} is played to its recap page by page, and the stage keeps its size`, async ({ lab, page }) => {
+  test(`${id} is played to its recap page by page, and the stage keeps its size @release`, async ({ lab, page }) => {
     await page.setViewportSize({ width: 1024, height: 768 })
     const { lesson, at, beat, nextBeat } = lessonOf(page)
     await lab.open(`?scenario=${id}`)
@@ -146,7 +149,7 @@ for (const id of LESSONS) {
   })
 }
 
-test('after Try it yourself, the first action starts the time', async ({ lab, page }) => {
+test('after Try it yourself, the first action starts the time @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/old-terms&step=9')
   await page.getByRole('button', { name: 'Try it yourself' }).click()
   await lab.settled()

@@ -108,7 +108,10 @@ test('a run becomes a lesson with a question; it survives a reload, and works as
   await expect(page.frameLocator('iframe').getByRole('region', { name: 'Lesson' })).toContainText('Five servers')
 })
 
-test('an edited lesson with conditions has the same run and answers, and can be changed', async ({ lab, page }) => {
+test('an edited lesson with conditions has the same run and answers, and can be changed @release', async ({
+  lab,
+  page,
+}) => {
   const { editor, field, press } = partsOf(page)
   const { lesson, goTo } = lessonOf(page)
   const fingerprints = async () => {
@@ -138,7 +141,7 @@ test('an edited lesson with conditions has the same run and answers, and can be 
   await expect(field('Title')).toHaveValue('My own title')
 })
 
-test('a damaged lesson link says so, and opens a lab', async ({ lab, page }) => {
+test('a damaged lesson link says so, and opens a lab @release', async ({ lab, page }) => {
   await lab.open('#lesson=1.raft.AAAAAAAAAAAA')
   await expect(page.getByText('This lesson link is damaged')).toBeVisible()
   await expect(lab.server('n1')).toBeVisible()

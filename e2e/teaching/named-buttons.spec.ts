@@ -55,7 +55,7 @@ function namingParts({ id, path }: { id: string; path: string }): { part: Part; 
 for (const name of sweptLabs) {
   const naming = builtIn(name, 'scenarios').flatMap(namingParts)
   if (naming.length === 0) continue
-  test(`each button that a scenario of ${name} names is on the page`, async ({ lab, page }) => {
+  test(`each button that a scenario of ${name} names is on the page @release`, async ({ lab, page }) => {
     for (const { part, query, ms } of naming)
       await test.step(query, async () => {
         await lab.switchTo(query)

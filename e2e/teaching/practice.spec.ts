@@ -141,7 +141,7 @@ test('a teacher sets homework, three students hand it in, one of them twice, and
   await expect(button(page, 'Save CSV')).toBeVisible()
 })
 
-test('a right second try counts as missed, and a late answer is replayed', async ({ page }) => {
+test('a right second try counts as missed, and a late answer is replayed @release', async ({ page }) => {
   await page.goto('?practice=rpc-retries.hard.1.77')
   await page.getByRole('textbox', { name: /^How many times/ }).fill('2')
   for (const [time, check] of Object.entries({ '460 ': 'Check', '190 ': 'Check again' })) {
@@ -156,7 +156,9 @@ test('a right second try counts as missed, and a late answer is replayed', async
   await expect(button(page, 'Review: 1 question missed')).toBeVisible()
 })
 
-test('in a low window, the first wrong part is in view, and the buttons say that they cover more', async ({ page }) => {
+test('in a low window, the first wrong part is in view, and the buttons say that they cover more @release', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 480 })
   await page.goto('?practice=quorum-sizes.hard.1.41')
   await page.getByRole('textbox', { name: /largest W/ }).fill('4')
@@ -171,7 +173,9 @@ test('in a low window, the first wrong part is in view, and the buttons say that
   await expect(more).toHaveCount(0)
 })
 
-test('a rumour is chosen in the picture by keyboard, and giving up fills the empty boxes', async ({ page }) => {
+test('a rumour is chosen in the picture by keyboard, and giving up fills the empty boxes @release', async ({
+  page,
+}) => {
   await page.goto('?practice=gossip-rumours.hard.1.7')
   await button(page, 'g4: alive #8').press('Space')
   await expect(page.getByRole('group', { name: 'row for g4' }).getByLabel('alive #8')).toBeChecked()
@@ -193,7 +197,7 @@ test('the page exports all formats, under a title in any script', async ({ page 
     expect((await download(page, name)).buffer.toString('latin1', 0, 2)).toBe(start)
 })
 
-test('a question is accessible on a phone, before and after its answer', async ({ page }) => {
+test('a question is accessible on a phone, before and after its answer @release', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await page.goto('?practice=chord-lookup.hard.1.1')
   for (const name of ['Check', 'Show the answer', 'All exercises']) {
@@ -203,7 +207,9 @@ test('a question is accessible on a phone, before and after its answer', async (
   }
 })
 
-test('My own numbers works out typed stamps, and opens the start dialog with a question’s tables', async ({ page }) => {
+test('My own numbers works out typed stamps, and opens the start dialog with a question’s tables @release', async ({
+  page,
+}) => {
   await page.goto('?practice=ntp-offset.easy.1.7')
   await button(page, 'My own numbers').click()
   await expect(button(page, 'Use the example')).toBeVisible()
@@ -221,7 +227,7 @@ test('My own numbers works out typed stamps, and opens the start dialog with a q
   await expect(page.getByRole('heading', { name: 'What if g2’s table reaches g1 at 114 s?' })).toBeVisible()
 })
 
-test('My own numbers keeps the crashes and the join of a question', async ({ page }) => {
+test('My own numbers keeps the crashes and the join of a question @release', async ({ page }) => {
   for (const [kind, title] of [
     ['raft-election', /^Who can win the next election without n\d/],
     ['ring-owners', /^Which keys move to n6/],

@@ -102,7 +102,11 @@ test('N opens the notes of this presentation, and the presentation keeps the who
   await expect(again.getByText('No presentation is running')).toBeVisible()
 })
 
-test('the notes of a free run tell what happened and what may be tried, and go on', async ({ lab, page, context }) => {
+test('the notes of a free run tell what happened and what may be tried, and go on @release', async ({
+  lab,
+  page,
+  context,
+}) => {
   await lab.open()
   await lab.until('there is a leader')
   await present(page)
@@ -121,7 +125,10 @@ test('the notes of a free run tell what happened and what may be tried, and go o
   await expect.poll(async () => (await lab.state()).playing).toBe(true)
 })
 
-test('at 1280 × 720 a speaker drives the lab from its dock, and no text is under 20 px', async ({ lab, page }) => {
+test('at 1280 × 720 a speaker drives the lab from its dock, and no text is under 20 px @release', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?lab=raft')
   await lab.until('there is a leader')
@@ -144,7 +151,7 @@ test('at 1280 × 720 a speaker drives the lab from its dock, and no text is unde
   await expect(lab.caption).toBeInViewport({ ratio: 1 })
 })
 
-test('a presented lesson about two labs shows all of its words', async ({ lab, page }) => {
+test('a presented lesson about two labs shows all of its words @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 1280, height: 720 })
   await lab.open('?scenario=cap/what-a-cut-costs&present')
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
@@ -175,7 +182,7 @@ async function pressAsItComes(next: string): Promise<void> {
   for (let i = 0; i < 5; i++) await picture()
 }
 
-test('an audience is asked the questions that the speaker answered in rehearsal', async ({ lab, page }) => {
+test('an audience is asked the questions that the speaker answered in rehearsal @release', async ({ lab, page }) => {
   await lab.open(await inSteps())
   const lesson = page.getByRole('region', { name: 'Lesson' })
   const choice = lesson.getByRole('radio').first()
@@ -191,7 +198,10 @@ test('an audience is asked the questions that the speaker answered in rehearsal'
   await expect(choice).not.toBeChecked()
 })
 
-test('the clicker presses a story’s last suggestion, opens the next story, and returns', async ({ lab, page }) => {
+test('the clicker presses a story’s last suggestion, opens the next story, and returns @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=kafka/intro-groups&present')
   await lab.playStory()
   await expect
@@ -209,7 +219,7 @@ test('the clicker presses a story’s last suggestion, opens the next story, and
   }).toPass()
 })
 
-test('the clicker runs the next statement of a plan', async ({ lab, page }) => {
+test('the clicker runs the next statement of a plan @release', async ({ lab, page }) => {
   await lab.openPlaying('?lab=transactions&seed=1&present')
   await expect(page.getByRole('button', { name: 'Run next', exact: true })).toBeEnabled()
   const { commands } = await lab.state()
@@ -217,7 +227,7 @@ test('the clicker runs the next statement of a plan', async ({ lab, page }) => {
   await expect.poll(async () => (await lab.state()).commands.length).toBe(commands.length + 1)
 })
 
-test('a clicker may send ↓, ↑ and a full stop, and a dark screen covers all and holds the run', async ({
+test('a clicker may send ↓, ↑ and a full stop, and a dark screen covers all and holds the run @release', async ({
   lab,
   page,
 }) => {
@@ -248,7 +258,7 @@ test('a clicker may send ↓, ↑ and a full stop, and a dark screen covers all 
   await expect.poll(isPlaying).toBe(true)
 })
 
-test('the clicker draws no box, and leads on after an action or a chart', async ({ lab, page }) => {
+test('the clicker draws no box, and leads on after an action or a chart @release', async ({ lab, page }) => {
   const { at, beat } = lessonOf(page)
   await lab.open('?scenario=ring/consistent-hashing')
   await lab.more('Present')

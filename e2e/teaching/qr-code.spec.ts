@@ -57,7 +57,7 @@ for (const [id, victim, theme] of [
   ['gossip', 'g2', 'night'],
   ['ring', 'n1', 'paper'],
 ] as const)
-  test(`a phone goes on from the code of five actions in ${id}`, async ({ lab, page }) => {
+  test(`a phone goes on from the code of five actions in ${id} @release`, async ({ lab, page }) => {
     await lab.open(`?lab=${id}&sandbox&present&theme=${theme}`)
     // This crash ends up in a branch.
     await lab.advance(2_000)
@@ -124,7 +124,7 @@ test('the code of a teacher’s lesson holds its moment, without its words', asy
   await expect(phone.page.locator('.shell')).not.toContainText(/Mine|Later\.|A surprise/)
 })
 
-test('the code of a comparison opens both sides', async ({ lab, page }) => {
+test('the code of a comparison opens both sides @release', async ({ lab, page }) => {
   await lab.open('?scenario=cap/what-a-cut-costs&step=6&present')
   await page.keyboard.press('q')
   await enterAddress(page)
@@ -138,7 +138,11 @@ test('the code of a comparison opens both sides', async ({ lab, page }) => {
   await expect(phone.page.getByText('the fingerprints of both are the same')).toBeAttached()
 })
 
-test('two runs of one lab stay at the code’s moment when comparing them is slow', async ({ lab, page, context }) => {
+test('two runs of one lab stay at the code’s moment when comparing them is slow @release', async ({
+  lab,
+  page,
+  context,
+}) => {
   await lab.open(await linkTo(fileAt('../../src/comparisons/acks/scenarios/intro.yaml'), 'step=4&present'))
   await page.keyboard.press('q')
   await enterAddress(page)
@@ -159,7 +163,7 @@ test('two runs of one lab stay at the code’s moment when comparing them is slo
   await expect(view.getByRole('slider')).toHaveAttribute('aria-valuetext', /^0\.800 s/)
 })
 
-test('the code uses the address that was given for slides', async ({ lab, page }) => {
+test('the code uses the address that was given for slides @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/elections')
   await page.keyboard.press('s')
   await page.getByLabel('Slides open live at').fill(HOSTED)
@@ -169,7 +173,7 @@ test('the code uses the address that was given for slides', async ({ lab, page }
   expect(await scan(page)).toBe('?lab=raft&sandbox')
 })
 
-test('the printed address opens a question, a recap or a scenario’s answer', async ({ lab, page }) => {
+test('the printed address opens a question, a recap or a scenario’s answer @release', async ({ lab, page }) => {
   const query = '?scenario=ring/consistent-hashing&step=6'
   await lab.open(`${query}&present`)
   await page.getByRole('button', { name: 'QR code' }).click()

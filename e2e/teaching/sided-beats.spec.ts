@@ -44,7 +44,7 @@ test('a task about two sides takes the reader’s own server, says when it is mi
   await expect(page.getByRole('button', { name: /^n3, .*is asked/ })).toHaveCount(2)
 })
 
-test('a fresh run of two sides has its own setup and picture, and the clicker goes there and back', async ({
+test('a fresh run of two sides has its own setup and picture, and the clicker goes there and back @release', async ({
   lab,
   page,
 }) => {
@@ -62,7 +62,7 @@ test('a fresh run of two sides has its own setup and picture, and the clicker go
   await expect(page.locator('.shell')).toHaveAttribute('data-presenting')
 })
 
-test('the story about acks has six beats for the clicker @kafka', async ({ lab, page }) => {
+test('the story about acks has six beats for the clicker @kafka @release', async ({ lab, page }) => {
   const { beat, nextBeat } = lessonOf(page)
   await lab.open('?scenario=acks/intro')
   const steps = []
@@ -70,7 +70,7 @@ test('the story about acks has six beats for the clicker @kafka', async ({ lab, 
   expect(steps).toEqual([1, 2, 3, 4, 5, 6])
 })
 
-test('a phone shows the side that the beat is about, and a switch to the other', async ({ lab, page }) => {
+test('a phone shows the side that the beat is about, and a switch to the other @release', async ({ lab, page }) => {
   await page.setViewportSize({ width: 390, height: 844 })
   await lab.open('?scenario=acks/intro&step=2')
   const side = page.locator('.sides-side')
@@ -83,7 +83,7 @@ for (const [name, address, step, title] of [
   ['a lesson', () => linkTo(LESSON), 6, 'It is $9.'],
   ['a story', async () => '?scenario=cap/intro', 1, /both stores get it right/],
 ] as const) {
-  test(`the editor changes the words of ${name} about two sides`, async ({ lab, page }) => {
+  test(`the editor changes the words of ${name} about two sides @release`, async ({ lab, page }) => {
     const press = (label: string | RegExp) => page.getByRole('button', { name: label, exact: true }).click()
     const field = page.getByRole('textbox', { name: 'Title', exact: true })
     await lab.open(await address())
@@ -99,7 +99,10 @@ for (const [name, address, step, title] of [
   })
 }
 
-test('a fresh run at the same instant is reached only when its own picture is there', async ({ lab, page }) => {
+test('a fresh run at the same instant is reached only when its own picture is there @release', async ({
+  lab,
+  page,
+}) => {
   const { beat, nextBeat } = lessonOf(page)
   const beats = [
     { at: '1s', tell: 'Three.' },
@@ -111,13 +114,13 @@ test('a fresh run at the same instant is reached only when its own picture is th
   expect(await page.locator('.shell[data-sides] [data-server="n5"]').count()).toBe(2)
 })
 
-test('the comparison of acks ends with both outcomes in large words @kafka', async ({ lab, page }) => {
+test('the comparison of acks ends with both outcomes in large words @kafka @release', async ({ lab, page }) => {
   await lab.open('?scenario=acks/same-crash&step=3')
   await expect(page.getByRole('group', { name: 'acks=1 answers' })).toContainText('Acknowledged, then LOST')
   await expect(page.getByRole('group', { name: 'acks=all answers' })).toContainText('Acknowledged, safe')
 })
 
-test('a comparison shows how long clients waited, and which write was lost', async ({ lab, page }) => {
+test('a comparison shows how long clients waited, and which write was lost @release', async ({ lab, page }) => {
   await lab.open('?scenario=cap/no-cut')
   await lab.seek(7_000)
   await expect(page.getByText('Average wait')).toHaveText(['Average wait: 152 ms', 'Average wait: 50 ms'])
@@ -127,7 +130,7 @@ test('a comparison shows how long clients waited, and which write was lost', asy
   await expect(page.getByRole('group', { name: 'Last write wins keeps' })).toContainText('x = 1 is gone')
 })
 
-test('the client whose write the bully erased says so @election', async ({ lab, page }) => {
+test('the client whose write the bully erased says so @election @release', async ({ lab, page }) => {
   await lab.open('?scenario=bully-and-raft/intro&step=99')
   await expect(page.getByRole('group', { name: 'Bully answers' }).first()).toContainText('My $2 is lost')
 })

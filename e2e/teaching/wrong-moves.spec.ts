@@ -18,7 +18,7 @@ test('a wrong move is played out and explained, and the reader tries again', asy
   await expect(lesson.getByRole('heading')).toHaveText('An election.')
 })
 
-test('a story asks for a prediction, and offers moves as buttons, also those that start a run', async ({
+test('a story asks for a prediction, and offers moves as buttons, also those that start a run @release', async ({
   lab,
   page,
 }) => {

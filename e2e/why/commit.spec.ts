@@ -10,7 +10,9 @@ async function pressWhy({ caption, page }: LabPage, question: string | RegExp) {
 const begin = (process: string, value: string) => ({ type: 'act', process, action: { type: 'begin', value } })
 
 for (const seed of [1, 2, 3]) {
-  test(`the headline’s Why? draws the vote that binds a Paxos proposer, with seed ${seed}`, async ({ lab }) => {
+  test(`the headline’s Why? draws the vote that binds a Paxos proposer, with seed ${seed} @release`, async ({
+    lab,
+  }) => {
     await lab.open(`?lab=paxos&sandbox&seed=${seed}`)
     await lab.dispatch(begin('n1', 'blue'))
     await lab.advance(2000)
@@ -22,7 +24,7 @@ for (const seed of [1, 2, 3]) {
     await expect(figure).toContainText('must propose blue')
   })
 
-  test(`the headline’s Why? draws a blocked order and its abort, with seed ${seed}`, async ({ lab, page }) => {
+  test(`the headline’s Why? draws a blocked order and its abort, with seed ${seed} @release`, async ({ lab, page }) => {
     await lab.open(`?lab=transactions&topic=two-phase&sandbox&seed=${seed}`)
     await lab.dispatch({ crashAfterVotes: 'desk' })
     await lab.dispatch({ order: 'latte', client: 'c1' })

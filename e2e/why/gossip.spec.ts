@@ -11,7 +11,10 @@ const write = (process: string, value: string, client: string) => ({
 })
 
 for (const seed of [1, 2, 3])
-  test(`the headline’s Why? draws a death and the return from it, with seed ${seed}`, async ({ lab, page }) => {
+  test(`the headline’s Why? draws a death and the return from it, with seed ${seed} @release`, async ({
+    lab,
+    page,
+  }) => {
     await lab.open(`?lab=gossip&sandbox&seed=${seed}`)
     await lab.dispatch({ isolate: 'g5' })
     await lab.advance(12_000)

@@ -54,7 +54,7 @@ test('a scenario’s answer is the diagram of its cause, with the stage one clic
   await page.keyboard.press('Escape')
 })
 
-test('an entry that is not committed: by key, the panel names the servers that are cut off, and the cut', async ({
+test('an entry that is not committed: by key, the panel names the servers that are cut off, and the cut @release', async ({
   lab,
   page,
 }) => {

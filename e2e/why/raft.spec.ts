@@ -20,7 +20,7 @@ const request = (via: string, command: object, more = {}) =>
 const write = (via: string, value: string) => request(via, { type: 'put', key: 'x', value })
 
 for (const seed of [1, 2, 3])
-  test(`the headline’s Why? draws the erased write after the run has settled, with seed ${seed}`, async ({
+  test(`the headline’s Why? draws the erased write after the run has settled, with seed ${seed} @release`, async ({
     lab,
     page,
   }) => {

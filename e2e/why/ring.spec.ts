@@ -3,7 +3,7 @@ import { expect, test } from '../support/lab-page.ts'
 const SETTLES_MS = 2000
 
 for (const seed of [1, 2, 3])
-  test(`with seed ${seed}, the headline’s Why? shows who stood in, after the run has settled`, async ({
+  test(`with seed ${seed}, the headline’s Why? shows who stood in, after the run has settled @release`, async ({
     lab,
     page,
   }) => {

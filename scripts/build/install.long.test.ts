@@ -55,7 +55,8 @@ it.each([
 })
 
 it('installs a workspace’s packages only when asked, and keeps the builds and the other workspaces', () => {
-  const present = () => ['tool', 'linter', 'peer', '.cache'].filter((name) => existsSync(join(cwd, 'node_modules', name)))
+  const present = () =>
+    ['tool', 'linter', 'peer', '.cache'].filter((name) => existsSync(join(cwd, 'node_modules', name)))
   const lock = readFileSync(join(cwd, 'package-lock.json'), 'utf8')
   remove('node_modules')
   install()
