@@ -68,10 +68,10 @@ export const page = (viteFlags: readonly string[], folder: string): Output => ({
 
 export const LOCAL_FOLDER = 'node_modules/.cache/page'
 
-/** What `npm start` serves. It has its own folder, because it has no service worker. */
+/** What `npm start` serves. It has no service worker, and minifying would only delay it. */
 export const localPage: Output = {
   name: 'the local page',
-  commands: [[...VITE_BUILD, '--mode', 'start', '--outDir', LOCAL_FOLDER]],
+  commands: [[...VITE_BUILD, '--mode', 'start', '--minify', 'false', '--outDir', LOCAL_FOLDER]],
   reads: OF_PAGE,
   excerpt: tableOfContents,
   files: [LOCAL_FOLDER],
