@@ -1,9 +1,10 @@
 import * as v from 'valibot'
+import { list, mapping } from '../files/shape/list.ts'
 import { withoutFences } from '../base/code-fence.ts'
 import { roughText } from '../base/decode-text.ts'
 import { fail, ok, type Result } from '../base/result.ts'
 import { PROGRAM_LAB } from '../files/exercise/exercise.ts'
-import { list, text } from '../files/scenario/schema/values.ts'
+import { text } from '../files/scenario/schema/values.ts'
 import { checkWith, fields, type ShapeProblem } from '../files/shape/shape.ts'
 import { readScenarioText } from '../files/scenario/scenario-text.ts'
 import { isCutOff, parseJson } from '../files/scenario/json-text.ts'
@@ -51,7 +52,7 @@ const response = v.pipe(v.string(), v.maxLength(MAX_RESPONSE, `expected at most 
 
 const written = v.pipe(v.string(), v.maxLength(MAX_WRITTEN_ANSWER, `expected at most ${MAX_WRITTEN_ANSWER} characters`))
 
-const { seed, ...asked } = { ...VARIANT, responses: v.record(v.string(), response) }
+const { seed, ...asked } = { ...VARIANT, responses: mapping(v.string(), response) }
 
 function schemaWith(question: v.GenericSchema<unknown, HandedQuestion>) {
   const answer = fields({

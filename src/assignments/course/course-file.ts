@@ -1,6 +1,6 @@
 import * as v from 'valibot'
+import { list } from '../../files/shape/list.ts'
 import { type LessonFile, withoutNotes } from '../../files/saved-runs/lesson-link.ts'
-import { list } from '../../files/scenario/schema/values.ts'
 import { fields } from '../../files/shape/shape.ts'
 import { type AssignmentFile, MAX_TITLE } from '../assignment.ts'
 import { withoutSecret } from '../secret.ts'

@@ -37,6 +37,42 @@ describe('a limit', () => {
     expect(text.replace(/^limit\.json:\d+:\d+ /, '')).toBe(`${field}: ${message}`)
   })
 
+  const json = (items: number, item: string): string => `[${`${item},`.repeat(items - 1)}${item}]`
+
+  it.each([
+    ['run', 'keywords', '"format": 1, "lab": "raft"'],
+    ['run', 'commands', '"netsplit": "run", "format": 1'],
+    ['run', 'sides', '"format": 1'],
+    ['site', 'weeks', '"netsplit": "course", "format": 2'],
+    ['grade --assignment', 'tasks', '"netsplit": "assignment", "format": 3'],
+    ['grade --exercise', 'tests', '"format": 1'],
+  ])('makes %s refuse millions of %s without reading to their end', async (command, field, head) => {
+    const [name = '', option] = command.split(' ')
+    const refusalOf = (path: string) => refusal(name, ...(option === undefined ? [] : [folder, option]), path)
+    // The file is cut off, which a reader would report if it got that far.
+    const text = `{${head}, "${field}": ${json(6_000_000, '{}').slice(0, -1)}`
+    expect(await refusalOf(file('long.json', text))).toMatch(
+      new RegExp(String.raw`^long\.json:1:\d+ ${field}: expected fewer items, found more than 100,000$`),
+    )
+    const yaml = `${head.replaceAll(', ', '\n').replaceAll('"', '')}\n${field}:\n${'- {}\n'.repeat(3_000_000)}[`
+    expect(await refusalOf(file('long.yaml', yaml))).toContain('expected at most 100,000 words of YAML')
+  })
+
+  it.each([
+    ['0', '3,000,000 values'],
+    ['{}', '1,000,000 lists and objects'],
+  ])('holds for many shorter lists of %s', async (item, limit) => {
+    const text = `{"keywords": ${json(40, json(100_000, item))}}`
+    expect(await refusal('run', file('wide.json', text))).toContain(`expected at most ${limit} in a file, found more`)
+  })
+
+  it('holds for the lines of a trace', async () => {
+    const text = `{"netsplit":"trace","format":1,"run":{}}\n${'0\n'.repeat(1_000_001)}`
+    expect(await refusal('run', file('long.ndjson', text))).toBe(
+      'long.ndjson: expected at most 1,000,000 events, found more lines',
+    )
+  })
+
   it('allows 500 parentheses, and a deeper file does not stop the others or the report', async () => {
     const files = [
       file('deep.json', scenario({ expect: [nested(1_500)] })),

@@ -58,6 +58,6 @@ export const looksLikeProperties = (text: string): boolean =>
 
 /** The first line that is neither blank nor a comment. One pattern for all of them can overflow the stack. */
 function firstLineOf(text: string): string {
-  for (const line of text.split(/[\n\r]/)) if (/^[^#!]/.test(line.trimStart())) return line.trimStart()
+  for (const [line] of text.matchAll(/[^\n\r]+/g)) if (/^[^#!]/.test(line.trimStart())) return line.trimStart()
   return ''
 }

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { list, pair } from '../shape/list.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ScriptCommand } from '../../features/script/script.ts'
 import { TOOLS, type Tool } from '../scenario/challenge.ts'
@@ -9,7 +10,7 @@ import { uses } from '../scenario/schema/challenge.ts'
 import { button, commands, heading, next, reason, speed } from '../scenario/schema/script.ts'
 import { setup } from '../scenario/schema/setup.ts'
 import { recap, stage } from '../scenario/schema/steps.ts'
-import { duration, list, seed, sentence, text } from '../scenario/schema/values.ts'
+import { duration, seed, sentence, text } from '../scenario/schema/values.ts'
 import type { Step } from '../scenario/steps.ts'
 import { SIDES_CONTROLS } from './sides-controls.ts'
 import { fields } from '../shape/shape.ts'
@@ -66,10 +67,7 @@ const step = fields({
   then: v.optional(list(part, 100, 'parts')),
 })
 
-const sides = v.pipe(
-  v.array(side, 'expected a list of two sides'),
-  v.length(2, ({ received }) => `expected two sides, found ${received}`),
-)
+const sides = pair(side, 'sides', 'expected a list of two sides')
 const servers = v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1'))
 
 const freshRun = fields({

@@ -1,4 +1,7 @@
 import * as v from 'valibot'
+import { list } from '../shape/list.ts'
+import { readJson } from '../scenario/json-text.ts'
+import { pathText } from '../shape/path.ts'
 import { deflate, inflate } from '../../base/deflate.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import type { Command } from '../../kernel/command.ts'
@@ -61,7 +64,7 @@ const shape = v.strictObject({
   outcome: v.picklist(['passed', 'failed', 'unknown']),
   says: v.string(),
   commandLine: v.string(),
-  rows: v.pipe(v.array(v.unknown()), v.maxLength(RECORDING_LIMITS.rows)),
+  rows: list(v.unknown(), RECORDING_LIMITS.rows, 'rows'),
 })
 
 /** Reads a recording from untrusted bytes. It executes nothing. */
@@ -72,9 +75,14 @@ export async function readRecording(labs: LabLoaders, bytes: Uint8Array, name: s
     return fail(
       `${name}: expected a recording in format ${FORMAT}, found format “${format}”; a newer version can open it`,
     )
-  const data = parsed(await inflate(bytes.subarray(head.length + 1), RECORDING_LIMITS.bytes + 1_000_000))
-  if (data === null) return fail(`${name}: expected a whole recording, found one that is damaged or cut off`)
-  const checked = v.safeParse(shape, data)
+  const text = await inflate(bytes.subarray(head.length + 1), RECORDING_LIMITS.bytes + 1_000_000)
+  const json = readJson(text ?? '', { items: RECORDING_LIMITS.rows, listsAndObjects: Infinity, values: Infinity })
+  if (!json.ok) {
+    const { path = [], why } = json.problem
+    const problem = why ?? 'expected a whole recording, found one that is damaged or cut off'
+    return fail([name, pathText(path), problem].filter(Boolean).join(': '))
+  }
+  const checked = v.safeParse(shape, json.value)
   if (!checked.success) return fail(`${name}: ${issueText(checked.issues[0])}`)
   const { run, rows, ...notes } = checked.output
   const read = await readShared(labs, run, async () => null, name)
@@ -87,14 +95,6 @@ export async function readRecording(labs: LabLoaders, bytes: Uint8Array, name: s
   }
   const { shared } = read.value
   return ok({ ...notes, read: { ...read.value, shared: { ...shared, run: { ...shared.run, commands } } } })
-}
-
-function parsed(text: string | null): unknown {
-  try {
-    return JSON.parse(text ?? '')
-  } catch {
-    return null
-  }
 }
 
 function rowProblem(row: unknown, earliest: number, { lab, shared }: ReadRun): string | null {

@@ -1,7 +1,14 @@
 import * as v from 'valibot'
+import { list, mapping } from '../shape/list.ts'
 import { ON_STAGE } from '../scenario/answer-fields.ts'
 import { MOST_BRANCHES } from '../../features/run/branch.ts'
-import { MOST_CHARACTERS, MOST_COMMANDS_OF_PART, MOST_EXPECTATIONS, MOST_PARTS } from '../scenario/limits.ts'
+import {
+  JSON_LIMITS,
+  MOST_CHARACTERS,
+  MOST_COMMANDS_OF_PART,
+  MOST_EXPECTATIONS,
+  MOST_PARTS,
+} from '../scenario/limits.ts'
 
 /** The schema of a shared run in a link or file. It validates without transforming. */
 
@@ -32,9 +39,6 @@ function within(least: number, most: number) {
 }
 function text(most: number) {
   return v.pipe(v.string('expected a text'), v.maxLength(most, `expected at most ${most} characters`))
-}
-function list<const T extends v.GenericSchema>(of: T, most: number) {
-  return v.pipe(v.array(of, 'expected a list'), v.maxLength(most, `expected at most ${most}`))
 }
 
 const micros = whole(LONGEST)
@@ -131,7 +135,7 @@ export const commandShape = v.variant(
     fields({ type: v.literal('fire'), process: processId, timer: text(100) }),
     fields({ type: v.literal('freeze'), on: v.boolean() }),
     onProcess('sync'),
-    fields({ type: v.literal('draw'), process: processId, values: v.array(v.number()) }),
+    fields({ type: v.literal('draw'), process: processId, values: list(v.number(), JSON_LIMITS.items) }),
     fields({ type: v.literal('act'), process: processId, action: typed }),
     fields({ type: v.literal('invoke'), client: processId, operation: plain }),
     fields({ type: v.literal('join'), process, sideOf: v.optional(processId), cutLike: v.optional(processId) }),
@@ -207,7 +211,7 @@ const part = fields({
 })
 
 const expectations = list(fields({ text: text(MOST_CHARACTERS), claim }), MOST_EXPECTATIONS)
-const stage = fields({ picture: v.optional(text(40)), parts: v.record(text(40), v.boolean()) })
+const stage = fields({ picture: v.optional(text(40)), parts: mapping(text(40), v.boolean()) })
 const stillFields = fields({
   label: text(40),
   at: micros,
@@ -259,7 +263,7 @@ const fired = fields({
   at: micros,
   steps: whole(1e12),
   problem: v.nullable(text(MOST_CHARACTERS)),
-  names: v.optional(v.record(text(100), text(100))),
+  names: v.optional(mapping(text(100), text(100))),
 })
 
 const moment = fields({ at: micros, steps: whole(1e12) })
@@ -349,5 +353,6 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 export function isShallow(value: unknown, depth: number): boolean {
   if (typeof value !== 'object' || value === null) return true
   if (depth === 0) return false
-  return Object.entries(value).every(([key, item]) => key !== '__proto__' && isShallow(item, depth - 1))
+  if (Object.hasOwn(value, '__proto__')) return false
+  return (Array.isArray(value) ? value : Object.values(value)).every((item) => isShallow(item, depth - 1))
 }

@@ -4,6 +4,14 @@ export const MOST_COMMANDS_OF_PART = 1_000
 export const MOST_EXPECTATIONS = 1_000
 export const MOST_CHARACTERS = 10_000
 
+/** Limits for any JSON, which are checked before it is parsed. A saved run of 20 MB stays within them. */
+export const JSON_LIMITS = {
+  /** In one list, or the fields of one object. */
+  items: 100_000,
+  listsAndObjects: 1_000_000,
+  values: 3_000_000,
+}
+
 export const atMost = (n: number, what: string): string => `expected at most ${n.toLocaleString('en')} ${what}`
 
 /** The most characters in a file of SQL. */

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { list, pair } from '../shape/list.ts'
 import { isMapping } from '../../features/start/rows.ts'
 import { checkWith, fields, type Shaped } from '../shape/shape.ts'
 import { languageFields } from './language/schema.ts'
@@ -9,14 +10,11 @@ import { challenge } from './schema/challenge.ts'
 import { answer, done, expectation, heading, part, speed } from './schema/script.ts'
 import { setup } from './schema/setup.ts'
 import { drawn, recap, step } from './schema/steps.ts'
-import { count, described, duration, list, seed, sentence, text } from './schema/values.ts'
+import { count, described, duration, seed, sentence, text } from './schema/values.ts'
 
 export const evidence = described(duration, 'The time whose picture is shown with the conclusion.')
 
-const stills = v.pipe(
-  v.array(still, 'expected a time with its unit, or a list of two pictures'),
-  v.length(2, ({ received }) => `expected two pictures, found ${received}`),
-)
+const stills = pair(still, 'pictures', 'expected a time with its unit, or a list of two pictures')
 
 const cause = fields({
   of: described(text, 'A server, or a client for its last request. Left out, the latest result.'),

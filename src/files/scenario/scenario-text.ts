@@ -1,9 +1,9 @@
 import { type Document, isMap, isScalar, isSeq, Lexer, LineCounter, type Node, parseDocument, visit } from 'yaml'
 import { fail, ok, type Result } from '../../base/result.ts'
-import type { Path } from '../shape/path.ts'
+import { type Path, pathText } from '../shape/path.ts'
 import { withoutFences } from '../../base/code-fence.ts'
 import { fieldsOf, PROSE, readAsTyped } from './as-typed.ts'
-import { jsonOffset, jsonProblem, parseJson } from './json-text.ts'
+import { jsonOffset, type JsonRead, readJson } from './json-text.ts'
 import { sizeProblem } from './limits.ts'
 
 /** A position in a text. Both numbers start at 1. */
@@ -41,15 +41,16 @@ function read(text: string, name: string): Result<ScenarioText> {
   if (tooBig !== null) return fail(tooBig)
   const why = kindProblem(text)
   if (why !== null) return fail(`${name}: expected ${formOf(name)}, found ${why}`)
-  return /\.json$/i.test(name) || isJson(text) ? readJson(text, name) : readYaml(text, name)
+  const json = readJson(text)
+  const isYaml = !json.ok && json.problem.why === null && !/\.json$/i.test(name)
+  return isYaml ? readYaml(text, name) : fromJson(json, text, name)
 }
 
-/** Accepts comments and trailing commas, as VS Code does. */
-function readJson(text: string, name: string): Result<ScenarioText> {
-  const problem = jsonProblem(text)
-  if (problem === null) return ok({ value: parseJson(text), where: (path) => placeOf(text, jsonOffset(text, path)) })
-  const { at, why } = problem
-  return fail(`${name}${placeText(placeOf(text, at))}: ${why ?? `expected JSON, found ${quoted(text, at)}`}`)
+function fromJson(json: JsonRead, text: string, name: string): Result<ScenarioText> {
+  if (json.ok) return ok({ value: json.value, where: (path) => placeOf(text, jsonOffset(text, path)) })
+  const { at, why, path = [] } = json.problem
+  const field = path.length === 0 ? '' : ` ${pathText(path)}`
+  return fail(`${name}${placeText(placeOf(text, at))}${field}: ${why ?? `expected JSON, found ${quoted(text, at)}`}`)
 }
 
 function readYaml(said: string, name: string): Result<ScenarioText> {
@@ -229,8 +230,13 @@ function place(lines: LineCounter, offset: number): Place | null {
 }
 
 function placeOf(text: string, offset: number): Place {
-  const before = text.slice(0, offset)
-  return { line: before.split('\n').length, column: offset - before.lastIndexOf('\n') }
+  let line = 1
+  let start = 0
+  for (let end = text.indexOf('\n'); end !== -1 && end < offset; end = text.indexOf('\n', start)) {
+    line++
+    start = end + 1
+  }
+  return { line, column: offset - start + 1 }
 }
 
 export const placeText = (at: Place | null): string => (at === null ? '' : `:${at.line}:${at.column}`)
@@ -247,12 +253,3 @@ const firstLine = (error: unknown): string =>
   (error instanceof Error ? error.message : String(error)).split('\n', 1)[0]?.slice(0, 200) ?? ''
 
 const lowered = (sentence: string): string => sentence.charAt(0).toLowerCase() + sentence.slice(1)
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text)
-    return true
-  } catch {
-    return false
-  }
-}

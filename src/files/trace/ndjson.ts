@@ -4,9 +4,12 @@ import type { AnyLab } from '../../features/definition/definition.ts'
 import { NO_DAMAGE } from '../../features/run/damage.ts'
 import { type SharedRun, dataOf } from '../saved-runs/shared-run.ts'
 import { namesField } from '../../features/narration/namer.ts'
+import { parseJson } from '../scenario/json-text.ts'
+import { atMost, JSON_LIMITS } from '../scenario/limits.ts'
 
 /** Maximum size of a trace file, in bytes. */
 export const MAX_TRACE_FILE = 200_000_000
+export const MAX_TRACE_EVENTS = 1_000_000
 
 /** The header line. It holds the run, from which the events can be reproduced. */
 export const traceHead = (lab: AnyLab, shared: SharedRun, { broken } = NO_DAMAGE): string =>
@@ -30,8 +33,10 @@ export interface TraceRead {
 
 /** Parses a trace. Errors give the line, the expected value and the actual value. */
 export function readTrace(text: string, name: string): { ok: true; value: TraceRead } | { ok: false; error: string } {
-  const [first = '', ...rest] = text.split(/\r?\n/)
+  const [first = '', ...rest] = text.split(/\r?\n/, MAX_TRACE_EVENTS + 3)
   const lines = rest.at(-1) === '' ? rest.slice(0, -1) : rest
+  if (lines.length > MAX_TRACE_EVENTS)
+    return { ok: false, error: `${name}: ${atMost(MAX_TRACE_EVENTS, 'events')}, found more lines` }
   const head = parse(first) as { format?: unknown; run?: unknown } | null
   if (head === null || head.format !== 1 || head.run === undefined)
     return { ok: false, error: `${name}:1: expected a trace in format 1 with its run, found “${first.slice(0, 60)}”` }
@@ -55,7 +60,8 @@ export function firstDifference(lines: readonly string[], events: readonly Event
 
 function parse(line: string): unknown {
   try {
-    const value: unknown = JSON.parse(line)
+    // A short line cannot exceed a limit, and the plain parser is faster.
+    const value: unknown = line.length > JSON_LIMITS.items ? parseJson(line) : JSON.parse(line)
     return typeof value === 'object' ? value : null
   } catch {
     return null

@@ -1,11 +1,12 @@
 import * as v from 'valibot'
+import { list, mapping } from '../../shape/list.ts'
 import { CUT_KINDS } from '../../../features/cuts/cut-beat.ts'
 import { fields } from '../../shape/shape.ts'
 import { MOST_EXPECTATIONS, MOST_PARTS } from '../limits.ts'
 import { commands, expectation, heading, part, reason, speed } from './script.ts'
 import { setup } from './setup.ts'
 import { among, choices, stage } from './steps.ts'
-import { condition, count, described, duration, finite, label, list, seed, sentence, text } from './values.ts'
+import { condition, count, described, duration, finite, label, seed, sentence, text } from './values.ts'
 
 const freshRun = fields({
   lab: described(text, 'Another lab than the lesson’s. The run starts from that lab’s defaults.'),
@@ -47,7 +48,7 @@ const otherWords = fields({
 })
 
 const cutPlace = v.union(
-  [text, v.record(text, v.pipe(finite, v.integer('expected a whole number')))],
+  [text, mapping(text, v.pipe(finite, v.integer('expected a whole number')))],
   'expected the name of a cut, or a whole number of events for each process, as in { n1: 2, n2: 0 }',
 )
 const cutKind = v.picklist(CUT_KINDS, ({ received }) => `expected one of ${CUT_KINDS.join(', ')}, found ${received}`)

@@ -1,12 +1,12 @@
 import * as v from 'valibot'
+import { list } from '../../shape/list.ts'
 import { fields } from '../../shape/shape.ts'
 import { DIFFICULTIES } from '../course.ts'
 import { count, described, finite, text } from './values.ts'
 
 export const keywords = v.optional(
   v.pipe(
-    v.array(text),
-    v.maxLength(50, 'expected at most 50 keywords'),
+    list(text, 50, 'keywords'),
     v.description('Words and short phrases by which the search finds it. They are not shown.'),
   ),
 )
@@ -19,7 +19,7 @@ export const course = v.pipe(
     minutes: positive,
     question: v.optional(text),
     keywords,
-    from: v.optional(v.pipe(v.array(text), v.maxLength(10, 'expected at most 10 lessons'))),
+    from: v.optional(list(text, 10, 'lessons')),
     challenge: v.optional(text),
   }),
   v.description('The place of a built-in lesson in the course.'),

@@ -1,8 +1,9 @@
 import * as v from 'valibot'
+import { list } from '../../shape/list.ts'
 import { fields } from '../../shape/shape.ts'
 import { type Tool, TOOLS } from '../challenge.ts'
 import { expectation } from './script.ts'
-import { duration, list, text } from './values.ts'
+import { duration, text } from './values.ts'
 
 export const uses = v.union([
   v.literal('any'),

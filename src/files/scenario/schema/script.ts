@@ -1,13 +1,14 @@
 import * as v from 'valibot'
+import { list, mapping } from '../../shape/list.ts'
 import { fields } from '../../shape/shape.ts'
-import { atMost, MOST_COMMANDS_OF_PART } from '../limits.ts'
+import { MOST_COMMANDS_OF_PART } from '../limits.ts'
 import { condition, described, duration, label, text } from './values.ts'
 
-const command = v.record(v.string(), v.unknown())
+const command = mapping(v.string(), v.unknown())
 
 export const commands = v.union([
-  v.pipe(v.array(command), v.maxLength(MOST_COMMANDS_OF_PART, atMost(MOST_COMMANDS_OF_PART, 'commands'))),
-  // `v.record` accepts a list too, so an invalid list would pass as one command with the verbs 0, 1 and so on.
+  list(command, MOST_COMMANDS_OF_PART, 'commands'),
+  // A mapping accepts a list too, so an invalid list would pass as one command with the verbs 0, 1 and so on.
   v.pipe(
     v.custom<Record<string, unknown>>((input) => !Array.isArray(input)),
     command,
@@ -80,7 +81,7 @@ export const done = v.pipe(
       v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(0, 'expected a whole number from 0 on')),
     ),
     command: v.pipe(
-      v.record(v.string(), v.unknown()),
+      mapping(v.string(), v.unknown()),
       v.description('The engine’s own command, with its type, as a shared run has it.'),
     ),
     scripted: described(v.boolean(), 'The scenario did it, and not the user.'),

@@ -1,4 +1,5 @@
 import * as v from 'valibot'
+import { list, mapping } from '../../shape/list.ts'
 import { parseDelay, parseShare } from '../../../base/typed/amounts.ts'
 import { DELAY_PATTERN, SHARE_PATTERN } from '../../../base/typed/patterns.ts'
 import { CLIENTS_FORM, COPIES_FORM, SERVERS_FORM, SITES_FORM } from '../../../features/sites/plan-fields.ts'
@@ -6,6 +7,9 @@ import { TRIPS_FORM } from '../../../features/sites/round-trips.ts'
 import { pathText } from '../../shape/path.ts'
 import { checkWith, fields } from '../../shape/shape.ts'
 import { duration, finite, LONGEST_TIME, text } from './values.ts'
+
+/** For lists whose reader has a lower limit, which it explains. */
+const MOST_ITEMS = 1_000
 
 const DELAY = 'expected a time with its unit, as in "20ms", or a range with the smaller time first, as in "20ms..30ms"'
 const SHARE = 'expected a share from 0 to 1, or from 0% to 100%'
@@ -62,31 +66,28 @@ const workload = fields({
 
 /** Only the kinds of value are checked here, for editors. `readPlan` checks the rest. */
 const cell = v.union([v.string(), v.literal(0), v.null()], 'expected a time with its unit, as in "24ms"')
-const row = v.array(cell)
-const trips = v.union([duration, row, v.record(v.string(), cell)], TRIPS_FORM)
+const row = list(cell, MOST_ITEMS)
+const trips = v.union([duration, row, mapping(v.string(), cell)], TRIPS_FORM)
 const siteFields = {
   sites: v.optional(
     v.pipe(
-      v.record(v.string(), v.union([v.number(), text, v.array(text)], SERVERS_FORM), SITES_FORM),
+      mapping(v.string(), v.union([v.number(), text, list(text, MOST_ITEMS)], SERVERS_FORM), SITES_FORM),
       v.description('Raft and the ring: one to four sites, each with its servers’ names or their number.'),
     ),
   ),
   roundTrips: v.optional(
     v.pipe(
-      v.union([duration, v.array(row), v.record(v.string(), trips)], TRIPS_FORM),
+      v.union([duration, list(row, MOST_ITEMS), mapping(v.string(), trips)], TRIPS_FORM),
       v.description('The round trip between all sites, for each pair, such as “Dublin - Paris”, or as a matrix.'),
     ),
   ),
   clients: v.optional(
-    v.pipe(
-      v.record(v.string(), text, CLIENTS_FORM),
-      v.description('With sites: the clients’ names, by site or by id.'),
-    ),
+    v.pipe(mapping(v.string(), text, CLIENTS_FORM), v.description('With sites: the clients’ names, by site or by id.')),
   ),
   copies: v.optional(
     v.pipe(
       v.union(
-        [v.number(), text, v.array(v.number()), v.record(v.string(), v.nullable(v.union([v.number(), text])))],
+        [v.number(), text, list(v.number(), MOST_ITEMS), mapping(v.string(), v.nullable(v.union([v.number(), text])))],
         COPIES_FORM,
       ),
       v.description('The ring with sites: the copies of a key at each site. Their sum is n.'),
@@ -97,14 +98,13 @@ const siteFields = {
 
 export const setup = fields({
   preset: v.optional(v.pipe(text, v.description('A preset of the lab, by name. The other fields override it.'))),
-  config: v.optional(v.pipe(v.record(v.string(), v.unknown()), v.description('Fields of the lab’s configuration.'))),
+  config: v.optional(v.pipe(mapping(v.string(), v.unknown()), v.description('Fields of the lab’s configuration.'))),
   start: v.optional(
-    v.pipe(
-      v.record(v.string(), v.unknown()),
-      v.description('The state that the run starts from, in the lab’s fields.'),
-    ),
+    v.pipe(mapping(v.string(), v.unknown()), v.description('The state that the run starts from, in the lab’s fields.')),
   ),
-  mistakes: v.optional(v.pipe(v.array(v.string()), v.description('What is wrong on purpose, by name.'))),
+  mistakes: v.optional(
+    v.pipe(list(v.string(), MOST_ITEMS, 'mistakes'), v.description('What is wrong on purpose, by name.')),
+  ),
   network: v.optional(network),
   disk: v.optional(fields({ sync: v.optional(distribution), lying: v.optional(v.boolean()) })),
   clocks: v.optional(

@@ -1,7 +1,8 @@
 import * as v from 'valibot'
+import { list, mapping } from '../../shape/list.ts'
 import { fields } from '../../shape/shape.ts'
 import { commands, optional, part, speed, unless } from './script.ts'
-import { condition, described, duration, list, text } from './values.ts'
+import { condition, described, duration, text } from './values.ts'
 
 export const choices = v.optional(list(v.union([text, fields({ text, when: condition })]), 12, 'choices'))
 export const among = v.optional(v.union([v.literal('servers'), list(text, 12, 'choices')]))
@@ -31,7 +32,7 @@ export const stage = fields({
   point: described(list(text, 12, 'things'), 'What this beat points at: a part, a process, “message TYPE” and so on.'),
 })
 
-export const inputs = v.record(text, text)
+export const inputs = mapping(text, text)
 
 export const step = fields({
   title: v.pipe(text, v.nonEmpty('expected a title')),

@@ -19,8 +19,6 @@ export const text = v.pipe(v.string(), v.maxLength(MOST_CHARACTERS, atMost(MOST_
 export const condition = v.pipe(text, v.description('A condition in the predicate language.'))
 
 export const label = v.pipe(text, v.nonEmpty('expected a label'), v.maxLength(40, 'expected at most 40 characters'))
-export const list = <const T extends v.GenericSchema>(item: T, n: number, what: string) =>
-  v.pipe(v.array(item), v.maxLength(n, atMost(n, what)))
 
 export const described = <const T extends v.GenericSchema>(schema: T, says: string) =>
   v.optional(v.pipe(schema, v.description(says)))
