@@ -11,6 +11,7 @@ import { readScenarioOf, type Scenario } from '../files/scenario/scenario.ts'
 import type { Sided } from '../files/comparison/sides.ts'
 import { BadInput } from './bad-input.ts'
 import { stoppedText, wordsOfFailed } from './scenario/failed.ts'
+import { expectationText } from './scenario/expectation-text.ts'
 import { bytesOf, fileOf, KINDS, nameOf, openFile, readSeed, scenarioIn, sidesIn } from './files.ts'
 import { print, printJson, complain } from './print.ts'
 import { withRunProgress } from './progress.ts'
@@ -267,8 +268,10 @@ function tell(
     print(`${formatInstant(line.at).padStart(9)} ${line.text}`)
   print('')
   for (const { monitor, atMs, text } of result.violations) print(`violated  ${monitor} at ${atMs} ms: ${text}`)
-  for (const { ok, text, atMs } of result.expectations)
-    print(`${ok ? 'held     ' : 'failed   '} ${text}${atMs === null ? '' : ` (${atMs} ms)`}`)
+  for (const one of result.expectations)
+    print(
+      `${one.ok ? 'held     ' : 'failed   '} ${expectationText(one)}${one.atMs === null ? '' : ` (${one.atMs} ms)`}`,
+    )
   for (const { text } of result.undone.filter(({ optional }) => optional)) print(`optional  ${text}`)
   const { outcome, events, simulatedMs, fingerprint } = result
   if (outcome === 'passed' && conclusion !== undefined) print('', `Answer: ${conclusion}`)

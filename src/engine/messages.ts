@@ -355,6 +355,8 @@ export interface ExpectationResult {
   ok: boolean | null
   /** When it was met or violated. Null if neither happened. */
   at: Micros | null
+  /** The end of its time window, if it had not come true by then. */
+  missedAt?: Micros
 }
 
 export type {

@@ -151,7 +151,8 @@ async function decided(lab: Lab): Promise<PageSnapshot> {
   return await lab.seek(Math.max(state.atMs, state.scenario.untilMs) + 0.001)
 }
 
-function expectationLine({ text, ok, at }: ExpectationState): string {
+function expectationLine({ text, ok, at, missedAt }: ExpectationState): string {
+  if (missedAt !== undefined) return `  failed: ${text} (not met by ${missedAt / 1_000} ms)`
   const verdict = ok === null ? 'undecided' : ok ? 'met' : 'failed'
   return `  ${verdict}${at === null ? '' : ` at ${at / 1_000} ms`}: ${text}`
 }

@@ -19,6 +19,8 @@ export interface ExpectationState {
   ok: boolean | null
   /** When it was met or broken, in simulated microseconds. Null if neither happened. */
   at: number | null
+  /** The end of its time window, if it had not come true by then. */
+  missedAt?: number
 }
 
 export interface ScenarioState {

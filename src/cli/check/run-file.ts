@@ -6,6 +6,7 @@ import type { Skipped } from '../../engine/script/skipped.ts'
 import { readScenarioText } from '../../files/scenario/scenario-text.ts'
 import { BadInput } from '../bad-input.ts'
 import { type FailedWords, stoppedText, wordsOfFailed } from '../scenario/failed.ts'
+import { expectationText } from '../scenario/expectation-text.ts'
 import { nameOf, scenarioIn, sidesIn } from '../files.ts'
 import { commandFor, pageId } from '../replay.ts'
 import { failedSides, tellSides } from '../scenario/sides-table.ts'
@@ -74,7 +75,7 @@ async function runSidesOnce(file: string, text: string, seed: number, host: RunO
     const notes = done.sides.flatMap(({ name, result }) => result.notes?.map((note) => `${name}: ${note}`) ?? [])
     if (outcome === 'passed') return { failure: null, warnings, notes }
     const broken = done.expectations.filter(({ ok }) => !ok)
-    const why = broken.map(({ text: said, side, atMs }) => `failed ${said}${inSide(side)}${atText(atMs)}`)
+    const why = broken.map((each) => `failed ${expectationText(each)}${inSide(each.side)}${atText(each.atMs)}`)
     const found = done.sides.flatMap(({ name, result }) => result.violations.map((each) => ({ ...each, name })))
     why.push(...found.map((each) => `violated ${each.monitor}${inSide(each.name)}${atText(each.atMs)}: ${each.text}`))
     const line = broken[0] === undefined ? 1 : lineOf(text, broken[0].text, [])
@@ -128,7 +129,7 @@ function failure(
   const { seed, expectations, violations } = result
   const broken = expectations.filter(({ ok }) => !ok)
   const why = [
-    ...broken.map((each) => `failed ${each.text}${atText(each.atMs)}`),
+    ...broken.map((each) => `failed ${expectationText(each)}${atText(each.atMs)}`),
     ...violations.map((each) => `violated ${each.monitor}${atText(each.atMs)}: ${each.text}`),
   ]
   return {

@@ -7,6 +7,7 @@ import { home } from '../home.ts'
 import { STDIN } from '../files.ts'
 import { commandFor, linkAt, pageId } from '../replay.ts'
 import { shellWord } from '../print.ts'
+import { expectationText } from './expectation-text.ts'
 
 /** The number of stories repeated as context before a failure. */
 const BEFORE = 5
@@ -15,6 +16,7 @@ interface Failed {
   at: Micros
   text: string
   why: string
+  found: readonly string[]
 }
 
 /** The report of a failed scenario. */
@@ -46,11 +48,10 @@ export async function wordsOfFailed(
   const { config, strict, isOther } = options
   const failures = failuresOf(scenario, done)
   const lines: string[] = []
-  for (const { at, text, why } of failures) {
+  for (const { at, text, why, found } of failures) {
     lines.push(`failed    ${isOther ? `${scenario.title}: ` : ''}${text}`, `          ${why}`)
     const before = done.stories.filter((story) => story.at <= at).slice(-BEFORE)
     for (const story of before) lines.push(`          ${formatInstant(story.at).padStart(9)}   ${story.text}`)
-    const { found = [] } = done.result.findings?.find((one) => one.text === text) ?? {}
     lines.push(...found.map((line, i) => (i === 0 ? 'found' : '').padEnd(10) + line), '')
   }
   if (done.result.undone.some(({ optional }) => !optional))
@@ -84,21 +85,22 @@ function failuresOf({ until, expectsViolation }: Scenario, { result }: ScenarioR
   const broken = result.expectations.filter(({ ok }) => !ok)
   const accused = expectsViolation ? [] : result.violations
   return [
-    ...broken.map(
-      ({ text, atMs }): Failed => ({
-        at: atMs === null ? until : atMs * MS,
-        text,
-        why:
-          atMs === null
-            ? `It had not come true by ${formatInstant(until)}.`
-            : `It was decided at ${formatInstant(atMs * MS)}.`,
-      }),
-    ),
+    ...broken.map((one, i): Failed => {
+      const { text, atMs, windowMs } = one
+      const decidedMs = atMs ?? windowMs?.to
+      const at = decidedMs === undefined ? until : Math.round(decidedMs * MS)
+      const why = `${atMs === null ? 'It had not come true by' : 'It was decided at'} ${formatInstant(at)}.`
+      // One condition may be expected in several windows.
+      const namesakes = broken.slice(0, i).filter((other) => other.text === text).length
+      const { found = [] } = result.findings?.filter((finding) => finding.text === text)[namesakes] ?? {}
+      return { at, text: expectationText(one), why, found }
+    }),
     ...accused.map(
       ({ monitor, atMs, text }): Failed => ({
         at: atMs * MS,
         text: `no violation of ${monitor}`,
         why: `At ${formatInstant(atMs * MS)}: ${text}`,
+        found: [],
       }),
     ),
   ].toSorted((x, y) => x.at - y.at)

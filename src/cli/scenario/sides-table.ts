@@ -10,6 +10,7 @@ import { commandFor } from '../replay.ts'
 import { badNewsLines } from './bad-news.ts'
 import { captionLine } from './caption-line.ts'
 import { inReport } from '../../features/narration/namer.ts'
+import { expectationText } from './expectation-text.ts'
 
 /** The report of a comparison: every request with both answers, the verdicts and the expectations. */
 export function tellSides({ title, about, sides }: Sided, done: SidesRun): string[] {
@@ -45,7 +46,8 @@ export function tellSides({ title, about, sides }: Sided, done: SidesRun): strin
       result.violations.map(({ monitor, atMs, text }) => `violated  ${monitor} in ${name} at ${atMs} ms: ${text}`),
     ),
     ...done.expectations.map(
-      ({ ok, text, side }) => `${ok ? 'held     ' : 'failed   '} ${side === null ? '' : `${side}: `}${text}`,
+      (one) =>
+        `${one.ok ? 'held     ' : 'failed   '} ${one.side === null ? '' : `${one.side}: `}${expectationText(one)}`,
     ),
     ...done.sides.flatMap(({ name, result }) =>
       (result.findings ?? []).flatMap(({ found }) => found.map((line) => `found     ${name}: ${line}`)),

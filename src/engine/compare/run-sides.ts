@@ -12,7 +12,7 @@ export interface SidesRun {
   sides: Pair<SideRun>
   answers: readonly ComparedAnswer[]
   /** Expectations for one side or both, and the answers to a lesson's questions. */
-  expectations: readonly { text: string; ok: boolean; side: string | null; atMs: number | null }[]
+  expectations: readonly (ScenarioResult['expectations'][number] & { side: string | null })[]
   /** One sentence for each check that had nothing to look at. */
   warnings: readonly string[]
   outcome: 'passed' | 'failed'

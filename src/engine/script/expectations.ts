@@ -13,6 +13,8 @@ export type Clause = Extract<Watched, { type: 'clause' }>
 
 interface Decided {
   ok: boolean
+  /** The clause that decided it. */
+  clause: Clause['clause']
   /** When the verdict became certain. */
   on: Micros
   /** The time to report. Null if the expected condition never held. */
@@ -43,7 +45,7 @@ export class Expectations {
       const always = clause.mode === 'always'
       if (now > clause.until) watched.decided = runOut(clause, clause.until)
       else if (holds(condition, this.#lab, world, seen, this.#answers) !== always) {
-        watched.decided = { ok: !always, on: now, at: now }
+        watched.decided = { ok: !always, clause, on: now, at: now }
       }
       if (now <= clause.until) this.onLook?.(watched)
     }
@@ -87,8 +89,18 @@ export class Expectations {
   results(): ExpectationResult[] {
     return this.#watched.map(({ text, claim }) => {
       const decided = verdict(claim)
-      return { text, ok: decided?.ok ?? null, at: decided?.at ?? null }
+      return {
+        text,
+        ok: decided?.ok ?? null,
+        at: decided?.at ?? null,
+        ...(decided?.at === null && { missedAt: decided.on }),
+      }
     })
+  }
+
+  /** The clause that has failed each expectation, or null. */
+  failedClauses(): (Clause['clause'] | null)[] {
+    return this.#watched.map(({ claim }) => verdict(claim)).map((one) => (one?.ok === false ? one.clause : null))
   }
 }
 
@@ -103,8 +115,8 @@ const clausesOf = (watched: Watched): Clause[] =>
   watched.type === 'clause' ? [watched] : watched.parts.flatMap(clausesOf)
 
 /** The verdict when a clause's time has run out: `eventually` fails, and the other modes pass. */
-function runOut({ mode }: Clause['clause'], on: Micros): Decided {
-  return mode === 'always' ? { ok: true, on, at: on } : { ok: false, on, at: null }
+function runOut(clause: Clause['clause'], on: Micros): Decided {
+  return clause.mode === 'always' ? { ok: true, clause, on, at: on } : { ok: false, clause, on, at: null }
 }
 
 /** The first failing part decides an `and`, and the first passing part an `or`. Otherwise the last part decides. */

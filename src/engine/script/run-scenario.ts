@@ -1,5 +1,5 @@
 import { nameIds } from '../../base/names.ts'
-import { toMs } from '../../base/units.ts'
+import { type Micros, toMs } from '../../base/units.ts'
 import type { OperationRecord } from '../../check/history.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { parseCondition } from '../../features/conditions/condition.ts'
@@ -28,7 +28,8 @@ export interface ScenarioResult {
   /** The processes' own names, by id. Absent if there is none. */
   names?: Readonly<Record<string, string>>
   violations: { monitor: string; atMs: number; text: string; nodes: string[] }[]
-  expectations: { text: string; ok: boolean; atMs: number | null }[]
+  /** One that fails in a part of the run, because of `after` or `within`, has that part as `windowMs`. */
+  expectations: { text: string; ok: boolean; atMs: number | null; windowMs?: { from: number; to: number } }[]
   /** Script parts and commands that were not executed. They fail the scenario unless marked optional. */
   undone: readonly Skipped[]
   /** One sentence for each doubtful command, and each check that had nothing to look at. Absent if there is none. */
@@ -262,10 +263,17 @@ function ended(
   const { run, until, expectsViolation, challenge } = scenario
   timeline.expectations?.close(until)
   const { violations } = timeline.chronicle
+  const failedClauses = timeline.expectations?.failedClauses() ?? []
   const results = (timeline.expectations?.results() ?? []).map(({ text, ok, at }, i) => {
     const atMs = at === null ? null : toMs(at)
     if (challenge === null || i > 0)
-      return { text, ok: ok === true, atMs, ...audit?.remarks(i, scenario.windowEnds?.[i]) }
+      return {
+        text,
+        ok: ok === true,
+        atMs,
+        ...windowOf(failedClauses[i], until),
+        ...audit?.remarks(i, scenario.windowEnds?.[i]),
+      }
     // A challenge must not be solved without user action.
     return { text: `The goal is not met by itself: ${text}`, ok: ok !== true, atMs }
   })
@@ -291,7 +299,12 @@ function ended(
         text,
         nodes: [...nodes],
       })),
-      expectations: all.map(({ text, ok, atMs }) => ({ text, ok, atMs })),
+      expectations: all.map(({ text, ok, atMs, windowMs }: Found) => ({
+        text,
+        ok,
+        atMs,
+        ...(windowMs && { windowMs }),
+      })),
       undone,
       ...remarksOf([{ warnings: warned.map(({ text }) => text) }, ...all.map(remarksOn)]),
       outcome: all.every(({ ok }) => ok) && !accused ? 'passed' : 'failed',
@@ -303,6 +316,10 @@ function ended(
     operations: timeline.chronicle.history.records,
   }
 }
+
+const windowOf = (clause: { after: Micros; until: Micros } | null | undefined, end: Micros) =>
+  clause &&
+  (clause.after > 0 || clause.until < end) && { windowMs: { from: toMs(clause.after), to: toMs(clause.until) } }
 
 /**
  * Reports required commands that did not run as failed expectations. Lists the first unfired part and counts the rest.

@@ -49,6 +49,12 @@ it.each<[string, (timeline: Timeline) => unknown]>([
   expect(timeline.expectations?.results()).toMatchObject([{ ok: false, at: ms(500) }])
 })
 
+it('tells the page when a window was missed', async () => {
+  const timeline = await timelineOf('expect: [n2 is down within 1s]')
+  timeline.seek(ms(2_000))
+  expect(timeline.expectations?.results()).toMatchObject([{ ok: false, at: null, missedAt: ms(1_000) }])
+})
+
 it('judges an action at the last instant of a window, after a rewind', async () => {
   const timeline = await timelineOf('expect: [always n2 is up within 1s, n2 is down within 1s]')
   timeline.seek(ms(2_000))

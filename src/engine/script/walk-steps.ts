@@ -20,6 +20,7 @@ export interface Found extends Remarks {
   text: string
   ok: boolean
   atMs: number | null
+  windowMs?: { from: number; to: number }
 }
 
 /**

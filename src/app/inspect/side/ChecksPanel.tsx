@@ -125,11 +125,12 @@ function statusOf(watched: WatchedProps['watched']): Status {
     : { ok: true, state: `holds · ${count(events)}` }
 }
 
-function Expected({ expectation: { text, ok, at } }: { expectation: ExpectationResult }) {
+function Expected({ expectation: { text, ok, at, missedAt } }: { expectation: ExpectationResult }) {
   const state = ok === null ? 'still open' : ok ? 'true' : 'not so'
   return (
     <Check ok={ok} name={nameIds(text)} state={state}>
       {at !== null && <Moment at={at} text={ok === true ? 'it came true' : 'it broke here'} />}
+      {missedAt !== undefined && <Moment at={missedAt} text="its time ran out" />}
     </Check>
   )
 }

@@ -27,7 +27,7 @@ export function storyTeller(bridge: Bridge): Listener {
   }
 }
 
-/** Emits the verdicts at the current moment when they change. Results without a time count at the furthest instant. */
+/** Emits the verdicts at the current moment when they change. */
 export function verdictTeller(bridge: Bridge): Listener {
   let told = ''
   return (state, before) => {
@@ -52,12 +52,15 @@ export function stateTeller(bridge: Bridge, stateNow: () => LabState): Listener 
   }
 }
 
-function verdictOf({ frame, reached, violations, expectations }: PageState): LabVerdict {
+function verdictOf({ frame, violations, expectations }: PageState): LabVerdict {
   const now = frame?.moment.at ?? 0
   return {
     violations: violations
       .filter(({ at }) => at <= now)
       .map(({ monitor, at, text, withIds }) => ({ property: monitor, at: toMs(at), text: withIds ?? text })),
-    expectations: expectations.map(({ text, ok, at }) => ({ text, ok: (at ?? reached) <= now ? ok : null })),
+    expectations: expectations.map(({ text, ok, at, missedAt }) => ({
+      text,
+      ok: (at ?? missedAt ?? 0) <= now ? ok : null,
+    })),
   }
 }
