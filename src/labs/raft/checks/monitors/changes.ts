@@ -1,8 +1,9 @@
-import { gate, HANDLED, type ProcessId } from '../../../../kit/index.ts'
+import { gate, type ProcessId } from '../../../../kit/index.ts'
 import type { Entry } from '../../protocol/log/entry.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
 import { actor } from './memory.ts'
+import { HANDLED_OR_WIPED } from './witness.ts'
 
 /** The fields of a server that monitors check, as of its last handler. */
 interface Seen {
@@ -18,11 +19,11 @@ interface Seen {
 }
 
 /**
- * Lets monitors run only after a start or a change of a server, because most messages are heartbeats that change
+ * Lets monitors run only after a start, a wipe or a change of a server, because most messages are heartbeats that change
  * nothing. Entries are unique objects, so comparing a log's last entry is enough.
  */
 export const changes = gate<Raft, Map<ProcessId, Seen>>({
-  on: HANDLED,
+  on: HANDLED_OR_WIPED,
   begin: () => new Map(),
   copy: (servers) => new Map(Array.from(servers, ([id, seen]) => [id, { ...seen }])),
   forget(servers, event) {
@@ -30,7 +31,7 @@ export const changes = gate<Raft, Map<ProcessId, Seen>>({
   },
   opens(servers, event, world) {
     const at = actor(event, world)
-    if (at === null) return false
+    if (at === null) return event.type === 'wiped'
     const { id, state } = at
     const seen = servers.get(id)
     if (seen === undefined) {

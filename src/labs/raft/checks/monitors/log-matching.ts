@@ -1,8 +1,9 @@
-import { HANDLED, Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
+import { Log, monitor, type ProcessId, who } from '../../../../kit/index.ts'
 import { type Entry, type EntryLog, termAt } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { changes } from './changes.ts'
 import { actor } from './memory.ts'
+import { beforeWipe, countWipe, HANDLED_OR_WIPED, type Witness, type Witnesses, witnessOf } from './witness.ts'
 
 /**
  * For each index: every entry that any log has held there, with the previous entry's term. If each (index, term) has
@@ -11,11 +12,12 @@ import { actor } from './memory.ts'
 interface Memory {
   known: Log<Known | null>
   checked: Map<ProcessId, EntryLog>
+  witnesses: Witnesses
 }
 interface Known {
   readonly entry: Entry
   readonly before: number
-  readonly holder: ProcessId
+  readonly holder: Witness
   /** An entry of another term at the same index. */
   readonly other: Known | null
 }
@@ -24,11 +26,16 @@ export const logMatching = monitor<Raft, Memory>({
   name: 'Log Matching',
   says: 'If two logs have an entry with the same index and term, they are the same in all entries up to it.',
   source: 'Raft thesis, Figure 3.2; paper §5.3',
-  on: HANDLED,
+  on: HANDLED_OR_WIPED,
   gate: changes,
-  begin: () => ({ known: new Log(), checked: new Map() }),
-  copy: ({ known, checked }) => ({ known: known.copy(), checked: new Map(checked) }),
+  begin: () => ({ known: new Log(), checked: new Map(), witnesses: new Map() }),
+  copy: ({ known, checked, witnesses }) => ({
+    known: known.copy(),
+    checked: new Map(checked),
+    witnesses: new Map(witnesses),
+  }),
   watch(memory, event, world) {
+    countWipe(memory.witnesses, event)
     const at = actor(event, world)
     if (at === null) return null
     const { log } = at.state
@@ -39,24 +46,23 @@ export const logMatching = monitor<Raft, Memory>({
       const other = conflicting(memory, at.id, log.at(index - 1) as Entry, termAt(log, index - 1))
       if (other === null) continue
       const { term } = log.at(index - 1) as Entry
+      const { id } = other.holder
+      const when = beforeWipe(memory.witnesses, other.holder, at.id) || ' up to it'
       return {
-        text:
-          other.holder === at.id
-            ? `${who(at.id)} holds entry ${index} of term ${term} again, but its log up to it has changed`
-            : `${who(at.id)} and ${who(other.holder)} both hold entry ${index} of term ${term}, but their logs differ up to it`,
-        nodes: [at.id, other.holder],
+        text: `${who(at.id)}’s log up to entry ${index} of term ${term} differs from what ${id === at.id ? 'it' : who(id)} had${when}`,
+        nodes: [at.id, id],
       }
     }
     return null
   },
 })
 
-function conflicting(memory: Memory, holder: ProcessId, entry: Entry, before: number): Known | null {
+function conflicting(memory: Memory, id: ProcessId, entry: Entry, before: number): Known | null {
   const position = entry.index - 1
   const here = memory.known.at(position) ?? null
   let twin = here
   while (twin !== null && twin.entry.term !== entry.term) twin = twin.other
-  if (twin === null) remember(memory, position, { entry, before, holder, other: here })
+  if (twin === null) remember(memory, position, { entry, before, holder: witnessOf(memory.witnesses, id), other: here })
   else if (twin.before !== before || twin.entry.digest !== entry.digest) return twin
   return null
 }
