@@ -31,6 +31,7 @@ export type Fact =
 
 interface ErasedWrite {
   operation: string
+  client: ProcessId
   text: string
 }
 
@@ -72,7 +73,7 @@ export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | nu
     case 'truncated': {
       const writes = (serverState(world, id)?.erased?.writes ?? [])
         .filter(({ index, term, client }) => client !== '' && note.entries[index - note.from]?.term === term)
-        .map((entry) => ({ operation: operationOf(entry), text: commandText(entry.command) }))
+        .map((entry) => ({ operation: operationOf(entry), client: entry.client, text: commandText(entry.command) }))
       return { type: 'erased', term: note.term, writes }
     }
     case 'installedSnapshot':

@@ -6,7 +6,7 @@ import { clusterIdOf } from '../protocol/recovery/cluster.ts'
 import { type ClientState, knownCommit } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
 import { logOf, serverState } from '../view-model/observe.ts'
-import { plainText, shownText } from './labels.ts'
+import { plainText, shownText, withOwner } from './labels.ts'
 
 /** What the founder of a new cluster keeps, and which committed writes it lacks. */
 export function forcedText(id: ProcessId, note: Extract<Note, { type: 'forcedCluster' }>, world: World<Raft>): string {
@@ -14,8 +14,8 @@ export function forcedText(id: ProcessId, note: Extract<Note, { type: 'forcedClu
   const text = `${who(id)} restarts as the only voter: ${kept}${note.discarded > 0 ? `, and discards ${note.discarded}` : ''}`
   const lost = committedAfter(note.kept, id, world)
   if (lost.length === 0) return text
-  const [what, is] = lost.length === 1 ? ['write', 'is'] : ['writes', 'are']
-  return `${text}. The committed ${what} ${listOf(lost, { max: 3 })} ${is} lost`
+  const what = lost.length === 1 ? 'A committed write is' : `${lost.length} committed writes are`
+  return `${text}. ${what} lost: ${listOf(lost, { max: 3 })}`
 }
 
 /** The writes after this index that a server or client of the founder's old cluster knows to be committed. */
@@ -36,6 +36,6 @@ function committedAfter(index: number, founder: ProcessId, world: World<Raft>): 
     .toSorted((a, b) => lastTerm(b) - lastTerm(a) || lastIndex(b) - lastIndex(a))
   const entries = log?.slice(index, Math.max(index, ...commits, ...answered)) ?? []
   return entries.flatMap(({ client, command }) =>
-    client === '' || command.type === 'get' ? [] : plainText(shownText(command)),
+    client === '' || command.type === 'get' ? [] : withOwner(client, plainText(shownText(command))),
   )
 }

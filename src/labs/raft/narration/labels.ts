@@ -64,6 +64,9 @@ export const plainText = (text: string): string =>
 export const entryText = (text: string): string =>
   CHANGE.test(text) ? nameIds(text.replaceAll('−', 'remove ').replaceAll('+', 'add ')) : plainText(text)
 
+/** `Ada’s x = 5`. The words alone would also fit another client's write of the same value. */
+export const withOwner = (client: ProcessId, words: string): string => (client ? `${who(client)}’s ${words}` : words)
+
 /** Why a voter has refused this candidate, if that is its latest decision. */
 export function refusalWords(decided: DecidedView | null, candidate: ProcessId): string | null {
   if (decided?.type !== 'vote' || decided.why === null || decided.message.candidateId !== candidate) return null

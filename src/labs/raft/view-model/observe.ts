@@ -226,7 +226,9 @@ function erasedOf({ erased, currentTerm, log }: ServerState): ServerView['erased
   if (erased?.term !== currentTerm || lastIndex(log) > erased.upTo + RECENT) return []
   const isNewWrite = ({ term, command }: Entry) => term === currentTerm && !['noop', 'get'].includes(command.type)
   if (log.slice(erased.upTo).some(isNewWrite)) return []
-  return erased.writes.slice(0, MAX_KEYS).map(({ index, command }) => ({ index, text: commandText(command) }))
+  return erased.writes
+    .slice(0, MAX_KEYS)
+    .map(({ index, client, command }) => ({ index, client, text: commandText(command) }))
 }
 
 function confirmationsOf(self: ProcessId, state: ServerState | null): Pick<ServerView, 'confirmedBy' | 'confirmers'> {

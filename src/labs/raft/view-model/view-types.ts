@@ -166,7 +166,7 @@ export interface ServerView {
   /** Its entry at the view's `fork`, if it has one. */
   atFork: EntryView | null
   /** The writes that a leader has replaced here, until the next write or term. */
-  erased: readonly Pick<EntryView, 'index' | 'text'>[]
+  erased: readonly Pick<EntryView, 'index' | 'client' | 'text'>[]
   /** As a leader with a read waiting: the voters that have confirmed that it still leads, itself included. */
   confirmedBy: number | null
   /** As a leader: those voters, or without such a read the ones in the latest round that a majority answered. */

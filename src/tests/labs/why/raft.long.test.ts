@@ -52,7 +52,7 @@ describe.each(SEEDS)('Why? in Raft, with seed %i', (seed) => {
     write(ids.leader, '1', 100)
     write(look().view.leader ?? '', '2', 900)
     control('heal', SETTLES)
-    expect(look().headline.text).toMatch(/^x = 1 is erased/)
+    expect(look().headline.text).toMatch(/^Ada’s x = 1 is erased/)
     const { question, steps, cards, lanes } = read(await why())
     expect(question).toBe('Why is x = 1 erased?')
     expect(steps[0]).toMatch(/^You cut /)

@@ -1,4 +1,4 @@
-import type { Holding, ProcessId, World } from '../../../../kit/index.ts'
+import type { Holding, ProcessId, Trace, World } from '../../../../kit/index.ts'
 import type { Entry } from '../../protocol/log/entry.ts'
 import type { Raft } from '../../types.ts'
 import { termHue } from '../../view-model/term-hue.ts'
@@ -26,13 +26,14 @@ export const terms =
   }
 
 /** Who leads, and whose log has the entry. */
-export const holders =
-  (entry: Entry): Bars =>
-  (world, id) => {
+export function holders(trace: Trace<Raft>, entry: Entry): Bars {
+  const label = `has ${entryWords(trace, entry)}`
+  return (world, id) => {
     const role = leading(world, id)
     if (role !== null || stateIn(world, id) === null || !has(world, id, entry)) return role
-    return { label: `has ${entryWords(entry)}`, hue: termHue(entry.term), kind: 'holds' }
+    return { label, hue: termHue(entry.term), kind: 'holds' }
   }
+}
 
 export function valueWords(world: World<Raft>, id: ProcessId, key: string): string {
   const value = stateIn(world, id)?.store.values.get(key)

@@ -6,7 +6,7 @@ import { type Command, commandText } from '../../protocol/store.ts'
 import { votersOf } from '../../protocol/voters.ts'
 import type { Raft } from '../../types.ts'
 import { serverState } from '../../view-model/observe.ts'
-import { entryText } from '../labels.ts'
+import { entryText, withOwner } from '../labels.ts'
 
 export type MaybeEvent = Event<Raft> | null | undefined
 
@@ -58,13 +58,28 @@ export const clipped = (text: string, most = LONGEST_TEXT): string =>
 
 export const commandWords = (command: Command): string => clipped(entryText(commandText(command)))
 
-/** `x = 1`, `“remove n3”`, or `entry 3` for a no-op. */
-export const entryWords = ({ command, index }: Entry): string =>
-  command.type === 'noop'
-    ? `entry ${index}`
-    : command.type === 'put'
-      ? commandWords(command)
-      : `“${commandWords(command)}”`
+/** `x = 1`, `“remove n3”`. */
+export const requestWords = (command: Command): string =>
+  command.type === 'put' ? commandWords(command) : `“${commandWords(command)}”`
+
+/**
+ * An entry's request, or `entry 3` for a no-op, after an adjective such as `saved`. If a log holds another write with
+ * the same words, this adds the client, or else the index.
+ */
+export function entryWords({ world }: Trace<Raft>, { command, index, client, serial }: Entry, adjective = ''): string {
+  const described = (words: string) => (adjective ? `the ${adjective} ${words}` : words)
+  if (command.type === 'noop') return described(`entry ${index}`)
+  const words = requestWords(command)
+  if (command.type === 'get') return described(words)
+  const text = commandText(command)
+  const twins = world
+    .ids('server')
+    .flatMap((id) => logIn(world, id).slice())
+    .filter((one) => (one.client !== client || one.serial !== serial) && commandText(one.command) === text)
+  if (twins.length === 0) return described(words)
+  if (twins.some((one) => one.client === client)) return described(`${words} (entry ${index})`)
+  return withOwner(client, adjective ? `${adjective} ${words}` : words)
+}
 
 export const keyOf = ({ what: { command } }: Requested<Raft>): string => ('key' in command ? command.key : '')
 

@@ -32,9 +32,9 @@ const drawDurableCommit: Draw = (inquiry, event, [leader]) => {
   const entry = commit && logIn(trace.worldBefore(commit), leader).at(commit.note.index - 1)
   if (!commit || !entry) return
   const logged = originOf(trace, entry) ?? { entry, leader, term: entry.term, event: commit }
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   sketch.ask(`Why is ${text} committed, but on too few disks?`)
-  sketch.bars(holders(entry))
+  sketch.bars(holders(trace, entry))
   sketch.mark(logged.event, `logs ${text}`, { tell: `${who(logged.leader)} logs ${text}, and sends copies.` })
   const between = { from: logged.event.seq, to: commit.seq }
   const lapses = trace.world
@@ -51,7 +51,7 @@ const drawOverwrite: Draw = (inquiry, event, [leader]) => {
   const dropped = before?.log.slice(before.commitIndex) ?? []
   const entry = dropped.find(isWriteEntry) ?? dropped[0]
   if (!campaign?.won || !before || !entry) return
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const copy = trace
     .trips('AppendEntries')
     .find(
@@ -60,7 +60,7 @@ const drawOverwrite: Draw = (inquiry, event, [leader]) => {
     )
   const logs = [{ id: leader, log: before.log, struckFrom: before.commitIndex + 1 }]
   sketch.ask(`Why does the leader ${who(leader)} drop ${text}?`)
-  sketch.bars(holders(entry))
+  sketch.bars(holders(trace, entry))
   sketch.arrow(copy, text, { hue: termHue(entry.term) })
   sketch.mark(campaign.begun, 'campaigns', {
     tell: `${who(leader)} has ${text}, but does not know whether it is committed. It asks for votes.`,
@@ -145,7 +145,7 @@ const drawUnequalStores: Draw = (inquiry, event, nodes) => {
   sketch.bars(values(key))
   sketch.arrow(trace.broughtBy(event), 'committed', { hue: termHue(entry.term) })
   sketch.mark(commit, `applies: ${theirs}`, {
-    tell: `${who(commit.process)} applies ${entryWords(entry)}, and adds the time on its own clock.`,
+    tell: `${who(commit.process)} applies ${entryWords(trace, entry)}, and adds the time on its own clock.`,
   })
   sketch.mark(event, 'reads its own clock', {
     tell: `${who(id)} applies the same entry later. The result should depend only on the log, but that rule is off.`,

@@ -18,7 +18,7 @@ import { isCut } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, calm, named, stuck, WHY } from './words.ts'
+import { busy, calm, entryName, stuck, WHY } from './words.ts'
 
 type LeaderFacts = Facts & { leader: ServerView }
 
@@ -142,11 +142,11 @@ export const LEADER_RULES = [
     claim: true,
     when: ({ leader, world }) =>
       !world.workload && leader.recent.findLast((one) => one.kind === 'write' && !one.committed),
-    say: ({ leader }, { text, index }) =>
-      busy(`${who(leader.id)} copies ${named(text)} to its followers, and commits it once a majority confirms.`, {
+    say: ({ leader }, entry) =>
+      busy(`${who(leader.id)} copies ${entryName(entry)} to its followers, and commits it once a majority confirms.`, {
         type: 'item',
         process: leader.id,
-        name: String(index),
+        name: String(entry.index),
       }),
   }),
   rule({

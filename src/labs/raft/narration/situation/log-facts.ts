@@ -1,7 +1,7 @@
 import type { EntryView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf, operationOf } from '../facts.ts'
 import type { ClusterFacts } from './cluster-facts.ts'
-import { named } from './words.ts'
+import { entryName } from './words.ts'
 
 /** Repairs of the logs, and changes of the members. */
 export function logFacts(facts: ClusterFacts, followed: string | undefined) {
@@ -49,7 +49,7 @@ function erasureOf({ lines, leader }: ClusterFacts, followed: string | undefined
   if (line === undefined || first === undefined) return undefined
   const places = [...new Set(all.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
   const isOne = writes.size === 1
-  return { line, places, isOne, operation: first.operation, what: isOne ? named(first.text) : `${writes.size} writes` }
+  return { line, places, isOne, operation: first.operation, what: isOne ? entryName(first) : `${writes.size} writes` }
 }
 
 /** The servers that are joining, or have joined since the last action. The phases follow `id`, the next to finish. */

@@ -3,7 +3,7 @@ import { clashIn, lacks } from '../../view-model/reach.ts'
 import type { EntryView, ServerView } from '../../view-model/view-types.ts'
 import { linesOf, operationOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { named, WHY } from './words.ts'
+import { entryName, WHY } from './words.ts'
 
 /** Whatever the headline is about, a loss comes before it, and a join after it. */
 export function withNews(headline: Headline, facts: Facts): Headline {
@@ -29,7 +29,7 @@ function clashNews({ view }: Facts) {
   const clash = clashIn(view)
   if (!clash) return undefined
   const about = clash.others.map(({ id }) => id)
-  const [ours, theirs] = [clash.entry, clash.others[0]?.atFork].map((one) => named(one?.text ?? ''))
+  const [ours, theirs] = [clash.entry, clash.others[0]?.atFork].map((one) => (one ? entryName(one) : ''))
   const text = `The logs differ at entry ${view.fork}${ours === theirs ? '' : `: ${theirs} or ${ours}`}.`
   const own = view.servers.find(({ atFork }) => atFork === clash.entry)?.id ?? ''
   return { text, about, subject: subjects.headline('clash', { about: [own, ...about] }), why: WHY.clash }
@@ -52,7 +52,7 @@ function wipeNews({ view: { servers, lastCommits }, context: { wiped, events }, 
     )
   const fate = servers.every(({ lastIndex }) => lastIndex === 0)
     ? 'all data is lost'
-    : write && `${named(write.text)} may be lost`
+    : write && `${entryName(write)} may be lost`
   const subject = write ? ({ type: 'item', process: write.holder, name: String(write.index) } as const) : null
   return fate && { text: `${wiped.clause}, so ${fate}.`, about: wiped.about, subject, why: WHY.loss }
 }

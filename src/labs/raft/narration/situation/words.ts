@@ -1,5 +1,5 @@
-import type { Headline, Micros, Subject, SuggestionContext } from '../../../../kit/index.ts'
-import { entryText } from '../labels.ts'
+import type { Headline, Micros, ProcessId, Subject, SuggestionContext } from '../../../../kit/index.ts'
+import { entryText, withOwner } from '../labels.ts'
 
 const LONGEST_ENTRY = 24
 
@@ -28,6 +28,10 @@ export function named(command: string): string {
   const text = entryText(command).replace(/^(read|delete) /, '$1 of ')
   return text.length > LONGEST_ENTRY ? `${text.slice(0, LONGEST_ENTRY - 1)}…` : text
 }
+
+/** One particular entry within a sentence: `Ada’s x = 5`. */
+export const entryName = ({ client, text }: { client: ProcessId; text: string }): string =>
+  withOwner(client, named(text))
 
 /** The answers to *Why?* where nothing is drawn. They state Raft's rules, which hold under any fault. */
 export const WHY = {

@@ -88,10 +88,10 @@ it('a heal tells the erasure, and then the retry that commits the write', async 
   expect(look().situation.waitsUntil).toBeGreaterThan(look().context.at)
   expect(play('heal', 400)).toEqual([
     'n1 is back, and must follow n5.',
-    'x = 1 is erased at n1 and n2: n5 won term 2 without it. Ada tries again.',
+    'Ada’s x = 1 is erased at n1 and n2: n5 won term 2 without it. Ada tries again.',
     'The first copy was erased, but Ada retried: x = 1 is committed.',
   ])
-  expect(strip()).toContain('✗ n2 erases x = 1 › ✓ Ada retries at n5 › ✓ commit')
+  expect(strip()).toContain('✗ n2 erases Ada’s x = 1 › ✓ Ada retries at n5 › ✓ commit')
 })
 
 it('a joining server is not to be shut down, but a removed one is', async () => {
@@ -150,8 +150,8 @@ it('an open read hides neither the old leader’s return nor the erasure', async
   play('read', 100, { client: 'c1' })
   expect(play('heal', 400)).toEqual([
     expect.stringMatching(/^n1 is back, and must follow n\d\.$/),
-    expect.stringMatching(/^x = 1 is erased at n1 and n2: n\d won term 2 without it\.$/),
-    expect.stringMatching(/^x = 1 is erased .* Ada read x = 2\./),
+    expect.stringMatching(/^Ada’s x = 1 is erased at n1 and n2: n\d won term 2 without it\.$/),
+    expect.stringMatching(/^Ada’s x = 1 is erased .* Ada read x = 2\./),
   ])
 })
 
@@ -195,7 +195,7 @@ it('tells a write that the user did not ask for, and not the heartbeats', async 
   const { play } = await sandbox()
   const command = { type: 'put', key: 'x', value: '5' } as const
   expect(play(act('n1', { type: 'propose', command, client: 'c2', serial: 1 }), 30)).toEqual([
-    'n1 copies x = 5 to its followers, and commits it once a majority confirms.',
+    'n1 copies Dev’s x = 5 to its followers, and commits it once a majority confirms.',
   ])
 })
 

@@ -55,7 +55,9 @@ it('tells a split brain while it lasts, and afterwards', async () => {
     expect.stringMatching(/^two clusters take writes \(split brain\): n4 leads the new one, and n[123] the old one$/),
     'n4 is the only voter of the new cluster, so it must not fail',
   ])
-  expect(storyOf(split)).toMatch(/The committed write x = 1 is lost[^]*Only the old cluster has it, so it will be lost/)
+  expect(storyOf(split)).toMatch(
+    /A committed write is lost: c1’s x = 1[^]*Only the old cluster has it, so it will be lost/,
+  )
   expect(newsOf(await play(HEALED)).slice(0, 3)).toEqual([
     '2 acknowledged writes are lost (x = 1 and x = 2)',
     'the old cluster took 1 write after the new one was forced (split brain)',

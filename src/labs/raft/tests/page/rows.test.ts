@@ -29,16 +29,16 @@ it('a crashed server’s entries stay as it last knew them', () => {
 it('a deleted write stays in view during the rest of a repair', () => {
   const deleted = [2, 3].map((index) => ({ index, term: 1 }))
   for (const latest of [deleted, []])
-    expect(ofDeleted({ erased: [{ index: 2, text: 'x ← 7' }] }, latest)?.short).toBe('Erased x = 7')
+    expect(ofDeleted({ erased: [{ index: 2, client: 'c1', text: 'x ← 7' }] }, latest)?.short).toBe('Erased c1’s x = 7')
   expect(ofDeleted({ erased: [] }, deleted)?.short).toBe('Erased my entries 2 to 3')
   expect(ofDeleted({ erased: [] }, [])).toBeNull()
 })
 
 it('a no-op that is deleted with a write has its own tile', () => {
   const deleted = [2, 3].map((index) => ({ index, term: 3 }))
-  const remark = ofDeleted({ erased: [{ index: 3, text: 'x ← 8' }] }, deleted)
-  expect(remark?.lost?.map(({ words }) => words[0])).toEqual(['term 3', 'x = 8'])
-  expect(remark?.short).toBe('Erased x = 8')
+  const remark = ofDeleted({ erased: [{ index: 3, client: 'c1', text: 'x ← 8' }] }, deleted)
+  expect(remark?.lost?.map(({ words }) => words[0])).toEqual(['term 3', 'c1’s x = 8'])
+  expect(remark?.short).toBe('Erased c1’s x = 8')
 })
 
 it('possible winners are ranked by their last term, and then by length', () => {

@@ -36,7 +36,7 @@ it('tells wipes when they happen, and logs with equal terms but other entries as
   step(each('crash', 'n1 n2 n3 n4 n5'))
   expect(reasons()).toEqual(['n1 is down, and all servers must be up'])
   expect(step(each('wipe', 'n1'))).toMatch(/^n1’s disk was wiped\./)
-  expect(step(each('wipe', 'n2 n3'))).toMatch(/^3 of 5 disks were wiped, so x = 1 may be lost\./)
+  expect(step(each('wipe', 'n2 n3'))).toMatch(/^3 of 5 disks were wiped, so Ada’s x = 1 may be lost\./)
   expect(
     look()
       .offers.slice(0, 3)
@@ -45,7 +45,7 @@ it('tells wipes when they happen, and logs with equal terms but other entries as
   step(each('restart', 'n1 n2 n3'))
   step({ commands: [{ type: 'fire', process: 'n1', timer: 'election' }] }, 300)
   step('read', 300)
-  expect(step(each('restart', 'n4 n5'), 400)).toMatch(/^The logs differ at entry 2: x = 1 or read of x\./)
+  expect(step(each('restart', 'n4 n5'), 400)).toMatch(/^The logs differ at entry 2: Ada’s x = 1 or Ada’s read of x\./)
   expect(strip()).not.toMatch(/match|up to date/)
   expect(reasons()[0]).toBe('entry 2 is “read x” of term 1 on n1, but “x ← 1” of term 1 on n4')
   step({ commands: [{ type: 'configure', config: { snapshotThreshold: 1, trailingEntries: 0 } }] })
@@ -65,7 +65,7 @@ it('names wiped disks once, and does not compare a wiped server with itself', as
   expect(step(each('restart', 'n4 n5'), 400).match(/wiped/g)).toHaveLength(1)
   step('write', 300)
   const broken = player.timeline.witness.violations.map(({ text }) => text).join('\n')
-  expect(broken).toContain('n1 holds entry 2 of term 1 again')
+  expect(broken).toContain('n1’s log up to entry 2 of term 1 differs from what it had before it was wiped')
   expect(broken).not.toMatch(/n1 (and|applied .* where) n1/)
 })
 

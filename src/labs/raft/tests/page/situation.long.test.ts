@@ -27,7 +27,7 @@ it('tells both sides of a cut, and what healing erases', async () => {
   )
   expect(look().offers[0]?.label).toBe('Heal the network')
   play({}, 700)
-  expect(play('heal', 600).at(-1)).toMatch(/^x = 2 is erased at n1 and n2: n\d won term \d without it\.$/)
+  expect(play('heal', 600).at(-1)).toMatch(/^Ada’s x = 2 is erased at n1 and n2: n\d won term \d without it\.$/)
 })
 
 it('keeps saying that a returning follower deposed the leader, and offers pre-vote', async () => {

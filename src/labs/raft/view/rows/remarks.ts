@@ -1,5 +1,5 @@
 import { plural, who, type WorldView } from '../../../../kit/index.ts'
-import { entriesText, plainText } from '../../narration/labels.ts'
+import { entriesText, plainText, withOwner } from '../../narration/labels.ts'
 import { quorumCommitted } from '../../protocol/quorum.ts'
 import { isSavingVote } from '../../view-model/ballots.ts'
 import { factsOf } from '../../view-model/message-facts.ts'
@@ -207,7 +207,10 @@ export function ofDeleted(
   { erased }: Pick<ServerView, 'erased'>,
   deleted: readonly { index: number; term: number }[],
 ): Remark | null {
-  const writes = erased.map(({ index, text }) => ({ index, words: [plainText(text)] }))
+  const writes = erased.map(({ index, client, text }) => ({
+    index,
+    words: [withOwner(client, plainText(text)), plainText(text)],
+  }))
   const others = deleted
     .filter(({ index }) => !writes.some((write) => write.index === index))
     .map(({ index, term }) => ({ index, words: [`term ${term}`, String(term)] }))

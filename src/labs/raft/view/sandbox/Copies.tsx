@@ -1,5 +1,5 @@
 import { Label } from '../../../../ui/index.ts'
-import { plainText } from '../../narration/labels.ts'
+import { plainText, withOwner } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { holds, isSaving } from '../../view-model/reach.ts'
 import { hasCommand } from '../describe.ts'
@@ -26,7 +26,7 @@ export function Copies({ view: { servers, leader: id }, world, layout, rows, gri
   const columns = servers.flatMap((one) =>
     holds(one, entry) && !isSaving(one, entry) ? (layout.spots.get(one.id)?.x ?? []) : [],
   )
-  const name = entry.kind === 'noop' ? `“term ${entry.term} begins”` : plainText(entry.text)
+  const name = entry.kind === 'noop' ? `“term ${entry.term} begins”` : withOwner(entry.client, plainText(entry.text))
   const count = `${columns.length} of ${servers.length}`
   const [verdict, color] = lost
     ? ['✕ committed, then erased', 'var(--bad)']

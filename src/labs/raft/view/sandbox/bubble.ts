@@ -41,7 +41,7 @@ export function bubbleOf(
   // A long log may hold it further back.
   const isGone = view.servers.every(({ recent, lastIndex }) => recent.length === lastIndex && !recent.some(isOwn))
   const fate = counts ? 'committed' : isGone ? 'in no log' : null
-  return { ...words, ...(fate && { text: `${plainText(ended.text)} is ${fate}` }), brief: fate ?? 'no answer' }
+  return { ...words, ...(fate && { text: `my ${plainText(ended.text)} is ${fate}` }), brief: fate ?? 'no answer' }
 }
 
 /** `first` is the server that the client asks first. */

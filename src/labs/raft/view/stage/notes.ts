@@ -1,6 +1,6 @@
 import { type WorldView, who } from '../../../../kit/index.ts'
 import type { Remark, Votes } from '../../../../ui/index.ts'
-import { entryText, plainText } from '../../narration/labels.ts'
+import { entryText, plainText, withOwner } from '../../narration/labels.ts'
 import type { RaftConfig } from '../../protocol/config.ts'
 import { isVoter } from '../../protocol/membership/config-entry.ts'
 import type { EntryView, RaftView, ServerView } from '../../view-model/view-types.ts'
@@ -105,10 +105,10 @@ function isSettled(leader: ServerView, { servers }: RaftView, world: WorldView):
 
 /** The erased writes, in ever shorter wordings. */
 export function erasedNames(erased: ServerView['erased']): string[] {
-  const names = erased.map(({ text }) => plainText(text))
+  const names = erased.map(({ client, text }) => withOwner(client, plainText(text)))
   const [name = ''] = names
-  const fewer = names.length > 1 ? [`${name} and ${names.length - 1} more`, `${names.length} writes`] : []
-  return [names.join(', '), ...fewer, name.replace(' = ', '=')]
+  if (names.length > 1) return [names.join(', '), `${name} and ${names.length - 1} more`, `${names.length} writes`]
+  return [name, name.replace(' = ', '='), ...erased.map(({ index }) => `entry ${index}`)]
 }
 
 function erasedNote(erased: ServerView['erased']): Note {

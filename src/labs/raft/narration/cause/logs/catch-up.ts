@@ -33,7 +33,7 @@ export function drawMissed(inquiry: Inquiry<Raft>, id: ProcessId, index: number,
     first?.end ? trace.worldAfter(first.end) : world,
   )
   if (first && entry) {
-    sketch.arrow(first, entryWords(entry), { hue: termHue(entry.term) })
+    sketch.arrow(first, entryWords(trace, entry), { hue: termHue(entry.term) })
     sketch.fault(causes, { on: id })
     return true
   }

@@ -92,10 +92,10 @@ export function drawCommit(inquiry: Inquiry<Raft>, logged: Logged, commit: Commi
     sketch.wait(leader, own.event, commit, 'leads, and writes to its disk')
     sketch.fault(commandOn(trace, 'disk', leader, commit))
   }
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const unsaved = isUnsaved ? ` Its own copy is not on disk yet, and does not count.` : ''
   const inherited = own === logged ? '' : `, with an entry of its own term ${note.term}`
-  const flaw = flawOf(world, commit, entry, tally)
+  const flaw = flawOf(world, commit, entry, tally, text)
   sketch.mark(commit, flaw?.label ?? `${tally.count}: commits`, {
     tell: `${verb(tally.counted.toSorted(), 'has', 'have')} ${text}: ${tally.count} is a majority, so ${who(leader)} commits it${inherited}.${unsaved}`,
     shows: tally.shows,
@@ -128,10 +128,10 @@ function flawOf(
   { process: leader, note }: Commit,
   entry: Entry,
   tally: ReturnType<typeof tallyOf>,
+  text: string,
 ) {
   const { mistakes } = world.config
   const { counted, onDisk, inMemory, count, isMajority } = tally
-  const text = entryWords(entry)
   const flaw = (label: string, tell: string, mistake?: string, more?: MarkLook) => ({
     label,
     look: { tell, verdict: 'broken', ...(mistake && { mistake }), ...more } as MarkLook,
@@ -221,7 +221,7 @@ export function drawShortfall(inquiry: Inquiry<Raft>, logged: Logged, until: Eve
       : `${count} copies`,
     {
       on: leader,
-      tell: `${opening(reasons.filter(Boolean).join(', and '))}${who(leader)} knows of ${count} copies of ${entryWords(entry)}${when}${needs}.`,
+      tell: `${opening(reasons.filter(Boolean).join(', and '))}${who(leader)} knows of ${count} copies of ${entryWords(trace, entry)}${when}${needs}.`,
       shows,
     },
   )

@@ -68,7 +68,7 @@ export function drawDivergence(
   sketch.mark(event, `uses another entry ${place}`, {
     on: server,
     verdict: 'broken',
-    tell: `${isErased ? `The leader’s log wins, so ${entryWords(lost)} is erased. ` : ''}${who(server)} takes another entry ${place} for committed.`,
+    tell: `${isErased ? `The leader’s log wins, so ${entryWords(trace, lost)} is erased. ` : ''}${who(server)} takes another entry ${place} for committed.`,
     ...(isClash && { shows: pairCard([id, own], [other, theirs], place) }),
   })
 }
@@ -152,12 +152,12 @@ function drawEarlyApply(inquiry: Inquiry<Raft>, event: Event<Raft>, id: ProcessI
     .find(({ process, seq }) => process === holder && seq > (logged?.event.seq ?? Infinity))
   const step = holder === id ? event : (copy?.end ?? commit)
   if (!step) return false
-  const text = entryWords(early)
+  const text = entryWords(trace, early)
   const later = early === own ? rival : own
   const won = trace.notes('becameLeader').find(({ note }) => note.term === later.term)
   const committed = stateIn(trace.worldAfter(step), holder)?.commitIndex ?? 0
   sketch.ask(`Why are two different entries applied as entry ${own.index}?`)
-  sketch.bars(holders(early))
+  sketch.bars(holders(trace, early))
   sketch.arrow(copy, 'copy', { hue: termHue(early.term) })
   sketch.mark(step, `applies ${text} at once`, {
     tell: `${who(holder)} applies ${text}. It should wait for the commit, but that rule is off.`,
@@ -171,7 +171,7 @@ function drawEarlyApply(inquiry: Inquiry<Raft>, event: Event<Raft>, id: ProcessI
     })
   sketch.arrow(trace.broughtBy(event), 'copy', { hue: termHue(own.term) })
   const cell = (server: ProcessId, entry: Entry) =>
-    [`${who(server)} applied`, `t${entry.term}: ${entryWords(entry)}`, { hue: termHue(entry.term) }] as const
+    [`${who(server)} applied`, `t${entry.term}: ${entryWords(trace, entry)}`, { hue: termHue(entry.term) }] as const
   sketch.mark(event, `applies another entry ${own.index}`, {
     verdict: 'broken',
     tell: `${who(id)}’s entry ${own.index} is of term ${own.term}, but ${who(other)} has applied one of term ${rival.term}.`,

@@ -48,14 +48,16 @@ function drawEntry(inquiry: Inquiry<Raft>, entry: Entry, id: ProcessId): void {
   const commit = commitOf(trace, entry)
   const isNoop = entry.command.type === 'noop'
   sketch.ask(
-    isNoop ? `Why is entry ${entry.index} a no-op?` : `Why is ${entryWords(entry)} ${commit ? '' : 'not '}committed?`,
+    isNoop
+      ? `Why is entry ${entry.index} a no-op?`
+      : `Why is ${entryWords(trace, entry)} ${commit ? '' : 'not '}committed?`,
   )
-  sketch.bars(holders(entry))
+  sketch.bars(holders(trace, entry))
   sketch.show(leader, id)
-  sketch.mark(event, isNoop ? 'new leader: logs a no-op' : `logs ${entryWords(entry)}`, {
+  sketch.mark(event, isNoop ? 'new leader: logs a no-op' : `logs ${entryWords(trace, entry)}`, {
     tell: isNoop
       ? `${who(leader)} begins term ${entry.term} with an empty entry. When that is committed, so is everything before it.`
-      : `${who(leader)} logs ${entryWords(entry)}, and sends copies.`,
+      : `${who(leader)} logs ${entryWords(trace, entry)}, and sends copies.`,
   })
   if (commit) drawCommit(inquiry, logged, commit)
   else drawShortfall(inquiry, logged, trace.end)

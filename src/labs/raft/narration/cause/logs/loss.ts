@@ -56,14 +56,14 @@ export function drawLoss(inquiry: Inquiry<Raft>, entry: Entry, asked?: Erasure, 
   const won = winnerOf(inquiry, entry, commit, erasure)
   if (won === undefined) return false
   const loss = { entry, logged, commit, won, campaign: campaignWon(trace, won), isErased: erasure !== undefined }
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const isSaved =
     request?.completed?.outcome.type === 'ok' &&
     request.completed.outcome.served.index === entry.index &&
     request.completed.outcome.served.term <= (note?.note.term ?? entry.term)
-  const adjective = isSaved && request.what.command.type !== 'get' ? 'the saved ' : commit ? 'the committed ' : ''
-  sketch.ask(`Why is ${adjective}${text} ${erasure && !isSaved ? 'erased' : 'lost'}?`)
-  sketch.bars(holders(entry))
+  const adjective = isSaved && request.what.command.type !== 'get' ? 'saved' : commit ? 'committed' : ''
+  sketch.ask(`Why is ${entryWords(trace, entry, adjective)} ${erasure && !isSaved ? 'erased' : 'lost'}?`)
+  sketch.bars(holders(trace, entry))
   sketch.show(...[logged?.leader, commit?.process, won.process, erasure?.process].filter((id) => id !== undefined))
   if (logged && logged.term === (note?.note.term ?? logged.term)) sketch.mark(logged.event, `logs ${text}`)
   if (commit) drawPromise(inquiry, loss, note)
@@ -112,7 +112,7 @@ function drawPromise(inquiry: Inquiry<Raft>, { entry, logged, commit, won }: Los
   const owners = world.ids('server').filter((id) => has(world, id, entry))
   const logs = [...owners.slice(0, 3), won.process].map((id) => ({ id, log: logIn(world, id) }))
   sketch.mark(commit, 'committed', {
-    tell: `${verb(owners, 'has', 'have')} ${entryWords(entry)}, and it is committed. ${who(won.process)} lacks it.`,
+    tell: `${verb(owners, 'has', 'have')} ${entryWords(trace, entry)}, and it is committed. ${who(won.process)} lacks it.`,
     shows: logsCard(logs, Math.min(entry.index + 1, logIn(world, commit.process).length), entry.index),
   })
 }
@@ -144,7 +144,7 @@ function drawWinner(inquiry: Inquiry<Raft>, loss: Loss, isPromised: boolean): vo
   const { trace, sketch } = inquiry
   const { entry, logged, commit, won, campaign } = loss
   const { process: winner, note } = won
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   if (campaign) drawVotes(inquiry, campaign)
   const lists = commit && drawBreach(inquiry, loss, commit)
   if (logged && won.seq < logged.event.seq)
@@ -174,7 +174,7 @@ function drawBreach(inquiry: Inquiry<Raft>, loss: Loss, commit: NonNullable<Loss
   const lapses = won.note.votes.flatMap(
     (id) => forgettingOf(trace, id, between, (world) => has(world, id, entry)) ?? [],
   )
-  drawForgetting(inquiry, lapses, entryWords(entry))
+  drawForgetting(inquiry, lapses, entryWords(trace, entry))
   const isCompared = campaign !== undefined && drawVoteDespite(inquiry, entry, campaign)
   const world = trace.worldAfter(won)
   if (!isCompared && campaign) {
@@ -225,7 +225,7 @@ function drawVoteDespite(inquiry: Inquiry<Raft>, entry: Entry, campaign: Campaig
   if (!isUpToDate(own, theirs.length, lastTerm(theirs))) sketch.arrow(missed, 'copy', { hue: termHue(entry.term) })
   if (isUpToDate(own, theirs.length, lastTerm(theirs)))
     sketch.mark(vote, comparison, {
-      tell: `${who(voter)} has ${entryWords(entry)}, but rightly votes for ${who(candidate)} (${comparison}).`,
+      tell: `${who(voter)} has ${entryWords(trace, entry)}, but rightly votes for ${who(candidate)} (${comparison}).`,
       shows,
     })
   else
@@ -246,7 +246,7 @@ function drawErasures(
 ): void {
   const last = erasures.toSorted((a, b) => a.seq - b.seq).at(-1)
   if (last === undefined) return
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const verdict = commit ? 'broken' : (requestOf(trace, entry)?.verdict ?? 'allowed')
   for (const one of erasures) {
     sketch.arrow(trace.broughtBy(one), 'take my log', { hue: termHue(one.note.term) })

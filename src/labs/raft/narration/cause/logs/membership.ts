@@ -29,11 +29,11 @@ export function drawChange(inquiry: Inquiry<Raft>, change: Change): void {
   const entry = logIn(world, leader).at(note.index - 1)
   if (entry === undefined) return
   const commit = commitOf(trace, entry)
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const isAtOnce = world.config.configTakesEffect === 'append'
   const before = votersIn(trace.worldBefore(change), leader)
   sketch.ask(`Why is ${text} ${commit ? '' : 'not '}committed?`)
-  sketch.bars(holders(entry))
+  sketch.bars(holders(trace, entry))
   sketch.show(leader, ...note.changes.map(({ id }) => id))
   sketch.mark(change, `logs ${text}`, {
     tell: `${who(leader)} logs ${text} like a write. The ${isAtOnce ? 'new voters count at once' : 'old voters count until it is applied'}.`,
@@ -75,8 +75,8 @@ export function drawHastyChange({ trace, sketch }: Inquiry<Raft>, before: Event<
     const awaited = isOverlap
       ? `the change in entry ${open.index} is committed`
       : `it has committed an entry of term ${note.term}`
-    sketch.mark(change, `${entryWords(entry)}, too early`, {
-      tell: `${who(id)} logs ${entryWords(entry)}. It should wait until ${awaited}, but that rule is off.`,
+    sketch.mark(change, `${entryWords(trace, entry)}, too early`, {
+      tell: `${who(id)} logs ${entryWords(trace, entry)}. It should wait until ${awaited}, but that rule is off.`,
       shows: valuesCard(
         ['must wait for', `entry ${isOverlap ? open.index : state.noopIndex}`, DECIDES],
         ['committed', `up to entry ${state.commitIndex}`],
@@ -100,9 +100,9 @@ export function drawOverlap(inquiry: Inquiry<Raft>, at: Event<Raft>): void {
   sketch.ask('Why are two changes of the members open at once?')
   const entry = first && logIn(trace.worldAfter(first), first.process).at(first.note.index - 1)
   if (!first || !entry) return
-  sketch.bars(holders(entry))
-  sketch.mark(first, `logs ${entryWords(entry)}`, {
-    tell: `${who(first.process)} logs ${entryWords(entry)}, and sends copies.`,
+  sketch.bars(holders(trace, entry))
+  sketch.mark(first, `logs ${entryWords(trace, entry)}`, {
+    tell: `${who(first.process)} logs ${entryWords(trace, entry)}, and sends copies.`,
   })
   const copies = trace
     .trips('AppendEntries')

@@ -25,11 +25,11 @@ export function drawForcedLoss(inquiry: Inquiry<Raft>, entry: Entry, forced: For
   const commit = commitOf(trace, entry)
   const request = requestOf(trace, entry)
   if (!logged || !commit) return
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const verdict = request?.verdict ?? 'allowed'
   const world = trace.worldBefore(forced)
-  sketch.ask(`Why is the saved ${text} lost?`)
-  sketch.bars(holders(entry))
+  sketch.ask(`Why is ${entryWords(trace, entry, 'saved')} lost?`)
+  sketch.bars(holders(trace, entry))
   sketch.show(commit.process, founder)
   sketch.mark(logged.event, `logs ${text}`)
   if (request) drawAnswer(inquiry, request)

@@ -24,10 +24,10 @@ export function drawRisk(inquiry: Inquiry<Raft>, entry: Entry): boolean {
   const lapses = lacking.flatMap((id) => forgettingOf(trace, id, between, (then) => has(then, id, entry)) ?? [])
   const last = lapses.at(-1)
   if (last === undefined) return false
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const isGone = !world.ids('server').some((id) => has(world, id, entry))
-  sketch.ask(isGone ? `Why is the saved ${text} lost?` : `Why may ${text} be lost?`)
-  sketch.bars(holders(entry))
+  sketch.ask(isGone ? `Why is ${entryWords(trace, entry, 'saved')} lost?` : `Why may ${text} be lost?`)
+  sketch.bars(holders(trace, entry))
   drawCommit(inquiry, logged, commit, true)
   drawForgetting(inquiry, lapses, text)
   sketch.mark(end, isGone ? 'no copy is left' : `${lacking.length} of ${voters.length} lack it: a majority`, {

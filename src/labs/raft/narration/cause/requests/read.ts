@@ -3,7 +3,7 @@ import type { ReadMode } from '../../../protocol/messages.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { resultText } from '../../labels.ts'
+import { resultText, withOwner } from '../../labels.ts'
 import { leading } from '../bars.ts'
 import { MISSING, serversCard, valuesCard } from '../cards.ts'
 import { obstacleOf, opening } from '../faults.ts'
@@ -17,6 +17,7 @@ import {
   keyOf,
   latest,
   logIn,
+  requestWords,
   stateIn,
   votersIn,
 } from '../lookups.ts'
@@ -135,13 +136,13 @@ export function markValue({ trace, sketch }: Inquiry<Raft>, request: Requested<R
     .findLast((one) => isWriteEntry(one) && 'key' in one.command && one.command.key === key)
   const isUnwritten = write === undefined && log.first === 0
   const source = write
-    ? ` The last write before it is ${write.client && `${who(write.client)}’s `}${entryWords(write)}, entry ${write.index}.`
+    ? ` The last write before it is ${withOwner(write.client, requestWords(write.command))}, entry ${write.index}.`
     : isUnwritten
       ? ` No entry before it writes ${key}.`
       : ''
   if (write && trace.world.config.mistakes.readLocalClock)
     sketch.mark(reply.sent, 'has added its own clock', {
-      tell: `${who(reply.from)} has applied ${entryWords(write)} with the time on its own clock. The result should depend only on the log.`,
+      tell: `${who(reply.from)} has applied ${entryWords(trace, write)} with the time on its own clock. The result should depend only on the log.`,
       mistake: 'readLocalClock',
       verdict: 'broken',
     })

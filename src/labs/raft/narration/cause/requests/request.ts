@@ -62,7 +62,7 @@ function drawReadAfter(inquiry: Inquiry<Raft>, read: Requested<Raft>, write: Req
   const trips = [...requestsOf(trace, write), ...repliesTo(trace, write)].filter(({ sent }) => sent.seq < until.seq)
   const obstacle = obstacleOf(inquiry, trips, trace.worldAfter(until))
   if (logged) {
-    sketch.bars(holders(logged.entry))
+    sketch.bars(holders(trace, logged.entry))
     drawAsking(inquiry, write, logged, termHue(logged.entry.term), false)
     sketch.mark(logged.event, `logs ${text}`)
     if (commit) drawCommitted(inquiry, logged, commit, undefined)
@@ -84,7 +84,7 @@ function drawLogged(
   const { trace, sketch } = inquiry
   const { client, completed } = request
   const { entry, event } = logged
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   const isRead = entry.command.type === 'get'
   const isAnswered = completed?.outcome.type === 'ok'
   const erasure = commit ? undefined : erasuresOf(trace, entry)[0]
@@ -93,7 +93,7 @@ function drawLogged(
     return
   }
   if (erasure && inquiry.process === client && drawLoss(inquiry, entry, erasure)) return
-  sketch.bars(holders(entry))
+  sketch.bars(holders(trace, entry))
   const isPlain = commit === undefined || (commit.note.term === entry.term && commit.seq < (completed?.seq ?? Infinity))
   drawAsking(inquiry, request, logged, termHue(entry.term), isPlain)
   sketch.mark(event, isRead ? 'logs the read' : `logs ${text}`)
@@ -129,7 +129,7 @@ function drawSuccessor({ trace, sketch }: Inquiry<Raft>, { entry, event }: Logge
   const won = trace.notes('becameLeader').findLast(({ seq }) => seq > event.seq && seq < until.seq)
   if (won === undefined || !has(trace.worldAfter(won), won.process, entry)) return
   sketch.mark(won, 'wins, and needs an entry of its own', {
-    tell: `${who(won.process)} wins with ${entryWords(entry)}. Copies of an entry from an earlier term do not commit it (Figure 8), but an entry of term ${won.note.term} will.`,
+    tell: `${who(won.process)} wins with ${entryWords(trace, entry)}. Copies of an entry from an earlier term do not commit it (Figure 8), but an entry of term ${won.note.term} will.`,
   })
 }
 
@@ -151,8 +151,8 @@ function drawCommitted(inquiry: Inquiry<Raft>, logged: Logged, commit: Commit, a
       )
     sketch.arrow(copy, 'copy', { hue: termHue(entry.term) })
     sketch.faultBetween(won.process, leader, trace.worldAfter(won))
-    sketch.mark(won, `wins with ${entryWords(entry)} in its log`, {
-      tell: `${who(won.process)} has ${entryWords(entry)}, and wins term ${won.note.term}.`,
+    sketch.mark(won, `wins with ${entryWords(trace, entry)} in its log`, {
+      tell: `${who(won.process)} has ${entryWords(trace, entry)}, and wins term ${won.note.term}.`,
     })
   }
   drawCommit(inquiry, logged, commit)
@@ -165,7 +165,7 @@ function markAnswer(inquiry: Inquiry<Raft>, request: Requested<Raft>, { entry }:
   const { client, completed, invoked } = request
   if (completed?.outcome.type !== 'ok') return
   const { result } = completed.outcome
-  const text = entryWords(entry)
+  const text = entryWords(trace, entry)
   if (result.type === 'value') markValue(inquiry, request)
   else {
     const isRefused = result.type === 'swapped' && !result.swapped
