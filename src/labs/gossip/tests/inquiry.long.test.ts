@@ -90,7 +90,7 @@ it.each([1, 2, 3, 4, 5])('offers a replay that prevents the false death, with se
     return { ...run, steps }
   }
   const first = pausing({})
-  expect(first.said().text).toBe('g4 is back, but it was wrongly declared dead meanwhile.')
+  expect(first.said(done).text).toBe('g4 is back, but it was wrongly declared dead meanwhile.')
   const [replay] = first.said(done).suggestions.flatMap((one) => (one && 'begin' in one ? [one.begin] : []))
   const second = pausing(replay?.config ?? {})
   expect(second.steps).not.toContain('g4 dead')

@@ -1,8 +1,8 @@
-import { capitalize, type Headline, joinSentences } from '../../../../kit/index.ts'
+import { capitalize, type Headline, joinSentences, type ProcessId, SECOND } from '../../../../kit/index.ts'
 import type { Inquiry } from '../../view-model/view-types.ts'
 import { excuseOf, secondsText } from '../../view-model/words.ts'
 import { asks, type Question } from '../subjects.ts'
-import { afterFault, type Facts, faultWordings, PROBING, rule } from './facts.ts'
+import { afterFault, type Facts, faultWordings, PROBING, rule, serversThat } from './facts.ts'
 import { probePhases } from './phases.ts'
 
 const QUESTIONS: Readonly<Record<Inquiry['step'], Question>> = {
@@ -39,9 +39,25 @@ function ofProbe(facts: Facts, probe: Inquiry, text: string, tone?: Headline['to
   }
 }
 
+const isResumed = (last: Facts['last'], id: ProcessId): boolean => last?.type === 'resume' && last.process === id
+
 /** The verdict stands, unless the server has refuted it or the user has just resumed it. */
 const isDead = ({ probe, last }: Facts): boolean =>
-  probe?.step === 'dead' && probe.refutedWith === null && !(last?.type === 'resume' && last.process === probe.target)
+  probe?.step === 'dead' && probe.refutedWith === null && !isResumed(last, probe.target)
+
+/** A refutation normally reaches everyone within this time. Until then, the headline does not name those who lack it. */
+const SPREADING = SECOND
+
+/** `g2 still holds`, if any server believes the target dead. The view lists no beliefs of a crowd. */
+function holdersText({ servers }: Facts, { target, beliefs }: Inquiry): string | false {
+  const holders = servers.filter(({ id }) => beliefs[id]?.standing === 'dead')
+  if (holders.length > 0) return serversThat(holders, 'still holds', 'still hold')
+  return servers.some(({ id, deadTo }) => id === target && deadTo > 0) && 'some servers still hold'
+}
+
+/** A server that was stalled may have accused another one, whose fate the stage then follows. */
+const returnText = ({ last }: Facts, { target }: Inquiry): string | false =>
+  last?.type === 'resume' && last.process !== target && `${last.process} is back.`
 
 /** The failure detection of one server. One headline lasts until the outcome. */
 export const PROBE_RULES = [
@@ -112,22 +128,33 @@ export const PROBE_RULES = [
     },
   }),
   rule({
+    id: 'refutation-missed',
+    when(facts) {
+      const { probe, at } = facts
+      const isLate = probe?.step === 'cleared' && at > (probe.clearedAt ?? 0) + SPREADING
+      return isLate && holdersText(facts, probe) && probe
+    },
+    say(facts, probe) {
+      const { target } = probe
+      const fact = `${target} is running, but ${holdersText(facts, probe)} it dead.`
+      const headline = ofProbe(facts, probe, joinSentences(returnText(facts, probe), fact), 'allowed')
+      return { ...headline, subject: asks('standing', target) }
+    },
+  }),
+  rule({
     id: 'refuted',
     when: ({ probe }) => probe?.step === 'cleared' && probe,
     say(facts, probe) {
       const { target, truth, suspectedAt, clearedAt, deadAt } = probe
+      if (truth === 'restarted')
+        return ofProbe(facts, probe, `${target} has restarted, and is a member again.`, 'plain')
       const took = secondsText(Math.max(0, (clearedAt ?? 0) - (suspectedAt ?? 0)))
-      const late =
-        truth === 'restarted'
-          ? 'has restarted, and is a member again'
-          : 'is back, but it was wrongly declared dead meanwhile'
-      const isInTime = deadAt === null && truth !== 'restarted'
-      return ofProbe(
-        facts,
-        probe,
-        `${target} ${isInTime ? `was suspected of having crashed, but refuted that in time, after ${took}` : late}.`,
-        isInTime ? 'good' : 'plain',
-      )
+      const late = isResumed(facts.last, target)
+        ? 'is back, but it was wrongly declared dead meanwhile'
+        : 'was wrongly declared dead, and has refuted that'
+      const isInTime = deadAt === null && !holdersText(facts, probe)
+      const fact = `${target} ${isInTime ? `was suspected of having crashed, but refuted that in time, after ${took}` : late}.`
+      return ofProbe(facts, probe, joinSentences(returnText(facts, probe), fact), isInTime ? 'good' : 'plain')
     },
   }),
   rule({

@@ -206,6 +206,16 @@ testRules<GossipView>(
     },
     'pings-lost': { play: inFew(loss(0.3), seconds(6)) },
     'helper-ack': { play: inFew(CUT_LINK, seconds(10)) },
+    'refutation-missed': {
+      holds: (copy, now) => believers(worldOf(copy), targetOf(now), 'dead', 'unknown').length > 0,
+      play: inFew(
+        ({ context }) => ms(2_163) - context.at,
+        fault('stall', 'g3'),
+        seconds(10),
+        fault('resume', 'g3'),
+        seconds(3),
+      ),
+    },
     refuted: {
       holds: (copy, now) => (worldOf(copy).state(targetOf(now))?.incarnation ?? 0) > 1,
       play: inFew(fault('pause', 'g4'), seconds(4), fault('resume', 'g4'), seconds(2)),
