@@ -306,9 +306,7 @@ test('answers say how long they took, and a lost write shows the timestamps @rel
   await ask('c2', '3kg')
   await expect(picture.locator('.ring-middle')).toContainText(/3kg, t=\d+.*2kg, t=\d+/)
   await ask('c2')
-  await expect(picture.locator('[data-cards="n3"]')).toHaveText(/^✕ 3kg t=\d+$/)
-  await lab.server('n3').hover()
-  await expect(picture.locator('[data-cards="n3"]').last()).toContainText(/2kg t=\d+/)
+  await expect(picture.locator('[data-cards="n3"]')).toHaveText(/^2kg t=\d+✕ 3kg t=\d+$/)
   await after({ type: 'crash', process: 'n2' })
   await expect(ada).toBeHidden()
   // A label waits until the messages have passed.

@@ -42,6 +42,8 @@ interface Card {
   fruit?: string | undefined
   /** A copy on a crashed server is grey, as in the table. */
   isDown?: boolean
+  /** A second line, if there is room. It never stands alone. */
+  below?: Card | undefined
 }
 
 /** One server's cards, in their place. */
@@ -49,7 +51,7 @@ export interface Stack {
   id: ProcessId
   box: Box
   size: number
-  lines: readonly (Omit<Card, 'text'> & { text: string; width: number })[]
+  lines: readonly (Omit<Card, 'text' | 'below'> & { text: string; width: number })[]
 }
 
 const WIDTHS = { roomy: 140, tight: 90, narrow: 76 }
@@ -87,7 +89,12 @@ export function useStacks(drawn: Drawn, hasNumbers: boolean, numbers: readonly B
   return useMemo(() => {
     const [servers, taken]: [typeof cards, Box[]] = JSON.parse(content)
     const placer = new Placer(layout, taken, isOneKey)
-    return servers.filter((one) => one.cards.length > 0).flatMap((one) => stackOf(one, layout, placer, isOneKey) ?? [])
+    const place = (id: ProcessId, lines: Card[]) => stackOf({ id, cards: lines }, layout, placer, isOneKey)
+    return servers.flatMap(({ id, cards: own }) => {
+      const full = own.flatMap((card) => (card.below ? [card, card.below] : card))
+      if (full.length === 0) return []
+      return place(id, full) ?? (full.length > own.length ? place(id, own) : null) ?? []
+    })
   }, [layout, content, isOneKey])
 }
 
@@ -140,7 +147,7 @@ const plain = (first: string | false | null, ...shorter: string[]): Card[] =>
   first ? [{ kind: 'empty', text: [first, ...shorter] }] : []
 
 /** All that could stand beside a server. */
-function cardsOf(
+export function cardsOf(
   drawn: Drawn,
   server: ServerView,
   hasNumbers: boolean,
@@ -162,6 +169,7 @@ function cardsOf(
   const copies = (balances ? [] : copyCard(drawn, id)).map((card) => ({
     ...card,
     isDown: status === 'down',
+    below: beatenCard(id, subject),
     ...(condition && { isWide: true, text: [...card.text.map((text) => `${condition}: ${text}`), ...card.text] }),
   }))
   const state =
@@ -172,8 +180,7 @@ function cardsOf(
   const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
-    ...(balances ? [] : [...ranked('loss', beatenCard(id, subject)), ...ranked('subject', copies)]),
-    ...ranked('subject', state, got, hintCard(server, subject)),
+    ...ranked('subject', copies, state, got, hintCard(server, subject)),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]
@@ -204,11 +211,12 @@ function copyCard({ layout, subject }: Drawn, id: ProcessId): Card[] {
 /** The cards show the timestamps that have decided, unless the middle does. */
 const hasStamps = (subject: Subject): boolean => subject.beaten !== undefined && !hasMiddle(subject)
 
-function beatenCard(id: ProcessId, subject: Subject): Card[] {
-  if (subject.beaten?.server !== id || !hasStamps(subject)) return []
+/** The write that this server's copy has replaced. Alone, it would read as the copy. */
+function beatenCard(id: ProcessId, subject: Subject): Card | undefined {
+  if (subject.beaten?.server !== id || !hasStamps(subject)) return undefined
   const { lost } = subject.beaten
   const value = `✕ ${lost.value ?? 'deletion'}`
-  return [{ kind: 'old', isWide: true, text: [`${value} ${stampText(lost)}`, value] }]
+  return { kind: 'old', isWide: true, text: [`${value} ${stampText(lost)}`, value] }
 }
 
 function hintCard(server: ServerView, { chosen, view, flights }: Subject): Card[] {
