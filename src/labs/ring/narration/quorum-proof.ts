@@ -80,7 +80,7 @@ export const quorumProof: readonly ProofStep[] = [
       'If later writes get later timestamps, and no Put is handled twice, a read never returns a write that a confirmed write had replaced before the read began.',
     argument: [
       'Let write A be confirmed before write B begins, and B be confirmed before the read begins. By step 3, the read returns the version of B or a higher one. We assume that B, the later write, has a higher timestamp than A. So the read does not return A.',
-      'Nothing in the algorithm ensures this, because A and B may be stamped by different clocks. It holds if the clocks differ by less than the time between the two writes, no clock is set back, and no server stamps more than one write in a tick of its clock. Nor does anything stop a Put from being handled twice, if the network or the client repeats it. It gets a new timestamp each time, so a late repeat of A can replace B.',
+      'Nothing in the algorithm ensures this, because A and B may be stamped by different clocks. It holds if the time between the two writes is at least the difference between the clocks plus one tick, no clock is set back, and no server stamps more than one write in a tick of its clock. Nor does anything stop a Put from being handled twice, if the network or the client repeats it. It gets a new timestamp each time, so a late repeat of A can replace B.',
     ],
     restsOn: [3],
     needs: [

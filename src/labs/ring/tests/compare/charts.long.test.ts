@@ -64,10 +64,13 @@ describe('a read right after a confirmed write', () => {
     }))
   }
 
-  it('is old with W = 2 and R = 1 only when messages are lost', async () => {
-    const rows = await readsWith(2, 1)
-    expect(rows[0]?.old).toBe(0)
-    expect(rows.at(-1)?.old).toBeGreaterThan(0)
+  it('is old with W = 2 and R = 1 in none of the chart’s runs, but in nearly 1 % of many, and in more under loss', async () => {
+    expect((await readsWith(2, 1))[0]?.old).toBe(0)
+    const rows = await rowsOf('old-reads', { vary: { loss: ['0%', '20%'] }, set: { servers: 3, w: 2, r: 1 } }, 3000)
+    const [whole = 0, lossy = 0] = rows.map(({ runs }) => runs.filter(({ value }) => value === 1).length)
+    expect(whole / 3000).toBeGreaterThan(0.006)
+    expect(whole / 3000).toBeLessThan(0.01)
+    expect(lossy).toBeGreaterThan(2 * whole)
   })
 
   it.each([
