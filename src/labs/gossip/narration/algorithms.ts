@@ -134,7 +134,7 @@ with pull: remove it after k rounds in
       {
         title: 'In memory, after each start',
         code: `queue ← {};  row[me] ← alive #1
-if the cluster starts with me:
+if I start with the cluster (no restart):
   for each member m: row[m] ← alive #1
 else:
   gossip(“me is alive #1”)
@@ -148,23 +148,27 @@ order ← the other members, shuffled
         code: `gossip, take and f: as for rumours, but in
   queue, news about m replaces that about m
 Ping, IndirectPing and Ack carry take() too
-on any message: act on each news in it
+after a message’s handler: act on each news
+  that it carries from take()
 at long intervals: send PushPull(row) to a
-  random alive member
+  random other alive member
 on PushPull(theirs) from s:
   if it is not a reply: reply PushPull(row)
   for each row of theirs: act as on that
-    news, but read “dead” as “suspect”`,
+    news, but read “dead” as “suspect”,
+    and “left” as m’s own “m is dead”
+to leave: gossip(“me is dead #i”) with my
+  incarnation i, refute no more, and stop`,
       },
     ],
     assumes: {
       faults: 'Crash-recovery: a server may crash, and restart with an empty memory. None lies.',
       network:
-        'Asynchronous, with fair-loss links. False alarms are rare only if most round trips fit within the ping’s timeout. Completeness assumes that a dead row is kept until no older news of that member is left.',
+        'Asynchronous, with fair-loss links. False alarms are rare only if most round trips fit within the period. Completeness assumes that a dead row is kept until no older news of that member is left.',
       clocks: 'Local timers that run at about the same rate.',
     },
     guarantees:
-      'Safety: only a server itself raises its incarnation, and while a server keeps a row, the incarnation in it never falls. Progress (strong completeness): if a server stays down, every server that keeps running comes to list it as dead, or not at all. Accuracy is not promised: a slow or cut-off server can be declared dead.',
+      'Safety: only a server itself raises its incarnation, and while a server keeps a row, the incarnation in it never falls. Progress (strong completeness): if a server stays down, every server that keeps running comes to list it as dead or left, or not at all. Accuracy is not promised: a slow or cut-off server can be declared dead.',
     checks: [
       'Strong completeness',
       'Probed within 2n − 1 probes',
@@ -177,7 +181,7 @@ on PushPull(theirs) from s:
     source: 'Das, Gupta and Motivala, SWIM (2002), §3.1, §4.2 and §4.3',
     breaks: [
       { text: 'A stalled server declares healthy ones dead', scenario: 'stalled-server-swim' },
-      { text: 'Round trips take longer than the timeout', scenario: 'oceans-with-lan-preset' },
+      { text: 'Round trips take longer than the period', scenario: 'oceans-with-lan-preset' },
       { text: 'An accused server does not refute', scenario: 'no-refutation', mistake: 'noRefutation' },
       { text: 'Incarnation numbers are ignored', scenario: 'old-news-believed', mistake: 'believeOldNews' },
     ],

@@ -41,9 +41,10 @@ const swim: readonly Procedure<Gossip>[] = [
     rules: [
       {
         id: 'probe.ping',
-        code: `m ← the next in order that is not dead
-  (after the last: forget the long dead,
-  and shuffle order again)
+        code: `m ← the next in order, skipping dead or left
+  (after the last: forget those dead or left
+  for over 30 s, and shuffle order again)
+if there is no such m: skip this period
 i ← row[m].incarnation
 q ← a new number;  send Ping(q) to m`,
         mistake: 'probeAtRandom',
@@ -52,7 +53,7 @@ q ← a new number;  send Ping(q) to m`,
       {
         id: 'probe.helpers',
         code: `if no Ack(q) has come after pingTimeout:
-  for each of k random alive members ≠ m:
+  for each of k random alive members ≠ m, me:
     send IndirectPing(q, m)`,
         mistake: 'noIndirectProbes',
         says: ({ node, servers }) => `${node} has not answered, and I ask ${listOf(servers)} to ping it`,

@@ -107,6 +107,28 @@ describe('coming and going', () => {
     expect(agree(begun.sim)).toBe(true)
   })
 
+  it.each([
+    [450, false],
+    [550, true],
+  ])('with messages of %i ms, waits for an ack until the period ends, and suspects: %s', (delay, suspects) => {
+    const begun = begin(6, { streamProbe: false, localHealth: false })
+    begun.sim.apply({ type: 'network', settings: { latency: { type: 'constant', value: ms(delay) } } })
+    begun.sim.advanceTo(seconds(30))
+    expect(of(begun, 'suspects').length > 0).toBe(suspects)
+  })
+
+  it('pings no server that has left, and forgets it after 30 s', () => {
+    const begun = begin(2)
+    begun.sim.apply({ type: 'act', process: 'g2', action: { type: 'leave' } })
+    begun.sim.advanceTo(seconds(2))
+    const before = begun.events.length
+    begun.sim.advanceTo(seconds(29))
+    expect(beliefOf(begun.sim, 'g1', 'g2')).toBe('left')
+    begun.sim.advanceTo(seconds(35))
+    expect(begun.sim.state('g1')?.members.get('g2')).toBeUndefined()
+    expect(begun.events.slice(before).filter(({ type }) => type === 'sent')).toEqual([])
+  })
+
   it('lets a server leave without anybody suspecting it', () => {
     const begun = begin(6)
     begun.sim.apply({ type: 'act', process: 'g3', action: { type: 'leave' } })
@@ -149,6 +171,17 @@ describe('coming and going', () => {
       expect(agree(sim)).toBe(joins === 2)
       expect(watch.violations).toEqual([])
     }
+  })
+
+  it('stays split after a cut that ends just after the verdicts', () => {
+    const { sim } = begin(2)
+    const links = betweenHalves(1, 2)
+    sim.apply({ type: 'cut', links })
+    sim.advanceTo(seconds(15))
+    sim.apply({ type: 'mend', links })
+    expect([beliefOf(sim, 'g1', 'g2'), beliefOf(sim, 'g2', 'g1')]).toEqual(['dead', 'dead'])
+    sim.advanceTo(seconds(600))
+    expect(agree(sim)).toBe(false)
   })
 
   it('forgets the long dead, so that two halves stay apart after a long cut, until Serf calls back', () => {
