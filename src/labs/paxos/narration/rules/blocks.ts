@@ -7,7 +7,8 @@ type Blocks = NonNullable<Algorithm<Paxos>['blocks']>
 
 const NOTATION = lines(
   'ballot: round.server, compared by round and',
-  '    then by server; 0 is below all ballots',
+  '    then by server',
+  '0: below all ballots; its round is 0',
   'all: the n servers, including me',
   'quorum: more than n / 2 different servers',
   'save: write all disk variables in one piece,',
