@@ -18,7 +18,7 @@ test('the opening story shows two leaders and their logs, and healing overwrites
   await lab.until('key x is 7 everywhere')
   await expect(entry).toHaveAccessibleName(/no-op, term 2, committed/)
   expect((await lab.state()).stories.map(({ text }) => text).join()).toContain('erases entry 3 (x = 5)')
-  await expect(page.locator('.raft-dropped')).toHaveText(Array(2).fill(/^x = 5 ?erased from index 3$/))
+  await expect(page.locator('.raft-dropped')).toHaveText(Array(2).fill(/^Ada’s x ?= ?5 ?erased from index 3$/))
   await expect(page.locator('[data-entry$=":4"]')).toContainText(Array(5).fill('x = 7'))
 })
 
