@@ -10,22 +10,24 @@ import { shortened } from './base/result.ts'
 import { complain } from './cli/print.ts'
 import type { ReportedResult } from './features/outcome/report.ts'
 import { type Checkpoint, type Commands, type Observer, Simulation as KernelSimulation } from './kernel/simulation.ts'
+import { eventSet } from './kernel/event.ts'
 import type { Command } from './kernel/command.ts'
 import type { Run, TimedCommand } from './kernel/run.ts'
 import type { Engine } from './kernel/core.ts'
-import type { LabTypes, Setup, Workload } from './kernel/types.ts'
+import type { LabTypes, Workload } from './kernel/types.ts'
 import type { AnyLab, Lab as LabDefinition } from './features/definition/definition.ts'
 import { completeSetup, type PlannedRun } from './features/definition/planned-run.ts'
 import type { LabName } from './labs.generated.ts'
 import { knowsRules, labAt, rulesOf } from './features/definition/rules.ts'
+import { labProblem, type Malformed, readPlanned, withoutUndefined } from './files/saved-runs/library-commands.ts'
+import { formProblem } from './files/saved-runs/new-command.ts'
 import { readScenario } from './files/scenario/scenario.ts'
 import { type Format, FORMATS } from './wire/codec/schema.ts'
 import { decodeWith, encodeWith } from './wire/message-codec.ts'
 import type { Wire } from './wire/wire.ts'
 import type { WhatIfReport } from './features/what-if/report.ts'
 import type { WhatIfChange } from './features/what-if/variation.ts'
-import { Log } from './base/log.ts'
-import { commandsWithIds, commandWithIds, hasNames, unknownNameText } from './features/sites/named-command.ts'
+import { commandsWithIds, hasNames, unknownNameText } from './features/sites/named-command.ts'
 import { configWarnings } from './features/definition/config.ts'
 import { nameWarnings } from './features/sites/name-problem.ts'
 import { idOf } from './features/sites/own-names.ts'
@@ -117,6 +119,8 @@ const checkpointVersions = new WeakMap<object, string>()
 export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   readonly #labVersion: string
   readonly #definition: AnyLab
+  /** The malformed commands of the plan whose time has not come. */
+  #malformed: Malformed<T>[]
 
   constructor(lab: LabDefinition<T>, run: PlannedRun<T> = {}, from?: Checkpoint<T>, observer?: Observer<T>) {
     const version = run.labVersion ?? (from && checkpointVersions.get(from)) ?? lab.version
@@ -124,7 +128,9 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
       throw new RangeError(shortened(`labVersion: expected one of ${rulesOf(lab).join(', ')}, found “${version}”`))
     const engine = labAt(lab, version)
     const setup = completeSetup(engine, run.setup)
-    super(engine, { setup, commands: plannedWithIds(run.commands ?? [], setup) }, from, observer, 'decisions')
+    const { commands, malformed } = readPlanned(engine, run.commands ?? [], setup)
+    super(engine, { setup, commands }, from, observer, 'decisions')
+    this.#malformed = malformed.filter(({ at }) => at >= this.now)
     this.#labVersion = version
     this.#definition = lab
     if (from === undefined)
@@ -132,16 +138,42 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
   }
 
   /**
-   * Executes a command now and appends it to the run, with ids in place of names. Discards all future commands.
+   * Executes a command now and appends it to the run, with ids in place of names. Discards all future commands. A
+   * malformed command is refused, and changes nothing.
    *
    * @throws RangeError for an unknown name, in a run with `sites`.
    */
-  override apply(command: Command<T>, how?: Pick<TimedCommand<T>, 'scripted' | 'joined'>): void {
-    if (!hasNames(this.setup)) return super.apply(command, how)
+  override apply(given: Command<T>, how?: Pick<TimedCommand<T>, 'scripted' | 'joined'>): void {
+    const command = withoutUndefined(given)
+    const form = formProblem(command)
+    const commands = form === null ? this.#withIds(command) : []
+    const problem = form ?? commands.map((one) => labProblem(this.#definition, one, this)).find((one) => one !== null)
+    if (problem !== undefined) return this.#refuse({ at: this.now, command, problem })
+    this.#malformed = []
+    for (const [i, one] of commands.entries()) super.apply(one, i === 0 ? how : { ...how, joined: true })
+  }
+
+  #withIds(command: Command<T>): Command<T>[] {
+    if (!hasNames(this.setup)) return [command]
     const processes = this.processes.map((one) => ({ ...one, status: this.status(one.id) }))
     const read = commandsWithIds([command], { ...this.setup, processes })
     if (!read.ok) throw new RangeError(`${command.type}.${read.error}`)
-    for (const [i, one] of read.value.entries()) super.apply(one, i === 0 ? how : { ...how, joined: true })
+    return read.value
+  }
+
+  override step(until = Number.POSITIVE_INFINITY, holdAt = Number.POSITIVE_INFINITY): boolean {
+    for (let next = this.#malformed[0]; next && next.at <= Math.min(until, this.nextAt()); next = this.#malformed[0]) {
+      this.#malformed.shift()
+      this.#refuse(next)
+    }
+    return super.step(until, holdAt)
+  }
+
+  /** The command stays out of the run, which could not be saved or told with it. So `results()` cannot report it. */
+  #refuse({ at, command, problem }: Malformed<T>): void {
+    const why = shortened(`${typeof command?.type === 'string' ? command.type : 'command'}${problem}`)
+    if (((this.observer?.wants ?? 0) & eventSet(['refused'])) === 0) process.emitWarning(why, 'NetsplitWarning')
+    else this.observer?.observe({ seq: this.seq, at, causes: [], type: 'refused', command, why }, this)
   }
 
   /** What has come of the run so far, worst first. It replays the run with its monitors, until `signal` aborts that. */
@@ -205,18 +237,6 @@ function signalOf(call: string, options: { signal?: AbortSignal }): AbortSignal 
   if (signal !== undefined && !(signal instanceof AbortSignal)) throw new RangeError('signal: expected an AbortSignal')
   signal?.throwIfAborted()
   return signal
-}
-
-/** A checkpoint's commands have their ids already. A recorded command may have been refused in the original run. */
-function plannedWithIds<T extends LabTypes>(commands: Commands<T>, setup: Setup<T>): Commands<T> {
-  if (commands instanceof Log || !hasNames(setup)) return commands
-  const newcomers = commands.flatMap(({ command }) => (command.type === 'join' ? command.process : []))
-  const run = { ...setup, processes: [...setup.processes, ...newcomers] }
-  return commands.map((timed, i) => {
-    const read = commandWithIds(timed.command, run)
-    if (!read.ok && timed.within === undefined) throw new RangeError(`commands[${i}].command.${read.error}`)
-    return read.ok ? { ...timed, command: read.value } : timed
-  })
 }
 
 /**

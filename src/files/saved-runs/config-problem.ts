@@ -6,9 +6,15 @@ import { orWords, wordOf } from '../../features/definition/config.ts'
 
 /**
  * Validates a run's configuration fields. Returns an error prefixed with its path, or null. Combinations are not
- * checked, because they depend on earlier changes and saved runs must load unchanged.
+ * checked, because they depend on earlier changes and saved runs must load unchanged. The library takes values
+ * beyond a setting's range.
  */
-export function configProblem(lab: AnyLab, config: Record<string, unknown>, where: string): string | null {
+export function configProblem(
+  lab: AnyLab,
+  config: Record<string, unknown>,
+  where: string,
+  hasRanges = true,
+): string | null {
   const usual = lab.defaults.config as Record<string, unknown>
   for (const [key, value] of Object.entries(config)) {
     if (!Object.hasOwn(usual, key)) {
@@ -18,13 +24,13 @@ export function configProblem(lab: AnyLab, config: Record<string, unknown>, wher
       return `${where}.start: a run cannot change the state that it started from`
     if (key === 'copies' && lab.sites?.hasCopies && where !== 'setup.config')
       return `${where}.copies: it cannot change while a run goes on`
-    const why = valueProblem(lab, key, value, usual[key])
+    const why = valueProblem(lab, key, value, usual[key], hasRanges)
     if (why !== null) return `${where}.${key}${why}`
   }
   return null
 }
 
-function valueProblem(lab: AnyLab, key: string, value: unknown, usual: unknown): string | null {
+function valueProblem(lab: AnyLab, key: string, value: unknown, usual: unknown, hasRanges: boolean): string | null {
   if (isSwitches(usual)) return switchesProblem(value, usual as Record<string, unknown>)
   const setting = lab.settings.find((one) => one.key === key)
   if (setting && wordOf(setting, value)) return null
@@ -33,7 +39,7 @@ function valueProblem(lab: AnyLab, key: string, value: unknown, usual: unknown):
   const words = lab.settings.find((one) => one.words?.keptIn === key)?.words?.among
   if (words && value !== '' && !words.includes(value as string))
     return `: expected one of ${words.join(', ')}, found ${JSON.stringify(value).slice(0, 60)}`
-  if (setting === undefined || isOffered(lab, key, value)) return null
+  if (setting === undefined || (!hasRanges && setting.kind.type !== 'choice') || isOffered(lab, key, value)) return null
   const range = rangeText(setting, value)
   return range === null ? null : `: expected ${range}, found ${JSON.stringify(value).slice(0, 60)}`
 }

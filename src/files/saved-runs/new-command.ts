@@ -3,11 +3,13 @@ import type { LabTypes, ProcessId, ProcessSetup } from '../../kernel/types.ts'
 import { listText } from '../../features/conditions/condition-names.ts'
 import { changeRefusal } from '../../features/definition/config.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import type { Requests } from '../../features/definition/parts/verb.ts'
 import { configProblem } from './config-problem.ts'
 import { issueText } from './issue-text.ts'
-import { COMMAND_TYPES, commandProblem } from './shape.ts'
+import { actionProblem, operationProblem, programRequestProblem } from './request-problem.ts'
+import { COMMAND_TYPES, commandIssues } from './shape.ts'
 import type { Sited } from '../../features/sites/sites.ts'
+
+type Issue = ReturnType<typeof commandIssues>[number]
 
 type Placed = Pick<ProcessSetup, 'id' | 'role'>
 
@@ -21,17 +23,25 @@ export interface Met extends Sited {
  * Unknown fields are ignored.
  */
 export function givenCommandProblem(lab: AnyLab, given: unknown, met: Met): string | null {
+  return formProblem(given, () => true) ?? newCommandProblem(lab, given as Command<LabTypes>, met)
+}
+
+/**
+ * Why this is no command, whatever the lab, or null. The library leaves the ranges of numbers to the kernel, so by
+ * default only missing fields and wrong types count.
+ */
+export function formProblem(given: unknown, counts = ({ kind }: Issue) => kind === 'schema'): string | null {
   const type: unknown = typeof given === 'object' && given !== null && 'type' in given ? given.type : undefined
   if (!COMMAND_TYPES.includes(type as string)) return `: there is no such command; expected ${listText(COMMAND_TYPES)}`
-  const issue = commandProblem(given)
-  if (issue !== null && !(issue.type === 'strict_object' && issue.expected === 'never')) return `: ${issueText(issue)}`
-  return newCommandProblem(lab, given as Command<LabTypes>, met)
+  const isUnknownField = (issue: Issue) => issue.type === 'strict_object' && issue.expected === 'never'
+  const issue = commandIssues(given).find((one) => !isUnknownField(one) && counts(one))
+  return issue === undefined ? null : `: ${issueText(issue)}`
 }
 
 /**
  * Rejects a command that the kernel would execute but that makes no sense in this lab: an unknown timer or message
  * type, or an invalid setting. Returns an error that starts with the field's path, to append to the command's name, or
- * null. Commands of saved runs are not checked.
+ * null. Recorded commands are not checked.
  */
 export function newCommandProblem(lab: AnyLab, command: Command<LabTypes>, met: Met): string | null {
   switch (command.type) {
@@ -40,9 +50,10 @@ export function newCommandProblem(lab: AnyLab, command: Command<LabTypes>, met: 
     case 'fire':
       return timerProblem(lab, command.process, command.timer, met.processes)
     case 'act':
-      return lab.requests === undefined ? null : requestProblem('.action', command.action, lab.requests.actions)
+      return lab.requests === undefined ? null : actionProblem(lab.requests, command.action, met.processes)
     case 'invoke':
-      return lab.requests === undefined ? null : operationProblem(command.operation, lab.requests)
+      if (lab.requests !== undefined) return operationProblem(lab.requests, command.operation, met.processes)
+      return lab.withPrograms === undefined ? null : programRequestProblem(command.operation)
     case 'inject':
       return messageTypeProblem(lab, command.message.type)
     case 'message':
@@ -58,22 +69,6 @@ export function messageTypeProblem(lab: AnyLab, type: string): string | null {
   if (lab.messageTypes === undefined || lab.messageTypes.includes(type)) return null
   return `: there is no type of message called “${type}”; expected ${listText(lab.messageTypes)}`
 }
-
-function operationProblem(operation: unknown, { operations, nestedIn }: Requests): string | null {
-  return nestedIn === undefined
-    ? requestProblem('.operation', operation, operations)
-    : requestProblem(`.operation.${nestedIn}`, fieldOf(operation, nestedIn), operations)
-}
-
-function requestProblem(path: string, request: unknown, types: Requests['actions']): string | null {
-  const type = fieldOf(request, 'type')
-  if (typeof type !== 'string' || !Object.hasOwn(types, type))
-    return `${path}.type: expected ${listText(Object.keys(types))}, found ${JSON.stringify(type) ?? 'nothing'}`
-  const missing = types[type]?.find((field) => fieldOf(request, field) === undefined)
-  return missing === undefined ? null : `${path}.${missing}: expected this field, found nothing`
-}
-
-const fieldOf = (value: unknown, field: string): unknown => (value as Record<string, unknown> | null)?.[field]
 
 function configureProblem(lab: AnyLab, change: Record<string, unknown>, now: object): string | null {
   const problem = configProblem(lab, change, '')

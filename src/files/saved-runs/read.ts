@@ -1,6 +1,7 @@
 import type { Scenario } from '../scenario/scenario.ts'
 import * as v from 'valibot'
 import type { LabTypes, ProcessSetup, Setup } from '../../kernel/types.ts'
+import type { TimedCommand } from '../../kernel/run.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import type { AnyLab, LabLoaders } from '../../features/definition/definition.ts'
 import { completeSetup } from '../../features/definition/planned-run.ts'
@@ -9,6 +10,7 @@ import type { Fired } from '../../features/script/script.ts'
 import type { Branch } from '../../features/run/branch.ts'
 import { contentProblem, stillsOf } from './content-problem.ts'
 import { issueText } from './issue-text.ts'
+import { newCommandProblem } from './new-command.ts'
 import { FORMATS, headShape, isShallow, type SharedData, sharedShape } from './shape.ts'
 import {
   answerOfPlan,
@@ -79,6 +81,7 @@ export async function readShared(
     : typeof other === 'string'
       ? other
       : (contentProblem(lab, other, shape.output) ??
+        writtenProblem(lab, shape.output) ??
         (await startProblem(lab, shape.output.setup, 'setup')) ??
         (await startProblem(lab, stillsOf(shape.output)[0]?.other?.setup, 'scenario.stills[0].other.setup')) ??
         (await startProblem(lab, stillsOf(shape.output)[1]?.other?.setup, 'scenario.stills[1].other.setup')) ??
@@ -90,6 +93,20 @@ export async function readShared(
   }
   // Use the original data, not the validated copy, to preserve field order.
   return await assemble(lab, other, data as SharedData, find, doubts)
+}
+
+/** A run without a fingerprint may be written by hand. Its requests are new, except those that `within` marks as recorded. */
+function writtenProblem(lab: AnyLab, { fingerprint, setup, commands = [] }: SharedData): string | null {
+  if (fingerprint !== undefined) return null
+  const whole = setupOf(lab, setup)
+  const met = { ...whole, processes: [...whole.processes] }
+  for (const [i, { within, command }] of (commands as readonly TimedCommand<LabTypes>[]).entries()) {
+    if (command.type === 'join') met.processes.push(command.process)
+    const isNew = within === undefined && (command.type === 'act' || command.type === 'invoke')
+    const problem = isNew ? newCommandProblem(lab, command, met) : null
+    if (problem !== null) return `commands[${i}].command${problem}`
+  }
+  return null
 }
 
 async function startProblem(

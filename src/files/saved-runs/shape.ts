@@ -152,11 +152,11 @@ export const commandShape = v.variant(
 
 export const COMMAND_TYPES: readonly string[] = commandShape.options.map(({ entries }) => entries.type.literal)
 
-/** The first schema issue of a command, or null. A lab may still refuse a well-formed command. */
-export function commandProblem(value: unknown): v.BaseIssue<unknown> | null {
-  const read = v.safeParse(commandShape, value)
-  return read.success ? null : read.issues[0]
-}
+/** The schema's issues with a command. A lab may still refuse a well-formed command. */
+export const commandIssues = (value: unknown): readonly v.BaseIssue<unknown>[] =>
+  v.safeParse(commandShape, value).issues ?? []
+
+export const commandProblem = (value: unknown): v.BaseIssue<unknown> | null => commandIssues(value)[0] ?? null
 
 const timedCommand = fields({
   at: micros,

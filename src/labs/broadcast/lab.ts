@@ -97,7 +97,11 @@ export const lab = labWithVariants<Broadcast>(
     predicates: commonPredicates,
     messageTypes: ['Post', 'Submit', 'Payment', 'Marker', 'Ack'],
     timerNames: { server: ['resend SERVER'] },
-    requests: { actions: REQUESTS, operations: REQUESTS },
+    requests: {
+      actions: REQUESTS,
+      operations: REQUESTS,
+      fields: { text: 'text', amount: 'number', to: 'process', answer: { orNull: { has: ['by', 'text'] } } },
+    },
     story,
     arrival: () => null,
     actionText,

@@ -109,9 +109,16 @@ export const lab: Lab<Flow> = {
   mistakes,
   predicates,
   messageTypes,
+  timerNames: {
+    master: ['tick', 'submit', 'replicate'],
+    server: ['heartbeat', 'emit', 'rotate', 'report', 'supervise', 'reply NUMBER', 'task NUMBER'],
+    store: ['flush'],
+    log: ['append'],
+  },
   requests: {
     actions: { run: ['program'], throttle: ['factor'], killWorker: [], failTuple: [], clear: [], replay: [] },
     operations: { find: ['word'] },
+    fields: { factor: 'number', word: 'text' },
   },
   verbs,
   aliases: {},

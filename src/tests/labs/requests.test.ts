@@ -3,11 +3,14 @@ import { Random, stream } from '../../base/random.ts'
 import { labsOnDisk } from '../../cli/loaders.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { givenCommandProblem } from '../../files/saved-runs/new-command.ts'
+import { readShared } from '../../files/saved-runs/read.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
 import { defaultSetup } from '../../features/definition/setup.ts'
 
 const loaders = labsOnDisk()
 const labs = await Promise.all(Object.entries(loaders).map(async ([name, load]) => ({ name, lab: await load() })))
+
+const UNKNOWN = /\.type: expected one of /
 
 // Users' programs define their own requests.
 describe.each(labs.filter(({ lab }) => lab.withPrograms === undefined))('the $name lab', ({ name, lab }) => {
@@ -18,11 +21,15 @@ describe.each(labs.filter(({ lab }) => lab.withPrograms === undefined))('the $na
   it.each([
     { type: 'act', process, action: { type: 'nonsense' } },
     { type: 'invoke', client, operation: { type: 'nonsense' } },
-  ])('refuses an unknown type of $type, in the API and in a scenario', async (command) => {
-    expect(givenCommandProblem(lab, command, setup)).toContain('.type: expected')
+  ])('refuses an unknown type of $type, in the API, a scenario and a run written by hand', async (command) => {
+    expect(givenCommandProblem(lab, command, setup)).toMatch(UNKNOWN)
     const commands = [{ at: '1ms', command }]
     const read = await readScenario(loaders, { format: 1, lab: name, title: 'T', seed: 1, until: '1s', commands })
-    expect(read.ok ? 'no error' : read.error).toContain('.type: expected')
+    expect(read.ok ? 'no error' : read.error).toMatch(UNKNOWN)
+    const head = { netsplit: 'run', format: 1, engine: '1', lab: name, labVersion: lab.version, setup: { seed: 1 } }
+    const run = { ...head, commands: [{ at: 1, command }], moment: { at: 2, steps: 0 } }
+    const opened = await readShared(loaders, run, async () => null, 'It')
+    expect(opened.ok ? 'no error' : opened.error).toMatch(UNKNOWN)
   })
 
   it('accepts the operations of its own workload', () => {

@@ -1,10 +1,33 @@
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes, MessageId, ProcessId, ProcessSetup, World } from '../../../kernel/types.ts'
 
-/** The required fields of each type of action and operation. */
+/** The required fields of each type. */
+export type RequestTypes = Readonly<Record<string, readonly string[]>>
+
+/** What a field of a request holds. A `scalar` is a text, a number, true or false. A `process` is one of the run. */
+export type FieldKind =
+  | 'text'
+  | 'number'
+  | 'flag'
+  | 'scalar'
+  | 'process'
+  | { readonly among: readonly string[] }
+  | { readonly orNull: FieldKind }
+  | { readonly listOf: FieldKind }
+  /** An object with at least these fields. */
+  | { readonly has: readonly string[] }
+  /** An object with one of these types. */
+  | { readonly types: RequestTypes }
+
+/** The required fields of each type of action and operation, and what each field holds. */
 export interface Requests<Action extends string = string, Operation extends string = string> {
   readonly actions: Readonly<Record<Action, readonly string[]>>
   readonly operations: Readonly<Record<Operation, readonly string[]>>
+  /**
+   * By the field's name, at any depth, or by `type.field` for a required field of one type. A required field that is not
+   * listed is a `scalar`, and `via` is a `process`.
+   */
+  readonly fields?: Readonly<Record<string, FieldKind>>
   /** Actions that create something a later part of a script may name, such as a partition. */
   readonly creating?: readonly Action[]
   /** The field of an operation that holds the type and its fields, if they are nested. */

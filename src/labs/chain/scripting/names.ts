@@ -25,6 +25,7 @@ export const requests: Requests<Action['type'], Chain['operation']['type']> = {
     ship: [],
   },
   operations: { pay: ['amount'], takeBack: [] },
+  fields: { amount: 'number', height: 'number', all: 'flag' },
 }
 
 const topic = (

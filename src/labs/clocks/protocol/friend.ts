@@ -11,7 +11,7 @@ import { pollNow, readTime, scheduleFirstPoll, updateTime, whyNoTimeService } fr
 import { beginTime, correctionAt, errorAt } from './ntp/time-keeping.ts'
 import type { Outcome } from './operations.ts'
 import type { ClockEvent, FriendState, Requester, Stored } from './state.ts'
-import { diagramOf, type GivenDiagram, laneId, SLOT, STAMPS_ONLY, stepOf } from './diagram.ts'
+import { diagramOf, laneId, SLOT, STAMPS_ONLY, stepOf } from './diagram.ts'
 
 /** A friend decides, and sends and receives notes. Every clock counts these events. Time servers set its watch. */
 export const friend: Process<Clocks, FriendState> = {
@@ -92,7 +92,8 @@ function runDinnerStep(self: FriendState, n: number, env: Env<Clocks>): void {
 
 /** Does the next event of the given diagram, once it is due and its message has arrived. */
 function followDiagram(self: FriendState, env: Env<Clocks>): void {
-  const step = stepOf(diagramOf(env.config) as GivenDiagram, env.self, self.stored.events + 1)
+  const diagram = diagramOf(env.config)
+  const step = diagram && stepOf(diagram, env.self, self.stored.events + 1)
   if (step === null) return
   const { event, sender } = step
   const early = event.slot * SLOT - env.elapsed()

@@ -13,4 +13,5 @@ export const timerNames = {
 export const requests: Requests<Clocks['action']['type'], Clocks['operation']['type']> = {
   actions: { askTime: [] },
   operations: { decide: ['key', 'value'], tell: ['key'], ask: ['key'] },
+  fields: { to: 'process' },
 }

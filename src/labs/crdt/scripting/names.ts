@@ -11,4 +11,13 @@ const UPDATES = { count: ['by'], add: ['item'], remove: ['item'], edit: ['at', '
 export const requests: Requests<Crdt['action']['type'], Crdt['operation']['type']> = {
   actions: { ...UPDATES, offline: [], online: [], synchronise: ['peer'] },
   operations: { ...UPDATES, write: ['key', 'value'], delete: ['key'], read: ['key'], keystroke: ['percent', 'insert'] },
+  fields: {
+    by: 'number',
+    at: 'number',
+    remove: 'number',
+    percent: 'number',
+    insert: 'text',
+    peer: 'text',
+    shown: { has: [] },
+  },
 }

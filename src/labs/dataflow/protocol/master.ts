@@ -77,7 +77,7 @@ export const master: Process<Flow, Master> = {
     } else if (isBatch(env.config)) {
       const program = env.config.system === 'rdd' ? env.config.program : 'collect'
       if (self.job === null) begin(self, program, corpusOf(env).lines.length, env)
-    } else if (self.job?.done !== false) {
+    } else if (env.config.system === 'lambda' && self.job?.done !== false) {
       env.setTimer('submit', env.config.batchEvery)
       env.send(LOG, { type: 'Poll' })
     }

@@ -4,6 +4,7 @@ import { TITLES } from '../protocol/config.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Action, Discovery } from '../types.ts'
 import { leaderOf } from '../view-model/states.ts'
+import { MODES } from '../protocol/config.ts'
 
 export const messageTypes = [
   'RequestVote Vote Append Appended Write Written Query Waiting Answer KeepAlive Renewed Probe Alive Register',
@@ -23,6 +24,31 @@ export const timerNames = {
 export const requests: Requests<Action['type'], Operation['type']> = {
   actions: { stop: [], replace: [], drain: [], reuse: [], reload: [], publish: [], behave: ['as'] },
   operations: { ask: [], where: [], health: [], config: [], leader: [], write: ['changes'] },
+  fields: {
+    as: { among: ['passing', 'warning', 'critical', 'grey'] },
+    mode: { among: MODES },
+    filter: { has: [] },
+    changes: {
+      listOf: {
+        types: {
+          sync: ['machine', 'seq', 'row'],
+          register: ['row'],
+          deregister: ['id'],
+          machine: ['machine', 'alive'],
+          grant: ['lease', 'ttl'],
+          revoke: ['lease'],
+          put: ['key', 'value'],
+          save: [],
+          restore: [],
+        },
+      },
+    },
+    row: { orNull: { has: ['id', 'service', 'machine', 'address', 'tags', 'status'] } },
+    tags: { listOf: 'text' },
+    ttl: 'number',
+    key: 'text',
+    value: 'text',
+  },
 }
 
 export const aliases = {

@@ -1,5 +1,6 @@
 import type { Requests } from '../../../kit/index.ts'
 import type { Generals } from '../types.ts'
+import { PLANS } from '../protocol/state.ts'
 
 // The names that scenarios may use for messages and timers.
 
@@ -37,4 +38,5 @@ export const replicaNames = {
 export const requests: Requests<Generals['action']['type'], Generals['operation']['type']> = {
   actions: { traitor: ['plan'], tell: ['to', 'value'] },
   operations: { write: ['key', 'value'], read: ['key'], deed: [] },
+  fields: { plan: { among: [...PLANS, 'honest'] } },
 }

@@ -40,4 +40,5 @@ export const timerNames = {
 export const requests: Requests<Action['type'], Gossip['operation']['type']> = {
   actions: { tell: ['rumour'], write: ['value'], read: [], leave: [], join: [], probeNow: [], sendTable: ['to'] },
   operations: { tell: ['rumour'] },
+  fields: { to: 'text', client: 'text' },
 }

@@ -1,6 +1,7 @@
 import type { Requests } from '../../../kit/index.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Action, Kafka } from '../types.ts'
+import { ACKS } from '../protocol/config.ts'
 
 const MESSAGES: Record<Message['type'], true> = {
   Produce: true,
@@ -76,4 +77,11 @@ export const requests: Requests<Action['type'], Kafka['operation']['type']> = {
   },
   creating: ['addPartition'],
   operations: { send: ['key', 'value'], begin: [], commit: [], abort: [] },
+  fields: {
+    key: { orNull: 'text' },
+    partition: 'text',
+    to: 'text',
+    acks: { among: ACKS },
+    election: { among: ['preferred', 'unclean'] },
+  },
 }

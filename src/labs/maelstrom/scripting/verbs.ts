@@ -5,6 +5,7 @@ import type { Action, Maelstrom } from '../types.ts'
 export const requests: Requests<Action['type'], 'request'> = {
   actions: { say: ['to', 'body'], log: ['text'] },
   operations: { request: ['body'] },
+  fields: { 'say.body': 'text', 'request.body': { has: [] }, to: 'text', src: 'text', timeout: 'number' },
 }
 
 export const verbs: readonly Verb<Maelstrom>[] = [

@@ -42,4 +42,5 @@ export const requests: Requests<Paxos['action']['type'], Paxos['operation']['typ
     cas: ['key', 'expected', 'value'],
     serialRead: ['key'],
   },
+  fields: { expected: { orNull: 'scalar' } },
 }

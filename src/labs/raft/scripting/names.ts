@@ -2,6 +2,7 @@ import type { Requests } from '../../../kit/index.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Command } from '../protocol/store.ts'
 import type { Action, Timer } from '../types.ts'
+import { READ_MODES } from '../protocol/messages.ts'
 
 const MESSAGES: Record<Message['type'], true> = {
   RequestVote: true,
@@ -32,6 +33,18 @@ export const timerNames = {
   client: ['timeout', 'retry'],
 } satisfies Record<string, readonly Timer[]>
 
+const COMMANDS = {
+  put: ['key', 'value'],
+  get: ['key'],
+  delete: ['key'],
+  cas: ['key', 'expected', 'value'],
+  append: ['key', 'value'],
+  noop: [],
+  config: ['op', 'changes', 'config'],
+}
+
+const IDS = { listOf: 'text' } as const
+
 export const requests: Requests<Action['type'], Command['type']> = {
   actions: {
     propose: ['command', 'client', 'serial'],
@@ -44,14 +57,20 @@ export const requests: Requests<Action['type'], Command['type']> = {
     forceNewCluster: [],
     stop: [],
   },
-  operations: {
-    put: ['key', 'value'],
-    get: ['key'],
-    delete: ['key'],
-    cas: ['key', 'expected', 'value'],
-    append: ['key', 'value'],
-    noop: [],
-    config: ['config'],
-  },
+  operations: COMMANDS,
   nestedIn: 'command',
+  fields: {
+    command: { types: COMMANDS },
+    expected: { orNull: 'scalar' },
+    read: { among: READ_MODES },
+    after: 'number',
+    keeps: { orNull: 'number' },
+    as: { among: ['voter', 'learner'] },
+    changes: { listOf: { types: { addVoter: ['id'], addLearner: ['id'], remove: ['id'] } } },
+    config: { has: ['voters', 'outgoing', 'learners', 'learnersNext'] },
+    voters: IDS,
+    outgoing: IDS,
+    learners: IDS,
+    learnersNext: IDS,
+  },
 }

@@ -66,4 +66,5 @@ export const requests: Requests<Ring['action']['type'], Ring['operation']['type'
     fixFingers: [],
   },
   operations: { get: ['key'], put: ['key', 'value'], delete: ['key'], find: ['value'] },
+  fields: { server: 'text', token: 'number', to: 'number', id: 'number' },
 }

@@ -71,6 +71,25 @@ export const requests: Requests<Action['type'], Operation['type']> = {
     publish: ['path', 'data'],
     console: ['line'],
   },
+  fields: {
+    path: 'text',
+    paths: { listOf: 'text' },
+    data: { orNull: 'text' },
+    'write.data': 'text',
+    'publish.data': 'text',
+    line: 'text',
+    server: 'text',
+    version: 'number',
+    ttl: 'number',
+    padTo: 'number',
+    mode: { among: ['persistent', 'ephemeral', 'container', 'ttl'] },
+    kinds: { listOf: { among: ['data', 'exists', 'children'] } },
+    acl: { listOf: { has: ['scheme', 'id', 'perms'] } },
+    scheme: 'text',
+    id: 'text',
+    perms: 'text',
+    credentials: { orNull: 'text' },
+  },
 }
 
 export const aliases: Record<string, (world: World<Zoo>) => ProcessId | null> = {

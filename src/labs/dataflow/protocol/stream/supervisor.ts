@@ -1,6 +1,7 @@
 import { seconds } from '../../../../kit/index.ts'
 import type { FlowEnv } from '../../types.ts'
 import { saveWorker } from '../batch/hdfs.ts'
+import { hasStream } from '../config.ts'
 import type { Of } from '../messages.ts'
 import type { Worker } from '../state.ts'
 import { adopt } from './topology.ts'
@@ -30,7 +31,8 @@ export function killProcess(self: Worker, env: FlowEnv): void {
 export function restartProcess(self: Worker, env: FlowEnv): void {
   self.isKilled = false
   env.note({ type: 'restarted' })
-  adopt(self, env)
+  // A user can fire this timer in a system that has no stream.
+  if (hasStream(env.config)) adopt(self, env)
 }
 
 /** The supervisor replaces a process that has lost tasks, so their memory is gone. */
