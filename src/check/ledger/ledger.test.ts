@@ -212,6 +212,6 @@ describe('a long run', () => {
     const stale = Array.from({ length: 150 }, (_, i): Step => ['a', 7_000 + 2 * i, 7_001 + 2 * i, get, 'v0'])
     const failed: Step = ['a', 0.1, 0.2, get, 'timeout']
     const { others } = entered([failed, ...writes, ...stale], {}).ledger
-    expect(others).toMatchObject({ answered: 3_151, wrong: { count: 150 }, failed: { count: 1 } })
+    expect(others).toMatchObject({ ended: 3_151, wrong: { count: 150 }, failed: { count: 1 } })
   })
 })

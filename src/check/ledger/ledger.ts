@@ -1,4 +1,5 @@
 import { Log } from '../../base/log.ts'
+import type { Micros } from '../../base/units.ts'
 import { type Event, type EventOf, eventCode, eventSet, HANDLED } from '../../kernel/event.ts'
 import { isPreparation } from '../../kernel/run.ts'
 import { Simulation } from '../../kernel/simulation.ts'
@@ -211,7 +212,7 @@ export class Ledger {
         this.#command = null
         break
       case 'crashed':
-        this.#abandon(event.process)
+        this.#abandon(event)
         break
       default:
     }
@@ -226,14 +227,21 @@ export class Ledger {
   }
 
   /** A client that crashes never learns the outcome of its open requests. */
-  #abandon(client: ProcessId): void {
-    for (const [id, { record, maker }] of this.#open) {
-      if (record.client !== client) continue
-      this.#open.delete(id)
-      if (maker === 'user') this.#own.append(record)
+  #abandon({ process, at }: EventOf<LabTypes, 'crashed'>): void {
+    for (const { record, maker } of this.#open.values()) {
+      if (record.client !== process) continue
+      this.#close(record, maker, false, at)
       const access = this.#lab.history && accessOf(this.#lab.history, record)
       if (access) this.#judge(access)
     }
+  }
+
+  /** The only way out of the open requests, so that each is listed or counted. */
+  #close(record: OperationRecord, maker: Maker, isOk: boolean, at: Micros): void {
+    this.#open.delete(record.id)
+    if (maker === 'user') return this.#own.append(record)
+    this.#others.ended++
+    if (!isOk) this.#others.failed = oneMore(this.#others.failed, record.id, at)
   }
 
   #end(
@@ -243,16 +251,11 @@ export class Ledger {
   ): Answered<LabTypes> | null {
     const open = this.#open.get(event.operation)
     if (open === undefined) return null
-    this.#open.delete(event.operation)
     this.#answered++
     const { history } = this.#lab
     const record = endedRecord(open.record, event)
     const isOk = this.#lab.outcomeText(event.outcome).verdict === 'ok'
-    if (open.maker === 'user') this.#own.append(record)
-    else {
-      this.#others.answered++
-      if (!isOk) this.#others.failed = oneMore(this.#others.failed, record.id, event.at)
-    }
+    this.#close(record, open.maker, isOk, event.at)
     const access = history === undefined ? null : accessOf(history, record)
     if (access?.does === 'write' && access.end === Infinity && this.#store?.hasTakenEffect?.(access, world))
       access.settled = event.seq

@@ -11,7 +11,8 @@ export interface Tally {
 
 /** The exact totals of the requests that the user did not make: a workload's, and those that prepared the run. */
 export interface Totals {
-  answered: number
+  /** How many are over, also because their client crashed. */
+  ended: number
   hasWorkload: boolean
   /** Refused, or without an answer. */
   failed: Tally
@@ -23,7 +24,7 @@ export interface Totals {
 
 const NONE: Tally = { count: 0, isBroken: false }
 
-export const noTotals = (): Totals => ({ answered: 0, hasWorkload: false, failed: NONE, wrong: NONE, dropped: NONE })
+export const noTotals = (): Totals => ({ ended: 0, hasWorkload: false, failed: NONE, wrong: NONE, dropped: NONE })
 
 export const oneMore = (tally: Tally, operation: OperationId, at: Micros, isBroken = false): Tally => ({
   count: tally.count + 1,

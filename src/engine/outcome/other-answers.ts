@@ -9,7 +9,7 @@ export const ANSWERS_TOPIC = 'the answers to requests'
 /** Sums up the requests of a workload, and those that prepared the run. */
 export function otherAnswers(timeline: Timeline): RunResult[] {
   const totals = timeline.ledger.others
-  if (totals.answered === 0) return []
+  if (totals.ended === 0) return []
   return judgesAnswers(timeline) ? [wrongAnswers(totals), failures(totals)] : [failures(totals)]
 }
 
@@ -59,19 +59,19 @@ function wrongAnswers(totals: Totals): RunResult {
 }
 
 function failures(totals: Totals): RunResult {
-  const { answered, failed } = totals
+  const { ended, failed } = totals
   const { one, many } = nounsOf(totals)
   return {
     id: 'other failures',
     topic: 'the share of failed requests',
     weight: 28,
     subject: null,
-    amount: { title: 'Failed requests', value: (100 * failed.count) / answered, unit: '%', margin: 10 },
+    amount: { title: 'Failed requests', value: (100 * failed.count) / ended, unit: '%', margin: 10 },
     says: `no ${one} failed`,
     ...(failed.count > 0 && {
       kind: 'failed',
       grade: 'allowed',
-      says: `${failed.count} of ${answered} ${many} failed or timed out`,
+      says: `${failed.count} of ${ended} ${many} failed or timed out`,
       generally: `some ${many} failed or timed out`,
       isPast: true,
       ...firstOf(failed),

@@ -230,10 +230,33 @@ it('a request fails when its client crashes, and is not still waiting', async ()
   expect(answer()).toMatchObject({ says: 'Ada’s write “x = 1” is not confirmed', kind: 'failed', grade: 'allowed' })
 })
 
+it.each([
+  ['Raft', raft, 'consensus'],
+  ['the ring', ring, 'copies'],
+] as const)('%s counts the automatic requests whose client crashes as failed', async (_, lab, topic) => {
+  const workload = { ...lab.defaults.workload, rate: 5 }
+  const player = await played(lab, topic, [2_000, { type: 'workload', workload }, 1_000])
+  const { ledger, chronicle } = player.timeline
+  const open = () => chronicle.history.records.find(({ id }) => ledger.isOpen(id))
+  for (let crashes = 0; crashes < 5; crashes++) {
+    for (let waited = 0; waited < 10_000 && open() === undefined; waited++) play(player, [1])
+    const { client } = open() ?? expect.fail('no request is open')
+    play(player, [...each('crash', client), 200, ...each('restart', client), 500])
+  }
+  play(player, [{ type: 'workload', workload: null }, 5_000])
+  const { records } = chronicle.history
+  const unanswered = records.filter((record) => record.return === null).length
+  expect(unanswered).toBeGreaterThanOrEqual(5)
+  expect(await resultOf(player, 'other failures')).toMatchObject({
+    grade: 'allowed',
+    says: `${unanswered} of ${records.length} automatic requests failed or timed out`,
+  })
+})
+
 it('the outcome counts a workload’s unacknowledged losses beside its wrong answers', async () => {
   const lab = (await labs.kafka()) as AnyLab
   const tally = (count: number) => ({ count, isBroken: false, first: { operation: 'c1#1', at: 0 } })
-  const others = { ...noTotals(), answered: 9, hasWorkload: true, wrong: tally(2), dropped: tally(3) }
+  const others = { ...noTotals(), ended: 9, hasWorkload: true, wrong: tally(2), dropped: tally(3) }
   const [result] = otherAnswers({ lab, ledger: { others } } as unknown as Timeline)
   expect(result?.says).toBe('2 automatic requests got a wrong answer, and 3 writes were sent and then lost')
 })
