@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { ms, seconds } from '../../../base/units.ts'
 import { ask, type Driven, type ReadBack, toldByHistory, type ToldWrite } from '../../../kit/testing/read-back.ts'
 import { isLastWrite } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
@@ -13,7 +13,12 @@ export const readBack: ReadBack<Ring> = {
     run.apply({ type: 'invoke', client: random.pick(run.world.ids('client')), operation })
   },
   told: (run) => toldByHistory(history, run),
-  settle: (run) => run.wait(seconds(run.world.sites ? 40 : 4)),
+  settle(run) {
+    // Reads do not repair a read replica that has missed a write, so an operator has to.
+    if (run.world.config.layout === 'replicas')
+      run.apply({ type: 'configure', config: { antiEntropyInterval: ms(100) } })
+    run.wait(seconds(run.world.sites ? 40 : 4))
+  },
   read(run, key) {
     const { config } = run.world
     const view = commonView(run.world)
@@ -23,13 +28,12 @@ export const readBack: ReadBack<Ring> = {
     const all = config.readLevel ? { readLevel: 'ALL' as const } : { r: Math.max(1, Math.min(config.n, members)) }
     run.apply({ type: 'configure', config: { ...all, sloppyQuorum: false } })
     const running = run.world.ids('server').filter((id) => run.world.status(id) === 'up')
-    // Every replica answers by itself. If they still differ, the key decides nothing.
+    // Each read replica answers by itself, and a value that any of them returns can be read.
     const answers = running.flatMap((via) => {
       const outcome = ask(run, 'c1', { type: 'get', key, via }, seconds(run.world.sites ? 7 : 1))
       return outcome?.type === 'read' ? [outcome.values] : []
     })
-    const isSplit = config.layout === 'replicas' && new Set(answers.map(String)).size > 1
-    return isSplit ? null : (answers[0] ?? null)
+    return config.layout === 'replicas' ? [...new Set(answers.flat())] : (answers[0] ?? null)
   },
   // A client that has not seen a write replaces it only by its timestamp, and not from the other side of a cut.
   replaces(later, earlier, usual, run) {
