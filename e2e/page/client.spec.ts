@@ -196,6 +196,28 @@ test('a first value is inferred, said, and can be set', async ({ lab, page }) =>
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
 })
 
+test('a history passes only with the first value that it needs, and with all its answers', async ({ lab, page }) => {
+  await lab.open()
+  const first = page.getByRole('textbox', { name: 'First value' })
+  const give = async (value: string) => {
+    await first.fill(value)
+    await first.press('Enter')
+    await expect(verdict(page)).toHaveAttribute('data-verdict', 'ok')
+  }
+  await drop(page, 'h.log', jepsenLog('0ir 0or9'))
+  await expect(verdict(page)).toHaveAttribute('data-verdict', 'illegal')
+  await expect(page.getByText('A client sees 9 before anybody writes it.')).toBeVisible()
+  await give('9')
+  await drop(page, 'h.log', '[{"client": 1, "call": 0, "return": 9, "input": "read"}]')
+  await expect(verdict(page)).toContainText('Undecided1 answer could not be judged. In line 1, the read has returned')
+  await expect(first).toHaveValue('')
+  await drop(page, 'h.edn', '{:type :ok, :f :txn, :process 0, :value [[:r :x 4] [:w :x 5]]}')
+  await expect(verdict(page)).toContainText('UndecidedNo transaction wrote x = 4.')
+  await give('{x 4}')
+  const { violations } = await axeOf(page).include('.client-history').analyze()
+  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
+})
+
 test('a history in JSON is told from a scenario', async ({ lab, page }) => {
   await lab.open()
   const history = [

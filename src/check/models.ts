@@ -24,12 +24,10 @@ export interface Initial {
   value: unknown
 }
 
-/** The model, partitioned by key. Keys start empty unless `initial` is given. */
-export function partitioned(name: ModelName, initial: Initial | null): AnyModel {
-  const model: AnyModel = models[name]
-  const key = (input: { key?: unknown }): unknown => input.key ?? null
+/** The model, whose keys start empty unless `initial` is given. */
+export function modelNamed(name: ModelName, initial: Initial | null): AnyModel {
   // Files use null for no value, but models reserve null for an illegal step.
-  return initial === null ? { ...model, key } : { ...model, key, init: (): unknown => initial.value ?? undefined }
+  return initial === null ? models[name] : { ...models[name], init: (): unknown => initial.value ?? undefined }
 }
 
 /** The simplest model that supports all calls. `f` is the name in the file and `asks` its normalised type. */

@@ -1,6 +1,7 @@
-import { asked, takesRead } from './formats/input.ts'
+import { asked, keyIn, takesRead } from './formats/input.ts'
 import type { Model } from './operation.ts'
 import { same } from './plain.ts'
+import { flag } from './store-models.ts'
 
 /** False if the lock is free. Otherwise its owner, or true if the owner is unnamed. */
 export type Holder = unknown
@@ -11,6 +12,7 @@ export type Holder = unknown
  */
 export const mutex: Model<Holder, unknown, unknown> = {
   init: () => false,
+  key: keyIn,
   step: takesRead((holder: Holder, input: unknown, output: unknown) => {
     const what = asked(input)
     if (what.type !== 'acquire' && what.type !== 'release') {
@@ -18,8 +20,7 @@ export const mutex: Model<Holder, unknown, unknown> = {
     }
     const owner = what.owner ?? true
     const can = what.type === 'acquire' ? holder === false : holder !== false && same(holder, owner)
-    const refused = output === false || (typeof output === 'object' && output !== null && 'ok' in output && !output.ok)
-    if (refused) return can ? null : holder
+    if (flag(output) === false) return can ? null : holder
     if (can) return what.type === 'acquire' ? owner : false
     // The outcome is unknown.
     return output === undefined ? holder : null

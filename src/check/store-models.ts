@@ -1,10 +1,10 @@
-import { asked, type Asked, takesRead } from './formats/input.ts'
+import { asked, type Asked, keyIn, takesRead } from './formats/input.ts'
 import type { Foresight, Model } from './operation.ts'
 import { same } from './plain.ts'
 
 /**
  * A value, or undefined for none. A read outputs the value or `{ value }`, with null for none. A compare-and-swap
- * outputs a boolean, `{ ok }` or `{ swapped }`. Other outputs are ignored.
+ * outputs a boolean, `{ ok }` or `{ swapped }`.
  */
 export type Value = unknown
 
@@ -18,14 +18,12 @@ export const casRegister: Model<Value, unknown, unknown> = store('cas-register',
  * Independent keys with put, get, append, delete and compare-and-swap (expecting null means absent). Append
  * concatenates strings and adds other values to a list. Reading an absent key may return an empty string.
  */
-export const keyValue: Model<Value, unknown, unknown> = {
-  ...store('key-value', ['read', 'write', 'append', 'delete', 'cas']),
-  key: (input) => keyOf(asked(input)),
-}
+export const keyValue: Model<Value, unknown, unknown> = store('key-value', ['read', 'write', 'append', 'delete', 'cas'])
 
 function store(name: string, types: readonly Asked['type'][]): Model<Value, unknown, unknown> {
   return {
     init: () => undefined,
+    key: keyIn,
     step: takesRead((state: Value, input: unknown, output: unknown) => {
       const what = asked(input)
       if (!types.includes(what.type)) throw new TypeError(`a ${name} does not understand “${what.type}”`)
@@ -122,5 +120,3 @@ export function flag(output: unknown): boolean | undefined {
   const found = swapped ?? ok ?? success
   return typeof found === 'boolean' ? found : undefined
 }
-
-const keyOf = (what: Asked): unknown => ('key' in what ? what.key : undefined)

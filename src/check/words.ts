@@ -6,7 +6,7 @@ import { valuesRead } from './store-models.ts'
 /** An operation in a few words, as a person would write it: `x ← 5`, `read x`, `x: 1 → 2`, `lock`. */
 export function inputText(input: unknown): string {
   const what = asked(input)
-  const key = 'key' in what && what.key !== undefined && what.key !== null ? valueText(what.key) : ''
+  const key = what.key !== undefined && what.key !== null ? valueText(what.key) : ''
   switch (what.type) {
     case 'read':
       return key === '' ? 'read' : `read ${key}`

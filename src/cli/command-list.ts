@@ -219,7 +219,8 @@ export const COMMANDS: readonly CommandEntry[] = [
       'Reads Jepsen’s log, history.edn, Elle’s formats, JSON, and rows such as “P1: W(x)1 R(x)2” (docs/JUDGING-HISTORIES.md).',
     options: {
       '--model <NAME>': 'register, cas-register, key-value or mutex',
-      '--initial <VALUE>': 'what each key held first',
+      '--initial <VALUE>':
+        'what each key held first, unless it was nil, 0 or empty. For transactions also a map: {x 10, y 20}',
       '--max-steps <N>': 'give up after this many steps of the search',
       '--level <LEVEL>':
         'for transactions: the isolation level; serializable by default. For rows: linearizable, sequential or causal',

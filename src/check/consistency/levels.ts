@@ -1,3 +1,4 @@
+import { asked } from '../formats/input.ts'
 import type { HistoryVerdict } from '../linearizability/linearizability.ts'
 import type { AnyModel, Operation } from '../operation.ts'
 import { isStore } from './session-facts.ts'
@@ -20,11 +21,11 @@ export interface Rung {
 export interface Ladder {
   /** From weak to strong. */
   rungs: readonly Rung[]
-  /** The strongest level satisfied, or several session guarantees. Empty if a read returned an unwritten value. */
+  /** The strongest level satisfied, or several session guarantees. Empty if none is known to hold. */
   strongest: readonly Level[]
   /** The weakest level violated, or null. */
   next: Rung | null
-  /** Number of reads ignored because they could come from several writes. */
+  /** Number of reads ignored because they could come from several writes. They leave levels open. */
   leftOut: number
 }
 
@@ -40,7 +41,13 @@ export function judgeLevels(model: AnyModel, operations: readonly Operation[], j
     return { rungs, strongest: ['linearizable'], next: null, leftOut: 0 }
   }
   const sessions = checkSessions(operations, model.init())
-  const rungs = SESSION_LEVELS.map((level) => sessionRung(level, operations, sessions))
+  const hasAppends = operations.some(({ input }) => asked(input).type === 'append')
+  const rungs = SESSION_LEVELS.map((level): Rung => {
+    const rung = sessionRung(level, operations, sessions)
+    // Eventual consistency asks only that somebody wrote a value, and not who.
+    const hasIgnored = judged.ignored !== undefined || (level === 'eventual' ? hasAppends : sessions.leftOut > 0)
+    return rung.verdict === 'ok' && hasIgnored ? { ...rung, verdict: 'open' } : rung
+  })
   rungs.push(topRung(model, operations, judged))
   return { rungs, strongest: strongestOf(rungs), next: rungs.find(isBroken) ?? null, leftOut: sessions.leftOut }
 }

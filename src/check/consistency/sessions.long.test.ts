@@ -159,8 +159,9 @@ describe('random histories', () => {
           raw.map(({ point }) => point),
         )
         for (const [i, { lies, told, input }] of raw.entries())
-          if (lies === 0) (operations[i] as Operation).output = input.type === 'get' ? told : told % 2 === 0
-        if (checkHistory(models.keyValue, operations).verdict !== 'ok') return
+          if (lies === 0)
+            (operations[i] as Operation).output = input.type === 'get' ? told : input.type !== 'cas' || told % 2 === 0
+        if (checkHistory(models.keyValue, operations).verdict === 'illegal') return
         judged += operations.length > 3 ? 1 : 0
         expect(checkSessions(operations)).toMatchObject({ broken: UNBROKEN, unsettled: null })
       }),

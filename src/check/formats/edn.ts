@@ -10,6 +10,9 @@ export interface EdnMap {
   readonly [key: string]: Edn
 }
 
+export const isMap = (value: Edn | undefined): value is EdnMap =>
+  typeof value === 'object' && value !== null && !Array.isArray(value)
+
 /** A value, and the line that it begins in. */
 export interface EdnItem {
   value: Edn

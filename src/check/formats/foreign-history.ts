@@ -15,7 +15,7 @@ export interface ForeignHistory {
   times: { call: number; return: number | null }[] | null
   /** The model that fits the operations. */
   suggested: ModelName
-  /** The initial value of every key, if it can be inferred. */
+  /** The value that clients see before anybody writes. `assumedOf` says whether it counts as the first one. */
   first: FirstValue | null
 }
 

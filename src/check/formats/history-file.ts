@@ -2,10 +2,11 @@ import { withoutFences } from '../../base/code-fence.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { attempt, type Edn, EdnError, ednText, type Notation } from './edn.ts'
 import { inferFirstValue } from '../linearizability/first-value.ts'
+import { firstMisread } from '../linearizability/unusable.ts'
 import type { ForeignHistory } from './foreign-history.ts'
 import { eventsOfLog, eventsOfMaps, type JepsenEvent, unexpected } from './jepsen.ts'
-import type { Asked } from './input.ts'
-import { type Initial, type ModelName, partitioned, suggestModel } from '../models.ts'
+import { type Asked, asked } from './input.ts'
+import { type Initial, type ModelName, modelNamed, suggestModel } from '../models.ts'
 import type { AnyModel, Operation } from '../operation.ts'
 import { same } from '../plain.ts'
 import { otherFile } from './other-files.ts'
@@ -23,10 +24,22 @@ export function readHistoryFile(text: string, file: string): Result<ForeignHisto
   if (read.ok) {
     if ('transactions' in read.value) return ok(read.value)
     const { operations, failed, suggested } = read.value
+    const lacking = lackingAnswer(read.value)
+    if (lacking !== null)
+      return fail(`${file}: expected ${lacking} with an answer, found none, so there is nothing to judge`)
     return ok({ ...read.value, first: suggested === 'mutex' ? null : inferFirstValue(operations, failed) })
   }
   const other = otherFile(clean)
   return fail(other === null ? `${file}:${read.error}` : `${file}: ${other}`)
+}
+
+/** Any store would pass a file in which no operation has ended, or no look at a value has. */
+function lackingAnswer({ operations, failed }: Omit<ForeignHistory, 'first'>): string | null {
+  const answered = [...operations.filter((operation) => operation.return !== null), ...failed]
+  if (answered.length === 0) return 'an operation'
+  const typeOf = ({ input }: Operation): Asked['type'] => asked(input).type
+  if (answered.some((one) => typeOf(one) === 'read' || typeOf(one) === 'cas')) return null
+  return operations.some((one) => typeOf(one) === 'read') ? 'a read' : null
 }
 
 /** A history of transactions, which `judgeTransactions` judges. */
@@ -43,7 +56,8 @@ function readText(text: string): Result<Omit<ForeignHistory, 'first'> | Transact
   return attempt(() => {
     const single = events.value.filter(isSingle)
     if (single.length === events.value.length) return pairUp(single)
-    const [odd] = single
+    // A log has no value after :fail or :info, so such an event does not show that it ends a transaction.
+    const odd = single.find(({ type }) => type === 'invoke' || type === 'ok')
     if (odd !== undefined) throw unexpected(odd.line, 'a transaction (:txn), as in other lines', `:${odd.f}`)
     return { transactions: transactionsOf(events.value) }
   })
@@ -73,9 +87,9 @@ function notationOf(text: string): Notation | null {
   return /^\s*(?:[[(]\s*[{#;\])]|[{;]|#[_{\w])/.test(text) ? 'edn' : null
 }
 
-/** The model, partitioned by key and with an optional initial value. Errors name the line that it does not support. */
+/** The model, with an optional initial value. Errors name the line that it does not support. */
 export function modelFor(name: ModelName, history: ForeignHistory, initial: Initial | null = null): Result<AnyModel> {
-  const model = partitioned(name, initial)
+  const model = modelNamed(name, initial)
   const known = new Set<string>()
   for (const [i, { input }] of history.operations.entries()) {
     const { type } = input as { type: string }
@@ -115,18 +129,29 @@ function pairUp(events: readonly SingleEvent[]): Omit<ForeignHistory, 'first'> {
       if (event.key !== undefined && !isSameKey(event.key, pair.call.key)) throw otherKey(event, pair.call)
       open.delete(process)
       pair.end = event
-      if (type === 'ok') {
-        pair.operation.return = at
-        pair.operation.output = event.asks === 'read' ? event.value : true
-      }
+      if (type === 'ok') answer(pair, event, at)
     }
   }
   const happened = pairs.filter(({ end }) => end?.type !== 'fail')
+  const history = assemble(happened)
+  const misread = firstMisread(history.operations, true)
+  if (misread !== null) throw new EdnError(`${history.ends[misread.operation]}: ${misread.why}`)
   return {
-    ...assemble(happened),
+    ...history,
     failed: pairs.flatMap(({ end, operation }) => (end?.type === 'fail' ? [operation] : [])),
     suggested: suggestModel(pairs.map(({ call }) => call)),
   }
+}
+
+/** Only a read has its answer as its value. The others repeat their call, or say `false`. */
+function answer({ call, operation }: Pair, { asks, value, line }: SingleEvent, at: number): void {
+  operation.return = at
+  operation.output = asks === 'read' ? value : value !== false || call.value === false
+  if (asks !== 'write' && asks !== 'cas') return
+  const isComparable =
+    asks === 'cas' ? Array.isArray(value) : call.value === null || [value, call.value].every(Number.isFinite)
+  if (value !== null && isComparable && !same(value, call.value))
+    throw unexpected(line, `the value of the call in line ${call.line}, “${ednText(call.value).slice(0, 60)}”`, value)
 }
 
 /** An answer may leave out the key of its call, but it may not name another one. */

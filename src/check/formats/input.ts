@@ -6,7 +6,7 @@ export type Asked =
   | { type: 'write' | 'append'; key: unknown; value: unknown }
   | { type: 'delete'; key: unknown }
   | { type: 'cas'; key: unknown; expected: unknown; value: unknown }
-  | { type: 'acquire' | 'release'; owner: unknown }
+  | { type: 'acquire' | 'release'; key: unknown; owner: unknown }
 
 const NAMES = new Map<string, Asked['type']>(
   Object.entries({
@@ -39,7 +39,7 @@ export function asked(input: unknown): Asked {
   const fields = Array.isArray(input) ? fromList(input) : typeof input === 'string' ? { type: input } : record(input)
   const name = fields['type'] ?? fields['op'] ?? fields['f'] ?? fields['kind']
   const type = typeof name === 'string' ? typeNamed(name) : undefined
-  const key = fields['key'] === undefined ? fields['k'] : fields['key']
+  const key = keyIn(fields)
   switch (type) {
     case 'read':
     case 'delete':
@@ -53,11 +53,20 @@ export function asked(input: unknown): Asked {
     }
     case 'acquire':
     case 'release':
-      return new Read(type, undefined, undefined, undefined, first(fields, ['owner', 'client', 'by']))
+      return new Read(type, key, undefined, undefined, first(fields, ['owner', 'client', 'by']))
     default:
       throw new TypeError(`input: expected what it does as its “type”, such as "read" or "write", found ${show(input)}`)
   }
 }
+
+/** An input's key, or undefined. */
+export function keyIn(input: unknown): unknown {
+  const { key, k } = record(input)
+  return key === undefined ? k : key
+}
+
+/** The fields of an input that are not what it writes. */
+export const INPUT_FIELDS = ['type', 'op', 'f', 'kind', 'key', 'k', 'expected', 'from', 'old']
 
 /** The operation type for a name such as `put` or `:compare-and-set`, or undefined. */
 export const typeNamed = (name: string): Asked['type'] | undefined => NAMES.get(name) ?? NAMES.get(plain(name))
@@ -90,6 +99,9 @@ export function takesRead<F extends object>(understands: F): F {
   readers.add(understands)
   return understands
 }
+
+/** Whether a model takes the inputs and outputs of the built-in ones. */
+export const isBuiltIn = ({ step }: { step: object }): boolean => readers.has(step)
 
 /** Normalises the input if the function accepts that, to avoid doing so at every search step. */
 export function readFor(understands: object, input: unknown): unknown {

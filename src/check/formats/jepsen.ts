@@ -8,10 +8,12 @@ import {
   type EdnMap,
   ednItems,
   ednText,
+  isMap,
   type Notation,
   readValue,
 } from './edn.ts'
 import { type Asked, typeNamed } from './input.ts'
+import { misnamed } from './misnamed.ts'
 
 /** A Jepsen invocation or completion. */
 export interface JepsenEvent {
@@ -64,11 +66,22 @@ export function eventsOfLog(text: string): Result<JepsenEvent[]> {
 }
 
 const OPERATION = /(?:^|\s)(\d+)\s+:(invoke|ok|fail|info)\s+(\S+)(?:\s+(.*))?$/
+/** The same with a name for a process. */
+const NAMED = /(?:^|\s)(:?[\w.-]{1,40})\s+:(invoke|ok|fail|info)\s+(:\S+)(?:\s+(.*))?$/
 /** Matches event lines with an invalid type. */
 const NEARLY = /(?:^|\bjepsen\.(?:util|print)\b:?(?:\s+-)?\s+)(\d+)\s+(\S+)\s+:\S+/
 
+function namedClientIn(text: string): RegExpExecArray | null {
+  const found = NAMED.exec(text)
+  return found !== null && isClient(found[1] as string, word(found[3])) ? found : null
+}
+
+/** A process with a keyword for a name is a client only if it does what clients do. */
+const isClient = (name: string, f: string): boolean =>
+  word(name) !== 'nemesis' && (f === 'txn' || typeNamed(f) !== undefined)
+
 function eventOfLine(text: string, line: number): JepsenEvent | null {
-  const [, process, type, f, rest = 'nil'] = OPERATION.exec(text) ?? []
+  const [, process, type, f, rest = 'nil'] = OPERATION.exec(text) ?? namedClientIn(text) ?? []
   if (process === undefined || type === undefined || f === undefined) {
     const odd = NEARLY.exec(text)?.[2]
     if (odd !== undefined) throw unexpected(line, ':invoke, :ok, :fail or :info', odd)
@@ -84,8 +97,7 @@ function eventOfLine(text: string, line: number): JepsenEvent | null {
 }
 
 function eventOfItem({ value, line }: EdnItem): JepsenEvent | null {
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
-    throw unexpected(line, 'a map such as {:type :invoke, :f :read, :process 0}', value)
+  if (!isMap(value)) throw unexpected(line, 'a map such as {:type :invoke, :f :read, :process 0}', value)
   const message = field(value, 'message')
   // Jepsen can write its log as JSON, too.
   if (field(value, 'type') === undefined && typeof message === 'string') return eventOfLine(message, line)
@@ -99,13 +111,20 @@ function eventOf(map: EdnMap, line: number): JepsenEvent | null {
   const isTxn = f === 'txn' || isTransaction(value)
   // Short examples leave the process out.
   const process = field(map, 'process') ?? (isTxn ? 0 : undefined)
-  if (typeof process === 'string' && /^:|^nemesis$/.test(process)) return null
+  if (typeof process === 'string' && /^:|^nemesis$/.test(process) && !isClient(process, isTxn ? 'txn' : f)) return null
   if (typeof process !== 'string' && typeof process !== 'number')
     throw unexpected(line, 'the number of a client as :process', process)
   const type = word(field(map, 'type'))
   if (!TYPES.has(type)) throw unexpected(line, ':invoke, :ok, :fail or :info as :type', field(map, 'type'))
   const asks = isTxn ? 'txn' : typeNamed(f)
   if (asks === undefined) throw unexpected(line, FUNCTIONS, field(map, 'f'))
+  const isAnswer = type === 'ok' && (asks === 'read' || asks === 'txn')
+  if (value === null && (isAnswer || (type === 'invoke' && (asks === 'write' || asks === 'append')))) {
+    const isNeeded = !(':value' in map || 'value' in map)
+    const expected = `${isAnswer ? 'the answer' : 'what is written'} as :value`
+    const problem = misnamed(map, { expected, known: FIELDS, isNeeded })
+    if (problem !== null) throw new EdnError(`${line}: ${problem}`)
+  }
   const time = Number(field(map, 'time') ?? -1)
   return {
     line,
@@ -119,6 +138,12 @@ function eventOf(map: EdnMap, line: number): JepsenEvent | null {
     time: time >= 0 ? time : null,
   }
 }
+
+/** The fields of an event that cannot be its value. */
+const FIELDS = ['type', 'f', 'process', 'key', 'time', 'index', 'node', 'error', 'final?'].flatMap((name) => [
+  name,
+  `:${name}`,
+])
 
 const FUNCTIONS = ':txn, :read, :write, :cas, :append, :delete, :acquire or :release as :f'
 

@@ -1,10 +1,13 @@
-import { ok, type Result } from '../../base/result.ts'
+import { fail, ok, type Result } from '../../base/result.ts'
 import { clockTime } from './clock-time.ts'
-import { attempt, type Edn, EdnError, type EdnItem, ednItems, ednText } from './edn.ts'
+import { attempt, type Edn, EdnError, type EdnItem, ednItems, type EdnMap, ednText, isMap } from './edn.ts'
 import type { ForeignHistory } from './foreign-history.ts'
 import { type Asked, asked } from './input.ts'
 import { unexpected } from './jepsen.ts'
+import { misnamed, plainName } from './misnamed.ts'
+import { firstMisread } from '../linearizability/unusable.ts'
 import { suggestModel } from '../models.ts'
+import type { Operation } from '../operation.ts'
 
 type Fields = Readonly<Record<string, Edn | undefined>>
 type Time = number | bigint
@@ -18,7 +21,10 @@ interface Timed {
   input: Asked
   /** The operation name as written in the file. */
   f: string
-  output: unknown
+  /** Empty if the file has no such field. */
+  answer: Pick<Operation, 'output'>
+  /** The fields that are not read, and the input as it is written. */
+  rest: { input: unknown }
 }
 
 /** Whether these are operations with a call and a return, as porcupine and `checkHistory` take them, and not events. */
@@ -32,6 +38,17 @@ export function timedOperations(text: string): Result<Omit<ForeignHistory, 'firs
   const read = attempt(() => Array.from(ednItems(text, 'json'), timedOf))
   if (!read.ok) return read
   const all = read.value
+  const misread = firstMisread(
+    all.map(({ rest, answer, return: end }) => ({
+      ...rest,
+      ...answer,
+      client: 0,
+      call: 0,
+      return: end === null ? null : 0,
+    })),
+    true,
+  )
+  if (misread !== null) return fail(`${all[misread.operation]?.line}: ${misread.why}`)
   const moments = all.flatMap(({ call, return: end }) => (end === null ? [call] : [call, end])).toSorted(compare)
   const [first = 0] = moments
   const ranks = new Map<Time, number>()
@@ -40,12 +57,12 @@ export function timedOperations(text: string): Result<Omit<ForeignHistory, 'firs
   const unit = microsPerUnit(Number(first))
   const micros = (moment: Time): number => Math.round(since(first, moment) * (unit ?? 0))
   return ok({
-    operations: all.map(({ client, call, return: end, input, output }) => ({
+    operations: all.map(({ client, call, return: end, input, answer }) => ({
       client,
       call: rank(call),
       return: end === null ? null : rank(end),
       input: { ...input },
-      output,
+      ...answer,
     })),
     failed: [],
     lines: all.map(({ line }) => line),
@@ -61,6 +78,7 @@ export function timedOperations(text: string): Result<Omit<ForeignHistory, 'firs
 const CALL = ['call', 'start', 'invoke']
 const RETURN = ['return', 'end']
 const CLIENT = ['clientid', 'client', 'process']
+const READ = new Set([...CALL, ...RETURN, ...CLIENT, 'input', 'output'])
 
 function timedOf({ value, line }: EdnItem): Timed {
   const fields = fieldsOf(value)
@@ -71,42 +89,54 @@ function timedOf({ value, line }: EdnItem): Timed {
   const returned = timeOf(end)
   if (end !== null && (returned === null || returned < call))
     throw unexpected(line, `null or a time from ${call} as “return”`, end)
-  const given = fields['input']
+  const given = isMap(fields['input']) ? fieldsOf(fields['input']) : fields['input']
   const input = inputOf(given, line)
+  const unread = Object.fromEntries(Object.entries(value as EdnMap).filter(([name]) => !READ.has(plainName(name))))
+  if (pick(fields, RETURN) === undefined)
+    refuse(line, misnamed(unread, { expected: 'a time or null as “return”', known: [], isNeeded: true }))
+  const output = outputOf(fields['output'], input, line)
   return {
     line,
     client: ednText(client),
     call,
     return: returned,
     input,
-    f: ednText(pick(fieldsOf(given ?? null), ['type', 'op', 'f', 'kind']) ?? input.type),
-    output: returned === null ? undefined : outputOf(fields['output'], input),
+    f: ednText(pick(fieldsOf(fields['input'] ?? null), ['type', 'op', 'f', 'kind']) ?? input.type),
+    answer: output === undefined || (returned === null && output === null) ? {} : { output },
+    rest: { ...unread, input: given },
   }
 }
 
-function inputOf(given: Edn | undefined, line: number): Asked {
+function refuse(line: number, problem: string | null): void {
+  if (problem !== null) throw new EdnError(`${line}: ${problem}`)
+}
+
+function inputOf(given: unknown, line: number): Asked {
   try {
-    return asked(typeof given === 'object' && given !== null && !Array.isArray(given) ? fieldsOf(given) : given)
+    return asked(given)
   } catch (error) {
     if (error instanceof TypeError) throw new EdnError(`${line}: ${error.message}`)
     throw error
   }
 }
 
-/** A read's result is bare or in `value`. An object without `value` means an absent key. */
-function outputOf(given: Edn | undefined, { type }: Asked): unknown {
-  if (typeof given !== 'object' || given === null || Array.isArray(given)) return given
+/** The fields of a read's answer that cannot be its value. */
+const ABOUT_A_READ = ['ok', 'exists', 'found', 'unknown', 'err', 'error', 'key', 'version']
+
+/** A read's result is bare or in `value`. Go leaves that field out if the key is absent. */
+function outputOf(given: Edn | undefined, { type }: Asked, line: number): unknown {
+  if (!isMap(given)) return given
   const fields = fieldsOf(given)
-  return type === 'read' && !('siblings' in fields) ? (fields['value'] ?? null) : fields
+  if (type !== 'read' || 'siblings' in fields) return fields
+  const known = Object.keys(given).filter((name) => ABOUT_A_READ.includes(plainName(name)))
+  if (!('value' in fields))
+    refuse(line, misnamed(given, { expected: 'what was read as “value” in “output”', known, isNeeded: true }))
+  return fields['value'] ?? null
 }
 
 /** Go writes `ClientId` where others write `client_id`. */
-function fieldsOf(value: Edn): Fields {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return {}
-  return Object.fromEntries(
-    Object.entries(value).map(([name, field]) => [name.replaceAll(/[^a-z]/gi, '').toLowerCase(), field]),
-  )
-}
+const fieldsOf = (value: Edn): Fields =>
+  isMap(value) ? Object.fromEntries(Object.entries(value).map(([name, field]) => [plainName(name), field])) : {}
 
 function pick(fields: Fields, names: readonly string[]): Edn | undefined {
   const name = names.find((each) => fields[each] !== undefined)

@@ -30,7 +30,7 @@ export function accessOf(reader: HistoryReader, record: OperationRecord): Access
   const type = (operation?.input as { type?: unknown } | null | undefined)?.type
   if (operation === null || typeof type !== 'string' || typeNamed(type) === undefined) return null
   const what = asked(operation.input)
-  if (!('key' in what)) return null
+  if (what.type === 'acquire' || what.type === 'release') return null
   const values = valuesRead(what.type === 'read' ? operation.output : 'value' in what ? what.value : null)
   const end = (operation.return === null ? null : record.returnSeq) ?? Infinity
   return {

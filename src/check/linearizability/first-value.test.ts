@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { inferFirstValue, readInitial } from './first-value.ts'
+import { inferFirstValue, readInitial, valuesIn } from './first-value.ts'
 import { modelFor } from '../formats/history-file.ts'
 import { judgeLevels } from '../consistency/levels.ts'
 import { checkHistory } from './linearizability.ts'
@@ -61,8 +61,8 @@ describe('the first value', () => {
   })
 
   it('is typed as the history writes its values, with or without quotes', () => {
-    const numbers = history('0ir 0or1').operations
-    const texts = history('0ir 0or"1"').operations
+    const numbers = valuesIn(history('0ir 0or1').operations)
+    const texts = valuesIn(history('0ir 0or"1"').operations)
     expect(['1', 'nil', '"a"', 'a', 'two words', '[1 2]'].map((text) => readInitial(text, numbers))).toEqual([
       1,
       null,

@@ -4,11 +4,19 @@ import type { Operation } from '../operation.ts'
 import { canonical } from '../plain.ts'
 import { flag, valuesRead } from '../store-models.ts'
 
-/** The initial value of every key, and the operation that shows it. */
+/** A value that every key seems to hold at first, and the operation that shows it. */
 export interface FirstValue {
   value: unknown
   place: number
 }
+
+/** Only nil, 0 or an empty value is taken as a first value unasked. Any other may be one that the store made up. */
+export const mayBeAssumed = (value: unknown): boolean =>
+  ['null', '0', '"0"', '""', '[]', '{}'].includes(canonical(value))
+
+/** The first value that a history is judged with, unless the user gives one. */
+export const assumedOf = (first: FirstValue | null): FirstValue | null =>
+  first !== null && mayBeAssumed(first.value) ? first : null
 
 /** A value observed before any write could have produced it. */
 interface Sight extends FirstValue {
@@ -80,21 +88,20 @@ function valueSeen({ output }: Operation, what: Asked): unknown {
   return values.length > 1 ? undefined : (values[0] ?? null)
 }
 
-const keyOf = (what: Asked): string => canonical('key' in what ? (what.key ?? null) : null)
+const keyOf = (what: Asked): string => canonical(what.key ?? null)
 
-/**
- * Parses a typed initial value: `0`, `nil`, `"a"` or `a`. A number is read as a string if the history has it as one.
- */
-export function readInitial(text: string, operations: readonly Operation[]): unknown {
+/** Parses a typed initial value: `0`, `nil`, `"a"` or `a`. A number is read as a string if `seen` has it as one. */
+export function readInitial(text: string, seen: readonly unknown[]): unknown {
   const read = readEdn(`[${text}]`)
   const value = read.ok && read.value.length === 1 ? read.value[0]?.value : text
   if (typeof value !== 'number') return value
-  const seen = operations.flatMap(valuesOf)
   return seen.includes(text) && !seen.includes(value) ? text : value
 }
 
-function valuesOf(operation: Operation): unknown[] {
-  const what = asked(operation.input)
-  const seen = valueSeen(operation, what)
-  return 'value' in what ? [what.value, seen] : [seen]
-}
+/** The values that operations write or see. */
+export const valuesIn = (operations: readonly Operation[]): unknown[] =>
+  operations.flatMap((operation) => {
+    const what = asked(operation.input)
+    const seen = valueSeen(operation, what)
+    return 'value' in what ? [what.value, seen] : [seen]
+  })

@@ -36,10 +36,15 @@ const small = fc.array(
 function history(raw: readonly { client: string; call: number; lasts: number | null; input: object; told: unknown }[]) {
   return raw.map(({ client, call, lasts, input, told }): Operation => {
     const type = (input as { type: string }).type
-    const output = told === undefined ? undefined : type === 'read' ? (told === 2 ? null : told) : told !== 0
+    const output =
+      told === undefined ? undefined : type === 'read' ? (told === 2 ? null : told) : type === 'write' || told !== 0
     return { client, call, return: lasts === null ? null : call + lasts, input, output }
   })
 }
+
+/** Go prints null or false where there is no answer. */
+const hasAnswer = ({ input, output }: Operation): boolean =>
+  (input as { type: string }).type !== 'write' && output !== undefined && output !== null && output !== false
 
 /** The same model without its optional search hints. */
 function bare(model: Model<unknown, unknown, unknown>): Model<unknown, unknown, unknown> {
@@ -54,11 +59,13 @@ describe('the search for an order agrees with trying all orders', () => {
   ): string => {
     const { ok, longest } = bruteForce(model, operations)
     const { verdict, partitions } = checkHistory(model, operations)
-    expect(verdict).toBe(ok ? 'ok' : 'illegal')
+    const told = operations.map((one) => (one.return === null && hasAnswer(one) ? { ...one, return: Infinity } : one))
+    expect(verdict).toBe(ok ? (bruteForce(model, told).ok ? 'ok' : 'unknown') : 'illegal')
     for (const part of partitions) {
       const order = part.verdict === 'ok' ? part.order : part.longest
       expect(isOrder(model, operations, order)).toBe(true)
-      if (part.verdict === 'ok') expect(operations.every((o, i) => o.return === null || order.includes(i))).toBe(true)
+      if (part.verdict !== 'illegal')
+        expect(operations.every((o, i) => o.return === null || order.includes(i))).toBe(true)
       else expect(order).not.toContain(part.stuck)
       if (exact && part.verdict === 'illegal') expect(order.length).toBe(longest)
     }

@@ -1,17 +1,21 @@
 import { Evidence } from '../evidence.ts'
+import { isBuiltIn } from '../formats/input.ts'
 import type { Model, Operation } from '../operation.ts'
 import { canonical } from '../plain.ts'
 import { Search } from './search.ts'
+import { firstMisread, ignoredAnswers, type Unusable } from './unusable.ts'
 
 export type Verdict = 'ok' | 'illegal' | 'unknown'
 
 export interface HistoryVerdict {
-  /** `illegal` if any partition is illegal, `ok` if all are ok, and otherwise `unknown` because the steps ran out. */
+  /** `illegal` if any partition is illegal, `ok` if all are ok, and otherwise `unknown`. */
   verdict: Verdict
   /** Operations that were tried, over all partitions. */
   steps: number
   /** One for each key, in order of first appearance; a single one, of key null, for a model without keys. */
   partitions: Partition[]
+  /** The answers that could not be judged. Their keys are never `ok`. Absent if there are none. */
+  ignored?: Unusable[]
 }
 
 /** The result for one key. Operations are identified by their index in the history. */
@@ -20,7 +24,7 @@ export type Partition =
   | { key: unknown; verdict: 'ok'; order: number[] }
   /** The longest valid order, and the earliest-returning operation that does not fit. */
   | { key: unknown; verdict: 'illegal'; longest: number[]; stuck: number }
-  /** The steps ran out. The longest order so far. */
+  /** The steps ran out, or an answer could not be judged. The longest order so far. */
   | { key: unknown; verdict: 'unknown'; longest: number[]; stuck: null }
 
 export interface CheckOptions {
@@ -34,7 +38,7 @@ export interface CheckOptions {
  *
  * Uses Wing & Gong's search with Lowe's memoisation, separately for each key. Keys take turns under one step budget, so
  * a hard key cannot hide a violation in an easy one. The verdict is deterministic. Throws a TypeError naming the
- * operation if its call or return time is invalid.
+ * operation if its call or return time is invalid, or if it would be misread.
  */
 export function checkHistory<S, In, Out>(
   model: Model<S, In, Out>,
@@ -51,6 +55,10 @@ export class HistoryCheck<S, In, Out> {
   readonly #model: Model<S, In, Out>
   readonly #operations: readonly Operation<In, Out>[]
   readonly #parts: Part<S, In, Out>[]
+  /** By the places of their operations. */
+  readonly #ignored: Map<number, Unusable>
+  /** The history in which each operation that has an answer has returned, at the latest at the end of time. */
+  #answered: readonly Operation<In, Out>[] | null = null
   #steps = 0
   #left: number
   /** Unfinished partitions of the current round and of the next. */
@@ -62,7 +70,16 @@ export class HistoryCheck<S, In, Out> {
     this.#operations = operations
     this.#left = readBudget(options.maxSteps, operations.length)
     operations.forEach(validate)
-    this.#parts = partitions(model, operations).map((part) => ({ ...part, search: null, evidence: null, found: null }))
+    const misread = firstMisread(operations, isBuiltIn(model))
+    if (misread !== null) throw new TypeError(`operations[${misread.operation}]: ${misread.why}`)
+    this.#ignored = new Map((isBuiltIn(model) ? ignoredAnswers(operations) : []).map((one) => [one.operation, one]))
+    this.#parts = partitions(model, operations).map((part) => ({
+      ...part,
+      search: null,
+      order: null,
+      evidence: null,
+      found: null,
+    }))
     this.#round = this.#parts.toReversed()
   }
 
@@ -88,7 +105,7 @@ export class HistoryCheck<S, In, Out> {
   #judge(part: Part<S, In, Out>, budget: number): number {
     const search = this.#searchOf(part)
     const steps = search.run(budget)
-    if (search.verdict === 'ok') this.#close(part, { key: part.key, verdict: 'ok', order: search.longest() })
+    if (search.verdict === 'ok' || (search.verdict === 'illegal' && part.order !== null)) this.#accept(part, search)
     else if (search.verdict === 'illegal') {
       part.evidence = new Evidence(this.#model, this.#operations, part.places, search.failedAt())
       part.search = null
@@ -96,6 +113,25 @@ export class HistoryCheck<S, In, Out> {
       this.#left = Math.min(this.#left, Math.max(AFTERMATH, AFTERMATH_EACH * this.#operations.length))
     }
     return steps
+  }
+
+  /** An order is found. It leaves out the answers of operations without a return, so a second search tries those. */
+  #accept(part: Part<S, In, Out>, search: Search<S, In, Out>): void {
+    const { key, places } = part
+    const isLate = (place: number): boolean => this.#ignored.has(place) && this.#operations[place]?.return === null
+    if (part.order === null && places.some(isLate)) {
+      part.order = search.longest()
+      this.#answered ??= this.#operations.map((one, place) => (isLate(place) ? { ...one, return: Infinity } : one))
+      part.search = new Search(this.#model, this.#answered, places, { lookAhead: true, traced: true })
+      return
+    }
+    if (search.verdict === 'ok') for (const place of places.filter(isLate)) this.#ignored.delete(place)
+    const order = part.order ?? search.longest()
+    const isWhole = !places.some((place) => this.#ignored.has(place))
+    this.#close(
+      part,
+      isWhole ? { key, verdict: 'ok', order } : { key, verdict: 'unknown', longest: order, stuck: null },
+    )
   }
 
   #explain(part: Part<S, In, Out>, evidence: Evidence<S, In, Out>, budget: number): number {
@@ -120,7 +156,7 @@ export class HistoryCheck<S, In, Out> {
     const { key, found, evidence } = part
     if (found !== null) return found
     if (evidence !== null) return { key, verdict: 'illegal', ...evidence.soFar() }
-    return { key, verdict: 'unknown', longest: part.search?.best() ?? [], stuck: null }
+    return { key, verdict: 'unknown', longest: part.order ?? part.search?.best() ?? [], stuck: null }
   }
 
   result(): HistoryVerdict {
@@ -130,6 +166,7 @@ export class HistoryCheck<S, In, Out> {
       verdict: has('illegal') ? 'illegal' : has('unknown') ? 'unknown' : 'ok',
       steps: this.#steps,
       partitions: found,
+      ...(this.#ignored.size > 0 && { ignored: [...this.#ignored.values()] }),
     }
   }
 }
@@ -147,6 +184,8 @@ interface Part<S, In, Out> {
   places: readonly number[]
   /** Null before its first turn. */
   search: Search<S, In, Out> | null
+  /** The order that the first search found, while a second one runs. */
+  order: number[] | null
   /** Set when the partition is found to be illegal. */
   evidence: Evidence<S, In, Out> | null
   found: Partition | null

@@ -55,7 +55,8 @@ function play(raw: readonly Raw[], copies: boolean) {
       watched.drop(id)
       operations[place] = { ...op, input: { type: 'read' }, output: undefined }
     } else {
-      const output = honest === 0 ? lie(op.input, told) : answer(state, op.input)
+      const output =
+        honest === 0 && (op.input as Raw['input']).type !== 'write' ? lie(op.input, told) : answer(state, op.input)
       state = model.step(state, op.input, undefined)
       watched.end(id, at, output)
       operations[place] = { ...op, return: at, output }

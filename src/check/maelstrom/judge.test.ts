@@ -113,6 +113,8 @@ describe('the checkers', () => {
     ['2: n0’s poll of key "k" from offset 0 skips offset 0', 'kafka', [send(1, 0), send(2, 1), poll(0, [[1, 2]])]],
     ['2: n0 acknowledged a message at offset 0', 'kafka', [send(1, 0), poll(0, []), poll(0, [], 'final')]],
     ['0: n0 answered [["w",1,2]] with []', 'txn-rw-register', [[{ type: 'txn', txn: [['w', 1, 2]] }, { txn: [] }]]],
+    ['0: Not strict-serializable: a value from nowhere', 'txn-rw-register', [txn(['r', 1, 0])]],
+    ['0: Not strict-serializable: a value from nowhere', 'txn-list-append', [txn(['r', 1, [7]])]],
     [
       '2: Not strict-serializable: stale read',
       'txn-list-append',

@@ -1,6 +1,6 @@
 import type { Edn } from '../formats/edn.ts'
 import { checkHistory, type HistoryVerdict } from '../linearizability/linearizability.ts'
-import { partitioned } from '../models.ts'
+import { models } from '../models.ts'
 import type { Operation } from '../operation.ts'
 import { same } from '../plain.ts'
 import type { Finding } from '../transactions/finding.ts'
@@ -32,7 +32,7 @@ function operationOf(call: Call): Operation {
 }
 
 export const linearizability = (calls: readonly Call[]): HistoryVerdict =>
-  checkHistory(partitioned('cas-register', null), calls.filter(counts).map(operationOf))
+  checkHistory(models.casRegister, calls.filter(counts).map(operationOf))
 
 const OTHER_VALUE = 22
 
@@ -48,7 +48,7 @@ export function areRefusalsRight(calls: readonly Call[]): boolean {
     const isEmpty = call.answer['code'] === NO_SUCH_KEY
     return [isEmpty ? operationOf({ ...call, type: 'read', answer: {} }) : { ...operationOf(call), output: false }]
   })
-  return checkHistory(partitioned('cas-register', null), operations).verdict !== 'illegal'
+  return checkHistory(models.casRegister, operations).verdict !== 'illegal'
 }
 
 export function checkLinKv(calls: readonly Call[]): Wrong | null {
@@ -122,7 +122,7 @@ export function checkTransactions(
 ): Wrong | null {
   const changed = changedSteps(calls, isLists)
   if (changed !== null) return changed
-  for (const finding of judgeTransactions(transactionsOf(calls)).findings) {
+  for (const finding of judgeTransactions(transactionsOf(calls), () => null).findings) {
     const level = levels.find((one) => finding.excludedBy.includes(one))
     if (level !== undefined) return { text: `Not ${level}: ${findingText(finding)}` }
   }

@@ -2,6 +2,7 @@ import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { LEVELS } from './graph.ts'
 import { judgeTransactions } from './judge.ts'
+import { isOverLists, type Step } from './transaction.ts'
 import { brokenBy, transactions } from './transactions.testing.ts'
 import { anyHistory, isSerial, serialHistory } from './serial.testing.ts'
 
@@ -56,6 +57,12 @@ describe('a history of transactions', () => {
     expect(judgeTransactions(transactions('x+1', 'x?71 y?')).assumed).toEqual([{ key: 'x', value: [7] }])
   })
 
+  it('has no verdict if it has too many dependencies to follow', () => {
+    const texts = [...Array.from({ length: 2_100 }, () => 'x?'), ...Array.from({ length: 110 }, () => 'x+1')]
+    const why = (all: readonly string[]) => judgeTransactions(transactions(...all)).levels.at(-1)?.why
+    expect([why(texts.slice(0, 2_101)), why(texts)]).toEqual([null, expect.stringContaining('Too many writes')])
+  })
+
   it('proves each edge of a cycle', () => {
     const [finding] = judgeTransactions(transactions('x+1 y+1', 'x?1 y?')).findings
     expect(finding).toMatchObject({
@@ -94,6 +101,24 @@ describe('a verdict', () => {
       }),
       { numRuns: 100 },
     )
+  })
+
+  it('is right or unknown where registers get the same value several times', async () => {
+    const seen = { ok: 0, illegal: 0, unknown: 0 }
+    const ofRegisters = anyHistory.filter((all) => !isOverLists(all))
+    await fc.assert(
+      fc.property(ofRegisters, fc.integer({ min: 1, max: 3 }), (distinct, values) => {
+        const fold = (step: Step): Step => ({ ...step, value: step.value && 1 + (Number(step.value) % values) })
+        const all = distinct.map((one) => ({ ...one, steps: one.steps.map(fold) }))
+        const { levels, unordered } = judgeTransactions(all)
+        const { verdict } = levels.find(({ level }) => level === 'serializable') ?? expect.fail('no such level')
+        if (verdict === 'illegal') expect(isSerial(all, false)).toBe(false)
+        if (verdict === 'ok' && unordered.serializable.length === 0) expect(isSerial(all, false)).toBe(true)
+        seen[verdict]++
+      }),
+      { numRuns: 600 },
+    )
+    expect(Math.min(...Object.values(seen))).toBeGreaterThan(10)
   })
 
   it('agrees with a search through all serial orders', async () => {

@@ -1,23 +1,33 @@
+import type { Verdict } from '../linearizability/linearizability.ts'
 import { cyclicPart } from './cyclic-part.ts'
 import { type Finding, findingOfCycle, findingOfMisread } from './finding.ts'
 import { type Graph, graphOf, type IsolationLevel, KINDS, LEVELS, nameOf, shortestCycle } from './graph.ts'
 import { inferFromLists } from './lists.ts'
+import { orderAt, whyNoVerdict } from './no-verdict.ts'
 import { overwritesIn } from './overwrites.ts'
 import { realTimeCycles } from './real-time.ts'
 import { inferFromRegisters } from './registers.ts'
 import { sessionCycle } from './sessions.ts'
-import type { Dependency, Inference, Transaction } from './transaction.ts'
+import { type Dependency, type FirstValues, type Inference, isOverLists, type Transaction } from './transaction.ts'
+
+export interface LevelVerdict {
+  level: IsolationLevel
+  verdict: Verdict
+  /** The index of the first finding that the level excludes, or null. */
+  brokenBy: number | null
+  /** Why the verdict is `unknown`, or null. */
+  why: string | null
+}
 
 export interface TransactionVerdict {
   data: 'list-append' | 'rw-register'
   counts: { committed: number; aborted: number; unknown: number }
   /** One example of each kind of anomaly, the worst first. Those that need the order within a process come last. */
   findings: Finding[]
-  /** From weak to strong, with the index of the first finding that the level excludes, or null. */
-  levels: { level: IsolationLevel; brokenBy: number | null }[]
+  /** From weak to strong. */
+  levels: LevelVerdict[]
   /** Registers whose versions have no known order: from reads alone, with sessions, and with real time. */
   unordered: Record<'serializable' | 'session' | 'strict', Inference['unordered']>
-  /** Values with several writers. Reads of them are ambiguous and ignored. */
   repeated: Inference['repeated']
   assumed: Inference['assumed']
 }
@@ -26,11 +36,11 @@ export interface TransactionVerdict {
  * Builds the dependency graph of a history of transactions from their reads, and looks for cycles. Every reported
  * anomaly is real. A history with too few reads can hide one.
  */
-export function judgeTransactions(all: readonly Transaction[]): TransactionVerdict {
-  const isLists = all.some(({ steps }) => steps.some(({ does, value }) => does === 'append' || Array.isArray(value)))
-  const loose = isLists ? inferFromLists(all) : inferFromRegisters(all, null)
-  const strict = isLists ? loose : inferFromRegisters(all, 'realtime')
-  const session = isLists ? loose : inferFromRegisters(all, 'session')
+export function judgeTransactions(all: readonly Transaction[], initial: FirstValues | null = null): TransactionVerdict {
+  const isLists = isOverLists(all)
+  const loose = isLists ? inferFromLists(all, initial) : inferFromRegisters(all, null, initial)
+  const strict = isLists ? loose : inferFromRegisters(all, 'realtime', initial)
+  const session = isLists ? loose : inferFromRegisters(all, 'session', initial)
   const plain = cyclesIn(graphOf(loose.edges))
   const cycles = isLists ? plain : withDirtyWrite(plain, loose.edges, all)
   const found = [
@@ -50,9 +60,11 @@ export function judgeTransactions(all: readonly Transaction[]): TransactionVerdi
     data: isLists ? 'list-append' : 'rw-register',
     counts: { committed: count('committed'), aborted: count('aborted'), unknown: count('unknown') },
     findings,
-    levels: LEVELS.map((level) => {
+    levels: LEVELS.map((level): LevelVerdict => {
       const place = findings.findIndex(({ excludedBy }) => excludedBy.includes(level))
-      return { level, brokenBy: place === -1 ? null : place }
+      if (place !== -1) return { level, verdict: 'illegal', brokenBy: place, why: null }
+      const why = whyNoVerdict(all, { serializable: loose, session, strict }[orderAt(level)], level)
+      return { level, verdict: why === null ? 'ok' : 'unknown', brokenBy: null, why }
     }),
     unordered: { serializable: loose.unordered, session: session.unordered, strict: strict.unordered },
     repeated: loose.repeated,

@@ -2,10 +2,11 @@ import type { Edn } from '../formats/edn.ts'
 import { checkOwnLists } from './own-lists.ts'
 import {
   type Dependency,
+  type FirstValues,
   idOf,
   type Inference,
   Misreads,
-  repeatedIn,
+  MANY_EDGES,
   type Transaction,
   versionText,
   type Writer,
@@ -17,6 +18,8 @@ import {
 interface List {
   key: string
   writers: ReadonlyMap<unknown, Writer | null>
+  /** What it held at first: as given, or else the elements before the first one that somebody appended. */
+  first: readonly Edn[]
   longest: readonly Edn[]
   /** The transaction that read the longest list; -1 if none read the key. */
   longestReader: number
@@ -38,10 +41,10 @@ const MAX_LINKS = 2_000
  * Infers dependencies between transactions over lists. A read shows the earlier appends in order, so the longest read
  * of a key orders all of them (Kingsbury & Alvaro 2020).
  */
-export function inferFromLists(all: readonly Transaction[]): Inference {
-  const found = { edges: [] as Dependency[], misreads: new Misreads() }
+export function inferFromLists(all: readonly Transaction[], initial: FirstValues | null): Inference {
+  const found = { edges: [] as Dependency[], misreads: new Misreads(), isPartial: false }
   const writers = writersOf(all)
-  const lists = listsOf(all, writers)
+  const lists = listsOf(all, writers, initial)
   const seen = new Set([...lists.values()].flatMap(({ order }) => order))
   for (const list of lists.values()) {
     checkOrder(list, all, found.misreads)
@@ -61,14 +64,15 @@ export function inferFromLists(all: readonly Transaction[]): Inference {
   for (const [writer, { outcome, steps }] of all.entries()) {
     if (outcome !== 'committed' && !seen.has(writer)) continue
     for (const { does, key, value } of steps)
-      if (does === 'append') linkUnseen(writer, value, lists.get(key) as List, found.edges)
+      if (does === 'append') linkUnseen(writer, value, lists.get(key) as List, found)
   }
-  const assumed = [...lists.values()].flatMap(({ key, longest, writers: known }) => {
-    const first = longest.findIndex((value) => known.has(idOf(value)))
-    const value = longest.slice(0, first === -1 ? undefined : first)
-    return value.length === 0 ? [] : [{ key, value }]
-  })
-  return { assumed, edges: found.edges, misreads: found.misreads.list(), unordered: [], repeated: repeatedIn(writers) }
+  const assumed = [...lists.values()].flatMap(({ key, first }) =>
+    initial !== null || first.length === 0 ? [] : { key, value: [...first] },
+  )
+  const repeated = [...lists.values()].flatMap(({ key, longest, writers: known }) =>
+    longest.flatMap((value) => (known.get(idOf(value)) === null ? { key, value } : [])),
+  )
+  return { ...found, assumed, misreads: found.misreads.list(), unordered: [], repeated }
 }
 
 /** Two transactions read the same list and both appended to it. This needs no later read to show which append came first. */
@@ -106,7 +110,7 @@ const listIn = (value: Edn): readonly Edn[] => (Array.isArray(value) ? value : [
 const isAborted = (all: readonly Transaction[], writer: number | undefined): boolean =>
   writer !== undefined && all[writer]?.outcome === 'aborted'
 
-function listsOf(all: readonly Transaction[], writersByKey: Writers): Map<string, List> {
+function listsOf(all: readonly Transaction[], writersByKey: Writers, initial: FirstValues | null): Map<string, List> {
   const longest = new Map<string, readonly Edn[]>()
   const readers = new Map<string, number>()
   for (const [reader, { outcome, steps }] of all.entries()) {
@@ -125,9 +129,11 @@ function listsOf(all: readonly Transaction[], writersByKey: Writers): Map<string
     for (const [place, value] of elements.entries()) if (!places.has(idOf(value))) places.set(idOf(value), place)
     const by = elements.map((value) => writers.get(idOf(value))?.transaction)
     const bad = by.findIndex((writer) => isAborted(all, writer))
+    const appended = elements.findIndex((value) => writers.has(idOf(value)))
     lists.set(key, {
       key,
       writers,
+      first: initial === null ? elements.slice(0, appended === -1 ? undefined : appended) : listIn(initial(key)),
       longest: elements,
       longestReader: readers.get(key) ?? -1,
       order: by.map((writer) => (writer === undefined || isAborted(all, writer) ? null : writer)),
@@ -142,8 +148,7 @@ function listsOf(all: readonly Transaction[], writersByKey: Writers): Map<string
 
 /** Reports the anomalies that the longest list shows by itself. */
 function checkOrder(list: List, all: readonly Transaction[], misreads: Misreads): void {
-  const { key, writers, longest, order, clean, places, longestReader } = list
-  const first = order.findIndex((writer) => writer !== null)
+  const { key, writers, first, longest, order, clean, places, longestReader } = list
   for (const [place, value] of longest.entries()) {
     if (places.get(idOf(value)) !== place)
       misreads.add(
@@ -152,8 +157,7 @@ function checkOrder(list: List, all: readonly Transaction[], misreads: Misreads)
         [longestReader],
         () => `T1 read ${versionText(value)} more than once in ${key}.`,
       )
-    // Leading elements without a writer may be the initial value.
-    else if (first !== -1 && place > first && !writers.has(idOf(value)))
+    else if (place >= first.length && !writers.has(idOf(value)))
       misreads.add(
         'garbage-read',
         'G0',
@@ -188,12 +192,14 @@ interface ListRead {
 }
 
 function checkRead({ reader, value, list, all }: ListRead, misreads: Misreads): void {
-  const { key, writers, longest, clean } = list
+  const { key, writers, first, longest, clean } = list
   const elements = listIn(value)
   const isPrefix = elements.every(
     (element, place) => element === longest[place] || idOf(element) === idOf(longest[place] as Edn),
   )
   const says = (): string => `T1 read ${key} = ${versionText(value)}`
+  if (idOf(elements.slice(0, first.length)) !== idOf([...first]) && isPrefix)
+    misreads.add('garbage-read', 'G0', [reader], () => `${says()}, but it held ${versionText([...first])} at first.`)
   if (!isPrefix) {
     list.isForked = true
     const readers = [...new Set([reader, list.longestReader])]
@@ -233,7 +239,8 @@ function linkRead({ reader, value, list, all }: ListRead, edges: Dependency[]): 
 }
 
 /** An append that was never read comes after all appends that were. */
-function linkUnseen(writer: number, value: Edn, list: List, edges: Dependency[]): void {
+function linkUnseen(writer: number, value: Edn, list: List, found: Pick<Inference, 'edges' | 'isPartial'>): void {
+  const { edges } = found
   const { key, longest, order, places, lastReaders, isForked } = list
   if (isForked || places.has(idOf(value))) return
   const place = order.findLastIndex((by) => by !== null)
@@ -243,7 +250,10 @@ function linkUnseen(writer: number, value: Edn, list: List, edges: Dependency[])
     edges.push({ ...link, from, kind: 'ww', before: longest[place] as Edn })
   let links = 0
   for (const reader of lastReaders) {
-    if (reader !== writer) edges.push({ ...link, from: reader, kind: 'rw', before: [...longest] })
-    if (++links > MAX_LINKS) break
+    if (++links > MAX_LINKS && edges.length > MANY_EDGES) {
+      found.isPartial = true
+      break
+    }
+    if (reader !== writer) edges.push({ ...link, from: reader, kind: 'rw', before: longest as Edn[] })
   }
 }

@@ -31,6 +31,7 @@ export function transactionsOf(events: readonly JepsenEvent[]): Transaction[] {
     const outcome = end?.type === 'ok' ? 'committed' : end?.type === 'fail' ? 'aborted' : 'unknown'
     // Only a commit has the values that were read.
     const told = end?.type === 'ok' && end.value !== null ? end : (call ?? end)
+    if (call !== null && end?.type === 'ok') checkAnswer(call, end)
     return {
       process: told?.process ?? '',
       ...(told?.isAnonymous === true && { isAnonymous: true }),
@@ -45,22 +46,29 @@ export function transactionsOf(events: readonly JepsenEvent[]): Transaction[] {
   return transactions
 }
 
+/** A commit repeats the steps of its call, with what was read. One that only writes may leave all of them out. */
+function checkAnswer(call: JepsenEvent, end: JepsenEvent): void {
+  const asked = stepsOf(call)
+  const isShort = end.value === null ? asked.some(({ does }) => does === 'read') : stepsOf(end).length < asked.length
+  if (isShort) throw unexpected(end.line, `every step of the call in line ${call.line}, with what was read`, end.value)
+}
+
 const DOES: Readonly<Record<string, Step['does']>> = { r: 'read', w: 'write', append: 'append' }
 
 function stepsOf({ line, key, value }: JepsenEvent): Step[] {
   if (value === null) return []
   if (!Array.isArray(value)) throw unexpected(line, 'a transaction such as [[:r 1 nil] [:append 2 3]]', value)
   return value.map((step) => {
-    const [f, of, what = null] = Array.isArray(step) ? step : []
+    const [f, of, what = null, more] = Array.isArray(step) ? step : []
     const does = typeof f === 'string' ? DOES[keyText(f)] : undefined
-    if (does === undefined || of === undefined)
+    if (does === undefined || of === undefined || more !== undefined)
       throw unexpected(line, '[:r key value], [:w key value] and [:append key value] in a transaction', step)
     return { does, key: key === undefined ? keyText(of) : `${keyText(key)}/${keyText(of)}`, value: what }
   })
 }
 
 /** `:x` and `x` are the same key: JSON has no keywords. */
-const keyText = (key: Edn): string => ednText(key).replace(/^:/, '')
+export const keyText = (key: Edn): string => ednText(key).replace(/^:/, '')
 
 /** Rejects a history that mixes lists and registers. */
 function checkKinds(all: readonly Transaction[]): void {

@@ -6,10 +6,11 @@ import { explainVersionCycle, type VersionLink } from './version-cycle.ts'
 import {
   type Order,
   type Dependency,
+  type FirstValues,
   idOf,
   type Inference,
   Misreads,
-  repeatedIn,
+  MANY_EDGES,
   type Transaction,
   type Unordered,
   versionText,
@@ -18,7 +19,7 @@ import {
 } from './transaction.ts'
 
 interface Version {
-  /** Undefined for the first version until somebody reads it. */
+  /** Undefined for a first version that is not given, until somebody reads it. */
   value: Edn | undefined
   /** Null for the first version. */
   writer: number | null
@@ -33,17 +34,22 @@ interface Register {
   key: string
   /** The initial version. */
   first: Version
-  written: Map<unknown, Version>
+  /** By their writers. */
+  written: Map<number, Version>
+  /** The values that were read and have several writers. */
+  repeated: Map<unknown, Edn>
   /** For each transaction, the first and the last version that it read or wrote. */
   touches: { transaction: number; found: Version; left: Version }[]
-  /** The first transaction that read `first`. */
+  /** The first transaction that read `first`, unless its value is given. */
   firstReader?: number
 }
 
 interface Work {
   order: Order | null
   all: readonly Transaction[]
+  initial: FirstValues | null
   writers: Writers
+  isPartial: boolean
   registers: Map<string, Register>
   edges: Dependency[]
   misreads: Misreads
@@ -59,9 +65,22 @@ const MAX_LINKS = 20_000
  * So two versions are ordered only if a transaction read one and wrote the other, or if `order` puts their transactions
  * one after the other.
  */
-export function inferFromRegisters(all: readonly Transaction[], order: Order | null): Inference {
+export function inferFromRegisters(
+  all: readonly Transaction[],
+  order: Order | null,
+  initial: FirstValues | null,
+): Inference {
   const writers = writersOf(all)
-  const work: Work = { order, all, writers, registers: new Map(), edges: [], misreads: new Misreads() }
+  const work: Work = {
+    order,
+    all,
+    initial,
+    writers,
+    isPartial: false,
+    registers: new Map(),
+    edges: [],
+    misreads: new Misreads(),
+  }
   const seen = new Set<number>()
   for (const { outcome, steps } of all) {
     if (outcome !== 'committed') continue
@@ -71,7 +90,9 @@ export function inferFromRegisters(all: readonly Transaction[], order: Order | n
     }
   }
   for (const [i, { outcome, steps }] of all.entries()) {
-    if (outcome === 'committed') checkOwnRegisters(i, steps, work.misreads)
+    const isOnlySource = (key: string, value: Edn): boolean =>
+      writers.get(key)?.get(idOf(value))?.transaction === i && (initial === null || idOf(initial(key)) !== idOf(value))
+    if (outcome === 'committed') checkOwnRegisters(i, steps, work.misreads, isOnlySource)
     if (outcome === 'committed' || (outcome === 'unknown' && seen.has(i))) addTransaction(i, work)
   }
   const unordered: Unordered[] = []
@@ -82,10 +103,26 @@ export function inferFromRegisters(all: readonly Transaction[], order: Order | n
     if (pair !== null) unordered.push({ key: register.key, versions: register.written.size, pair })
     linkVersions(register, work)
   }
-  const assumed = [...work.registers.values()].flatMap(({ key, first: { value } }) =>
-    value == null ? [] : [{ key, value }],
-  )
-  return { assumed, edges: work.edges, misreads: work.misreads.list(), unordered, repeated: repeatedIn(writers) }
+  const registers = [...work.registers.values()]
+  return {
+    assumed: registers.flatMap(({ key, first: { value } }) =>
+      value == null || initial !== null ? [] : { key, value },
+    ),
+    edges: work.edges,
+    misreads: work.misreads.list(),
+    unordered,
+    repeated: registers.flatMap(({ key, repeated }) => Array.from(repeated.values(), (value) => ({ key, value }))),
+    isPartial: work.isPartial,
+  }
+}
+
+function registerAt(key: string, { registers, initial }: Work): Register {
+  let register = registers.get(key)
+  if (register === undefined) {
+    register = { key, first: versionBy(null, initial?.(key)), written: new Map(), repeated: new Map(), touches: [] }
+    registers.set(key, register)
+  }
+  return register
 }
 
 const versionBy = (writer: number | null, value?: Edn): Version => ({
@@ -101,12 +138,15 @@ function addTransaction(i: number, work: Work): void {
   const touched = new Map<string, { found: Version | null; left: Version | null }>()
   /** The keys that it has written, each with another's version that it read since. */
   const own = new Map<string, Version | null>()
-  for (const { does, key, value } of steps) {
-    const register = work.registers.get(key) ?? { key, first: versionBy(null), written: new Map(), touches: [] }
-    work.registers.set(key, register)
+  const lastWrites = new Map(steps.flatMap((step) => (step.does === 'read' ? [] : [[step.key, step] as const])))
+  /** What it has last written to each key. */
+  const values = new Map<string, unknown>()
+  for (const step of steps) {
+    const { does, key, value } = step
+    const register = registerAt(key, work)
     const before = touched.get(key)
     if (does === 'read') {
-      if (outcome !== 'committed') continue
+      if (outcome !== 'committed' || values.get(key) === idOf(value)) continue
       const version = versionRead(i, register, value, work)
       if (own.has(key)) {
         if (version !== null) own.set(key, version)
@@ -118,8 +158,9 @@ function addTransaction(i: number, work: Work): void {
     }
     const between = own.get(key) ?? null
     own.set(key, between)
-    const version = versionWritten(register, value, work.writers)
-    if (version?.writer !== i) continue
+    values.set(key, idOf(value))
+    if (lastWrites.get(key) !== step) continue
+    const version = versionWritten(register, i, value)
     if (between !== null && between !== register.first) between.later.add(version)
     if (before?.left && before.left !== version) before.left.later.add(version)
     touched.set(key, { found: before?.found ?? version, left: version })
@@ -128,40 +169,57 @@ function addTransaction(i: number, work: Work): void {
     if (found !== null && left !== null) work.registers.get(key)?.touches.push({ transaction: i, found, left })
 }
 
-/** The version that holds this value. Null if several transactions wrote it, or if its writer overwrote it. */
-function versionWritten({ key, written }: Register, value: Edn, writers: Writers): Version | null {
-  const id = idOf(value)
-  const writer = writers.get(key)?.get(id)
-  if (!writer?.isFinal) return null
-  const version = written.get(id) ?? versionBy(writer.transaction, value)
-  written.set(id, version)
+/** The version that a transaction left. Two that write the same value make two versions. */
+function versionWritten({ written }: Register, writer: number, value: Edn): Version {
+  const version = written.get(writer) ?? versionBy(writer, value)
+  written.set(writer, version)
   return version
 }
 
 /** The version that was read; null if it is ambiguous, aborted or intermediate. */
 function versionRead(reader: number, register: Register, value: Edn, work: Work): Version | null {
-  const { key, first } = register
-  const { all, writers, edges, misreads } = work
+  const { key } = register
+  const { all, initial, writers, edges, misreads } = work
   const says = `T1 read ${key} = ${versionText(value)}`
   const by = writers.get(key)?.get(idOf(value))
-  if (by === undefined) {
-    if (first.value === undefined) first.value = value
-    register.firstReader ??= reader
-    if (idOf(first.value) === idOf(value)) return first
-    const why = `${says}, and T2 read ${versionText(first.value)}: nobody wrote either.`
-    misreads.add('garbage-read', 'G0', [reader, register.firstReader], () => why)
+  const isGiven = initial !== null && idOf(initial(key)) === idOf(value)
+  if (
+    by === undefined ||
+    (isGiven && by !== null && (by.transaction === reader || all[by.transaction]?.outcome === 'aborted'))
+  )
+    return firstVersionRead(reader, register, value, work)
+  if (by === null || isGiven) {
+    register.repeated.set(idOf(value), value)
     return null
   }
-  if (by === null || by.transaction === reader) return null
+  if (by.transaction === reader) return null
   const writer = by.transaction
   if (all[writer]?.outcome === 'aborted') {
     misreads.add('G1a', 'G1a', [reader, writer], () => `${says}. T2 had written that, and aborted.`)
     return null
   }
   edges.push({ from: writer, to: reader, kind: 'wr', key, before: value, after: value })
-  if (!by.isFinal)
-    misreads.add('G1b', 'G1b', [reader, writer], () => `${says}. T2 had written that, and overwrote it later.`)
-  return versionWritten(register, value, writers)
+  if (by.isFinal) return versionWritten(register, writer, value)
+  misreads.add('G1b', 'G1b', [reader, writer], () => `${says}. T2 had written that, and overwrote it later.`)
+  return null
+}
+
+/** A value that nobody wrote is the first one, or comes from nowhere. */
+function firstVersionRead(reader: number, register: Register, value: Edn, work: Work): Version | null {
+  const { key, first } = register
+  if (first.value === undefined) {
+    first.value = value
+    register.firstReader = reader
+  }
+  if (idOf(first.value) === idOf(value)) return first
+  const { firstReader } = register
+  const says = `T1 read ${key} = ${versionText(value)}`
+  const why =
+    firstReader === undefined
+      ? `${says}, which nobody wrote. The first value is ${versionText(first.value)}.`
+      : `${says}, and T2 read ${versionText(first.value)}: nobody wrote either.`
+  work.misreads.add('garbage-read', 'G0', firstReader === undefined ? [reader] : [reader, firstReader], () => why)
+  return null
 }
 
 /**
@@ -219,7 +277,8 @@ function orderOf({ written }: Register): { pair: Unordered['pair'] | null; isCyc
   return { pair, isCyclic: placed < written.size }
 }
 
-function linkVersions({ key, first, written }: Register, { edges, misreads, order }: Work): void {
+function linkVersions({ key, first, written }: Register, work: Work): void {
+  const { edges, misreads, order } = work
   const known = new Set([...written.values()].flatMap(({ later }) => [...later]))
   for (const version of written.values()) if (!known.has(version)) first.later.add(version)
   for (const version of [first, ...written.values()]) {
@@ -251,7 +310,10 @@ function linkVersions({ key, first, written }: Register, { edges, misreads, orde
       if (version.writer !== null && !version.readers.has(to)) edges.push({ ...link, from: version.writer, kind: 'ww' })
       for (const from of version.readers) {
         if (from === to || (updates.has(from) && updates.has(to))) continue
-        if (++links > MAX_LINKS) break
+        if (++links > MAX_LINKS && edges.length > MANY_EDGES) {
+          work.isPartial = true
+          break
+        }
         edges.push({ ...link, from, kind: 'rw' })
       }
     }

@@ -1,7 +1,9 @@
 import { ednText } from '../formats/edn.ts'
+import { mayBeAssumed } from '../linearizability/first-value.ts'
 import type { Shown } from './finding.ts'
 import type { IsolationLevel } from './graph.ts'
 import type { TransactionVerdict } from './judge.ts'
+import { orderAt, some, valuesText } from './no-verdict.ts'
 
 /** `lines 3–4, process 1, aborted` */
 export function placeText({ lines: [first, last], process, outcome }: Shown): string {
@@ -10,25 +12,14 @@ export function placeText({ lines: [first, last], process, outcome }: Shown): st
 }
 
 /** The limits of a verdict, one paragraph each. */
-export function caveats({ unordered, repeated, assumed }: TransactionVerdict, level: IsolationLevel): string[] {
-  const open =
-    level === 'strict-serializable'
-      ? unordered.strict
-      : level.startsWith('strong-session-s')
-        ? unordered.session
-        : unordered.serializable
-  const pairs = open.map(({ key, pair }) => `key ${key} (${pair.map(ednText).join(' or ')} first?)`)
-  const values = (list: TransactionVerdict['assumed']) =>
-    some(list.map(({ key, value }) => `${key} = ${ednText(value).slice(0, 60)}`))
+export function caveats({ unordered, assumed }: TransactionVerdict, level: IsolationLevel): string[] {
+  const pairs = unordered[orderAt(level)].map(
+    ({ key, pair }) => `key ${key} (${pair.map(ednText).join(' or ')} first?)`,
+  )
+  const taken = assumed.filter(({ value }) => mayBeAssumed(value))
   return [
-    open.length > 0 &&
+    pairs.length > 0 &&
       `The order of versions could not be inferred for ${some(pairs)}. Anomalies that depend on it are not found. Read a key before writing it to reveal the order.`,
-    repeated.length > 0 && `Several transactions wrote ${values(repeated)}. Reads of these values are ignored.`,
-    assumed.length > 0 &&
-      `No transaction wrote ${values(assumed)}. This is taken as the initial state; if the database started empty, it returned a value that was never written.`,
+    taken.length > 0 && `No transaction wrote ${valuesText(taken)}. This is taken as the first value.`,
   ].filter((text) => text !== false)
 }
-
-const SHOWN = 10
-const some = (items: readonly string[]): string =>
-  `${items.slice(0, SHOWN).join(', ')}${items.length > SHOWN ? ` and ${items.length - SHOWN} more` : ''}`

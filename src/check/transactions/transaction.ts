@@ -24,6 +24,16 @@ export interface Transaction {
   lines: readonly [number | null, number | null]
 }
 
+/** What each key holds before the first transaction. */
+export type FirstValues = (key: string) => Edn
+
+/** Whether the keys are lists. A register may hold a list too, but it is written. */
+export function isOverLists(all: readonly Transaction[]): boolean {
+  const has = (test: (step: Step) => boolean): boolean => all.some(({ steps }) => steps.some(test))
+  const isOfRegister = ({ does, value }: Step) => does === 'write' || (value !== null && !Array.isArray(value))
+  return has(({ does }) => does === 'append') || (has(({ value }) => Array.isArray(value)) && !has(isOfRegister))
+}
+
 /** An edge with its proof. Transactions are identified by their index. */
 export interface Dependency extends Edge {
   from: number
@@ -77,11 +87,16 @@ export interface Inference {
   edges: Dependency[]
   misreads: Misread[]
   unordered: Unordered[]
-  /** Values that were read but never written, and are taken to be initial values. */
+  /** Values that were read but never written, and are taken to be first values. Empty if those are given. */
   assumed: { key: string; value: Edn }[]
-  /** Values with several writers. Reads of them are ambiguous and ignored. */
+  /** Values that were read and have several writers, so that it is unknown which write was seen. */
   repeated: { key: string; value: Edn }[]
+  /** Whether edges were left out because there were too many. */
+  isPartial: boolean
 }
+
+/** Below this number of edges, none is left out. */
+export const MANY_EDGES = 200_000
 
 /** Who wrote a value, and whether it wrote another one to the same key afterwards. */
 export interface Writer {
@@ -96,9 +111,10 @@ export const idOf = (value: Edn): unknown =>
 /** For each key, the writer of each value; null if there were several. */
 export type Writers = ReadonlyMap<string, ReadonlyMap<unknown, Writer | null>>
 
+/** An aborted transaction counts only if no other wrote the value, as its retry would. */
 export function writersOf(all: readonly Transaction[]): Writers {
   const keys = new Map<string, Map<unknown, Writer | null>>()
-  for (const [transaction, { steps }] of all.entries()) {
+  for (const [transaction, { steps, outcome }] of all.entries()) {
     const last = new Map<string, Writer>()
     for (const { does, key, value } of steps) {
       if (does === 'read') continue
@@ -107,19 +123,15 @@ export function writersOf(all: readonly Transaction[]): Writers {
       const id = idOf(value)
       const other = writers.get(id)
       const writer = { transaction, isFinal: true }
-      writers.set(id, other === undefined || other?.transaction === transaction ? writer : null)
+      const isRewrite = does === 'write' && other?.transaction === transaction
+      const isAlone = other === undefined || isRewrite || all[other?.transaction ?? -1]?.outcome === 'aborted'
+      if (outcome !== 'aborted' || other === undefined) writers.set(id, isAlone ? writer : null)
       const earlier = last.get(key)
       if (earlier !== undefined) earlier.isFinal = false
       last.set(key, writer)
     }
   }
   return keys
-}
-
-export function repeatedIn(writers: Writers): Inference['repeated'] {
-  return [...writers].flatMap(([key, values]) =>
-    [...values].flatMap(([value, writer]) => (writer === null ? [{ key, value: value as Edn }] : [])),
-  )
 }
 
 /** Collects misreads: the first of each kind, and how many there are. */

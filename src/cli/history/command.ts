@@ -1,12 +1,14 @@
 import { decodeText, roughText } from '../../base/decode-text.ts'
 import { otherFile } from '../../check/formats/other-files.ts'
-import { readInitial } from '../../check/linearizability/first-value.ts'
+import { assumedOf, readInitial, valuesIn } from '../../check/linearizability/first-value.ts'
 import { modelFor, readHistoryFile } from '../../check/formats/history-file.ts'
 import { type ForeignHistory, placeNames } from '../../check/formats/foreign-history.ts'
 import { judgeLevels } from '../../check/consistency/levels.ts'
 import { checkHistory } from '../../check/linearizability/linearizability.ts'
 import { MODEL_NAMES, type ModelName } from '../../check/models.ts'
+import { readFirstValues } from '../../check/transactions/first-values.ts'
 import { type IsolationLevel, LEVELS } from '../../check/transactions/graph.ts'
+import { judgeTransactions } from '../../check/transactions/judge.ts'
 import { valueText } from '../../check/words.ts'
 import { BadInput } from '../bad-input.ts'
 import { bytesOf, nameOf, readWhole } from '../files.ts'
@@ -26,7 +28,7 @@ interface HistoryOptions {
 
 /**
  * `history FILE [--model NAME] [--initial VALUE] [--max-steps N] [--json]`: 0 if it is linearizable, else 1.
- * `history FILE [--level LEVEL] [--json]`: the same for transactions, at a level of isolation.
+ * `history FILE [--level LEVEL] [--initial VALUE] [--json]`: the same for transactions, at a level of isolation.
  */
 export async function historyCommand(files: readonly string[], options: HistoryOptions): Promise<number> {
   const [file] = files
@@ -44,12 +46,15 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   const level = readLevel(options.level)
   const history = read.value
   if ('transactions' in history) {
-    const odd = (['model', 'initial', 'maxSteps'] as const).find(
+    const odd = (['model', 'maxSteps'] as const).find(
       (name) => options[name] !== undefined && !(name === 'model' && isElle),
     )
     if (odd !== undefined)
       throw new BadInput(`--${odd === 'maxSteps' ? 'max-steps' : odd}: ${title} has transactions, which take --level`)
-    return tellTransactions(title, history.transactions, level ?? 'serializable', options.json === true)
+    const first = options.initial === undefined ? null : readFirstValues(options.initial, history.transactions)
+    if (first?.ok === false) throw new BadInput(`--initial: ${first.error}`)
+    const judged = judgeTransactions(history.transactions, first?.value)
+    return tellTransactions(title, judged, level ?? 'serializable', options.json === true)
   }
   if (level !== null || isElle)
     throw new BadInput(`--${isElle ? 'model' : 'level'}: ${title} has no transactions; they would be marked :f :txn`)
@@ -67,7 +72,7 @@ export async function historyCommand(files: readonly string[], options: HistoryO
   return found.verdict === 'ok' ? 0 : 1
 }
 
-/** The initial value, given or inferred from responses; null if keys start empty. */
+/** The initial value, given or assumed, and what to say about it. Null if keys plainly start empty. */
 function initialOf(
   history: ForeignHistory,
   model: ModelName,
@@ -78,13 +83,18 @@ function initialOf(
     return null
   }
   if (given !== undefined) {
-    const value = readInitial(given, history.operations)
+    const value = readInitial(given, valuesIn(history.operations))
     return { value, says: `The first value is ${valueText(value)}.` }
   }
   const inferred = history.first
   if (inferred === null) return null
   const where = placeNames(history)(inferred.place)
   const value = valueText(inferred.value)
+  if (assumedOf(inferred) === null)
+    return {
+      value: null,
+      says: `A client sees ${value} before anybody writes it (${where}). If the store began with that, give it as --initial.`,
+    }
   return {
     value: inferred.value,
     says: `The first value is taken to be ${value}, which a client sees before anybody writes (${where}). Set another with --initial.`,

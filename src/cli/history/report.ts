@@ -1,7 +1,8 @@
 import { print, printTable } from '../print.ts'
 import { type ForeignHistory, placeNames } from '../../check/formats/foreign-history.ts'
-import type { Ladder } from '../../check/consistency/levels.ts'
+import type { Ladder, Rung } from '../../check/consistency/levels.ts'
 import type { HistoryVerdict, Partition } from '../../check/linearizability/linearizability.ts'
+import { ignoredText } from '../../check/linearizability/unusable.ts'
 import type { ModelName } from '../../check/models.ts'
 import type { Operation } from '../../check/operation.ts'
 import { canonical } from '../../check/plain.ts'
@@ -21,15 +22,23 @@ interface Report {
 export function reportHistory({ file, name, initial, history, found, ladder }: Report): void {
   const { operations } = history
   const clients = new Set(operations.map(({ client }) => client)).size
-  const lost = operations.filter((operation) => operation.return === null).length
+  const ignored = new Set(found.ignored?.map(({ operation }) => operation))
+  const lost = operations.filter((one, place) => (ignored.has(place) ? !('output' in one) : one.return === null)).length
   print(`${file} · ${name}`, `${operations.length} operations by ${clients} clients, ${lost} without an answer`)
+  if (operations.every((one) => one.return === null)) print('No operation succeeded, so any order fits.')
   if (initial !== null) print(initial)
   print('')
   tellKeys(history, found.partitions)
   const bad = found.partitions.filter((part) => part.verdict === 'illegal')
   for (const part of bad.slice(0, EXPLAINED)) explain(history, part)
   if (bad.length > EXPLAINED) print('', `… and ${bad.length - EXPLAINED} more keys that are not linearizable`)
-  print('', `${SENTENCES[found.verdict]} (${found.steps.toLocaleString('en')} ${found.steps === 1 ? 'step' : 'steps'})`)
+  if (found.verdict === 'unknown' && found.ignored !== undefined)
+    print('', `unknown: ${ignoredText(found.ignored, placeNames(history))}`)
+  else
+    print(
+      '',
+      `${SENTENCES[found.verdict]} (${found.steps.toLocaleString('en')} ${found.steps === 1 ? 'step' : 'steps'})`,
+    )
   if (ladder !== null) tellLevels(history, ladder)
 }
 
@@ -59,7 +68,7 @@ function tellKeys({ operations }: ForeignHistory, partitions: readonly Partition
       part.key === null ? 'all' : valueText(part.key),
       WORDS[part.verdict],
       String(counts.get(canonical(part.key))),
-      part.verdict === 'ok' ? 'all' : `at most ${part.longest.length}`,
+      part.verdict === 'ok' ? 'all' : part.verdict === 'illegal' ? `at most ${part.longest.length}` : '',
     ])
   printTable(['key', 'verdict', 'operations', 'explained'], rows)
   if (isLong) print(`… and ${partitions.length - ROWS} more keys`)
@@ -90,7 +99,7 @@ function explain(history: ForeignHistory, part: Extract<Partition, { verdict: 'i
 /** Prints the consistency levels, strongest first, with their violations. */
 function tellLevels(history: ForeignHistory, { rungs, strongest, leftOut }: Ladder): void {
   const nameOf = placeNames(history)
-  print('', `strongest level that it keeps: ${strongest.join(', ') || 'none'}`, '')
+  print('', `strongest level that it keeps: ${strongest.join(', ') || (rungs.some(isOpen) ? 'unknown' : 'none')}`, '')
   printTable(
     ['level', 'kept', 'because of'],
     rungs.toReversed().map(({ level, verdict, why }) => {
@@ -102,7 +111,11 @@ function tellLevels(history: ForeignHistory, { rungs, strongest, leftOut }: Ladd
     }),
   )
   if (leftOut > 0)
-    print(`${leftOut} answers may come from several writes of the same value; they are not held against the store`)
+    print(
+      `${leftOut} answers may come from several writes of the same value; they cannot be judged, so levels stay open`,
+    )
 }
+
+const isOpen = ({ verdict }: Rung): boolean => verdict === 'open'
 
 const KEPT = { ok: 'yes', broken: 'no', open: 'open' } as const

@@ -1,27 +1,25 @@
+import { mayBeAssumed } from '../../check/linearizability/first-value.ts'
 import type { Finding } from '../../check/transactions/finding.ts'
 import type { IsolationLevel } from '../../check/transactions/graph.ts'
-import { judgeTransactions, type TransactionVerdict } from '../../check/transactions/judge.ts'
-import type { Transaction } from '../../check/transactions/transaction.ts'
+import type { LevelVerdict, TransactionVerdict } from '../../check/transactions/judge.ts'
 import { caveats, placeText } from '../../check/transactions/report-words.ts'
 import { drawCycle } from './draw-cycle.ts'
 import { print, printJson, printTable } from '../print.ts'
 
-/** Judges transactions and prints what was found: 0 if nothing breaks the level, else 1. */
+/** Prints what was found: 0 if the level is kept, else 1. */
 export function tellTransactions(
   file: string,
-  transactions: readonly Transaction[],
+  found: TransactionVerdict,
   level: IsolationLevel,
   isJson: boolean,
 ): number {
-  const found = judgeTransactions(transactions)
-  const broken = found.levels.find((one) => one.level === level)?.brokenBy ?? null
-  const verdict = broken !== null ? 'illegal' : found.counts.committed === 0 ? 'unknown' : 'ok'
-  if (isJson) printJson({ level, verdict, ...found })
-  else report(file, found, level, broken)
-  return verdict === 'ok' ? 0 : 1
+  const asked = found.levels.find((one) => one.level === level) as LevelVerdict
+  if (isJson) printJson({ level, verdict: asked.verdict, why: asked.why, ...found })
+  else report(file, found, asked)
+  return asked.verdict === 'ok' ? 0 : 1
 }
 
-function report(file: string, found: TransactionVerdict, level: IsolationLevel, broken: number | null): void {
+function report(file: string, found: TransactionVerdict, { level, brokenBy: broken, why }: LevelVerdict): void {
   const { committed, aborted, unknown } = found.counts
   const all = committed + aborted + unknown
   print(
@@ -29,8 +27,8 @@ function report(file: string, found: TransactionVerdict, level: IsolationLevel, 
     `${all} transactions: ${committed} committed, ${aborted} aborted, ${unknown} unknown`,
   )
   const main = broken === null ? undefined : found.findings[broken]
-  if (committed === 0) return print('', 'unknown: no transaction committed, so there is nothing to judge')
-  if (main === undefined) print('', `${level}: no anomaly found that it excludes`)
+  if (why !== null) print('', `unknown: ${why}`)
+  else if (main === undefined) print('', `${level}: no anomaly found that it excludes`)
   else {
     print('', `not ${level}: ${main.name}, ${main.common}`, '')
     explain(main)
@@ -41,6 +39,10 @@ function report(file: string, found: TransactionVerdict, level: IsolationLevel, 
     explain(other)
   }
   tellLevels(found, level)
+  for (const text of new Set(found.levels.map((one) => one.why)))
+    if (text !== null && text !== why) print('', `unknown: ${text}`)
+  if (!found.assumed.every(({ value }) => mayBeAssumed(value)))
+    print('', 'Give one first value for all keys as --initial 4, or one for each as --initial "{x 4, y 7}".')
   for (const text of caveats(found, level)) print('', text)
 }
 
@@ -58,13 +60,15 @@ function explain({ why, count, edges, transactions }: Finding): void {
   for (const one of transactions) print(`  ${one.name}  ${placeText(one)}: ${one.steps.join('; ')}`)
 }
 
+const KEPT = { ok: 'yes', illegal: 'no', unknown: 'unknown' } as const
+
 function tellLevels({ levels, findings }: TransactionVerdict, asked: IsolationLevel): void {
   print('')
   printTable(
     ['level', 'kept', 'because of'],
     levels
       .toReversed()
-      .map(({ level, brokenBy }) => [level, brokenBy === null ? 'yes' : 'no', findings[brokenBy ?? -1]?.name ?? '']),
+      .map(({ level, verdict, brokenBy }) => [level, KEPT[verdict], findings[brokenBy ?? -1]?.name ?? '']),
   )
   const hidden = levels.find(({ brokenBy }) => findings[brokenBy ?? -1]?.excludedBy.includes(asked) === false)
   if (hidden !== undefined) print('', `--level ${hidden.level} shows what breaks it`)

@@ -106,6 +106,6 @@ function partLines({ at, title, say, do: commands }: ScriptPart): { at: Micros; 
 }
 
 function levelLines(name: string, { strongest, next }: Ladder): string[] {
-  const kept = strongest.length === 0 ? 'keeps no level' : `keeps ${strongest.join(', ')}`
+  const kept = strongest.length === 0 ? 'is not known to keep any level' : `keeps ${strongest.join(', ')}`
   return next === null ? [`${name} ${kept}`] : [`${name} ${kept}; not ${next.level}: ${next.why?.text ?? ''}`]
 }

@@ -247,7 +247,7 @@ describe('checkHistory against trying all orders', () => {
   it.each(Object.keys(asked) as (keyof typeof asked)[])('of thousands of small histories: %s', async (name) => {
     const model = models[name]
     const whole = together(model)
-    const seen = { ok: 0, illegal: 0 }
+    const seen = { ok: 0, illegal: 0, unknown: 0 }
     const one = fc.record({
       ...times,
       input: asked[name] as fc.Arbitrary<{ type: string }>,
@@ -267,9 +267,11 @@ describe('checkHistory against trying all orders', () => {
           }
         })
         const { ok } = bruteForce(whole, operations)
-        const { verdict, partitions } = checkHistory(model, operations)
-        expect(verdict).toBe(ok ? 'ok' : 'illegal')
-        seen[verdict as 'ok' | 'illegal']++
+        const { verdict, partitions, ignored } = checkHistory(model, operations)
+        // The only answers that cannot be judged here are those of operations that never returned.
+        for (const { operation } of ignored ?? []) expect(operations[operation]?.return).toBeNull()
+        expect(verdict).toBe(ok ? (ignored ? 'unknown' : 'ok') : 'illegal')
+        seen[verdict]++
         // Every place stands in one partition at most once; an order explains what it has in it.
         for (const part of partitions) {
           const order = part.verdict === 'ok' ? part.order : part.longest

@@ -27,9 +27,18 @@ const NO_CLIENTS: readonly string[] = []
 export const ClientPanel = memo(function ClientPanel() {
   const foreign = useStore((s) => s.foreign)
   if (foreign === null) return <ThrottledHistory />
-  if ('history' in foreign) return <ForeignHistoryPanel key={foreign.name} foreign={foreign} />
-  return <TransactionsPanel {...foreign} />
+  if ('history' in foreign) return <ForeignHistoryPanel key={numberOf(foreign)} foreign={foreign} />
+  return <TransactionsPanel key={numberOf(foreign)} {...foreign} />
 })
+
+const numbers = new WeakMap<object, number>()
+let files = 0
+
+/** Tells files of the same name apart, so that none is judged with the first value of another. */
+function numberOf(file: object): number {
+  if (!numbers.has(file)) numbers.set(file, ++files)
+  return numbers.get(file) as number
+}
 
 function ThrottledHistory() {
   return <RunHistory {...useSlowRun()} />

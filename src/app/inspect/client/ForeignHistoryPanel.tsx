@@ -1,8 +1,9 @@
-import { type FormEvent, memo, useId, useMemo, useState } from 'react'
-import { readInitial } from '../../../check/linearizability/first-value.ts'
+import { memo, useMemo, useState } from 'react'
+import { assumedOf, readInitial, valuesIn } from '../../../check/linearizability/first-value.ts'
 import type { Initial } from '../../../check/models.ts'
 import { valueText } from '../../../check/words.ts'
 import type { PageState } from '../../core/state.ts'
+import { FirstValue } from './FirstValue.tsx'
 import { HistoryView } from './HistoryView.tsx'
 import { toldByFile } from './diagram/track.ts'
 import { showHistory } from '../../core/open/open-actions.ts'
@@ -14,7 +15,10 @@ const NONE: readonly never[] = []
 /** A history from a file. Depends only on the file and the initial value, not on the run. */
 export const ForeignHistoryPanel = memo(function ForeignHistoryPanel({ foreign }: { foreign: Foreign }) {
   const { name, history } = foreign
-  const [initial, setInitial] = useState<Initial | null>(history.first)
+  const assumed = assumedOf(history.first)
+  const [initial, setInitial] = useState<Initial | null>(assumed)
+  const give = (text: string): void =>
+    setInitial(text === '' ? null : { value: readInitial(text, valuesIn(history.operations)) })
   const told = useMemo(() => toldByFile(history, initial), [history, initial])
   const timed = history.times !== null
   return (
@@ -25,7 +29,13 @@ export const ForeignHistoryPanel = memo(function ForeignHistoryPanel({ foreign }
           <p className="dim">
             Judged as a {told.model}.{!timed && ' The file has no times of day, so events are drawn in their order.'}
           </p>
-          {told.model !== 'mutex' && <FirstValue foreign={foreign} initial={initial} onChange={setInitial} />}
+          {told.model !== 'mutex' && (
+            <FirstValue
+              initial={assumed === null ? '' : valueText(assumed.value)}
+              hint={hintOf(foreign, initial)}
+              onChange={give}
+            />
+          )}
         </div>
         <button type="button" className="button" onClick={() => showHistory(null)}>
           Back to the run
@@ -36,38 +46,8 @@ export const ForeignHistoryPanel = memo(function ForeignHistoryPanel({ foreign }
   )
 })
 
-interface FirstValueProps {
-  foreign: Foreign
-  initial: Initial | null
-  onChange(initial: Initial | null): void
-}
-
-/** Input for the initial value of every key. Applied on Enter or blur. */
-function FirstValue({ foreign: { history }, initial, onChange }: FirstValueProps) {
-  const id = useId()
-  const [text, setText] = useState(initial === null ? '' : valueText(initial.value))
-  const apply = (event?: FormEvent): void => {
-    event?.preventDefault()
-    onChange(text.trim() === '' ? null : { value: readInitial(text.trim(), history.operations) })
-  }
-  const isInferred = history.first !== null && initial === history.first
-  return (
-    <form className="first-value" onSubmit={apply}>
-      <label htmlFor={id}>First value</label>
-      <input
-        id={id}
-        className="mono"
-        value={text}
-        placeholder="nothing"
-        autoComplete="off"
-        spellCheck={false}
-        aria-describedby={`${id}-why`}
-        onChange={(event) => setText(event.target.value)}
-        onBlur={() => apply()}
-      />
-      <span id={`${id}-why`} className="dim">
-        {isInferred ? 'A client sees it before anybody writes.' : 'What each key holds before anybody writes.'}
-      </span>
-    </form>
-  )
+function hintOf({ history: { first } }: Foreign, initial: Initial | null): string {
+  if (first !== null && initial === first) return 'A client sees it before anybody writes.'
+  if (first === null || initial !== null) return 'What each key holds before anybody writes.'
+  return `A client sees ${valueText(first.value)} before anybody writes it. If the store began with that, enter it here.`
 }

@@ -36,7 +36,8 @@ export function LevelLadder({ told, ladder, promise, onPoint }: LadderProps) {
       </ol>
       {leftOut > 0 && (
         <p className="dim">
-          {NUMBERS.format(leftOut)} of the answers could have come from several writes and count for no session.
+          {NUMBERS.format(leftOut)} of the answers could have come from several writes and cannot be judged, so levels
+          stay open.
         </p>
       )}
     </section>

@@ -1,6 +1,7 @@
 import { useMemo } from 'react'
 import type { Partition, Verdict as Word } from '../../../check/linearizability/linearizability.ts'
-import { partitioned } from '../../../check/models.ts'
+import { ignoredText } from '../../../check/linearizability/unusable.ts'
+import { modelNamed } from '../../../check/models.ts'
 import type { Operation } from '../../../check/operation.ts'
 import type { HistoryReader } from '../../../check/reader.ts'
 import { valueText } from '../../../check/words.ts'
@@ -35,7 +36,7 @@ export function Verdict({ told, judged, promise, onPoint }: VerdictProps) {
       <p className="verdict-line">
         <span className="verdict-sign">{verdict !== null && <Icon name={SIGNS[verdict]} />}</span>
         <strong role="status">{verdict === null ? 'Judging …' : TITLES[verdict]}</strong>
-        <span className="dim">{judged !== null && sentence(judged, promise)}</span>
+        <span className="dim">{judged !== null && sentence(told, judged, promise)}</span>
       </p>
       {parts.length > 1 && (
         <ul className="verdict-keys" aria-label="Key by key">
@@ -88,11 +89,13 @@ const URGENCY = { illegal: 0, unknown: 1, ok: 2 } as const
 const SIGNS = { ok: 'check', illegal: 'close', unknown: 'question' } as const
 const TITLES: Record<Word, string> = { ok: 'Linearizable', illegal: 'Not linearizable', unknown: 'Undecided' }
 
-function sentence(judged: Judged, promise: VerdictProps['promise']): string {
+function sentence({ bars }: DrawnHistory, judged: Judged, promise: VerdictProps['promise']): string {
   const { found, operations } = judged
   const count = `${NUMBERS.format(operations.length)} ${operations.length === 1 ? 'operation' : 'operations'}`
   if (found.verdict === 'ok') return `One order of ${count} explains every answer.`
   if (found.verdict === 'illegal') return `No order of ${count} explains every answer. ${kept(judged, promise)}`
+  if (found.ignored !== undefined)
+    return ignoredText(found.ignored, (place) => bars.find((bar) => bar.place === place)?.id ?? '')
   return `${count} are too much to tell: the search gave up after ${NUMBERS.format(found.steps)} steps.`
 }
 
@@ -103,7 +106,9 @@ const isExcused = ({ ladder }: Judged, promise: VerdictProps['promise']): boolea
 function kept({ ladder }: Judged, promise: VerdictProps['promise']): string {
   if (ladder === null) return ''
   const names = ladder.strongest.map((level) => LEVEL_WORDS[level].name.toLowerCase())
-  const keeps = names.length === 0 ? 'It keeps no weaker promise, either.' : `It keeps: ${names.join(', ')}.`
+  const isOpen = ladder.rungs.some(({ verdict }) => verdict === 'open')
+  const none = isOpen ? 'Whether it keeps a weaker promise is open.' : 'It keeps no weaker promise, either.'
+  const keeps = names.length === 0 ? none : `It keeps: ${names.join(', ')}.`
   if (promise === null || promise === 'linearizable') return keeps
   return `${keeps} This lab promises no more than ${LEVEL_WORDS[promise].name.toLowerCase()}.`
 }
@@ -140,7 +145,7 @@ function stateAfter(
   order: readonly number[],
 ): unknown {
   if (model === null) return undefined
-  const { init, step } = partitioned(model, initial)
+  const { init, step } = modelNamed(model, initial)
   let state: unknown = init()
   for (const place of order) state = step(state, operations[place]?.input, operations[place]?.output)
   return state

@@ -1,6 +1,6 @@
 import { judgeLevels, type Ladder } from '../../../check/consistency/levels.ts'
 import { HistoryCheck, type HistoryVerdict } from '../../../check/linearizability/linearizability.ts'
-import { type Initial, type ModelName, models, partitioned } from '../../../check/models.ts'
+import { type Initial, type ModelName, models, modelNamed } from '../../../check/models.ts'
 import type { AnyModel, Operation } from '../../../check/operation.ts'
 
 /** A history to judge: what changed since the last one that was sent. */
@@ -45,7 +45,7 @@ export class Judge {
     this.#operations.length = from
     for (const operation of operations) this.#operations.push(operation)
     if (more) return
-    this.#model = partitioned(model, initial)
+    this.#model = modelNamed(model, initial)
     this.#check = new HistoryCheck(this.#model, this.#operations)
   }
 

@@ -6,16 +6,16 @@ import type { FromFile } from '../../core/open/read-file.ts'
 type FromReader = HistorySlice | { type: 'failed'; error: string } | { type: 'judged'; verdict: TransactionVerdict }
 
 /** Parses a history file in a worker, or on the main thread if no worker can start. */
-export async function readHistory(text: string, name: string): Promise<Result<FromFile>> {
+export async function readHistory(text: string, name: string, initial = ''): Promise<Result<FromFile>> {
   try {
-    return await inWorker(text, name)
+    return await inWorker(text, name, initial)
   } catch {
-    return (await import('../../core/open/read-file.ts')).readFile(text, name)
+    return (await import('../../core/open/read-file.ts')).readFile(text, name, initial)
   }
 }
 
 /** Rejects if no worker is available. */
-function inWorker(text: string, name: string): Promise<Result<FromFile>> {
+function inWorker(text: string, name: string, initial: string): Promise<Result<FromFile>> {
   return new Promise((resolve, reject) => {
     const worker = new Worker(new URL('./read-history-worker.ts', import.meta.url), { type: 'module' })
     const builder = new HistoryBuilder()
@@ -25,7 +25,7 @@ function inWorker(text: string, name: string): Promise<Result<FromFile>> {
     }
     worker.addEventListener('message', ({ data }: MessageEvent<FromReader>) => {
       if (data.type === 'failed') return finish(fail(data.error))
-      if (data.type === 'judged') return finish(ok({ verdict: data.verdict }))
+      if (data.type === 'judged') return finish(ok({ verdict: data.verdict, text }))
       const history = builder.add(data)
       if (history !== null) finish(ok({ history }))
     })
@@ -39,6 +39,6 @@ function inWorker(text: string, name: string): Promise<Result<FromFile>> {
       worker.terminate()
       reject(new Error('the worker did not start'))
     })
-    worker.postMessage({ text, name })
+    worker.postMessage([text, name, initial])
   })
 }

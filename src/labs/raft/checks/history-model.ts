@@ -9,17 +9,16 @@ export const history: HistoryReader<Operation, Outcome> = {
   promises: 'linearizable',
   cluster: (outcome) => (outcome.type === 'ok' ? outcome.cluster : undefined),
   input: ({ command }) => (command.type === 'noop' ? { type: 'get', key: '' } : command),
-  answer: (outcome) => answers[outcome.type](outcome as never),
+  answer(outcome, { command }): Answer {
+    if (outcome.type === 'ok') return { type: 'returned', output: output(outcome.result, command.type) }
+    return { type: outcome.type === 'failed' ? 'never' : 'unknown' }
+  },
   describe: operationText,
 }
 
-const answers: { [K in Outcome['type']]: (outcome: Extract<Outcome, { type: K }>) => Answer } = {
-  ok: ({ result }) => ({ type: 'returned', output: output(result) }),
-  failed: () => ({ type: 'never' }),
-  unknown: () => ({ type: 'unknown' }),
-}
-
-function output(result: Result): unknown {
+/** An edited reply may have any result, but a write is only acknowledged. */
+function output(result: Result, asked: Operation['command']['type']): unknown {
+  if (asked === 'put' || asked === 'append' || asked === 'delete') return true
   if (result.type === 'value') return result.value
   return result.type === 'swapped' ? result.swapped : true
 }

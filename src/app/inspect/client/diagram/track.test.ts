@@ -64,7 +64,10 @@ it('a history from a file is drawn by its times, or by its order where it has no
   expect(read(event(':invoke', ':time 7000000,') + event(':ok', ':time 9000000,'))).toEqual([
     ['p3', 0, 2000, 'write 5', 'ok'],
   ])
-  expect(read(event(':invoke', '') + event(':info', ''))).toEqual([['p3', 0, null, 'write 5', 'unknown']])
+  expect(read([':invoke', ':ok', ':invoke', ':info'].map((type) => event(type, '')).join(''))).toEqual([
+    ['p3', 0, 1000, 'write 5', 'ok'],
+    ['p3', 2000, null, 'write 5', 'unknown'],
+  ])
 })
 
 it('faults last from the command that makes them to the one that ends them', () => {

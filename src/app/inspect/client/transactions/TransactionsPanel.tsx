@@ -1,8 +1,12 @@
+import { useRef, useState } from 'react'
 import type { Finding } from '../../../../check/transactions/finding.ts'
-import type { TransactionVerdict } from '../../../../check/transactions/judge.ts'
+import type { LevelVerdict, TransactionVerdict } from '../../../../check/transactions/judge.ts'
 import { caveats, placeText } from '../../../../check/transactions/report-words.ts'
 import { Icon } from '../../../../ui/icons.tsx'
 import { NUMBERS } from '../../../../ui/numbers.ts'
+import { FirstValue } from '../FirstValue.tsx'
+import { RUNG_WORDS } from '../level-words.ts'
+import { readHistory } from '../read-history.ts'
 import { CyclePicture } from './CyclePicture.tsx'
 import { showHistory } from '../../../core/open/open-actions.ts'
 import '../level-ladder.css'
@@ -10,15 +14,19 @@ import './transactions-panel.css'
 
 interface PanelProps {
   name: string
+  text: string
+  /** Without given first values. */
   verdict: TransactionVerdict
 }
 
 /** The transactions in a file: whether a serial order explains them, what went wrong, and which levels allow that. */
-export function TransactionsPanel({ name, verdict }: PanelProps) {
-  const { counts, data, findings, levels } = verdict
-  const broken = levels.find(({ level }) => level === 'serializable')?.brokenBy ?? null
-  const worst = broken === null ? undefined : findings[broken]
-  const word = worst !== undefined ? 'illegal' : counts.committed === 0 ? 'unknown' : 'ok'
+export function TransactionsPanel(file: PanelProps) {
+  const { name } = file
+  const { verdict, hint, give } = useFirstValues(file)
+  const { counts, data, findings, levels, unordered } = verdict
+  const { verdict: word, brokenBy, why } = levels.find(({ level }) => level === 'serializable') as LevelVerdict
+  const worst = findings[brokenBy ?? -1]
+  const title = word === 'ok' && unordered.serializable.length > 0 ? 'No anomaly found' : TITLES[word]
   return (
     <section className="client-history" aria-label={`The transactions in ${name}`}>
       <header className="foreign-title">
@@ -28,6 +36,7 @@ export function TransactionsPanel({ name, verdict }: PanelProps) {
             Transactions over {data === 'list-append' ? 'lists' : 'registers'}: {NUMBERS.format(counts.committed)}{' '}
             committed, {NUMBERS.format(counts.aborted)} aborted, {NUMBERS.format(counts.unknown)} unknown.
           </p>
+          <FirstValue initial="" hint={hint} onChange={(text) => void give(text)} />
         </div>
         <button type="button" className="button" onClick={() => showHistory(null)}>
           Back to the run
@@ -38,10 +47,10 @@ export function TransactionsPanel({ name, verdict }: PanelProps) {
           <span className="verdict-sign">
             <Icon name={SIGNS[word]} />
           </span>
-          <strong role="status">{TITLES[word]}</strong>
+          <strong role="status">{title}</strong>
           <span className="dim">
-            {word === 'ok' && 'Nothing that was read contradicts a serial order.'}
-            {word === 'unknown' && 'No transaction committed.'}
+            {word === 'ok' && 'No dependency that the reads show contradicts a serial order.'}
+            {why}
             {worst !== undefined && `No serial order explains what was read: ${worst.common} (${worst.name}).`}
           </span>
         </p>
@@ -60,7 +69,25 @@ export function TransactionsPanel({ name, verdict }: PanelProps) {
 }
 
 const SIGNS = { ok: 'check', illegal: 'close', unknown: 'question' } as const
-const TITLES = { ok: 'Serializable', illegal: 'Not serializable', unknown: 'Nothing to judge' } as const
+const TITLES = { ok: 'Serializable', illegal: 'Not serializable', unknown: 'Undecided' } as const
+const RUNGS = { ok: 'ok', illegal: 'broken', unknown: 'open' } as const
+
+/** Judges the file again whenever the user gives first values. */
+function useFirstValues({ name, text, verdict }: PanelProps) {
+  const [shown, show] = useState({ verdict, hint: HINT })
+  const latest = useRef('')
+  async function give(initial: string): Promise<void> {
+    latest.current = initial
+    show({ verdict, hint: 'Judging …' })
+    const read = await readHistory(text, name, initial)
+    if (latest.current !== initial) return
+    if (!read.ok) show({ verdict, hint: read.error })
+    else if ('verdict' in read.value) show({ verdict: read.value.verdict, hint: HINT })
+  }
+  return { ...shown, give }
+}
+
+const HINT = 'What each key holds before anybody writes, or a map such as {x 10, y 20}.'
 
 function FindingPart({ finding }: { finding: Finding }) {
   const { name, common, why, count, edges, transactions } = finding
@@ -104,20 +131,27 @@ function FindingPart({ finding }: { finding: Finding }) {
 }
 
 function Levels({ verdict: { levels, findings } }: { verdict: TransactionVerdict }) {
+  const told = levels.find(({ level }) => level === 'serializable')?.why
+  const reasons = new Set(levels.flatMap(({ why }) => (why === null || why === told ? [] : why)))
   return (
     <section className="ladder" aria-labelledby="isolation-title">
       <h3 id="isolation-title">Levels of isolation that it keeps</h3>
       <ol>
-        {levels.toReversed().map(({ level, brokenBy }) => (
-          <li key={level} data-level={level} data-verdict={brokenBy === null ? 'ok' : 'broken'}>
-            <Icon name={brokenBy === null ? 'check' : 'close'} size={13} />
+        {levels.toReversed().map(({ level, verdict, brokenBy }) => (
+          <li key={level} data-level={level} data-verdict={RUNGS[verdict]}>
+            <Icon name={SIGNS[verdict]} size={13} />
             <p>
-              <strong>{level.replaceAll('-', ' ')}</strong> <em>{brokenBy === null ? 'kept' : 'broken'}</em>
+              <strong>{level.replaceAll('-', ' ')}</strong> <em>{RUNG_WORDS[RUNGS[verdict]]}</em>
               {brokenBy !== null && <span className="dim"> by {findings[brokenBy]?.common}</span>}
             </p>
           </li>
         ))}
       </ol>
+      {[...reasons].map((why) => (
+        <p key={why} className="dim">
+          {why}
+        </p>
+      ))}
     </section>
   )
 }

@@ -1,0 +1,22 @@
+import { type Edn, isMap, readEdn } from '../formats/edn.ts'
+import { readInitial } from '../linearizability/first-value.ts'
+import { keyText } from './read.ts'
+import { type FirstValues, isOverLists, type Transaction } from './transaction.ts'
+import { fail, ok, type Result } from '../../base/result.ts'
+
+/** Parses typed first values: one for all keys, or a map such as `{x 10, y 20}`, whose other keys start empty. */
+export function readFirstValues(text: string, all: readonly Transaction[]): Result<FirstValues> {
+  const seen = all.flatMap(({ steps }) => steps.map(({ value }) => value))
+  const json = /^\s*\{\s*"[^"]*"\s*:/.test(text) ? readEdn(text, 'json') : null
+  const given = (json?.ok ? json.value[0]?.value : readInitial(text, seen)) as Edn
+  const byKey = new Map(isMap(given) ? Object.entries(given).map(([key, value]) => [keyText(key), value]) : [])
+  const keys = new Set(all.flatMap(({ steps }) => steps.map(({ key }) => key)))
+  const stray = [...byKey.keys()].find((key) => !keys.has(key))
+  if (stray !== undefined) return fail(`expected keys that the transactions use, found “${stray}”`)
+  if (
+    isOverLists(all) &&
+    (isMap(given) ? [...byKey.values()] : [given]).some((one) => one !== null && !Array.isArray(one))
+  )
+    return fail(`expected lists such as [1 2], as the transactions append, found “${text}”`)
+  return ok((key) => (isMap(given) ? (byKey.get(key) ?? null) : given))
+}
