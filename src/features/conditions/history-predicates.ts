@@ -2,7 +2,7 @@ import type { OperationRecord } from '../../check/history.ts'
 import { isWhole } from '../../check/history.ts'
 import { judgeLevels, type Ladder, type Level, LEVELS } from '../../check/consistency/levels.ts'
 import { LINEARIZABILITY } from '../../check/linearizability/linearizable.ts'
-import { checkHistory } from '../../check/linearizability/linearizability.ts'
+import { HistoryCheck } from '../../check/linearizability/history-check.ts'
 import { type HistoryReader, readRecords } from '../../check/reader.ts'
 import { outputText } from '../../check/words.ts'
 import type { LabTypes } from '../../kernel/types.ts'
@@ -90,5 +90,5 @@ const isSame = (a: readonly OperationRecord[], b: readonly OperationRecord[]): b
 /** The consistency levels that these operations satisfy. Null if the model is not a store. */
 export function ladderOf(reader: HistoryReader, records: readonly OperationRecord[]): Ladder | null {
   const { operations } = readRecords(reader, records)
-  return judgeLevels(reader.model, operations, checkHistory(reader.model, operations))
+  return judgeLevels(reader.model, operations, new HistoryCheck(reader.model, operations).finish())
 }

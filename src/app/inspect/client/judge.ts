@@ -1,5 +1,6 @@
 import { judgeLevels, type Ladder } from '../../../check/consistency/levels.ts'
-import { HistoryCheck, type HistoryVerdict } from '../../../check/linearizability/linearizability.ts'
+import type { HistoryCheck } from '../../../check/linearizability/history-check.ts'
+import { type HistoryVerdict, startCheck } from '../../../check/linearizability/linearizability.ts'
 import { type Initial, type ModelName, models, modelNamed } from '../../../check/models.ts'
 import type { AnyModel, Operation } from '../../../check/operation.ts'
 
@@ -46,7 +47,7 @@ export class Judge {
     for (const operation of operations) this.#operations.push(operation)
     if (more) return
     this.#model = modelNamed(model, initial)
-    this.#check = new HistoryCheck(this.#model, this.#operations)
+    this.#check = startCheck(this.#model, this.#operations)
   }
 
   work(): void {
