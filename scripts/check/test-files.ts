@@ -6,9 +6,19 @@ const SAMPLES = '/sample.testing.ts'
 
 /** The slow tests that CI leaves to the release check. Page tests have the tag `@release` instead. */
 export const RELEASE_ONLY = [
-  'src/labs/!(raft|gossip|ring|workbench)/**/!(earlier-versions).long.test.ts',
-  'src/tests/labs/free-play/claims/!(raft|gossip|ring*).long.test.ts',
-]
+  // The other labs' own tests. Those of their released versions stay.
+  'src/labs/!(raft|gossip|ring|workbench)/**/!(earlier-versions)',
+  // Statistics over many runs.
+  'src/labs/{gossip/tests/surveys,ring/tests/compare/charts}',
+  'src/{cli/survey/theory,cli/grade/seeds,tests/labs/figures,tests/labs/sites/table}',
+  // Searches of every order, and checkers against brute force.
+  'src/{search/tests/stages,app/inspect/search/beat/lesson-numbers,check/textbook/judge,check/consistency/sessions}',
+  // Laws over random runs.
+  'src/tests/labs/{rulebooks,wire,why/laws,why/diagrams,what-if/what-if,what-if/twin-laws}',
+  'src/tests/labs/free-play/{moves,pace,exported-tests,claims/!(raft)}',
+  'src/labs/{gossip/tests/phases,ring/tests/view/phases,raft/tests/page/situation,raft/tests/etcd/replacement}',
+  'src/{tests/practice/engines,app/learn/be-the-server/roles,app/teach/present/qr/hall-link}',
+].map((files) => `${files}.long.test.ts`)
 
 /**
  * The unit tests of `vitest run --mode MODE`.
