@@ -53,11 +53,8 @@ const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', f
  */
 export const looksLikeProperties = (text: string): boolean =>
   /^(?:(?:export |- )?[A-Za-z_][\w.-]*[ \t]*=|[A-Z]+_[A-Z\d_]+:|\w+ configs for |[A-Za-z_][\w-]*(?:\.[\w-]+)+[ \t]*[:= \t])/.test(
-    firstLineOf(text).slice(0, 1000),
+    firstLineOf(text),
   )
 
-/** The first line that is neither blank nor a comment. One pattern for all of them can overflow the stack. */
-function firstLineOf(text: string): string {
-  for (const [line] of text.matchAll(/[^\n\r]+/g)) if (/^[^#!]/.test(line.trimStart())) return line.trimStart()
-  return ''
-}
+/** The start of the first line that is neither blank nor a comment. A repeat without a limit can overflow the stack. */
+const firstLineOf = (text: string): string => /^[^\S\n\r]{0,1000}([^#!\s].{0,999})/m.exec(text)?.[1] ?? ''
