@@ -158,7 +158,8 @@ on PushPull(theirs) from s:
     news, but read “dead” as “suspect”,
     and “left” as m’s own “m is dead”
 to leave: gossip(“me is dead #i”) with my
-  incarnation i, refute no more, and stop`,
+  incarnation i, refute no more,
+  and stop when the queue is empty`,
       },
     ],
     assumes: {

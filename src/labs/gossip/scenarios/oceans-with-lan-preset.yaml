@@ -8,14 +8,14 @@ conclusion: The timeouts are too short for the network, so late answers look lik
 cause: { at: 29454ms, shown: true }
 stage: { show: [totals], hide: [record] }
 evidence:
-  - label: Waiting 3 s for an answer (WAN)
+  - label: Waiting 5 s for an answer (WAN)
     at: 29780ms
     run:
       setup: { config: { probeInterval: 5s, probeTimeout: 3s, gossipInterval: 500ms, gossipNodes: 4, suspicionMult: 6, pushPullInterval: 60s, gossipToTheDead: 60s } }
       script: []
       until: 150s
       expect: [always nobody suspects anybody]
-  - { label: Waiting 0.5 s for an answer (LAN), at: 29780ms }
+  - { label: Waiting 1 s for an answer (LAN), at: 29780ms }
 listed: 12
 topic: failure detection
 seed: 1
@@ -28,7 +28,7 @@ setup:
 script:
   - at: 1s
     title: These servers are far apart, but use timeouts for one data centre.
-    say: They expect answers within 0.5 s, and many take longer.
+    say: They expect an answer within 1 s, and some take longer.
   - when: 1 suspicions were raised
     shownAfter: 500ms
     title: A healthy server is suspected, because no answer came in time.
