@@ -2,7 +2,7 @@ import type { Env, ProcessId } from '../../../kit/index.ts'
 import { since6, since9 } from '../legacy/versions.ts'
 import type { Raft } from '../types.ts'
 import { advanceCommit } from './commit.ts'
-import { leaderIsCurrent } from './leadership/contact.ts'
+import { allowsLeases, leaderIsCurrent } from './leadership/contact.ts'
 import { lastIndex, lastTerm, makeEntry } from './log/entry.ts'
 import { isUpToDate } from './log/log-matching.ts'
 import { onConfigsTruncated, trackMembers } from './membership/configuration.ts'
@@ -65,7 +65,7 @@ export function onRequestVote(self: ServerState, from: ProcessId, request: Reque
 export function ignoresVote(self: ServerState, request: RequestVote, env: Env<Raft>): boolean {
   if (!env.config.checkQuorum || request.transfer || request.term < self.currentTerm) return false
   // A late reply may have brought the candidate's term already. A vote in that term would still break a lease.
-  const guardsLease = env.config.readMode === 'lease' && self.leaderId === null && since9.keepsPromiseInTerm(env)
+  const guardsLease = allowsLeases(env) && self.leaderId === null && since9.keepsPromiseInTerm(env)
   if (request.term === self.currentTerm && !guardsLease) return false
   const hasLeader = leaderIsCurrent(self, env)
   env.trace?.('vote.leader', hasLeader, { request, role: self.role })

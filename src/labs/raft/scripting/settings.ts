@@ -171,7 +171,7 @@ export const SETTINGS: readonly Setting<Raft>[] = [
   {
     key: 'periodicQuorumCheck',
     label: 'Check the quorum periodically',
-    says: 'The leader checks once in each minimum election timeout, so it steps down after one to two of them.',
+    says: 'The leader checks once in each minimum election timeout, so it steps down after one to two of them. Only the read mode lease then gives leases.',
     source: 'etcd raft, tickHeartbeat',
     kind: toggle,
     live: true,

@@ -55,7 +55,7 @@ function keepsPromise({ role }: ServerState, env: Env<Raft>): boolean {
 }
 
 /** A single read may ask for a lease, except in etcd. Its servers keep no promise unless the cluster reads by lease. */
-function allowsLeases(env: Env<Raft>): boolean {
+export function allowsLeases(env: Env<Raft>): boolean {
   const { checkQuorum: hasPromises, periodicQuorumCheck: isEtcd, readMode } = env.config
   return hasPromises && (!isEtcd || readMode === 'lease' || !since9.forgetsLeader(env))
 }

@@ -102,14 +102,16 @@ it('a learner that is told to time out keeps its leader', () => {
 })
 
 it.each([
-  ['8', ['Fresh Reads', 'Linearizability']],
-  ['9', []],
-])('in version %s, a late reply with a candidate’s term breaks %j', (version, broken) => {
-  const cluster = cutOff(led({ ...LEASES, preVote: false }, version), 'n1', ['n3']).run(200)
+  ['8', LEASES, ['Fresh Reads', 'Linearizability']],
+  ['8', THESIS, ['Fresh Reads', 'Linearizability']],
+  ['9', LEASES, []],
+  ['9', THESIS, []],
+])('in version %s with %o, a late reply with a candidate’s term breaks %j', (version, change, broken) => {
+  const cluster = cutOff(led({ ...change, preVote: false }, version), 'n1', ['n3']).run(200)
   cutOff(cluster, 'n1', ['n2'])
   tell(cluster, 'n3', 'n2', LATE_REPLY)
   timeOut(cluster, 'n3').ask('c3', put('2'), 'n3').run(200)
-  cluster.ask('c1', READ, 'n1').run(100)
-  expect(cluster.outcome('c1')).toMatchObject({ type: 'ok', served: { mode: 'lease' } })
+  cluster.sim.apply({ type: 'invoke', client: 'c1', operation: { command: READ, via: 'n1', read: 'lease' } })
+  expect(cluster.run(100).outcome('c1')).toMatchObject({ type: 'ok', served: { mode: 'lease' } })
   expect(cluster.watch.violations.map(({ monitor }) => monitor)).toEqual(broken)
 })
