@@ -17,8 +17,8 @@ export interface Malformed<T extends LabTypes> {
 /** Unlike the page, the library may change any setting to any value of its type. */
 export function labProblem<T extends LabTypes>(lab: AnyLab, command: Command<T>, met: Met): string | null {
   return command.type === 'configure'
-    ? configProblem(lab, command.config as Record<string, unknown>, '.config', false)
-    : newCommandProblem(lab, command as Command<LabTypes>, met)
+    ? configProblem(lab, command.config, '.config', false)
+    : newCommandProblem(lab, command, met)
 }
 
 /** Puts ids in place of names, and sets malformed commands apart. A command with `within` is recorded, and replays as it did. */
