@@ -146,25 +146,38 @@ function listsOf(all: readonly Transaction[], writersByKey: Writers, initial: Fi
   return lists
 }
 
-/** Reports the anomalies that the longest list shows by itself. */
-function checkOrder(list: List, all: readonly Transaction[], misreads: Misreads): void {
-  const { key, writers, first, longest, order, clean, places, longestReader } = list
-  for (const [place, value] of longest.entries()) {
-    if (places.get(idOf(value)) !== place)
+/** Reports the elements of a list that were appended less often than they were read. */
+function checkElements(
+  reader: number,
+  elements: readonly Edn[],
+  { key, writers, first }: List,
+  misreads: Misreads,
+): void {
+  const seen = new Set<unknown>()
+  for (const [place, value] of elements.entries()) {
+    const id = idOf(value)
+    if (seen.has(id))
       misreads.add(
         'duplicate-elements',
         'G0',
-        [longestReader],
+        [reader],
         () => `T1 read ${versionText(value)} more than once in ${key}.`,
       )
-    else if (place >= first.length && !writers.has(idOf(value)))
+    else if (place >= first.length && !writers.has(id))
       misreads.add(
         'garbage-read',
         'G0',
-        [longestReader],
+        [reader],
         () => `T1 read ${versionText(value)} in ${key}, which nobody appended.`,
       )
+    seen.add(id)
   }
+}
+
+/** Reports the anomalies that the longest list shows by itself, and so those of its prefixes. */
+function checkOrder(list: List, all: readonly Transaction[], misreads: Misreads): void {
+  const { key, writers, longest, order, clean, longestReader } = list
+  checkElements(longestReader, longest, list, misreads)
   const next = order.findIndex((writer, place) => place > clean && writer !== null)
   const above = order[next]
   const below = writers.get(idOf(longest[clean] ?? null))?.transaction
@@ -198,10 +211,11 @@ function checkRead({ reader, value, list, all }: ListRead, misreads: Misreads): 
     (element, place) => element === longest[place] || idOf(element) === idOf(longest[place] as Edn),
   )
   const says = (): string => `T1 read ${key} = ${versionText(value)}`
-  if (idOf(elements.slice(0, first.length)) !== idOf([...first]) && isPrefix)
+  if (idOf(elements.slice(0, first.length)) !== idOf([...first]))
     misreads.add('garbage-read', 'G0', [reader], () => `${says()}, but it held ${versionText([...first])} at first.`)
   if (!isPrefix) {
     list.isForked = true
+    checkElements(reader, elements, list, misreads)
     const readers = [...new Set([reader, list.longestReader])]
     const other = `${versionText([...longest])}, and neither list begins with the other`
     misreads.add('incompatible-order', 'G1a', readers, () => `${says()}. T${readers.length} read ${other}.`)

@@ -20,7 +20,7 @@ export function checkOwnRegisters(
       continue
     }
     known.set(key, { value, isOwn: before?.isOwn ?? false })
-    if (before === undefined ? value === null : idOf(before.value) === idOf(value)) continue
+    if (before !== undefined && idOf(before.value) === idOf(value)) continue
     const isFuture = steps.some(
       (other, i) => i > place && other.does !== 'read' && other.key === key && idOf(other.value) === idOf(value),
     )

@@ -1,5 +1,6 @@
 import { type Edn, ednText } from '../formats/edn.ts'
 import { type JepsenEvent, unexpected } from '../formats/jepsen.ts'
+import { same } from '../plain.ts'
 import type { Step, Transaction } from './transaction.ts'
 
 /**
@@ -23,7 +24,7 @@ export function transactionsOf(events: readonly JepsenEvent[]): Transaction[] {
     } else if (begun === undefined) all.push({ call: null, at: -1, end: event, endAt: at })
     else {
       open.delete(event.process)
-      begun.end = event
+      begun.end = event.key === undefined ? { ...event, key: begun.call?.key } : event
       begun.endAt = at
     }
   }
@@ -49,8 +50,12 @@ export function transactionsOf(events: readonly JepsenEvent[]): Transaction[] {
 /** A commit repeats the steps of its call, with what was read. One that only writes may leave all of them out. */
 function checkAnswer(call: JepsenEvent, end: JepsenEvent): void {
   const asked = stepsOf(call)
-  const isShort = end.value === null ? asked.some(({ does }) => does === 'read') : stepsOf(end).length < asked.length
-  if (isShort) throw unexpected(end.line, `every step of the call in line ${call.line}, with what was read`, end.value)
+  if (asked.length === 0) return
+  const told = end.value === null ? asked.filter(({ does }) => does !== 'read') : stepsOf(end)
+  const isRepeated = ({ does, key, value }: Step, i: number): boolean =>
+    does === told[i]?.does && key === told[i].key && (does === 'read' || same(value, told[i].value))
+  if (told.length !== asked.length || !asked.every(isRepeated))
+    throw unexpected(end.line, `every step of the call in line ${call.line}, with what was read`, end.value)
 }
 
 const DOES: Readonly<Record<string, Step['does']>> = { r: 'read', w: 'write', append: 'append' }

@@ -91,7 +91,7 @@ export function inferFromRegisters(
   }
   for (const [i, { outcome, steps }] of all.entries()) {
     const isOnlySource = (key: string, value: Edn): boolean =>
-      writers.get(key)?.get(idOf(value))?.transaction === i && (initial === null || idOf(initial(key)) !== idOf(value))
+      writers.get(key)?.get(idOf(value))?.transaction === i && !isFirstValue(key, value, initial)
     if (outcome === 'committed') checkOwnRegisters(i, steps, work.misreads, isOnlySource)
     if (outcome === 'committed' || (outcome === 'unknown' && seen.has(i))) addTransaction(i, work)
   }
@@ -115,6 +115,10 @@ export function inferFromRegisters(
     isPartial: work.isPartial,
   }
 }
+
+/** Keys start empty unless their first values are given. */
+const isFirstValue = (key: string, value: Edn, initial: FirstValues | null): boolean =>
+  idOf(initial?.(key) ?? null) === idOf(value)
 
 function registerAt(key: string, { registers, initial }: Work): Register {
   let register = registers.get(key)
@@ -182,13 +186,13 @@ function versionRead(reader: number, register: Register, value: Edn, work: Work)
   const { all, initial, writers, edges, misreads } = work
   const says = `T1 read ${key} = ${versionText(value)}`
   const by = writers.get(key)?.get(idOf(value))
-  const isGiven = initial !== null && idOf(initial(key)) === idOf(value)
+  const isFirst = isFirstValue(key, value, initial)
   if (
     by === undefined ||
-    (isGiven && by !== null && (by.transaction === reader || all[by.transaction]?.outcome === 'aborted'))
+    (isFirst && by !== null && (by.transaction === reader || all[by.transaction]?.outcome === 'aborted'))
   )
     return firstVersionRead(reader, register, value, work)
-  if (by === null || isGiven) {
+  if (by === null || (isFirst && initial !== null)) {
     register.repeated.set(idOf(value), value)
     return null
   }
