@@ -1,6 +1,6 @@
 import { withoutFences } from '../../base/code-fence.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
-import { attempt, type Edn, EdnError, ednText, type Notation } from './edn.ts'
+import { attempt, type Edn, EdnError, ednText, isMap, type Notation } from './edn.ts'
 import { inferFirstValue } from '../linearizability/first-value.ts'
 import { firstMisread } from '../linearizability/unusable.ts'
 import type { ForeignHistory } from './foreign-history.ts'
@@ -9,6 +9,8 @@ import { type Asked, asked } from './input.ts'
 import { type Initial, type ModelName, modelNamed, suggestModel } from '../models.ts'
 import type { AnyModel, Operation } from '../operation.ts'
 import { same } from '../plain.ts'
+import { plainName } from './misnamed.ts'
+import { denial, saysSuccess } from './outcome.ts'
 import { otherFile } from './other-files.ts'
 import { isTimedJson, timedOperations } from './timed-operations.ts'
 import { transactionsOf } from '../transactions/read.ts'
@@ -143,15 +145,24 @@ function pairUp(events: readonly SingleEvent[]): Omit<ForeignHistory, 'first'> {
   }
 }
 
-/** Only a read has its answer as its value. The others repeat their call, or say `false`. */
 function answer({ call, operation }: Pair, { asks, value, line }: SingleEvent, at: number): void {
   operation.return = at
-  operation.output = asks === 'read' ? value : value !== false || call.value === false
+  operation.output = asks === 'read' ? value : outcomeOf(call, value)
   if (asks !== 'write' && asks !== 'cas') return
   const isComparable =
     asks === 'cas' ? Array.isArray(value) : call.value === null || [value, call.value].every(Number.isFinite)
   if (value !== null && isComparable && !same(value, call.value))
     throw unexpected(line, `the value of the call in line ${call.line}, “${ednText(call.value).slice(0, 60)}”`, value)
+}
+
+/** True if the value of an `:ok` only confirms its call. Any other value is the answer, and is judged as one. */
+function outcomeOf({ asks, value: called }: SingleEvent, value: Edn): unknown {
+  if (value === null || same(value, called) || saysSuccess(value)) return true
+  if (!isMap(value)) return value
+  // A lock may be granted with details, such as a fencing token.
+  const isLock = asks === 'acquire' || asks === 'release'
+  if (isLock && denial(value, []) === null && !Object.values(value).includes(false)) return true
+  return Object.fromEntries(Object.entries(value).map(([name, field]) => [plainName(name), field]))
 }
 
 /** An answer may leave out the key of its call, but it may not name another one. */

@@ -14,6 +14,8 @@ import {
 } from './edn.ts'
 import { type Asked, typeNamed } from './input.ts'
 import { misnamed } from './misnamed.ts'
+import { denial, saysSuccess } from './outcome.ts'
+import { same } from '../plain.ts'
 
 /** A Jepsen invocation or completion. */
 export interface JepsenEvent {
@@ -118,13 +120,8 @@ function eventOf(map: EdnMap, line: number): JepsenEvent | null {
   if (!TYPES.has(type)) throw unexpected(line, ':invoke, :ok, :fail or :info as :type', field(map, 'type'))
   const asks = isTxn ? 'txn' : typeNamed(f)
   if (asks === undefined) throw unexpected(line, FUNCTIONS, field(map, 'f'))
-  const isAnswer = type === 'ok' && (asks === 'read' || asks === 'txn')
-  if (value === null && (isAnswer || (type === 'invoke' && (asks === 'write' || asks === 'append')))) {
-    const isNeeded = !(':value' in map || 'value' in map)
-    const expected = `${isAnswer ? 'the answer' : 'what is written'} as :value`
-    const problem = misnamed(map, { expected, known: FIELDS, isNeeded })
-    if (problem !== null) throw new EdnError(`${line}: ${problem}`)
-  }
+  const problem = type === 'ok' ? misreadAnswer(map, asks) : type === 'invoke' ? misreadCall(map, asks) : null
+  if (problem !== null) throw new EdnError(`${line}: ${problem}`)
   const time = Number(field(map, 'time') ?? -1)
   return {
     line,
@@ -137,6 +134,27 @@ function eventOf(map: EdnMap, line: number): JepsenEvent | null {
     value,
     time: time >= 0 ? time : null,
   }
+}
+
+const hasValue = (map: EdnMap): boolean => ':value' in map || 'value' in map
+
+function misreadCall(map: EdnMap, asks: JepsenEvent['asks']): string | null {
+  if ((asks !== 'write' && asks !== 'append') || field(map, 'value') != null) return null
+  const expected = 'what is written as :value'
+  const isNeeded = !hasValue(map)
+  return misnamed(map, { expected, known: FIELDS, isNeeded }) ?? (isNeeded ? `expected ${expected}, found none` : null)
+}
+
+/** No other field of an `:ok` may hold its answer, or deny that it happened. */
+function misreadAnswer(map: EdnMap, asks: JepsenEvent['asks']): string | null {
+  const value = field(map, 'value') ?? null
+  const isRead = asks === 'read' || asks === 'txn'
+  const agrees = (other: Edn | undefined): boolean =>
+    value === null ? !isRead && saysSuccess(other) : same(other, value) || saysSuccess(other)
+  const others = Object.fromEntries(Object.entries(map).filter(([name, one]) => !FIELDS.includes(name) && !agrees(one)))
+  const problem = misnamed(others, { expected: 'the answer as :value', known: [], isNeeded: isRead && !hasValue(map) })
+  const denied = asks === 'read' ? null : denial(others, ['value'])
+  return problem ?? (denied && `expected :fail or :info as :type, found :ok with ${denied}`)
 }
 
 /** The fields of an event that cannot be its value. */

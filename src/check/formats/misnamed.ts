@@ -4,6 +4,8 @@ export const plainName = (name: string): string => name.replaceAll(/[^a-z]/gi, '
 const LIKE_AN_ANSWER =
   /^(?:results?|res|response|resp|reply|answer|out|outputs?|outcome|ret|retval|returned|returnvalue)$/
 
+export const isLikeAnAnswer = (name: string): boolean => LIKE_AN_ANSWER.test(plainName(name))
+
 interface Lack {
   /** What is missing, and where it belongs: `the answer as “output”`. */
   expected: string
@@ -16,7 +18,7 @@ interface Lack {
 /** An error's text if a record has fields that may be the one that it lacks. Null if it has none. */
 export function misnamed(record: object, { expected, known, isNeeded }: Lack): string | null {
   const names = Object.entries(record).flatMap(([name, value]) => {
-    const mayBe = isNeeded ? value !== undefined : value != null && LIKE_AN_ANSWER.test(plainName(name))
+    const mayBe = isNeeded ? value !== undefined : value != null && isLikeAnAnswer(name)
     return mayBe && !known.includes(name) ? `“${name.slice(0, 40)}”` : []
   })
   if (names.length === 0) return null

@@ -1,7 +1,8 @@
 import { type Asked, asked, INPUT_FIELDS } from '../formats/input.ts'
 import { misnamed } from '../formats/misnamed.ts'
+import { denial, saysFailure } from '../formats/outcome.ts'
 import type { Operation } from '../operation.ts'
-import { canonical } from '../plain.ts'
+import { canonical, same } from '../plain.ts'
 import { flag, valuesRead } from '../store-models.ts'
 
 // The search lets an answer that it cannot use fit any order. These checks keep that from becoming a pass.
@@ -13,11 +14,11 @@ export interface Unusable {
 }
 
 const FIELDS = ['client', 'call', 'return', 'input', 'output']
-const FAILURE = /^:?(?:fail(?:ed|ure)?|error|refused|aborted)$/i
+/** The fields of an answer that `flag` reads, or that repeat the call. */
+const IN_AN_ANSWER = ['ok', 'swapped', 'success', 'key', 'value']
 const NO_ANSWER = /^:?(?:unknown|info|time(?:d-?)?out)$/i
 
 const isRecord = (value: unknown): value is object => typeof value === 'object' && value !== null
-const says = (words: RegExp, output: unknown): boolean => typeof output === 'string' && words.test(output)
 const isWrite = ({ type }: Asked): boolean => type === 'write' || type === 'append' || type === 'delete'
 const show = (output: unknown): string => canonical(output).slice(0, 60)
 
@@ -30,7 +31,9 @@ export function firstMisread(operations: readonly Operation[], isBuiltIn: boolea
   const writesSayOk = isBuiltIn && operations.some(({ input, output }) => flag(output) && isWrite(asked(input)))
   for (const [operation, one] of operations.entries()) {
     const what = isBuiltIn ? asked(one.input) : null
-    const why = misnamedOutput(one, what) ?? (what && (misnamedValue(one, what) ?? misreadFlag(one, what, writesSayOk)))
+    const why =
+      misnamedOutput(one, what) ??
+      (what && (misnamedValue(one, what) ?? deniedSuccess(one, what) ?? misreadFlag(one, what, writesSayOk)))
     if (why !== null) return { operation, why }
   }
   return null
@@ -44,8 +47,26 @@ function misnamedOutput(one: Operation, what: Asked | null): string | null {
 
 function misnamedValue({ input }: Operation, what: Asked): string | null {
   if (what.type !== 'write' && what.type !== 'append' && what.type !== 'cas') return null
-  if (what.value !== undefined || !isRecord(input) || Array.isArray(input) || 'value' in input) return null
-  return misnamed(input, { expected: 'what is written as “value”', known: INPUT_FIELDS, isNeeded: true })
+  const fields = isRecord(input) && !Array.isArray(input) ? input : {}
+  if (what.value !== undefined || 'value' in fields) return null
+  const expected = 'what is written as “value”'
+  return (
+    misnamed(fields, { expected, known: INPUT_FIELDS, isNeeded: true }) ?? `expected ${expected}, found none in “input”`
+  )
+}
+
+/** An operation that the model would count as done, although a field beside its answer, or in it, says otherwise. */
+function deniedSuccess(one: Operation, what: Asked): string | null {
+  const said = flag(one.output)
+  if (one.return === null || what.type === 'read' || (said === false && !isWrite(what))) return null
+  const isEcho = 'value' in what && same(one.output, what.value)
+  const found =
+    denial(one, [...FIELDS, 'key', 'value']) ??
+    denial(isEcho ? null : one.output, said === undefined ? ['key', 'value'] : IN_AN_ANSWER)
+  if (found === null) return null
+  return isWrite(what)
+    ? `expected a write that succeeded, found ${found}; leave out one that had no effect`
+    : `expected the outcome as true or false in “output”, found ${found}`
 }
 
 /** An answer that says whether the operation succeeded, in a way that the model would not notice. */
@@ -53,7 +74,7 @@ function misreadFlag({ return: end, output }: Operation, what: Asked, writesSayO
   if (end === null || what.type === 'read' || flag(output) === true) return null
   if (isWrite(what)) {
     const isRefused = flag(output) === false && (writesSayOk || !isRecord(output) || Object.keys(output).length === 1)
-    if (!isRefused && !says(FAILURE, output)) return null
+    if (!isRefused && !saysFailure(output)) return null
     return `expected a write that succeeded, found the answer ${show(output)}; leave out one that had no effect`
   }
   if (!isRecord(output) || Array.isArray(output) || flag(output) === false) return null
@@ -73,13 +94,13 @@ function whyIgnored(one: Operation, what: Asked): string | null {
   const name = what.type === 'read' || what.type === 'cas' ? `the ${what.type}` : 'the request'
   if (one.return === null) {
     const isAnswer = what.type === 'read' ? valuesRead(output).length > 0 : flag(output) === true
-    if (!isAnswer || says(FAILURE, output) || says(NO_ANSWER, output)) return null
+    if (!isAnswer || saysFailure(output) || (typeof output === 'string' && NO_ANSWER.test(output))) return null
     return `${name} has the answer ${show(output)}, but no time as “return”`
   }
   if (!('output' in one)) return `${name} has returned, but has no “output”`
   if (what.type === 'read' || output === undefined || flag(output) !== undefined) return null
   // Any plain acknowledgement grants a lock.
-  if (what.type !== 'cas' && output !== 0 && !says(FAILURE, output)) return null
+  if (what.type !== 'cas' && output !== 0 && !saysFailure(output)) return null
   return `${name} has the answer ${show(output)}, which is neither true nor false`
 }
 

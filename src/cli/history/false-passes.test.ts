@@ -33,6 +33,14 @@ describe('operations in a file and in the library', () => {
     [after({ op: 'write', value: 2 }, { output: { ok: false } }), 'expected a write that succeeded'],
     [after(CAS, { output: { applied: true } }), 'expected true or false as “ok” in the answer, found “applied”'],
     [locks({ granted: true }), 'found “granted”'],
+    [after({ op: 'write' }, { value: 5 }), 'expected what is written as “value”, found none'],
+    [after({ op: 'cas', from: 1 }, { output: true }), 'expected what is written as “value”, found none'],
+    [after({ op: 'write', value: 2 }, { ok: false }), 'expected a write that succeeded, found “ok”: false'],
+    [after({ op: 'write', value: 2 }, { status: 'fail' }), 'found “status”: "fail"'],
+    [after({ op: 'write', value: 2 }, { output: 'ok', status: 503 }), 'found “status”: 503'],
+    [after({ op: 'write', value: 2 }, { output: { status: 'fail' } }), 'expected a write that succeeded'],
+    [after({ op: 'write', value: 2 }, { output: { ok: false, error: 'full' } }), 'expected a write that succeeded'],
+    [locks({ output: 'done', success: false }), 'found “success”: false'],
   ])('are refused if they would be misread: %j', async (all, words) => {
     expect(await judged(JSON.stringify(all))).toEqual([2, saying(words)])
     expect(() => checkHistory(modelOf(all), all)).toThrow(words)
@@ -76,7 +84,7 @@ describe('operations in a file and in the library', () => {
 
   it('may have fields of their own, and every field that Go prints', async () => {
     const all = after(READ, { output: { ok: false, value: 1 }, node: 'n1' })
-    all[0] = { ...WRITE, output: { ok: false, value: 0 } } as never
+    all[0] = { ...WRITE, output: { ok: false, value: 0, err: '' }, status: 200, error: null } as never
     expect((await judged(JSON.stringify(all)))[0]).toBe(0)
     expect(checkHistory(models.register, all).verdict).toBe('ok')
   })
@@ -108,13 +116,34 @@ it.each([
   [asking('write', ':data 2', ':data 2'), 2, ':3: expected what is written as :value, found “:data”'],
   [asking('write', ':value nil', ':value 2'), 2, ':4: expected the value of the call in line 3'],
   [asking('write', ':value 2', ':value false'), 2, ':4: expected a write that succeeded'],
+  [asking('write', ':value 2', ':value :fail'), 2, ':4: expected a write that succeeded'],
+  [asking('write', ':value 2', ':value {:status :fail}'), 2, ':4: expected a write that succeeded'],
+  [asking('write', ':value 2', ':value 2, :ok false'), 2, ':4: expected :fail or :info as :type, found :ok with “:ok”'],
+  [asking('write', ':time 1', ':time 2'), 2, ':3: expected what is written as :value, found none'],
   [asking('cas', ':value [1 2]', ':value false'), 1, 'not linearizable'],
+  [asking('cas', ':value [1 2]', ':value {:swapped false}'), 1, 'not linearizable'],
+  [asking('cas', ':value [1 2]', ':value 0'), 1, 'neither true nor false'],
+  [asking('cas', ':value [1 2]', ':value [1 2], :result false'), 2, 'found “:result”'],
+  [asking('read', ':value 1', ':value 1, :result 5'), 2, 'found “:result”'],
+  ['0 :invoke :acquire nil\n0 :ok :acquire {:granted false}', 2, 'found “granted”'],
   [asking('read', ':value nil', ':value 5', ':reader'), 1, 'not linearizable'],
   ['0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read 5', 1, 'not linearizable'],
   ['0 :invoke :write 1\n0 :info :write 1', 2, 'expected an operation with an answer, found none'],
   [WROTE + event(1, 'invoke', 'read', ':value nil'), 2, 'expected a read with an answer, found none'],
 ])('a file does not pass: %s', async (text, status, words) => {
   expect(await judged(text)).toEqual([status, saying(words)])
+})
+
+it.each([
+  asking('write', ':value 2', ':value :ok, :result :ok, :status 200'),
+  asking('cas', ':value [1 2]', ':value :ok'),
+  asking('cas', ':value [1 2]', ':value {:swapped true}'),
+  asking('cas', ':value [3 2]', ':value {:swapped false}'),
+  '0 :invoke :acquire nil\n0 :ok :acquire {:fence 3}',
+  '[{"call": 0, "return": 9, "input": ["write", {"status": "new"}], "output": {"status": "new"}}]',
+  event(0, 'invoke', 'txn', ':key 7, :value [[:w x 1]]') + event(0, 'ok', 'txn', ':value [[:w x 1]]'),
+])('a file passes with an answer that agrees: %s', async (text) => {
+  expect((await judged(text))[0]).toBe(0)
 })
 
 describe('transactions on the command line and on the page', () => {
@@ -150,6 +179,9 @@ describe('transactions on the command line and on the page', () => {
     [['[:append x 1]', '[:r x [7 1]]'], '[7]', 'ok', 'no anomaly found'],
     [['[:append x 1]', '[:r x [7 1]]'], '[]', 'illegal', 'garbage-read'],
     [['[:r x []]', '[:append x 1]', '[:r x [7 1]]'], '[7]', 'illegal', 'but it held [7] at first'],
+    [['[:r x nil] [:w x nil]'], '', 'ok', 'no anomaly found'],
+    [['[:r x nil] [:w x nil]'], '5', 'illegal', 'future-read'],
+    [['[:w x nil]!', '[:r x nil]'], '', 'ok', 'no anomaly found'],
     [[''], '', 'unknown', 'nothing to judge'],
   ])('%j, first %j: %s', async (all, initial, verdict, words) => {
     const text = together(...all)
@@ -160,8 +192,22 @@ describe('transactions on the command line and on the page', () => {
   })
 
   const CALL = event(0, 'invoke', 'txn', ':value [[:w x 1] [:r x nil]]')
+  const UNCOMMITTED = ['--level', 'read-uncommitted']
+  const APPENDED = ['[:append x 1]', '[:append x 2]', '[:r x [1 2]]']
 
   it.each([
+    [together('[:w x 1]') + together('[:r x nil] [:w x nil]'), ['--level', 'strict-serializable'], 1, 'realtime'],
+    [together('[:r x [9]]', ...APPENDED), UNCOMMITTED, 1, 'garbage-read'],
+    [together('[:r x [1 1]]', ...APPENDED), UNCOMMITTED, 1, 'duplicate-elements'],
+    [together('[:r x [8]]', '[:r x [7 1]]', '[:append x 1]'), [...UNCOMMITTED, '--initial', '[7]'], 1, 'garbage-read'],
+    ...['[:w x 2] [:r x 2]', '[:w y 1] [:r x nil]', '[:r x nil] [:w x 1]', '[:w x 1] [:r x 1] [:w y 1]'].map(
+      (steps): [string, string[], number, string] => [
+        CALL + event(0, 'ok', 'txn', `:value [${steps}]`),
+        [],
+        2,
+        'expected every step of the call in line 1',
+      ],
+    ),
     [CALL + event(0, 'ok', 'txn', ':result [[:w x 1] [:r x 2]]'), [], 2, 'found “:result”'],
     [CALL + event(0, 'ok', 'txn', ':value nil'), [], 2, 'expected every step of the call in line 1'],
     [CALL + event(0, 'ok', 'txn', ':value [[:w x 1]]'), [], 2, 'expected every step of the call in line 1'],
