@@ -25,16 +25,20 @@ export function refuseOthers(files: readonly ReadFile[], assignment: Assignment 
   })
 }
 
-/** Without a secret, programs and challenges still count after the teacher has changed the title. */
+/**
+ * A hand-in without a secret may be from before the teacher added questions, and so a secret. Its programs and
+ * challenges also count after a change of the title.
+ */
 function refusalBy({ file, tasks }: Assignment): Refusal {
   const own = originOf(file)
-  const counts = ({ task }: Answer) =>
-    tasks.some(({ key, type }) => key === task && (type === 'exercise' || type === 'challenge'))
+  const typeOf = ({ task }: Answer) => tasks.find(({ key }) => key === task)?.type
   // An assignment that has never been handed out has only its title to go by.
   const hasOnlyTitle = own.format === SECRET_FORMAT && own.secretHash === undefined
   return (stated, answers) => {
     if (hasOnlyTitle && isSameTitle(own, stated)) return null
-    return stated.secretHash === undefined && answers.some(counts) ? null : otherOrigin(own, stated)
+    const counts = (type = '') =>
+      type === 'exercise' || type === 'challenge' || (type === 'written' && isSameTitle(own, stated))
+    return stated.secretHash === undefined && answers.map(typeOf).some(counts) ? null : otherOrigin(own, stated)
   }
 }
 
@@ -68,7 +72,8 @@ export function otherOrigin(own: Origin | null, stated: Origin | undefined): str
     return `These answers are for an assignment with the title “${stated.title.slice(0, 100)}”. Mark them under that title`
   if (own.format !== stated.format)
     return `These answers are for an assignment in format ${stated.format}. Mark them with the file that you sent`
-  return own.secretHash === stated.secretHash
-    ? null
+  if (own.secretHash === stated.secretHash) return null
+  return stated.secretHash === undefined
+    ? 'These answers are for an assignment without a secret. Mark them with the file that you sent'
     : 'These answers are for an assignment with another secret. Mark them with the copy that you saved for their link'
 }
