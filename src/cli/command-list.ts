@@ -264,7 +264,7 @@ export const COMMANDS: readonly CommandEntry[] = [
     takes: '[FILE | raft --http]',
     summary: 'serve the page on this machine, or a Raft cluster for curl',
     details:
-      'FILE is a saved run or a scenario; it opens in your browser, on any free port. docs/HTTP.md describes the requests.',
+      'FILE is a saved run or a scenario; it opens in your browser, on any free port. The browser keeps work for each port apart, so give --port to find yours again. docs/HTTP.md describes the requests.',
     options: {
       ...PORT,
       '--seed <S>': 'for a scenario: use this seed instead of the file’s',
