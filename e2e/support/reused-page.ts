@@ -54,11 +54,19 @@ export class ReusedPage {
   }
 }
 
+/** A page stores its data again when another page clears the storage, so it must clear that itself. */
+export const clearKeptData = (page: Page): Promise<void> =>
+  page.evaluate(async () => {
+    const reuse = await (window as unknown as Host).netsplitReuse()
+    localStorage.clear()
+    sessionStorage.clear()
+    reuse.forgetKeptData()
+  })
+
 /** Runs in the page. */
 async function forget(): Promise<boolean> {
   if (!('netsplitReuse' in window) || document.fullscreenElement !== null) return false
   const reuse = await (window as unknown as Host).netsplitReuse()
   await reuse.forget()
-  sessionStorage.clear()
   return true
 }

@@ -1,5 +1,5 @@
 import { test as base, type Page } from '@playwright/test'
-import { ReusedPage } from './reused-page.ts'
+import { clearKeptData, isIdle, ReusedPage } from './reused-page.ts'
 
 export interface PerTest {
   /** Set by files whose `test.use` changes the browser context, or whose tests need one that has loaded nothing. */
@@ -51,5 +51,6 @@ async function clear(anchor: Page, reused: Page | undefined): Promise<void> {
   await Promise.all(used.map((page) => page.close({ runBeforeUnload: false })))
   await context.unrouteAll({ behavior: 'ignoreErrors' })
   await context.setOffline(false)
-  await anchor.evaluate(() => localStorage.clear())
+  if (reused !== undefined && isIdle(reused) && !reused.isClosed()) await clearKeptData(reused)
+  else await anchor.evaluate(() => localStorage.clear())
 }

@@ -58,7 +58,7 @@ async function expectRefusal(page: Page): Promise<void> {
   await expect(button(page, 'Save feedback')).toBeHidden()
 }
 
-test('the link waits for the teacher’s saved copy, and this browser marks with it after the draft is gone', async ({
+test('the link waits for the teacher’s saved copy, and from then on only that file has the secret', async ({
   page,
 }) => {
   test.slow()
@@ -76,6 +76,7 @@ test('the link waits for the teacher’s saved copy, and this browser marks with
   await page.getByLabel('Check my copy').setInputFiles(first)
   await expect(linkOf(page)).toBeVisible()
   await expect(button(page, 'Save my copy')).toBeFocused()
+  expect(await page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toContain(secret)
   const theirs = (await download(page, 'Save for students')).buffer.toString()
   expect(theirs).toContain('secretHash')
   expect(theirs).not.toContain(secret)
@@ -86,19 +87,46 @@ test('the link waits for the teacher’s saved copy, and this browser marks with
   await page.reload()
   await expect(page.getByText('Save your copy again')).toBeVisible()
   await expect(linkOf(page)).toBeHidden()
-  await download(page, 'Save my copy')
+  await button(page, 'Save my copy').click()
+  await page.getByLabel('Choose my last copy').setInputFiles(fileOf('theirs.json', theirs))
+  await expect(page.getByText('Found no such secret in theirs.json')).toBeVisible()
+  expect((await axeOf(page).analyze()).violations).toEqual([])
+  await Promise.all([page.waitForEvent('download'), page.getByLabel('Choose my last copy').setInputFiles(first)])
   await page.getByLabel('Check my copy').setInputFiles(first)
   await expect(page.getByText('is not your latest copy')).toBeVisible()
-  expect((await saveAndCheckCopy(page)).buffer.toString()).toContain(secret)
+  const latest = await saveAndCheckCopy(page)
+  expect(latest.buffer.toString()).toContain(secret)
   const link = await linkIn(page)
+  await button(page, 'Start a new one').click()
+  await setHomework(page)
+  await expect(page.getByText('You have saved homework of this title before')).toBeVisible()
+  expect((await download(page, 'Save my copy')).buffer.toString()).toContain(secret)
   await button(page, 'Start a new one').click()
 
   await page.goto(link)
   const handIn = await blankHandIn(page)
   await page.goto('?assignments=mark')
   await mark(page, handIn)
+  await expectRefusal(page)
+  await mark(page, latest)
   await expect(page.getByRole('row', { name: /^Ada .*0 of 2/ })).toBeVisible()
+  await page.reload()
   await expectAnswers(page)
+})
+
+test('a written question without words gets no link, in its assignment or its course', async ({ page }) => {
+  await page.goto('?assignments')
+  await page.getByLabel('Title').fill('Essay')
+  await button(page, 'Add a written question').click()
+  await expect(page.getByText('To get the link, write the text of “Written question 1”.')).toBeVisible()
+  await expect(linkOf(page)).toBeHidden()
+  await button(page, 'Add to my course').click()
+  await expect(page.getByText('write the text of “Written question 1” in “Essay”.')).toBeVisible()
+  await button(page, 'Assign').click()
+  await page.getByRole('textbox', { name: 'Written question' }).fill('Say why.')
+  await expect(linkOf(page)).toBeVisible()
+  await button(page, 'Back to my course').click()
+  await expect(page.getByText('write the text of')).toBeHidden()
 })
 
 test('a student learns nothing under Mark, and the teacher’s copy marks in any browser', async ({ page }) => {

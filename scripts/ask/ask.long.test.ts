@@ -155,6 +155,8 @@ test.each([
   ['be the raft leader', 'role leader'],
   ['Unique ids', 'program unique-ids'],
   ['Echo', 'program echo'],
+  ['save a backup', 'manual SHARING#save-a-backup'],
+  ['how do I back up my work?', 'manual SHARING#save-a-backup'],
   ['how to mark homework', 'manual TEACHING#mark-the-hand-ins'],
   ['how do I grade assignments?', 'manual TEACHING#mark-the-hand-ins'],
 ])('“%s” finds the %s first', (question, wanted) => {

@@ -103,6 +103,7 @@ const terms = (await allTerms()).map(
 const SECTION_NAMES: Record<string, string[]> = {
   'What if…': ['compare two runs', 'replay with another setting'],
   Chapters: ['handout', 'lecture notes', 'revise for an exam'],
+  'Save a backup': ['back up my work', 'restore a backup', 'move my work to another browser'],
   'Mark the hand-ins': ['mark homework', 'grade homework', 'mark assignments', 'grade assignments'],
 }
 

@@ -18,7 +18,7 @@ import {
   VARIANT,
   wholeNumber,
 } from './practice-task.ts'
-import { HEX, originOf, SECRET_FORMAT, type Secured, secretProblem, withSecret } from './secret.ts'
+import { HEX, originOf, SECRET_FORMAT, type Secured, secretProblem } from './secret.ts'
 import {
   MAX_WRITTEN_POINTS,
   MAX_WRITTEN_QUESTION,
@@ -204,13 +204,16 @@ const sourceOf = (assignment: Secured | null): Pick<PracticeTask, 'origin' | 'ha
   hasSecret: assignment?.secret !== undefined,
 })
 
-/** A loaded assignment with this secret. */
-export function loadedWithSecret({ file: before, tasks }: Assignment, secret: string): Assignment {
-  const file = withSecret(before, secret)
+/** A loaded assignment with another copy of its file, which may differ only in its format and its secret. */
+export function withCopy({ tasks }: Assignment, file: AssignmentFile): Assignment {
   return { file, tasks: tasks.map((task) => (task.type === 'practice' ? { ...task, ...sourceOf(file) } : task)) }
 }
 
 export const hasPractice = ({ tasks }: AssignmentFile): boolean => tasks.some((task) => 'practice' in task)
+
+/** The headings of the written questions that have no words yet. */
+export const blankQuestions = ({ tasks }: AssignmentFile): string[] =>
+  tasks.flatMap((task) => ('written' in task && task.written.question.trim() === '' ? task.written.title : []))
 
 /** Whether a secret keeps the answers of an assignment from its students, and if not, why. */
 export type Protection = 'no-questions' | 'earlier-format' | 'no-secret-yet' | 'teacher-copy' | 'student-copy'

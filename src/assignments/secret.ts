@@ -22,7 +22,7 @@ export const HEX = v.pipe(v.string(EXPECTED), v.regex(new RegExp(`^[\\da-f]{${DI
 
 export const newSecret = (): string => bytesToHex(randomBytes(DIGITS / 2))
 
-const hashOf = (secret: string): string => bytesToHex(sha256(utf8ToBytes(secret))).slice(0, DIGITS)
+export const hashOf = (secret: string): string => bytesToHex(sha256(utf8ToBytes(secret))).slice(0, DIGITS)
 
 /** The same for the teacher's copy and the students' copy. */
 export function originOf({ title, format, secret, secretHash }: Secured): Origin {

@@ -26,7 +26,7 @@ export { Stepper } from './controls/Stepper.tsx'
 export { TextField } from './controls/TextField.tsx'
 
 export { EarlierVersions } from './keep/EarlierVersions.tsx'
-export type { Version } from './keep/kept.ts'
+export type { Version } from './keep/versions.ts'
 export { chosenInTab, keptPrograms, type ProgramDraft, type Programs } from './keep/programs.ts'
 
 export { Appear, Presence } from './motion/Appear.tsx'

@@ -1,5 +1,5 @@
-import { type AssignmentFile, loadedWithSecret, protectionOf } from '../assignment.ts'
-import type { Secrets } from '../secret.ts'
+import { type AssignmentFile, protectionOf, withCopy } from '../assignment.ts'
+import { originOf, SECRET_FORMAT, withSecret } from '../secret.ts'
 import type { CourseFile, ItemFile } from './course-file.ts'
 import type { Course } from './read-course.ts'
 
@@ -9,24 +9,28 @@ export function assignmentsOf({ weeks }: CourseFile): AssignmentFile[] {
   return [...new Map(all.map((file) => [file.title, file])).values()]
 }
 
-/** The course with these secrets in its assignments. */
-export function courseWithSecrets({ file, assignments: before }: Course, secrets: Secrets): Course {
-  const assignments = new Map(before)
-  for (const [title, secret] of secrets) {
-    const assignment = before.get(title)
-    if (assignment !== undefined) assignments.set(title, loadedWithSecret(assignment, secret))
-  }
-  const renewed = (item: ItemFile): ItemFile =>
-    'assignment' in item ? { assignment: assignments.get(item.assignment.title)?.file ?? item.assignment } : item
-  const weeks = file.weeks.map((week) => ({ ...week, items: week.items.map(renewed) }))
-  return { file: { ...file, weeks }, assignments }
+/** The course's file with another copy of each assignment. */
+export function mapAssignments(course: CourseFile, copyOf: (file: AssignmentFile) => AssignmentFile): CourseFile {
+  const copied = (item: ItemFile): ItemFile => ('assignment' in item ? { assignment: copyOf(item.assignment) } : item)
+  return { ...course, weeks: course.weeks.map((week) => ({ ...week, items: week.items.map(copied) })) }
 }
 
+/** Like `mapAssignments`, for a loaded course. The copies may differ only in their formats and their secrets. */
+export const withCopies = (
+  { file, assignments }: Course,
+  copyOf: (file: AssignmentFile) => AssignmentFile,
+): Course => ({
+  file: mapAssignments(file, copyOf),
+  assignments: new Map([...assignments].map(([title, one]) => [title, withCopy(one, copyOf(one.file))])),
+})
+
 /**
- * The secrets that assignments take over from those that they replace. A teacher who corrects a file without secrets
- * and opens it again must not change the questions that students have begun.
+ * An assignment without a secret takes over that of the one of its title that it replaces. A teacher who returns to an
+ * earlier version, or opens a corrected file without secrets, must not change the questions that students have begun.
  */
-export function inheritedSecrets(files: readonly AssignmentFile[], replaced: readonly AssignmentFile[]): Secrets {
-  const waiting = files.filter((file) => protectionOf(file) === 'no-secret-yet').map(({ title }) => title)
-  return new Map(replaced.flatMap(({ title, secret }) => (secret && waiting.includes(title) ? [[title, secret]] : [])))
+export function withInheritedSecret(file: AssignmentFile, replaced: readonly AssignmentFile[]): AssignmentFile {
+  if (originOf(file).secretHash !== undefined || protectionOf(file) === 'earlier-format') return file
+  const { secret, secretHash } = replaced.find(({ title }) => title === file.title) ?? {}
+  if (secret !== undefined) return withSecret(file, secret)
+  return secretHash === undefined ? file : { ...file, format: SECRET_FORMAT, secretHash }
 }

@@ -1,7 +1,10 @@
-import type { Kept, Version } from './kept.ts'
+import type { Kept } from './kept.ts'
+import { newestFirst, type Version } from './versions.ts'
 
 interface EarlierVersionsProps<Part> {
   kept: Pick<Kept<unknown>, 'earlier'>
+  /** Completes the list's name where a page has several, as in "of your exercises". */
+  of?: string
   /** What to call a version. Null leaves it out. */
   titleOf(version: Version<Part>): string | null
   /** It must set aside what it replaces. */
@@ -11,8 +14,8 @@ interface EarlierVersionsProps<Part> {
 const REASONS = { replaced: 'replaced', edited: 'before an edit', conflict: 'from another tab or a backup' }
 
 /** A list of the versions that were set aside. It shows nothing while there are none. */
-export function EarlierVersions<Part>({ kept, titleOf, onRestore }: EarlierVersionsProps<Part>) {
-  const versions = kept.earlier.use(({ value }) => value) as readonly Version<Part>[]
+export function EarlierVersions<Part>({ kept, of, titleOf, onRestore }: EarlierVersionsProps<Part>) {
+  const versions = newestFirst(kept.earlier.use(({ value }) => value)) as Version<Part>[]
   const choices = versions.flatMap((version) => {
     const { why, at } = version
     const title = why === 'unreadable' ? null : titleOf(version)
@@ -25,7 +28,7 @@ export function EarlierVersions<Part>({ kept, titleOf, onRestore }: EarlierVersi
     <select
       className="select"
       style={{ width: '13em', maxWidth: '100%' }}
-      aria-label="Earlier versions"
+      aria-label={of === undefined ? 'Earlier versions' : `Earlier versions ${of}`}
       value=""
       onChange={({ target }) => {
         const chosen = versions.find(({ id }) => id === target.value)

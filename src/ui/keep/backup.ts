@@ -1,44 +1,73 @@
+import { hashString } from '../../base/hash.ts'
+import type { Kept } from './kept.ts'
 import { isObject, isText } from './shapes.ts'
 import { type Place, readAll, readText, writeText } from './storage.ts'
-import { OPENED, openedInMemory, refreshAll } from './stored-value.ts'
+import { OPENED, type StoredValue } from './stored-value.ts'
 import { useTrouble } from './trouble.ts'
 
 /** The texts of each place, by key. */
-type Backup = { netsplit: 'backup'; format: 1 } & Record<Place, Record<string, string>>
+interface Backup extends Record<Place, Record<string, string>> {
+  netsplit: 'backup'
+  format: 1
+  /** For each key whose text the storage had refused, a hash of the older text that it held instead. */
+  newerThan?: Record<string, number>
+}
+
+type Receiver = Pick<StoredValue<unknown>, 'add' | 'latest' | 'hasUnsaved' | 'kind'>
+
+/** A kind of kept data, of any shape. */
+export type AnyKept = Receiver & Pick<Kept<unknown>, 'earlier'>
 
 const PLACES = ['browser', 'tab'] as const
 
+const storedHash = (place: Place, key: string): number => hashString(readText(place, key) ?? '')
+
 /** All that the browser keeps for every tab, and all that it has refused to keep. */
 export function writeBackup(): string {
-  const backup: Backup = { netsplit: 'backup', format: 1, browser: readAll('browser'), tab: {} }
-  for (const { place, key, text } of useTrouble.getState().unsaved) backup[place][key] = text
+  const { unsaved } = useTrouble.getState()
+  const newerThan = Object.fromEntries(unsaved.map(({ place, key }) => [key, storedHash(place, key)]))
+  const backup: Backup = { netsplit: 'backup', format: 1, browser: readAll('browser'), tab: {}, newerThan }
+  for (const { place, key, text } of unsaved) backup[place][key] = text
   return JSON.stringify(backup)
 }
 
-/** Adds a backup to what the browser keeps. Written work that it replaces is set aside. Returns a problem, or null. */
-export function openBackup(text: string): string | null {
-  const backup = parsed(text)
-  if (!isObject(backup)) return 'expected JSON, found a damaged or incomplete file'
-  if (backup['format'] !== 1) return 'format: expected 1; a newer version of Netsplit reads others'
-  const bad = PLACES.find((place) => !isObject(backup[place]) || !Object.values(backup[place]).every(isText))
+/**
+ * Adds a backup to the kinds of kept data. Work in this browser stays on screen, unless the backup is known to continue
+ * it. Either way, the other version is set aside. Returns a problem, or null.
+ */
+export function openBackup(text: string, kinds: readonly AnyKept[]): string | null {
+  const json = parsed(text)
+  if (!isObject(json)) return 'expected JSON, found a damaged or incomplete file'
+  if (json['format'] !== 1) return 'format: expected 1; a newer version of Netsplit reads others'
+  const bad = PLACES.find((place) => !isObject(json[place]) || !Object.values(json[place]).every(isText))
   if (bad !== undefined) return `${bad}: expected a text for each key`
-  // In this order, a key comes before its spare key, which has the newer data.
-  for (const place of PLACES)
-    for (const [key, data] of Object.entries((backup as Backup)[place]).toSorted(([a], [b]) => a.length - b.length)) {
-      add(place, key, data)
-      refreshAll()
+  const backup = json as unknown as Backup
+  // The order of the kinds decides, because one may redact what another one holds.
+  const receivers: Receiver[] = kinds.flatMap((kept) => [kept, kept.earlier])
+  const entries = PLACES.flatMap((place) => Object.entries(backup[place]).map(([key, data]) => ({ place, key, data })))
+  const unread = new Set(entries)
+  for (const receiver of receivers)
+    for (const entry of entries.filter(({ key }) => mainKey(key) === receiver.kind.key)) {
+      const { place, key, data } = entry
+      const isNewer = !receiver.hasUnsaved && backup.newerThan?.[key] === storedHash(place, key)
+      if (receiver.kind.isLocal || receiver.add(data, isNewer)) unread.delete(entry)
+      else useTrouble.setState({ unreadable: receiver.kind.name })
     }
+  for (const { place, key, data } of unread) addUnread(place, key, data)
   return null
 }
 
-function add(place: Place, key: string, text: string): void {
-  if (readText(place, key) === null && writeText(place, key, text)) return
+const mainKey = (key: string): string => key.replace(/(\.(spare|opened))+$/, '')
+
+/** Adds a preference, or data that only a newer release may read. */
+function addUnread(place: Place, key: string, text: string): void {
+  if (readText(place, key) === null) return void writeText(place, key, text)
   // Preferences are plain words, and this browser's own stay.
-  if (typeof parsed(text) !== 'object') return
-  let waiting = key.replace(/(\.(spare|opened))+$/, '') + OPENED
+  if (typeof parsed(text) !== 'object' || readText(place, key) === text) return
+  let waiting = mainKey(key) + OPENED
   // An earlier backup may still be waiting.
-  while ((openedInMemory.get(waiting) ?? readText(place, waiting) ?? text) !== text) waiting += OPENED
-  if (!writeText(place, waiting, text)) openedInMemory.set(waiting, text)
+  while ((readText(place, waiting) ?? text) !== text) waiting += OPENED
+  writeText(place, waiting, text)
 }
 
 function parsed(text: string): unknown {

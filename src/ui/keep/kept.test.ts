@@ -58,7 +58,7 @@ it('sets the other version aside where two tabs change one part, and says so', (
   b.write('x', 'second')
   expect(openTab().value.texts).toEqual({ x: 'second' })
   expect(openTab().earlier.value).toMatchObject([{ path: ['texts', 'x'], value: 'first', why: 'conflict' }])
-  expect(useTrouble.getState().conflict).toBe('your notes')
+  expect(useTrouble.getState().conflicts).toEqual(['your notes'])
 })
 
 it('keeps a part that one tab removes while the other changes it', () => {
@@ -128,21 +128,64 @@ it('lets no edit push out replaced work, even if that has a newer version of its
   expect(tab.earlier.value.filter(({ why }) => why === 'replaced')).toHaveLength(2)
 })
 
+it('sets aside every part of which a backup has another version, however many', () => {
+  const textsOf = (text: string) => Object.fromEntries(Array.from({ length: 200 }, (_, i) => [`answer ${i}`, text]))
+  const tab = openTab()
+  tab.set({ texts: textsOf('here'), tags: [] })
+  openBackup(backupOf({ format: 1, texts: textsOf('saved') }), [tab])
+  expect(openTab().earlier.value).toHaveLength(200)
+})
+
+it('deletes no more earlier versions than new work needs, and none for work that would still not fit', () => {
+  const tab = openTab()
+  for (const name of ['a', 'b', 'c']) tab.setAside([name], name.repeat(1_000))
+  storage.room.characters = [...storage.browser.values()].join('').length
+  expect(tab.write('x', 'x'.repeat(5_000))).toBe(false)
+  expect(openTab().earlier.value).toHaveLength(3)
+  expect(useTrouble.getState().hasDroppedVersions).toBe(false)
+  expect(tab.write('x', 'x'.repeat(1_500))).toBe(true)
+  expect(openTab().earlier.value).toMatchObject([{ path: ['c'] }])
+  expect(useTrouble.getState().hasDroppedVersions).toBe(true)
+})
+
+it('keeps its parts when the storage is cleared and another tab writes before the event arrives', () => {
+  const tab = openTab()
+  const own = [...listeners]
+  tab.write('a', '1')
+  storage.browser.clear()
+  openTab().write('b', '2')
+  for (const listener of own) listener({ key: null, storageArea: localStorage })
+  expect(openTab().value.texts).toEqual({ a: '1', b: '2' })
+})
+
+it('asks for persistent storage with the first work, and only once', async () => {
+  const persist = vi.fn<() => Promise<boolean>>(async () => true)
+  vi.stubGlobal('navigator', { storage: { persist } })
+  vi.resetModules()
+  const fresh = await import('./kept.ts')
+  const kind = { name: 'your notes', shape: plain(isText, '') }
+  const notes = fresh.keep({ ...kind, key, isWork: true })
+  fresh.keep({ ...kind, key: 'choice' }).set('a')
+  expect(persist).not.toHaveBeenCalled()
+  for (const text of ['a', 'b']) notes.set(text)
+  expect(persist).toHaveBeenCalledOnce()
+})
+
 it.each([0, 1_000])('adds a backup to other work, with room for %i characters', (room) => {
   const tab = openTab()
   tab.set({ texts: { a: 'here', b: '2' }, tags: [] })
   storage.room.characters = room
-  expect(openBackup(backupOf({ format: 1, texts: { a: 'saved', c: '3' } }))).toBeNull()
-  expect(tab.value.texts).toEqual({ a: 'saved', b: '2', c: '3' })
-  expect(tab.earlier.value).toMatchObject([{ value: 'here' }])
+  expect(openBackup(backupOf({ format: 1, texts: { a: 'saved', c: '3' } }), [tab])).toBeNull()
+  expect(tab.value.texts).toEqual({ a: 'here', b: '2', c: '3' })
+  expect(tab.earlier.value).toMatchObject([{ value: 'saved' }])
 })
 
-it('adds two backups that are opened before the code of their data has loaded', () => {
+it('adds two backups that an earlier release has opened and could not read', () => {
   openTab().write('a', '1')
   const text = stored() ?? ''
   key += '-unloaded'
   storage.browser.set(`netsplit.${key}`, text)
-  for (const name of ['b', 'c']) openBackup(backupOf({ format: 1, texts: { [name]: '2' } }))
+  for (const name of ['b', 'c']) openBackup(backupOf({ format: 1, texts: { [name]: '2' } }), [])
   expect(openTab().value.texts).toEqual({ a: '1', b: '2', c: '2' })
   expect([...storage.browser.keys()].filter((one) => one.endsWith('.opened'))).toEqual([])
 })
@@ -150,7 +193,7 @@ it('adds two backups that are opened before the code of their data has loaded', 
 it('keeps the progress that was made after a backup', () => {
   const steps = keep({ key, name: 'your progress', shape: record(best<number>(Number.isInteger, (step) => step)) })
   steps.set({ raft: 9, ring: 1 })
-  openBackup(backupOf({ raft: 2, ring: 4, gossip: 1 }))
+  openBackup(backupOf({ raft: 2, ring: 4, gossip: 1 }), [steps])
   expect(steps.value).toEqual({ raft: 9, ring: 4, gossip: 1 })
 })
 
@@ -159,6 +202,6 @@ it.each([
   ['{"netsplit":"backup","format":2}', /^format: expected 1/],
   ['{"netsplit":"backup","format":1,"browser":{"runs":[]},"tab":{}}', /^browser: expected a text/],
 ])('refuses the backup %s', (text, problem) => {
-  expect(openBackup(text)).toMatch(problem)
+  expect(openBackup(text, [])).toMatch(problem)
   expect(storage.browser.size).toBe(0)
 })

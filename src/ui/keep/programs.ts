@@ -47,5 +47,6 @@ export const chosenInTab = keep({
   key: 'exercise',
   name: 'your programs',
   place: 'tab',
+  isLocal: true,
   shape: plain<string | null | undefined>((json) => json === null || isText(json)),
 })

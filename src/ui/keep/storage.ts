@@ -9,7 +9,7 @@ export type Place = 'browser' | 'tab'
 export const PREFIX = 'netsplit.'
 
 /** Throws if the browser blocks the storage. */
-const storageAt = (place: Place): Storage => (place === 'tab' ? sessionStorage : localStorage)
+export const storageAt = (place: Place): Storage => (place === 'tab' ? sessionStorage : localStorage)
 
 /** Null if there is no such text, or if the storage is blocked. */
 export function readText(place: Place, key: string): string | null {
@@ -39,4 +39,12 @@ export function writeText(place: Place, key: string, text: string | null): boole
   } catch {
     return false
   }
+}
+
+let hasAsked = false
+
+/** Asks the browser not to delete the storage when space is short, or after days without a visit. It may refuse. */
+export function askToPersist(): void {
+  if (!hasAsked) navigator.storage?.persist?.().catch(() => undefined)
+  hasAsked = true
 }

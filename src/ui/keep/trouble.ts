@@ -18,14 +18,24 @@ interface Trouble {
   unsaved: readonly Unsaved[]
   /** The name of stored data that this release cannot read. */
   unreadable: string | null
-  /** The name of data of which a second version has been set aside. */
-  conflict: string | null
+  /** The names of the data of which a second version has been set aside. */
+  conflicts: readonly string[]
+  /** Earlier versions were deleted to make room for present work. */
+  hasDroppedVersions: boolean
+  /** Somebody else has emptied the storage. */
+  wasCleared: boolean
 }
 
-export const useTrouble = create<Trouble>()(() => ({ unsaved: [], unreadable: null, conflict: null }))
+export const useTrouble = create<Trouble>()(() => ({
+  unsaved: [],
+  unreadable: null,
+  conflicts: [],
+  hasDroppedVersions: false,
+  wasCleared: false,
+}))
 
-export const hasTrouble = ({ unsaved, unreadable, conflict }: Trouble): boolean =>
-  unsaved.length > 0 || (unreadable ?? conflict) !== null
+export const hasTrouble = ({ unsaved, unreadable, conflicts, hasDroppedVersions, wasCleared }: Trouble): boolean =>
+  unsaved.length + conflicts.length > 0 || unreadable !== null || hasDroppedVersions || wasCleared
 
 /** The user has saved a file with the unsaved data of this key, or of all keys, and so may leave without a question. */
 export function noteInFile(key?: string): void {

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { openBackup } from '../../../ui/keep/backup.ts'
 import { stubStorage } from '../../../ui/keep/storage.testing.ts'
-import { forgetRun, keepRun, type KeptRun, keptRuns, MOST_CHARACTERS, MOST_WATCHED } from './kept-runs.ts'
+import { forgetRun, keepRun, type KeptRun, keptRuns, MOST_CHARACTERS, MOST_WATCHED, storedRuns } from './kept-runs.ts'
 
 let storage: ReturnType<typeof stubStorage>
 beforeEach(() => void (storage = stubStorage()))
@@ -68,7 +68,7 @@ it('keeps a run beside the earlier version that a backup has of it', () => {
   keepRun(run('r1', 'continued'))
   const browser = { runs: JSON.stringify([run('r1', 'earlier')]) }
   const backup = JSON.stringify({ netsplit: 'backup', format: 1, browser, tab: {} })
-  for (let time = 0; time < 2; time++) openBackup(backup)
+  for (let time = 0; time < 2; time++) openBackup(backup, [storedRuns])
   expect(keptRuns().map(({ link }) => link)).toEqual(['continued', 'earlier'])
 })
 

@@ -27,7 +27,7 @@ export const MOST_CHARACTERS = 1_000_000
 
 const runs = list(plain<StoredRun>(isStored), ({ id }) => id)
 
-/** A backup may bring another version of a stored run. The stored one then stays beside it, under a new id. */
+/** A backup may bring another version of a stored run. Both stay, the older one under a new id. */
 const shape: Shape<readonly StoredRun[]> = {
   ...runs,
   merge(stored, base, mine, ...rest) {
@@ -35,14 +35,17 @@ const shape: Shape<readonly StoredRun[]> = {
       !base.some((one) => one.id === id) && mine.some((one) => one.id === id && one.link !== link)
     const replaced = runs.read(stored ?? []).filter(isReplaced)
     const copies = replaced.map((run) => ({ ...run, id: `${run.id}-${run.savedAt}` }))
-    return runs.merge(stored, base, [...copies, ...mine], ...rest)
+    return runs.merge(stored, base, [...mine, ...copies], ...rest)
   },
 }
 
-/** The newest comes first. */
 export const storedRuns = keep({ key: 'runs', name: 'your runs', shape })
 
-export const keptRuns = (): readonly KeptRun[] => storedRuns.latest().map(upgraded)
+/** The newest comes first. */
+export const keptRuns = (): readonly KeptRun[] => inOrder(storedRuns.latest())
+
+export const inOrder = (stored: readonly StoredRun[]): KeptRun[] =>
+  stored.map(upgraded).toSorted((a, b) => b.savedAt - a.savedAt)
 
 export const keptRun = (id: string | null): KeptRun | undefined => keptRuns().find((run) => run.id === id)
 
@@ -70,7 +73,7 @@ export const forgetRun = (id: string): void => void storedRuns.set(storedRuns.la
 type StoredRun = Omit<KeptRun, 'hasActed'> & { hasActed?: boolean }
 
 /** Those releases store an experiment without commands only if the user has set it up. */
-export const upgraded = (run: StoredRun): KeptRun => ({
+const upgraded = (run: StoredRun): KeptRun => ({
   ...run,
   hasActed: run.hasActed ?? (run.commands > 0 || run.title === 'Experiment'),
 })

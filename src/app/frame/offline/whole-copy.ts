@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import { askToPersist } from '../../../ui/keep/storage.ts'
 import { modes } from '../../core/mode-actions.ts'
 import { hush, say, sayAndOffer } from '../../core/notices.ts'
 import { useStore } from '../../core/store.ts'
@@ -30,6 +31,7 @@ export async function followCopy(): Promise<void> {
 }
 
 export async function startCopy(): Promise<void> {
+  askToPersist()
   // The host may have a newer release, and none of this one's files.
   await (await register())?.update().catch(() => undefined)
   await ask('copy')

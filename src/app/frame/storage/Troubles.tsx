@@ -1,25 +1,19 @@
 import { create } from 'zustand'
 import { listOf } from '../../../kit/text.ts'
 import { Icon } from '../../../ui/icons.tsx'
-import { writeBackup } from '../../../ui/keep/backup.ts'
-import { noteInFile, useTrouble } from '../../../ui/keep/trouble.ts'
-import { save } from '../controls/save.ts'
+import { useTrouble } from '../../../ui/keep/trouble.ts'
+import { saveBackup } from './save-backup.ts'
 import './troubles.css'
 
 /** The names of the unsaved data whose notice the user has closed. */
 const useClosed = create<{ closed: readonly string[] }>()(() => ({ closed: [] }))
-
-function saveBackup(): void {
-  save('netsplit-backup.json', new Blob([writeBackup()], { type: 'application/json' }))
-  noteInFile()
-}
 
 addEventListener('beforeunload', (event) => {
   if (useTrouble.getState().unsaved.some(({ isWork }) => isWork)) event.preventDefault()
 })
 
 export function Troubles({ isInAlert }: { isInAlert: boolean }) {
-  const { unsaved, unreadable, conflict } = useTrouble()
+  const { unsaved, unreadable, conflicts, hasDroppedVersions, wasCleared } = useTrouble()
   const { closed } = useClosed()
   const names = [...new Set(unsaved.map(({ name }) => name))]
   return (
@@ -34,9 +28,20 @@ export function Troubles({ isInAlert }: { isInAlert: boolean }) {
           {`This version of Netsplit cannot read what the browser has kept of ${unreadable}. That data stays untouched, and new work is kept beside it.`}
         </Trouble>
       )}
-      {conflict !== null && (
-        <Trouble onClose={() => useTrouble.setState({ conflict: null })}>
-          {`Another tab or a backup had a different version of ${conflict}. The replaced one is under “Earlier versions”.`}
+      {conflicts.length > 0 && (
+        <Trouble onClose={() => useTrouble.setState({ conflicts: [] })}>
+          {`Another tab or a backup had a different version of ${listOf(conflicts)}. The version that you do not see is under “Earlier versions”.`}
+        </Trouble>
+      )}
+      {hasDroppedVersions && (
+        <Trouble onSave={saveBackup} onClose={() => useTrouble.setState({ hasDroppedVersions: false })}>
+          This browser’s storage is full, so some earlier versions were deleted to keep your present work.
+        </Trouble>
+      )}
+      {wasCleared && (
+        <Trouble onSave={saveBackup} onClose={() => useTrouble.setState({ wasCleared: false })}>
+          This site’s storage was cleared from outside this tab. The tab still has the work that it had loaded. To get
+          back any other work, drop your last backup on this page.
         </Trouble>
       )}
     </div>

@@ -1,38 +1,67 @@
-import type { Assignment } from '../../../assignments/assignment.ts'
+import type { Assignment, Task } from '../../../assignments/assignment.ts'
 import { EarlierVersions } from '../../../ui/keep/EarlierVersions.tsx'
-import type { Version } from '../../../ui/keep/kept.ts'
+import { keptPrograms } from '../../../ui/keep/programs.ts'
 import { isSameJson, isText } from '../../../ui/keep/shapes.ts'
-import { allWork, type Answered, isAnswered, pathOf } from './kept-work.ts'
+import type { Version } from '../../../ui/keep/versions.ts'
+import { allWork, isAnswered, pathOf } from './kept-work.ts'
 import { changeWork, record, useWork } from './work.ts'
 
 const LABELS = { name: 'Name', id: 'Student ID' }
 
-const fieldOf = ({ path }: Version) => (['name', 'id'] as const).find((field) => isSameJson(path, [field]))
+/** An earlier version as the list offers it. */
+interface Choice {
+  title: string
+  /** What it would replace. */
+  current: unknown
+  restore(): void
+}
 
-/** The answers, names and IDs that another tab or a backup has replaced. */
+/** The answers, names and IDs of which another tab or a backup had another version. */
 export function EarlierAnswers({ assignment }: { assignment: Assignment }) {
-  const variantOf = ({ path }: Version) => path.at(-1) ?? ''
-  const taskOf = (version: Version) =>
-    assignment.tasks.find(({ key }) => isSameJson(version.path, pathOf(assignment, key, variantOf(version))))
-  const titleOf = (version: Version<Answered | string>) => {
-    const field = fieldOf(version)
-    if (isText(version.value)) return field && version.value !== '' ? `${LABELS[field]}: ${version.value}` : null
-    const task = taskOf(version)
-    return task && isAnswered(version.value)
-      ? `${task.title}: ${Object.values(version.value.responses).join('; ').slice(0, 200)}`
-      : null
+  const restore = (version: Version) => {
+    const choice = choiceOf(assignment, version)
+    if (choice?.current !== undefined) allWork.setAside(version.path, choice.current)
+    choice?.restore()
   }
-  const restore = (version: Version<Answered | string>) => {
-    if (isText(version.value)) {
-      const field = fieldOf(version) ?? 'name'
-      allWork.setAside(version.path, useWork.getState()[field])
-      return changeWork({ [field]: version.value })
-    }
-    const key = taskOf(version)?.key ?? ''
-    const answered = useWork.getState().tasks[key]?.answered
-    const current = answered?.[variantOf(version)]
-    if (current !== undefined) allWork.setAside(version.path, current)
-    record(key, { answered: { ...answered, [variantOf(version)]: version.value } })
-  }
+  const titleOf = (version: Version) => choiceOf(assignment, version)?.title.slice(0, 300) ?? null
   return <EarlierVersions kept={allWork} titleOf={titleOf} onRestore={restore} />
+}
+
+function choiceOf(assignment: Assignment, { path, value }: Version): Choice | null {
+  const field = (['name', 'id'] as const).find((one) => isSameJson(path, [one]))
+  if (field !== undefined && isText(value) && value !== '')
+    return {
+      title: `${LABELS[field]}: ${value}`,
+      current: useWork.getState()[field],
+      restore: () => changeWork({ [field]: value }),
+    }
+  for (const task of assignment.tasks) {
+    const start = pathOf(assignment, task.key)
+    if (isSameJson(path.slice(0, start.length), start)) return answerChoice(task, path.slice(start.length), value)
+  }
+  return null
+}
+
+function answerChoice(task: Task, [field, variant = '']: Version['path'], value: unknown): Choice | null {
+  const { key, title } = task
+  const { answered, run, code, draft = code } = useWork.getState().tasks[key] ?? {}
+  if (field === 'run')
+    return { title: `${title}: another run`, current: run, restore: () => record(key, { run: value }) }
+  if (task.type === 'exercise' && isText(value))
+    return { title: `${title}: ${value}`, current: draft, restore: () => restoreProgram(task, value) }
+  if (!isAnswered(value)) return null
+  return {
+    title: `${title}: ${Object.values(value.responses).join('; ')}`,
+    current: answered?.[variant],
+    restore: () => record(key, { answered: { ...answered, [variant]: value } }),
+  }
+}
+
+/** The editor gets it too, because its text goes into the hand-in. */
+function restoreProgram({ key, exercise: { title } }: Task & { type: 'exercise' }, text: string): void {
+  const programs = keptPrograms.latest()
+  const before = programs.drafts[title]
+  if (before !== undefined && before.text !== text) keptPrograms.setAside(['drafts', title, 'text'], before.text)
+  keptPrograms.set({ ...programs, drafts: { ...programs.drafts, [title]: { text, ran: before?.ran ?? ['', ''] } } })
+  record(key, { draft: text })
 }

@@ -113,12 +113,11 @@ type Identity = Omit<Entry, 'tasks'>
 
 const nameOf = ({ title, digest }: Identity): string => JSON.stringify([title, digest])
 
-/** A program's earlier versions are kept with the programs. */
 const progress = fields<Progress>({
   mark: plain((json) => typeof json === 'number', 0),
-  code: plain(isText),
-  draft: plain(isText),
-  run: plain((json) => json !== undefined),
+  code: work(isText),
+  draft: work(isText),
+  run: work((json) => json !== undefined),
   answered: optional(record(work(isAnswered))),
 })
 
@@ -147,22 +146,25 @@ function identityOf({ file, tasks }: Assignment): Identity {
   return { title, digest: hashString(JSON.stringify(names.toSorted())).toString(36) }
 }
 
-/** The path of an answer among the earlier versions. */
-export const pathOf = (assignment: Assignment, task: string, variant: string): Path => [
+/** How the paths of a task's earlier versions begin. A field of its `Progress` follows. */
+export const pathOf = (assignment: Assignment, task: string): Path => [
   'assignments',
   nameOf(identityOf(assignment)),
   'tasks',
   task,
-  'answered',
-  variant,
 ]
 
 export function keptWork(assignment: Assignment): Work {
   const { name, id, assignments } = allWork.value
   const named = (identity: Identity) => assignments.find((one) => nameOf(one) === nameOf(identity))
   const { title, secretHash } = originOf(assignment.file)
-  const found = named(identityOf(assignment)) ?? (secretHash === undefined ? named({ title }) : undefined)
-  return { name, id, tasks: found?.tasks ?? {} }
+  const own = named(identityOf(assignment))?.tasks
+  const byTitle = named({ title })?.tasks ?? {}
+  if (secretHash === undefined) return { name, id, tasks: own ?? byTitle }
+  // An assignment gets its secret with its first questions. The work on its other tasks may be from before that.
+  const isCarried = ([key]: [string, Progress]) =>
+    assignment.tasks.some((task) => task.key === key && task.type !== 'practice')
+  return { name, id, tasks: { ...Object.fromEntries(Object.entries(byTitle).filter(isCarried)), ...own } }
 }
 
 export function keepWork(assignment: Assignment, { name, id, tasks }: Work): void {

@@ -3,6 +3,7 @@ import { same } from '../../../check/plain.ts'
 import { type Assignment, assignmentIn, protectionOf, type Task } from '../../../assignments/assignment.ts'
 import { readAssignmentLink } from '../../../assignments/assignment-link.ts'
 import { writeAnswers } from '../../../assignments/hand-in.ts'
+import { withoutSecret } from '../../../assignments/secret.ts'
 import type { Exercise } from '../../../files/exercise/exercise.ts'
 import type { TestNews } from '../../../files/exercise/test-news.ts'
 import { isAssignmentLink } from '../../../files/saved-runs/address-text.ts'
@@ -105,7 +106,7 @@ export function openAssignment(assignment: Assignment): void {
     return actions.say({ text: NOT_HANDED_OUT, tone: 'bad' })
   }
   resume(assignment)
-  writeText('tab', TAB_KEY, JSON.stringify(assignment.file))
+  writeText('tab', TAB_KEY, JSON.stringify(withoutSecret(assignment.file)))
   actions.pause()
   actions.endWelcome()
   actions.openDialog('assignment')
@@ -157,8 +158,6 @@ export function changeWork(part: Partial<Work>): void {
 
 export function record(key: string, part: Partial<Progress>): void {
   const { tasks } = useWork.getState()
-  // Asks the browser not to delete the work after days without a visit. It may refuse.
-  if (!(key in tasks)) navigator.storage?.persist?.().catch(() => undefined)
   changeWork({ tasks: { ...tasks, [key]: { mark: 0, ...tasks[key], ...part } } })
 }
 

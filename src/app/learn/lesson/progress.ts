@@ -21,15 +21,17 @@ type Splits = readonly { id: string; from: string }[]
 
 const SPLITS: Splits = course.flatMap(({ id, course: place }) => (place.from ?? []).map((from) => ({ id, from })))
 
-const kept = keep({
+export const keptProgress = keep({
   key: 'lessons',
   name: 'your progress',
   shape: record(best<Reached>(isReached, ({ step, of }) => step / of)),
 })
 
-export const useProgress = create<{ progress: Progress }>()(() => ({ progress: withSplits(kept.value, SPLITS) }))
+export const useProgress = create<{ progress: Progress }>()(() => ({
+  progress: withSplits(keptProgress.value, SPLITS),
+}))
 
-kept.use.subscribe(({ value }) => useProgress.setState({ progress: withSplits(value, SPLITS) }))
+keptProgress.use.subscribe(({ value }) => useProgress.setState({ progress: withSplits(value, SPLITS) }))
 
 const OWN = 'own:'
 
@@ -42,13 +44,13 @@ export const rememberSolved = (challenge: { id: string; title: string }): void =
 
 /** What a lesson has inherited is stored too, because reading the lesson that it came from again would end that. */
 function store(key: string, reached: Reached): void {
-  const { [key]: _, ...others } = withSplits(kept.latest(), SPLITS)
-  kept.set({ ...others, [key]: reached })
+  const { [key]: _, ...others } = withSplits(keptProgress.latest(), SPLITS)
+  keptProgress.set({ ...others, [key]: reached })
 }
 
 /** Records a step in the reader's progress. */
 export function rememberStep(lesson: string, step: number, of: number): void {
-  const before = withSplits(kept.latest(), SPLITS)[lesson]
+  const before = withSplits(keptProgress.latest(), SPLITS)[lesson]
   // A lesson that was read stays read when it is rewritten, and a shorter one is not read just for being shorter.
   const earlier = isRead(before) ? of : Math.min(before?.step ?? 0, before?.of === of ? of : of - 1)
   const furthest = Math.max(step, earlier)

@@ -18,8 +18,7 @@ export async function openFiles(files: readonly File[], folders: readonly FileSy
   const only = files.length === 1 && folders.length === 0 ? files[0] : undefined
   if (only !== undefined && /\.html?$/i.test(only.name))
     return await (await import('./open-html.ts')).openHtmlFile(only)
-  if (only !== undefined && (await isBackup(only)))
-    return await (await import('../../frame/storage/open-backup.ts')).openBackupFile(only)
+  if (only !== undefined && (await isBackup(only))) return await (await import('./open-backup.ts')).openBackupFile(only)
   if (await openDropped(files, folders)) return
   if (only !== undefined && (await openText(only))) return
   const said = useStore.getState().notices.bad

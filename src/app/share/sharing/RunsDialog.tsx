@@ -1,14 +1,14 @@
 import { formatInstant } from '../../../base/units.ts'
 import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
-import { forgetRun, type KeptRun, storedRuns, upgraded } from '../../core/keep/kept-runs.ts'
+import { forgetRun, inOrder, type KeptRun, storedRuns } from '../../core/keep/kept-runs.ts'
 import { openKept } from '../../core/keep/open-kept.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import '../../play/branches/branches.css'
 
 /** Lists the recent runs saved in this browser. */
 export function RunsDialog() {
-  const runs = storedRuns.use(({ value }) => value).map(upgraded)
+  const runs = inOrder(storedRuns.use(({ value }) => value))
   const keeps = useTrouble(({ unsaved }) => !unsaved.some(({ key }) => key === 'runs'))
   return (
     <Modal title="Last runs" className="branches-dialog">

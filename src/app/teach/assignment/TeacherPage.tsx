@@ -4,6 +4,7 @@ import { CourseView } from '../course/CourseView.tsx'
 import { MarkView } from './mark/MarkView.tsx'
 import { type TeacherTab, useTeacherTab } from '../../core/pages/open-assignments.ts'
 import { SetView } from './set/SetView.tsx'
+import { StoredSecrets } from './StoredSecrets.tsx'
 import { Sheet } from '../../frame/catalogue/Sheet.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
 
@@ -34,6 +35,7 @@ export function TeacherPage() {
   )
   return (
     <Sheet title="Teach" tools={tools}>
+      <StoredSecrets />
       {tab === 'course' ? <CourseView /> : tab === 'set' ? <SetView /> : <MarkView />}
     </Sheet>
   )

@@ -1,41 +1,13 @@
-import { type AssignmentFile, protectionOf } from '../../../assignments/assignment.ts'
+import type { AssignmentFile } from '../../../assignments/assignment.ts'
 import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
 import { statedOrigins } from '../../../assignments/match-assignment.ts'
-import { type Origin, plainId } from '../../../assignments/practice-task.ts'
-import { originOf } from '../../../assignments/secret.ts'
+import { plainId } from '../../../assignments/practice-task.ts'
 import type { ReadFile } from '../../../assignments/unpack.ts'
-import { same } from '../../../check/plain.ts'
-import { keep } from '../../../ui/keep/kept.ts'
-import { isObject, isText, plain, record } from '../../../ui/keep/shapes.ts'
+import { listOf } from '../../../kit/text.ts'
 import { kindOf } from '../../core/open/file-kind.ts'
 import { readAssignmentFile } from '../../learn/assignment/assignment-file.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
-
-const isCopy = (json: unknown): boolean =>
-  isObject(json) && isText(json['title']) && isText(json['secret']) && Array.isArray(json['tasks'])
-
-/**
- * Each assignment with a secret, as the page last read it from a file of the teacher's. It outlasts the draft, so this
- * browser can mark whatever it has handed out.
- */
-export const savedCopies = keep({
-  key: 'assignment-secrets',
-  name: 'the secrets of your assignments',
-  shape: record(plain<AssignmentFile>(isCopy)),
-})
-
-const keyOfOrigin = ({ secretHash, title }: Origin): string => `${secretHash} ${plainId(title)}`
-
-const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
-
-const copiesOf = (files: readonly AssignmentFile[]): typeof savedCopies.value =>
-  Object.fromEntries(files.filter((file) => protectionOf(file) === 'teacher-copy').map((file) => [keyOf(file), file]))
-
-/** Notes that a file of the teacher's holds these assignments. */
-export function noteSaved(files: readonly AssignmentFile[]): void {
-  const copies = copiesOf(files)
-  if (Object.keys(copies).length > 0) savedCopies.set({ ...savedCopies.value, ...copies })
-}
+import { copiesOf, hashIn, isSaved, keyOfOrigin, noteSaved, rememberSecrets, savedCopies } from './secrets.ts'
 
 /**
  * Whether a file has the title and the secret of most hand-ins, which only their teacher knows. Those in the table count
@@ -53,17 +25,29 @@ export async function hasSecretOf(
   return 2 * stated.filter((origin) => keyOfOrigin(origin) in copies).length > stated.length
 }
 
-/** Whether a saved file can mark this teacher's copy as it is. A change to its note or its hints does not matter. */
-export const isSaved = (file: AssignmentFile, copies: typeof savedCopies.value): boolean =>
-  same(copies[keyOf(file)]?.tasks, file.tasks)
-
-/** Notes the `expected` assignments as saved if this file holds them. Returns a problem, or null. */
+/** Notes the assignments of this file as saved if it holds the `expected` ones. Returns a problem, or null. */
 export async function checkCopy(file: File, expected: readonly AssignmentFile[]): Promise<string | null> {
-  const found = copiesOf(await assignmentsIn(file))
-  if (!expected.every((one) => isSaved(one, found)))
+  const found = await assignmentsIn(file)
+  if (!expected.every((one) => isSaved(one, copiesOf(found))))
     return `${file.name} is not your latest copy. Choose another file, or save your copy again`
-  noteSaved(expected)
+  noteSaved(found)
   return null
+}
+
+/**
+ * Takes the secrets from any of the teacher's copies, however old, and so leaves the saved assignments as they are.
+ * Returns a problem if the files have the secret of none of the `wanted` assignments.
+ */
+export async function readSecrets(files: readonly File[], wanted: readonly AssignmentFile[]): Promise<string | null> {
+  const found = (await Promise.all(files.map(assignmentsIn))).flat().filter(({ secret }) => secret !== undefined)
+  const hashes = new Set(found.map(hashIn))
+  rememberSecrets(found)
+  noteSaved(Object.values(savedCopies.latest()).filter((one) => hashes.has(hashIn(one))))
+  if (wanted.some((one) => hashes.has(hashIn(one)))) return null
+  return `Found no such secret in ${listOf(
+    files.map(({ name }) => name),
+    { max: 2 },
+  )}. Choose a file that you saved with “Save my copy”`
 }
 
 /** Empty if the file cannot be read. */

@@ -8,7 +8,7 @@ interface AddToCourseProps {
   disabled?: string | null
 }
 
-/** Puts a lesson or an assignment into the teacher's course, and shows it there. */
+/** Puts a lesson into the teacher's course, and shows it there. */
 export function AddToCourse({ item, ...tool }: AddToCourseProps) {
   const add = async () => {
     await (await import('./draft.ts')).addOwn(item)

@@ -9,9 +9,11 @@ import { fileName, save } from '../../frame/controls/save.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { openManual } from '../../core/pages/open-manual.ts'
 import { FileButton } from '../../frame/catalogue/Sheet.tsx'
+import { saveBackup } from '../../frame/storage/save-backup.ts'
 import { HandOut } from '../assignment/HandOut.tsx'
 import { StudentLink } from '../assignment/StudentLink.tsx'
-import { addFiles, keptCourse, restoreVersion, setSecrets, startFromSample, startNew } from './draft.ts'
+import { addFiles, restoreVersion, setSecrets, startFromSample, startNew } from './draft.ts'
+import { keptCourse } from './kept-course.ts'
 
 /** In YAML, or in JSON if the course is beyond the limits for YAML. */
 function saveCourse(file: CourseFile, suffix: string): void {
@@ -62,6 +64,9 @@ export function Outputs({ file }: { file: CourseFile }) {
           onClick={items > 0 ? startNew : () => willOpen(startFromSample())}
         >
           {items > 0 ? 'Start an empty course' : 'Open the sample semester'}
+        </button>
+        <button type="button" className="link-button" onClick={saveBackup}>
+          Save a backup
         </button>
       </p>
       <EarlierVersions<CourseFile>

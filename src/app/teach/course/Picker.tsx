@@ -12,8 +12,7 @@ import { factsOf, fileOfExercise, itemOf } from '../../learn/own-course/items.ts
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { replaceDraft } from '../assignment/set/draft.ts'
 import { FileButton } from '../../frame/catalogue/Sheet.tsx'
-import { fileOf, problemOf } from '../maker/draft.ts'
-import { keptDrafts } from '../maker/kept-drafts.ts'
+import { finishedLessons, keptDrafts } from '../maker/kept-drafts.ts'
 import { addFiles, addOwn, useCourseDraft } from './draft.ts'
 import { addBuiltIn, removeItem } from './edit-weeks.ts'
 
@@ -96,11 +95,7 @@ function Chapters({ week }: { week: number }) {
 }
 
 function Own({ week }: { week: number }) {
-  // The newest draft of each title.
-  const [lessons] = useState(() => {
-    const files = keptDrafts().flatMap((draft) => (problemOf(draft) === null ? [fileOf(draft)] : []))
-    return files.filter(({ title }, i) => files.findIndex((one) => one.title === title) === i)
-  })
+  const [lessons] = useState(() => finishedLessons(keptDrafts()))
   return (
     <>
       <p>

@@ -1,6 +1,7 @@
 import { flushSync } from 'react-dom'
 import { MAX_TITLE } from '../../../assignments/assignment.ts'
 import { type ItemFile, keyOfItem, MAX_NOTE, type WeekFile } from '../../../assignments/course/course-file.ts'
+import { same } from '../../../check/plain.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import type { Item } from '../../learn/own-course/current.ts'
@@ -9,7 +10,8 @@ import { factsOf, itemOf } from '../../learn/own-course/items.ts'
 import { openItem, openOwnFile } from '../../learn/own-course/open-item.ts'
 import { markWith } from '../assignment/mark/marking.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
-import { changeWeek, chooseWeek, useCourseDraft } from './draft.ts'
+import { drafts, finishedLessons } from '../maker/kept-drafts.ts'
+import { addOwn, changeWeek, chooseWeek, useCourseDraft } from './draft.ts'
 import { moveItem, moveWeek, removeItem, removeWeek } from './edit-weeks.ts'
 import { editHomework } from './edit-homework.ts'
 import { Picker } from './Picker.tsx'
@@ -96,6 +98,7 @@ function ItemRow({ file, week, place }: { file: ItemFile; week: number; place: n
         <small>
           {factsOf(item)} <ItemActions item={item} />
         </small>
+        {item.kind === 'lesson' && item.file !== undefined && <OtherDraft item={item} />}
       </span>
       <Arrange
         name={item.title}
@@ -105,6 +108,20 @@ function ItemRow({ file, week, place }: { file: ItemFile; week: number; place: n
         onRemove={() => removeItem(week, file)}
       />
     </li>
+  )
+}
+
+/** A course holds a copy of a lesson, which misses later corrections in the lesson editor. */
+function OtherDraft({ item: { title, file } }: { item: Item }) {
+  const lesson = finishedLessons(drafts.use(({ value }) => value)).find((one) => one.title === title)
+  if (lesson === undefined || same(lesson, file)) return null
+  return (
+    <small className="set-caution">
+      Your draft of this lesson is different.{' '}
+      <Tool className="link-button" label={`Use the draft: ${title}`} onClick={() => willOpen(addOwn({ lesson }))}>
+        Use the draft
+      </Tool>
+    </small>
   )
 }
 

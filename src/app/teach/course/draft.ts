@@ -1,26 +1,24 @@
-import * as v from 'valibot'
 import { parse } from 'yaml'
 import { create } from 'zustand'
 import { type AssignmentFile, problemText, protectionOf } from '../../../assignments/assignment.ts'
+import { type CourseFile, type ItemFile, keyOfItem, type WeekFile } from '../../../assignments/course/course-file.ts'
 import {
-  type CourseFile,
-  courseSchema,
-  type ItemFile,
-  keyOfItem,
-  type WeekFile,
-} from '../../../assignments/course/course-file.ts'
-import { assignmentsOf, courseWithSecrets, inheritedSecrets } from '../../../assignments/course/course-secrets.ts'
+  assignmentsOf,
+  mapAssignments,
+  withCopies,
+  withInheritedSecret,
+} from '../../../assignments/course/course-secrets.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
-import type { Secrets } from '../../../assignments/secret.ts'
-import { keep as keepInBrowser } from '../../../ui/keep/kept.ts'
-import { isSameJson, work } from '../../../ui/keep/shapes.ts'
+import { type Secrets, withSecret } from '../../../assignments/secret.ts'
+import { isSameJson } from '../../../ui/keep/shapes.ts'
 import { recall, remember } from '../../core/preferences.ts'
 import { itemOf, sources } from '../../learn/own-course/items.ts'
 import { readCourseFiles } from '../../learn/own-course/open-course.ts'
 import { kindOf } from '../../core/open/file-kind.ts'
 import { textOf } from '../../core/open/file-text.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
-import { noteSaved } from '../assignment/saved-copies.ts'
+import { noteSaved, revealed, sealed } from '../assignment/secrets.ts'
+import { keptCourse } from './kept-course.ts'
 import SAMPLE from './sample-semester.yaml?raw'
 
 interface Draft extends Course {
@@ -48,14 +46,6 @@ export const useCourseDraft = create<Draft>()(() => ({
 }))
 
 const { getState: get, setState: set } = useCourseDraft
-
-/** Undefined until the teacher changes the sample semester. */
-export const keptCourse = keepInBrowser({
-  key: 'course-draft',
-  name: 'your course',
-  isWork: true,
-  shape: work<CourseFile | undefined>((json) => v.is(courseSchema, json)),
-})
 
 /** The kept course that the one on screen comes from. A change from another tab shows once its labs have loaded. */
 let shown: CourseFile | undefined
@@ -88,7 +78,7 @@ function setAside(why: 'replaced' | 'edited'): void {
 
 function keep(course: Partial<Course>, text?: string): void {
   const { file: old, assignments, week } = get()
-  const { file = old } = course
+  const file = sealed(course.file ?? old)
   if (isUnread) setAside('replaced')
   const base = shown
   shown = file
@@ -96,6 +86,7 @@ function keep(course: Partial<Course>, text?: string): void {
   keptCourse.set(file, base)
   set({
     ...course,
+    file,
     week: Math.min(week, file.weeks.length - 1),
     done: text === undefined ? null : { text, before: { file: old, assignments } },
     problem: null,
@@ -105,7 +96,7 @@ function keep(course: Partial<Course>, text?: string): void {
 
 function replace(course: Course, text: string): void {
   setAside('replaced')
-  keep(course, text)
+  keep(course.file.title === get().file.title ? withInheritedSecrets(course) : course, text)
 }
 
 /** Opens one of the earlier versions. */
@@ -119,17 +110,21 @@ export async function restoreVersion(file: CourseFile): Promise<void> {
 export const change = (part: Partial<CourseFile>, text?: string): void =>
   keep({ file: { ...get().file, ...part } }, text)
 
-/** Gives assignments their new secrets, and returns the course. */
+/** Gives assignments these secrets, and returns the teacher's copy of the course. */
 export function setSecrets(secrets: Secrets): CourseFile {
   const isRenewed = (file: AssignmentFile) => secrets.has(file.title) && protectionOf(file) !== 'no-secret-yet'
+  const copyOf = (file: AssignmentFile) => {
+    const secret = secrets.get(file.title)
+    return secret === undefined ? file : withSecret(file, secret)
+  }
   if (assignmentsOf(get().file).some(isRenewed)) setAside('replaced')
-  if (secrets.size > 0) keep(courseWithSecrets(get(), secrets))
-  return get().file
+  if (secrets.size > 0) keep(withCopies(get(), copyOf))
+  return mapAssignments(get().file, revealed)
 }
 
 /** A new version of the course on screen, with the secrets that its assignments have there. */
 const withInheritedSecrets = (course: Course): Course =>
-  courseWithSecrets(course, inheritedSecrets(assignmentsOf(course.file), assignmentsOf(get().file)))
+  withCopies(course, (file) => withInheritedSecret(file, assignmentsOf(get().file)))
 
 export function changeWeek(index: number, part: Partial<WeekFile>, text?: string): void {
   change({ weeks: get().file.weeks.map((week, i) => (i === index ? { ...week, ...part } : week)) }, text)
@@ -164,8 +159,11 @@ export function removing(remove: () => void): void {
   if (before !== undefined) reduced = shown
 }
 
-/** Adds an item of the teacher's own to the chosen week. If the course has one of that title, it takes its place. */
-export async function addOwn(item: ItemFile): Promise<void> {
+/**
+ * Adds an item of the teacher's own to the chosen week. If the course has one of that title, it takes its place.
+ * Returns false if it cannot be added.
+ */
+export async function addOwn(item: ItemFile): Promise<boolean> {
   await restored
   const { file, week } = get()
   const isIt = (one: ItemFile) => keyOfItem(one) === keyOfItem(item)
@@ -178,12 +176,16 @@ export async function addOwn(item: ItemFile): Promise<void> {
   // The teacher went on while the item's lab was loading.
   if (get().file !== file) return await addOwn(item)
   const name = `“${itemOf(item).title}”`
-  if ('why' in read) return set({ problem: `${name} cannot be added: ${read.why}` })
+  if ('why' in read) {
+    set({ problem: `${name} cannot be added: ${read.why}` })
+    return false
+  }
   if (place !== -1) setAside('edited')
   keep(
     withInheritedSecrets(read),
     place === -1 ? `Added ${name} to week ${week + 1}` : `Replaced ${name} in week ${place + 1}`,
   )
+  return true
 }
 
 /** The course's assignment of this title, and the index of its week. */
@@ -209,14 +211,9 @@ export async function withHomework(title: string, assignment: AssignmentFile): P
   if ('why' in read) return read.why
   return () => {
     if (file !== edited) setAside('edited')
-    edited = read.file
     keep(read)
+    edited = get().file
   }
-}
-
-function openCourse(course: Course, name: string): void {
-  noteSaved(assignmentsOf(course.file))
-  replace(course.file.title === get().file.title ? withInheritedSecrets(course) : course, `Opened ${name}`)
 }
 
 /** A course file becomes the draft. Files of lessons, challenges and assignments go into the chosen week. */
@@ -229,7 +226,8 @@ export async function addFiles(files: readonly File[]): Promise<void> {
       files.filter((one) => one !== course),
     )
     if (!read.ok) return showProblems([read.error])
-    openCourse(read.value, course.name)
+    noteSaved(assignmentsOf(read.value.file))
+    replace(read.value, `Opened ${course.name}`)
     return showProblems([get().problem, ...(read.value.warnings ?? [])])
   }
   const problems: Problems = []

@@ -1,22 +1,17 @@
 import type { AssignmentFile } from '../../../assignments/assignment.ts'
-import { keep } from '../../../ui/keep/kept.ts'
-import { isSameJson, isText, plain, record } from '../../../ui/keep/shapes.ts'
+import { withoutSecret } from '../../../assignments/secret.ts'
+import { same } from '../../../check/plain.ts'
+import { isSameJson } from '../../../ui/keep/shapes.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { willOpen } from '../../core/open/pending.ts'
 import { afterDraftChange, draftId, followOtherTab, replaceDraft, useDraft } from '../assignment/set/draft.ts'
-import { afterCourseChange, homeworkIn, useCourseDraft, withHomework } from './draft.ts'
+import { editedTitles } from '../assignment/set/kept-draft.ts'
+import { addOwn, afterCourseChange, homeworkIn, useCourseDraft, withHomework } from './draft.ts'
 
 /*
- * *Edit* in a week makes that homework the draft under *Assign*. Until another assignment takes its place there, a
- * change to either one is a change to both.
+ * *Edit* in a week makes that homework the draft under *Assign*, and *Add to my course* makes the draft a week's
+ * homework. Until another assignment takes the draft's place, a change to either one is a change to both.
  */
-
-/** The title that the course has for each draft that is one of its homeworks, by the draft's id. */
-export const editedTitles = keep({
-  key: 'assignment-in-course',
-  name: 'your assignment',
-  shape: record(plain<string>(isText)),
-})
 
 /** More than anybody has tabs. */
 const MOST_DRAFTS = 30
@@ -45,6 +40,20 @@ export function editHomework(file: AssignmentFile): void {
   copying(() => replaceDraft(file))
   setEditedTitle(file.title)
   openAssignments('set')
+}
+
+export const isSameHomework = (a: AssignmentFile, b: AssignmentFile): boolean =>
+  same(withoutSecret(a), withoutSecret(b))
+
+export async function addDraftToCourse(): Promise<void> {
+  const { file } = useDraft.getState()
+  const added = (await addOwn({ assignment: file })) && homeworkIn(useCourseDraft.getState().file, file.title)
+  if (added) {
+    // It may have taken over the secret of the homework that it replaces.
+    if (!isSameHomework(added.file, file)) copying(() => replaceDraft(added.file))
+    setEditedTitle(file.title)
+  }
+  openAssignments('course')
 }
 
 async function copyToCourse(): Promise<void> {

@@ -1,9 +1,10 @@
 import * as v from 'valibot'
+import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { keep } from '../../../ui/keep/kept.ts'
 import { list, work } from '../../../ui/keep/shapes.ts'
 import { writeText } from '../../../ui/keep/storage.ts'
 import { DRAFT_KEY } from '../../core/keep/tab.ts'
-import { type Draft, draftSchema, hasWords } from './draft.ts'
+import { type Draft, draftSchema, fileOf, hasWords, problemOf } from './draft.ts'
 
 /** A draft with words is never dropped. */
 const MOST_WITHOUT_WORDS = 10
@@ -19,6 +20,12 @@ export const drafts = keep({
 })
 
 export const keptDrafts = (): readonly Draft[] => drafts.latest()
+
+/** The newest finished draft of each title, as a lesson. */
+export function finishedLessons(all: readonly Draft[]): ScenarioFile[] {
+  const files = all.flatMap((draft) => (problemOf(draft) === null ? [fileOf(draft)] : []))
+  return files.filter(({ title }, i) => files.findIndex((one) => one.title === title) === i)
+}
 
 /** Each draft as this tab's editor has last opened or stored it. */
 const known = new Map<string, Draft>()

@@ -1,17 +1,19 @@
 import { useState } from 'react'
 import { parseWholeRange } from '../../../../base/typed/amounts.ts'
 import { plural } from '../../../../kit/text.ts'
-import type { Assignment } from '../../../../assignments/assignment.ts'
+import { type AssignmentFile, assignmentIn, problemText } from '../../../../assignments/assignment.ts'
 import { NEEDS_SECRET } from '../../../../assignments/mark-practice.ts'
 import { MAX_SEEDS } from '../../../../assignments/marking.ts'
 import { seedsText } from '../../../../assignments/marks.ts'
 import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { useLate } from '../../../../ui/later.ts'
-import { builtInExercises } from '../../../learn/assignment/catalogue.ts'
+import { builtInExercises, catalogue } from '../../../learn/assignment/catalogue.ts'
+import { saveBackup } from '../../../frame/storage/save-backup.ts'
+import { savedCopies } from '../secrets.ts'
 import { useDraft } from '../set/draft.ts'
 import { FileButton, Problem } from '../../../frame/catalogue/Sheet.tsx'
-import { markAgain, type MarkChoices, markFiles, restoreTable, startNewTable, useMarking } from './marking.ts'
+import { markAgain, type MarkChoices, markFiles, markWith, restoreTable, startNewTable, useMarking } from './marking.ts'
 import { keptTable, type Table } from './kept-table.ts'
 import { MarkTable } from './MarkTable.tsx'
 import { Overview } from './Overview.tsx'
@@ -85,8 +87,14 @@ function Papers() {
   )
 }
 
-const nameOf = ({ file, tasks }: Assignment): string =>
-  `${file.title || 'Untitled assignment'} (${plural(tasks.length, 'exercise')})`
+const nameOf = ({ title, tasks }: AssignmentFile): string =>
+  `${title || 'Untitled assignment'} (${plural(tasks.length, 'exercise')})`
+
+async function markWithVersion(file: AssignmentFile): Promise<void> {
+  const read = await assignmentIn(file, catalogue)
+  if ('why' in read) useMarking.setState({ problem: `This version cannot be opened. ${problemText(read)}` })
+  else await markWith(read)
+}
 
 /** A change marks the same files again. */
 function Choices() {
@@ -107,8 +115,8 @@ function Choices() {
           value={assignment === null ? 'named' : source}
           onChange={({ target }) => void markAgain({ source: target.value as MarkChoices['source'], exercise: '' })}
         >
-          {opened && <option value="file">{nameOf(opened)}</option>}
-          {draft && <option value="draft">Under Assign: {nameOf(draft)}</option>}
+          {opened && <option value="file">{nameOf(opened.file)}</option>}
+          {draft && <option value="draft">Under Assign: {nameOf(draft.file)}</option>}
           <option value="named">The exercises that the hand-ins name</option>
         </select>
       </label>
@@ -134,10 +142,17 @@ function Choices() {
       )}
       {hasTests && <SeedsField key={chosen} seeds={chosen} />}
       {files.length > 0 && <Tool onClick={startNewTable}>Start a new table</Tool>}
+      <Tool onClick={saveBackup}>Save a backup</Tool>
       <EarlierVersions<Table>
         kept={keptTable}
         titleOf={({ value }) => `${value.assignment?.title || 'Marks'}, ${plural(value.files.length, 'file')}`}
         onRestore={({ value }) => void restoreTable(value)}
+      />
+      <EarlierVersions<AssignmentFile>
+        kept={savedCopies}
+        of="of your saved assignments"
+        titleOf={({ value }) => nameOf(value)}
+        onRestore={({ value }) => void markWithVersion(value)}
       />
     </div>
   )

@@ -1,8 +1,10 @@
 import { type KeyboardEvent, useId, useState } from 'react'
+import type { HandMark } from '../../../../assignments/mark-written.ts'
 import { rounded, type Row, type TaskMark, totalText } from '../../../../assignments/marks.ts'
 import { fail, ok, type Result } from '../../../../base/result.ts'
 import { readNumber } from '../../../../ui/controls/number-text.ts'
-import { giveMark } from './kept-table.ts'
+import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
+import { giveMark, keptHandMarks, restoreMark } from './kept-table.ts'
 
 /** Null for an empty field. */
 function readPoints(text: string, max: number): Result<number | null> {
@@ -12,6 +14,9 @@ function readPoints(text: string, max: number): Result<number | null> {
 }
 
 const valueOf = (read: Result<number | null>): number | null => (read.ok ? read.value : null)
+
+const markText = ({ mark, of, comment }: HandMark): string =>
+  [mark === null ? 'No points' : `${mark} of ${of}`, comment?.slice(0, 200)].filter(Boolean).join(': ')
 
 function focusNextAnswer(field: HTMLInputElement): void {
   const fields = [...(field.closest('table')?.querySelectorAll<HTMLInputElement>('.mark-written input') ?? [])]
@@ -80,6 +85,12 @@ export function WrittenAnswer({ title, row, mark: { mark, of, problem }, written
         aria-label={`Comment for ${row.name}: ${title}`}
         value={written.comment ?? ''}
         onChange={({ target }) => giveMark(written.digest, of, { comment: target.value })}
+      />
+      <EarlierVersions<HandMark>
+        kept={keptHandMarks}
+        of={`for ${row.name}: ${title}`}
+        titleOf={({ path, value }) => (path[0] === written.digest ? markText(value) : null)}
+        onRestore={({ value }) => restoreMark(written.digest, value)}
       />
       <p id={`${id}-error`} role="alert">
         {error}

@@ -6,7 +6,9 @@ import type { ReadFile } from '../../../../assignments/unpack.ts'
 import type { Seeds } from '../../../../files/exercise/exercise.ts'
 import { keep } from '../../../../ui/keep/kept.ts'
 import { isObject, isSameJson, isText, plain, record, work } from '../../../../ui/keep/shapes.ts'
+import { newestFirst } from '../../../../ui/keep/versions.ts'
 import { MARKS_KEY } from '../../../core/keep/closed-tab.ts'
+import { sealed } from '../secrets.ts'
 
 /** All that decides a table of marks, besides the points given by hand. */
 export interface Table {
@@ -35,7 +37,7 @@ const isTable = (json: unknown): json is Table =>
 /** It holds students' names, so it ends with its tab. */
 const IN_TAB = { name: 'the table of marks', place: 'tab' } as const
 
-export const keptTable = keep({ ...IN_TAB, key: MARKS_KEY, shape: work<Table | undefined>(isTable) })
+export const keptTable = keep({ ...IN_TAB, key: MARKS_KEY, redact: sealed, shape: work<Table | undefined>(isTable) })
 
 /** The rows follow from the table. They are kept because marking a class may take minutes. */
 export const keptRows = keep({
@@ -55,7 +57,7 @@ export const keptHandMarks = keep({
   key: 'written-marks',
   name: 'your points for written answers',
   isWork: true,
-  shape: record(plain<HandMark>(isHandMark)),
+  shape: record(work<HandMark>(isHandMark)),
 })
 
 /** Changes an answer's points or its comment. An answer with neither is forgotten. */
@@ -65,9 +67,18 @@ export function giveMark(digest: string, of: number, change: Partial<HandMark>):
   keptHandMarks.set(next.mark === null && !next.comment ? others : { ...others, [digest]: next })
 }
 
+/** Brings back an answer's earlier points and comment. */
+export function restoreMark(digest: string, mark: HandMark): void {
+  const all = keptHandMarks.latest()
+  if (digest in all) keptHandMarks.setAside([digest], all[digest])
+  keptHandMarks.set({ ...all, [digest]: mark })
+}
+
 /** The newest table of this assignment among those that were set aside. */
 export function lastTableOf(file: AssignmentFile): Table | undefined {
-  const tables = keptTable.earlier.value.map(({ value }) => value).filter(isTable)
+  const tables = newestFirst(keptTable.earlier.value)
+    .map(({ value }) => value)
+    .filter(isTable)
   return tables.find(({ assignment }) => assignment !== null && isSameJson(originOf(assignment), originOf(file)))
 }
 

@@ -1,9 +1,11 @@
 import { create } from 'zustand'
-import { type Assignment, assignmentIn, problemText, taskIn } from '../../../../assignments/assignment.ts'
+import { type Assignment, assignmentIn, problemText, taskIn, withCopy } from '../../../../assignments/assignment.ts'
 import { withHandMarks } from '../../../../assignments/mark-written.ts'
 import { type Marking, type MarkPlan, planMarking, startMarking } from '../../../../assignments/marking.ts'
 import type { Row } from '../../../../assignments/marks.ts'
+import { withoutSecret } from '../../../../assignments/secret.ts'
 import { type ReadFile, readClassFiles } from '../../../../assignments/unpack.ts'
+import { same } from '../../../../check/plain.ts'
 import type { Seeds } from '../../../../files/exercise/exercise.ts'
 import { useAssigned } from '../../../../ui/assigned.ts'
 import { newId } from '../../../../ui/keep/new-id.ts'
@@ -11,7 +13,8 @@ import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf } from '../../../core/open/file-kind.ts'
 import { readAssignmentFile } from '../../../learn/assignment/assignment-file.ts'
-import { hasSecretOf, noteSaved } from '../saved-copies.ts'
+import { hasSecretOf } from '../saved-copies.ts'
+import { noteSaved, revealed } from '../secrets.ts'
 import { loadedDraft, useDraft } from '../set/draft.ts'
 import { keptHandMarks, keptRows, keptTable, lastTableOf, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
@@ -121,7 +124,7 @@ async function takeHandIns(added: readonly ReadFile[], hasAssignmentFile: boolea
   const known = [chosen, marked, get().opened]
   const isFixed = hasAssignmentFile || get().source === 'named'
   const match = await assignmentFor(added, known)
-  const isMarked = get().plan !== null && isSameJson(marked?.file, match?.file)
+  const isMarked = get().plan !== null && isSameAssignment(marked, match)
   if (match !== null && !isMarked && get().source !== 'named' && statesOtherTitle(get().files, match))
     switchTable(match)
   const mismatch = match === null && marked !== null && !isFixed ? mismatchOf(added, marked, false) : null
@@ -169,7 +172,7 @@ function keep(table: Table | undefined): void {
 
 // A backup file may bring a table.
 keptTable.use.subscribe(({ value }) => {
-  if (value !== shown) adding = showTable((shown = value))
+  if (value?.id !== shown?.id) adding = showTable((shown = value))
 })
 
 keptHandMarks.use.subscribe(() => {
@@ -191,7 +194,7 @@ function handMarkedRows(plan: MarkPlan, rows: MarkState['rows']): Map<number, Ro
 // A table stays with the assignment that it was marked with, whatever becomes of the draft.
 useDraft.subscribe(({ loaded }) => {
   const { source, plan } = get()
-  if (source === 'draft' && plan !== null && !isSameJson(loaded?.file, marked?.file))
+  if (source === 'draft' && plan !== null && !isSameAssignment(loaded, marked))
     set({ source: marked === null ? 'named' : 'file', opened: marked ?? get().opened })
 })
 
@@ -201,14 +204,37 @@ async function showTable(table: Table | undefined): Promise<void> {
   const { files, exercise, seeds } = table
   const read = table.assignment && (await assignmentIn(table.assignment, catalogue))
   if (read !== null && 'why' in read) return set({ problem: `The table cannot be opened. ${problemText(read)}` })
-  const isDraft = read !== null && isSameJson(read.file, (await loadedDraft())?.file)
+  const isDraft = read !== null && isSameAssignment(read, await loadedDraft())
   stopMarking()
   set({ files, exercise, seeds, source: read === null ? 'named' : isDraft ? 'draft' : 'file' })
   if (read !== null && !isDraft) set({ opened: read })
   const plan = await planOf(read)
   const kept = keptRows.value?.table === table.id ? keptRows.value : undefined
-  show(read, plan, new Map(kept?.rows), kept?.seconds ?? 0)
-  if (kept?.isMarking !== false) void markTheRest()
+  const rows = new Map(kept?.rows)
+  // The secret may have been known when the rows were marked and not now, or the other way round.
+  const markedKeys = new Set([...rows.values()].flatMap(({ tasks }) => tasks.map(({ task }) => task)))
+  const fits = (one: MarkPlan) =>
+    same(
+      [...markedKeys],
+      one.tasks.map(({ key }) => key),
+    )
+  // A complete table needs no secret, because nothing is left to mark.
+  const isComplete = read !== null && rows.size === plan.students.length
+  const shownPlan = isComplete && !fits(plan) ? await planOf(withQuestions(read)) : plan
+  const isKept = kept !== undefined && (rows.size === 0 || fits(shownPlan))
+  if (isKept) show(read, shownPlan, rows, kept.seconds)
+  else show(read, plan, new Map(), 0)
+  if (!isKept || kept.isMarking) void markTheRest()
+}
+
+const withQuestions = ({ file, tasks }: Assignment): Assignment => ({
+  file,
+  tasks: tasks.map((task) => (task.type === 'practice' ? { ...task, hasSecret: true } : task)),
+})
+
+/** The teacher's copy is the same assignment as the stored one, which has only the hash of its secret. */
+function isSameAssignment(a: Assignment | null, b: Assignment | null): boolean {
+  return same(a && withoutSecret(a.file), b && withoutSecret(b.file))
 }
 
 /** Marks with this assignment from now on. The hand-ins of another one are set aside. */
@@ -237,7 +263,14 @@ async function chosenAssignment(): Promise<Assignment | null> {
   return source === 'draft' ? await loadedDraft() : source === 'file' ? opened : null
 }
 
-async function planOf(assignment: Assignment | null): Promise<MarkPlan> {
+/** The teacher's copy, if the page has seen its secret. */
+function withKnownSecret(assignment: Assignment): Assignment {
+  const file = revealed(assignment.file)
+  return file === assignment.file ? assignment : withCopy(assignment, file)
+}
+
+async function planOf(copy: Assignment | null): Promise<MarkPlan> {
+  const assignment = copy && withKnownSecret(copy)
   const { files, seeds, exercise: key } = get()
   const tasks = assignment?.tasks ?? null
   const chosen = tasks === null ? await taskIn({ exercise: key }, catalogue) : tasks.find((task) => task.key === key)
@@ -273,7 +306,7 @@ function unchangedRows(assignment: Assignment | null, next: MarkPlan): Map<numbe
     withheld,
     seeds,
   ]
-  if (plan === null || !isSameJson([marked?.file, basis(plan)], [assignment?.file, basis(next)])) return new Map()
+  if (plan === null || !isSameAssignment(marked, assignment) || !isSameJson(basis(plan), basis(next))) return new Map()
   const before = new Map(plan.students.map((student, place) => [JSON.stringify(student), rows.get(place)]))
   return new Map(
     next.students.flatMap((student, place) => {

@@ -7,7 +7,7 @@ import { fail, ok, type Result } from '../../../../base/result.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { readCourseFiles } from '../../../learn/own-course/open-course.ts'
 import { restored, useCourseDraft } from '../../course/draft.ts'
-import { noteSaved, savedCopies } from '../saved-copies.ts'
+import { noteSaved, revealed, savedCopies } from '../secrets.ts'
 import { loadedDraft } from '../set/draft.ts'
 
 /** The assignments of the course file that was last opened for marking. */
@@ -38,9 +38,10 @@ export async function assignmentFor(
   await restored
   const all = [...first, ...ofOpenedCourse, await loadedDraft(), ...useCourseDraft.getState().assignments.values()]
   const known = all.filter((one) => one !== null)
-  const match = matchAssignment([...known.map(({ file }) => file), ...Object.values(savedCopies.latest())], stated)
+  const copies = [...known.map(({ file }) => file), ...Object.values(savedCopies.latest())].map(revealed)
+  const match = matchAssignment(copies, stated)
   if (match === null) return null
-  const read = known.find(({ file }) => file === match) ?? (await assignmentIn(match, catalogue))
+  const read = known[copies.indexOf(match)] ?? (await assignmentIn(match, catalogue))
   return 'why' in read ? null : read
 }
 

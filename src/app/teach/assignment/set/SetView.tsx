@@ -3,6 +3,7 @@ import { plural } from '../../../../kit/text.ts'
 import type { TaskFile } from '../../../../assignments/assignment.ts'
 import { exerciseIn } from '../../../../files/exercise/exercise.ts'
 import { Icon } from '../../../../ui/icons.tsx'
+import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
 import { useLate } from '../../../../ui/later.ts'
 import { openPractice } from '../../../core/pages/open-practice.ts'
 import { type Exercise, FORMS, isExercise } from '../../../learn/gallery/exercises.ts'
@@ -11,7 +12,8 @@ import { kinds } from '../../../learn/practice/kinds.ts'
 import { chapterSections } from '../../../learn/gallery/sections.ts'
 import { builtInExercises } from '../../../learn/assignment/catalogue.ts'
 import { FileButton, Problem, summaryOf, TaskPicture } from '../../../frame/catalogue/Sheet.tsx'
-import { addFiles, keyOf, pick, useDraft } from './draft.ts'
+import { addFiles, pick, useDraft } from './draft.ts'
+import { keepOwn, keptOwn, keyOf, withOwn } from './kept-draft.ts'
 import { Summary } from './Summary.tsx'
 import { KindChoice } from './KindChoice.tsx'
 import { WrittenQuestions } from './WrittenQuestions.tsx'
@@ -96,7 +98,11 @@ const BuiltIn = memo(function BuiltIn() {
 const firstSentence = (text: string): string => /^.{25,}?[.?!](?= \p{Lu})/u.exec(text)?.[0] ?? text
 
 const Own = memo(function Own() {
-  const own = useDraft((s) => s.own)
+  const tasks = useDraft((s) => s.file.tasks)
+  const own = withOwn(
+    keptOwn.use(({ value }) => value),
+    tasks,
+  )
   return (
     <section aria-label="Your own">
       <h2>Your own</h2>
@@ -109,13 +115,19 @@ const Own = memo(function Own() {
           const { title, tests } = exercise
           const line = firstSentence(summaryOf({ type: 'exercise', exercise, key, title, points: tests.length }))
           return (
-            <Choice
-              key={key}
-              file={{ exercise: file }}
-              title={title}
-              line={line}
-              facts={plural(tests.length, 'test')}
-            />
+            <div key={key} className="set-own-file">
+              <Choice file={{ exercise: file }} title={title} line={line} facts={plural(tests.length, 'test')} />
+              {tasks.every((task) => keyOf(task) !== key) && (
+                <button
+                  type="button"
+                  className="link-button"
+                  aria-label={`Delete ${title}`}
+                  onClick={() => keepOwn(keptOwn.value.filter((one) => one !== file))}
+                >
+                  Delete
+                </button>
+              )}
+            </div>
           )
         })}
         <FileButton className="set-choice set-own" accept=".yaml,.yml,.json" onFiles={(files) => void addFiles(files)}>
@@ -123,6 +135,15 @@ const Own = memo(function Own() {
           Add your own exercise file
         </FileButton>
       </div>
+      <EarlierVersions<object>
+        kept={keptOwn}
+        of="of your exercises"
+        titleOf={({ value }) => {
+          const read = exerciseIn(value)
+          return read.ok ? `${read.exercise.title}, ${plural(read.exercise.tests.length, 'test')}` : null
+        }}
+        onRestore={({ value }) => pick({ exercise: value }, true)}
+      />
     </section>
   )
 })

@@ -7,7 +7,6 @@ import {
   MAX_TITLE,
   MAX_WEIGHT,
   type Task,
-  writeAssignment,
 } from '../../../../assignments/assignment.ts'
 import { writeAssignmentLink } from '../../../../assignments/assignment-link.ts'
 import { totalWeight, weightOf } from '../../../../assignments/marks.ts'
@@ -17,16 +16,18 @@ import { Switch } from '../../../../ui/controls/Switch.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
 import { EarlierVersions } from '../../../../ui/keep/EarlierVersions.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
-import { fileName, save } from '../../../frame/controls/save.ts'
+import { saveBackup } from '../../../frame/storage/save-backup.ts'
 import { HomeworkPlace, ToCourse } from '../../course/HomeworkPlace.tsx'
 import { FileButton } from '../../../frame/catalogue/Sheet.tsx'
+import { BlankQuestions, hasBlankQuestion } from '../Caution.tsx'
 import { HandOut } from '../HandOut.tsx'
+import { saveAssignment } from '../save-assignment.ts'
+import { revealed } from '../secrets.ts'
 import { StudentLink } from '../StudentLink.tsx'
 import {
   addFiles,
   change,
   editWritten,
-  keptDraft,
   pick,
   replaceDraft,
   restoreVersion,
@@ -34,6 +35,7 @@ import {
   useDraft,
   weigh,
 } from './draft.ts'
+import { keptDraft } from './kept-draft.ts'
 import { POINTS } from './WrittenQuestions.tsx'
 
 const MAX_NOTE = 2_000
@@ -75,6 +77,9 @@ export function Summary() {
             Start a new one
           </button>
         )}
+        <button type="button" className="link-button" onClick={saveBackup}>
+          Save a backup
+        </button>
       </p>
       <EarlierVersions<AssignmentFile>
         kept={keptDraft}
@@ -160,14 +165,11 @@ function TaskLine({ task, onRemove }: { task: Task; onRemove(): void }) {
   )
 }
 
-const saveAssignment = (file: AssignmentFile, suffix: string): void =>
-  save(fileName([file.title, suffix], 'json'), new Blob([writeAssignment(file)], { type: 'application/json' }))
-
 function Outputs({ file }: { file: AssignmentFile }) {
   const link = <StudentLink kind="assignment" file={file} write={writeAssignmentLink} />
   const saveCopy = (secrets: Secrets) => {
     const secret = secrets.get(file.title)
-    saveAssignment(secret === undefined ? file : setSecret(secret), 'teacher-copy')
+    saveAssignment(secret === undefined ? revealed(file) : setSecret(secret), 'teacher-copy')
   }
   return (
     <div className="set-outputs">
@@ -178,14 +180,19 @@ function Outputs({ file }: { file: AssignmentFile }) {
           onSaveForStudents={() => saveAssignment(withoutSecret(file), 'assignment')}
           onSaveCopy={saveCopy}
         >
-          <ToCourse file={file} />
+          <ToCourse />
         </HandOut>
       ) : (
         <>
-          {link}
+          {hasBlankQuestion(file) ? <BlankQuestions assignments={[file]} /> : link}
           <div className="set-pair">
-            <Tool onClick={() => saveAssignment(withoutSecret(file), 'assignment')}>Save assignment file</Tool>
-            <ToCourse file={file} />
+            <Tool
+              disabled={hasBlankQuestion(file) ? 'A written question has no text yet' : null}
+              onClick={() => saveAssignment(withoutSecret(file), 'assignment')}
+            >
+              Save assignment file
+            </Tool>
+            <ToCourse />
           </div>
         </>
       )}

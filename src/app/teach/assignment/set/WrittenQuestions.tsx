@@ -11,7 +11,8 @@ import { NumberInput, useNumberDraft } from '../../../../ui/controls/NumberInput
 import { TextField } from '../../../../ui/controls/TextField.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
-import { editWritten, keyOf, pick, useDraft } from './draft.ts'
+import { editWritten, pick, useDraft } from './draft.ts'
+import { keyOf } from './kept-draft.ts'
 
 export const POINTS = {
   unit: 'points',

@@ -5,62 +5,34 @@ import {
   assignmentIn,
   hasPractice,
   MAX_TASKS,
-  OWN,
   problemText,
   protectionOf,
   readAssignmentText,
   type Task,
   type TaskFile,
 } from '../../../../assignments/assignment.ts'
-import { inheritedSecrets } from '../../../../assignments/course/course-secrets.ts'
+import { withInheritedSecret } from '../../../../assignments/course/course-secrets.ts'
 import { SECRET_FORMAT, withSecret } from '../../../../assignments/secret.ts'
-import { exerciseIn, PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
+import { PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
 import { readScenarioText } from '../../../../files/scenario/scenario-text.ts'
-import { keep } from '../../../../ui/keep/kept.ts'
 import { newId } from '../../../../ui/keep/new-id.ts'
-import { isObject, isSameJson, isText, plain, work } from '../../../../ui/keep/shapes.ts'
+import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf } from '../../../core/open/file-kind.ts'
 import { textOf } from '../../../core/open/file-text.ts'
-import { practiceKey } from '../../../../assignments/practice-task.ts'
-import { WRITTEN_FORMAT, writtenKey, type WrittenQuestion } from '../../../../assignments/written-task.ts'
-import { noteSaved } from '../saved-copies.ts'
+import { WRITTEN_FORMAT, type WrittenQuestion } from '../../../../assignments/written-task.ts'
+import { noteSaved, sealed } from '../secrets.ts'
+import { inTab, keepOwn, keptDraft, keptId, keptOwn, keyOf, withOwn } from './kept-draft.ts'
 
 interface Draft {
   file: AssignmentFile
   /** The file with its tasks loaded. It follows a change after a moment, and is null without tasks. */
   loaded: Assignment | null
-  /** The teacher's exercise files, also those that are not ticked. */
-  own: readonly object[]
   problem: string | null
 }
 
 const EMPTY: AssignmentFile = { netsplit: 'assignment', format: 1, title: '', note: '', hints: true, tasks: [] }
-
-/** Unlike an assignment file, a draft may have no tasks. */
-const isDraft = (json: unknown): boolean =>
-  isObject(json) && json['netsplit'] === 'assignment' && isText(json['title']) && Array.isArray(json['tasks'])
-
-export const keptDraft = keep({
-  key: 'assignment-draft',
-  name: 'your assignment',
-  isWork: true,
-  shape: work<AssignmentFile | undefined>(isDraft),
-})
-
-/** Tells the kept draft from the assignments that were there before it. */
-const keptId = keep({ key: 'assignment-draft-id', name: 'your assignment', shape: plain(isText, '') })
-
-/** What this tab is editing. It stays when another tab makes another assignment the kept draft. */
-const inTab = keep({
-  key: 'assignment-in-tab',
-  name: 'your assignment',
-  place: 'tab',
-  shape: plain<{ id: string; file: AssignmentFile } | undefined>(
-    (json) => isObject(json) && isText(json['id']) && isDraft(json['file']),
-  ),
-})
 
 /** The same in all tabs that edit the same draft. */
 export const draftId = (): string => inTab.value?.id ?? keptId.value
@@ -69,18 +41,10 @@ const isApart = (): boolean => keptId.latest() !== draftId()
 
 const keptFile = (): AssignmentFile | undefined => (isApart() ? inTab.value?.file : keptDraft.value)
 
-const keptOwn = keep({
-  key: 'assignment-exercises',
-  name: 'your assignment',
-  place: 'tab',
-  shape: plain<readonly object[]>((json) => Array.isArray(json) && json.every(isObject), []),
-})
-
 /** The assignment that the teacher is setting. The browser keeps it. */
 export const useDraft = create<Draft>()(() => ({
   file: EMPTY,
   loaded: null,
-  own: keptOwn.value,
   problem: null,
 }))
 
@@ -119,25 +83,10 @@ async function restore(): Promise<void> {
   if (read !== null && 'why' in read)
     return useDraft.setState({ problem: `Your last assignment cannot be opened. ${problemText(read)}` })
   const file = read?.file ?? { ...EMPTY, ...value }
-  useDraft.setState({ file, loaded: read, own: withOwn(file.tasks), problem: null })
+  useDraft.setState({ file, loaded: read, problem: null })
 }
 
 const NOT_LOADED = { path: [], why: 'Its exercises could not be loaded. Load the page again' }
-
-export function keyOf(task: TaskFile): string {
-  if ('practice' in task) return practiceKey(task)
-  if ('written' in task) return writtenKey(task.written.title)
-  if ('challenge' in task) return task.challenge
-  if (typeof task.exercise === 'string') return task.exercise
-  const read = exerciseIn(task.exercise)
-  return `${OWN}${read.ok ? read.exercise.title : ''}`
-}
-
-function withOwn(tasks: readonly TaskFile[]): object[] {
-  const files = tasks.flatMap((task) => ('exercise' in task && typeof task.exercise !== 'string' ? task.exercise : []))
-  const all = [...useDraft.getState().own, ...files]
-  return [...new Map(all.map((exercise) => [keyOf({ exercise }), exercise])).values()]
-}
 
 export function change(part: Partial<AssignmentFile>): void {
   const before = useDraft.getState().file
@@ -147,7 +96,7 @@ export function change(part: Partial<AssignmentFile>): void {
   store(hasFirstQuestions ? { ...file, format: SECRET_FORMAT } : file, false)
 }
 
-/** Gives the draft a new secret, and returns it. */
+/** Gives the draft this secret, and returns the teacher's copy. */
 export function setSecret(secret: string): AssignmentFile {
   const before = useDraft.getState().file
   const file = withSecret(before, secret)
@@ -158,10 +107,10 @@ export function setSecret(secret: string): AssignmentFile {
 
 const isWritten = ({ tasks, title, note }: AssignmentFile): boolean => tasks.length > 0 || title + note !== ''
 
-function store(file: AssignmentFile, isOther: boolean): void {
-  const own = withOwn(file.tasks)
-  useDraft.setState({ file, own, problem: null })
-  if (own.length > 0) keptOwn.set(own)
+function store(next: AssignmentFile, isOther: boolean): void {
+  const file = sealed(next)
+  keepOwn(withOwn(keptOwn.latest(), [...useDraft.getState().file.tasks, ...file.tasks]))
+  useDraft.setState({ file, problem: null })
   if (isUnread) keptDraft.setAside([], shown)
   const other = isApart() ? keptDraft.latest() : undefined
   // The tab that was editing it may be closed.
@@ -209,7 +158,7 @@ export function editWritten(key: string, part: Partial<WrittenQuestion>): void {
 /** The draft that it replaces stays among the earlier versions. */
 export function replaceDraft(file = EMPTY): void {
   const { file: old } = useDraft.getState()
-  if (isWritten(old) && !isSameJson(old, file)) keptDraft.setAside([], old)
+  if (isWritten(old) && !isSameJson(sealed(old), sealed(file))) keptDraft.setAside([], old)
   store(file, file.title === '' || file.title !== old.title)
 }
 
@@ -217,7 +166,7 @@ export function replaceDraft(file = EMPTY): void {
 export async function restoreVersion(file: AssignmentFile): Promise<void> {
   const read = file.tasks.length === 0 ? { file } : await assignmentIn(file, catalogue)
   if ('why' in read) useDraft.setState({ problem: `This version cannot be opened. ${problemText(read)}` })
-  else replaceDraft(read.file)
+  else openAsDraft(read.file)
 }
 
 /** Adds exercise files as tasks. An assignment file becomes the draft. */
@@ -232,16 +181,16 @@ export async function addFiles(files: readonly File[]): Promise<void> {
 }
 
 function openAsDraft(file: AssignmentFile): void {
-  const secret = inheritedSecrets([file], [useDraft.getState().file]).get(file.title)
-  noteSaved([file])
-  replaceDraft(secret === undefined ? file : withSecret(file, secret))
+  replaceDraft(withInheritedSecret(file, [useDraft.getState().file]))
 }
 
 async function addFile(file: File, text: string): Promise<string | null> {
   if ((await kindOf(file)) === 'assignment') {
     const read = await readAssignmentText(text, file.name, catalogue)
-    if (read.ok) openAsDraft(read.value.file)
-    return read.ok ? null : read.error
+    if (!read.ok) return read.error
+    noteSaved([read.value.file])
+    openAsDraft(read.value.file)
+    return null
   }
   const lab = await catalogue.labs[PROGRAM_LAB]?.()
   const read = readExercise(text, file.name, (exercise) => (lab ? catalogue.exerciseProblem(lab, exercise) : null))

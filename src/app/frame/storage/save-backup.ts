@@ -1,0 +1,11 @@
+import { writeBackup } from '../../../ui/keep/backup.ts'
+import { noteInFile } from '../../../ui/keep/trouble.ts'
+import { save } from '../controls/save.ts'
+
+/** The day in the name tells a series of backups apart. */
+export function saveBackup(): void {
+  // Swedish writes a date as 2027-01-31.
+  const day = new Date().toLocaleDateString('sv')
+  save(`netsplit-backup-${day}.json`, new Blob([writeBackup()], { type: 'application/json' }))
+  noteInFile()
+}

@@ -1,0 +1,101 @@
+import type { AssignmentFile } from '../../../assignments/assignment.ts'
+import { type Origin, plainId } from '../../../assignments/practice-task.ts'
+import { hashOf, originOf, withoutSecret, withSecret } from '../../../assignments/secret.ts'
+import { same } from '../../../check/plain.ts'
+import { keep } from '../../../ui/keep/kept.ts'
+import { isObject, isText, record, work } from '../../../ui/keep/shapes.ts'
+import { refreshAll } from '../../../ui/keep/stored-value.ts'
+
+/*
+ * Every page of a host can read its storage. So a secret is stored only until the page has read it from a file of the
+ * teacher's. From then on the storage has its hash, which is enough for the students' link, and the secret itself is in
+ * memory at most.
+ */
+
+/** The secrets that this page has seen since it was loaded, by their hashes. */
+const inMemory = new Map<string, string>()
+
+/** The hashes of the secrets that the teacher has in a file. */
+const inFiles = new Set<string>()
+
+const isAssignment = (json: unknown): json is AssignmentFile =>
+  isObject(json) && isText(json['title']) && Array.isArray(json['tasks'])
+
+/** Any JSON with the hash in place of each secret that is in a file, or the same object if it has no such secret. */
+export function sealed<Json>(json: Json): Json {
+  if (isAssignment(json)) {
+    rememberSecrets([json])
+    return (isText(json.secret) && inFiles.has(hashOf(json.secret)) ? withoutSecret(json) : json) as Json
+  }
+  if (typeof json !== 'object' || json === null) return json
+  const before = Object.values(json)
+  const values = before.map(sealed)
+  if (values.every((value, i) => value === before[i])) return json
+  return (
+    Array.isArray(json) ? values : Object.fromEntries(Object.keys(json).map((key, i) => [key, values[i]]))
+  ) as Json
+}
+
+/** Empty if it has no secret. */
+export const hashIn = (file: AssignmentFile): string => originOf(file).secretHash ?? ''
+
+export function rememberSecrets(files: readonly AssignmentFile[]): void {
+  for (const { secret } of files) if (isText(secret)) inMemory.set(hashOf(secret), secret)
+}
+
+export const secretOf = (hash: string): string | undefined => inMemory.get(hash)
+
+/** The teacher's copy of an assignment, if the page has seen its secret. */
+export function revealed(file: AssignmentFile): AssignmentFile {
+  const secret = secretOf(file.secretHash ?? '')
+  return secret === undefined ? file : withSecret(file, secret)
+}
+
+/** Whether the secret is this teacher's. If not, a file with only its hash is the students' copy. */
+export const hasOwnSecret = (file: AssignmentFile): boolean =>
+  revealed(file).secret !== undefined || inFiles.has(hashIn(file))
+
+/**
+ * Each assignment with a secret, as the page last read it from a file of the teacher's. It outlasts the draft, so this
+ * browser knows whatever it has handed out. Release 1.6.0 stores the secrets too, and such a secret stays until the
+ * page reads its file again.
+ */
+export const savedCopies = keep({
+  key: 'assignment-secrets',
+  name: 'your saved assignments',
+  redact: sealed,
+  shape: record(work<AssignmentFile>((json) => isAssignment(json) && (isText(json.secret) || isText(json.secretHash)))),
+})
+
+type Copies = typeof savedCopies.value
+
+function followCopies(): void {
+  const { size } = inFiles
+  for (const { secretHash } of Object.values(savedCopies.value)) if (secretHash !== undefined) inFiles.add(secretHash)
+  if (inFiles.size > size) refreshAll()
+}
+
+savedCopies.use.subscribe(followCopies)
+followCopies()
+
+export const keyOfOrigin = ({ secretHash, title }: Origin): string => `${secretHash} ${plainId(title)}`
+
+const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
+
+/** Those of these assignments that have their secret, each with its hash instead. */
+export const copiesOf = (files: readonly AssignmentFile[]): Copies =>
+  Object.fromEntries(files.flatMap((file) => (file.secret === undefined ? [] : [[keyOf(file), withoutSecret(file)]])))
+
+/** Call with the assignments that the page has just read from a file. It deletes their secrets from the storage. */
+export function noteSaved(files: readonly AssignmentFile[]): void {
+  const copies = copiesOf(files)
+  rememberSecrets(files)
+  if (Object.keys(copies).length > 0) savedCopies.set({ ...savedCopies.latest(), ...copies })
+}
+
+/** Whether a saved file can mark this assignment as it is. A change to its note or its hints does not matter. */
+export const isSaved = (file: AssignmentFile, copies: Copies): boolean => same(copies[keyOf(file)]?.tasks, file.tasks)
+
+/** The newest assignment of this title that the teacher has saved. */
+export const savedAs = (title: string, copies: Copies): AssignmentFile | undefined =>
+  Object.values(copies).findLast((one) => plainId(one.title) === plainId(title))

@@ -1,0 +1,14 @@
+import * as v from 'valibot'
+import { type CourseFile, courseSchema } from '../../../assignments/course/course-file.ts'
+import { keep } from '../../../ui/keep/kept.ts'
+import { work } from '../../../ui/keep/shapes.ts'
+import { sealed } from '../assignment/secrets.ts'
+
+/** Undefined until the teacher changes the sample semester. */
+export const keptCourse = keep({
+  key: 'course-draft',
+  name: 'your course',
+  isWork: true,
+  redact: sealed,
+  shape: work<CourseFile | undefined>((json) => v.is(courseSchema, json)),
+})
