@@ -1,4 +1,4 @@
-import { button } from '../sharing/kept-kinds.ts'
+import { button } from '../support/page-helpers.ts'
 import { expect, test } from '../support/lab-page.ts'
 
 const TITLE = 'Größe'

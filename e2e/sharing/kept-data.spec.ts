@@ -1,149 +1,171 @@
-import { readFileSync } from 'node:fs'
 import type { Page } from '@playwright/test'
+import { writeAnswers } from '../../src/assignments/hand-in.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
-import { button, expectKept, fileOf, type KeptKind, KINDS, textIn, type } from './kept-kinds.ts'
+import { button, download, fileOf, labelled, type } from '../support/page-helpers.ts'
+
+/* What kept data needs a browser for. `src/app/page/files/kept-kinds.test.ts` has the laws for every kind. */
+
+const ESSAY = {
+  netsplit: 'assignment',
+  format: 3,
+  title: 'Essay',
+  tasks: [{ written: { title: 'Why?', question: 'Say why.', points: 5 } }],
+} as const
 
 const newTab = async ({ page }: LabPage) => new LabPage(await page.context().newPage())
 
-async function reload({ page }: LabPage): Promise<void> {
+/** The tab hears nothing of the others, like one that the browser has frozen. */
+async function frozenTab(lab: LabPage): Promise<LabPage> {
+  const tab = await newTab(lab)
+  await tab.page.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true))
+  return tab
+}
+
+const stored = (page: Page, key: string) => page.evaluate((name) => localStorage.getItem(`netsplit.${name}`), key)
+const drop = (page: Page, file: ReturnType<typeof fileOf>) => page.getByLabel('Scenario file').setInputFiles(file)
+
+async function restoreOldest(page: Page): Promise<void> {
+  const versions = page.getByRole('combobox', { name: 'Earlier versions' })
+  await versions.waitFor()
+  await versions.selectOption({ index: (await versions.getByRole('option').count()) - 1 })
+}
+
+async function reload(page: Page): Promise<void> {
   await page.reload()
   await pageReady(page)
 }
 
-/** The tab hears nothing of the others, like one that the browser has frozen. */
-const deafen = ({ page }: LabPage) =>
-  page.addInitScript(() => addEventListener('storage', (event) => event.stopImmediatePropagation(), true))
+test('a second tab shows each change, and a frozen one keeps both versions @firefox', async ({ lab, page }) => {
+  const title = (tab: LabPage) => labelled(tab.page, 'Title of the course')
+  const second = await newTab(lab)
+  const frozen = await frozenTab(lab)
+  for (const tab of [lab, second, frozen]) await tab.open('?assignments=course')
+  await title(frozen).waitFor()
+  await type(labelled(second.page, 'Title of week 1'), '2222')
+  await expect(labelled(page, 'Title of week 1')).toHaveValue('2222')
+  await type(title(lab), '3333')
+  await expect.poll(() => stored(frozen.page, 'course-draft')).toMatch(/3333.*2222/)
+  await type(title(frozen), '4444')
+  await expect(frozen.page.getByText('had a different version of your course')).toBeVisible()
+  await expect(title(lab)).toHaveValue('4444')
+  const notice = await frozen.page.locator('.storage-troubles').last().boundingBox()
+  const list = await frozen.page.getByLabel('Earlier versions').boundingBox()
+  expect(Number(notice?.x) + Number(notice?.width)).toBeLessThan(Number(list?.x))
+  await button(frozen.page, 'Close this notice').last().click()
+  await restoreOldest(frozen.page)
+  await expect(title(frozen)).toHaveValue('3333')
+  expect(await stored(frozen.page, 'course-draft.earlier')).toContain('4444')
+  lab.expectOnlyRefusedEval()
+})
 
-const storedText = (page: Page, { key, isInTab }: KeptKind, ending = '') =>
-  page.evaluate(([name, inTab]) => (inTab ? sessionStorage : localStorage).getItem(name), [
-    `netsplit.${key}${ending}`,
-    isInTab,
-  ] as const)
-
-/** Opens the oldest of the earlier versions. */
-async function restore(kind: KeptKind, lab: LabPage): Promise<void> {
-  await kind.toVersions?.(lab)
-  const versions = lab.page.getByRole('combobox', { name: 'Earlier versions' })
-  await versions.waitFor()
-  await versions.selectOption({ index: (await versions.getByRole('option').count()) - 1 })
-  await kind.fromVersions?.(lab)
-}
-
-async function emptyStorage({ page }: LabPage): Promise<void> {
-  await page.goto('/favicon.svg')
-  await page.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()))
-}
-
-for (const kind of KINDS)
-  test.describe(kind.key, () => {
-    test('two tabs keep both changes, and a reload brings back what was on screen @firefox', async ({ lab }) => {
-      const tabs = [lab, await newTab(lab)] as const
-      for (const which of [0, 1] as const) await kind.open(tabs[which], which)
-      for (const which of [1, 0] as const) {
-        await kind.make(tabs[which], which)
-        await kind.expectOnScreen(tabs[which], which)
-      }
-      for (const which of [0, 1] as const) {
-        await reload(tabs[which])
-        await kind.expectOnScreen(tabs[which], which)
-      }
-      const third = await newTab(lab)
-      if (kind.isInTab) {
-        await kind.open(third, 0)
-        expect(await third.page.evaluate(() => JSON.stringify([localStorage, sessionStorage]))).not.toMatch(/Ada|Ben/)
-      } else for (const which of [0, 1] as const) await expectKept(kind, third, which)
-      lab.expectOnlyRefusedEval()
-    })
-
-    const { field, replace } = kind
-    if (field !== undefined)
-      test('if two tabs edit the same thing, the page says so and keeps both versions @firefox', async ({ lab }) => {
-        const other = await newTab(lab)
-        await deafen(other)
-        await kind.open(lab, 0)
-        await kind.make(lab, 0)
-        await kind.open(other, 0)
-        await type(field(lab.page), '3333')
-        await expect.poll(() => storedText(other.page, kind)).toContain('3333')
-        await type(field(other.page), '4444')
-        await expect(other.page.getByText(`had a different version of ${kind.name}`)).toBeVisible()
-        await expect.poll(() => textIn(field(lab.page))).toBe('4444')
-        if (kind.key === 'course-draft') {
-          const notice = await other.page.locator('.storage-troubles').last().boundingBox()
-          const list = await other.page.getByLabel('Earlier versions').boundingBox()
-          expect(Number(notice?.x) + Number(notice?.width)).toBeLessThan(Number(list?.x))
-        }
-        await button(other.page, 'Close this notice').last().click()
-        await restore(kind, other)
-        await expect.poll(() => textIn(field(other.page))).toBe('3333')
-        expect(await storedText(other.page, kind, '.earlier')).toContain('4444')
-      })
-
-    if (replace !== undefined)
-      test('replaced work can be restored after further changes and a reload', async ({ lab }) => {
-        await kind.open(lab, 0)
-        await kind.make(lab, 0)
-        await kind.expectOnScreen(lab, 0)
-        await replace(lab)
-        await reload(lab)
-        await restore(kind, lab)
-        await kind.expectOnScreen(lab, 0)
-      })
-
-    test('a full storage is reported, and its backup brings the work back', async ({ lab, page }) => {
-      await kind.open(lab, 0)
-      await page.evaluate(() => {
-        Storage.prototype.setItem = () => {
-          throw new DOMException('full', 'QuotaExceededError')
-        }
-      })
-      await kind.make(lab, 0)
-      await expect(page.getByRole('alert').filter({ hasText: new RegExp(`cannot keep .*${kind.name}`) })).toBeVisible()
-      await kind.expectOnScreen(lab, 0)
-      const [file] = await Promise.all([page.waitForEvent('download'), button(page, 'Save a backup').click()])
-      const buffer = readFileSync(await file.path())
-      await emptyStorage(lab)
-      await lab.open('?lab=ping')
-      await page.getByLabel('Scenario file').setInputFiles({ name: 'b.json', mimeType: 'application/json', buffer })
-      await expect(page.getByText('The backup is open')).toBeVisible()
-      await expectKept(kind, lab, 0)
-    })
-
-    test('unreadable data stays untouched, and new work is kept beside it', async ({ lab, page }) => {
-      const damaged = '{"format":1,"cut off'
-      // A table of marks lasts only while its tab shows Netsplit.
-      await (kind.isInTab ? lab.open('?lab=ping') : emptyStorage(lab))
-      await page.evaluate(([key, text, inTab]) => (inTab ? sessionStorage : localStorage).setItem(key, text), [
-        `netsplit.${kind.key}`,
-        damaged,
-        kind.isInTab,
-      ] as const)
-      await kind.open(lab, 0)
-      await kind.make(lab, 0)
-      await expect(page.getByText(`cannot read what the browser has kept of ${kind.name}`)).toBeVisible()
-      await kind.expectOnScreen(lab, 0)
-      await reload(lab)
-      await expectKept(kind, lab, 0)
-      expect(await storedText(page, kind)).toBe(damaged)
-    })
-  })
-
-for (const label of ['Your name', 'Student ID'])
-  test(`if two tabs fill in “${label}”, the page says so and keeps both versions`, async ({ lab }) => {
-    const other = await newTab(lab)
-    await deafen(other)
-    const file = fileOf('a.json', { netsplit: 'assignment', format: 1, title: 'A', tasks: [{ exercise: 'echo' }] })
-    for (const tab of [lab, other]) {
-      await tab.open('?lab=ping')
-      await tab.page.getByLabel('Scenario file').setInputFiles(file)
-      await tab.page.getByLabel(label).waitFor()
-    }
-    await lab.page.getByLabel(label).fill('3333')
-    await expect.poll(() => other.page.evaluate(() => localStorage['netsplit.assignment-work'])).toContain('3333')
-    await other.page.getByLabel(label).fill('4444')
+test('a student can restore the name, ID and answer of another tab', async ({ lab, page }) => {
+  const other = await frozenTab(lab)
+  const labels = ['Your name', 'Student ID', 'Your answer: Why?']
+  for (const tab of [lab, other]) {
+    await tab.open('?lab=ping')
+    await drop(tab.page, fileOf('a.json', ESSAY))
+    await tab.page.getByLabel('Your name').waitFor()
+  }
+  for (const [i, label] of labels.entries()) {
+    await page.getByLabel(label).fill(`first ${i}`)
+    await expect.poll(() => stored(other.page, 'assignment-work')).toContain(`first ${i}`)
+    await other.page.getByLabel(label).fill(`second ${i}`)
     await expect(other.page.getByText('had a different version of your answers')).toBeVisible()
     await other.page.getByLabel('Earlier versions').selectOption({ index: 1 })
-    await expect(other.page.getByLabel(label)).toHaveValue('3333')
-    await expect(other.page.getByLabel('Earlier versions')).toContainText('4444')
+    await expect(other.page.getByLabel(label)).toHaveValue(`first ${i}`)
+    await expect(other.page.getByLabel('Earlier versions')).toContainText(`second ${i}`)
+  }
+})
+
+test('an answer stays when another page of the host clears the storage', async ({ lab, page, context }) => {
+  await lab.open('?lab=ping')
+  await drop(page, fileOf('a.json', ESSAY))
+  await page.getByLabel('Your answer: Why?').fill('Because.')
+  const other = await context.newPage()
+  await other.goto('/favicon.svg')
+  await expect.poll(() => stored(other, 'assignment-work')).toContain('Because.')
+  await other.evaluate(() => localStorage.clear())
+  await expect(page.getByText('storage was cleared')).toBeVisible()
+  await expect(page.getByLabel('Your answer: Why?')).toHaveValue('Because.')
+  await reload(page)
+  await expect(page.getByLabel('Your answer: Why?')).toHaveValue('Because.')
+})
+
+test('unreadable data and a full storage are reported, and the backup brings the work back', async ({ lab, page }) => {
+  await page.goto('/favicon.svg')
+  await page.evaluate(() => localStorage.setItem('netsplit.course-draft', '{"cut off'))
+  await lab.open('?assignments=set')
+  await expect(page.getByText('cannot read what the browser has kept of your course')).toBeVisible()
+  await button(page, 'Close this notice').click()
+  await labelled(page, 'Title').fill('Stored')
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError')
+    }
   })
+  await labelled(page, 'Title').fill('Refused')
+  await expect(page.getByRole('alert').filter({ hasText: 'cannot keep your assignment' })).toBeVisible()
+  const backup = await download(page, 'Save a backup')
+  await lab.open('?lab=ping')
+  await drop(page, backup)
+  await expect(page.getByText('The backup is open')).toBeVisible()
+  await lab.open('?assignments=set')
+  await expect(labelled(page, 'Title')).toHaveValue('Refused')
+})
+
+test('a backup can be saved at any time, and its older points are offered beside the answer', async ({ lab, page }) => {
+  const points = labelled(page, 'Points of 5 for Ada: Why?')
+  const handIn = writeAnswers({ name: 'Ada' }, ESSAY, [{ task: 'written:Why?', text: 'Because.' }])
+  await lab.open('?lab=ping')
+  const [first] = await Promise.all([page.waitForEvent('download'), lab.more('Save a backup')])
+  expect(first.suggestedFilename()).toMatch(/^netsplit-backup-\d{4}-\d\d-\d\d\.json$/)
+  await lab.open('?assignments=mark')
+  await labelled(page, 'Choose a zip or files').setInputFiles([
+    fileOf('essay.json', ESSAY),
+    fileOf('ada.json', JSON.parse(handIn)),
+  ])
+  await points.fill('2')
+  const backup = await download(page, 'Save a backup')
+  await points.fill('4.5')
+  await drop(page, backup)
+  await expect(page.getByText('had a different version of your points for written answers')).toBeVisible()
+  await expect(points).toHaveValue('4.5')
+  await restoreOldest(page)
+  await expect(points).toHaveValue('2')
+})
+
+test('a program can be restored after further changes and a reload', async ({ lab, page }) => {
+  const editor = page.getByRole('textbox', { name: 'Program' })
+  await lab.open('?lab=workbench')
+  await page.getByRole('heading', { name: 'Broadcast', exact: true }).waitFor()
+  await lab.inspect('Program')
+  for (const text of ['1111', '3']) {
+    await type(editor, text)
+    await button(page, 'Reset to the starter').click()
+  }
+  await reload(page)
+  await lab.inspect('Program')
+  await restoreOldest(page)
+  await expect(editor).toHaveText('1111')
+})
+
+test('a lesson’s deleted step can be restored after further changes and a reload', async ({ lab, page }) => {
+  const title = page.getByRole('textbox', { name: 'Title', exact: true })
+  await lab.open('?lab=ping')
+  await button(page, 'Share').click()
+  await button(page, 'Make a lesson').click()
+  await page.getByRole('region', { name: 'Lesson editor' }).waitFor()
+  await lab.settled()
+  await type(title, '1111')
+  await lab.seek(100)
+  await button(page, 'Add step here').click()
+  await button(page, 'Step 1').click()
+  await button(page, 'Delete step').click()
+  await title.fill('3')
+  await reload(page)
+  await expect(title).toHaveValue('3')
+  await button(page, 'Share').click()
+  await restoreOldest(page)
+  await expect(title).toHaveValue('1111')
+})

@@ -1,5 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright'
 import { expect, test } from '../support/lab-page.ts'
+import { card } from '../support/page-helpers.ts'
 
 test('an acceptor that errs sees what follows, keeps its game, and ends with the missed rules @paxos', async ({
   page,
@@ -31,6 +32,8 @@ test('an acceptor that errs sees what follows, keeps its game, and ends with the
   await expect(game.getByRole('list', { name: 'Missed rules' })).toContainText('Do not accept a ballot below')
   await button('Play this whole run').click()
   await expect(game.getByRole('navigation', { name: 'Messages' })).toContainText(/of \d+/)
+  await page.goto('/?practice')
+  await expect(card(page, 'Be the Paxos acceptor')).toContainText(/[1-6] of 8 right/)
 })
 
 test('a follower hears what happened between its turns, and gives its new commitIndex @release', async ({ page }) => {

@@ -1,6 +1,6 @@
 import { contentTag } from '../../src/files/saved-runs/html-file.ts'
 import { pageReady } from '../../src/playwright/page-ready.ts'
-import { button, card, ECHO, fileOf, handInOf, type } from '../sharing/kept-kinds.ts'
+import { button, card, ECHO, fileOf, handInOf, type } from '../support/page-helpers.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
 import { lessonOf } from './lesson-card.ts'
 
