@@ -22,14 +22,19 @@ const isAssignment = (json: unknown): json is AssignmentFile =>
   isObject(json) && isText(json['title']) && Array.isArray(json['tasks'])
 
 /** Any JSON with the hash in place of each secret that is in a file, or the same object if it has no such secret. */
-export function sealed<Json>(json: Json): Json {
+export const sealed = <Json>(json: Json): Json => sealedWithin(json, DEEPEST)
+
+/** The depth of a week's homework in a list of earlier versions. A student's hand-in may be nested far deeper. */
+const DEEPEST = 7
+
+function sealedWithin<Json>(json: Json, depth: number): Json {
   if (isAssignment(json)) {
     rememberSecrets([json])
     return (isText(json.secret) && inFiles.has(hashOf(json.secret)) ? withoutSecret(json) : json) as Json
   }
-  if (typeof json !== 'object' || json === null) return json
+  if (typeof json !== 'object' || json === null || depth === 0) return json
   const before = Object.values(json)
-  const values = before.map(sealed)
+  const values = before.map((value) => sealedWithin(value, depth - 1))
   if (values.every((value, i) => value === before[i])) return json
   return (
     Array.isArray(json) ? values : Object.fromEntries(Object.keys(json).map((key, i) => [key, values[i]]))
