@@ -114,6 +114,26 @@ test('unreadable data and a full storage are reported, and the backup brings the
   await expect(labelled(page, 'Title')).toHaveValue('Refused')
 })
 
+test('earlier versions make room for a run in a storage that is really full', async ({ lab, page }) => {
+  await page.goto('/favicon.svg')
+  await page.evaluate(() => {
+    localStorage.setItem('netsplit.welcome', 'seen')
+    const version = { id: 'a', at: 0, path: [], why: 'replaced', value: 'x'.repeat(100_000) }
+    localStorage.setItem('netsplit.course-draft.earlier', JSON.stringify([version]))
+    for (let size = 2 ** 23; size >= 1; size /= 2)
+      try {
+        localStorage.setItem('other', (localStorage.getItem('other') ?? '') + 'x'.repeat(size))
+      } catch {
+        // The next piece is smaller.
+      }
+  })
+  await lab.open('?lab=raft&servers=5')
+  await lab.dispatch({ type: 'crash', process: 'n2' })
+  await expect(page.getByText('some earlier versions were deleted')).toBeVisible()
+  await expect(page.getByText('cannot keep')).toBeHidden()
+  expect(await stored(page, 'runs')).toContain('"hasActed":true')
+})
+
 test('a backup can be saved at any time, and its older points are offered beside the answer', async ({ lab, page }) => {
   const points = labelled(page, 'Points of 5 for Ada: Why?')
   const handIn = writeAnswers({ name: 'Ada' }, ESSAY, [{ task: 'written:Why?', text: 'Because.' }])

@@ -16,7 +16,7 @@ interface Backup extends Record<Place, Record<string, string>> {
 type Receiver = Pick<StoredValue<unknown>, 'add' | 'latest' | 'hasUnsaved' | 'kind'>
 
 /** A kind of kept data, of any shape. */
-export type AnyKept = Receiver & Pick<Kept<unknown>, 'earlier'>
+export type AnyKept = Receiver & Partial<Pick<Kept<unknown>, 'earlier'>>
 
 const PLACES = ['browser', 'tab'] as const
 
@@ -43,7 +43,7 @@ export function openBackup(text: string, kinds: readonly AnyKept[]): string | nu
   if (bad !== undefined) return `${bad}: expected a text for each key`
   const backup = json as unknown as Backup
   // The order of the kinds decides, because one may redact what another one holds.
-  const receivers: Receiver[] = kinds.flatMap((kept) => [kept, kept.earlier])
+  const receivers: Receiver[] = kinds.flatMap((kept) => (kept.earlier === undefined ? kept : [kept, kept.earlier]))
   const entries = PLACES.flatMap((place) => Object.entries(backup[place]).map(([key, data]) => ({ place, key, data })))
   const unread = new Set(entries)
   for (const receiver of receivers)

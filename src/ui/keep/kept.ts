@@ -1,8 +1,11 @@
+import { letVersionsGiveWay } from './make-room.ts'
 import { newId } from './new-id.ts'
 import { isSameJson, list, type Path, plain } from './shapes.ts'
 import { type Kind, StoredValue } from './stored-value.ts'
 import { useTrouble } from './trouble.ts'
 import { EARLIER, isVersion, newestFirst, type Version, withinLimits } from './versions.ts'
+
+letVersionsGiveWay()
 
 /** One kind of kept data: its value, and the earlier versions of its parts. */
 export type Kept<T> = StoredValue<T> & {

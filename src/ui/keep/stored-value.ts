@@ -2,7 +2,6 @@ import { create, type StoreApi, type UseBoundStore } from 'zustand'
 import { isSameJson, merged, type OnReplaced, type Shape } from './shapes.ts'
 import { askToPersist, type Place, PREFIX, readText, storageAt, writeText } from './storage.ts'
 import { noteUnsaved, useTrouble } from './trouble.ts'
-import { writeOverVersions } from './versions.ts'
 
 export interface Kind<T> {
   /** Its key in the storage, after `netsplit.`. */
@@ -37,6 +36,18 @@ const loaded = new Set<Pick<StoredValue<unknown>, 'latest' | 'hasUnsaved' | 'for
 
 export function refreshAll(): void {
   for (const one of loaded) one.latest()
+}
+
+let writeRefused = (_place: Place, _key: string, _text: string): boolean => false
+
+/** Sets a second way to write what the storage refuses, and tries it on all that is unsaved. */
+export function whenRefused(write: typeof writeRefused): void {
+  writeRefused = write
+  storeUnsaved()
+}
+
+function storeUnsaved(): void {
+  for (const one of loaded) if (one.hasUnsaved) one.latest()
 }
 
 /** For tests that empty the storage: without this, each value would be stored again. */
@@ -97,7 +108,7 @@ export class StoredValue<T> {
     const mine = base === this.value ? redact(next) : this.#merged(this.value, redact(base), redact(next))
     if (!this.#sync(mine)) return false
     // This write may have made room.
-    for (const other of loaded) if (other.hasUnsaved) other.latest()
+    storeUnsaved()
     return true
   }
 
@@ -170,7 +181,7 @@ export class StoredValue<T> {
   #write(key: string, text: string | null): boolean {
     const { place, isWork } = this.kind
     if (isWork) askToPersist()
-    return writeText(place, key, text) || writeOverVersions(place, key, text ?? '')
+    return writeText(place, key, text) || writeRefused(place, key, text ?? '')
   }
 
   /** No tab removes a key that another one shows. So all that is on screen counts as a change, and is stored again. */

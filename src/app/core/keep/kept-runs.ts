@@ -1,5 +1,5 @@
-import { keep } from '../../../ui/keep/kept.ts'
 import { list, plain, type Shape } from '../../../ui/keep/shapes.ts'
+import { StoredValue } from '../../../ui/keep/stored-value.ts'
 
 /** A user's run saved in the browser. */
 export interface KeptRun {
@@ -39,7 +39,8 @@ const shape: Shape<readonly StoredRun[]> = {
   },
 }
 
-export const storedRuns = keep({ key: 'runs', name: 'your runs', shape })
+/** No run replaces another, so there are no earlier versions, and a lab starts without their code. */
+export const storedRuns = new StoredValue({ key: 'runs', name: 'your runs', shape }, () => undefined)
 
 /** The newest comes first. */
 export const keptRuns = (): readonly KeptRun[] => inOrder(storedRuns.latest())

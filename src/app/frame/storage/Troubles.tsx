@@ -1,12 +1,16 @@
 import { create } from 'zustand'
 import { listOf } from '../../../kit/text.ts'
 import { Icon } from '../../../ui/icons.tsx'
+import { letVersionsGiveWay } from '../../../ui/keep/make-room.ts'
 import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { saveBackup } from './save-backup.ts'
 import './troubles.css'
 
 /** The names of the unsaved data whose notice the user has closed. */
 const useClosed = create<{ closed: readonly string[] }>()(() => ({ closed: [] }))
+
+// A page that has kept nothing but runs loads this file when the storage first refuses one.
+letVersionsGiveWay()
 
 addEventListener('beforeunload', (event) => {
   if (useTrouble.getState().unsaved.some(({ isWork }) => isWork)) event.preventDefault()

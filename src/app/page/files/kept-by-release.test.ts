@@ -42,7 +42,7 @@ it.each(RELEASES)('reads every part of what %s has stored, and changes none', as
   const { browser, page } = await openWith(release)
   const { localStorage } = keptBy(release)
   const values = page.kinds
-    .flatMap((kept) => [kept, kept.earlier])
+    .flatMap((kept) => [kept, kept.earlier ?? kept])
     .filter(({ kind }) => `netsplit.${kind.key}` in localStorage)
   expect(values.length).toBeGreaterThan(0)
   for (const one of values) {

@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs'
 import * as v from 'valibot'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { openBackup, writeBackup } from '../../../ui/keep/backup.ts'
-import { keep, type Kept } from '../../../ui/keep/kept.ts'
+import { keep } from '../../../ui/keep/kept.ts'
 import { keptPrograms } from '../../../ui/keep/programs.ts'
 import { stubStorage } from '../../../ui/keep/storage.testing.ts'
-import { forgetAll } from '../../../ui/keep/stored-value.ts'
+import { forgetAll, type StoredValue } from '../../../ui/keep/stored-value.ts'
 import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { storedRuns } from '../../core/keep/kept-runs.ts'
 import { allWork, type Progress, withWrittenText } from '../../learn/assignment/kept-work.ts'
@@ -25,7 +25,7 @@ import { KEPT_KINDS } from './kept-kinds.ts'
 /** Something that a person makes, such as a program. It shows in the JSON as one of the numbers below. */
 interface Thing {
   title: string
-  kept: Kept<unknown>
+  kept: StoredValue<unknown>
   /** Returns the value with a version of thing `a` or `b` in it. */
   put(value: unknown, which: 'a' | 'b', version: number): unknown
   /** Of two versions, only the further one matters. */
@@ -36,8 +36,11 @@ const OLD = 71_001
 const NEW = 71_002
 const OTHER = 71_003
 
-const thing = <T>(title: string, kept: Kept<T>, put: (value: T, which: 'a' | 'b', version: number) => T): Thing =>
-  ({ title, kept, put }) as unknown as Thing
+const thing = <T>(
+  title: string,
+  kept: StoredValue<T>,
+  put: (value: T, which: 'a' | 'b', version: number) => T,
+): Thing => ({ title, kept, put }) as unknown as Thing
 
 const ASSIGNMENT = { netsplit: 'assignment', format: 3, title: '', note: '', hints: true, tasks: [] } as const
 const COURSE = {
@@ -146,7 +149,7 @@ it('tries every kind of kept data that a person makes, and a backup opens all ki
   const isSource = (path: string) => /\.tsx?$/.test(path) && !/\.test(ing)?\.ts$/.test(path)
   const sources = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter(isSource)
   const declared = sources.flatMap(
-    (path) => readFileSync(`src/${path}`, 'utf8').match(/^(export )?const \w+ = keep\(\{/gm) ?? [],
+    (path) => readFileSync(`src/${path}`, 'utf8').match(/^(export )?const \w+ = (keep|new StoredValue)\(\{/gm) ?? [],
   )
   expect(new Set(KEPT_KINDS).size).toBe(declared.length)
   const untried = KEPT_KINDS.filter((kept) => !kept.kind.isLocal && THINGS.every((one) => one.kept !== kept))

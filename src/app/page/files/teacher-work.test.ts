@@ -46,7 +46,7 @@ const stored = () => [...storage.browser.values(), ...storage.tab.values()].join
 const draft = () => page.assign.useDraft.getState().file
 const course = () => page.course.useCourseDraft.getState().file
 const rows = () => [...page.mark.useMarking.getState().rows.values()]
-const oldest = (kept: Page['kinds'][number]) => kept.earlier.value.at(-1)?.value
+const oldest = (kept: Page['kinds'][number]) => kept.earlier?.value.at(-1)?.value
 
 beforeEach(async () => {
   storage = stubStorage()
