@@ -88,7 +88,7 @@ test('a teacher sets homework, three students hand it in, one of them twice, and
     .getByRole('button', { name: 'Questions: one more' })
     .click()
   await page.getByLabel('Title').fill('Week 5')
-  await saveAndCheckCopy(page)
+  const copy = await saveAndCheckCopy(page)
   const link = page.getByLabel('Link for the students')
   await expect(link).toHaveValue(/week-5/)
   await page.goto(await link.inputValue())
@@ -122,7 +122,7 @@ test('a teacher sets homework, three students hand it in, one of them twice, and
   expect(handIns[0]?.buffer.toString()).not.toContain('seed')
 
   await page.goto('?assignments=mark')
-  await page.getByLabel('Choose a zip or files').setInputFiles(handIns)
+  await page.getByLabel('Choose a zip or files').setInputFiles([...handIns, copy])
   await expect(page.getByRole('region', { name: 'Marks' }).getByRole('row')).toHaveText([
     /^Student/,
     /^Average2\.58 of 31\.67 of 20\.92 of 1$/,
