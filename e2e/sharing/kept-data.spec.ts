@@ -138,8 +138,8 @@ test('a backup can be saved at any time, and its older points are offered beside
   const points = labelled(page, 'Points of 5 for Ada: Why?')
   const handIn = writeAnswers({ name: 'Ada' }, ESSAY, [{ task: 'written:Why?', text: 'Because.' }])
   await lab.open('?lab=ping')
-  const [first] = await Promise.all([page.waitForEvent('download'), lab.more('Save a backup')])
-  expect(first.suggestedFilename()).toMatch(/^netsplit-backup-\d{4}-\d\d-\d\d\.json$/)
+  await lab.more(/Last runs/)
+  expect((await download(page, 'Save a backup')).name).toMatch(/^netsplit-backup-\d{4}-\d\d-\d\d\.json$/)
   await lab.open('?assignments=mark')
   await labelled(page, 'Choose a zip or files').setInputFiles([
     fileOf('essay.json', ESSAY),

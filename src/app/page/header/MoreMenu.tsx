@@ -6,7 +6,6 @@ import { chooseFile } from '../files/FileChooser.tsx'
 import { TOOLS } from '../../frame/catalogue/tool-cards.ts'
 import { openWelcome } from '../../frame/controls/Logo.tsx'
 import { IS_HOSTED } from '../../frame/offline/register.ts'
-import { saveBackup } from '../../frame/storage/save-backup.ts'
 import { useStarts } from '../../play/start/use-starts.ts'
 import { HAS_ASK, openAsk } from '../../core/pages/open-ask.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
@@ -48,7 +47,6 @@ export function MoreMenu({ onClose }: MoreMenuProps) {
         {isPhone && !isWelcome && <MenuItem onChoose={openWelcome}>Welcome page</MenuItem>}
         <MenuItem onChoose={chooseFile}>Open a file…</MenuItem>
         <MenuItem onChoose={() => actions.openDialog('runs')}>Last runs…</MenuItem>
-        <MenuItem onChoose={saveBackup}>Save a backup</MenuItem>
         {IS_HOSTED && <MenuItem onChoose={() => actions.openDialog('offline')}>Offline copy…</MenuItem>}
         {isOneLab && <Tools />}
         <div role="group" aria-label="Page">

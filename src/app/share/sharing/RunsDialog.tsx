@@ -1,6 +1,7 @@
 import { formatInstant } from '../../../base/units.ts'
 import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { Modal } from '../../frame/controls/Modal.tsx'
+import { saveBackup } from '../../frame/storage/save-backup.ts'
 import { forgetRun, inOrder, type KeptRun, storedRuns } from '../../core/keep/kept-runs.ts'
 import { openKept } from '../../core/keep/open-kept.ts'
 import { willOpen } from '../../core/open/pending.ts'
@@ -27,6 +28,12 @@ export function RunsDialog() {
           file.
         </p>
       )}
+      <footer>
+        <span className="dim">One file holds your runs, programs, answers and progress.</span>
+        <button type="button" className="button" onClick={saveBackup}>
+          Save a backup
+        </button>
+      </footer>
     </Modal>
   )
 }

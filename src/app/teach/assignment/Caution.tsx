@@ -7,7 +7,7 @@ const CAUTIONS = {
   'student-copy': 'This is the students’ copy, which cannot mark the questions. Open your own copy.',
   'saved-before': 'You have saved homework of this title before, so “Save my copy” gives it the same secret.',
   'only-in-file':
-    'This browser does not store the secret. Choose your last copy, and the page saves the new one with the same secret.',
+    'This browser does not store the secret. Choose your last copy, and the page saves the new one with the same secret. You need a new secret only if you have lost that file.',
 }
 
 export const quotedList = (titles: readonly string[]): string =>
