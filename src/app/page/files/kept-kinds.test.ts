@@ -40,7 +40,7 @@ const thing = <T>(
   title: string,
   kept: StoredValue<T>,
   put: (value: T, which: 'a' | 'b', version: number) => T,
-): Thing => ({ title, kept, put }) as unknown as Thing
+): Thing => ({ title, kept, put })
 
 const ASSIGNMENT = { netsplit: 'assignment', format: 3, title: '', note: '', hints: true, tasks: [] } as const
 const COURSE = {

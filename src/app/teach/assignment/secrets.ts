@@ -30,7 +30,7 @@ const DEEPEST = 7
 function sealedWithin<Json>(json: Json, depth: number): Json {
   if (isAssignment(json)) {
     rememberSecrets([json])
-    return (isText(json.secret) && inFiles.has(hashOf(json.secret)) ? withoutSecret(json) : json) as Json
+    return isText(json.secret) && inFiles.has(hashOf(json.secret)) ? withoutSecret(json) : json
   }
   if (typeof json !== 'object' || json === null || depth === 0) return json
   const before = Object.values(json)
