@@ -5,7 +5,7 @@ import { readCourseLink } from '../../../assignments/course/course-link.ts'
 import { stubStorage } from '../../../ui/keep/storage.testing.ts'
 import { loadPage, type Page, unloadPage } from './load-page.testing.ts'
 
-/* The stored runs are replayed in `src/tests/labs/kept-by-release.test.ts`. */
+/* The stored runs are replayed in `src/tests/course/kept-by-release.test.ts`. */
 
 const SAVED = 'src/files/saved-runs/saved'
 const saved = (release: string, path: string) => readFileSync(`${SAVED}/${release}/${path}`, 'utf8')
