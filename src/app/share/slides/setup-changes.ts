@@ -3,7 +3,7 @@ import { configured, typedConfig } from '../../../features/definition/config.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import { serverCount, withConfig } from '../../../features/definition/setup.ts'
 import { configChange, diskChange, linkChange, workloadChange } from '../../../features/narration/change-words.ts'
-import { serversAt } from '../../../features/sites/sites.ts'
+import { longestRoundTrip, serversAt } from '../../../features/sites/sites.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
 
 type AnySetup = Setup<LabTypes>
@@ -42,11 +42,18 @@ export function setupChanges(
     // Some settings decide the number of servers.
     serversChange(withConfig<LabTypes>(lab, start, setup.config), setup),
     chosen && `chose ${chosen.name}`,
-    configChange(lab, chosen?.config ?? start.config, setup.config),
+    configChange(lab, { ...(chosen ?? start).config, ...followingDistances(lab, setup) }, setup.config),
     linkChange(start.network, setup.network, setup.sites !== undefined),
     diskChange(start.disk, setup.disk),
     workloadChange(start.workload ?? null, setup.workload ?? null),
   ].flatMap((text) => text ?? [])
+}
+
+/** The timeouts that the form of sites has derived from the round trips, and that the user has left so. */
+function followingDistances(lab: AnyLab, setup: AnySetup): object {
+  const suited = setup.sites && lab.sites?.config(longestRoundTrip(setup), lab.defaults.config, {})
+  const isKept = ([key, value]: [string, unknown]) => typeof value === 'number' && value === setup.config[key as never]
+  return Object.fromEntries(Object.entries(suited ?? {}).filter(isKept))
 }
 
 function serversChange(before: AnySetup, after: AnySetup): string | null {

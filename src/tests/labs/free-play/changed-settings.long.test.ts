@@ -8,6 +8,7 @@ import { lookForSummary } from '../../../engine/pace/summary.ts'
 import { pressablesOf } from '../../../features/controls/find-control.ts'
 import { configured } from '../../../features/definition/config.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
+import { completeSetup } from '../../../features/definition/planned-run.ts'
 import { lab as ring } from '../../../labs/ring/lab.ts'
 import { Player, sandboxesOf } from './player.testing.ts'
 
@@ -55,6 +56,11 @@ test('a preset that begins a run is named in place of its settings, but hides no
     'changed “Virtual nodes (tokens)” from 16 to 3',
   ])
   expect(setupChanges(ring, [setup, opened], opened, bundles)).toEqual([])
+})
+
+test('timeouts that follow new distances are not named', () => {
+  const planOf = (roundTrips: string) => completeSetup(ring, { sites: { A: 2, B: 1 }, roundTrips })
+  expect(setupChanges(ring, [planOf('2ms')], planOf('200ms'), [])).toEqual(['set up the sites A (2), B (1)'])
 })
 
 const settingsIn = ({ timeline: { world } }: Player) => [world.config, world.network, world.ids('server')]
