@@ -86,6 +86,22 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   }
 })
 
+test('the result slide names the settings that were changed before and during the run', async ({ lab, page }) => {
+  await lab.open('?lab=ring&topic=copies&sandbox')
+  const servers = (await lab.settings()).getByRole('spinbutton', { name: 'Number of servers' })
+  const usual = await servers.inputValue()
+  await servers.fill('6')
+  await servers.press('Enter')
+  await press(page, 'Start afresh with these')
+  await expect(lab.server('n6')).toBeVisible()
+  await lab.advance(500)
+  await lab.dispatch({ type: 'configure', config: { w: 1 } })
+  await press(page, 'Share')
+  expect((await slidesIn(await download(page, 'PowerPoint'))).join()).toContain(
+    `>Settings: changed the number of servers from ${usual} to 6; set W to 1.<`,
+  )
+})
+
 test('a moved step stays when another step’s action is removed @release', async ({ lab, page }) => {
   await playWithSlip(lab)
   for (const name of ['Share', 'Make a lesson', 'Step 2']) await press(page, name)
