@@ -4,6 +4,7 @@ import { stripVTControlCharacters } from 'node:util'
 import type { Connect, Plugin, PreviewServer } from 'vite'
 import { askIndex, BESIDE_PAGE, chapterCompiler, chapters, localPage, ROOT, schemas } from '../build/outputs.ts'
 import { forget, type Output, update } from '../build/update.ts'
+import { chapterFiles } from '../chapters/files.ts'
 
 /** Editors read the schemas from disk. They are written when the page has had time to load. */
 const SCHEMAS_AFTER_MS = 30_000
@@ -23,11 +24,20 @@ export const pageOnRequest = (isForced: boolean): Plugin => ({
     if (isForced)
       for (const output of [localPage, askIndex, chapterCompiler, ...chapters.values()]) forget(ROOT, output)
     logger.info('Netsplit builds its page first if the source has changed, which takes a few seconds.')
+    // The page's build leaves a core idle for long enough.
+    updateLater(server, [chapterCompiler], 0)
     await update(ROOT, localPage, logger.info)
     serveFiles(server)
     for (const part of [askIndex, ...chapters.values()])
       for (const file of part.files) serveFile(server, part, file, 'assets/')
-    for (const part of [chapterCompiler, askIndex]) updateLater(server, part, PARTS_AFTER_MS)
+    const firstChapter = chapters.get(chapterFiles(ROOT)[0]?.entry.name ?? '')
+    updateLater(server, [firstChapter, askIndex], PARTS_AFTER_MS)
+    server.middlewares.use((request, _response, next) => {
+      // A chapter is built while its page loads.
+      const name = new URLSearchParams(request.url?.split('?')[1]).get('chapter') ?? ''
+      updateLater(server, [chapters.get(name)], 0)
+      next()
+    })
     server.middlewares.use(afterUpdate(server, localPage, isPage, (_request, _response, next) => next()))
   },
 })
@@ -38,7 +48,7 @@ const isPage = (path: string): boolean => extname(path) === '' || basename(path)
 function serveFiles(server: Server): void {
   for (const output of BESIDE_PAGE)
     for (const file of output.files.filter((name) => /\.(html|json)$/.test(name))) serveFile(server, output, file)
-  if (process.env['VITEST'] === undefined) updateLater(server, schemas, SCHEMAS_AFTER_MS)
+  if (process.env['VITEST'] === undefined) updateLater(server, [schemas], SCHEMAS_AFTER_MS)
 }
 
 function serveFile(server: Server, output: Output, file: string, folder = ''): void {
@@ -48,8 +58,12 @@ function serveFile(server: Server, output: Output, file: string, folder = ''): v
   server.middlewares.use(afterUpdate(server, output, (path) => path === address, send))
 }
 
-function updateLater({ config: { logger } }: Server, output: Output, ms: number): void {
-  const build = () => update(ROOT, output, logger.info).catch(({ message }: Error) => logger.warn(message))
+/** Builds one output at a time, which leaves a core to the browser. */
+function updateLater({ config: { logger } }: Server, outputs: readonly (Output | undefined)[], ms: number): void {
+  const build = async () => {
+    for (const output of outputs.filter((one) => one !== undefined))
+      await update(ROOT, output, logger.info).catch(({ message }: Error) => logger.warn(message))
+  }
   setTimeout(() => void build(), ms).unref()
 }
 
