@@ -30,8 +30,9 @@ export const pageOnRequest = (isForced: boolean): Plugin => ({
     serveFiles(server)
     for (const part of [askIndex, ...chapters.values()])
       for (const file of part.files) serveFile(server, part, file, 'assets/')
-    const firstChapter = chapters.get(chapterFiles(ROOT)[0]?.entry.name ?? '')
-    updateLater(server, [firstChapter, askIndex], PARTS_AFTER_MS)
+    // Some chapters play their figures for seconds, so they are prepared too. A request does not wait for its turn.
+    const [first, ...others] = chapterFiles(ROOT).map(({ entry }) => chapters.get(entry.name))
+    updateLater(server, [first, askIndex, ...others], PARTS_AFTER_MS)
     server.middlewares.use((request, _response, next) => {
       // A chapter is built while its page loads.
       const name = new URLSearchParams(request.url?.split('?')[1]).get('chapter') ?? ''
