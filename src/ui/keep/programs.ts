@@ -37,7 +37,7 @@ export const keptPrograms = keep({
     drafts: record({ ...draft, fits: (json) => isObject(json) && isText(json['text']) }),
     replaced: record(plain(isText)),
     solved: list(plain(isText), String),
-    own: list(plain<Exercise>(isExercise), ({ title }) => title),
+    own: list(work<Exercise>(isExercise), ({ title }) => title),
     chosen: plain((json) => json === null || isText(json), null),
   }),
 })

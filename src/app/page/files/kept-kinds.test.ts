@@ -91,6 +91,10 @@ const THINGS: Thing[] = [
     ...all,
     drafts: { ...all.drafts, [which]: { text: `${version}`, ran: ['', ''] as const } },
   })),
+  thing('the programming lab’s own exercises', keptPrograms, (all, title, version) => ({
+    ...all,
+    own: [...all.own.filter((one) => one.title !== title), { title, task: `${version}`, tests: [] } as never],
+  })),
   thing('drafts of lessons', drafts, (all, id, version) => [
     lessonDraft(id, `${version}`),
     ...all.filter((one) => one.id !== id),

@@ -1,10 +1,12 @@
-import { EarlierVersions, keptPrograms, type LabProps, Tool } from '../../../ui/index.ts'
+import { plural } from '../../../kit/index.ts'
+import type { Exercise } from '../../../kit/programs.ts'
+import { EarlierVersions, keptPrograms, type LabProps, Tool, type Version } from '../../../ui/index.ts'
 import type { WorkbenchConfig } from '../protocol/config.ts'
 import type { WorkbenchView } from '../view-model/view-types.ts'
 import { AskBar } from './AskBar.tsx'
 import { FullScreen } from './bench/FullScreen.tsx'
 import { useWorkspace, type Workspace } from './bench/use-workspace.ts'
-import { isVersionOf, overwrite } from './program-store.ts'
+import { addExercise, isExerciseVersion, isVersionOf, overwrite } from './program-store.ts'
 
 /** The less common things to do with the program, and the clients' requests. */
 export function ProgramPanel(props: LabProps<WorkbenchView>) {
@@ -24,6 +26,12 @@ export function ProgramPanel(props: LabProps<WorkbenchView>) {
       )}
     </>
   )
+}
+
+/** Null for a version of another exercise or of its program. */
+function versionTitle(title: string, version: Version): string | null {
+  if (isExerciseVersion(title, version)) return `Exercise with ${plural(version.value.tests.length, 'test')}`
+  return isVersionOf(title, version) ? `Program of ${version.value.length} characters` : null
 }
 
 function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
@@ -51,10 +59,12 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
         {typeof previous === 'string' && previous !== text && (
           <Tool onClick={() => overwrite(title, { text: previous, ran })}>Restore previous program</Tool>
         )}
-        <EarlierVersions<string>
+        <EarlierVersions<string | Exercise>
           kept={keptPrograms}
-          titleOf={(version) => (isVersionOf(title, version) ? `Program of ${version.value.length} characters` : null)}
-          onRestore={({ value }) => overwrite(title, { text: value, ran })}
+          titleOf={(version) => versionTitle(title, version)}
+          onRestore={({ value }) =>
+            typeof value === 'string' ? overwrite(title, { text: value, ran }) : addExercise(value)
+          }
         />
       </div>
     </section>

@@ -52,6 +52,10 @@ const setAside = (title: string, text: string): void => keptPrograms.setAside(['
 export const isVersionOf = (title: string, version: Version): version is Version<string> =>
   version.path[0] === 'drafts' && version.path[1] === title && typeof version.value === 'string'
 
+/** Whether this is an earlier version of an exercise from a file. */
+export const isExerciseVersion = (title: string, version: Version): version is Version<Exercise> =>
+  version.path[0] === 'own' && version.path[1] === title
+
 for (const [title, text] of Object.entries(keptPrograms.value.replaced)) setAside(title, text)
 if (Object.keys(keptPrograms.value.replaced).length > 0) change({ replaced: {} })
 
@@ -61,7 +65,7 @@ export function choose(chosen: string | null): void {
   change({ chosen })
 }
 
-/** Adds an exercise from a file, replacing an earlier file of that title. Returns it as it is listed. */
+/** Adds an exercise from a file, and sets aside an earlier one of that title. Returns it as it is listed. */
 export function addExercise(given: Exercise): Exercise {
   const builtIn = exercises.find(({ title }) => title === given.title)
   if (JSON.stringify(builtIn) === JSON.stringify(given)) {
@@ -70,7 +74,11 @@ export function addExercise(given: Exercise): Exercise {
   }
   const isTaken = builtIn !== undefined || given.title in Object.prototype
   const exercise = isTaken ? { ...given, title: `${given.title} (from a file)` } : given
-  const others = usePrograms.getState().own.filter(({ title }) => title !== exercise.title)
+  const { own } = keptPrograms.latest()
+  const old = own.find(({ title }) => title === exercise.title)
+  if (old !== undefined && JSON.stringify(old) !== JSON.stringify(exercise))
+    keptPrograms.setAside(['own', old.title], old)
+  const others = own.filter((one) => one !== old)
   change({ own: [...others, exercise].slice(-MAX_OWN) })
   choose(exercise.title)
   return exercise
