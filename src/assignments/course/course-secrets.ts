@@ -1,5 +1,5 @@
 import { type AssignmentFile, protectionOf, withCopy } from '../assignment.ts'
-import { originOf, SECRET_FORMAT, withSecret } from '../secret.ts'
+import { originOf, SECRET_FORMAT, withoutSecret, withSecret } from '../secret.ts'
 import type { CourseFile, ItemFile } from './course-file.ts'
 import type { Course } from './read-course.ts'
 
@@ -24,13 +24,17 @@ export const withCopies = (
   assignments: new Map([...assignments].map(([title, one]) => [title, withCopy(one, copyOf(one.file))])),
 })
 
-/**
- * An assignment without a secret takes over that of the one of its title that it replaces. A teacher who returns to an
- * earlier version, or opens a corrected file without secrets, must not change the questions that students have begun.
- */
-export function withInheritedSecret(file: AssignmentFile, replaced: readonly AssignmentFile[]): AssignmentFile {
-  if (originOf(file).secretHash !== undefined || protectionOf(file) === 'earlier-format') return file
-  const { secret, secretHash } = replaced.find(({ title }) => title === file.title) ?? {}
+/** An assignment with the secret, or the hash, that the one of its title has among `others`. Formats 1 and 2 get none. */
+export function withSecretFrom(file: AssignmentFile, others: readonly AssignmentFile[]): AssignmentFile {
+  if (protectionOf(file) === 'earlier-format') return file
+  const { secret, secretHash } = others.find(({ title }) => title === file.title) ?? {}
   if (secret !== undefined) return withSecret(file, secret)
-  return secretHash === undefined ? file : { ...file, format: SECRET_FORMAT, secretHash }
+  return secretHash === undefined ? file : { ...withoutSecret(file), format: SECRET_FORMAT, secretHash }
 }
+
+/**
+ * An assignment without a secret takes over that of the one of its title that it replaces. A teacher who opens a
+ * corrected file without secrets must not change the questions that students have begun.
+ */
+export const withInheritedSecret = (file: AssignmentFile, replaced: readonly AssignmentFile[]): AssignmentFile =>
+  originOf(file).secretHash === undefined ? withSecretFrom(file, replaced) : file

@@ -42,6 +42,8 @@ export interface CourseSources extends Catalogue {
   builtIn: Readonly<Record<'lesson' | 'challenge' | 'chapter', readonly string[]>>
   /** The text of a file that the course names. */
   textOf?: (name: string) => Promise<Result<string>>
+  /** Whether to leave out the item that names this file. */
+  leavesOut?: (name: string, kind: ItemKind) => boolean
 }
 
 /** Reads the text of a course file. The error names the file, the line and the field. */
@@ -62,6 +64,8 @@ export async function courseIn(value: unknown, from: CourseSources): Promise<Cou
   for (const [w, week] of shape.value.weeks.entries()) {
     const items: ItemFile[] = []
     for (const [i, said] of week.items.entries()) {
+      if (ITEM_KINDS.some((kind) => isFileKind(kind) && isFileName(said[kind]) && from.leavesOut?.(said[kind], kind)))
+        continue
       const item = await reader.read(said, items)
       if ('why' in item) return within(['weeks', w, 'items', i], item)
       items.push(item)
@@ -83,6 +87,9 @@ export async function readItemText(said: string, name: string, from: CourseSourc
   const item = await new ItemReader(from, 1).check(kind, value)
   return 'why' in item ? fail(`${name}${placeText(where(item.path))} ${problemText(item)}`) : ok(item)
 }
+
+const FILE_NAME = /\.(ya?ml|json)$/i
+const isFileName = (said: unknown): said is string => typeof said === 'string' && FILE_NAME.test(said)
 
 const within = (path: Path, problem: Problem): Problem => ({ path: [...path, ...problem.path], why: problem.why })
 const here = (why: string): Problem => ({ path: [], why })
@@ -133,7 +140,7 @@ class ItemReader {
 
   async #load(kind: FileKind, content: unknown): Promise<ItemFile | Problem> {
     if (typeof content !== 'string') return await this.check(kind, content)
-    if (!/\.(ya?ml|json)$/i.test(content)) return builtInItem(kind, content, this.#from)
+    if (!FILE_NAME.test(content)) return builtInItem(kind, content, this.#from)
     const text =
       (await this.#from.textOf?.(content)) ??
       fail(`expected the content of “${content.slice(0, 100)}”, found only its name`)

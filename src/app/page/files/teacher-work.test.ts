@@ -8,6 +8,7 @@ import { stubStorage } from '../../../ui/keep/storage.testing.ts'
 import { loadPage, type Page, unloadPage } from './load-page.testing.ts'
 
 const SECRET = '1234abcd'.repeat(4)
+const OTHER_SECRET = '5678ef90'.repeat(4)
 const WRITTEN = { written: { title: 'Why?', question: 'Say why.', points: 5 } }
 const QUESTION = { practice: 'quorum-sizes' }
 const ESSAY: AssignmentFile = {
@@ -34,6 +35,8 @@ const fileOf = (content: object | string, name = 'file.json') =>
 const handIn = (name: string, assignment: AssignmentFile) =>
   fileOf(writeAnswers({ name, id: name }, assignment, [{ task: 'written:Why?', text: 'Because.' }]), `${name}.json`)
 
+const courseOf = (...items: object[]) => ({ netsplit: 'course', format: 2, title: 'Systems', weeks: [{ items }] })
+
 const backupOf = (key: string, data: object) =>
   JSON.stringify({ netsplit: 'backup', format: 1, browser: { [key]: JSON.stringify(data) }, tab: {} })
 
@@ -46,6 +49,8 @@ const stored = () => [...storage.browser.values(), ...storage.tab.values()].join
 const draft = () => page.assign.useDraft.getState().file
 const course = () => page.course.useCourseDraft.getState().file
 const rows = () => [...page.mark.useMarking.getState().rows.values()]
+const marking = () => page.mark.useMarking.getState()
+const savedHash = () => page.copies.savedAs('Week 3', page.copies.savedCopies.value)?.secretHash
 const oldest = (kept: Page['kinds'][number]) => kept.earlier?.value.at(-1)?.value
 
 beforeEach(async () => {
@@ -139,6 +144,135 @@ describe('homework keeps its secret', () => {
       await page.assign.restoreVersion({ ...ESSAY, tasks })
       expect(draft()).toMatchObject({ tasks, secretHash: hashOf(SECRET) })
     }
+  })
+})
+
+describe('a renewed secret stays when an earlier version returns, and goes when the old file is opened', () => {
+  it('in the course', async () => {
+    const old = fileOf(courseOf({ assignment: HOMEWORK }, { exercise: 'echo' }))
+    const hashes = () => assignmentsOf(course()).map(page.copies.hashIn)
+    await page.course.addFiles([old])
+    page.course.removing(() => page.course.changeWeek(0, { items: course().weeks[0]?.items.slice(0, 1) }))
+    page.course.setSecrets(new Map([['Week 3', OTHER_SECRET]]))
+    await page.course.restoreVersion(oldest(page.course.keptCourse) as CourseFile)
+    expect(course().weeks[0]?.items).toHaveLength(2)
+    expect(hashes()).toEqual([hashOf(OTHER_SECRET)])
+    await page.course.addFiles([old])
+    expect(hashes()).toEqual([hashOf(SECRET)])
+  })
+
+  it('in the assignment', async () => {
+    await page.assign.addFiles([fileOf(HOMEWORK)])
+    page.assign.pick(WRITTEN, false)
+    expect(await page.copies.checkCopy(fileOf(page.assign.setSecret(OTHER_SECRET)), [draft()])).toBeNull()
+    await reload()
+    await page.assign.restoreVersion(oldest(page.assign.keptDraft) as AssignmentFile)
+    expect(draft()).toMatchObject({ tasks: HOMEWORK.tasks, secretHash: hashOf(OTHER_SECRET) })
+    await page.assign.addFiles([fileOf(HOMEWORK)])
+    expect([draft().secretHash, savedHash()]).toEqual([hashOf(SECRET), hashOf(SECRET)])
+  })
+})
+
+it('gives an earlier version its own secret back after somebody else’s copy for students', async () => {
+  await page.assign.addFiles([fileOf(HOMEWORK), fileOf(withoutSecret({ ...HOMEWORK, secret: OTHER_SECRET }))])
+  await page.assign.restoreVersion(oldest(page.assign.keptDraft) as AssignmentFile)
+  expect(draft().secretHash).toBe(hashOf(SECRET))
+})
+
+describe.each([
+  ['assignment', (file: object) => fileOf(file)],
+  ['course', (file: object) => fileOf(courseOf({ assignment: file }))],
+])('a copy of the %s under Mark', (_, copyOf) => {
+  const OLDER = { ...HOMEWORK, tasks: [QUESTION] }
+  const saved = () => Object.values(page.copies.savedCopies.value)
+
+  it('gives only its secret when the page asks for that, and its tasks when it is opened again', async () => {
+    await page.copies.checkCopy(copyOf(HOMEWORK), [HOMEWORK])
+    await reload()
+    await page.mark.markFiles([handIn('Ada', HOMEWORK)])
+    expect(marking().plan?.withheld).toHaveLength(1)
+    await page.mark.markFiles([copyOf(OLDER)])
+    expect(rows()).toMatchObject([{ of: 6 }])
+    expect(saved()).toEqual([withoutSecret(HOMEWORK)])
+    expect(marking().note).toMatch(/^Took only the secret from file\.json/)
+    await page.mark.markFiles([handIn('Ben', HOMEWORK)])
+    expect(rows()).toMatchObject([{ of: 6 }, { of: 6 }])
+    await page.mark.markFiles([copyOf(OLDER)])
+    expect(rows()).toMatchObject([{ of: 1 }, { of: 1 }])
+    expect(marking().note).toBeNull()
+  })
+
+  it('sets aside the saved assignment that it replaces, without its secret', async () => {
+    await page.copies.checkCopy(copyOf(HOMEWORK), [HOMEWORK])
+    for (const file of [HOMEWORK, OLDER, OLDER]) await page.mark.markFiles([copyOf(file)])
+    expect(saved()).toEqual([withoutSecret(OLDER)])
+    expect(page.copies.savedCopies.earlier.value.map(({ value }) => value)).toEqual([withoutSecret(HOMEWORK)])
+  })
+
+  it('never gives its secret to homework that is set again, until it is opened for editing', async () => {
+    const theirs = { ...HOMEWORK, secret: OTHER_SECRET }
+    await page.mark.markFiles([copyOf(theirs)])
+    expect(savedHash()).toBeUndefined()
+    await page.copies.checkCopy(copyOf(HOMEWORK), [HOMEWORK])
+    await page.mark.markFiles([copyOf(HOMEWORK), copyOf(theirs), copyOf({ ...HOMEWORK, secret: 'e'.repeat(32) })])
+    await page.copies.readSecrets([copyOf(theirs)], [theirs])
+    await reload()
+    expect(savedHash()).toBe(hashOf(SECRET))
+    await page.course.addFiles([copyOf(theirs)])
+    expect(savedHash()).toBe(hashOf(OTHER_SECRET))
+    expect(saved()).toHaveLength(3)
+  })
+})
+
+describe('a course that names other files gives its secret back', () => {
+  const LESSON = {
+    format: 1,
+    lab: 'ping',
+    title: 'Mine',
+    seed: 1,
+    until: '1s',
+    steps: [{ at: '1s', title: 'Look', words: 'Here.' }],
+  }
+  const { netsplit: _, ...fields } = HOMEWORK
+  const lesson = fileOf(LESSON, 'mine.yaml')
+  const homework = fileOf(fields, 'week-3.yaml')
+  const inline = fileOf(courseOf({ lesson: 'mine.yaml' }, { assignment: HOMEWORK }))
+  const named = fileOf(courseOf({ lesson: 'mine.yaml' }, { assignment: 'week-3.yaml' }))
+
+  describe.each([
+    ['alone', [inline]],
+    ['with its lesson', [lesson, inline]],
+    ['with its lesson and its homework', [named, lesson, homework]],
+  ])('%s', (_title, files) => {
+    beforeEach(async () => {
+      await page.course.addFiles([inline, lesson])
+      await reload()
+    })
+
+    it('for a new copy', async () => {
+      expect(course().weeks[0]?.items).toHaveLength(2)
+      expect(await page.copies.readSecrets(files, assignmentsOf(course()))).toBeNull()
+      expect(page.copies.secretOf(hashOf(SECRET))).toBe(SECRET)
+    })
+
+    it.each(['before', 'after'])('for marking, %s the hand-ins', async (when) => {
+      const steps = [files, [handIn('Ada', HOMEWORK)]]
+      for (const step of when === 'before' ? steps : steps.toReversed()) {
+        await page.mark.markFiles(step)
+        expect(marking().problem).toBeNull()
+      }
+      expect(rows()).toMatchObject([{ name: 'Ada', of: 6 }])
+    })
+  })
+
+  it('among hand-ins', async () => {
+    await page.mark.markFiles([inline, lesson, handIn('Ada', HOMEWORK)])
+    expect(rows()).toMatchObject([{ name: 'Ada', of: 6 }])
+  })
+
+  it('or says which file of homework is missing', async () => {
+    await page.mark.markFiles([named])
+    expect(marking().problem).toContain('week-3.yaml')
   })
 })
 

@@ -6,19 +6,19 @@ import type { ReadFile } from '../../../assignments/unpack.ts'
 import { listOf } from '../../../kit/text.ts'
 import { kindOf } from '../../core/open/file-kind.ts'
 import { readAssignmentFile } from '../../learn/assignment/assignment-file.ts'
-import { readCourseFiles } from '../../learn/own-course/open-course.ts'
-import { copiesOf, hashIn, isSaved, keyOfOrigin, noteSaved, rememberSecrets, savedCopies } from './secrets.ts'
+import { readCourseHomework } from './course-homework.ts'
+import { copiesOf, hashIn, isSaved, keyOfOrigin, noteSaved, noteSecrets } from './secrets.ts'
 
 /**
  * Whether a file has the title and the secret of most hand-ins, which only their teacher knows. Those in the table count
  * too if they have one of its titles, so that a late student cannot outvote the class.
  */
-export async function hasSecretOf(
-  file: File,
+export function hasSecretOf(
+  inFile: readonly AssignmentFile[],
   added: readonly ReadFile[],
   table: readonly ReadFile[],
-): Promise<boolean> {
-  const copies = copiesOf(await assignmentsIn(file))
+): boolean {
+  const copies = copiesOf(inFile)
   const titles = Object.values(copies).map(({ title }) => plainId(title))
   const earlier = statedOrigins(table).filter(({ title }) => titles.includes(plainId(title)))
   const stated = [...earlier, ...statedOrigins(added)]
@@ -27,7 +27,7 @@ export async function hasSecretOf(
 
 /** Notes the assignments of this file as saved if it holds the `expected` ones. Returns a problem, or null. */
 export async function checkCopy(file: File, expected: readonly AssignmentFile[]): Promise<string | null> {
-  const found = await assignmentsIn(file)
+  const found = await assignmentsIn(file, [])
   if (!expected.every((one) => isSaved(one, copiesOf(found))))
     return `${file.name} is not your latest copy. Choose another file, or save your copy again`
   noteSaved(found)
@@ -39,10 +39,9 @@ export async function checkCopy(file: File, expected: readonly AssignmentFile[])
  * Returns a problem if the files have the secret of none of the `wanted` assignments.
  */
 export async function readSecrets(files: readonly File[], wanted: readonly AssignmentFile[]): Promise<string | null> {
-  const found = (await Promise.all(files.map(assignmentsIn))).flat().filter(({ secret }) => secret !== undefined)
-  const hashes = new Set(found.map(hashIn))
-  rememberSecrets(found)
-  noteSaved(Object.values(savedCopies.latest()).filter((one) => hashes.has(hashIn(one))))
+  const found = (await Promise.all(files.map((file) => assignmentsIn(file, files)))).flat()
+  const hashes = new Set(Object.values(copiesOf(found)).map(hashIn))
+  noteSecrets(found)
   if (wanted.some((one) => hashes.has(hashIn(one)))) return null
   return `Found no such secret in ${listOf(
     files.map(({ name }) => name),
@@ -50,10 +49,10 @@ export async function readSecrets(files: readonly File[], wanted: readonly Assig
   )}. Choose a file that you saved with “Save my copy”`
 }
 
-/** Empty if the file cannot be read. */
-async function assignmentsIn(file: File): Promise<AssignmentFile[]> {
+/** Empty if the file cannot be read. A course may name some of the files that were `chosen` with it. */
+export async function assignmentsIn(file: File, chosen: readonly File[]): Promise<AssignmentFile[]> {
   if ((await kindOf(file)) === 'course') {
-    const course = await readCourseFiles(file, [])
+    const course = await readCourseHomework(file, chosen)
     return course.ok ? assignmentsOf(course.value.file) : []
   }
   const read = await readAssignmentFile(file)

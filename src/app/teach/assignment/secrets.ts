@@ -3,7 +3,7 @@ import { type Origin, plainId } from '../../../assignments/practice-task.ts'
 import { hashOf, originOf, withoutSecret, withSecret } from '../../../assignments/secret.ts'
 import { same } from '../../../check/plain.ts'
 import { keep } from '../../../ui/keep/kept.ts'
-import { isObject, isText, record, work } from '../../../ui/keep/shapes.ts'
+import { isObject, isSameJson, isText, record, work } from '../../../ui/keep/shapes.ts'
 import { refreshAll } from '../../../ui/keep/stored-value.ts'
 
 /*
@@ -44,7 +44,7 @@ function sealedWithin<Json>(json: Json, depth: number): Json {
 /** Empty if it has no secret. */
 export const hashIn = (file: AssignmentFile): string => originOf(file).secretHash ?? ''
 
-export function rememberSecrets(files: readonly AssignmentFile[]): void {
+function rememberSecrets(files: readonly AssignmentFile[]): void {
   for (const { secret } of files) if (isText(secret)) inMemory.set(hashOf(secret), secret)
 }
 
@@ -91,16 +91,49 @@ const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
 export const copiesOf = (files: readonly AssignmentFile[]): Copies =>
   Object.fromEntries(files.flatMap((file) => (file.secret === undefined ? [] : [[keyOf(file), withoutSecret(file)]])))
 
-/** Call with the assignments that the page has just read from a file. It deletes their secrets from the storage. */
+/** Ends the key of an assignment whose file has only served for marking, and so may be a colleague's or a student's. */
+const MARKED = ' marked'
+
+/**
+ * Call with the assignments that the page has just read from a file that the teacher edits or has saved. They become
+ * the newest of their titles, and their secrets leave the storage.
+ */
 export function noteSaved(files: readonly AssignmentFile[]): void {
   const copies = copiesOf(files)
-  rememberSecrets(files)
-  if (Object.keys(copies).length > 0) savedCopies.set({ ...savedCopies.latest(), ...copies })
+  const others = Object.entries(savedCopies.latest()).filter(([, one]) => !(keyOf(one) in copies))
+  store(files, { ...Object.fromEntries(others), ...copies })
+}
+
+/** Like `noteSaved`, for a file that was opened for marking. It has no say in which secret a title has. */
+export function noteMarked(files: readonly AssignmentFile[]): void {
+  const next = { ...savedCopies.latest() }
+  for (const [key, copy] of Object.entries(copiesOf(files))) next[key in next ? key : key + MARKED] = copy
+  store(files, next)
+}
+
+/** Like `noteMarked`, for a file that was chosen for its secrets. It may be old, so it replaces no saved assignment. */
+export function noteSecrets(files: readonly AssignmentFile[]): void {
+  const known = new Map(Object.values(savedCopies.latest()).map((one) => [keyOf(one), one]))
+  noteMarked(
+    files.flatMap((file) => (file.secret === undefined ? [] : withSecret(known.get(keyOf(file)) ?? file, file.secret))),
+  )
+}
+
+/** Each saved assignment that this replaces stays among the earlier versions. */
+function store(read: readonly AssignmentFile[], next: Copies): void {
+  const before = savedCopies.value
+  rememberSecrets(read)
+  if (isSameJson(before, next)) return
+  savedCopies.set(next)
+  const kept = Object.values(next).map(withoutSecret)
+  for (const old of Object.values(before).map(withoutSecret)) {
+    if (!kept.some((one) => same(one, old))) savedCopies.setAside([keyOf(old)], old)
+  }
 }
 
 /** Whether a saved file can mark this assignment as it is. A change to its note or its hints does not matter. */
 export const isSaved = (file: AssignmentFile, copies: Copies): boolean => same(copies[keyOf(file)]?.tasks, file.tasks)
 
-/** The newest assignment of this title that the teacher has saved. */
+/** The newest assignment of this title that the teacher has saved or edited. */
 export const savedAs = (title: string, copies: Copies): AssignmentFile | undefined =>
-  Object.values(copies).findLast((one) => plainId(one.title) === plainId(title))
+  Object.entries(copies).findLast(([key, one]) => !key.endsWith(MARKED) && plainId(one.title) === plainId(title))?.[1]

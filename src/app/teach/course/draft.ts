@@ -7,6 +7,7 @@ import {
   mapAssignments,
   withCopies,
   withInheritedSecret,
+  withSecretFrom,
 } from '../../../assignments/course/course-secrets.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
 import { type Secrets, withSecret } from '../../../assignments/secret.ts'
@@ -17,7 +18,7 @@ import { readCourseFiles } from '../../learn/own-course/open-course.ts'
 import { kindOf } from '../../core/open/file-kind.ts'
 import { textOf } from '../../core/open/file-text.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
-import { noteSaved, revealed, sealed } from '../assignment/secrets.ts'
+import { hasOwnSecret, noteSaved, revealed, sealed } from '../assignment/secrets.ts'
 import { keptCourse } from './kept-course.ts'
 import SAMPLE from './sample-semester.yaml?raw'
 
@@ -99,11 +100,14 @@ function replace(course: Course, text: string): void {
   keep(course.file.title === get().file.title ? withInheritedSecrets(course) : course, text)
 }
 
-/** Opens one of the earlier versions. */
+/** Opens one of the earlier versions, but never brings back a secret that the course on screen has replaced. */
 export async function restoreVersion(file: CourseFile): Promise<void> {
   const read = await courseIn(file, sources)
-  if ('why' in read) set({ problem: `This version cannot be opened. ${problemText(read)}` })
-  else replace(read, 'Opened an earlier version')
+  if ('why' in read) return set({ problem: `This version cannot be opened. ${problemText(read)}` })
+  // Another course may have homework of the same title, which its students have begun.
+  const present = file.title === get().file.title ? assignmentsOf(get().file).filter(hasOwnSecret) : []
+  const version = withCopies(read, (one) => withSecretFrom(one, present))
+  replace(version, 'Opened an earlier version')
 }
 
 /** With a `text`, the page reports the change and offers to undo it. */

@@ -25,7 +25,7 @@ const take = (files: File[]) => void markFiles(files)
 
 /** A place to drop the hand-ins, and then their marks. */
 export function MarkView() {
-  const { plan, problem, state, title, source, opened } = useMarking()
+  const { plan, problem, note, state, title, source, opened } = useMarking()
   const [isOver, setOver] = useState(false)
   const needsSecret = plan !== null && plan.withheld.length > 0
   const hasTable = plan !== null && (plan.tasks.length > 0 || !needsSecret)
@@ -52,7 +52,7 @@ export function MarkView() {
         {plan !== null && buttons}
       </div>
       {plan === null && <p className="sheet-lead">Every answer is run again on this computer. Nothing is uploaded.</p>}
-      <Problem text={problem ?? (needsSecret ? OPEN_YOUR_COPY : null)} />
+      <Problem text={problem ?? (needsSecret ? OPEN_YOUR_COPY : note)} />
       {source === 'file' && <Problem text={opened?.warning ?? null} />}
       <p className="visually-hidden" role="status">
         {state === 'reading' && 'Reading the files'}

@@ -13,8 +13,9 @@ import { isSameJson } from '../../../../ui/keep/shapes.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf } from '../../../core/open/file-kind.ts'
 import { readAssignmentFile } from '../../../learn/assignment/assignment-file.ts'
-import { hasSecretOf } from '../saved-copies.ts'
-import { noteSaved, revealed } from '../secrets.ts'
+import { readCourseHomework } from '../course-homework.ts'
+import { assignmentsIn, hasSecretOf } from '../saved-copies.ts'
+import { hashIn, hasOwnSecret, noteMarked, noteSecrets, revealed } from '../secrets.ts'
 import { loadedDraft, useDraft } from '../set/draft.ts'
 import { keptHandMarks, keptRows, keptTable, lastTableOf, type Table, withFiles } from './kept-table.ts'
 import { pageMarker } from './marker.ts'
@@ -41,6 +42,8 @@ interface MarkState extends MarkChoices {
   /** The real time that the rows so far have taken. */
   seconds: number
   problem: string | null
+  /** What was left unused of the last files. */
+  note: string | null
 }
 
 export const useMarking = create<MarkState>()(() => ({
@@ -55,6 +58,7 @@ export const useMarking = create<MarkState>()(() => ({
   state: 'idle',
   seconds: 0,
   problem: null,
+  note: null,
 }))
 
 const { getState: get, setState: set } = useMarking
@@ -86,17 +90,31 @@ async function addFiles(files: readonly File[], folders: readonly FileSystemEntr
   let hasAssignmentFile = false
   const kinds: Awaited<ReturnType<typeof kindOf>>[] = []
   for (const file of files) kinds.push(file.webkitRelativePath === '' ? await kindOf(file) : null)
-  const hasHandIns = folders.length > 0 || kinds.some((kind) => kind !== 'assignment' && kind !== 'course')
+  const partsOf = await partsOfCourses(
+    files.filter((_, i) => kinds[i] === 'course'),
+    files,
+  )
+  const parts = new Set([...partsOf.values()].flat())
+  const isHandIn = (file: File, i: number) => kinds[i] !== 'assignment' && kinds[i] !== 'course' && !parts.has(file)
+  const isMixed = files.length > 2 && (folders.length > 0 || files.some(isHandIn))
+  /** Returns false if the file cannot be read. */
+  const open = async (file: File, kind: 'assignment' | 'course'): Promise<boolean> => {
+    if (await takeAskedSecret(file, files)) return true
+    const isOpen = await openAssignmentFile(file, kind, files)
+    hasAssignmentFile ||= isOpen && kind === 'assignment'
+    return isOpen
+  }
+  set({ note: null })
   for (const [i, file] of files.entries()) {
     const kind = kinds[i]
+    if (!isMixed && parts.has(file)) continue
     if (kind !== 'assignment' && kind !== 'course') {
       handIns.push(file)
-    } else if (hasHandIns && files.length > 2) {
+    } else if (isMixed) {
       handIns.push(file)
       doubtful.push([file, kind])
-    } else {
-      if (!(await openAssignmentFile(file, kind))) return false
-      hasAssignmentFile ||= kind === 'assignment'
+    } else if (!(await open(file, kind))) {
+      return false
     }
   }
   if (handIns.length + folders.length === 0) return await planAgain()
@@ -105,13 +123,39 @@ async function addFiles(files: readonly File[], folders: readonly FileSystemEntr
   const read = await readClassFiles(await sourceFiles(handIns, folders))
   let added = read.ok ? read.value : []
   for (const [file, kind] of doubtful) {
-    if (!(await hasSecretOf(file, added, get().files)) || !(await openAssignmentFile(file, kind))) continue
-    hasAssignmentFile ||= kind === 'assignment'
-    added = added.filter(({ path }) => path !== file.name.normalize('NFC'))
+    if (!hasSecretOf(await assignmentsIn(file, files), added, get().files) || !(await open(file, kind))) continue
+    const names = new Set([file, ...(partsOf.get(file) ?? [])].map(({ name }) => name.normalize('NFC')))
+    added = added.filter(({ path }) => !names.has(path))
   }
   const problem = read.ok ? await takeHandIns(added, hasAssignmentFile) : read.error
   set({ state: 'idle', problem })
   return problem === null && (await planAgain())
+}
+
+/** For each course, those of the chosen files that it names. */
+async function partsOfCourses(courses: readonly File[], chosen: readonly File[]): Promise<Map<File, readonly File[]>> {
+  const parts = new Map<File, readonly File[]>()
+  for (const course of courses) {
+    const read = await readCourseHomework(course, chosen)
+    if (read.ok) parts.set(course, read.value.parts)
+  }
+  return parts
+}
+
+/**
+ * If the page has the teacher's assignment and asks only for its secret, any copy will do, however old. Returns whether
+ * this file is such a copy.
+ */
+async function takeAskedSecret(file: File, chosen: readonly File[]): Promise<boolean> {
+  const asked = get().plan?.withheld.length ? marked?.file : undefined
+  if (asked === undefined || !hasOwnSecret(asked)) return false
+  const found = await assignmentsIn(file, chosen)
+  const copies = found.filter((one) => one.secret !== undefined && hashIn(one) === hashIn(asked))
+  if (copies.length === 0) return false
+  noteSecrets(found)
+  if (!copies.some(({ tasks }) => same(tasks, asked.tasks)))
+    set({ note: `Took only the secret from ${file.name}, whose exercises differ. To mark with those, open it again` })
+  return true
 }
 
 /** Hand-ins of another of the teacher's assignments go to its table. Returns a problem, or null. */
@@ -146,7 +190,7 @@ export function startNewTable(): void {
   const table = keptTable.value
   keep(undefined)
   if (table !== undefined) keptTable.setAside([], table)
-  set({ files: [], plan: null, title: '', rows: new Map(), seconds: 0, problem: null })
+  set({ files: [], plan: null, title: '', rows: new Map(), seconds: 0, problem: null, note: null })
   if (get().source === 'named') set({ source: 'draft' })
   useAssigned.setState({ hasMarks: false })
 }
@@ -244,9 +288,13 @@ export async function markWith(assignment: Assignment): Promise<void> {
   await markAgain({ source: 'file', opened: assignment, exercise: '' })
 }
 
-async function openAssignmentFile(file: File, kind: 'assignment' | 'course'): Promise<boolean> {
-  const read = kind === 'course' ? await assignmentInCourse(file, get().files) : await readAssignmentFile(file)
-  if (read.ok) noteSaved([read.value.file])
+async function openAssignmentFile(
+  file: File,
+  kind: 'assignment' | 'course',
+  chosen: readonly File[],
+): Promise<boolean> {
+  const read = kind === 'course' ? await assignmentInCourse(file, chosen, get().files) : await readAssignmentFile(file)
+  if (read.ok) noteMarked([read.value.file])
   if (read.ok && get().plan !== null && mismatchOf(get().files, read.value, true) !== null) switchTable(read.value)
   set(read.ok ? { source: 'file', opened: read.value, exercise: '', problem: null } : { problem: read.error })
   return read.ok
@@ -254,7 +302,7 @@ async function openAssignmentFile(file: File, kind: 'assignment' | 'course'): Pr
 
 /** Changes the choices, and marks the same files with them. */
 export async function markAgain(choices: Partial<MarkChoices>): Promise<void> {
-  set(choices)
+  set({ ...choices, note: null })
   if (await planAgain()) await markTheRest()
 }
 

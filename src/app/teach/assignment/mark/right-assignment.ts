@@ -5,25 +5,31 @@ import { matchAssignment, statedOrigins } from '../../../../assignments/match-as
 import { answersIn, type ReadFile } from '../../../../assignments/unpack.ts'
 import { fail, ok, type Result } from '../../../../base/result.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
-import { readCourseFiles } from '../../../learn/own-course/open-course.ts'
 import { restored, useCourseDraft } from '../../course/draft.ts'
-import { noteSaved, revealed, savedCopies } from '../secrets.ts'
+import { readCourseHomework } from '../course-homework.ts'
+import { noteMarked, revealed, savedCopies } from '../secrets.ts'
 import { loadedDraft } from '../set/draft.ts'
 
 /** The assignments of the course file that was last opened for marking. */
 let ofOpenedCourse: readonly Assignment[] = []
 
 /** Reads a course file, and returns its assignment for these hand-ins. Without hand-ins, that is its first. */
-export async function assignmentInCourse(course: File, files: readonly ReadFile[]): Promise<Result<Assignment>> {
-  const read = await readCourseFiles(course, [])
+export async function assignmentInCourse(
+  course: File,
+  chosen: readonly File[],
+  files: readonly ReadFile[],
+): Promise<Result<Assignment>> {
+  const read = await readCourseHomework(course, chosen)
   if (!read.ok) return read
   const own = assignmentsOf(read.value.file)
-  noteSaved(own)
+  noteMarked(own)
   ofOpenedCourse = [...read.value.assignments.values()]
   const stated = statedOrigins(files)
   const match = stated.length === 0 ? own[0] : matchAssignment(own, stated)
   const assignment = match && read.value.assignments.get(match.title)
   if (assignment) return ok({ ...assignment, warning: read.value.warnings?.join('. ') || undefined })
+  const [missing] = read.value.missing
+  if (missing !== undefined) return fail(`${course.name}: ${missing}`)
   const wanted = stated[0] ? `${quoted(stated[0].title.slice(0, 200))}, which the hand-ins are for` : 'an assignment'
   return fail(`${course.name}: expected ${wanted}, found none in this course`)
 }

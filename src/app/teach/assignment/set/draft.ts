@@ -11,7 +11,7 @@ import {
   type Task,
   type TaskFile,
 } from '../../../../assignments/assignment.ts'
-import { withInheritedSecret } from '../../../../assignments/course/course-secrets.ts'
+import { withInheritedSecret, withSecretFrom } from '../../../../assignments/course/course-secrets.ts'
 import { SECRET_FORMAT, withSecret } from '../../../../assignments/secret.ts'
 import { PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
@@ -22,7 +22,7 @@ import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf } from '../../../core/open/file-kind.ts'
 import { textOf } from '../../../core/open/file-text.ts'
 import { WRITTEN_FORMAT, type WrittenQuestion } from '../../../../assignments/written-task.ts'
-import { noteSaved, sealed } from '../secrets.ts'
+import { hasOwnSecret, noteSaved, sealed } from '../secrets.ts'
 import { inTab, keepOwn, keptDraft, keptId, keptOwn, keyOf, withOwn } from './kept-draft.ts'
 
 interface Draft {
@@ -162,11 +162,11 @@ export function replaceDraft(file = EMPTY): void {
   store(file, file.title === '' || file.title !== old.title)
 }
 
-/** Opens one of the earlier versions. */
+/** Opens one of the earlier versions, but never brings back a secret that the one on screen has replaced. */
 export async function restoreVersion(file: AssignmentFile): Promise<void> {
   const read = file.tasks.length === 0 ? { file } : await assignmentIn(file, catalogue)
   if ('why' in read) useDraft.setState({ problem: `This version cannot be opened. ${problemText(read)}` })
-  else openAsDraft(read.file)
+  else openAsDraft(withSecretFrom(read.file, [useDraft.getState().file].filter(hasOwnSecret)))
 }
 
 /** Adds exercise files as tasks. An assignment file becomes the draft. */
