@@ -152,7 +152,7 @@ describe('a renewed secret stays when an earlier version returns, and goes when 
     const old = fileOf(courseOf({ assignment: HOMEWORK }, { exercise: 'echo' }))
     const hashes = () => assignmentsOf(course()).map(page.copies.hashIn)
     await page.course.addFiles([old])
-    page.course.removing(() => page.course.changeWeek(0, { items: course().weeks[0]?.items.slice(0, 1) }))
+    page.course.removing(() => page.course.changeWeek(0, { items: [{ assignment: withoutSecret(HOMEWORK) }] }))
     page.course.setSecrets(new Map([['Week 3', OTHER_SECRET]]))
     await page.course.restoreVersion(oldest(page.course.keptCourse) as CourseFile)
     expect(course().weeks[0]?.items).toHaveLength(2)
