@@ -19,8 +19,13 @@ import type { AnyLab, Lab as LabDefinition } from './features/definition/definit
 import { completeSetup, type PlannedRun } from './features/definition/planned-run.ts'
 import type { LabName } from './labs.generated.ts'
 import { knowsRules, labAt, rulesOf } from './features/definition/rules.ts'
-import { labProblem, type Malformed, readPlanned, withoutUndefined } from './files/saved-runs/library-commands.ts'
-import { formProblem } from './files/saved-runs/new-command.ts'
+import {
+  labProblem,
+  type Malformed,
+  readPlanned,
+  withoutUndefined,
+} from './files/saved-runs/commands/library-commands.ts'
+import { formProblem } from './files/saved-runs/commands/new-command.ts'
 import { readScenario } from './files/scenario/scenario.ts'
 import { type Format, FORMATS } from './wire/codec/schema.ts'
 import { decodeWith, encodeWith } from './wire/message-codec.ts'

@@ -36,7 +36,7 @@ const LAZY: Record<string, string[]> = {
   ],
   // Filled by `helpersOf`.
   helpers: [],
-  commands: ['features/sites/named-command.ts', 'files/saved-runs/new-command.ts', 'files/scenario/limits.ts'],
+  commands: ['features/sites/named-command.ts', 'files/saved-runs/commands/new-command.ts', 'files/scenario/limits.ts'],
   'scenario-reader': ['files/scenario/scenario.ts'],
   lessons: ['app/frame/catalogue/lessons.ts'],
   topics: [

@@ -5,7 +5,7 @@ import { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { lab as raft } from '../../labs/raft/lab.ts'
 import type { AnyLab } from '../definition/definition.ts'
-import { givenCommandProblem, newCommandProblem } from '../../files/saved-runs/new-command.ts'
+import { givenCommandProblem, newCommandProblem } from '../../files/saved-runs/commands/new-command.ts'
 import { readScenario } from '../../files/scenario/scenario.ts'
 import { defaultSetup } from '../definition/setup.ts'
 

@@ -10,7 +10,7 @@ import type { Fired } from '../../features/script/script.ts'
 import type { Branch } from '../../features/run/branch.ts'
 import { contentProblem, stillsOf } from './content-problem.ts'
 import { issueText } from './issue-text.ts'
-import { newCommandProblem } from './new-command.ts'
+import { newCommandProblem } from './commands/new-command.ts'
 import { FORMATS, headShape, isShallow, type SharedData, sharedShape } from './shape.ts'
 import {
   answerOfPlan,

@@ -1,6 +1,6 @@
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
-import { givenCommandProblem } from '../../../files/saved-runs/new-command.ts'
+import { givenCommandProblem } from '../../../files/saved-runs/commands/new-command.ts'
 import { client, displayedMoment } from '../time/playback.ts'
 import { useStore } from '../store.ts'
 import { commandsWithIds } from '../../../features/sites/named-command.ts'

@@ -32,7 +32,9 @@ export async function makeSlides(
   const seed = builtIn === null || builtIn.seed === file.seed ? undefined : file.seed
   const { scenario, frame } = useStore.getState()
   const sharedAt = scenario === null ? frame?.moment.at : undefined
-  const setupChanges = isPlayed(file) ? await (await import('./opened-setups.ts')).setupChangesOnPage() : undefined
+  const setupChanges = isPlayed(file)
+    ? await (await import('./settings/opened-setups.ts')).setupChangesOnPage()
+    : undefined
   const { id, omitsTable, omitsCause } = of
   return await inHiddenPage(
     { format, file, id, seed, url, notes, omitsTable, omitsCause, sharedAt, setupChanges },

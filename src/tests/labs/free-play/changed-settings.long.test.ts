@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { setupChanges } from '../../../app/share/slides/setup-changes.ts'
+import { setupChanges } from '../../../app/share/slides/settings/setup-changes.ts'
 import { must } from '../../../base/assert.ts'
 import { SECOND } from '../../../base/units.ts'
 import { same } from '../../../check/plain.ts'

@@ -3,7 +3,7 @@ import { completeSetup, type PlannedSetup } from '../../../../features/definitio
 import { freshRun, withUsualServers } from '../../../../features/definition/setup.ts'
 import { readVariation } from '../../../../features/what-if/variation.ts'
 import { Timeline } from '../../../../engine/timeline/timeline.ts'
-import { configProblem } from '../../../../files/saved-runs/config-problem.ts'
+import { configProblem } from '../../../../files/saved-runs/commands/config-problem.ts'
 import { readShared } from '../../../../files/saved-runs/read.ts'
 import { dataOf, ONE_FUTURE } from '../../../../files/saved-runs/shared-run.ts'
 import { scenarioOfRun } from '../../../../files/scenario/scenario-export.ts'

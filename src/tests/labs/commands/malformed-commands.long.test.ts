@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { ms, seconds } from '../../base/units.ts'
-import { labsOnDisk } from '../../cli/loaders.ts'
-import type { AnyLab } from '../../features/definition/definition.ts'
-import type { FieldKind, Requests } from '../../features/definition/parts/verb.ts'
-import { COMMAND_TYPES } from '../../files/saved-runs/shape.ts'
-import { readScenario } from '../../files/scenario/scenario.ts'
-import { eventSet, Simulation } from '../../index.ts'
-import type { Command } from '../../kernel/command.ts'
-import type { LabTypes, ProcessSetup } from '../../kernel/types.ts'
+import { ms, seconds } from '../../../base/units.ts'
+import { labsOnDisk } from '../../../cli/loaders.ts'
+import type { AnyLab } from '../../../features/definition/definition.ts'
+import type { FieldKind, Requests } from '../../../features/definition/parts/verb.ts'
+import { COMMAND_TYPES } from '../../../files/saved-runs/shape.ts'
+import { readScenario } from '../../../files/scenario/scenario.ts'
+import { eventSet, Simulation } from '../../../index.ts'
+import type { Command } from '../../../kernel/command.ts'
+import type { LabTypes, ProcessSetup } from '../../../kernel/types.ts'
 
 const loaders = labsOnDisk()
 const labs = await Promise.all(Object.values(loaders).map((load) => load()))

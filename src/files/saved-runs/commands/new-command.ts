@@ -1,13 +1,13 @@
-import type { Command } from '../../kernel/command.ts'
-import type { LabTypes, ProcessId, ProcessSetup } from '../../kernel/types.ts'
-import { listText } from '../../features/conditions/condition-names.ts'
-import { changeRefusal } from '../../features/definition/config.ts'
-import type { AnyLab } from '../../features/definition/definition.ts'
+import type { Command } from '../../../kernel/command.ts'
+import type { LabTypes, ProcessId, ProcessSetup } from '../../../kernel/types.ts'
+import { listText } from '../../../features/conditions/condition-names.ts'
+import { changeRefusal } from '../../../features/definition/config.ts'
+import type { AnyLab } from '../../../features/definition/definition.ts'
 import { configProblem } from './config-problem.ts'
-import { issueText } from './issue-text.ts'
+import { issueText } from '../issue-text.ts'
 import { actionProblem, operationProblem, programRequestProblem } from './request-problem.ts'
-import { COMMAND_TYPES, commandIssues } from './shape.ts'
-import type { Sited } from '../../features/sites/sites.ts'
+import { COMMAND_TYPES, commandIssues } from '../shape.ts'
+import type { Sited } from '../../../features/sites/sites.ts'
 
 type Issue = ReturnType<typeof commandIssues>[number]
 

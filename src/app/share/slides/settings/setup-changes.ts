@@ -1,10 +1,10 @@
-import { same } from '../../../check/plain.ts'
-import { configured, typedConfig } from '../../../features/definition/config.ts'
-import type { AnyLab } from '../../../features/definition/definition.ts'
-import { serverCount, withConfig } from '../../../features/definition/setup.ts'
-import { configChange, diskChange, linkChange, workloadChange } from '../../../features/narration/change-words.ts'
-import { longestRoundTrip, serversAt } from '../../../features/sites/sites.ts'
-import type { LabTypes, Setup } from '../../../kernel/types.ts'
+import { same } from '../../../../check/plain.ts'
+import { configured, typedConfig } from '../../../../features/definition/config.ts'
+import type { AnyLab } from '../../../../features/definition/definition.ts'
+import { serverCount, withConfig } from '../../../../features/definition/setup.ts'
+import { configChange, diskChange, linkChange, workloadChange } from '../../../../features/narration/change-words.ts'
+import { longestRoundTrip, serversAt } from '../../../../features/sites/sites.ts'
+import type { LabTypes, Setup } from '../../../../kernel/types.ts'
 
 type AnySetup = Setup<LabTypes>
 

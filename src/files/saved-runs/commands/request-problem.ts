@@ -1,8 +1,8 @@
-import { listText } from '../../features/conditions/condition-names.ts'
-import type { FieldKind, Requests, RequestTypes } from '../../features/definition/parts/verb.ts'
-import { isMapping } from '../../features/start/rows.ts'
-import type { ProcessId } from '../../kernel/types.ts'
-import { foundText } from '../shape/path.ts'
+import { listText } from '../../../features/conditions/condition-names.ts'
+import type { FieldKind, Requests, RequestTypes } from '../../../features/definition/parts/verb.ts'
+import { isMapping } from '../../../features/start/rows.ts'
+import type { ProcessId } from '../../../kernel/types.ts'
+import { foundText } from '../../shape/path.ts'
 
 type Processes = readonly { readonly id: ProcessId }[]
 

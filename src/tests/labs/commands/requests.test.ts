@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { Random, stream } from '../../base/random.ts'
-import { labsOnDisk } from '../../cli/loaders.ts'
-import type { LabTypes } from '../../kernel/types.ts'
-import { givenCommandProblem } from '../../files/saved-runs/new-command.ts'
-import { readShared } from '../../files/saved-runs/read.ts'
-import { readScenario } from '../../files/scenario/scenario.ts'
-import { defaultSetup } from '../../features/definition/setup.ts'
+import { Random, stream } from '../../../base/random.ts'
+import { labsOnDisk } from '../../../cli/loaders.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
+import { givenCommandProblem } from '../../../files/saved-runs/commands/new-command.ts'
+import { readShared } from '../../../files/saved-runs/read.ts'
+import { readScenario } from '../../../files/scenario/scenario.ts'
+import { defaultSetup } from '../../../features/definition/setup.ts'
 
 const loaders = labsOnDisk()
 const labs = await Promise.all(Object.entries(loaders).map(async ([name, load]) => ({ name, lab: await load() })))

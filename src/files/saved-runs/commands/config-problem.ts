@@ -1,8 +1,8 @@
-import { same } from '../../check/plain.ts'
-import type { AnyLab } from '../../features/definition/definition.ts'
-import type { Setting } from '../../features/definition/parts/setting.ts'
-import { isSwitches } from '../../features/definition/switches.ts'
-import { orWords, wordOf } from '../../features/definition/config.ts'
+import { same } from '../../../check/plain.ts'
+import type { AnyLab } from '../../../features/definition/definition.ts'
+import type { Setting } from '../../../features/definition/parts/setting.ts'
+import { isSwitches } from '../../../features/definition/switches.ts'
+import { orWords, wordOf } from '../../../features/definition/config.ts'
 
 /**
  * Validates a run's configuration fields. Returns an error prefixed with its path, or null. Combinations are not
