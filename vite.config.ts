@@ -48,7 +48,7 @@ export default defineConfig({
     // The editor, the programs' engine and the search index load on first use, and are above the default.
     chunkSizeWarningLimit: 700,
     rolldownOptions: {
-      output: { chunkFileNames, codeSplitting: { groups: chunks } },
+      output: { chunkFileNames, entryFileNames: chunkFileNames, codeSplitting: { groups: chunks } },
       // A lazy part may import statically what another part imports on demand.
       checks: { ineffectiveDynamicImport: false, pluginTimings: false },
     },

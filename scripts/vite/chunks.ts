@@ -1,6 +1,9 @@
 import type { ResolveModulePreloadDependenciesFn, Rolldown } from 'vite'
 import { bundles } from './bundles.ts'
 
+/** Of a script's name. A lab's first script names hundreds of others, and hashes do not compress. */
+export const HASH_LENGTH = 6
+
 const RARE_PART =
   /(Dialog|Panel|Page|Editor|Maker|Report|Share|Bytes|Calculators|Menu|Present|Guide|Task|Server|CompareView|ToolStage|Timeline)-/
 const PLANS = /([^/]+)\/recorded\/earlier-plans\/([^/]+)\.json$/
@@ -17,9 +20,9 @@ export const chunks: Rolldown.CodeSplittingGroup[] = [
 export function chunkFileNames({ name, facadeModuleId }: Rolldown.PreRenderedChunk): string {
   const plans = PLANS.exec(facadeModuleId ?? '')
   // The package's command line finds these by name (`src/cli/plans.ts`).
-  if (plans !== null) return `assets/plans.${plans[1]}.${plans[2]}-[hash].js`
+  if (plans !== null) return `assets/plans.${plans[1]}.${plans[2]}-[hash:${HASH_LENGTH}].js`
   // GitHub Pages, when it publishes a branch, drops files whose names start with an underscore.
-  return `assets/${name.replace(/^[\W_]+/, '').replaceAll(/[^\w.-]/g, '_')}-[hash].js`
+  return `assets/${name.replace(/^[\W_]+/, '').replaceAll(/[^\w.-]/g, '_')}-[hash:${HASH_LENGTH}].js`
 }
 
 /**

@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto'
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import type { Plugin, Rolldown } from 'vite'
+import { HASH_LENGTH } from './chunks.ts'
 import { plainScript } from './plain-script.ts'
 
 const SOURCE = 'src/app/frame/offline/service-worker.ts'
@@ -85,5 +86,6 @@ const importsOf = (one: Built): string[] =>
 function partOf(one: Built): string {
   const source = one.type === 'chunk' ? (one.facadeModuleId ?? one.moduleIds.at(-1)) : one.originalFileNames[0]
   const lab = /src\/(?:labs|comparisons)\/([^/]+)/.exec(source ?? '')?.[1] ?? ''
-  return one.fileName.replace(/-[\w-]{8}(?=\.\w+$)/, lab)
+  const length = one.type === 'chunk' ? HASH_LENGTH : 8
+  return one.fileName.replace(new RegExp(String.raw`-[\w-]{${length}}(?=\.\w+$)`), lab)
 }
