@@ -33,7 +33,7 @@ test('a question typed at once leads to its answer, and the own run is kept', as
   await expect.poll(fingerprint).toBe(before)
 })
 
-test('it says when nothing fits or a text is cut, and opens settings and tools', async ({ lab, page }) => {
+test('it says when nothing fits or a text is cut, and opens settings and tools @release', async ({ lab, page }) => {
   const { dialog, field, links, choose } = partsOf(page)
   await lab.open('?lab=ring&experiment&ask=%3Cb%3Esourdough%3C/b%3E+recipe')
   await expect(field).toHaveValue('<b>sourdough</b> recipe')
@@ -106,7 +106,7 @@ for (const place of [
   })
 }
 
-test('it opens a role and a program by their titles @workbench', async ({ lab, page }) => {
+test('it opens a role and a program by their titles @workbench @release', async ({ lab, page }) => {
   const { choose } = partsOf(page)
   await lab.open()
   await choose('Unique ids', '?exercises')

@@ -114,7 +114,7 @@ class Crawl {
   }
 }
 
-test('own names replace the ids in all of Raft, but not in data', async ({ lab, page }) => {
+test('own names replace the ids in all of Raft, but not in data @release', async ({ lab, page }) => {
   const crawl = new Crawl(await lab.open('?lab=raft&experiment'))
   for (const picture of ['timers', 'roles', 'properties', 'race', 'disks', 'voters', 'network', 'reads']) {
     await crawl.watch('raft', picture)

@@ -3,7 +3,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, ownContext: true })
 
-test('on a phone everything that a gesture does has a button, too', async ({ lab, page }) => {
+test('on a phone everything that a gesture does has a button, too @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(2_000)
 

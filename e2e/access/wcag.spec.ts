@@ -70,7 +70,7 @@ test('one-letter keys can be turned off, and stay off', async ({ lab, page }) =>
   await expect(page.locator('dialog, #side, [data-tool][aria-pressed="true"]')).toHaveCount(0)
 })
 
-test('the focus survives a closed server and a change of picture', async ({ lab, page }) => {
+test('the focus survives a closed server and a change of picture @release', async ({ lab, page }) => {
   await lab.openPlaying('?scenario=raft/leader-crash')
   await lab.seek(700)
   await lab.server('n2').press('Enter')
@@ -84,7 +84,7 @@ test('the focus survives a closed server and a change of picture', async ({ lab,
   await expect(page.locator('.raft-switch')).toBeFocused()
 })
 
-test('a lesson takes the focus at its start and at a question, and its servers tell their timers', async ({
+test('a lesson takes the focus at its start and at a question, and its servers tell their timers @release', async ({
   lab,
   page,
 }) => {
@@ -119,7 +119,7 @@ test('the start dialog speaks its answers, and an exercise names its question an
   await expect(page.getByRole('img', { name: 'missed' }).first()).toBeVisible()
 })
 
-test('in forced colours the scrubber, a switch and the chosen tab are drawn', async ({ lab, page }) => {
+test('in forced colours the scrubber, a switch and the chosen tab are drawn @release', async ({ lab, page }) => {
   await page.emulateMedia({ forcedColors: 'active' })
   await lab.openPlaying('?lab=raft&sandbox')
   const fill = (selector: string, part?: string) =>

@@ -42,7 +42,7 @@ test('an arrival moves by mouse and by keyboard, and the Lamport times follow', 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 664 }, hasTouch: true })
 
-  test('a finger moves an event sideways, and scrolls the page up and down', async ({ page }) => {
+  test('a finger moves an event sideways, and scrolls the page up and down @release', async ({ page }) => {
     const { expectTime, onBensLine } = await openDrawing(page)
     const session = await page.context().newCDPSession(page)
     const swipe = async ({ x, y }: { x: number; y: number }, dx: number, dy: number) => {

@@ -66,7 +66,10 @@ test('Rules links to the chapter of its algorithm, and Back returns even to an u
   await readAndReturn(lab, () => page.getByRole('link', { name: 'Read the chapter: Raft' }).click())
 })
 
-test('a run that the browser cannot keep stays on screen, and the chapter gets a new tab', async ({ lab, page }) => {
+test('a run that the browser cannot keep stays on screen, and the chapter gets a new tab @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=raft&sandbox&rules=raft')
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
@@ -123,7 +126,7 @@ test('a teacher sets a chapter as reading, and students find it in a link and on
   }
 })
 
-test('Ask opens a chapter at a section, and finds how to print one', async ({ lab, page }) => {
+test('Ask opens a chapter at a section, and finds how to print one @release', async ({ lab, page }) => {
   const section = must(sourcesOfChapter(raft)[2], 'a second section')
   const results = page.getByRole('list', { name: 'Results' })
   const ask = (question: string) => page.getByRole('searchbox', { name: 'Your question' }).fill(question)

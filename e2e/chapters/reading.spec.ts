@@ -53,7 +53,7 @@ for (const { name } of chapterPaths(ROOT)) {
   })
 }
 
-test('a figure takes the reader’s command, and opens the lab at that moment', async ({ page, lab }) => {
+test('a figure takes the reader’s command, and opens the lab at that moment @release', async ({ page, lab }) => {
   await read(page, '?chapter=raft')
   const figure = page.locator('figure', { has: page.getByRole('button', { name: 'Crash the leader' }) }).first()
   for (const count of [1, 2]) {
@@ -109,7 +109,7 @@ test('paper has every still, the main counterexamples and the solutions, also fr
   await expect(page.locator(':is(.button, .icon-button, input):visible')).toHaveCount(0)
 })
 
-test('the whole page as one file has the chapters, and the file for a slide says that it has none', async ({
+test('the whole page as one file has the chapters, and the file for a slide says that it has none @release', async ({
   page,
 }) => {
   const address = (file: string) => `${pathToFileURL(`${ROOT}dist-single/${file}`).href}?chapter=raft`
@@ -127,7 +127,7 @@ test('an unknown chapter is refused with the names of the others', async ({ page
 test.describe(() => {
   test.use({ serviceWorkers: 'allow' })
 
-  test('a chapter that was read once plays offline', async ({ page }) => {
+  test('a chapter that was read once plays offline @release', async ({ page }) => {
     const server = await serveFolder(`${ROOT}dist`, '/')
     await read(page, `${server.url}?chapter=raft`)
     await page.waitForLoadState('networkidle')

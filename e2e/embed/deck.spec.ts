@@ -54,7 +54,7 @@ const PLACES = {
 }
 
 for (const [where, open] of Object.entries(PLACES)) {
-  test(`labs follow a deck of reveal.js in both directions, ${where}`, async ({ lab, page }) => {
+  test(`labs follow a deck of reveal.js in both directions, ${where} @release`, async ({ lab, page }) => {
     const place = await open()
     const deck = new DeckPage(page)
     const press = (key: string) => page.keyboard.press(key)

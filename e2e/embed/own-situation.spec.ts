@@ -28,7 +28,7 @@ async function crash(lab: Locator, id: string): Promise<void> {
 
 const timeOf = (lab: Locator) => lab.evaluate((one: LabElement) => one.state?.at ?? 0)
 
-test('the manual’s recipe: own logs, a clicker, a live crash, a reload and a print', async ({ page }) => {
+test('the manual’s recipe: own logs, a clicker, a live crash, a reload and a print @release', async ({ page }) => {
   const files = { 'mine.yaml': MINE }
   await openDeck(page, [SLIDE, 'The end'], { files })
   const lab = page.locator('netsplit-lab')
@@ -71,7 +71,7 @@ test('after a live crash in a story, the clicker goes on to its next beat @relea
   await expect(inside(lab).locator('.gossip-count')).toHaveText('3')
 })
 
-test('a missing or bad file, or a wrong server, is named in the lab’s place', async ({ page }) => {
+test('a missing or bad file, or a wrong server, is named in the lab’s place @release', async ({ page }) => {
   const files = { 'bad.yaml': MINE.replace('servers: 5', 'servers: many'), 'big.yaml': '#'.repeat(500_001) }
   const cases = {
     'scenario-src="gone.yaml"': /^scenario-src: there is no file at \S+\/deck\/gone\.yaml: the server answers 404\./,
@@ -88,7 +88,7 @@ test('a missing or bad file, or a wrong server, is named in the lab’s place', 
   }
 })
 
-test('a run’s link and a run file keep the moment, live and printed', async ({ lab: full, page }) => {
+test('a run’s link and a run file keep the moment, live and printed @release', async ({ lab: full, page }) => {
   await full.open('?lab=raft')
   const { atMs } = await full.seek(2_000)
   await full.choose('n3', /^Rules/)

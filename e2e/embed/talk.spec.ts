@@ -138,7 +138,10 @@ test('three runs played by hand make a deck that needs no server @firefox @long'
   expect(lab.said.splice(0).filter((line) => !line.startsWith('failed: '))).toEqual([])
 })
 
-test('a story’s file presents by double click, and is the template of the next file', async ({ lab, page }) => {
+test('a story’s file presents by double click, and is the template of the next file @release', async ({
+  lab,
+  page,
+}) => {
   const step = () => page.evaluate(async () => (await window.netsplit.beat())?.step)
   const present = async () => {
     await lab.more('Share')
@@ -166,7 +169,7 @@ test('a story’s file presents by double click, and is the template of the next
 })
 
 for (const name of oneIn(2, ['raft-lesson', 'gossip-scenario']))
-  test(`the file of the old link ${name} holds that run, from its first step`, async ({ lab, page }) => {
+  test(`the file of the old link ${name} holds that run, from its first step @release`, async ({ lab, page }) => {
     const saved = readFileSync(`${root}src/files/saved-runs/saved/d7e1d8a/links.json`, 'utf8')
     const { link } = JSON.parse(saved).find((one: { name: string }) => one.name === name)
     await page.emulateMedia({ reducedMotion: 'reduce' })

@@ -1,7 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('partitioners stand side by side, by keyboard, of keys from anywhere, and a comparison can be stopped', async ({
+test('partitioners stand side by side, by keyboard, of keys from anywhere, and a comparison can be stopped @release', async ({
   lab,
   page,
 }) => {

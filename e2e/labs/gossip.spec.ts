@@ -284,7 +284,7 @@ test('a stalled server is wrong about the others: its row, its lane, its suspici
   }
 })
 
-test('a crowd is a canvas that keys walk over; who is doubted is named, and nothing is wider than a phone', async ({
+test('a crowd is a canvas that keys walk over; who is doubted is named, and nothing is wider than a phone @release', async ({
   lab,
   page,
 }) => {

@@ -30,7 +30,7 @@ const logs = (page: Page) => page.getByRole('region', { name: 'Replicated log' }
 /** The indexes on screen. */
 const shown = async (page: Page) => (await logs(page).locator('[data-index]').allTextContents()).map(Number)
 
-test('of 5,000 entries those on screen are drawn, and sent, and no more', async ({ lab, page }) => {
+test('of 5,000 entries those on screen are drawn, and sent, and no more @release', async ({ lab, page }) => {
   test.slow()
   const last = await openLong(lab, page)
   const columns = await shown(page)

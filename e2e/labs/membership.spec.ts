@@ -1,7 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 
-test('servers are taken in, made learners, removed and promoted by click and by keyboard; a refusal says why', async ({
+test('servers are taken in, made learners, removed and promoted by click and by keyboard; a refusal says why @release', async ({
   lab,
   page,
 }) => {

@@ -13,7 +13,10 @@ async function drag(page: Page, from: Locator, dx: number, dy: number) {
 const faultsOf = async (page: Page) =>
   (await axeOf(page).include('dialog').analyze()).violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)
 
-test('a typed and drawn diagram gets its stamps and cuts, and travels in a link @clocks', async ({ lab, page }) => {
+test('a typed and drawn diagram gets its stamps and cuts, and travels in a link @clocks @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=clocks')
   await lab.more('Start from your own state')
   const dialog = page.getByRole('dialog')
@@ -75,7 +78,7 @@ test('a dropped file with rows opens in the editor, which axe accepts @release',
   expect(await faultsOf(page)).toEqual([])
 })
 
-test('Raft’s logs can be painted', async ({ lab, page }) => {
+test('Raft’s logs can be painted @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&experiment')
   await lab.more('Start from your own state')
   const brush = (name: string) => page.getByRole('group', { name: 'Term to paint with' }).getByRole('button', { name })

@@ -61,7 +61,10 @@ test('the opening story’s instruction, followed literally, passes the tests @w
   await expect(lab.caption).toContainText('Solved! Your program passes all 30 test runs')
 })
 
-test('the first failure is one request to one server, and one click mends it @workbench', async ({ lab, page }) => {
+test('the first failure is one request to one server, and one click mends it @workbench @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?scenario=workbench/intro')
   await page.getByRole('button', { name: 'Run tests' }).click()
   await expect(page.getByRole('img', { name: 'Client: No answer! Where is my 7?' })).toBeVisible()
@@ -114,7 +117,7 @@ test('hints come one at a time, and the reference opens beside the code @workben
   await expect(page.getByRole('textbox', { name: 'Program' })).toBeVisible()
 })
 
-test('a teacher’s file opens as an exercise, and opening it again keeps the student’s program', async ({
+test('a teacher’s file opens as an exercise, and opening it again keeps the student’s program @release', async ({
   lab,
   page,
 }) => {

@@ -2,7 +2,10 @@ import { axeOf } from '../support/axe.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { linkOf } from '../support/sandbox.ts'
 
-test('tries every order, can be cancelled, and tells a counterexample step by step @paxos', async ({ lab, page }) => {
+test('tries every order, can be cancelled, and tells a counterexample step by step @paxos @release', async ({
+  lab,
+  page,
+}) => {
   await page.goto('./?lab=paxos&topic=value&experiment')
   await page.getByRole('button', { name: 'Propose purple', exact: true }).first().waitFor()
   await lab.suggested('Try every order')

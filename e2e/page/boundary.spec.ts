@@ -35,7 +35,7 @@ test('a panel that breaks takes nothing else with it, and can be tried again', a
   await expect(broken).toBeVisible()
 })
 
-test('a stage that breaks leaves time, panels and tools', async ({ page }) => {
+test('a stage that breaks leaves time, panels and tools @release', async ({ page }) => {
   await replaceParts(page, "Stage: () => { if (!window.mended) throw new Error('planted'); return 'mended' }")
   const lab = await new LabPage(page).open('?lab=ping')
   const stage = page.getByRole('main', { name: 'Stage' })

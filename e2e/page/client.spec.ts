@@ -182,7 +182,7 @@ test('a history of 60,000 operations is drawn once while the run plays @release'
   await expect(page.locator('.history-bar[data-stuck]')).toBeInViewport({ ratio: 1 })
 })
 
-test('a first value is inferred, said, and can be set', async ({ lab, page }) => {
+test('a first value is inferred, said, and can be set @release', async ({ lab, page }) => {
   await lab.open()
   await drop(page, 'zero.log', jepsenLog('0ir 0or0 1ic03 1oc03 0ir 0or3'))
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'ok')
@@ -218,7 +218,7 @@ test('a history passes only with the first value that it needs, and with all its
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([])
 })
 
-test('a history in JSON is told from a scenario', async ({ lab, page }) => {
+test('a history in JSON is told from a scenario @release', async ({ lab, page }) => {
   await lab.open()
   const history = [
     { client: 'c1', call: 0, return: 10, input: { type: 'put', key: 'x', value: '1' }, output: true },
@@ -229,7 +229,7 @@ test('a history in JSON is told from a scenario', async ({ lab, page }) => {
   await expect(verdict(page)).toHaveAttribute('data-verdict', 'ok')
 })
 
-test('Clients and Metrics tell a lost write and a failed request first', async ({ lab, page }) => {
+test('Clients and Metrics tell a lost write and a failed request first @release', async ({ lab, page }) => {
   await lab.open('?scenario=ring/last-write-loses-one')
   await lab.until('second was written')
   await lab.advance(20)

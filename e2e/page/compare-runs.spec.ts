@@ -1,7 +1,7 @@
 import { axeOf } from '../support/axe.ts'
 import { expect, LabPage, test } from '../support/lab-page.ts'
 
-test('two futures stand beside each other on one axis, and the first event at which they differ is marked and said', async ({
+test('two futures stand beside each other on one axis, and the first event at which they differ is marked and said @release', async ({
   lab,
   page,
 }) => {

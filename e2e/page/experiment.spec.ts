@@ -14,7 +14,7 @@ test('the welcome page leads to a running cluster with things to try', async ({ 
   expect(await lab.state()).toMatchObject({ lab: 'raft', playing: true })
 })
 
-test('the header opens the topic on screen, and topics, Back and a reload keep the experiment', async ({
+test('the header opens the topic on screen, and topics, Back and a reload keep the experiment @release', async ({
   lab,
   page,
 }) => {

@@ -113,7 +113,7 @@ test('a comparison of two labs leaves the speed and the address behind it as the
   await expect(page.getByRole('button', { name: /^Speed/ })).toHaveText(speed ?? '')
 })
 
-test('the scrubber marks important events; a press near one and the keys go to it', async ({ lab, page }) => {
+test('the scrubber marks important events; a press near one and the keys go to it @release', async ({ lab, page }) => {
   await lab.open()
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n3' })

@@ -1,6 +1,6 @@
 import { expect, test } from '../support/lab-page.ts'
 
-test('jumps to the next and last moment of a kind, and runs until a condition', async ({ lab, page }) => {
+test('jumps to the next and last moment of a kind, and runs until a condition @release', async ({ lab, page }) => {
   await lab.open('?lab=raft')
   await lab.seek(0)
   await page.keyboard.press('j')

@@ -29,7 +29,7 @@ async function illegibleInHall(page: Page, id: string): Promise<string[]> {
 }
 
 for (const name of sweptLabs) {
-  test(`the opening stories of ${name} are legible at each stop`, async ({ lab, page }) => {
+  test(`the opening stories of ${name} are legible at each stop @release`, async ({ lab, page }) => {
     test.slow()
     const openings = (await labsOnDisk()[name]?.())?.topics?.map(({ opening }) => `${name}/${opening}`) ?? []
     const stories = builtIn(name, 'scenarios').filter(

@@ -27,7 +27,7 @@ test('an opened server says why it refused, and goes to the rule that repairs it
   await expect(server.locator('[aria-current]')).toContainText('no entry 9 of term 6')
 })
 
-test('a rule’s switch plants its mistake, and the run breaks', async ({ lab, page }) => {
+test('a rule’s switch plants its mistake, and the run breaks @release', async ({ lab, page }) => {
   await lab.open('?scenario=raft/figure-7')
   await lab.seek(1)
   await page.getByRole('banner').getByRole('button', { name: 'Rules' }).click()
@@ -81,7 +81,7 @@ test('a message’s card has a line to it, and an opened server follows its menu
   await expect(inside(page, 'n3')).toContainText('(down)')
 })
 
-test('an address opens an algorithm, and a beat shows a refusal without the parts that played no role', async ({
+test('an address opens an algorithm, and a beat shows a refusal without the parts that played no role @release', async ({
   lab,
   page,
 }) => {

@@ -38,7 +38,7 @@ test('a cut is shaded over all lanes, and says so @release', async ({ lab, page 
   await expect(page.locator('.lane-tag[data-kind="cut"]').first()).toHaveText('cut')
 })
 
-test('there is a line for every message that the engine knows to have come or died', async ({ lab, page }) => {
+test('there is a line for every message that the engine knows to have come or died @release', async ({ lab, page }) => {
   await lab.open('?tools=all')
   const { seed } = await lab.seek(800)
   await expect(page.locator('[data-diagram="drawn"]')).toBeVisible()
@@ -89,7 +89,7 @@ test('a drag scrubs, and the scrubber leads anywhere in the run @release', async
   await expect.poll(async () => (await lab.state()).atMs).toBeLessThan(20)
 })
 
-test('the keyboard moves it, from mark to mark too, and says where it is', async ({ lab, page }) => {
+test('the keyboard moves it, from mark to mark too, and says where it is @release', async ({ lab, page }) => {
   await lab.open('?tools=all')
   await lab.seek(700)
   await lab.dispatch({ type: 'crash', process: 'n3' })

@@ -14,7 +14,7 @@ const inLatin1 = (name: string, text: string) => ({ name, mimeType: 'text/plain'
 
 const REFUSAL = /a\.json:\d+: this line is not UTF-8; save the file with the encoding UTF-8/
 
-test('wherever a teacher’s file opens, one in Latin-1 is refused', async ({ lab, page }) => {
+test('wherever a teacher’s file opens, one in Latin-1 is refused @release', async ({ lab, page }) => {
   for (const [address, field, content] of [
     ['?lab=ping', 'Scenario file', ASSIGNMENT],
     ['?lab=ping', 'Scenario file', COURSE],

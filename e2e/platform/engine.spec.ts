@@ -59,7 +59,7 @@ test('comes back at its moment, and says so, when its worker dies', async ({ lab
   expect(await lab.fingerprint()).toBe(before)
 })
 
-test('plays as soon as its code can be loaded', async ({ lab, page }) => {
+test('plays as soon as its code can be loaded @release', async ({ lab, page }) => {
   let refused = 0
   let alerted = Promise.resolve()
   await page.route('**/assets/worker-*.js', async (route) => {

@@ -125,7 +125,11 @@ test('an embed installs no service worker, and stores nothing', async ({ page })
 test.describe('without a service worker', () => {
   test.use({ serviceWorkers: 'block' })
 
-  test('a dialog that cannot be loaded says so, and a reload keeps the run', async ({ lab, page, context }) => {
+  test('a dialog that cannot be loaded says so, and a reload keeps the run @release', async ({
+    lab,
+    page,
+    context,
+  }) => {
     await lab.open()
     await lab.choose('n1', /^Crash/)
     await lab.advance(200)
@@ -160,7 +164,7 @@ test.describe('without a service worker', () => {
     expect(lab.said.splice(0).join()).toContain('ERR_FAILED')
   })
 
-  test('a run that the browser cannot keep is not reloaded away', async ({ lab, page }) => {
+  test('a run that the browser cannot keep is not reloaded away @release', async ({ lab, page }) => {
     await page.route('**/assets/ClientPanel-*.js', (route) => route.abort())
     await lab.open()
     await page.evaluate(() => {

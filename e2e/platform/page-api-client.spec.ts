@@ -6,7 +6,7 @@ import { expect, test } from '@playwright/test'
  * the page: if it fails, other people's programs do.
  */
 
-test('window.netsplit does what it did', async ({ page }) => {
+test('window.netsplit does what it did @release', async ({ page }) => {
   await page.goto('/?lab=raft&seed=7&servers=5')
   await page.waitForFunction(() => 'netsplit' in window)
   const found = await page.evaluate(async () => {

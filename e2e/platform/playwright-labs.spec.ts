@@ -18,7 +18,7 @@ test('visit takes a query, and every lab with a leader names it @release', async
   expect(await lab.leader()).toBeNull()
 })
 
-test('a page that is not Netsplit fails with the cause and the fix', async ({ lab, page }) => {
+test('a page that is not Netsplit fails with the cause and the fix @release', async ({ lab, page }) => {
   await page.route('**/shop', (route) => route.fulfill({ contentType: 'text/html', body: '<h1>Shop</h1>' }))
   await expect(lab.visit('/shop')).rejects.toThrow(/shop: expected Netsplit, found another page\. If baseURL/)
 })

@@ -2,7 +2,7 @@ import { Lab } from '../../src/playwright/lab.ts'
 import { expect, test } from '../support/lab-page.ts'
 import { delayScripts, delayWorkers } from '../support/lag.ts'
 
-test('state() waits for a link that was just pasted', async ({ lab, page }) => {
+test('state() waits for a link that was just pasted @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&seed=9')
   await lab.seek(700)
   const { hash } = new URL(await page.evaluate(() => window.netsplit.link()))

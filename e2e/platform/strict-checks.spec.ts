@@ -25,7 +25,7 @@ test('the leader and a failure’s story have the user’s names @release', asyn
   expect(failure?.split('it opens at')[0]).not.toMatch(/\bn\d/)
 })
 
-test('a strict check fails on nothing, and a failure gives the measured share', async ({ lab }) => {
+test('a strict check fails on nothing, and a failure gives the measured share @release', async ({ lab }) => {
   await expect(expect(lab).toBeLinearizable()).rejects.toThrow('nothing to check: no operation has ended')
   await expect(expect(lab).not.toSatisfy('c1#9 succeeded')).rejects.toThrow('the request c1#9 was not made')
   for (const server of ['n1', 'n2', 'n3']) await lab.crash(server)
@@ -89,7 +89,7 @@ test.describe('in the ring’s market', () => {
 
 const expecting = (...sentences: string[]) => ({ lab: 'raft', until: '1s', expect: sentences })
 
-test('the matcher plays a scenario to its verdict', async ({ lab }) => {
+test('the matcher plays a scenario to its verdict @release', async ({ lab }) => {
   await expect(expect(lab).not.toMeetExpectations()).rejects.toThrow('expected an open scenario with “expect”')
   await lab.open(expecting('there is a leader', 'always n1 is up'))
   await expect(lab).toMeetExpectations()

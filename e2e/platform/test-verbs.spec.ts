@@ -22,7 +22,7 @@ test('open takes text, and fills in what a test need not say', async ({ lab }) =
   await expect(lab.open('raft/nothing')).rejects.toThrow('there is no scenario called "raft/nothing"')
 })
 
-test('verbs are read and refused as in a scenario', async ({ lab }) => {
+test('verbs are read and refused as in a scenario @release', async ({ lab }) => {
   const refusal = await failureOf(lab.dispatch({ crash: 'leader' }))
   expect(refusal).toMatch(/crash: no process is “leader” at this moment$/)
   await expect(lab.dispatch({ wirte: 'x = 5' })).rejects.toThrow('unknown verb “wirte”; expected one of crash')
@@ -63,7 +63,7 @@ test('each side of a comparison reads a verb in its own way @release', async ({ 
   await expect(lab.crash('spare')).rejects.toThrow('no process called spare; expected one of n1, n2, db')
 })
 
-test('a failure says what was found, and its command opens the moment', async ({ lab }, { attachments }) => {
+test('a failure says what was found, and its command opens the moment @release', async ({ lab }, { attachments }) => {
   await lab.runUntil('entry 1 is committed everywhere')
   const away = (await lab.leader()) === 'n5' ? 'n4' : 'n5'
   await lab.dispatch({ isolate: away })

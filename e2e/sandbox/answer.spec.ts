@@ -20,7 +20,7 @@ const FILE = {
   until: '1s',
 }
 
-test('Next and a clicker stop after each effect, and the answer shows two runs', async ({ lab, page }) => {
+test('Next and a clicker stop after each effect, and the answer shows two runs @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   const own = new Lab(page)
   await page.evaluate((file) => window.netsplit.open(file).then(() => window.netsplit.settled()), FILE)

@@ -61,7 +61,10 @@ test('All labs leads with consensus, ends with Ping and Maelstrom, has nothing t
   expect(titles).toEqual([...new Set(titles)])
 })
 
-test('Start again keeps the settings, and its notice covers neither a control nor the stage', async ({ lab, page }) => {
+test('Start again keeps the settings, and its notice covers neither a control nor the stage @release', async ({
+  lab,
+  page,
+}) => {
   await page.setViewportSize(LAPTOP)
   await lab.open('?lab=kafka&sandbox')
   const settings = page.getByRole('group', { name: 'Deciding settings' })

@@ -96,7 +96,7 @@ async function idleSpeed(page: Page): Promise<number> {
 
 for (const { tab, id, victim, agreed } of LABS) {
   for (const hands of [mouse, keyboard]) {
-    test(`by ${hands.name}, a newcomer writes, crashes, cuts, reads on both sides and heals in ${tab}${hands.name === 'mouse' ? ' @journey' : ''}`, async ({
+    test(`by ${hands.name}, a newcomer writes, crashes, cuts, reads on both sides and heals in ${tab}${hands.name === 'mouse' ? ' @journey' : ' @release'}`, async ({
       lab,
       page,
     }) => {

@@ -96,7 +96,7 @@ test('“Was that luck?” after a join charts the moved share, and an ineffecti
   await expect(page.getByLabel('Compare')).toHaveValue('racks')
 })
 
-test('“Was that luck?” marks the user’s run, which waits while they watch a dot', async ({ lab, page }) => {
+test('“Was that luck?” marks the user’s run, which waits while they watch a dot @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   await lab.dispatch({ type: 'crash', process: await lab.leader() })
   await lab.advance(900)
@@ -118,7 +118,10 @@ test('“Was that luck?” marks the user’s run, which waits while they watch 
   expect(page.url()).not.toContain('survey')
 })
 
-test('the link keeps the user’s settings and rows, also in an embed with more workers', async ({ lab, page }) => {
+test('the link keeps the user’s settings and rows, also in an embed with more workers @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=gossip&sandbox=rounds')
   await lab.dispatch({ type: 'network', settings: { loss: 0.2 } })
   await press(page, 'Many runs')
@@ -169,7 +172,7 @@ test('My run repeats the user’s commands, and its link holds them @release', a
   expect((await lab.advance(1000)).commands).toMatchObject([{ command }])
 })
 
-test('Stop and leaving end the workers', async ({ lab, page }) => {
+test('Stop and leaving end the workers @release', async ({ lab, page }) => {
   await page.goto('/?survey=gossip/rounds&survey.rows=servers:1000&survey.runs=1000')
   for (const button of ['Stop', 'Back to my run']) {
     await page.locator('.survey-dots path').first().waitFor()

@@ -15,14 +15,14 @@ test('Checks and the client’s history show a write that every disk has lost', 
   await expect(page.locator('.client-history')).toContainText('accepted, then lost')
 })
 
-test('a topic that does not look for lost writes says so', async ({ lab, page }) => {
+test('a topic that does not look for lost writes says so @release', async ({ lab, page }) => {
   await lab.open('?lab=ping&sandbox')
   await lab.dispatch({ crash: 'a1' })
   await lab.inspect('Checks')
   await expect(page.getByText('Lost writes are not checked in this topic.')).toBeVisible()
 })
 
-test('a deck has the workload’s figures of the shared moment', async ({ lab, page }) => {
+test('a deck has the workload’s figures of the shared moment @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox&seed=1')
   await lab.dispatch({ workload: { rate: 20 } })
   await lab.advance(1_000)

@@ -22,7 +22,7 @@ const framesAskedFor = (page: Page): Promise<number> =>
       }),
   )
 
-test('a stage on which nothing moves plays on without animation frames, until something moves', async ({
+test('a stage on which nothing moves plays on without animation frames, until something moves @release', async ({
   lab,
   page,
 }) => {

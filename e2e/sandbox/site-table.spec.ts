@@ -86,7 +86,7 @@ test('the table of outages plays its runs, and follows the form', async ({ lab, 
   await expect(page.getByRole('heading', { name: 'What the models leave out' })).toBeInViewport()
 })
 
-test('the slides of an outage have its phases, notes and own names, the table, and the result', async ({
+test('the slides of an outage have its phases, notes and own names, the table, and the result @release', async ({
   lab,
   page,
 }) => {

@@ -46,7 +46,7 @@ test('a power button crashes and restarts its server, and a click on the server 
   await expect(lab.server('n2')).toHaveAttribute('data-status', 'up')
 })
 
-test('C arms the pointer for one crash, and Escape puts it down', async ({ lab, page }) => {
+test('C arms the pointer for one crash, and Escape puts it down @release', async ({ lab, page }) => {
   await openPaused(lab)
   await page.keyboard.press('c')
   await expect(bar(page)).toBeVisible()

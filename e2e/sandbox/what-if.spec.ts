@@ -67,7 +67,7 @@ test('the badge and Checks tell bad news that needs no action', async ({ lab, pa
   await expect((await lab.inspect('Checks')).getByRole('region', { name: 'So far' })).toContainText('attacks alone')
 })
 
-test('the badge, Checks, What if and Many runs tell one outcome', async ({ lab, page }) => {
+test('the badge, Checks, What if and Many runs tell one outcome @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox')
   const own = new Lab(page)
   for (const id of ['n2', 'n3', 'n4']) await own.crash(id)

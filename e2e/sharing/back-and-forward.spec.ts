@@ -24,7 +24,7 @@ async function walk(page: Page, stops: readonly Stop[]): Promise<void> {
   }
 }
 
-test('Back, Forward and a reload return to each mode of a run', async ({ lab, page }) => {
+test('Back, Forward and a reload return to each mode of a run @release', async ({ lab, page }) => {
   test.slow()
   await page.emulateMedia({ reducedMotion: 'reduce' })
   const { at, goTo, nextBeat } = lessonOf(page)

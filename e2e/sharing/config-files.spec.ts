@@ -4,7 +4,7 @@ import { expect, test } from '../support/lab-page.ts'
 
 const SAMPLES = join(import.meta.dirname, '../../src/labs/kafka/config-file/samples')
 
-test('files of Spring, Compose, Kubernetes, Strimzi and kafka-topics.sh open the Kafka lab @kafka', async ({
+test('files of Spring, Compose, Kubernetes, Strimzi and kafka-topics.sh open the Kafka lab @kafka @release', async ({
   lab,
   page,
 }) => {

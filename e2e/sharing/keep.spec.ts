@@ -151,7 +151,7 @@ test('a reload keeps the run in other modes of a lab, and the coffee shop can be
   expect([(await lab.state()).lab, await lab.fingerprint()]).toEqual(['transactions', fingerprint])
 })
 
-test('a kept run that cannot be opened is reported after a reload', async ({ lab, page }) => {
+test('a kept run that cannot be opened is reported after a reload @release', async ({ lab, page }) => {
   await lab.open('?lab=ping')
   await lab.dispatch({ type: 'crash', process: 'a1' })
   await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)
@@ -187,7 +187,11 @@ for (const forks of [0, 1])
     expect(await branches()).toEqual(before)
   })
 
-test('a duplicated tab and its original each keep their own course of a run', async ({ lab, page, context }) => {
+test('a duplicated tab and its original each keep their own course of a run @release', async ({
+  lab,
+  page,
+  context,
+}) => {
   await lab.open('?lab=raft')
   await lab.dispatch({ type: 'crash', process: 'n1' })
   await page.waitForFunction(() => localStorage.getItem('netsplit.runs') !== null)

@@ -108,7 +108,7 @@ test('the surveys’ addresses of 1.2.0 and 1.5.0 give the same runs', async ({ 
   }
 })
 
-test('the tests that releases have exported pass unedited', async () => {
+test('the tests that releases have exported pass unedited @release', async () => {
   test.slow()
   const files = [
     '254b4121/played/playwright-test',

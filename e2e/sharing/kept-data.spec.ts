@@ -155,7 +155,7 @@ test('a backup can be saved at any time, and its older points are offered beside
   await expect(points).toHaveValue('2')
 })
 
-test('a program can be restored after further changes and a reload', async ({ lab, page }) => {
+test('a program can be restored after further changes and a reload @release', async ({ lab, page }) => {
   const editor = page.getByRole('textbox', { name: 'Program' })
   await lab.open('?lab=workbench')
   await page.getByRole('heading', { name: 'Broadcast', exact: true }).waitFor()
@@ -170,7 +170,7 @@ test('a program can be restored after further changes and a reload', async ({ la
   await expect(editor).toHaveText('1111')
 })
 
-test('a lesson’s deleted step can be restored after further changes and a reload', async ({ lab, page }) => {
+test('a lesson’s deleted step can be restored after further changes and a reload @release', async ({ lab, page }) => {
   const title = page.getByRole('textbox', { name: 'Title', exact: true })
   await lab.open('?lab=ping')
   await button(page, 'Share').click()

@@ -11,7 +11,10 @@ const crashed = (lab: LabPage) =>
     ),
   )
 
-test('the lit tabs, Back and Forward keep an experiment, and Start again can be undone', async ({ lab, page }) => {
+test('the lit tabs, Back and Forward keep an experiment, and Start again can be undone @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open('?lab=ring&experiment')
   const first = await lab.topic.innerText()
   await lab.dispatch({ type: 'crash', process: 'n2' })
@@ -114,7 +117,7 @@ for (const viewport of [
     await crashed(lab).toEqual([])
   })
 
-test('an experiment returns as one after a reload elsewhere, and from Last runs', async ({ lab, page }) => {
+test('an experiment returns as one after a reload elsewhere, and from Last runs @release', async ({ lab, page }) => {
   // The page checks a reopened run by its fingerprint. A save falls due meanwhile.
   await delayWorkers(page, 2_000, 'fingerprint')
   await lab.open('?lab=raft&experiment')

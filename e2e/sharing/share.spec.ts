@@ -39,7 +39,7 @@ test('a link opens in another browser at the same moment, with the same picture'
   await context.close()
 })
 
-test('a link that is damaged, or from another engine, says what holds; nothing on the page breaks', async ({
+test('a link that is damaged, or from another engine, says what holds; nothing on the page breaks @release', async ({
   lab,
   page,
 }) => {

@@ -150,7 +150,10 @@ const WRONG: [name: string, content: string | Uint8Array, says: RegExp][] = [
   ['i.yaml', NOISE.subarray(0, 500_000), /^i\.yaml: expected text, found a binary file /],
 ]
 
-test('says in one sentence what is wrong with a file, and the run on screen goes on', async ({ lab, page }, info) => {
+test('says in one sentence what is wrong with a file, and the run on screen goes on @release', async ({
+  lab,
+  page,
+}, info) => {
   await lab.openPlaying()
   const { seed, lab: id } = await lab.state()
   const alert = page.getByRole('alert').filter({ hasText: /\S/ })

@@ -96,7 +96,7 @@ test('a teacher sets an assignment, a student hands it in, and the teacher marks
   await expect(page.getByText('2 students marked')).toBeVisible()
 })
 
-test('a dropped folder has old hand-ins and plain programs, and every page is accessible', async ({
+test('a dropped folder has old hand-ins and plain programs, and every page is accessible @release', async ({
   lab,
   page,
 }, info) => {
@@ -124,7 +124,7 @@ test('a dropped folder has old hand-ins and plain programs, and every page is ac
   expect((await axeOf(page).analyze()).violations).toEqual([])
 })
 
-test('a solved challenge of two labs is kept and marked', async ({ lab, page }) => {
+test('a solved challenge of two labs is kept and marked @release', async ({ lab, page }) => {
   test.slow()
   const assignment = { netsplit: 'assignment', format: 1, title: 'CAP', tasks: [{ challenge: 'cap/same-answers' }] }
   await lab.open('?lab=ping')
@@ -143,7 +143,10 @@ test('a solved challenge of two labs is kept and marked', async ({ lab, page }) 
   await expect(page.getByRole('row', { name: /^Ada .* 1 of 1/ })).toBeVisible()
 })
 
-test('a task shows no other editor first, and its untested text is handed in with a warning', async ({ lab, page }) => {
+test('a task shows no other editor first, and its untested text is handed in with a warning @release', async ({
+  lab,
+  page,
+}) => {
   const assignment = { netsplit: 'assignment', format: 1, title: 'Echo', tasks: [{ exercise: 'echo' }] }
   await lab.open('?lab=ping')
   const buffer = Buffer.from(JSON.stringify(assignment))
@@ -226,7 +229,7 @@ async function handInAnswer(page: Page, name: string, answer: string) {
   return await download(page, 'Save hand-in')
 }
 
-test('a teacher sets a written question, and marks each answer by hand', async ({ lab, page }) => {
+test('a teacher sets a written question, and marks each answer by hand @release', async ({ lab, page }) => {
   test.slow()
   await lab.open('?assignments=set')
   await page.goto(await setQuestion(page))

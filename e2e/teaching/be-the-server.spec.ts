@@ -2,7 +2,7 @@ import { AxeBuilder } from '@axe-core/playwright'
 import { expect, test } from '../support/lab-page.ts'
 import { card } from '../support/page-helpers.ts'
 
-test('an acceptor that errs sees what follows, keeps its game, and ends with the missed rules @paxos', async ({
+test('an acceptor that errs sees what follows, keeps its game, and ends with the missed rules @paxos @release', async ({
   page,
 }) => {
   await page.goto('/?be=acceptor.1')

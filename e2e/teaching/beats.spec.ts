@@ -38,7 +38,7 @@ test('a lesson in beats shows one at a time, and a guess gets its verdict', asyn
   expect(await nextBeat()).toBeNull()
 })
 
-test('the reader does a task in their own way, goes back, and lets Show me do it', async ({ lab, page }) => {
+test('the reader does a task in their own way, goes back, and lets Show me do it @release', async ({ lab, page }) => {
   const { lesson, at, next } = lessonOf(page)
   await lab.open(await linkTo(ANY_CRASH))
   await at(1)
@@ -155,7 +155,10 @@ test('the editor makes a lesson of a script with pauses @release', async ({ lab,
   await turnTo(lesson.getByRole('heading', { name: /what to remember|the end/ }))
 })
 
-test('the editor keeps every beat of a lesson in beats, and a reload keeps the changes', async ({ lab, page }) => {
+test('the editor keeps every beat of a lesson in beats, and a reload keeps the changes @release', async ({
+  lab,
+  page,
+}) => {
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click()
   const title = page.getByRole('textbox', { name: 'Title', exact: true })
   await lab.open(await linkTo(ANY_CRASH))

@@ -14,7 +14,10 @@ const stepWith = (highlight: string[]) => ({
   until: '1s',
 })
 
-test('a teacher’s step opens a message as bytes, and a field lights up in all three formats', async ({ lab, page }) => {
+test('a teacher’s step opens a message as bytes, and a field lights up in all three formats @release', async ({
+  lab,
+  page,
+}) => {
   await lab.open()
   await page.evaluate((file) => window.netsplit.open(file), stepWith(['panel bytes', 'message RequestVote']))
   await page.evaluate(() => window.netsplit.nextBeat())

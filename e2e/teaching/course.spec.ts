@@ -44,7 +44,7 @@ test('a lesson with two sides continues too, and a finished lesson counts as don
   await expect(page).toHaveURL(/\?scenario=cap\/what-a-cut-costs&step=3$/)
 })
 
-test('the address names the open course, Back closes it, and a reload keeps the run behind it', async ({
+test('the address names the open course, Back closes it, and a reload keeps the run behind it @release', async ({
   lab,
   page,
 }) => {
@@ -130,7 +130,7 @@ const SEARCHES = [
   ['split vote', 'split vote', 'Leader election'],
 ] as const
 
-test('the search lists one definition and then the lesson, or says that a subject is left out', async ({
+test('the search lists one definition and then the lesson, or says that a subject is left out @release', async ({
   lab,
   page,
 }) => {
@@ -187,7 +187,7 @@ test('the menu of labs opens a topic of another lab @release', async ({ lab, pag
   await expect(page).toHaveURL(/scenario=generals\/intro-pbft/)
 })
 
-test('the recap leads to the next lesson, and Back returns to the course', async ({ lab, page }) => {
+test('the recap leads to the next lesson, and Back returns to the course @release', async ({ lab, page }) => {
   const { course, lesson } = partsOf(page)
   await lab.open('?lab=ping&course')
   await course.getByRole('button', { name: /^Leader election/ }).click()

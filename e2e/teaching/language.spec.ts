@@ -19,7 +19,7 @@ const LESSON = {
   until: '3s',
 }
 
-test('a lesson sets the page’s language and the player’s words until another opens', async ({ lab, page }) => {
+test('a lesson sets the page’s language and the player’s words until another opens @release', async ({ lab, page }) => {
   const { lesson, next } = lessonOf(page)
   await lab.open(await linkTo(LESSON))
   await expect(page.locator('html')).toHaveAttribute('lang', 'de')

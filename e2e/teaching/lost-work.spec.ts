@@ -24,7 +24,7 @@ test('a change to a week’s homework is in the course, also after a rename and 
   for (const title of ['Another', 'Second sheet']) await expect(button(page, `Edit: ${title}`)).toHaveCount(1)
 })
 
-test('a solved program is marked under Exercises', async ({ lab, page }) => {
+test('a solved program is marked under Exercises @release', async ({ lab, page }) => {
   await lab.open('?lab=workbench')
   await page.getByRole('combobox', { name: 'Exercise' }).selectOption('Echo')
   await page.getByRole('heading', { name: 'Echo', exact: true }).waitFor()
@@ -36,7 +36,7 @@ test('a solved program is marked under Exercises', async ({ lab, page }) => {
 })
 
 for (const id of ['ring/consistent-hashing', 'raft/elections'])
-  test(`a reload returns to each step and page of ${id}`, async ({ lab, page }) => {
+  test(`a reload returns to each step and page of ${id} @release`, async ({ lab, page }) => {
     test.slow()
     const { beat, nextBeat } = lessonOf(page)
     await lab.open(`?scenario=${id}`)

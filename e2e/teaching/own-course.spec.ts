@@ -149,7 +149,10 @@ weeks:
 const fileOf = (name: string, text: string) => ({ name, mimeType: 'text/yaml', buffer: Buffer.from(text) })
 const FILES = [fileOf('course.yaml', WEEKS), fileOf('own-lesson.yaml', readFileSync(LESSON, 'utf8'))]
 
-test('a course file names its error, counts a solved challenge, and can be rearranged', async ({ lab, page }) => {
+test('a course file names its error, counts a solved challenge, and can be rearranged @release', async ({
+  lab,
+  page,
+}) => {
   test.slow()
   await lab.open('?lab=ping')
   await page.getByLabel('Scenario file').setInputFiles(fileOf('course.yaml', WEEKS))
@@ -182,7 +185,10 @@ test('a course file names its error, counts a solved challenge, and can be rearr
   await expect(items).toHaveText([/^Homework 1/, /^Leader election/, /^Two leaders/])
 })
 
-test('a week takes each form of exercise, and a student opens and solves them @workbench', async ({ lab, page }) => {
+test('a week takes each form of exercise, and a student opens and solves them @workbench @release', async ({
+  lab,
+  page,
+}) => {
   const titles = ['Echo', 'Be the Paxos acceptor', 'How wrong is this clock?']
   await lab.open('?assignments=course')
   await button(page, 'Start an empty course').click()

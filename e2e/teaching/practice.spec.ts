@@ -76,7 +76,7 @@ test('a wrong answer gets its rule, its lesson, a second try and its run, and co
   await expect(button(page, 'Mixed review')).toBeVisible()
 })
 
-test('a teacher sets homework, three students hand it in, one of them twice, and each gets feedback', async ({
+test('a teacher sets homework, three students hand it in, one of them twice, and each gets feedback @release', async ({
   page,
 }) => {
   test.slow()

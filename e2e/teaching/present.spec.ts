@@ -70,7 +70,7 @@ async function present(page: Page): Promise<void> {
 
 const fillsScreen = (page: Page): Promise<boolean> => page.evaluate(() => document.fullscreenElement !== null)
 
-test('N opens the notes of this presentation, and the presentation keeps the whole screen', async ({
+test('N opens the notes of this presentation, and the presentation keeps the whole screen @release', async ({
   lab,
   page,
   context,
@@ -283,7 +283,7 @@ test('the clicker draws no box, and leads on after an action or a chart @release
   }
 })
 
-test('Present plays the list from Share, and then gives the run back', async ({ lab, page }) => {
+test('Present plays the list from Share, and then gives the run back @release', async ({ lab, page }) => {
   const dialog = page.getByRole('dialog')
   await lab.open('?lab=raft&sandbox')
   for (const process of ['n1', 'n2']) {

@@ -83,7 +83,7 @@ for (const [id, victim, theme] of [
     expect(phone.said).toEqual([])
   })
 
-test('the address is asked for once, and a run that does not fit says so', async ({ lab, page }) => {
+test('the address is asked for once, and a run that does not fit says so @release', async ({ lab, page }) => {
   await lab.open('?lab=raft&sandbox&present')
   await page.keyboard.press('q')
   await enterAddress(page, 'localhost:5173')

@@ -223,7 +223,7 @@ test.describe('assignment files among hand-ins', () => {
   })
 })
 
-test('the sample semester has other homework for each teacher, which only that teacher’s copy marks', async ({
+test('the sample semester has other homework for each teacher, which only that teacher’s copy marks @release', async ({
   page,
 }) => {
   test.slow()

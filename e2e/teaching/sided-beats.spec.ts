@@ -21,7 +21,7 @@ const LESSON = {
   ],
 }
 
-test('a task about two sides takes the reader’s own server, says when it is missed, and opens again', async ({
+test('a task about two sides takes the reader’s own server, says when it is missed, and opens again @release', async ({
   lab,
   page,
 }) => {

@@ -6,7 +6,7 @@ import { serveFolder } from '../support/static-server.ts'
 
 test.use({ serviceWorkers: 'allow', ownContext: true })
 
-test('a site shows a correction at once, also at an old address, and opens while its host fails', async ({
+test('a site shows a correction at once, also at an old address, and opens while its host fails @release', async ({
   page,
 }, info) => {
   test.slow()

@@ -88,7 +88,7 @@ test('an answer closes when another run of the same lab opens', async ({ lab, pa
   await expect(page.getByRole('dialog', { name: 'Why?' })).toBeHidden()
 })
 
-test('a stale read is told plainly, explained, shown beside its write, and cured by a replay', async ({
+test('a stale read is told plainly, explained, shown beside its write, and cured by a replay @release', async ({
   lab,
   page,
 }) => {

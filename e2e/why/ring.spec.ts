@@ -24,7 +24,7 @@ for (const seed of [1, 2, 3])
     await expect(figure.locator('svg.cause-drawing')).toContainText('hint: Oslo')
   })
 
-test('an old value and a client’s bubble can be asked', async ({ lab, page }) => {
+test('an old value and a client’s bubble can be asked @release', async ({ lab, page }) => {
   await lab.open('?lab=ring&topic=copies&sandbox')
   await lab.dispatch({ type: 'crash', process: 'n3' })
   await lab.write('Oslo')

@@ -12,11 +12,11 @@ export const RELEASE_ONLY = [
   'src/labs/{gossip/tests/surveys,ring/tests/compare/charts}',
   'src/{cli/survey/theory,cli/grade/seeds,tests/labs/figures,tests/labs/sites/table}',
   // Searches of every order, and checkers against brute force.
-  'src/{search/tests/stages,app/inspect/search/beat/lesson-numbers,check/textbook/judge,check/consistency/sessions}',
+  'src/{search/tests/{stages,soundness},app/inspect/search/beat/lesson-numbers,check/textbook/judge,check/consistency/sessions}',
   // Laws over random runs.
-  'src/tests/labs/{rulebooks,wire,why/laws,why/diagrams,what-if/what-if,what-if/twin-laws}',
-  'src/tests/labs/free-play/{moves,pace,exported-tests,claims/!(raft)}',
-  'src/labs/{gossip/tests/phases,ring/tests/view/phases,raft/tests/page/situation,raft/tests/etcd/replacement}',
+  'src/tests/labs/{rulebooks,settings,wire,disks-and-duplicates,why/laws,why/diagrams,what-if/what-if,what-if/twin-laws}',
+  'src/tests/labs/free-play/{moves,situations,pace,exported-tests,claims/!(raft)}',
+  'src/labs/{gossip/tests/phases,ring/tests/view/phases,raft/tests/page/{phases,situation},raft/tests/etcd/replacement}',
   'src/{tests/practice/engines,app/learn/be-the-server/roles,app/teach/present/qr/hall-link}',
 ].map((files) => `${files}.long.test.ts`)
 
