@@ -2,7 +2,7 @@ import type { ResolveModulePreloadDependenciesFn, Rolldown } from 'vite'
 import { bundles } from './bundles.ts'
 
 /** Of a script's name. A lab's first script names hundreds of others, and hashes do not compress. */
-export const HASH_LENGTH = 6
+export const HASH_LENGTH = 7
 
 const RARE_PART =
   /(Dialog|Panel|Page|Editor|Maker|Report|Share|Bytes|Calculators|Menu|Present|Guide|Task|Server|CompareView|ToolStage|Timeline)-/
