@@ -5,8 +5,8 @@ import type { WorkbenchConfig } from '../protocol/config.ts'
 import type { WorkbenchView } from '../view-model/view-types.ts'
 import { AskBar } from './AskBar.tsx'
 import { FullScreen } from './bench/FullScreen.tsx'
-import { useWorkspace, type Workspace } from './bench/use-workspace.ts'
-import { addExercise, isExerciseVersion, isVersionOf, overwrite } from './program-store.ts'
+import { openExercise, useWorkspace, type Workspace } from './bench/use-workspace.ts'
+import { addExercise, isExerciseFor, isVersionOf, overwrite } from './program-store.ts'
 
 /** The less common things to do with the program, and the clients' requests. */
 export function ProgramPanel(props: LabProps<WorkbenchView>) {
@@ -28,15 +28,21 @@ export function ProgramPanel(props: LabProps<WorkbenchView>) {
   )
 }
 
-/** Null for a version of another exercise or of its program. */
+/** Null for a version that belongs beside another exercise. */
 function versionTitle(title: string, version: Version): string | null {
-  if (isExerciseVersion(title, version)) return `Exercise with ${plural(version.value.tests.length, 'test')}`
+  if (isExerciseFor(title, version))
+    return `Exercise “${version.value.title}” with ${plural(version.value.tests.length, 'test')}`
   return isVersionOf(title, version) ? `Program of ${version.value.length} characters` : null
 }
 
 function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
   const { title, starter } = exercise
   const previous = keptPrograms.earlier.use(({ value }) => value.find((one) => isVersionOf(title, one))?.value)
+  const restore = ({ value }: Version<string | Exercise>): void => {
+    if (typeof value === 'string') overwrite(title, { text: value, ran })
+    else if (value.title === title) addExercise(value)
+    else openExercise(tools, addExercise(value))
+  }
   return (
     <section className="section">
       <h3 className="section-title">Your program</h3>
@@ -62,9 +68,7 @@ function DraftTools({ exercise, text, ran, tools, refusal, run }: Workspace) {
         <EarlierVersions<string | Exercise>
           kept={keptPrograms}
           titleOf={(version) => versionTitle(title, version)}
-          onRestore={({ value }) =>
-            typeof value === 'string' ? overwrite(title, { text: value, ran }) : addExercise(value)
-          }
+          onRestore={restore}
         />
       </div>
     </section>

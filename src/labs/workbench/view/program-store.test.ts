@@ -4,7 +4,7 @@ import { keptPrograms } from '../../../ui/index.ts'
 import { forgetAll } from '../../../ui/keep/stored-value.ts'
 import { stubStorage } from '../../../ui/keep/storage.testing.ts'
 import { exercises } from './exercise-files.ts'
-import { addExercise, isExerciseVersion, usePrograms } from './program-store.ts'
+import { addExercise, isExerciseFor, usePrograms } from './program-store.ts'
 
 afterEach(() => {
   forgetAll()
@@ -17,5 +17,18 @@ it('sets aside the exercise that a file of the same title replaces', () => {
   const second = { ...first, starter: '// Begin here' }
   for (const exercise of [first, second, second]) addExercise(exercise)
   expect(usePrograms.getState().own).toEqual([second])
-  expect(keptPrograms.earlier.value.filter((one) => isExerciseVersion('Mine', one))).toMatchObject([{ value: first }])
+  expect(keptPrograms.earlier.value.filter((one) => isExerciseFor('Mine', one))).toMatchObject([{ value: first }])
+})
+
+it('sets aside each exercise that leaves the full list, and offers it beside any other', () => {
+  stubStorage()
+  const all = Array.from({ length: 60 }, (_, i) => ({ ...(exercises[0] as Exercise), title: `Mine ${i}` }))
+  const offered = () => keptPrograms.earlier.value.filter((one) => isExerciseFor('Echo', one)).map(({ value }) => value)
+  const expectAllReachable = () => expect(new Set([...usePrograms.getState().own, ...offered()])).toEqual(new Set(all))
+  for (const exercise of all) addExercise(exercise)
+  expect(offered()).toHaveLength(40)
+  expectAllReachable()
+  addExercise(all[0] as Exercise)
+  expect(offered()).not.toContainEqual(all[0])
+  expectAllReachable()
 })

@@ -53,8 +53,12 @@ export const isVersionOf = (title: string, version: Version): version is Version
   version.path[0] === 'drafts' && version.path[1] === title && typeof version.value === 'string'
 
 /** Whether this is an earlier version of an exercise from a file. */
-export const isExerciseVersion = (title: string, version: Version): version is Version<Exercise> =>
-  version.path[0] === 'own' && version.path[1] === title
+const isExerciseVersion = (version: Version): version is Version<Exercise> => version.path[0] === 'own'
+
+/** Whether to offer this version beside the exercise of this title. An exercise that has left the list is offered beside all. */
+export const isExerciseFor = (title: string, version: Version): version is Version<Exercise> =>
+  isExerciseVersion(version) &&
+  (version.path[1] === title || !keptPrograms.value.own.some((one) => one.title === version.path[1]))
 
 for (const [title, text] of Object.entries(keptPrograms.value.replaced)) setAside(title, text)
 if (Object.keys(keptPrograms.value.replaced).length > 0) change({ replaced: {} })
@@ -65,7 +69,7 @@ export function choose(chosen: string | null): void {
   change({ chosen })
 }
 
-/** Adds an exercise from a file, and sets aside an earlier one of that title. Returns it as it is listed. */
+/** Adds an exercise from a file, in place of an earlier one of that title. Returns it as it is listed. */
 export function addExercise(given: Exercise): Exercise {
   const builtIn = exercises.find(({ title }) => title === given.title)
   if (JSON.stringify(builtIn) === JSON.stringify(given)) {
@@ -74,16 +78,20 @@ export function addExercise(given: Exercise): Exercise {
   }
   const isTaken = builtIn !== undefined || given.title in Object.prototype
   const exercise = isTaken ? { ...given, title: `${given.title} (from a file)` } : given
-  const { own } = keptPrograms.latest()
-  const old = own.find(({ title }) => title === exercise.title)
-  if (old !== undefined && JSON.stringify(old) !== JSON.stringify(exercise))
-    keptPrograms.setAside(['own', old.title], old)
-  const others = own.filter((one) => one !== old)
-  change({ own: [...others, exercise].slice(-MAX_OWN) })
+  const others = keptPrograms.latest().own.filter(({ title }) => title !== exercise.title)
+  keepOwn([...others, exercise].slice(-MAX_OWN))
   choose(exercise.title)
   return exercise
 }
 const MAX_OWN = 20
+
+/** Each exercise that this replaces or removes stays among the earlier versions. */
+function keepOwn(own: readonly Exercise[]): void {
+  const staying = new Set(own.map((one) => JSON.stringify(one)))
+  for (const old of keptPrograms.value.own)
+    if (!staying.has(JSON.stringify(old))) keptPrograms.setAside(['own', old.title], old)
+  change({ own })
+}
 
 export function write(title: string, draft: Draft): void {
   change({ drafts: { ...usePrograms.getState().drafts, [title]: draft } })
