@@ -13,6 +13,7 @@ import { scores } from '../../learn/be-the-server/scores.ts'
 import { keptProgress } from '../../learn/lesson/progress.ts'
 import { practised } from '../../learn/practice/progress.ts'
 import { keptHandMarks, keptRows, keptTable } from '../../teach/assignment/mark/kept-table.ts'
+import { renewals } from '../../teach/assignment/renewed-secrets.ts'
 import { savedCopies } from '../../teach/assignment/secrets.ts'
 import { keptDraft, keptOwn } from '../../teach/assignment/set/kept-draft.ts'
 import { keptCourse } from '../../teach/course/kept-course.ts'
@@ -74,6 +75,7 @@ const lessonDraft = (id: string, title: string) =>
 
 const PROGRESS = [
   thing('lessons', keptProgress, (all, which, step) => ({ ...all, [which]: { step, of: 99_999 } })),
+  thing('renewed secrets', renewals, (all, which, at) => ({ ...all, [which]: { secretHash: 'f'.repeat(32), at } })),
   thing('roles', scores, (all, which, right) => ({ ...all, [which]: { right, of: 99_999 } })),
   thing('questions', practised, (all, which, tried) => ({
     ...all,

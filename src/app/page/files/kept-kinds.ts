@@ -6,6 +6,7 @@ import { scores } from '../../learn/be-the-server/scores.ts'
 import { keptProgress } from '../../learn/lesson/progress.ts'
 import { practised } from '../../learn/practice/progress.ts'
 import { keptHandMarks, keptRows, keptTable } from '../../teach/assignment/mark/kept-table.ts'
+import { renewals } from '../../teach/assignment/renewed-secrets.ts'
 import { savedCopies } from '../../teach/assignment/secrets.ts'
 import { editedTitles, inTab, keptDraft, keptId, keptOwn } from '../../teach/assignment/set/kept-draft.ts'
 import { keptCourse } from '../../teach/course/kept-course.ts'
@@ -14,6 +15,7 @@ import { drafts } from '../../teach/maker/kept-drafts.ts'
 /** Every kind of kept data. The saved copies come first, because they say which secrets the others must not store. */
 export const KEPT_KINDS: readonly AnyKept[] = [
   savedCopies,
+  renewals,
   keptCourse,
   keptDraft,
   keptOwn,

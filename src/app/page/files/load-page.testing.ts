@@ -9,6 +9,7 @@ import type * as KeptCourse from '../../teach/course/kept-course.ts'
 import type * as EditWeeks from '../../teach/course/edit-weeks.ts'
 import type * as EditHomework from '../../teach/course/edit-homework.ts'
 import type * as SavedCopies from '../../teach/assignment/saved-copies.ts'
+import type * as RenewedSecrets from '../../teach/assignment/renewed-secrets.ts'
 import type * as Secrets from '../../teach/assignment/secrets.ts'
 import type * as Marking from '../../teach/assignment/mark/marking.ts'
 import type * as KeptTable from '../../teach/assignment/mark/kept-table.ts'
@@ -23,7 +24,7 @@ export interface Page {
   settled(): Promise<void>
   assign: typeof AssignDraft & typeof KeptDraft
   course: typeof CourseDraft & typeof KeptCourse & typeof EditWeeks & typeof EditHomework
-  copies: typeof SavedCopies & typeof Secrets
+  copies: typeof SavedCopies & typeof Secrets & typeof RenewedSecrets
   mark: typeof Marking & typeof KeptTable
   student: typeof KeptWork
   catalogue: Catalogue
@@ -41,11 +42,11 @@ export async function loadPage(): Promise<Page> {
   vi.stubGlobal('location', new URL('http://localhost/'))
   vi.stubGlobal('addEventListener', () => undefined)
   const { KEPT_KINDS } = await import('./kept-kinds.ts')
-  const { openBackup, writeBackup } = await import('../../../ui/keep/backup.ts')
+  const { writeBackup } = await import('../../../ui/keep/backup.ts')
   const page = {
     kinds: KEPT_KINDS,
     writeBackup,
-    openBackup: (text: string) => openBackup(text, KEPT_KINDS),
+    openBackup: (await import('./add-backup.ts')).addBackup,
     trouble: (await import('../../../ui/keep/trouble.ts')).useTrouble.getState,
     settled: (await import('../../core/open/pending.ts')).allOpened,
     assign: {
@@ -61,6 +62,7 @@ export async function loadPage(): Promise<Page> {
     copies: {
       ...(await import('../../teach/assignment/saved-copies.ts')),
       ...(await import('../../teach/assignment/secrets.ts')),
+      ...(await import('../../teach/assignment/renewed-secrets.ts')),
     },
     mark: {
       ...(await import('../../teach/assignment/mark/marking.ts')),

@@ -173,6 +173,77 @@ describe('a renewed secret stays when an earlier version returns, and goes when 
   })
 })
 
+describe('a secret that was replaced on request stays replaced', () => {
+  const THIRD_SECRET = 'e'.repeat(32)
+  const COURSE = courseOf({ assignment: HOMEWORK }, { exercise: 'echo' })
+  const hashes = () => assignmentsOf(course()).map(page.copies.hashIn)
+  const renew = (secret: string) => page.course.setSecrets(new Map([['Week 3', secret]]))
+  const restoreOldest = () => page.course.restoreVersion(oldest(page.course.keptCourse) as CourseFile)
+
+  it.each([
+    ['has another title', () => page.course.change({ title: 'Systems II' })],
+    ['has lost the homework', () => page.course.removing(() => page.course.changeWeek(0, { items: [] }))],
+    ['is empty', () => page.course.startNew()],
+  ])('if the course on screen %s', async (_, leave) => {
+    await page.course.addFiles([fileOf(COURSE)])
+    renew(THIRD_SECRET)
+    renew(OTHER_SECRET)
+    leave()
+    await reload()
+    await restoreOldest()
+    expect(assignmentsOf(course())).toMatchObject([{ secret: OTHER_SECRET }])
+  })
+
+  it('if another assignment is on screen, or the homework is set again', async () => {
+    await page.assign.addFiles([fileOf(HOMEWORK)])
+    page.assign.setSecret(OTHER_SECRET)
+    page.assign.replaceDraft()
+    await reload()
+    expect(page.copies.savedAs('Week 3', page.copies.savedCopies.value)?.secret).toBe(OTHER_SECRET)
+    await page.assign.restoreVersion(oldest(page.assign.keptDraft) as AssignmentFile)
+    expect(draft().secret).toBe(OTHER_SECRET)
+  })
+
+  it('if a backup brings the course', async () => {
+    await page.assign.addFiles([fileOf(HOMEWORK)])
+    page.assign.setSecret(OTHER_SECRET)
+    page.openBackup(backupOf('course-draft', COURSE))
+    await vi.waitFor(() => expect(hashes()).toEqual([hashOf(OTHER_SECRET)]))
+  })
+
+  it('if a backup brings the new secret to a browser with the old one', async () => {
+    await page.course.addFiles([fileOf(COURSE)])
+    renew(OTHER_SECRET)
+    const renewed = course()
+    const backup = page.writeBackup()
+    storage = stubStorage()
+    await reload()
+    await page.course.addFiles([fileOf(COURSE)])
+    page.openBackup(backup)
+    await page.course.restoreVersion(renewed)
+    expect(hashes()).toEqual([hashOf(OTHER_SECRET)])
+  })
+
+  it('until the teacher opens its file, which an older backup does not undo', async () => {
+    await page.course.addFiles([fileOf(COURSE)])
+    renew(OTHER_SECRET)
+    const backup = page.writeBackup()
+    await page.course.addFiles([fileOf(COURSE)])
+    page.course.startNew()
+    page.openBackup(backup)
+    await page.course.restoreVersion(COURSE as CourseFile)
+    expect(hashes()).toEqual([hashOf(SECRET)])
+  })
+
+  it('only for its own title', async () => {
+    await page.assign.addFiles([fileOf(HOMEWORK)])
+    page.assign.change({ title: 'Week 4' })
+    page.assign.setSecret(OTHER_SECRET)
+    await page.assign.restoreVersion(HOMEWORK)
+    expect(draft().secretHash).toBe(hashOf(SECRET))
+  })
+})
+
 it('gives an earlier version its own secret back after somebody else’s copy for students', async () => {
   await page.assign.addFiles([fileOf(HOMEWORK), fileOf(withoutSecret({ ...HOMEWORK, secret: OTHER_SECRET }))])
   await page.assign.restoreVersion(oldest(page.assign.keptDraft) as AssignmentFile)

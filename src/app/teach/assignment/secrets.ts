@@ -72,7 +72,7 @@ export const savedCopies = keep({
   shape: record(work<AssignmentFile>((json) => isAssignment(json) && (isText(json.secret) || isText(json.secretHash)))),
 })
 
-type Copies = typeof savedCopies.value
+export type Copies = typeof savedCopies.value
 
 function followCopies(): void {
   const { size } = inFiles
@@ -85,7 +85,7 @@ followCopies()
 
 export const keyOfOrigin = ({ secretHash, title }: Origin): string => `${secretHash} ${plainId(title)}`
 
-const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
+export const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file))
 
 /** Those of these assignments that have their secret, each with its hash instead. */
 export const copiesOf = (files: readonly AssignmentFile[]): Copies =>
@@ -135,5 +135,5 @@ function store(read: readonly AssignmentFile[], next: Copies): void {
 export const isSaved = (file: AssignmentFile, copies: Copies): boolean => same(copies[keyOf(file)]?.tasks, file.tasks)
 
 /** The newest assignment of this title that the teacher has saved or edited. */
-export const savedAs = (title: string, copies: Copies): AssignmentFile | undefined =>
+export const newestSaved = (title: string, copies: Copies): AssignmentFile | undefined =>
   Object.entries(copies).findLast(([key, one]) => !key.endsWith(MARKED) && plainId(one.title) === plainId(title))?.[1]

@@ -1,8 +1,9 @@
 import { useState } from 'react'
 import { type AssignmentFile, hasPractice, protectionOf } from '../../../assignments/assignment.ts'
 import { newSecret, type Secrets } from '../../../assignments/secret.ts'
+import { savedAs } from './renewed-secrets.ts'
 import { checkCopy, readSecrets } from './saved-copies.ts'
-import { hashIn, hasOwnSecret, isSaved, savedAs, savedCopies, secretOf } from './secrets.ts'
+import { hashIn, hasOwnSecret, isSaved, savedCopies, secretOf } from './secrets.ts'
 
 /**
  * The steps of saving the teacher's copy: get the secrets that only an earlier copy has, save the file, and check it.

@@ -7,7 +7,6 @@ import {
   mapAssignments,
   withCopies,
   withInheritedSecret,
-  withSecretFrom,
 } from '../../../assignments/course/course-secrets.ts'
 import { type Course, courseIn, readItemText } from '../../../assignments/course/read-course.ts'
 import { type Secrets, withSecret } from '../../../assignments/secret.ts'
@@ -18,7 +17,8 @@ import { readCourseFiles } from '../../learn/own-course/open-course.ts'
 import { kindOf } from '../../core/open/file-kind.ts'
 import { textOf } from '../../core/open/file-text.ts'
 import { warningsIn } from '../../../files/scenario/scenario-text.ts'
-import { hasOwnSecret, noteSaved, revealed, sealed } from '../assignment/secrets.ts'
+import { noteOpened, noteRenewal, withSecretOfToday } from '../assignment/renewed-secrets.ts'
+import { noteSaved, revealed, sealed } from '../assignment/secrets.ts'
 import { keptCourse } from './kept-course.ts'
 import SAMPLE from './sample-semester.yaml?raw'
 
@@ -100,13 +100,13 @@ function replace(course: Course, text: string): void {
   keep(course.file.title === get().file.title ? withInheritedSecrets(course) : course, text)
 }
 
-/** Opens one of the earlier versions, but never brings back a secret that the course on screen has replaced. */
+/** Opens one of the earlier versions, but never brings back a secret that the teacher has replaced. */
 export async function restoreVersion(file: CourseFile): Promise<void> {
   const read = await courseIn(file, sources)
   if ('why' in read) return set({ problem: `This version cannot be opened. ${problemText(read)}` })
   // Another course may have homework of the same title, which its students have begun.
-  const present = file.title === get().file.title ? assignmentsOf(get().file).filter(hasOwnSecret) : []
-  const version = withCopies(read, (one) => withSecretFrom(one, present))
+  const present = file.title === get().file.title ? assignmentsOf(get().file) : []
+  const version = withCopies(read, (one) => withSecretOfToday(one, present))
   replace(version, 'Opened an earlier version')
 }
 
@@ -122,6 +122,7 @@ export function setSecrets(secrets: Secrets): CourseFile {
     return secret === undefined ? file : withSecret(file, secret)
   }
   if (assignmentsOf(get().file).some(isRenewed)) setAside('replaced')
+  for (const file of assignmentsOf(get().file).filter(isRenewed)) noteRenewal(file, copyOf(file))
   if (secrets.size > 0) keep(withCopies(get(), copyOf))
   return mapAssignments(get().file, revealed)
 }
@@ -231,6 +232,7 @@ export async function addFiles(files: readonly File[]): Promise<void> {
     )
     if (!read.ok) return showProblems([read.error])
     noteSaved(assignmentsOf(read.value.file))
+    noteOpened(assignmentsOf(read.value.file))
     replace(read.value, `Opened ${course.name}`)
     return showProblems([get().problem, ...(read.value.warnings ?? [])])
   }
@@ -252,7 +254,9 @@ async function addItemFile(file: File): Promise<Problems> {
   const text = decoded.value
   const read = await readItemText(text, file.name, sources)
   if (!read.ok) return [read.error]
-  if ('assignment' in read.value) noteSaved([read.value.assignment])
+  const homework = 'assignment' in read.value ? [read.value.assignment] : []
+  noteSaved(homework)
+  noteOpened(homework)
   await addOwn(read.value)
   return [get().problem, ...warningsIn(text, file.name)]
 }

@@ -11,7 +11,7 @@ import {
   type Task,
   type TaskFile,
 } from '../../../../assignments/assignment.ts'
-import { withInheritedSecret, withSecretFrom } from '../../../../assignments/course/course-secrets.ts'
+import { withInheritedSecret } from '../../../../assignments/course/course-secrets.ts'
 import { SECRET_FORMAT, withSecret } from '../../../../assignments/secret.ts'
 import { PROGRAM_LAB } from '../../../../files/exercise/exercise.ts'
 import { readExercise } from '../../../../files/exercise/exercise-file.ts'
@@ -22,7 +22,8 @@ import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { kindOf } from '../../../core/open/file-kind.ts'
 import { textOf } from '../../../core/open/file-text.ts'
 import { WRITTEN_FORMAT, type WrittenQuestion } from '../../../../assignments/written-task.ts'
-import { hasOwnSecret, noteSaved, sealed } from '../secrets.ts'
+import { noteOpened, noteRenewal, withSecretOfToday } from '../renewed-secrets.ts'
+import { noteSaved, sealed } from '../secrets.ts'
 import { inTab, keepOwn, keptDraft, keptId, keptOwn, keyOf, withOwn } from './kept-draft.ts'
 
 interface Draft {
@@ -101,6 +102,7 @@ export function setSecret(secret: string): AssignmentFile {
   const before = useDraft.getState().file
   const file = withSecret(before, secret)
   if (protectionOf(before) !== 'no-secret-yet') keptDraft.setAside([], before)
+  noteRenewal(before, file)
   store(file, false)
   return file
 }
@@ -162,11 +164,11 @@ export function replaceDraft(file = EMPTY): void {
   store(file, file.title === '' || file.title !== old.title)
 }
 
-/** Opens one of the earlier versions, but never brings back a secret that the one on screen has replaced. */
+/** Opens one of the earlier versions, but never brings back a secret that the teacher has replaced. */
 export async function restoreVersion(file: AssignmentFile): Promise<void> {
   const read = file.tasks.length === 0 ? { file } : await assignmentIn(file, catalogue)
   if ('why' in read) useDraft.setState({ problem: `This version cannot be opened. ${problemText(read)}` })
-  else openAsDraft(withSecretFrom(read.file, [useDraft.getState().file].filter(hasOwnSecret)))
+  else openAsDraft(withSecretOfToday(read.file, [useDraft.getState().file]))
 }
 
 /** Adds exercise files as tasks. An assignment file becomes the draft. */
@@ -189,6 +191,7 @@ async function addFile(file: File, text: string): Promise<string | null> {
     const read = await readAssignmentText(text, file.name, catalogue)
     if (!read.ok) return read.error
     noteSaved([read.value.file])
+    noteOpened([read.value.file])
     openAsDraft(read.value.file)
     return null
   }
