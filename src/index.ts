@@ -279,7 +279,7 @@ export class ScenarioError extends Error {
   override name = 'ScenarioError'
 }
 
-export { checkHistory } from './check/linearizability/linearizability.ts'
+export { checkAnsweredHistory as checkHistory } from './check/linearizability/answered-history.ts'
 export type { CheckOptions, HistoryVerdict, Partition, Verdict } from './check/linearizability/linearizability.ts'
 export { judgeLevels } from './check/consistency/levels.ts'
 export type { Ladder, Level, Rung } from './check/consistency/levels.ts'

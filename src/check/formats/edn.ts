@@ -35,9 +35,10 @@ export function ednItems(text: string, notation: Notation = 'edn'): Generator<Ed
   return new Reader(text, notation).items()
 }
 
-/** Parses the first value and ignores the rest. */
-export function readValue(text: string): Result<Edn> {
-  return attempt(() => new Reader(text, 'edn').value())
+/** Parses the first value, and also returns the text that follows it. */
+export function readFirstValue(text: string): Result<{ value: Edn; rest: string }> {
+  const reader = new Reader(text, 'edn')
+  return attempt(() => ({ value: reader.value(), rest: reader.rest }))
 }
 
 /** Converts a thrown `EdnError` to a failed result. */
@@ -87,6 +88,11 @@ class Reader {
     this.#text = text
     this.#isJson = notation === 'json'
     this.#lineEnd = endOfLine(text, 0)
+  }
+
+  /** The text that has not been read. */
+  get rest(): string {
+    return this.#text.slice(this.#place)
   }
 
   *items(): Generator<EdnItem> {

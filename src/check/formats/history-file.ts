@@ -1,11 +1,12 @@
 import { withoutFences } from '../../base/code-fence.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 import { attempt, type Edn, EdnError, ednText, isMap, type Notation } from './edn.ts'
+import { lackingAnswer } from '../linearizability/answered-history.ts'
 import { inferFirstValue } from '../linearizability/first-value.ts'
 import { firstMisread } from '../linearizability/unusable.ts'
 import type { ForeignHistory } from './foreign-history.ts'
 import { eventsOfLog, eventsOfMaps, type JepsenEvent, unexpected } from './jepsen.ts'
-import { type Asked, asked } from './input.ts'
+import type { Asked } from './input.ts'
 import { type Initial, type ModelName, modelNamed, suggestModel } from '../models.ts'
 import type { AnyModel, Operation } from '../operation.ts'
 import { same } from '../plain.ts'
@@ -26,22 +27,12 @@ export function readHistoryFile(text: string, file: string): Result<ForeignHisto
   if (read.ok) {
     if ('transactions' in read.value) return ok(read.value)
     const { operations, failed, suggested } = read.value
-    const lacking = lackingAnswer(read.value)
-    if (lacking !== null)
-      return fail(`${file}: expected ${lacking} with an answer, found none, so there is nothing to judge`)
+    const lacking = lackingAnswer(operations, failed)
+    if (lacking !== null) return fail(`${file}: ${lacking}`)
     return ok({ ...read.value, first: suggested === 'mutex' ? null : inferFirstValue(operations, failed) })
   }
   const other = otherFile(clean)
   return fail(other === null ? `${file}:${read.error}` : `${file}: ${other}`)
-}
-
-/** Any store would pass a file in which no operation has ended, or no look at a value has. */
-function lackingAnswer({ operations, failed }: Omit<ForeignHistory, 'first'>): string | null {
-  const answered = [...operations.filter((operation) => operation.return !== null), ...failed]
-  if (answered.length === 0) return 'an operation'
-  const typeOf = ({ input }: Operation): Asked['type'] => asked(input).type
-  if (answered.some((one) => typeOf(one) === 'read' || typeOf(one) === 'cas')) return null
-  return operations.some((one) => typeOf(one) === 'read') ? 'a read' : null
 }
 
 /** A history of transactions, which `judgeTransactions` judges. */

@@ -10,11 +10,11 @@ import {
   ednText,
   isMap,
   type Notation,
-  readValue,
+  readFirstValue,
 } from './edn.ts'
 import { type Asked, typeNamed } from './input.ts'
 import { misnamed } from './misnamed.ts'
-import { denial, saysSuccess } from './outcome.ts'
+import { denial, isHarmlessError, saysSuccess } from './outcome.ts'
 import { same } from '../plain.ts'
 
 /** A Jepsen invocation or completion. */
@@ -91,12 +91,17 @@ function eventOfLine(text: string, line: number): JepsenEvent | null {
   }
   // For other types, the rest of the line is an error or repeats the requested value.
   const isTold = type === 'invoke' || type === 'ok'
-  const value = isTold ? readValue(rest) : ok(null)
+  const value = isTold ? readFirstValue(rest) : ok({ value: null, rest: '' })
   if (!value.ok) throw unexpected(line, 'a value', rest)
   const micros = clockTime(text.slice(0, 60))
   const time = micros === null ? null : 1000 * micros
-  return eventOf({ ':process': process, ':type': type, ':f': f, ':value': value.value, ':time': time }, line)
+  const error = ERROR_COLUMN.test(value.value.rest) ? value.value.rest.trim() : null
+  const fields = { ':process': process, ':type': type, ':f': f, ':value': value.value.value }
+  return eventOf({ ...fields, ':error': error, ':time': time }, line)
 }
+
+/** Jepsen prints the error after a tab. If a tab has become spaces, only a keyword tells an error from a reader's remark. */
+const ERROR_COLUMN = /^(?: *\t|\s+\[?:\w)/
 
 function eventOfItem({ value, line }: EdnItem): JepsenEvent | null {
   if (!isMap(value)) throw unexpected(line, 'a map such as {:type :invoke, :f :read, :process 0}', value)
@@ -154,7 +159,17 @@ function misreadAnswer(map: EdnMap, asks: JepsenEvent['asks']): string | null {
   const others = Object.fromEntries(Object.entries(map).filter(([name, one]) => !FIELDS.includes(name) && !agrees(one)))
   const problem = misnamed(others, { expected: 'the answer as :value', known: [], isNeeded: isRead && !hasValue(map) })
   const denied = asks === 'read' ? null : denial(others, ['value'])
-  return problem ?? (denied && `expected :fail or :info as :type, found :ok with ${denied}`)
+  const doubt = denied ?? errorOf(map, asks)
+  return problem ?? (doubt && `expected :fail or :info as :type, found :ok with ${doubt}`)
+}
+
+/** The `:error` of an `:ok`, unless it is harmless. */
+function errorOf(map: EdnMap, asks: JepsenEvent['asks']): string | null {
+  const error = field(map, 'error')
+  const value = field(map, 'value') ?? null
+  // With jepsen.independent, the value follows its key.
+  const isNothingRead = asks === 'read' && (Array.isArray(value) ? value.at(-1) : value) == null
+  return isHarmlessError(error, isNothingRead || asks === 'delete') ? null : `the error ${show(error)}`
 }
 
 /** The fields of an event that cannot be its value. */

@@ -1,6 +1,6 @@
 import { type Asked, asked, INPUT_FIELDS } from '../formats/input.ts'
 import { misnamed } from '../formats/misnamed.ts'
-import { denial, saysFailure } from '../formats/outcome.ts'
+import { denial, isUnknownText, saysFailure } from '../formats/outcome.ts'
 import type { Operation } from '../operation.ts'
 import { canonical, same } from '../plain.ts'
 import { flag, valuesRead } from '../store-models.ts'
@@ -33,7 +33,8 @@ export function firstMisread(operations: readonly Operation[], isBuiltIn: boolea
     const what = isBuiltIn ? asked(one.input) : null
     const why =
       misnamedOutput(one, what) ??
-      (what && (misnamedValue(one, what) ?? deniedSuccess(one, what) ?? misreadFlag(one, what, writesSayOk)))
+      (what && (misnamedValue(one, what) ?? deniedSuccess(one, what) ?? misreadFlag(one, what, writesSayOk))) ??
+      (what && unknownAnswer(one, what))
     if (why !== null) return { operation, why }
   }
   return null
@@ -81,6 +82,21 @@ function misreadFlag({ return: end, output }: Operation, what: Asked, writesSayO
   return misnamed(output, { expected: 'true or false as “ok” in the answer', known: [], isNeeded: true })
 }
 
+/** A lock may be granted with a token, such as `n1` or a UUID. */
+const TOKEN = /^\S*\d\S*$/
+
+/** A write or a lock that the model would count as done, although its answer may as well say the opposite. */
+function unknownAnswer({ return: end, output }: Operation, what: Asked): string | null {
+  if (end === null || what.type === 'read' || what.type === 'cas' || flag(output) !== undefined) return null
+  const isEcho = Object.values(what).some((part) => same(part, output))
+  if (isEcho || !isUnknownText(output)) return null
+  if (isWrite(what))
+    return `expected a write that succeeded, found the answer ${show(output)}; record "ok" if it did, and leave it out if it had no effect`
+  // A refusal in plain words is for `whyIgnored`.
+  if (saysFailure(output) || (typeof output === 'string' && TOKEN.test(output))) return null
+  return `expected the outcome as true or false, found the answer ${show(output)}`
+}
+
 /** The answers that a built-in model lets pass without looking at them, in the order of the history. */
 export const ignoredAnswers = (operations: readonly Operation[]): Unusable[] =>
   operations.flatMap((one, operation) => {
@@ -99,7 +115,7 @@ function whyIgnored(one: Operation, what: Asked): string | null {
   }
   if (!('output' in one)) return `${name} has returned, but has no “output”`
   if (what.type === 'read' || output === undefined || flag(output) !== undefined) return null
-  // Any plain acknowledgement grants a lock.
+  // An acknowledgement or a token grants a lock.
   if (what.type !== 'cas' && output !== 0 && !saysFailure(output)) return null
   return `${name} has the answer ${show(output)}, which is neither true nor false`
 }

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import { readFile } from '../../app/core/open/read-file.ts'
-import { checkHistory } from '../../check/linearizability/linearizability.ts'
 import { models } from '../../check/models.ts'
 import type { Operation } from '../../check/operation.ts'
+import { checkHistory } from '../../index.ts'
 import { netsplit, scratch } from '../tests/netsplit.testing.ts'
 
 const { file } = scratch()
@@ -41,6 +41,13 @@ describe('operations in a file and in the library', () => {
     [after({ op: 'write', value: 2 }, { output: { status: 'fail' } }), 'expected a write that succeeded'],
     [after({ op: 'write', value: 2 }, { output: { ok: false, error: 'full' } }), 'expected a write that succeeded'],
     [locks({ output: 'done', success: false }), 'found “success”: false'],
+    ...['nope', 'ERR 42', ['error', 'full'], { result: 'nope' }].map((output): [ReturnType<typeof after>, string] => [
+      after({ op: 'write', value: 2 }, { output }),
+      'expected a write that succeeded, found the answer',
+    ]),
+    [locks({ output: 'nope' }), 'expected the outcome as true or false, found the answer "nope"'],
+    [[{ ...WRITE, return: null }], 'expected an operation with an answer, found none'],
+    [after(READ, { return: null }), 'expected a read with an answer, found none'],
   ])('are refused if they would be misread: %j', async (all, words) => {
     expect(await judged(JSON.stringify(all))).toEqual([2, saying(words)])
     expect(() => checkHistory(modelOf(all), all)).toThrow(words)
@@ -76,10 +83,19 @@ describe('operations in a file and in the library', () => {
   })
 
   it('pass if an answer without a time fits', () => {
-    expect(checkHistory(models.register, after(READ, { return: null, output: 1 }))).toMatchObject({
+    const all = [...after(READ, { output: 1 }), ...after(READ, { return: null, output: 1 }).slice(1)]
+    expect(checkHistory(models.register, all)).toMatchObject({
       verdict: 'ok',
-      partitions: [{ order: [0] }],
+      partitions: [{ order: [0, 1] }],
     })
+  })
+
+  it.each(['OK', 'STORED', 'write_ok', 'a', 7, '', { revision: 7 }])('pass with a write that is answered %j', (output) => {
+    expect(checkHistory(models.register, after({ op: 'write', value: 'a' }, { output })).verdict).toBe('ok')
+  })
+
+  it('are refused by the library if the answer of every read is unknown', () => {
+    expect(() => checkHistory(models.register, after(READ, { output: undefined }))).toThrow('a read with an answer')
   })
 
   it('may have fields of their own, and every field that Go prints', async () => {
@@ -130,6 +146,14 @@ it.each([
   ['0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read 5', 1, 'not linearizable'],
   ['0 :invoke :write 1\n0 :info :write 1', 2, 'expected an operation with an answer, found none'],
   [WROTE + event(1, 'invoke', 'read', ':value nil'), 2, 'expected a read with an answer, found none'],
+  [WROTE + event(1, 'invoke', 'read', ':value nil') + event(1, 'fail', 'read', ':value nil'), 2, 'expected a read with'],
+  [asking('write', ':value 2', ':value :nope'), 2, ':4: expected a write that succeeded'],
+  [asking('write', ':value 2', ':value 2, :error :timeout'), 2, ':4: expected :fail or :info as :type, found :ok with'],
+  [asking('write', ':value 2', ':value 2, :error "disk full"'), 2, 'found :ok with the error “disk full”'],
+  [asking('cas', ':value [1 2]', ':value [1 2], :error :not-found'), 2, 'found :ok with the error'],
+  [event(0, 'ok', 'txn', ':value [[:w x 1]], :error [:abort 1]'), 2, 'found :ok with the error'],
+  ['0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\tdisk full', 2, 'found :ok with the error “disk full”'],
+  ['0 :invoke :write 1\n0 :ok :write 1   :timeout', 2, 'found :ok with the error “:timeout”'],
 ])('a file does not pass: %s', async (text, status, words) => {
   expect(await judged(text)).toEqual([status, saying(words)])
 })
@@ -142,6 +166,11 @@ it.each([
   '0 :invoke :acquire nil\n0 :ok :acquire {:fence 3}',
   '[{"call": 0, "return": 9, "input": ["write", {"status": "new"}], "output": {"status": "new"}}]',
   event(0, 'invoke', 'txn', ':key 7, :value [[:w x 1]]') + event(0, 'ok', 'txn', ':value [[:w x 1]]'),
+  asking('write', ':value 2', ':value 2, :error nil'),
+  asking('write', ':value 2', ':value 2, :error "n1 {ra_index=7, ra_term=1}"'),
+  '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\tn1 {ra_index=7, ra_term=1}',
+  '0 :invoke :write 1\n0 :ok :write 1   <- look here',
+  '0 :invoke :read nil\n0 :ok :read nil :not-found',
 ])('a file passes with an answer that agrees: %s', async (text) => {
   expect((await judged(text))[0]).toBe(0)
 })

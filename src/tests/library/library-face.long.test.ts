@@ -1,5 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { lackingAnswer } from '../../check/linearizability/answered-history.ts'
 import { bruteForce, isOrder } from '../../check/linearizability/brute.testing.ts'
 import * as library from '../../index.ts'
 import type { Model, Operation } from '../../index.ts'
@@ -162,7 +163,8 @@ describe('checkHistory', () => {
   it('takes null for a return that never came, undefined for an answer that nobody knows, equal times for concurrent', () => {
     expect(checkHistory(models.register, [op(0, 0, null, write(1)), op(1, 5, 6, read, 1)]).verdict).toBe('ok')
     expect(checkHistory(models.register, [op(0, 0, null, write(1)), op(1, 5, 6, read, null)]).verdict).toBe('ok')
-    expect(checkHistory(models.register, [op(0, 0, 1, write(1)), op(1, 5, 6, read, undefined)]).verdict).toBe('ok')
+    const unknown = [op(0, 0, 1, write(1)), op(1, 5, 6, read, undefined), op(1, 7, 8, read, 1)]
+    expect(checkHistory(models.register, unknown).verdict).toBe('ok')
     expect(checkHistory(models.register, [op(0, 0, 5, write(1)), op(1, 5, 6, read, null)]).verdict).toBe('ok')
     expect(checkHistory(models.register, [op(0, 0, 4, write(1)), op(1, 5, 6, read, null)]).verdict).toBe('illegal')
   })
@@ -266,6 +268,7 @@ describe('checkHistory against trying all orders', () => {
             output: answers[told % answers.length],
           }
         })
+        fc.pre(lackingAnswer(operations) === null)
         const { ok } = bruteForce(whole, operations)
         const { verdict, partitions, ignored } = checkHistory(model, operations)
         // The only answers that cannot be judged here are those of operations that never returned.
