@@ -1,7 +1,6 @@
 import type { Scenario } from '../scenario/scenario.ts'
 import * as v from 'valibot'
 import type { LabTypes, ProcessSetup, Setup } from '../../kernel/types.ts'
-import type { TimedCommand } from '../../kernel/run.ts'
 import { ENGINE_VERSION } from '../../kernel/version.ts'
 import type { AnyLab, LabLoaders } from '../../features/definition/definition.ts'
 import { completeSetup } from '../../features/definition/planned-run.ts'
@@ -10,7 +9,7 @@ import type { Fired } from '../../features/script/script.ts'
 import type { Branch } from '../../features/run/branch.ts'
 import { contentProblem, stillsOf } from './content-problem.ts'
 import { issueText } from './issue-text.ts'
-import { newCommandProblem } from './commands/new-command.ts'
+import { savedRequestProblem } from './commands/saved-requests.ts'
 import { FORMATS, headShape, isShallow, type SharedData, sharedShape } from './shape.ts'
 import {
   answerOfPlan,
@@ -50,8 +49,8 @@ export interface ReadRun {
 export type FindScenario = (id: string, digest: string) => Promise<SharedPlan | null>
 
 /**
- * Reads a shared run from untrusted data. Validates each field against the lab and executes nothing. `what` names the
- * source in errors, such as “This link”.
+ * Reads a shared run from untrusted data. Validates each field against the lab, and executes no user's program. `what`
+ * names the source in errors, such as “This link”.
  */
 export async function readShared(
   labs: LabLoaders,
@@ -81,32 +80,19 @@ export async function readShared(
     : typeof other === 'string'
       ? other
       : (contentProblem(lab, other, shape.output) ??
-        writtenProblem(lab, shape.output) ??
         (await startProblem(lab, shape.output.setup, 'setup')) ??
         (await startProblem(lab, stillsOf(shape.output)[0]?.other?.setup, 'scenario.stills[0].other.setup')) ??
         (await startProblem(lab, stillsOf(shape.output)[1]?.other?.setup, 'scenario.stills[1].other.setup')) ??
         (await startProblem(other, shape.output.beside?.setup, 'beside.setup')))
-  if (problem !== null || typeof other === 'string') {
-    const why = doubts.length > 0 ? ` ${doubts.join(' ')}` : ''
-    const text = `${what} cannot be opened: ${problem}.${why}`
+  const cannotOpen = (reason: string | null): SharedRead => {
+    const text = [`${what} cannot be opened: ${reason}.`, ...doubts].join(' ')
     return { ok: false, error: `${text} The lab itself can be opened afresh`, problem: text, lab }
   }
+  if (problem !== null || typeof other === 'string') return cannotOpen(problem)
   // Use the original data, not the validated copy, to preserve field order.
-  return await assemble(lab, other, data as SharedData, find, doubts)
-}
-
-/** A run without a fingerprint may be written by hand. Its requests are new, except those that `within` marks as recorded. */
-function writtenProblem(lab: AnyLab, { fingerprint, setup, commands = [] }: SharedData): string | null {
-  if (fingerprint !== undefined) return null
-  const whole = setupOf(lab, setup)
-  const met = { ...whole, processes: [...whole.processes] }
-  for (const [i, { within, command }] of (commands as readonly TimedCommand<LabTypes>[]).entries()) {
-    if (command.type === 'join') met.processes.push(command.process)
-    const isNew = within === undefined && (command.type === 'act' || command.type === 'invoke')
-    const problem = isNew ? newCommandProblem(lab, command, met) : null
-    if (problem !== null) return `commands[${i}].command${problem}`
-  }
-  return null
+  const read = await assemble(lab, other, data as SharedData, find, doubts)
+  const badRequest = await savedRequestProblem(lab, other, read.shared)
+  return badRequest === null ? { ok: true, value: read } : cannotOpen(badRequest)
 }
 
 async function startProblem(
@@ -146,7 +132,7 @@ async function assemble(
   data: SharedData,
   find: FindScenario,
   known: string[],
-): Promise<SharedRead> {
+): Promise<ReadRun> {
   const doubts = known.slice()
   const plan = await planOf(lab, data, find, doubts)
   const { panel = null, selected = null, speed = Number.POSITIVE_INFINITY, auto, picture } = data.view ?? {}
@@ -165,7 +151,7 @@ async function assemble(
     futures: futuresOf(data, plan !== null),
     ...(data.beside && { beside: besideOf(besideLab, data, data.beside, plan !== null) }),
   }
-  return { ok: true, value: { lab, besideLab, shared, sameVersion: known.length === 0, doubts } }
+  return { lab, besideLab, shared, sameVersion: known.length === 0, doubts }
 }
 
 /** Without a plan (`isPlanned` is false), no script part counts as fired. */

@@ -4,8 +4,10 @@ import { commandWithIds, hasNames } from '../../../features/sites/named-command.
 import type { Command } from '../../../kernel/command.ts'
 import type { Commands } from '../../../kernel/simulation.ts'
 import type { LabTypes, Setup } from '../../../kernel/types.ts'
+import { badRequests, type PlayedRun } from './bad-requests.ts'
 import { configProblem } from './config-problem.ts'
 import { formProblem, type Met, newCommandProblem } from './new-command.ts'
+import { survives } from './trial-replay.ts'
 
 export interface Malformed<T extends LabTypes> {
   at: number
@@ -21,7 +23,10 @@ export function labProblem<T extends LabTypes>(lab: AnyLab, command: Command<T>,
     : newCommandProblem(lab, command, met)
 }
 
-/** Puts ids in place of names, and sets malformed commands apart. A command with `within` is recorded, and replays as it did. */
+/**
+ * Puts ids in place of names, and sets malformed commands apart. A command with `within` is recorded, and replays as it
+ * did, unless it is a request that makes the lab throw.
+ */
 export function readPlanned<T extends LabTypes>(lab: AnyLab, planned: Commands<T>, setup: Setup<T>) {
   const malformed: Malformed<T>[] = []
   if (planned instanceof Log) return { commands: planned, malformed }
@@ -39,7 +44,16 @@ export function readPlanned<T extends LabTypes>(lab: AnyLab, planned: Commands<T
     if (problem !== null) malformed.push({ at: timed.at, command, problem })
     return problem === null ? { ...timed, command } : []
   })
-  return { commands, malformed }
+  const played = { setup, commands } as PlayedRun
+  const bad = badRequests(lab, played)
+  const last = bad.at(-1)
+  if (last === undefined || survives(lab, played, last.index)) return { commands, malformed }
+  const problems = new Map(bad.map(({ index, problem }) => [index, problem]))
+  for (const [i, { at, command }] of commands.entries()) {
+    const problem = problems.get(i)
+    if (problem !== undefined) malformed.push({ at, command, problem })
+  }
+  return { commands: commands.filter((_, i) => !problems.has(i)), malformed: malformed.toSorted((a, b) => a.at - b.at) }
 }
 
 /** A field that is `undefined` counts as left out, as it does once the run is saved. */

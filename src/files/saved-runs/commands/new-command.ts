@@ -41,7 +41,7 @@ export function formProblem(given: unknown, counts = ({ kind }: Issue) => kind =
 /**
  * Rejects a command that the kernel would execute but that makes no sense in this lab: an unknown timer or message
  * type, or an invalid setting. Returns an error that starts with the field's path, to append to the command's name, or
- * null. Recorded commands are not checked.
+ * null.
  */
 export function newCommandProblem(lab: AnyLab, command: Command<LabTypes>, met: Met): string | null {
   switch (command.type) {

@@ -33,6 +33,9 @@ export function programRequestProblem(operation: unknown): string | null {
   return typeof type === 'string' ? null : mismatch('.operation.type', 'a text', type)
 }
 
+/** Whether one of the errors above says that the lab has no such type of request. */
+export const isUnknownType = (problem: string): boolean => /^[^:]*\.type:/.test(problem)
+
 function typedProblem(path: string, value: unknown, types: RequestTypes, context: Context): string | null {
   const type = isMapping(value) ? value['type'] : undefined
   const required = typeof type === 'string' && Object.hasOwn(types, type) ? types[type] : undefined

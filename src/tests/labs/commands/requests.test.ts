@@ -1,6 +1,10 @@
 import { describe, expect, it } from 'vitest'
 import { Random, stream } from '../../../base/random.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
+import { seconds } from '../../../base/units.ts'
+import { eventSet, Simulation } from '../../../index.ts'
+import type { TimedCommand } from '../../../kernel/run.ts'
+import { Simulation as UncheckedSimulation } from '../../../kernel/simulation.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import { givenCommandProblem } from '../../../files/saved-runs/commands/new-command.ts'
 import { readShared } from '../../../files/saved-runs/read.ts'
@@ -30,6 +34,52 @@ describe.each(labs.filter(({ lab }) => lab.withPrograms === undefined))('the $na
     const run = { ...head, commands: [{ at: 1, command }], moment: { at: 2, steps: 0 } }
     const opened = await readShared(loaders, run, async () => null, 'It')
     expect(opened.ok ? 'no error' : opened.error).toMatch(UNKNOWN)
+  })
+
+  describe.each([
+    { type: 'act', process, action: { type: 'nonsense' } },
+    { type: 'invoke', client, operation: { type: 'nonsense' } },
+  ])('an unknown type of $type that looks recorded', (command) => {
+    const commands = [{ at: 1, within: 0, command }] as TimedCommand<LabTypes>[]
+    const head = { netsplit: 'run', format: 3, engine: '1', lab: name, labVersion: lab.version, setup: { seed: 1 } }
+    const moment = { at: 2, steps: 1 }
+    const fingerprint = '0'.repeat(16)
+    const open = (fields: object) => readShared(loaders, { ...head, moment, ...fields }, async () => null, 'It')
+
+    it.each([
+      ['commands[0]', { commands }],
+      ['commands[0]', { commands: [{ at: 1, command }], fingerprint }],
+      ['branches[0].commands[0]', { branches: [{ id: 1, name: 'Other', commands, reached: 2 }], fingerprint }],
+      ['beside.commands[0]', { beside: { names: ['A', 'B'], commands, until: 2, moment, fingerprint } }],
+    ])('is refused as %s of a run file (%#)', async (path, fields) => {
+      const opened = await open(fields)
+      expect(opened.ok ? 'no error' : opened.error).toContain(`: ${path}.command.`)
+    })
+
+    /** The run as a release without the check recorded it. Null if it threw, and so was never saved. */
+    function recorded(): { moment: object; fingerprint: string } | null {
+      const simulation = new UncheckedSimulation(lab, { setup, commands })
+      try {
+        simulation.advanceTo(seconds(11))
+        lab.observe(simulation, {})
+      } catch {
+        return null
+      }
+      return { moment: { at: simulation.now, steps: simulation.steps }, fingerprint: simulation.fingerprint() }
+    }
+
+    it('keeps the fingerprint if an earlier release could record it, and else the library refuses it', async () => {
+      const end = recorded()
+      const reasons: string[] = []
+      const simulation = new Simulation<LabTypes>(lab, { setup, commands }, undefined, {
+        wants: eventSet(['refused']),
+        observe: (event) => event.type === 'refused' && reasons.push(event.why),
+      })
+      simulation.advanceTo(seconds(11))
+      if (end === null) return expect(reasons).toEqual([expect.stringMatching(UNKNOWN)])
+      expect(simulation.fingerprint()).toBe(end.fingerprint)
+      expect(await open({ commands, ...end })).toMatchObject({ ok: true })
+    })
   })
 
   it('accepts the operations of its own workload', () => {
