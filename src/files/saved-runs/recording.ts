@@ -1,6 +1,7 @@
 import * as v from 'valibot'
 import { list } from '../shape/list.ts'
 import { readJson } from '../scenario/json-text.ts'
+import { JSON_LIMITS } from '../scenario/limits.ts'
 import { pathText } from '../shape/path.ts'
 import { deflate, inflate } from '../../base/deflate.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
@@ -67,7 +68,7 @@ const shape = v.strictObject({
   rows: list(v.unknown(), RECORDING_LIMITS.rows, 'rows'),
 })
 
-/** Reads a recording from untrusted bytes. It executes nothing. */
+/** Reads a recording from untrusted bytes. It runs no program. */
 export async function readRecording(labs: LabLoaders, bytes: Uint8Array, name: string): Promise<Result<Recording>> {
   const [head = ''] = String.fromCharCode(...bytes.subarray(0, 40)).split('\n')
   const format = head.slice(RECORDING_START.length)
@@ -76,7 +77,7 @@ export async function readRecording(labs: LabLoaders, bytes: Uint8Array, name: s
       `${name}: expected a recording in format ${FORMAT}, found format “${format}”; a newer version can open it`,
     )
   const text = await inflate(bytes.subarray(head.length + 1), RECORDING_LIMITS.bytes + 1_000_000)
-  const json = readJson(text ?? '', { items: RECORDING_LIMITS.rows, listsAndObjects: Infinity, values: Infinity })
+  const json = readJson(text ?? '', { ...JSON_LIMITS, items: RECORDING_LIMITS.rows, listsAndObjects: Infinity, values: Infinity })
   if (!json.ok) {
     const { path = [], why } = json.problem
     const problem = why ?? 'expected a whole recording, found one that is damaged or cut off'

@@ -10,6 +10,8 @@ export const JSON_LIMITS = {
   items: 100_000,
   listsAndObjects: 1_000_000,
   values: 3_000_000,
+  /** Levels of nesting. */
+  depth: 50,
 }
 
 export const atMost = (n: number, what: string): string => `expected at most ${n.toLocaleString('en')} ${what}`

@@ -32,13 +32,11 @@ export function writeBackup(): string {
 }
 
 /**
- * Adds a backup to the kinds of kept data. Work in this browser stays on screen, unless the backup is known to continue
+ * Adds a parsed backup to the kinds of kept data. Work in this browser stays on screen, unless the backup is known to continue
  * it. Either way, the other version is set aside. Returns a problem, or null.
  */
-export function openBackup(text: string, kinds: readonly AnyKept[]): string | null {
-  const json = parsed(text)
-  if (!isObject(json)) return 'expected JSON, found a damaged or incomplete file'
-  if (json['format'] !== 1) return 'format: expected 1; a newer version of Netsplit reads others'
+export function openBackup(json: unknown, kinds: readonly AnyKept[]): string | null {
+  if (!isObject(json) || json['format'] !== 1) return 'format: expected 1; a newer version of Netsplit reads others'
   const bad = PLACES.find((place) => !isObject(json[place]) || !Object.values(json[place]).every(isText))
   if (bad !== undefined) return `${bad}: expected a text for each key`
   const backup = json as unknown as Backup

@@ -38,7 +38,7 @@ function openTab() {
 
 const stored = () => storage.browser.get(`netsplit.${key}`)
 const backupOf = (data: object) =>
-  JSON.stringify({ netsplit: 'backup', format: 1, browser: { [key]: JSON.stringify(data) }, tab: {} })
+  ({ netsplit: 'backup', format: 1, browser: { [key]: JSON.stringify(data) }, tab: {} })
 const unsaved = () => useTrouble.getState().unsaved.filter((one) => one.key === key)
 
 it('keeps the changes of two tabs to different parts', () => {
@@ -198,10 +198,9 @@ it('keeps the progress that was made after a backup', () => {
 })
 
 it.each([
-  ['{"netsplit":"backup","format":1,"brow', /damaged or incomplete/],
   ['{"netsplit":"backup","format":2}', /^format: expected 1/],
   ['{"netsplit":"backup","format":1,"browser":{"runs":[]},"tab":{}}', /^browser: expected a text/],
 ])('refuses the backup %s', (text, problem) => {
-  expect(openBackup(text, [])).toMatch(problem)
+  expect(openBackup(JSON.parse(text), [])).toMatch(problem)
   expect(storage.browser.size).toBe(0)
 })

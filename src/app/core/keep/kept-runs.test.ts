@@ -67,7 +67,7 @@ it('refuses a watched run that fits only in place of one in which the user has e
 it('keeps a run beside the earlier version that a backup has of it', () => {
   keepRun(run('r1', 'continued'))
   const browser = { runs: JSON.stringify([run('r1', 'earlier')]) }
-  const backup = JSON.stringify({ netsplit: 'backup', format: 1, browser, tab: {} })
+  const backup = { netsplit: 'backup', format: 1, browser, tab: {} }
   for (let time = 0; time < 2; time++) openBackup(backup, [storedRuns])
   expect(keptRuns().map(({ link }) => link)).toEqual(['continued', 'earlier'])
 })

@@ -6,13 +6,16 @@ import { isSameJson } from '../../../ui/keep/shapes.ts'
 import { withPresentSecret } from '../../teach/assignment/renewed-secrets.ts'
 import { keptDraft } from '../../teach/assignment/set/kept-draft.ts'
 import { keptCourse } from '../../teach/course/kept-course.ts'
+import { readBackupText } from './backup-text.ts'
 import { KEPT_KINDS } from './kept-kinds.ts'
 
 /** Adds a backup to all that the page keeps. Returns a problem, or null. */
 export function addBackup(text: string): string | null {
+  const json = readBackupText(text)
+  if (!json.ok) return json.error
   const course = keptCourse.latest()
   const draft = keptDraft.latest()
-  const problem = openBackup(text, KEPT_KINDS)
+  const problem = openBackup(json.value, KEPT_KINDS)
   renewSecrets(keptCourse, course, (file) => mapAssignments(file, withPresentSecret))
   renewSecrets<AssignmentFile>(keptDraft, draft, withPresentSecret)
   return problem

@@ -217,10 +217,10 @@ describe.each(THINGS)('$title', ({ kept: { kind }, put, isProgress }) => {
   }
 
   /** A backup has a tab's own data only if the storage has refused it. */
-  function backupWith(version: number, isRefused = place === 'tab'): string {
+  function backupWith(version: number, isRefused = place === 'tab'): unknown {
     if (isRefused) storage.room.characters = 0
     openTab().make('a', version)
-    const backup = writeBackup()
+    const backup: unknown = JSON.parse(writeBackup())
     storage.room.characters = Number.POSITIVE_INFINITY
     closeAllTabs()
     return backup
