@@ -1,7 +1,8 @@
 import { canonical } from '../plain.ts'
 import { isLikeAnAnswer, plainName } from './misnamed.ts'
 
-const SUCCESS = /^:?(?:(?:(?:write|put|append|delete|cas)[_-])?ok|true|success(?:ful)?|succeeded|done|completed?|committed|applied)$/i
+const SUCCESS =
+  /^:?(?:(?:(?:write|put|append|delete|cas)[_-])?ok|true|success(?:ful)?|succeeded|done|completed?|committed|applied)$/i
 /** These confirm only a write or a lock. */
 const ACKNOWLEDGEMENT =
   /^:?(?:ack|acked|acknowledged|yes|stored|saved|written|created|updated|appended|deleted|granted|acquired|released|(?:un)?locked)$/i

@@ -90,9 +90,12 @@ describe('operations in a file and in the library', () => {
     })
   })
 
-  it.each(['OK', 'STORED', 'write_ok', 'a', 7, '', { revision: 7 }])('pass with a write that is answered %j', (output) => {
-    expect(checkHistory(models.register, after({ op: 'write', value: 'a' }, { output })).verdict).toBe('ok')
-  })
+  it.each(['OK', 'STORED', 'write_ok', 'a', 7, '', { revision: 7 }])(
+    'pass with a write that is answered %j',
+    (output) => {
+      expect(checkHistory(models.register, after({ op: 'write', value: 'a' }, { output })).verdict).toBe('ok')
+    },
+  )
 
   it('are refused by the library if the answer of every read is unknown', () => {
     expect(() => checkHistory(models.register, after(READ, { output: undefined }))).toThrow('a read with an answer')
@@ -146,7 +149,11 @@ it.each([
   ['0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read 5', 1, 'not linearizable'],
   ['0 :invoke :write 1\n0 :info :write 1', 2, 'expected an operation with an answer, found none'],
   [WROTE + event(1, 'invoke', 'read', ':value nil'), 2, 'expected a read with an answer, found none'],
-  [WROTE + event(1, 'invoke', 'read', ':value nil') + event(1, 'fail', 'read', ':value nil'), 2, 'expected a read with'],
+  [
+    WROTE + event(1, 'invoke', 'read', ':value nil') + event(1, 'fail', 'read', ':value nil'),
+    2,
+    'expected a read with',
+  ],
   [asking('write', ':value 2', ':value :nope'), 2, ':4: expected a write that succeeded'],
   [asking('write', ':value 2', ':value 2, :error :timeout'), 2, ':4: expected :fail or :info as :type, found :ok with'],
   [asking('write', ':value 2', ':value 2, :error "disk full"'), 2, 'found :ok with the error “disk full”'],

@@ -77,7 +77,12 @@ export async function readRecording(labs: LabLoaders, bytes: Uint8Array, name: s
       `${name}: expected a recording in format ${FORMAT}, found format “${format}”; a newer version can open it`,
     )
   const text = await inflate(bytes.subarray(head.length + 1), RECORDING_LIMITS.bytes + 1_000_000)
-  const json = readJson(text ?? '', { ...JSON_LIMITS, items: RECORDING_LIMITS.rows, listsAndObjects: Infinity, values: Infinity })
+  const json = readJson(text ?? '', {
+    ...JSON_LIMITS,
+    items: RECORDING_LIMITS.rows,
+    listsAndObjects: Infinity,
+    values: Infinity,
+  })
   if (!json.ok) {
     const { path = [], why } = json.problem
     const problem = why ?? 'expected a whole recording, found one that is damaged or cut off'

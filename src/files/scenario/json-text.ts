@@ -71,7 +71,8 @@ function strictJson(text: string, limits: typeof JSON_LIMITS): string {
   const enter = (at: number, _length: number, _line: number, _column: number, path: () => JSONPath): void => {
     onValue(at, path)
     if (++listsAndObjects > limits.listsAndObjects) throw tooMany(at, limits.listsAndObjects, 'lists and objects')
-    if (open.push({ at, items: 0 }) > limits.depth) throw new Stop({ at, why: atMost(limits.depth, 'levels of nesting') })
+    if (open.push({ at, items: 0 }) > limits.depth)
+      throw new Stop({ at, why: atMost(limits.depth, 'levels of nesting') })
   }
   const leave = (): void => {
     if (comma !== null) trailingCommas.push(comma)

@@ -37,8 +37,12 @@ function openTab() {
 }
 
 const stored = () => storage.browser.get(`netsplit.${key}`)
-const backupOf = (data: object) =>
-  ({ netsplit: 'backup', format: 1, browser: { [key]: JSON.stringify(data) }, tab: {} })
+const backupOf = (data: object) => ({
+  netsplit: 'backup',
+  format: 1,
+  browser: { [key]: JSON.stringify(data) },
+  tab: {},
+})
 const unsaved = () => useTrouble.getState().unsaved.filter((one) => one.key === key)
 
 it('keeps the changes of two tabs to different parts', () => {

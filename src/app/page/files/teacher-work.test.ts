@@ -229,9 +229,10 @@ describe('a secret that was replaced on request stays replaced', () => {
     renew(OTHER_SECRET)
     const backup = page.writeBackup()
     await page.course.addFiles([fileOf(COURSE)])
+    const opened = course()
     page.course.startNew()
     page.openBackup(backup)
-    await page.course.restoreVersion(COURSE as CourseFile)
+    await page.course.restoreVersion(opened)
     expect(hashes()).toEqual([hashOf(SECRET)])
   })
 
