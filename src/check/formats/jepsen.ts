@@ -169,6 +169,8 @@ function errorOf(map: EdnMap, asks: JepsenEvent['asks']): string | null {
   const value = field(map, 'value') ?? null
   // With jepsen.independent, the value follows its key.
   const isNothingRead = asks === 'read' && (Array.isArray(value) ? value.at(-1) : value) == null
+  // What was read is judged, whatever the error says.
+  if (asks === 'read' && !isNothingRead) return null
   return isHarmlessError(error, isNothingRead || asks === 'delete') ? null : `the error ${show(error)}`
 }
 

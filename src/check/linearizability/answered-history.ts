@@ -10,13 +10,14 @@ const nothingToJudge = (lacking: string): string =>
 
 /**
  * Why any store would pass this history, or null: no operation has ended, or no look at a value has.
- * @param failed The operations that had no effect. The search leaves them out, so they answer nothing.
+ * @param failed The operations that a file records as having had no effect, which is an answer too.
  */
 export function lackingAnswer(operations: readonly Operation[], failed: readonly Operation[] = []): string | null {
-  if (operations.every((one) => one.return === null)) return nothingToJudge('an operation')
+  if (failed.length === 0 && operations.every((one) => one.return === null)) return nothingToJudge('an operation')
   const isRead = ({ input }: Operation): boolean => asked(input).type === 'read'
-  if (operations.some((one) => hasAnswer(one) && (isRead(one) || asked(one.input).type === 'cas'))) return null
-  return operations.some(isRead) || failed.some(isRead) ? nothingToJudge('a read') : null
+  const answered = [...operations.filter(hasAnswer), ...failed]
+  if (answered.some((one) => isRead(one) || asked(one.input).type === 'cas')) return null
+  return operations.some(isRead) ? nothingToJudge('a read') : null
 }
 
 /**

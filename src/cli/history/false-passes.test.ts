@@ -149,11 +149,7 @@ it.each([
   ['0 :invoke :write 1\n0 :ok :write 1\nc1 :invoke :read nil\nc1 :ok :read 5', 1, 'not linearizable'],
   ['0 :invoke :write 1\n0 :info :write 1', 2, 'expected an operation with an answer, found none'],
   [WROTE + event(1, 'invoke', 'read', ':value nil'), 2, 'expected a read with an answer, found none'],
-  [
-    WROTE + event(1, 'invoke', 'read', ':value nil') + event(1, 'fail', 'read', ':value nil'),
-    2,
-    'expected a read with',
-  ],
+  [asking('read', ':value nil', ':value nil, :error :timeout'), 2, 'found :ok with the error'],
   [asking('write', ':value 2', ':value :nope'), 2, ':4: expected a write that succeeded'],
   [asking('write', ':value 2', ':value 2, :error :timeout'), 2, ':4: expected :fail or :info as :type, found :ok with'],
   [asking('write', ':value 2', ':value 2, :error "disk full"'), 2, 'found :ok with the error “disk full”'],
@@ -178,6 +174,7 @@ it.each([
   '0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\tn1 {ra_index=7, ra_term=1}',
   '0 :invoke :write 1\n0 :ok :write 1   <- look here',
   '0 :invoke :read nil\n0 :ok :read nil :not-found',
+  '0 :invoke :cas [1 2]\n0 :fail :cas [1 2]',
 ])('a file passes with an answer that agrees: %s', async (text) => {
   expect((await judged(text))[0]).toBe(0)
 })
