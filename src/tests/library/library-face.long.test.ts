@@ -259,7 +259,8 @@ describe('checkHistory against trying all orders', () => {
       fc.property(fc.array(one, { minLength: 1, maxLength: 6 }), fc.integer({ min: 0, max: 12 }), (raw, maxSteps) => {
         const operations = raw.map(({ client, call, lasts, input, told }): AnyOperation => {
           const isFlag = input.type === 'cas' || name === 'mutex'
-          const answers = isFlag ? [true, false, undefined] : ANSWERS[name]
+          const isRead = input.type === 'read' || input.type === 'get'
+          const answers = isFlag ? [true, false, undefined] : isRead ? ANSWERS[name] : [true, null, undefined]
           return {
             client,
             call,
