@@ -35,7 +35,8 @@ export function readOpenedFile(bytes: Uint8Array, name: string): Result<OpenedFi
     return fail(`${name}: expected at most ${MAX_SQL_CHARACTERS} characters of SQL, found ${bytes.length} bytes`)
   const type = typeOf(roughText(bytes), name)
   if (type === 'config') return readConfig(bytes, name)
-  const decoded = decodeText(bytes, name)
+  // As in marking, an odd byte in a program's comment does no harm.
+  const decoded = /\.m?js$/i.test(name) ? asText(roughText(bytes), name) : decodeText(bytes, name)
   if (!decoded.ok) return decoded
   const text = decoded.value
   if (type === 'script') return ok({ type, lab: 'transactions', text })

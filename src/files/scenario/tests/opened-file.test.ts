@@ -21,6 +21,12 @@ function encoded(text: string, width: 2 | 4, littleEndian: boolean): Uint8Array 
 const utf8 = (text: string): Uint8Array => new TextEncoder().encode(text)
 
 describe('an opened file', () => {
+  it('may be a program with a byte of a code page in a comment, but no such scenario', () => {
+    const withComment = (start: string) => Uint8Array.of(...utf8(`${start} Jos`), 0xe9, ...utf8('\nlab: raft\n'))
+    expect(readOpenedFile(withComment('//'), 'echo.js').ok).toBe(true)
+    expect(readOpenedFile(withComment('#'), 'cut.yaml').ok).toBe(false)
+  })
+
   it.each([
     ['UTF-8', utf8(SCENARIO)],
     ['UTF-8 with a byte order mark', utf8(`\uFEFF${SCENARIO}`)],
