@@ -9,7 +9,8 @@ const SAYS: Record<OfflineCopy['state'], string> = {
   copying: 'Downloading. You can close this dialog and go on working.',
   stopped: 'The download stopped before it was complete. Check the connection, then continue.',
   'no room': 'The download stopped, because this browser’s storage is full. Free some space, then continue.',
-  whole: 'Every lab and lesson works offline in this browser. The copy updates itself when you visit online.',
+  whole:
+    'Every lab and lesson works offline in this browser. The copy updates itself when you visit online. A browser may delete it when space is short, and Safari after a week without a visit.',
 }
 
 const NO_COPY = isSecureContext
