@@ -79,7 +79,8 @@ export const algorithms: readonly Algorithm<Clocks>[] = [
     assumes: {
       faults: 'Replicas may crash, and keep their disks.',
       network: 'Versions may arrive late, twice or in any order.',
-      clocks: 'To keep the really last write, wall clocks must differ by less than the time between two writes.',
+      clocks:
+        'To keep the really last write, wall clocks must differ by less than the time between two writes, minus one tick.',
     },
     guarantees:
       'Safety: replicas that have received the same writes keep the same one. All other writes are dropped, even acknowledged ones, and the one that stays need not be the latest. Progress: if writes stop, all replicas that stay up and keep exchanging copies end with the same value.',

@@ -73,7 +73,7 @@ export const since8 = {
 export const since9 = {
   /** A server that has forgotten its leader is free to vote, unless it has promised a lease (etcd raft's `inLease`). */
   forgetsLeader: (run: Versioned): boolean => run.rules >= 9,
-  /** With lease reads, a promise also holds against a candidate whose term the server has learned from a reply. */
+  /** Where a read may use a lease, a promise also holds against a candidate whose term came with a reply. */
   keepsPromiseInTerm: (run: Versioned): boolean => run.rules >= 9,
 }
 
