@@ -114,6 +114,13 @@ class Crawl {
   }
 }
 
+test('a name of twelve letters stays whole on the stage and in the dock', async ({ lab }) => {
+  const crawl = new Crawl(await lab.open('?lab=raft&experiment'))
+  await crawl.play('raft', HOME)
+  await crawl.picture('Bridge')
+  expect(crawl.found).toEqual({})
+})
+
 test('own names replace the ids in all of Raft, but not in data @release', async ({ lab, page }) => {
   const crawl = new Crawl(await lab.open('?lab=raft&experiment'))
   for (const picture of ['timers', 'roles', 'properties', 'race', 'disks', 'voters', 'network', 'reads']) {
