@@ -1,7 +1,7 @@
 import { type Edn, isMap, readEdn } from '../formats/edn.ts'
-import { readInitial } from '../linearizability/first-value.ts'
+import { mayBeAssumed, readInitial } from '../linearizability/first-value.ts'
 import { keyText } from './read.ts'
-import { type FirstValues, isOverLists, type Transaction } from './transaction.ts'
+import { type FirstValues, idOf, isOverLists, type Transaction, writersOf } from './transaction.ts'
 import { fail, ok, type Result } from '../../base/result.ts'
 
 /** Parses typed first values: one for all keys, or a map such as `{x 10, y 20}`, whose other keys start empty. */
@@ -19,4 +19,21 @@ export function readFirstValues(text: string, all: readonly Transaction[]): Resu
   )
     return fail(`expected lists such as [1 2], as the transactions append, found “${text}”`)
   return ok((key) => (isMap(given) ? (byKey.get(key) ?? null) : given))
+}
+
+/**
+ * A read of 0 may have returned a register's first value, also if somebody writes 0. Returns the first values under that
+ * assumption, or null if no such value is written.
+ */
+export function rewrittenFirstValues(all: readonly Transaction[]): FirstValues | null {
+  if (isOverLists(all)) return null
+  const writers = writersOf(all)
+  const reads = all
+    .flatMap(({ outcome, steps }) => (outcome === 'committed' ? steps : []))
+    .filter(({ does, value }) => does === 'read' && mayBeAssumed(value))
+  const written = reads.filter(({ key, value }) => writers.get(key)?.has(idOf(value)))
+  const unwritten = reads.filter(({ key, value }) => !writers.get(key)?.has(idOf(value)))
+  // A value that nobody wrote must be the first.
+  const byKey = new Map([...written, ...unwritten].map(({ key, value }) => [key, value]))
+  return written.length === 0 ? null : (key) => byKey.get(key) ?? null
 }

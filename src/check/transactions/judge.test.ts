@@ -57,6 +57,14 @@ describe('a history of transactions', () => {
     expect(judgeTransactions(transactions('x+1', 'x?71 y?')).assumed).toEqual([{ key: 'x', value: [7] }])
   })
 
+  it('reports no anomaly that a first value of 0 would explain', () => {
+    const verdictOf = (...texts: string[]) => judgeTransactions(transactions(...texts)).levels.at(-1)?.verdict
+    expect(verdictOf('x:0 x=1', 'x:1 x=0')).toBe('unknown')
+    expect(verdictOf('x:0 x=0')).toBe('ok')
+    expect(verdictOf('x=0', 'x:0')).toBe('ok')
+    expect(verdictOf('x: x=2', 'x:0 x=1', 'x:1 x=0')).toBe('illegal')
+  })
+
   it('has no verdict if it has too many dependencies to follow', () => {
     const texts = [...Array.from({ length: 2_100 }, () => 'x?'), ...Array.from({ length: 110 }, () => 'x+1')]
     const why = (all: readonly string[]) => judgeTransactions(transactions(...all)).levels.at(-1)?.why

@@ -1,6 +1,7 @@
 import type { Verdict } from '../linearizability/linearizability.ts'
 import { cyclicPart } from './cyclic-part.ts'
 import { type Finding, findingOfCycle, findingOfMisread } from './finding.ts'
+import { rewrittenFirstValues } from './first-values.ts'
 import { type Graph, graphOf, type IsolationLevel, KINDS, LEVELS, nameOf, shortestCycle } from './graph.ts'
 import { inferFromLists } from './lists.ts'
 import { orderAt, whyNoVerdict } from './no-verdict.ts'
@@ -37,6 +38,16 @@ export interface TransactionVerdict {
  * anomaly is real. A history with too few reads can hide one.
  */
 export function judgeTransactions(all: readonly Transaction[], initial: FirstValues | null = null): TransactionVerdict {
+  const verdict = judgeWith(all, initial)
+  const possible = initial === null && verdict.findings.length > 0 ? rewrittenFirstValues(all) : null
+  const other = possible && judgeWith(all, possible)
+  return other && brokenLevels(other) < brokenLevels(verdict) ? other : verdict
+}
+
+const brokenLevels = ({ levels }: TransactionVerdict): number =>
+  levels.filter(({ verdict }) => verdict === 'illegal').length
+
+function judgeWith(all: readonly Transaction[], initial: FirstValues | null): TransactionVerdict {
   const isLists = isOverLists(all)
   const loose = isLists ? inferFromLists(all, initial) : inferFromRegisters(all, null, initial)
   const strict = isLists ? loose : inferFromRegisters(all, 'realtime', initial)
