@@ -48,7 +48,7 @@ export const plan: FaultPlan<Raft> = {
   wipesLast: readBack,
   harsh: {
     mayWipe: () => false,
-    failedSeeds: [20270250, 20273701, 20270472, 20271220, 20272417, 20273083, 857801126, 857801306, 270105885],
+    failedSeeds: [20270250, 20273701, 20270472, 20271220, 20272417, 20273083, 857801126, 857801306, 270105885, 273320],
   },
   script,
   exempt: {

@@ -74,7 +74,8 @@ function inspectAll(now: Instant<Raft>): Inspector {
   const running = copies.filter(({ state }) => state !== null)
   return (write, peers) => {
     const { cluster, index, isLate } = write.data
-    const kept = write.isLost && leaders.some((copy) => copy.reachesQuorum()) ? 'held' : 'unchanged'
+    const isBack = write.isLost && leaders.some((copy) => copy.reachesQuorum() && copy.passesOn(write))
+    const kept = isBack ? 'held' : 'unchanged'
     if (inherits(newest, cluster, index)) {
       const isGone = leaders.some((copy) => !copy.has(write, peers)) || !copies.some((copy) => copy.has(write, peers))
       return isGone ? { promised: true } : kept
@@ -132,6 +133,16 @@ class Copy {
     return mayHaveHadIt && (this.#isOverwritten(write) || peers.some(isExtended) || this.#now.mayHaveWritten(key, held))
   }
 
+  /**
+   * Whether all servers that answer reads get the write's value from this leader. Followers that answer see only its log,
+   * and after a wipe its memory may hold writes that were erased there.
+   */
+  passesOn(write: Saved): boolean {
+    const { notLeader, readMode } = this.#now.world.config
+    if (notLeader === 'redirect' && readMode !== 'followerRead') return true
+    return fits(write, this.#valuesFrom(null).get(write.key))
+  }
+
   /** Whether its key has the write's value, from whichever write. A client cannot tell the difference. */
   returns(write: Saved): boolean {
     return fits(write, this.#finalValues().get(write.key))
@@ -144,14 +155,17 @@ class Copy {
 
   /** Its store, after it has applied all of its log. */
   #finalValues(): ReadonlyMap<string, string> {
-    if (this.#values !== undefined) return this.#values
+    return (this.#values ??= this.#valuesFrom(this.state))
+  }
+
+  /** The same, beginning with this memory, or else with its snapshot. */
+  #valuesFrom(state: ServerState | null): ReadonlyMap<string, string> {
     const { world } = this.#now
-    const { state } = this
     const kept = keptBy(world, this.id)
     const final = state ? copyStore(state.store) : kept?.snapshot ? decode(kept.snapshot.data).store : emptyStore()
     const env = { config: world.config, now: () => world.now }
     for (const entry of kept?.log.slice(state?.lastApplied ?? kept.snapshot?.index) ?? []) apply(final, entry, env)
-    return (this.#values = final.values)
+    return final.values
   }
 }
 
