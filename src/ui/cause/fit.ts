@@ -35,7 +35,11 @@ function fitUpright(diagram: CauseDiagram, { width, height }: Size, measure: Mea
     const next = at(scale)
     if (next.layout.crowded.length <= best.layout.crowded.length) best = next
   }
-  return best
+  // A card can be wider than every gap between the arrows. Its mark then keeps only the label.
+  const { cards } = best.layout
+  const marks = diagram.marks.map((mark, i) => (mark.shows.length > 0 && !cards[i] ? { ...mark, shows: [] } : mark))
+  const hasAll = marks.every((mark, i) => mark === diagram.marks[i])
+  return hasAll ? best : fitUpright({ ...diagram, marks }, { width, height }, measure)
 }
 
 /**
