@@ -1,7 +1,8 @@
 import type { CauseBar, Instant, Interval } from '../../../features/cause/diagram.ts'
 import type { LabTypes, ProcessId, World } from '../../../kernel/types.ts'
-import type { Draft } from './draft.ts'
-import type { Recording } from './recording.ts'
+import type { AnyEvent } from '../../messages.ts'
+import type { DraftParts } from './draft-parts.ts'
+import type { Replayed } from './replayed.ts'
 
 export type Bar = Omit<CauseBar, 'lane'>
 
@@ -14,6 +15,7 @@ export interface CutState extends Interval {
 export interface States {
   bars: ReadonlyMap<ProcessId, readonly Bar[]>
   cuts: readonly CutState[]
+  wipes: readonly (AnyEvent & { process: ProcessId })[]
   /** After the diagram's last step. */
   world: World<LabTypes>
 }
@@ -22,10 +24,15 @@ const downWord = (world: World<LabTypes>, id: ProcessId) => (world.isShutDown(id
 
 export const isDownBar = (bar: Bar | undefined): boolean => bar?.label === 'crashed' || bar?.label === 'shut down'
 
+/** The states in a longer gap between two of a diagram's events are not read. */
+const LONGEST_GAP = 30_000
+
 /** Executes the diagram's steps again, and reads the state after each. */
-export function readStates(recording: Recording, draft: Draft, first: number, last: number): States {
+export function readStates(recording: Replayed, draft: DraftParts, events: readonly AnyEvent[]): States {
+  const [first = 0, ...later] = events.map(({ seq }) => recording.stepOf(seq)).toSorted((a, b) => a - b)
+  const wipes: States['wipes'][number][] = []
   const ids = [...draft.processes]
-  const sim = recording.replayTo(Math.max(0, recording.stepOf(first) - 1))
+  let sim = recording.replayTo(Math.max(0, first - 1))
   const bars = new Map(ids.map((id) => [id, [] as Bar[]]))
   const cuts: CutState[] = []
   const readBar = (id: ProcessId, now: Instant | null): void => {
@@ -48,17 +55,25 @@ export function readStates(recording: Recording, draft: Draft, first: number, la
     if (open !== undefined) open.to = now
     cuts.push({ links, from: now, to: null })
   }
-  const commanded = new Set(recording.events('commanded').map((event) => recording.trigger(event).seq))
+  const inStep: AnyEvent[] = []
+  const observer = { wants: -1, causes: false, observe: (event: AnyEvent) => void inStep.push(event) }
   readAll(null)
   // A fault that began before the recording has a cause that nobody has searched for.
   for (const id of ids) if (sim.has(id)) recording.event(sim.stopOf(id))
-  for (let seq = sim.seq; sim.steps < recording.stepOf(last) && sim.step(); seq = sim.seq) {
-    const event = sim.seq > seq ? recording.event(seq + 1) : null
-    if (event === null) continue
-    if ('process' in event && !commanded.has(event.seq)) readBar(event.process, recording.instantOf(event))
-    else readAll(recording.instantOf(event))
+  for (const step of [first, ...later]) {
+    const leaps = step - sim.steps > LONGEST_GAP
+    if (leaps) sim = recording.replayTo(step - 1)
+    sim.observer = observer
+    for (; sim.steps < step && sim.step(); inStep.length = 0) {
+      const [event] = inStep
+      if (event === undefined) continue
+      const now = { seq: event.seq, at: event.at }
+      for (const one of inStep) if (one.type === 'wiped') wipes.push(one)
+      if ('process' in event && !leaps) readBar(event.process, now)
+      else readAll(now)
+    }
   }
-  return { bars, cuts, world: sim }
+  return { bars, cuts, wipes, world: sim }
 }
 
 const startOf = ({ from }: Interval): number => from?.seq ?? -Infinity
