@@ -58,9 +58,3 @@ export function parseDuration(text: string): Micros | null {
 }
 
 const trim = (x: number): string => String(Math.round(x * 100) / 100)
-
-/** A duration as one would say it: `207 ms`, `4.2 s`. */
-export function roughDuration(time: Micros): string {
-  const unit = time >= SECOND ? 100 * MS : time >= MS ? MS : 1
-  return formatDuration(Math.round(time / unit) * unit)
-}

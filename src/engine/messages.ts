@@ -22,7 +22,6 @@ import type { Stretch, Viewer } from '../features/pace/stretch.ts'
 import type { DecisionTarget, OpenedServer, ServerChoice } from '../features/rules/opened-server.ts'
 import type { Moment, Place } from '../features/run/moment.ts'
 import type { Expectation, Fired, Foreseen, Script, ScriptCommand, Watch } from '../features/script/script.ts'
-import type { Question as WhyQuestion } from '../features/cause/question.ts'
 import type { Subject } from '../features/cause/subject.ts'
 import type { Explanation } from '../features/narration/explain.ts'
 import type { Lanes, Overview } from '../features/narration/lanes.ts'
@@ -192,8 +191,6 @@ export type Question =
   | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. Its diagram takes the `lanes` of another run's, if it can. */
   | { type: 'why'; subject: Subject; keepsIds?: boolean; lanes?: readonly string[] }
-  /** The questions that *Why?* offers. Those about `selected` are among them, however large the cluster. */
-  | { type: 'questions'; selected: string | null; keepsIds: boolean }
   /** What happened in another branch from an instant on. */
   | { type: 'branch'; id: number; from: Micros }
   /** The contents of a message in flight, and the actions that it allows. */
@@ -241,7 +238,6 @@ export type Answer =
   | { type: 'metrics'; metrics: MetricsView }
   | { type: 'branch'; stories: readonly EventLine[]; violations: readonly Violation[] }
   | { type: 'why'; explanation: Explanation }
-  | { type: 'questions'; questions: readonly WhyQuestion[] }
   | { type: 'error'; text: string }
 
 export type FromEngine =

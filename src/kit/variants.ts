@@ -115,10 +115,7 @@ function mergeFunctions<T extends LabTypes>(common: CommonParts<T>, select: Sele
 async function mergeExplainers<T extends LabTypes>(common: Parts<T>, select: Selector<T>): Promise<Explainer<T>> {
   const explainers = new Map<Variant<T>, Explainer<T> | undefined>()
   for (const one of select.all) explainers.set(one, await (one.explain ?? common.explain)?.())
-  return {
-    draw: (asked) => explainers.get(select.of(asked.trace.world.config))?.draw?.(asked),
-    reasons: (config) => explainers.get(select.of(config))?.reasons?.(config),
-  }
+  return { draw: (asked) => explainers.get(select.of(asked.trace.world.config))?.draw(asked) }
 }
 
 function mergeCollections<T extends LabTypes>(

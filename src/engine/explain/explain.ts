@@ -1,12 +1,9 @@
 import { type Namer, withNames } from '../../base/names.ts'
-import type { Question } from '../../features/cause/question.ts'
 import type { Subject } from '../../features/cause/subject.ts'
 import type { Explanation } from '../../features/narration/explain.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-import { claimsOf, deriveCause } from './derive/derive.ts'
-import { listQuestions } from './derive/questions.ts'
 import { drawCause, NO_ANSWER } from './diagram/draw-cause.ts'
 import { subjectsAt } from './scenario-subjects.ts'
 import { eventOf } from './subject-event.ts'
@@ -28,24 +25,11 @@ export async function explain(
   const candidates = [...(isUnnamed ? subjectsAt(timeline, moment.at, await lab.situation?.()) : []), subject]
   return withNames(names, () => {
     let own = NO_ANSWER
-    const reasons = explainer?.reasons?.(timeline.world.config)
-    const claims = reasons && claimsOf(timeline, reasons, asking.until)
-    const answer = (one: Subject) => (claims ? deriveCause(one, claims, asking) : drawCause(one, asking))
-    const answered = candidates.find((one) => (own = answer(one)).question !== null)
+    const answered = candidates.find((one) => (own = drawCause(one, asking)).question !== null)
     const event = eventOf(timeline, answered ?? candidates[0] ?? subject)
     const chain = new WhyChain(lab, timeline.past(RunPast))
     if (event !== null) chain.follow(event)
     const { lines, hops } = chain
     return { ...own, chain: { summary: answered === undefined ? summaryOf(timeline, lines) : [], lines, hops } }
   })
-}
-
-/** The questions that can be asked at the timeline's moment, newest first. */
-export async function questionsAbout(
-  timeline: Timeline,
-  selected: ProcessId | null,
-  names: Namer | null = null,
-): Promise<Question[]> {
-  const reasons = (await timeline.lab.explain?.())?.reasons?.(timeline.world.config)
-  return reasons && timeline.seq > 0 ? withNames(names, () => listQuestions(claimsOf(timeline, reasons), selected)) : []
 }

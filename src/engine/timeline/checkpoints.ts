@@ -70,10 +70,6 @@ export class Checkpoints {
     this.#checkpoints = this.#checkpoints.filter((saved, i) => i === 0 || saved.checkpoint.steps <= steps)
   }
 
-  get all(): readonly SavedMoment[] {
-    return this.#checkpoints
-  }
-
   get size(): number {
     return this.#checkpoints.length
   }

@@ -389,10 +389,6 @@ export class Timeline {
     return sim
   }
 
-  get savedMoments(): readonly SavedMoment[] {
-    return this.#checkpoints.all
-  }
-
   /** Access to all executed events, replayed on demand. */
   past(Past: typeof RunPast): RunPast {
     return new Past(this.lab, this.#checkpoints, this.#sim.commands, Math.max(this.chronicle.known, this.#sim.seq))

@@ -17,7 +17,6 @@ type PlainQuestion = Extract<
       | 'trace'
       | 'outcome'
       | 'why'
-      | 'questions'
       | 'message'
       | 'bytes'
       | TestQuestion['type']
@@ -38,7 +37,6 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
     case 'outcome':
       return outcome(timeline)
     case 'why':
-    case 'questions':
       return why(timeline, question)
     case 'message':
       return contents(timeline, question)
@@ -62,18 +60,17 @@ function outcome(timeline: Timeline): Answer | Promise<Answer> {
   })
 }
 
-async function why(timeline: Timeline, question: Extract<Question, { type: 'why' | 'questions' }>): Promise<Answer> {
-  const { explain, questionsAbout } = await import('../explain/explain.ts')
-  const { lab, world } = timeline
-  const names = question.keepsIds === true ? reportNamer(ownNamesOf(world)) : namerOf(lab, world)
+async function why(
+  timeline: Timeline,
+  { subject, keepsIds, lanes }: Extract<Question, { type: 'why' }>,
+): Promise<Answer> {
+  const { explain } = await import('../explain/explain.ts')
+  const names = keepsIds === true ? reportNamer(ownNamesOf(timeline.world)) : namerOf(timeline.lab, timeline.world)
   // An explanation works on replays, so a fault in it does no harm to the run and must not stop it.
-  try {
-    return question.type === 'why'
-      ? { type: 'why', explanation: await explain(timeline, question.subject, names, question.lanes) }
-      : { type: 'questions', questions: await questionsAbout(timeline, question.selected, names) }
-  } catch (error) {
-    return { type: 'error', text: error instanceof Error ? error.message : String(error) }
-  }
+  return explain(timeline, subject, names, lanes).then(
+    (explanation) => ({ type: 'why', explanation }),
+    (error: unknown) => ({ type: 'error', text: error instanceof Error ? error.message : String(error) }),
+  )
 }
 
 async function contents({ lab, world }: Timeline, { id }: Extract<Question, { type: 'message' }>): Promise<Answer> {

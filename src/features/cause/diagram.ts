@@ -1,6 +1,5 @@
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
-import type { Subject } from './subject.ts'
 
 /** The small space-time diagram with which *Why?* shows a cause. Plain data, without positions. */
 export interface CauseDiagram {
@@ -28,8 +27,6 @@ export interface CauseStep {
   when: Instant
   /** The name of the planted mistake that acts in this step. */
   mistake?: string
-  /** The question that goes further back from this step. */
-  subject?: Subject
 }
 
 export const MOST_LANES = 5

@@ -5,8 +5,8 @@ import type { MessageId, OperationId, ProcessId } from '../../kernel/types.ts'
 export type Subject =
   /** A client's request: its answer, its loss, or why it still waits. */
   | { type: 'operation'; id: OperationId }
-  /** Something that happened, such as a vote or a broken rule. `question` picks one of its handler's decisions. */
-  | { type: 'event'; seq: number; question?: string }
+  /** Something that happened, such as a vote or a broken rule. */
+  | { type: 'event'; seq: number }
   /** A state of affairs that the lab names, such as that no side has a majority. */
   | ({ type: 'headline' } & AskedHeadline)
   /** A process's state at the displayed moment. */

@@ -2,7 +2,6 @@ import type { Micros } from '../../base/units.ts'
 import type { Cause, Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import type { CauseDiagram, CauseStep, Instant } from '../cause/diagram.ts'
-import type { Reasons } from '../cause/reasons.ts'
 import type { Inquiry } from '../cause/sketch.ts'
 import type { Sentence, Tone } from './sentence.ts'
 
@@ -53,9 +52,7 @@ export interface Spot {
 /** A lab's own answers to *Why?*. */
 export interface Explainer<T extends LabTypes> {
   /** Puts the steps that lead to the subject into the `sketch`. If it asks no question, the lab has no answer. */
-  draw?(inquiry: Inquiry<T>): void
-  /** The declarations from which the engine derives its answers, for a run with these settings. */
-  reasons?(config: T['config']): Reasons<T, object> | undefined
+  draw(inquiry: Inquiry<T>): void
 }
 
 /** Access to past events, which are replayed on demand. */

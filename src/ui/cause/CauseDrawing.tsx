@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatInstant, roughDuration } from '../../base/units.ts'
+import { formatInstant } from '../../base/units.ts'
 import type {
   CauseArrow,
   CauseWall,
@@ -79,7 +79,6 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
       {barsWith((i) => (
         <rect {...layout.bars[i]?.box} rx={7} />
       ))}
-      <Breaks layout={layout} />
       {regionsWith((kind, { box }) => kind === 'outline' && <rect className="cause-outline" {...box} rx={14} />)}
       {regionsWith((_, { label }) => (
         <Words label={label} hasGround={needsGround(label)} />
@@ -226,57 +225,23 @@ function Arrow({ arrow, line, label }: { arrow: CauseArrow; line?: Segment; labe
   )
 }
 
-/** A slanted gap in the axis of time, where time is left out. */
-function Breaks({ layout: { sheet, breaks, width, height } }: { layout: Layout }) {
-  const { isUpright } = sheet.grid
-  const [first = 0] = sheet.grid.columns
-  const level = height - AXIS_RISE
-  return (
-    <g className="cause-break">
-      {breaks.length > 0 && (
-        <path d={isUpright ? `M${AXIS_EDGE} ${first}V${height}` : `M${first} ${level}H${width - 12}`} />
-      )}
-      {breaks.map(({ along }) => (
-        <g
-          key={along}
-          transform={isUpright ? `translate(${AXIS_EDGE} ${along}) rotate(90)` : `translate(${along} ${level})`}
-        >
-          <path d="M-5 5L-1 -5h6L1 5z" stroke="none" />
-          <path d="M-5 5L-1 -5M1 5L5 -5" fill="none" />
-        </g>
-      ))}
-    </g>
-  )
-}
-
-/** How far the axis lies from the bottom, or from the side if time runs down. */
-const AXIS_RISE = 23
-const AXIS_EDGE = 6
 /** The least distance between two times on the axis. */
 const TIME_WIDTH = 70
-/** The room of the word “time” at the axis. */
-const AXIS_NAME = 100
 
-/** The time that each break leaves out, and the times of the steps that have room beside those. */
-function Times({ layout: { sheet, height, breaks } }: { layout: Layout }) {
-  const all = [
-    ...breaks
-      .toSorted((a, b) => b.time - a.time)
-      .map(({ along, time }) => ({ along, text: `+${roughDuration(time)}` })),
-    ...sheet.diagram.steps.map(({ when }) => ({ along: sheet.along(when), text: formatInstant(when.at) })),
-  ]
-  const shown: typeof all = []
-  for (const one of all)
-    if (one.along > AXIS_NAME && shown.every(({ along }) => Math.abs(along - one.along) > TIME_WIDTH + 10))
-      shown.push(one)
+function Times({ layout: { sheet, height, isToScale } }: { layout: Layout }) {
+  const shown: Instant[] = []
+  for (const { when } of sheet.diagram.steps) {
+    const last = shown.at(-1)
+    if (sheet.along(when) > (last === undefined ? 160 : sheet.along(last) + TIME_WIDTH)) shown.push(when)
+  }
   return (
     <g className="cause-times">
       <text x={12} y={height - 5}>
-        time →
+        {isToScale ? 'time, to scale →' : 'not to scale →'}
       </text>
-      {shown.map(({ along, text }) => (
-        <text key={along} x={along} y={height - 5} textAnchor="middle">
-          {text}
+      {shown.map((when) => (
+        <text key={when.seq} x={sheet.along(when)} y={height - 5} textAnchor="middle">
+          {formatInstant(when.at)}
         </text>
       ))}
     </g>

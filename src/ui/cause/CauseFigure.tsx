@@ -1,6 +1,5 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
 import type { CauseDiagram, Instant } from '../../features/cause/diagram.ts'
-import type { Subject } from '../../features/cause/subject.ts'
 import { scrollable } from '../controls/scrollable.ts'
 import { textWidth, useFontLoaded } from '../stage/text/measure.ts'
 import { useSize } from '../use-size.ts'
@@ -16,25 +15,19 @@ interface FigureProps {
   /** Shows only the first so many steps. */
   steps?: number | undefined
   onSeek?: ((instant: Instant) => void) | undefined
-  /** Asks about an earlier step in turn. */
-  onAsk?: ((subject: Subject) => void) | undefined
 }
 
-const STEPS_MARGIN = 24
-
 /** A cause as a space-time diagram, with its numbered sentences. */
-export function CauseFigure({ diagram, heading, steps, onSeek, onAsk }: FigureProps) {
+export function CauseFigure({ diagram, heading, steps, onSeek }: FigureProps) {
   const room = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
-  const list = useRef<HTMLOListElement>(null)
   const size = useSize(room)
-  const stepsHeight = useSize(list)?.height ?? 0
   const uprightHeight = useSize(body)?.height
   const isFontLoaded = useFontLoaded()
   const drawing = useMemo(() => {
     if (size === null || size.width === 0 || uprightHeight === undefined || !isFontLoaded) return null
-    return fit(diagram, { ...size, uprightHeight, freeHeight: uprightHeight - stepsHeight - STEPS_MARGIN }, textWidth)
-  }, [diagram, size, uprightHeight, stepsHeight, isFontLoaded])
+    return fit(diagram, { ...size, uprightHeight }, textWidth)
+  }, [diagram, size, uprightHeight, isFontLoaded])
   useEffect(() => scrollable(body.current), [])
   const shown = Math.min(steps ?? Infinity, diagram.steps.length)
   const until = shown < diagram.steps.length ? diagram.steps[shown - 1]?.when : undefined
@@ -49,8 +42,8 @@ export function CauseFigure({ diagram, heading, steps, onSeek, onAsk }: FigurePr
         <div ref={room} className="cause-room">
           {drawing && <CauseDrawing {...drawing} {...{ until, onSeek }} />}
         </div>
-        <ol ref={list} className="cause-steps">
-          {diagram.steps.map(({ text, when, subject }, i) => {
+        <ol className="cause-steps">
+          {diagram.steps.map(({ text, when }, i) => {
             const mark = diagram.marks.find(({ step, shows }) => step === i + 1 && shows.length > 0)
             const words = (
               <>
@@ -67,17 +60,6 @@ export function CauseFigure({ diagram, heading, steps, onSeek, onAsk }: FigurePr
                   </button>
                 ) : (
                   <p>{words}</p>
-                )}
-                {onAsk && subject && i < diagram.steps.length - 1 && (
-                  <button
-                    type="button"
-                    className="cause-ask"
-                    data-picture="none"
-                    aria-label={`Why? (step ${i + 1})`}
-                    onClick={() => onAsk(subject)}
-                  >
-                    Why?
-                  </button>
                 )}
               </li>
             )

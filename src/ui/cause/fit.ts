@@ -23,9 +23,9 @@ interface Fitted {
 }
 
 /** Shrinks until the last step is in sight. A smaller drawing also has more width for its labels. */
-function fitUpright(diagram: CauseDiagram, { width, height }: Size, free: number, measure: Measure): Fitted {
+function fitUpright(diagram: CauseDiagram, { width, height }: Size, measure: Measure): Fitted {
   const at = (scale: number) => ({
-    layout: layOut(diagram, { width: width / scale, height: free / scale, isUpright: true, measure }),
+    layout: layOut(diagram, { width: width / scale, height: 0, isUpright: true, measure }),
     scale,
   })
   const isGood = ({ layout, scale }: Fitted) => layout.crowded.length === 0 && layout.height * scale <= height
@@ -44,14 +44,14 @@ function fitUpright(diagram: CauseDiagram, { width, height }: Size, free: number
 
 /**
  * The largest drawing that fits its room. Time runs down if the width would make the labels too small. The sentences
- * then lie below the fold, and the drawing has `uprightHeight`. A short one grows to `freeHeight`.
+ * then lie below the fold, and the drawing has `uprightHeight`.
  */
 export function fit(
   diagram: CauseDiagram,
-  { width, height, uprightHeight = height, freeHeight = 0 }: Size & { uprightHeight?: number; freeHeight?: number },
+  { width, height, uprightHeight = height }: Size & { uprightHeight?: number },
   measure: Measure,
 ): Fitted {
-  const upright = () => fitUpright(diagram, { width, height: uprightHeight }, freeHeight, measure)
+  const upright = () => fitUpright(diagram, { width, height: uprightHeight }, measure)
   if (width < LEAST_WIDTH) return upright()
   const zoomTo = (room: typeof USUAL_ROOM) => Math.max(1, Math.min(width / room.width, height / room.height))
   const usual = zoomTo(USUAL_ROOM)

@@ -29,8 +29,6 @@ export interface Layout {
   width: number
   height: number
   isToScale: boolean
-  /** The places along the time axis where time is left out, and how much. */
-  breaks: readonly { along: number; time: number }[]
   arrows: readonly { line: Segment; label: Label | null }[]
   bars: readonly { box: Box; label: Label | null }[]
   /** A mark with a card has its label there. */
@@ -62,30 +60,14 @@ export function layOut(diagram: CauseDiagram, room: Room): Layout {
   const scaled = diagram.isToScale && !room.isUpright ? attempt(diagram, room, axis, axis.toScale(length, 64)) : null
   if (scaled?.crowded.length === 0 && !isCramped(scaled)) return { ...scaled, isToScale: true }
   const needs = needsOf(diagram, axis, room)
-  const unit = unitOf(diagram)
-  let latest = attempt(diagram, room, axis, axis.inOrder(length, needs, unit))
+  let latest = attempt(diagram, room, axis, axis.inOrder(length, needs))
   let best = latest
   for (let tries = 1; tries < MOST_TRIES && best.crowded.length > 0; tries++) {
     needs.push(...latest.crowded)
-    latest = attempt(
-      diagram,
-      { ...room, mayCoverBars: tries > MOST_TRIES / 3 },
-      axis,
-      axis.inOrder(length, needs, unit),
-    )
+    latest = attempt(diagram, { ...room, mayCoverBars: tries > MOST_TRIES / 3 }, axis, axis.inOrder(length, needs))
     if (latest.crowded.length < best.crowded.length) best = latest
   }
-  const { columns } = best.sheet.grid
-  const middleOf = (gap: number) => ((columns[gap] ?? 0) + (columns[gap + 1] ?? 0)) / 2
-  return { ...best, breaks: axis.breaks(columns, unit).map(({ gap, time }) => ({ along: middleOf(gap), time })) }
-}
-
-/** The median time of the messages, or without any, that of the shortest wait between two steps. */
-function unitOf({ arrows, steps }: CauseDiagram): number {
-  const flights = arrows.map(({ sent, ended }) => ended.at - sent.at).filter((time) => time > 0)
-  const waits = steps.slice(1).map(({ when }, i) => when.at - (steps[i]?.when.at ?? 0))
-  const median = flights.toSorted((a, b) => a - b)[flights.length >> 1]
-  return median ?? Math.min(Number.MAX_SAFE_INTEGER, ...waits.filter((time) => time > 0))
+  return best
 }
 
 /** To scale, quick messages shrink to upright strokes whose order nobody can see. */
@@ -150,7 +132,6 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: r
     width,
     height: isUpright ? height + strip : height,
     isToScale: false,
-    breaks: [],
     conditions: conditions && { ...conditions, box: { ...conditions.box, y: isUpright ? height : 4 } },
     ...placeAll(sheet, sheet.box(head - 4, length, start, end), room),
   }

@@ -9,9 +9,6 @@ export interface Need {
 
 /** Keeps any two steps apart, so that their order can be seen. */
 const LEAST_GAP = 7
-/** A gap that lasts longer than this many messages is a break, and gets at least `BREAK_GAP` for its sign. */
-const LONGEST = 3
-const BREAK_GAP = 40
 
 /** The instants of a diagram as columns. The first and the last column are the edges, which have no instant. */
 export class TimeAxis {
@@ -46,28 +43,14 @@ export class TimeAxis {
     return positionsOf(times.map((time, i) => edge(i) + (time / whole) * (length - 2 * margin)))
   }
 
-  /**
-   * The gaps that are drawn much shorter than their time, with that time. `unit` is the time of a typical message. Time is
-   * about to scale between two of them.
-   */
-  breaks(positions: readonly number[], unit: number): { gap: number; time: number }[] {
-    const gaps = this.#times().map((time, gap) => ({
-      gap,
-      time,
-      size: (positions[gap + 1] ?? 0) - (positions[gap] ?? 0),
-    }))
-    const isSqueezed = (one: (typeof gaps)[number]) =>
-      one.time > 2 * unit && gaps.some(({ time, size }) => size >= one.size && time > 0 && 4 * time < one.time)
-    return gaps.filter((one) => one.time > LONGEST * unit || isSqueezed(one))
-  }
-
-  /** Positions that meet all needs, and may take more than `length`. The spare room is shared in proportion to time. */
-  inOrder(length: number, needs: readonly Need[], unit: number): number[] {
+  /** Positions that meet all needs, and may take more than `length`. Longer times get more of the spare room. */
+  inOrder(length: number, needs: readonly Need[]): number[] {
     const times = this.#times()
+    const longest = Math.max(1, ...times)
     // Steps of the same time stay close together.
     const isSameTime = (i: number) => times[i] === 0 && i > 0 && i < this.last - 1
-    const weights = times.map((time, i) => (isSameTime(i) ? 0.02 : 0.1 + Math.min(time / unit, LONGEST)))
-    const gaps = times.map((time): number => (time > LONGEST * unit ? BREAK_GAP : LEAST_GAP))
+    const weights = times.map((time, i) => (isSameTime(i) ? 0.02 : 0.25 + Math.sqrt(time / longest)))
+    const gaps = times.map(() => LEAST_GAP)
     const widen = ({ from, to, length: wanted }: Need) => {
       const lack = Math.max(0, wanted - sum(gaps.slice(from, to)))
       const whole = sum(weights.slice(from, to))

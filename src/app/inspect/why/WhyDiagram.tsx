@@ -3,11 +3,9 @@ import { createPortal, flushSync } from 'react-dom'
 import type { CauseDiagram } from '../../../features/cause/diagram.ts'
 import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
 import { Icon } from '../../../ui/icons.tsx'
-import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
-import { askWhy, leaveWhyAt } from '../../core/answers/ask.ts'
+import { leaveWhyAt } from '../../core/answers/ask.ts'
 import { useStore } from '../../core/store.ts'
-import { type QuestionList, Questions } from './Questions.tsx'
 import './why-diagram.css'
 
 interface WhyDiagramProps {
@@ -16,22 +14,16 @@ interface WhyDiagramProps {
   paragraphs: readonly string[]
   stage: Element
   tools: ReactNode
-  list: QuestionList
-  /** Whether the answer to another question is on its way. */
-  isBusy: boolean
 }
 
 const PHONE = 640
-/** A narrower stage has no room for the list beside the diagram. */
-const LEAST_WIDTH = 1000
 
 /** The answer to *Why?* as a diagram, in place of the stage. Escape closes it and restores focus. */
-export function WhyDiagram({ diagram, paragraphs, stage, tools, list, isBusy }: WhyDiagramProps) {
+export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   // A lesson's words stay in sight.
   const [fillsScreen] = useState(() => innerWidth <= PHONE && !useStore.getState().scenario?.playback.isLocked)
-  const isMenu = (useSize(dialog)?.width ?? innerWidth) < LEAST_WIDTH
   const steps = useStepsShown(diagram.steps.length)
   // The covered stage must not take the focus or be read out.
   useEffect(() => {
@@ -71,20 +63,13 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools, list, isBusy }: 
       ref={dialog}
       className="why-diagram"
       aria-label="Why?"
-      aria-busy={isBusy}
-      data-menu={isMenu || undefined}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return
         event.preventDefault()
         close()
       }}
     >
-      <Questions {...list} current={diagram.question} isMenu={isMenu} />
-      <CauseFigure
-        {...{ diagram, heading, steps }}
-        onAsk={list.all.length > 0 ? askWhy : undefined}
-        onSeek={({ at }) => leave(() => leaveWhyAt(at))}
-      />
+      <CauseFigure {...{ diagram, heading, steps }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
     </dialog>,
     fillsScreen ? document.body : stage,
   )

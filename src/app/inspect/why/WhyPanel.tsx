@@ -10,7 +10,6 @@ import { tracked } from '../../../ui/unsettled.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 import { type AskedCaption, askWhy, playOn, useWhy } from '../../core/answers/ask.ts'
-import { type QuestionList, Questions, useQuestions } from './Questions.tsx'
 import { Reason } from './Reason.tsx'
 import { WhyDiagram } from './WhyDiagram.tsx'
 import './why-panel.css'
@@ -31,28 +30,17 @@ const DIAGRAM_WAIT_MS = 400
 export function WhyPanel({ tools }: { tools: ReactNode }) {
   const { subject, answer, caption } = useWhy()
   const at = useAnswer()
-  const isFree = useStore((s) => s.presenting === null && !s.scenario?.playback.isLocked)
-  // The last answer stays while the next one is searched for, so that the list keeps its place and the focus.
-  const [shown, setShown] = useState(answer)
-  if (answer !== null && answer !== shown) setShown(answer)
-  const list = useQuestions(isFree && (subject === null || shown !== null))
   const [isSlow, setIsSlow] = useState(false)
   // The wait needs a timer outside React.
   useEffect(() => {
     const timer = setTimeout(() => setIsSlow(true), DIAGRAM_WAIT_MS)
     return () => clearTimeout(timer)
   }, [])
-  const diagram = typeof shown === 'string' || subject === null ? null : shown?.diagram
+  const diagram = typeof answer === 'string' ? null : answer?.diagram
   const stage = document.querySelector('.stage-area > .stage-slot')
-  if (subject !== null && shown === null && !isSlow) return null
-  if (!diagram || stage === null) return <WhyWords {...{ at, list }} />
-  return (
-    <WhyDiagram
-      {...{ diagram, stage, tools, list }}
-      isBusy={answer === null}
-      paragraphs={paragraphsOf(caption?.authors)}
-    />
-  )
+  if (subject !== null && answer === null && !isSlow) return null
+  if (!diagram || stage === null) return <WhyWords at={at} />
+  return <WhyDiagram {...{ diagram, stage, tools }} paragraphs={paragraphsOf(caption?.authors)} />
 }
 
 const NOTHING = 'Nothing has happened to it yet that needs a reason.'
@@ -71,7 +59,7 @@ function reasonOf(caption: AskedCaption | null, answer: Explanation | null) {
 }
 
 /** Gives the reason at the caption, and on request the causal chains beside the stage. Each cause links to its instant. */
-function WhyWords({ at, list }: { at: Micros | null; list: QuestionList }) {
+function WhyWords({ at }: { at: Micros | null }) {
   const { subject, answer, caption, isUnfolded } = useWhy()
   const now = useStore((s) => s.frame?.moment.at ?? 0)
   const moved = at !== null && at !== now && (subject?.type === 'process' || subject?.type === 'item')
@@ -87,7 +75,6 @@ function WhyWords({ at, list }: { at: Micros | null; list: QuestionList }) {
         {!isExplained && paragraphs.length === 0 && (
           <p className={answer === null ? 'dim' : undefined}>{answer ?? 'Looking for it in the run …'}</p>
         )}
-        <Questions {...list} current={null} isMenu />
         {isExplained && answer.chain.lines.length > 0 && (
           <details
             open={isUnfolded}

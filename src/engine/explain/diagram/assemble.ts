@@ -13,11 +13,11 @@ import { names } from '../../../features/narration/list-of.ts'
 import { siteOf } from '../../../features/sites/sites.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
-import { type DraftArrow, type DraftMark, type DraftParts, eventsOf } from './draft-parts.ts'
+import type { Draft, DraftArrow, DraftMark } from './draft.ts'
 import { arrowsBetween, fold, type Group } from './fold.ts'
 import { orderLanes, wallsOf } from './lane-order.ts'
 import { conditionsOf, lastingFaults } from './lasting-faults.ts'
-import type { Replayed } from './replayed.ts'
+import type { Recording } from './recording.ts'
 import { type Bar, contains, isDownBar, readStates, type States, uncovered } from './states.ts'
 import { joinMarks, numbered, stepOf } from './steps.ts'
 
@@ -25,12 +25,12 @@ import { joinMarks, numbered, stepOf } from './steps.ts'
 const MOST_BARS = 6
 
 /** Makes the diagram of a draft. Null if it has no question, shows no order between processes, or is too large. */
-export function assemble(timeline: Timeline, recording: Replayed, draft: DraftParts): CauseDiagram | null {
-  const { question } = draft
-  const events = eventsOf(draft)
+export function assemble(timeline: Timeline, recording: Recording, draft: Draft): CauseDiagram | null {
+  const { question, events } = draft
   if (question === null || draft.sentences.length > 0 || draft.processes.size < 2 || events.length === 0) return null
+  const first = events.reduce((a, b) => (b.seq < a.seq ? b : a))
   const last = events.reduce((a, b) => (b.seq > a.seq ? b : a))
-  const states = readStates(recording, draft, events)
+  const states = readStates(recording, draft, first.seq, last.seq)
   const noteOf = (id: ProcessId) =>
     lastingFaults(timeline.run(), id, last.at) || (states.world.sites?.[siteOf(states.world, id) ?? -1]?.name ?? '')
   const folded = fold(draft, states, noteOf)
@@ -40,7 +40,7 @@ export function assemble(timeline: Timeline, recording: Replayed, draft: DraftPa
   const groups = orderLanes(folded.groups, cast)
   const parts = new Parts(recording, draft, states, groups)
   const walls = wallsOf(groups, cast)
-  const { marks, steps } = parts.marks()
+  const { marks, steps } = parts.marks(first.seq, last.seq)
   const lanes = groups.map((ids): CauseLane => {
     const [id] = ids
     const open = states.bars.get(id)?.find(({ to }) => to === null)
@@ -92,12 +92,12 @@ function nameOf(ids: Group): string {
 
 /** Turns the parts of a draft, which name processes and events, into those of the diagram. */
 class Parts {
-  readonly #recording: Replayed
-  readonly #draft: DraftParts
+  readonly #recording: Recording
+  readonly #draft: Draft
   readonly #states: States
   readonly #groups: readonly Group[]
 
-  constructor(recording: Replayed, draft: DraftParts, states: States, groups: readonly Group[]) {
+  constructor(recording: Recording, draft: Draft, states: States, groups: readonly Group[]) {
     this.#recording = recording
     this.#draft = draft
     this.#states = states
@@ -187,9 +187,10 @@ class Parts {
   }
 
   /** The lab's marks and wiped disks. Marks at one place become one. */
-  marks(): Pick<CauseDiagram, 'marks' | 'steps'> {
-    const wipes = this.#states.wipes
-      .filter(({ process }) => this.#groups.some(([id]) => id === process))
+  marks(first: number, last: number): Pick<CauseDiagram, 'marks' | 'steps'> {
+    const wipes = this.#recording
+      .events('wiped')
+      .filter(({ seq, process }) => seq >= first && seq <= last && this.#groups.some(([id]) => id === process))
       .map((event): DraftMark => ({ event, on: event.process, label: 'disk wiped' }))
     const all = joinMarks(this.#recording, [...this.#draft.marks, ...wipes])
     const told = numbered(all)

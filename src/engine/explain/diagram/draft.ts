@@ -1,5 +1,5 @@
-import { roughDuration } from '../../../base/units.ts'
-import type { Holding, Verdict } from '../../../features/cause/diagram.ts'
+import { formatDuration, MS, SECOND } from '../../../base/units.ts'
+import type { CauseRegion, Holding, Verdict } from '../../../features/cause/diagram.ts'
 import type { ArrowLook, CauseSketch, LaneLook, MarkLook, Trip } from '../../../features/cause/sketch.ts'
 import { causeOf } from '../../../features/narration/explain.ts'
 import { names, verb } from '../../../features/narration/list-of.ts'
@@ -7,14 +7,31 @@ import type { LabTypes, ProcessId, World } from '../../../kernel/types.ts'
 import type { AnyEvent } from '../../messages.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
 import { faultsText } from '../faults-text.ts'
-import type { DraftArrow, DraftMark, DraftParts, DraftRegion, DraftWait } from './draft-parts.ts'
 import type { Recording } from './recording.ts'
 
 type AnyTrip = Trip<LabTypes>
 type Trips = Parameters<CauseSketch<LabTypes>['arrow']>[0]
 
+export interface DraftArrow extends ArrowLook {
+  trip: AnyTrip
+  repeats: AnyTrip[]
+  label: string
+}
+
+export interface DraftMark extends MarkLook {
+  event: AnyEvent
+  on: ProcessId
+  label: string
+}
+
+interface Stretch {
+  from: AnyEvent
+  to: AnyEvent
+  label: string
+}
+
 /** What a lab has chosen to draw, before it is folded. */
-export class Draft implements CauseSketch<LabTypes>, DraftParts {
+export class Draft implements CauseSketch<LabTypes> {
   question: string | null = null
   /** In the order of their first mention. */
   readonly processes = new Set<ProcessId>()
@@ -24,8 +41,8 @@ export class Draft implements CauseSketch<LabTypes>, DraftParts {
   readonly marks: DraftMark[] = []
   /** Steps that have no place in a diagram. */
   readonly sentences: { event: AnyEvent; tell: string }[] = []
-  readonly waits: DraftWait[] = []
-  readonly regions: DraftRegion[] = []
+  readonly waits: (Stretch & { process: ProcessId })[] = []
+  readonly regions: (Stretch & Pick<CauseRegion, 'kind' | 'verdict'> & { processes: readonly ProcessId[] })[] = []
   holding: (world: World<LabTypes>, process: ProcessId) => Holding | null = () => null
   hue: number | null = null
   isToScale = false
@@ -174,12 +191,23 @@ export class Draft implements CauseSketch<LabTypes>, DraftParts {
   }
 
   between(from: AnyEvent, to: AnyEvent): string {
-    return roughDuration(to.at - from.at)
+    const time = to.at - from.at
+    const unit = time >= SECOND ? 100 * MS : time >= MS ? MS : 1
+    return formatDuration(Math.round(time / unit) * unit)
   }
 
   imitate(lanes: readonly ProcessId[]): void {
     this.model = lanes
     this.show(...lanes)
+  }
+
+  /** Every event that has a place in the diagram. */
+  get events(): AnyEvent[] {
+    return [
+      ...this.arrows.flatMap(({ trip }) => [trip.sent, trip.end ?? trip.sent]),
+      ...this.marks.map(({ event }) => event),
+      ...[...this.waits, ...this.regions].flatMap(({ from, to }) => [from, to]),
+    ]
   }
 }
 

@@ -29,7 +29,7 @@ export interface Asking {
 
 /** The lab's own steps that lead to a subject, and their diagram if they have one. */
 export function drawCause(subject: Subject, { timeline, explainer, lanes, until, mayDraw }: Asking): LabAnswer {
-  if (explainer?.draw === undefined) return NO_ANSWER
+  if (explainer === undefined) return NO_ANSWER
   const trace = new Recording(timeline, Math.min(until, timeOf(timeline, subject)), until)
   const focus = trace.isEmpty ? null : focusOf(trace, subject)
   if (focus === null) return NO_ANSWER

@@ -1,6 +1,6 @@
 import { MOST_ARROWS, MOST_LANES } from '../../../features/cause/diagram.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
-import type { DraftParts, DraftArrow } from './draft-parts.ts'
+import type { Draft, DraftArrow } from './draft.ts'
 import type { States } from './states.ts'
 
 /** The processes of one lane. The first stands for all. */
@@ -15,7 +15,7 @@ export interface Folded {
 const FEW = 3
 
 /** Joins equal servers, and then leaves out lanes until the rest fits. Null if even the marked ones do not. */
-export function fold(draft: DraftParts, states: States, noteOf: (id: ProcessId) => string): Folded | null {
+export function fold(draft: Draft, states: States, noteOf: (id: ProcessId) => string): Folded | null {
   const isMarked = (id: ProcessId) =>
     draft.marks.some(({ on }) => on === id) || draft.waits.some(({ process }) => process === id)
   const alike = new Map<string, ProcessId[]>()
@@ -34,13 +34,13 @@ export function fold(draft: DraftParts, states: States, noteOf: (id: ProcessId) 
 }
 
 /** The arrows that are drawn. */
-export function arrowsBetween({ arrows }: DraftParts, groups: readonly Group[]): DraftArrow[] {
+export function arrowsBetween({ arrows }: Draft, groups: readonly Group[]): DraftArrow[] {
   const isDrawn = (id: ProcessId) => groups.some(([first]) => first === id)
   return arrows.filter(({ trip }) => isDrawn(trip.from) && isDrawn(trip.to))
 }
 
 /** Equal for servers that get and send the same, and go through the same states. */
-function signature({ arrows, regions, looks }: DraftParts, { bars, cuts, world }: States, id: ProcessId): string {
+function signature({ arrows, regions, looks }: Draft, { bars, cuts, world }: States, id: ProcessId): string {
   const own = arrows.flatMap(({ trip: { from, to, fate }, label }) =>
     from === id ? `to ${to} ${label} ${fate}` : to === id ? `from ${from} ${label} ${fate}` : [],
   )
@@ -56,7 +56,7 @@ function signature({ arrows, regions, looks }: DraftParts, { bars, cuts, world }
 }
 
 /** A quorum is complete with its slowest member, so that one gives the lane its times. */
-function slowestFirst({ arrows }: DraftParts, ids: readonly ProcessId[]): Group {
+function slowestFirst({ arrows }: Draft, ids: readonly ProcessId[]): Group {
   const lastOf = (id: ProcessId) =>
     Math.max(0, ...arrows.map(({ trip }) => (trip.from === id || trip.to === id ? (trip.end ?? trip.sent).seq : 0)))
   return ids.toSorted((a, b) => lastOf(b) - lastOf(a)) as unknown as Group

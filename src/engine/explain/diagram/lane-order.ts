@@ -1,11 +1,11 @@
 import type { CauseWall } from '../../../features/cause/diagram.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
-import type { DraftParts } from './draft-parts.ts'
+import type { Draft } from './draft.ts'
 import { arrowsBetween, type Group } from './fold.ts'
 import { contains, type CutState } from './states.ts'
 
 interface Cast {
-  draft: DraftParts
+  draft: Draft
   cuts: readonly CutState[]
   isPerson(id: ProcessId): boolean
 }

@@ -7,8 +7,8 @@ import type { LabTypes, ProcessId } from '../../../kernel/types.ts'
 import type { AnyEvent, AnyRun } from '../../messages.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
 import { viewWorld } from '../../worker/world-view.ts'
-import type { DraftArrow } from './draft-parts.ts'
-import type { Replayed } from './replayed.ts'
+import type { DraftArrow } from './draft.ts'
+import type { Recording } from './recording.ts'
 
 const SLOWING: ReadonlySet<FaultKind> = new Set(['delay', 'bandwidth', 'held', 'slow-disk', 'link'])
 
@@ -18,7 +18,7 @@ const SLOWING: ReadonlySet<FaultKind> = new Set(['delay', 'bandwidth', 'held', '
  */
 export function conditionsOf(
   timeline: Timeline,
-  recording: Replayed,
+  recording: Recording,
   { ids, arrows, last }: { ids: readonly ProcessId[]; arrows: readonly DraftArrow[]; last: AnyEvent },
 ): string[] {
   const faultsAt = (event: AnyEvent) =>

@@ -1,8 +1,7 @@
 import type { CauseBar, Instant, Interval } from '../../../features/cause/diagram.ts'
 import type { LabTypes, ProcessId, World } from '../../../kernel/types.ts'
-import type { AnyEvent } from '../../messages.ts'
-import type { DraftParts } from './draft-parts.ts'
-import type { Replayed } from './replayed.ts'
+import type { Draft } from './draft.ts'
+import type { Recording } from './recording.ts'
 
 export type Bar = Omit<CauseBar, 'lane'>
 
@@ -15,7 +14,6 @@ export interface CutState extends Interval {
 export interface States {
   bars: ReadonlyMap<ProcessId, readonly Bar[]>
   cuts: readonly CutState[]
-  wipes: readonly (AnyEvent & { process: ProcessId })[]
   /** After the diagram's last step. */
   world: World<LabTypes>
 }
@@ -24,15 +22,10 @@ const downWord = (world: World<LabTypes>, id: ProcessId) => (world.isShutDown(id
 
 export const isDownBar = (bar: Bar | undefined): boolean => bar?.label === 'crashed' || bar?.label === 'shut down'
 
-/** The states in a longer gap between two of a diagram's events are not read. */
-const LONGEST_GAP = 30_000
-
 /** Executes the diagram's steps again, and reads the state after each. */
-export function readStates(recording: Replayed, draft: DraftParts, events: readonly AnyEvent[]): States {
-  const [first = 0, ...later] = events.map(({ seq }) => recording.stepOf(seq)).toSorted((a, b) => a - b)
-  const wipes: States['wipes'][number][] = []
+export function readStates(recording: Recording, draft: Draft, first: number, last: number): States {
   const ids = [...draft.processes]
-  let sim = recording.replayTo(Math.max(0, first - 1))
+  const sim = recording.replayTo(Math.max(0, recording.stepOf(first) - 1))
   const bars = new Map(ids.map((id) => [id, [] as Bar[]]))
   const cuts: CutState[] = []
   const readBar = (id: ProcessId, now: Instant | null): void => {
@@ -55,25 +48,17 @@ export function readStates(recording: Replayed, draft: DraftParts, events: reado
     if (open !== undefined) open.to = now
     cuts.push({ links, from: now, to: null })
   }
-  const inStep: AnyEvent[] = []
-  const observer = { wants: -1, causes: false, observe: (event: AnyEvent) => void inStep.push(event) }
+  const commanded = new Set(recording.events('commanded').map((event) => recording.trigger(event).seq))
   readAll(null)
   // A fault that began before the recording has a cause that nobody has searched for.
   for (const id of ids) if (sim.has(id)) recording.event(sim.stopOf(id))
-  for (const step of [first, ...later]) {
-    const leaps = step - sim.steps > LONGEST_GAP
-    if (leaps) sim = recording.replayTo(step - 1)
-    sim.observer = observer
-    for (; sim.steps < step && sim.step(); inStep.length = 0) {
-      const [event] = inStep
-      if (event === undefined) continue
-      const now = { seq: event.seq, at: event.at }
-      for (const one of inStep) if (one.type === 'wiped') wipes.push(one)
-      if ('process' in event && !leaps) readBar(event.process, now)
-      else readAll(now)
-    }
+  for (let seq = sim.seq; sim.steps < recording.stepOf(last) && sim.step(); seq = sim.seq) {
+    const event = sim.seq > seq ? recording.event(seq + 1) : null
+    if (event === null) continue
+    if ('process' in event && !commanded.has(event.seq)) readBar(event.process, recording.instantOf(event))
+    else readAll(recording.instantOf(event))
   }
-  return { bars, cuts, wipes, world: sim }
+  return { bars, cuts, world: sim }
 }
 
 const startOf = ({ from }: Interval): number => from?.seq ?? -Infinity

@@ -1,11 +1,11 @@
 import { type CauseStep, MOST_STEPS } from '../../../features/cause/diagram.ts'
-import type { DraftParts, DraftMark } from './draft-parts.ts'
-import type { Replayed } from './replayed.ts'
+import type { Draft, DraftMark } from './draft.ts'
+import type { Recording } from './recording.ts'
 
-type Told = Pick<DraftMark, 'event' | 'tell' | 'mistake' | 'subject'>
+type Told = Pick<DraftMark, 'event' | 'tell' | 'mistake'>
 
 /** The marks in the order of time. Marks at one place become one. */
-export function joinMarks(recording: Replayed, marks: readonly DraftMark[]): DraftMark[] {
+export function joinMarks(recording: Recording, marks: readonly DraftMark[]): DraftMark[] {
   const all: DraftMark[] = []
   for (const mark of marks) {
     const same = all.find(({ on, event }) => on === mark.on && recording.isSameStep(event, mark.event))
@@ -36,15 +36,14 @@ export function numbered<One extends Told>(all: readonly One[]): One[] {
   return told.filter((one) => kept.includes(one))
 }
 
-export const stepOf = (recording: Replayed, { tell = '', event, mistake, subject }: Told): CauseStep => ({
+export const stepOf = (recording: Recording, { tell = '', event, mistake }: Told): CauseStep => ({
   text: tell,
   when: recording.instantOf(event),
-  ...(subject && { subject }),
   ...(mistake !== undefined && { mistake }),
 })
 
 /** The steps of a draft that is not drawn. */
-export function sentencesOf(recording: Replayed, { marks, sentences }: DraftParts): CauseStep[] {
+export function sentencesOf(recording: Recording, { marks, sentences }: Draft): CauseStep[] {
   const all = [...joinMarks(recording, marks), ...sentences].toSorted((a, b) => a.event.seq - b.event.seq)
   return numbered<Told>(all).map((one) => stepOf(recording, one))
 }

@@ -14,15 +14,10 @@ import type { Asked } from './cause/looks.ts'
 import { drawLoss } from './cause/loss.ts'
 import { drawBlockedChange, drawChange } from './cause/membership.ts'
 import { drawAnsweredRead, readOf } from './cause/read.ts'
-import { chordReasons } from './reasons/chord.ts'
-import { storeReasons } from './reasons/reasons.ts'
 import { includes } from './cause/spread.ts'
 import { drawSavedWrite } from './cause/write.ts'
 
-export const explainer: Explainer<Ring> = {
-  draw,
-  reasons: ({ protocol }) => (protocol === 'chord' ? chordReasons : storeReasons),
-}
+export const explainer: Explainer<Ring> = { draw }
 
 /** *Why?* for the ring: hands each kind of subject to the drawing that explains it. */
 function draw(asked: Asked): void {

@@ -58,7 +58,7 @@ function missedSubject(timeline: Timeline, { text, about, subject }: Claim, answ
 }
 
 /** Law 2, as far as it is the same in all labs: the steps are events of the run, in its order. */
-export function wrongOrder(timeline: Timeline, { steps }: Explanation): string[] {
+function wrongOrder(timeline: Timeline, { steps }: Explanation): string[] {
   const past = timeline.past(RunPast)
   return steps.flatMap(({ when, text }, i) => [
     ...(past.event(when.seq)?.at === when.at && when.seq <= timeline.seq ? [] : [`“${text}” is no event of the run`]),

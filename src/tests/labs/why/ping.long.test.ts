@@ -8,6 +8,6 @@ it.each(SEEDS)('explains the missed answer by the fault behind it, with seed %i'
     ['pause', 'You paused a2.'],
   ] as const) {
     const lines = linesOf(await askHeadline(await played('ping', 'ping', seed, [{ type, process: 'a2' }, 30_000])))
-    expect(lines.slice(0, 2)).toEqual(['Why did a1 miss an answer from a2?', deed])
+    expect(lines.slice(0, 2)).toEqual(['Why does a1 miss an answer from a2?', deed])
   }
 })
