@@ -55,7 +55,7 @@ test('cuts by a stroke, keeps both sides apart, heals, and explains the write th
   await lab.until('key x is 7 everywhere')
   const { stories, violations } = await lab.state()
   expect(stories.map(({ text }) => text).join('\n')).toMatch(
-    new RegExp(`${old} erases entry \\d+ \\(x [←=] 6\\): it was never committed`),
+    new RegExp(`${old} erases entry \\d+ \\(x [←=] 6\\): it is not in the log of `),
   )
   expect(violations).toEqual([])
 })

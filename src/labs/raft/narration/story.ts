@@ -1,7 +1,6 @@
 import {
   type Command,
   type Event,
-  hasMistake,
   listOf,
   nameIds,
   plural,
@@ -110,7 +109,7 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
     case 'committed':
       return tellCommit(id, note, world)
     case 'truncated':
-      return turn(say(truncatedText(id, note, world), [id, note.leader], 'bad'))
+      return turn(say(truncatedText(id, note), [id, note.leader], 'bad'))
     case 'becameLeader':
       return turn(
         say(`${who(id)} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
@@ -237,17 +236,14 @@ function tellLogNote(id: ProcessId, note: Note): Sentence | null {
 
 type Truncated = Extract<Note, { type: 'truncated' }>
 
-/** Only a correct cluster guarantees that the dropped entries were not committed. */
-function truncatedText(id: ProcessId, note: Truncated, world: World<Raft>): string {
+/** It does not say that they were uncommitted: after wipes, a lying disk or a mistake, they may have been. */
+function truncatedText(id: ProcessId, note: Truncated): string {
   const asked = note.entries.filter((entry) => entry.client !== '')
   const terms = new Set(note.entries.map(({ term }) => `term ${term}`))
   const lost = (asked.length === 0 ? [...terms] : asked.map((entry) => plainText(entry.text))).join(', ')
   const where = entriesText(note.from, note.from + note.entries.length - 1)
   const one = note.entries.length === 1
-  const wrong = hasMistake(world.config) || world.disk.lying
-  const why = wrong
-    ? `${one ? 'it is' : 'they are'} not in the log of ${who(note.leader)}, which leads term ${note.term}`
-    : `${one ? 'it was' : 'they were'} never committed, so the log of ${who(note.leader)}, the leader, wins`
+  const why = `${one ? 'it is' : 'they are'} not in the log of ${who(note.leader)}, which leads term ${note.term}`
   return `${who(id)} erases ${where} (${lost}): ${why}`
 }
 
