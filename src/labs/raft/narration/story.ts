@@ -108,8 +108,6 @@ function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | 
   switch (note.type) {
     case 'committed':
       return tellCommit(id, note, world)
-    case 'truncated':
-      return turn(say(truncatedText(id, note), [id, note.leader], 'bad'))
     case 'becameLeader':
       return turn(
         say(`${who(id)} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
@@ -200,10 +198,12 @@ function tellNote(id: ProcessId, note: Note): Sentence | null {
   }
 }
 
-/** Notes about snapshots, restarts and membership. */
+/** Notes about logs, snapshots, restarts and membership. */
 function tellLogNote(id: ProcessId, note: Note): Sentence | null {
   const tell = sentenceOn(id)
   switch (note.type) {
+    case 'truncated':
+      return turn(say(truncatedText(id, note), [id, note.leader], 'bad'))
     case 'tookSnapshot':
       return tell(`takes a snapshot of entries 1 to ${note.index}`)
     case 'sendsSnapshot':
