@@ -23,13 +23,18 @@ export function readFirstValues(text: string, all: readonly Transaction[]): Resu
 
 /**
  * A read of 0 may have returned a register's first value, also if somebody writes 0. Returns the first values under that
- * assumption, or null if no such value is written.
+ * assumption, or null if no such value is written. In real time, a read that begins after a confirmed write cannot.
  */
-export function rewrittenFirstValues(all: readonly Transaction[]): FirstValues | null {
+export function rewrittenFirstValues(all: readonly Transaction[], inRealTime: boolean): FirstValues | null {
   if (isOverLists(all)) return null
   const writers = writersOf(all)
-  const reads = all
-    .flatMap(({ outcome, steps }) => (outcome === 'committed' ? steps : []))
+  const committed = all.filter(({ outcome }) => outcome === 'committed')
+  const overwrittenAt = new Map<string, number>()
+  for (const { steps, return: end } of inRealTime ? committed : [])
+    for (const { does, key } of steps)
+      if (does === 'write') overwrittenAt.set(key, Math.min(end, overwrittenAt.get(key) ?? Infinity))
+  const reads = committed
+    .flatMap(({ call, steps }) => steps.filter(({ key }) => call < (overwrittenAt.get(key) ?? Infinity)))
     .filter(({ does, value }) => does === 'read' && mayBeAssumed(value))
   const written = reads.filter(({ key, value }) => writers.get(key)?.has(idOf(value)))
   const unwritten = reads.filter(({ key, value }) => !writers.get(key)?.has(idOf(value)))

@@ -39,7 +39,8 @@ export interface TransactionVerdict {
  */
 export function judgeTransactions(all: readonly Transaction[], initial: FirstValues | null = null): TransactionVerdict {
   const verdict = judgeWith(all, initial)
-  const possible = initial === null && verdict.findings.length > 0 ? rewrittenFirstValues(all) : null
+  const inRealTime = verdict.levels.slice(0, -1).every((level) => level.verdict !== 'illegal')
+  const possible = initial === null && verdict.findings.length > 0 ? rewrittenFirstValues(all, inRealTime) : null
   const other = possible && judgeWith(all, possible)
   return other && brokenLevels(other) < brokenLevels(verdict) ? other : verdict
 }
