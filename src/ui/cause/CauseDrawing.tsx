@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { formatInstant } from '../../base/units.ts'
+import { formatDuration, formatInstant } from '../../base/units.ts'
 import type {
   CauseArrow,
   CauseWall,
@@ -12,6 +12,7 @@ import type {
 import { hueColor } from '../hue.ts'
 import { Machine } from '../stage/figures/Machine.tsx'
 import { Portrait } from '../stage/figures/Portrait.tsx'
+import { middleOf } from '../stage/scene/layout.ts'
 import { crosses, type Label, type Segment } from './label-places.ts'
 import type { Layout } from './layout.ts'
 import { FONT, HALF, type Sheet } from './sheet.ts'
@@ -79,6 +80,7 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
       {barsWith((i) => (
         <rect {...layout.bars[i]?.box} rx={7} />
       ))}
+      <Breaks layout={layout} />
       {regionsWith((kind, { box }) => kind === 'outline' && <rect className="cause-outline" {...box} rx={14} />)}
       {regionsWith((_, { label }) => (
         <Words label={label} hasGround={needsGround(label)} />
@@ -225,19 +227,38 @@ function Arrow({ arrow, line, label }: { arrow: CauseArrow; line?: Segment; labe
   )
 }
 
+/** Three dots interrupt each lane where time is left out. */
+function Breaks({ layout: { sheet, breaks } }: { layout: Layout }) {
+  const step = sheet.point(5.5, 0)
+  return breaks.map(({ from, to, along, signs }) => (
+    <g key={along} className="cause-break">
+      <title>{`${formatDuration(to - from)}, not to scale`}</title>
+      {signs.map((box) => {
+        const { x, y } = middleOf(box)
+        return (
+          <g key={`${x} ${y}`}>
+            <rect className="cause-ground" {...box} />
+            <path d={[-1, 0, 1].map((i) => `M${x + i * step.x} ${y + i * step.y}h0`).join('')} />
+          </g>
+        )
+      })}
+    </g>
+  ))
+}
+
 /** The least distance between two times on the axis. */
 const TIME_WIDTH = 70
 
-function Times({ layout: { sheet, height, isToScale } }: { layout: Layout }) {
+function Times({ layout: { sheet, height } }: { layout: Layout }) {
   const shown: Instant[] = []
   for (const { when } of sheet.diagram.steps) {
     const last = shown.at(-1)
-    if (sheet.along(when) > (last === undefined ? 160 : sheet.along(last) + TIME_WIDTH)) shown.push(when)
+    if (sheet.along(when) > (last === undefined ? 100 : sheet.along(last) + TIME_WIDTH)) shown.push(when)
   }
   return (
     <g className="cause-times">
       <text x={12} y={height - 5}>
-        {isToScale ? 'time, to scale →' : 'not to scale →'}
+        time →
       </text>
       {shown.map((when) => (
         <text key={when.seq} x={sheet.along(when)} y={height - 5} textAnchor="middle">

@@ -23,9 +23,9 @@ interface Fitted {
 }
 
 /** Shrinks until the last step is in sight. A smaller drawing also has more width for its labels. */
-function fitUpright(diagram: CauseDiagram, { width, height }: Size, measure: Measure): Fitted {
+function fitUpright(diagram: CauseDiagram, { width, height }: Size, free: number, measure: Measure): Fitted {
   const at = (scale: number) => ({
-    layout: layOut(diagram, { width: width / scale, height: 0, isUpright: true, measure }),
+    layout: layOut(diagram, { width: width / scale, height: free / scale, isUpright: true, measure }),
     scale,
   })
   const isGood = ({ layout, scale }: Fitted) => layout.crowded.length === 0 && layout.height * scale <= height
@@ -39,19 +39,19 @@ function fitUpright(diagram: CauseDiagram, { width, height }: Size, measure: Mea
   const { cards } = best.layout
   const marks = diagram.marks.map((mark, i) => (mark.shows.length > 0 && !cards[i] ? { ...mark, shows: [] } : mark))
   const hasAll = marks.every((mark, i) => mark === diagram.marks[i])
-  return hasAll ? best : fitUpright({ ...diagram, marks }, { width, height }, measure)
+  return hasAll ? best : fitUpright({ ...diagram, marks }, { width, height }, free, measure)
 }
 
 /**
  * The largest drawing that fits its room. Time runs down if the width would make the labels too small. The sentences
- * then lie below the fold, and the drawing has `uprightHeight`.
+ * then lie below the fold, and the drawing has `uprightHeight`. A short one grows to `freeHeight`.
  */
 export function fit(
   diagram: CauseDiagram,
-  { width, height, uprightHeight = height }: Size & { uprightHeight?: number },
+  { width, height, uprightHeight = height, freeHeight = 0 }: Size & { uprightHeight?: number; freeHeight?: number },
   measure: Measure,
 ): Fitted {
-  const upright = () => fitUpright(diagram, { width, height: uprightHeight }, measure)
+  const upright = () => fitUpright(diagram, { width, height: uprightHeight }, freeHeight, measure)
   if (width < LEAST_WIDTH) return upright()
   const zoomTo = (room: typeof USUAL_ROOM) => Math.max(1, Math.min(width / room.width, height / room.height))
   const usual = zoomTo(USUAL_ROOM)
@@ -62,7 +62,7 @@ export function fit(
   let best = zoomed(usual)
   for (let i = 1; i <= TRIES && best.scale > 0.99 * usual; i++) {
     const next = zoomed(usual + ((zoomTo(LEAST_ROOM) - usual) * i) / TRIES)
-    const isAsClear = next.layout.crowded.length === 0 && (next.layout.isToScale || !best.layout.isToScale)
+    const isAsClear = next.layout.crowded.length === 0 && next.layout.breaks.length <= best.layout.breaks.length
     if (!isAsClear || next.scale <= best.scale) break
     best = next
   }

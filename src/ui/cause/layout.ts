@@ -1,9 +1,12 @@
+import type { TimeScale } from '../../base/space-time/time-scale.ts'
 import type { CauseBar, CauseDiagram, CauseMark, CauseRegion } from '../../features/cause/diagram.ts'
+import { type Break, breakOf } from './breaks.ts'
 import { type Card, cardOf } from './card.ts'
 import {
   type Box,
   boxAround,
   type Choice,
+  crosses,
   type Label,
   LabelPlaces,
   overlap,
@@ -12,7 +15,8 @@ import {
 } from './label-places.ts'
 import { LabelChoices, linesOnLane } from './labels.ts'
 import { FONT, type Grid, HALF, HEAD_HEIGHT, markText, type Measure, Sheet } from './sheet.ts'
-import { type Need, TimeAxis } from './time-axis.ts'
+import { type Need, type Spacing, spacingOf } from './spacing.ts'
+import { TimeAxis } from './time-axis.ts'
 
 export interface Room {
   width: number
@@ -28,7 +32,9 @@ export interface Layout {
   sheet: Sheet
   width: number
   height: number
-  isToScale: boolean
+  /** The position of any time along the axis, for `xOf` and `timeAt`. It is to scale between two breaks. */
+  timeScale: TimeScale
+  breaks: readonly Break[]
   arrows: readonly { line: Segment; label: Label | null }[]
   bars: readonly { box: Box; label: Label | null }[]
   /** A mark with a card has its label there. */
@@ -40,7 +46,7 @@ export interface Layout {
   conditions: Label | null
   /** An outline has a box for each run of neighbouring lanes. */
   regions: readonly (readonly { box: Box; label: Label | null }[])[]
-  /** The stretches in which a label has found no place. */
+  /** The stretches in which a label or the sign of a break has found no place. */
   crowded: readonly Need[]
 }
 
@@ -57,21 +63,19 @@ export function layOut(diagram: CauseDiagram, room: Room): Layout {
     ...marks.map(({ when }) => when),
   ])
   const length = (room.isUpright ? room.height : room.width) - headOf(diagram, room) - 14
-  const scaled = diagram.isToScale && !room.isUpright ? attempt(diagram, room, axis, axis.toScale(length, 64)) : null
-  if (scaled?.crowded.length === 0 && !isCramped(scaled)) return { ...scaled, isToScale: true }
   const needs = needsOf(diagram, axis, room)
-  let latest = attempt(diagram, room, axis, axis.inOrder(length, needs))
+  const flights = arrows.map(({ sent, ended }) => axis.span({ from: sent, to: ended }))
+  const wishes = { length, needs, flights, breakCost: diagram.isToScale ? 4 : 1, mayGrow: room.isUpright }
+  const spaced = () => spacingOf(axis.times(), wishes)
+  let latest = attempt(diagram, room, axis, spaced())
   let best = latest
   for (let tries = 1; tries < MOST_TRIES && best.crowded.length > 0; tries++) {
     needs.push(...latest.crowded)
-    latest = attempt(diagram, { ...room, mayCoverBars: tries > MOST_TRIES / 3 }, axis, axis.inOrder(length, needs))
+    latest = attempt(diagram, { ...room, mayCoverBars: tries > MOST_TRIES / 3 }, axis, spaced())
     if (latest.crowded.length < best.crowded.length) best = latest
   }
   return best
 }
-
-/** To scale, quick messages shrink to upright strokes whose order nobody can see. */
-const isCramped = ({ arrows }: Layout): boolean => arrows.filter(({ line: [a, b] }) => b.x - a.x < 12).length > 2
 
 /** A note above a lying diagram, or below an upright one. */
 function conditionsOf({ conditions }: CauseDiagram, { width, measure }: Room): Label | null {
@@ -104,17 +108,17 @@ function needsOf(diagram: CauseDiagram, axis: TimeAxis, room: Room): Need[] {
   return [
     { from: 0, to: 1, length: 22 },
     { from: axis.last - 1, to: axis.last, length: isUpright ? 36 : 50 },
-    ...arrows.map(({ sent, ended }) => ({ ...axis.span({ from: sent, to: ended }), length: isUpright ? 28 : 40 })),
+    ...arrows.map(({ sent, ended }) => ({ ...axis.span({ from: sent, to: ended }), length: 16 })),
     ...bars.map((bar) => ({ ...axis.span(bar), length: lengthOf(bar, diagram, room) + 18 })),
     ...regions.map((region) => ({ ...axis.span(region), length: 36 })),
     ...neighbours,
   ]
 }
 
-function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: readonly number[]): Layout {
+function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, spacing: Spacing): Layout {
   const { isUpright } = room
   const head = headOf(diagram, room)
-  const columns = positions.map((position) => head + position)
+  const { columns, scale } = axis.place(spacing, head)
   const length = (columns.at(-1) ?? 0) + 14
   const count = diagram.lanes.length
   const conditions = conditionsOf(diagram, room)
@@ -127,13 +131,20 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, positions: r
   const lanes = diagram.lanes.map((_, i) => (start + end) / 2 + (i - (count - 1) / 2) * gap)
   const sheet = new Sheet(diagram, { isUpright, axis, columns, lanes })
   const { x: width, y: height } = sheet.point(length, breadth)
+  const placed = placeAll(sheet, sheet.box(head - 4, length, start, end), room)
+  const labels = [...placed.bars, ...placed.arrows, ...placed.regions.flat()].map(({ label }) => label)
+  const taken = [...labels, ...placed.marks, ...placed.cards].flatMap((one) => one?.box ?? [])
+  const breaks = spacing.breaks.map((at) => breakOf(sheet, at, taken))
+  const unsigned = spacing.breaks.filter((_, i) => breaks[i]?.signs.length === 0)
   return {
     sheet,
     width,
     height: isUpright ? height + strip : height,
-    isToScale: false,
+    timeScale: scale,
+    breaks,
     conditions: conditions && { ...conditions, box: { ...conditions.box, y: isUpright ? height : 4 } },
-    ...placeAll(sheet, sheet.box(head - 4, length, start, end), room),
+    ...placed,
+    crowded: [...placed.crowded, ...unsigned.flatMap((at) => widenings(sheet.grid, { from: at, to: at + 1 }))],
   }
 }
 
@@ -142,14 +153,20 @@ function placeCards(sheet: Sheet, places: LabelPlaces, measure: Measure, crowded
   const { diagram, grid } = sheet
   const choices = new LabelChoices(sheet, measure)
   const bars = diagram.bars.map((bar) => barBox(sheet, bar))
+  const placed: Box[] = []
   return diagram.marks.map((mark) => {
     if (mark.shows.length === 0) return null
     const card = cardOf(mark, measure)
     const all = choices
       .card(mark, card)
+      .filter(({ box }) => !placed.some((other) => crosses(sheet.leader(mark, box), other)))
       .map((one) => ({ ...one, cost: one.cost + 6 * bars.filter((bar) => overlap(bar, one.box)).length }))
     const box = places.place(all)?.box
-    if (box !== undefined) return { card, box }
+    if (box !== undefined) {
+      placed.push(box)
+      places.addArrow(sheet.leader(mark, box))
+      return { card, box }
+    }
     crowded.push(roomBeside(grid, mark, sheet.point(card.width, card.height).x))
     return null
   })

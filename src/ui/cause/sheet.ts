@@ -1,5 +1,5 @@
 import type { CauseArrow, CauseDiagram, CauseMark, Instant, Interval, Verdict } from '../../features/cause/diagram.ts'
-import { type Box, boxAround, type Point, type Segment } from './label-places.ts'
+import { type Box, boxAround, nearestIn, type Point, type Segment } from './label-places.ts'
 import type { TimeAxis } from './time-axis.ts'
 
 /** Half the thickness of a bar, and the radius of a step's number. */
@@ -63,6 +63,12 @@ export class Sheet {
   markBox({ lane, when, step }: CauseMark): Box {
     const size = step === null ? HALF : 2 * HALF
     return boxAround(this.point(this.along(when), this.across(lane)), size, size)
+  }
+
+  /** The line from a mark to its card. */
+  leader({ lane, when }: CauseMark, card: Box): Segment {
+    const at = this.point(this.along(when), this.across(lane))
+    return [at, nearestIn(card, at)]
   }
 
   /** How far from the lane's middle an arrow begins or ends. */

@@ -1,14 +1,8 @@
+import { sum } from 'd3'
+import { scaleThrough, type TimeScale } from '../../base/space-time/time-scale.ts'
+import type { Micros } from '../../base/units.ts'
 import type { Instant } from '../../features/cause/diagram.ts'
-
-/** The least distance between two columns. */
-export interface Need {
-  from: number
-  to: number
-  length: number
-}
-
-/** Keeps any two steps apart, so that their order can be seen. */
-const LEAST_GAP = 7
+import type { Spacing } from './spacing.ts'
 
 /** The instants of a diagram as columns. The first and the last column are the edges, which have no instant. */
 export class TimeAxis {
@@ -29,39 +23,23 @@ export class TimeAxis {
     return { from: from === null ? 0 : this.column(from), to: to === null ? this.last : this.column(to) }
   }
 
+  /** An edge has the time of the instant beside it. */
+  timeOf(column: number): Micros {
+    return this.#instants[Math.min(Math.max(column - 1, 0), this.last - 2)]?.at ?? 0
+  }
+
   /** The time that passes in each gap between two columns. */
-  #times(): number[] {
-    const at = (i: number) => this.#instants[Math.min(Math.max(i - 1, 0), this.last - 2)]?.at ?? 0
-    return Array.from({ length: this.last }, (_, i) => at(i + 1) - at(i))
+  times(): Micros[] {
+    return Array.from({ length: this.last }, (_, i) => this.timeOf(i + 1) - this.timeOf(i))
   }
 
-  /** Positions in proportion to time, between two margins. */
-  toScale(length: number, margin: number): number[] {
-    const times = this.#times()
-    const whole = sum(times) || 1
-    const edge = (i: number) => (i === 0 || i === this.last - 1 ? margin : 0)
-    return positionsOf(times.map((time, i) => edge(i) + (time / whole) * (length - 2 * margin)))
-  }
-
-  /** Positions that meet all needs, and may take more than `length`. Longer times get more of the spare room. */
-  inOrder(length: number, needs: readonly Need[]): number[] {
-    const times = this.#times()
-    const longest = Math.max(1, ...times)
-    // Steps of the same time stay close together.
-    const isSameTime = (i: number) => times[i] === 0 && i > 0 && i < this.last - 1
-    const weights = times.map((time, i) => (isSameTime(i) ? 0.02 : 0.25 + Math.sqrt(time / longest)))
-    const gaps = times.map(() => LEAST_GAP)
-    const widen = ({ from, to, length: wanted }: Need) => {
-      const lack = Math.max(0, wanted - sum(gaps.slice(from, to)))
-      const whole = sum(weights.slice(from, to))
-      for (let i = from; i < to; i++) gaps[i] = (gaps[i] ?? 0) + (lack * (weights[i] ?? 0)) / whole
-    }
-    for (const need of needs.toSorted((a, b) => a.to - a.from - (b.to - b.from))) widen(need)
-    widen({ from: 0, to: this.last, length })
-    return positionsOf(gaps)
+  /** The position of each column, and the scale through them. It continues into the margins, but not before time 0. */
+  place({ sizes, k }: Spacing, start: number): { columns: number[]; scale: TimeScale } {
+    const columns = [start, ...sizes.map((_, i) => start + sum(sizes.slice(0, i + 1)))]
+    const stops = columns.map((x, column) => {
+      const margin = column === 0 ? -(sizes[0] ?? 0) : column === this.last ? (sizes.at(-1) ?? 0) : 0
+      return { x, at: Math.max(0, this.timeOf(column) + (k > 0 ? Math.round(margin / k) : 0)) }
+    })
+    return { columns, scale: scaleThrough(stops[0]?.at === stops[1]?.at ? stops.slice(1) : stops) }
   }
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0)
-
-const positionsOf = (gaps: readonly number[]): number[] => [0, ...gaps.map((_, i) => sum(gaps.slice(0, i + 1)))]

@@ -18,11 +18,10 @@ import { pageRecorders } from '../../../engine/timeline/recorders.ts'
 import { Timeline } from '../../../engine/timeline/timeline.ts'
 import type { Scenario } from '../../../files/scenario/scenario.ts'
 import { IS_EXHAUSTIVE } from '../../../kit/testing/exhaustive.testing.ts'
-import { crosses, overlap } from '../../../ui/cause/label-places.ts'
-import { fit } from '../../../ui/cause/fit.ts'
 import { Player, sandboxesOf } from '../free-play/player.testing.ts'
 import { scenariosOf } from '../support/scenarios.testing.ts'
 import { ask, askHeadline, moveAndWait } from './asked.testing.ts'
+import { expectLegible } from './legible.testing.ts'
 
 const all = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
 /** The reasons of a user's program are unknown, so its labs answer only in sentences. */
@@ -69,28 +68,6 @@ function expectTrueBars(timeline: Timeline, { lanes, bars, marks }: CauseDiagram
       const term = /^leads term (\d+)/.exec(label)?.[1]
       if (term !== undefined) expect(timeline.lab.lane(world, id).label).toBe(`leader in term ${term}`)
     }
-  }
-}
-
-/** A little wider than the page's font. */
-const measure = (text: string, size: number): number => 0.58 * size * text.length
-
-const ROOMS = [
-  { width: 1220, height: 380 },
-  { width: 372, height: 590 },
-]
-
-function expectLegible(diagram: CauseDiagram): void {
-  for (const room of ROOMS) {
-    const { layout, scale } = fit(diagram, room, measure)
-    const { arrows, bars, marks, cards, regions, walls, heals, crowded, sheet } = layout
-    expect(Math.round(layout.width * scale)).toBeLessThanOrEqual(room.width)
-    const labels = [...[...arrows, ...bars, ...regions.flat()].map(({ label }) => label), ...marks, ...walls, ...heals]
-    const texts = [...labels, ...cards].flatMap((label) => label?.box ?? [])
-    const boxes = [...texts, ...diagram.marks.map((mark) => sheet.markBox(mark))]
-    expect(crowded, `a label of “${diagram.question}” has no place in ${room.width} px`).toEqual([])
-    expect(boxes.filter((a, i) => boxes.slice(0, i).some((b) => overlap(a, b)))).toEqual([])
-    expect(texts.filter((box) => arrows.some(({ line }) => crosses(line, box)))).toEqual([])
   }
 }
 
