@@ -22,6 +22,7 @@ import type { Stretch, Viewer } from '../features/pace/stretch.ts'
 import type { DecisionTarget, OpenedServer, ServerChoice } from '../features/rules/opened-server.ts'
 import type { Moment, Place } from '../features/run/moment.ts'
 import type { Expectation, Fired, Foreseen, Script, ScriptCommand, Watch } from '../features/script/script.ts'
+import type { Focus, QuestionList } from '../features/cause/question.ts'
 import type { Subject } from '../features/cause/subject.ts'
 import type { Explanation } from '../features/narration/explain.ts'
 import type { Lanes, Overview } from '../features/narration/lanes.ts'
@@ -191,6 +192,8 @@ export type Question =
   | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. Its diagram takes the `lanes` of another run's, if it can. */
   | { type: 'why'; subject: Subject; keepsIds?: boolean; lanes?: readonly string[] }
+  /** The questions that *Why?* offers. */
+  | { type: 'questions'; focus: Focus | null; keepsIds: boolean }
   /** What happened in another branch from an instant on. */
   | { type: 'branch'; id: number; from: Micros }
   /** The contents of a message in flight, and the actions that it allows. */
@@ -238,6 +241,7 @@ export type Answer =
   | { type: 'metrics'; metrics: MetricsView }
   | { type: 'branch'; stories: readonly EventLine[]; violations: readonly Violation[] }
   | { type: 'why'; explanation: Explanation }
+  | { type: 'questions'; list: QuestionList }
   | { type: 'error'; text: string }
 
 export type FromEngine =

@@ -115,7 +115,10 @@ function mergeFunctions<T extends LabTypes>(common: CommonParts<T>, select: Sele
 async function mergeExplainers<T extends LabTypes>(common: Parts<T>, select: Selector<T>): Promise<Explainer<T>> {
   const explainers = new Map<Variant<T>, Explainer<T> | undefined>()
   for (const one of select.all) explainers.set(one, await (one.explain ?? common.explain)?.())
-  return { draw: (asked) => explainers.get(select.of(asked.trace.world.config))?.draw(asked) }
+  return {
+    draw: (asked) => explainers.get(select.of(asked.trace.world.config))?.draw(asked),
+    items: (world, process) => explainers.get(select.of(world.config))?.items?.(world, process) ?? [],
+  }
 }
 
 function mergeCollections<T extends LabTypes>(

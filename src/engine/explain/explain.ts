@@ -4,7 +4,9 @@ import type { Explanation } from '../../features/narration/explain.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
-import { drawCause, NO_ANSWER } from './diagram/draw-cause.ts'
+import { assemble } from './diagram/assemble.ts'
+import { Inquirer, type Sketched } from './diagram/inquirer.ts'
+import { sentencesOf } from './diagram/steps.ts'
 import { subjectsAt } from './scenario-subjects.ts'
 import { eventOf } from './subject-event.ts'
 import { summaryOf } from './summary.ts'
@@ -20,16 +22,29 @@ export async function explain(
   const { lab } = timeline
   const explainer = await lab.explain?.()
   const moment = subject.type === 'moment' ? subject : undefined
-  const asking = { timeline, explainer, lanes, until: moment?.at ?? Infinity, mayDraw: moment?.diagram !== false }
+  const inquirer = explainer && new Inquirer(timeline, explainer, { until: moment?.at ?? Infinity })
   const isUnnamed = moment !== undefined && moment.of === undefined
   const candidates = [...(isUnnamed ? subjectsAt(timeline, moment.at, await lab.situation?.()) : []), subject]
   return withNames(names, () => {
-    let own = NO_ANSWER
-    const answered = candidates.find((one) => (own = drawCause(one, asking)).question !== null)
+    let sketched: Sketched | null | undefined
+    const answered = candidates.find((one) => (sketched = inquirer?.sketch(one)))
+    const own = sketched ? finish(timeline, sketched, lanes, moment?.diagram !== false) : NO_ANSWER
     const event = eventOf(timeline, answered ?? candidates[0] ?? subject)
     const chain = new WhyChain(lab, timeline.past(RunPast))
     if (event !== null) chain.follow(event)
     const { lines, hops } = chain
     return { ...own, chain: { summary: answered === undefined ? summaryOf(timeline, lines) : [], lines, hops } }
   })
+}
+
+type LabAnswer = Pick<Explanation, 'question' | 'steps' | 'diagram'>
+
+const NO_ANSWER: LabAnswer = { question: null, steps: [], diagram: null }
+
+/** @param lanes The lanes of a twin's diagram. */
+function finish(timeline: Timeline, sketched: Sketched, lanes: readonly ProcessId[], mayDraw: boolean): LabAnswer {
+  const { question, trace, draft } = sketched
+  draft.imitate(lanes.filter((id) => trace.world.has(id)))
+  const diagram = mayDraw ? assemble(timeline, trace, draft) : null
+  return { question, steps: diagram?.steps ?? sentencesOf(trace, draft), diagram }
 }

@@ -1,4 +1,5 @@
 import type { LostWrite } from '../../check/ledger/saved-writes.ts'
+import type { Subject } from '../../features/cause/subject.ts'
 import { lostWritesText } from '../../features/outcome/lost-writes.ts'
 import type { RunResult } from '../../features/outcome/result.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -35,9 +36,12 @@ export function lostWrites(timeline: Timeline): RunResult {
     generally: 'an acknowledged write is lost',
     at: lost.at(-1)?.at,
     lasts: true,
-    subject: first.operation === null ? { type: 'event', seq: first.seq } : { type: 'operation', id: first.operation },
+    subject: subjectOfLoss(first),
   }
 }
+
+export const subjectOfLoss = ({ operation, seq }: LostWrite): Subject =>
+  operation === null ? { type: 'event', seq } : { type: 'operation', id: operation }
 
 /** A write that has come back is not lost, but clients could miss it meanwhile, so the bad news stays. */
 export function returnedWrites({ ledger }: Timeline): RunResult | undefined {

@@ -417,6 +417,11 @@ export class Timeline {
     return this.#from(this.#checkpoints.before(at))
   }
 
+  /** The step count of the last checkpoint at or before `at`. */
+  stepsBefore(at: Micros): number {
+    return this.#checkpoints.before(at).checkpoint.steps
+  }
+
   /** Like `replayFrom`, by step count. */
   replayFromStep(steps: number): Simulation<LabTypes> {
     return this.#from(this.#checkpoints.beforeStep(steps))

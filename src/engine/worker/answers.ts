@@ -1,5 +1,5 @@
-import { inReport, namerOf, ownNamesOf } from '../../features/narration/namer.ts'
-import { reportNamer, withNames } from '../../base/names.ts'
+import { inReport, namerOf } from '../../features/narration/namer.ts'
+import { withNames } from '../../base/names.ts'
 import { SECOND } from '../../base/units.ts'
 import type { RunOutcome } from '../../features/outcome/result.ts'
 import type { Answer, Question, TestQuestion } from '../messages.ts'
@@ -17,6 +17,7 @@ type PlainQuestion = Extract<
       | 'trace'
       | 'outcome'
       | 'why'
+      | 'questions'
       | 'message'
       | 'bytes'
       | TestQuestion['type']
@@ -37,7 +38,8 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
     case 'outcome':
       return outcome(timeline)
     case 'why':
-      return why(timeline, question)
+    case 'questions':
+      return import('./why-answers.ts').then(({ answerWhy }) => answerWhy(timeline, question))
     case 'message':
       return contents(timeline, question)
     case 'bytes':
@@ -58,19 +60,6 @@ function outcome(timeline: Timeline): Answer | Promise<Answer> {
     outcomeReaders.set(timeline.lab, (one) => outcomeOf(one, parts))
     return outcome(timeline)
   })
-}
-
-async function why(
-  timeline: Timeline,
-  { subject, keepsIds, lanes }: Extract<Question, { type: 'why' }>,
-): Promise<Answer> {
-  const { explain } = await import('../explain/explain.ts')
-  const names = keepsIds === true ? reportNamer(ownNamesOf(timeline.world)) : namerOf(timeline.lab, timeline.world)
-  // An explanation works on replays, so a fault in it does no harm to the run and must not stop it.
-  return explain(timeline, subject, names, lanes).then(
-    (explanation) => ({ type: 'why', explanation }),
-    (error: unknown) => ({ type: 'error', text: error instanceof Error ? error.message : String(error) }),
-  )
 }
 
 async function contents({ lab, world }: Timeline, { id }: Extract<Question, { type: 'message' }>): Promise<Answer> {

@@ -1,4 +1,5 @@
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
+import type { SavedWrite } from '../../check/ledger/store.ts'
 import type { Violation } from '../../check/monitor.ts'
 import type { Event, EventOf, EventType, LossReason } from '../../kernel/event.ts'
 import type { LabTypes, OperationId, ProcessId, Traced, World } from '../../kernel/types.ts'
@@ -24,6 +25,8 @@ export interface Inquiry<T extends LabTypes> {
   headline: AskedHeadline | null
   /** The rule that was found broken at `event`. */
   violation: Violation | null
+  /** The write that was lost at `event`, if no request made it. */
+  lost: SavedWrite | null
 }
 
 /** A client's operation. */
@@ -31,8 +34,14 @@ export interface Requested<T extends LabTypes> {
   id: OperationId
   client: ProcessId
   what: T['operation']
+  /** The lab's `operationText`. */
+  text: string
   invoked: Event<T>
   completed: EventOf<T, 'completed'> | null
+  /** The crash of its client, if that has ended it without an answer. */
+  abandoned: Event<T> | null
+  /** Whether its client still waits for it, as the ledger has it. */
+  isOpen: boolean
   /** Set if its answer is wrong, or its write was lost. */
   wrong: JudgedAnswer | null
   /** Amber or red if it is `wrong`. */

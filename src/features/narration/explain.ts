@@ -1,6 +1,6 @@
 import type { Micros } from '../../base/units.ts'
 import type { Cause, Event } from '../../kernel/event.ts'
-import type { LabTypes, ProcessId } from '../../kernel/types.ts'
+import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { CauseDiagram, CauseStep, Instant } from '../cause/diagram.ts'
 import type { Inquiry } from '../cause/sketch.ts'
 import type { Sentence, Tone } from './sentence.ts'
@@ -53,6 +53,8 @@ export interface Spot {
 export interface Explainer<T extends LabTypes> {
   /** Puts the steps that lead to the subject into the `sketch`. If it asks no question, the lab has no answer. */
   draw(inquiry: Inquiry<T>): void
+  /** The items of a process that the list of questions offers, the most telling first. Name a stored key as itself. */
+  items?(world: World<T>, process: ProcessId): readonly string[]
 }
 
 /** Access to past events, which are replayed on demand. */

@@ -13,6 +13,8 @@ export interface AskedCaption {
   authors?: string | undefined
   /** The lab's words for its headline. They are the answer if the lab has no steps for the subject. */
   labs?: string | undefined
+  /** The question is from the list, so its answer stands beside that, also if it has only words. */
+  isListed?: boolean
 }
 
 interface Asked {
@@ -74,7 +76,7 @@ export function askWhyHere(): void {
 useStore.subscribe((state, before) => {
   if (state.dialog !== 'why') return
   const { caption, answer } = useWhy.getState()
-  const isDrawn = typeof answer === 'object' && Boolean(answer?.diagram)
+  const isDrawn = caption?.isListed === true || (typeof answer === 'object' && Boolean(answer?.diagram))
   const movesOn = state.playing && !before.playing && (caption !== null || isDrawn)
   const hasMoved = isDrawn && (state.generation !== before.generation || state.frame?.seq !== before.frame?.seq)
   if (hasMoved) playedAt = null

@@ -3,28 +3,37 @@ import { createPortal, flushSync } from 'react-dom'
 import type { CauseDiagram } from '../../../features/cause/diagram.ts'
 import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
 import { Icon } from '../../../ui/icons.tsx'
+import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
 import { leaveWhyAt } from '../../core/answers/ask.ts'
 import { useStore } from '../../core/store.ts'
+import { Questions } from './Questions.tsx'
+import type { Offered } from './use-questions.ts'
 import './why-diagram.css'
 
 interface WhyDiagramProps {
-  diagram: CauseDiagram
-  /** The author's own reason. */
+  question: string
+  diagram: CauseDiagram | null
+  /** The author's own reason. Without a diagram, they are the whole answer. */
   paragraphs: readonly string[]
+  /** Null where the list of questions would be in the way. */
+  offered: Offered | null
   stage: Element
   tools: ReactNode
 }
 
 const PHONE = 640
+/** A narrower stage has no room for the list beside the diagram. */
+const LEAST_WIDTH = 960
 
-/** The answer to *Why?* as a diagram, in place of the stage. Escape closes it and restores focus. */
-export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProps) {
+/** The answer to *Why?* in place of the stage, beside the list of questions. Escape closes it and restores focus. */
+export function WhyDiagram({ question, diagram, paragraphs, offered, stage, tools }: WhyDiagramProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   // A lesson's words stay in sight.
   const [fillsScreen] = useState(() => innerWidth <= PHONE && !useStore.getState().scenario?.playback.isLocked)
-  const steps = useStepsShown(diagram.steps.length)
+  const isMenu = (useSize(dialog)?.width ?? stage.clientWidth) < LEAST_WIDTH
+  const steps = useStepsShown(diagram?.steps.length ?? 0)
   // The covered stage must not take the focus or be read out.
   useEffect(() => {
     before.current ??= document.activeElement
@@ -41,8 +50,8 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
   const heading = (
     <header>
       <div role="group" aria-label="The reason">
-        <h2 className="cause-question">{diagram.question}</h2>
-        {paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
+        <h2 className="cause-question">{question}</h2>
+        {diagram && paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
       </div>
       <div data-picture="none">
         <button
@@ -54,7 +63,7 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
         >
           <Icon name="close" />
         </button>
-        {tools}
+        {diagram && tools}
       </div>
     </header>
   )
@@ -63,13 +72,26 @@ export function WhyDiagram({ diagram, paragraphs, stage, tools }: WhyDiagramProp
       ref={dialog}
       className="why-diagram"
       aria-label="Why?"
+      data-menu={isMenu || undefined}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return
         event.preventDefault()
         close()
       }}
     >
-      <CauseFigure {...{ diagram, heading, steps }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
+      {diagram ? (
+        <CauseFigure {...{ diagram, heading, steps }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
+      ) : (
+        <div className="cause">
+          {heading}
+          <div className="why-sentences" role="status">
+            {paragraphs.map((paragraph) => (
+              <p key={paragraph}>{paragraph}</p>
+            ))}
+          </div>
+        </div>
+      )}
+      {offered && <Questions {...offered} current={question} isMenu={isMenu} />}
     </dialog>,
     fillsScreen ? document.body : stage,
   )

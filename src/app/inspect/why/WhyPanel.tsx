@@ -10,7 +10,10 @@ import { tracked } from '../../../ui/unsettled.ts'
 import { client } from '../../core/time/playback.ts'
 import { useStore } from '../../core/store.ts'
 import { type AskedCaption, askWhy, playOn, useWhy } from '../../core/answers/ask.ts'
+import type { PageState } from '../../core/state.ts'
+import { Questions } from './Questions.tsx'
 import { Reason } from './Reason.tsx'
+import { type Offered, useQuestions } from './use-questions.ts'
 import { WhyDiagram } from './WhyDiagram.tsx'
 import './why-panel.css'
 
@@ -23,24 +26,57 @@ const ROOTS: Record<Root, string> = {
   start: 'the start of the run',
 }
 
-/** How long the panel waits for a diagram before it shows words. Words that are replaced at once would only flicker. */
-const DIAGRAM_WAIT_MS = 400
+/** How long the panel waits for an answer before it says that it is searching. Words that go at once would only flicker. */
+const ANSWER_WAIT_MS = 400
+
+const SEARCHING = 'Looking for it in the run …'
+const CHOOSE = 'Choose a question about this run. Each action that you take brings new ones.'
+
+type Asked = Pick<ReturnType<typeof useWhy.getState>, 'subject' | 'answer' | 'caption'>
+
+/** The list would be in the way of a talk, a lesson, an exercise, or an embed without all its controls. */
+const offersQuestions = ({ presenting, scenario }: PageState): boolean =>
+  presenting === null &&
+  !scenario?.playback.isLocked &&
+  (document.documentElement.dataset['controls'] ?? 'all') === 'all'
 
 /** Answers *Why?* with the diagram of the cause, or else in words. `tools` stand in the diagram's corner. */
 export function WhyPanel({ tools }: { tools: ReactNode }) {
-  const { subject, answer, caption } = useWhy()
   const at = useAnswer()
-  const [isSlow, setIsSlow] = useState(false)
+  const shown = useShown()
+  const hasList = useStore(offersQuestions)
+  const questions = useQuestions(hasList && shown !== null)
+  if (shown === null) return null
+  const { answer, caption } = shown
+  const offered = hasList ? questions : null
+  const diagram = (typeof answer === 'string' ? null : answer?.diagram) ?? null
+  const stage = document.querySelector('.stage-area > .stage-slot')
+  if (stage === null || !(diagram || caption?.isListed)) return <WhyWords {...{ ...shown, at, offered }} />
+  const words = diagram ? { question: diagram.question, paragraphs: paragraphsOf(caption?.authors) } : wordsOf(shown)
+  return <WhyDiagram {...{ ...words, diagram, offered, stage, tools }} />
+}
+
+/** The words that stand beside the list in place of a diagram. */
+function wordsOf({ subject, answer, caption }: Asked) {
+  if (subject === null) return { question: 'Why …?', paragraphs: [CHOOSE] }
+  const { heading, paragraphs } = reasonOf(caption, typeof answer === 'string' ? null : answer)
+  return { question: heading ?? '', paragraphs: paragraphs.length > 0 ? paragraphs : [statusOf(answer)] }
+}
+
+const statusOf = (answer: Asked['answer']): string => (typeof answer === 'string' ? answer : SEARCHING)
+
+/** The question on screen. The previous one stays for a moment while the next is searched for. */
+function useShown(): Asked | null {
+  const asked = useWhy()
+  const [shown, setShown] = useState<Asked | null>(null)
+  const isPending = asked.subject !== null && asked.answer === null
+  if (!isPending && shown !== asked) setShown(asked)
   // The wait needs a timer outside React.
   useEffect(() => {
-    const timer = setTimeout(() => setIsSlow(true), DIAGRAM_WAIT_MS)
+    const timer = setTimeout(() => setShown(asked), ANSWER_WAIT_MS)
     return () => clearTimeout(timer)
-  }, [])
-  const diagram = typeof answer === 'string' ? null : answer?.diagram
-  const stage = document.querySelector('.stage-area > .stage-slot')
-  if (subject !== null && answer === null && !isSlow) return null
-  if (!diagram || stage === null) return <WhyWords at={at} />
-  return <WhyDiagram {...{ diagram, stage, tools }} paragraphs={paragraphsOf(caption?.authors)} />
+  }, [asked])
+  return isPending ? shown : asked
 }
 
 const NOTHING = 'Nothing has happened to it yet that needs a reason.'
@@ -59,8 +95,9 @@ function reasonOf(caption: AskedCaption | null, answer: Explanation | null) {
 }
 
 /** Gives the reason at the caption, and on request the causal chains beside the stage. Each cause links to its instant. */
-function WhyWords({ at }: { at: Micros | null }) {
-  const { subject, answer, caption, isUnfolded } = useWhy()
+function WhyWords({ subject, answer, caption, at, offered }: Asked & { at: Micros | null; offered: Offered | null }) {
+  const isUnfolded = useWhy((s) => s.isUnfolded)
+  const isPlaying = useStore((s) => s.playing)
   const now = useStore((s) => s.frame?.moment.at ?? 0)
   const moved = at !== null && at !== now && (subject?.type === 'process' || subject?.type === 'item')
   const isExplained = answer !== null && typeof answer !== 'string'
@@ -73,7 +110,7 @@ function WhyWords({ at }: { at: Micros | null }) {
       <div ref={scrollable} className="why" aria-busy={subject !== null && answer === null} aria-live="polite">
         <Reason heading={heading} paragraphs={paragraphs} />
         {!isExplained && paragraphs.length === 0 && (
-          <p className={answer === null ? 'dim' : undefined}>{answer ?? 'Looking for it in the run …'}</p>
+          <p className={answer === null ? 'dim' : undefined}>{statusOf(answer)}</p>
         )}
         {isExplained && answer.chain.lines.length > 0 && (
           <details
@@ -88,6 +125,7 @@ function WhyWords({ at }: { at: Micros | null }) {
             </ol>
           </details>
         )}
+        {offered && !isPlaying && <Questions {...offered} current={heading} isMenu />}
       </div>
       {moved && subject !== null && (
         <footer>

@@ -123,7 +123,7 @@ function RunCaption({ step }: CaptionProps) {
           ))
         }
         offer={phases.length > 0 && <Phases phases={phases} left={left} />}
-        onWhy={welcome || (state.embedded && !hasTools) ? undefined : explainer(told)}
+        onWhy={welcome || (state.embedded && !hasTools) ? undefined : explainer(told, hasTools && !step)}
       />
       <Spoken text={text} reason={hint || (welcome ? '' : spokenReason(told, free))} />
     </div>
@@ -167,10 +167,11 @@ function suggestionOf(free: FreePlay | null) {
   return <Suggestion offers={free.offers} isUrgent={state === 'stuck'} isHopeless={isHopeless} />
 }
 
-/** *Why?* explains the caption's own subject. Without a subject and without words, there is no button. */
-function explainer(told: CaptionWords): (() => void) | undefined {
+/** *Why?* explains the caption's own subject. Without a subject and without words, free play opens the list of questions. */
+function explainer(told: CaptionWords, isFree = false): (() => void) | undefined {
   const { subject, why } = told
-  return subject === null && why === undefined ? undefined : () => askWhy(subject, askedAt(told))
+  if (subject !== null || why !== undefined) return () => askWhy(subject, askedAt(told))
+  return isFree ? () => askWhy(null, { text: '', isListed: true }) : undefined
 }
 
 /** Only a script's words are about a moment. Any other reason is the lab's. */

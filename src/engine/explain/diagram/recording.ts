@@ -14,6 +14,25 @@ import type { Timeline } from '../../timeline/timeline.ts'
 /** The steps that are searched before the subject, and after it if it lies further back than that. */
 const STEPS_BEFORE = 24_000
 const STEPS_AFTER = 6_000
+/** Counted back from the present, the subjects within each block of this many steps get the same stretch. */
+const BLOCK = 6_000
+
+/** The steps of a run after `first`, up to `last`. */
+export interface Steps {
+  first: number
+  last: number
+}
+
+/** The stretch in which to search for the causes of a subject at this time. */
+export function stretchAround(timeline: Timeline, at: Micros): Steps {
+  const now = timeline.moment.steps
+  const age = at < timeline.moment.at ? Math.max(0, now - timeline.stepsBefore(at)) : 0
+  const blockEnd = now - age + (age % BLOCK)
+  return {
+    first: Math.max(0, blockEnd - BLOCK - STEPS_BEFORE),
+    last: age < STEPS_BEFORE + BLOCK ? now : blockEnd + STEPS_AFTER,
+  }
+}
 
 /** A stretch of the run, executed again with all its events. */
 export class Recording implements Trace<LabTypes> {
@@ -28,14 +47,11 @@ export class Recording implements Trace<LabTypes> {
   readonly #trips = new Map<MessageId, Trip<LabTypes>>()
   readonly #lists = new Map<string, readonly unknown[]>()
 
-  /** @param around The time of the subject. Nothing after `until` is recorded. */
-  constructor(timeline: Timeline, around: Micros, until: Micros) {
+  /** Nothing after `until` is recorded. */
+  constructor(timeline: Timeline, { first, last }: Steps, until: Micros) {
     this.#timeline = timeline
-    const now = timeline.moment.steps
-    const subject = around < timeline.moment.at ? Math.min(now, timeline.replayFrom(around).steps) : now
-    const last = Math.min(now, subject + STEPS_AFTER + (now - subject < STEPS_BEFORE ? STEPS_BEFORE : 0))
     const observer = { wants: -1, observe: (event: AnyEvent) => void this.#events.push(event) }
-    const sim = subject <= STEPS_BEFORE ? timeline.replay(0, observer) : this.replayTo(subject - STEPS_BEFORE)
+    const sim = first === 0 ? timeline.replay(0, observer) : this.replayTo(first)
     sim.observer = observer
     do this.#endStep(sim.steps)
     while (sim.steps < last && sim.seq < timeline.seq && sim.step(until))
@@ -64,6 +80,10 @@ export class Recording implements Trace<LabTypes> {
 
   get isEmpty(): boolean {
     return this.#events.length === 0
+  }
+
+  get reachesPresent(): boolean {
+    return this.end.seq === this.#timeline.seq
   }
 
   get end(): AnyEvent {
@@ -113,9 +133,19 @@ export class Recording implements Trace<LabTypes> {
         const { operation: id, process: client, what } = invoked
         const wrong = wrongs.find(({ operation }) => operation === id) ?? null
         const verdict = wrong && (wrong.promise === 'broken' ? 'broken' : 'allowed')
-        return { id, client, what, invoked, completed: answers.get(id) ?? null, wrong, verdict }
+        const completed = answers.get(id) ?? null
+        const abandoned = completed === null ? this.#crashThatEnded(invoked) : null
+        const isOpen = completed === null && abandoned === null
+        const text = this.#timeline.lab.operationText(what)
+        return { id, client, what, text, invoked, completed, abandoned, isOpen, wrong, verdict }
       })
     })
+  }
+
+  /** The ledger closes a request without an answer when its client crashes. */
+  #crashThatEnded({ operation, process, seq }: AnyEvent & { type: 'invoked' }): AnyEvent | null {
+    if (this.#timeline.ledger.isOpen(operation)) return null
+    return this.events('crashed').find((crash) => crash.process === process && crash.seq > seq) ?? null
   }
 
   trigger(event: AnyEvent): AnyEvent {

@@ -112,8 +112,7 @@ function drawProcess(scene: Scene, id: ProcessId): void {
   if (!world.has(id) || world.stopOf(id) !== 0) return
   if (world.ids('client').includes(id)) {
     const own = trace.requests().filter(({ client }) => client === id)
-    const request =
-      own.find(({ completed, invoked }) => completed === null && !hasCrashedSince(scene, id, invoked.seq)) ?? own.at(-1)
+    const request = own.find(({ isOpen }) => isOpen) ?? own.at(-1)
     return request && drawRequest(scene, request)
   }
   const state = serverState(world, id)
@@ -129,6 +128,3 @@ function drawProcess(scene: Scene, id: ProcessId): void {
   else if (state.chosen.length === 0) drawUnaware(scene, id, 1)
   else if (learned !== undefined) drawLearning(scene, learned)
 }
-
-const hasCrashedSince = ({ trace }: Scene, id: ProcessId, seq: number): boolean =>
-  trace.events('crashed').some((one) => one.process === id && one.seq > seq)

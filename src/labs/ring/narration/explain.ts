@@ -1,8 +1,8 @@
-import { type Explainer, type ProcessId, type Requested, who } from '../../../kit/index.ts'
+import { drawAbandoned, type Explainer, type ProcessId, type Requested, who } from '../../../kit/index.ts'
 
-import { items } from '../protocol/store/shelf.ts'
+import { EMPTY_SHELF, items } from '../protocol/store/shelf.ts'
 import type { Ring } from '../types.ts'
-import { commonView, copyOn, serverState } from '../view-model/cluster.ts'
+import { commonView, copyOn, diskOf, serverState } from '../view-model/cluster.ts'
 import { viewKeys } from '../view-model/key-view.ts'
 import { drawBrokenRule } from './cause/broken-rule.ts'
 import { drawChord } from './cause/chord.ts'
@@ -17,7 +17,10 @@ import { drawAnsweredRead, readOf } from './cause/read.ts'
 import { includes } from './cause/spread.ts'
 import { drawSavedWrite } from './cause/write.ts'
 
-export const explainer: Explainer<Ring> = { draw }
+export const explainer: Explainer<Ring> = {
+  draw,
+  items: (world, id) => Array.from(items(diskOf(world, id)?.shelf ?? EMPTY_SHELF), ({ key }) => key),
+}
 
 /** *Why?* for the ring: hands each kind of subject to the drawing that explains it. */
 function draw(asked: Asked): void {
@@ -38,6 +41,7 @@ function draw(asked: Asked): void {
 
 function drawRequest(asked: Asked, request: Requested<Ring>): void {
   const { trace } = asked
+  if (drawAbandoned(asked, request)) return
   if (request.what.type === 'find') return drawSearch(asked, request)
   const exchange = exchangeOf(trace, request)
   const read = readOf(exchange)

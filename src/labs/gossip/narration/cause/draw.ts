@@ -1,6 +1,7 @@
 import { type AskedHeadline, type Event, type Inquiry, isLostTrip, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 import { newestRumour } from '../../view-model/spread.ts'
+import type { Write } from '../../view-model/view-types.ts'
 import type { Question } from '../subjects.ts'
 import { drawLost } from './absence.ts'
 import { drawApart, drawReunion, isGone } from './apart.ts'
@@ -29,11 +30,12 @@ const MOST_TRIED = 20
 
 /** Draws the subject of a question: a broken rule, a headline, a belief, a server or an event. */
 export function draw(inquiry: Inquiry<Gossip>): void {
-  const { trace, sketch, event, request, process, item, headline, violation } = inquiry
+  const { trace, sketch, event, request, process, item, headline, violation, lost } = inquiry
   const asked = { ...inquiry, until: trace.end, world: trace.world }
   sketch.colour(SERVERS)
   if (headline !== null) drawHeadline({ ...asked, event: null }, headline)
   else if (violation !== null && event !== null) drawBrokenRule(endingAt(asked, event), event, violation)
+  else if (lost !== null && event !== null) drawNews(endingAt(asked, event), (lost.data as Write).rumour)
   else if (request !== null) drawNews(asked, request.what.rumour)
   else if (event?.type === 'noted') drawNote(endingAt(asked, event), event)
   else if (process !== null && trace.world.has(process)) drawProcess(asked, process, item)

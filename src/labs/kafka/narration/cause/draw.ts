@@ -1,4 +1,11 @@
-import { hasMistake, type Inquiry, type Noted, type ProcessId, type Requested } from '../../../../kit/index.ts'
+import {
+  drawAbandoned,
+  hasMistake,
+  type Inquiry,
+  type Noted,
+  type ProcessId,
+  type Requested,
+} from '../../../../kit/index.ts'
 import type { Note } from '../../protocol/notes.ts'
 import type { Kafka } from '../../types.ts'
 import { metadataOf } from '../../view-model/world.ts'
@@ -31,6 +38,7 @@ const mayDraw = ({ trace }: Inquiry<Kafka>): boolean => !hasMistake(trace.world.
 function drawSend(inquiry: Inquiry<Kafka>, request: Requested<Kafka>): void {
   const { sketch } = inquiry
   const { wrong, completed } = request
+  if (drawAbandoned(inquiry, request)) return
   if (wrong?.code === 'twice') drawRepeat(inquiry, request)
   else if (wrong?.code === 'skipped') drawSkip(inquiry, request)
   else if (wrong?.verdict === 'lost') drawLoss(inquiry, request)

@@ -1,4 +1,4 @@
-import { type Requested, who } from '../../../../kit/index.ts'
+import { drawAbandoned, type Requested, who } from '../../../../kit/index.ts'
 import type { Outcome } from '../../protocol/operations.ts'
 import type { Paxos } from '../../types.ts'
 import { operationText, outcomeText } from '../labels.ts'
@@ -84,6 +84,7 @@ function drawHarm(scene: Scene, request: Requested<Paxos>): boolean {
 export function drawRequest(now: Scene, request: Requested<Paxos>, isWrong = request.wrong !== null): void {
   const { sketch, trace } = now
   const { client, completed, wrong } = request
+  if (drawAbandoned(now, request)) return
   const scene = sceneAt(now, trace.event(wrong?.seq) ?? completed ?? trace.end)
   const name = askerOf(request)
   if (completed === null || completed.outcome.type === 'unknown') return drawUnanswered(scene, request)

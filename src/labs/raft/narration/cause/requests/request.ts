@@ -1,4 +1,4 @@
-import { type Event, type Inquiry, type Requested, type Trace, who } from '../../../../../kit/index.ts'
+import { drawAbandoned, type Event, type Inquiry, type Requested, type Trace, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { holders } from '../bars.ts'
@@ -18,7 +18,8 @@ import { drawUnserved } from './unserved.ts'
 export function drawRequest(inquiry: Inquiry<Raft>, request: Requested<Raft>): void {
   const { trace, sketch } = inquiry
   const { client, completed, wrong } = request
-  const ahead = trace.requests().find((one) => one.client === client && one.completed === null)
+  if (drawAbandoned(inquiry, request)) return
+  const ahead = trace.requests().find((one) => one.client === client && one.isOpen)
   if (ahead && ahead !== request && completed === null && requestsOf(trace, request).length === 0)
     return drawRequest(inquiry, ahead)
   if ((wrong ?? inquiry.violation) && wrong?.verdict !== 'lost' && drawStaleRead(inquiry, request)) return
