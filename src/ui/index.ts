@@ -1,6 +1,10 @@
 // Everything that a lab's `view` may import from `src/ui`. The build reads this list, so it holds only re-exports by name
 // (`scripts/vite/entry-points.ts`).
 
+export { pathThrough } from '../base/plane.ts'
+export { behindTip, crossPath, headPath } from '../base/space-time/arrows.ts'
+export { barOn, pointedPath, rowPacker } from '../base/space-time/bars.ts'
+export { spacedOut, spreadLanes, spreadLines } from '../base/space-time/lanes.ts'
 export { AskWhy } from './ask-why.ts'
 export { useAssigned } from './assigned.ts'
 export { Facts } from './Facts.tsx'
@@ -76,7 +80,6 @@ export {
   inset,
   middleOf,
   pathOf,
-  pathThrough,
   type Gap,
   gapsInRow,
   type Layout,

@@ -1,5 +1,5 @@
+import { type Interval, zoomed } from '../../base/space-time/time-scale.ts'
 import { MS, SECOND, type Micros } from '../../base/units.ts'
-import type { Interval } from '../../ui/lanes/geometry/window.ts'
 
 /** The initial window: around an instant, or at the start. */
 const SPAN: Micros = 1.6 * SECOND
@@ -20,10 +20,9 @@ export function pageAfter({ from, to }: Interval, at: Micros, until: Micros): In
 }
 
 /** Twice as much time, or half of it, around an instant that keeps its place. */
-export function zoomed({ from, to }: Interval, by: 0.5 | 2, at: Micros, until: Micros): Interval {
-  const length = Math.min(until, Math.max(NARROWEST, (to - from) * by))
-  const share = Math.min(1, Math.max(0, (at - from) / (to - from)))
-  return within(at - share * length, length, until)
+export function zoomedBy(window: Interval, by: 0.5 | 2, at: Micros, until: Micros): Interval {
+  const length = Math.min(until, Math.max(NARROWEST, (window.to - window.from) * by))
+  return within(zoomed(window, length, at).from, length, until)
 }
 
 function within(from: number, length: Micros, until: Micros): Interval {

@@ -2,7 +2,7 @@ import { useLayoutEffect } from 'react'
 import { MS, type Micros } from '../../base/units.ts'
 import { compareCursor, lookAt, playBoth, seekBoth, stepBoth } from './compare-controller.ts'
 import { useCompare } from './compare-state.ts'
-import { zoomed } from './compare-window.ts'
+import { zoomedBy } from './compare-window.ts'
 import { isTurnedOff } from '../frame/controls/taken-keys.ts'
 
 const LEAP: Micros = 100 * MS
@@ -40,9 +40,9 @@ function actionOf(key: string, shift: boolean): (() => void) | null {
       return () => seekBoth(until)
     case '+':
     case '=':
-      return () => lookAt(zoomed(window, 0.5, at, until))
+      return () => lookAt(zoomedBy(window, 0.5, at, until))
     case '-':
-      return () => lookAt(zoomed(window, 2, at, until))
+      return () => lookAt(zoomedBy(window, 2, at, until))
     default:
       return null
   }

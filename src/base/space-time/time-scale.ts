@@ -52,3 +52,14 @@ export function timeAt({ from, k, start = 0, bends = [] }: TimeScale, x: number)
   const time = piece.k === 0 ? piece.at : piece.at + (x - piece.x) / piece.k
   return Math.min(time, bends[index + 1]?.at ?? Infinity)
 }
+
+/** The time under a pointer, which may lie beyond the ends of the scale. */
+export const nearestTime = (scale: TimeScale, x: number): Micros =>
+  Math.min(scale.to, Math.max(scale.from, timeAt(scale, x)))
+
+/** The interval of another length, in which one time keeps its place. It does not begin before 0. */
+export function zoomed({ from, to }: Interval, length: Micros, at: Micros): Interval {
+  const share = Math.min(1, Math.max(0, (at - from) / (to - from)))
+  const start = Math.max(0, Math.round(at - share * length))
+  return { from: start, to: start + length }
+}

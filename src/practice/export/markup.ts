@@ -1,7 +1,8 @@
+import { rounded } from '../../base/plane.ts'
 import type { Part, PartKey } from '../../features/practice/kind.ts'
 import { promptOf, workedAnswer } from '../answer.ts'
 import { describeFigure } from '../picture/describe.ts'
-import { type Path, rounded, type Text, WIDE } from '../picture/shapes.ts'
+import { type Path, type Text, WIDE } from '../picture/shapes.ts'
 import type { Question } from '../question.ts'
 import { DROP, hexOf, printFigure } from './print-shapes.ts'
 

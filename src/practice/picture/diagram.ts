@@ -1,3 +1,6 @@
+import type { Point } from '../../base/plane.ts'
+import { oriented, spreadLanes, stackLanes } from '../../base/space-time/lanes.ts'
+import { linearScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { DiagramPanel } from '../../features/practice/figure.ts'
 import {
   arrow,
@@ -9,7 +12,6 @@ import {
   note,
   type Place,
   plate,
-  type Point,
   type Shape,
   square,
   target,
@@ -23,30 +25,28 @@ const FIELD = { width: 84, height: 40 }
 
 type DiagramEvent = DiagramPanel['lanes'][number]['events'][number]
 
-const moved = ({ x, y }: Point, dx: number, dy: number): Point => ({ x: x + dx, y: y + dy })
-
 /** A space-time diagram. Time runs to the right, or downwards in a narrow picture. */
 export function drawDiagram({ lanes, blanks = [], marked, cut }: DiagramPanel, width: number): Drawing {
   const slots = Math.max(...lanes.flatMap(({ events }) => events.map(({ slot }) => slot)))
   const isUpright = width < WIDE
-  const at = (slot: number, lane: number): Point =>
-    isUpright
-      ? { x: ((lane + 0.5) * width) / lanes.length, y: 34 + (slot - 0.5) * 50 }
-      : { x: 32 + ((slot - 0.5) * (width - 46)) / slots, y: 62 + lane * 116 }
-  const later = (point: Point, by: number) => (isUpright ? moved(point, 0, by) : moved(point, by, 0))
+  const { point } = oriented(isUpright)
+  const { across } = isUpright ? spreadLanes(lanes.length, 0, width) : stackLanes(lanes.length, 4, 116)
+  const [start, end] = isUpright ? [34, 34 + 50 * slots] : [32, width - 14]
+  const scale = linearScale({ from: 0.5, to: slots + 0.5 }, start, end)
+  const at = (slot: number, lane: number, later = 0): Point => point(xOf(scale, slot) + later, across(lane))
   const events = lanes.flatMap((own, lane) =>
     own.events.map((event) => {
       const box =
         blanks.includes(event.name) && !isUpright
           ? { ...at(event.slot, lane), ...FIELD }
           : square(at(event.slot, lane), 32)
-      const spot: NonNullable<Place['spot']> = isUpright ? 'beside' : moved(box, 0, lane > 0 ? 34 : -34)
+      const spot: NonNullable<Place['spot']> = isUpright ? 'beside' : { x: box.x, y: box.y + (lane > 0 ? 34 : -34) }
       return { ...event, box, spot, hue: event.isMarker ? MARKER : (HUES[lane] ?? 0) }
     }),
   )
   const lifelines = lanes.flatMap((own, lane) => [
-    name(own.name, later(at(0.5, lane), -17)),
-    ...arrow(at(0.5, lane), later(at(slots + 0.5, lane), 13), 'field'),
+    name(own.name, at(0.5, lane, -17)),
+    ...arrow(at(0.5, lane), at(slots + 0.5, lane, 13), 'field'),
   ])
   const marks = events.flatMap(({ name: text, box, hue, isMarker = false }) =>
     box.width > box.height

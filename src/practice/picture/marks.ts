@@ -1,5 +1,6 @@
+import type { Point } from '../../base/plane.ts'
 import type { Mark } from '../../features/practice/sketch.ts'
-import { arrow, type Box, type Drawing, line, name, type Place, plate, type Point, type Shape, WIDE } from './shapes.ts'
+import { arrow, type Box, type Drawing, line, name, type Place, plate, type Shape, WIDE } from './shapes.ts'
 
 /** The room that rows leave for their notes: on their right, or below them in a narrow picture. */
 export function roomForNotes(width: number, hasNotes: boolean) {

@@ -1,3 +1,5 @@
+import { stackLanes } from '../../base/space-time/lanes.ts'
+import { linearScale, xOf } from '../../base/space-time/time-scale.ts'
 import { upTo } from '../../features/practice/dice.ts'
 import type { HistoryPanel, LogsPanel, TablePanel } from '../../features/practice/figure.ts'
 import { roomForNotes } from './marks.ts'
@@ -113,21 +115,21 @@ export function drawHistory({ rows, look }: HistoryPanel, width: number): Drawin
     operations.map((one, i) => ({ ...one, span: one.time ?? ([5 * i + 1, 5 * i + 5] as const) })),
   )
   const last = Math.max(16, ...spans.flat().map(({ span }) => span[1]))
-  const xOf = (time: number) => 30 + (time * (width - 38)) / last
-  const bottom = rows.length * PITCH + 8
+  const scale = linearScale({ from: 0, to: last }, 30, width - 8)
+  const { across, end: bottom } = stackLanes(rows.length, 8, PITCH)
   const grid = (isTimed ? [0, ...upTo(last)] : []).flatMap((time) => [
     line(
-      [8, bottom].map((y) => ({ x: xOf(time), y })),
+      [8, bottom].map((y) => ({ x: xOf(scale, time), y })),
       { stroke: 'line', width: 1 },
     ),
-    ...(width < WIDE && time % 2 === 1 ? [] : [note(time, { x: xOf(time), y: bottom + 14 })]),
+    ...(width < WIDE && time % 2 === 1 ? [] : [note(time, { x: xOf(scale, time), y: bottom + 14 })]),
   ])
   const boxes = spans.map((row, i) =>
     row.map(({ span: [from, to], ...one }) => ({
       ...one,
-      x: xOf((from + to) / 2),
-      y: 8 + (i + 0.5) * PITCH,
-      width: xOf(to) - xOf(from),
+      x: xOf(scale, (from + to) / 2),
+      y: across(i),
+      width: xOf(scale, to) - xOf(scale, from),
       height: 34,
     })),
   )
@@ -137,11 +139,11 @@ export function drawHistory({ rows, look }: HistoryPanel, width: number): Drawin
     ? [plate({ ...asked, width: asked.width + 10, height: 44 }, 9, { fill: { soft: 5 }, stroke: 'ink', width: 3 })]
     : []
   const lanes = rows.flatMap((row, i) => {
-    const y = 8 + (i + 0.5) * PITCH
+    const y = across(i)
     return [
       name(row.name, { x: 13, y }),
       line(
-        [0, last].map((time) => ({ x: xOf(time), y })),
+        [0, last].map((time) => ({ x: xOf(scale, time), y })),
         { stroke: 'field' },
       ),
     ]
@@ -149,7 +151,7 @@ export function drawHistory({ rows, look }: HistoryPanel, width: number): Drawin
   const bars = boxes
     .flat()
     .flatMap((box) => chip(box, box, width < WIDE ? 14 : 18, { isSolid: box.isWrite, radius: 5 }))
-  const axis = isTimed ? [note('time', { x: xOf(last / 2), y: bottom + 34 })] : []
+  const axis = isTimed ? [note('time', { x: xOf(scale, last / 2), y: bottom + 34 })] : []
   return {
     height: bottom + (isTimed ? 46 : 8),
     places,

@@ -1,3 +1,5 @@
+import { pathThrough, type Point, rounded } from '../../base/plane.ts'
+import { behindTip, headPath } from '../../base/space-time/arrows.ts'
 import type { Chip, PickGroup } from '../../features/practice/figure.ts'
 import type { Tone } from '../../features/practice/sketch.ts'
 
@@ -14,11 +16,6 @@ export type Paint =
   | Tone
   | number
   | { soft: number }
-
-export interface Point {
-  x: number
-  y: number
-}
 
 /** `x` and `y` are its middle. */
 export type Box = Point & { width: number; height: number }
@@ -50,8 +47,6 @@ export interface Drawing {
 export const WIDE = 660
 export const ROBOT = 46
 
-export const rounded = (value: number): number => Math.round(value * 10) / 10
-
 type Look = Omit<Path, 'type' | 'd'>
 
 export const name = (text: string | number, { x, y }: Point, size = 17, color: Paint = 'ink'): Text => ({
@@ -68,7 +63,7 @@ export const note = (text: string | number, at: Point): Text => ({ ...name(text,
 
 export const line = (points: readonly Point[], look: Look): Path => ({
   type: 'path',
-  d: `M${points.map(({ x, y }) => `${rounded(x)} ${rounded(y)}`).join('L')}`,
+  d: pathThrough(points),
   ...look,
 })
 
@@ -96,16 +91,9 @@ export const chip = (
 ]
 
 export function arrow(from: Point, to: Point, color: Paint, width = 2, isDashed = false): Shape[] {
-  const dx = to.x - from.x
-  const dy = to.y - from.y
-  const length = Math.sqrt(dx * dx + dy * dy)
-  const base = (side: number) => ({
-    x: to.x - (11 * dx + side * dy) / length,
-    y: to.y - (11 * dy - side * dx) / length,
-  })
   return [
-    line([from, base(0)], { stroke: color, width, ...(isDashed && { isDashed }) }),
-    line([to, base(3 + width), base(-3 - width)], { fill: color }),
+    line([from, behindTip(from, to, 11)], { stroke: color, width, ...(isDashed && { isDashed }) }),
+    { type: 'path', d: headPath(from, to, 11, 3 + width), fill: color },
   ]
 }
 

@@ -1,6 +1,9 @@
+import type { Point } from '../../base/plane.ts'
+import { stackLanes } from '../../base/space-time/lanes.ts'
+import { linearScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { SpansPanel } from '../../features/practice/figure.ts'
 import { roomForNotes } from './marks.ts'
-import { arrow, card, type Drawing, line, name, note, type Place, type Point, type Shape, square } from './shapes.ts'
+import { arrow, card, type Drawing, line, name, note, type Place, type Shape, square } from './shapes.ts'
 
 const HEAD = 54
 const PITCH = 54
@@ -14,8 +17,8 @@ export function drawSpans(
 ): Drawing {
   const { right, below, placeOf } = roomForNotes(width, hasNotes)
   const last = Math.max(...rows.flatMap(({ spans }) => spans.map(({ to }) => to)))
-  const xOf = (time: number) => NAMES + (time * (width - NAMES - right - 40)) / last
-  const pitch = PITCH + below
+  const scale = linearScale({ from: 0, to: last }, NAMES, width - right - 40)
+  const { across, pitch, end } = stackLanes(rows.length, HEAD, PITCH + below)
   const places = {} as Record<string, Place>
   const legend = kinds.flatMap(({ text, hue }, i) => {
     const x = width / 2 + (i - (kinds.length - 1) / 2) * 150
@@ -25,8 +28,8 @@ export function drawSpans(
     ]
   })
   const bands = rows.map((row, i) => {
-    const band = { x: width / 2, y: HEAD + (i + 0.5) * pitch, width, height: pitch - 4 }
-    const at = (time: number) => ({ x: xOf(time), y: band.y - below / 2 })
+    const band = { x: width / 2, y: across(i), width, height: pitch - 4 }
+    const at = (time: number) => ({ x: xOf(scale, time), y: band.y - below / 2 })
     const spans = row.spans.filter(({ from }) => from <= until)
     const times = [...new Set(spans.flatMap(({ from, to, isLost }) => (isLost || to > until ? from : [from, to])))]
     places[row.name] = placeOf(band)
@@ -37,32 +40,32 @@ export function drawSpans(
         isLost
           ? [
               line([at(from), at(to)], { stroke: kinds[kind]?.hue ?? 0, width: 3, isDashed: true }),
-              name('lost', { ...at(to), x: xOf(to) + 18 }, 14, 'bad'),
+              name('lost', { ...at(to), x: xOf(scale, to) + 18 }, 14, 'bad'),
             ]
           : stroke(kinds[kind], at(from), at(Math.min(to, until))),
       ),
       ...times.map((time, k) => ({
-        ...note(time, { x: xOf(time), y: at(0).y + (k % 2 === 0 ? -15 : 15) }),
+        ...note(time, { x: xOf(scale, time), y: at(0).y + (k % 2 === 0 ? -15 : 15) }),
         color: 'ink' as const,
       })),
     ]
     return { card: card(band), shapes }
   })
-  const height = HEAD + rows.length * pitch + 4
-  const across = moment
+  const height = end + 4
+  const rule = moment
     ? [
         line(
-          [HEAD - 6, height].map((y) => ({ x: xOf(moment.at), y })),
+          [HEAD - 6, height].map((y) => ({ x: xOf(scale, moment.at), y })),
           { stroke: 'field', isDashed: true },
         ),
-        name(moment.text, { x: xOf(moment.at), y: HEAD - 16 }, 14),
+        name(moment.text, { x: xOf(scale, moment.at), y: HEAD - 16 }, 14),
       ]
     : []
   const head = card({ x: width / 2, y: HEAD / 2 - 3, width, height: HEAD })
   return {
     height,
     places,
-    shapes: [head, ...legend, ...bands.map((one) => one.card), ...across, ...bands.flatMap(({ shapes }) => shapes)],
+    shapes: [head, ...legend, ...bands.map((one) => one.card), ...rule, ...bands.flatMap(({ shapes }) => shapes)],
   }
 }
 

@@ -1,4 +1,7 @@
 import type { ReactNode } from 'react'
+import { pathThrough } from '../../base/plane.ts'
+import { behindTip, crossPath, headPath } from '../../base/space-time/arrows.ts'
+import { spacedOut } from '../../base/space-time/lanes.ts'
 import { formatDuration, formatInstant } from '../../base/units.ts'
 import type {
   CauseArrow,
@@ -125,10 +128,9 @@ function lineOf(sheet: Sheet, wall: CauseWall): Segment {
 
 function Wall({ wall, layout, index }: { wall: CauseWall; layout: Layout; index: number }) {
   const { sheet, walls, heals } = layout
-  const [a, b] = lineOf(sheet, wall)
   return (
     <g className="cause-wall">
-      <path d={`M${a.x} ${a.y}L${b.x} ${b.y}`} />
+      <path d={pathThrough(lineOf(sheet, wall))} />
       <Words label={walls[index]} hasGround />
       <Words label={heals[index]} hasGround />
     </g>
@@ -141,10 +143,10 @@ interface MarkProps extends Pick<DrawingProps, 'onSeek'> {
   index: number
 }
 
-function Mark({ mark: { when, lane, step, verdict }, layout, index, onSeek }: MarkProps) {
-  const { sheet } = layout
+function Mark({ mark, layout, index, onSeek }: MarkProps) {
+  const { when, step, verdict } = mark
   const card = layout.cards[index]
-  const { x, y } = sheet.point(sheet.along(when), sheet.across(lane))
+  const { x, y } = layout.sheet.placeOf(mark)
   return (
     <g
       className="cause-mark"
@@ -153,7 +155,7 @@ function Mark({ mark: { when, lane, step, verdict }, layout, index, onSeek }: Ma
       onClick={onSeek && (() => onSeek(when))}
     >
       <title>{formatInstant(when.at)}</title>
-      {card && <StateCard {...card} mark={{ x, y }} />}
+      {card && <StateCard {...card} leader={layout.sheet.leader(mark, card.box)} />}
       <circle cx={x} cy={y} r={step === null ? HALF / 2 : HALF + 0.5} />
       <text className="cause-number" x={x} y={y + 5}>
         {step}
@@ -167,7 +169,7 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
   const { ids, name, note, hue, isPerson, isCrowned, isDown } = lane
   const { isUpright } = sheet.grid
   const across = sheet.across(index)
-  const [a, b] = sheet.ends({ from: null, to: null }).map((along) => sheet.point(along, across))
+  const line = sheet.ends({ from: null, to: null }).map((along) => sheet.point(along, across))
   const { x, y } = sheet.point(isUpright ? 34 : 32, across)
   const robot = (
     <Machine
@@ -186,7 +188,7 @@ function Lane({ sheet, lane, index }: { sheet: Sheet; lane: CauseLane; index: nu
   const size = isUpright ? Math.min(15, (3.4 * sheet.across(0)) / name.length) : FONT.name
   return (
     <g>
-      <path className="cause-lane" d={`M${a?.x} ${a?.y}L${b?.x} ${b?.y}`} />
+      <path className="cause-lane" d={pathThrough(line)} />
       {ids.length > 1 && !isPerson && (
         <g transform={`translate(${x - 8} ${y - 6}) scale(.9)`} opacity={0.45}>
           {robot}
@@ -211,17 +213,12 @@ function Arrow({ arrow, line, label }: { arrow: CauseArrow; line?: Segment; labe
   if (line === undefined) return null
   const [a, b] = line
   const { fate, verdict, hue } = arrow
-  const angle = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
-  const length = Math.hypot(b.x - a.x, b.y - a.y)
   const isLost = fate === 'lost' || fate === 'cut'
   return (
     <g className="cause-arrow" data-fate={fate} style={{ color: colourOf(verdict, hueColor(hue)) }}>
-      <g transform={`translate(${b.x} ${b.y}) rotate(${angle})`}>
-        <path className="cause-halo" d={`M${4 - length} 0H-8`} />
-        <path className="cause-shaft" d={`M${-length} 0H-7`} />
-        {!isLost && <path className="cause-head" d="M0 0L-12 -6v12z" />}
-      </g>
-      {isLost && <path className="cause-cross" d={`M${b.x - 5.5} ${b.y - 5.5}l11 11m0 -11l-11 11`} />}
+      <path className="cause-halo" d={pathThrough([behindTip(b, a, 4), behindTip(a, b, 8)])} />
+      <path className="cause-shaft" d={pathThrough([a, behindTip(a, b, 7)])} />
+      <path className={isLost ? 'cause-cross' : 'cause-head'} d={isLost ? crossPath(b, 5.5) : headPath(a, b, 12, 6)} />
       <Words label={label} hasGround />
     </g>
   )
@@ -250,11 +247,8 @@ function Breaks({ layout: { sheet, breaks } }: { layout: Layout }) {
 const TIME_WIDTH = 70
 
 function Times({ layout: { sheet, height } }: { layout: Layout }) {
-  const shown: Instant[] = []
-  for (const { when } of sheet.diagram.steps) {
-    const last = shown.at(-1)
-    if (sheet.along(when) > (last === undefined ? 100 : sheet.along(last) + TIME_WIDTH)) shown.push(when)
-  }
+  const times = sheet.diagram.steps.map(({ when }) => when).filter((when) => sheet.along(when) > 100)
+  const shown = spacedOut(times, (when) => sheet.along(when), TIME_WIDTH)
   return (
     <g className="cause-times">
       <text x={12} y={height - 5}>

@@ -1,14 +1,14 @@
+import { type Box, pathThrough } from '../../base/plane.ts'
 import { hueColor } from '../hue.ts'
 import type { Card } from './card.ts'
-import { type Box, nearestIn, type Point } from './label-places.ts'
+import type { Segment } from './label-places.ts'
 import { Words } from './Words.tsx'
 
 /** The state that decided, with a line to its mark. */
-export function StateCard({ card, box, mark }: { card: Card; box: Box; mark: Point }) {
-  const edge = nearestIn(box, mark)
+export function StateCard({ card, box, leader }: { card: Card; box: Box; leader: Segment }) {
   return (
     <g className="cause-card">
-      <path className="cause-leader" d={`M${mark.x} ${mark.y}L${edge.x} ${edge.y}`} />
+      <path className="cause-leader" d={pathThrough(leader)} />
       <rect {...box} rx={8} />
       <g transform={`translate(${box.x} ${box.y})`}>
         {card.names.map(({ text, x, y }) => (

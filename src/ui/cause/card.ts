@@ -1,5 +1,6 @@
+import type { Box } from '../../base/plane.ts'
 import type { CauseMark, StateCell } from '../../features/cause/diagram.ts'
-import { type Box, type Label, wrappings } from './label-places.ts'
+import { type Label, wrappings } from './label-places.ts'
 import { FONT, markText, type Measure } from './sheet.ts'
 
 const PADDING = 6

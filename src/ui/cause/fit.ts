@@ -1,4 +1,5 @@
 import type { CauseDiagram } from '../../features/cause/diagram.ts'
+import type { Size } from '../use-size.ts'
 import { type Layout, layOut } from './layout.ts'
 import type { Measure } from './sheet.ts'
 
@@ -11,11 +12,6 @@ const LEAST_ROOM = { width: 900, height: 240 }
 /** This leaves a label 11 px. */
 const LEAST_SCALE = 0.8
 const TRIES = 4
-
-interface Size {
-  width: number
-  height: number
-}
 
 interface Fitted {
   layout: Layout

@@ -1,12 +1,6 @@
-export interface Point {
-  x: number
-  y: number
-}
-
-export interface Box extends Point {
-  width: number
-  height: number
-}
+import type { Box, Point } from '../../base/plane.ts'
+import { contains, overlaps } from '../stage/geometry.ts'
+import { inset } from '../stage/scene/layout.ts'
 
 export type Segment = readonly [Point, Point]
 
@@ -16,28 +10,11 @@ export interface Label {
   lines: readonly string[]
 }
 
-export const boxAround = ({ x, y }: Point, width: number, height: number): Box => ({
-  x: x - width / 2,
-  y: y - height / 2,
-  width,
-  height,
-})
-
 /** The point of the box that is nearest to the given one. */
 export const nearestIn = ({ x, y, width, height }: Box, point: Point): Point => ({
   x: Math.max(x, Math.min(point.x, x + width)),
   y: Math.max(y, Math.min(point.y, y + height)),
 })
-
-const grown = ({ x, y, width, height }: Box, by: number): Box => ({
-  x: x - by,
-  y: y - by,
-  width: width + 2 * by,
-  height: height + 2 * by,
-})
-
-export const overlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
 /** Clips the segment to the box, one axis after the other. */
 export function crosses([a, b]: Segment, box: Box): boolean {
@@ -104,19 +81,18 @@ export class LabelPlaces {
   }
 
   #isFree(box: Box): boolean {
-    const { x, y, width, height } = this.#frame
-    const isInside = box.x >= x && box.y >= y && box.x + box.width <= x + width && box.y + box.height <= y + height
-    const padded = grown(box, 1.5)
+    const isInside = contains(this.#frame, box)
+    const padded = inset(box, -1.5)
     return (
-      isInside && !this.#taken.some((one) => overlap(one, padded)) && !this.#arrows.some((one) => crosses(one, padded))
+      isInside && !this.#taken.some((one) => overlaps(one, padded)) && !this.#arrows.some((one) => crosses(one, padded))
     )
   }
 
   #costOf({ box, cost }: Choice, own: Segment | undefined): number {
-    const near = own === undefined ? [] : this.#arrows.filter((one) => one !== own && crosses(one, grown(box, 12)))
-    const crowded = this.#taken.filter((one) => overlap(one, grown(box, 6))).length
+    const near = own === undefined ? [] : this.#arrows.filter((one) => one !== own && crosses(one, inset(box, -12)))
+    const crowded = this.#taken.filter((one) => overlaps(one, inset(box, -6))).length
     return this.#avoided.reduce(
-      (all, one) => all + (overlap(one.box, box) ? one.cost : 0),
+      (all, one) => all + (overlaps(one.box, box) ? one.cost : 0),
       cost + 4 * near.length + crowded,
     )
   }

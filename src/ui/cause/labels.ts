@@ -1,6 +1,8 @@
+import type { Box, Point } from '../../base/plane.ts'
 import type { CauseBar, CauseMark, CauseRegion, CauseWall } from '../../features/cause/diagram.ts'
+import { boxAround } from '../stage/geometry.ts'
 import type { Card } from './card.ts'
-import { type Box, boxAround, type Choice, nearestIn, type Point, type Segment, wrappings } from './label-places.ts'
+import { type Choice, nearestIn, type Segment, wrappings } from './label-places.ts'
 import { FONT, HALF, markText, type Measure, type Sheet } from './sheet.ts'
 
 /** From the middle outwards. */
@@ -34,7 +36,7 @@ export class LabelChoices {
       const height = lines.length * FONT.line
       const cost = (i: number, all: number) => 2.5 * (lines.length - 1) + (4 * i) / all
       return centres(width, height).map((centre, i, { length }) => ({
-        box: boxAround(centre, width, height),
+        box: boxAround(centre, width / 2, height / 2),
         lines,
         cost: cost(i, length),
       }))
@@ -63,8 +65,7 @@ export class LabelChoices {
 
   /** On a phone, arrows may pass on all sides of a mark. */
   #further(mark: CauseMark): Choice[] {
-    const y = this.#sheet.along(mark.when)
-    const x = this.#sheet.across(mark.lane)
+    const { x, y } = this.#sheet.placeOf(mark)
     return this.#all(markText(mark), (width, height) =>
       [24, 44].flatMap((space) =>
         [1, -1].flatMap((way) =>
@@ -76,11 +77,11 @@ export class LabelChoices {
 
   /** All around its mark, the nearer the better. */
   card(mark: CauseMark, { width, height }: Card): Choice[] {
-    const at = this.#sheet.point(this.#sheet.along(mark.when), this.#sheet.across(mark.lane))
+    const at = this.#sheet.placeOf(mark)
     const offsets = (size: number) => [0, ...CARD_GAPS.flatMap((gap) => [size / 2 + gap, -size / 2 - gap])]
     return offsets(width).flatMap((x) =>
       offsets(height).map((y) => {
-        const box = boxAround({ x: at.x + x, y: at.y + y }, width, height)
+        const box = boxAround({ x: at.x + x, y: at.y + y }, width / 2, height / 2)
         const edge = nearestIn(box, at)
         return { box, lines: [], cost: Math.hypot(edge.x - at.x, edge.y - at.y) / 3 }
       }),

@@ -1,18 +1,11 @@
+import type { Box } from '../../base/plane.ts'
+import { oriented, spreadLanes, spreadLines } from '../../base/space-time/lanes.ts'
 import type { TimeScale } from '../../base/space-time/time-scale.ts'
 import type { CauseBar, CauseDiagram, CauseMark, CauseRegion } from '../../features/cause/diagram.ts'
+import { boxAround, overlaps } from '../stage/geometry.ts'
 import { type Break, breakOf } from './breaks.ts'
 import { type Card, cardOf } from './card.ts'
-import {
-  type Box,
-  boxAround,
-  type Choice,
-  crosses,
-  type Label,
-  LabelPlaces,
-  overlap,
-  type Segment,
-  wrappings,
-} from './label-places.ts'
+import { type Choice, crosses, type Label, LabelPlaces, type Segment, wrappings } from './label-places.ts'
 import { LabelChoices, linesOnLane } from './labels.ts'
 import { FONT, type Grid, HALF, HEAD_HEIGHT, markText, type Measure, Sheet } from './sheet.ts'
 import { type Need, type Spacing, spacingOf } from './spacing.ts'
@@ -83,7 +76,7 @@ function conditionsOf({ conditions }: CauseDiagram, { width, measure }: Room): L
   const widthOf = (lines: readonly string[]) => Math.max(...lines.map((line) => measure(line, FONT.label))) + 20
   const ways = wrappings(conditions.join(' '), 6)
   const lines = ways.find((way) => widthOf(way) < width) ?? ways.at(-1) ?? []
-  return { lines, box: boxAround({ x: width / 2, y: 0 }, widthOf(lines), lines.length * FONT.line + 6) }
+  return { lines, box: boxAround({ x: width / 2, y: 0 }, widthOf(lines) / 2, (lines.length * FONT.line) / 2 + 3) }
 }
 
 /** The room for figures and names. */
@@ -127,9 +120,9 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, spacing: Spa
   // Below the lanes of a lying diagram stand its times.
   const end = isUpright ? breadth : breadth - 20
   const start = isUpright ? 0 : strip
-  const gap = isUpright ? end / count : Math.min(150, (end - start - 80) / (count - 1))
-  const lanes = diagram.lanes.map((_, i) => (start + end) / 2 + (i - (count - 1) / 2) * gap)
-  const sheet = new Sheet(diagram, { isUpright, axis, columns, lanes })
+  const { across } = isUpright ? spreadLanes(count, start, end) : spreadLines(count, start + 40, end - 40, 150)
+  const lanes = diagram.lanes.map((_, i) => across(i))
+  const sheet = new Sheet(diagram, { ...oriented(isUpright), axis, columns, lanes })
   const { x: width, y: height } = sheet.point(length, breadth)
   const placed = placeAll(sheet, sheet.box(head - 4, length, start, end), room)
   const labels = [...placed.bars, ...placed.arrows, ...placed.regions.flat()].map(({ label }) => label)
@@ -160,7 +153,7 @@ function placeCards(sheet: Sheet, places: LabelPlaces, measure: Measure, crowded
     const all = choices
       .card(mark, card)
       .filter(({ box }) => !placed.some((other) => crosses(sheet.leader(mark, box), other)))
-      .map((one) => ({ ...one, cost: one.cost + 6 * bars.filter((bar) => overlap(bar, one.box)).length }))
+      .map((one) => ({ ...one, cost: one.cost + 6 * bars.filter((bar) => overlaps(bar, one.box)).length }))
     const box = places.place(all)?.box
     if (box !== undefined) {
       placed.push(box)
@@ -204,7 +197,7 @@ function placeAll(sheet: Sheet, frame: Box, room: Room) {
   const lines = diagram.arrows.map((arrow) => ({ arrow, line: sheet.line(arrow) }))
   for (const { arrow, line } of lines) {
     places.addArrow(line)
-    places.take(boxAround(line[1], arrow.fate === 'arrived' ? 10 : 14, arrow.fate === 'arrived' ? 6 : 14))
+    places.take(boxAround(line[1], arrow.fate === 'arrived' ? 5 : 7, arrow.fate === 'arrived' ? 3 : 7))
   }
   for (const mark of diagram.marks) places.take(sheet.markBox(mark))
   const outlines = diagram.regions.flatMap((region) => (region.kind === 'outline' ? boxesOf(sheet, region) : []))

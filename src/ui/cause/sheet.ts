@@ -1,5 +1,8 @@
+import type { Box, Point } from '../../base/plane.ts'
+import type { Orientation } from '../../base/space-time/lanes.ts'
 import type { CauseArrow, CauseDiagram, CauseMark, Instant, Interval, Verdict } from '../../features/cause/diagram.ts'
-import { type Box, boxAround, nearestIn, type Point, type Segment } from './label-places.ts'
+import { boxAround } from '../stage/geometry.ts'
+import { nearestIn, type Segment } from './label-places.ts'
 import type { TimeAxis } from './time-axis.ts'
 
 /** Half the thickness of a bar, and the radius of a step's number. */
@@ -14,9 +17,7 @@ const SIGNS: Record<Verdict, string> = { fine: '✓ ', allowed: '⚠ ', broken: 
 /** A verdict has a sign, so that colour is not its only cue. */
 export const markText = ({ label, verdict }: CauseMark): string => (verdict && label ? SIGNS[verdict] + label : label)
 
-export interface Grid {
-  /** Time runs down. */
-  isUpright: boolean
+export interface Grid extends Orientation {
   axis: TimeAxis
   /** The position of each column along the time axis, and of each lane across it. */
   columns: readonly number[]
@@ -27,19 +28,14 @@ export interface Grid {
 export class Sheet {
   readonly diagram: CauseDiagram
   readonly grid: Grid
+  readonly point: Orientation['point']
+  readonly box: Orientation['box']
 
   constructor(diagram: CauseDiagram, grid: Grid) {
     this.diagram = diagram
     this.grid = grid
-  }
-
-  point(along: number, across: number): Point {
-    return this.grid.isUpright ? { x: across, y: along } : { x: along, y: across }
-  }
-
-  box(from: number, to: number, low: number, high: number): Box {
-    const size = this.point(to - from, high - low)
-    return { ...this.point(from, low), width: size.x, height: size.y }
+    this.point = grid.point
+    this.box = grid.box
   }
 
   along(instant: Instant): number {
@@ -60,15 +56,18 @@ export class Sheet {
     return (this.across(after) + this.across(after + 1)) / 2
   }
 
-  markBox({ lane, when, step }: CauseMark): Box {
-    const size = step === null ? HALF : 2 * HALF
-    return boxAround(this.point(this.along(when), this.across(lane)), size, size)
+  placeOf({ lane, when }: CauseMark): Point {
+    return this.point(this.along(when), this.across(lane))
+  }
+
+  markBox(mark: CauseMark): Box {
+    const half = mark.step === null ? HALF / 2 : HALF
+    return boxAround(this.placeOf(mark), half, half)
   }
 
   /** The line from a mark to its card. */
-  leader({ lane, when }: CauseMark, card: Box): Segment {
-    const at = this.point(this.along(when), this.across(lane))
-    return [at, nearestIn(card, at)]
+  leader(mark: CauseMark, card: Box): Segment {
+    return [this.placeOf(mark), nearestIn(card, this.placeOf(mark))]
   }
 
   /** How far from the lane's middle an arrow begins or ends. */

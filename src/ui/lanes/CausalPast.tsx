@@ -1,7 +1,8 @@
 import { memo } from 'react'
+import { pathThrough } from '../../base/plane.ts'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Hop } from '../../features/narration/explain.ts'
 import type { Rows } from './geometry/rows.ts'
-import { type TimeScale, xOf } from './geometry/scale.ts'
 
 /** Draws a chain of causes along lanes and messages. Dashes mark a message that did not arrive. */
 export const CausalPast = memo(function CausalPast({
@@ -17,8 +18,8 @@ export const CausalPast = memo(function CausalPast({
     const start = rows.byId.get(from.process)?.y
     const end = rows.byId.get(to.process)?.y
     if (start === undefined || end === undefined) return []
-    const d = `M${xOf(scale, from.at).toFixed(1)} ${start}L${xOf(scale, to.at).toFixed(1)} ${end}`
-    return [{ kind, d, x: xOf(scale, to.at), y: end }]
+    const tip = { x: xOf(scale, to.at), y: end }
+    return [{ ...tip, kind, d: pathThrough([{ x: xOf(scale, from.at), y: start }, tip]) }]
   })
   return (
     <g className="lane-past" data-hops={drawn.length}>

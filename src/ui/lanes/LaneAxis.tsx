@@ -1,5 +1,6 @@
 import { memo } from 'react'
-import { type Ticks, type TimeScale, xOf } from './geometry/scale.ts'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
+import type { Ticks } from './geometry/scale.ts'
 
 interface LaneAxisProps {
   ticks: Ticks

@@ -1,8 +1,8 @@
 import { memo } from 'react'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { LaneCounts, Lanes } from '../../features/narration/lanes.ts'
 import { barsPath, coloursOf, columnsOf, type Hidden, largest, wavePath } from './geometry/columns.ts'
 import type { Row, Rows } from './geometry/rows.ts'
-import { type TimeScale, xOf } from './geometry/scale.ts'
 
 interface LaneColumnsProps {
   counts: LaneCounts

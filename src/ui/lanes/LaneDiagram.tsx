@@ -1,5 +1,6 @@
 import { who } from '../../base/names.ts'
 import { type CSSProperties, memo, useMemo, useRef } from 'react'
+import { xOf } from '../../base/space-time/time-scale.ts'
 import type { LaneDiagramProps } from './lane-diagram-props.ts'
 import { LaneAxis } from './LaneAxis.tsx'
 import { labelsOf } from './geometry/events.ts'
@@ -7,7 +8,7 @@ import { EventNames } from './LaneEvents.tsx'
 import { LaneNames } from './LaneNames.tsx'
 import { LanePlot } from './LanePlot.tsx'
 import { LaneTip } from './LaneTip.tsx'
-import { ticksOf, xOf } from './geometry/scale.ts'
+import { ticksOf } from './geometry/scale.ts'
 import { segmentsOf } from './geometry/segments.ts'
 import { withRoutine } from './geometry/routine.ts'
 import { tagsOf } from './geometry/tags.ts'
@@ -19,7 +20,7 @@ import './lanes.css'
 export const LaneDiagram = memo(function LaneDiagram(props: LaneDiagramProps) {
   const { lanes, rows, scale, width, size, room, selected, past, events, noteOf, ref, bodyRef } = props
   const root = useRef<HTMLDivElement>(null)
-  const ticks = useMemo(() => ticksOf(scale, scale.k), [scale])
+  const ticks = useMemo(() => ticksOf(scale), [scale])
   const { segments, live } = useSegments(props)
   const tags = useMemo(() => tagsOf(lanes, segments, rows, scale, size), [lanes, segments, rows, scale, size])
   const labels = useMemo(() => labelsOf(events, scale, size), [events, scale, size])

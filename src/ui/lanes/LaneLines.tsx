@@ -1,8 +1,9 @@
 import { memo, useId } from 'react'
+import { barOn, clipBar } from '../../base/space-time/bars.ts'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { LanePiece, Lanes, LaneSpan } from '../../features/narration/lanes.ts'
 import { hueColor } from '../hue.ts'
 import { type Row, type Rows, thickness } from './geometry/rows.ts'
-import { type TimeScale, xOf } from './geometry/scale.ts'
 import { crossesOf, type Segment, strandsOf } from './geometry/segments.ts'
 
 interface LaneLinesProps {
@@ -46,8 +47,7 @@ const endOf = (to: number, { lanes, scale }: Drawing): number => xOf(scale, to >
 function drawSpan({ process, type, from, to, links }: LaneSpan, drawing: Drawing) {
   const { rows, scale, hatch } = drawing
   const key = `${process} ${type} ${from}`
-  const x = xOf(scale, from)
-  const width = Math.max(0.5, endOf(to, drawing) - x)
+  const { x, width } = clipBar(xOf(scale, from), endOf(to, drawing), 0.5)
   if (process === null) {
     // A dotted line runs between neighbouring lanes that cannot reach each other.
     const lines = rows.list.flatMap(({ id, y, height }, i) => {
@@ -66,17 +66,13 @@ function drawSpan({ process, type, from, to, links }: LaneSpan, drawing: Drawing
   }
   const row = rows.byId.get(process)
   if (row === undefined) return null
-  const height = Math.max(8, row.height * 0.62)
   return (
     <rect
       key={key}
       className="lane-span"
       data-span={type}
       data-lane={process}
-      x={x}
-      y={row.y - height / 2}
-      width={width}
-      height={height}
+      {...barOn(x, x + width, row.y, Math.max(8, row.height * 0.62))}
       rx={2}
       fill={type === 'down' ? `url(#${hatch})` : undefined}
     />
@@ -89,8 +85,7 @@ function drawPiece(piece: LanePiece, row: Row, drawing: Drawing) {
   const to = endOf(piece.to, drawing)
   if (to < x + 0.2) return null
   if (isBand(piece, row, dense)) {
-    const height = Math.min(22, row.height * 0.8)
-    const box = { x, y: row.y - height / 2, width: to - x, height, rx: 5 }
+    const box = { ...barOn(x, to, row.y, Math.min(22, row.height * 0.8)), rx: 5 }
     return (
       <rect key={piece.from} className="lane-band" data-weight={piece.weight} {...box} fill={hueColor(piece.hue)} />
     )

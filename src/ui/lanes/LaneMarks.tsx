@@ -1,9 +1,10 @@
 import { memo, type ReactNode } from 'react'
+import { barOn } from '../../base/space-time/bars.ts'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { LaneMark, Lanes } from '../../features/narration/lanes.ts'
 import { hueColor } from '../hue.ts'
 import { apart, barHeight, isOfClient, requestsOf, togetherBy } from './geometry/marks.ts'
 import { GUTTER, type Rows } from './geometry/rows.ts'
-import { type TimeScale, xOf } from './geometry/scale.ts'
 
 interface LaneMarksProps {
   lanes: Lanes
@@ -17,18 +18,8 @@ export const LaneMarks = memo(function LaneMarks({ lanes, rows, scale }: LaneMar
   return (
     <>
       {requestsOf(lanes, rows, scale).map(({ id, row, hue, from, to }) => {
-        const height = barHeight(row)
-        return (
-          <rect
-            key={id}
-            x={from}
-            y={row.y - height / 2}
-            width={Math.max(3, to - from)}
-            height={height}
-            rx={Math.min(5, height / 2)}
-            fill={hueColor(hue)}
-          />
-        )
+        const box = barOn(from, to, row.y, barHeight(row), 3)
+        return <rect key={id} {...box} rx={Math.min(5, box.height / 2)} fill={hueColor(hue)} />
       })}
       {apart(
         lanes.marks.filter((mark) => !isOfClient(mark) && mark.type !== 'violation'),

@@ -1,5 +1,6 @@
 import { ownName, who } from '../../base/names.ts'
 import { memo, useId, useMemo } from 'react'
+import { type Interval, linearScale } from '../../base/space-time/time-scale.ts'
 import type { LaneCounts, Lanes } from '../../features/narration/lanes.ts'
 import { NOTHING_HIDDEN } from './geometry/columns.ts'
 import { LaneAxis, LaneGrid } from './LaneAxis.tsx'
@@ -11,9 +12,8 @@ import { withRoutine } from './geometry/routine.ts'
 import { placeSlots } from './geometry/slots.ts'
 import { tagsOf } from './geometry/tags.ts'
 import type { Rows } from './geometry/rows.ts'
-import { ticksOf, type TimeScale } from './geometry/scale.ts'
+import { ticksOf } from './geometry/scale.ts'
 import { segmentsOf } from './geometry/segments.ts'
-import type { Interval } from './geometry/window.ts'
 import './lanes.css'
 import './lane-sheet.css'
 
@@ -37,11 +37,8 @@ interface LaneSheetProps {
 /** Draws one interval as a static SVG: names, axis, lanes, messages and marks. */
 export const LaneSheet = memo(function LaneSheet({ lanes, counts, rows, window, width, left, axis }: LaneSheetProps) {
   const clip = useId()
-  const scale: TimeScale = useMemo(
-    () => ({ ...window, k: Math.max(1, width - left) / (window.to - window.from) }),
-    [window, width, left],
-  )
-  const ticks = useMemo(() => ticksOf(scale, scale.k), [scale])
+  const scale = useMemo(() => linearScale(window, 0, Math.max(1, width - left)), [window, width, left])
+  const ticks = useMemo(() => ticksOf(scale), [scale])
   const segments = useMemo(() => segmentsOf(withRoutine(lanes?.messages ?? []), rows, scale), [lanes, rows, scale])
   const tags = tagsOf(lanes, segments, rows, scale)
   return (

@@ -1,6 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
+import type { Point } from '../../base/plane.ts'
 import { formatInstant, type Micros } from '../../base/units.ts'
-import type { Found, Point } from './geometry/hit.ts'
+import type { Found } from './geometry/hit.ts'
 import { tell } from './words.ts'
 
 interface LaneTipProps {

@@ -1,4 +1,5 @@
 import type { Ref } from 'react'
+import type { Interval, TimeScale } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Hop } from '../../features/narration/explain.ts'
@@ -6,9 +7,7 @@ import type { LaneMessage, Lanes, Overview } from '../../features/narration/lane
 import type { Hidden } from './geometry/columns.ts'
 import type { LaneEvent } from './geometry/events.ts'
 import type { Rows } from './geometry/rows.ts'
-import type { TimeScale } from './geometry/scale.ts'
 import type { DiagramHandle } from './use-moving-parts.ts'
-import type { Interval } from './geometry/window.ts'
 
 export interface LaneDiagramProps {
   ref: Ref<DiagramHandle>

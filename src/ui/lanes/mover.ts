@@ -1,7 +1,7 @@
+import { type Interval, type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
-import type { Ticks, TimeScale } from './geometry/scale.ts'
+import type { Ticks } from './geometry/scale.ts'
 import { placeSlots, type Slot } from './geometry/slots.ts'
-import type { Interval } from './geometry/window.ts'
 
 /** Moves elements on every painted frame, using only transforms. */
 export interface Moving {
@@ -49,9 +49,10 @@ export function move(
   now: Micros,
   reached: Micros,
 ): void {
-  const x = snap((scale.from - window.from) * scale.k)
-  const head = snap((now - window.from) * scale.k)
-  const edge = snap(Math.min(width, Math.max(0, (Math.max(now, reached) - window.from) * scale.k)))
+  const placeOf = (at: Micros) => xOf({ ...window, k: scale.k }, at)
+  const x = snap(placeOf(scale.from))
+  const head = snap(placeOf(now))
+  const edge = snap(Math.min(width, Math.max(0, placeOf(Math.max(now, reached)))))
   shift(moving.axis, x)
   shift(moving.events, x)
   shift(moving.marks, x)

@@ -1,13 +1,14 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useContext, useRef, useState } from 'react'
+import type { Point } from '../../base/plane.ts'
+import { nearestTime, type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Subject } from '../../features/cause/subject.ts'
 import type { Lanes, Overview } from '../../features/narration/lanes.ts'
 import { AskWhy } from '../ask-why.ts'
 import type { Hidden } from './geometry/columns.ts'
-import { find, type Found, instantOf, type Point, processOf } from './geometry/hit.ts'
+import { find, type Found, instantOf, processOf } from './geometry/hit.ts'
 import { rowAt, type Rows } from './geometry/rows.ts'
-import { type TimeScale, xOf } from './geometry/scale.ts'
 import type { Segment } from './geometry/segments.ts'
 import { type GestureHandlers, type Place, usePanZoom } from './use-pan-zoom.ts'
 import type { Placed } from './use-moving-parts.ts'
@@ -45,10 +46,9 @@ export function useLook(root: RefObject<HTMLElement | null>, placed: RefObject<P
     const box = area.current?.getBoundingClientRect()
     return { left: box?.left ?? 0, top: box?.top ?? 0, bottom: box?.bottom ?? 0 }
   }
-  const instantAt = (clientX: number): Micros => {
-    const window = placed.current?.window ?? scale
-    return Math.round(Math.min(window.to, Math.max(window.from, window.from + (clientX - corner().left) / scale.k)))
-  }
+  /** The scale of the window on screen, in the pointer's coordinates. */
+  const onScreen = (): TimeScale => ({ ...scale, ...placed.current?.window, start: corner().left })
+  const instantAt = (clientX: number): Micros => Math.round(nearestTime(onScreen(), clientX))
   const lookAt = ({ clientX, clientY }: Place): Look => {
     const { left, top } = corner()
     const at = instantAt(clientX)
@@ -67,9 +67,8 @@ export function useLook(root: RefObject<HTMLElement | null>, placed: RefObject<P
     },
     isInside: (clientX) => clientX >= corner().left,
     isHandle: ({ clientX, clientY }) => {
-      const { left, top, bottom } = corner()
-      const { window, now } = placed.current ?? { window: scale, now: 0 }
-      return clientY < top || clientY > bottom || Math.abs(clientX - left - (now - window.from) * scale.k) <= GRIP
+      const { top, bottom } = corner()
+      return clientY < top || clientY > bottom || Math.abs(clientX - xOf(onScreen(), placed.current?.now ?? 0)) <= GRIP
     },
     onClick: (event, isTouch) => {
       const { found, at } = lookAt(event)

@@ -1,7 +1,8 @@
 import { type Ref, type RefObject, useImperativeHandle, useLayoutEffect, useRef } from 'react'
+import type { Interval } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
 import { type Drawn, move, type Moving } from './mover.ts'
-import { covers, type Interval } from './geometry/window.ts'
+import { covers } from './geometry/window.ts'
 
 export interface DiagramHandle {
   /** Called at every painted frame. */

@@ -1,14 +1,6 @@
-export interface Point {
-  x: number
-  y: number
-}
+import type { Box, Point } from '../../base/plane.ts'
 
-export interface Box {
-  x: number
-  y: number
-  width: number
-  height: number
-}
+export type { Box, Point }
 
 export const add = (a: Point, b: Point, times = 1): Point => ({ x: a.x + b.x * times, y: a.y + b.y * times })
 export const between = (a: Point, b: Point, share: number): Point => ({
@@ -30,6 +22,12 @@ export const polar = (centre: Point, angle: number, rx: number, ry = rx): Point 
 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
+
+export const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
+  x > outer.x - 0.01 &&
+  y > outer.y - 0.01 &&
+  x + width < outer.x + outer.width + 0.01 &&
+  y + height < outer.y + outer.height + 0.01
 
 export const boxAround = (centre: Point, halfWidth: number, halfHeight: number): Box => ({
   x: centre.x - halfWidth,

@@ -1,4 +1,5 @@
 import { type PointerEvent, useMemo, useRef } from 'react'
+import { type Interval, linearScale, nearestTime, xOf } from '../../../base/space-time/time-scale.ts'
 import { roomForNames } from '../../../ui/stage/text/fit-name.ts'
 import { formatInstant } from '../../../base/units.ts'
 import {
@@ -11,8 +12,6 @@ import {
 import { LaneSheet } from '../../../ui/lanes/LaneSheet.tsx'
 import { roughly } from '../../../ui/lanes/roughly.ts'
 import { layoutCrowd, layoutRows, MOST_LANES, type Rows } from '../../../ui/lanes/geometry/rows.ts'
-import { xOf } from '../../../ui/lanes/geometry/scale.ts'
-import type { Interval } from '../../../ui/lanes/geometry/window.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { useSize } from '../../../ui/use-size.ts'
 import { useTouchDrag } from '../../../ui/use-touch-drag.ts'
@@ -23,7 +22,7 @@ import { Tool } from '../../../ui/Tool.tsx'
 import { useScale } from '../../frame/controls/use-shown.ts'
 import { compareCursor, lookAt, seekBoth } from '../compare-controller.ts'
 import { type CompareSide, SIDES, useCompare } from '../compare-state.ts'
-import { windowAround, zoomed } from '../compare-window.ts'
+import { windowAround, zoomedBy } from '../compare-window.ts'
 import { useCursor } from '../../frame/controls/use-cursor.ts'
 
 /** Both runs stacked on one time axis. */
@@ -45,7 +44,7 @@ function Controls({ names }: { names: Pair<string> }) {
   const window = useCompare((s) => s.window)
   const until = useCompare((s) => s.until)
   const { first = null, figures = [] } = useCompare((s) => s.comparison) ?? {}
-  const zoom = (by: 0.5 | 2) => lookAt(zoomed(window, by, compareCursor.now(), until))
+  const zoom = (by: 0.5 | 2) => lookAt(zoomedBy(window, by, compareCursor.now(), until))
   return (
     <div className="compare-controls">
       <InWords names={names} />
@@ -116,19 +115,14 @@ function Diagrams({ sides }: { sides: Pair<CompareSide> }) {
   const window = useCompare((s) => s.window)
   const first = useCompare((s) => s.comparison?.first ?? null)
   const left = Math.max(NAMES, 24 + roomForNames(13, 180)) * scale
-  const time = useMemo(
-    () => ({ ...window, k: Math.max(1, width - left) / (window.to - window.from) }),
-    [window, width, left],
-  )
+  const time = useMemo(() => linearScale(window, left, Math.max(left + 1, width)), [window, width, left])
   useCursor(compareCursor, (now) => {
     if (head.current === null) return
-    head.current.style.transform = `translateX(${left + xOf(time, now)}px)`
+    head.current.style.transform = `translateX(${xOf(time, now)}px)`
     head.current.hidden = now < window.from || now > window.to
   })
-  const seek = (event: PointerEvent<HTMLDivElement>) => {
-    const x = event.clientX - event.currentTarget.getBoundingClientRect().left - left
-    seekBoth(Math.min(window.to, Math.max(window.from, window.from + x / time.k)))
-  }
+  const seek = (event: PointerEvent<HTMLDivElement>) =>
+    seekBoth(nearestTime(time, event.clientX - event.currentTarget.getBoundingClientRect().left))
   const isIn = first !== null && first.at >= window.from && first.at <= window.to
   return (
     <div
@@ -157,7 +151,7 @@ function Diagrams({ sides }: { sides: Pair<CompareSide> }) {
           className="compare-mark"
           data-mark="parting"
           data-late={first.at > (window.from + 2 * window.to) / 3 || undefined}
-          style={{ left: left + xOf(time, first.at) }}
+          style={{ left: xOf(time, first.at) }}
         >
           <span>{formatInstant(first.at)}: they part</span>
         </div>

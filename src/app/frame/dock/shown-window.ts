@@ -1,4 +1,4 @@
-import type { Interval } from '../../../ui/lanes/geometry/window.ts'
+import type { Interval } from '../../../base/space-time/time-scale.ts'
 
 let shown: Interval = { from: 0, to: 0 }
 const listeners = new Set<(window: Interval) => void>()

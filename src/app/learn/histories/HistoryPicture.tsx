@@ -1,4 +1,6 @@
+import { ticks } from 'd3'
 import { type KeyboardEvent, useRef } from 'react'
+import { timeAt } from '../../../base/space-time/time-scale.ts'
 import { type ConsistencyModel, judgeModel } from '../../../check/textbook/judge.ts'
 import {
   operationText,
@@ -90,21 +92,21 @@ function gripOf(target: Element): Grip | null {
   return lane === undefined ? null : { lane }
 }
 
-function dragged({ history, pen }: PictureProps, { x, step, isTimed }: Sheet, { subject, from, to }: Drag<Grip>) {
-  const [a, b] = [from, to].map((point) => Math.round(x.invert(point.x) / step) * step) as [number, number]
+function dragged({ history, pen }: PictureProps, { scale, step, isTimed }: Sheet, { subject, from, to }: Drag<Grip>) {
+  const [a, b] = [from, to].map((point) => Math.round(timeAt(scale, point.x) / step) * step) as [number, number]
   if ('index' in subject) return moved(history, subject.index, subject.handle, b - a)
   if (pen === undefined || pen === 'erase') return history
   return withOperation(history, subject.lane, pen, isTimed ? [Math.min(a, b), Math.max(a, b)] : undefined)
 }
 
-function appended(history: TextbookHistory, lane: string, type: 'read' | 'write', { x, step, isTimed }: Sheet) {
-  const [first = 0, last = 0] = x.domain()
-  const free = history.operations.findLast(({ process }) => process === lane)?.time?.[1] ?? Math.round(first)
-  const length = Math.ceil((last - first) / 6 / step) * step
+function appended(history: TextbookHistory, lane: string, type: 'read' | 'write', { scale, step, isTimed }: Sheet) {
+  const free = history.operations.findLast(({ process }) => process === lane)?.time?.[1] ?? Math.round(scale.from)
+  const length = Math.ceil((scale.to - scale.from) / 6 / step) * step
   return withOperation(history, lane, type, isTimed ? [free + step, free + step + length] : undefined)
 }
 
-function Lanes({ sheet: { lanes, x, y, left, width, pitch, bottom, isTimed, names, figure } }: { sheet: Sheet }) {
+function Lanes({ sheet }: { sheet: Sheet }) {
+  const { lanes, scale, x, y, left, width, pitch, bottom, isTimed, names, figure } = sheet
   return (
     <g aria-hidden="true">
       {figure > 0 &&
@@ -130,7 +132,7 @@ function Lanes({ sheet: { lanes, x, y, left, width, pitch, bottom, isTimed, name
           </g>
         ))}
       {isTimed &&
-        x.ticks(width / 90).map((time) => (
+        ticks(scale.from, scale.to, width / 90).map((time) => (
           <g key={time}>
             <path d={`M${x(time)} ${bottom}v${-pitch * lanes.length}`} stroke="var(--line)" />
             <Label text={`${time}`} x={x(time)} y={bottom + 18} size={14} color="var(--dim)" />

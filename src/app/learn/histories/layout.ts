@@ -1,4 +1,7 @@
-import { scaleLinear } from 'd3'
+import { ticks } from 'd3'
+import { barOn } from '../../../base/space-time/bars.ts'
+import { spreadLanes } from '../../../base/space-time/lanes.ts'
+import { linearScale, xOf } from '../../../base/space-time/time-scale.ts'
 import {
   firstValue,
   hasTimes,
@@ -60,30 +63,31 @@ export function sheetOf(history: TextbookHistory, lanes: readonly string[], room
   const width = Math.min(room.width - names - 10, isTimed || figure > 0 ? Infinity : 230 * slots)
   const left = (room.width - width + names - 10) / 2
   const axis = isTimed ? AXIS : 0
-  const pitch = Math.min(figure > 0 ? 150 : 110, (room.height - axis) / lanes.length)
-  const top = (room.height - axis - pitch * lanes.length) / 2
-  const x = scaleLinear(isTimed ? domainOf(history) : [0, slots], [left, left + width])
-  const y = (process: string) => top + (lanes.indexOf(process) + 0.5) * pitch
-  const height = Math.min(figure > 0 ? 64 : 50, Math.max(26, pitch * 0.52))
-  const [first = 0, second = 1] = x.ticks(100)
+  const { pitch, across, end: bottom } = spreadLanes(lanes.length, 0, room.height - axis, figure > 0 ? 150 : 110)
   const [from, to] = domainOf(history)
+  const scale = linearScale(isTimed ? { from, to } : { from: 0, to: slots }, left, left + width)
+  const x = (time: number) => xOf(scale, time)
+  const y = (process: string) => across(lanes.indexOf(process))
+  const height = Math.min(figure > 0 ? 64 : 50, Math.max(26, pitch * 0.52))
+  const [first = 0, second = 1] = ticks(scale.from, scale.to, 100)
   return {
     isTimed,
     lanes,
     names,
     /** The width of a person beside each name; 0 for none. */
     figure,
+    scale,
     x,
     y,
     pitch,
     left,
     width,
-    bottom: top + pitch * lanes.length,
+    bottom,
     /** Dragging moves a time by multiples of this. */
     step: to - from > 8 ? Math.max(1, second - first) : second - first,
     boxOf(of: TextbookHistory, i: number): Box {
       const { process = '', time = [placeOf(of, i) + 0.15, placeOf(of, i) + 0.9] as const } = of.operations[i] ?? {}
-      return { x: x(time[0]), y: y(process) - height / 2, width: Math.max(6, x(time[1]) - x(time[0])), height }
+      return barOn(x(time[0]), x(time[1]), y(process), height, 6)
     },
   }
 }

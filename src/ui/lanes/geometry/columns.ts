@@ -1,7 +1,8 @@
+import { rounded } from '../../../base/plane.ts'
+import type { Interval } from '../../../base/space-time/time-scale.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { CountRow, LaneCounts, LanePiece } from '../../../features/narration/lanes.ts'
 import { hueColor } from '../../hue.ts'
-import type { Interval } from './window.ts'
 
 /** The message types and processes that the filter hides. */
 export interface Hidden {
@@ -77,7 +78,7 @@ export function wavePath(
       if (values[i] === 0) continue
       const start = i
       let back = ''
-      d += `M${start} ${near(y)}`
+      d += `M${start} ${rounded(y)}`
       while (i < end && values[i] !== 0) {
         const value = values[i] as number
         const since = i
@@ -106,7 +107,7 @@ function heightsOf(most: number, y: number, tall: number): (value: number) => { 
     const seen = known[value]
     if (seen !== undefined) return seen
     const high = highOf(value, most, tall)
-    return (known[value] = { over: `V${near(y - high)}`, under: `V${near(y + high)}` })
+    return (known[value] = { over: `V${rounded(y - high)}`, under: `V${rounded(y + high)}` })
   }
 }
 
@@ -115,7 +116,8 @@ export function barsPath(values: Uint32Array, most: number, floor: number, tall:
   let d = ''
   for (let i = 0; i < values.length; i++) {
     const value = values[i] as number
-    if (value > 0) d += `M${i} ${near(floor)}V${near(floor - highOf(value, most, tall))}H${i + 1}V${near(floor)}Z`
+    if (value > 0)
+      d += `M${i} ${rounded(floor)}V${rounded(floor - highOf(value, most, tall))}H${i + 1}V${rounded(floor)}Z`
   }
   return d
 }
@@ -160,5 +162,3 @@ export function columnAt(counts: LaneCounts, process: ProcessId | null, at: numb
   const from = counts.from + place * counts.column
   return { process, from, to: from + counts.column, types: [...types.values()].toSorted((a, b) => b.sent - a.sent) }
 }
-
-const near = (x: number): number => Math.round(x * 10) / 10

@@ -1,7 +1,7 @@
+import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Sentence } from '../../../features/narration/sentence.ts'
 import { textWidth } from '../../stage/text/measure.ts'
-import { type TimeScale, xOf } from './scale.ts'
 import { placeSlots, type Slot } from './slots.ts'
 
 /** An important event, named above the lanes. */

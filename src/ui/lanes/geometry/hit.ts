@@ -1,3 +1,5 @@
+import type { Point } from '../../../base/plane.ts'
+import { timeAt, type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
 import type {
   LaneCounts,
@@ -9,13 +11,7 @@ import type {
 } from '../../../features/narration/lanes.ts'
 import { type Column, columnAt, type Hidden } from './columns.ts'
 import { GUTTER, restAt, rowAt, type Rows } from './rows.ts'
-import { type TimeScale, xOf } from './scale.ts'
 import type { Segment } from './segments.ts'
-
-export interface Point {
-  x: number
-  y: number
-}
 
 /** How far a point is from a stretch of line. */
 export function distance({ x, y }: Point, { x1, y1, x2, y2 }: Omit<Segment, 'message' | 'lost'>): number {
@@ -70,7 +66,7 @@ export function find(
 ): Found | null {
   const mark = nearestMark(lanes.marks, rows, scale, point)
   if (mark !== null) return { type: 'mark', mark }
-  const at: Micros = scale.from + point.x / scale.k
+  const at = timeAt(scale, point.x)
   const row = rowAt(rows, point.y) ?? restAt(rows, point.y)
   const onLane = row !== null && Math.abs(row.y - point.y) <= ON_LANE
   const segment = nearestSegment(segments, point, onLane ? 1 : LINE)

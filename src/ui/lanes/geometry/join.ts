@@ -1,7 +1,7 @@
 import { linkKey } from '../../../base/link-key.ts'
+import type { Interval } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { LaneMessage, LanePiece, Lanes, LaneSpan } from '../../../features/narration/lanes.ts'
-import type { Interval } from './window.ts'
 
 /** Drops the data after `to`. */
 export function until(lanes: Lanes, to: Micros): Lanes {

@@ -1,9 +1,10 @@
+import { group } from 'd3'
 import { castOf } from '../../../base/cast.ts'
 import { who } from '../../../base/names.ts'
+import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { LaneMark, Lanes } from '../../../features/narration/lanes.ts'
 import type { Row, Rows } from './rows.ts'
-import { type TimeScale, xOf } from './scale.ts'
 
 export const isOfClient = ({ type }: LaneMark): boolean => type === 'invoked' || type === 'completed'
 
@@ -49,17 +50,8 @@ export function togetherBy<T extends { at: number }>(marks: readonly T[], reach:
 
 /** Marks of one kind on one lane that are nearer to each other than this are one, which says how many more there are. */
 export function apart(marks: readonly LaneMark[], near: Micros): { mark: LaneMark; more: number }[] {
-  const last = new Map<string, { mark: LaneMark; more: number }>()
-  const list: { mark: LaneMark; more: number }[] = []
-  for (const mark of marks) {
-    const key = `${mark.process} ${mark.type}`
-    const before = last.get(key)
-    if (before !== undefined && mark.at - before.mark.at < near) before.more++
-    else {
-      const next = { mark, more: 0 }
-      last.set(key, next)
-      list.push(next)
-    }
-  }
-  return list
+  const kinds = group(marks, ({ process, type }) => `${process} ${type}`)
+  const groups = [...kinds.values()].flatMap((kind) => togetherBy(kind, near))
+  const firsts = groups.flatMap(([mark, ...others]) => (mark ? { mark, more: others.length } : []))
+  return firsts.toSorted((a, b) => a.mark.at - b.mark.at)
 }

@@ -1,3 +1,4 @@
+import { spacedOut, stackLanes } from '../../../base/space-time/lanes.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 
 /** The lane of one process: the height of its line, and the room that it has. */
@@ -40,14 +41,13 @@ export function layoutRows(
   const even = left / Math.max(1, servers.length + clients.length)
   const thin = Math.min(CLIENT * scale, Math.max(LEAST, even))
   const high = Math.min(MOST, Math.max(LEAST, (left - thin * clients.length) / Math.max(1, servers.length)))
+  const upper = stackLanes(servers.length, GUTTER, high)
+  const lower = stackLanes(clients.length, upper.end, thin)
   const list = [
-    ...servers.map((id, i): Row => ({ id, y: GUTTER + (i + 0.5) * high, height: high, client: false })),
-    ...clients.map(
-      (id, i): Row => ({ id, y: GUTTER + servers.length * high + (i + 0.5) * thin, height: thin, client: true }),
-    ),
+    ...servers.map((id, i): Row => ({ id, y: upper.across(i), height: high, client: false })),
+    ...clients.map((id, i): Row => ({ id, y: lower.across(i), height: thin, client: true })),
   ]
-  const height = GUTTER + servers.length * high + clients.length * thin
-  return { list, height, byId: new Map(list.map((row) => [row.id, row])), rest: null }
+  return { list, height: lower.end, byId: new Map(list.map((row) => [row.id, row])), rest: null }
 }
 
 /** More servers than this have no room for lanes of their own. */
@@ -73,13 +73,8 @@ export const restAt = ({ rest }: Rows, y: number): Row | null =>
   rest !== null && Math.abs(rest.y - y) <= rest.height / 2 ? rest : null
 
 /** The rows whose names have room: that of the one that is picked, and of the others as many as do not cover each other. */
-export function namedRows({ list }: Rows, picked: ProcessId | null, scale = 1): Row[] {
-  const least = LETTER * scale
-  const first = list.find(({ id }) => id === picked)
-  const named = first === undefined ? [] : [first]
-  for (const row of list) if (named.every(({ y }) => Math.abs(y - row.y) >= least)) named.push(row)
-  return named
-}
+export const namedRows = ({ list }: Rows, picked: ProcessId | null, scale = 1): Row[] =>
+  spacedOut([...list.filter(({ id }) => id === picked), ...list], ({ y }) => y, LETTER * scale)
 
 /** How thick the lanes of these rows are. */
 export function thickness(height: number): { thin: number; dashed: number; bold: number } {

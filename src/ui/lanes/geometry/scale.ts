@@ -1,16 +1,6 @@
 import { ticks } from 'd3'
+import type { TimeScale } from '../../../base/space-time/time-scale.ts'
 import { SECOND, type Micros } from '../../../base/units.ts'
-import type { Interval } from './window.ts'
-
-/** An instant's x position, in pixels from the start of the drawing. */
-export interface TimeScale {
-  from: Micros
-  to: Micros
-  /** Pixels of a microsecond. */
-  k: number
-}
-
-export const xOf = ({ from, k }: TimeScale, at: Micros): number => (at - from) * k
 
 /** Room for a label such as `12.5 s`. */
 const LABEL = 92
@@ -21,7 +11,7 @@ export interface Ticks {
 }
 
 /** Round instants of an interval, far enough from each other for their labels. */
-export function ticksOf({ from, to }: Interval, k: number): Ticks {
+export function ticksOf({ from, to, k }: TimeScale): Ticks {
   const count = Math.max(1, ((to - from) * k) / LABEL)
   const list = ticks(from / SECOND, to / SECOND, count).map((at) => Math.round(at * SECOND))
   const step = list.length > 1 ? (list[1] as Micros) - (list[0] as Micros) : SECOND

@@ -53,5 +53,5 @@ test('there is one path per colour, and a cross for each loss', () => {
     [2, 2],
     [1, 1],
   ])
-  expect(crossesOf(segments).split('M').length - 1).toBe(2)
+  expect(crossesOf(segments).split('M').length - 1).toBe(1)
 })

@@ -1,8 +1,10 @@
+import { rounded } from '../../../base/plane.ts'
+import { crossPath } from '../../../base/space-time/arrows.ts'
+import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { LaneMessage } from '../../../features/narration/lanes.ts'
 import { hueColor } from '../../hue.ts'
 import type { Rows } from './rows.ts'
-import { type TimeScale, xOf } from './scale.ts'
 
 /** A message as a line. */
 export interface Segment {
@@ -64,7 +66,7 @@ export function strandsOf(segments: readonly Segment[]): Strand[] {
   for (const { message, x1, y1, x2, y2 } of segments) {
     const color = hueColor(message.hue)
     const known = parts.get(color)
-    const d = `M${near(x1)} ${near(y1)}L${near(x2)} ${near(y2)}`
+    const d = `M${rounded(x1)} ${rounded(y1)}L${rounded(x2)} ${rounded(y2)}`
     if (known === undefined) parts.set(color, [d])
     else known.push(d)
   }
@@ -75,14 +77,6 @@ export function strandsOf(segments: readonly Segment[]): Strand[] {
 export function crossesOf(segments: readonly Segment[], size = 2.6): string {
   return segments
     .filter(({ lost }) => lost)
-    .map(({ x2, y2 }) => {
-      const l = near(x2 - size)
-      const r = near(x2 + size)
-      const t = near(y2 - size)
-      const b = near(y2 + size)
-      return `M${l} ${t}L${r} ${b}M${l} ${b}L${r} ${t}`
-    })
+    .map(({ x2, y2 }) => crossPath({ x: x2, y: y2 }, size))
     .join('')
 }
-
-const near = (x: number): number => Math.round(x * 10) / 10

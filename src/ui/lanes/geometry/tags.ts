@@ -1,9 +1,9 @@
+import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Lanes } from '../../../features/narration/lanes.ts'
 import { hueColor, hueInk } from '../../hue.ts'
 import { textWidth } from '../../stage/text/measure.ts'
 import { barHeight, requestsOf, withoutServer } from './marks.ts'
 import type { Rows } from './rows.ts'
-import { type TimeScale, xOf } from './scale.ts'
 import type { Segment } from './segments.ts'
 import type { Slot } from './slots.ts'
 

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
+import { zoomed } from '../../../base/space-time/time-scale.ts'
 import { MS, SECOND } from '../../../base/units.ts'
-import { around, covers, follow, overviewSpan, panned, spanOf, zoomed } from './window.ts'
+import { around, covers, follow, overviewSpan, panned, spanOf } from './window.ts'
 
 const span = 1_000 * MS
 const window = { from: 2_000 * MS, to: 3_000 * MS }

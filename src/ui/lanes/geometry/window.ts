@@ -1,10 +1,6 @@
+import type { Interval } from '../../../base/space-time/time-scale.ts'
 import { SECOND, type Micros } from '../../../base/units.ts'
-
-/** A stretch of simulated time. */
-export interface Interval {
-  from: Micros
-  to: Micros
-}
+import { clamp } from '../../stage/geometry.ts'
 
 /** The visible duration at the default speed. Higher speeds show up to 200 times as much. */
 const BASE_SPAN = 1.4 * SECOND
@@ -18,8 +14,6 @@ const BEHIND = 0.15
 
 /** The shortest stretch: at 1,000 pixels, five of them for a microsecond. */
 export const LEAST_SPAN: Micros = 200
-
-const clamp = (x: number, low: number, high: number): number => Math.min(Math.max(x, low), high)
 
 export const spanOf = (speed: number, zoom: number): Micros =>
   Math.round(BASE_SPAN * clamp(speed / BASE_SPEED, 1, MOST) * zoom)
@@ -51,12 +45,6 @@ export function follow(window: Interval, span: Micros, now: Micros, state: 'play
 }
 
 const startingAt = (from: number, span: Micros): Interval => ({ from: Math.max(0, from), to: Math.max(0, from) + span })
-
-/** The window of this length in which an instant keeps its place. */
-export function zoomed({ from, to }: Interval, span: Micros, at: Micros): Interval {
-  const share = clamp((at - from) / (to - from), 0, 1)
-  return startingAt(Math.round(at - share * span), span)
-}
 
 /** The window moved by so much, but never so far that nothing of the run is left in it. */
 export function panned({ from, to }: Interval, by: Micros, reached: Micros): Interval {

@@ -1,5 +1,6 @@
-import { add, distance, type Point, unit } from '../geometry.ts'
-import { pathOf, pathThrough, type Route, straight } from '../scene/layout.ts'
+import { headPath } from '../../../base/space-time/arrows.ts'
+import { distance, type Point } from '../geometry.ts'
+import { pathOf, type Route, straight } from '../scene/layout.ts'
 
 export type ArrowProps = ({ from: Point; to: Point } | { route: Route }) & {
   /** Any CSS colour. */
@@ -22,8 +23,6 @@ export function Arrow(props: ArrowProps) {
   const neck = shareBefore(route, end, head)
   const tip = route(end)
   const base = route(neck)
-  const way = unit(base, tip)
-  const side = { x: -way.y, y: way.x }
   return (
     <g className={className} style={{ color }} pointerEvents="none">
       <path
@@ -34,7 +33,7 @@ export function Arrow(props: ArrowProps) {
         strokeLinecap="round"
         strokeDasharray={dashed ? `${2 * width} ${3 * width}` : undefined}
       />
-      <path d={`${pathThrough([tip, add(base, side, head / 2), add(base, side, -head / 2)])}z`} fill="currentColor" />
+      <path d={headPath(base, tip, distance(base, tip), head / 2)} fill="currentColor" />
     </g>
   )
 }

@@ -1,5 +1,5 @@
+import { pathThrough } from '../../../base/plane.ts'
 import type { Line } from './cut-lines.ts'
-import { pathThrough } from './layout.ts'
 
 /** The wall of a cut. `breakWalls` opens it where it would cross text. */
 export function Wall({ line }: { line: Line }) {

@@ -1,4 +1,5 @@
 import { range } from 'd3'
+import { pathThrough } from '../../../base/plane.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { Size } from '../../use-size.ts'
 import { add, between, type Box, boxAround, distance, type Point, unit } from '../geometry.ts'
@@ -92,12 +93,6 @@ export const curved =
     const across = between(a, b, t * t * (3 - 2 * t))
     return axis === 'x' ? { x: along.x, y: across.y } : { x: across.x, y: along.y }
   }
-
-const rounded = (value: number): number => Math.round(value * 10) / 10
-
-/** SVG path data for a line through points. */
-export const pathThrough = (points: readonly Point[]): string =>
-  points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${rounded(x)},${rounded(y)}`).join('')
 
 /** SVG path data for a route, or for a part of it. */
 export const pathOf = (route: Route, from = 0, to = 1, pieces = 24): string =>

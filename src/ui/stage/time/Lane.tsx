@@ -1,3 +1,4 @@
+import { pointedPath } from '../../../base/space-time/bars.ts'
 import { type Box, overlaps } from '../geometry.ts'
 import { Mark } from '../Mark.tsx'
 import { inset, middleOf } from '../scene/layout.ts'
@@ -98,7 +99,7 @@ function Bar({ span: { color = 'var(--accent)', look, to, climbs }, box }: LaidL
     ? `M${x} ${y + height}v${-height * climbs[0]}l${width} ${height * (climbs[0] - climbs[1])}V${y + height}z`
     : look === 'bracket'
       ? `M${x + 1} ${y}v${height}h${width - 2}V${y}`
-      : to === Infinity && `M${x} ${y}h${width - tip}l${tip} ${height / 2}l${-tip} ${height / 2}H${x}z`
+      : to === Infinity && pointedPath({ ...box, width: width - tip }, tip)
   return d ? (
     <path className="time-bar" d={d} style={{ color }} />
   ) : (

@@ -1,3 +1,4 @@
+import { crossPath } from '../../../base/space-time/arrows.ts'
 import type { Micros } from '../../../base/units.ts'
 import { Arrow } from '../figures/Arrow.tsx'
 import type { Box } from '../geometry.ts'
@@ -59,7 +60,7 @@ export function TimeLanes({ box, label, size = 0, ...chart }: TimeLanesProps) {
       {[...arrows.entries()].map(([i, { from, to, color, isLost, isUnderWay }]) => (
         <g key={i}>
           <Arrow {...{ from, to, color }} width={3} gap={isLost ? 9 : 1} dashed={isUnderWay} />
-          {isLost && <path className="time-lost" d={`M${to.x - 6} ${to.y - 6}l12 12m0-12l-12 12`} />}
+          {isLost && <path className="time-lost" d={crossPath(to, 6)} />}
         </g>
       ))}
       <Texts texts={[...arrows, ...moments].flatMap(({ texts }) => texts)} />

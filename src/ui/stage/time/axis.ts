@@ -1,4 +1,6 @@
-import { scaleLinear, sum, ticks as roundTimes } from 'd3'
+import { sum, ticks as roundTimes } from 'd3'
+import { clipBar } from '../../../base/space-time/bars.ts'
+import { scaleThrough, xOf } from '../../../base/space-time/time-scale.ts'
 import { formatDuration, type Micros, SECOND } from '../../../base/units.ts'
 import { type Box, clamp } from '../geometry.ts'
 import { middleOf } from '../scene/layout.ts'
@@ -14,16 +16,14 @@ const BEFORE_BREAK = 0.58
 export type Slice = (box: Box, from: Micros, to?: Micros) => Box
 
 export function sliceOf({ domain: [first, last], breakAt }: TimeChart, { plot, isDown }: Frame): Slice {
-  const end = Math.max(last, first + 1e-9)
-  const share = (
-    breakAt === undefined ? scaleLinear([first, end], [0, 1]) : scaleLinear([first, breakAt, end], [0, BEFORE_BREAK, 1])
-  ).clamp(true)
+  const [position, size] = isDown ? (['y', 'height'] as const) : (['x', 'width'] as const)
+  const stop = (at: Micros, share: number) => ({ at, x: plot[position] + share * plot[size] })
+  const bend = breakAt === undefined ? [] : [stop(breakAt, BEFORE_BREAK)]
+  const scale = scaleThrough([stop(first, 0), ...bend, stop(Math.max(last, first + 1e-9), 1)])
+  const placeOf = (at: Micros) => xOf(scale, clamp(at, scale.from, scale.to))
   return (box, from, to = from) => {
-    const start = share(from)
-    const length = Math.max(0, share(to) - share(from))
-    return isDown
-      ? { ...box, y: plot.y + start * plot.height, height: length * plot.height }
-      : { ...box, x: plot.x + start * plot.width, width: length * plot.width }
+    const { x, width } = clipBar(placeOf(from), placeOf(to), 0)
+    return { ...box, [position]: x, [size]: width }
   }
 }
 

@@ -1,4 +1,5 @@
 import { max, sum } from 'd3'
+import { spreadLines } from '../../../base/space-time/lanes.ts'
 import { type Box, clamp, type Point } from '../geometry.ts'
 import { fitLine } from '../text/fit.ts'
 import { present, type TimeChart, type TimeLane } from './time-chart.ts'
@@ -164,9 +165,9 @@ export function columnFrame(chart: TimeChart, box: Box, size: number, writer: Wr
   const room = size * 3.4
   const head = size * 4.4
   const plot = { x: box.x + axis, y: box.y + head, width: box.width - axis, height: box.height - head - size }
-  const pitch = (plot.width - room) / Math.max(1, lanes.length - 1)
+  const { across } = spreadLines(lanes.length, plot.x + room / 2, plot.x + plot.width - room / 2)
   const bands = lanes.map((lane, i): Band => {
-    const track = { ...plot, x: plot.x + i * pitch, width: room }
+    const track = { ...plot, x: across(i) - room / 2, width: room }
     const figure = lane.figure ? { x: track.x + room / 2, y: box.y + head / 2, size: room * 0.92 } : null
     const texts = figure ? [] : writeIn(writer, stylesOf(lane, size).name, { ...track, y: box.y, height: head }, 0.5)
     return { lane, whole: track, track, figure, texts, divider: null }

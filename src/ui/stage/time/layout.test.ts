@@ -1,9 +1,8 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type Box, overlaps } from '../geometry.ts'
+import { type Box, contains, overlaps } from '../geometry.ts'
 import { layOutTime } from './layout.ts'
 import type { TimeChart } from './time-chart.ts'
-import { contains } from './writer.ts'
 
 const LEAST = 14
 const WIDE = { x: 10, y: 20, width: 1200, height: 400 }

@@ -1,4 +1,4 @@
-import { type Box, boxAround, clamp, overlaps, type Point } from '../geometry.ts'
+import { type Box, boxAround, clamp, contains, overlaps, type Point } from '../geometry.ts'
 import { inset, middleOf } from '../scene/layout.ts'
 import type { Wordings } from '../text/fit.ts'
 import { textWidth } from '../text/measure.ts'
@@ -21,12 +21,6 @@ export const wordingsOf = (text: Wordings = []): readonly string[] => (typeof te
 
 export const widthOf = (text = '', size: number, weight = 640): number =>
   Math.max(...text.split('\n').map((line) => textWidth(line, size, weight)))
-
-export const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
-  x > outer.x - 0.01 &&
-  y > outer.y - 0.01 &&
-  x + width < outer.x + outer.width + 0.01 &&
-  y + height < outer.y + outer.height + 0.01
 
 /** Places texts so that none touches another, covers a shape or leaves the bounds. Earlier ones have precedence. */
 export class Writer {

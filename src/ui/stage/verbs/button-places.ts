@@ -1,6 +1,7 @@
+import { pathThrough } from '../../../base/plane.ts'
 import { add, between, type Box, boxAround, clamp, distance, overlaps, type Point, steps } from '../geometry.ts'
 import { clearance, type Line } from '../scene/cut-lines.ts'
-import { inset, middleOf, pathThrough } from '../scene/layout.ts'
+import { inset, middleOf } from '../scene/layout.ts'
 
 /** Places around a server, in halves of its width and height. The upper right corner holds badges and timers. */
 const PLACES = [

@@ -1,3 +1,4 @@
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { personAt, useSituation } from '../use-situation.ts'
 import { useMemo, useRef } from 'react'
 import { requestText } from '../../../../files/comparison/compared-answers.ts'
@@ -7,7 +8,7 @@ import { HistoryAxis, HistoryFaults } from '../../../inspect/client/diagram/Hist
 import type { Mark } from '../../../inspect/client/diagram/HistoryBar.tsx'
 import { toldByRun, tracks } from '../../../inspect/client/diagram/track.ts'
 import { TrackRow } from '../../../inspect/client/diagram/TrackRow.tsx'
-import { percent, type Span } from '../../../inspect/client/diagram/use-span.ts'
+import { percent } from '../../../inspect/client/diagram/use-span.ts'
 import { SIDES } from '../../compare-state.ts'
 import { seekSides, sidesCursor } from '../sides-controller.ts'
 import { momentOf, recordsAt, type SideShown, useSides } from '../sides-state.ts'
@@ -44,7 +45,7 @@ export function SideTracks({ sides }: { sides: Pair<SideShown> }) {
 const NONE: readonly string[] = []
 const nothing = (): void => undefined
 
-function Side({ side, at, span, apart }: { side: SideShown; at: number; span: Span; apart: readonly string[] }) {
+function Side({ side, at, span, apart }: { side: SideShown; at: number; span: Interval; apart: readonly string[] }) {
   const { name, lab, operations } = side
   const moment = momentOf(operations, at)
   const { stuck } = useKept(side, at)

@@ -1,11 +1,13 @@
 import { ticks } from 'd3'
 import { type PointerEvent, useLayoutEffect, useRef } from 'react'
+import { clipBar, rowPacker } from '../../../../base/space-time/bars.ts'
+import { type Interval, linearScale, nearestTime } from '../../../../base/space-time/time-scale.ts'
 import { formatInstant, type Micros, MS } from '../../../../base/units.ts'
 import { useTouchDrag } from '../../../../ui/use-touch-drag.ts'
 import { useCursor } from '../../../frame/controls/use-cursor.ts'
 import { cursor } from '../../../core/time/playback.ts'
-import { type FaultSpan, stacked } from './faults.ts'
-import { percent, type Span } from './use-span.ts'
+import type { FaultSpan } from './faults.ts'
+import { percent } from './use-span.ts'
 
 /** The axis of time or event order. With `onSeek`, the user can seek on it. */
 export function HistoryAxis({
@@ -13,7 +15,7 @@ export function HistoryAxis({
   timed,
   onSeek,
 }: {
-  span: Span
+  span: Interval
   timed: boolean
   onSeek: ((at: Micros) => void) | null
 }) {
@@ -23,8 +25,7 @@ export function HistoryAxis({
     const box = axis.current?.getBoundingClientRect()
     if (onSeek === null || box === undefined || (event.type === 'pointermove' && event.buttons === 0)) return
     if (event.type === 'pointerdown') axis.current?.setPointerCapture(event.pointerId)
-    const share = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))
-    onSeek(span.from + share * (span.to - span.from))
+    onSeek(nearestTime(linearScale(span, box.left, box.right), event.clientX))
   }
   return (
     <div
@@ -46,33 +47,33 @@ export function HistoryAxis({
   )
 }
 
-const tickText = (tick: Micros, { from, to }: Span): string =>
+const tickText = (tick: Micros, { from, to }: Interval): string =>
   to - from < 20 * MS ? `${(tick / MS).toFixed(1)} ms` : `${(tick / 1_000_000).toFixed(to - from < 400 * MS ? 2 : 1)} s`
 
 /** The cluster's faults, drawn below the axis. */
-export function HistoryFaults({ faults, span, end }: { faults: readonly FaultSpan[]; span: Span; end: Micros }) {
+export function HistoryFaults({ faults, span, end }: { faults: readonly FaultSpan[]; span: Interval; end: Micros }) {
   const seen = faults.filter(({ from, to }) => from <= span.to && (to ?? end) >= span.from)
-  const rowOf = stacked(seen)
+  const pack = rowPacker()
+  const rowOf = seen.map(({ from, to }) => pack(from, to))
   const rows = Math.max(1, ...rowOf.map((row) => row + 1))
   return (
     <div className="history-faults" style={{ height: `calc(${rows} * 20px * var(--scale))` }}>
       {seen.map(({ text, from, to }, i) => {
-        const left = Math.max(0, percent(from, span))
-        const right = Math.min(100, percent(to ?? Math.max(end, from), span))
+        const { x, width } = clipBar(percent(from, span), percent(to ?? Math.max(end, from), span), 0.6, 0, 100)
         const title = `${text} from ${formatInstant(from)}${to === null ? '' : ` to ${formatInstant(to)}`}`
         return (
           <span
             key={`${text} ${from}`}
             style={{
-              left: `${left}%`,
-              width: `${Math.max(0.6, right - left)}%`,
+              left: `${x}%`,
+              width: `${width}%`,
               top: `calc(${rowOf[i] ?? 0} * 20px * var(--scale) + 2px)`,
             }}
             title={title}
             role="img"
             aria-label={title}
           >
-            {right - left > 2.2 * text.length + 5 && text}
+            {width > 2.2 * text.length + 5 && text}
           </span>
         )
       })}
@@ -81,7 +82,7 @@ export function HistoryFaults({ faults, span, end }: { faults: readonly FaultSpa
 }
 
 /** Marks the current moment. Updated every frame, bypassing React. */
-export function HistoryCursor({ span }: { span: Span }) {
+export function HistoryCursor({ span }: { span: Interval }) {
   const line = useRef<HTMLDivElement>(null)
   const draw = (now: Micros): void => {
     if (line.current === null) return

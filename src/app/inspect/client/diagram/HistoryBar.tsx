@@ -1,4 +1,5 @@
 import { type KeyboardEvent, memo } from 'react'
+import { clipBar } from '../../../../base/space-time/bars.ts'
 import { formatInstant, type Micros } from '../../../../base/units.ts'
 import { withoutServer } from '../../../../ui/lanes/geometry/marks.ts'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
@@ -30,8 +31,7 @@ interface BarProps {
 /** One operation. Arrows walk from one to the next in order of asking; Enter goes to where it was asked. */
 export const HistoryBar = memo(function HistoryBar(props: BarProps) {
   const { bar, row, left, right, mark, pointed, toPercent, onChoose, onWalk, onSeek } = props
-  const from = Math.max(left, -1)
-  const width = Math.max(Math.min(right, 101) - from, 0.8)
+  const { x: from, width } = clipBar(left, right, 0.8, -1, 101)
   const point = mark?.point === null || mark === undefined ? null : toPercent(mark.point)
   const { text, side } = labelOf(bar, from, width, props.pixels, pointed)
   const onKeyDown = (event: KeyboardEvent<HTMLButtonElement>) => {

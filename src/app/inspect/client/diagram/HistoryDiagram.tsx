@@ -1,4 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { formatDuration, formatInstant, type Micros } from '../../../../base/units.ts'
 import { Icon } from '../../../../ui/icons.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
@@ -9,7 +10,7 @@ import type { Judged } from '../judge-client.ts'
 import { type Bar, type DrawnHistory, tracks } from './track.ts'
 import { TrackRow } from './TrackRow.tsx'
 import { useMarks } from './use-marks.ts'
-import { type Span, useSpan } from './use-span.ts'
+import { useSpan } from './use-span.ts'
 import { useWalk } from './use-walk.ts'
 
 interface DiagramProps {
@@ -122,7 +123,7 @@ function useScrolledTo(pointed: readonly string[], scrolls: boolean) {
   return root
 }
 
-const viewText = ({ from, to }: Span, timed: boolean): string =>
+const viewText = ({ from, to }: Interval, timed: boolean): string =>
   timed ? `${formatDuration(Math.round(to - from))} in view` : 'in order of events'
 
 interface ToolsProps extends Pick<DiagramProps, 'told' | 'ordered' | 'onOrder'> {

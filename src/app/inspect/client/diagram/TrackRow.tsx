@@ -1,4 +1,5 @@
 import { useMemo, useRef } from 'react'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import { useSize } from '../../../../ui/use-size.ts'
 import { useScale } from '../../../frame/controls/use-shown.ts'
@@ -7,12 +8,12 @@ import { HistoryPile } from './HistoryPile.tsx'
 import { type Pile, pilesOf } from './piles.ts'
 import type { Bar, Track } from './track.ts'
 import { useNear } from './use-near.ts'
-import { percent, type Span } from './use-span.ts'
+import { percent } from './use-span.ts'
 
 interface RowProps {
   track: Track
   at: Micros | null
-  span: Span
+  span: Interval
   marks: Map<number, Mark>
   pointed: readonly string[]
   /** Whether it is drawn only when it is scrolled to. */
@@ -74,7 +75,7 @@ export function TrackRow(props: RowProps) {
 }
 
 /** Abandoned operations in a row share one tail line, which starts at the first of them. */
-function tailsOf({ bars }: Track, span: Span): { row: number; left: number }[] {
+function tailsOf({ bars }: Track, span: Interval): { row: number; left: number }[] {
   const tails = new Map<number, number>()
   for (const { bar, row } of bars)
     if (bar.verdict === 'open' && bar.end !== null && bar.call <= span.to && !tails.has(row))

@@ -11,17 +11,6 @@ export interface FaultSpan {
   to: Micros | null
 }
 
-/** Assigns rows so that concurrent faults do not overlap. */
-export function stacked(faults: readonly FaultSpan[]): readonly number[] {
-  const ends: Micros[] = []
-  return faults.map(({ from, to }) => {
-    const free = ends.findIndex((end) => end <= from)
-    const row = free === -1 ? ends.length : free
-    ends[row] = to ?? Number.POSITIVE_INFINITY
-    return row
-  })
-}
-
 /** Crashes, pauses and cuts up to an instant, from the commands of the run. */
 export function faultSpans(run: AnyRun, at: Micros): FaultSpan[] {
   const spans: FaultSpan[] = []

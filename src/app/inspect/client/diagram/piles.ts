@@ -1,6 +1,7 @@
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { Bar, Track } from './track.ts'
-import { percent, type Span } from './use-span.ts'
+import { percent } from './use-span.ts'
 
 /** One mark on a track: an operation, or a group of operations too close together to draw separately. */
 export interface Pile {
@@ -21,7 +22,7 @@ export const FEW = 40
 const NARROWEST = 1.5
 
 /** The visible marks of a track: at most a few dozen per row. */
-export function pilesOf({ bars }: Track, span: Span, at: Micros | null, isMarked: (bar: Bar) => boolean): Pile[] {
+export function pilesOf({ bars }: Track, span: Interval, at: Micros | null, isMarked: (bar: Bar) => boolean): Pile[] {
   const seen = bars.filter(({ bar }) => bar.call <= span.to && (bar.end ?? Number.POSITIVE_INFINITY) >= span.from)
   const piles: Pile[] = []
   const last = new Map<number, Pile>()
@@ -45,7 +46,7 @@ export function pilesOf({ bars }: Track, span: Span, at: Micros | null, isMarked
 }
 
 /** A pending operation extends to the current moment or to the end of the view. */
-function rightOf({ end, verdict }: Bar, span: Span, at: Micros | null): number {
+function rightOf({ end, verdict }: Bar, span: Interval, at: Micros | null): number {
   if (end !== null) return percent(end, span)
   return verdict === 'waiting' && at !== null ? percent(at, span) : 100
 }

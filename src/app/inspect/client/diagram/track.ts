@@ -1,4 +1,6 @@
+import { group } from 'd3'
 import { who } from '../../../../base/names.ts'
+import { rowPacker } from '../../../../base/space-time/bars.ts'
 import type { Micros } from '../../../../base/units.ts'
 import { type ForeignHistory, placeNames } from '../../../../check/formats/foreign-history.ts'
 import type { OperationRecord } from '../../../../check/history.ts'
@@ -136,21 +138,10 @@ export function toldByFile(history: ForeignHistory, initial: Initial | null): Dr
 
 /** Clients in the order given, then others as they come. A bar takes the first row that is free. */
 export function tracks(bars: readonly Bar[], clients: readonly string[]): Track[] {
-  const found = new Map<string, { bar: Bar; row: number }[]>(clients.map((client) => [client, []]))
-  const ends = new Map<string, number[]>()
-  for (const bar of bars) {
-    const free = ends.get(bar.client) ?? []
-    let row = free.findIndex((end) => end <= bar.call)
-    if (row === -1) row = free.length
-    free[row] = bar.end ?? Number.POSITIVE_INFINITY
-    ends.set(bar.client, free)
-    const track = found.get(bar.client)
-    if (track === undefined) found.set(bar.client, [{ bar, row }])
-    else track.push({ bar, row })
-  }
-  return [...found].map(([client, track]) => ({
-    client,
-    rows: Math.max(1, ends.get(client)?.length ?? 1),
-    bars: track,
-  }))
+  const byClient = group(bars, ({ client }) => client)
+  return [...new Set([...clients, ...byClient.keys()])].map((client) => {
+    const pack = rowPacker()
+    const own = (byClient.get(client) ?? []).map((bar) => ({ bar, row: pack(bar.call, bar.end) }))
+    return { client, rows: own.reduce((most, { row }) => Math.max(most, row + 1), 1), bars: own }
+  })
 }

@@ -1,12 +1,7 @@
 import { useMemo, useState } from 'react'
+import { type Interval, linearScale, xOf, zoomed } from '../../../../base/space-time/time-scale.ts'
 import { type Micros, MS, SECOND } from '../../../../base/units.ts'
 import type { Bar } from './track.ts'
-
-/** The visible time range. */
-export interface Span {
-  from: Micros
-  to: Micros
-}
 
 const SHORTEST = 2 * MS
 const FIRST = SECOND / 2
@@ -35,7 +30,7 @@ export function useSpan(now: Micros | null, end: Micros, bars: readonly Bar[], p
     span,
     zoom(by: number) {
       const next = Math.min(Math.max(length * by, SHORTEST), Math.max(full, FIRST))
-      setFrom(Math.max(0, middle - ((middle - from) * next) / length))
+      setFrom(zoomed(span, next, middle).from)
       setLength(next)
     },
     shift(by: number) {
@@ -59,4 +54,4 @@ export function useSpan(now: Micros | null, end: Micros, bars: readonly Bar[], p
 }
 
 /** An instant's position in the span, from 0 at the left end to 100. */
-export const percent = (at: Micros, { from, to }: Span): number => (100 * (at - from)) / (to - from)
+export const percent = (at: Micros, span: Interval): number => xOf(linearScale(span, 0, 100), at)

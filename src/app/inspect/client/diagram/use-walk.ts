@@ -1,11 +1,11 @@
 import { useMemo } from 'react'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import { FEW } from './piles.ts'
 import type { Bar } from './track.ts'
-import type { Span } from './use-span.ts'
 
 interface Look {
-  span: Span
+  span: Interval
   show(from: Micros, until: Micros): void
   around(from: Micros, until: Micros, by: number): void
 }

@@ -1,10 +1,6 @@
 import { useId } from 'react'
+import type { Point } from '../../../../base/plane.ts'
 import type { Finding } from '../../../../check/transactions/finding.ts'
-
-interface Point {
-  x: number
-  y: number
-}
 
 const MARK = 17
 const MARGIN = 40

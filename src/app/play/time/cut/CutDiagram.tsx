@@ -13,7 +13,7 @@ import { CutEvents } from './CutEvents.tsx'
 import { CutHandles, CutLine, Pager, useCutGestures } from './CutHandles.tsx'
 import { CutTable } from './CutTable.tsx'
 import { columnCount, type Columns, handleColumns, ownCutAt } from './cut-layout.ts'
-import { rectOf, type Sheet, sheetOf } from './cut-sheet.ts'
+import { type Sheet, sheetOf } from './cut-sheet.ts'
 import type { Moved } from './use-cut.ts'
 
 export interface CutDiagramProps {
@@ -59,7 +59,7 @@ export function CutDiagram(props: CutDiagramProps) {
     sheet,
     handles.map((column) => column - nearer),
   )
-  const area = rectOf(sheet, [sheet.start, sheet.end], [sheet.top, sheet.bottom])
+  const area = sheet.box(sheet.start, sheet.end, sheet.top, sheet.bottom)
   return (
     <>
       <clipPath id={clip}>

@@ -1,10 +1,12 @@
 import { castOf } from '../../../../base/cast.ts'
+import { pathThrough } from '../../../../base/plane.ts'
+import { behindTip, crossPath, headPath } from '../../../../base/space-time/arrows.ts'
 import type { Cut, CutHistory, CutMessage, OwnCut } from '../../../../features/cuts/cut-model.ts'
 import { type Crossing, crossingOf } from '../../../../features/cuts/judge.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import { Arrow as PlainArrow } from '../../../../ui/stage/figures/Arrow.tsx'
 import { Camera } from '../../../../ui/stage/figures/Camera.tsx'
-import { between, distance, type Point } from '../../../../ui/stage/geometry.ts'
+import { between, type Point } from '../../../../ui/stage/geometry.ts'
 import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
 import { type Columns, ownCutAt } from './cut-layout.ts'
@@ -58,7 +60,7 @@ export function CutEvents(props: CutEventsProps) {
           key={id}
           className="frontier-lane"
           style={{ color: colorOf(lane) }}
-          d={line(point(start, across(lane)), point(end, across(lane)))}
+          d={pathThrough([point(start, across(lane)), point(end, across(lane))])}
         />
       ))}
       {arrows.map((arrow) => (
@@ -94,8 +96,6 @@ export function CutEvents(props: CutEventsProps) {
     </>
   )
 }
-
-const line = (a: Point, b: Point): string => `M${a.x},${a.y}L${b.x},${b.y}`
 
 function dotsOf({ sheet, history, columns }: CutEventsProps) {
   return history.lanes.flatMap(({ events, earlier }, lane) =>
@@ -189,20 +189,14 @@ function arrowsOf({ sheet, history: { lanes, messages }, columns, cut, isAsked }
 }
 
 function MessageArrow({ message, crossing, from, to }: Arrow) {
-  const length = distance(from, to)
-  const tip = between(from, to, message.received === null ? 1 : 1 - (DOT + 2) / length)
-  const turn = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
+  const tip = behindTip(from, to, message.received === null ? 0 : DOT + 2)
   return (
     <g className="frontier-arrow" data-crossing={crossing}>
-      <path className="frontier-shaft" d={line(from, between(tip, from, 6 / length))} />
+      <path className="frontier-shaft" d={pathThrough([from, behindTip(from, tip, 6)])} />
       {message.isLost ? (
-        <path d="M-5,-5l10,10m0,-10l-10,10" transform={`translate(${tip.x} ${tip.y})`} />
+        <path d={crossPath(tip, 5)} />
       ) : (
-        <path
-          className="frontier-head"
-          d="M-1,0l-10,-4.5v9z"
-          transform={`translate(${tip.x} ${tip.y}) rotate(${turn})`}
-        />
+        <path className="frontier-head" d={`${headPath(from, behindTip(from, tip, 1), 10, 4.5)}z`} />
       )}
     </g>
   )

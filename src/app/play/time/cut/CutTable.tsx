@@ -2,7 +2,7 @@ import { who } from '../../../../base/names.ts'
 import type { CutContents, CutCount } from '../../../../features/cuts/cut-model.ts'
 import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { textWidth } from '../../../../ui/stage/text/measure.ts'
-import { rectOf, type Sheet } from './cut-sheet.ts'
+import type { Sheet } from './cut-sheet.ts'
 
 interface CutTableProps {
   sheet: Sheet
@@ -48,11 +48,7 @@ export function CutTable({ sheet, contents, counted, isAsked }: CutTableProps) {
           <rect
             key={id}
             className="frontier-row"
-            {...rectOf(
-              sheet,
-              [middle - 11, middle + 11],
-              [across(lane) - (count * cell) / 2, across(lane) + (count * cell) / 2],
-            )}
+            {...sheet.box(middle - 11, middle + 11, across(lane) + offset(-0.5), across(lane) + offset(count - 0.5))}
             rx={7}
           />
         ))}

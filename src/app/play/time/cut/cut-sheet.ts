@@ -1,9 +1,9 @@
-import type { Point } from '../../../../ui/stage/geometry.ts'
+import { type Orientation, oriented, spreadLanes } from '../../../../base/space-time/lanes.ts'
+import { type Box, boxAround, contains, overlaps, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 
 /** The diagram's measures. Time runs to the right, and on a phone downwards: `along` is time, and `across` the lanes. */
-export interface Sheet {
-  isUpright: boolean
+export interface Sheet extends Orientation {
   /** On a phone, a lane's values stand side by side if they fit. */
   isRowAcross: boolean
   /** Where the lanes begin and end. */
@@ -21,7 +21,6 @@ export interface Sheet {
   shown: number
   along(column: number): number
   across(lane: number): number
-  point(along: number, across: number): Point
 }
 
 interface Contents {
@@ -52,59 +51,38 @@ export function sheetOf({ width, height }: Size, contents: Contents, firstOf: (s
   const start = isUpright ? 26 : contents.name + 18
   const end = (isUpright ? height : width) - table
   const [top, bottom] = isUpright ? [values > 1 && !isRowAcross ? 16 : 0, width] : [values > 1 ? 30 : 22, height]
-  const lanePitch = Math.min(MOST_LANE_PITCH, (bottom - top) / lanes)
-  const margin = (bottom - top - lanePitch * lanes) / 2
+  const spread = spreadLanes(lanes, top, bottom, MOST_LANE_PITCH)
   const fitting = Math.floor((end - start) / (isUpright ? LEAST_UPRIGHT_PITCH : LEAST_PITCH)) - 1
   const shown = Math.max(1, Math.min(columns, fitting))
   const first = Math.max(0, Math.min(columns - shown, firstOf(shown)))
   const pitch = (end - start) / (shown + 1)
   return {
-    isUpright,
+    ...oriented(isUpright),
     isRowAcross,
     start,
     end,
     pitch,
-    lanePitch,
+    lanePitch: spread.pitch,
     cell,
     first,
     shown,
-    top: top + margin,
-    bottom: bottom - margin,
+    top: spread.start,
+    bottom: spread.end,
     along: (column) => start + (column - first + 1) * pitch,
-    across: (lane) => top + margin + (lane + 0.5) * lanePitch,
-    point: (along, across) => (isUpright ? { x: across, y: along } : { x: along, y: across }),
+    across: spread.across,
   }
-}
-
-/** A rectangle between two places along, and two across. */
-export function rectOf(
-  { point }: Sheet,
-  [from, to]: readonly [number, number],
-  [top, bottom]: readonly [number, number],
-) {
-  const size = point(to - from, bottom - top)
-  return { ...point(from, top), width: size.x, height: size.y }
 }
 
 export const isShown = ({ first, shown }: Sheet, column: number): boolean => column >= first && column < first + shown
 
 /** Hands out room for labels. A label that would touch an earlier one gets none. */
-export function labelRoom({ point, start, end, top, bottom }: Sheet) {
-  const least = point(start, top - 6)
-  const most = point(end, bottom)
-  const taken: (Point & Size)[] = []
+export function labelRoom({ box, start, end, top, bottom }: Sheet) {
+  const area = box(start, end, top - 6, bottom)
+  const taken: Box[] = []
   return (middles: readonly Point[], width: number, height: number): Point | undefined => {
-    const found = middles.find(
-      ({ x, y }) =>
-        x - width / 2 >= least.x &&
-        x + width / 2 <= most.x &&
-        y - height / 2 >= least.y &&
-        y + height / 2 <= most.y &&
-        taken.every(
-          (one) => Math.abs(one.x - x) >= (one.width + width) / 2 || Math.abs(one.y - y) >= (one.height + height) / 2,
-        ),
-    )
-    if (found !== undefined) taken.push({ ...found, width, height })
+    const boxAt = (middle: Point) => boxAround(middle, width / 2, height / 2)
+    const found = middles.find((at) => contains(area, boxAt(at)) && !taken.some((one) => overlaps(one, boxAt(at))))
+    if (found !== undefined) taken.push(boxAt(found))
     return found
   }
 }

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, memo, useEffect, useMemo, useRef } from 'react'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { type Hidden, sentIn } from '../../../../ui/lanes/geometry/columns.ts'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
-import type { Interval } from '../../../../ui/lanes/geometry/window.ts'
 import { roughly } from '../../../../ui/lanes/roughly.ts'
 import { count } from '../../../../ui/lanes/words.ts'
 import { useSize } from '../../../../ui/use-size.ts'

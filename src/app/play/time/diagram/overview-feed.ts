@@ -1,6 +1,6 @@
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { Overview } from '../../../../features/narration/lanes.ts'
-import type { Interval } from '../../../../ui/lanes/geometry/window.ts'
 import { inIdleFrame } from '../../../core/worker/idle-frames.ts'
 import { client } from '../../../core/time/playback.ts'
 import { useStore } from '../../../core/store.ts'

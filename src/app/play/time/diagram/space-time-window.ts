@@ -1,6 +1,7 @@
+import { type Interval, zoomed } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import type { Lanes } from '../../../../features/narration/lanes.ts'
-import { follow, type Interval, zoomed } from '../../../../ui/lanes/geometry/window.ts'
+import { follow } from '../../../../ui/lanes/geometry/window.ts'
 import { lastActivity } from './activity.ts'
 import { follow as followCursor, useDiagramView } from './diagram-view.ts'
 

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 import type { Micros, WorldView } from '../../../../kit/index.ts'
-import { add, Arrow, between, Pill, type Point, unit } from '../../../../ui/index.ts'
+import { Arrow, behindTip, between, crossPath, pathThrough, Pill, type Point } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import { idOf } from '../../view-model/order.ts'
 import { isNote, planColor, shortPlan } from '../../view-model/words.ts'
@@ -18,8 +18,6 @@ export interface Placed<S extends Sheet = Sheet> {
 export const pointOf = ({ sheet, along }: Placed, event: Pick<EventView, 'friend' | 'number'>): Point =>
   sheet.at(along(event), sheet.friends.indexOf(event.friend))
 
-export const segment = (a: Point, b: Point): string => `M${a.x} ${a.y}L${b.x} ${b.y}`
-
 /** A lane has the colour of its friend's plan, and one stripe for each of several plans. */
 export function Lanes({ placed: { sheet, events, along, now } }: { placed: Placed<DiagramSheet> }) {
   const thick = sheet.look.lane
@@ -27,13 +25,13 @@ export function Lanes({ placed: { sheet, events, along, now } }: { placed: Place
     const own = events.filter((event) => event.friend === friend)
     return (
       <g key={friend} strokeLinecap="round">
-        <path className="clocks-lane" d={segment(sheet.at(16, lane), sheet.at(sheet.length - 16, lane))} />
+        <path className="clocks-lane" d={pathThrough([sheet.at(16, lane), sheet.at(sheet.length - 16, lane)])} />
         {own.flatMap((event, i) => {
           const next = own[i + 1]
           const end = next === undefined ? now : along(next)
           return (end < 0 ? [] : event.holds).map((plan, k) => {
             const stripe = lane + ((k - (event.holds.length - 1) / 2) * (thick + 1)) / sheet.pitch
-            const d = segment(sheet.at(along(event), stripe), sheet.at(end, stripe))
+            const d = pathThrough([sheet.at(along(event), stripe), sheet.at(end, stripe)])
             return <path key={`${event.number} ${k.toString()}`} d={d} stroke={planColor(plan)} strokeWidth={thick} />
           })
         })}
@@ -100,7 +98,7 @@ export function UnderWay(props: UnderWayProps) {
     const color = planColor(event.values[0])
     return (
       <g key={id}>
-        <path d={segment(start, head)} stroke={color} strokeWidth={5} strokeLinecap="round" opacity={0.35} />
+        <path d={pathThrough([start, head])} stroke={color} strokeWidth={5} strokeLinecap="round" opacity={0.35} />
         <Pill {...head} color={color} text={event.values.map(shortPlan).join(' ') || '–'} />
       </g>
     )
@@ -111,14 +109,11 @@ export function UnderWay(props: UnderWayProps) {
     const waits = world.processes.some(({ id, status }) => id === event.other?.friend && status === 'paused')
     if (at - event.trueAt < LOST_AFTER || isForgotten || waits || along(event) < 0) return null
     const start = pointOf(placed, event)
-    const { x, y } = lossOf(event)
+    const end = lossOf(event)
     return (
       <g key={idOf(event)} className="clocks-dropped">
-        <path
-          d={segment(add(start, unit(start, { x, y }), draw ? sheet.radius + 6 : 0), { x, y })}
-          strokeDasharray="4 5"
-        />
-        <g transform={`translate(${x} ${y})`}>{lostMark || <path d="M-9 -9l18 18m0-18l-18 18" />}</g>
+        <path d={pathThrough([behindTip(end, start, draw ? sheet.radius + 6 : 0), end])} strokeDasharray="4 5" />
+        {lostMark ? <g transform={`translate(${end.x} ${end.y})`}>{lostMark}</g> : <path d={crossPath(end, 9)} />}
       </g>
     )
   })

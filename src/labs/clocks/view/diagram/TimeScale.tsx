@@ -1,6 +1,6 @@
 import { MS, SECOND } from '../../../../kit/index.ts'
 import type { Placed } from './Lanes.tsx'
-import { Label } from '../../../../ui/index.ts'
+import { Label, spacedOut } from '../../../../ui/index.ts'
 
 /** With less room above the first lane, the scale would touch that lane's timestamps. */
 const MIN_HEADROOM = 90
@@ -9,13 +9,11 @@ const MIN_HEADROOM = 90
 export function TimeScale({ placed: { sheet, events, along }, from }: { placed: Placed; from: number }) {
   const { frame, length } = sheet
   if (sheet.at(0, 0).y - frame.y < MIN_HEADROOM) return null
-  const ticks: { x: number; time: number }[] = []
   // The latest decisions come first, so that theirs are the ticks that stay where there is no room for all.
-  for (const event of events.toReversed()) {
-    const x = along(event)
-    const isFree = x >= from && x < length - 130 && ticks.every((tick) => Math.abs(tick.x - x) >= 48)
-    if (event.kind === 'decided' && isFree) ticks.push({ x, time: event.trueAt })
-  }
+  const decisions = events
+    .filter((event) => event.kind === 'decided' && along(event) >= from && along(event) < length - 130)
+    .map((event) => ({ x: along(event), time: event.trueAt }))
+  const ticks = spacedOut(decisions.toReversed(), ({ x }) => x, 48)
   return (
     <g transform={`translate(${frame.x} ${frame.y})`}>
       {ticks.map(({ x, time }) => (

@@ -1,11 +1,12 @@
 import {
   type Box,
   clamp,
-  type Placed as Standing,
   type Layout,
+  type Placed as Standing,
   type Point,
   type Room,
   type Spot,
+  spreadLines,
 } from '../../../../ui/index.ts'
 import { type Look, NARROW, WIDE } from './look.ts'
 
@@ -51,10 +52,9 @@ function level({ width, height }: Room, friends: readonly string[]): DiagramShee
   const [names, aside] = width > 1150 ? [232, 224] : [148, 196]
   const frame = { x: names, y: 10, width: width - names - aside - 36, height: height - 22 }
   const [head, foot] = height > 500 ? [clamp(height * 0.16, 92, 116), 128] : [74, 86]
-  const across = frame.height - head - foot
-  const pitch = Math.min(170, across / Math.max(1, friends.length - 1))
-  const top = frame.y + head + (frame.height - head - foot - pitch * (friends.length - 1)) / 2
-  const at = (along: number, lane: number) => ({ x: frame.x + along, y: top + lane * pitch })
+  const { pitch, across } = spreadLines(friends.length, frame.y + head, frame.y + frame.height - foot, 170)
+  const top = across(0)
+  const at = (along: number, lane: number) => ({ x: frame.x + along, y: across(lane) })
   const spot = (lane: number): Spot => ({
     x: names / 2,
     y: at(0, lane).y,

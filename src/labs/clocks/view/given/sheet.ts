@@ -1,4 +1,13 @@
-import { type Box, type Point, type Room, type Size, type Spot, tagWidth, textWidth } from '../../../../ui/index.ts'
+import {
+  type Box,
+  type Point,
+  type Room,
+  type Size,
+  type Spot,
+  spreadLanes,
+  tagWidth,
+  textWidth,
+} from '../../../../ui/index.ts'
 import { type GivenDiagram, laneId, placedEvents } from '../../protocol/diagram.ts'
 
 /** Where a given diagram is drawn. */
@@ -59,14 +68,12 @@ export const sheetOf = (diagram: GivenDiagram, room: Room): GivenSheet => (room.
 
 function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
   const slots = slotsOf(diagram)
-  const lanes = diagram.lanes.length
   const step = Math.min(170, (width - NAMES - 20) / slots)
-  const pitch = Math.min(150, (height - NOTES - 20) / lanes)
+  const { pitch, across } = spreadLanes(diagram.lanes.length, 3, height - NOTES - 17, 150)
   const left = (width - NAMES - step * slots) / 2
-  const top = (height - NOTES - 14 - pitch * lanes) / 2
   const widest = Math.max(widestEvent(diagram), widestVector(diagram))
   const size = Math.max(14, Math.floor(Math.min(24, pitch / 5, (14 * (step - 8)) / widest)))
-  const at = (slot: number, lane: number) => ({ x: left + NAMES + (slot - 0.5) * step, y: top + (lane + 0.5) * pitch })
+  const at = (slot: number, lane: number) => ({ x: left + NAMES + (slot - 0.5) * step, y: across(lane) })
   return {
     at,
     slots,
@@ -75,7 +82,7 @@ function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
     spots: new Map(
       diagram.lanes.map((_, i) => [laneId(i), { x: left + NAMES / 2, y: at(0, i).y, width: NAMES - 16, height: 48 }]),
     ),
-    band: (lane) => ({ x: 8, y: top + lane * pitch + 3, width: width - 16, height: pitch - 6 }),
+    band: (lane) => ({ x: 8, y: across(lane - 0.5) + 3, width: width - 16, height: pitch - 6 }),
     notes: { x: 24, y: height - NOTES - 11, width: width - 48, height: NOTES },
     noteSize: 20,
     noteLines: 2,
@@ -86,9 +93,9 @@ function level(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
 function upright(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
   const slots = slotsOf(diagram)
   const step = (height - HEAD - NOTES - 14) / slots
-  const pitch = (width - 20) / diagram.lanes.length
+  const { pitch, across } = spreadLanes(diagram.lanes.length, 10, width - 10)
   const indent = (pitch - widestVector(diagram)) / 2
-  const at = (slot: number, lane: number) => ({ x: 10 + indent + lane * pitch, y: HEAD + (slot - 0.5) * step })
+  const at = (slot: number, lane: number) => ({ x: across(lane - 0.5) + indent, y: HEAD + (slot - 0.5) * step })
   return {
     at,
     slots,
@@ -97,7 +104,7 @@ function upright(diagram: GivenDiagram, { width, height }: Room): GivenSheet {
     spots: new Map(
       diagram.lanes.map((_, i) => [laneId(i), { x: at(0, i).x, y: 22, width: 2 * indent + 14, height: 34 }]),
     ),
-    band: (lane) => ({ x: 11 + lane * pitch, y: 5, width: pitch - 2, height: height - NOTES - 21 }),
+    band: (lane) => ({ x: across(lane - 0.5) + 1, y: 5, width: pitch - 2, height: height - NOTES - 21 }),
     notes: { x: 12, y: height - NOTES - 8, width: width - 24, height: NOTES },
     noteSize: 15,
     noteLines: 3,

@@ -1,7 +1,6 @@
 import { type Flying, type Micros, SECOND } from '../../../../kit/index.ts'
-import { Arrow, between, clamp, type Point } from '../../../../ui/index.ts'
+import { Arrow, between, clamp, pathThrough, type Point } from '../../../../ui/index.ts'
 import type { Dial, Readings } from '../../view-model/view-types.ts'
-import { segment } from '../diagram/Lanes.tsx'
 
 import { Letter } from '../figures/Letter.tsx'
 import { timeOfDay } from '../../view-model/times.ts'
@@ -91,7 +90,7 @@ function Way({ from, to, share, rest, color, text, isHere, look, size }: WayProp
     <>
       <path
         className="clocks-line"
-        d={segment(from, to)}
+        d={pathThrough([from, to])}
         stroke={color}
         strokeWidth={width}
         strokeDasharray="0 12"

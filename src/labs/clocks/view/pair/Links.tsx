@@ -1,8 +1,8 @@
 import { memo } from 'react'
-import { add, between, distance, hueColor, type Point, unit } from '../../../../ui/index.ts'
+import { behindTip, between, distance, headPath, hueColor, pathThrough, type Point } from '../../../../ui/index.ts'
 import type { EventView } from '../../view-model/view-types.ts'
 import type { Placed, Sheet } from './pair-sheet.ts'
-import { pointOf, segment } from '../diagram/Lanes.tsx'
+import { pointOf } from '../diagram/Lanes.tsx'
 import { Letter } from '../figures/Letter.tsx'
 import { idOf, orderBy } from '../../view-model/order.ts'
 import type { Subject } from '../../view-model/subject.ts'
@@ -91,11 +91,9 @@ function Link(props: {
   const { from, to, gaps, size, isFaint, isDotted } = props
   // Without room for an arrow, a plain line joins the two stones.
   const isTight = distance(from, to) < gaps[0] + gaps[1] + size
-  const way = unit(from, to)
-  const tip = add(to, way, -gaps[1])
-  const barb = (side: number) => add(add(tip, way, -size), { x: way.y, y: -way.x }, side * size * 0.8)
-  const head = isDotted ? '' : segment(barb(1), tip) + segment(barb(-1), tip)
-  const d = isTight ? segment(from, to) : segment(add(from, way, gaps[0]), tip) + head
+  const tip = behindTip(from, to, gaps[1])
+  const head = isDotted ? '' : headPath(from, tip, size, size * 0.8)
+  const d = isTight ? pathThrough([from, to]) : pathThrough([behindTip(to, from, gaps[0]), tip]) + head
   return (
     <path
       className="clocks-link"

@@ -1,8 +1,17 @@
 import { useId, useMemo } from 'react'
-import { add, between, type LabProps, type Point, type Room, Scene, unit, useIsFreePlay } from '../../../../ui/index.ts'
+import {
+  behindTip,
+  between,
+  type LabProps,
+  pathThrough,
+  type Point,
+  type Room,
+  Scene,
+  useIsFreePlay,
+} from '../../../../ui/index.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
 import { pairSheetOf, type Placed, type Sheet } from './pair-sheet.ts'
-import { segment, UnderWay, unreadIn } from '../diagram/Lanes.tsx'
+import { UnderWay, unreadIn } from '../diagram/Lanes.tsx'
 import { teller, TellGesture } from '../diagram/TellGesture.tsx'
 import { usePlaced, useSubject } from '../diagram/use-events.ts'
 import { House } from '../figures/House.tsx'
@@ -138,7 +147,7 @@ function InThePost(props: Pick<LabProps<ClocksView>, 'world' | 'at'> & { placed:
           <>
             <path
               className="clocks-link"
-              d={segment(add(start, unit(start, head), sheet.radius + 12), head)}
+              d={pathThrough([behindTip(head, start, sheet.radius + 12), head])}
               strokeWidth={sheet.radius * 0.15}
             />
             <g data-flying>

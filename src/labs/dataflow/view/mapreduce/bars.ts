@@ -1,4 +1,5 @@
 import type { Micros } from '../../../../kit/index.ts'
+import { rowPacker } from '../../../../ui/index.ts'
 import type { FlowView, Span } from '../../view-model/view-types.ts'
 
 export type Bar = Span & { isMap: boolean; part: number; lane: number }
@@ -8,17 +9,10 @@ export function barsOf({ tasks }: FlowView): Bar[] {
   const all = tasks.flatMap(({ spans, stage, part }) =>
     spans.map((span) => ({ ...span, isMap: stage === 'map', part })),
   )
-  const ends = new Map<string, number[]>()
+  const pack = rowPacker()
   return all
     .toSorted((a, b) => a.since - b.since)
-    .map((span) => {
-      const lanes = ends.get(span.worker) ?? []
-      const free = lanes.findIndex((end) => end <= span.since)
-      const lane = free < 0 ? lanes.length : free
-      lanes[lane] = span.until ?? Infinity
-      ends.set(span.worker, lanes)
-      return { ...span, lane }
-    })
+    .map((span) => ({ ...span, lane: pack(span.since, span.until, span.worker) }))
 }
 
 /** The time from a worker's own maps to its next attempt or the end of all maps, and the map that it waits for. */

@@ -2,6 +2,8 @@ import { type Flying, ms, who } from '../../../../kit/index.ts'
 import {
   Bubble,
   Card,
+  crossPath,
+  headPath,
   hueColor,
   Label,
   type LabProps,
@@ -170,9 +172,9 @@ function Leg({
       <g fill="none" stroke={hueColor(hue)} strokeWidth={3} strokeLinecap="round">
         <path d={pathOf(route, 0, isLost ? 0.72 : 1, 1)} strokeDasharray={isLost ? '6 8' : undefined} />
         {isLost ? (
-          <path d={`M${end.x - 9} ${end.y - 9}l18 18m0 -18l-18 18`} stroke="var(--fault)" strokeWidth={5} />
+          <path d={crossPath(end, 9)} stroke="var(--fault)" strokeWidth={5} />
         ) : (
-          <path d={`M${end.x - way * 11} ${end.y - 9}L${end.x} ${end.y}l${-way * 13} 6`} />
+          <path d={headPath(route(0), end, 12, 7.5)} />
         )}
       </g>
       <Pill {...route(isLost ? 0.36 : 0.5)} text={text} color={hueColor(hue)} hollow />

@@ -1,4 +1,4 @@
-import { distance, pathOf, type Route } from '../../../../ui/index.ts'
+import { distance, headPath, pathOf, type Route } from '../../../../ui/index.ts'
 
 /** An arrow along a route. It takes its stroke width from its parent. */
 export function Arrow({ route, color }: { route: Route; color: string }) {
@@ -6,12 +6,10 @@ export function Arrow({ route, color }: { route: Route; color: string }) {
   // The line ends in the middle of the head's base, however sharply it bends there.
   let end = 1
   while (end > 0.5 && distance(route(end), tip) < 9) end -= 0.002
-  const before = route(end)
-  const angle = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI
   return (
     <g className="generals-line" style={{ stroke: color }}>
       <path d={pathOf(route, 0, end, 160)} />
-      <path d="M-8 -5 0 0 -8 5z" transform={`translate(${tip.x} ${tip.y}) rotate(${angle})`} style={{ fill: color }} />
+      <path d={`${headPath(route(end), tip, 8, 5)}z`} style={{ fill: color }} />
     </g>
   )
 }

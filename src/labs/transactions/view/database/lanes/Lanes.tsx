@@ -1,4 +1,4 @@
-import { distance, Label as Text, Marks } from '../../../../../ui/index.ts'
+import { headPath, Label as Text, Marks, pathThrough } from '../../../../../ui/index.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
 import { Label, paint } from '../../Label.tsx'
 import { shownEdges } from '../Arrows.tsx'
@@ -47,17 +47,18 @@ export function Lanes({ database, layout, dispatch }: PartProps & Pick<DatabaseP
 }
 
 function Lane({ id, name, grid: { at, left, end, high, font } }: { id: string; name: string; grid: Grid }) {
-  const { x, y } = at(-0.5, id)
+  const start = at(-0.5, id)
+  const tip = { ...start, x: end - 4 }
   return (
     <>
       <path
         className="tx-line-art"
-        d={`M${x},${y}H${end - 4}m${-high / 4},${-high / 4}L${end - 4},${y}l${-high / 4},${high / 4}`}
+        d={pathThrough([start, tip]) + headPath(start, tip, high / 4, high / 4)}
         stroke={paint(toneOf(id))}
         strokeWidth={high / 7}
         opacity={0.4}
       />
-      <Label x={left} y={y + font * 0.35} size={font} weight={680} anchor="start">
+      <Label x={left} y={start.y + font * 0.35} size={font} weight={680} anchor="start">
         {name === id ? `Steps of ${id}` : `${name}’s transaction`}
       </Label>
     </>
@@ -142,14 +143,12 @@ function Conflicts({ database, steps, grid: { at, high, wide }, small }: Conflic
         const a = place(from, 'count')
         const b = place(to, 'sign off')
         if (a === null || b === null) return null
-        const turn = (Math.atan2(b.y - a.y, b.x - a.x) * 180) / Math.PI
         return (
           <g key={from} className="tx-edge" data-in-cycle={inCycle || undefined} data-closes={closes || undefined}>
             <title>{says.join('; ')}</title>
             <path
               className="tx-line-art"
-              transform={`translate(${b.x} ${b.y}) rotate(${turn})`}
-              d={`M${-distance(a, b)},0H0m-10,-5L0,0l-10,5`}
+              d={pathThrough([a, b]) + headPath(a, b, 10, 5)}
               stroke={paint(toneOf(from))}
               strokeWidth={3}
             />

@@ -1,4 +1,14 @@
-import { Arrow, type Box, inset, Label, type Point, useShows } from '../../../../../ui/index.ts'
+import {
+  Arrow,
+  barOn,
+  type Box,
+  inset,
+  Label,
+  type Point,
+  pointedPath,
+  spreadLanes,
+  useShows,
+} from '../../../../../ui/index.ts'
 import { rowText } from '../../../narration/database/words.ts'
 import type { DatabaseView } from '../../../view-model/view-types.ts'
 import { Padlock, paint } from '../../Label.tsx'
@@ -22,19 +32,14 @@ export function LockBars({ database, steps, first, grid }: LockBarsProps) {
   const top = at(0, 'T1').y + high / 2 + 8
   const bottom = at(0, 'T2').y - high / 2 - 8
   const hasPhases = useShows('phases', false)
-  const pitch = (bottom - top) / (rows.length + Number(hasPhases))
+  const { pitch, across } = spreadLanes(rows.length + Number(hasPhases), top, bottom)
   const height = Math.min(28, pitch - 4)
-  const yOf = (row: string) => top + (rows.indexOf(row) + Number(hasPhases) + 0.5) * pitch
+  const yOf = (row: string) => across(rows.indexOf(row) + Number(hasPhases))
   const xOf = (slot: number) => at(Math.max(0, slot - first), 'T1').x
   const now = steps.findLastIndex(({ number }) => number !== null)
   const holds = holdsOf(database, steps)
   const name = { x: left, anchor: 'start', size: 16, width: xOf(0) - wide / 2 } as const
-  const boxOf = (from: number, to: number, y: number): Box => ({
-    x: xOf(from) - wide / 2,
-    y: y - height / 2,
-    width: xOf(to) - xOf(from) + wide,
-    height,
-  })
+  const boxOf = (from: number, to: number, y: number) => barOn(xOf(from) - wide / 2, xOf(to) + wide / 2, y, height)
   return (
     <>
       {rows.map((row) => (
@@ -62,7 +67,7 @@ export function LockBars({ database, steps, first, grid }: LockBarsProps) {
             return <Bar key={`${row} ${span.from}`} {...{ span, room }} box={boxOf(span.from, last.to, yOf(row))} />
           }),
       )}
-      {hasPhases && <Phases {...{ holds, now, left }} boxOf={(from, to) => boxOf(from, to, top + pitch / 2)} />}
+      {hasPhases && <Phases {...{ holds, now, left }} boxOf={(from, to) => boxOf(from, to, across(0))} />}
     </>
   )
 }
@@ -91,7 +96,7 @@ function Bar({ span: { holds }, box, room }: { span: Span; box: Box; room: numbe
   return (
     <g role="img" aria-label={`${session}’s ${kind} lock on ${rowText(row)}, ${to === null ? 'held' : 'released'}`}>
       <path
-        d={`M${x} ${y}h${width}l${tip} ${height / 2}l${-tip} ${height / 2}H${x}z`}
+        d={pointedPath({ x, y, width, height }, tip)}
         fill={isShared ? 'none' : paint(`${tone}-soft`)}
         stroke={paint(tone)}
         strokeWidth={isShared ? 1 : 2}

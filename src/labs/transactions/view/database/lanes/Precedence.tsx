@@ -1,6 +1,7 @@
 import {
   type Box,
   Card,
+  headPath,
   Indoors,
   Label,
   type Point,
@@ -197,11 +198,10 @@ function Graph({ database, sessions, conflicts, box, size }: PanelProps) {
 }
 
 function Arrow({ from, to, via = from, tone }: { from: Point; to: Point; via?: Point; tone: string }) {
-  const turn = (Math.atan2(to.y - via.y, to.x - via.x) * 180) / Math.PI
   return (
     <g className="tx-line-art" stroke={paint(tone)} strokeWidth={3.5}>
       <path d={`M${from.x} ${from.y}Q${via.x} ${via.y} ${to.x} ${to.y}`} />
-      <path d="M-12 -7L0 0l-12 7" transform={`translate(${to.x} ${to.y}) rotate(${turn})`} />
+      <path d={headPath(via, to, 12, 7)} />
     </g>
   )
 }

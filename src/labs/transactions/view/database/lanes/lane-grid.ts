@@ -1,4 +1,4 @@
-import type { Point } from '../../../../../ui/index.ts'
+import { type Point, spreadLanes } from '../../../../../ui/index.ts'
 import { type RoomLayout, sideOf } from '../room-layout.ts'
 
 export const SLOTS = 8
@@ -9,9 +9,9 @@ export function gridOf({ logs: [log], width, size, small, isWard, hasLockBars }:
   const start = x + size(190, 140)
   const end = width - x
   const high = size(isWard || hasLockBars ? 36 : 50, 25)
-  const pitch = (end - start - high / 2) / slots
+  const { pitch, across } = spreadLanes(slots, start, end - high / 2)
   const at = (slot: number, session: string): Point => ({
-    x: start + (slot + 0.5) * pitch,
+    x: across(slot),
     y: y + (sideOf(session) === 0 ? high / 2 : height - high / 2),
   })
   return { left: x, end, high, wide: pitch - size(isWard ? 24 : 8, 2), font: size(isWard ? 18 : 23, small), at }
