@@ -196,9 +196,10 @@ function effectOf(row: Omit<SiteRow, 'effect'>, now: SiteRow['cells']): SiteRow[
   return somewhere((cell, before) => cell.saved !== before.saved) ? 'helps' : 'nothing'
 }
 
-/** The first row, and then the worst first. Outages with the same result share a row. */
+/** The first row, and then the worst first. Outages with the same result share a row, in their given order. */
 export function folded(rows: readonly SiteRow[]): SiteRow[] {
   const groups: SiteRow[] = []
+  const inOrder = rows.flatMap(({ outages }) => outages)
   const worstFirst = rows
     .slice(1)
     .toSorted((a, b) => EFFECTS.indexOf(a.effect) - EFFECTS.indexOf(b.effect) || mostKeys(b) - mostKeys(a))
@@ -206,7 +207,7 @@ export function folded(rows: readonly SiteRow[]): SiteRow[] {
     const group = groups.find((one) => isAlike(one, row))
     if (group === undefined) groups.push({ ...row })
     else {
-      group.outages = [...group.outages, ...row.outages]
+      group.outages = inOrder.filter((one) => group.outages.includes(one) || row.outages.includes(one))
       group.runs = [...group.runs, ...row.runs]
       group.cells = cellsOf(group.runs)
     }

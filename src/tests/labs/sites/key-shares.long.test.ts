@@ -80,7 +80,7 @@ it.each([
 it('gives the servers of unlike zones their own rows, and names reads that fail for other keys', async () => {
   const rows = folded(await tableOf(zones([3, 2, 1], { n: 3, w: 'ALL', r: 'ONE' })))
   const ofServers = rows.filter(({ outages }) => outages[0]?.kind === 'server')
-  expect(ofServers.map(({ outages }) => outages.map(({ name }) => name).toSorted())).toEqual([
+  expect(ofServers.map(({ outages }) => outages.map(({ name }) => name))).toEqual([
     ['n4', 'n5'],
     ['n1', 'n2', 'n3'],
   ])
