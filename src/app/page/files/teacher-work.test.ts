@@ -383,6 +383,27 @@ it('marks with the newer assignment and the newer points after an older backup',
   expect(page.mark.keptHandMarks.earlier.value[0]?.value).toMatchObject({ mark: 4.5, comment: 'Good.' })
 })
 
+it.each([
+  ['only marked', 'saved'],
+  ['saved', 'only marked'],
+])('keeps an assignment that was %s here over a backup’s older one that was %s', async (here, inBackup) => {
+  const open = (how: string, file: AssignmentFile) =>
+    how === 'saved' ? page.copies.checkCopy(fileOf(file), [file]) : page.mark.markFiles([fileOf(file)])
+  const older = { ...HOMEWORK, tasks: [QUESTION] }
+  await open(inBackup, older)
+  const backup = page.writeBackup()
+  storage.browser.clear()
+  await openNewTab()
+  await open(here, HOMEWORK)
+  page.openBackup(backup)
+  expect(page.trouble().conflicts).toEqual(['your saved assignments'])
+  await openNewTab()
+  await page.mark.markFiles([handIn('Ada', HOMEWORK)])
+  expect(marking().plan?.tasks.map(({ key }) => key)).toEqual(['written:Why?'])
+  expect(page.copies.savedCopies.earlier.value.map(({ value }) => value)).toEqual([withoutSecret(older)])
+  expect(savedHash()).toBe(hashOf(SECRET))
+})
+
 it('keeps an exercise of the teacher’s that is not ticked, and the version that a file replaces', async () => {
   await page.assign.addFiles([fileOf(EXERCISE)])
   page.assign.pick({ exercise: EXERCISE }, false)

@@ -3,7 +3,7 @@ import { type Origin, plainId } from '../../../assignments/practice-task.ts'
 import { hashOf, originOf, withoutSecret, withSecret } from '../../../assignments/secret.ts'
 import { same } from '../../../check/plain.ts'
 import { keep } from '../../../ui/keep/kept.ts'
-import { isObject, isSameJson, isText, record, work } from '../../../ui/keep/shapes.ts'
+import { isObject, isSameJson, isText, record, type Shape, work } from '../../../ui/keep/shapes.ts'
 import { refreshAll } from '../../../ui/keep/stored-value.ts'
 
 /*
@@ -60,6 +60,33 @@ export function revealed(file: AssignmentFile): AssignmentFile {
 export const hasOwnSecret = (file: AssignmentFile): boolean =>
   revealed(file).secret !== undefined || inFiles.has(hashIn(file))
 
+export type Copies = Readonly<Record<string, AssignmentFile>>
+
+/** Ends the key of an assignment whose file has only served for marking, and so may be a colleague's or a student's. */
+const MARKED = ' marked'
+
+const byKey = record(
+  work<AssignmentFile>((json) => isAssignment(json) && (isText(json.secret) || isText(json.secretHash))),
+)
+
+/**
+ * A backup or another tab may have the same assignment with or without `MARKED`. It then loses that ending on both
+ * sides, so that its two versions are merged as one part. It moves to the front, because it is not the newest saved.
+ */
+const byAssignment: Shape<Copies> = {
+  ...byKey,
+  merge(stored = {}, base, mine, path, onReplaced) {
+    const saved = Object.keys({ ...(stored as Copies), ...mine })
+    const savedKeys = new Map(saved.map((key) => [key + MARKED, key]))
+    function renamed(copies: Copies): Copies {
+      const entries = Object.entries(copies)
+      const moved = entries.flatMap(([key, one]) => (savedKeys.has(key) ? [[savedKeys.get(key), one]] : []))
+      return Object.fromEntries([...moved, ...entries.filter(([key]) => !savedKeys.has(key))]) as Copies
+    }
+    return byKey.merge(renamed(stored as Copies), renamed(base), renamed(mine), path, onReplaced)
+  },
+}
+
 /**
  * Each assignment with a secret, as the page last read it from a file of the teacher's. It outlasts the draft, so this
  * browser knows whatever it has handed out. Release 1.6.0 stores the secrets too, and such a secret stays until the
@@ -69,10 +96,8 @@ export const savedCopies = keep({
   key: 'assignment-secrets',
   name: 'your saved assignments',
   redact: sealed,
-  shape: record(work<AssignmentFile>((json) => isAssignment(json) && (isText(json.secret) || isText(json.secretHash)))),
+  shape: byAssignment,
 })
-
-export type Copies = typeof savedCopies.value
 
 function followCopies(): void {
   const { size } = inFiles
@@ -90,9 +115,6 @@ export const keyOf = (file: AssignmentFile): string => keyOfOrigin(originOf(file
 /** Those of these assignments that have their secret, each with its hash instead. */
 export const copiesOf = (files: readonly AssignmentFile[]): Copies =>
   Object.fromEntries(files.flatMap((file) => (file.secret === undefined ? [] : [[keyOf(file), withoutSecret(file)]])))
-
-/** Ends the key of an assignment whose file has only served for marking, and so may be a colleague's or a student's. */
-const MARKED = ' marked'
 
 /**
  * Call with the assignments that the page has just read from a file that the teacher edits or has saved. They become
