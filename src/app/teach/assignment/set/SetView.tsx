@@ -1,4 +1,4 @@
-import { memo, useState } from 'react'
+import { memo, useRef, useState } from 'react'
 import { plural } from '../../../../kit/text.ts'
 import type { TaskFile } from '../../../../assignments/assignment.ts'
 import { exerciseIn } from '../../../../files/exercise/exercise.ts'
@@ -103,8 +103,14 @@ const Own = memo(function Own() {
     keptOwn.use(({ value }) => value),
     tasks,
   )
+  const section = useRef<HTMLElement>(null)
+  function remove(file: object): void {
+    keepOwn(keptOwn.value.filter((one) => one !== file))
+    // The button that was pressed disappears.
+    section.current?.querySelector<HTMLElement>('input[type=file]')?.focus()
+  }
   return (
-    <section aria-label="Your own">
+    <section ref={section} aria-label="Your own">
       <h2>Your own</h2>
       <div className="set-choices">
         {own.map((file) => {
@@ -122,7 +128,7 @@ const Own = memo(function Own() {
                   type="button"
                   className="link-button"
                   aria-label={`Delete ${title}`}
-                  onClick={() => keepOwn(keptOwn.value.filter((one) => one !== file))}
+                  onClick={() => remove(file)}
                 >
                   Delete
                 </button>
