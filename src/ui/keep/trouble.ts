@@ -24,6 +24,8 @@ interface Trouble {
   hasDroppedVersions: boolean
   /** Somebody else has emptied the storage. */
   wasCleared: boolean
+  /** A backup's work has been added. */
+  hasOpenedBackup: boolean
 }
 
 export const useTrouble = create<Trouble>()(() => ({
@@ -32,10 +34,11 @@ export const useTrouble = create<Trouble>()(() => ({
   conflicts: [],
   hasDroppedVersions: false,
   wasCleared: false,
+  hasOpenedBackup: false,
 }))
 
-export const hasTrouble = ({ unsaved, unreadable, conflicts, hasDroppedVersions, wasCleared }: Trouble): boolean =>
-  unsaved.length + conflicts.length > 0 || unreadable !== null || hasDroppedVersions || wasCleared
+export const hasTrouble = ({ unsaved, conflicts, ...others }: Trouble): boolean =>
+  unsaved.length + conflicts.length > 0 || Object.values(others).some(Boolean)
 
 /** The user has saved a file with the unsaved data of this key, or of all keys, and so may leave without a question. */
 export function noteInFile(key?: string): void {

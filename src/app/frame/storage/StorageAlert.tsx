@@ -3,7 +3,7 @@ import { onDemand } from '../../../ui/later.ts'
 
 const Troubles = onDemand(async () => (await import('./Troubles.tsx')).Troubles)
 
-/** Says what the browser cannot keep or read. A page that fills the window hides the notices, so it has its own. */
+/** Tells the user about kept data. A page that fills the window hides the notices, so it has its own. */
 export function StorageAlert({ isInAlert = false }: { isInAlert?: boolean }) {
   return useTrouble(hasTrouble) ? <Troubles isInAlert={isInAlert} /> : null
 }

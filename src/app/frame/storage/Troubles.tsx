@@ -3,6 +3,7 @@ import { listOf } from '../../../kit/text.ts'
 import { Icon } from '../../../ui/icons.tsx'
 import { letVersionsGiveWay } from '../../../ui/keep/make-room.ts'
 import { useTrouble } from '../../../ui/keep/trouble.ts'
+import type { Tone } from '../../core/state.ts'
 import { saveBackup } from './save-backup.ts'
 import './troubles.css'
 
@@ -17,11 +18,16 @@ addEventListener('beforeunload', (event) => {
 })
 
 export function Troubles({ isInAlert }: { isInAlert: boolean }) {
-  const { unsaved, unreadable, conflicts, hasDroppedVersions, wasCleared } = useTrouble()
+  const { unsaved, unreadable, conflicts, hasDroppedVersions, wasCleared, hasOpenedBackup } = useTrouble()
   const { closed } = useClosed()
   const names = [...new Set(unsaved.map(({ name }) => name))]
   return (
     <div className="storage-troubles" role={isInAlert ? undefined : 'alert'}>
+      {hasOpenedBackup && (
+        <Trouble tone="plain" onClose={() => useTrouble.setState({ hasOpenedBackup: false })}>
+          The backup is open. Its work is added to yours.
+        </Trouble>
+      )}
       {names.some((name) => !closed.includes(name)) && (
         <Trouble onSave={saveBackup} onClose={() => useClosed.setState({ closed: names })}>
           {`This browser cannot keep ${listOf(names)}: its storage is full or blocked. Save a backup before you leave. Later, drop that file on this page to get your work back.`}
@@ -52,9 +58,16 @@ export function Troubles({ isInAlert }: { isInAlert: boolean }) {
   )
 }
 
-function Trouble({ children, onSave, onClose }: { children: string; onSave?: () => void; onClose(): void }) {
+interface TroubleProps {
+  children: string
+  tone?: Tone
+  onSave?: () => void
+  onClose(): void
+}
+
+function Trouble({ children, tone = 'bad', onSave, onClose }: TroubleProps) {
   return (
-    <p className="notice" data-tone="bad">
+    <p className="notice" data-tone={tone}>
       <span>{children}</span>
       {onSave !== undefined && (
         <button type="button" className="button small" onClick={onSave}>

@@ -1,5 +1,6 @@
 import { decodeText } from '../../../base/decode-text.ts'
 import { sizeProblem } from '../../../files/scenario/limits.ts'
+import { useTrouble } from '../../../ui/keep/trouble.ts'
 import { actions } from '../../core/actions.ts'
 import { bytesOf } from '../../core/open/file-kind.ts'
 import { addBackup } from './add-backup.ts'
@@ -12,7 +13,7 @@ export async function openBackupFile(file: File): Promise<void> {
   if (!text.ok) return refuse(text.error)
   const problem = addBackup(text.value)
   if (problem !== null) return refuse(`${file.name}: ${problem}`)
-  actions.say({ text: 'The backup is open. Its work is added to yours.', tone: 'plain' })
+  useTrouble.setState({ hasOpenedBackup: true })
 }
 
 function refuse(error: string): void {
