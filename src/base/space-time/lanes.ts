@@ -44,10 +44,3 @@ export function spreadLines(count: number, first: number, last: number, most = I
   const pitch = Math.min(most, (last - first) / Math.max(1, count - 1))
   return stackLanes(count, (first + last - count * pitch) / 2, pitch)
 }
-
-/** Leaves out each label, of a lane or of a time, that lies nearer than `gap` to an earlier one. */
-export function spacedOut<T>(labels: readonly T[], placeOf: (label: T) => number, gap: number): T[] {
-  const kept: T[] = []
-  for (const label of labels) if (kept.every((one) => Math.abs(placeOf(one) - placeOf(label)) >= gap)) kept.push(label)
-  return kept
-}

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import { pathThrough } from '../../base/plane.ts'
 import { behindTip, crossPath, headPath } from '../../base/space-time/arrows.ts'
-import { spacedOut } from '../../base/space-time/lanes.ts'
+import { spacedOut } from '../../base/space-time/labels.ts'
 import { formatDuration, formatInstant } from '../../base/units.ts'
 import type {
   CauseArrow,

@@ -1,5 +1,6 @@
 import type { Box, Point } from '../../base/plane.ts'
-import { contains, overlaps } from '../stage/geometry.ts'
+import { contains } from '../../base/space-time/labels.ts'
+import { overlaps } from '../stage/geometry.ts'
 import { inset } from '../stage/scene/layout.ts'
 
 export type Segment = readonly [Point, Point]

@@ -23,12 +23,6 @@ export const polar = (centre: Point, angle: number, rx: number, ry = rx): Point 
 export const overlaps = (a: Box, b: Box): boolean =>
   a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height
 
-export const contains = (outer: Box, { x, y, width, height }: Box): boolean =>
-  x > outer.x - 0.01 &&
-  y > outer.y - 0.01 &&
-  x + width < outer.x + outer.width + 0.01 &&
-  y + height < outer.y + outer.height + 0.01
-
 export const boxAround = (centre: Point, halfWidth: number, halfHeight: number): Box => ({
   x: centre.x - halfWidth,
   y: centre.y - halfHeight,

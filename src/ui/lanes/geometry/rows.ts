@@ -1,4 +1,5 @@
-import { spacedOut, stackLanes } from '../../../base/space-time/lanes.ts'
+import { spacedOut } from '../../../base/space-time/labels.ts'
+import { stackLanes } from '../../../base/space-time/lanes.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 
 /** The lane of one process: the height of its line, and the room that it has. */

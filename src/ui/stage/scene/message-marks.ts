@@ -1,9 +1,9 @@
 import { ownName } from '../../../base/names.ts'
-import { headPath } from '../../../base/space-time/arrows.ts'
+import { pathThrough } from '../../../base/plane.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Fallen, Flying, WorldView } from '../../../features/narration/world-view.ts'
 import { hueColor } from '../../hue.ts'
-import { type Box, boxAround, clamp, distance, overlaps, type Point } from '../geometry.ts'
+import { add, type Box, boxAround, clamp, distance, overlaps, type Point, unit } from '../geometry.ts'
 import { crossingShare, type Line } from './cut-lines.ts'
 import { type Layout, pathOf, type Route, routeIn } from './layout.ts'
 import { pillWidth } from './shapes.tsx'
@@ -224,7 +224,12 @@ function crossShare({ route, length }: Mark, flown: number, { layout: { gaps = [
 }
 
 /** Path data for the tip of an arrow at the end of a route. */
-const arrowhead = (route: Route): string => headPath(route(0.94), route(1), 11, 6)
+function arrowhead(route: Route): string {
+  const tip = route(1)
+  const back = unit(tip, route(0.94))
+  const barb = (side: number) => add(add(tip, back, 11), { x: -back.y, y: back.x }, side)
+  return pathThrough([barb(6), tip, barb(-6)])
+}
 
 const isUnderWay = (flight: Flying, now: Micros): boolean => now >= flight.sentAt && now < flight.endsAt
 

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { type Box, contains, overlaps } from '../geometry.ts'
+import { contains } from '../../../base/space-time/labels.ts'
+import { type Box, overlaps } from '../geometry.ts'
 import { layOutTime } from './layout.ts'
 import type { TimeChart } from './time-chart.ts'
 

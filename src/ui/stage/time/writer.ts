@@ -1,4 +1,5 @@
-import { type Box, boxAround, clamp, contains, overlaps, type Point } from '../geometry.ts'
+import { contains } from '../../../base/space-time/labels.ts'
+import { type Box, boxAround, clamp, overlaps, type Point } from '../geometry.ts'
 import { inset, middleOf } from '../scene/layout.ts'
 import type { Wordings } from '../text/fit.ts'
 import { textWidth } from '../text/measure.ts'

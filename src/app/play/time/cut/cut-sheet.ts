@@ -1,5 +1,6 @@
+import { contains } from '../../../../base/space-time/labels.ts'
 import { type Orientation, oriented, spreadLanes } from '../../../../base/space-time/lanes.ts'
-import { type Box, boxAround, contains, overlaps, type Point } from '../../../../ui/stage/geometry.ts'
+import { type Box, boxAround, overlaps, type Point } from '../../../../ui/stage/geometry.ts'
 import type { Size } from '../../../../ui/use-size.ts'
 
 /** The diagram's measures. Time runs to the right, and on a phone downwards: `along` is time, and `across` the lanes. */
