@@ -260,7 +260,8 @@ describe.each(SEEDS)('Why? in Raft, with seed %i', (seed) => {
     each('crash', [ids.leader, ids.c], 50)
     for (const id of [ids.a, ids.b]) choose(id, 'timeout', 0)
     player.wait(ms(100))
-    const { cards } = read(await askAbout({ type: 'event', seq: line(player, /refuses .* voted for itself/).seq }))
+    const { seq } = line(player, /refuses .* voted for itself/)
+    const { cards } = read(await askAbout({ type: 'headline', id: 'election', seq }))
     expect(cards.map((row) => row.replace(/:.*/, '')).toSorted()).toEqual([`for ${ids.a}`, `for ${ids.b}`, 'no reply'])
     each('crash', [ids.d], SETTLES)
     expect(read(await why()).labels).toContain('only 2 of 5, needs 3')
@@ -270,7 +271,7 @@ describe.each(SEEDS)('Why? in Raft, with seed %i', (seed) => {
     const { ids, player, each, ask: askAbout } = await raftMoves(seed)
     for (const type of ['crash', 'wipe', 'restart'] as const) each(type, [ids.a], 200)
     const { told } = read(await askAbout({ type: 'event', seq: line(player, /has forgotten/).seq }))
-    expect(told).toMatch(/is wiped.*vote twice.*adds it as a new server/)
+    expect(told).toMatch(/is wiped.*was counted up to entry \d.*its log is shorter/)
   })
 })
 

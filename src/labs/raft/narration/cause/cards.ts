@@ -1,5 +1,5 @@
 import { MOST_CELLS, MOST_ROWS, type ProcessId, type StateCell, type StateRow, who } from '../../../../kit/index.ts'
-import { type EntryLog, termAt } from '../../protocol/log/entry.ts'
+import type { EntryLog } from '../../protocol/log/entry.ts'
 import { termHue } from '../../view-model/term-hue.ts'
 import { clipped, commandWords } from './lookups.ts'
 
@@ -45,14 +45,20 @@ export function endsCard(logs: readonly ShownLog[], named = 0): StateRow[] {
   const lengths = logs.map(({ log }) => log.length)
   const ends = logs.map((one) => ({ ...one, decides: one.log.length }))
   if (Math.max(...lengths) - Math.min(...lengths) < WINDOW) return logsCard(ends, Math.max(...lengths), named)
-  return logs.map(({ id, log }) => {
-    const term = termAt(log, log.length)
-    const end: StateCell = { text: `entry ${log.length}: t${term}`, hue: termHue(term), look: 'decides' }
-    return {
-      name: `${who(id)}’s log`,
-      cells: log.length === 0 ? [{ text: 'empty', look: 'lacks' }] : [{ text: '…' }, end],
-    }
-  })
+  return indexCard(ends, [Math.min(...lengths), Math.max(...lengths)])
+}
+
+/** Logs at two indexes, below a row that names these. */
+export function indexCard(logs: readonly ShownLog[], [low, high]: readonly [number, number]): StateRow[] {
+  const indexes = [...(low > 0 ? [low] : []), ...(high > low + 1 ? [null] : []), high]
+  const gapOf = ({ log }: ShownLog): StateCell => (log.length > low ? { text: '…' } : { text: '', look: 'lacks' })
+  return [
+    { name: 'entry', cells: indexes.map((index) => ({ text: `${index ?? '…'}` })) },
+    ...logs.map((one) => ({
+      name: `${who(one.id)}’s log`,
+      cells: indexes.map((index) => (index === null ? gapOf(one) : entryCell(one, index, 0))),
+    })),
+  ]
 }
 
 export type Group = readonly [name: string, ids: readonly ProcessId[], look?: Omit<StateCell, 'text'>]

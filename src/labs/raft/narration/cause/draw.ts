@@ -2,6 +2,7 @@ import { type AskedHeadline, type Event, type Inquiry, type Noted, who } from '.
 import type { Note } from '../../protocol/notes.ts'
 import type { Raft } from '../../types.ts'
 import { campaignsIn, campaignWon, failedCampaign } from './elections/campaign.ts'
+import { drawCandidacy, drawVote, drawWithdrawal } from './elections/decisions.ts'
 import { drawDeposal, drawElection } from './elections/election.ts'
 import { drawFailure } from './elections/failure.ts'
 import { drawLostQuorum, drawNoMajority, drawReach, drawWaiting } from './elections/majority.ts'
@@ -10,10 +11,13 @@ import { markWin } from './elections/votes.ts'
 import { drawCatchUp, drawLostEntries, lastCatchUp } from './logs/catch-up.ts'
 import { drawDivergence } from './logs/divergence.ts'
 import { drawErasure, drawItem } from './logs/entry.ts'
-import { drawChange } from './logs/membership.ts'
+import { drawChange, drawNonVoter, drawProposal } from './logs/membership.ts'
 import { drawExit, drawForcing, lastForcing } from './logs/recovery.ts'
-import { logIn, requestOf, votersIn } from './lookups.ts'
-import { drawRequest } from './requests/request.ts'
+import { drawRejection, drawStepBack, isAppend, isRejected } from './logs/rejection.ts'
+import { drawRestart } from './logs/restart.ts'
+import { requestOf, votersIn } from './lookups.ts'
+import { drawCommitStep, drawRequest } from './requests/request.ts'
+import { drawNextTry } from './requests/retry.ts'
 import { drawServer, drawStaleLeader } from './server.ts'
 import { drawViolation } from './violations.ts'
 
@@ -38,9 +42,13 @@ function drawHeadline(inquiry: Inquiry<Raft>, { id, about = [], key }: AskedHead
   switch (id) {
     case 'no-majority':
       return drawNoMajority(inquiry, about, trace.end)
-    case 'elected':
-      if (event) drawEvent(inquiry, event)
+    case 'election':
+      if (event?.type === 'noted') drawAround(inquiry, event)
       return inquiry.sketch.show(...about)
+    case 'change':
+      return isNote(event, 'configProposed') ? drawChange(inquiry, event) : undefined
+    case 'learner':
+      return void drawNonVoter(inquiry, first)
     case 'reach':
       return drawReach(inquiry, first)
     case 'silence':
@@ -73,57 +81,59 @@ const isNote = <K extends Note['type']>(event: Event<Raft> | null, ...types: K[]
 
 function drawEvent(inquiry: Inquiry<Raft>, event: Event<Raft>): void {
   const { trace } = inquiry
-  if (isNote(event, 'becameCandidate', 'becamePreCandidate', 'becameLeader', 'voted', 'refusedVote', 'transferBegun'))
-    return drawCampaign(inquiry, event)
-  if (isNote(event, 'steppedDown')) {
-    const { was, because } = event.note
-    if (was !== 'leader') return drawCampaign(inquiry, event)
-    if (because !== null)
-      return because === event.process ? drawLostQuorum(inquiry, event) : drawDeposal(inquiry, event)
+  if (isNote(event, 'becameLeader')) return drawAround(inquiry, event)
+  if (isNote(event, 'transferAborted', 'transferGivenUp')) {
+    const begun = trace
+      .notes('transferBegun')
+      .findLast(({ process, seq }) => process === event.process && seq < event.seq)
+    return begun && drawOpenHandover(inquiry, begun)
   }
+  if (isNote(event, 'becameCandidate', 'becamePreCandidate')) return drawCandidacy(inquiry, event)
+  if (isNote(event, 'voted', 'refusedVote')) return drawVote(inquiry, event)
+  if (isNote(event, 'steppedDown'))
+    return event.note.was === 'leader' ? drawStepDown(inquiry, event) : drawWithdrawal(inquiry, event)
+  if (isNote(event, 'askedAgain', 'redirected')) return drawNextTry(inquiry, event)
   if (isNote(event, 'truncated')) return drawErasure(inquiry, event)
   if (isNote(event, 'expelled', 'exitedEmpty')) return drawExit(inquiry, event)
   if (isNote(event, 'forgotEntries')) return drawLostEntries(inquiry, event)
   if (isNote(event, 'forcedCluster')) return drawForcing(inquiry, event, [])
   if (isNote(event, 'installedSnapshot')) return drawCatchUp(inquiry, event.process, event.note.from, event)
-  if (isNote(event, 'configProposed', 'configCommitted')) {
+  if (isNote(event, 'restored')) return void drawRestart(inquiry, event.process, event)
+  if (isNote(event, 'configProposed')) return drawProposal(inquiry, event)
+  if (isNote(event, 'configCommitted')) {
     const change = trace
       .notes('configProposed')
       .findLast(({ note, seq }) => note.index === event.note.index && seq <= event.seq)
     return change && drawChange(inquiry, change)
   }
   if (event.type === 'crashed') return drawNoMajority(inquiry, votersIn(trace.worldBefore(event), event.process), event)
-  if (event.type === 'delivered' && event.message.type === 'AppendEntries') {
-    const level = lastCatchUp(inquiry, event.process, event.from)
-    const isRepair = level
-      ? level.seq >= event.seq
-      : logIn(trace.world, event.process).length < event.message.prevLogIndex
-    return isRepair ? drawCatchUp(inquiry, event.process, event.from, level) : undefined
-  }
-  const request = requestAt(inquiry, event)
-  if (request) drawRequest(inquiry, request)
+  if (event.type === 'delivered' && event.message.type.startsWith('AppendEntries')) return drawLogStep(inquiry, event)
+  if (isNote(event, 'committed')) drawCommitStep(inquiry, event)
 }
 
-/** The request that an event takes a step further. */
-function requestAt({ trace }: Inquiry<Raft>, event: Event<Raft>) {
-  if (isNote(event, 'askedAgain', 'redirected')) return trace.requests().find(({ id }) => id === event.note.operation)
-  if (isNote(event, 'committed')) {
-    const { index, entries } = event.note
-    const entry = logIn(trace.worldBefore(event), event.process)
-      .slice(index - entries, index)
-      .findLast(({ client }) => client !== '')
-    return entry && requestOf(trace, entry)
-  }
-  const message = event.type === 'sent' || event.type === 'delivered' ? event.message : trace.broughtBy(event)?.message
-  if (message && 'client' in message) return requestOf(trace, message)
-  return event.type === 'sent' && message && 'serial' in message
-    ? requestOf(trace, { client: event.to, serial: message.serial })
-    : undefined
+/** A step of a log's repair, as *Events* tells it. */
+function drawLogStep(inquiry: Inquiry<Raft>, event: Event<Raft>): void {
+  const { trace } = inquiry
+  const trip = trace.broughtBy(event)
+  const fact = trace.told(event)?.details?.type
+  if (trip && fact === 'caughtUp') drawCatchUp(inquiry, trip.to, trip.from, event)
+  else if (isAppend(trip) && isRejected(trace, trip)) drawRejection(inquiry, trip, event)
+  else if (fact === 'steppedBack') drawStepBack(inquiry, event)
 }
 
-/** The campaign to which an event belongs. After a refusal, it also shows who won instead. */
-function drawCampaign(inquiry: Inquiry<Raft>, event: Event<Raft> & { type: 'noted' }): void {
+function drawStepDown(inquiry: Inquiry<Raft>, down: Noted<Raft, 'steppedDown'>): void {
+  const { trace } = inquiry
+  const { process, note, seq } = down
+  if (note.because !== null)
+    return note.because === process ? drawLostQuorum(inquiry, down) : drawDeposal(inquiry, down)
+  const removal = trace.notes('configProposed').findLast((one) => one.process === process && one.seq < seq)
+  if (removal) drawChange(inquiry, removal)
+}
+
+/** The whole election to which an event belongs. After a refusal, it also shows who won instead. */
+function drawAround(inquiry: Inquiry<Raft>, event: Event<Raft> & { type: 'noted' }): void {
   const { trace, sketch } = inquiry
+  if (isNote(event, 'steppedDown') && event.note.was === 'leader') return drawStepDown(inquiry, event)
   const { note, process, seq } = event
   const all = campaignsIn(trace)
   const id = 'candidate' in note ? note.candidate : process

@@ -1,4 +1,4 @@
-import type { Event, ProcessId, Requested, Trace, World } from '../../../../kit/index.ts'
+import type { Event, Inquiry, ProcessId, Requested, Trace, World } from '../../../../kit/index.ts'
 import { keptBy } from '../../checks/monitors/memory.ts'
 import type { Entry, EntryLog } from '../../protocol/log/entry.ts'
 import { emptyDisk, type ServerState } from '../../protocol/state.ts'
@@ -17,6 +17,10 @@ export const latest = (first: Event<Raft>, ...others: MaybeEvent[]): Event<Raft>
 
 export const earliest = (first: Event<Raft>, ...others: MaybeEvent[]): Event<Raft> =>
   others.reduce<Event<Raft>>((a, b) => (b && b.seq < a.seq ? b : a), first)
+
+/** Whether the question is about this very event, so that nothing after it belongs to the answer. */
+export const isAsked = ({ headline, event }: Inquiry<Raft>, one: Event<Raft>): boolean =>
+  headline === null && event?.seq === one.seq
 
 export const unique = <Item>(items: readonly Item[]): Item[] => [...new Set(items)]
 

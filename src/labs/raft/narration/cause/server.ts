@@ -12,8 +12,9 @@ import { drawFailure } from './elections/failure.ts'
 import { drawLostQuorum, drawReach, drawWaiting, reachedIn } from './elections/majority.ts'
 import { drawCatchUp, lastCatchUp } from './logs/catch-up.ts'
 import { drawErasure } from './logs/entry.ts'
-import { drawChange } from './logs/membership.ts'
+import { drawChange, drawNonVoter } from './logs/membership.ts'
 import { drawExit, drawForcing, lastForcing } from './logs/recovery.ts'
+import { drawRestart } from './logs/restart.ts'
 import { leadersIn, type MaybeEvent, stateIn } from './lookups.ts'
 
 const winOf = ({ trace }: Inquiry<Raft>, id: ProcessId) =>
@@ -113,13 +114,17 @@ function drawFollower(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState)
   const { trace, sketch } = inquiry
   const { world } = trace
   const leader = leadersIn(world).find((one) => world.status(one) === 'up')
+  if (drawNonVoter(inquiry, id)) return
   const change = trace.notes('configProposed').findLast(({ note }) => note.changes.some((one) => one.id === id))
   if (change && !votersOf(state).includes(id)) return drawChange(inquiry, change)
+  const down = trace.notes('steppedDown').findLast(({ process, note }) => process === id && note.was === 'leader')
+  const restored = trace.notes('restored').findLast(({ process }) => process === id)
+  const isLastDeed = down?.note.term === state.currentTerm && down.seq > (restored?.seq ?? 0) && !state.leaderId
+  if (isLastDeed && down.note.because === id) return drawLostQuorum(inquiry, down)
   if (leader && state.log.length < (stateIn(world, leader)?.commitIndex ?? 0)) return drawCatchUp(inquiry, id, leader)
   const { leaderId, currentTerm: term } = state
   if (leaderId && (world.status(leaderId) !== 'up' || world.isCut(leaderId, id)))
     return drawWaiting(inquiry, leaderId, id)
-  const down = trace.notes('steppedDown').findLast(({ process, note }) => process === id && note.was === 'leader')
   const erasure = trace
     .notes('truncated')
     .findLast(
@@ -142,6 +147,9 @@ function drawFollower(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState)
   if (down && isNews(down) && down.note.term >= term - 1 && down.note.because !== null)
     return down.note.because === id ? drawLostQuorum(inquiry, down) : drawDeposal(inquiry, down)
   if (level && leader && level.seq > (campaign?.won?.seq ?? 0)) return drawCatchUp(inquiry, id, leader, level)
+  const since = Math.max(campaign?.begun.seq ?? 0, failed?.begun.seq ?? 0)
+  if (restored && restored.seq > since && drawRestart(inquiry, id, trace.end)) return
+  if (change && change.seq > since) return drawChange(inquiry, change)
   if (failed) return drawReturn(inquiry, failed, state)
   if (campaign === undefined) return
   const { won, candidate } = campaign

@@ -2,7 +2,7 @@ import { joinSentences, rulesOver, subjects, who } from '../../../../kit/index.t
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, until, WHY } from './words.ts'
+import { busy, electionOf, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -43,7 +43,7 @@ export const ELECTION_RULES = [
           `${who(from)} ${electable.some(({ id }) => id === to) ? 'hands' : 'tries to hand'} its leadership to ${who(to)}.`,
           fault,
         ),
-        subjects.event({ seq }),
+        electionOf({ seq }),
         { why: WHY.handover },
       ),
   }),
@@ -56,7 +56,7 @@ export const ELECTION_RULES = [
           `Term ${term}: split vote, no leader.`,
           hasOtherFault ? fault : 'The servers try again in a new term.',
         ),
-        subjects.event({ seq }),
+        electionOf({ seq }),
         election.waits,
       ),
   }),
@@ -70,7 +70,7 @@ export const ELECTION_RULES = [
     say: ({ election }, [one, other]) =>
       busy(
         `${who(one)} and ${who(other)} race for votes. Each server votes only once per term.`,
-        subjects.event(election.tries[0]),
+        electionOf(election.tries[0]),
         election.waits,
       ),
   }),
@@ -81,7 +81,7 @@ export const ELECTION_RULES = [
     say: ({ leader, election, context, detour, outage }, { id, source, due, call }) =>
       busy(
         joinSentences(`${who(id)} cannot hear ${who(source)}, so it calls an election.`, !outage && detour),
-        subjects.event(call) ?? subjects.headline('silence', { about: [source, id] }),
+        electionOf(call) ?? subjects.headline('silence', { about: [source, id] }),
         leader ? until(context, due) : election.waits,
       ),
   }),
@@ -101,7 +101,7 @@ export const ELECTION_RULES = [
     say: ({ election, fault }, { by, old, line }) =>
       busy(
         joinSentences(`${who(by)} has called an election, and ${who(old)} must yield to its higher term.`, fault),
-        subjects.event(line),
+        electionOf(line),
         election.waits,
       ),
   }),
@@ -110,7 +110,7 @@ export const ELECTION_RULES = [
     when: ({ leader, election }) => leader === undefined && election.refusals[0]?.about[1],
     say({ election: { refusals, waits }, voters }, id) {
       const text = `${who(id)}’s log is behind, so it is refused by ${refusals.length} of the ${voters.length} voters.`
-      return busy(text, subjects.event(refusals[0]), waits)
+      return busy(text, electionOf(refusals[0]), waits)
     },
   }),
   rule({

@@ -18,7 +18,7 @@ import { isCut } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, calm, entryName, stuck, WHY } from './words.ts'
+import { busy, calm, electionOf, entryName, stuck, WHY } from './words.ts'
 
 type LeaderFacts = Facts & { leader: ServerView }
 
@@ -31,13 +31,16 @@ function quorumText({ leader, isJoint, voters, majority }: LeaderFacts): string 
   return `${who(leader.id)} leads ${plural(voters.length, 'voter')}, and a majority is ${majority}.`
 }
 
-const changeSubject = ({ lines }: LeaderFacts) => subjects.event(linesOf(lines, 'changeLogged').at(-1))
+function changeSubject({ lines }: LeaderFacts) {
+  const line = linesOf(lines, 'changeLogged').at(-1)
+  return line ? subjects.headline('change', { seq: line.seq }) : null
+}
+
+const learnerOf = (id: string) => subjects.headline('learner', { about: [id] })
 
 /** The election since the last action, or else whom the leader reaches. */
 const withoutSubject = ({ leader, election, away }: LeaderFacts) =>
-  election.won
-    ? subjects.headline('elected', { seq: election.won.seq, about: away })
-    : subjects.headline('reach', { about: [leader.id] })
+  election.won ? electionOf(election.won, away) : subjects.headline('reach', { about: [leader.id] })
 
 /** After a repair: the follower that has caught up, or the one whose pre-votes have disturbed nobody. */
 function repairSubject({ leader, lines, context, config }: LeaderFacts) {
@@ -85,13 +88,14 @@ export const LEADER_RULES = [
     id: 'joins',
     claim: true,
     when: ({ join }) => !join?.isDone && join,
-    say(facts, { ids, willVote }) {
-      const { config } = facts
+    say(facts, { id, ids, willVote }) {
+      const { config, voters } = facts
+      const subject = voters.includes(id) ? changeSubject(facts) : learnerOf(id)
       const how =
         willVote && config.catchUpFirst
           ? `${ids[1] ? 'Each' : 'It'} copies the log before it gets a vote.`
           : 'A majority must store that.'
-      return busy(`${verb(ids, 'joins', 'join')}. ${how}`, ids[1] ? null : changeSubject(facts), {
+      return busy(`${verb(ids, 'joins', 'join')}. ${how}`, ids[1] ? null : subject, {
         about: ids,
         why: `${WHY.change} ${WHY.learner}`,
       })
@@ -160,7 +164,7 @@ export const LEADER_RULES = [
     say: ({ leader, election: { won } }, { clause, about }) =>
       calm(
         asSentence(`${clause}, but the leader ${who(leader.id)} reaches both`),
-        won ? subjects.headline('elected', { seq: won.seq, about }) : WHY.star,
+        won ? electionOf(won, about) : WHY.star,
       ),
   }),
   rule({
@@ -170,7 +174,7 @@ export const LEADER_RULES = [
     say: ({ leader, election }, id) =>
       calm(
         `${who(id)} was refused votes, because its log was behind. ${leads(leader)}`,
-        subjects.event(election.refusals[0]),
+        electionOf(election.refusals[0]),
       ),
   }),
   rule({
@@ -187,7 +191,7 @@ export const LEADER_RULES = [
       ]
       const preVote = hasWonSince &&
         !config.preVote && { label: 'Switch pre-vote on', ...configures({ preVote: true }) }
-      return calm(joinSentences(text, fault), subjects.event({ seq }), {
+      return calm(joinSentences(text, fault), electionOf({ seq }), {
         suggestions: [preVote],
       })
     },
@@ -234,7 +238,7 @@ export const LEADER_RULES = [
       const { id, status } = server
       const rest = quorumText(facts)
       if (facts.leader.followers.some((one) => one.id === id))
-        return calm(`${who(id)} is a learner, without a vote. ${rest}`, WHY.promotion)
+        return calm(`${who(id)} is a learner, without a vote. ${rest}`, learnerOf(id), { why: WHY.promotion })
       if (status !== 'up') return calm(`${who(id)} is down, and is no member. ${rest}`, WHY.change)
       return calm(`${who(id)} runs, but is no member. ${rest}`, WHY.removed, { suggestions: [shutDown(server)] })
     },

@@ -16,7 +16,7 @@ import { linesOf } from '../facts.ts'
 import { READS } from '../labels.ts'
 import type { Facts } from './facts.ts'
 import type { RequestFacts } from './request-facts.ts'
-import { busy, calm, until, WHY } from './words.ts'
+import { busy, calm, electionOf, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -109,7 +109,7 @@ export const REQUEST_RULES = [
     say: ({ leader, election }, { id }) =>
       busy(
         `${who(id)} is back, and must follow ${who(leader?.id)}.`,
-        subjects.event(election.deposals.find(({ about }) => about[0] === id)) ?? subjects.process(id),
+        electionOf(election.deposals.find(({ about }) => about[0] === id)) ?? subjects.process(id),
       ),
   }),
   rule({

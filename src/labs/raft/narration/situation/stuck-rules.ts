@@ -3,7 +3,7 @@ import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { roundTripText } from '../round-trip.ts'
 import type { Facts } from './facts.ts'
-import { repeats, stuck, until, WHY } from './words.ts'
+import { electionOf, repeats, stuck, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -108,7 +108,7 @@ export const STUCK_RULES = [
     say: ({ election }, { about: [, id = ''], seq }) =>
       repeats(
         `${who(id)} has left, but does not know it. Its elections disturb the others.`,
-        subjects.event(election.deposals.findLast(({ about }) => about[1] === id) ?? { seq }),
+        electionOf(election.deposals.findLast(({ about }) => about[1] === id) ?? { seq }),
         {
           suggestions: [crashOf(id, `Shut ${who(id)} down`)],
         },
@@ -138,7 +138,7 @@ export const STUCK_RULES = [
     say: ({ fault, election }, count) =>
       repeats(
         joinSentences(`Servers that missed heartbeats have deposed ${count} leaders.`, fault),
-        subjects.event(election.deposals.at(-1)),
+        electionOf(election.deposals.at(-1)),
       ),
   }),
 ]

@@ -1,4 +1,11 @@
-import type { Headline, Micros, ProcessId, Subject, SuggestionContext } from '../../../../kit/index.ts'
+import {
+  type Headline,
+  type Micros,
+  type ProcessId,
+  type Subject,
+  subjects,
+  type SuggestionContext,
+} from '../../../../kit/index.ts'
 import { entryText, withOwner } from '../labels.ts'
 
 const LONGEST_ENTRY = 24
@@ -57,3 +64,7 @@ export const WHY = {
     'Nobody has asked this leader to give it a vote. Such a request ends with its leader. Use the server’s menu.',
   removed: 'A removed server gets no heartbeats, and may disturb the others with elections. Operators shut it down.',
 }
+
+/** The whole election, or change of leader, of which this line tells one step. */
+export const electionOf = (line: { seq: number } | undefined, about: readonly string[] = []) =>
+  line ? subjects.headline('election', { seq: line.seq, about }) : null

@@ -3,7 +3,7 @@ import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { terms } from '../bars.ts'
 import { valuesCard } from '../cards.ts'
-import { earliest, stateIn } from '../lookups.ts'
+import { earliest, isAsked, stateIn } from '../lookups.ts'
 import { ballotsOf, type Campaign, campaignsIn, campaignWon } from './campaign.ts'
 import { drawSilence, type Silence, silenceOf } from './silence.ts'
 import { drawVotes, markWin } from './votes.ts'
@@ -59,7 +59,8 @@ export function drawDeposal(inquiry: Inquiry<Raft>, down: StepDown): void {
   const before = stateIn(trace.worldBefore(down), down.process)?.currentTerm ?? 0
   const isReplaced = source.won !== null && source.won.seq < down.seq
   if (isReplaced) drawElection(inquiry, source)
-  const next = isReplaced ? undefined : trace.notes('becameLeader').find(({ seq }) => seq > down.seq)
+  const isLast = isReplaced || isAsked(inquiry, down)
+  const next = isLast ? undefined : trace.notes('becameLeader').find(({ seq }) => seq > down.seq)
   if (isReplaced) markStepDown(inquiry, down)
   else drawDisruption(inquiry, down, source, next?.note.term ?? source.term)
   const winner = campaignWon(trace, next)
@@ -109,8 +110,8 @@ function markStepDown({ trace, sketch }: Inquiry<Raft>, down: StepDown): void {
   const own = stateIn(trace.worldBefore(down), old)?.currentTerm ?? 0
   if (news === null) return
   const hue = termHue(note.term)
-  const isAsked = news.message.type === 'RequestVote'
-  sketch.arrow(news, isAsked ? 'vote for me?' : `it is term ${note.term}`, { hue })
+  const isRequest = news.message.type === 'RequestVote'
+  sketch.arrow(news, isRequest ? 'vote for me?' : `it is term ${note.term}`, { hue })
   const isHealed = trace
     .events('mended')
     .some(
@@ -144,7 +145,13 @@ function drawOldLeader(inquiry: Inquiry<Raft>, { candidate, term, won, begun }: 
       markStepDown(inquiry, { ...end, note: end.note })
     return
   }
-  if (end !== trace.end || endOf(candidate, won) !== trace.end || trace.world.status(old) !== 'up') return
+  if (
+    isAsked(inquiry, won) ||
+    end !== trace.end ||
+    endOf(candidate, won) !== trace.end ||
+    trace.world.status(old) !== 'up'
+  )
+    return
   sketch.shade([old, candidate], won, end, 'two leaders')
   sketch.mark(end, `has not heard of term ${term}`, {
     on: old,

@@ -14,7 +14,7 @@ import { termHue } from '../../../view-model/term-hue.ts'
 import { terms } from '../bars.ts'
 import { DECIDES, endsCard, type Group, MISSING, serversCard, valuesCard } from '../cards.ts'
 import { commandOn, isAsleep, obstacleOf, opening } from '../faults.ts'
-import { drawMissed } from '../logs/catch-up.ts'
+import { drawMissed } from '../logs/missed.ts'
 import { earliest, firstLacking, latest, logIn, unique, votersIn } from '../lookups.ts'
 import { type Ballot, ballotsOf, type Campaign, isTimedOut } from './campaign.ts'
 import { drawLostTries } from './election.ts'
@@ -135,7 +135,7 @@ function ballotCard(
 }
 
 /** The entry that the candidate has missed, and the ends of the two logs. */
-function drawComparison(inquiry: Inquiry<Raft>, { candidate, begun }: Campaign, { refusal }: Ballot): void {
+export function drawComparison(inquiry: Inquiry<Raft>, { candidate, begun }: Campaign, { refusal }: Ballot): void {
   const { trace, sketch } = inquiry
   if (refusal === undefined) return
   const own = logIn(trace.worldAfter(begun), candidate)
@@ -156,7 +156,7 @@ function drawComparison(inquiry: Inquiry<Raft>, { candidate, begun }: Campaign, 
 }
 
 /** The other candidates that have split the vote. */
-function drawRivals(
+export function drawRivals(
   { trace, sketch }: Inquiry<Raft>,
   { candidate, term, begun }: Campaign,
   answered: readonly Ballot[],

@@ -22,10 +22,10 @@ export function drawOpenHandover(inquiry: Inquiry<Raft>, begun: Noted<Raft, 'tra
   sketch.fault(causes)
   sketch.arrow(order ?? sent, order ? 'take over' : 'missing entries')
   sketch.mark(begun, 'hands over', {
-    tell: `${who(leader)} brings ${who(note.to)}’s log up to date, and then tells it to campaign.`,
+    tell: `${who(leader)} begins to hand over. ${who(note.to)} needs its whole log, and then the order to campaign.`,
   })
   sketch.mark(end, ended ? 'stays leader' : 'still waits', {
     on: leader,
-    tell: `${opening(clause)}${who(leader)} ${ended ? 'gives the handover up' : 'waits for one election timeout'}.`,
+    tell: `${opening(clause)}${who(leader)} ${ended ? 'gives the handover up' : 'is still waiting'}.`,
   })
 }

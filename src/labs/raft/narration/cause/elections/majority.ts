@@ -153,7 +153,7 @@ export function drawWaiting({ trace, sketch }: Inquiry<Raft>, leader: ProcessId,
   sketch.wait(follower, latest(heard?.end ?? first.sent, restart), end, 'waits for a heartbeat')
   sketch.mark(end, 'has not timed out yet', {
     on: follower,
-    tell: `Nobody tells ${who(follower)}. It can notice only the silence, and campaigns when its timer runs out.`,
+    tell: `Nobody tells ${who(follower)}. It notices only the silence, and its election timer has not run out yet.`,
   })
 }
 
@@ -179,6 +179,17 @@ export function drawLostQuorum(inquiry: Inquiry<Raft>, down: StepDown): void {
   ])
   sketch.arrow(beats, 'heartbeat', { hue: termHue(down.note.term) })
   sketch.arrow(acks, 'ok')
+  const lastAcks = voters
+    .flatMap(
+      (id) =>
+        trace
+          .trips('AppendEntriesReply')
+          .findLast((one) => one.from === id && one.to === leader && one.arrival < down.seq)?.end ?? [],
+    )
+    .toSorted((a, b) => b.seq - a.seq)
+  const lastMajority = lastAcks[majorityOf(voters.length) - 2]
+  if (lastMajority)
+    sketch.wait(leader, lastMajority, down, `leads, but hears no majority for ${sketch.between(lastMajority, down)}`)
   if (beats[0])
     sketch.mark(beats[0].sent, '', {
       tell: `${who(leader)} sends heartbeats, but ${clause || 'the answers take too long'}.`,

@@ -211,8 +211,8 @@ function drawRemoval({ trace, sketch }: Inquiry<Raft>, { id, tries, first }: Sil
     .notes('configProposed')
     .findLast(({ seq, note }) => seq < (tries.at(-1) ?? first).seq && note.changes.some((one) => one.id === id))
   if (change === undefined || membersOf(change.note.config).includes(id)) return undefined
-  sketch.mark(change, `removes ${who(id)}, which never hears of it`, {
-    tell: `${who(change.process)} removes ${who(id)}, which never hears of it.`,
+  sketch.mark(change, `removes ${who(id)}, which does not hear of it`, {
+    tell: `${who(change.process)} removes ${who(id)}, which does not hear of it.`,
   })
   return { causes: [], clause: 'A removed server gets no heartbeats' }
 }

@@ -12,42 +12,11 @@ import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { leading } from '../bars.ts'
 import { endsCard, logsCard } from '../cards.ts'
-import { obstacleOf } from '../faults.ts'
 import { drawForgetting, forgettingOf } from '../forgetting.ts'
-import { entryWords, firstLacking, latest, logIn, stateIn } from '../lookups.ts'
-import { carries } from './copies.ts'
-
-/** Why a server lacks the entry at `index` at an event: the lost copy and its fault, or a wipe. Returns whether one is known. */
-export function drawMissed(inquiry: Inquiry<Raft>, id: ProcessId, index: number, before: Event<Raft>): boolean {
-  const { trace, sketch } = inquiry
-  const sent = trace.trips('AppendEntries').filter((trip) => trip.to === id && trip.sent.seq < before.seq)
-  const lost = sent.filter((trip) => isLostTrip(trip) && carries(trip, index))
-  const first = lost.find(({ message }) => message.term === lost.at(-1)?.message.term)
-  const wipe = trace.events('wiped').findLast(({ process, seq }) => process === id && seq < before.seq)
-  if (wipe && logIn(trace.worldBefore(wipe), id).length >= index) return sketch.fault(wipe)
-  const entry = first?.message.entries.find((one) => one.index === index)
-  const world = trace.worldBefore(before)
-  const { causes } = obstacleOf(
-    inquiry,
-    first ? [first] : sent.filter((trip) => carries(trip, index)),
-    first?.end ? trace.worldAfter(first.end) : world,
-  )
-  if (first && entry) {
-    sketch.arrow(first, entryWords(trace, entry), { hue: termHue(entry.term) })
-    sketch.fault(causes, { on: id })
-    return true
-  }
-  if (sketch.fault(causes)) {
-    sketch.arrow(
-      sent.find((trip) => carries(trip, index)),
-      'new entries',
-    )
-    return true
-  }
-  // A leader sends no entries to a follower that has not answered its heartbeats.
-  const beat = sent.findLast((trip) => isLostTrip(trip) && trip.fate !== 'loss')
-  return sketch.fault(beat, { on: id })
-}
+import { firstLacking, latest, logIn, stateIn } from '../lookups.ts'
+import { drawMissed } from './missed.ts'
+import { drawCheck, drawRejection, isAppend, isRejected } from './rejection.ts'
+import { drawRestart } from './restart.ts'
 
 /** A follower whose log is behind the leader's, or that has caught up at the event `level`. */
 export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: ProcessId, level?: Event<Raft>): void {
@@ -62,12 +31,14 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
   const isNew = stop?.type === 'started' && stop.at === 0
   const since = Math.max(isNew ? 0 : (stop?.seq ?? 0), (gap ?? loss)?.seq ?? 0) || (level ? 0 : end.seq)
   const later = sent.filter(({ arrival }) => arrival > since && arrival <= end.seq)
+  const last = later.at(-1)
+  if (!level && isAppend(last) && isRejected(trace, last)) return drawRejection(inquiry, last, end)
   const first = later[0]?.end ?? end
   const world = later[0] ? trace.worldBefore(first) : trace.worldAfter(first)
   const own = logIn(world, id)
   const theirs = logIn(world, leader)
   const index = firstLacking(own, theirs)
-  if (index > theirs.length) return
+  if (index > theirs.length) return void drawRestart(inquiry, id, end)
   sketch.ask(level ? `Why does ${who(id)} catch up?` : `Why is ${who(id)}’s log behind?`)
   sketch.bars(leading)
   sketch.show(leader, id)
@@ -84,13 +55,10 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
       index,
     ),
   })
-  drawRepair(inquiry, later)
+  drawRepair(inquiry, later, end)
   if (level === undefined) {
-    if (first !== end)
-      sketch.mark(end, 'not level yet', {
-        on: id,
-        tell: 'A leader keeps trying until each follower has its whole log.',
-      })
+    const tell = `${who(id)} has the entries up to ${logIn(trace.world, id).length}, of ${logIn(trace.world, leader).length}.`
+    if (!trace.isSameStep(first, end)) sketch.mark(end, 'not level yet', { on: id, tell })
     return
   }
   const after = trace.worldAfter(level)
@@ -107,24 +75,18 @@ const isEmpty = ({ message }: Trip<Raft>): boolean => message.type === 'AppendEn
 
 /** The refusal, and the entries or the snapshot that follow it. */
 function drawRepair(
-  { trace, sketch }: Inquiry<Raft>,
+  inquiry: Inquiry<Raft>,
   arrived: readonly Trip<Raft, 'AppendEntries' | 'InstallSnapshot'>[],
+  end: Event<Raft>,
 ): void {
+  const { trace, sketch } = inquiry
   const [first] = arrived
   if (first === undefined) return
-  const { from: leader, to: id } = first
+  const { from: leader } = first
   const look = { hue: termHue(first.message.term) }
-  const replies = trace.trips('AppendEntriesReply').filter(({ from, to }) => from === id && to === leader)
-  const replyTo = ({ arrival }: Trip<Raft>) => replies.find(({ sent }) => sent.seq > arrival)
-  const refusal = replyTo(first)?.message.success === false ? replyTo(first) : undefined
-  if (refusal && first.message.type === 'AppendEntries') {
-    sketch.arrow(first, `do you have entry ${first.message.prevLogIndex}?`, look)
-    sketch.arrow(refusal, 'no')
-  }
+  if (isAppend(first) && isRejected(trace, first)) drawCheck(inquiry, first, end)
   const chunks = arrived.filter(({ message }) => message.type === 'InstallSnapshot')
-  const entries = arrived.filter(
-    (trip) => !chunks.includes(trip) && !isEmpty(trip) && replyTo(trip)?.message.success !== false,
-  )
+  const entries = arrived.filter((trip) => !chunks.includes(trip) && !isEmpty(trip) && !isRejected(trace, trip))
   sketch.arrow(chunks, 'snapshot', look)
   sketch.arrow(entries, 'missing entries', look)
   const next = chunks[0] ?? entries[0]
@@ -151,7 +113,7 @@ export function drawLostEntries(inquiry: Inquiry<Raft>, found: Noted<Raft, 'forg
   sketch.arrow(refusal, 'my log is shorter')
   sketch.mark(found, `${who(id)} had confirmed entry ${upTo}`, {
     verdict: 'allowed',
-    tell: `${who(id)} was counted up to entry ${upTo}, and could also vote twice in a term. An operator removes it, and adds it as a new server.`,
+    tell: `${who(id)} was counted up to entry ${upTo}, and now answers that its log is shorter.`,
     shows: endsCard([found.process, id].map((one) => ({ id: one, log: logIn(world, one) }))),
   })
 }

@@ -5,6 +5,7 @@ import {
   MS,
   names,
   type ProcessId,
+  type Trip,
   verb,
   who,
   type World,
@@ -14,6 +15,7 @@ import type { Entry } from '../../../protocol/log/entry.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
+import { entriesText } from '../../labels.ts'
 import { DECIDES, logsCard, MISSING, serversCard } from '../cards.ts'
 import { commandOn, isAsleep, obstacleOf, opening } from '../faults.ts'
 import { earliest, entryWords, has, holds, latest, logIn, stateIn, votersIn } from '../lookups.ts'
@@ -46,8 +48,13 @@ function tallyOf(world: World<Raft>, leader: ProcessId, entry: Entry, index = en
 function drawCopy({ trace, sketch }: Inquiry<Raft>, { entry }: Logged, copy: Copy, until: Event<Raft>): void {
   const { follower, lost, sent, ack } = copy
   const look = { hue: termHue(entry.term) }
-  sketch.arrow(lost, lost[0] && carries(lost[0], entry.index) ? 'copy' : 'heartbeat', look)
-  sketch.arrow(sent, sent && carries(sent, entry.index) ? 'copy' : 'heartbeat', look)
+  const labelOf = (trip: Trip<Raft> | undefined) => {
+    const entries = trip?.message.type === 'AppendEntries' ? trip.message.entries : []
+    if (trip && carries(trip, entry.index)) return 'copy'
+    return entries[0] ? entriesText(entries[0].index, entries[0].index + entries.length - 1) : 'heartbeat'
+  }
+  sketch.arrow(lost, labelOf(lost[0]), look)
+  sketch.arrow(sent, labelOf(sent), look)
   sketch.arrow(ack, 'got it')
   if (!sent?.end || sent.arrival > until.seq) return
   const saved = ack?.sent ?? until

@@ -122,7 +122,7 @@ function drawSkippedCheck({ trace, sketch }: Inquiry<Raft>, event: Event<Raft>, 
     verdict: 'broken',
   })
   if (!trace.isSameStep(trip.end, event))
-    sketch.mark(event, 'the difference stays', { tell: 'The leader never repairs that entry.' })
+    sketch.mark(event, 'the difference stays', { tell: 'The leader has not repaired that entry.' })
   return true
 }
 

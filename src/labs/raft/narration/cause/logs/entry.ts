@@ -56,7 +56,7 @@ function drawEntry(inquiry: Inquiry<Raft>, entry: Entry, id: ProcessId): void {
   sketch.show(leader, id)
   sketch.mark(event, isNoop ? 'new leader: logs a no-op' : `logs ${entryWords(trace, entry)}`, {
     tell: isNoop
-      ? `${who(leader)} begins term ${entry.term} with an empty entry. When that is committed, so is everything before it.`
+      ? `${who(leader)} begins term ${entry.term} with an empty entry. A leader commits older entries only with one of its own term.`
       : `${who(leader)} logs ${entryWords(trace, entry)}, and sends copies.`,
   })
   if (commit) drawCommit(inquiry, logged, commit)

@@ -7,13 +7,15 @@ import {
   type StateRow,
   who,
 } from '../../../../../kit/index.ts'
+import type { Entry } from '../../../protocol/log/entry.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
-import { holders } from '../bars.ts'
+import { holders, leading } from '../bars.ts'
 import { DECIDES, serversCard, valuesCard } from '../cards.ts'
-import { entryWords, logIn, stateIn, votersIn } from '../lookups.ts'
+import { entryWords, leadersIn, logIn, stateIn, votersIn } from '../lookups.ts'
 import { drawCommit, drawShortfall } from './commit.ts'
 import { commitOf } from './copies.ts'
+import { drawCheck, isRejected } from './rejection.ts'
 
 type Change = Noted<Raft, 'configProposed'>
 type AtServer = Event<Raft> & { process: ProcessId }
@@ -21,32 +23,96 @@ type AtServer = Event<Raft> & { process: ProcessId }
 const sizeWords = ({ length }: readonly ProcessId[]): string =>
   `${plural(length, 'voter')}, needs ${majorityOf(length)}`
 
+/** The step in which a leader logs a change, and the message that led to it. Returns the entry. */
+function drawLogging({ trace, sketch }: Inquiry<Raft>, change: Change): Entry | undefined {
+  const { process: leader, note } = change
+  const world = trace.worldAfter(change)
+  const entry = logIn(world, leader).at(note.index - 1)
+  if (entry === undefined) return undefined
+  const text = entryWords(trace, entry)
+  const isAtOnce = world.config.configTakesEffect === 'append'
+  const before = votersIn(trace.worldBefore(change), leader)
+  const { voters, learners, outgoing } = note.config
+  const ids = note.changes.map(({ id }) => id)
+  const trip = trace.broughtBy(change)
+  const isPromotion = trip?.message.type === 'AppendEntriesReply' && ids.includes(trip.from)
+  sketch.bars(holders(trace, entry))
+  sketch.show(leader, ...ids)
+  if (trip?.message.type === 'JoinRequest') sketch.arrow(trip, 'may I join?')
+  else if (isPromotion) sketch.arrow(trip, 'I have your log')
+  const logs = `${isPromotion ? `${who(trip.from)} has caught up, so ` : ''}${who(leader)} logs ${text} like a write.`
+  const voteless = ids.filter((id) => learners.includes(id))
+  if (outgoing.length === 0 && voters.toSorted().join() === before.toSorted().join()) {
+    sketch.mark(change, `logs ${text}`, {
+      tell: `${logs} A learner has no vote, so a majority is still ${majorityOf(voters.length)} of ${voters.length}.`,
+      shows: serversCard(['voters', voters], ['no vote', voteless, DECIDES]),
+    })
+    return entry
+  }
+  sketch.mark(change, `logs ${text}`, {
+    tell: `${logs} The ${isAtOnce ? 'new voters count at once' : 'old voters count until it is applied'}.`,
+    shows: valuesCard(
+      ['before', sizeWords(before), isAtOnce ? {} : DECIDES],
+      ['after', sizeWords(voters), isAtOnce ? DECIDES : {}],
+    ),
+  })
+  return entry
+}
+
+export function drawProposal(inquiry: Inquiry<Raft>, change: Change): void {
+  const entry = drawLogging(inquiry, change)
+  if (entry) inquiry.sketch.ask(`Why does ${who(change.process)} log ${entryWords(inquiry.trace, entry)}?`)
+}
+
+/** A learner, or a server that has asked to join and is no member yet. False for any other. */
+export function drawNonVoter(inquiry: Inquiry<Raft>, id: ProcessId): boolean {
+  const { trace, sketch } = inquiry
+  const { world, end } = trace
+  const [leader] = leadersIn(world)
+  if (leader === undefined || votersIn(world, leader).includes(id)) return false
+  const asked = trace.notes('asksToJoin').findLast(({ process }) => process === id)
+  const change = trace.notes('configProposed').findLast(({ note }) => note.changes.some((one) => one.id === id))
+  const isLearner = change?.note.config.learners.includes(id) === true
+  if (!isLearner && (!asked || asked.seq < (change?.seq ?? 0))) return false
+  sketch.ask(`Why has ${who(id)} no vote?`)
+  sketch.show(leader, id)
+  if (asked) sketch.mark(asked, 'asks to join', { tell: `${who(id)} asks to join as a ${asked.note.as}.` })
+  if (!change || !isLearner) {
+    const request = trace.trips('JoinRequest').findLast(({ from }) => from === id)
+    sketch.bars(leading)
+    sketch.arrow(request, 'may I join?')
+    sketch.fault(request)
+    sketch.mark(end, 'no member yet', { on: id, tell: `No leader has logged ${who(id)} as a member.` })
+    return true
+  }
+  drawLogging(inquiry, change)
+  const copies = trace.trips('AppendEntries').filter(({ to, sent }) => to === id && sent.seq > change.seq)
+  const copy = copies.findLast(({ message }) => message.entries.length > 0) ?? copies.at(-1)
+  if (copy && isRejected(trace, copy)) drawCheck(inquiry, copy, end)
+  else sketch.arrow(copy, copy?.message.entries[0] ? 'entries' : 'heartbeat')
+  sketch.fault(copy)
+  sketch.mark(end, 'learner: no vote', {
+    on: id,
+    tell: `${who(id)} is a learner, and has ${logIn(world, id).length} of ${who(leader)}’s ${plural(logIn(world, leader).length, 'entry', 'entries')}.`,
+  })
+  return true
+}
+
 /** A change of the members, and the majority that it needs. */
 export function drawChange(inquiry: Inquiry<Raft>, change: Change): void {
   const { trace, sketch } = inquiry
   const { process: leader, note } = change
-  const world = trace.worldAfter(change)
-  const entry = logIn(world, leader).at(note.index - 1)
+  const entry = drawLogging(inquiry, change)
   if (entry === undefined) return
   const commit = commitOf(trace, entry)
-  const text = entryWords(trace, entry)
-  const isAtOnce = world.config.configTakesEffect === 'append'
-  const before = votersIn(trace.worldBefore(change), leader)
-  sketch.ask(`Why is ${text} ${commit ? '' : 'not '}committed?`)
-  sketch.bars(holders(trace, entry))
-  sketch.show(leader, ...note.changes.map(({ id }) => id))
-  sketch.mark(change, `logs ${text}`, {
-    tell: `${who(leader)} logs ${text} like a write. The ${isAtOnce ? 'new voters count at once' : 'old voters count until it is applied'}.`,
-    shows: valuesCard(
-      ['before', sizeWords(before), isAtOnce ? {} : DECIDES],
-      ['after', sizeWords(note.config.voters), isAtOnce ? DECIDES : {}],
-    ),
-  })
+  sketch.ask(`Why is ${entryWords(trace, entry)} ${commit ? '' : 'not '}committed?`)
   const logged = { entry, leader, term: note.term, event: change }
   if (commit) drawCommit(inquiry, logged, commit)
   else drawShortfall(inquiry, logged, trace.end)
+  const endsAtCommit = inquiry.event?.type === 'noted' && inquiry.event.note.type === 'configCommitted'
   const down = trace.notes('steppedDown').find((one) => one.process === leader && one.seq > change.seq)
-  if (commit && down?.note.because === null && down.at - commit.at < world.config.electionTimeoutMax)
+  if (endsAtCommit || !commit) return
+  if (down?.note.because === null && down.at - commit.at < trace.world.config.electionTimeoutMax)
     sketch.mark(down, 'no voter: steps down', { tell: `${who(leader)} is no voter any more, and steps down.` })
 }
 

@@ -5,7 +5,7 @@ import { holders, leading } from '../bars.ts'
 import { logsCard, serversCard } from '../cards.ts'
 import { faultsAround } from '../faults.ts'
 import { entryWords, has, leadersIn, logIn, requestOf, votersIn } from '../lookups.ts'
-import { drawMissed } from './catch-up.ts'
+import { drawMissed } from './missed.ts'
 import { drawCommit } from './commit.ts'
 import { commitOf, originOf } from './copies.ts'
 import { drawAnswer } from './loss.ts'
@@ -37,7 +37,7 @@ export function drawForcedLoss(inquiry: Inquiry<Raft>, entry: Entry, forced: For
   if (commit.seq > forced.seq) {
     markForcing(inquiry, forced)
     const end = trace.event(request?.wrong?.seq) ?? trace.end
-    return sketch.mark(end, `never gets ${text}`, {
+    return sketch.mark(end, `lacks ${text}`, {
       on: founder,
       verdict,
       tell: `Only the old cluster has ${text}. The two share no later write.`,
@@ -102,6 +102,6 @@ export function drawExit(inquiry: Inquiry<Raft>, exit: Noted<Raft, 'expelled' | 
     verdict: 'allowed',
     tell: forced
       ? `${who(note.by)} tells ${who(id)} that it was removed, so it exits.`
-      : `${who(note.by)} knows ${who(id)} as a member. It has forgotten its votes and entries, so it may return only as a new one.`,
+      : `${who(note.by)} knows ${who(id)} as a member. It has forgotten its votes and entries, so it exits.`,
   })
 }

@@ -26,7 +26,11 @@ export function drawRisk(inquiry: Inquiry<Raft>, entry: Entry): boolean {
   if (last === undefined) return false
   const text = entryWords(trace, entry)
   const isGone = !world.ids('server').some((id) => has(world, id, entry))
-  sketch.ask(isGone ? `Why is ${entryWords(trace, entry, 'saved')} lost?` : `Why may ${text} be lost?`)
+  sketch.ask(
+    isGone
+      ? `Why is ${entryWords(trace, entry, 'saved')} lost?`
+      : `Why does a majority lack ${entryWords(trace, entry, 'committed')}?`,
+  )
   sketch.bars(holders(trace, entry))
   drawCommit(inquiry, logged, commit, true)
   drawForgetting(inquiry, lapses, text)
@@ -35,7 +39,7 @@ export function drawRisk(inquiry: Inquiry<Raft>, entry: Entry): boolean {
     verdict: 'allowed',
     tell: isGone
       ? `No server has ${text} any more.`
-      : `${verb(lacking, 'lacks', 'lack')} ${text}. They can elect a leader without it.`,
+      : `${verb(lacking, 'lacks', 'lack')} ${text}. That is a majority, which is enough for an election.`,
     shows: serversCard(
       ['have it', voters.filter((id) => !lacking.includes(id)), { hue: termHue(entry.term) }],
       ['lack it', lacking, MISSING],

@@ -4,13 +4,13 @@ import { termHue } from '../../../view-model/term-hue.ts'
 import { holders } from '../bars.ts'
 import { obstacleOf, opening } from '../faults.ts'
 import { drawCommit, drawShortfall } from '../logs/commit.ts'
-import { type Commit, commitOf, erasuresOf, type Logged } from '../logs/copies.ts'
+import { type Commit, commitOf, erasuresOf, type Logged, originOf } from '../logs/copies.ts'
 import { drawAnswer, drawLoss } from '../logs/loss.ts'
-import { commandWords, entryWords, has, keyOf } from '../lookups.ts'
+import { commandWords, entryWords, has, keyOf, logIn } from '../lookups.ts'
 import { drawAsking, markNoAnswer, repliesTo, requestsOf, whyNoResult } from './asking.ts'
 import { drawLostWrite, loggedFor } from './logged.ts'
 import { drawRead, markValue } from './read.ts'
-import { drawRetry } from './retry.ts'
+import { drawRepeat, drawRetry } from './retry.ts'
 import { drawStaleRead } from './stale-read.ts'
 import { drawUnserved } from './unserved.ts'
 
@@ -110,6 +110,7 @@ function drawLogged(
     sketch.mark(completed, 'believes it', { tell: `${who(client)} believes that ${text} is done.` })
     return sketch.ask(`Why does ${who(client)} get an answer before a majority has ${text}?`)
   }
+  if (commit && reply && !isRead) drawRepeat(inquiry, request, logged, reply)
   if (isAnswered) return markAnswer(inquiry, request, logged)
   sketch.arrow(reply, `${isRead ? 'answer' : 'saved'}${completed && reply?.fate === 'arrived' ? ', too late' : ''}`)
   const obstacle = reply ? sketch.obstacle(reply) : ''
@@ -130,7 +131,7 @@ function drawSuccessor({ trace, sketch }: Inquiry<Raft>, { entry, event }: Logge
   const won = trace.notes('becameLeader').findLast(({ seq }) => seq > event.seq && seq < until.seq)
   if (won === undefined || !has(trace.worldAfter(won), won.process, entry)) return
   sketch.mark(won, 'wins, and needs an entry of its own', {
-    tell: `${who(won.process)} wins with ${entryWords(trace, entry)}. Copies of an entry from an earlier term do not commit it (Figure 8), but an entry of term ${won.note.term} will.`,
+    tell: `${who(won.process)} wins with ${entryWords(trace, entry)}. Copies of an entry from an earlier term do not commit it (Figure 8), and no entry of term ${won.note.term} is committed yet.`,
   })
 }
 
@@ -159,6 +160,22 @@ function drawCommitted(inquiry: Inquiry<Raft>, logged: Logged, commit: Commit, a
   drawCommit(inquiry, logged, commit)
   const news = answer && !trace.isSameStep(answer, commit) ? trace.broughtBy(answer) : null
   if (news?.message.type === 'AppendEntries') sketch.arrow(news, 'committed', { hue: termHue(news.message.term) })
+}
+
+/** Why a leader commits the last request among these entries. */
+export function drawCommitStep(inquiry: Inquiry<Raft>, commit: Commit): void {
+  const { trace, sketch } = inquiry
+  const { index, entries } = commit.note
+  const entry = logIn(trace.worldBefore(commit), commit.process)
+    .slice(index - entries, index)
+    .findLast(({ client }) => client !== '')
+  const logged = entry && originOf(trace, entry)
+  if (!logged) return
+  const text = entryWords(trace, entry)
+  sketch.ask(`Why is ${text} committed?`)
+  sketch.bars(holders(trace, entry))
+  sketch.mark(logged.event, `logs ${text}`, { tell: `${who(logged.leader)} logs ${text}, and sends copies.` })
+  drawCommitted(inquiry, logged, commit, undefined)
 }
 
 function markAnswer(inquiry: Inquiry<Raft>, request: Requested<Raft>, { entry }: Logged): void {

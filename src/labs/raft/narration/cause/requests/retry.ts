@@ -1,8 +1,9 @@
-import { type Event, type Inquiry, type Requested, type Trip, who } from '../../../../../kit/index.ts'
+import { type Event, type Inquiry, type Noted, type Requested, type Trip, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { values, valueWords } from '../bars.ts'
+import { leading, values, valueWords } from '../bars.ts'
 import { DECIDES, valuesCard } from '../cards.ts'
+import { obstacleOf, opening } from '../faults.ts'
 import { commitOf, type Logged } from '../logs/copies.ts'
 import { commandWords, keyOf } from '../lookups.ts'
 import { repliesTo, requestsOf } from './asking.ts'
@@ -40,6 +41,64 @@ export function drawRetry(inquiry: Inquiry<Raft>, request: Requested<Raft>, logg
   })
   sketch.mark(completed, 'saved', { verdict: 'fine', tell: 'This time the answer arrives.' })
   return true
+}
+
+/** The retry that a server answers with an entry that was logged before the retry arrived. */
+export function drawRepeat(
+  { trace, sketch }: Inquiry<Raft>,
+  request: Requested<Raft>,
+  logged: Logged,
+  reply: Trip<Raft>,
+) {
+  const { from: server, sent } = reply
+  const asked = requestsOf(trace, request).filter(({ from }) => from === request.client)
+  const retry = asked.findLast(({ to, arrival }) => to === server && arrival < sent.seq)
+  if (!retry?.end || retry === asked[0] || retry.arrival <= logged.event.seq) return
+  const client = who(request.client)
+  const serial = `${client} #${retry.message.serial}`
+  sketch.arrow(retry, `${commandWords(request.what.command)} again`)
+  if (trace.worldAfter(retry.end).config.mistakes.noDeduplication) return
+  sketch.mark(sent, 'same number: counts once', {
+    tell: `${client} has sent it again. ${who(server)} knows the request by its serial number, and answers with the result of entry ${logged.entry.index}.`,
+    shows: valuesCard([`entry ${logged.entry.index}`, serial], ['retry', serial, DECIDES]),
+  })
+}
+
+/** Why a client turns to another server: the last one has not answered in time, or does not lead. */
+export function drawNextTry(inquiry: Inquiry<Raft>, event: Noted<Raft, 'askedAgain' | 'redirected'>): void {
+  const { trace, sketch } = inquiry
+  const { process: client, note } = event
+  const request = trace.requests().find(({ id }) => id === note.operation)
+  const asked = request && requestsOf(trace, request)
+  const last = asked?.findLast(({ from, to, sent }) => from === client && to === note.from && sent.seq < event.seq)
+  if (!request || !last) return
+  const text = commandWords(request.what.command)
+  const server = who(note.from)
+  sketch.bars(leading)
+  sketch.arrow(last, text)
+  const redirect = note.type === 'redirected' ? trace.broughtBy(event) : null
+  if (redirect) {
+    const known = note.to === null ? 'knows no leader' : `takes ${who(note.to)} for the leader`
+    sketch.ask(`Why does ${server} send ${who(client)} away?`)
+    sketch.arrow(redirect, note.to === null ? 'no leader known' : `ask ${who(note.to)}`)
+    sketch.mark(redirect.sent, known, { tell: `${server} does not take “${text}”, and ${known}.` })
+    return sketch.mark(event, 'no result', { tell: `${who(client)} gets that answer instead of a result.` })
+  }
+  const replies = repliesTo(trace, request).filter(({ sent }) => sent.seq > last.arrival && sent.seq < event.seq)
+  const reply = replies.find(({ from }) => from === note.from)
+  const { causes, clause } = obstacleOf(inquiry, [last, reply], trace.worldAfter(event))
+  const crash = trace
+    .events('crashed')
+    .find(({ process, seq }) => process === note.from && seq > last.arrival && seq < (reply?.sent ?? event).seq)
+  const time = sketch.between(last.sent, event)
+  sketch.ask(`Why does ${who(client)} send “${text}” again?`)
+  sketch.arrow(reply, reply?.message.type === 'NotLeader' ? 'not the leader' : 'answer')
+  sketch.fault([...causes, crash])
+  sketch.mark(last.sent, '', { tell: `${who(client)} sends “${text}” to ${server}.` })
+  sketch.wait(client, last.sent, event, `waits ${time}`)
+  sketch.mark(event, `tries ${who(note.to ?? note.from)}`, {
+    tell: `${opening(clause)}${who(client)} has no result after ${time}, and sends the same request to ${who(note.to ?? note.from)}.`,
+  })
 }
 
 /** Two entries of one request that are both applied, the second one at `at` or with its commit. */

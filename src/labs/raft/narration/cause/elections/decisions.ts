@@ -1,0 +1,97 @@
+import { type Inquiry, type Noted, who } from '../../../../../kit/index.ts'
+import type { Raft } from '../../../types.ts'
+import { termHue } from '../../../view-model/term-hue.ts'
+import { terms } from '../bars.ts'
+import { endsCard } from '../cards.ts'
+import { logIn } from '../lookups.ts'
+import { ballotsOf, type Campaign, campaignsIn } from './campaign.ts'
+import { drawComparison, drawRivals } from './failure.ts'
+import { drawSilence, silenceOf } from './silence.ts'
+import { comparisonWords, drawBallot, drawVotes, markWin } from './votes.ts'
+
+/* One server's decision in an election. Each drawing ends with that decision, whatever has come of the election. */
+
+function drawStart(inquiry: Inquiry<Raft>, campaign: Campaign): void {
+  const { term } = campaign
+  const silence = silenceOf(inquiry.trace, campaign)
+  inquiry.sketch.bars(terms(Math.min(silence.first.note.term - 1, silence.heard?.message.term ?? term), term))
+  drawSilence(inquiry, silence)
+}
+
+export function drawCandidacy(inquiry: Inquiry<Raft>, begun: Campaign['begun']): void {
+  const { trace, sketch } = inquiry
+  const all = campaignsIn(trace)
+  const campaign = all.find((one) => one.begun.seq === begun.seq)
+  if (campaign === undefined) return
+  const { candidate, term, isPre } = campaign
+  sketch.ask(`Why does ${who(candidate)} ${isPre ? 'ask for pre-votes' : `campaign for term ${term}`}?`)
+  drawStart(inquiry, campaign)
+  if (trace.isSameStep(silenceOf(trace, campaign).first, begun)) return
+  const pre = all.find((one) => one.isPre && one.over?.seq === begun.seq && !isPre)
+  for (const ballot of pre ? ballotsOf(trace, pre) : [])
+    if (!ballot.refusal && (ballot.reply?.arrival ?? Infinity) < begun.seq) drawBallot(inquiry, pre ?? campaign, ballot)
+  sketch.mark(begun, pre ? 'enough pre-votes' : 'times out again', {
+    tell: `${pre ? 'A majority has granted its pre-vote' : 'It still hears no leader'}, so ${who(candidate)} asks for ${isPre ? 'pre-votes' : 'votes'} for term ${term}.`,
+  })
+}
+
+export function drawVote(inquiry: Inquiry<Raft>, vote: Noted<Raft, 'voted' | 'refusedVote'>): void {
+  const { trace, sketch } = inquiry
+  const { process: id, note } = vote
+  const request = trace.broughtBy(vote)
+  const campaign = campaignsIn(trace).findLast(
+    ({ candidate, begun }) => candidate === note.candidate && begun.seq < (request?.sent.seq ?? 0),
+  )
+  if (!request || !campaign) return
+  const { candidate, isPre, term, begun } = campaign
+  drawStart(inquiry, campaign)
+  drawBallot(inquiry, campaign, { request, reply: undefined, refusal: undefined })
+  if (note.type === 'voted') {
+    const theirs = logIn(trace.worldAfter(begun), candidate)
+    const own = logIn(trace.worldAfter(vote), id)
+    const logs = [
+      { id: candidate, log: theirs },
+      { id, log: own },
+    ]
+    sketch.ask(`Why does ${who(id)} vote for ${who(candidate)}?`)
+    return sketch.mark(vote, `votes for ${who(candidate)}`, {
+      shows: endsCard(logs),
+      tell: `${who(id)} compares ${who(candidate)}’s log with its own (${comparisonWords(theirs, own)}), and gives it its vote of term ${term}.`,
+    })
+  }
+  const refusal = { ...vote, note }
+  const ballot = { request, reply: undefined, refusal }
+  sketch.ask(`Why does ${who(id)} refuse ${who(candidate)} its ${isPre ? 'pre-vote' : 'vote'}?`)
+  if (note.why === 'notUpToDate') return drawComparison(inquiry, campaign, ballot)
+  if (note.why === 'alreadyVoted') drawRivals(inquiry, campaign, [ballot])
+  const beat = trace.trips('AppendEntries').findLast(({ to, arrival }) => to === id && arrival < vote.seq)
+  if (note.why === 'leaderCurrent') sketch.arrow(beat, 'heartbeat', { hue: termHue(note.term) })
+  const chosen = note.votedFor === id ? 'itself' : who(note.votedFor ?? 'another')
+  const reason = {
+    alreadyVoted: `has voted for ${chosen} in term ${note.term}`,
+    oldTerm: `is in term ${note.term} already`,
+    leaderCurrent: 'has heard from a leader lately',
+  }[note.why]
+  sketch.mark(vote, `${reason}: refuses`, { tell: `${who(id)} ${reason}, so it refuses.` })
+}
+
+/** A candidate that hears from a leader, or of a later term. */
+export function drawWithdrawal(inquiry: Inquiry<Raft>, down: Noted<Raft, 'steppedDown'>): void {
+  const { trace, sketch } = inquiry
+  const { process: id, note } = down
+  const all = campaignsIn(trace)
+  const own = all.find(({ over }) => over?.seq === down.seq)
+  const news = trace.broughtBy(down)
+  if (!own || !news) return
+  const isLeader = news.message.type === 'AppendEntries' || news.message.type === 'InstallSnapshot'
+  const winner = all.find(({ term, won }) => term === note.term && won && won.seq > own.begun.seq && won.seq < down.seq)
+  sketch.ask(`Why does ${who(id)} give up its candidacy?`)
+  drawStart(inquiry, own)
+  if (isLeader && winner?.won) {
+    drawVotes(inquiry, winner)
+    markWin(inquiry, winner.won)
+  }
+  sketch.arrow(news, `${isLeader ? 'I lead' : 'it is'} term ${note.term}`, { hue: termHue(note.term) })
+  const heard = isLeader ? `from ${who(news.from)}, which leads term ${note.term}` : `of the later term ${note.term}`
+  sketch.mark(down, 'gives up', { tell: `${who(id)} hears ${heard}, and becomes a follower.` })
+}
