@@ -7,7 +7,7 @@ import { arrival } from './narration/arrival.ts'
 import { contents } from './narration/contents.ts'
 import { facts, payload } from './narration/payload.ts'
 import { routineText } from './narration/routine-words.ts'
-import { actionText, story } from './narration/story.ts'
+import { actionText, isTold, story } from './narration/story.ts'
 import { admit } from './protocol/admission.ts'
 import { DEFAULT_CONFIG } from './protocol/config.ts'
 import { givenLatency } from './protocol/heartbeats.ts'
@@ -89,6 +89,7 @@ export const lab: Lab<Gossip> = {
   verbs,
   aliases: {},
   story,
+  isTold,
   arrival,
   routineText,
   surveys: async () => (await import('./surveys/index.ts')).surveys,

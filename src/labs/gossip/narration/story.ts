@@ -1,5 +1,6 @@
 import {
   castName,
+  elapsed,
   type Event,
   formatDuration,
   listOf,
@@ -21,9 +22,31 @@ import type { Action, Gossip, Note } from '../types.ts'
 
 /** This lab's stories. Generic events, such as crashes and cuts, are narrated elsewhere. */
 export function story(event: Event<Gossip>, world: World<Gossip>): Sentence | null {
-  if (event.type !== 'noted') return null
+  if (event.type !== 'noted') return exchangeSentence(event, world)
   const sentence = noteSentence(event.process, event.note, world)
   return sentence && { ...linkOf(event.process, event.note, world), ...sentence }
+}
+
+/** An exchange of member lists leaves no note, so its message is told. */
+export const isTold = (event: Event<Gossip>, world: World<Gossip>): boolean => exchangeSentence(event, world) !== null
+
+/** Reports a member list that makes a server believe another alive. Joins have their own lines. Small clusters only. */
+function exchangeSentence(event: Event<Gossip>, world: World<Gossip>): Sentence | null {
+  if (event.type !== 'delivered' || event.message.type !== 'PushPull' || event.message.join) return null
+  const { process: id, from } = event
+  const state = world.state(id)
+  if (state === null || world.ids('server').length > MAX_MATRIX) return null
+  const now = elapsed(world.clock(id), world.now)
+  // The list that answers its join comes before its first regular exchange.
+  if (event.message.reply && state.startedAt > 0 && now - state.startedAt < world.configOf(id).pushPullInterval)
+    return null
+  const back = state.touched.filter((node) => {
+    const row = state.members.get(node)
+    return node !== id && row?.standing === 'alive' && row.since >= now
+  })
+  if (back.length === 0) return null
+  const text = `${id} gets ${from}’s member list in a push/pull, and learns that ${listOf(back, { max: 6 })} ${back[1] ? 'are' : 'is'} alive`
+  return { ...say(text, [id, ...back], 'good'), brief: `${id} got ${from}’s member list`, isTurn: true }
 }
 
 /** A told event as a link of the chain below the headline. */
@@ -176,7 +199,7 @@ function refutationSentence(
 function unheardBy(unaware: readonly ProcessId[], world: World<Gossip>, id: ProcessId): string {
   if (unaware.length === 0) return ''
   const patience = formatDuration(world.configOf(id).gossipToTheDead)
-  return `, which ${listOf(unaware, { max: 6 })} will hear by another join only: the dead are told nothing after ${patience}`
+  return `, but its gossip does not go to ${listOf(unaware, { max: 6 })}: the dead are told nothing after ${patience}`
 }
 
 /** Reports when the last server adopts a belief. Small clusters only. */
@@ -194,7 +217,7 @@ function agreementSentence(id: ProcessId, { node, standing }: Of<'believes'>, wo
   )
     return reunionSentence(id, node, live, world)
   return say(
-    `${others.length === 1 ? `The other, ${others[0]}, believes` : `All ${others.length} others believe`} that ${node} is ${standing}`,
+    `${others.length === 1 ? `The other, ${others[0]}, believes` : `All ${others.length} others believe`} that ${node} ${standing === 'left' ? 'has' : 'is'} ${standing}`,
     [id, node],
     standing === 'alive' ? 'good' : 'plain',
   )

@@ -40,7 +40,7 @@ it('says that a join which let two refute to nobody needs another one, and after
   while (sim.now < seconds(60) && !(silent('g1', 'g2') && silent('g2', 'g1'))) sim.advanceTo(sim.now + ms(20))
   sim.apply({ type: 'mend', links: LINKS })
   join()
-  const unheard = /^g\d refutes what a push\/pull says, .* in incarnation 2, which g\d will hear by another join only/
+  const unheard = /^g\d refutes what a push\/pull says, .* in incarnation 2, but its gossip does not go to g\d/
   expect(told.filter((text) => unheard.test(text))).toHaveLength(2)
   join()
   expect(told.filter((text) => unheard.test(text))).toHaveLength(2)

@@ -62,7 +62,7 @@ it('after a long cut a rejoin turns to the other half, and why says that each ha
   timeline.act({ type: 'mend', links })
   timeline.seek(seconds(61))
   const apart = await said({ type: 'process', process: 'g1' })
-  expect(apart).toMatch(/^Why do the two sides stay apart\? .* Reconnects are off, so it takes a join\. .*forgot g5/)
+  expect(apart).toMatch(/^Why do the two sides stay apart\? .* Reconnects are off\. .*forgot g5/)
   const joinItem = () =>
     menu(view(), 'g1', viewWorld(lab, timeline.world, []), {})
       .flat()

@@ -177,9 +177,7 @@ it('tells why a running server is still believed dead, and then why it is forgot
   cut(['g1'], 0)
   for (let i = 0; i < 5000 && !(isSilent('g1', 'g2') && isSilent('g2', 'g1')); i++) player.wait(seconds(0.02))
   heal(0)
-  expect((await belief('g1', 'g2')).steps.at(-1)).toMatch(
-    /^g2 has not refuted it.* No gossip carries the word any more/,
-  )
+  expect((await belief('g1', 'g2')).steps.at(-1)).toMatch(/^g2 has not refuted its death.* No gossip is left/)
   act('g1', { type: 'join', via: 'g2' }, 0.5)
   expect((await belief('g1', 'g2')).steps.at(-1)).toMatch(/^g2 has refuted it, in incarnation 2, and g1 has not heard/)
   player.wait(seconds(60))

@@ -47,7 +47,7 @@ export function drawAbsence(asked: Asked, spread: Spread, target: ProcessId): vo
         : isOver
           ? `All have stopped telling it, and anti-entropy ${repairs ? `has not reached ${who(target)} yet` : 'is off'}.`
           : `${text} is still spreading, and has not reached ${who(target)} yet.`
-  sketch.mark(until, isLeftOut && !repairs ? 'never hears it' : 'has not heard', {
+  sketch.mark(until, 'has not heard', {
     on: target,
     verdict: isOver || isCut ? 'allowed' : null,
     tell: state,

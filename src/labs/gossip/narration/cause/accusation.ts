@@ -9,7 +9,7 @@ import {
   who,
 } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
-import { type Asked, lastTurn, PINK, rowIn, rowOf, type Turn, turnsAbout } from './parts.ts'
+import { type Asked, lastTurn, PINK, rowIn, rowOf, softened, type Turn, turnsAbout } from './parts.ts'
 import { type Detail, drawFailedProbe, type Failed } from './probe.ts'
 
 export type Declared = Noted<Gossip, 'declares'>
@@ -130,10 +130,9 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
   sketch.show(node, holder)
   if (failed) drawFailedProbe(asked, failed, heard ? 'brief' : 'full')
   if (heard) {
-    const isList = heard.message.type === 'PushPull'
-    sketch.arrow(heard, `${isList ? 'list: ' : ''}${who(node)} is ${rowIn(heard.message, node)?.standing}`)
+    sketch.arrow(heard, heard.message.type === 'PushPull' ? 'my member list' : `${who(node)} is suspect`)
     sketch.mark(turn, 'suspects it too', {
-      tell: `${who(holder)} hears it from ${who(heard.from)}, and suspects it too.`,
+      tell: `${who(holder)} hears it from ${who(heard.from)}, and suspects it too.${softened(heard, node)}`,
     })
   }
   if (!isOpen) return
@@ -144,7 +143,7 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
     sketch.wait(holder, turn, until, `waits ${sketch.between(turn, until)}`)
     return sketch.mark(until, 'no verdict', {
       on: holder,
-      tell: `${who(holder)} never declares ${who(node)} dead.`,
+      tell: `${who(holder)} has no timer, and has not declared ${who(node)} dead.`,
       shows: [valueRow('confirmations', 0, 'decides'), valueRow('timer', 'none', 'lacks')],
     })
   }
@@ -154,7 +153,7 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
   sketch.wait(holder, turn, until, 'waits for a refutation')
   sketch.mark(until, `${left} left`, {
     on: holder,
-    tell: `${who(holder)} declares ${who(node)} dead in ${left}, unless a refutation comes.`,
+    tell: `No refutation has come, and ${who(holder)}’s timer for ${who(node)} has ${left} left.`,
   })
 }
 

@@ -1,10 +1,11 @@
-import { type Holding, type ProcessId, type Trip, valueRow, who, type World } from '../../../../kit/index.ts'
+import { type Holding, names, type ProcessId, type Trip, valueRow, who, type World } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 import { beliefOf, MAX_MATRIX } from '../../view-model/beliefs.ts'
-import { drawDeath } from './death.ts'
+import { drawDeath, drawLastingDeath } from './death.ts'
 import { drawCommand, sets } from './faults.ts'
 import { type Asked, BLUE, isCutEitherWay, lastTurn, liveIn, PINK } from './parts.ts'
-import { ownPings } from './probe.ts'
+import { ownPings, probeOf } from './probe.ts'
+import { drawReadmission, forgettingBefore } from './readmission.ts'
 import { callLabel, drawRefutation } from './refutation.ts'
 
 /** Two groups of servers. The first of each stands for its group. */
@@ -25,6 +26,10 @@ function sidesOf(world: World<Gossip>, a: ProcessId, b: ProcessId): Sides {
   ]
   return [sideOf(a, b), sideOf(b, a)]
 }
+
+/** Whether every running server is on one side, and apart from all on the other. */
+const isSplit = (world: World<Gossip>, [left, right]: Sides): boolean =>
+  left.length + right.length === liveIn(world).length && left.every((a) => right.every((b) => areApart(world, a, b)))
 
 /** What each server believes about the first one of the other side. A suspicion is too short to show. */
 const beliefsOf =
@@ -63,8 +68,11 @@ export function drawApart(asked: Asked, among?: ProcessId, other?: ProcessId): b
   const since = drawParting(asked, sides)
   const isCut = isCutEitherWay(world, a, b)
   const isDead = isGone(world, a, b) && isGone(world, b, a)
+  const isWhole = isSplit(world, sides)
+  if (!isCut && !isWhole) return drawLinked(asked, a, b, since)
   const [small, large] = sides[0].length > sides[1].length ? [sides[1], sides[0]] : sides
-  const both = small[1] ? 'the two sides' : `${who(small[0])} and ${large[1] ? 'the others' : who(large[0])}`
+  const groups = small[1] ? 'the two sides' : `${who(small[0])} and ${large[1] ? 'the others' : who(large[0])}`
+  const both = isWhole ? groups : `${who(a)} and ${who(b)}`
   if (!isCut) sketch.ask(`Why do ${both} stay apart?`)
   else sketch.ask(isDead ? `Why do ${both} believe each other dead?` : `Why does no ping get across the cut?`)
   const mended = trace.events('mended').findLast(({ seq }) => seq > since)
@@ -72,7 +80,7 @@ export function drawApart(asked: Asked, among?: ProcessId, other?: ProcessId): b
     trace,
     ({ fate, sent }) => fate === 'arrived' && sent.seq > (isCut ? since : (mended?.seq ?? since)),
   )
-  for (const side of sides) {
+  for (const side of isWhole ? sides : []) {
     const ping = recent.findLast(({ from, to }) => from === side[0] && side.includes(to))
     sketch.arrow(ping, 'pings its own side')
     if (ping) sketch.outline([ping.from, ping.to], ping.sent, until, `side of ${side.length}`)
@@ -85,13 +93,42 @@ export function drawApart(asked: Asked, among?: ProcessId, other?: ProcessId): b
   const isCalling = world.config.reconnectInterval > 0
   const hasLost = [a, b].some((id) => world.state(id)?.lost.size)
   if (!isCalling && hasLost) drawCommand(asked, until, { on: b, label: 'reconnects off' }, sets('reconnectInterval'))
-  const calls = isCalling ? 'No reconnect has got through yet.' : 'Reconnects are off, so it takes a join.'
-  sketch.mark(until, 'nobody calls the other side', {
+  const calls = isCalling ? ' No reconnect has got through yet.' : ' Reconnects are off.'
+  sketch.mark(until, 'pings only its own side', {
     on: b,
     verdict: 'allowed',
-    tell: `${mended ? 'The cut has healed' : 'The network works'}, but a server pings only members that it believes alive. ${hasLost ? calls : 'It takes a join.'}`,
+    tell: `${mended ? 'The cut has healed' : 'The network works'}, but a server pings only members that it believes alive.${hasLost ? calls : ''}`,
     shows: hasLost ? [valueRow('reconnects', isCalling ? 'not yet' : 'off', 'decides')] : [],
   })
+  return true
+}
+
+/** Two servers that have given each other up, although messages pass between their sides. */
+function drawLinked(asked: Asked, a: ProcessId, b: ProcessId, since: number): true {
+  const { trace, sketch, world, until } = asked
+  const goneCount = (id: ProcessId) => liveIn(world).filter((one) => one !== id && isGone(world, one, id)).length
+  const [node, holder] = goneCount(a) >= goneCount(b) ? [a, b] : [b, a]
+  const healed = Math.max(since, trace.events('mended').at(-1)?.seq ?? 0)
+  const ping = ownPings(
+    trace,
+    ({ from, sent, arrival }) => from === node && sent.seq > healed && arrival < until.seq,
+  ).at(-1)
+  const known = liveIn(world).filter((id) => id !== node && !isGone(world, node, id))
+  sketch.ask(`Why have ${who(node)} and ${who(holder)} not taken each other back?`)
+  sketch.arrow(ping, 'ping')
+  sketch.arrow(ping && probeOf(trace, ping).ack, 'ack')
+  const rest = known[0] ? `, but still believes ${names(known)} alive` : ''
+  sketch.mark(ping?.sent ?? until, `does not ping ${who(holder)}`, {
+    on: node,
+    tell: `${who(node)} does not ping ${who(holder)}${rest}.`,
+  })
+  if (beliefOf(world, holder, node) === 'dead') drawLastingDeath(asked, holder, node)
+  else
+    sketch.mark(until, `has no row for ${who(node)}`, {
+      on: holder,
+      verdict: 'allowed',
+      tell: `${who(node)} is not in ${who(holder)}’s list, and no message has said that it is alive.`,
+    })
   return true
 }
 
@@ -145,7 +182,7 @@ function drawParting(asked: Asked, sides: Sides): number {
 /** Looking at a server's beliefs takes a replay. */
 const MOST_CALLS = 6
 
-/** How servers find each other after the last heal or join: by a refutation, or else by a call to a forgotten one. */
+/** How servers find each other after the last heal or join: by a refutation, or by a member list that has a forgotten one. */
 export function drawReunion(asked: Asked): void {
   const { trace, sketch, until } = asked
   const joins = trace.events('acted').filter(({ action }) => action.type === 'join')
@@ -158,7 +195,9 @@ export function drawReunion(asked: Asked): void {
     .find(({ from, to, sent }) => beliefOf(trace.worldAfter(sent), from, to) === 'unknown')
   if (call) return drawCall(asked, call)
   const cut = trace.events('cut').at(-1)
-  if (drawMostAccused(asked, cut?.seq ?? 0, since) || drawApart(asked) || !cut || !mended) return
+  if (drawMostAccused(asked, cut?.seq ?? 0, since) || drawApart(asked)) return
+  const back = trace.notes('believes').findLast((turn) => turn.seq > since && forgettingBefore(trace, turn))
+  if ((back && drawReadmission(asked, back)) || !cut || !mended) return
   if (trace.notes('suspects').some(({ seq }) => seq > cut.seq)) return
   sketch.ask('Why has the cut left no trace?')
   sketch.say(`The cut lasted ${sketch.between(cut, mended)}. No probe has failed, so nobody was suspected.`, until)
@@ -202,5 +241,8 @@ function drawCall(asked: Asked, call: Trip<Gossip>): void {
   const how = isReconnect ? 'calls a lost member' : `joins through ${who(to)}`
   sketch.mark(sent, how, { tell: `${who(from)} ${how}, and the two exchange their member lists.` })
   if (reply?.end && reply.fate === 'arrived')
-    sketch.mark(reply.end, 'together again', { verdict: 'fine', tell: 'Gossip then tells the others on both sides.' })
+    sketch.mark(reply.end, 'together again', {
+      verdict: 'fine',
+      tell: `${who(from)} reads ${who(to)}’s list, and knows it again.`,
+    })
 }

@@ -20,6 +20,7 @@ import {
   wayOfWord,
 } from './parts.ts'
 import { drawFailedProbe, drawOpenProbe, ownPings, probeOf } from './probe.ts'
+import { drawReadmission } from './readmission.ts'
 import { drawRefutation, drawReturn, lastRefutation } from './refutation.ts'
 
 /** Why one server believes what it does about another. */
@@ -53,9 +54,11 @@ export function drawTurn(asked: Asked, turn: Turn): void {
     return drawSuspicion(asked, turn)
   }
   if (drawOldNews(asked, turn, holder, node) || drawRaise(asked, turn, holder, node)) return
+  const isRestarted = (lastStart(trace, node, until)?.at ?? 0) > 0
+  if (!isRestarted && drawReadmission(asked, turn)) return
   const refuted = lastRefutation(trace, node, turn)
   if (before !== 'unknown' && refuted?.note.incarnation === incarnation) return drawRefutation(asked, refuted, turn)
-  if ((lastStart(trace, node, until)?.at ?? 0) > 0 && before === 'unknown') return drawJoin(asked, node, holder)
+  if (isRestarted && before === 'unknown') return drawJoin(asked, node, holder)
   sketch.ask(`Why does ${who(holder)} believe ${who(node)} alive?`)
   sketch.bars(beliefsAbout(node))
   const path = wayOfWord(trace, turn, turn)
@@ -82,7 +85,7 @@ export function drawSuspected(asked: Asked, node: ProcessId, holder?: ProcessId)
   const latest = open.filter((turn) => open.findLast(({ process }) => process === turn.process) === turn)
   const turn = latest.find(({ process }) => process === holder) ?? latest[0]
   if (turn === undefined) return
-  sketch.ask(`Why is ${who(node)} suspected?`)
+  sketch.ask(asked.event ? `Why does ${who(turn.process)} suspect ${who(node)}?` : `Why is ${who(node)} suspected?`)
   drawSuspicion(asked, turn)
 }
 

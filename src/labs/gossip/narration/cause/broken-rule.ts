@@ -48,7 +48,7 @@ export function drawBrokenRule(
       return drawPassedOver(asked, id, node)
     case 'Strong completeness':
       if (turn?.note.standing !== 'suspect') return drawPassedOver(asked, id, node)
-      sketch.ask(`Why does ${who(id)} never declare ${who(node)} dead?`)
+      sketch.ask(`Why has ${who(id)} not declared ${who(node)} dead?`)
       return drawSuspicion(asked, turn)
     default:
   }

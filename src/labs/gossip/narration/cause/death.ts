@@ -1,5 +1,6 @@
-import { type ProcessId, who } from '../../../../kit/index.ts'
+import { type Event, formatDuration, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Update } from '../../protocol/messages.ts'
+import type { Gossip } from '../../types.ts'
 import { beliefOf, isLive, MAX_MATRIX } from '../../view-model/beliefs.ts'
 import { isStillSpreading } from '../reachability.ts'
 import { drawVerdict, firstVerdict, lastVerdict } from './accusation.ts'
@@ -40,13 +41,13 @@ export function drawDeath(asked: Asked, turn: Turn): void {
     .find((one) => one.process === holder && one.seq > turn.seq && one.note.nodes.includes(node))
   if (isForgotten && forgets) {
     sketch.mark(forgets, `forgets ${who(node)}`, {
-      tell: `${sketch.between(turn, forgets)} later, ${who(holder)} drops it from its list. A join or a reconnect can bring it back.`,
+      tell: `${sketch.between(turn, forgets)} later, ${who(holder)} drops it from its list.`,
     })
   } else if (isOver) drawLastingDeath(asked, holder, node)
 }
 
 /** Why a server that runs and can be reached is still believed dead. */
-function drawLastingDeath({ sketch, world, until }: Asked, holder: ProcessId, node: ProcessId): void {
+export function drawLastingDeath({ sketch, world, until }: Asked, holder: ProcessId, node: ProcessId): void {
   const row = world.state(holder)?.members.get(node)
   const incarnation = world.state(node)?.incarnation ?? 0
   if (row === undefined) return
@@ -57,11 +58,25 @@ function drawLastingDeath({ sketch, world, until }: Asked, holder: ProcessId, no
     world.ids('server').length <= MAX_MATRIX && !isStillSpreading(world, hasRefuted ? holder : node, isWord)
   const state = hasRefuted
     ? `${who(node)} has refuted it, in incarnation ${incarnation}, and ${who(holder)} has not heard that.`
-    : `${who(node)} has not refuted it with a higher incarnation.`
+    : `${who(node)} has not refuted its death with a higher incarnation.`
   sketch.mark(until, hasRefuted ? 'has not heard the refutation' : 'no refutation yet', {
     on: holder,
     verdict: 'allowed',
-    tell: `${state}${isOver ? ' No gossip carries the word any more, so it takes an exchange of member lists.' : ''}`,
+    tell: `${state}${isOver ? ` No gossip is left that takes the word to ${who(hasRefuted ? holder : node)}.` : ''}`,
     shows: [rowOf(`${who(holder)} has`, row), rowOf(`${who(node)} is`, { standing: 'alive', incarnation }, 'lacks')],
+  })
+}
+
+/** Why a server calls a member that it does not ping. */
+export function drawReconnect(asked: Asked, call: Event<Gossip> & { process: ProcessId }, node: ProcessId): void {
+  const { trace, sketch, world } = asked
+  const caller = call.process
+  const declared = lastVerdict(trace, node, call)
+  sketch.ask(`Why does ${who(caller)} call ${who(node)}?`)
+  sketch.bars(beliefsAbout(node))
+  sketch.show(caller, node)
+  if (declared) drawVerdict(asked, firstVerdict(trace, declared), 'ping')
+  sketch.mark(call, 'calls a lost member', {
+    tell: `${who(caller)} counts ${who(node)} as lost. Every ${formatDuration(world.configOf(caller).reconnectInterval)}, a server may call one such member, picked at random.`,
   })
 }

@@ -15,11 +15,12 @@ import {
   drawUnnoticed,
 } from './belief.ts'
 import { drawBrokenRule } from './broken-rule.ts'
+import { drawReconnect } from './death.ts'
 import { drawMissedHeartbeat } from './heartbeat.ts'
-import { drawJoin, drawLeave } from './join.ts'
+import { drawJoin, drawLeave, drawShutdown } from './join.ts'
 import { drawNews, drawRead } from './news.ts'
 import { type Asked, lastStart, liveIn } from './parts.ts'
-import { drawFailedProbe, drawOpenProbe, drawRescue, ownPings, probeOf } from './probe.ts'
+import { drawAccuser, drawOpenProbe, drawRescue, ownPings, probeOf } from './probe.ts'
 import { drawRefutation, lastRefutation } from './refutation.ts'
 import { drawRivals } from './rivals.ts'
 import { knows, spreadOf } from './spread.ts'
@@ -38,6 +39,7 @@ export function draw(inquiry: Inquiry<Gossip>): void {
   else if (lost !== null && event !== null) drawNews(endingAt(asked, event), (lost.data as Write).rumour)
   else if (request !== null) drawNews(asked, request.what.rumour)
   else if (event?.type === 'noted') drawNote(endingAt(asked, event), event)
+  else if (event?.type === 'delivered') drawExchange(endingAt(asked, event), event)
   else if (process !== null && trace.world.has(process)) drawProcess(asked, process, item)
   // A scenario may end long after its heal, when the headline has nothing to say.
   else if (event === null && process === null && !drawApart(asked) && trace.events('mended')[0]) drawReunion(asked)
@@ -135,14 +137,17 @@ function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unkno
         ? drawTurn(asked, event as Parameters<typeof drawTurn>[1])
         : drawBelief(asked, process, note.node)
     case 'probeFailed':
-      asked.sketch.ask(`Why is ${who(note.node)} suspected?`)
-      return drawFailedProbe(asked, { ...event, note }, 'full')
+      return drawAccuser(asked, { ...event, note })
     case 'suspects':
       return drawSuspected(asked, note.node, process)
     case 'declares':
       return drawDeclared(asked, note.node)
     case 'forgets':
       return note.nodes[0] && asked.world.config.detector === 'swim' && drawBelief(asked, process, note.nodes[0])
+    case 'gone':
+      return drawShutdown(asked, event)
+    case 'reconnects':
+      return drawReconnect(asked, event, note.to)
     case 'joined':
       return drawJoin(asked, process)
     default:
@@ -150,13 +155,23 @@ function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unkno
   }
 }
 
+/** An exchange of member lists, by the belief that *Events* names. */
+function drawExchange(asked: Asked, delivered: Event<Gossip>): void {
+  const { trace } = asked
+  const about = trace.told(delivered)?.about[1]
+  const turn = trace.notes('believes').find((one) => one.note.node === about && trace.isSameStep(one, delivered))
+  if (turn) drawTurn(asked, turn)
+}
+
 /** A server's own state: that others doubt it, that it lacks the news, or else the latest thing that happened to it. */
 function drawServer(asked: Asked, id: ProcessId): unknown {
   const { trace, world, until } = asked
   const rumour = newestRumour(world)
   const isRunning = world.status(id) === 'up'
-  if (world.state(id)?.phase === 'joining' && isRunning) return drawJoin(asked, id)
-  if (isRunning && rumour !== null && !knows(world, id, rumour)) return drawNews(asked, rumour, id)
+  const lacksNews = isRunning && rumour !== null && !knows(world, id, rumour)
+  const hadNews = trace.notes('tells', 'hears').some(({ process, note }) => process === id && note.rumour === rumour)
+  if (world.state(id)?.phase === 'joining' && isRunning && !hadNews) return drawJoin(asked, id)
+  if (lacksNews) return drawNews(asked, rumour, id)
   const other = liveIn(world).find((one) => one !== id && isGone(world, id, one) && isGone(world, one, id))
   if (world.config.detector === 'swim' && isRunning && other && drawApart(asked, id, other)) return undefined
   if (drawStanding(asked, id)) return undefined

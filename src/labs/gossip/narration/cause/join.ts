@@ -1,4 +1,5 @@
-import { isLostTrip, plural, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
+import { type Event, isLostTrip, plural, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
+import type { Gossip } from '../../types.ts'
 import { beliefOf } from '../../view-model/beliefs.ts'
 import { drawLoss, drawStop } from './faults.ts'
 import {
@@ -8,6 +9,7 @@ import {
   drawHops,
   lastStart,
   liveIn,
+  rowIn,
   type Turn,
   turnsAbout,
   wayOfWord,
@@ -20,7 +22,8 @@ export function drawJoin(asked: Asked, id: ProcessId, holder?: ProcessId): void 
   const started = lastStart(trace, id, until)
   if (started === undefined || world.status(id) === 'down') return
   const refuted = lastRefutation(trace, id, until)
-  if (refuted && refuted.seq > started.seq && started.restarted && !holder) return drawRefutation(asked, refuted)
+  if (refuted && refuted.seq > started.seq && started.restarted && !holder && !asked.event)
+    return drawRefutation(asked, refuted)
   const joined = trace
     .notes('joined')
     .find(({ process, seq }) => process === id && seq > started.seq && seq <= until.seq)
@@ -96,10 +99,34 @@ export function drawLeave(asked: Asked, id: ProcessId, given?: Turn): void {
   )
   sketch.mark(leaves, '“I am leaving”', { tell: `${who(id)} gossips that it leaves, and runs on until that is sent.` })
   if (turn === undefined) return
+  const gone = trace.notes('gone').find(({ process, seq }) => process === id && seq > leaves.seq && seq <= until.seq)
+  if (gone) sketch.mark(gone, 'shuts down')
   const path = wayOfWord(trace, turn, leaves)
   drawHops(asked, path, path.slice(-3), () => `${who(id)} has left`)
   sketch.mark(turn, 'no suspicion needed', {
     verdict: 'fine',
     tell: `The word comes from ${who(id)} itself, so ${who(turn.process)} believes it without pings or a suspicion.`,
+  })
+}
+
+/** Why a server that leaves stops when it does. */
+export function drawShutdown({ trace, sketch, world }: Asked, gone: Event<Gossip> & { process: ProcessId }): void {
+  const id = gone.process
+  const leaves = trace.notes('leaves').findLast(({ process, seq }) => process === id && seq < gone.seq)
+  if (leaves === undefined) return
+  const words = trace
+    .trips()
+    .filter(
+      ({ from, sent, message }) =>
+        from === id && sent.seq > leaves.seq && sent.seq < gone.seq && rowIn(message, id)?.standing === 'left',
+    )
+  const time = sketch.between(leaves, gone)
+  const isLate = gone.at - leaves.at >= world.configOf(id).leaveTimeout
+  sketch.ask(`Why does ${who(id)} shut down?`)
+  sketch.mark(leaves, '“I am leaving”', { tell: `${who(id)} is asked to leave, and gossips that.` })
+  sketch.arrow(words.slice(0, 3), `${who(id)} has left`, { hue: BLUE })
+  sketch.wait(id, leaves, gone, `runs on for ${time}`)
+  sketch.mark(gone, 'shuts down', {
+    tell: `After ${time}, ${who(id)} ${isLate ? 'waits no longer' : 'has no news left to send'}, and shuts down.`,
   })
 }

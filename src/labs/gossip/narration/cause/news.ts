@@ -18,6 +18,7 @@ import { drawLoss } from './faults.ts'
 import { type Asked, BLUE, drawHops, liveIn } from './parts.ts'
 import { drawRivals, stampRows } from './rivals.ts'
 import {
+  cutBefore,
   drawHindrance,
   hopLabel,
   isAntiEntropy,
@@ -71,9 +72,8 @@ function drawArrival(asked: Asked, spread: Spread, target: ProcessId, count: str
   sketch.mark(told, `gets ${text}`, { tell: `${startText(trace, spread)}. ${rule}.` })
   if (!last?.end) return
   const hindrance = drawHindrance(asked, spread, target, last.end)
-  const waitOf = (hop: Trip<Gossip>) => (hop.end?.at ?? 0) - (path[path.indexOf(hop) - 1]?.end ?? told).at
-  const [slowest = last] = path.toSorted((a, b) => waitOf(b) - waitOf(a))
-  const drawn = hindrance === 'cut' && !path.slice(-3).includes(slowest) ? [slowest, last] : path.slice(-3)
+  const crossing = hindrance === 'cut' ? crossingOf(asked, spread, path) : undefined
+  const drawn = crossing && !path.slice(-3).includes(crossing) ? [crossing, last] : path.slice(-3)
   drawHops(asked, path, drawn, hopLabel(spread))
   const known = [told.process, ...drawn.map(({ from }) => from)]
   const missed = missedBy(spread, target, known, last.sent.seq)
@@ -81,9 +81,9 @@ function drawArrival(asked: Asked, spread: Spread, target: ProcessId, count: str
     if (hindrance === null) drawLoss(asked, missed, target)
     sketch.arrow(missed, text, { hue: BLUE })
   }
-  if (hindrance === 'cut' && slowest !== last && slowest.end)
-    sketch.mark(slowest.end, 'crosses over', {
-      tell: `${who(slowest.to)} hears it from ${who(slowest.from)}${isAntiEntropy(slowest) ? ', by anti-entropy' : ''}.`,
+  if (crossing?.end && crossing !== last)
+    sketch.mark(crossing.end, 'crosses over', {
+      tell: `After the heal, ${who(crossing.to)} hears it from ${who(crossing.from)}${isAntiEntropy(crossing) ? ', by anti-entropy' : ''}.`,
     })
   const losses = count && hindrance === null ? drawPacketLoss(asked, spread, known) : []
   const between = path.slice(0, -1).map(({ to }) => to)
@@ -99,6 +99,16 @@ function drawArrival(asked: Asked, spread: Spread, target: ProcessId, count: str
     tell: `${who(target)} hears it ${how}.${old ? ` Its timestamp beats that of ${textOf(trace, old)}.` : ''}`,
     shows: old ? stampRows(trace, rumour, old) : losses,
   })
+}
+
+/** The hop of a path that took a link which the cut had blocked. */
+function crossingOf({ trace }: Asked, spread: Spread, path: readonly Trip<Gossip>[]): Trip<Gossip> | undefined {
+  const last = path.at(-1)
+  if (!last?.end) return undefined
+  const { cut, world } = cutBefore(trace, spread, last.to, last.end)
+  return path.find(
+    ({ from, to, arrival }) => arrival > (cut?.seq ?? 0) && world.has(from) && world.has(to) && world.isCut(from, to),
+  )
 }
 
 /** One copy that packet loss took, and a card that counts them all. Empty if it took none. */

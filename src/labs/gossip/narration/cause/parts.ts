@@ -50,6 +50,12 @@ export function rowIn(message: Message, node: ProcessId): Row | undefined {
   return news && 'node' in news ? { standing: standingIn(news), incarnation: news.incarnation } : undefined
 }
 
+/** The sentence to add if a server has taken a death in this message for a suspicion. */
+export const softened = ({ message }: Trip<Gossip>, node: ProcessId): string =>
+  message.type === 'PushPull' && rowIn(message, node)?.standing === 'dead'
+    ? ' A death in a member list counts only as a suspicion.'
+    : ''
+
 /** A row of a member list, for a card. */
 export const rowOf = (
   name: string,

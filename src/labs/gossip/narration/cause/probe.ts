@@ -1,4 +1,16 @@
-import { type Event, type Noted, plural, type ProcessId, type Trace, type Trip, who } from '../../../../kit/index.ts'
+import {
+  type Event,
+  MOST_CELLS,
+  MOST_ROWS,
+  names,
+  type Noted,
+  plural,
+  type ProcessId,
+  type StateRow,
+  type Trace,
+  type Trip,
+  who,
+} from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 import { drawSilence } from './faults.ts'
 import type { Asked } from './parts.ts'
@@ -117,6 +129,33 @@ export function drawFailedProbe(asked: Asked, failed: Failed, detail: Detail, is
   sketch.mark(late.end, '', { tell: `${who(note.node)} had answered. The first ack comes ${time} too late.` })
 }
 
+/** Why it is this server that suspects another: its probe, and whom the others have pinged since that one stopped. */
+export function drawAccuser(asked: Asked, failed: Failed): void {
+  const { trace, sketch, world } = asked
+  const { process: prober, note } = failed
+  sketch.ask(`Why does ${who(prober)} suspect ${who(note.node)}?`)
+  drawFailedProbe(asked, failed, 'full')
+  const stop = world.stopOf(note.node)
+  const pings = ownPings(trace, ({ from, sent }) => from !== prober && sent.seq > stop && sent.seq < failed.seq)
+  const first = trace.notes('probeFailed').find((one) => one.note.node === note.node && one.seq > stop)
+  if (stop === 0 || pings.length === 0 || first?.seq !== failed.seq) return
+  const rowOf = (id: ProcessId): StateRow => ({
+    name: `${who(id)} pinged`,
+    cells: pings
+      .filter(({ from }) => from === id)
+      .slice(-MOST_CELLS)
+      .map(({ to }) => ({ text: who(to), look: to === note.node ? 'decides' : undefined })),
+  })
+  const later = pings.filter(({ to }) => to === note.node).map(({ from }) => from)
+  const pingers = [...new Set([...later, ...pings.map(({ from }) => from)])]
+  sketch.mark(failed, '', {
+    tell: later[0]
+      ? `The ${later[1] ? 'probes' : 'probe'} of ${names(later)} ${later[1] ? 'have' : 'has'} not run out yet.`
+      : `No other server has pinged ${who(note.node)} since it stopped.`,
+    shows: pingers.slice(0, MOST_ROWS).toSorted().map(rowOf),
+  })
+}
+
 /** A probe that is still waiting. */
 export function drawOpenProbe(asked: Asked, probe: Probe): void {
   const { sketch, until } = asked
@@ -124,7 +163,7 @@ export function drawOpenProbe(asked: Asked, probe: Probe): void {
   drawAttempts(asked, probe, until, 'full')
   sketch.mark(until, 'still waits', {
     on: prober,
-    tell: `${who(prober)} is still waiting for an ack. It suspects ${who(node)} only when its probe has run out.`,
+    tell: `${who(prober)} is still waiting for an ack. Its probe has not run out, so it does not suspect ${who(node)} for that.`,
   })
 }
 

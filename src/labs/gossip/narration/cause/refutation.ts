@@ -9,8 +9,8 @@ import {
   drawHops,
   lastStart,
   PINK,
-  rowIn,
   rowOf,
+  softened,
   type Turn,
   turnsAbout,
   wayOfWord,
@@ -95,21 +95,23 @@ function drawAnswer(asked: Asked, refuted: Refuted): void {
   const node = refuted.process
   const { accused, incarnation } = refuted.note
   const trip = trace.broughtBy(refuted)
-  const row = (trip && rowIn(trip.message, node)) ?? { standing: accused, incarnation: incarnation - 1 }
   const isList = trip?.message.type === 'PushPull'
   const call = isList && trip ? trace.broughtBy(trip.sent) : null
   if (call) sketch.arrow(call, callLabel(trace, call))
-  const word = row.standing === 'alive' ? `you were inc. ${row.incarnation}` : `you are ${row.standing}`
-  sketch.arrow(trip, word, { hue: row.standing === 'alive' ? BLUE : PINK })
+  const word = accused === 'alive' ? `you were inc. ${incarnation - 1}` : `you are ${accused}`
+  sketch.arrow(trip, isList && accused !== 'alive' ? 'my member list' : word, {
+    hue: accused === 'alive' ? BLUE : PINK,
+  })
   const source = trip ? ` from ${who(trip.from)}${isList ? '’s member list' : ''}` : ''
-  const heard = row.standing === 'alive' ? 'of its earlier life' : `that it is ${row.standing}`
+  const heard = accused === 'alive' ? 'of its earlier life' : `that it is ${accused}`
+  const rule = trip && accused === 'suspect' ? softened(trip, node) : ''
   sketch.mark(refuted, `refutes: inc. ${incarnation}`, {
-    tell: `${who(node)} learns${source} ${heard}. It refutes that with a higher incarnation number, ${incarnation}.`,
+    tell: `${who(node)} learns${source} ${heard}, and refutes that with a higher incarnation number, ${incarnation}.${rule}`,
   })
 }
 
 /** Why a server sent its member list. */
-export function callLabel(trace: Trace<Gossip>, { sent, message }: Trip<Gossip>): string {
+export function callLabel(trace: Trace<Gossip>, { sent, message }: Trip<Gossip>) {
   if (trace.notes('reconnects').some((note) => trace.isSameStep(note, sent))) return 'reconnect'
   return message.type === 'PushPull' && message.join ? 'may I join?' : 'my list'
 }

@@ -43,10 +43,10 @@ export function drawRivals(asked: Asked, lost: string, server?: ProcessId): void
       const blocked = copies.filter(({ fate }) => fate === 'cut')
       sketch.arrow(blocked.find((trip) => trip.to === to) ?? blocked[0], text, { hue })
     }
-    return sketch.mark(until, isTie ? 'a tie, when they meet' : 'higher stamp will win', {
+    return sketch.mark(until, 'they have not met', {
       on: b,
       shows,
-      tell: `No server has heard both yet. ${rule} when they meet.`,
+      tell: `No server has heard both, so none has compared their timestamps.`,
     })
   }
   const arrived = met.note.rumour === lost ? loser : winner

@@ -106,7 +106,7 @@ export function drawHindrance(asked: Asked, spread: Spread, target: ProcessId, e
   if (isStopped) {
     const hadIt = stop.type === 'crashed' && knows(trace.worldBefore(stop), target, rumour)
     sketch.fault(stop, hadIt ? { tell: `It kept ${spread.text} only in memory.` } : {})
-    if (hadIt) sketch.mark(stop, 'forgets')
+    if (hadIt) sketch.mark(stop, 'only in memory: forgets it')
     return stop.type
   }
   if (start && start.seq > told.seq) {
@@ -114,15 +114,20 @@ export function drawHindrance(asked: Asked, spread: Spread, target: ProcessId, e
     sketch.mark(start, 'starts empty')
     return 'new'
   }
-  const cut = trace
-    .events('cut')
-    .findLast(({ links, seq }) => seq < end.seq && links.some(({ from, to }) => from === told.process && to === target))
-  const world = trace.worldAfter(cut && cut.seq > told.seq ? cut : told)
+  const { cut, world } = cutBefore(trace, spread, target, end)
   if (world.ids('server').every((id) => !knows(world, id, rumour) || world.isCut(id, target))) {
     sketch.fault(cut, { on: target })
     return 'cut'
   }
   return null
+}
+
+/** The last cut between the news and a server, and the state when both the cut and the news were there. */
+export function cutBefore(trace: Trace<Gossip>, { told }: Spread, target: ProcessId, end: Event<Gossip>) {
+  const cut = trace
+    .events('cut')
+    .findLast(({ links, seq }) => seq < end.seq && links.some(({ from, to }) => from === told.process && to === target))
+  return { cut, world: trace.worldAfter(cut && cut.seq > told.seq ? cut : told) }
 }
 
 /** The lost copies for a server from one sender: one that is drawn already, if there is one. */
