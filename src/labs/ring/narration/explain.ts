@@ -1,4 +1,4 @@
-import { drawAbandoned, type Explainer, type ProcessId, type Requested, who } from '../../../kit/index.ts'
+import { type Event, drawAbandoned, type Explainer, type ProcessId, type Requested, who } from '../../../kit/index.ts'
 
 import { EMPTY_SHELF, items } from '../protocol/store/shelf.ts'
 import type { Ring } from '../types.ts'
@@ -6,14 +6,16 @@ import { commonView, copyOn, diskOf, serverState } from '../view-model/cluster.t
 import { viewKeys } from '../view-model/key-view.ts'
 import { drawBrokenRule } from './cause/broken-rule.ts'
 import { drawChord } from './cause/chord.ts'
-import { drawSiblings } from './cause/conflict.ts'
+import { drawOverruled, drawSiblings } from './cause/conflict.ts'
 import { drawCopies, explainOwners, newestOf } from './cause/copies.ts'
-import { exchangeOf, isSame, isWrite, versionOf } from './cause/exchange.ts'
+import { exchangeOf, isSame, isWrite, versionOf, writeOf } from './cause/exchange.ts'
 import { drawFailure, drawSearch } from './cause/failure.ts'
 import type { Asked } from './cause/looks.ts'
 import { drawLoss } from './cause/loss.ts'
 import { drawBlockedChange, drawChange } from './cause/membership.ts'
+import { explainPlace } from './cause/place.ts'
 import { drawAnsweredRead, readOf } from './cause/read.ts'
+import { drawAntiEntropy, drawHintStep, drawReadRepair } from './cause/repairs.ts'
 import { includes } from './cause/spread.ts'
 import { drawSavedWrite } from './cause/write.ts'
 
@@ -29,14 +31,35 @@ function draw(asked: Asked): void {
   if (event && violation && drawBrokenRule(asked, violation, event)) return
   if (request) return drawRequest(asked, request)
   if (headline?.id === 'copies' && headline.key !== undefined) return drawCopies(asked, headline.key)
+  if (headline?.id === 'place') return explainPlace(asked, headline.key ?? '', headline.about?.[0] ?? '')
   if (headline?.id === 'change') return drawChangeOf(asked, headline.about?.[0] ?? '')
   if (process !== null && !trace.world.has(process)) return
   if (process !== null && item !== null) return drawCopies(asked, item, process)
   if (process !== null)
     return trace.world.ids('client').includes(process) ? drawClient(asked, process) : drawServer(asked, process)
-  if (event?.type !== 'noted') return
+  if (event?.type === 'noted') drawNote(asked, event)
+}
+
+function drawNote(asked: Asked, event: Event<Ring> & { type: 'noted' }): void {
   const { note } = event
-  if (note.type === 'joined' || note.type === 'left' || note.type === 'moved') drawChange(asked, { ...event, note })
+  switch (note.type) {
+    case 'joined':
+    case 'left':
+    case 'moved':
+      return drawChange(asked, { ...event, note })
+    case 'repaired':
+      return drawReadRepair(asked, { ...event, note })
+    case 'healed':
+      return drawAntiEntropy(asked, { ...event, note })
+    case 'keepsHint':
+    case 'handedBack':
+      return drawHintStep(asked, { ...event, note })
+    case 'overruled': {
+      const [loser, winner] = [note.lost, note.by].map((version) => writeOf(asked.trace, note.key, version))
+      return loser && winner && drawOverruled(asked, loser, winner, { end: event, server: event.process })
+    }
+    default:
+  }
 }
 
 function drawRequest(asked: Asked, request: Requested<Ring>): void {

@@ -164,23 +164,27 @@ export function drawOverruled(asked: Asked, loser: Write, winner: Write, sequel:
   const isSkewed = loser.wrote.seq > winner.wrote.seq && clocks.length > 0
   const meeting = drawPair(asked, [loser, winner], sequel, isSkewed)
   if (isSkewed) sketch.fault(clocks)
-  const isComing = !meeting && loser.request.wrong === null && !sequel.read
-  sketch.ask(`Why ${isComing ? `will ${writeText(loser)} lose` : `is ${writeText(loser)} lost`}?`)
+  const areApart = !meeting && loser.request.wrong === null && !sequel.read
+  sketch.ask(
+    `Why ${areApart ? `do ${writeText(loser)} and ${writeText(winner)} both exist` : `is ${writeText(loser)} lost`}?`,
+  )
   markStamps(asked, [loser, winner], { isSkewed, isOneStep: sequel.read !== undefined })
   const isMistake = loser.config.mistakes.lastWriteIsSafe
   const why = lost.stamp === won.stamp ? 'which wins the tie of their timestamps' : 'which has the later timestamp'
-  const rule = `${isComing ? 'When they meet, last' : 'Last'} write wins keeps only ${writeText(winner)}, ${why}.`
+  const rule = areApart
+    ? `No server has had both, so none has compared their timestamps.`
+    : `Last write wins keeps only ${writeText(winner)}, ${why}.`
   const rowFor = (version: Version, hue: number, look: 'struck' | 'decides'): StateRow => ({
     name: valueText(version),
-    cells: [{ text: formatInstant(version.stamp), hue, look }],
+    cells: [{ text: formatInstant(version.stamp), hue, look: areApart ? undefined : look }],
   })
   const on = meeting?.server ?? loser.wrote.process
   const event = meeting?.event ?? sequel.end
-  sketch.mark(event, `the later timestamp ${isComing ? 'will win' : 'wins'}`, {
+  sketch.mark(event, areApart ? 'they have not met' : 'the later timestamp wins', {
     on,
     verdict: loser.request.verdict ?? 'allowed',
     shows: [rowFor(lost, HUES.write, 'struck'), rowFor(won, HUES.rival, 'decides')],
-    tell: isMistake ? `${rule} The mistake takes that for safe.` : rule,
+    tell: isMistake && !areApart ? `${rule} The mistake takes that for safe.` : rule,
     ...(isMistake && { mistake: 'lastWriteIsSafe' }),
   })
   if (sequel.read || sequel.server || asked.headline || event.at >= sequel.end.at) return

@@ -1,18 +1,17 @@
-import { type Event, listOf, names, type ProcessId, verb, who } from '../../../../kit/index.ts'
+import { listOf, names, type ProcessId, verb, who } from '../../../../kit/index.ts'
 import { isLastWrite } from '../../protocol/config.ts'
-import { keyPlace } from '../../protocol/placement.ts'
 import { distinct } from '../../protocol/quorum.ts'
-import { positionOf, ringSize } from '../../protocol/store/positions.ts'
 import { covers, merge, mergeLast, NOTHING, type Version } from '../../protocol/store/versions.ts'
-import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
 import { hintsOf } from '../stand-ins.ts'
 import { drawOverruled, drawSiblings } from './conflict.ts'
 import { isSame, placementIn, versionOf, type Write, writeOf } from './exchange.ts'
-import { type Asked, castServers, hasRoom, heldText, valueText, writeText } from './looks.ts'
+import { drawHintFate } from './hints.ts'
+import { type Asked, heldText, valueText, writeText } from './looks.ts'
 import { drawLoss, loserTo } from './loss.ts'
+import { placementSteps } from './place.ts'
 import { arrivalsOf, diskLossOf, firstAt, heldBy, includes, obstaclesOf } from './spread.ts'
-import { drawSavedWrite, drawWay, drawWrite, markGaps } from './write.ts'
+import { drawMissedWrite, drawSavedWrite, drawWay } from './write.ts'
 
 /** The versions that a key will have once all its copies and hints have met. */
 export function newestOf({ trace: { world } }: Asked, key: string): readonly Version[] {
@@ -50,7 +49,7 @@ export function drawCopies(asked: Asked, key: string, server?: ProcessId): void 
   explainOwners(asked, key, server)
 }
 
-/** Under last write wins: a write on one of these servers that has not met the newest one yet, and will lose to it. */
+/** Under last write wins: a write on one of these servers that has not met the newest one. */
 function rivalOf({ trace }: Asked, newest: Write, servers: readonly ProcessId[]): Write | undefined {
   const { world } = trace
   const { key } = newest
@@ -75,22 +74,6 @@ export function explainOwners(asked: Asked, key: string, server: ProcessId | und
   ])
 }
 
-/** How a key's hash leads to its owners. */
-function placementSteps({ trace: { world } }: Asked, key: string): string[] {
-  const { config } = world
-  const owners = distinct(placementIn(world, key).owners)
-  if (config.layout === 'ranges')
-    return [`A key’s first letter picks its server, and ${who(owners[0])} has the range of ${key}.`]
-  if (config.layout !== 'ring') return [`${verb(owners, 'stores', 'store')} every key.`]
-  if (config.mistakes.moduloPlacement)
-    return [`The hash of ${key} modulo the number of servers picks ${names(owners)}.`]
-  const skips = config.copies ? ', skipping those whose site has enough copies' : ''
-  return [
-    `${key} hashes to position ${positionOf(keyPlace(config, key), ringSize(config))}.`,
-    `It belongs on the next ${owners[1] ? `${owners.length} servers` : 'server'} clockwise${skips}: ${names(owners)}.`,
-  ]
-}
-
 /** These owners lack a write: why they missed it, and why no repair has brought it. */
 function drawBehind(asked: Asked, write: Write, behind: readonly ProcessId[]): void {
   const { trace, sketch } = asked
@@ -98,11 +81,8 @@ function drawBehind(asked: Asked, write: Write, behind: readonly ProcessId[]): v
   const { key } = write
   const [first = ''] = behind
   const version = versionOf(write)
-  const servers = distinct([write.wrote.process, ...write.quorum, ...behind])
-  castServers(asked, { key, owners: placementIn(world, key).owners, exchanges: [write], write: version })
-  drawWrite(asked, write, { hasClient: hasRoom([write], servers), servers, end })
-  sketch.show(...behind)
-  sketch.fault(markGaps(asked, write, behind, end))
+  drawMissedWrite(asked, write, behind, end)
+  drawHintFate(asked, write, first, end)
   const copy = copyOn(world, first, key)
   const has = copy === null ? `no ${key}` : heldText(copy)
   const lack = version.value === null && copy ? `still have the deleted ${key}` : `not have ${writeText(write)}`
@@ -130,16 +110,16 @@ function delayOf({ trace }: Asked, write: Write, server: ProcessId): { label: st
   if (holders.length === 0)
     return {
       label: 'nothing tells it of the delete',
-      tell: 'Without a tombstone, no repair can tell it of the delete.',
+      tell: 'Without a tombstone, nothing tells it of the delete.',
     }
   if (status !== 'up')
-    return { label: `still ${status}`, tell: `No repair can reach it while it is ${status}.${waits}` }
+    return { label: `still ${status}`, tell: `It is ${status}, so no repair has reached it.${waits}` }
   if (sent.some(({ to, fate }) => to === server && fate === 'flying'))
     return { label: 'the copy is on its way', tell: 'Its copy is still on its way.' }
   if (obstaclesOf(trace, world, server, holders).length === holders.length)
     return {
-      label: 'no repair can reach it',
-      tell: `It cannot reach ${names(holders)}, so no repair can bring the write.${waits}`,
+      label: 'out of reach of repairs',
+      tell: `It cannot reach ${names(holders)}, so no repair has brought the write.${waits}`,
     }
   if (keeper)
     return {
@@ -149,7 +129,7 @@ function delayOf({ trace }: Asked, write: Write, server: ProcessId): { label: st
   if (world.config.mistakes.noHealing)
     return {
       label: 'all repair is off',
-      tell: 'The mistake turns off read repair and anti-entropy, so nothing brings the write.',
+      tell: 'The mistake turns off read repair and anti-entropy, so nothing has brought the write.',
       mistake: 'noHealing',
     }
   if (world.config.layout !== 'ring' || world.config.antiEntropyInterval > 0)
@@ -157,10 +137,10 @@ function delayOf({ trace }: Asked, write: Write, server: ProcessId): { label: st
       label: 'not repaired yet',
       tell: 'A coordinator sends no message twice, and anti-entropy has not brought the write yet.',
     }
-  const read = world.config.readRepair ? 'a read or a repair' : 'a repair'
+  const read = world.config.readRepair ? 'no read or repair' : 'no repair'
   return {
     label: 'no hint, anti-entropy is off',
-    tell: `Nobody has a hint for it and anti-entropy is off, so only ${read} can bring the write.`,
+    tell: `Nobody has a hint for it, anti-entropy is off, and ${read} has brought the write.`,
   }
 }
 
@@ -178,11 +158,9 @@ function drawCaughtUp(asked: Asked, write: Write, holders: readonly ProcessId[])
   const late = lasting.filter(({ how }) => how !== 'copy').toSorted((a, b) => a.event.seq - b.event.seq)
   const last = late.at(-1)
   const latecomers = late.map(({ server }) => server)
-  const servers = distinct([write.wrote.process, ...quorum, ...holders])
-  const until: Event<Ring> = last?.event ?? end
-  castServers(asked, { key, owners: placementIn(world, key).owners, exchanges: [write], write: versionOf(write) })
-  drawWrite(asked, write, { hasClient: hasRoom([write], servers), servers, end: until })
-  sketch.fault(markGaps(asked, write, latecomers, until))
+  const until = last?.event ?? end
+  drawMissedWrite(asked, write, latecomers, until, holders)
+  if (last) drawHintFate(asked, write, last.server, until)
   for (const arrival of late) drawWay(asked, arrivals, arrival)
   const isUnconfirmed = quorum.length === 0 && request.completed !== null
   if (last === undefined) {
@@ -222,14 +200,10 @@ function drawNonOwner(asked: Asked, key: string, server: ProcessId): void {
         : `Why does ${who(server)} not store ${key}?`
     return sketch.answer(question, [...placementSteps(asked, key), hinted || kept])
   }
-  const servers = distinct([write.wrote.process, hint.owner, server])
-  castServers(asked, { key, owners: placementIn(world, key).owners, exchanges: [write], write: versionOf(write) })
-  drawWrite(asked, write, { hasClient: hasRoom([write], [...servers, ...write.quorum]), servers, end })
-  sketch.show(hint.owner)
-  sketch.fault(markGaps(asked, write, [hint.owner], end))
+  drawMissedWrite(asked, write, [hint.owner], end, [server])
   sketch.ask(`Why does ${who(server)} keep a hint of ${key}?`)
   sketch.mark(end, `keeps it for ${who(hint.owner)}`, {
     on: server,
-    tell: `${who(hint.owner)} owns ${key} and has not confirmed the write. ${who(server)} keeps it until it can hand it over.`,
+    tell: `${who(hint.owner)} owns ${key} and has not confirmed the write. ${who(server)} keeps it, and has not handed it over yet.`,
   })
 }

@@ -56,7 +56,7 @@ function wordsOf({ request: { client, what, completed }, wrote, key }: Exchange)
     return {
       question: `Why does ${asked} wait?`,
       label: 'still waits',
-      ending: `${name} waits until an answer or a timeout comes.`,
+      ending: `${name} has no answer yet, and its timeout has not run out.`,
     }
   if (completed.outcome.type === 'failed' && what.type === 'get' && !completed.outcome.unavailable)
     return { question: `Why does ${asked} fail?`, label: 'failed', ending: `${name} is told that the read has failed.` }
@@ -66,7 +66,7 @@ function wordsOf({ request: { client, what, completed }, wrote, key }: Exchange)
     return { question: `Why does ${asked} get no answer?`, label: 'no answer', ending: `${name} gives up waiting.` }
   const value = what.type === 'put' ? `${key} = ${what.value}` : 'the delete'
   const ending = wrote
-    ? `${name} gets no confirmation. Nobody undoes ${value}, so it may still take effect.`
+    ? `${name} gets no confirmation. But ${who(wrote.process)} has accepted ${value}, and nobody undoes it.`
     : `${name} gets no confirmation, and cannot know whether ${value} took effect.`
   return { question: `Why is ${asked} not confirmed?`, label: 'not confirmed', ending }
 }

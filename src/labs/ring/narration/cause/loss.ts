@@ -118,7 +118,7 @@ function drawLostCopies(asked: Asked, write: Write, { end, read }: Sequel): bool
   const shows = [rowOf('copies', holders, () => 'struck')]
   sketch.mark(last.event, `${last.label}: ${holders[1] ? 'last' : 'only'} copy`, { on: last.server, verdict, shows })
   if (!read && asked.headline === null && end.at > last.event.at)
-    sketch.mark(end, 'lost', { on: last.server, tell: 'No owner has it, so no read can find it.' })
+    sketch.mark(end, 'lost', { on: last.server, tell: 'No owner has it any more.' })
   return true
 }
 

@@ -1,7 +1,7 @@
 import { type Event, hasSites, isLostTrip, names, type ProcessId, type Trip, verb, who } from '../../../../kit/index.ts'
 import { distinct } from '../../protocol/quorum.ts'
 import type { Ring } from '../../types.ts'
-import { type Exchange, versionOf, type Write } from './exchange.ts'
+import { type Exchange, placementIn, versionOf, type Write } from './exchange.ts'
 import {
   type Asked,
   castServers,
@@ -153,6 +153,24 @@ export function markGaps(asked: Asked, write: Write, servers: readonly ProcessId
   return faults
 }
 
+/** A write, and the faults because of which the servers `behind` missed it. `others` also take part in what follows. */
+export function drawMissedWrite(
+  asked: Asked,
+  write: Write,
+  behind: readonly ProcessId[],
+  end: Event<Ring>,
+  others: readonly ProcessId[] = [],
+): void {
+  const { trace, sketch } = asked
+  const { key, wrote, quorum } = write
+  const servers = distinct([wrote.process, ...quorum, ...behind, ...others])
+  const { owners } = placementIn(trace.worldAfter(end), key)
+  castServers(asked, { key, owners, exchanges: [write], write: versionOf(write) })
+  drawWrite(asked, write, { hasClient: hasRoom([write], servers), servers, end })
+  sketch.show(...behind)
+  sketch.fault(markGaps(asked, write, behind, end))
+}
+
 /** The messages by which a write reached a server after its own copies had gone out. */
 export function drawWay(asked: Asked, arrivals: readonly Arrival[], last: Arrival, hue = HUES.write): void {
   const { trip, how } = last
@@ -178,9 +196,7 @@ export function drawSavedWrite(asked: Asked, write: Write, end: Event<Ring>): vo
   const belongs = config.layout === 'replicas' ? 'is copied to' : 'belongs on'
   const next = write.coming ? ` Its next owners, ${names(write.coming)}, need a quorum too.` : ''
   const isTombstone = versionOf(write).value === null && !config.mistakes.noTombstones
-  const does = isTombstone
-    ? 'writes a tombstone, so that no old copy can bring the value back'
-    : 'coordinates the write'
+  const does = isTombstone ? 'writes a tombstone, which outranks the old copies of the value' : 'coordinates the write'
   sketch.mark(wrote, '', {
     tell: `${who(wrote.process)} ${does}. ${key} ${belongs} ${names(distinct(owners))}.${next}`,
   })

@@ -1,6 +1,7 @@
 import { asSentence, type Headline, joinSentences, plural, repairs, subjects, who } from '../../../../../kit/index.ts'
 import { UNDER_WAY } from '../../../protocol/membership.ts'
 import { partnersOf } from '../../../view-model/circle-view.ts'
+import { followedOf } from '../../../view-model/focus.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
 import { arrivedOf, isRestoring } from '../../../view-model/table/transfers.ts'
 import type { ChangeView, RingLabView } from '../../../view-model/view-types.ts'
@@ -40,6 +41,13 @@ const RESTORES =
   'A removed server hands nothing over. Its keys get new owners, and anti-entropy copies them there from the owners that are left.'
 
 const changeOf = (server: string) => subjects.headline('change', { about: [server] })
+
+/** If the user has selected a key, *Why?* is about that key, whether it moves or stays. */
+function selectedKey({ context: { inputs, view } }: StoreFacts, server: string) {
+  const key = inputs['followed']
+  const isSelected = key !== undefined && inputs['dismissed'] !== undefined && followedOf(view, inputs) === key
+  return isSelected ? { subject: subjects.headline('place', { key, about: [server] }) } : {}
+}
 
 export const MEMBERSHIP_RULES = [
   rule({
@@ -96,12 +104,18 @@ export const MEMBERSHIP_RULES = [
     id: 'changing',
     claim: 'certain',
     when: ({ movers, view }) => movers.find(({ id }) => id === view.change?.server) ?? movers[0],
-    say({ context, view }, { id, type, passesHints }) {
+    say(facts, { id, type, passesHints }) {
+      const { context, view } = facts
       const parts = view.change?.isRemoval === false ? view.change.parts : []
       const text = parts[1]
         ? `${partsText(view, parts)}.`
         : `${who(id)} is ${UNDER_WAY[type]}, and must first ${passesHints ? 'pass its hints on' : DUTIES[type]}.`
-      return { ...busy(text, MOVES), about: [id], phases: membershipPhases(context, { server: id, type }) }
+      return {
+        ...busy(text, MOVES),
+        ...selectedKey(facts, id),
+        about: [id],
+        phases: membershipPhases(context, { server: id, type }),
+      }
     },
   }),
   rule({
@@ -111,7 +125,7 @@ export const MEMBERSHIP_RULES = [
       const isNews = isRestoring(facts.view) || !outageOf(facts)
       return change?.isRemoval && change.server === facts.removed && isNews && keys.length === keyCount && change
     },
-    say: ofRemoval,
+    say: (facts, change) => ({ ...ofRemoval(facts, change), ...selectedKey(facts, change.server) }),
   }),
   rule({
     id: 'changed',
@@ -122,6 +136,7 @@ export const MEMBERSHIP_RULES = [
         change.byModulo ? `${MOVES} ${isModuloBetter(change) ? SMALL : WHOLE}` : MOVES,
       ),
       ...(change.parts.length === 1 && !isModuloBetter(change) && { subject: changeOf(change.server) }),
+      ...(!isRejoin(facts, change) && selectedKey(facts, change.server)),
       ...(isRejoin(facts, change) && facts.view.lost[0] && { subject: copiesOfKey(facts.view.lost[0]) }),
       about: [change.server],
       phases: membershipPhases(facts.context, change),
