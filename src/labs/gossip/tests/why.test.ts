@@ -62,7 +62,7 @@ it('shows whom the others pinged, when a leaver shuts down, and what a restart f
   const player = await played('gossip', 'detection', 1, [{ type: 'crash', process: 'g3' }, 10_000])
   const accuser = await askAt(player, /has no answer from g3/)
   expect(accuser.question).toBe('Why does g1 suspect g3?')
-  expect(accuser.cards).toContainEqual(expect.stringMatching(/^g6 pinged .*g3$/))
+  expect(accuser.cards).toEqual(expect.arrayContaining(['g2 pinged g4 g5 g3', 'g4 pinged g1 g2 g5']))
   play(player, [act('g4', { type: 'leave' }), 2000])
   expect((await askAt(player, /^g4 has left/)).question).toBe('Why does g4 shut down?')
   play(player, [WRITE, 2000, { type: 'crash', process: 'g2' }, 100, { type: 'restart', process: 'g2' }])

@@ -2,7 +2,7 @@ import { type AskedHeadline, type Event, type Inquiry, type Noted, who } from '.
 import type { Note } from '../../protocol/notes.ts'
 import type { Raft } from '../../types.ts'
 import { campaignsIn, campaignWon, failedCampaign } from './elections/campaign.ts'
-import { drawCandidacy, drawVote, drawWithdrawal } from './elections/decisions.ts'
+import { drawCandidacy, drawOldTerm, drawVote, drawWithdrawal } from './elections/decisions.ts'
 import { drawDeposal, drawElection } from './elections/election.ts'
 import { drawFailure } from './elections/failure.ts'
 import { drawLostQuorum, drawNoMajority, drawReach, drawWaiting } from './elections/majority.ts'
@@ -119,6 +119,7 @@ function drawLogStep(inquiry: Inquiry<Raft>, event: Event<Raft>): void {
   if (trip && fact === 'caughtUp') drawCatchUp(inquiry, trip.to, trip.from, event)
   else if (isAppend(trip) && isRejected(trace, trip)) drawRejection(inquiry, trip, event)
   else if (fact === 'steppedBack') drawStepBack(inquiry, event)
+  else if (isAppend(trip) && fact === undefined && trace.told(event)) drawOldTerm(inquiry, trip)
 }
 
 function drawStepDown(inquiry: Inquiry<Raft>, down: Noted<Raft, 'steppedDown'>): void {

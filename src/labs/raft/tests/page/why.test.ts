@@ -104,3 +104,10 @@ it('shows how long a leader has heard no majority before it steps down', async (
   expect(question).toBe('Why does n1 step down?')
   expect(labels).toContainEqual(expect.stringMatching(/^leads, but hears no majority for \d+ ms$/))
 })
+
+it('explains why a leader of an earlier term is refused', async () => {
+  const { ids, each, questionAt } = await open()
+  each('pause', [ids.leader], 600)
+  each('resume', [ids.leader], 200)
+  expect(await questionAt(/the message is of term/)).toMatch(/^Why does n\d refuse n1\?$/)
+})

@@ -147,7 +147,7 @@ function delayOf({ trace }: Asked, write: Write, server: ProcessId): { label: st
 /** How a write came to these servers, which all have it. */
 function drawCaughtUp(asked: Asked, write: Write, holders: readonly ProcessId[]): void {
   const { trace, sketch } = asked
-  const { world, end } = trace
+  const { end } = trace
   const { key, request, quorum } = write
   const arrivals = arrivalsOf(trace, write)
   const lasting = holders.flatMap((id) => {

@@ -41,7 +41,8 @@ export function drawReadRepair(asked: Asked, repair: Noted<Ring, 'repaired'>): v
   const held = new Map<ProcessId, Versions>(answers.map(({ from, message }) => [from, message.versions]))
   if (own !== null || stale.includes(coordinator)) held.set(coordinator, own ?? NOTHING)
   const isMissed = (version: Version) =>
-    held.values().some((one) => includes(one, version)) && stale.some((id) => !includes(held.get(id) ?? null, version))
+    [...held.values()].some((one) => includes(one, version)) &&
+    stale.some((id) => !includes(held.get(id) ?? null, version))
   const write = writeWhere(asked, key, repair, isMissed)
   sketch.ask(`Why does ${who(coordinator)} repair ${key} on ${names(stale)}?`)
   sketch.show(coordinator, ...stale)
@@ -52,6 +53,7 @@ export function drawReadRepair(asked: Asked, repair: Noted<Ring, 'repaired'>): v
   )
   const isDrawn = ({ from }: { from: ProcessId }) => stale.includes(from) || stale.includes(coordinator)
   for (const trip of answers.filter(isDrawn)) sketch.arrow(trip, heldText(trip.message.versions))
+  for (const trip of sent) sketch.arrow(trip, `repair: ${heldText(trip.message.versions)}`, { hue: HUES.write })
   const old = stale.map((id) => `${who(id)} has answered ${heldText(held.get(id) ?? NOTHING)}`).join(', and ')
   sketch.mark(repair, 'read repair', {
     shows: [...held].slice(-MOST_ROWS).map(([id, versions]) => ({

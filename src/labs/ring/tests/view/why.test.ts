@@ -31,10 +31,11 @@ it.each([
 
 it('explains a read repair by the old answer', async () => {
   const student = (await missedWrite()).each('crash', ['n1']).each('restart', ['n3']).ask('c2', 'read', undefined, 600)
-  const { question, steps, cards } = await askAt(student, /repairs alice/)
+  const { question, steps, cards, labels } = await askAt(student, /repairs alice/)
   expect(question).toBe('Why does n2 repair alice on n3?')
   expect(steps.at(-1)).toBe('In a read, n3 has answered Rome. That lacks alice = Oslo, so n2 repairs that copy.')
   expect(cards).toEqual(['n3 Rome', 'n2 Oslo'])
+  expect(labels).toContain('repair: Oslo')
 })
 
 it('links a hint to the crash and the wipe of its keeper, also after anti-entropy has made up for it', async () => {

@@ -1,9 +1,9 @@
-import { type Inquiry, type Noted, who } from '../../../../../kit/index.ts'
+import { type Inquiry, type Noted, type Trip, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { terms } from '../bars.ts'
-import { endsCard } from '../cards.ts'
-import { logIn } from '../lookups.ts'
+import { DECIDES, endsCard, valuesCard } from '../cards.ts'
+import { logIn, stateIn } from '../lookups.ts'
 import { ballotsOf, type Campaign, campaignsIn } from './campaign.ts'
 import { drawComparison, drawRivals } from './failure.ts'
 import { drawSilence, silenceOf } from './silence.ts'
@@ -94,4 +94,21 @@ export function drawWithdrawal(inquiry: Inquiry<Raft>, down: Noted<Raft, 'steppe
   sketch.arrow(news, `${isLeader ? 'I lead' : 'it is'} term ${note.term}`, { hue: termHue(note.term) })
   const heard = isLeader ? `from ${who(news.from)}, which leads term ${note.term}` : `of the later term ${note.term}`
   sketch.mark(down, 'gives up', { tell: `${who(id)} hears ${heard}, and becomes a follower.` })
+}
+
+/** A server refuses a leader of an earlier term. It asks nothing if the message was not that old. */
+export function drawOldTerm(inquiry: Inquiry<Raft>, trip: Trip<Raft, 'AppendEntries'>): void {
+  const { trace, sketch } = inquiry
+  const { from: old, to: id, end, message } = trip
+  const term = (end && stateIn(trace.worldAfter(end), id)?.currentTerm) ?? 0
+  if (!end || term <= message.term) return
+  const campaign = campaignsIn(trace).find((one) => one.term === term && !one.isPre && one.begun.seq < end.seq)
+  sketch.ask(`Why does ${who(id)} refuse ${who(old)}?`)
+  if (campaign) drawStart(inquiry, campaign)
+  sketch.bars(terms(message.term, term))
+  sketch.arrow(trip, `I lead term ${message.term}`, { hue: termHue(message.term) })
+  sketch.mark(end, `${message.term} < ${term}: refuses`, {
+    tell: `${who(old)}’s message is of term ${message.term}, but ${who(id)} is in term ${term}. So it refuses.`,
+    shows: valuesCard([who(id), `term ${term}`, DECIDES], ['the message', `term ${message.term}`, { look: 'struck' }]),
+  })
 }

@@ -55,7 +55,7 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
       index,
     ),
   })
-  drawRepair(inquiry, later, end)
+  drawRepair(inquiry, later)
   if (level === undefined) {
     const tell = `${who(id)} has the entries up to ${logIn(trace.world, id).length}, of ${logIn(trace.world, leader).length}.`
     if (!trace.isSameStep(first, end)) sketch.mark(end, 'not level yet', { on: id, tell })
@@ -74,17 +74,13 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
 const isEmpty = ({ message }: Trip<Raft>): boolean => message.type === 'AppendEntries' && message.entries.length === 0
 
 /** The refusal, and the entries or the snapshot that follow it. */
-function drawRepair(
-  inquiry: Inquiry<Raft>,
-  arrived: readonly Trip<Raft, 'AppendEntries' | 'InstallSnapshot'>[],
-  end: Event<Raft>,
-): void {
+function drawRepair(inquiry: Inquiry<Raft>, arrived: readonly Trip<Raft, 'AppendEntries' | 'InstallSnapshot'>[]): void {
   const { trace, sketch } = inquiry
   const [first] = arrived
   if (first === undefined) return
   const { from: leader } = first
   const look = { hue: termHue(first.message.term) }
-  if (isAppend(first) && isRejected(trace, first)) drawCheck(inquiry, first, end)
+  if (isAppend(first) && isRejected(trace, first)) drawCheck(inquiry, first)
   const chunks = arrived.filter(({ message }) => message.type === 'InstallSnapshot')
   const entries = arrived.filter((trip) => !chunks.includes(trip) && !isEmpty(trip) && !isRejected(trace, trip))
   sketch.arrow(chunks, 'snapshot', look)

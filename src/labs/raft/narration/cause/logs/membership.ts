@@ -88,7 +88,7 @@ export function drawNonVoter(inquiry: Inquiry<Raft>, id: ProcessId): boolean {
   drawLogging(inquiry, change)
   const copies = trace.trips('AppendEntries').filter(({ to, sent }) => to === id && sent.seq > change.seq)
   const copy = copies.findLast(({ message }) => message.entries.length > 0) ?? copies.at(-1)
-  if (copy && isRejected(trace, copy)) drawCheck(inquiry, copy, end)
+  if (copy && isRejected(trace, copy)) drawCheck(inquiry, copy)
   else sketch.arrow(copy, copy?.message.entries[0] ? 'entries' : 'heartbeat')
   sketch.fault(copy)
   sketch.mark(end, 'learner: no vote', {

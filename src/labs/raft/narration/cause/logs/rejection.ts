@@ -14,8 +14,8 @@ export const isRejected = (trace: Trace<Raft>, trip: Trip<Raft>): boolean =>
 
 export const isAppend = (trip: Trip<Raft> | null | undefined): trip is Append => trip?.message.type === 'AppendEntries'
 
-/** A rejected message, and the reply if that was sent before the event `until`. Returns the reply. */
-export function drawCheck({ trace, sketch }: Inquiry<Raft>, trip: Append, until: Event<Raft>): Trip<Raft> | undefined {
+/** A rejected message, and the reply if there is one. Returns the reply. */
+export function drawCheck({ trace, sketch }: Inquiry<Raft>, trip: Append): Trip<Raft> | undefined {
   const { from, to, arrival, message } = trip
   const reply = trace
     .trips('AppendEntriesReply')
@@ -24,7 +24,6 @@ export function drawCheck({ trace, sketch }: Inquiry<Raft>, trip: Append, until:
         one.from === to &&
         one.to === from &&
         one.sent.seq > arrival &&
-        one.sent.seq <= until.seq &&
         one.message.conflict?.rejected === message.prevLogIndex,
     )
   sketch.arrow(trip, `do you have entry ${message.prevLogIndex}?`, { hue: termHue(message.term) })
@@ -45,7 +44,7 @@ export function drawRejection(inquiry: Inquiry<Raft>, trip: Append, until: Event
   sketch.bars(leading)
   sketch.show(leader, id)
   drawMissed(inquiry, id, firstLacking(own, theirs), end)
-  const reply = drawCheck(inquiry, trip, until)
+  const reply = drawCheck(inquiry, trip)
   sketch.mark(trip.sent, '', {
     tell: `${who(leader)} sends what follows its entry ${index}, which is of term ${prevLogTerm}.`,
   })
