@@ -143,8 +143,10 @@ test('the sandbox traces news, answers on both sides of a cut, and agrees after 
   await expect(page.locator('[data-branch]')).toHaveCount(14)
   await page.getByRole('button', { name: /^Cut between/ }).click()
   await lab.advance(15_000)
-  await expect(page.locator('[data-beliefs="aaaaaaadddddddd"]')).toHaveCount(7)
-  await expect(page.locator('[data-beliefs="dddddddaaaaaaaa"]')).toHaveCount(8)
+  await expect(page.locator('[data-banner]')).toHaveText([
+    /^7 servers.*8 others are dead/,
+    /^8 servers.*7 others are dead/,
+  ])
   await expect(
     page.getByRole('img', { name: /^What the servers believe.* 98 alive.* [1-9]\d* wrongly held dead/ }),
   ).toBeVisible()

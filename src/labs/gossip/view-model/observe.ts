@@ -187,7 +187,6 @@ function viewServer(seen: Seen, id: ProcessId, index: number): ServerView {
     suspectedBy: suspects,
     deadTo: dead,
     isReviving: matrix !== null && dead > 0 && hasRefuted(world, id),
-    patience: matrix !== null && suspects > 0 ? shortestPatience(world, id) : null,
     suspects: state?.suspicions.size ?? 0,
     score: state?.score ?? 0,
   }
@@ -207,18 +206,6 @@ const hasRefuted = (world: World<Gossip>, id: ProcessId): boolean =>
     const row = world.state(holder)?.members.get(id)
     return row?.standing !== 'dead' || row.incarnation < (world.state(id)?.incarnation ?? 0)
   })
-
-function shortestPatience(world: World<Gossip>, about: ProcessId): ServerView['patience'] {
-  let first: ServerView['patience'] = null
-  for (const holder of world.ids('server')) {
-    const suspicion = world.state(holder)?.suspicions.get(about)
-    if (suspicion === undefined) continue
-    const dueAt = world.timers(holder).find(({ timer }) => timer === `suspect ${about}`)?.dueAt
-    if (dueAt !== undefined && (first === null || dueAt < first.dueAt))
-      first = { dueAt, full: dueAt - trueTime(world, holder, suspicion.startedAt) }
-  }
-  return first
-}
 
 function accuserOf(ids: readonly ProcessId[], states: readonly (ServerState | null)[]): GossipView['accuser'] {
   const failures = states.map((state) => state?.tally.failedProbes ?? 0)

@@ -213,8 +213,6 @@ export interface ServerView {
   deadTo: number
   /** Whether it has refuted a death in which some still believe. False above `MAX_MATRIX` servers. */
   isReviving: boolean
-  /** The suspicion against it that expires first. */
-  patience: { dueAt: Micros; full: Micros } | null
   /** How many it suspects itself. */
   suspects: number
   score: number

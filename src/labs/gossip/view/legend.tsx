@@ -4,7 +4,6 @@ import type { CallArrow } from './stage/call-arrows.ts'
 import { CallShape } from './stage/Calls.tsx'
 import { type Face, Glyph, LETTER, Seat } from './stage/Seat.tsx'
 import { Outbox, Pile } from './state/Mail.tsx'
-import { Thought } from './state/Thoughts.tsx'
 
 const PLAIN: Face = { r: 20, name: '', status: 'up', isWorried: false, heard: null, colour: '--gossip-named' }
 
@@ -29,10 +28,6 @@ export const legend: readonly Sign[] = [
     sign: <Pile x={0} y={-6} r={26} colours={['--gossip-ping', '--gossip-ping', '--gossip-ping', '--gossip-amber']} />,
     says: 'Messages that wait unread at a paused or stalled server.',
   },
-  {
-    sign: <Thought beliefs="aaasdd" place={{ x: 4, y: 0, r: 19 }} thinker={{ x: -22, y: 18, r: 1 }} />,
-    says: 'The circle as one server sees it: a dot is alive, a ring is suspected, and a cross is dead.',
-  },
   { sign: <Seat {...PLAIN} heard="newcomer" colour="--green" />, says: 'It knows of the server that was just added.' },
   {
     sign: <Glyph shape={shapeOf({ hue: 0 })} colour="--gossip-amber" r={12} />,
@@ -54,7 +49,7 @@ export const legend: readonly Sign[] = [
     sign: <Seat {...PLAIN} heard="other" colour="--orange" />,
     says: 'It believes the latest news about another server.',
   },
-  { sign: <Seat {...PLAIN} isWorried />, says: 'A suspect. It is declared dead when its ring runs out.' },
+  { sign: <Seat {...PLAIN} isWorried />, says: 'A suspect. It is declared dead when its bar is full.' },
   { sign: <Seat {...PLAIN} status="down" />, says: 'A server that has really crashed.' },
   {
     sign: <Pill text="ping" color="var(--blue)" />,

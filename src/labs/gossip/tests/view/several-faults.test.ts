@@ -13,7 +13,7 @@ import { layoutOf } from '../../view/stage/layout.ts'
 import { remarksOf, sideSigns } from '../../view/stage/sign-words.ts'
 import { ruleOf, tallyOf } from '../../view/stage/sky-words.ts'
 import { legsOf } from '../../view/inquiry/legs.ts'
-import { thinkersOf } from '../../view/state/places.ts'
+import { waitsOf } from '../../view/inquiry/waits.ts'
 import { writes } from '../../view-model/clients.ts'
 import { must } from '../../../../base/assert.ts'
 
@@ -107,10 +107,30 @@ it('shows the acks that wait at a stalled server, and names them as the cause', 
   expect(look().view.servers[4]?.unread).toEqual([])
 })
 
-it('shows whom each side believes dead, also while news spreads and after it has forgotten them', async () => {
+it('knows whom each side believes dead, also while news spreads and after it has forgotten them', async () => {
   const { step, stage, cut } = await open('detection')
   cut(['g1', 'g2'], 70_000)
   step(writes('c1', 'g1', 'pizza'), 100)
-  const beliefs = thinkersOf(stage()).map(({ believesDead }) => believesDead.join(' '))
+  const beliefs = stage().view.servers.map(({ believesDead }) => believesDead.join(' '))
   expect(beliefs).toEqual(['g3 g4 g5 g6', 'g3 g4 g5 g6', 'g1 g2', 'g1 g2', 'g1 g2', 'g1 g2'])
+})
+
+it('draws the waits for a silent server to scale, and foresees the verdict', async () => {
+  const { step, look } = await open('detection')
+  const waits = () => {
+    const { view, context } = look()
+    return must(waitsOf(must(view.inquiry, 'a probe'), view.settings, context.at), 'its waits')
+  }
+  step({ commands: [{ type: 'crash', process: 'g4' }] })
+  for (let i = 0; i < 200 && look().view.inquiry?.step !== 'ping'; i++) step({ commands: [] }, 50)
+  const foreseen = waits()
+  expect(foreseen.parts.map(({ text, from, to }) => [text, from, to])).toEqual([
+    ['ping', 0, 0.1],
+    ['helpers', 0.1, 0.2],
+    ['suspect 4 s', 0.2, 1],
+  ])
+  step({ commands: [] }, 2500)
+  expect(waits()).toEqual({ ...foreseen, spent: expect.closeTo(foreseen.spent + 0.5, 2) })
+  step({ commands: [] }, 2600)
+  expect(waits()).toEqual({ ...foreseen, spent: 1, isDead: true })
 })

@@ -54,11 +54,16 @@ function useHasStrip(isNarrow: boolean, stageWidth: number | undefined): boolean
   return hasStrip
 }
 
+/** Keeps all other settings out of the page's strip. */
+const LeftToSettings = ({ shown }: { shown: readonly string[] }) => (
+  <StageControls ids={Object.keys(WIDTHS).filter((id) => !shown.includes(id))} style={{ display: 'none' }} />
+)
+
 export function Settings(props: PartProps & { stageWidth: number | undefined }) {
   const hasStrip = useHasStrip(props.layout.room.narrow && !props.isCalm, props.stageWidth)
   if (props.isCalm) return null
-  // A tall phone has its settings in a strip below the stage.
-  if (hasStrip) return <StageControls ids={['size']} style={{ display: 'none' }} />
+  // A tall phone has a strip below the stage, with room for one stepper and one button.
+  if (hasStrip) return <LeftToSettings shown={['fan-out', 'helpers', 'add-server']} />
   const rows = rowsOf(props)
   const { x, y, width, height } = props.layout.record
   return (
@@ -70,7 +75,7 @@ export function Settings(props: PartProps & { stageWidth: number | undefined }) 
       {rows.map((ids) => (
         <StageControls key={ids[0]} ids={ids} />
       ))}
-      <StageControls ids={Object.keys(WIDTHS).filter((id) => !rows.flat().includes(id))} style={{ display: 'none' }} />
+      <LeftToSettings shown={rows.flat()} />
     </div>
   )
 }

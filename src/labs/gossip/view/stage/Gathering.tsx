@@ -34,7 +34,6 @@ import { Servers } from './Servers.tsx'
 import { Signs } from './Signs.tsx'
 import { Sky } from './Sky.tsx'
 import { UnreadMail } from '../state/Mail.tsx'
-import { Thoughts } from '../state/Thoughts.tsx'
 
 const least = (narrow: boolean) => (narrow ? { width: 330, height: 350 } : { width: 680, height: 320 })
 
@@ -132,7 +131,6 @@ function Floor(props: LayerProps) {
         const route = routeIn(layout, from, to)
         return route && <path key={`${from} ${to}`} className="gossip-lossy" d={pathOf(route)} />
       })}
-      <Thoughts {...props} />
       {inquiry && !isSettled && <Probes {...props} inquiry={inquiry} />}
       {!isFleeting && (layout.clearing || layout.isCanvas) && <Calls {...props} />}
     </>

@@ -1,6 +1,6 @@
 import { memo, useId } from 'react'
-import type { Micros, ProcessId } from '../../../../kit/index.ts'
-import { Arc, FaultBadges, Server, SideSign, useShows } from '../../../../ui/index.ts'
+import type { ProcessId } from '../../../../kit/index.ts'
+import { FaultBadges, Server, SideSign, useShows } from '../../../../ui/index.ts'
 import { valueIn } from '../../protocol/stamps.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { beliefColour, litBelief, newestColour } from '../colours.ts'
@@ -43,7 +43,7 @@ export function Servers(props: PartProps) {
         const { id, status, phase, news, copiesLeft, reputed } = server
         const { x = 0, r = 0 } = layout.places.get(id) ?? {}
         const mark = marks[i] as ServerMark
-        const patience = inquiry?.target === id ? server.patience : null
+        const isSuspect = inquiry?.target === id && server.suspectedBy > 0
         const hasOutbox = copiesLeft > 0 || (news !== null && props.subject === 'news' && layout.isGroup)
         return (
           <Robot
@@ -55,7 +55,7 @@ export function Servers(props: PartProps) {
             {...mark}
             isRobot={layout.isGroup}
             heard={heardBy(server, props, mark.glows)}
-            isWorried={patience !== null || mistaken.includes(server)}
+            isWorried={isSuspect || mistaken.includes(server)}
             isTelling={copiesLeft > 0}
             glows={mark.glows && (belief !== null || copiesLeft > 0)}
             copies={showsCopies && hasOutbox ? copiesLeft : null}
@@ -63,8 +63,6 @@ export function Servers(props: PartProps) {
             side={layout.hasLetters ? view.sides.findIndex(({ ids }) => ids.includes(id)) : -1}
             hand={handOf(x, layout.field)}
             signX={letterX(layout, id)}
-            dueAt={patience?.dueAt ?? null}
-            full={patience?.full ?? 1}
           />
         )
       })}
@@ -89,19 +87,15 @@ interface RobotProps extends Face, ServerMark {
   /** The index of its side, if that needs a letter; otherwise −1. */
   side: number
   signX: number
-  /** When the suspicion against it runs out, and its whole length. */
-  dueAt: Micros | null
-  full: Micros
 }
 
 const Robot = memo(function Robot(props: RobotProps) {
-  const { id, label, phase, reputed, news, glows, light, isRobot, side, signX, dueAt, full, ...face } = props
+  const { id, label, phase, reputed, news, glows, light, isRobot, side, signX, ...face } = props
   const { r, status } = face
   const Figure = phase === 'left' ? Departed : Seat
   return (
     <Server {...{ id, label, status }} data={{ 'data-believed': reputed, 'data-phase': phase, 'data-news': news }}>
       {glows && <circle className="gossip-light" r={r * 2.3} fill={`url(#${light})`} />}
-      {dueAt !== null && <Arc radius={r * 1.3 + 4} {...{ dueAt, full }} color="var(--orange)" />}
       {props.copies !== null && (
         <Outbox left={props.copies} of={props.mostCopies} r={r} colour={face.colour} hand={props.hand} />
       )}

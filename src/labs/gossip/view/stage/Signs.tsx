@@ -22,17 +22,23 @@ import {
 } from '../../../../ui/index.ts'
 import { asksOf } from '../../narration/subjects.ts'
 import { FEW } from '../../scripting/topics.ts'
+import { WAIT_BAR, WaitBar } from '../inquiry/WaitBar.tsx'
 import type { PartProps } from '../picture-props.ts'
 import { answerSigns } from './Clients.tsx'
 import { outlineOf, type Place } from './ground.ts'
 import { type GossipLayout, handOf, letterX, letterY } from './layout.ts'
 import { remarksOf, sideSigns, type Sign } from './sign-words.ts'
-import { boxOfPlace, mailPlace, thinkersOf, thoughtPlace } from '../state/places.ts'
+import { boxOfPlace, mailPlace } from '../state/places.ts'
 
 /** The words among the servers. Each takes the first free place, so none covers another, or a server's name. */
 export function Signs(props: PartProps) {
   const marked = useMarkedFaults()
-  const shows = { accuser: useShows('accuser', false), beliefs: useShows('beliefs'), probes: useShows('probes') }
+  const shows = {
+    accuser: useShows('accuser', false),
+    beliefs: useShows('beliefs'),
+    probes: useShows('probes'),
+    steps: useShows('steps', props.guide === 'beats'),
+  }
   const remarks = useRemarks(remarksOf(props, shows, marked?.faults))
   const isUrgent = ({ rank, kind }: (typeof remarks)[number]) =>
     kind === 'value' || rank === 'loss' || rank === 'subject'
@@ -55,21 +61,18 @@ function cutMarksOf({ world, view, layout }: PartProps): Box[] {
     .flatMap((route) => (route ? boxAround(route(0.5), 15, 15) : []))
 }
 
-/** The thoughts, the unread mail and the trays of envelopes. */
+/** The unread mail and the trays of envelopes. */
 function drawingsOf(props: PartProps): Box[] {
   const { view, layout, subject } = props
   if (layout.isCanvas) return []
-  return [
-    ...thinkersOf(props).map((server) => boxOfPlace(thoughtPlace(server, layout))),
-    ...view.servers.flatMap(({ id, unread, news }) => {
-      const { x, y, r } = layout.places.get(id) as Place
-      const tray = boxAround({ x: x + handOf(x, layout.field) * r * 1.4, y: y - r * 0.4 }, r * 0.45, r * 0.8)
-      return [
-        ...(unread.length > 0 ? [boxOfPlace(mailPlace(id, layout))] : []),
-        ...(news !== null && subject === 'news' ? [tray] : []),
-      ]
-    }),
-  ]
+  return view.servers.flatMap(({ id, unread, news }) => {
+    const { x, y, r } = layout.places.get(id) as Place
+    const tray = boxAround({ x: x + handOf(x, layout.field) * r * 1.4, y: y - r * 0.4 }, r * 0.45, r * 0.8)
+    return [
+      ...(unread.length > 0 ? [boxOfPlace(mailPlace(id, layout))] : []),
+      ...(news !== null && subject === 'news' ? [tray] : []),
+    ]
+  })
 }
 
 /** Round a wide clearing, values stand beside their servers. Elsewhere they hang below them, or inside if a neighbour is below. */
@@ -109,13 +112,14 @@ const Placed = memo(
           const own = typeof sign.at === 'string' && sign.kind !== 'value' ? layout.places.get(sign.at) : undefined
           const avoided = [...taken, ...(hangs ? bodiesOf(layout, sign.id) : bodies), ...(own ? [outlineOf(own)] : [])]
           // Words cover a drawing or a cut's line only if they have no other place. A banner on the line would belong to neither side.
-          const found =
-            placeOf(sign, size, layout, [...avoided, ...drawings, ...(hangs ? [] : linesOf(layout))]) ??
-            (['banner', 'shared'].includes(sign.kind) ? undefined : placeOf(sign, size, layout, avoided))
+          const find = (one: Sign) =>
+            placeOf(one, size, layout, [...avoided, ...drawings, ...(hangs ? [] : linesOf(layout))]) ??
+            (['banner', 'shared'].includes(sign.kind) ? undefined : placeOf(one, size, layout, avoided))
+          const found = find(sign) ?? (sign.waits ? find({ ...sign, waits: null }) : undefined)
           if (found === undefined) return null
           taken.push(found.box)
           const { kind, id, tone, colour } = sign
-          const { x, y } = middleOf(found.box)
+          const { x } = middleOf(found.box)
           // A hanging value may lie on a button. The server's menu has the same question for the keyboard.
           const why = ask && kind === 'value' && !hangs ? () => ask(asksOf('news', undefined, id)) : undefined
           return (
@@ -129,14 +133,21 @@ const Placed = memo(
             >
               {own && <path d={tailPath(found.box, own)} />}
               <rect {...found.box} rx={size * 0.72} />
-              {found.lines.map((text, i, { length }) => (
+              {found.lines.map((text, i) => (
                 <Label
                   key={text}
                   {...{ text, x, size }}
-                  y={y + size * 1.25 * (i - (length - 1) / 2)}
+                  y={found.box.y + size * (0.775 + 1.25 * i)}
                   weight={weightOf(i)}
                 />
               ))}
+              {found.waits && (
+                <WaitBar
+                  waits={found.waits}
+                  x={x - WAIT_BAR.width / 2}
+                  y={found.box.y + found.box.height - WAIT_BAR.height + 2}
+                />
+              )}
             </g>
           )
         })}
@@ -173,15 +184,19 @@ function textsOf(layout: GossipLayout, hasClients: boolean): Box[] {
   ]
 }
 
-function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, taken: readonly Box[]) {
+function placeOf({ at, words, kind, waits }: Sign, size: number, layout: GossipLayout, taken: readonly Box[]) {
   const { field, places } = layout
   const place = typeof at === 'string' ? places.get(at) : undefined
   for (const lines of words.map((text) => text.split('\n'))) {
     // All digits count alike, so that a countdown keeps its place.
-    const width = size + Math.max(...lines.map((line, i) => textWidth(line.replaceAll(/\d/g, '0'), size, weightOf(i))))
-    const height = size * (0.3 + 1.25 * lines.length)
+    const widths = lines.map((line, i) => textWidth(line.replaceAll(/\d/g, '0'), size, weightOf(i)))
+    const width = size + Math.max(...widths, waits ? WAIT_BAR.width : 0)
+    const height = size * (0.3 + 1.25 * lines.length) + (waits ? WAIT_BAR.height : 0)
     const points = place ? placesBy(place, kind, { width, height }, layout) : (at as readonly Point[])
-    const box = points
+    // A wide plate may fit only nearer to the middle of the clearing.
+    const inner =
+      place && waits ? [0.6, 0.8, 1].map((share) => between(place, middleOf(layout.clearing ?? field), share)) : []
+    const box = [...points, ...inner]
       .map(({ x, y }) => ({
         x: clamp(x - width / 2, 4, field.width - width - 2),
         y: clamp(y - height / 2, field.y, field.y + field.height - height),
@@ -189,7 +204,7 @@ function placeOf({ at, words, kind }: Sign, size: number, layout: GossipLayout, 
         height,
       }))
       .find((one) => !taken.some((other) => overlaps(one, other)))
-    if (box) return { box, lines }
+    if (box) return { box, lines, waits }
   }
   return undefined
 }

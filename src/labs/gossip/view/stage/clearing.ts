@@ -70,10 +70,7 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
   const largest = greatest(sides, ({ length }) => length)
   const sideAt = (i: number) => sides.find((side) => side.includes(ids.at(i % ids.length) ?? ''))
   const starts = range(ids.length).filter((i) => sideAt(i) !== sideAt(i - 1))
-  const hasThoughtsInside = ids.length > 8 && ids.length <= MOST_IN_GROUP
-  // A cut passes beyond the thought bubbles, unless its lines would cross at the ends of a flat ellipse.
-  const beyondThoughts = hasThoughtsInside ? Math.min(r * 3.8, (0.55 * box.height ** 2) / box.width) : 0
-  const depth = Math.min(Math.max(Math.max(r, 18) * 2.2, beyondThoughts), box.height * 0.3)
+  const depth = Math.min(Math.max(r, 18) * 2.2, box.height * 0.3)
   const cutLines = starts.flatMap((start, i): [Point, Point][] => {
     if (sideAt(start) === largest) return []
     const a = start - 0.5
@@ -94,7 +91,7 @@ export function roundClearing(field: Box, ids: Ids, sides: readonly Ids[], taken
   }
   const centreOf = (side: Ids) => {
     const [x = 0, y = 0] = (['x', 'y'] as const).map((key) => mean(side, (id) => places[ids.indexOf(id)]?.[key]))
-    return between(middle, { x, y }, hasThoughtsInside && side.length > 4 ? 0.5 : 0.8)
+    return between(middle, { x, y }, ids.length > 8 && side.length > 4 ? 0.65 : 0.8)
   }
   return {
     places: new Map(ids.map((id, i) => [id, places[i] as Place])),

@@ -16,6 +16,7 @@ import type { AnswerView, GossipView, Inquiry, ServerView, SideView } from '../.
 import { countdownText, excuseOf, isFalseDeath, nameIn } from '../../view-model/words.ts'
 import { colourOf } from '../colours.ts'
 import { serverOf } from '../describe.ts'
+import { type Waits, waitsOf } from '../inquiry/waits.ts'
 import type { PartProps } from '../picture-props.ts'
 import { arrowsOf, type CallArrow, wayOf } from './call-arrows.ts'
 
@@ -30,6 +31,8 @@ export interface Sign {
   words: readonly string[]
   tone: 'plain' | 'suspect' | 'dead' | 'right' | 'wrong' | 'lost' | 'value'
   colour?: ColourName
+  /** A bar below its words, if there is room. */
+  waits?: Waits | null
 }
 
 type Said = Sign & Remark
@@ -45,7 +48,7 @@ const MOST_TROUBLED = 4
 /** All that could be said about single servers, links and calls. */
 export function remarksOf(
   props: PartProps,
-  shows: { accuser: boolean; beliefs: boolean; probes?: boolean },
+  shows: { accuser: boolean; beliefs: boolean; probes?: boolean; steps?: boolean },
   faults: readonly Fault[] = [],
 ): Said[] {
   const { view, inquiry, layout, at, guide, pointed } = props
@@ -55,7 +58,7 @@ export function remarksOf(
       tag('loss', lostWrite.server, 'wrong', `! “${fitLine(lostWrite.name, 90, 14, 700)}” is lost`, '! lost'),
     shows.accuser && accuserTag(view),
     ...newcomerTags(view),
-    inquiry && targetTag(inquiry, at),
+    inquiry && targetSign(inquiry, at, shows.steps ? null : waitsOf(inquiry, view.settings, at)),
     read && (guide === 'beats' || read.client === null) && { ...answerTag(read), happenedAt: read.at },
     originTag(props),
     ...lossSigns(props),
@@ -101,8 +104,7 @@ const lossSigns = ({ view, layout }: PartProps): Said[] =>
 /** In free play, colours and the record show each server's belief, so its label appears only under the pointer. */
 function witnessTags(inquiry: Inquiry, { view, guide }: PartProps, showsBeliefs: boolean): Said[] {
   const { witness, helpers, step, target } = inquiry
-  // After the verdict, the thought bubbles show who believes it.
-  const isTold = guide !== undefined && view.servers.length <= FEW && step !== 'dead'
+  const isTold = guide !== undefined && view.servers.length <= FEW
   const beliefs = showsBeliefs ? beliefTags(inquiry, isTold ? 'state' : 'detail') : []
   if (witness === null || step === 'cleared') return beliefs
   const rank = isTold || ['ping', 'helpers', 'reached'].includes(step) ? 'state' : 'detail'
@@ -174,8 +176,7 @@ export function sideSigns(props: PartProps): Sign[] {
     if (plate) return [{ ...plate, kind: 'shared', id, at: near(point) }]
     // Under a one-way cut, the headline counts who suspects whom.
     const isTold = subject !== 'servers' || view.sides.some(({ isHeard }) => isHeard) || tagsMinority(props)
-    const hasThoughts = layout.isGroup && side.dead > 0
-    if (layout.clearing && !isCalm && (isTold || hasThoughts)) return []
+    if (layout.clearing && !isCalm && isTold) return []
     const at = props.guide === 'script' && second === undefined ? id : near(point)
     return [{ kind: 'banner', id, at, words: bannerOf(side, allRun), tone: side.dead > 0 ? 'suspect' : 'plain' }]
   })
@@ -253,7 +254,13 @@ function answerTag({ server: id, answer, missing }: AnswerView): Said {
   return tag('subject', id, 'wrong', full, `! ${id} is stale`)
 }
 
-function targetTag(inquiry: Inquiry, now: Micros): Said {
+const targetSign = (inquiry: Inquiry, now: Micros, waits: Waits | null): Said => ({
+  ...targetTag(inquiry, now, waits !== null),
+  waits,
+})
+
+/** Above a bar, which names the steps, one line is enough. */
+function targetTag(inquiry: Inquiry, now: Micros, hasBar: boolean): Said {
   const { target: id, step, truth, dueAt, incarnation, beliefs, isLinkCut, refutedWith } = inquiry
   const state = isLinkCut && truth === 'cut off' ? 'running' : truth
   const fact = `${id} ${truth === 'crashed' || truth === 'restarted' ? '' : 'is '}${state}`
@@ -262,11 +269,12 @@ function targetTag(inquiry: Inquiry, now: Micros): Said {
     return tag('subject', id, 'right', `${id}: “I am alive!”\nincarnation #${raised}`, `${id} alive #${raised}`)
   }
   const left = dueAt === null ? 'Suspected' : `Suspect, ${countdownText(dueAt - now)} left`
-  if (step === 'suspected') return tag('subject', id, 'suspect', `${left}\n${fact}`, `${id} suspected`)
+  const waiting = hasBar && dueAt !== null ? `${fact}, verdict in ${countdownText(dueAt - now)}` : `${left}\n${fact}`
+  if (step === 'suspected') return tag('subject', id, 'suspect', waiting, `${id} suspected`)
   if (step !== 'dead') return tag('subject', id, 'plain', fact, `${id} ${state}`)
   return isFalseDeath(inquiry)
     ? tag('subject', id, 'wrong', `! ${id} declared dead\nbut ${excuseOf(inquiry)}`, `! ${id} dead`)
-    : tag('subject', id, 'dead', `Declared dead\n${fact}`, `${id} dead`)
+    : tag('subject', id, 'dead', hasBar ? `${fact}, declared dead` : `Declared dead\n${fact}`, `${id} dead`)
 }
 
 function beliefTags({ step, target, beliefs }: Inquiry, rank: Remark['rank']): Said[] {
