@@ -144,6 +144,7 @@ test('a short phone shows power buttons and scissors when they are asked for, an
 }) => {
   await page.setViewportSize({ width: 390, height: 664 })
   await open(lab)
+  await page.evaluate(() => window.netsplit.write('x = 1'))
   const power = page.locator('[data-power="n3"]')
   const scissors = button(lab, 'Cut between n1, n2 and n3, n4, n5')
   for (const one of [power, scissors]) await expect(one).toHaveCSS('opacity', '0')

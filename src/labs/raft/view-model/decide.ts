@@ -86,7 +86,7 @@ function markAfter(last: Marked, test: Traced<Raft>, self: ServerState): Marked 
     case 'append.prevLog': {
       if (!fired) return was === 'stored' || was === 'snapshot' ? last : null
       const { request: message, found } = values
-      return { message, mark: { type: 'mismatch', found, ...checkOf(message) } }
+      return { message, mark: { type: 'mismatch', found, entries: message.entries.length, ...checkOf(message) } }
     }
     case 'append.conflict':
       return stored(self, values.request, values.from)

@@ -92,7 +92,7 @@ export type DecidedView =
   /** As a leader, it lowered a follower's nextIndex. */
   | { type: 'steppedBack'; message: AppendEntriesReply; follower: ProcessId; from: number; to: number }
   | { type: 'oldTerm'; leader: ProcessId; term: number }
-  | ({ type: 'mismatch'; found: number | null } & Check)
+  | ({ type: 'mismatch'; found: number | null; entries: number } & Check)
   | ({ type: 'stored'; from: number; to: number; deleted: readonly { index: number; term: number }[] } & Check)
   | { type: 'snapshot'; index: number; term: number; isOld: boolean }
 

@@ -21,6 +21,7 @@ import { Data } from './Data.tsx'
 import { Footnote } from './Footnote.tsx'
 import { type Grid, gridOf } from './grid.ts'
 import type { Bands, SandboxLayout } from './layout.ts'
+import { Refusal } from './Refusal.tsx'
 import { cellWords, type LogRow, rowsOf } from './rows.ts'
 import { TermLine } from './TermLine.tsx'
 import type { PartProps } from '../part-props.ts'
@@ -51,7 +52,8 @@ export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & {
   const [pier] = sizes.piers
   const [first, second] = rows
   const torn = first && second && second.from - first.index > 1 ? second : undefined
-  const all = (showsNotes && !showsCopies && !isFast && !isOpen ? view.servers : []).flatMap((server) => {
+  const explains = showsNotes && !showsCopies && !isFast && !isOpen
+  const all = (explains ? view.servers : []).flatMap((server) => {
     const note = noteOf(server, view, world, (torn ?? first)?.from ?? 1)
     return note && (parts.isStaged || !note.isPast) ? { isCallout: true, beside: server.id, ...note } : []
   })
@@ -80,6 +82,11 @@ export const Columns = memo(function Columns(props: PartProps<SandboxLayout> & {
               hasEarlier={(first?.from ?? 1) > 1}
             />
             <Log {...{ view, layout, server, rows, grid, hasTerms, notes }} />
+            {explains && (
+              <g transform={`translate(0 ${bands.logs.y})`}>
+                <Refusal {...{ view, server, rows, grid }} />
+              </g>
+            )}
           </g>
         ))}
       </Marks>

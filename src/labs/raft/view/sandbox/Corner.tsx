@@ -4,12 +4,13 @@ import { Options, settingsOf } from '../stage/Options.tsx'
 import { PictureSwitch } from '../stage/PictureSwitch.tsx'
 import { rulesOf } from '../stage/rules.ts'
 import type { SandboxLayout } from './layout.ts'
-import { useIsTold } from './parts.ts'
+import { useIsTold, useParts } from './parts.ts'
 
 /** The settings and the way to the circle: on the right pier, or between the clients. The read mode appears once it matters. */
-export function Corner(props: Pick<LabProps<RaftView>, 'view' | 'world' | 'guide'> & { layout: SandboxLayout }) {
+export function Corner(props: LabProps<RaftView> & { layout: SandboxLayout }) {
   const { view, world, guide, layout } = props
   const { parts, bands, sizes } = layout
+  const { picture } = useParts(props)
   const [, pier] = sizes.piers
   // A story shows a control only if it has named it, and never folds it away.
   const isLed = guide === 'beats'
@@ -33,7 +34,7 @@ export function Corner(props: Pick<LabProps<RaftView>, 'view' | 'world' | 'guide
       </div>
       {!isLed && !isCalm && <Options ids={ids.slice(open)} />}
       {isRoomy && parts.rules && <Rules {...{ view, world }} />}
-      {!pier && parts.clients && <span className="raft-hint">Dashed: not sure yet</span>}
+      {!pier && parts.clients && picture === 'logs' && <span className="raft-hint">Dashed: not sure yet</span>}
       {!isCalm && <PictureSwitch to="circle" />}
     </div>
   )

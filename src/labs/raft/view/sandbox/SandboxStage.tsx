@@ -59,7 +59,7 @@ export function SandboxStage(props: Props) {
           <StagePart name="links">{!signs && <Followings view={view} world={world} />}</StagePart>
         </g>
       )}
-      over={(layout) => !parts.isStaged && <Corner {...{ view, world, layout }} guide={props.guide} />}
+      over={(layout) => !parts.isStaged && <Corner {...props} layout={layout} />}
     >
       {(layout) => (
         <>

@@ -48,7 +48,7 @@ export function Servers({ view, world, layout, isFree, tagOf, picture, outside, 
     const own = tags.filter(({ beside }) => beside === server.id)
     const lonely = isLonely(server, view, world)
     const waitsForDisk = isFree && server.disk.unsynced > 0 && hasSlowDisk(world, server.id)
-    const hasTimer = showsCountdowns && (isFree || sizes.below === 0 || (lonely && picture !== 'timers'))
+    const hasTimer = showsCountdowns && (sizes.below === 0 || ((isFree || lonely) && picture !== 'timers'))
     return (
       <RaftMark
         key={server.id}

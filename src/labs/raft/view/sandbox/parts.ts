@@ -43,9 +43,10 @@ const SIGNS = ['ballots', 'last-terms', 'stores'] as const
 
 /** The parts, the picture below the bridge, and the signs that replace the messages while the run stands still. */
 export function useParts(props: LabProps<RaftView>) {
-  const { view, world, playing, bare = false } = props
+  const { view, world, playing, guide, bare = false } = props
   const isFree = useIsFree(props)
-  const picture = usePicture() ?? (isFree || hasData(view) ? 'logs' : 'timers')
+  // From the third entry on, even logs of no-ops can fail the consistency check.
+  const picture = usePicture() ?? (hasData(view) || (isFree && (guide || view.lastIndex > 2)) ? 'logs' : 'timers')
   const shown = [useShows('ballots', false), useShows('last-terms', false), useShows('stores', false)]
   // The name of a twin says its setting, and both stages need the same layout.
   const hasTwin = useInputs((inputs) => inputs['beside'] === 'twin')
@@ -53,7 +54,7 @@ export function useParts(props: LabProps<RaftView>) {
     isStaged: !isFree,
     network: useIsOnStage(NETWORK),
     banners: useShows('banners', isFree) && !bare && !shown.includes(true),
-    clients: useShows('clients', !WITHOUT_CLIENTS.has(picture)) && !bare,
+    clients: useShows('clients', isFree || !WITHOUT_CLIENTS.has(picture)) && !bare,
     applied: useShows('applied', isFree) && !bare,
     rules: useShows('settings') && !hasTwin && !bare && rulesOf(view, world).length > 0,
   }
@@ -63,7 +64,4 @@ export function useParts(props: LabProps<RaftView>) {
 /** Whether a client has asked anything, or a log holds more than the no-ops of new leaders. */
 const hasData = ({ clients, servers }: RaftView): boolean =>
   clients.some(({ text, ended }) => text !== null || ended !== null) ||
-  servers.some(
-    ({ recent, store, snapshot }) =>
-      store.length > 0 || snapshot !== null || recent.some(({ kind }) => kind !== 'noop'),
-  )
+  servers.some(({ recent }) => recent.some(({ kind }) => kind !== 'noop'))

@@ -42,6 +42,25 @@ export function rowsOf(
   return rows.map((row, i) => ({ ...row, y: rows.slice(0, i).reduce((sum, { height }) => sum + height, 0) }))
 }
 
+/**
+ * Why a follower has refused its leader's last message. `misfit` covers the entries that it lacks, or the one whose term
+ * differs. `refused` is the message's first entry, if its row is free.
+ */
+export function refusalIn({ decided, lastIndex }: ServerView, { servers }: RaftView, rows: readonly LogRow[]) {
+  if (decided?.type !== 'mismatch') return null
+  const { leader, prevLogIndex, found, entries } = decided
+  const isGap = found === null
+  const covered = rows.filter(
+    ({ from, index }) => from <= prevLogIndex && (isGap ? from > lastIndex : index >= prevLogIndex),
+  )
+  const [first] = covered
+  if (first === undefined) return null
+  const row = rows.find(({ from }) => entries > 0 && from === prevLogIndex + 1 && from > lastIndex)
+  const entry = servers.find(({ id }) => id === leader)?.recent.find(({ index }) => index === row?.from)
+  const misfit = { y: first.y, height: covered.reduce((sum, { height }) => sum + height, 0) }
+  return { misfit, isGap, refused: row && entry ? { row, entry } : null }
+}
+
 /** What a server's data box says. Its lines are in ever shorter wordings. */
 export interface DataWords {
   lines: string[][]
