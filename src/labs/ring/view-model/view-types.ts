@@ -142,12 +142,12 @@ export interface Transfer {
   from: ProcessId | undefined
   to: ProcessId
 }
-/** Keys that a hint or anti-entropy has brought to a server. */
+/** Keys that a hint or anti-entropy has brought to a server, or that a read has sent to it. */
 export interface Repair {
   from: ProcessId
   to: ProcessId
   keys: readonly string[]
-  isHint: boolean
+  by: 'hint' | 'anti-entropy' | 'read'
 }
 export interface RequestView {
   type: 'read' | 'write'

@@ -33,9 +33,14 @@ export function deliveriesAfter(last: Deliveries, event: Event<Ring>, world: Wor
   const { note, process } = event
   switch (note.type) {
     case 'healed':
-      return withRepair(last, { from: note.from, to: process, keys: note.keys, isHint: false })
+      return withRepair(last, { from: note.from, to: process, keys: note.keys, by: 'anti-entropy' })
     case 'handedBack':
-      return withRepair(last, { from: process, to: note.to, keys: note.keys, isHint: true })
+      return withRepair(last, { from: process, to: note.to, keys: note.keys, by: 'hint' })
+    case 'repaired':
+      return note.servers.reduce(
+        (all, to) => withRepair(all, { from: process, to, keys: [note.key], by: 'read' }),
+        last,
+      )
     case 'joining':
     case 'leaving':
     case 'movedToken':

@@ -118,7 +118,7 @@ it('shows the hint of an owner, and its handover', async () => {
   for (const move of ['anti-entropy', order('crash', 'n3')]) play(move)
   const { view } = play('write')
   expect(cellWordings(cellOf(must(view.keys[0], 'a key'), 'n1', view, []))[0]).toBe('Paris + hint for n3')
-  expect(play(order('restart', 'n3')).view.repairs).toEqual([{ from: 'n1', to: 'n3', keys: ['alice'], isHint: true }])
+  expect(play(order('restart', 'n3')).view.repairs).toEqual([{ from: 'n1', to: 'n3', keys: ['alice'], by: 'hint' }])
   expect(play('read').view.repairs).toEqual([])
 })
 

@@ -1,5 +1,5 @@
 import { whoAll } from '../../../../kit/index.ts'
-import { Label, Mark, type Point } from '../../../../ui/index.ts'
+import { Label, Mark, type Point, type Size } from '../../../../ui/index.ts'
 import type { KeyView } from '../../view-model/view-types.ts'
 import { choose, hover } from '../selection.ts'
 
@@ -7,6 +7,7 @@ import { isProduce, Produce } from './Produce.tsx'
 
 /** Below this size a key is a dot. */
 const DRAWN = 20
+export const NAME_FONT = 14
 
 /** A key on a plate whose rim has its first owner's colour. */
 export function Plate({ name, size, color }: { name: string; size: number; color: string }) {
@@ -30,12 +31,29 @@ export function Plate({ name, size, color }: { name: string; size: number; color
   )
 }
 
+const NamePlate = ({ text, width, height, color }: Size & { text: string; color: string }) => (
+  <>
+    <rect
+      x={-width / 2}
+      y={-height / 2}
+      {...{ width, height }}
+      rx={height / 2}
+      fill="#fffaf0"
+      strokeWidth={2}
+      style={{ stroke: color }}
+    />
+    <Label text={text} size={NAME_FONT} weight={700} color="#3c2d1c" />
+  </>
+)
+
 interface KeyProps {
   of: KeyView
   /** Omitted where keys have no place on a ring. */
   position?: string
   at: Point
   size: number
+  /** The words and the size of a plate that spells out the key. */
+  name?: (Size & { text: string }) | undefined
   color: string
   isFaint: boolean
   isChosen: boolean
@@ -44,7 +62,7 @@ interface KeyProps {
 }
 
 /** A key that the user can pick. The stage then follows it, and the dock reads and writes it. */
-export function Key({ of, position, at, size, color, isFaint, isChosen, action }: KeyProps) {
+export function Key({ of, position, at, size, name, color, isFaint, isChosen, action }: KeyProps) {
   const { key, owners, agreed, copies } = of
   const isStray = !copies.some(({ server }) => owners.includes(server))
   return (
@@ -59,7 +77,7 @@ export function Key({ of, position, at, size, color, isFaint, isChosen, action }
       onPress={() => choose(key, action)}
     >
       <circle r={Math.max(10, size / 2)} fill="transparent" />
-      <Plate name={key} {...{ size, color }} />
+      {name ? <NamePlate {...name} color={color} /> : <Plate name={key} {...{ size, color }} />}
     </Mark>
   )
 }

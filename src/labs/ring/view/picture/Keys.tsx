@@ -5,8 +5,8 @@ import { isLost } from '../../view-model/standing.ts'
 import { hasNoRunningOwner } from '../../view-model/table/cells.ts'
 import { ahead, angleOf, CIRCLE, clearOf } from '../arcs.ts'
 import { Key } from '../circle/Key.tsx'
-import { spread } from '../circle/layout.ts'
 import { ownerColor } from '../colours.ts'
+import { platesOf } from './key-plates.ts'
 import { type Drawn, keysOnRing, positionIn } from './subject.ts'
 
 const MOST_GLOWING = 4
@@ -18,16 +18,13 @@ export function Keys({ layout, subject }: Drawn) {
   const keys = keysOnRing(subject)
   const most = (keyOrbit * 5) / plate
   const named = keys.length <= most ? keys : litKeys.size <= most ? keys.filter(({ key }) => litKeys.has(key)) : []
-  const gap = (plate * 1.1) / (2 * Math.PI * keyOrbit)
-  const aside = useApart(
-    JSON.stringify(named.map(({ key, place }) => ({ key, place: platePlace({ layout, subject }, place) }))),
-    gap,
-  )
+  const wanted = named.map(({ key, place }) => ({ key, place: platePlace({ layout, subject }, place) }))
+  const plates = usePlates(JSON.stringify(wanted), keyOrbit, plate)
   const isChanging = view.change !== null || dragged !== null
   return (
     <Marks label="Keys" ids={keys.map(({ key }) => key)}>
       {keys.map((one) => {
-        const place = aside.get(one.key)
+        const { place, name } = plates.find(({ key }) => key === one.key) ?? {}
         const isLit = litKeys.has(one.key)
         const isGone = hasNoRunningOwner(one, view)
         const at = polar(centre, angleOf(place ?? one.place), place === undefined ? radius - band / 2 - 9 : keyOrbit)
@@ -49,7 +46,7 @@ export function Keys({ layout, subject }: Drawn) {
               of={one}
               isChosen={one === chosen}
               position={positionIn(subject, one.place)}
-              {...{ at, color, isFaint, action }}
+              {...{ at, name, color, isFaint, action }}
               size={place === undefined ? 9 : plate * (isLit ? 1.12 : 0.94)}
             />
             {isLost(one, view) && place !== undefined && (
@@ -83,15 +80,8 @@ export const OtherKeys = ({ layout: { centre, radius, band }, subject: { keys, c
     return key !== chosen?.key && <circle key={key} className="ring-dot" cx={x} cy={y} r={Math.min(4, band / 4)} />
   })
 
-/** Plates with almost the same hash step aside until they are this share of the ring apart, and keep their order. */
-const useApart = (keys: string, gap: number) =>
-  useMemo(
-    () =>
-      new Map(
-        spread<{ key: string; place: number }>(JSON.parse(keys), gap * CIRCLE).map(({ key, place }) => [key, place]),
-      ),
-    [keys, gap],
-  )
+const usePlates = (keys: string, orbit: number, size: number) =>
+  useMemo(() => platesOf(JSON.parse(keys), orbit, size), [keys, orbit, size])
 
 /** Whether the walk has room inside the ring, where it numbers the owners. Otherwise a list in the middle does. */
 export const isWalkInside = ({ layout, subject }: Drawn): boolean =>

@@ -35,7 +35,8 @@ export function Middle({ layout, subject, pointed }: Drawn & { pointed: ProcessI
     color: ownerColor(subject.view.servers.findIndex((one) => one.id === id)),
   }))
   const pitch = Math.max(0, ...tags.map((tag) => tagWidth(tag.text))) + 3
-  const hasList = !hasArrow && tags.length > 0 && tags.length * pitch <= 2 * clearing
+  // Plates that spell out their keys reach into the clearing.
+  const hasList = !hasArrow && tags.length > 0 && tags.length * pitch <= 2 * clearing - 28
   const big = isCount ? (isLarge ? 36 : 22) : isLarge ? 19 : 16
   const lines = [
     ...linesOf(title, width * 0.95, big, 700, 1, color),

@@ -15,8 +15,10 @@ import {
 } from '../../../../ui/index.ts'
 import { type RingConfig, watchesSilence } from '../../protocol/config.ts'
 import { legsOnStage } from '../../view-model/sides.ts'
-import type { Leg, RequestRoute } from '../../view-model/view-types.ts'
+import { cellOf } from '../../view-model/table/cells.ts'
+import type { Leg, Repair, RequestRoute } from '../../view-model/view-types.ts'
 import { lookOf, READ, REPAIR, WRITE } from '../stage/messages.ts'
+import { ENVELOPE } from '../stage/Robot.tsx'
 import { type Stack, takenInside } from './cards.ts'
 import { sideAt } from './gaps.ts'
 import type { RingLayout } from './layout.ts'
@@ -45,7 +47,7 @@ export function Route({ layout, subject, world, stacks }: Drawn & { world: World
   const at = said && !isTravelled(subject) && !hasMiddle(subject) && placeTag(said.text, said.way, layout, taken)
   return (
     <g className="ring-route" pointerEvents="none">
-      {lines.map(({ id, blocker, way, color, isFaint, isAnswer }) =>
+      {lines.map(({ id, by, blocker, way, color, isFaint, isAnswer }) =>
         blocker ? (
           <Blocked key={id} {...{ way, color }} />
         ) : (
@@ -56,6 +58,7 @@ export function Route({ layout, subject, world, stacks }: Drawn & { world: World
               width={isFaint ? 1.5 : 2.5}
               dashed={isFaint}
             />
+            {by !== null && by !== 'read' && !isFaint && <Errand way={way} isHint={by === 'hint'} />}
           </g>
         ),
       )}
@@ -64,23 +67,37 @@ export function Route({ layout, subject, world, stacks }: Drawn & { world: World
   )
 }
 
+/** Hints and anti-entropy fly while *Auto* hurries through a wait, so their arrows arrive with a motion of their own. */
+const Errand = ({ way, isHint }: { way: Way; isHint: boolean }) => (
+  <g className="ring-errand" style={{ offsetPath: `path("${pathOf(way)}")` }}>
+    {isHint ? (
+      <path className="ring-hint" d={ENVELOPE} transform="scale(1.3) translate(-11 -7.5)" />
+    ) : (
+      <circle r={9} fill={REPAIR} />
+    )}
+  </g>
+)
+
 /** Whether a message with words is on its way between the request's servers. It would cover a tag. */
 const isTravelled = ({ route, flights }: Subject): boolean =>
   flights.some((one) => [one.from, one.to].every((id) => route?.legs.some(({ to }) => to === id)) && lookOf(one)?.text)
 
-/** Anti-entropy is noted only if it has changed a copy, so a hint for the same server came too late. */
+/** Anti-entropy is noted only if it has changed a copy, so another repair of the same server came too late. */
 function repairLines(subject: Subject, world: WorldView) {
   const config = world.config as RingConfig
   // In Cassandra, only an operator's repair compares copies.
   const compared = watchesSilence(config) && config.antiEntropyInterval === 0 ? 'repair' : 'anti-entropy'
-  const own = subject.view.repairs.filter(({ keys }) => keys.includes(subject.chosen?.key ?? '') && !hasMiddle(subject))
-  return [...new Map(own.map((one) => [`${one.from} ${one.to} ${one.isHint}`, one])).values()].map(
-    ({ from, to, isHint }) => {
-      const isFaint = isHint && own.some((other) => other.to === to && !other.isHint)
-      const text = isFaint ? null : isHint ? 'hint handed over' : compared
-      return { from, to, text, isFaint, color: REPAIR, blocker: null, isAnswer: false }
-    },
-  )
+  const { view, chosen, flights } = subject
+  if (chosen === null || hasMiddle(subject)) return []
+  // A read repair is noted when it is sent, and may never arrive.
+  const hasArrived = ({ by, to }: Repair) =>
+    by !== 'read' || ['fresh', 'siblings', 'deleted'].includes(cellOf(chosen, to, view, flights).kind)
+  const own = view.repairs.filter((one) => one.keys.includes(chosen.key) && hasArrived(one))
+  const names = { hint: 'hint handed over', 'anti-entropy': compared, read: 'read repair' }
+  return [...new Map(own.map((one) => [`${one.from} ${one.to} ${one.by}`, one])).values()].map(({ from, to, by }) => {
+    const isFaint = by !== 'anti-entropy' && own.some((other) => other.to === to && other.by === 'anti-entropy')
+    return { from, to, by, text: isFaint ? null : names[by], isFaint, color: REPAIR, blocker: null, isAnswer: false }
+  })
 }
 
 function requestLines(subject: Subject, world: WorldView) {
@@ -88,7 +105,13 @@ function requestLines(subject: Subject, world: WorldView) {
   if (route === null) return []
   const color = route.isRead ? READ : WRITE
   return legsOnStage(route, world)
-    .map((leg) => ({ ...leg, ...fateOf(leg, route, subject), color, isAnswer: route.isRead && leg.answer !== null }))
+    .map((leg) => ({
+      ...leg,
+      ...fateOf(leg, route, subject),
+      color,
+      by: null,
+      isAnswer: route.isRead && leg.answer !== null,
+    }))
     .filter(({ isLate, text }) => !(route.isRead && isLate && text === null))
 }
 

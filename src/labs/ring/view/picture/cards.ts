@@ -105,7 +105,7 @@ export function takenInside(drawn: Drawn): Box[] {
   if (!isOneKey || chosen === null) return []
   const at = polar(centre, angleOf(platePlace(drawn, chosen.place)), keyOrbit)
   return [
-    boxAround(at, plate * 0.7, plate * 0.7),
+    boxAround(at, Math.max(plate * 0.7, Math.min(44, textWidth(chosen.key, 14, 700) / 2 + 6)), plate * 0.7),
     ...(hasMiddle(drawn.subject) ? [boxAround(centre, clearing - 8, 48)] : []),
   ]
 }
@@ -166,10 +166,11 @@ export function cardsOf(
   const condition = moving ? UNDER_WAY[moving.type] : !isMember && conditionOf(view, { ...server, status: 'up' })
   const place = [hasNumbers && token !== undefined ? `at ${positionIn(subject, token)}` : [], rack ?? []].flat()
   const got = balances || (subject.isStory && place[0]) ? [] : gotCard(id, subject)
+  const hints = hintCard(server, subject)
   const copies = (balances ? [] : copyCard(drawn, id)).map((card) => ({
     ...card,
     isDown: status === 'down',
-    below: beatenCard(id, subject),
+    below: beatenCard(id, subject) ?? hints[0],
     ...(condition && { isWide: true, text: [...card.text.map((text) => `${condition}: ${text}`), ...card.text] }),
   }))
   const state =
@@ -180,7 +181,13 @@ export function cardsOf(
   const hasShare = balances && isNamed && layout.kind === 'narrow' && view.servers.every((one) => !one.moving)
   return [
     ...ranked(status === 'down' && server.keys === 0 ? 'loss' : 'fault', faults),
-    ...ranked('subject', copies, state, got, hintCard(server, subject)),
+    ...ranked(
+      'subject',
+      copies,
+      state,
+      got,
+      hints.filter((one) => one !== copies[0]?.below),
+    ),
     ...ranked(hasShare ? 'state' : 'detail', plain(isMember && `${share} of the ring`, share)),
     ...ranked(isNamed ? 'state' : 'detail', plain(place.join(', '), ...place)),
   ]

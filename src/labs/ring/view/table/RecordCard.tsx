@@ -1,23 +1,30 @@
 import { type Box, Card, Label, Mark, Marks, setInputs } from '../../../../ui/index.ts'
 import type { Drawn } from '../picture/subject.ts'
 import { Balances } from './Balances.tsx'
-import { StoreTable } from './StoreTable.tsx'
+import { bottomOfTable, StoreTable } from './StoreTable.tsx'
 import './table.css'
 
 const TITLES = { table: 'Who stores what', load: 'With 1,000 keys' }
+const LEAST_GAP = 40
 
 /** The card beside the ring. It is drawn in SVG, so that exported pictures have it. */
 export function RecordCard({ layout, subject, hasTabs }: Drawn & { hasTabs: boolean }) {
-  const { card, table, kind, isUnfolded = false } = layout
+  const { card, table, tools, kind, isUnfolded = false } = layout
   const { balances, view } = subject
   if (card.height === 0) return null
   const open = balances ? 'load' : 'table'
   const isWhole = kind !== 'narrow' || isUnfolded
   const head = isWhole && (hasTabs || balances || table.height >= 330) ? (kind === 'tight' ? 32 : 40) : 0
   const box = { ...table, y: table.y + head, height: table.height - head }
+  const end = balances || kind === 'narrow' ? Infinity : bottomOfTable(box, subject) + 14
+  const foot = card.y + card.height
+  const settingsTop = tools.height > 0 ? tools.y - 4 : foot
+  // A short table ends with its rows. The settings keep their place, on a card of their own.
+  const isShort = end < settingsTop - LEAST_GAP
   return (
     <>
-      <Card {...card} rx={16} />
+      <Card {...card} height={isShort ? end - card.y : card.height} rx={16} />
+      {isShort && tools.height > 0 && <Card {...card} y={settingsTop} height={foot - settingsTop} rx={16} />}
       {head > 0 &&
         (hasTabs ? (
           <Tabs box={{ ...table, y: table.y + 2, height: head - 6 }} open={open} />

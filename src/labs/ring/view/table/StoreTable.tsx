@@ -47,6 +47,12 @@ export function StoreTable({ box, subject }: { box: Box; subject: Subject }) {
   )
 }
 
+/** Where the table ends, with its note. */
+export function bottomOfTable(box: Box, subject: Subject): number {
+  const { bottom, hasNote } = excerptOf(box, subject, null)
+  return bottom + (hasNote ? LINE : 0)
+}
+
 /** The columns and rows that fit. A note takes its room from the rows. */
 function excerptOf(box: Box, subject: Subject, first: number | null) {
   const { view, keys, chosen, quorums } = subject
