@@ -86,7 +86,7 @@ export function SandboxStage(props: Props) {
             )}
           </g>
           <Below {...props} {...{ row, layout, picture }} />
-          {parts.rules && layout.bands.rules !== 'controls' && <RuleSign {...{ view, world, layout }} />}
+          {parts.rules && layout.bands.rules !== 'controls' && <RuleSign {...props} layout={layout} />}
           {view.versions.length > 0 && <VersionMarks {...props} layout={layout} />}
         </>
       )}
@@ -96,16 +96,16 @@ export function SandboxStage(props: Props) {
 
 /** The slot below the bridge: the logs, the timers, or a lesson's board. */
 function Below(props: Props & { row: RaftView; layout: SandboxLayout; picture: string }) {
-  const { view, row, world, at, playing, bare = false, layout, picture, isFast } = props
+  const { view, row, world, layout, picture, isFast } = props
   const { sizes } = layout
   if (picture === 'timers')
     return (
       <StagePart name="timers">
-        <Timers view={row} {...{ world, sizes, at, playing, bare }} />
+        <Timers {...props} view={row} sizes={sizes} />
       </StagePart>
     )
   if (sizes.below === 0) return null
-  if (picture !== 'logs') return <Board view={row} {...{ world, sizes, picture }} />
+  if (picture !== 'logs') return <Board {...props} view={row} sizes={sizes} />
   return (
     <StagePart name="logs">
       <NextPaint defers={isFast}>

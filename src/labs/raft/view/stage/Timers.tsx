@@ -11,8 +11,8 @@ const EXPLANATION = 'Every heartbeat resets these timers. If one runs out, its s
 const TERMS = 'Each election starts a new term, with a new number and colour.'
 
 /** The election timers. They take the logs' place until there is something to store. Figures show while paused. */
-export function Timers(props: BridgeProps & { at: Micros; playing: boolean; bare: boolean }) {
-  const { view, world, sizes, at, playing, bare } = props
+export function Timers(props: BridgeProps & { at: Micros; playing: boolean; bare?: boolean | undefined }) {
+  const { view, world, sizes, at, playing, bare = false } = props
   if (sizes.below === 0) return <Speech {...{ view, sizes }} />
   const leftOf = (server: string) => {
     const due = dueAt(world, server, 'election')
