@@ -23,7 +23,7 @@ import { firstCommandFigures } from './page/first-command.ts'
 import { inBrowser } from './page/browser.ts'
 import { loadFigures } from './page/load.ts'
 
-const lanes = async () => [...laneFigures(), ...(await whyFigures()), ...(await diagramFigures())]
+const lanes = async () => [...laneFigures(), ...(await diagramFigures())]
 
 /** `--real` sits through the ten minutes of a session. */
 const session = sessionFigures(process.argv.includes('--real'))
@@ -41,6 +41,7 @@ await measure(
     writes: writeFigures,
     programs: programFigures,
     lanes,
+    why: whyFigures,
     page: pageFigures,
     start: async () => [...(await inBrowser(loadFigures)), ...(await firstCommandFigures(against))],
     labs: () => labFigures(valueOf('--labs')?.split(',')),

@@ -2,6 +2,7 @@ import { must } from '../src/base/assert.ts'
 import { SECOND } from '../src/base/units.ts'
 import { freshRun } from '../src/features/definition/setup.ts'
 import { explain } from '../src/engine/explain/explain.ts'
+import { listQuestions } from '../src/engine/explain/questions/questions.ts'
 import { recorders } from '../src/engine/timeline/recorders.ts'
 import { Timeline } from '../src/engine/timeline/timeline.ts'
 import type { LabTypes } from '../src/kernel/types.ts'
@@ -17,15 +18,19 @@ const ROOM = {
   measure: (text: string, size: number) => 0.58 * size * text.length,
 }
 
-/** How long *Why?* takes to find, fold and lay out the last election of a Raft run. */
+/** How long *Why?* takes to draw the last election of a Raft run, and to list its questions. The aim is 300 ms. */
 export async function whyFigures(): Promise<Figure[]> {
+  const ten = await timesOfWhy(0)
+  const million = await timesOfWhy(1_000_000)
   return [
-    { name: 'why.ten', value: await timeOfWhy(0), unit: 'ms, after ten actions' },
-    { name: 'why.million', value: await timeOfWhy(1_000_000), unit: 'ms, after a million events' },
+    { name: 'why.ten', value: ten.answer, unit: 'ms, after ten actions' },
+    { name: 'why.ten.list', value: ten.list, unit: 'ms, after ten actions' },
+    { name: 'why.million', value: million.answer, unit: 'ms, after a million events' },
+    { name: 'why.million.list', value: million.list, unit: 'ms, after a million events' },
   ]
 }
 
-async function timeOfWhy(events: number): Promise<number> {
+async function timesOfWhy(events: number): Promise<{ answer: number; list: number }> {
   const line = new Timeline(lab, freshRun<LabTypes>(lab, shippedSetup(20)), { recorders })
   const wait = () => line.seek(line.moment.at + SECOND)
   const leader = () => must(lab.aliases['leader']?.(line.world as never), 'a leader')
@@ -39,7 +44,10 @@ async function timeOfWhy(events: number): Promise<number> {
     wait()
   }
   const begun = performance.now()
-  const { diagram } = await explain(line, { type: 'process', process: leader() })
+  const { diagram } = await explain(line, { type: 'process', process: leader() }, null, { offersSteps: true })
   layOut(must(diagram, 'a diagram'), ROOM)
-  return Math.round(performance.now() - begun)
+  const answered = performance.now()
+  const { questions } = await listQuestions(line)
+  must(questions[0], 'a question')
+  return { answer: Math.round(answered - begun), list: Math.round(performance.now() - answered) }
 }

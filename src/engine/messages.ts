@@ -191,7 +191,7 @@ export type Question =
   /** The user's actions as the source of a Playwright test. The run stays where it is. */
   | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. Its diagram takes the `lanes` of another run's, if it can. */
-  | { type: 'why'; subject: Subject; keepsIds?: boolean; lanes?: readonly string[] }
+  | { type: 'why'; subject: Subject; keepsIds?: boolean; lanes?: readonly string[]; offersSteps?: boolean }
   /** The questions that *Why?* offers. */
   | { type: 'questions'; focus: Focus | null; keepsIds: boolean }
   /** What happened in another branch from an instant on. */

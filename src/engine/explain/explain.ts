@@ -7,33 +7,46 @@ import type { Timeline } from '../timeline/timeline.ts'
 import { assemble } from './diagram/assemble.ts'
 import { Inquirer, type Sketched } from './diagram/inquirer.ts'
 import { sentencesOf } from './diagram/steps.ts'
+import { stepQuestions } from './questions/step-questions.ts'
 import { subjectsAt } from './scenario-subjects.ts'
 import { eventOf } from './subject-event.ts'
 import { summaryOf } from './summary.ts'
 import { WhyChain } from './why-chain.ts'
+
+export interface ExplainOptions {
+  /** The lanes of a twin's diagram, which this one takes if it can. */
+  lanes?: readonly ProcessId[] | undefined
+  /** Also finds the question about each numbered step. */
+  offersSteps?: boolean | undefined
+}
 
 /** Answers *Why?* with the lab's own steps. Where it has none, the chain of causes is summed up instead. */
 export async function explain(
   timeline: Timeline,
   subject: Subject,
   names: Namer | null = null,
-  lanes: readonly ProcessId[] = [],
+  { lanes = [], offersSteps = false }: ExplainOptions = {},
 ): Promise<Explanation> {
   const { lab } = timeline
   const explainer = await lab.explain?.()
   const moment = subject.type === 'moment' ? subject : undefined
-  const inquirer = explainer && new Inquirer(timeline, explainer, { until: moment?.at ?? Infinity })
+  const inquirer = new Inquirer(timeline, explainer, { until: moment?.at ?? Infinity })
+  // A step's question opens at the displayed moment.
+  const present = moment ? new Inquirer(timeline, explainer) : inquirer
   const isUnnamed = moment !== undefined && moment.of === undefined
   const candidates = [...(isUnnamed ? subjectsAt(timeline, moment.at, await lab.situation?.()) : []), subject]
   return withNames(names, () => {
     let sketched: Sketched | null | undefined
-    const answered = candidates.find((one) => (sketched = inquirer?.sketch(one)))
+    const answered = candidates.find((one) => (sketched = inquirer.sketch(one)))
     const own = sketched ? finish(timeline, sketched, lanes, moment?.diagram !== false) : NO_ANSWER
-    const event = eventOf(timeline, answered ?? candidates[0] ?? subject)
-    const chain = new WhyChain(lab, timeline.past(RunPast))
+    const further = sketched && offersSteps ? stepQuestions(present, sketched, own.steps) : []
+    const past = timeline.past(RunPast)
+    const event = eventOf(timeline, answered ?? candidates[0] ?? subject, past)
+    const chain = new WhyChain(lab, past)
     if (event !== null) chain.follow(event)
     const { lines, hops } = chain
-    return { ...own, chain: { summary: answered === undefined ? summaryOf(timeline, lines) : [], lines, hops } }
+    const summary = answered === undefined ? summaryOf(timeline, lines, past) : []
+    return { ...own, further, chain: { summary, lines, hops } }
   })
 }
 
@@ -41,7 +54,6 @@ type LabAnswer = Pick<Explanation, 'question' | 'steps' | 'diagram'>
 
 const NO_ANSWER: LabAnswer = { question: null, steps: [], diagram: null }
 
-/** @param lanes The lanes of a twin's diagram. */
 function finish(timeline: Timeline, sketched: Sketched, lanes: readonly ProcessId[], mayDraw: boolean): LabAnswer {
   const { question, trace, draft } = sketched
   draft.imitate(lanes.filter((id) => trace.world.has(id)))

@@ -3,12 +3,11 @@ import { originalOf } from '../../kernel/due.ts'
 import type { OperationId, ProcessId } from '../../kernel/types.ts'
 import type { AnyEvent, EventLine } from '../messages.ts'
 import { wrongAnswersOf } from '../timeline/answers-of.ts'
-import { RunPast } from '../timeline/past.ts'
+import type { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 
 /** The event at which a subject's chain of causes begins. Null for a state that only the lab can explain. */
-export function eventOf(timeline: Timeline, subject: Subject): AnyEvent | null {
-  const past = timeline.past(RunPast)
+export function eventOf(timeline: Timeline, subject: Subject, past: RunPast): AnyEvent | null {
   switch (subject.type) {
     case 'event':
     case 'headline':

@@ -1,20 +1,19 @@
 import { who } from '../../base/names.ts'
 import { formatDuration, MS } from '../../base/units.ts'
 import { causeOf, type Line } from '../../features/narration/explain.ts'
-import { orList, receivedText } from '../../features/narration/why-words.ts'
+import { receivedText } from '../../features/narration/why-words.ts'
 import type { Sited } from '../../features/sites/sites.ts'
 import { splitSentences } from '../../features/sites/split-sentences.ts'
 import type { AnyEvent } from '../messages.ts'
-import { RunPast } from '../timeline/past.ts'
+import type { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { faultsText } from './faults-text.ts'
 
 const MOST_SENTENCES = 3
 
 /** Sums up a chain of causes: its faults, its first and its last decision, and the event that they led to. */
-export function summaryOf(timeline: Timeline, lines: readonly Line[]): string[] {
+export function summaryOf(timeline: Timeline, lines: readonly Line[], past: RunPast): string[] {
   const { lab, world } = timeline
-  const past = timeline.past(RunPast)
   const all = lines
     .toSorted((a, b) => a.event.seq - b.event.seq)
     .flatMap(({ text, event: { seq } }) => {
@@ -28,7 +27,7 @@ export function summaryOf(timeline: Timeline, lines: readonly Line[]): string[] 
   const decisions = causes.filter(({ event }) => isDecision(past, event))
   const chosen = decisions.length > 0 ? decisions : causes.slice(-1)
   const picked = [chosen[0], faults === null ? chosen.at(-1) : undefined, events.at(-1)].flatMap((one) => one ?? [])
-  const texts = picked.map(({ text, event }) => firstSentence(inShort(timeline, event) ?? text, world))
+  const texts = picked.map(({ text, event }) => firstSentence(inShort(timeline, past, event) ?? text, world))
   return [...new Set([faults ?? [], texts].flat())].slice(0, MOST_SENTENCES)
 }
 
@@ -45,27 +44,26 @@ function isDecision(past: RunPast, event: AnyEvent): boolean {
 }
 
 /** An arrival or a timeout without its latency and the name of its timer. Undefined for any other event. */
-function inShort(timeline: Timeline, event: AnyEvent): string | undefined {
-  const past = timeline.past(RunPast)
+function inShort(timeline: Timeline, past: RunPast, event: AnyEvent): string | undefined {
   if (past.told(event.seq) !== null) return undefined
   if (event.type === 'delivered') return receivedText(timeline.lab, event)
   const set = past.event(causeOf(event, 'timer') ?? 0)
   if (event.type !== 'expired' || event.awaits === null || set === null || causeOf(event, 'command') !== null)
     return undefined
   const wait = formatDuration(Math.round((event.at - set.at) / MS) * MS)
-  const { from, types } = event.awaits
-  const awaited = `${orList(types)}${from === undefined ? '' : ` from ${who(from)}`}`
-  return `${who(event.process)} waited ${wait} for ${awaited}, but ${whyNoneCame(past, event)}`
+  const { from } = event.awaits
+  const sender = from === undefined ? '' : ` from ${who(from)}`
+  return `${who(event.process)} waited ${wait} for a message${sender}, but ${whyNoneCame(past, event)}`
 }
 
 /** What kept the messages away that a timer awaited. */
 function whyNoneCame(past: RunPast, expired: AnyEvent): string {
   const blamed = past.event(causeOf(expired, 'omission') ?? 0)
   if (blamed?.type === 'cut') return 'the link was cut'
-  if (blamed?.type === 'lost') return 'the message was lost'
+  if (blamed?.type === 'lost') return 'it was lost'
   if (blamed?.type === 'crashed') return `${who(blamed.process)} was down`
   if (blamed?.type === 'paused' || blamed?.type === 'stalled') return `${who(blamed.process)} was ${blamed.type}`
-  return 'none was sent in time to arrive'
+  return 'it did not come in time'
 }
 
 function firstSentence(text: string, run: Sited): string {

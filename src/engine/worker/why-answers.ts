@@ -13,7 +13,7 @@ export async function answerWhy(timeline: Timeline, question: WhyQuestion): Prom
   const names = question.keepsIds === true ? reportNamer(ownNamesOf(world)) : namerOf(lab, world)
   try {
     return question.type === 'why'
-      ? { type: 'why', explanation: await explain(timeline, question.subject, names, question.lanes) }
+      ? { type: 'why', explanation: await explain(timeline, question.subject, names, question) }
       : { type: 'questions', list: await listQuestions(timeline, question.focus, names) }
   } catch (error) {
     return { type: 'error', text: error instanceof Error ? error.message : String(error) }

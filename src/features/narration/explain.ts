@@ -2,6 +2,7 @@ import type { Micros } from '../../base/units.ts'
 import type { Cause, Event } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { CauseDiagram, CauseStep, Instant } from '../cause/diagram.ts'
+import type { ListedQuestion } from '../cause/question.ts'
 import type { Inquiry } from '../cause/sketch.ts'
 import type { Sentence, Tone } from './sentence.ts'
 
@@ -12,6 +13,8 @@ export interface Explanation {
   steps: readonly CauseStep[]
   /** The same steps as a picture. Null if the order of events is not the reason. */
   diagram: CauseDiagram | null
+  /** The question about each step, where the lab has one. Empty unless these were asked for. */
+  further: readonly (ListedQuestion | null)[]
   chain: Chain
 }
 

@@ -92,7 +92,10 @@ function expiredText(lab: AnyLab, event: EventOf<LabTypes, 'expired'>, past: Pas
   if (awaits === null) return say(`The ${name} timer of ${who(process)} expired${span}`, [process])
   const sender = awaits.from === undefined ? '' : ` from ${who(awaits.from)}`
   const about: ProcessId[] = awaits.from === undefined ? [process] : [process, awaits.from]
-  return say(`The ${name} timer of ${who(process)} expired${span}: no ${orList(awaits.types)}${sender} had come`, about)
+  return say(
+    `The ${name} timer of ${who(process)} expired${span}: the message that it awaited${sender} had not come`,
+    about,
+  )
 }
 
 export const orList = (names: readonly string[]): string =>

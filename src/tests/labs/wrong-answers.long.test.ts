@@ -7,6 +7,7 @@ import { namerOf } from '../../features/narration/namer.ts'
 import { resultSentences } from '../../features/what-if/sentences.ts'
 import { trialsOf } from './what-if/twins.testing.ts'
 import { explain } from '../../engine/explain/explain.ts'
+import { RunPast } from '../../engine/timeline/past.ts'
 import { summaryOf } from '../../engine/explain/summary.ts'
 import { wrongAnswersOf } from '../../engine/timeline/answers-of.ts'
 import { recorders } from '../../engine/timeline/recorders.ts'
@@ -227,7 +228,7 @@ it('sums up any chain as the fault, the first decision and the outcome', async (
   const { line } = new Player(gossip, 5).do({ type: 'crash', process: 'g2' }, 20_000)
   const suspicion = line.chronicle.stories.find(({ text }) => text.includes('suspects g2'))
   const { chain } = await explain(line, { type: 'event', seq: suspicion?.seq ?? 0 })
-  expect(summaryOf(line, chain.lines)).toEqual([
+  expect(summaryOf(line, chain.lines, line.past(RunPast))).toEqual([
     'You crashed g2.',
     expect.stringMatching(/^g\d waited .* from g2, but .*\.$/),
     expect.stringContaining('suspects g2'),

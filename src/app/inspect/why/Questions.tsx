@@ -15,7 +15,7 @@ interface QuestionsProps extends Offered {
   isMenu: boolean
 }
 
-const choose = ({ subject, text }: ListedQuestion): void => askWhy(subject, { text, isListed: true })
+export const choose = ({ subject, text }: ListedQuestion): void => askWhy(subject, { text, isListed: true })
 
 /** The questions that the reader can ask about the run, newest first. */
 export function Questions({ current, isMenu, ...offered }: QuestionsProps) {

@@ -1,13 +1,14 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react'
 import { createPortal, flushSync } from 'react-dom'
-import type { CauseDiagram } from '../../../features/cause/diagram.ts'
+import type { CauseDiagram, CauseStep } from '../../../features/cause/diagram.ts'
+import type { Explanation } from '../../../features/narration/explain.ts'
 import { CauseFigure } from '../../../ui/cause/CauseFigure.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
 import { leaveWhyAt } from '../../core/answers/ask.ts'
 import { useStore } from '../../core/store.ts'
-import { Questions } from './Questions.tsx'
+import { choose, Questions } from './Questions.tsx'
 import type { Offered } from './use-questions.ts'
 import './why-diagram.css'
 
@@ -16,6 +17,8 @@ interface WhyDiagramProps {
   diagram: CauseDiagram | null
   /** The author's own reason. Without a diagram, they are the whole answer. */
   paragraphs: readonly string[]
+  /** The question about each step. */
+  further: Explanation['further']
   /** Null where the list of questions would be in the way. */
   offered: Offered | null
   stage: Element
@@ -27,7 +30,7 @@ const PHONE = 640
 const LEAST_WIDTH = 960
 
 /** The answer to *Why?* in place of the stage, beside the list of questions. Escape closes it and restores focus. */
-export function WhyDiagram({ question, diagram, paragraphs, offered, stage, tools }: WhyDiagramProps) {
+export function WhyDiagram({ question, diagram, paragraphs, further, offered, stage, tools }: WhyDiagramProps) {
   const dialog = useRef<HTMLDialogElement>(null)
   const before = useRef<Element | null>(null)
   // A lesson's words stay in sight.
@@ -47,6 +50,15 @@ export function WhyDiagram({ question, diagram, paragraphs, offered, stage, tool
     if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
   }
   const close = () => leave(() => actions.openDialog(null))
+  const askAbout = (_: CauseStep, index: number) => {
+    const next = offered && further[index]
+    if (!next) return undefined
+    return () => {
+      // The button goes with its diagram.
+      dialog.current?.querySelector('button')?.focus()
+      choose(next)
+    }
+  }
   const heading = (
     <header>
       <div role="group" aria-label="The reason">
@@ -80,20 +92,27 @@ export function WhyDiagram({ question, diagram, paragraphs, offered, stage, tool
       }}
     >
       {diagram ? (
-        <CauseFigure {...{ diagram, heading, steps }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
+        <CauseFigure {...{ diagram, heading, steps, askAbout }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
       ) : (
-        <div className="cause">
-          {heading}
-          <div className="why-sentences" role="status">
-            {paragraphs.map((paragraph) => (
-              <p key={paragraph}>{paragraph}</p>
-            ))}
-          </div>
-        </div>
+        <Sentences {...{ heading, paragraphs }} />
       )}
       {offered && <Questions {...offered} current={question} isMenu={isMenu} />}
     </dialog>,
     fillsScreen ? document.body : stage,
+  )
+}
+
+/** An answer that has no diagram. */
+function Sentences({ heading, paragraphs }: { heading: ReactNode; paragraphs: readonly string[] }) {
+  return (
+    <div className="cause">
+      {heading}
+      <div className="why-sentences" role="status">
+        {paragraphs.map((paragraph) => (
+          <p key={paragraph}>{paragraph}</p>
+        ))}
+      </div>
+    </div>
   )
 }
 

@@ -49,11 +49,11 @@ export function WhyPanel({ tools }: { tools: ReactNode }) {
   if (shown === null) return null
   const { answer, caption } = shown
   const offered = hasList ? questions : null
-  const diagram = (typeof answer === 'string' ? null : answer?.diagram) ?? null
+  const { diagram = null, further = [] } = (typeof answer === 'string' ? null : answer) ?? {}
   const stage = document.querySelector('.stage-area > .stage-slot')
   if (stage === null || !(diagram || caption?.isListed)) return <WhyWords {...{ ...shown, at, offered }} />
   const words = diagram ? { question: diagram.question, paragraphs: paragraphsOf(caption?.authors) } : wordsOf(shown)
-  return <WhyDiagram {...{ ...words, diagram, offered, stage, tools }} />
+  return <WhyDiagram {...{ ...words, diagram, further, offered, stage, tools }} />
 }
 
 /** The words that stand beside the list in place of a diagram. */
@@ -162,7 +162,8 @@ function useAnswer(): Micros | null {
   useEffect(() => {
     if (subject === null) return
     let wanted = true
-    void tracked(client.ask({ type: 'why', subject, keepsIds: keepsIds() })).then((answer) => {
+    const offersSteps = offersQuestions(useStore.getState())
+    void tracked(client.ask({ type: 'why', subject, keepsIds: keepsIds(), offersSteps })).then((answer) => {
       if (!wanted) return
       setAt(moment())
       if (answer.type === 'why') useWhy.setState({ answer: answer.explanation })

@@ -30,18 +30,28 @@ interface Limits {
 /** Puts subjects to a lab's `draw`. Subjects in the same stretch of the run share one recording. */
 export class Inquirer {
   readonly #timeline: Timeline
-  readonly #explainer: Explainer<LabTypes>
+  readonly #explainer: Explainer<LabTypes> | undefined
   readonly #limits: Limits
   readonly #recordings = new Map<string, Recording>()
 
-  constructor(timeline: Timeline, explainer: Explainer<LabTypes>, limits: Limits = {}) {
+  constructor(timeline: Timeline, explainer: Explainer<LabTypes> | undefined, limits: Limits = {}) {
     this.#timeline = timeline
     this.#explainer = explainer
     this.#limits = limits
   }
 
-  /** Null if the lab has no answer. `at` is the subject's time, if the caller knows it. */
-  sketch(subject: Subject, at = timeOf(this.#timeline, subject)): Sketched | null {
+  /** The time around which a subject's causes are searched. */
+  timeOf(subject: Subject): Micros {
+    return timeOf(this.#timeline, subject)
+  }
+
+  /** Whether its limits let it replay the stretch around this time. */
+  reaches(at: Micros): boolean {
+    return this.#recordingAround(at) !== null
+  }
+
+  /** Null if the lab has no answer. */
+  sketch(subject: Subject, at = this.timeOf(subject)): Sketched | null {
     const trace = this.#recordingAround(at)
     const target = trace === null || trace.isEmpty ? null : targetOf(trace, subject)
     if (trace === null || target === null) return null
@@ -53,7 +63,7 @@ export class Inquirer {
     const about = { event: null, request: null, process: null, item: null, headline: null, ...target }
     const lost = about.event && !about.request ? this.#lostAt(about.event) : null
     const inquiry = { trace, sketch: draft, violation, lost, isAbout, ...about }
-    if (!about.request || !drawAbandoned(inquiry, about.request)) this.#explainer.draw(inquiry)
+    if (!about.request || !drawAbandoned(inquiry, about.request)) this.#explainer?.draw(inquiry)
     return draft.question === null ? null : { question: draft.question, trace, draft }
   }
 
@@ -68,7 +78,7 @@ export class Inquirer {
     const stretch = stretchAround(this.#timeline, Math.min(until, at))
     const key = `${stretch.first} ${stretch.last}`
     if (!this.#recordings.has(key) && this.#recordings.size < mostStretches)
-      this.#recordings.set(key, new Recording(this.#timeline, stretch, until))
+      this.#recordings.set(key, Recording.of(this.#timeline, stretch, until))
     return this.#recordings.get(key) ?? null
   }
 }

@@ -10,6 +10,7 @@ import type { LabTypes, MessageId, ProcessId, Traced, World } from '../../../ker
 import type { AnyEvent } from '../../messages.ts'
 import { wrongAnswersOf } from '../../timeline/answers-of.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
+import { Replayer } from './replayer.ts'
 
 /** The steps that are searched before the subject, and after it if it lies further back than that. */
 const STEPS_BEFORE = 24_000
@@ -34,22 +35,42 @@ export function stretchAround(timeline: Timeline, at: Micros): Steps {
   }
 }
 
+/** For each run, the last recording that reaches the displayed moment. */
+const previous = new WeakMap<Timeline, { key: string; recording: Recording }>()
+
 /** A stretch of the run, executed again with all its events. */
 export class Recording implements Trace<LabTypes> {
   readonly world: World<LabTypes>
   /** Whether somebody has asked for an event before the stretch. */
   isCauseOlder = false
   readonly #timeline: Timeline
+  readonly #replayer: Replayer
   readonly #events: AnyEvent[] = []
   /** For each event, the first event of its step, and the number of that step. */
   readonly #triggers: AnyEvent[] = []
   readonly #steps: number[] = []
+  readonly #byType = new Map<EventType, AnyEvent[]>()
   readonly #trips = new Map<MessageId, Trip<LabTypes>>()
   readonly #lists = new Map<string, readonly unknown[]>()
 
+  /** Reuses the previous recording if it is the same, as it mostly is for an answer, its list and the next answer. */
+  static of(timeline: Timeline, stretch: Steps, until: Micros): Recording {
+    const key = `${timeline.fingerprint()} ${timeline.moment.steps} ${stretch.first} ${stretch.last} ${until}`
+    const known = previous.get(timeline)
+    if (known?.key === key) {
+      // Their words have the names that the previous question asked for.
+      known.recording.#lists.delete('requests')
+      return known.recording
+    }
+    const recording = new Recording(timeline, stretch, until)
+    if (stretch.last === timeline.moment.steps) previous.set(timeline, { key, recording })
+    return recording
+  }
+
   /** Nothing after `until` is recorded. */
-  constructor(timeline: Timeline, { first, last }: Steps, until: Micros) {
+  private constructor(timeline: Timeline, { first, last }: Steps, until: Micros) {
     this.#timeline = timeline
+    this.#replayer = new Replayer(timeline)
     const observer = { wants: -1, observe: (event: AnyEvent) => void this.#events.push(event) }
     const sim = first === 0 ? timeline.replay(0, observer) : this.replayTo(first)
     sim.observer = observer
@@ -59,10 +80,14 @@ export class Recording implements Trace<LabTypes> {
   }
 
   #endStep(step: number): void {
-    const added = this.#events.slice(this.#steps.length)
-    for (const event of added) {
-      this.#triggers.push(added[0] ?? event)
+    const first = this.#steps.length
+    for (let place = first; place < this.#events.length; place++) {
+      const event = this.#events[place] as AnyEvent
+      this.#triggers.push(this.#events[first] ?? event)
       this.#steps.push(step)
+      const alike = this.#byType.get(event.type)
+      if (alike === undefined) this.#byType.set(event.type, [event])
+      else alike.push(event)
       if (event.type === 'sent') {
         const { process: from, to, message } = event
         this.#trips.set(event.id, { from, to, message, sent: event, end: null, fate: 'flying', arrival: Infinity })
@@ -107,8 +132,8 @@ export class Recording implements Trace<LabTypes> {
 
   events<K extends EventType>(...types: K[]): readonly (Event<LabTypes> & { type: K })[] {
     return this.#list(`events ${types.join()}`, () =>
-      this.#events.filter((event): event is Event<LabTypes> & { type: K } => types.includes(event.type as K)),
-    )
+      types.flatMap((type) => this.#byType.get(type) ?? []).toSorted((a, b) => a.seq - b.seq),
+    ) as readonly (Event<LabTypes> & { type: K })[]
   }
 
   notes<K extends string>(...types: K[]): readonly Noted<LabTypes, K>[] {
@@ -209,8 +234,6 @@ export class Recording implements Trace<LabTypes> {
 
   /** An independent simulation after this many steps. */
   replayTo(steps: number): Simulation<LabTypes> {
-    const sim = this.#timeline.replayFromStep(steps)
-    while (sim.steps < steps && sim.step());
-    return sim
+    return this.#replayer.to(steps)
   }
 }

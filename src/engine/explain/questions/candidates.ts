@@ -15,8 +15,8 @@ export interface Candidate {
   subject: Subject
   /** The time of an event, which saves looking it up. */
   at?: Micros
-  /** It keeps its entry beside others that differ from it only in a number, as two writes do. */
-  isUnique?: boolean
+  /** Bad news or the user's request. It is listed also without a drawing, and beside others that are much like it. */
+  isVital?: boolean
 }
 
 /** Of events that are told in the same words, apart from names and numbers, only the latest few are tried. */
@@ -32,12 +32,12 @@ const MOST_READ = 2_000
 /** The things that a run offers to ask about. */
 export class Candidates {
   readonly #timeline: Timeline
-  readonly #explainer: Explainer<LabTypes>
+  readonly #explainer: Explainer<LabTypes> | undefined
   /** Newest first. */
   readonly #lines: EventLine[]
   readonly #requests: OperationRecord[]
 
-  constructor(timeline: Timeline, explainer: Explainer<LabTypes>) {
+  constructor(timeline: Timeline, explainer: Explainer<LabTypes> | undefined) {
     const { chronicle, witness, seq: now } = timeline
     const { stories } = witness.near ?? chronicle
     this.#timeline = timeline
@@ -57,7 +57,9 @@ export class Candidates {
   ranked(outcome: RunOutcome, focus: Focus | null): Candidate[] {
     const fits = ({ subject }: Candidate) => focus === null || this.#concerns(subject, focus)
     const results = (isWanted: boolean) =>
-      outcome.flatMap((one) => (one.subject && isBad(one) === isWanted ? { subject: one.subject } : [])).filter(fits)
+      outcome
+        .flatMap((one) => (one.subject && isBad(one) === isWanted ? { subject: one.subject, isVital: isWanted } : []))
+        .filter(fits)
     const { lab, ledger } = this.#timeline
     const { opensAt } = lab.defaults
     const lines = this.#lines.filter(
@@ -70,7 +72,7 @@ export class Candidates {
           (one) => own.has(one.id) === isOwn && (focus === null ? one.call > opensAt || isOwn : this.#isOf(one, focus)),
         )
         .slice(0, MOST_REQUESTS)
-        .map(({ id }): Candidate => ({ subject: { type: 'operation', id }, isUnique: isOwn }))
+        .map(({ id }): Candidate => ({ subject: { type: 'operation', id }, isVital: isOwn }))
     const states = this.#states(focus)
     return [
       ...results(true),
@@ -88,13 +90,13 @@ export class Candidates {
   /** The outcome names only the first of them. */
   #losses(): Candidate[] {
     const lost = this.#timeline.ledger.lostWrites().slice(-MOST_REQUESTS).toReversed()
-    return lost.map((one) => ({ subject: subjectOfLoss(one), isUnique: true }))
+    return lost.map((one) => ({ subject: subjectOfLoss(one), isVital: true }))
   }
 
   /** The processes, those of the latest events first. A narrowed list also has their items. */
   #states(focus: Focus | null): Candidate[] {
     const { world } = this.#timeline
-    const itemsOf = (process: ProcessId) => this.#explainer.items?.(world, process) ?? []
+    const itemsOf = (process: ProcessId) => this.#explainer?.items?.(world, process) ?? []
     const state = (process: ProcessId): Candidate => ({ subject: { type: 'process', process } })
     const item = (process: ProcessId, name: string): Candidate => ({ subject: { type: 'item', process, name } })
     if (focus?.type === 'process') {

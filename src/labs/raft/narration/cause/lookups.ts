@@ -66,6 +66,9 @@ export const commandWords = (command: Command): string => clipped(entryText(comm
 export const requestWords = (command: Command): string =>
   command.type === 'put' ? commandWords(command) : `“${commandWords(command)}”`
 
+/** An equal command that is further away in the log than this is not mistaken for an entry. */
+const NEAR = 100
+
 /**
  * An entry's request, or `entry 3` for a no-op, after an adjective such as `saved`. If a log holds another write with
  * the same words, this adds the client, or else the index.
@@ -78,7 +81,7 @@ export function entryWords({ world }: Trace<Raft>, { command, index, client, ser
   const text = commandText(command)
   const twins = world
     .ids('server')
-    .flatMap((id) => logIn(world, id).slice())
+    .flatMap((id) => logIn(world, id).slice(Math.max(0, index - NEAR), index + NEAR))
     .filter((one) => (one.client !== client || one.serial !== serial) && commandText(one.command) === text)
   if (twins.length === 0) return described(words)
   if (twins.some((one) => one.client === client)) return described(`${words} (entry ${index})`)
