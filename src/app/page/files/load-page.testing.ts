@@ -11,7 +11,9 @@ import type * as EditHomework from '../../teach/course/edit-homework.ts'
 import type * as SavedCopies from '../../teach/assignment/saved-copies.ts'
 import type * as RenewedSecrets from '../../teach/assignment/renewed-secrets.ts'
 import type * as Secrets from '../../teach/assignment/secrets.ts'
-import type * as Marking from '../../teach/assignment/mark/marking.ts'
+import type * as AddFiles from '../../teach/assignment/mark/add-files.ts'
+import type * as MarkState from '../../teach/assignment/mark/mark-state.ts'
+import type * as Table from '../../teach/assignment/mark/table.ts'
 import type * as KeptTable from '../../teach/assignment/mark/kept-table.ts'
 import type * as KeptWork from '../../learn/assignment/kept-work.ts'
 
@@ -25,7 +27,7 @@ export interface Page {
   assign: typeof AssignDraft & typeof KeptDraft
   course: typeof CourseDraft & typeof KeptCourse & typeof EditWeeks & typeof EditHomework
   copies: typeof SavedCopies & typeof Secrets & typeof RenewedSecrets
-  mark: typeof Marking & typeof KeptTable
+  mark: typeof AddFiles & typeof MarkState & typeof Table & typeof KeptTable
   student: typeof KeptWork
   catalogue: Catalogue
 }
@@ -65,7 +67,9 @@ export async function loadPage(): Promise<Page> {
       ...(await import('../../teach/assignment/renewed-secrets.ts')),
     },
     mark: {
-      ...(await import('../../teach/assignment/mark/marking.ts')),
+      ...(await import('../../teach/assignment/mark/add-files.ts')),
+      ...(await import('../../teach/assignment/mark/mark-state.ts')),
+      ...(await import('../../teach/assignment/mark/table.ts')),
       ...(await import('../../teach/assignment/mark/kept-table.ts')),
     },
     student: await import('../../learn/assignment/kept-work.ts'),

@@ -22,7 +22,7 @@ export async function openDropped(files: readonly File[], folders: readonly File
   else if (tab === 'mark' || isClass || (tab === 'set' && files.some(({ name }) => /\.m?js$/i.test(name)))) {
     openAssignments('mark')
     const loose = files.filter(({ name }) => !folders.some((folder) => folder.name === name))
-    await (await import('./mark/marking.ts')).markFiles(loose, folders)
+    await (await import('./mark/add-files.ts')).markFiles(loose, folders)
   } else if (tab === 'set') await (await import('./set/draft.ts')).addFiles(files)
   else if (file !== undefined && files.length === 1 && kinds[0] === 'assignment')
     await (await import('../../learn/assignment/work.ts')).openFromFile(file)

@@ -16,7 +16,7 @@ import {
   weightOf,
 } from '../../../../assignments/marks.ts'
 import { Icon } from '../../../../ui/icons.tsx'
-import { useMarking } from './marking.ts'
+import { useMarking } from './mark-state.ts'
 import { openRun } from './open-run.ts'
 import { saveFeedback } from './save-marks.ts'
 import { WrittenAnswer } from './WrittenAnswer.tsx'

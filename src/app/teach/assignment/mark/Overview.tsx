@@ -4,7 +4,8 @@ import { plural } from '../../../../kit/text.ts'
 import type { MarkPlan } from '../../../../assignments/marking.ts'
 import { hasWeights, isFinal, totalWeight, unmarkedIn } from '../../../../assignments/marks.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
-import { markTheRest, stopMarking, useMarking } from './marking.ts'
+import { useMarking } from './mark-state.ts'
+import { markTheRest, stopMarking } from './marking.ts'
 import { saveCsv, saveFeedback } from './save-marks.ts'
 
 /** The progress of the marking, and how the class did. */

@@ -4,7 +4,7 @@ import { actions } from '../../../core/actions.ts'
 import { openRead } from '../../../core/open/open-shared.ts'
 import { catalogue } from '../../../learn/assignment/catalogue.ts'
 import { tools } from '../../../play/program/program-tools.ts'
-import { useMarking } from './marking.ts'
+import { useMarking } from './mark-state.ts'
 
 /** Opens the run of a failed test, the student's run of a challenge, or a question with its answer. */
 export async function openRun(place: number, key: string, { run, question }: Check): Promise<void> {

@@ -1,6 +1,6 @@
 import { marksCsv, type Row } from '../../../../assignments/marks.ts'
 import { fileName, save } from '../../../frame/controls/save.ts'
-import { useMarking } from './marking.ts'
+import { useMarking } from './mark-state.ts'
 
 /** The rows that the last CSV holds. */
 let savedRows: ReadonlyMap<number, Row> | null = null
