@@ -15,11 +15,12 @@ const WRITE_TIMEOUT = {
   also: (time: Micros, { readTimeout }: RingConfig) => ({ clientTimeout: Math.max(time, readTimeout) + SECOND }),
 }
 
-/** The usual values of the settings that Cassandra changes, apart from those that follow the distances. */
+/** Dynamo works with either value of the first two. The timeouts follow the distances. */
+const LEFT_ALONE = ['sloppyQuorum', 'versions', 'requestTimeout', 'clientTimeout']
+
+/** The usual values of the other settings that Cassandra changes. */
 const WITHOUT_CASSANDRA = Object.fromEntries(
-  Object.entries(DEFAULT_CONFIG).filter(
-    ([key]) => key in CASSANDRA_5 && !['sloppyQuorum', 'requestTimeout', 'clientTimeout'].includes(key),
-  ),
+  Object.entries(DEFAULT_CONFIG).filter(([key]) => key in CASSANDRA_5 && !LEFT_ALONE.includes(key)),
 )
 
 const warning = ({ requestTimeout }: RingConfig, roundTrip: Micros): string | null =>

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { pressablesOf } from '../../../features/controls/find-control.ts'
+import { systemName } from '../../../features/survey/site-system.ts'
 import { Player, sandboxesOf } from './player.testing.ts'
 
 const labs = await Promise.all(Object.values(labsOnDisk()).map((load) => load()))
@@ -34,6 +35,12 @@ describe.each(experiments)('the experiment of $id', ({ lab, topic }) => {
       expect(player.press({ commands }), label).toEqual([])
       player.timeline.undo()
     }
+  })
+
+  it.runIf(topic.id === 'sites')('is a real system without changes', async () => {
+    const { systems = [] } = (await lab.sites?.survey()) ?? {}
+    const { config } = (await Player.open(lab, topic)).timeline.run().setup
+    expect(systemName(systems, config)).not.toContain('your changes')
   })
 
   it('begins without a delay that counts as a fault', async () => {
