@@ -4,7 +4,7 @@ import { SECOND } from '../../../base/units.ts'
 import { labsOnDisk } from '../../../cli/loaders.ts'
 import { planSurvey, questionOf } from '../../../features/survey/plan.ts'
 import { sandboxRun } from '../../../files/survey/sandbox.ts'
-import { type Choice, completed, runsAfter } from './choice.ts'
+import { type Choice, completed, ownRow, runsAfter } from './choice.ts'
 
 test('My run has a row for a value that the user chose on the way, and every row keeps its own', async () => {
   const labs = labsOnDisk()
@@ -22,6 +22,7 @@ test('My run has a row for a value that the user chose on the way, and every row
   expect(choice.rows).toEqual(['1', '2', '3', '5'].map((w) => ({ w })))
   const plan = await planSurvey(lab, { ...choice, seeds: { first: 1, last: 1 } })
   if (!plan.ok) throw new Error(plan.error)
+  expect(ownRow({ lab, choice, plan: plan.value })).toBe(3)
   const own = plan.value.rows.at(-1)?.job.run
   expect(own?.setup.config).toMatchObject({ n: 5, w: 5 })
   expect(own?.commands.map(({ command }) => command)).toEqual([{ type: 'configure', config: { r: 1 } }])

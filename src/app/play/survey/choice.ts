@@ -7,7 +7,7 @@ import { serverCount } from '../../../features/definition/setup.ts'
 import { whyUnused } from '../../../features/definition/unused-settings.ts'
 import { rowsOf } from '../../../features/survey/comparisons.ts'
 import { missingProcess } from '../../../features/survey/missing-process.ts'
-import { MAX_ROWS, scriptOf, type SurveyJob } from '../../../features/survey/plan.ts'
+import { MAX_ROWS, scriptOf, type SurveyJob, type SurveyPlan } from '../../../features/survey/plan.ts'
 import { configsOf, rowRun } from '../../../features/survey/row-run.ts'
 import { setupAt } from '../../../features/what-if/variation.ts'
 import { kindOf, settingText, tidied, variableSettings, withSettings } from '../../../features/survey/settings.ts'
@@ -63,6 +63,14 @@ export function otherSettings(lab: AnyLab, question: Question, { run, measure }:
 /** The values that a setup has for a row's settings. */
 export const rowIn = (lab: AnyLab, setup: Setup<LabTypes>, row: SurveySettings = {}): SurveySettings =>
   Object.fromEntries(Object.keys(row).map((key) => [key, settingText(lab, setup, key)]))
+
+/** The row with the user's setting, or -1. The chart's own run decides, because a link opens it over another run. */
+export function ownRow({ lab, choice, plan }: { lab: AnyLab; choice: Choice; plan: SurveyPlan }): number {
+  const setup = setupAt(lab, choice.run)
+  return plan.rows.findIndex(({ settings, job }) =>
+    same(rowIn(lab, setup, settings), rowIn(lab, job.run.setup, settings)),
+  )
+}
 
 export function completed(lab: AnyLab, question: Question, wish: Wish): Choice {
   const { run, measure } = wish

@@ -1,10 +1,10 @@
-import { useShallow } from 'zustand/react/shallow'
+import { useMemo } from 'react'
 import { same } from '../../../check/plain.ts'
 import { setupNow } from '../../../features/controls/new-run.ts'
 import { seeded } from '../../../features/survey/plan.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
-import { rowIn } from './choice.ts'
+import { ownRow } from './choice.ts'
 import { ownResult } from './own-result.ts'
 import type { Chart } from './session.ts'
 
@@ -15,17 +15,16 @@ export interface Own {
   value: number | null
 }
 
-function ownIn({ lab, plan: { rows, question } }: Chart, state: PageState): Own {
+function ownValue({ lab, plan: { rows, question } }: Chart, row: number, state: PageState): number | null {
   const { run, frame } = state
-  if (run?.lab !== lab.id || frame === null) return { row: -1, value: null }
-  const setup = setupNow(lab, run.setup, frame.world)
-  const row = rows.findIndex(({ settings, job }) =>
-    same(rowIn(lab, setup, settings), rowIn(lab, job.run.setup, settings)),
-  )
   const theirs = rows[row]?.job.run.setup
-  const isAlike = theirs !== undefined && same(seeded(theirs, 0, question), seeded(setup, 0, question))
-  return { row, value: isAlike ? ownResult(question, state) : null }
+  if (run?.lab !== lab.id || frame === null || theirs === undefined) return null
+  const setup = setupNow(lab, run.setup, frame.world)
+  return same(seeded(theirs, 0, question), seeded(setup, 0, question)) ? ownResult(question, state) : null
 }
 
 /** The place of the user's run in a chart. */
-export const useOwn = (chart: Chart): Own => useStore(useShallow((state) => ownIn(chart, state)))
+export function useOwn(chart: Chart): Own {
+  const row = useMemo(() => ownRow(chart), [chart])
+  return { row, value: useStore((state) => ownValue(chart, row, state)) }
+}

@@ -115,7 +115,10 @@ function Figure({
   const [gravest] = failures.toSorted(byGravity)
   const runs = [...typical, { name: 'first failing', dot: gravest && dots.find((dot) => dot.failures?.[gravest.kind]) }]
   const canMiss = question.quorums?.(row.job.run.setup).mustOverlap === false
-  const isAmiss = !!gravest || (question.answers ? summary.yes > 0 || canMiss : summary.median.value === null)
+  // A count is amber for what it counts. Requests without an answer have their own line below it.
+  const isAmiss = question.answers
+    ? summary.yes > 0 || canMiss || failures.some(({ of }) => of === 'runs')
+    : !!gravest || summary.median.value === null
   const note = gravest ?? (question.answers && { count: summary.missing, label: question.missing })
   return (
     <div className="survey-figure" data-amiss={isAmiss || undefined}>

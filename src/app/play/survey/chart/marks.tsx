@@ -1,6 +1,6 @@
 import { arc, groups, range } from 'd3'
 import { memo } from 'react'
-import { failuresIn, hasStarted } from '../../../../features/survey/failures.ts'
+import { type Failure, failuresIn, hasStarted } from '../../../../features/survey/failures.ts'
 import type { Dot, Question } from '../../../../features/survey/survey.ts'
 import { hueColor } from '../../../../ui/hue.ts'
 import type { Spot } from './layout.ts'
@@ -20,19 +20,23 @@ const SHAPES = {
   unstarted: (pitch: number) => square(pitch * 0.3),
   broken: (pitch: number) => cross(pitch * 0.32),
   failure: (pitch: number) => triangle(pitch * 0.44),
+  unserved: (pitch: number) => triangle(pitch * 0.34),
   no: (pitch: number) => circle(pitch * 0.38),
   yes: (pitch: number) => square(pitch * 0.4),
 }
 
 type Kind = keyof typeof SHAPES
 
-function kindOf(dot: Dot, { answers }: Question): Kind {
+export function kindOf(dot: Dot, question: Question): Kind {
+  const { answers } = question
   const { value, hasCause, failures = {} } = dot
   if (failures.broken) return 'broken'
   if (!hasStarted(dot)) return 'unstarted'
   if (value === null) return hasCause ? 'missingWithCause' : 'missing'
-  if (Object.values(failures).some(Boolean)) return 'failure'
-  if (answers) return value === 1 ? 'yes' : 'no'
+  if (answers && value > 0) return 'yes'
+  const failed = failuresIn(question, [dot])
+  if (failed.length > 0) return failed.some(({ of }) => of === 'runs') ? 'failure' : 'unserved'
+  if (answers) return 'no'
   return hasCause ? 'cause' : 'plain'
 }
 
@@ -76,7 +80,12 @@ export const Dots = memo(function Dots(props: {
 /** Names the rows, and explains the shapes that occur. */
 export function Legend({ question, dots, compare }: { question: Question; compare: string; dots: readonly Dot[] }) {
   const { cause, missing, unstarted, answers } = question
-  const failures = failuresIn(question, dots).filter(({ kind }) => kind !== 'broken')
+  const failuresOf = (kind: Kind, of: Failure['of']) =>
+    failuresIn(
+      question,
+      dots.filter((dot) => kindOf(dot, question) === kind),
+    ).filter((one) => one.of === of)
+  const failures = failuresOf('failure', 'runs')
   const words = {
     plain: 'one run',
     yes: answers?.[1],
@@ -87,6 +96,9 @@ export function Legend({ question, dots, compare }: { question: Question; compar
     unstarted,
     broken: 'broke a rule',
     failure: failures.length > 1 ? 'with a failure' : failures[0]?.label,
+    unserved: `${answers ? `${answers[0]}, but ` : ''}${failuresOf('unserved', 'requests')
+      .map(({ label }) => label)
+      .join(', ')}`,
   }
   const present = new Set(dots.map((dot) => kindOf(dot, question)))
   return (
