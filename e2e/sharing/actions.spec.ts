@@ -68,10 +68,10 @@ test('a slip is removed and a headline reworded, in every export but not on the 
   const slides = await slidesIn(await download(page, 'PowerPoint'))
   expect(slides.pop()).toMatch(/<a:t>Why .*<p:pic>/s)
   expect(slides.pop()).toMatch(/Result.*Requests served correctly: 2 of 2/s)
-  // The headline, the footer and the slide's number.
-  expect(slides.map((xml) => xml.match(/<a:t>/g)?.length)).toEqual([3, 3, 3, 3])
+  expect(slides.map((xml) => /<a:t>(Asked|Ada|Wrote|Read|You)\b/.test(xml)).slice(1)).toEqual([true, true, true])
   expect(slides[1]).toMatch(/<a:t>It.*&lt;b&gt;.*Try this: &lt;\/script&gt;<\/a:t>/)
   expect(new Set(slides.map((xml) => /<p:pic>.*?(<a:ext cx.*?>)/s.exec(xml)?.[1] ?? xml)).size).toBe(1)
+  await expect(dialog.getByRole('button', { name: 'Script for decks' })).toBeVisible()
   const source = String(await download(page, 'Playwright test'))
   expect(source).toContain("value: '1kg'")
   expect(await runExported({ source })).toEqual({ source: 'passed' })

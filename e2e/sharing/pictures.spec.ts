@@ -36,6 +36,9 @@ test('stage, diagram, logs and history are files that stand alone; the run is a 
     await dialog.getByRole('combobox', { name: 'Picture of' }).selectOption(subject)
     files.set(subject, { svg: (await press('SVG')).toString('utf8'), png: await press('PNG') })
   }
+  await dialog.getByRole('combobox', { name: 'Picture of' }).selectOption('Upgrade')
+  await dialog.getByRole('button', { name: 'PNG', exact: true }).click()
+  await expect(dialog).toContainText('There is nothing to draw yet')
   const powerIcon = await page.locator('.power path').first().getAttribute('d')
   expect(files.get('Stage')?.svg, 'power buttons stay out of pictures').not.toContain(powerIcon)
 

@@ -1,12 +1,12 @@
 import { type ReactNode, useId, useState } from 'react'
 import { noSlidesReason, type SlideOptions } from '../../../features/run/slides.ts'
-import { hasNotes } from '../../../files/saved-runs/lesson-link.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { recall, remember } from '../../core/preferences.ts'
+import { fileName } from '../../frame/controls/save.ts'
 import { hostedAddress, readHostedAddress } from '../slides/hosted-address.ts'
 import { isPlayed, isPlayedAtSites, type SlideSubject } from '../slides/subject.ts'
-import { DeckLines } from './DeckLines.tsx'
+import { makeScript, SlideCode } from './SlideCode.tsx'
 import { htmlMaker, type HtmlSubject, slidesMaker, type TestFile, testMaker, videoMaker } from './makers.ts'
 import { type MakeFile, useExport } from './use-export.ts'
 import '../sharing/share-dialog.css'
@@ -75,6 +75,7 @@ export function Exports(props: ExportsProps) {
       <div className="exports-buttons">
         {first}
         {button('HTML file', 'The live lab, which follows your clicker', htmlMaker(html), MAKING_HTML)}
+        {button('Script for decks', 'Shows the HTML file in a deck of reveal.js, Quarto or Marp', makeScript, '')}
         {deckButton('PowerPoint', 'A slide for each step. Keynote and Google Slides import it', 'pptx')}
         {deckButton('PDF', 'A page for each step', 'pdf')}
         {played &&
@@ -90,15 +91,8 @@ export function Exports(props: ExportsProps) {
         <progress aria-label="Making the file" {...progress} />
         <Tool onClick={cancel}>Cancel</Tool>
       </div>
-      {saved.endsWith('.html') && <DeckLines name={saved} />}
-      {deck && (
-        <SlideChoices
-          {...choices}
-          deck={deck}
-          offersNotes={played === undefined || hasNotes(played.file) || isPlayedAtSites(played.file)}
-          onChange={(change) => setChoices({ ...choices, ...change })}
-        />
-      )}
+      {saved.some((name) => /\.(html|js)$/.test(name)) && <SlideCode name={fileName(html.name, 'html')} />}
+      {deck && <SlideChoices {...choices} deck={deck} onChange={(change) => setChoices({ ...choices, ...change })} />}
     </section>
   )
 }
@@ -113,11 +107,10 @@ type Choices = ReturnType<typeof firstChoices>
 
 interface SlideChoicesProps extends Choices {
   deck: SlideSubject
-  offersNotes: boolean
   onChange(change: Partial<Choices>): void
 }
 
-function SlideChoices({ url, notes, table, cause, deck, offersNotes, onChange }: SlideChoicesProps) {
+function SlideChoices({ url, notes, table, cause, deck, onChange }: SlideChoicesProps) {
   return (
     <div className="share-video exports-choices">
       <label className="share-address">
@@ -130,12 +123,10 @@ function SlideChoices({ url, notes, table, cause, deck, offersNotes, onChange }:
           onBlur={() => rememberAddress(url)}
         />
       </label>
-      {offersNotes && (
-        <label className="share-notes">
-          <input type="checkbox" checked={notes} onChange={({ target }) => onChange({ notes: target.checked })} />
-          With the speaker’s notes
-        </label>
-      )}
+      <label className="share-notes">
+        <input type="checkbox" checked={notes} onChange={({ target }) => onChange({ notes: target.checked })} />
+        With the speaker’s notes
+      </label>
       {deck.source && isPlayedAtSites(deck.source) && (
         <label className="share-notes">
           <input type="checkbox" checked={table} onChange={({ target }) => onChange({ table: target.checked })} />

@@ -7,7 +7,8 @@ export async function makeHtml(content: Content, labs: readonly string[], signal
     throw new Error(`This is too long: it packs into ${content.link.length} characters, and ${MAX_LINK} fit`)
   const name = labs.every((lab) => SMALL_LABS.includes(lab)) ? TEMPLATES.small : TEMPLATES.whole
   const html = withContent(ownTemplate() ?? (await fetchTemplate(name, signal)), content)
-  if (html === null) throw new Error(`This site does not serve ${name}. “npm run build” puts it beside the page`)
+  if (html === null)
+    throw new Error(`This site does not serve ${name}. Ask its owner to upload all files of “npm run build”`)
   return new Blob([html], { type: 'text/html' })
 }
 
@@ -17,10 +18,13 @@ function ownTemplate(): string | undefined {
   return netsplitTemplate && `<!doctype html>\n${netsplitTemplate.outerHTML}`
 }
 
+/** Empty if the site does not have it. */
 async function fetchTemplate(name: string, signal: AbortSignal): Promise<string> {
-  try {
-    return await (await fetch(name, { signal, cache: 'no-cache' })).text()
-  } catch (cause) {
+  const offline = (cause: unknown): never => {
     throw new Error(`The offline copy does not hold ${name}. Check the connection, and try again`, { cause })
   }
+  const answer = await fetch(name, { signal, cache: 'no-cache' }).catch(offline)
+  if (answer.ok) return await answer.text().catch(offline)
+  if (answer.status === 404) return ''
+  throw new Error(`This site answered with error ${answer.status}. Try again`)
 }

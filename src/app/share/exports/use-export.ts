@@ -13,20 +13,22 @@ export type MakeFile = (watcher: Watcher) => Promise<{ name: string; file: Blob;
 export function useExport() {
   const running = useRef<AbortController>(null)
   const [progress, setProgress] = useState<{ value?: number; max?: number } | null>(null)
-  const [{ said, saved }, setEnd] = useState({ said: '', saved: '' })
+  const [said, setSaid] = useState('')
+  const [saved, setSaved] = useState<readonly string[]>([])
   useEffect(() => () => running.current?.abort(), [])
   const start = async (make: MakeFile, meanwhile: string): Promise<void> => {
     const { signal } = (running.current = new AbortController())
-    setEnd({ said: meanwhile, saved: '' })
+    setSaid(meanwhile)
     setProgress({})
     try {
       const { name, file, says } = await make({ signal, onProgress: (value, max) => setProgress({ value, max }) })
       signal.throwIfAborted()
       save(name, file)
-      setEnd({ said: `Saved ${name}${says}`, saved: name })
+      setSaid(`Saved ${name}${says}`)
+      setSaved((names) => [...names, name])
     } catch (error) {
       const why = (error instanceof Error ? error.message : String(error)).replaceAll(/^url: |\.$/g, '')
-      setEnd({ said: signal.aborted ? 'Cancelled. Nothing was saved.' : `No file was saved: ${why}.`, saved: '' })
+      setSaid(signal.aborted ? 'Cancelled. Nothing was saved.' : `No file was saved: ${why}.`)
     }
     setProgress(null)
   }

@@ -93,6 +93,12 @@ export async function findSubject({
   while (performance.now() < end) {
     await painted()
     const element = lookFor(panel, selector)
+    // A panel that is only a form so far says what to do first.
+    const advice = element?.querySelector('[data-picture-absence]')?.getAttribute('data-picture-absence')
+    if (advice) {
+      release()
+      return advice
+    }
     if (element !== null) {
       await settled()
       return { element, release }

@@ -28,10 +28,10 @@ async function summaryOf(state: PageState, sharedAt = stepAt(state, -1)): Promis
 type Told = Pick<Slide, 'title' | 'words' | 'notes'>
 
 /**
- * The map has no room for the lab's record, so an action and its phases stand below it. The notes give their times, the
- * rules that broke, and why the run is stuck. The speaker's own words and notes come first.
+ * A headline may not name the action that led to it, so the action and its phases stand below it. The notes give their
+ * times, the rules that broke, and why the run is stuck. The speaker's own words and notes come first.
  */
-export function outcomesOnMap(): (own: Told) => Promise<Omit<Told, 'title'>> {
+export function outcomeTeller(): (own: Told) => Promise<Omit<Told, 'title'>> {
   let summary: RunSummary | undefined
   return async (own) => {
     const state = useStore.getState()

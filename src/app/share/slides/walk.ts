@@ -42,7 +42,7 @@ export async function walkDeck(job: SlideJob, onProgress: (step: number, steps: 
   const { title, lang, labels } = job.file
   const pictureOnPage = camera()
   const slides: SeenSlide[] = []
-  const outcomes = sites && played?.outcomesOnMap()
+  const outcomes = played?.outcomeTeller()
   // A lesson's author decides when to tell the bad news, which may be the answer to a question.
   const isAuthored = played === null && (job.file.steps ?? job.file.beats) !== undefined
   let told = 0

@@ -8,6 +8,7 @@ type Change = Record<'label' | 'change', string>
 const FORMATS = ['JSON', 'Strict JSON', 'TLV', 'Protobuf']
 /** An upgrade that fails more writes than this is marked. */
 const HARMLESS = 95
+const NOTHING_TO_DRAW = 'There is nothing to draw yet. Under Inspect, Upgrade, use or measure a change first.'
 
 /** Measures a whole rolling upgrade in each format, one change at a time. */
 export function UpgradeTable({ study, current }: { study: LabProps<unknown>['study']; current: string }) {
@@ -39,9 +40,10 @@ export function UpgradeTable({ study, current }: { study: LabProps<unknown>['stu
     { title: 'Change', cell: ({ label }) => label },
     ...FORMATS.map((title, format) => ({ title, cell: (row: Change) => cellOf(row, format) })),
   ]
+  const isEmpty = current === '' && Object.keys(results).length === 0
   return (
     <>
-      <h3>Which change breaks which format?</h3>
+      <h3 data-picture-absence={isEmpty ? NOTHING_TO_DRAW : undefined}>Which change breaks which format?</h3>
       <p className="dim">
         The share of writes that succeed while five servers are upgraded, one every 10 s. There are no faults, so a
         misread commit index does not show here.
