@@ -215,6 +215,8 @@ test('a lesson of the short path leads to the next one, from its recap and from 
   const finished = await page.evaluate(() => localStorage.getItem('netsplit.lessons') ?? '')
   await lesson.getByRole('button', { name }).click()
   await expect(page).toHaveURL(/scenario=ring\/consistent-hashing/)
+  await lesson.getByRole('slider', { name: 'Step' }).press('End')
+  await lessonOf(page).turnTo(lesson.getByRole('button', { name: /^Next on the short path/ }))
   await page.addInitScript((text) => localStorage.setItem('netsplit.lessons', text), finished)
   await lab.open('?course')
   await course.getByRole('button', { name }).click()

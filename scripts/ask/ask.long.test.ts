@@ -157,6 +157,8 @@ test.each([
   ['Echo', 'program echo'],
   ['save a backup', 'manual SHARING#save-a-backup'],
   ['how do I back up my work?', 'manual SHARING#save-a-backup'],
+  ['how do I hand in homework', 'manual TEACHING#what-a-student-does'],
+  ['how do I submit my assignment?', 'manual TEACHING#what-a-student-does'],
   ['how to mark homework', 'manual TEACHING#mark-the-hand-ins'],
   ['how do I grade assignments?', 'manual TEACHING#mark-the-hand-ins'],
 ])('“%s” finds the %s first', (question, wanted) => {

@@ -104,6 +104,7 @@ const SECTION_NAMES: Record<string, string[]> = {
   'What if…': ['compare two runs', 'replay with another setting'],
   Chapters: ['handout', 'lecture notes', 'revise for an exam'],
   'Save a backup': ['back up my work', 'restore a backup', 'move my work to another browser'],
+  'What a student does': ['hand in homework', 'submit homework', 'hand in an assignment', 'submit an assignment'],
   'Mark the hand-ins': ['mark homework', 'grade homework', 'mark assignments', 'grade assignments'],
 }
 

@@ -15,6 +15,7 @@ import { Words } from '../Words.tsx'
 import { useLabels } from '../../../frame/caption/language.ts'
 import { useMark } from '../../../../ui/use-mark.ts'
 import { willOpen } from '../../../core/open/pending.ts'
+import { NEXT_ON_SHORT_PATH, useNextOnShortPath } from './short-path-offer.tsx'
 
 const Task = onDemand(
   async () => (await import('./Task.tsx')).Task,
@@ -125,6 +126,7 @@ const NEXT = {
 function Onward({ id, title, next }: Pick<RecapProps, 'id' | 'title' | 'next'>) {
   const say = useLabels()
   const lesson = useFollowing({ id, title })
+  const onPath = useNextOnShortPath(id)
   const open = lesson?.open ?? (() => actions.openDialog('course'))
   return (
     <button type="button" className="button primary" onClick={({ timeStamp }) => (next ?? open)(timeStamp)}>
@@ -134,7 +136,7 @@ function Onward({ id, title, next }: Pick<RecapProps, 'id' | 'title' | 'next'>) 
         say('seeCourse')
       ) : (
         <span>
-          {say(NEXT[lesson.kind])}
+          {onPath !== undefined && onPath === lessonAfter(id) ? NEXT_ON_SHORT_PATH : say(NEXT[lesson.kind])}
           <span className="lesson-offer">: {lesson.title}</span>
         </span>
       )}
