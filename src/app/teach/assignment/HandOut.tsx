@@ -62,19 +62,21 @@ export function HandOut({ assignments, link, onSaveForStudents, onSaveCopy, chil
         {step === 'done' ? isReady && 'The link is ready' : STEPS[step]}
       </div>
       {isReady && link}
-      <Caution why="only-in-file" files={copy.missing} {...common} />
-      {needsFile && <Problem text={copy.problem} />}
-      <div className="set-pair" ref={buttons}>
-        <Tool className={copy.mustSave && !needsFile ? 'button primary' : 'button'} onClick={copy.save}>
-          Save my copy
-        </Tool>
-        {needsFile && (
-          <FileButton className="button primary" accept=".json,.yaml,.yml" onFiles={take}>
-            {step === 'choose' ? 'Choose my last copy' : 'Check my copy'}
-          </FileButton>
-        )}
-        {isReady && <Tool onClick={onSaveForStudents}>Save for students</Tool>}
-        {children}
+      <div className="set-steps">
+        <Caution why="only-in-file" files={copy.missing} {...common} />
+        {needsFile && <Problem text={copy.problem} />}
+        <div className="set-pair" ref={buttons}>
+          <Tool className={copy.mustSave && !needsFile ? 'button primary' : 'button'} onClick={copy.save}>
+            Save my copy
+          </Tool>
+          {needsFile && (
+            <FileButton className="button primary" accept=".json,.yaml,.yml" onFiles={take}>
+              {step === 'choose' ? 'Choose my last copy' : 'Check my copy'}
+            </FileButton>
+          )}
+          {isReady && <Tool onClick={onSaveForStudents}>Save for students</Tool>}
+          {children}
+        </div>
       </div>
     </>
   )
