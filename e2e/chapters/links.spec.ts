@@ -29,6 +29,12 @@ async function readAndReturn(lab: LabPage, leave: () => Promise<void>): Promise<
   await leave()
   await expectChapter(lab.page)
   await lab.page.goBack()
+  await lab.page.locator('.shell').waitFor({ state: 'attached' })
+  const showsLabForLessons = () =>
+    location.search.includes('course') &&
+    document.querySelector('dialog[open]') === null &&
+    document.querySelector('.shell')?.checkVisibility({ opacityProperty: true })
+  expect(await lab.page.evaluate(showsLabForLessons)).toBe(false)
   await pageReady(lab.page)
   await expect.poll(() => lab.fingerprint()).toBe(fingerprint)
 }

@@ -22,7 +22,8 @@ import { startNames } from './core/names.ts'
 import { followAssignment } from './learn/assignment/follow-assignment.ts'
 import { features } from './core/features.ts'
 import { FEATURES } from './page/features.ts'
-import { queryOfRun } from './core/address/entries.ts'
+import { isCoursePage } from './core/mode.ts'
+import { pageInAddress, queryOfRun } from './core/address/entries.ts'
 import { allOpened, willOpen } from './core/open/pending.ts'
 import { openAsk } from './core/pages/open-ask.ts'
 import { openRules } from './core/pages/open-rules.ts'
@@ -64,10 +65,21 @@ const notes = new URLSearchParams(location.search).has('notes')
 const chapter = new URLSearchParams(location.search).get('chapter')
 if (!notes && chapter === null) {
   installShortcuts()
-  willOpen(openPage())
+  const opened = openPage()
+  willOpen(opened)
+  if (!embedded && isCoursePage(pageInAddress() ?? null)) void hideLabUntil(opened)
 }
 // Pasting a link into an open page changes only the hash and does not reload.
 if (chapter === null) addEventListener('hashchange', () => willOpen(openPastedLink()))
+
+/** The run behind *Lessons* opens first. It must not pass for the page that the address names. */
+async function hideLabUntil(opened: Promise<void>): Promise<void> {
+  const hide = (isHidden: boolean) => document.body.toggleAttribute('data-awaits-lessons', isHidden)
+  hide(true)
+  await Promise.allSettled([opened])
+  hide(isCoursePage(useStore.getState().dialog))
+  useStore.subscribe(({ dialog }, before) => dialog !== before.dialog && hide(false))
+}
 
 async function openPastedLink(): Promise<void> {
   await openFragment(location.hash)
