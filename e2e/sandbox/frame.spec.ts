@@ -61,7 +61,7 @@ test('All labs leads with consensus, ends with Ping and Maelstrom, has nothing t
   expect(titles).toEqual([...new Set(titles)])
 })
 
-test('Start again keeps the settings, and its notice covers neither a control nor the stage @release', async ({
+test('Start again keeps the settings, and its notice covers no control, headline or stage @release', async ({
   lab,
   page,
 }) => {
@@ -77,12 +77,11 @@ test('Start again keeps the settings, and its notice covers neither a control no
   expect((await lab.state()).world).toMatchObject({ config: { acks: 'all' } })
   const covered = await page.locator('.notice').evaluate((notice) => {
     const a = notice.getBoundingClientRect()
-    return [...document.querySelectorAll(':is(.top-bar, .dock, .caption, .stage-strip) button, .stage-slot')].filter(
-      (one) => {
-        const b = one.getBoundingClientRect()
-        return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-      },
-    ).length
+    const parts = ':is(.top-bar, .dock, .caption, .stage-strip) button, .stage-slot, .caption h2'
+    return [...document.querySelectorAll(parts)].filter((one) => {
+      const b = one.getBoundingClientRect()
+      return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+    }).length
   })
   expect(covered).toBe(0)
   await expect((await lab.settings()).locator('.settings-scroll button').first()).toHaveText('Start again')

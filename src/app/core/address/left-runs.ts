@@ -90,10 +90,11 @@ export function captureAnyRun(state: PageState): LeftRun | undefined {
 
 const isHere = ({ place }: LeftRun): boolean => JSON.stringify(place) === JSON.stringify(useStore.getState().place)
 
+export const SETTINGS_KEPT = 'New run, with your settings.'
+
 /** Offers the way back to a run that was replaced at the same address, where the browser's Back cannot reach it. */
-export function offerUndo(left: LeftRun | undefined): void {
+export function offerUndo(left: LeftRun | undefined, text = 'The run has started again.'): void {
   if (left === undefined || !isHere(left)) return
-  const text = 'The run has started again.'
   // A double click must not replace the work that Undo returns to.
   if (!left.hasAddedCommands && useStore.getState().notices.plain === text) return
   sayAndOffer({ text, label: 'Undo', take: left.resume }, 'plain')

@@ -9,7 +9,7 @@ import { enterLab } from './enter-lab.ts'
 import { useStore } from '../store.ts'
 import { client } from '../time/playback.ts'
 import { ownText } from './own-text.ts'
-import { captureRun, offerUndo } from '../address/left-runs.ts'
+import { captureRun, offerUndo, SETTINGS_KEPT } from '../address/left-runs.ts'
 import { EXPERIMENT } from '../mode.ts'
 import type { Cluster } from '../address/place.ts'
 import { leaveLink } from '../address/entries.ts'
@@ -48,7 +48,7 @@ export async function openExperiment(
   setInputs(inputs)
   actions.endWelcome()
   client.open(run, [], [], engine.defaults.opensAt + headStart)
-  offerUndo(left)
+  offerUndo(left, kept && SETTINGS_KEPT)
   if (given.sites && (change.servers ?? serverCount(given.processes)) !== serverCount(given.processes))
     actions.say({ text: 'servers: this topic’s sites decide their number. Change the sites instead.', tone: 'bad' })
 }

@@ -1,7 +1,5 @@
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
-import { openBuiltIn, openExperiment, openInTurn } from '../../core/open/open-actions.ts'
-import { setupNow } from '../../../features/controls/new-run.ts'
-import { beginUndoably } from '../dock/press.ts'
+import { openInTurn } from '../../core/open/open-actions.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
 import { startText } from '../../../features/start/start-of.ts'
@@ -9,10 +7,7 @@ import { currentTopic, topicIdOf, type Way, wayOf } from '../../core/address/whe
 import type { Destination } from '../../core/open/navigate.ts'
 import { beforeLeaving } from '../../core/open/enter-lab.ts'
 import { hush, sayAndOffer } from '../../core/notices.ts'
-import { clusterOf } from '../../core/address/place.ts'
-import { features } from '../../core/features.ts'
 import { willOpen } from '../../core/open/pending.ts'
-import { modes } from '../../core/mode-actions.ts'
 
 /** The labs that have a tab, and its name. */
 export const MAIN_LABS = { raft: 'Raft', gossip: 'Gossip', ring: 'Hash ring' }
@@ -69,20 +64,4 @@ export const isSetUp = ({ run }: PageState): boolean => run !== null && startTex
 export const mayStartAgain = ({ mode, welcome, scenario }: PageState): boolean =>
   !welcome && ['free', 'experiment', 'story'].includes(mode.type) && scenario?.id !== ''
 
-/** Returns to the given state or to the start of the scenario. Any other run begins afresh, and keeps its settings. */
-export function startAgain(): void {
-  const state = useStore.getState()
-  const { lab, run, frame, scenario, place, detour } = state
-  if (lab === null || run === null || frame === null) return
-  const cluster = clusterOf(place)
-  const kept = { ...setupNow(lab.engine, run.setup, frame.world), processes: run.setup.processes }
-  if (isSetUp(state)) willOpen(features.restartRun())
-  else if (scenario?.id) openBuiltIn(scenario.id)
-  else if (cluster) openExperiment(lab.engine.id, topicIdOf(state), cluster, kept)
-  else if (detour !== null && wayOf(state) === 'story') openBuiltIn(detour.scenario.id)
-  else {
-    beginUndoably({})
-    // An untouched default run would give way to the run that was kept before.
-    if (detour === null) modes.experiment()
-  }
-}
+export const startAgain = (): void => openInTurn(async () => (await import('./start-again.ts')).startAgain())

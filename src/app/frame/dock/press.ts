@@ -62,7 +62,7 @@ export function perform(pressed: Press): void {
 }
 
 /** A new run that drops the user's actions says so, and offers the way back. */
-export function beginUndoably(begin: NewRun, control?: string): void {
+function beginUndoably(begin: NewRun, control: string): void {
   const { run, scenario } = useStore.getState()
   if (!begin.replay && scenario === null && run?.commands.some(isByUser)) offerUndo(captureRun())
   actions.beginWith(begin, control)
