@@ -72,7 +72,11 @@ test('acting in the past says who won before and who wins now', async ({ lab, pa
   await lab.seek(710)
   await lab.dispatch({ type: 'crash', process: before as string })
   await expect(futures).toHaveCount(0)
-  await page.keyboard.press('b')
+  await page
+    .locator('.notice', { hasText: 'The old future is kept.' })
+    .getByRole('button', { name: 'Branches' })
+    .click()
+  await expect(page.locator('.branches > [aria-current]')).toContainText(`you crashed ${before}`)
   await expect(futures).toContainText(`Before: ${before} wins`)
   await expect(futures).toContainText('Now: No result yet')
   await lab.seek(2_500)

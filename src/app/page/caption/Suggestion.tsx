@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { ButtonControl } from '../../../features/controls/control.ts'
-import { pressablesOf } from '../../../features/controls/find-control.ts'
+import type { ButtonControl, Control } from '../../../features/controls/control.ts'
 import { useClaimed, useLabControls } from '../../../ui/controls/row/lab-controls.ts'
 import { whyDisabled } from '../../../ui/controls/row/row-context.ts'
 import { MenuItem } from '../../../ui/controls/Menu.tsx'
@@ -8,11 +7,12 @@ import { MenuButton } from '../../../ui/controls/MenuButton.tsx'
 import { actions } from '../../core/actions.ts'
 import { spelled } from '../../core/names.ts'
 import { useStore } from '../../core/store.ts'
-import { startAgain } from '../../frame/catalogue/topics.ts'
+import { MAIN_LABS, startAgain } from '../../frame/catalogue/topics.ts'
 import { perform } from '../../frame/dock/press.ts'
 import { useSuggestion } from '../../frame/dock/suggestion.ts'
 import { openSearch, useCanSearch } from '../../inspect/search/open-search.ts'
 import { useOnward } from '../../learn/story/use-onward.ts'
+import { useKeptNotice } from '../../play/branches/use-kept-notice.ts'
 import { hasOwnCuts, toggleCut } from '../../play/time/cut/toggle-cut.ts'
 
 interface SuggestionProps {
@@ -25,6 +25,7 @@ interface SuggestionProps {
 
 /** One thing to try, and the other experiments in a menu behind it. */
 export function Suggestion({ offers, isHopeless, isUrgent }: SuggestionProps) {
+  useKeptNotice()
   // While the pointer is on it, the suggestion stays for as long as it can be done.
   const [held, setHeld] = useState<string | undefined>()
   const offer = isHopeless ? undefined : (offers.find(({ label }) => label === held) ?? offers[0])
@@ -67,6 +68,8 @@ function Others({ offers }: Pick<SuggestionProps, 'offers'>) {
   // The rows keep their places while the menu is open.
   const [labels] = useState(offers.map(({ label }) => label))
   const controls = useMoreControls(offers)
+  // In the main labs, the menu has only actions in this run.
+  const hasTools = useStore(({ run }) => run !== null && !(run.lab in MAIN_LABS))
   const maySearch = useCanSearch()
   const mayCut = useStore(hasOwnCuts)
   const onward = useOnward()
@@ -82,46 +85,39 @@ function Others({ offers }: Pick<SuggestionProps, 'offers'>) {
           </MenuItem>
         )
       })}
-      {labels.length > 0 && <hr className="menu-line" />}
+      {hasTools && labels.length > 0 && <hr className="menu-line" />}
       {controls(true)}
-      {maySearch && <MenuItem onChoose={openSearch}>Try every order</MenuItem>}
+      {hasTools && maySearch && <MenuItem onChoose={openSearch}>Try every order</MenuItem>}
       {mayCut && <MenuItem onChoose={toggleCut}>Consistent cut</MenuItem>}
       {hasLeftStory && onward && <MenuItem onChoose={onward.open}>{onward.label}</MenuItem>}
-      <MenuItem onChoose={startAgain}>Start again</MenuItem>
+      {hasTools && <MenuItem onChoose={startAgain}>Start again</MenuItem>}
       {controls(false)}
     </div>
   )
 }
 
-/** The lab's controls whose place is this menu, unless the stage or a suggestion has them: those that were usable when it opened, or the others. */
+/** The lab's buttons whose place is this menu, unless the stage or a suggestion has them: those that were usable when it opened, or the others. */
 function useMoreControls(without: readonly ButtonControl[]) {
   const { all, row } = useLabControls()
   const claimed = useClaimed()
   const [offered] = useState(without)
   const own = all
+    .filter(isButton)
     .filter(({ id, place }) => place === 'more' && !claimed.includes(id))
-    .flatMap((control) =>
-      pressablesOf([control])
-        .filter((one, i, rows) => ![...offered, ...rows.slice(0, i)].some(({ id }) => id === one.id))
-        .filter((one) => !offered.some(({ label }) => label === one.label))
-        .map((one) => ({ control, one, disabled: whyDisabled(one, row.mayBegin) })),
-    )
-  const [usable] = useState(own.flatMap(({ one, disabled }) => (disabled ? [] : one.id)))
+    .filter((one) => !offered.some(({ id, label }) => id === one.id || label === one.label))
+  const [usable] = useState(own.filter((one) => !whyDisabled(one, row.mayBegin)).map(({ id }) => id))
   return (wereUsable: boolean) =>
     own
-      .filter(({ one }) => usable.includes(one.id) === wereUsable)
-      .map(({ control, one, disabled }) => (
-        <MenuItem
-          key={one.id}
-          checked={'options' in control ? one.id === `${control.id}=${control.value}` : one.on}
-          detail={one.title}
-          disabled={disabled}
-          onChoose={() => press(one)}
-        >
-          {spelled(one.isOption ? `${control.label}: ${one.label}` : one.label)}
+      .filter(({ id }) => usable.includes(id) === wereUsable)
+      .map((one) => (
+        <MenuItem key={one.id} detail={one.title} disabled={whyDisabled(one, row.mayBegin)} onChoose={() => press(one)}>
+          {spelled(one.label)}
         </MenuItem>
       ))
 }
+
+/** Switches and choices are settings, which *Settings* has. */
+const isButton = (control: Control): control is ButtonControl => (control.type ?? 'button') === 'button'
 
 /** The result of a command shows only while time passes. */
 function press(button: ButtonControl): void {

@@ -76,7 +76,7 @@ function Future({ name, isShown, outcome, none }: FutureProps) {
   return (
     <div aria-current={isShown || undefined}>
       <dt>{name}: </dt>
-      <dd title={text}>{text}</dd>
+      <dd>{text}</dd>
     </div>
   )
 }

@@ -1,5 +1,5 @@
 import { formatInstant, type Micros } from '../../../base/units.ts'
-import type { Branch } from '../../../engine/messages.ts'
+import type { AnyRun, Branch } from '../../../engine/messages.ts'
 import { settingsBefore } from '../../../features/definition/run-settings.ts'
 import { commandText } from '../../../features/narration/common-story.ts'
 import { actions } from '../../core/actions.ts'
@@ -23,6 +23,7 @@ export function BranchesDialog() {
   const commands = useStore((s) => s.run?.commands) ?? []
   const forks = branches.map((branch) => forkOf(branch.commands, commands).at)
   const from = Math.min(...forks)
+  const words = useWords(commands, branches.at(-1)?.commands)
   return (
     <Modal title="Branches" className="branches-dialog">
       <p className="dim">
@@ -34,7 +35,7 @@ export function BranchesDialog() {
           <Name id={null} name={name} />
           <p>
             <Results outcomes={outcomesOf({ stories, violations }, Number.isFinite(from) ? from : 0, reached)} />
-            On show, seen up to {formatInstant(reached)}.
+            {words} On show, seen up to {formatInstant(reached)}.
           </p>
         </li>
         {branches.map((branch, i) => (
@@ -55,7 +56,10 @@ export function BranchesDialog() {
 
 function Row({ branch, from }: { branch: Branch; from: Micros }) {
   const { id, name, reached } = branch
-  const words = useWords(branch)
+  const words = useWords(
+    branch.commands,
+    useStore((s) => s.run?.commands),
+  )
   const outcomes = useBranchOutcomes(branch, from)
   return (
     <li>
@@ -104,12 +108,12 @@ function Results({ outcomes }: { outcomes: readonly Outcome[] }) {
   return text !== '' && <strong className="branches-results">{text} </strong>
 }
 
-/** Describes when and how a branch diverges from the current run. */
-function useWords({ commands }: Branch): string {
+/** Describes when and how a branch diverges from another. */
+function useWords(commands: AnyRun['commands'], other: AnyRun['commands'] | undefined): string {
   const run = useStore((s) => s.run)
   const lab = useStore((s) => s.lab?.engine ?? null)
-  if (run === null || lab === null) return ''
-  const { at, own } = forkOf(commands, run.commands)
+  if (run === null || lab === null || other === undefined) return ''
+  const { at, own } = forkOf(commands, other)
   const parts = `Parts at ${formatInstant(at)}; then`
   if (own.length === 0) return `${parts} nothing was done.`
   const said = own.slice(0, MOST_SAID).map((timed) => {
