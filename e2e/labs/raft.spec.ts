@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test'
+import { givenRaftLink } from '../support/given-raft.ts'
 import { expect, type LabPage, test } from '../support/lab-page.ts'
 import { legibilityFindings, MOST_CONTROLS_IN_FREE_PLAY } from '../support/legibility.ts'
 
@@ -71,12 +72,10 @@ test('the suggestions lead to a stale read, which looks wrong, and to the read m
   await press(lab, 'Write at the new leader')
   await press(lab, 'Read at the old leader', 400)
   await expect(ada).toHaveAttribute('data-verdict', 'unknown')
-  await press(lab, 'Allow unchecked reads', 1)
-  await press(lab, 'Read at the old leader')
+  await press(lab, 'Read again, unchecked')
   await expect(ada).toHaveAttribute('data-verdict', 'stale')
   await expect(page.getByRole('button', { name: /^Read mode/ })).toContainText('unchecked')
-  await press(lab, 'Check reads (ReadIndex)', 1)
-  await press(lab, 'Read at the old leader', 400)
+  await press(lab, 'Read again with ReadIndex', 400)
   await expect(ada).toHaveAttribute('data-verdict', 'unknown')
   await expect(page.locator('.raft-logs')).toContainText('1 of 5 confirm')
 })
@@ -119,10 +118,10 @@ test('a refused vote carries its reason', async ({ lab, page }) => {
   await expect(lab.caption).toContainText('n5’s log is behind')
 })
 
-test('the repair experiment shows the refusal, the step back and the deleted tail', async ({ lab, page }) => {
-  await lab.open('?lab=raft&experiment')
-  await page.getByRole('button', { name: 'More to try' }).click()
-  await page.getByRole('menuitem', { name: /^Repair diverged logs/ }).click()
+test('the repair of diverged logs shows the refusal, the step back and the deleted tail', async ({ lab, page }) => {
+  const ofLeader = [1, 1, 1, 3, 3, 4]
+  const logs = { n1: ofLeader, n2: ofLeader, n3: ofLeader, n4: [1, 1, 1, 3], n5: [1, 1, 2, 2, 2, 2, 2] }
+  await lab.open(`#${await givenRaftLink(logs, 2)}`)
   const row = page.locator('[data-row="n5"]')
   await expect(row).toBeVisible()
   await lab.seek(0)

@@ -124,7 +124,7 @@ test('a named sandbox outlasts a reload, and any other name opens the plain one 
   await expect(servers).toHaveCount(5)
   await lab.open('?lab=ring&sandbox=market')
   await page.reload()
-  await lab.suggested('Start again')
+  await lab.more('Start again')
   await expect(page).toHaveURL(/topic=hashing&sandbox=market/)
   await expect(servers).toHaveCount(4)
   await page.getByRole('link', { name: 'Skip to the controls' }).press('Enter')

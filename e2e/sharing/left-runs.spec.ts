@@ -29,7 +29,7 @@ test('the lit tabs, Back and Forward keep an experiment, and Start again can be 
   await expect.poll(() => lab.fingerprint()).toBe(fingerprint)
   await page.goForward()
   await crashed(lab).toEqual(['n3'])
-  await lab.suggested('Start again')
+  await lab.more('Start again')
   await crashed(lab).toEqual([])
   await button(page, 'Undo').click()
   await crashed(lab).toEqual(['n3'])

@@ -135,7 +135,16 @@ export { faultKindsText } from '../features/situation/fault-kinds.ts'
 export { joinSentences } from '../features/situation/sentences.ts'
 export { whatHappened } from '../features/situation/what-happened.ts'
 export { asCause, chainOf, eventOf } from '../features/situation/chain.ts'
-export { blockerOf, briefObstacle, crashOf, cutOff, obstacle, repairs, timerOf } from '../features/situation/faults.ts'
+export {
+  blockerOf,
+  briefObstacle,
+  crashOf,
+  cutOff,
+  obstacle,
+  repairs,
+  timerOf,
+  withSetting,
+} from '../features/situation/faults.ts'
 export type { Headline, Situate, Situation } from '../features/situation/situation.ts'
 export type { Phase } from '../features/situation/phase.ts'
 export {

@@ -51,6 +51,10 @@ export function cutOff(
   return { label, commands: [{ type: 'cut', links: linksBetween(servers, ids, world) }] }
 }
 
+/** An action, right after the change of a setting that decides its outcome. */
+export const withSetting = (action: Effect | false, config: object, label: string): Suggestion | false =>
+  action && { ...action, label, commands: [{ type: 'configure', config }, ...(action.commands ?? [])] }
+
 interface Blocker {
   id: ProcessId
   state: WorldView['processes'][number]['status'] | 'cut off'

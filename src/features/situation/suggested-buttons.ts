@@ -18,7 +18,8 @@ export function suggestedButtons(
   controls: readonly Control[],
 ): ButtonControl[] {
   const own = suggestions.filter((one) => one !== false && one !== null && one !== undefined)
-  const buttonsOf = (all: readonly Suggestion[]) => all.flatMap((one) => buttonOf(one, controls))
+  const buttonsOf = (all: readonly Suggestion[]) =>
+    all.flatMap((one) => buttonOf(one, controls)).filter((one) => !asksStopped(one, context.world))
   const best = buttonsOf(own.filter(({ more }) => !more))
   const common = best.length >= 2 ? [] : buttonsOf(commonSuggestions(context, controls)).slice(0, 3)
   const more = buttonsOf(own.filter((one) => one.more))
@@ -26,6 +27,14 @@ export function suggestedButtons(
   return all
     .filter((one, place) => all.findIndex((other) => isSame(one, other)) === place)
     .map((one) => withWarning(one, context))
+}
+
+/** Whether it makes a request whose client, or the server that it names as `via`, stands still. */
+function asksStopped({ commands = [] }: ButtonControl, { processes }: WorldView): boolean {
+  const needed = commands.flatMap((one) =>
+    one.type === 'invoke' ? [one.client, (one.operation as { via?: unknown } | null)?.via] : [],
+  )
+  return processes.some(({ id, status }) => status !== 'up' && needed.includes(id))
 }
 
 function withWarning(button: ButtonControl, { wiped }: SuggestionContext): ButtonControl {

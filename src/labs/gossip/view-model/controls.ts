@@ -123,7 +123,7 @@ const SLIDER = { type: 'slider', setting: true } as const
 const including = (values: readonly number[], value: number): number[] =>
   [...new Set([...values, value])].toSorted((a, b) => a - b)
 
-export const MULTIPLIERS = [1, 2, 4, 8, 12, 20, 30, 60]
+const MULTIPLIERS = [1, 2, 4, 8, 12, 20, 30, 60]
 
 const timeoutMenu = ({ settings }: GossipView, { suspicionMult }: GossipConfig): Control => ({
   ...MENU,

@@ -34,20 +34,24 @@ export const controls = (view: RingLabView, context: ControlContext): Controls =
 export const homeOf = ({ processes }: WorldView, client: ProcessId): ProcessId | undefined =>
   processes.find(({ id }) => id === client)?.beside ?? undefined
 
-/** With a level, a client passes over the servers of its site that are down, as Cassandra's drivers do. */
-function coordinatorOf(world: WorldView, client: ProcessId): ProcessId | undefined {
+/**
+ * The server that a client asks: the one that the picture names, or none if clients route by key. With a level, a client
+ * passes over the servers of its site that are down, as Cassandra's drivers do.
+ */
+export function coordinatorOf(world: WorldView, client: ProcessId): ProcessId | undefined {
+  const config = world.config as RingConfig
+  if (config.routing !== 'beside' && config.layout !== 'ranges') return undefined
   const home = homeOf(world, client)
-  if (home === undefined || !hasLevel(world.config as RingConfig)) return home
+  if (home === undefined || !hasLevel(config)) return home
   const near = world.processes.filter(
     (one) => one.role === 'server' && one.site === siteOf(world, home) && one.status !== 'down',
   )
   return near.some(({ id }) => id === home) ? home : (near[0]?.id ?? home)
 }
 
-/** A request goes to the server that the picture names, unless clients route by key. The stage then follows its key. */
+/** A client's request. The stage then follows its key. */
 export function requestBy(world: WorldView, client: ProcessId, operation: KeyOperation): Effect {
-  const { routing, layout } = world.config as RingConfig
-  const via = operation.via ?? (routing === 'beside' || layout === 'ranges' ? coordinatorOf(world, client) : undefined)
+  const via = operation.via ?? coordinatorOf(world, client)
   return { ...asks(client, via ? { ...operation, via } : operation), inputs: { ...inputsAfter(operation), client } }
 }
 

@@ -4,7 +4,6 @@ import {
   cutOff,
   linksBetween,
   repairs,
-  SECOND,
   type Situation,
   type Suggestion,
   type SuggestionContext,
@@ -14,10 +13,9 @@ import { valueProblem } from '../../protocol/stamps.ts'
 import { FEW } from '../../scripting/topics.ts'
 import { joining } from '../../view-model/add-server.ts'
 import { askedBy, CLIENTS, reads, whySilent, writes, nextRumour } from '../../view-model/clients.ts'
-import { MULTIPLIERS } from '../../view-model/controls.ts'
 import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
 import { followedIn } from '../../view-model/subject.ts'
-import { isFalseDeath, secondsText } from '../../view-model/words.ts'
+import { isFalseDeath } from '../../view-model/words.ts'
 import { lastAction } from './facts.ts'
 
 type Suggestions = Situation['suggestions']
@@ -25,18 +23,17 @@ type Suggestions = Situation['suggestions']
 /** The way out of a stuck system, or else the next step of the tour: write, cut, write, read, heal, crash. */
 export function suggest(view: GossipView, context: SuggestionContext, isStuck: boolean): Suggestions {
   const { world } = context
-  if (view.heartbeats !== null) return [...repairs(world), { control: 'crash' }, ...FURTHER]
+  if (view.heartbeats !== null) return [...repairs(world), { control: 'crash' }]
   const inquiry = followedIn(view)
   return [
     ...(isNewCut(view, context) ? acrossCut(view, context) : []),
     ...(isStuck ? waysOut(view, context) : []),
     ...joinBeyondCut(view, context),
     ...(view.sides.length > 0 ? acrossCut(view, context) : []),
-    ...(inquiry === null ? [] : afterDetection(view, inquiry, context)),
+    ...(inquiry === null ? [] : afterDetection(inquiry, context)),
     ...(world.cuts.length > 0 ? repairs(world) : []),
     ...(view.servers.length <= FEW ? faultsOfFew(view, context) : amongMany(view, context)),
     ...repairs(world).slice(0, 2),
-    ...FURTHER,
   ]
 }
 
@@ -115,61 +112,21 @@ function amongMany(view: GossipView, context: SuggestionContext): Suggestions {
     !hasDone('cut') && cut,
     !hasDone('crash') && { control: 'crash' },
     lastAction(context)?.type !== 'write' && writer?.write,
-    !hasDone('configure') && view.settings.gossipNodes < 4 && { control: 'fan-out=4', label: 'Raise the fan-out to 4' },
     !hasDone('join') && { control: 'add-server' },
-    hasDone('network') && world.network.loss === 0 && { control: 'other-size' },
     world.network.loss === 0
       ? { control: 'loss=50', label: 'Lose half of the messages' }
       : { control: 'loss=0', label: 'Stop the loss' },
-    { control: 'other-size' },
-    view.settings.mode === 'pull'
-      ? { more: true, control: 'mode=push', label: 'Spread by push' }
-      : { more: true, control: 'mode=pull', label: 'Spread by pull' },
-    servers.length !== 500 && { more: true, control: 'size-500', label: 'Try 500 servers' },
   ]
 }
 
-const FURTHER: Suggestions = [
-  { more: true, label: 'See which news replaces a row', scenario: 'gossip/merging-tables' },
-  { more: true, label: 'Detect a crash with heartbeats', scenario: 'gossip/heartbeats' },
-  { more: true, label: 'Gossip tables of heartbeats', scenario: 'gossip/gossiped-heartbeats' },
-  { more: true, label: 'Send heartbeats round a ring', scenario: 'gossip/who-watches-whom' },
-]
-
-function afterDetection(view: GossipView, inquiry: Inquiry, context: SuggestionContext): Suggestions {
+function afterDetection(inquiry: Inquiry, { world }: SuggestionContext): Suggestions {
   const { target, truth, step } = inquiry
-  const { world } = context
-  const isLinkCut = truth === 'cut off' && inquiry.isLinkCut
   const isWrong = isFalseDeath(inquiry) || step === 'suspected'
-  const lacksHelpers = isWrong && view.settings.helpers === 0 && (isLinkCut || truth === 'running')
   return [
     ['crashed', 'paused', 'stalled'].includes(truth) && repairs(world, [target])[0],
-    isLinkCut && step === 'reached' && { control: 'helpers=0', label: 'Do without helpers' },
-    lacksHelpers && { control: 'helpers=2', label: 'Use 2 helpers' },
     world.cuts.length > 0 && repairs(world)[0],
-    longerTimeout(view, inquiry, context),
     isWrong && world.network.loss > 0 && { control: 'loss=0', label: 'Stop the loss' },
   ]
-}
-
-/** After a false death that was refuted too late: a timeout that is long enough. */
-function longerTimeout({ settings }: GossipView, inquiry: Inquiry, context: SuggestionContext): Suggestion | null {
-  const { suspectedAt, clearedAt } = inquiry
-  const { world, done, mayBegin } = context
-  if (!isFalseDeath(inquiry) || suspectedAt === null || clearedAt === null) return null
-  // No timeout outlasts a split.
-  if (done.findLast(({ type }) => type === 'cut' || type === 'pause')?.type === 'cut') return null
-  const unit = settings.patience[0] / (world.config as GossipConfig).suspicionMult
-  const suspicionMult = MULTIPLIERS.find(
-    (mult) => mult * unit > Math.max(settings.patience[0], clearedAt - suspectedAt) + SECOND,
-  )
-  if (suspicionMult === undefined) return null
-  const time = secondsText(suspicionMult * unit)
-  // Only one pause is sure to end at the same point of the countdown in a replay.
-  const isOnePause = done.length === 2 && done[0]?.type === 'pause' && world.network.loss === 0
-  if (!isOnePause || !mayBegin) return { control: `timeout=${suspicionMult}`, label: `Set the timeout to ${time}` }
-  const begin = { config: { suspicionMult }, replay: true, rewind: true, speed: 1.5 }
-  return { label: `Replay with ${time} timeout`, begin }
 }
 
 function faultsOfFew({ servers }: GossipView, { world, done }: SuggestionContext): Suggestions {

@@ -31,6 +31,8 @@ export function electionFacts(facts: ClusterFacts) {
     tries,
     mostTries: Math.max(0, ...electable.map(({ id }) => timeouts.filter((one) => one === id).length)),
     deposals: linesOf(lines, 'deposed'),
+    /** The latest step-down for lack of a majority. A leader that has lost its vote resigns too. */
+    resignation: linesOf(lines, 'resigned').findLast(({ about }) => facts.voters.includes(about[0] ?? '')),
     /** The leader before this election, and why it is out, as a clause. */
     former,
     absence: former && !electable.includes(former) && `${who(former.id)} ${absenceOf(former)}`,

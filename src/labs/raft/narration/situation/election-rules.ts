@@ -2,7 +2,7 @@ import { joinSentences, rulesOver, subjects, who } from '../../../../kit/index.t
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, electionOf, until, WHY } from './words.ts'
+import { busy, electionOf, resigns, until, WHY } from './words.ts'
 
 const rule = rulesOver<Facts>()
 
@@ -112,6 +112,17 @@ export const ELECTION_RULES = [
       const text = `${who(id)}’s log is behind, so it is refused by ${refusals.length} of the ${voters.length} voters.`
       return busy(text, electionOf(refusals[0]), waits)
     },
+  }),
+  rule({
+    id: 'leader-resigns',
+    when: ({ leader, election: { resignation, former } }) =>
+      leader === undefined && resignation?.about[0] === former?.id && resignation,
+    say: ({ election, fault }, line) =>
+      busy(
+        joinSentences(resigns(line.about[0]), 'The servers need a new leader.', fault),
+        subjects.event(line),
+        election.waits,
+      ),
   }),
   rule({
     id: 'leader-lost',

@@ -1,39 +1,15 @@
 import { type Inputs, type Suggestion, type SuggestionContext, who } from '../../../../kit/index.ts'
-import { completed } from '../../scripting/start/reigns.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
 import { votersIn } from '../../view-model/reach.ts'
 import { askAt, draftOf } from '../../view-model/requests.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
 
-const LOGS = {
-  n1: [1, 1, 1, 3, 3, 4],
-  n2: [1, 1, 1, 3, 3, 4],
-  n3: [1, 1, 1, 3, 3, 4],
-  n4: [1, 1, 1, 3],
-  n5: [1, 1, 2, 2, 2, 2, 2],
-}
-const DIVERGED = completed({ logs: LOGS, terms: {}, votes: {}, leader: 'n1', commit: 2 }, Object.keys(LOGS))
-
-const REPAIR: Suggestion = {
-  label: 'Repair diverged logs',
-  title: 'A new run: followers reject entries, and the leader resends older ones.',
-  begin: {
-    servers: 5,
-    speed: 0.012,
-    config: { start: JSON.stringify(DIVERGED), backtracking: 'decrement', initialVoters: 0, snapshotThreshold: 0 },
-  },
-}
-
-/** These experiments need a picture with room for long logs. They keep the circle, and switch any other to rows. */
+/** A snapshot needs a picture with room for long logs: the circle, or else rows. */
 const logPicture = ({ picture }: Inputs) => ({ picture: picture === 'circle' ? picture : 'rows' })
 
 /** The menu of further experiments. */
 export function experiments(view: RaftView, context: SuggestionContext): Suggestion[] {
-  return [
-    race(view),
-    context.mayBegin && !context.world.sites && { ...REPAIR, inputs: logPicture(context.inputs) },
-    snapshot(view, context),
-  ].flatMap((one) => (one ? { ...one, more: true } : []))
+  return [race(view), snapshot(view, context)].flatMap((one) => (one ? { ...one, more: true } : []))
 }
 
 function race(view: RaftView): Suggestion | false {

@@ -1,6 +1,5 @@
 import {
   asSentence,
-  configures,
   crashOf,
   joinSentences,
   listOf,
@@ -18,7 +17,7 @@ import { isCut } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
-import { busy, calm, electionOf, entryName, stuck, WHY } from './words.ts'
+import { busy, calm, electionOf, entryName, resigns, stuck, WHY } from './words.ts'
 
 type LeaderFacts = Facts & { leader: ServerView }
 
@@ -180,7 +179,7 @@ export const LEADER_RULES = [
   rule({
     id: 'leader-deposed',
     when: ({ election, context }) => context.last && election.deposals.at(-1),
-    say({ leader, election, config, lines, fault }, { about: [old, by], seq }) {
+    say({ leader, election, lines, fault }, { about: [old, by], seq }) {
       if (linesOf(lines, 'handsOver').some(({ about }) => about[1] === leader.id))
         return calm(`${who(old)} has handed over. ${leads(leader)}`, subjects.process(leader.id))
       const hasWonSince = (election.won?.seq ?? 0) > seq
@@ -189,12 +188,16 @@ export const LEADER_RULES = [
         `${cause} ${hasWonSince ? 'After a new election, ' : ''}${leads(leader)}`,
         `${cause} ${leads(leader)}`,
       ]
-      const preVote = hasWonSince &&
-        !config.preVote && { label: 'Switch pre-vote on', ...configures({ preVote: true }) }
-      return calm(joinSentences(text, fault), electionOf({ seq }), {
-        suggestions: [preVote],
-      })
+      return calm(joinSentences(text, fault), electionOf({ seq }))
     },
+  }),
+  rule({
+    id: 'leader-resigned',
+    when: ({ election: { resignation, former } }) => resignation?.about[0] === former?.id && resignation,
+    say: ({ leader, fault }, line) =>
+      calm(joinSentences(resigns(line.about[0]), leads(leader), fault), subjects.event(line), {
+        about: [leader.id, ...line.about],
+      }),
   }),
   rule({
     id: 'two-leaders',

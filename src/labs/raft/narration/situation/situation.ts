@@ -10,7 +10,7 @@ import { phasesOf } from './phases.ts'
 import { RECOVERY_RULES, recoverySteps, replaceSteps } from './recovery-rules.ts'
 import { REQUEST_RULES } from './request-rules.ts'
 import { STUCK_RULES } from './stuck-rules.ts'
-import { longerTimeouts, nextSteps } from './suggestions.ts'
+import { nextSteps } from './suggestions.ts'
 
 /** The first rule that applies gives the headline: a forced recovery, what is stuck, then the user's request, then the cluster. */
 export const RULES = [
@@ -35,7 +35,7 @@ export const situate: Situate<RaftView> = (view, context) => {
     facts.isSound && !context.unaccounted[0] && !headline.isRoutine && phases.some((one) => one.state === 'now')
   const state = headline.state === 'calm' && isEnding ? 'busy' : headline.state
   const cluster = clusterOf(view)
-  const usual = facts.leader ? nextSteps(view, context, facts.leader) : [longerTimeouts(context)]
+  const usual = facts.leader ? nextSteps(view, context, facts.leader) : []
   const { suggestions: own = [] } = headline
   const suggestions = [...own, ...usual, ...repairs(context.world), ...experiments(view, context)]
   return {

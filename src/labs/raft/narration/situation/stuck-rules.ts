@@ -1,4 +1,4 @@
-import { configures, crashOf, joinSentences, repairs, rulesOver, subjects, who } from '../../../../kit/index.ts'
+import { crashOf, joinSentences, repairs, rulesOver, subjects, who } from '../../../../kit/index.ts'
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { roundTripText } from '../round-trip.ts'
@@ -88,11 +88,9 @@ export const STUCK_RULES = [
       const text = request
         ? joinSentences(request.fate, `${deaf}.`)
         : `${deaf}, but its heartbeats keep the others from electing.`
-      const check = { label: 'Switch check-quorum on', ...configures({ checkQuorum: true }), more: true } as const
       return stuck(text, subjects.request(request) ?? subjects.headline('reach', { about: [id] }), {
         ...until(context, dueAt(world, id, 'quorum')),
         about: [id],
-        suggestions: [check],
       })
     },
   }),

@@ -1,5 +1,4 @@
 import {
-  configures,
   cutOff,
   hasSites,
   namesBySite,
@@ -9,13 +8,12 @@ import {
   type Suggestion,
   type SuggestionContext,
   who,
+  withSetting,
 } from '../../../../kit/index.ts'
-import type { RaftConfig } from '../../protocol/config.ts'
-import type { Operation, Outcome } from '../../protocol/operations.ts'
+import type { Operation } from '../../protocol/operations.ts'
 import { reachedBy, valueAt } from '../../view-model/reach.ts'
 import { askAt, draftOf } from '../../view-model/requests.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
-import { roundTripText } from '../round-trip.ts'
 
 type Maybe = Situation['suggestions']
 
@@ -41,13 +39,6 @@ export function nextSteps(view: RaftView, context: SuggestionContext, leader: Se
   ]
 }
 
-export function longerTimeouts({ world }: SuggestionContext): Suggestion | false {
-  const { electionTimeoutMin: min, electionTimeoutMax: max } = world.config as RaftConfig
-  const longer = configures({ electionTimeoutMin: min * 2, electionTimeoutMax: max * 2 })
-  const isSlow = roundTripText(world, world.config as RaftConfig) !== null
-  return isSlow && { label: 'Double the election timeout', ...longer }
-}
-
 const hasMissed = ({ lastIndex }: ServerView, { recent }: ServerView): boolean =>
   recent.some(({ index, kind }) => index > lastIndex && kind === 'write')
 
@@ -55,27 +46,20 @@ function whileWhole(view: RaftView, context: SuggestionContext, leader: ServerVi
   const { servers } = view
   const { world, request, last, done } = context
   const { write, key } = requestsOf(view, context)
-  const { mistakes, readMode } = world.config as RaftConfig
   const asked = last?.type === 'invoke' ? (request?.operation as Operation | undefined) : undefined
-  const outcome = request?.outcome as Outcome | undefined
   const isRead = asked?.command.type === 'get'
-  const wasPassedOn = isRead && outcome?.type === 'ok' && outcome.from !== asked.via && readMode === 'log'
   const crash = { control: 'crash', label: 'Crash the leader' }
   const cut = servers.length > 1 && cutOff([leader.id], world, 'Cut the leader off')
   const hasCut = done.some(({ type }) => type === 'cut')
   return [
-    servers.some(({ erased }) => erased.length > 0) && (mistakes.answerBeforeCommit ? CONFIRM_LATE : CONFIRM_EARLY),
     asked === undefined && { control: 'write', label: write },
     asked !== undefined && !isRead && request?.verdict !== 'waiting' && { control: 'read', label: `Read ${key} back` },
     ...(hasSites(world) ? siteFaults(context, leader.id) : hasCut ? [crash, cut] : [cut, crash]),
-    wasPassedOn && { control: 'reads=followerRead', label: 'Let followers answer reads' },
     ...repairs(world),
   ]
 }
 
 const HEAL = { control: 'heal', label: 'Heal the network' }
-const CONFIRM_EARLY = { control: 'confirm=early', label: 'Confirm writes too early' }
-const CONFIRM_LATE = { control: 'confirm=committed', label: 'Wait for a majority' }
 
 function twoLeaders(view: RaftView, context: SuggestionContext, old: ServerView, leader: ServerView): Maybe {
   const { writeAt, key } = requestsOf(view, context)
@@ -90,14 +74,14 @@ function twoLeaders(view: RaftView, context: SuggestionContext, old: ServerView,
   ]
 }
 
-/** A read at a server that is behind, and the read mode that would change its answer. */
+/** A read at a server that is behind, and then the same read in the mode that changes its answer. */
 function staleRead(view: RaftView, context: SuggestionContext, server: ServerView, name: string): Maybe {
   const read = requestsOf(view, context).readAt(server, `Read at ${name}`)
   const asked = context.request?.operation as Operation | undefined
   if (asked?.command.type !== 'get' || asked.via !== server.id || context.last?.type !== 'invoke') return [read]
-  if (view.settings.readMode === 'dirty') return [{ control: 'reads=readIndex', label: 'Check reads (ReadIndex)' }]
-  const unchecked = { control: 'reads=dirty', label: 'Allow unchecked reads' }
-  return view.settings.readMode === 'log' ? [unchecked] : [HEAL, unchecked]
+  const { readMode } = view.settings
+  if (readMode === 'dirty') return [withSetting(read, { readMode: 'readIndex' }, 'Read again with ReadIndex')]
+  return [readMode !== 'log' && HEAL, withSetting(read, { readMode: 'dirty' }, 'Read again, unchecked')]
 }
 
 function requestsOf(view: RaftView, { world, inputs }: SuggestionContext) {
@@ -109,7 +93,7 @@ function requestsOf(view: RaftView, { world, inputs }: SuggestionContext) {
       const asked = askAt(view, world, id, { type: 'put', key, value })
       return (badKey ?? badValue) === null && { label, ...asked, inputs: { ...asked.inputs, ...spent } }
     },
-    readAt: ({ id }: ServerView, label: string): Suggestion | false =>
+    readAt: ({ id }: ServerView, label: string) =>
       badKey === null && { label, ...askAt(view, world, id, { type: 'get', key }) },
   }
 }

@@ -5,6 +5,7 @@ import {
   type Subject,
   subjects,
   type SuggestionContext,
+  who,
 } from '../../../../kit/index.ts'
 import { entryText, withOwner } from '../labels.ts'
 
@@ -35,6 +36,8 @@ export function named(command: string): string {
   const text = entryText(command).replace(/^(read|delete) /, '$1 of ')
   return text.length > LONGEST_ENTRY ? `${text.slice(0, LONGEST_ENTRY - 1)}…` : text
 }
+
+export const resigns = (id: ProcessId | undefined): string => `${who(id)} heard no majority, and stepped down.`
 
 /** One particular entry within a sentence: `Ada’s x = 5`. */
 export const entryName = ({ client, text }: { client: ProcessId; text: string }): string =>

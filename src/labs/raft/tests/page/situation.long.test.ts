@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest'
 import { ms } from '../../../../base/units.ts'
+import { mendedSetup } from '../../../../features/controls/mended-setup.ts'
 import { followedBy } from '../../view-model/reach.ts'
 import { bubbleOf } from '../../view/sandbox/bubble.ts'
 import { noteOf } from '../../view/stage/notes.ts'
@@ -30,13 +31,37 @@ it('tells both sides of a cut, and what healing erases', async () => {
   expect(play('heal', 600).at(-1)).toMatch(/^Ada’s x = 2 is erased at n1 and n2: n\d won term \d without it\.$/)
 })
 
-it('keeps saying that a returning follower deposed the leader, and offers pre-vote', async () => {
-  const { look, play, cut } = await sandbox()
+it('keeps saying that a returning follower deposed the leader', async () => {
+  const { play, cut } = await sandbox()
   play(cut('n5'), 2_000)
   expect(play('heal', 3_000).at(-1)).toMatch(
     /^n1 saw n5’s higher term and stepped down\. After a new election, n\d leads term \d+\.$/,
   )
-  expect(look().offers[0]?.label).toBe('Switch pre-vote on')
+})
+
+it('announces that check-quorum has made the leader step down', async () => {
+  const { play, cut } = await sandbox()
+  play({ commands: [{ type: 'configure', config: { checkQuorum: true } }] }, 10)
+  expect(play(cut('n1'), 2_000).at(-1)).toMatch(/^n1 heard no majority, and stepped down\. n\d leads term \d\./)
+})
+
+it('names the owner of an erased delete', async () => {
+  const { play, cut } = await sandbox()
+  play('write', 300)
+  play(cut('n1', 'n2'), 1_500)
+  play('delete', 800, { client: 'c1' })
+  expect(play('heal', 600).at(-1)).toMatch(/^Ada’s delete of x is erased at n1 and n2/)
+})
+
+it('starts again without the faults and mistakes of the run, and with its settings', async () => {
+  const { player, look, play } = await sandbox()
+  for (const control of ['loss=30', 'confirm=early', 'reads=dirty', 'servers=6']) play(control, 10)
+  const { lab, moment } = player.timeline
+  const { config, network, processes } = mendedSetup(lab, player.timeline.run(), look().context.world, moment.at)
+  expect(network.loss).toBe(0)
+  expect(config).toMatchObject({ readMode: 'dirty' })
+  expect(config).not.toMatchObject({ mistakes: { answerBeforeCommit: true } })
+  expect(processes.filter(({ role }) => role === 'server')).toHaveLength(5)
 })
 
 it('names the kinds of fault if a long headline has no room for more', async () => {
@@ -82,14 +107,13 @@ it('does not call a follower that answers a read the leader', async () => {
   expect(play('read', 400).at(-1)).toBe('Ada read x: it has no value. The answer came from n3, not from n2.')
 })
 
-it('names votes that come too late, and offers a longer timeout', async () => {
+it('names votes that come too late', async () => {
   const { look, play } = await sandbox()
   play({ commands: [{ type: 'network', settings: { latency: { type: 'constant', value: ms(240) } } }] }, 10)
   expect(play(fault('crash', 'n1'), 1_500).at(-1)).toBe(
     'Candidates keep giving up before their votes arrive. n1 is down, and messages take about 240 ms.',
   )
   expect(look().situation.why).toContain('A round trip takes 480 ms')
-  expect(look().offers[0]?.label).toBe('Double the election timeout')
 })
 
 const LOSSY_LINK = { type: 'link', link: { from: 'n1', to: 'n2' }, settings: { loss: 1 } } as const

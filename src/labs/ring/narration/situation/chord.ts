@@ -104,7 +104,7 @@ export const CHORD_RULES = [
 ]
 
 export const situateChord: Situate<ChordView> = (view, context) => {
-  const { nodes, lookup, hasFingers } = view
+  const { nodes, lookup } = view
   const facts = chordFacts(view, context)
   const told = chooseHeadline(CHORD_RULES, facts, context) ?? whatHappened(context)
   const hop = nodes.find(({ id, status }) => id === lookup?.query.path[1] && status === 'up')
@@ -118,7 +118,6 @@ export const situateChord: Situate<ChordView> = (view, context) => {
       context.last?.type !== 'act' && LOOKUP,
       hop && crashOf(hop.name, `Crash ${hop.name}, the first hop`),
       { control: 'add-node' },
-      { control: 'fingers', label: hasFingers ? 'Do without fingers' : 'Use the fingers' },
     ],
   }
 }

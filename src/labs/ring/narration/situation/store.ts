@@ -25,7 +25,7 @@ import { ANSWER_RULES, FAILURE_RULES, OPEN_REQUEST_RULES } from './rules/request
 import { EARLIER_WRITE, REPLAY_RULES, replayCauses, RESTING_RULES } from './rules/settings.ts'
 import { LOAD_RULES, SHARD_OUTAGE_RULES } from './rules/shards.ts'
 import { isAnswerShown, storeFacts } from './store-facts.ts'
-import { EXPERIMENTS, forRing, forShards } from './suggestions.ts'
+import { forRing, forShards } from './suggestions.ts'
 import { deedsText, type StoreContext } from './words.ts'
 import { LEVELS_SET, SITES_IN_REACH, UNAVAILABLE } from './rules/levels.ts'
 
@@ -66,7 +66,7 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
     ...(causes
       ? { causes }
       : { phases: phasesOf(told.phases, told.id === KEYS_LOST.id ? { ...now, key: null } : now) }),
-    suggestions: [...(told.suggestions ?? []), ...ways, ...tour, ...EXPERIMENTS],
+    suggestions: [...(told.suggestions ?? []), ...ways, ...tour],
   }
 }
 

@@ -4,6 +4,7 @@ import {
   isSiteDown,
   listOf,
   namesBySite,
+  obstacle,
   plural,
   type ProcessId,
   siteOf,
@@ -12,11 +13,12 @@ import {
   type SuggestionContext,
   who,
   whoAll,
+  withSetting,
   type WorldView,
 } from '../../../../kit/index.ts'
 import type { RingConfig } from '../../protocol/config.ts'
-import type { KeyOperation } from '../../protocol/operations.ts'
-import { requestBy } from '../../view-model/controls.ts'
+import type { KeyOperation, Operation } from '../../protocol/operations.ts'
+import { coordinatorOf, requestBy } from '../../view-model/controls.ts'
 import { copyOf, valuesText } from '../../view-model/standing.ts'
 import type { KeyView, RingLabView, ServerView } from '../../view-model/view-types.ts'
 
@@ -79,11 +81,30 @@ export const twoQuorums = (w: number): string => `a write needs W = ${w} of the 
 export const isAtLiveSite = (world: WorldView, client: ProcessId): boolean =>
   !hasSites(world) || !isSiteDown(world, siteOf(world, client) ?? 0)
 
-/** A suggestion that a client makes this request, unless its site is down. */
+/** A suggestion that a client makes this request, unless it cannot reach the server that it would ask. */
 export function letAsk({ world }: StoreContext, client: ProcessId, operation: KeyOperation, label?: string) {
-  if (!isAtLiveSite(world, client)) return false
+  const via = operation.via ?? coordinatorOf(world, client)
+  if (!isAtLiveSite(world, client) || obstacle(world, client, via ?? client) !== null) return false
   const wish = operation.type === 'put' ? `write ${clip(operation.value)}` : `read ${clip(operation.key)}`
   return { label: label ?? `Let ${who(client)} ${wish}`, ...requestBy(world, client, operation) }
+}
+
+/** The request by the dock's client if it can ask, and otherwise by another one on the stage. */
+export function letAnyoneAsk(now: StoreContext, operation: KeyOperation, label: string) {
+  const { view, world, inputs } = now
+  const onStage = hasSites(world) ? view.clients : view.clients.slice(0, 2)
+  const clients = [...view.clients.filter(({ id }) => id === inputs['client']), ...onStage]
+  return clients.map(({ id }) => letAsk(now, id, operation, label)).find(Boolean)
+}
+
+/** The user's last request again, with the setting that changes its outcome. */
+export function askAgainWith(now: StoreContext, config: object, setting: string) {
+  if (now.request === undefined) return false
+  const { client, operation } = now.request
+  const what = operation as Operation
+  if (what.type === 'find') return false
+  const { via: _, ...again } = what
+  return withSetting(letAsk(now, client, again), config, `Ask again with ${setting}`)
 }
 
 export type Suggestions = NonNullable<Headline['suggestions']>

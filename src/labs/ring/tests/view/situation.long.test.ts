@@ -133,17 +133,26 @@ it.each([false, true])('says who keeps a hint (sloppy: %s)', async (isSloppy) =>
   expect(await why()).toMatch(/n\d keeps a hint for it/)
 })
 
+it('suggests a read only by a client whose server runs', async () => {
+  const { player, press, after } = await sandbox('copies')
+  const fault = (type: 'crash' | 'restart', process: string) => player.press({ commands: [{ type, process }] })
+  fault('crash', 'n3')
+  press('write', {}, seconds(1))
+  fault('crash', 'n1')
+  fault('restart', 'n3')
+  after(ms(1))
+  expect(press('Read it now')).toMatch(/^Ben read /)
+})
+
 it('counts requests only while the numbers stand still', async () => {
   const { press, after } = await sandbox('shards')
   expect(after(seconds(1))).toBe('n2 serves 18 of 24 requests: a hot shard.')
   expect(press('rush')).toBe('n2 has 18 of 24 keys, and far more than its share of the requests: a hot shard.')
-  expect(press('Even out the ranges', {}, seconds(2))).toBe('No shard is hot.')
 })
 
 it('cures the hot shard with hashes, and tells why a read got no answer', async () => {
   const { player, press, after, why } = await sandbox('shards')
   after(seconds(1))
-  expect(player.look().offers[0]?.label).toBe('Replay with hashes')
   expect(press('layout=ring', {}, seconds(2))).toBe('Hashes spread the work: at most, n2 serves 9 of 24 requests.')
   for (const process of ['n1', 'n2']) player.press({ commands: [{ type: 'crash', process }] })
   press('read', { key: 'tom' }, seconds(3))

@@ -94,6 +94,7 @@ const asBen =
 const play = (...steps: NonNullable<RuleTests<RaftView>[string]['play']>['steps']) => ({ steps: [ms(200), ...steps] })
 
 const DEAF = cutLinks('n2>n1', 'n3>n1', 'n4>n1', 'n5>n1')
+const CHECK_QUORUM = { type: 'configure', config: { checkQuorum: true } } as const
 const LOST_WRITE = play(cut('n1', 'n2'), ms(900), 'write', ms(160), 'heal', ms(400))
 const STALE_CANDIDATE = play(
   crashes('n5'),
@@ -167,6 +168,7 @@ const TESTS: RuleTests<RaftView> = {
   },
   'higher-term': { play: play(cut('n5'), seconds(1), 'heal', ms(300)) },
   'candidate-refused': { play: STALE_CANDIDATE },
+  'leader-resigns': { play: play(CHECK_QUORUM, DEAF, seconds(1)) },
   'leader-lost': { holds: electsALeader, play: play(crashes('n1'), ms(600)) },
   'no-leader': { play: play(loss(0.1), crashes('n1')) },
   'join-stuck': {
@@ -190,6 +192,7 @@ const TESTS: RuleTests<RaftView> = {
   'link-bypassed': { holds: (copy, now) => applyTheLog(copy, now, namedIn(now)), play: ONE_LINK },
   'candidate-lost': { play: STALE_CANDIDATE },
   'leader-deposed': { play: play(timeout('n3'), ms(200)) },
+  'leader-resigned': { play: play(CHECK_QUORUM, cut('n1'), seconds(2)) },
   'two-leaders': { play: play(cut('n1'), ms(900)) },
   'leads-without': { holds: (copy) => commitsAWrite(copy), play: play(crashes('n5')) },
   'no-vote': { play: play({ type: 'join', process: { id: 'n6', role: 'server' } }) },

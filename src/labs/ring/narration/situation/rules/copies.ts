@@ -18,7 +18,12 @@ import {
   valueAt,
   verb,
   warning,
+  letAnyoneAsk,
+  type StoreContext,
 } from '../words.ts'
+
+const readNow = (context: StoreContext, { key }: { key: string }) =>
+  letAnyoneAsk(context, { type: 'get', key }, 'Read it now')
 
 const valueText = (value: string): string => (value === '–' ? 'nothing' : value === '†' ? 'a tombstone' : clip(value))
 
@@ -79,7 +84,7 @@ export const COPY_RULES = [
     id: 'repairing',
     claim: true,
     when: ({ copies }) => copies && (copies.hints[0] || (copies.differing[0] && copies.isComparing)) && copies,
-    say({ view, last }, { key, differing, hints, repaired }) {
+    say({ view, last, context }, { key, differing, hints, repaired }) {
       const about = key.owners.filter((id) => differing.includes(id) || hints.some(({ hintFor }) => hintFor === id))
       const behind = about.filter((id) => ['behind', 'missing'].includes(standingOf(key, id, view)))
       // A repair may come at any moment, so this is short. It names the same servers until all are repaired.
@@ -92,20 +97,20 @@ export const COPY_RULES = [
         ? `${lackers} ${verb(behind, 'has', 'have')} no copy of ${clip(key.key)} yet.`
         : `${list(late)} ${verb(late, 'has', 'have')} missed a ${missed}.`
       const text = behind.length === 0 ? `The copies of ${clip(key.key)} differ.` : lag
-      return { ...busy(text, copiesOfKey(key), { control: 'read', label: 'Read it now' }), about, isRoutine: true }
+      return { ...busy(text, copiesOfKey(key), readNow(context, key)), about, isRoutine: true }
     },
   }),
   rule({
     id: 'copies-differ',
     when: ({ copies }) => copies?.differing[0] && copies,
-    say({ config }, { key, differing }) {
+    say({ config, context }, { key, differing }) {
       const differ = `The copies of ${clip(key.key)} differ`
       const text = differenceText(key, differing)
       if (config.antiEntropyInterval > 0 || config.mistakes.noHealing)
         return warning(joinSentences([`${differ}: ${text}.`, `${differ}.`]), copiesOfKey(key))
       if (watchesSilence(config)) return warning(`${text}. A hint, a read or a repair may fix that.`, copiesOfKey(key))
       const turnOn = { control: 'anti-entropy', label: 'Turn on anti-entropy' }
-      return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), turnOn, { control: 'read' })
+      return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), turnOn, readNow(context, key))
     },
   }),
   rule({

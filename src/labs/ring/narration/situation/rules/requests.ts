@@ -4,6 +4,7 @@ import { isLost } from '../../../view-model/standing.ts'
 import { isUnconfirmed, rule, type StoreFacts } from '../store-facts.ts'
 import { waysToQuorum } from '../suggestions.ts'
 import {
+  askAgainWith,
   busy,
   calm,
   clip,
@@ -282,8 +283,8 @@ export const ANSWER_RULES = [
           ? joinSentences(`${got}.`, reasons)
           : `${got}: ${list(from)} answered, without the newest value that was stored.`
       const raise = view.sites
-        ? view.levels.r !== 'ALL' && { control: 'r=ALL', label: 'Read at ALL' }
-        : view.r < r && { control: `r=${r}`, label: `Raise R to ${r}` }
+        ? view.levels.r !== 'ALL' && askAgainWith(facts.context, { r: 'ALL' }, 'R = ALL')
+        : view.r < r && askAgainWith(facts.context, { r }, `R = ${r}`)
       const told = loss ? warning(`${got}: ${loss}.`, request.subject) : warning(text, request.subject, raise)
       return { ...told, tells: stale?.promise === 'broken' ? undefined : stale }
     },

@@ -4,7 +4,6 @@ import { plainCircle, shownShares } from '../../../view-model/shares.ts'
 import { copyOf } from '../../../view-model/standing.ts'
 import { weakWriteOf } from '../../../view-model/table/quorums.ts'
 import { rule, type StoreFacts } from '../store-facts.ts'
-import { MANY_TOKENS } from '../suggestions.ts'
 import { calm, clip, list, valueAt, verb, warning } from '../words.ts'
 import { inSite, levelsText } from '../../level-words.ts'
 
@@ -40,7 +39,7 @@ export const REPLAY_RULES = [
       const after = largest(coming)
       if (config.tokens === 1) return calm(`With one position each, the largest share is ${after} %.`, CHANCE)
       const text = `Largest share: ${before} % with one position each, ${after} % with ${config.tokens}.`
-      return calm(text, CHANCE, after >= before && config.tokens < 64 && MANY_TOKENS)
+      return calm(text, CHANCE)
     },
   }),
 ]
