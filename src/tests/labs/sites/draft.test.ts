@@ -79,7 +79,9 @@ it('warns of a timeout below ten round trips, and names one that it cannot use',
 it('gives Cassandra copies per site and levels, and takes them away for Dynamo', () => {
   const cassandra = must(stores[0], 'Cassandra')
   const dynamo = must(stores[1], 'Dynamo')
-  const setup = withPlan(ring, completeSetup(ring, {}), { ...read(REGIONS).plan, leaderIn: null })
+  const usual = completeSetup(ring, {})
+  const ofTopic = { ...usual, config: { ...usual.config, versions: 'lastWrite' } }
+  const setup = withPlan(ring, ofTopic, { ...read(REGIONS).plan, leaderIn: null })
   const { next, problem } = readForm({ lab: ring, setup }, stores, REGIONS, {
     system: cassandra,
     typed: { w: 'QUORUM' },

@@ -5,7 +5,6 @@ import {
   linksBetween,
   repairs,
   type Situation,
-  type Suggestion,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import type { GossipConfig } from '../../protocol/config.ts'

@@ -40,17 +40,20 @@ it('keeps saying that a returning follower deposed the leader', async () => {
 })
 
 it('announces that check-quorum has made the leader step down', async () => {
-  const { play, cut } = await sandbox()
+  const { player, look, play, cut } = await sandbox()
   play({ commands: [{ type: 'configure', config: { checkQuorum: true } }] }, 10)
-  expect(play(cut('n1'), 2_000).at(-1)).toMatch(/^n1 heard no majority, and stepped down\. n\d leads term \d\./)
+  play(cut('n1'), 0)
+  player.wait(ms(2_000))
+  expect(look().headline.text).toMatch(/^n1 heard no majority, and stepped down\. n\d leads term \d\./)
 })
 
 it('names the owner of an erased delete', async () => {
-  const { play, cut } = await sandbox()
-  play('write', 300)
-  play(cut('n1', 'n2'), 1_500)
-  play('delete', 800, { client: 'c1' })
-  expect(play('heal', 600).at(-1)).toMatch(/^Ada’s delete of x is erased at n1 and n2/)
+  const { player, look, play, cut } = await sandbox()
+  for (const move of ['write', cut('n1', 'n2'), 'delete', 'heal']) {
+    play(move, 0)
+    player.wait(ms(800))
+  }
+  expect(look().headline.text).toMatch(/^Ada’s delete of x is erased at n1 and n2/)
 })
 
 it('starts again without the faults and mistakes of the run, and with its settings', async () => {

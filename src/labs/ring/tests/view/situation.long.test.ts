@@ -141,7 +141,7 @@ it('suggests a read only by a client whose server runs', async () => {
   fault('crash', 'n1')
   fault('restart', 'n3')
   after(ms(1))
-  expect(press('Read it now')).toMatch(/^Ben read /)
+  expect(press('Read it now')).toBe('Ben reads alice = Paris: n2 and n3 answered.')
 })
 
 it('counts requests only while the numbers stand still', async () => {
