@@ -124,6 +124,8 @@ test('a named sandbox outlasts a reload, and any other name opens the plain one 
   await expect(servers).toHaveCount(5)
   await lab.open('?lab=ring&sandbox=market')
   await page.reload()
+  await expect(servers).toHaveCount(4)
+  await lab.pause()
   await lab.more('Start again')
   await expect(page).toHaveURL(/topic=hashing&sandbox=market/)
   await expect(servers).toHaveCount(4)

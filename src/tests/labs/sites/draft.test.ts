@@ -80,7 +80,7 @@ it('gives Cassandra copies per site and levels, and takes them away for Dynamo',
   const cassandra = must(stores[0], 'Cassandra')
   const dynamo = must(stores[1], 'Dynamo')
   const usual = completeSetup(ring, {})
-  const ofTopic = { ...usual, config: { ...usual.config, versions: 'lastWrite' } }
+  const ofTopic = { ...usual, config: { ...usual.config, versions: 'lastWrite' as const } }
   const setup = withPlan(ring, ofTopic, { ...read(REGIONS).plan, leaderIn: null })
   const { next, problem } = readForm({ lab: ring, setup }, stores, REGIONS, {
     system: cassandra,

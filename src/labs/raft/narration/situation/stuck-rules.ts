@@ -83,12 +83,14 @@ export const STUCK_RULES = [
     id: 'deaf-leader',
     claim: 'certain',
     when: deafLeader,
-    say({ context, world, request }, id) {
+    say({ context, world, request, config }, id) {
       const deaf = `${who(id)} cannot hear a majority`
       const text = request
         ? joinSentences(request.fate, `${deaf}.`)
         : `${deaf}, but its heartbeats keep the others from electing.`
       return stuck(text, subjects.request(request) ?? subjects.headline('reach', { about: [id] }), {
+        // If check-quorum has just been switched on, its timer has not started.
+        ...(config.checkQuorum && { state: 'busy' }),
         ...until(context, dueAt(world, id, 'quorum')),
         about: [id],
       })

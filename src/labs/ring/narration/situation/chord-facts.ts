@@ -16,6 +16,7 @@ export function chordFacts(view: ChordView, context: SuggestionContext) {
   const { peerTimeout } = world.config as RingConfig
   const confused = nodes.filter((node) => !knowsNeighbours(node))
   return {
+    nodes,
     hasFingers,
     isAutomatic,
     /** Some node runs, and none is taken for dead because it is paused or its reply comes too late. */

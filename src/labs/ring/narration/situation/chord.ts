@@ -1,4 +1,5 @@
 import {
+  acts,
   chooseHeadline,
   crashOf,
   plural,
@@ -6,14 +7,26 @@ import {
   type Situate,
   subjects,
   whatHappened,
+  withSetting,
 } from '../../../../kit/index.ts'
+import { STABILIZE_EVERY } from '../../view-model/chord/controls.ts'
 import type { ChordView } from '../../view-model/chord/view-types.ts'
 import { chordFacts, rule } from './chord-facts.ts'
 import { lookupPhases, pointerPhases } from './chord-phases.ts'
 import { busy, calm, good, list, stuck, verb, warning } from './words.ts'
 
 const LOOKUP = { control: 'lookup', label: 'Look the key up' }
-const STABILIZE = { control: 'stabilize', label: 'Let all nodes stabilise' }
+
+/** Each running node stabilises now, and then regularly. */
+function stabilizeAll(nodes: ChordView['nodes']) {
+  const running = nodes.filter(({ status, successors }) => status === 'up' && successors.length > 0)
+  const commands = running.flatMap(({ name }) => acts(name, { type: 'stabilize' }).commands ?? [])
+  return withSetting(
+    running.length > 0 && { commands },
+    { stabilizeInterval: STABILIZE_EVERY },
+    'Let all nodes stabilise',
+  )
+}
 
 const STABILISATION = 'To stabilise, a node asks its successor who comes before it, and refreshes one finger.'
 const REJOIN =
@@ -37,9 +50,9 @@ export const CHORD_RULES = [
   rule({
     id: 'chord-wrong-answer',
     when: ({ lookup }) => lookup?.answer && { ...lookup, id: lookup.answer },
-    say({ isAutomatic }, { asker, key, owner, id }) {
+    say({ isAutomatic, nodes }, { asker, key, owner, id }) {
       const text = `${asker}’s lookup named ${id} for key ${key}, but it belongs to ${owner}.`
-      return warning(text, lookupOf({ asker, key }), !isAutomatic && STABILIZE)
+      return warning(text, lookupOf({ asker, key }), !isAutomatic && stabilizeAll(nodes))
     },
   }),
   rule({
@@ -87,9 +100,12 @@ export const CHORD_RULES = [
   rule({
     id: 'chord-outdated',
     when: ({ outdated, isAutomatic }) => outdated.length > 0 && !isAutomatic,
-    say({ outdated }) {
+    say({ outdated, nodes }) {
       const text = `${list(outdated)} ${verb(outdated, 'has', 'have')} outdated pointers. Stabilisation is off.`
-      return { ...stuck(text, subjects.headline('pointers', { about: outdated }), STABILIZE), about: outdated }
+      return {
+        ...stuck(text, subjects.headline('pointers', { about: outdated }), stabilizeAll(nodes)),
+        about: outdated,
+      }
     },
   }),
   rule({

@@ -12,6 +12,8 @@ import { nameOf } from '../../protocol/chord/ids.ts'
 import { middleOfWidestGap, positionProblem } from '../free-position.ts'
 import type { ChordView, NodeView } from './view-types.ts'
 
+export const STABILIZE_EVERY = ms(60)
+
 /** The node that starts the next lookup. */
 export function askerOf(
   { nodes, lookup }: ChordView,
@@ -77,7 +79,7 @@ export function chordControls(view: ChordView, { inputs, selected }: ControlCont
       title: 'Every node regularly checks its neighbours and one finger',
       setting: true,
       on: isAutomatic,
-      ...configures({ stabilizeInterval: isAutomatic ? 0 : ms(60) }),
+      ...configures({ stabilizeInterval: isAutomatic ? 0 : STABILIZE_EVERY }),
     },
   ]
 }
