@@ -3,30 +3,15 @@ import { same } from '../../check/plain.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import { isSetting } from '../../features/pace/played.ts'
 import { wholeSites } from '../../features/sites/sites.ts'
-import { serversIn, targetsOf } from '../../features/what-if/actions.ts'
+import { type Click, clicksIn, serversIn, targetsOf } from '../../features/what-if/actions.ts'
 import type { Variation, WhatIfModel } from '../../features/what-if/model.ts'
 import { setupAt } from '../../features/what-if/variation.ts'
 import type { Command } from '../../kernel/command.ts'
-import { isPreparation, type Run } from '../../kernel/run.ts'
+import type { Run } from '../../kernel/run.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 
 /** Only this many of the latest faults, decisions and changes of settings are left out, each on its own. */
 const MOST_OMITTED = 3
-
-/** The commands that one click gave. `first` is the index of the first. */
-interface Click {
-  first: number
-  group: readonly Command<LabTypes>[]
-}
-
-function clicksIn({ commands }: Run<LabTypes>): Click[] {
-  return commands.flatMap((timed, first) => {
-    if (timed.joined || isPreparation(timed)) return []
-    let end = first + 1
-    while (commands[end]?.joined) end++
-    return { first, group: commands.slice(first, end).map(({ command }) => command) }
-  })
-}
 
 /** Returns the words that follow “Without”, or null to skip a click. */
 type Describe = (command: Command<LabTypes>, click: Click) => string | null

@@ -1,9 +1,26 @@
+import type { Micros } from '../../base/units.ts'
 import type { Command } from '../../kernel/command.ts'
 import { isPreparation, type Run } from '../../kernel/run.ts'
 import type { LabTypes, Link, ProcessId } from '../../kernel/types.ts'
 
 /** The commands of the user or a script. */
 export const actionsIn = ({ commands }: Run<LabTypes>) => commands.filter((one) => !isPreparation(one))
+
+/** The commands that one click gave. `first` is the index of the first. */
+export interface Click {
+  first: number
+  at: Micros
+  group: readonly Command<LabTypes>[]
+}
+
+export function clicksIn({ commands }: Run<LabTypes>): Click[] {
+  return commands.flatMap((timed, first) => {
+    if (timed.joined || isPreparation(timed)) return []
+    let end = first + 1
+    while (commands[end]?.joined) end++
+    return { first, at: timed.at, group: commands.slice(first, end).map(({ command }) => command) }
+  })
+}
 
 export const serversIn = ({ processes }: Pick<Run<LabTypes>['setup'], 'processes'>): ProcessId[] =>
   processes.flatMap(({ id, role }) => (role === 'client' ? [] : id))
