@@ -94,6 +94,12 @@ export class Ledger {
     return this.#open.has(operation)
   }
 
+  /** Whether a write has taken effect, whatever its client was told. Undefined if the lab cannot tell. */
+  hasTakenEffect(record: OperationRecord, world: World<LabTypes>): boolean | undefined {
+    const access = this.#lab.history && accessOf(this.#lab.history, record)
+    return access?.does === 'write' ? this.#store?.hasTakenEffect?.(access, world) : undefined
+  }
+
   /** How many requests have ended, whoever made them. */
   get answered(): number {
     return this.#answered
@@ -257,7 +263,8 @@ export class Ledger {
     const isOk = this.#lab.outcomeText(event.outcome).verdict === 'ok'
     this.#close(record, open.maker, isOk, event.at)
     const access = history === undefined ? null : accessOf(history, record)
-    if (access?.does === 'write' && access.end === Infinity && this.#store?.hasTakenEffect?.(access, world))
+    // A later write then makes it old. Linearizability is judged only by what the clients saw.
+    if (access?.end === Infinity && history?.promises !== 'linearizable' && this.hasTakenEffect(record, world))
       access.settled = event.seq
     const proof = access === null ? null : this.#judge(access)
     const { seq, at } = event

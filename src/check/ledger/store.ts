@@ -23,8 +23,8 @@ export interface Store<T extends LabTypes, D = unknown> {
    * was confirmed.
    */
   replaces?(later: SavedWrite<D>, earlier: SavedWrite<D>, now: Instant<T>): boolean
-  /** Whether a write whose outcome is unknown to its client has taken effect. A later write then makes it old. */
-  hasTakenEffect?(write: Access, world: World<T>): boolean
+  /** Whether a write whose outcome is unknown to its client has taken effect. Undefined if the servers do not show it. */
+  hasTakenEffect?(write: Access, world: World<T>): boolean | undefined
   /** The keys whose writes this event may have lost or brought back. It is called for most events, so keep it cheap. */
   endangers(now: Instant<T>): 'all' | readonly string[] | null
   /**

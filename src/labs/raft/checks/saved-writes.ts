@@ -14,6 +14,7 @@ import type { ServerState } from '../protocol/state.ts'
 import { apply, copyStore, emptyStore } from '../protocol/store.ts'
 import type { Raft } from '../types.ts'
 import { clusterAt, isBetweenClusters, isQuorum, keptBy, newestCluster } from './monitors/memory.ts'
+import { writingLeaders } from './takes-writes.ts'
 
 /** Where a write was acknowledged. */
 interface Place {
@@ -40,6 +41,15 @@ export const savedWrites = store<Raft, Place>({
   replaces({ data: later, begun }, { data: earlier, confirmed }) {
     if (later.cluster === earlier.cluster) return earlier.index < later.index || confirmed < begun
     return later.cluster > earlier.cluster && !earlier.isLate && confirmed < begun
+  },
+  hasTakenEffect({ id }, world) {
+    const [leader] = writingLeaders(world)
+    if (leader === undefined) return undefined
+    const { log, lastApplied } = world.state(leader) as ServerState
+    const entry = log.slice().find(({ client, serial }) => `${client}#${serial}` === id)
+    // A snapshot may hide the entry, and a compare-and-swap may have failed.
+    if (entry === undefined) return log.first > 0 ? undefined : false
+    return (entry.index <= lastApplied && entry.command.type !== 'cas') || undefined
   },
   endangers({ event, hasLosses }) {
     if (event.type === 'noted') return TURNING_POINTS.has(event.note.type) ? 'all' : null
