@@ -16,6 +16,7 @@ import {
 } from './facts.ts'
 import { calculators } from './formulas.ts'
 import { clusterTrial, electionTrial, littleTrial, retriesTrial, rolloutTrial, syncTrial } from './trials.ts'
+import { metricsOf } from '../engine/metrics/metrics-view.ts'
 
 /** Plays a scenario to its end, and returns what the calculators would see. */
 async function measure(file: unknown): Promise<Facts> {
@@ -28,7 +29,7 @@ async function measure(file: unknown): Promise<Facts> {
   const { processes, config, network, disk } = run.setup
   return {
     lab,
-    metrics: timeline.metrics(),
+    metrics: metricsOf(timeline),
     operations: timeline.chronicle.history.records,
     servers: processes.filter(({ role }) => role === 'server').map(({ id }) => id),
     config,

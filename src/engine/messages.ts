@@ -24,6 +24,7 @@ import type { Moment, Place } from '../features/run/moment.ts'
 import type { Expectation, Fired, Foreseen, Script, ScriptCommand, Watch } from '../features/script/script.ts'
 import type { Focus, QuestionList } from '../features/cause/question.ts'
 import type { Subject } from '../features/cause/subject.ts'
+import type { MoveAnswer, MoveQuestion } from '../features/move/strip.ts'
 import type { Explanation } from '../features/narration/explain.ts'
 import type { Lanes, Overview } from '../features/narration/lanes.ts'
 import type { Exercise } from '../files/exercise/exercise.ts'
@@ -98,6 +99,16 @@ export type ToEngine =
       also?: readonly Command<LabTypes>[]
       /** Saves the discarded future as a branch, because the user has seen it. */
       keeps?: boolean
+      window: Window
+    }
+  /** Replaces the run's commands, as one step of undo. Shows the instant `at`, and plays on up to `reached`. */
+  | {
+      type: 'rewrite'
+      run: number
+      turn: number
+      commands: AnyRun['commands']
+      at: Micros
+      reached: Micros
       window: Window
     }
   /** Undoes the last unscripted command. */
@@ -188,6 +199,8 @@ export type Question =
   | { type: 'summary'; until: Micros; sharedAt: Micros; speed: number }
   /** Asks for the next results for the menu of *What if…*. With a `job`, the trials start again. */
   | { type: 'trials'; job?: TrialJob }
+  /** What would come of an event at another time. The run stays where it is. */
+  | ({ type: 'move' } & MoveQuestion)
   /** The user's actions as the source of a Playwright test. The run stays where it is. */
   | { type: 'test'; replay: Replay; titles: TestTitles }
   /** Explains a subject's causes and what it is waiting for. Its diagram takes the `lanes` of another run's, if it can. */
@@ -230,6 +243,7 @@ export type Answer =
   | { type: 'outcomes'; outcomes: Outcome[]; until: Micros; broken: string[] }
   | { type: 'summary'; summary: RunSummary }
   | { type: 'trials'; news: WhatIfNews | null }
+  | ({ type: 'move' } & MoveAnswer)
   | { type: 'test'; test: Result<ExportedTest> }
   | { type: 'lanes'; lanes: Lanes }
   | { type: 'overview'; overview: Overview }

@@ -1,7 +1,8 @@
 import { type Namer, withNames } from '../../base/names.ts'
 import type { Subject } from '../../features/cause/subject.ts'
-import type { Explanation } from '../../features/narration/explain.ts'
-import type { ProcessId } from '../../kernel/types.ts'
+import type { Explainer, Explanation } from '../../features/narration/explain.ts'
+import type { Situate } from '../../features/situation/situation.ts'
+import type { LabTypes, ProcessId } from '../../kernel/types.ts'
 import { RunPast } from '../timeline/past.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import { assemble } from './diagram/assemble.ts'
@@ -28,26 +29,40 @@ export async function explain(
   { lanes = [], offersSteps = false }: ExplainOptions = {},
 ): Promise<Explanation> {
   const { lab } = timeline
-  const explainer = await lab.explain?.()
   const moment = subject.type === 'moment' ? subject : undefined
-  const inquirer = new Inquirer(timeline, explainer, { until: moment?.at ?? Infinity })
-  // A step's question opens at the displayed moment.
-  const present = moment ? new Inquirer(timeline, explainer) : inquirer
-  const isUnnamed = moment !== undefined && moment.of === undefined
-  const candidates = [...(isUnnamed ? subjectsAt(timeline, moment.at, await lab.situation?.()) : []), subject]
+  const [explainer, situate] = await Promise.all([lab.explain?.(), moment && lab.situation?.()])
   return withNames(names, () => {
-    let sketched: Sketched | null | undefined
-    const answered = candidates.find((one) => (sketched = inquirer.sketch(one)))
+    const { inquirer, sketched, about } = sketchOf(timeline, subject, { explainer, situate })
     const own = sketched ? finish(timeline, sketched, lanes, moment?.diagram !== false) : NO_ANSWER
+    // A step's question opens at the displayed moment.
+    const present = moment ? new Inquirer(timeline, explainer) : inquirer
     const further = sketched && offersSteps ? stepQuestions(present, sketched, own.steps) : []
     const past = timeline.past(RunPast)
-    const event = eventOf(timeline, answered ?? candidates[0] ?? subject, past)
+    const event = eventOf(timeline, about, past)
     const chain = new WhyChain(lab, past)
     if (event !== null) chain.follow(event)
     const { lines, hops } = chain
-    const summary = answered === undefined ? summaryOf(timeline, lines, past) : []
+    const summary = sketched === null ? summaryOf(timeline, lines, past) : []
     return { ...own, further, chain: { summary, lines, hops } }
   })
+}
+
+interface Narration {
+  explainer: Explainer<LabTypes> | undefined
+  situate: Situate<unknown> | undefined
+}
+
+/** The lab's sketch for a subject, if it has one. `about` is the subject itself, or the one that a scenario's words mean. */
+export function sketchOf(timeline: Timeline, subject: Subject, { explainer, situate }: Narration) {
+  const moment = subject.type === 'moment' ? subject : undefined
+  const inquirer = new Inquirer(timeline, explainer, { until: moment?.at ?? Infinity })
+  const isUnnamed = moment !== undefined && moment.of === undefined
+  const candidates = [...(isUnnamed ? subjectsAt(timeline, moment.at, situate) : []), subject]
+  for (const about of candidates) {
+    const sketched = inquirer.sketch(about)
+    if (sketched) return { inquirer, sketched, about }
+  }
+  return { inquirer, sketched: null, about: candidates[0] ?? subject }
 }
 
 type LabAnswer = Pick<Explanation, 'question' | 'steps' | 'diagram'>

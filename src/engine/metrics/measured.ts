@@ -1,11 +1,12 @@
 import { SECOND, type Micros } from '../../base/units.ts'
 import type { MetricsView } from '../../features/definition/metrics.ts'
 import type { Timeline } from '../timeline/timeline.ts'
+import { metricsOf } from './metrics-view.ts'
 
 /** The values of `runMetrics` for a run played to `until`. Requires a timeline with `metrics` enabled. */
 export function measured(timeline: Timeline, until: Micros): (number | null)[] {
   const broken = new Set(timeline.chronicle.violations.map(({ monitor }) => monitor)).size
-  return [...valuesOf(timeline.metrics(), until), broken]
+  return [...valuesOf(metricsOf(timeline), until), broken]
 }
 
 function valuesOf({ latency, spans, samples, traffic }: MetricsView, until: Micros): (number | null)[] {

@@ -7,7 +7,7 @@ import type { Metric } from '../../features/definition/metrics.ts'
 
 /**
  * Traffic is summed in time buckets (grains). To bound memory, grains are merged by the factors in `JOINED` when there
- * are this many. Every bin of `viewMetrics` covers a whole number of grains.
+ * are this many. Every bin of `metricsOf` covers a whole number of grains.
  */
 const MOST_GRAINS = 800
 const JOINED: readonly [length: Micros, times: number][] = [

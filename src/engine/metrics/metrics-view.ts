@@ -1,7 +1,11 @@
 import type { Log } from '../../base/log.ts'
 import { MS, SECOND, type Micros } from '../../base/units.ts'
 import type { MetricsView, Quantiles, Samples, Spans, Traffic } from '../../features/definition/metrics.ts'
+import type { Timeline } from '../timeline/timeline.ts'
 import type { Grain, MetricsRecorder, Point, Stretches } from './metrics-recorder.ts'
+
+/** The metrics up to the furthest instant reached. Requires the timeline's option `metrics`. */
+export const metricsOf = ({ witness, reached }: Timeline): MetricsView => viewMetrics(witness.metrics, reached)
 
 /** Summarises the metrics up to `to`, compactly enough to send and draw. */
 export function viewMetrics(recorder: MetricsRecorder, to: Micros): MetricsView {

@@ -6,7 +6,7 @@ import { Simulation } from '../../kernel/simulation.ts'
 import type { LabTypes, World } from '../../kernel/types.ts'
 import { defaultSetup, freshRun } from '../../features/definition/setup.ts'
 import { MetricsRecorder } from './metrics-recorder.ts'
-import { binLength, quantiles, viewMetrics } from './metrics-view.ts'
+import { binLength, metricsOf, quantiles, viewMetrics } from './metrics-view.ts'
 import { surveyPlayer } from '../survey/play.ts'
 import { recorders } from '../timeline/recorders.ts'
 import { Timeline } from '../timeline/timeline.ts'
@@ -30,7 +30,7 @@ describe('what is measured of a run', () => {
     simulation.advanceTo(3 * SECOND)
     const timeline = begin()
     timeline.seek(3 * SECOND)
-    const { traffic, bin } = timeline.metrics()
+    const { traffic, bin } = metricsOf(timeline)
     expect(Object.fromEntries(traffic.map(({ type, messages, bytes }) => [type, { messages, bytes }]))).toEqual(sent)
     expect(traffic.length).toBeGreaterThan(4)
     for (const { messages, messagesPerBin, bytes, bytesPerBin } of traffic) {
@@ -43,7 +43,7 @@ describe('what is measured of a run', () => {
   it('has the latency of the operations that were answered, and counts the others', () => {
     const timeline = begin()
     timeline.seek(4 * SECOND)
-    const { latency } = timeline.metrics()
+    const { latency } = metricsOf(timeline)
     const answered = timeline.chronicle.history.records.filter(
       ({ return: at, outcome }) => at !== null && raft.outcomeText(outcome).verdict === 'ok',
     )
@@ -56,13 +56,13 @@ describe('what is measured of a run', () => {
   it('knows how long nobody led: from the start to the first leader, and from its crash to the next', () => {
     const timeline = begin()
     timeline.seek(2 * SECOND)
-    const [first] = timeline.metrics().spans
+    const [first] = metricsOf(timeline).spans
     const leader = raft.aliases['leader']?.(timeline.world) as string
     expect(first?.count).toBe(1)
     expect(first?.stretches[0]?.[0]).toBe(0)
     timeline.act({ type: 'crash', process: leader })
     timeline.seek(4 * SECOND)
-    const [then] = timeline.metrics().spans
+    const [then] = metricsOf(timeline).spans
     expect(then?.count).toBe(2)
     expect(then?.stretches[1]?.[0]).toBe(2 * SECOND)
     expect((then?.total as number) - (first?.total as number)).toBe((then?.stretches[1]?.[1] as number) - 2 * SECOND)
@@ -77,11 +77,11 @@ describe('what is measured of a run', () => {
     const wound = begin()
     wound.seek(5 * SECOND)
     wound.seek(SECOND)
-    expect(wound.metrics()).toEqual(straight.metrics())
+    expect(metricsOf(wound)).toEqual(metricsOf(straight))
     wound.seek(3 * SECOND)
     wound.stepBack()
     wound.seek(5 * SECOND)
-    expect(wound.metrics()).toEqual(straight.metrics())
+    expect(metricsOf(wound)).toEqual(metricsOf(straight))
   })
 
   it('forgets what came after a fork', () => {
@@ -92,13 +92,13 @@ describe('what is measured of a run', () => {
     const straight = begin()
     straight.seek(2 * SECOND)
     straight.act({ type: 'crash', process: 'n1' })
-    expect(forked.metrics()).toEqual(straight.metrics())
+    expect(metricsOf(forked)).toEqual(metricsOf(straight))
     for (const each of [forked, straight]) each.seek(4 * SECOND)
-    expect(forked.metrics()).toEqual(straight.metrics())
+    expect(metricsOf(forked)).toEqual(metricsOf(straight))
     expect(forked.undo()).toBe(true)
     const never = begin()
     never.seek(2 * SECOND)
-    expect(forked.metrics()).toEqual(never.metrics())
+    expect(metricsOf(forked)).toEqual(metricsOf(never))
   })
 
   it('makes a bounded number of bins of a round length', () => {
@@ -142,7 +142,7 @@ describe('a survey of a metric', () => {
   it('gives each seed the figures that its run has on the stage', async () => {
     const timeline = begin()
     timeline.seek(3 * SECOND)
-    const { latency, spans } = timeline.metrics()
+    const { latency, spans } = metricsOf(timeline)
     expect(await values('latency-p95', [5])).toEqual([Number(latency.all?.p95) / 1000])
     expect(await values('without-leader', [5])).toEqual([Number(spans[0]?.total) / 1000])
     expect(await values('broken', [5])).toEqual([0])

@@ -16,6 +16,7 @@ import { Timeline } from '../timeline/timeline.ts'
 import { unhashed } from '../timeline/unhashed.ts'
 import { driverOf } from './driver.ts'
 import { outagePlayer } from './outage-player.ts'
+import { metricsOf } from '../metrics/metrics-view.ts'
 
 /** Returns the function that plays and measures one run of a row. */
 export async function surveyPlayer(newest: AnyLab, job: SurveyJob): Promise<(seed: number) => Dot> {
@@ -62,7 +63,7 @@ const isWrongAnswer = (result: RunResult): boolean =>
 
 function failuresOf(timeline: Timeline, outcome: RunOutcome): Pick<Measurement, 'failures' | 'requests' | 'refusal'> {
   const { violations, refusals, history } = timeline.chronicle
-  const { all, failed, unknown } = timeline.metrics().latency
+  const { all, failed, unknown } = metricsOf(timeline).latency
   const dueBefore = timeline.world.now - OVERDUE * (all?.max ?? 0)
   const unanswered = unknown + history.records.filter((one) => one.return === null && one.call < dueBefore).length
   const refusal = (timeline.notDone[0] ?? refusals.find(({ scripted }) => !scripted))?.why

@@ -5,7 +5,7 @@ import type { Timeline } from './timeline.ts'
 /** The requests that change a run or its branches. */
 export type Change = Extract<
   ToEngine,
-  { type: 'command' | 'undo' | 'redo' | 'switch' | 'prune' | 'restore' | 'rename' }
+  { type: 'command' | 'rewrite' | 'undo' | 'redo' | 'switch' | 'prune' | 'restore' | 'rename' }
 >
 
 /**
@@ -18,6 +18,9 @@ export function change(timeline: Timeline, message: Change): Place | null {
       if (message.at !== null) timeline.goTo(message.at)
       timeline.act(message.command, message.also, message.keeps)
       return null
+    case 'rewrite':
+      timeline.rewrite(message.commands, message.reached)
+      return { at: message.at }
     case 'undo':
       return timeline.undo() ? timeline.moment : null
     case 'redo':

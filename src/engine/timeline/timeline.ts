@@ -15,7 +15,6 @@ import type { Recorders } from './recorders.ts'
 import type { RunChronicle } from './chronicle.ts'
 import { Expectations } from '../script/expectations.ts'
 import type { Overview } from '../../features/narration/lanes.ts'
-import type { MetricsView } from '../../features/definition/metrics.ts'
 import { labAt } from '../../features/definition/rules.ts'
 import { type SavedMoment, Checkpoints } from './checkpoints.ts'
 import { Branches, type Future } from './branches.ts'
@@ -94,8 +93,8 @@ export class Timeline {
   }
 
   /** An independent timeline that begins at this moment, for looking ahead. It measures nothing. */
-  copy(): Timeline {
-    const { script = [], recorders = null } = this.#options
+  copy(script = this.#options.script ?? []): Timeline {
+    const { recorders = null } = this.#options
     return new Timeline(this.lab, this.#run, { script, recorders, fired: this.fired }, this)
   }
 
@@ -297,6 +296,12 @@ export class Timeline {
     for (const next of also) this.#do(next, { joined: true })
   }
 
+  /** Replaces the commands as one step of undo, and goes back to a checkpoint before the first difference. */
+  rewrite(commands: Future['commands'], reached: Micros = 0): void {
+    this.branches.act(this.#future(), this.moment, false)
+    this.#adopt({ commands, fired: this.fired, reached })
+  }
+
   /**
    * Undoes the deletion of a branch, or else the last action with its joined commands, and moves to that action's moment.
    * False if there is neither.
@@ -392,11 +397,6 @@ export class Timeline {
   /** Access to all executed events, replayed on demand. */
   past(Past: typeof RunPast): RunPast {
     return new Past(this.lab, this.#checkpoints, this.#sim.commands, Math.max(this.chronicle.known, this.#sim.seq))
-  }
-
-  /** Metrics up to the furthest instant reached. Requires the `metrics` option. */
-  metrics(): MetricsView {
-    return this.witness.metrics(this.#reached)
   }
 
   /** Recovers a trimmed operation by replaying it. */

@@ -11,7 +11,6 @@ import type { AnyLab } from '../../features/definition/definition.ts'
 import type { Settings } from '../../features/definition/run-settings.ts'
 import type { Overview } from '../../features/narration/lanes.ts'
 import { monitorsOf } from '../../features/definition/monitors-of.ts'
-import type { MetricsView } from '../../features/definition/metrics.ts'
 import type { Recorders } from './recorders.ts'
 import { CHRONICLED, RunChronicle, type ChronicleStretch } from './chronicle.ts'
 import type { Spy } from '../explain/spy.ts'
@@ -159,9 +158,9 @@ export class Witness implements Observer<LabTypes> {
     return this.#losses
   }
 
-  /** Metrics up to `reached`. */
-  metrics(reached: Micros): MetricsView {
-    return this.#told().viewMetrics(must(this.#allMetrics, 'metrics of a timeline that measures'), reached)
+  /** The metrics at the furthest instant reached. */
+  get metrics(): MetricsRecorder {
+    return must(this.#allMetrics, 'metrics of a timeline that measures')
   }
 
   overview(from: Micros, to: Micros, columns: number): Overview {

@@ -27,7 +27,7 @@ export function paired(own: RunOutcome, twin: RunOutcome): Two<RunOutcome> {
 }
 
 /** The result of a run that lacks this one. */
-function counterpartOf(result: RunResult): RunResult[] {
+export function counterpartOf(result: RunResult): RunResult[] {
   const { id, topic, request, otherwise } = result
   const absent = { id, topic, state: 'absent', weight: 0, subject: null }
   if (otherwise !== undefined) return [{ ...absent, says: otherwise }]

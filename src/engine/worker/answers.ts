@@ -12,7 +12,6 @@ type PlainQuestion = Extract<
   {
     type:
       | 'fingerprint'
-      | 'metrics'
       | 'overview'
       | 'trace'
       | 'outcome'
@@ -29,8 +28,6 @@ export function answerPlain(timeline: Timeline, question: PlainQuestion): Answer
   switch (question.type) {
     case 'fingerprint':
       return { type: 'fingerprint', fingerprint: timeline.fingerprint() }
-    case 'metrics':
-      return { type: 'metrics', metrics: timeline.metrics() }
     case 'overview':
       return { type: 'overview', overview: timeline.overview(question.from, question.to, question.columns) }
     case 'trace':

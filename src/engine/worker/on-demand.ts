@@ -1,5 +1,6 @@
 // The parts of the engine that load on first use.
 import { must } from '../../base/assert.ts'
+import type { AnyLab } from '../../features/definition/definition.ts'
 import type { Answer, Question, TrialJob } from '../messages.ts'
 import type { Timeline } from '../timeline/timeline.ts'
 import type { Search } from './task.ts'
@@ -14,22 +15,39 @@ export async function replayCuts(timeline: Timeline): Promise<(steps: number) =>
   }
 }
 
-/** Begins the replay for a space-time diagram, which then goes on in slices. */
-export type LaneFinder = (
+/** The questions that playback, *Timeline*, *Metrics* and a drag ask again and again. */
+export type FoundQuestion = Extract<Question, { type: 'lanes' | 'stretch' | 'metrics' | 'move' }>
+
+/** Begins the work on a question, which then goes on in slices. */
+export type Finder<Type = FoundQuestion['type']> = (
   timeline: Timeline,
-  question: Extract<Question, { type: 'lanes' }>,
+  question: FoundQuestion & { type: Type },
 ) => (steps: number) => Answer | null
 
-export async function loadLaneFinder(): Promise<LaneFinder> {
-  const { LaneReplay } = await import('../diagram/lane-replay.ts')
-  return (timeline, { from, to, only }) => {
-    const replay = new LaneReplay(timeline, from, to, only)
-    return (steps) => {
-      const lanes = replay.goOn(steps)
-      return lanes && { type: 'lanes', lanes }
+const FINDERS: { [Type in FoundQuestion['type']]: (lab: AnyLab) => Promise<Finder<Type>> } = {
+  async lanes() {
+    const { LaneReplay } = await import('../diagram/lane-replay.ts')
+    return (timeline, { from, to, only }) => {
+      const replay = new LaneReplay(timeline, from, to, only)
+      return (steps) => {
+        const lanes = replay.goOn(steps)
+        return lanes && { type: 'lanes', lanes }
+      }
     }
-  }
+  },
+  async stretch(lab) {
+    const loadSituation = must(lab.situation, 'a lab with a situation')
+    const [situate, { lookForStretch }] = await Promise.all([loadSituation(), import('../pace/find-stretch.ts')])
+    return (timeline, { viewer, from, speed }) => lookForStretch(timeline, { ...viewer, situate }, from, speed)
+  },
+  async metrics() {
+    const { metricsOf } = await import('../metrics/metrics-view.ts')
+    return (timeline) => () => ({ type: 'metrics', metrics: metricsOf(timeline) })
+  },
+  move: async (lab) => await (await import('../move/answer.ts')).loadMoves(lab),
 }
+
+export const loadFinder = (lab: AnyLab, type: FoundQuestion['type']) => FINDERS[type](lab) as Promise<Finder>
 
 export const loadTrials = async ({ lab }: Timeline, job: TrialJob) =>
   await (await import('../what-if/trial-stream.ts')).streamTrials(lab, job)
@@ -47,15 +65,6 @@ export async function loadSearch(timeline: Timeline, question: Extract<Question,
   }
   if (question.type === 'jump') return new (await import('../explain/jump.ts')).Search(timeline, question)
   return new (await import('../rules/decision-search.ts')).DecisionSearch(timeline, question)
-}
-
-/** Begins the search for a stretch, which then goes on in slices. */
-export type StretchFinder = (question: Extract<Question, { type: 'stretch' }>) => (steps: number) => Answer | null
-
-export async function loadStretchFinder(timeline: Timeline): Promise<StretchFinder> {
-  const loadSituation = must(timeline.lab.situation, 'a lab with a situation')
-  const [situate, { lookForStretch }] = await Promise.all([loadSituation(), import('../pace/find-stretch.ts')])
-  return ({ viewer, from, speed }) => lookForStretch(timeline, { ...viewer, situate }, from, speed)
 }
 
 export async function replayActions(

@@ -9,16 +9,15 @@ import type { Job, JobMessage } from './job.ts'
 import type { Answer, FromEngine, Question, ToEngine, ToldStep, TrialJob } from '../messages.ts'
 import { goOn, recallTask, showTask, stopOf, type Task } from './task.ts'
 import {
-  type LaneFinder,
+  type Finder,
+  type FoundQuestion,
+  loadFinder,
   loadJobs,
-  loadLaneFinder,
   loadOpener,
   loadSearch,
-  loadStretchFinder,
   loadTrials,
   replayCuts,
   replayActions,
-  type StretchFinder,
   tellStep,
 } from './on-demand.ts'
 import { type Stop, FrameSender } from './frame-sender.ts'
@@ -53,8 +52,8 @@ export class Session {
   #comparer: Comparer | null = null
   #choice: ServerChoice | undefined
   #opener: ServerOpener | null = null
-  #stretchFinder: StretchFinder | null = null
-  #laneFinder: LaneFinder | null = null
+  /** Each lab's code for the questions that are asked often, so that only the first of a type waits for it. */
+  readonly #finders = new Map<string, Finder>()
   #trials: TrialStream | null = null
 
   /** @param clock The host's clock, in microseconds. Only jobs use it, to time their own work. */
@@ -182,7 +181,6 @@ export class Session {
     this.#nowRuns(message.run)
     this.#timeline = null
     this.#opener = null
-    this.#stretchFinder = null
     this.#trials = null
     const load = this.#labs[value.lab]
     if (load === undefined) {
@@ -221,13 +219,13 @@ export class Session {
   #ask(timeline: Timeline, id: number, question: Question): void {
     switch (question.type) {
       case 'lanes':
-        this.#askLanes(timeline, id, question)
+      case 'stretch':
+      case 'metrics':
+      case 'move':
+        this.#askFinder(timeline, id, question)
         return
       case 'cuts':
         this.#await(replayCuts(timeline), (next) => this.#replays.push({ id, goOn: next }))
-        return
-      case 'stretch':
-        this.#askStretch(timeline, id, question)
         return
       case 'trials':
         this.#askTrials(timeline, id, question.job)
@@ -268,24 +266,15 @@ export class Session {
     }
   }
 
-  /** Playback asks often, so only the first question waits for code. */
-  #askStretch(timeline: Timeline, id: number, question: Parameters<StretchFinder>[0]): void {
-    const begin = (finder: StretchFinder) => {
-      this.#stretchFinder = finder
-      this.#replays.push({ id, goOn: finder(question) })
-    }
-    if (this.#stretchFinder === null) this.#await(loadStretchFinder(timeline), begin)
-    else begin(this.#stretchFinder)
-  }
-
-  /** *Timeline* asks often, so only the first question waits for code. */
-  #askLanes(timeline: Timeline, id: number, question: Parameters<LaneFinder>[1]): void {
-    const begin = (finder: LaneFinder) => {
-      this.#laneFinder = finder
+  #askFinder(timeline: Timeline, id: number, question: FoundQuestion): void {
+    const key = `${timeline.lab.id} ${question.type}`
+    const begin = (finder: Finder) => {
+      this.#finders.set(key, finder)
       this.#replays.push({ id, goOn: finder(timeline, question) })
     }
-    if (this.#laneFinder === null) this.#await(loadLaneFinder(), begin)
-    else begin(this.#laneFinder)
+    const known = this.#finders.get(key)
+    if (known === undefined) this.#await(loadFinder(timeline.lab, question.type), begin)
+    else begin(known)
   }
 
   #askTrials(timeline: Timeline, id: number, job: TrialJob | undefined): void {

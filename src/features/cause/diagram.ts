@@ -1,5 +1,5 @@
 import type { Micros } from '../../base/units.ts'
-import type { ProcessId } from '../../kernel/types.ts'
+import type { MessageId, ProcessId } from '../../kernel/types.ts'
 
 /** The small space-time diagram with which *Why?* shows a cause. Plain data, without positions. */
 export interface CauseDiagram {
@@ -63,6 +63,8 @@ export interface CauseLane {
 
 /** `from` and `to` are lanes. */
 export interface CauseArrow {
+  /** The message whose times it has. */
+  id: MessageId
   from: number
   to: number
   sent: Instant

@@ -12,8 +12,9 @@ import {
 import { names } from '../../../features/narration/list-of.ts'
 import { siteOf } from '../../../features/sites/sites.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
+import type { AnyEvent } from '../../messages.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
-import type { Draft, DraftArrow, DraftMark } from './draft.ts'
+import { type Draft, type DraftArrow, type DraftMark, messageIdOf } from './draft.ts'
 import { arrowsBetween, fold, type Group } from './fold.ts'
 import { orderLanes, wallsOf } from './lane-order.ts'
 import { conditionsOf, lastingFaults } from './lasting-faults.ts'
@@ -30,14 +31,32 @@ export function assemble(timeline: Timeline, recording: Recording, draft: Draft)
   if (question === null || draft.sentences.length > 0 || draft.processes.size < 2 || events.length === 0) return null
   const first = events.reduce((a, b) => (b.seq < a.seq ? b : a))
   const last = events.reduce((a, b) => (b.seq > a.seq ? b : a))
+  return assembleWithin(timeline, recording, draft, { question, first, last })
+}
+
+/** A diagram's first and last event. With `lanes`, it has exactly these, in this order. */
+interface Bounds {
+  question: string
+  first: AnyEvent
+  last: AnyEvent
+  lanes?: readonly ProcessId[]
+}
+
+/** Like `assemble`, for a draft whose bounds are given. */
+export function assembleWithin(
+  timeline: Timeline,
+  recording: Recording,
+  draft: Draft,
+  { question, first, last, lanes: given }: Bounds,
+): CauseDiagram | null {
   const states = readStates(recording, draft, first.seq, last.seq)
   const noteOf = (id: ProcessId) =>
     lastingFaults(timeline.run(), id, last.at) || (states.world.sites?.[siteOf(states.world, id) ?? -1]?.name ?? '')
-  const folded = fold(draft, states, noteOf)
+  const folded = given ? { groups: given.map((id): Group => [id]), leftOut: [] } : fold(draft, states, noteOf)
   if (folded === null) return null
   const isPerson = (id: ProcessId) => [...draft.persons, ...states.world.ids('client')].includes(id)
   const cast = { draft, cuts: states.cuts, isPerson }
-  const groups = orderLanes(folded.groups, cast)
+  const groups = given ? folded.groups : orderLanes(folded.groups, cast)
   const parts = new Parts(recording, draft, states, groups)
   const walls = wallsOf(groups, cast)
   const { marks, steps } = parts.marks(first.seq, last.seq)
@@ -147,6 +166,7 @@ class Parts {
       cut: this.#isOneWay(trip, ended) ? ' (one-way cut)' : ' (link cut)',
     }
     return {
+      id: messageIdOf(trip),
       from,
       to,
       sent,

@@ -3,7 +3,7 @@ import type { CauseRegion, Holding, Verdict } from '../../../features/cause/diag
 import type { ArrowLook, CauseSketch, LaneLook, MarkLook, Trip } from '../../../features/cause/sketch.ts'
 import { causeOf } from '../../../features/narration/explain.ts'
 import { names, verb } from '../../../features/narration/list-of.ts'
-import type { LabTypes, ProcessId, World } from '../../../kernel/types.ts'
+import type { LabTypes, MessageId, ProcessId, World } from '../../../kernel/types.ts'
 import type { AnyEvent } from '../../messages.ts'
 import type { Timeline } from '../../timeline/timeline.ts'
 import { faultsText } from '../faults-text.ts'
@@ -196,6 +196,14 @@ export class Draft implements CauseSketch<LabTypes> {
     return formatDuration(Math.round(time / unit) * unit)
   }
 
+  /** Takes the bars, colours and people of another draft. */
+  takeLook({ holding, hue, persons, looks }: Draft): void {
+    this.holding = holding
+    this.hue = hue
+    this.people(...persons)
+    for (const [process, look] of looks) this.cast(process, look)
+  }
+
   imitate(lanes: readonly ProcessId[]): void {
     this.model = lanes
     this.show(...lanes)
@@ -210,6 +218,8 @@ export class Draft implements CauseSketch<LabTypes> {
     ]
   }
 }
+
+export const messageIdOf = ({ sent }: AnyTrip): MessageId => (sent.type === 'sent' ? sent.id : '')
 
 const listed = (trips: Trips): AnyTrip[] => [trips].flat().filter((trip) => trip != null)
 
