@@ -94,7 +94,7 @@ export function CauseDrawing({ layout, scale, until, onSeek }: DrawingProps) {
       {arrows.map(
         (arrow, i) =>
           isPast(arrow.fate === 'arrived' ? arrow.ended : arrow.sent) && (
-            <Arrow key={`${arrow.messages[0]} ${arrow.ended.seq}`} arrow={arrow} {...layout.arrows[i]} />
+            <Arrow key={`${arrow.id} ${arrow.label}`} arrow={arrow} {...layout.arrows[i]} />
           ),
       )}
       {marks.map(

@@ -1,29 +1,32 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react'
-import type { CauseDiagram, CauseStep, Instant } from '../../features/cause/diagram.ts'
+import type { CauseDiagram } from '../../features/cause/diagram.ts'
 import { scrollable } from '../controls/scrollable.ts'
 import { textWidth, useFontLoaded } from '../stage/text/measure.ts'
 import { useSize } from '../use-size.ts'
-import { cardText } from './card.ts'
 import { CauseDrawing } from './CauseDrawing.tsx'
-import { fit } from './fit.ts'
+import { CauseSteps, type StepsProps } from './CauseSteps.tsx'
+import { fit, type Fitted } from './fit.ts'
+import { layOutOn } from './layout.ts'
 import './cause.css'
 
-interface FigureProps {
+interface FigureProps extends Pick<StepsProps, 'onSeek' | 'askAbout'> {
   diagram: CauseDiagram
   /** Stands above the drawing, in place of the diagram's question. */
   heading?: ReactNode
   /** Shows only the first so many steps. */
   steps?: number | undefined
-  onSeek?: ((instant: Instant) => void) | undefined
-  /** What asks about a step in turn. A step for which it returns nothing has no button. */
-  askAbout?: ((step: CauseStep, index: number) => (() => void) | undefined) | undefined
+  /** Lies over the drawing, and has `STRIP` pixels above a lying one. */
+  handles?: ((fitted: Fitted) => ReactNode) | undefined
+  /** Is drawn in place of `diagram`, on its lanes and its time scale. */
+  moved?: CauseDiagram | null | undefined
 }
 
 /** The margins of the sentences and of the footnote. */
 const MARGINS = 12
+const STRIP = 32
 
 /** A cause as a space-time diagram, with its numbered sentences. */
-export function CauseFigure({ diagram, heading, steps, onSeek, askAbout }: FigureProps) {
+export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles, moved }: FigureProps) {
   const room = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
   const words = useRef<HTMLDivElement>(null)
@@ -31,10 +34,25 @@ export function CauseFigure({ diagram, heading, steps, onSeek, askAbout }: Figur
   const wordsHeight = useSize(words)?.height ?? 0
   const uprightHeight = useSize(body)?.height
   const isFontLoaded = useFontLoaded()
+  const strip = handles ? STRIP : 0
   const drawing = useMemo(() => {
     if (size === null || size.width === 0 || uprightHeight === undefined || !isFontLoaded) return null
-    return fit(diagram, { ...size, uprightHeight, freeHeight: uprightHeight - wordsHeight - MARGINS }, textWidth)
-  }, [diagram, size, uprightHeight, wordsHeight, isFontLoaded])
+    return fit(
+      diagram,
+      {
+        width: size.width,
+        height: size.height - strip,
+        uprightHeight,
+        freeHeight: uprightHeight - wordsHeight - MARGINS,
+      },
+      textWidth,
+    )
+  }, [diagram, size, uprightHeight, wordsHeight, isFontLoaded, strip])
+  const layout = useMemo(
+    () => drawing && (moved ? layOutOn(drawing.layout, moved, textWidth) : drawing.layout),
+    [drawing, moved],
+  )
+  const isUpright = drawing?.layout.sheet.grid.isUpright
   useEffect(() => scrollable(body.current), [])
   const shown = Math.min(steps ?? Infinity, diagram.steps.length)
   const until = shown < diagram.steps.length ? diagram.steps[shown - 1]?.when : undefined
@@ -42,51 +60,22 @@ export function CauseFigure({ diagram, heading, steps, onSeek, askAbout }: Figur
     <figure
       className="cause"
       aria-label={diagram.question}
-      data-upright={drawing?.layout.sheet.grid.isUpright || undefined}
+      data-upright={isUpright || undefined}
+      data-moved={moved ? '' : undefined}
     >
       {heading ?? <figcaption className="cause-question">{diagram.question}</figcaption>}
       <div className="cause-body" ref={body}>
         <div ref={room} className="cause-room">
-          {drawing && <CauseDrawing {...drawing} {...{ until, onSeek }} />}
+          {drawing && layout && (
+            <div className="cause-sheet" style={{ top: isUpright ? 0 : strip }}>
+              <CauseDrawing scale={drawing.scale} {...{ layout, until, onSeek }} />
+              {handles?.(drawing)}
+            </div>
+          )}
         </div>
-        <div ref={words}>
-          <ol className="cause-steps">
-            {diagram.steps.map((one, i) => {
-              const { text, when } = one
-              const ask = askAbout?.(one, i)
-              const mark = diagram.marks.find(({ step, shows }) => step === i + 1 && shows.length > 0)
-              const sentence = (
-                <>
-                  <b aria-hidden="true">{i + 1}</b>
-                  <span>{text}</span>
-                  {mark && <span className="visually-hidden">{cardText(mark)}</span>}
-                </>
-              )
-              return (
-                <li key={`${when.seq} ${text}`} data-hidden={i >= shown || undefined}>
-                  {onSeek ? (
-                    <button type="button" title="Go to this moment" onClick={() => onSeek(when)}>
-                      {sentence}
-                    </button>
-                  ) : (
-                    <p>{sentence}</p>
-                  )}
-                  {ask && (
-                    <button
-                      type="button"
-                      className="cause-ask"
-                      data-picture="none"
-                      aria-label={`Why? (step ${i + 1})`}
-                      onClick={ask}
-                    >
-                      Why?
-                    </button>
-                  )}
-                </li>
-              )
-            })}
-          </ol>
-          {diagram.footnote !== '' && <p className="cause-footnote">{diagram.footnote}</p>}
+        <div ref={words} className="cause-sentences">
+          <CauseSteps {...{ diagram, shown, onSeek, askAbout }} />
+          {moved && <CauseSteps diagram={moved} shown={Infinity} onSeek={onSeek} />}
         </div>
       </div>
     </figure>

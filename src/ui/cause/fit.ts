@@ -13,7 +13,7 @@ const LEAST_ROOM = { width: 900, height: 240 }
 const LEAST_SCALE = 0.8
 const TRIES = 4
 
-interface Fitted {
+export interface Fitted {
   layout: Layout
   scale: number
 }

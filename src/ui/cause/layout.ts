@@ -1,6 +1,6 @@
 import type { Box } from '../../base/plane.ts'
 import { oriented, spreadLanes, spreadLines } from '../../base/space-time/lanes.ts'
-import type { TimeScale } from '../../base/space-time/time-scale.ts'
+import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { CauseBar, CauseDiagram, CauseMark, CauseRegion } from '../../features/cause/diagram.ts'
 import { boxAround, overlaps } from '../stage/geometry.ts'
 import { type Break, breakOf } from './breaks.ts'
@@ -27,6 +27,8 @@ export interface Layout {
   height: number
   /** The position of any time along the axis, for `xOf` and `timeAt`. It is to scale between two breaks. */
   timeScale: TimeScale
+  /** The room for labels. */
+  frame: Box
   breaks: readonly Break[]
   arrows: readonly { line: Segment; label: Label | null }[]
   bars: readonly { box: Box; label: Label | null }[]
@@ -49,15 +51,10 @@ const WIDENING = 34
 
 /** Places everything. Stretches of time are widened until each label has room. */
 export function layOut(diagram: CauseDiagram, room: Room): Layout {
-  const { arrows, bars, marks, regions, walls } = diagram
-  const axis = new TimeAxis([
-    ...arrows.flatMap(({ sent, ended }) => [sent, ended]),
-    ...[...bars, ...regions, ...walls].flatMap(({ from, to }) => [from, to]),
-    ...marks.map(({ when }) => when),
-  ])
+  const axis = axisOf(diagram)
   const length = (room.isUpright ? room.height : room.width) - headOf(diagram, room) - 14
   const needs = needsOf(diagram, axis, room)
-  const flights = arrows.map(({ sent, ended }) => axis.span({ from: sent, to: ended }))
+  const flights = diagram.arrows.map(({ sent, ended }) => axis.span({ from: sent, to: ended }))
   const wishes = { length, needs, flights, breakCost: diagram.isToScale ? 4 : 1, mayGrow: room.isUpright }
   const spaced = () => spacingOf(axis.times(), wishes)
   let latest = attempt(diagram, room, axis, spaced())
@@ -69,6 +66,33 @@ export function layOut(diagram: CauseDiagram, room: Room): Layout {
   }
   return best
 }
+
+/**
+ * Places another diagram on the lanes and the time scale of a layout. A label without room is left out, and so is a
+ * message between servers that lies wholly in a break.
+ */
+export function layOutOn(layout: Layout, other: CauseDiagram, measure: Measure): Layout {
+  const { grid } = layout.sheet
+  const arrows = other.arrows.filter(
+    ({ from, to, sent, ended }) =>
+      [from, to].some((lane) => other.lanes[lane]?.isPerson) ||
+      !layout.breaks.some((gap) => gap.from < sent.at && ended.at < gap.to),
+  )
+  const diagram = { ...other, arrows }
+  const axis = axisOf(diagram)
+  const inner = Array.from({ length: axis.last - 1 }, (_, i) => xOf(layout.timeScale, axis.timeOf(i + 1)))
+  const columns = [grid.columns[0] ?? 0, ...inner, grid.columns.at(-1) ?? 0]
+  const sheet = new Sheet(diagram, { ...grid, axis, columns })
+  const room = { width: layout.width, height: layout.height, isUpright: grid.isUpright, measure, mayCoverBars: true }
+  return { ...layout, sheet, ...placeAll(sheet, layout.frame, room) }
+}
+
+const axisOf = ({ arrows, bars, marks, regions, walls }: CauseDiagram): TimeAxis =>
+  new TimeAxis([
+    ...arrows.flatMap(({ sent, ended }) => [sent, ended]),
+    ...[...bars, ...regions, ...walls].flatMap(({ from, to }) => [from, to]),
+    ...marks.map(({ when }) => when),
+  ])
 
 /** A note above a lying diagram, or below an upright one. */
 function conditionsOf({ conditions }: CauseDiagram, { width, measure }: Room): Label | null {
@@ -124,7 +148,8 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, spacing: Spa
   const lanes = diagram.lanes.map((_, i) => across(i))
   const sheet = new Sheet(diagram, { ...oriented(isUpright), axis, columns, lanes })
   const { x: width, y: height } = sheet.point(length, breadth)
-  const placed = placeAll(sheet, sheet.box(head - 4, length, start, end), room)
+  const frame = sheet.box(head - 4, length, start, end)
+  const placed = placeAll(sheet, frame, room)
   const labels = [...placed.bars, ...placed.arrows, ...placed.regions.flat()].map(({ label }) => label)
   const taken = [...labels, ...placed.marks, ...placed.cards].flatMap((one) => one?.box ?? [])
   const breaks = spacing.breaks.map((at) => breakOf(sheet, at, taken))
@@ -134,6 +159,7 @@ function attempt(diagram: CauseDiagram, room: Room, axis: TimeAxis, spacing: Spa
     width,
     height: isUpright ? height + strip : height,
     timeScale: scale,
+    frame,
     breaks,
     conditions: conditions && { ...conditions, box: { ...conditions.box, y: isUpright ? height : 4 } },
     ...placed,

@@ -4,9 +4,11 @@ import { resultSentences } from '../../../features/what-if/sentences.ts'
 import { sortTrials, type Trial } from '../../../features/what-if/trials.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
-import { halt } from '../../core/time/playback.ts'
+import { cursor, halt } from '../../core/time/playback.ts'
 import { useBackdropClick } from '../../frame/controls/Modal.tsx'
 import { useModal } from '../../frame/controls/use-modal.ts'
+import { useActionHandles } from '../../inspect/move/use-action-handles.ts'
+import { showLastHandle } from '../../play/time/diagram/another-time.ts'
 import { usePreviousPlan } from '../../play/sites/previous-plan.ts'
 import { type RunSoFar, runSoFar } from './ask-twins.ts'
 import { openTrial } from './open-twins.ts'
@@ -62,11 +64,28 @@ export function WhatIfMenu({ onClose }: { onClose(): void }) {
           {part === 'run' && <RunChoices own={own} onChoose={setPart} onClose={onClose} />}
           <footer>
             {part === 'list' ? link('setting', 'Another setting…') : link('list', '‹ Back')}
+            {part === 'list' && <AnotherTime />}
             {part === 'list' && link('run', 'Another branch or seed…')}
           </footer>
         </>
       )}
     </dialog>
+  )
+}
+
+/** Leads to the handles of *Timeline*. The run stays paused. */
+function AnotherTime() {
+  const handles = useActionHandles()?.filter(({ at }) => at <= cursor.now()) ?? []
+  const open = () => {
+    actions.openDialog(null)
+    showLastHandle(handles, useStore.getState().speed)
+  }
+  return (
+    handles.length > 0 && (
+      <button type="button" className="what-if-other" onClick={open}>
+        At another time…
+      </button>
+    )
   )
 }
 

@@ -25,10 +25,18 @@ interface Asked {
   caption: AskedCaption | null
   /** Whether the events show below the reason. It lasts while the panel is open. */
   isUnfolded: boolean
+  /** A handle of its diagram is chosen. The diagram then follows the run, and the handle closes it. */
+  followsMoves: boolean
 }
 
 /** The latest question, shared by the panel and the diagram. */
-export const useWhy = create<Asked>()(() => ({ subject: null, answer: null, caption: null, isUnfolded: false }))
+export const useWhy = create<Asked>()(() => ({
+  subject: null,
+  answer: null,
+  caption: null,
+  isUnfolded: false,
+  followsMoves: false,
+}))
 
 /** The instant at which the first question paused playback. */
 let playedAt: { at: Micros; generation: number } | null = null
@@ -75,10 +83,11 @@ export function askWhyHere(): void {
  */
 useStore.subscribe((state, before) => {
   if (state.dialog !== 'why') return
-  const { caption, answer } = useWhy.getState()
+  const { caption, answer, followsMoves } = useWhy.getState()
   const isDrawn = caption?.isListed === true || (typeof answer === 'object' && Boolean(answer?.diagram))
   const movesOn = state.playing && !before.playing && (caption !== null || isDrawn)
   const hasMoved = isDrawn && (state.generation !== before.generation || state.frame?.seq !== before.frame?.seq)
   if (hasMoved) playedAt = null
-  if (movesOn || hasMoved || (state.frame === null && before.frame !== null)) actions.openDialog(null)
+  if (movesOn || (hasMoved && !followsMoves) || (state.frame === null && before.frame !== null))
+    actions.openDialog(null)
 })

@@ -50,4 +50,5 @@ function countOf(stories: readonly EventLine[], isSo: (story: EventLine) => bool
 }
 
 /** Whether a story gets a mark on the scrubber and in the diagram: a loss, an outcome, or a command. */
-export const isMarked = ({ tone, kind }: EventLine): boolean => tone !== 'plain' || kind === 'command'
+export const isMarked = ({ tone, kind }: Pick<EventLine, 'tone' | 'kind'>): boolean =>
+  tone !== 'plain' || kind === 'command'

@@ -200,6 +200,14 @@ export class EngineClient {
     this.#change({ type: 'command', at, command, window: this.#window }, { reached: at.at })
   }
 
+  /** Replaces the commands from the instant `from` on, as one step of undo. */
+  rewrite(commands: AnyRun['commands'], from: Micros, shown: { at: Micros; reached: Micros }): void {
+    this.#change(
+      { type: 'rewrite', commands, ...shown, window: this.#window },
+      { origin: originAfterEdit(), reached: from },
+    )
+  }
+
   /** Takes back the last thing that was done, or does it again. */
   turnBack(what: 'undo' | 'redo'): void {
     this.#change({ type: what, window: this.#window }, { origin: originAfterEdit(), reached: 0 })

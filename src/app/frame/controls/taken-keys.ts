@@ -14,9 +14,9 @@ export function isTakenBy(event: KeyboardEvent): boolean {
   if (isTurnedOff(event)) return true
   if (!(target instanceof Element) || target.matches('[data-server][data-pointed]')) return false
   if (target.closest('[role="menu"], textarea, select, [contenteditable="true"]')) return true
-  // Drawers are not modal, so shortcuts such as undo still work inside them.
+  // Drawers and *Why?* are not modal, so shortcuts such as undo still work inside them.
   const dialog = target.closest('dialog')
-  if (dialog !== null && !(dialog.matches('.drawer') && (event.ctrlKey || event.metaKey))) return true
+  if (dialog !== null && !(dialog.matches('.drawer, .why-diagram') && (event.ctrlKey || event.metaKey))) return true
   // Radio buttons do not use Page Up or Page Down.
   if (key.startsWith('Page') && target.matches('input[type="radio"]')) return false
   if (target.closest('input:not([type="range"], [type="checkbox"], [type="button"])')) return true

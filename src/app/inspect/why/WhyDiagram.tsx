@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react'
+import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
 import { createPortal, flushSync } from 'react-dom'
 import type { CauseDiagram, CauseStep } from '../../../features/cause/diagram.ts'
 import type { Explanation } from '../../../features/narration/explain.ts'
@@ -8,6 +8,7 @@ import { useSize } from '../../../ui/use-size.ts'
 import { actions } from '../../core/actions.ts'
 import { leaveWhyAt } from '../../core/answers/ask.ts'
 import { useStore } from '../../core/store.ts'
+import { useCauseHandles } from '../move/CauseHandles.tsx'
 import { choose, Questions } from './Questions.tsx'
 import type { Offered } from './use-questions.ts'
 import './why-diagram.css'
@@ -32,23 +33,12 @@ const LEAST_WIDTH = 960
 /** The answer to *Why?* in place of the stage, beside the list of questions. Escape closes it and restores focus. */
 export function WhyDiagram({ question, diagram, paragraphs, further, offered, stage, tools }: WhyDiagramProps) {
   const dialog = useRef<HTMLDialogElement>(null)
-  const before = useRef<Element | null>(null)
   // A lesson's words stay in sight.
   const [fillsScreen] = useState(() => innerWidth <= PHONE && !useStore.getState().scenario?.playback.isLocked)
   const isMenu = (useSize(dialog)?.width ?? stage.clientWidth) < LEAST_WIDTH
+  const { moved, handles } = useCauseHandles(diagram)
   const steps = useStepsShown(diagram?.steps.length ?? 0)
-  // The covered stage must not take the focus or be read out.
-  useEffect(() => {
-    before.current ??= document.activeElement
-    dialog.current?.show()
-    const covered = [...stage.children].filter((child) => child !== dialog.current)
-    for (const child of covered) child.toggleAttribute('data-covered', true)
-    return () => covered.forEach((child) => child.toggleAttribute('data-covered', false))
-  }, [stage])
-  const leave = (how: () => void) => {
-    flushSync(how)
-    if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
-  }
+  const leave = useCover(dialog, stage)
   const close = () => leave(() => actions.openDialog(null))
   const askAbout = (_: CauseStep, index: number) => {
     const next = offered && further[index]
@@ -61,6 +51,7 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
   }
   const heading = (
     <header>
+      {moved && <h2 className="cause-question why-moved">{moved.question}</h2>}
       <div role="group" aria-label="The reason">
         <h2 className="cause-question">{question}</h2>
         {diagram && paragraphs.length > 0 && <p>{paragraphs.join(' ')}</p>}
@@ -92,11 +83,14 @@ export function WhyDiagram({ question, diagram, paragraphs, further, offered, st
       }}
     >
       {diagram ? (
-        <CauseFigure {...{ diagram, heading, steps, askAbout }} onSeek={({ at }) => leave(() => leaveWhyAt(at))} />
+        <CauseFigure
+          {...{ diagram, heading, steps, askAbout, moved, handles }}
+          onSeek={({ at }) => leave(() => leaveWhyAt(at))}
+        />
       ) : (
         <Sentences {...{ heading, paragraphs }} />
       )}
-      {offered && <Questions {...offered} current={question} isMenu={isMenu} />}
+      {offered && <Questions {...offered} current={moved ? null : question} isMenu={isMenu} />}
     </dialog>,
     fillsScreen ? document.body : stage,
   )
@@ -114,6 +108,23 @@ function Sentences({ heading, paragraphs }: { heading: ReactNode; paragraphs: re
       </div>
     </div>
   )
+}
+
+/** Shows the dialog over the stage. The function that it returns closes it in the given way, and restores the focus. */
+function useCover(dialog: RefObject<HTMLDialogElement | null>, stage: Element) {
+  const before = useRef<Element | null>(null)
+  // The covered stage must not take the focus or be read out.
+  useEffect(() => {
+    before.current ??= document.activeElement
+    dialog.current?.show()
+    const covered = [...stage.children].filter((child) => child !== dialog.current)
+    for (const child of covered) child.toggleAttribute('data-covered', true)
+    return () => covered.forEach((child) => child.toggleAttribute('data-covered', false))
+  }, [dialog, stage])
+  return (how: () => void) => {
+    flushSync(how)
+    if (before.current instanceof HTMLElement || before.current instanceof SVGElement) before.current.focus()
+  }
 }
 
 const TURNS: Readonly<Record<string, number>> = { ArrowRight: 1, PageDown: 1, ' ': 1, ArrowLeft: -1, PageUp: -1 }

@@ -175,6 +175,8 @@ function useAnswer(): Micros | null {
   }, [subject])
   useEffect(
     () => () => {
+      // React's strict mode also runs this cleanup while the panel stays open.
+      if (useStore.getState().dialog === 'why') return
       useWhy.setState({ subject: null, answer: null, isUnfolded: false })
       playOn()
     },

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, memo, useEffect, useMemo, useRef } from 'react'
+import { type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react'
 import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import { type Hidden, sentIn } from '../../../../ui/lanes/geometry/columns.ts'
 import { MOST_LANES } from '../../../../ui/lanes/geometry/rows.ts'
@@ -28,6 +28,7 @@ export const SpaceTime = memo(function SpaceTime() {
   const root = useRef<HTMLDivElement>(null)
   const body = useRef<HTMLDivElement>(null)
   const plot = useRef<HTMLDivElement>(null)
+  const [beside, setBeside] = useState<HTMLElement | null>(null)
   useTouchDrag(root)
   const width = useSize(plot)?.width ?? 0
   const room = useSize(body)?.height ?? 0
@@ -55,23 +56,26 @@ export const SpaceTime = memo(function SpaceTime() {
   const noteOf = (window: Interval) => noteText(window, { dense, isCrowd: serverCount > MOST_LANES, hidden, width })
 
   return (
-    <div
-      ref={root}
-      className="space-time"
-      role="slider"
-      tabIndex={0}
-      aria-label="Space-time diagram"
-      aria-valuemin={0}
-      aria-valuenow={0}
-      onKeyDown={onKeyDown}
-    >
-      <SpaceTimeDiagram
-        handle={diagram}
-        {...{ feed, dense, servers, clients, hidden, scale, width, room, noteOf }}
-        bodyRef={body}
-        plotRef={plot}
-        {...gestures}
-      />
+    <div className="space-time-frame">
+      <div
+        ref={root}
+        className="space-time"
+        role="slider"
+        tabIndex={0}
+        aria-label="Space-time diagram"
+        aria-valuemin={0}
+        aria-valuenow={0}
+        onKeyDown={onKeyDown}
+      >
+        <SpaceTimeDiagram
+          handle={diagram}
+          {...{ feed, dense, servers, clients, hidden, scale, width, room, noteOf, beside }}
+          bodyRef={body}
+          plotRef={plot}
+          {...gestures}
+        />
+      </div>
+      <div ref={setBeside} />
     </div>
   )
 })

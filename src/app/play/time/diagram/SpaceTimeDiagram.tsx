@@ -1,4 +1,5 @@
-import { type Ref, useMemo, useSyncExternalStore } from 'react'
+import { type Ref, type RefObject, useMemo, useSyncExternalStore } from 'react'
+import { createPortal } from 'react-dom'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Hop } from '../../../../features/narration/explain.ts'
 import type { LaneMessage, Lanes, Overview } from '../../../../features/narration/lanes.ts'
@@ -11,6 +12,10 @@ import type { PageState } from '../../../core/state.ts'
 import { useStore } from '../../../core/store.ts'
 import { useWhy } from '../../../core/answers/ask.ts'
 import { isMarked } from '../../../core/time/scale.ts'
+import { withPageText } from '../../../core/names.ts'
+import { useMove } from '../../../inspect/move/move-controller.ts'
+import { useActionHandles } from '../../../inspect/move/use-action-handles.ts'
+import { SpaceTimeHandles } from './SpaceTimeHandles.tsx'
 import { overviewFeed } from './overview-feed.ts'
 import type { LaneFeed } from './space-time-feed.ts'
 import { lanesOf, split } from './space-time-known.ts'
@@ -29,12 +34,15 @@ const NOTE = 15
 const NO_HOPS: readonly Hop[] = []
 const NO_MESSAGES: readonly LaneMessage[] = []
 
-type Drawn = 'dense' | 'hidden' | 'scale' | 'width' | 'room' | 'noteOf' | 'bodyRef' | 'plotRef'
+type Drawn = 'dense' | 'hidden' | 'scale' | 'width' | 'room' | 'noteOf' | 'bodyRef'
 type Gestures = 'onSeek' | 'onSelect' | 'onHold' | 'onPan' | 'onZoom'
 
 interface SpaceTimeDiagramProps extends Pick<LaneDiagramProps, Drawn | Gestures> {
   handle: Ref<DiagramHandle>
   feed: LaneFeed
+  plotRef: RefObject<HTMLDivElement | null>
+  /** The element that holds the handles. */
+  beside: HTMLElement | null
   /** Space-separated process names. */
   servers: string
   clients: string
@@ -42,17 +50,20 @@ interface SpaceTimeDiagramProps extends Pick<LaneDiagramProps, Drawn | Gestures>
 
 /** Connects the diagram to its data feeds. */
 export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
-  const { handle, feed, servers, clients, ...drawn } = props
-  const { dense, hidden } = drawn
+  const { handle, feed, servers, clients, beside, ...drawn } = props
+  const { dense, hidden, width, plotRef } = drawn
   const size = useScale()
   const isAdded = dense || split(servers).length > MOST_LANES
   const room = Math.max(0, drawn.room - (isAdded ? NOTE * size : 0))
   const detail = useSyncExternalStore(feed.subscribe, feed.known)
   const overview = useSyncExternalStore(overviewFeed.subscribe, overviewFeed.known)
-  const lanes = lanesOf(detail.lanes, overview, dense)
+  const own = lanesOf(detail.lanes, overview, dense)
+  const picture = useMove((s) => (s.picture !== null && 'lanes' in s.picture && !isAdded ? s.picture : null))
+  const lanes = picture?.lanes ?? own
+  const actions = useActionHandles()
   const active = useMemo(
-    () => (hasRoom(room, dense, servers, clients) ? activeIn(lanes, dense ? overview : null, clients) : ''),
-    [lanes, dense, overview, servers, clients, room],
+    () => (hasRoom(room, dense, servers, clients) ? activeIn(own, dense ? overview : null, clients) : ''),
+    [own, dense, overview, servers, clients, room],
   )
   const selected = useStore((s) => s.selected)
   const rows = useMemo(
@@ -61,17 +72,33 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   )
   const past = useWhy(({ answer }) => (answer === null || typeof answer === 'string' ? NO_HOPS : answer.chain.hops))
   const stories = useSlowly(storiesOf, useStore((s) => s.playing) ? EVENTS_MS : 0)
-  const events = useMemo(() => stories.filter(isMarked), [stories])
+  const events = useMemo(() => (picture?.lines.map(withPageText) ?? stories).filter(isMarked), [picture, stories])
   // Omit the counts if all messages are drawn as lines.
   const counted = dense || rows.rest !== null ? overview : null
   const diagram = { ...drawn, ref: handle, lanes, overview: counted, rows, size, selected, past, events }
-  return <LiveDiagram feed={feed} diagram={diagram} />
+  const messages = dense ? NO_MESSAGES : (lanes?.messages.filter(({ type }) => !hidden.kinds.has(type)) ?? NO_MESSAGES)
+  return (
+    <>
+      <LiveDiagram feed={feed} diagram={diagram} isStill={picture !== null} />
+      {actions &&
+        beside &&
+        createPortal(<SpaceTimeHandles {...{ actions, messages, rows, width }} plot={plotRef} />, beside)}
+    </>
+  )
 }
 
 /** Messages under way change with every frame; nothing else of the diagram does. */
-function LiveDiagram({ feed, diagram }: { feed: LaneFeed; diagram: Omit<LaneDiagramProps, 'flying'> }) {
+function LiveDiagram({
+  feed,
+  diagram,
+  isStill,
+}: {
+  feed: LaneFeed
+  diagram: Omit<LaneDiagramProps, 'flying'>
+  isStill: boolean
+}) {
   const { dense, lanes } = diagram
-  const frame = useSlowly(dense ? nothing : frameOf, READ_MS)
+  const frame = useSlowly(dense || isStill ? nothing : frameOf, READ_MS)
   const flying = useMemo(
     () => (frame === null ? NO_MESSAGES : feed.flyingAt(frame)),
     // Depends on `lanes`, so that a delivered message leaves the list when its final line is drawn.

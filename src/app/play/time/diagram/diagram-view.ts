@@ -1,4 +1,5 @@
 import { create } from 'zustand'
+import type { Interval } from '../../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../../base/units.ts'
 import { type Hidden, NOTHING_HIDDEN } from '../../../../ui/lanes/geometry/columns.ts'
 import { fitted, LEAST_SPAN, overviewSpan, spanOf } from '../../../../ui/lanes/geometry/window.ts'
@@ -18,6 +19,8 @@ export interface DiagramView {
   hidden: Hidden
   /** Cumulative pan requested by controls outside the diagram, in window widths. */
   along: number
+  /** The window and the handle that *What if…* has led to, until that handle has the focus. */
+  wanted: { window: Interval; handle: string; isShown: boolean } | null
 }
 
 /** The diagram's zoom, pan and filter state. */
@@ -27,6 +30,7 @@ export const useDiagramView = create<DiagramView>()(() => ({
   width: 0,
   hidden: NOTHING_HIDDEN,
   along: 0,
+  wanted: null,
 }))
 
 /** The visible duration at the default zoom. */

@@ -6,6 +6,7 @@ import { panned } from '../../../../ui/lanes/geometry/window.ts'
 import { actions } from '../../../core/actions.ts'
 import { cursor } from '../../../core/time/playback.ts'
 import { useStore } from '../../../core/store.ts'
+import { letGo } from '../../../inspect/move/move-controller.ts'
 import { follow, shownSpan, showWhole, useDiagramView, zoomBy } from './diagram-view.ts'
 import type { WindowKey } from '../../../frame/dock/space-time-keys.ts'
 import { contains } from './space-time-window.ts'
@@ -37,6 +38,7 @@ export function useSpaceTimeGestures(
       if (!now) seekNow()
     },
     onPan(by: Micros) {
+      letGo('timeline')
       const { playing, reached } = useStore.getState()
       const now = cursor.now()
       visible.current = panned(visible.current, by, Math.max(reached, now))
@@ -44,6 +46,7 @@ export function useSpaceTimeGestures(
       drawing.current(now)
     },
     onZoom(factor: number, at: Micros) {
+      letGo('timeline')
       const { playing, speed } = useStore.getState()
       const now = cursor.now()
       zoomBy(factor)
@@ -55,7 +58,8 @@ export function useSpaceTimeGestures(
   }))
   // The visible window lives in a ref, so apply view changes to it directly.
   useEffect(() => {
-    return useDiagramView.subscribe(({ along }, before) => {
+    return useDiagramView.subscribe(({ along, zoom }, before) => {
+      if (zoom !== before.zoom) letGo('timeline')
       const { from, to } = visible.current
       if (along === before.along) drawing.current(cursor.now())
       else gestures.onPan((along - before.along) * (to - from))

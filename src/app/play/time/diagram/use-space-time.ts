@@ -9,6 +9,7 @@ import type { DiagramHandle } from '../../../../ui/lanes/use-moving-parts.ts'
 import { useStore } from '../../../core/store.ts'
 import { cursor } from '../../../core/time/playback.ts'
 import { useCursor } from '../../../frame/controls/use-cursor.ts'
+import { letGo, useMove } from '../../../inspect/move/move-controller.ts'
 import { useSpeaking } from '../use-speaking.ts'
 import { shownSpan, useDiagramView } from './diagram-view.ts'
 import { overviewFeed } from './overview-feed.ts'
@@ -50,19 +51,29 @@ export function useSpaceTime(root: RefObject<HTMLDivElement | null>, options: Op
   const speak = useSpeaking(root, marks)
   const draw = (now: Micros) => {
     const { playing, reached, frame } = useStore.getState()
-    const length = shownSpan({ ...useDiagramView.getState(), width }, speed)
-    visible.current = nextWindow(visible.current, length, now, { playing, held: held.current, before: before.current })
+    const { wanted } = useDiagramView.getState()
+    const { chosen, picture } = useMove.getState()
+    // The window stands still under a handle.
+    const isMoving = chosen?.place === 'timeline'
+    const usual = shownSpan({ ...useDiagramView.getState(), width }, speed)
+    const moment = { playing, held: held.current, before: before.current }
+    if (!isMoving) visible.current = wanted?.window ?? nextWindow(visible.current, usual, now, moment)
+    const length = isMoving || wanted ? visible.current.to - visible.current.from : usual
     before.current = { now, playing }
     if (length !== span || !covers(view, visible.current)) {
       setView(around(visible.current))
       setSpan(length)
     }
     if (frame !== null) request(visible.current, length, reached)
-    diagram.current?.place(visible.current, now, reached)
+    diagram.current?.place(visible.current, now, isMoving && picture ? visible.current.to : reached)
     setDiagramWindow(visible.current)
+    if (wanted?.isShown === false && length === span && width > 0)
+      useDiagramView.setState({ wanted: { ...wanted, isShown: true } })
     speak(now, reached, playing)
   }
   useCursor(cursor, draw)
+  useEffect(() => useMove.subscribe(() => drawing.current(cursor.now())), [])
+  useEffect(() => () => letGo('timeline'), [])
   // Reposition after every render, so that changes of scale, speed or zoom also show while paused.
   useLayoutEffect(() => {
     drawing.current = draw

@@ -1,0 +1,46 @@
+import type { Locator, Page } from '@playwright/test'
+import { axeOf } from '../support/axe.ts'
+import { expect, type LabPage, test } from '../support/lab-page.ts'
+
+/** Ada writes, and does not try again. The leader crashes while its copies are on their way. */
+async function crashDuringWrite(lab: LabPage, page: Page): Promise<Locator> {
+  await lab.open('?lab=raft&sandbox')
+  await lab.dispatch({ type: 'configure', config: { clientRetry: 10_000_000 } })
+  await lab.advance(100)
+  await page.getByRole('button', { name: 'Write', exact: true }).click()
+  await lab.advance(60)
+  await lab.dispatch({ type: 'crash', process: 'n1' })
+  await lab.advance(900)
+  return page.getByRole('slider', { name: 'Crash of n1' })
+}
+
+test('a crash is dragged across a write in Why?, and one undo takes that back', async ({ lab, page }) => {
+  const handle = await crashDuringWrite(lab, page)
+  const before = await lab.fingerprint()
+  await page.locator('.caption-why').click()
+  await handle.hover()
+  await expect(page.locator('.outcome-words [data-tone]')).toHaveText([/not saved/, /Ada is not told/, /✓ saved/])
+  const { violations } = await axeOf(page).include('.why-diagram').analyze()
+  expect(violations.map(({ id }) => id)).toEqual([])
+  const early = await page.locator('.outcome-bands i').first().boundingBox()
+  await page.mouse.down()
+  await page.mouse.move((early?.x ?? 0) + (early?.width ?? 0) / 2, early?.y ?? 0, { steps: 4 })
+  await expect(page.getByRole('heading', { name: 'What happens with this timing?' })).toBeVisible()
+  expect(await lab.fingerprint()).toBe(before)
+  await page.mouse.up()
+  await expect(handle).toHaveAttribute('aria-valuetext', /is not saved$/)
+  await expect.poll(() => lab.fingerprint()).not.toBe(before)
+  await page.keyboard.press('Control+z')
+  await expect.poll(() => lab.fingerprint()).toBe(before)
+  await expect(handle).toHaveAttribute('aria-valuetext', /Ada is not told$/)
+})
+
+test('What if… leads to the handle in Timeline, which the keys move', async ({ lab, page }) => {
+  const handle = await crashDuringWrite(lab, page)
+  await page.getByRole('button', { name: 'What if…' }).first().click()
+  await page.getByRole('button', { name: 'At another time…' }).click()
+  await expect(handle).toBeFocused()
+  await page.keyboard.press('Shift+ArrowRight')
+  await expect(handle).toHaveAttribute('aria-valuetext', /is saved$/)
+  await expect.poll(async () => (await lab.state()).operations).toMatchObject([{ outcome: { type: 'ok' } }])
+})

@@ -1,0 +1,81 @@
+import { useLayoutEffect, useMemo } from 'react'
+import { timeAt, xOf } from '../../../base/space-time/time-scale.ts'
+import type { CauseDiagram } from '../../../features/cause/diagram.ts'
+import type { Subject } from '../../../features/cause/subject.ts'
+import { arrivalHandle, type Handle } from '../../../features/move/handle.ts'
+import type { Fitted } from '../../../ui/cause/fit.ts'
+import { useWhy } from '../../core/answers/ask.ts'
+import { useStore } from '../../core/store.ts'
+import { Handles } from './Handles.tsx'
+import { letGo, useMove } from './move-controller.ts'
+import { OutcomeStrip } from './OutcomeStrip.tsx'
+import type { Track } from './track.ts'
+import { useActionHandles } from './use-action-handles.ts'
+
+interface CauseHandlesProps {
+  /** The drawing of the unmoved run. Its lanes and its scale stand still. */
+  fitted: Fitted
+  /** The diagram of the moved run, if there is one. */
+  moved: CauseDiagram | null
+  subject: Subject
+  actions: readonly Handle[]
+}
+
+/** What *Why?* adds to its figure: the handles, and the diagram of the moved run once one has been moved. */
+export function useCauseHandles(diagram: CauseDiagram | null) {
+  const actions = useActionHandles()
+  const subject = useWhy((s) => s.subject)
+  // In a talk, each click adds a step.
+  const isPresenting = useStore((s) => s.presenting !== null)
+  const moved = useMove(({ picture }) => (picture !== null && 'diagram' in picture ? picture.diagram : null))
+  useLayoutEffect(() => () => letGo('why'), [diagram])
+  if (actions === null || isPresenting) return { moved: null, handles: undefined }
+  return { moved, handles: (fitted: Fitted) => subject && <CauseHandles {...{ fitted, moved, subject, actions }} /> }
+}
+
+function CauseHandles({ fitted, moved, subject, actions }: CauseHandlesProps) {
+  const track = useMemo(() => trackOf(fitted), [fitted])
+  const { lanes, arrows, marks } = moved ?? fitted.layout.sheet.diagram
+  const ids = lanes.map(({ ids: [id = ''] }) => id)
+  const arrivals = arrows.flatMap(({ id, label, from, to, sent, ended, fate }) =>
+    fate === 'arrived'
+      ? arrivalHandle({ id, label, from: ids[from] ?? '', to: ids[to] ?? '', sentAt: sent.at, endedAt: ended.at })
+      : [],
+  )
+  const events = [...arrows.flatMap(({ sent, ended }) => [sent, ended]), ...marks.map(({ when }) => when)]
+  const action = actions.findLast(
+    ({ at, on }) => at >= track.from && at <= track.to && on.some((id) => track.across(id) !== undefined),
+  )
+  const hint = `Drag ${action ? `the ${action.word.includes(' ') ? 'request' : action.word} or ` : ''}the tip of an arrow to another time.`
+  return (
+    <>
+      <OutcomeStrip
+        place="why"
+        track={track}
+        row={[8, fitted.scale * fitted.layout.width - 8]}
+        hint={arrivals.length > 0 && !track.isUpright ? hint : undefined}
+      />
+      <Handles
+        place="why"
+        track={track}
+        handles={[...actions, ...arrivals]}
+        events={events.map(({ at }) => at)}
+        drawn={{ subject, lanes: ids, isMoved: moved !== null }}
+      />
+    </>
+  )
+}
+
+function trackOf({ layout: { timeScale, sheet }, scale }: Fitted): Track {
+  return {
+    from: timeScale.from,
+    to: timeScale.to,
+    isUpright: sheet.grid.isUpright,
+    along: (at) => scale * xOf(timeScale, at),
+    timeAt: (along) => timeAt(timeScale, along / scale),
+    across(process) {
+      const lane = sheet.diagram.lanes.findIndex(({ ids: [id] }) => id === process)
+      return lane < 0 ? undefined : scale * sheet.across(lane)
+    },
+  }
+}
