@@ -3,6 +3,7 @@
 import { chapterFigures } from './page/chapters.ts'
 import { cpuFigures } from './page/cpu.ts'
 import { diagramFigures } from './page/diagram.ts'
+import { dragFigures } from './page/drag.ts'
 import { embedFigures } from './page/embed.ts'
 import { engineParts } from './engine-parts.ts'
 import { measure } from './measure.ts'
@@ -52,6 +53,7 @@ await measure(
     practice: practiceFigures,
     surveys: surveyFigures,
     'what-if': whatIfFigures,
+    drag: dragFigures,
     sites: siteFigures,
     session,
   },

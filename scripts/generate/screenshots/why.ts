@@ -29,6 +29,17 @@ export const WHY_PICTURES: readonly WhyPicture[] = [
       await page.getByRole('button', { name: 'Why?' }).click()
     },
   },
+  {
+    name: 'guide-drag',
+    async show(page) {
+      await open(page, '?lab=raft&sandbox&paused')
+      await page.evaluate(() => window.netsplit.dispatch({ type: 'configure', config: { clientRetry: 10_000_000 } }))
+      await pressAndPlay(page, 'Write', 60)
+      await pressAndPlay(page, 'Crash n1', 900)
+      await page.getByRole('button', { name: 'Why?' }).click()
+      await page.getByRole('slider', { name: 'Crash of n1' }).hover()
+    },
+  },
 ]
 
 /** A diagram of *Why?*, without the page around it. */
