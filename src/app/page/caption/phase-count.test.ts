@@ -2,11 +2,18 @@ import { expect, test } from 'vitest'
 import { phaseCount } from './phase-count.ts'
 
 test.each([
-  [['done', 'done', 'now', 'coming'], 'phase 3 of 4'],
-  [['done', 'done', 'failed'], 'phase 3 of 3'],
-  [['done', 'failed', 'done'], '1 phase\nfailed'],
-  [['failed', 'failed', 'now'], '2 phases\nfailed'],
-] as const)('beside the third of %j stands %j', (states, words) => {
-  const phases = states.map((state) => ({ state }))
-  expect(phaseCount(phases, 2)).toBe(words)
+  [['ask', 'copy', 'commit', 'answer'], 2, 'phase 3 of 4'],
+  [['action', 'ask', 'answer'], 2, 'phase 2 of 2'],
+  [['action', 'ask', 'answer'], 0, 'phase 1 of 3'],
+])('among %j, phase %i is counted as %j', (ids, present, words) => {
+  const phases = ids.map((id) => ({ id }))
+  expect(phaseCount(phases, present)).toBe(words)
+})
+
+test('a read that succeeds at the second server is not called failed', () => {
+  const phases = [
+    { id: 'ask', state: 'failed' },
+    { id: 'answer', state: 'done' },
+  ]
+  expect(phaseCount(phases, 1)).toBe('phase 2 of 2')
 })
