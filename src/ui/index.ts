@@ -1,7 +1,7 @@
 // Everything that a lab's `view` may import from `src/ui`. The build reads this list, so it holds only re-exports by name
 // (`scripts/vite/entry-points.ts`).
 
-export { pathThrough } from '../base/plane.ts'
+export { pathThrough } from '../base/space-time/plane.ts'
 export { behindTip, crossPath, headPath } from '../base/space-time/arrows.ts'
 export { barOn, pointedPath, rowPacker } from '../base/space-time/bars.ts'
 export { spacedOut } from '../base/space-time/labels.ts'

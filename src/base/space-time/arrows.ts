@@ -1,4 +1,4 @@
-import { pathThrough, type Point } from '../plane.ts'
+import { pathThrough, type Point } from './plane.ts'
 
 /** The point that lies `back` before an arrow's tip, and `aside` to its right. */
 export function behindTip(from: Point, tip: Point, back: number, aside = 0): Point {

@@ -1,4 +1,4 @@
-import type { Box } from '../plane.ts'
+import type { Box } from './plane.ts'
 import type { Micros } from '../units.ts'
 
 /** Gives each bar the first row of its lane that is free. Bars must come in the order of their start; null is no end. */

@@ -1,4 +1,4 @@
-import type { Box } from '../plane.ts'
+import type { Box } from './plane.ts'
 
 /** Whether a label keeps to its room. Rounding errors do not count. */
 export const contains = (outer: Box, { x, y, width, height }: Box): boolean =>

@@ -1,4 +1,4 @@
-import type { Box, Point } from '../plane.ts'
+import type { Box, Point } from './plane.ts'
 
 /** Turns positions `along` time and `across` the lanes into places on the screen. */
 export interface Orientation {

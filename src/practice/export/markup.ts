@@ -1,4 +1,4 @@
-import { rounded } from '../../base/plane.ts'
+import { rounded } from '../../base/space-time/plane.ts'
 import type { Part, PartKey } from '../../features/practice/kind.ts'
 import { promptOf, workedAnswer } from '../answer.ts'
 import { describeFigure } from '../picture/describe.ts'

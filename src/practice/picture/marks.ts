@@ -1,4 +1,4 @@
-import type { Point } from '../../base/plane.ts'
+import type { Point } from '../../base/space-time/plane.ts'
 import type { Mark } from '../../features/practice/sketch.ts'
 import { arrow, type Box, type Drawing, line, name, type Place, plate, type Shape, WIDE } from './shapes.ts'
 

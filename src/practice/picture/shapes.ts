@@ -1,4 +1,4 @@
-import { pathThrough, type Point, rounded } from '../../base/plane.ts'
+import { pathThrough, type Point, rounded } from '../../base/space-time/plane.ts'
 import { behindTip, headPath } from '../../base/space-time/arrows.ts'
 import type { Chip, PickGroup } from '../../features/practice/figure.ts'
 import type { Tone } from '../../features/practice/sketch.ts'

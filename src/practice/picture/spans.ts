@@ -1,4 +1,4 @@
-import type { Point } from '../../base/plane.ts'
+import type { Point } from '../../base/space-time/plane.ts'
 import { stackLanes } from '../../base/space-time/lanes.ts'
 import { linearScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { SpansPanel } from '../../features/practice/figure.ts'

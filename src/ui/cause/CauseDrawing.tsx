@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import { pathThrough } from '../../base/plane.ts'
+import { pathThrough } from '../../base/space-time/plane.ts'
 import { behindTip, crossPath, headPath } from '../../base/space-time/arrows.ts'
 import { spacedOut } from '../../base/space-time/labels.ts'
 import { formatDuration, formatInstant } from '../../base/units.ts'

@@ -1,4 +1,4 @@
-import { type Box, pathThrough } from '../../base/plane.ts'
+import { type Box, pathThrough } from '../../base/space-time/plane.ts'
 import { hueColor } from '../hue.ts'
 import type { Card } from './card.ts'
 import type { Segment } from './label-places.ts'

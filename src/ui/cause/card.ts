@@ -1,4 +1,4 @@
-import type { Box } from '../../base/plane.ts'
+import type { Box } from '../../base/space-time/plane.ts'
 import type { CauseMark, StateCell } from '../../features/cause/diagram.ts'
 import { type Label, wrappings } from './label-places.ts'
 import { FONT, markText, type Measure } from './sheet.ts'

@@ -1,4 +1,4 @@
-import type { Box, Point } from '../../base/plane.ts'
+import type { Box, Point } from '../../base/space-time/plane.ts'
 import { contains } from '../../base/space-time/labels.ts'
 import { overlaps } from '../stage/geometry.ts'
 import { inset } from '../stage/scene/layout.ts'

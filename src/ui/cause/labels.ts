@@ -1,4 +1,4 @@
-import type { Box, Point } from '../../base/plane.ts'
+import type { Box, Point } from '../../base/space-time/plane.ts'
 import type { CauseBar, CauseMark, CauseRegion, CauseWall } from '../../features/cause/diagram.ts'
 import { boxAround } from '../stage/geometry.ts'
 import type { Card } from './card.ts'

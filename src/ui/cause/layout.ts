@@ -1,4 +1,4 @@
-import type { Box } from '../../base/plane.ts'
+import type { Box } from '../../base/space-time/plane.ts'
 import { oriented, spreadLanes, spreadLines } from '../../base/space-time/lanes.ts'
 import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { CauseBar, CauseDiagram, CauseMark, CauseRegion } from '../../features/cause/diagram.ts'

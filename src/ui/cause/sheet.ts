@@ -1,4 +1,4 @@
-import type { Box, Point } from '../../base/plane.ts'
+import type { Box, Point } from '../../base/space-time/plane.ts'
 import type { Orientation } from '../../base/space-time/lanes.ts'
 import type { CauseArrow, CauseDiagram, CauseMark, Instant, Interval, Verdict } from '../../features/cause/diagram.ts'
 import { boxAround } from '../stage/geometry.ts'

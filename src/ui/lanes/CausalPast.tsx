@@ -1,5 +1,5 @@
 import { memo } from 'react'
-import { pathThrough } from '../../base/plane.ts'
+import { pathThrough } from '../../base/space-time/plane.ts'
 import { type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Hop } from '../../features/narration/explain.ts'
 import type { Rows } from './geometry/rows.ts'

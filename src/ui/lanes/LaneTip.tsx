@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react'
-import type { Point } from '../../base/plane.ts'
+import type { Point } from '../../base/space-time/plane.ts'
 import { formatInstant, type Micros } from '../../base/units.ts'
 import type { Found } from './geometry/hit.ts'
 import { tell } from './words.ts'

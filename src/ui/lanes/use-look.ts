@@ -1,5 +1,5 @@
 import { type MouseEvent, type PointerEvent, type RefObject, useContext, useRef, useState } from 'react'
-import type { Point } from '../../base/plane.ts'
+import type { Point } from '../../base/space-time/plane.ts'
 import { nearestTime, type TimeScale, xOf } from '../../base/space-time/time-scale.ts'
 import type { Micros } from '../../base/units.ts'
 import type { ProcessId } from '../../kernel/types.ts'

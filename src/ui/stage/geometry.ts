@@ -1,4 +1,4 @@
-import type { Box, Point } from '../../base/plane.ts'
+import type { Box, Point } from '../../base/space-time/plane.ts'
 
 export type { Box, Point }
 

@@ -1,4 +1,4 @@
-import { rounded } from '../../../base/plane.ts'
+import { rounded } from '../../../base/space-time/plane.ts'
 import type { Interval } from '../../../base/space-time/time-scale.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { CountRow, LaneCounts, LanePiece } from '../../../features/narration/lanes.ts'

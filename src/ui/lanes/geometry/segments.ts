@@ -1,4 +1,4 @@
-import { rounded } from '../../../base/plane.ts'
+import { rounded } from '../../../base/space-time/plane.ts'
 import { crossPath } from '../../../base/space-time/arrows.ts'
 import { type TimeScale, xOf } from '../../../base/space-time/time-scale.ts'
 import type { Micros } from '../../../base/units.ts'

@@ -1,4 +1,4 @@
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import { divide, MOST_CUT_LINKS, without } from '../../../base/sides.ts'
 import type { Link, ProcessId } from '../../../kernel/types.ts'
 import { clamp } from '../geometry.ts'

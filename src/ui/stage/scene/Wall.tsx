@@ -1,4 +1,4 @@
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import type { Line } from './cut-lines.ts'
 
 /** The wall of a cut. `breakWalls` opens it where it would cross text. */

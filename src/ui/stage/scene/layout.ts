@@ -1,5 +1,5 @@
 import { range } from 'd3'
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import type { ProcessId } from '../../../kernel/types.ts'
 import type { Size } from '../../use-size.ts'
 import { add, between, type Box, boxAround, distance, type Point, unit } from '../geometry.ts'

@@ -1,5 +1,5 @@
 import { ownName } from '../../../base/names.ts'
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Fallen, Flying, WorldView } from '../../../features/narration/world-view.ts'
 import { hueColor } from '../../hue.ts'

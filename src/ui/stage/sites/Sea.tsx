@@ -1,6 +1,6 @@
 import { range } from 'd3'
 import { memo } from 'react'
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import type { WorldView } from '../../../features/narration/world-view.ts'
 import { type Box, boxAround, overlaps } from '../geometry.ts'
 import { inset, type Room } from '../scene/layout.ts'

@@ -1,4 +1,4 @@
-import { pathThrough } from '../../../base/plane.ts'
+import { pathThrough } from '../../../base/space-time/plane.ts'
 import { add, between, type Box, boxAround, clamp, distance, overlaps, type Point, steps } from '../geometry.ts'
 import { clearance, type Line } from '../scene/cut-lines.ts'
 import { inset, middleOf } from '../scene/layout.ts'

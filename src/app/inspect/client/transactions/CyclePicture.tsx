@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import type { Point } from '../../../../base/plane.ts'
+import type { Point } from '../../../../base/space-time/plane.ts'
 import type { Finding } from '../../../../check/transactions/finding.ts'
 
 const MARK = 17

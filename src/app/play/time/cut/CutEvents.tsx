@@ -1,5 +1,5 @@
 import { castOf } from '../../../../base/cast.ts'
-import { pathThrough } from '../../../../base/plane.ts'
+import { pathThrough } from '../../../../base/space-time/plane.ts'
 import { behindTip, crossPath, headPath } from '../../../../base/space-time/arrows.ts'
 import type { Cut, CutHistory, CutMessage, OwnCut } from '../../../../features/cuts/cut-model.ts'
 import { type Crossing, crossingOf } from '../../../../features/cuts/judge.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import type { WorldView } from '../../../kit/index.ts'
-import type { Inquiry } from '../view-model/view-types.ts'
-import { legsOf } from '../view/inquiry/legs.ts'
+import type { WorldView } from '../../../../kit/index.ts'
+import type { Inquiry } from '../../view-model/view-types.ts'
+import { legsOf } from '../../view/inquiry/legs.ts'
 
 function legs(step: string, target: string, cuts: object[] = []) {
   const processes = [

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { must } from '../../../base/assert.ts'
-import type { Subject } from '../../../features/cause/subject.ts'
-import type { Explanation } from '../../../features/narration/explain.ts'
-import { ask, askHeadline } from './asked.testing.ts'
-import { Student } from './ring.testing.ts'
+import { must } from '../../../../base/assert.ts'
+import type { Subject } from '../../../../features/cause/subject.ts'
+import type { Explanation } from '../../../../features/narration/explain.ts'
+import { ask, askHeadline } from '../asked.testing.ts'
+import { Student } from '../ring.testing.ts'
 
 const SEEDS = [1, 2, 3]
 /** Milliseconds after which every hint and repair has arrived. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { lab } from '../../../labs/paxos/lab.ts'
-import { playTopic } from '../free-play/play-topic.testing.ts'
+import { lab } from '../../../../labs/paxos/lab.ts'
+import { playTopic } from '../../free-play/play-topic.testing.ts'
 
 const begin = (process: string, value: string) => ({ type: 'act', process, action: { type: 'begin', value } }) as const
 const between = (a: string, b: string) => [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { askHeadline } from './asked.testing.ts'
-import { cutOff, linesOf, LOSS, play, played, SEEDS } from './played.testing.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { cutOff, linesOf, LOSS, play, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains failed requests under several faults, with seed %i', async (seed) => {
   const player = await played('discovery', 'watch', seed, [{ type: 'crash', process: 'f1' }, 100])

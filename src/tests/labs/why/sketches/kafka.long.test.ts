@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { ask, askHeadline } from './asked.testing.ts'
-import { cutOff, linesOf, LOSS, play, played, SEEDS } from './played.testing.ts'
+import { ask, askHeadline } from '../asked.testing.ts'
+import { cutOff, linesOf, LOSS, play, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('blames acks=1 for a lost record, also under packet loss, with seed %i', async (seed) => {
   const player = await played('kafka', 'replication', seed, ['send', 1000])

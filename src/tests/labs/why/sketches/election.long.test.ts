@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { ask, askHeadline } from './asked.testing.ts'
-import { cutOff, linesOf, play, played, SEEDS } from './played.testing.ts'
+import { ask, askHeadline } from '../asked.testing.ts'
+import { cutOff, linesOf, play, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains two leaders, and after healing only the one that is left, with seed %i', async (seed) => {
   const player = await played('election', 'bully', seed, [])

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { findControl } from '../../../features/controls/find-control.ts'
-import { lab } from '../../../labs/transactions/lab.ts'
-import type { TransactionsView } from '../../../labs/transactions/view-model/view-types.ts'
-import { askHeadline } from './asked.testing.ts'
-import { playTopic } from '../free-play/play-topic.testing.ts'
+import { findControl } from '../../../../features/controls/find-control.ts'
+import { lab } from '../../../../labs/transactions/lab.ts'
+import type { TransactionsView } from '../../../../labs/transactions/view-model/view-types.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { playTopic } from '../../free-play/play-topic.testing.ts'
 
 const SETTLED = 4000
 

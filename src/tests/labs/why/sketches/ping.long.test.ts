@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { askHeadline } from './asked.testing.ts'
-import { linesOf, played, SEEDS } from './played.testing.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { linesOf, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains the missed answer by the fault behind it, with seed %i', async (seed) => {
   for (const [type, deed] of [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { askHeadline } from './asked.testing.ts'
-import { cutOff, linesOf, LOSS, play, played, SEEDS } from './played.testing.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { cutOff, linesOf, LOSS, play, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains a fork by its cut, and leaves out a crash that played no part, with seed %i', async (seed) => {
   const player = await played('chain', 'work', seed, [{ type: 'crash', process: 'n3' }, 100, LOSS, 100])

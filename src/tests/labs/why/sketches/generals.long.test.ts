@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { badNews } from '../../../features/outcome/result.ts'
-import { loadOutcomeParts, outcomeOf } from '../../../engine/outcome/outcome.ts'
-import { askHeadline } from './asked.testing.ts'
-import { linesOf, played, SEEDS } from './played.testing.ts'
+import { badNews } from '../../../../features/outcome/result.ts'
+import { loadOutcomeParts, outcomeOf } from '../../../../engine/outcome/outcome.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { linesOf, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains the army that attacks alone, and counts that as bad news, with seed %i', async (seed) => {
   const player = await played('generals', 'two-generals', seed, ['add-message', 5000])

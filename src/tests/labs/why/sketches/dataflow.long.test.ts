@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { askHeadline } from './asked.testing.ts'
-import { linesOf, LOSS, played, SEEDS } from './played.testing.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { linesOf, LOSS, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('explains a count that is too high by a line that was replayed, with seed %i', async (seed) => {
   const player = await played('dataflow', 'storm', seed, [

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { askHeadline } from './asked.testing.ts'
-import { linesOf, play, played, SEEDS } from './played.testing.ts'
+import { askHeadline } from '../asked.testing.ts'
+import { linesOf, play, played, SEEDS } from '../played.testing.ts'
 
 it.each(SEEDS)('draws the field in conflict, not a later update of another field, with seed %i', async (seed) => {
   const act = (process: string, action: { type: string; key?: string; value?: string }) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { ask, askHeadline } from './asked.testing.ts'
-import { cutOff, linesOf, play, played, SEEDS } from './played.testing.ts'
-import type { Player } from '../free-play/player.testing.ts'
+import { ask, askHeadline } from '../asked.testing.ts'
+import { cutOff, linesOf, play, played, SEEDS } from '../played.testing.ts'
+import type { Player } from '../../free-play/player.testing.ts'
 
 const askAbout = async ({ timeline }: Player, process: string) =>
   linesOf(await ask(timeline, { type: 'process', process }))
