@@ -74,11 +74,11 @@ if (chapter === null) addEventListener('hashchange', () => willOpen(openPastedLi
 
 /** The run behind *Lessons* opens first. It must not pass for the page that the address names. */
 async function hideLabUntil(opened: Promise<void>): Promise<void> {
-  const hide = (isHidden: boolean) => document.body.toggleAttribute('data-awaits-lessons', isHidden)
-  hide(true)
+  document.body.toggleAttribute('data-awaits-lessons', true)
   await Promise.allSettled([opened])
-  hide(isCoursePage(useStore.getState().dialog))
-  useStore.subscribe(({ dialog }, before) => dialog !== before.dialog && hide(false))
+  const isThere = () => document.querySelector('dialog[open], [role="alert"]:not(:empty)') !== null
+  while (isCoursePage(useStore.getState().dialog) && !isThere()) await new Promise(requestAnimationFrame)
+  document.body.toggleAttribute('data-awaits-lessons', false)
 }
 
 async function openPastedLink(): Promise<void> {
