@@ -52,6 +52,8 @@ test('a run stands beside its twin, which a hall can guess and the user can go o
   await page.keyboard.press('v')
   await preVote.waitFor()
   await page.keyboard.press('ArrowDown')
+  await expect(page.getByRole('button', { name: 'At another time' })).toBeFocused()
+  await page.keyboard.press('ArrowDown')
   await page.keyboard.press('Enter')
   await button(page, 'Go on from here').last().click()
   await expect.poll(async () => (await lab.state()).world).toMatchObject({ config: { preVote: true } })

@@ -26,7 +26,9 @@ export function stretchesOf(
     ({ id, weight, cells }) =>
       (preferred.includes(id) || weight >= LEAST_WEIGHT || cells.some(isBad)) && new Set(cells.map(stateOf)).size > 1,
   )
-  const main = differing[0] ?? rows[0]
+  // If nothing differs, the reader still wants to know about the requests.
+  const asked = rows.find(({ id, cells }) => preferred.includes(id) || cells[0]?.request !== undefined)
+  const main = differing[0] ?? asked ?? rows[0]
   const told = played.map((_, i) => {
     const cell = main?.cells[i]
     if (cell === undefined) return { words: 'nothing to report', tone: 'plain' } as const

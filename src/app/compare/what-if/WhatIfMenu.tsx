@@ -58,13 +58,13 @@ export function WhatIfMenu({ onClose }: { onClose(): void }) {
         <p role="alert">{capitalized(own)}.</p>
       ) : (
         <>
+          {part === 'list' && <AnotherTime />}
           {part === 'list' && <Trials {...{ own, onClose }} />}
           {typeof part === 'object' && <Trials {...{ own, onClose }} variation={part} />}
           {part === 'setting' && <SettingChoice own={own} onChoose={setPart} />}
           {part === 'run' && <RunChoices own={own} onChoose={setPart} onClose={onClose} />}
           <footer>
             {part === 'list' ? link('setting', 'Another setting…') : link('list', '‹ Back')}
-            {part === 'list' && <AnotherTime />}
             {part === 'list' && link('run', 'Another branch or seed…')}
           </footer>
         </>
@@ -82,8 +82,9 @@ function AnotherTime() {
   }
   return (
     handles.length > 0 && (
-      <button type="button" className="what-if-other" onClick={open}>
-        At another time…
+      <button type="button" className="what-if-time" onClick={open}>
+        <strong>At another time</strong>{' '}
+        <small>Drag your last action earlier or later, and see what comes of it.</small>
       </button>
     )
   )

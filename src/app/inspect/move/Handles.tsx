@@ -24,6 +24,8 @@ interface HandlesProps {
 const DWELL_MS = 150
 /** A pointer that has moved less than this has only chosen the handle. */
 const STILL = 3
+/** The arrows lie further than this share of a handle's width from its middle. */
+const ARROWS = 0.3
 
 /** The events of a diagram that can be moved along their lanes. */
 export function Handles({ place, track, handles, events, drawn }: HandlesProps) {
@@ -72,6 +74,7 @@ interface SliderProps {
 
 function Slider({ handle, across, track, isChosen, isTabStop, onChoose }: SliderProps) {
   const at = useMove((s) => (isChosen ? s.at : handle.at))
+  const firstAt = useMove((s) => s.chosen?.handle.at)
   const strip = useMove((s) => (isChosen ? s.strip : null))
   const { abort, ...pointer } = useDrag(track, at, isChosen, onChoose)
   const positions = strip === null ? [] : positionsOf(strip)
@@ -84,8 +87,9 @@ function Slider({ handle, across, track, isChosen, isTabStop, onChoose }: Slider
       className="handle"
       data-type={handle.movable.type}
       data-chosen={isChosen || undefined}
+      data-moved={(isChosen && at !== firstAt) || undefined}
       data-handle={handle.key}
-      style={{ left, top, translate: track.isUpright ? undefined : within(along, track) }}
+      style={{ left, top }}
       tabIndex={isTabStop || isChosen ? 0 : -1}
       aria-label={handle.name}
       aria-description={KEYS_TEXT}
@@ -99,18 +103,10 @@ function Slider({ handle, across, track, isChosen, isTabStop, onChoose }: Slider
       onKeyUp={({ key }) => key in STEPS && void stripReady().then(release)}
       {...pointer}
     >
-      <span>
-        {handle.word} {isChosen && <small>{formatInstant(at)}</small>}
-      </span>
+      <span>{handle.word}</span>
     </div>
   )
 }
-
-/** Centres a handle on its event, as far as it stays above the drawn time. */
-const within = (along: number, track: Track): string =>
-  `min(-50%, ${track.along(track.to) - along + EDGE}px - 100%) -50%`
-
-const EDGE = 24
 
 const KEYS_TEXT = 'Arrow keys move it, and with Shift to the next outcome. Page Up and Page Down choose another handle.'
 
@@ -121,7 +117,9 @@ function pauseAnd(onChoose: () => void): void {
 
 function useDrag(track: Track, at: Micros, isChosen: boolean, onChoose: () => void) {
   /** The press along the time axis of the page, and where the handle was then. */
-  const [press, setPress] = useState<{ client: number; along: number; hasMoved: boolean } | null>(null)
+  const [press, setPress] = useState<{ client: number; along: number; hasMoved: boolean; wasChosen: boolean } | null>(
+    null,
+  )
   const dwell = useRef(0)
   useEffect(() => () => clearTimeout(dwell.current), [])
   const clientOf = ({ clientX, clientY }: PointerEvent) => (track.isUpright ? clientY : clientX)
@@ -139,7 +137,7 @@ function useDrag(track: Track, at: Micros, isChosen: boolean, onChoose: () => vo
       if (event.button !== 0) return
       event.currentTarget.setPointerCapture(event.pointerId)
       pauseAnd(onChoose)
-      setPress({ client: clientOf(event), along: track.along(at), hasMoved: false })
+      setPress({ client: clientOf(event), along: track.along(at), hasMoved: false, wasChosen: isChosen })
     },
     onPointerMove(event: PointerEvent) {
       const distance = press === null ? 0 : clientOf(event) - press.client
@@ -155,7 +153,14 @@ function useDrag(track: Track, at: Micros, isChosen: boolean, onChoose: () => vo
       event.stopPropagation()
       end(cancelDrag)
     },
-    onPointerUp: () => end(release),
+    onPointerUp(event: PointerEvent) {
+      // A click on one of the two arrows is a step.
+      const { left, width } = event.currentTarget.getBoundingClientRect()
+      const share = track.isUpright ? 0.5 : (event.clientX - left) / width
+      if (press?.hasMoved === false && press.wasChosen && Math.abs(share - 0.5) > ARROWS)
+        void stepBy(share > 0.5 ? 1 : -1).then(release)
+      end(release)
+    },
     onPointerCancel: () => end(cancelDrag),
   }
 }
@@ -186,8 +191,11 @@ function onKey(event: KeyboardEvent<HTMLElement>, isUpright: boolean, onChoose: 
   pauseAnd(onChoose)
   // Where time runs down, Down is later.
   const by = isUpright && key === 'ArrowDown' ? 1 : isUpright && key === 'ArrowUp' ? -1 : step
-  void stripReady().then(() => {
-    const { strip, at } = useMove.getState()
-    if (strip !== null) dragTo(positionFor(strip, at, by, shiftKey))
-  })
+  void stepBy(by, shiftKey)
+}
+
+async function stepBy(by: Parameters<typeof positionFor>[2], isLeap = false): Promise<void> {
+  await stripReady()
+  const { strip, at } = useMove.getState()
+  if (strip !== null) dragTo(positionFor(strip, at, by, isLeap))
 }

@@ -1,11 +1,11 @@
-import type { CSSProperties } from 'react'
-import { formatInstant } from '../../../base/units.ts'
+import type { CSSProperties, MouseEvent } from 'react'
+import { formatInstant, type Micros } from '../../../base/units.ts'
 import type { Handle } from '../../../features/move/handle.ts'
-import { clauseOf, type Strip, stretchAt } from '../../../features/move/strip.ts'
+import { clauseOf, type Strip } from '../../../features/move/strip.ts'
 import { textWidth } from '../../../ui/stage/text/measure.ts'
 import { useScale } from '../../frame/controls/use-shown.ts'
 import { dragTo, type Place, release, useMove } from './move-controller.ts'
-import { type Band, bandsOf, GAP, labelsOf, labelText, widestOf } from './strip-layout.ts'
+import { type Band, bandsOf, GAP, labelsOf, widestOf } from './strip-layout.ts'
 import type { Track } from './track.ts'
 import './outcome-strip.css'
 
@@ -21,32 +21,33 @@ interface StripProps {
 /** What would come of each position of the chosen handle. The handle itself speaks for it to a screen reader. */
 export function OutcomeStrip({ place, track, row, hint }: StripProps) {
   const { chosen, strip, at, failure } = useMove()
-  const isChosen = chosen?.place === place
-  const bands = isChosen && strip !== null ? bandsOf(strip, track) : []
-  const sentence = isChosen ? sentenceOf(chosen.handle, strip, failure) : hint
-  const current = strip && stretchAt(strip, at)
-  const lookOf = ({ stretch, kind }: Band) => ({
-    'data-tone': stretch.tone,
-    'data-pattern': kind % 3,
-    'data-current': stretch === current || undefined,
-    onClick: () => moveInto(stretch.positions),
-  })
-  if (!isChosen && hint === undefined) return null
+  const handle = chosen?.place === place ? chosen.handle : null
+  if (handle === null && hint === undefined) return null
+  const bands = handle && strip ? bandsOf(strip, track) : []
+  const sentence = handle ? sentenceOf(handle, strip, failure) : hint
+  const moveToPointer = ({ currentTarget, clientX, clientY }: MouseEvent) => {
+    const { left, top } = currentTarget.getBoundingClientRect()
+    moveTo(track.timeAt(track.isUpright ? clientY - top : clientX - left))
+  }
   return (
     <div
       className="outcome"
-      data-whole={(isChosen && strip?.isWhole) || undefined}
+      data-whole={(handle && strip?.isWhole) || undefined}
       data-upright={track.isUpright || undefined}
       data-picture="none"
       aria-hidden="true"
     >
-      <div className="outcome-words" style={spanOf(...row)} data-hint={!isChosen || undefined}>
-        {sentence ?? (isChosen && strip && <Labels {...{ strip, bands, track, row, lookOf }} />)}
-      </div>
-      {isChosen && (
-        <div className="outcome-bands">
+      {handle && strip && sentence === undefined ? (
+        <Labels {...{ handle, at, strip, bands, track, row }} />
+      ) : (
+        <div className="outcome-words" style={spanOf(...row)} data-sentence={handle ? 'strip' : 'hint'}>
+          {sentence}
+        </div>
+      )}
+      {handle && (
+        <div className="outcome-bands" onClick={moveToPointer}>
           {bands.map((band) => (
-            <i key={band.from} {...lookOf(band)} title={band.stretch.words} style={spanOf(band.from, band.to)} />
+            <i key={band.from} {...lookOf(band)} title={band.label} style={spanOf(band.from, band.to)} />
           ))}
           <b style={spanOf(track.along(at), track.along(at))} />
         </div>
@@ -56,43 +57,53 @@ export function OutcomeStrip({ place, track, row, hint }: StripProps) {
 }
 
 interface LabelsProps extends Pick<StripProps, 'track' | 'row'> {
+  handle: Handle
+  at: Micros
   strip: Strip
   bands: readonly Band[]
-  lookOf(band: Band): object
 }
 
 /** The words stand above their bands. If one row cannot hold them, they form a legend. */
-function Labels({ strip, bands, track, row: [start, end], lookOf }: LabelsProps) {
+function Labels({ handle, at, strip, bands, track, row: [start, end] }: LabelsProps) {
   const size = useScale()
   const measure = (text: string) => textWidth(text, 14 * size, 620)
-  const lead = strip.lead && `${strip.lead}…`
+  const leadAt = (time: string) => `${handle.word} at ${time}${strip.lead && `: ${strip.lead}…`}`
   const last = endText(strip)
-  const room = [start + measure(lead) + GAP, end - measure(last) - GAP] as const
+  // The lead keeps the room of its widest time, so that the labels stand still during a drag.
+  const widest = formatInstant(track.to).replaceAll(/\d/g, '0')
+  const room = [start + measure(leadAt(widest)) + GAP, end - measure(last) - GAP] as const
   const placed = track.isUpright ? null : labelsOf(bands, room, measure)
+  const current = bands.find(({ stretch }) => stretch.positions.includes(at))?.stretch.words
   return (
-    <>
-      {lead && <span>{lead}</span>}
-      {(placed ?? widestOf(bands).map((band) => ({ band, left: undefined }))).map(({ band, left }) => (
-        <span
-          key={band.from}
-          {...lookOf(band)}
-          data-placed={placed ? '' : undefined}
-          style={{ left: left && left - start }}
-        >
-          {labelText(band.stretch)}
-        </span>
-      ))}
-      <small data-placed={placed ? '' : undefined}>{last}</small>
-    </>
+    <div className="outcome-words" style={spanOf(start, end)} data-legend={placed ? undefined : ''}>
+      <span>{leadAt(formatInstant(at))}</span>
+      {(placed ?? widestOf(bands).map((band) => ({ band, left: start }))).map(({ band, left }) => {
+        const { positions, words } = band.stretch
+        return (
+          <span
+            key={band.from}
+            {...lookOf(band)}
+            data-current={words === current || undefined}
+            style={{ left: left - start }}
+            onClick={() => moveTo(positions[Math.floor(positions.length / 2)] ?? at)}
+          >
+            {band.label}
+          </span>
+        )
+      })}
+      <small>{last}</small>
+    </div>
   )
 }
 
+const lookOf = ({ stretch, pattern }: Band) => ({ 'data-tone': stretch.tone, 'data-pattern': pattern })
+
 const spanOf = (from: number, to: number) => ({ '--from': `${from}px`, '--length': `${to - from}px` }) as CSSProperties
 
-const endText = ({ end }: Strip): string => `each played to ${formatInstant(end).replace(/\.?0+ s$/, ' s')}`
+const endText = ({ end }: Strip): string => `(as of ${formatInstant(end).replace(/\.?0+ s$/, ' s')})`
 
-function moveInto(positions: readonly number[]): void {
-  dragTo(positions[Math.floor(positions.length / 2)] ?? 0)
+function moveTo(at: Micros): void {
+  dragTo(at)
   release()
 }
 
@@ -103,5 +114,5 @@ function sentenceOf({ name }: Handle, strip: Strip | null, failure: string | nul
   if (other !== undefined) return undefined
   if (!strip?.isWhole || only === undefined) return `${name}: trying other times…`
   if (only.positions.length === 1) return `${name} cannot be at another time here.`
-  return `At any time here, ${clauseOf(strip, only)} (${endText(strip)}).`
+  return `The outcome is the same at any time here: ${clauseOf(strip, only)} ${endText(strip)}.`
 }

@@ -215,7 +215,7 @@ function accusation(run: Played<Gossip>): RunResult {
       topic,
       state: 'none',
       weight: 5,
-      says: 'no live server is taken for dead',
+      says: 'no live server is suspected or taken for dead',
       subject: null,
     }
   const { node, at } = last

@@ -49,7 +49,7 @@ describe('the windows that a drag finds', () => {
     const { timeline } = await play('gossip', 'detection', pause)
     const { clauses } = await stripOf(timeline, handleOf(timeline, 'End of the pause of g3'), 4000, 12_000)
     expect(clauses).toEqual([
-      'no live server is taken for dead',
+      'no live server is suspected or taken for dead',
       '1 live server was wrongly suspected of having crashed',
       '1 live server was wrongly declared dead',
     ])

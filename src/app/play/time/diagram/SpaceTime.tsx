@@ -9,6 +9,7 @@ import { useTouchDrag } from '../../../../ui/use-touch-drag.ts'
 import { actions } from '../../../core/actions.ts'
 import { useStore } from '../../../core/store.ts'
 import { cursor } from '../../../core/time/playback.ts'
+import { useMove } from '../../../inspect/move/move-controller.ts'
 import { useDiagramView } from './diagram-view.ts'
 import { overviewFeed } from './overview-feed.ts'
 import { isWalkKey, keyTarget, windowKey } from '../../../frame/dock/space-time-keys.ts'
@@ -29,6 +30,7 @@ export const SpaceTime = memo(function SpaceTime() {
   const body = useRef<HTMLDivElement>(null)
   const plot = useRef<HTMLDivElement>(null)
   const [beside, setBeside] = useState<HTMLElement | null>(null)
+  const isMoving = useMove((s) => s.chosen?.place === 'timeline')
   useTouchDrag(root)
   const width = useSize(plot)?.width ?? 0
   const room = useSize(body)?.height ?? 0
@@ -56,7 +58,7 @@ export const SpaceTime = memo(function SpaceTime() {
   const noteOf = (window: Interval) => noteText(window, { dense, isCrowd: serverCount > MOST_LANES, hidden, width })
 
   return (
-    <div className="space-time-frame">
+    <div className="space-time-frame" data-moving={isMoving || undefined}>
       <div
         ref={root}
         className="space-time"

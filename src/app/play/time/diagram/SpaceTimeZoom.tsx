@@ -1,8 +1,9 @@
-import { useRef, useState } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { onDemand } from '../../../../ui/later.ts'
 import { roughly } from '../../../../ui/lanes/roughly.ts'
 import { useStore } from '../../../core/store.ts'
-import { follow, isClosest, isWidest, panBy, shownSpan, showWhole, useDiagramView, zoomBy } from './diagram-view.ts'
+import { onDiagramWindow } from '../../../frame/dock/shown-window.ts'
+import { follow, isClosest, isWidest, panBy, showWhole, useDiagramView, zoomBy } from './diagram-view.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
 
 const FilterPanel = onDemand(async () => (await import('./SpaceTimeFilter.tsx')).SpaceTimeFilter)
@@ -13,7 +14,9 @@ export function SpaceTimeZoom() {
   const speed = useStore((s) => s.speed)
   // The whole run may have become longer.
   const widest = useStore(() => isWidest(view, speed))
-  const span = useStore(() => shownSpan(view, speed))
+  // A handle may hold the window at another length than the zoom's.
+  const [span, setSpan] = useState(0)
+  useEffect(() => onDiagramWindow(({ from, to }) => setSpan(Math.round(to - from))), [])
   return (
     <div className="zoom" role="group" aria-label="Time shown in the diagram" data-pinned={view.pinned || undefined}>
       {view.pinned && (
