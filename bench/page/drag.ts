@@ -44,9 +44,10 @@ export const dragFigures = (): Promise<Figure[]> =>
       const slider = page.getByRole('slider', { name: handle })
       await slider.waitFor()
       await page.evaluate(() => window.netsplit.settled())
-      const whole = await slider.evaluate(timeStrip)
+      const { readable, whole } = await slider.evaluate(timeStrip)
       await slider.hover()
       figures.push(
+        { name: `drag.${name}.words`, value: Math.round(readable), unit: 'ms until the strip has its first words' },
         { name: `drag.${name}.strip`, value: Math.round(whole), unit: 'ms until the strip is whole; the goal is 500' },
         { name: `drag.${name}.fps`, value: await picturesPerSecond(page), unit: 'pictures/s; the goal is 30' },
       )
@@ -55,11 +56,17 @@ export const dragFigures = (): Promise<Figure[]> =>
     return figures
   })
 
-async function timeStrip(slider: HTMLElement): Promise<number> {
+async function timeStrip(slider: HTMLElement): Promise<{ readable: number; whole: number }> {
   const start = performance.now()
+  const until = async (selector: string) => {
+    while (document.querySelector(selector) === null) await new Promise(requestAnimationFrame)
+    return performance.now() - start
+  }
   slider.focus()
-  while (document.querySelector('.outcome[data-whole]') === null) await new Promise(requestAnimationFrame)
-  return performance.now() - start
+  return {
+    readable: await until('.outcome[data-whole], .outcome-words [data-tone]'),
+    whole: await until('.outcome[data-whole]'),
+  }
 }
 
 async function picturesPerSecond(page: Page): Promise<number> {

@@ -15,7 +15,7 @@ import { Mover } from './mover.ts'
 import { redraw } from './redraw.ts'
 
 /** The page gets the unfinished strip after so many slices of work, so it can draw it, and knows that the engine is alive. */
-const SLICES_PER_ANSWER = 24
+const SLICES_PER_ANSWER = 12
 const SLICE = 1_000
 
 interface Chosen {

@@ -14,9 +14,10 @@ import { MoveRehearsal } from './rehearsal.ts'
 import { type PlayedPosition, stretchesOf } from './stretches.ts'
 
 /** Two neighbours that differ get a position between them until they are this share of the drawn time apart. */
-const FINEST = 1 / 4_000
-/** The most positions that are added in that way. */
-const MOST_ADDED = 40
+const FINEST = 1 / 1_500
+/** The most positions that are added in that way after each of the two batches. */
+const MOST_ADDED = 20
+const FIRST_BATCH = 10
 
 /** Plays a run with one event at other times. The run on screen stays as it is. */
 export class Mover {
@@ -50,22 +51,30 @@ export class Mover {
     return { ...stretchesOf(this.#reachable(), this.#preferred), end: this.#end, isWhole: this.#isWhole }
   }
 
-  /** Plays the positions, from coarse to fine, and then closes in on each change of the outcome. */
+  /** Plays a few positions and closes in on each change, so that the strip is soon readable. Then it does so with all. */
   *playPositions(): Work<void> {
     const { from, to, positions } = this.choice
     const rehearsal = new MoveRehearsal(this.#start)
     const wanted = [...new Set(positions)].filter((at) => at >= from && at <= to).toSorted((a, b) => a - b)
-    for (const at of [this.#event.at, ...coarseFirst(wanted)]) yield* this.#playPosition(rehearsal, at)
+    const all = [this.#event.at, ...coarseFirst(wanted)]
+    for (const batch of [all.slice(0, FIRST_BATCH), all.slice(FIRST_BATCH)]) {
+      for (const at of batch) yield* this.#playPosition(rehearsal, at)
+      yield* this.#closeIn(rehearsal)
+    }
+    this.#isWhole = true
+  }
+
+  *#closeIn(rehearsal: MoveRehearsal): Work<void> {
+    const { from, to } = this.choice
     for (let added = 0; added < MOST_ADDED;) {
       const middles = this.#gaps()
         .filter(([a, b]) => b - a > Math.max(1, (to - from) * FINEST))
         .map(([a, b]) => Math.round((a + b) / 2))
         .slice(0, MOST_ADDED - added)
-      if (middles.length === 0) break
+      if (middles.length === 0) return
       for (const at of middles) yield* this.#playPosition(rehearsal, at)
       added += middles.length
     }
-    this.#isWhole = true
   }
 
   /** The moved run, played through the drawn stretch of time. It lasts until the next call. */

@@ -30,8 +30,11 @@ const ARROWS = 0.3
 /** The events of a diagram that can be moved along their lanes. */
 export function Handles({ place, track, handles, events, drawn }: HandlesProps) {
   const chosen = useMove((s) => (s.chosen?.place === place ? s.chosen.handle : null))
+  // Every arrival changes during a drag, and none can be reached.
+  const isHeld = useMove((s) => s.isHeld)
+  const offered = handles.filter(({ key, movable }) => !isHeld || movable.type === 'action' || key === chosen?.key)
   // A moved message may be lost, and still keeps its handle.
-  const all = chosen === null || handles.some(({ key }) => key === chosen.key) ? handles : [...handles, chosen]
+  const all = chosen === null || offered.some(({ key }) => key === chosen.key) ? offered : [...offered, chosen]
   const placed = all.flatMap((handle) => {
     const across = handle.on.map((id) => track.across(id)).find((one) => one !== undefined)
     const isDrawn = handle.key === chosen?.key || (handle.at >= track.from && handle.at <= track.to)

@@ -30,13 +30,15 @@ interface MoveState {
   strip: Strip | null
   /** Where the chosen handle is. */
   at: Micros
+  /** It is being dragged. */
+  isHeld: boolean
   /** The diagram of the moved run. Null while the place's own diagram is right. */
   picture: MovedPicture | null
   /** Why the run could not be played with this handle elsewhere. */
   failure: string | null
 }
 
-const NOTHING: MoveState = { chosen: null, strip: null, at: 0, picture: null, failure: null }
+const NOTHING: MoveState = { chosen: null, strip: null, at: 0, isHeld: false, picture: null, failure: null }
 
 /** The chosen handle. The page has at most one. */
 export const useMove = create<MoveState>()(() => NOTHING)
@@ -225,11 +227,24 @@ export function choose(place: Place, handle: Handle, choice: MoveChoice): void {
 }
 
 /** Moves the chosen handle to the played position that is nearest to this time. The run changes only on `release`. */
-export const dragTo = (at: Micros): void => move?.dragTo(at)
+export function dragTo(at: Micros): void {
+  hold(true)
+  move?.dragTo(at)
+}
 
-export const release = (): void => move?.release()
+export function release(): void {
+  hold(false)
+  move?.release()
+}
 
-export const cancelDrag = (): void => move?.cancel()
+export function cancelDrag(): void {
+  hold(false)
+  move?.cancel()
+}
+
+function hold(isHeld: boolean): void {
+  if (move !== null && useMove.getState().isHeld !== isHeld) useMove.setState({ isHeld })
+}
 
 /** Forgets the handle that was chosen in this place. */
 export function letGo(place: Place): void {

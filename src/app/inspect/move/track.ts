@@ -15,8 +15,8 @@ export interface Track {
 }
 
 /** The distance between two positions of a handle, where nothing happens between them. */
-const SPACING = 28
-const MOST_EVENTS = 24
+const SPACING = 40
+const MOST_EVENTS = 10
 
 /** The positions that a handle is tried at first: evenly along the diagram, and just before and after each event. */
 export function positionsOn(track: Track, events: readonly Micros[], near: Micros): Micros[] {

@@ -6,6 +6,7 @@ import type { Rows } from '../../../../ui/lanes/geometry/rows.ts'
 import { useStore } from '../../../core/store.ts'
 import { onDiagramWindow } from '../../../frame/dock/shown-window.ts'
 import { Handles } from '../../../inspect/move/Handles.tsx'
+import { useMove } from '../../../inspect/move/move-controller.ts'
 import { OutcomeStrip } from '../../../inspect/move/OutcomeStrip.tsx'
 import type { Track } from '../../../inspect/move/track.ts'
 import { useDiagramView } from './diagram-view.ts'
@@ -73,12 +74,12 @@ function trackOf({ from, to }: Interval, width: number, rows: Rows): Track {
 
 /** Lays the layer over the plot. */
 function useCover(layer: RefObject<HTMLElement | null>, plot: RefObject<HTMLElement | null>): void {
-  const isPlaying = useStore((s) => s.playing)
   const isPlaced = useRef(false)
-  // Reading the layout at every frame of playback would be slow.
   useLayoutEffect(() => {
+    // Reading the layout at every frame of playback or of a drag would be slow.
+    if (isPlaced.current && (useStore.getState().playing || useMove.getState().isHeld)) return
     const parent = layer.current?.offsetParent
-    if (!layer.current || !plot.current || !parent || (isPlaying && isPlaced.current)) return
+    if (!layer.current || !plot.current || !parent) return
     const box = plot.current.getBoundingClientRect()
     const around = parent.getBoundingClientRect()
     Object.assign(layer.current.style, { left: `${box.left - around.left}px`, top: `${box.top - around.top}px` })
