@@ -9,7 +9,7 @@ interface WhyPicture {
   show(page: Page): Promise<void>
 }
 
-const VIEWPORT = { width: 1100, height: 760 }
+const VIEWPORT = { width: 1280, height: 760 }
 const SETTLE_MS = 1_000
 
 export const WHY_PICTURES: readonly WhyPicture[] = [

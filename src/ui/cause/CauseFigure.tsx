@@ -23,7 +23,7 @@ interface FigureProps extends Pick<StepsProps, 'onSeek' | 'askAbout'> {
 
 /** The margins of the sentences and of the footnote. */
 const MARGINS = 12
-const STRIP = 32
+const STRIP = 50
 
 /** A cause as a space-time diagram, with its numbered sentences. */
 export function CauseFigure({ diagram, heading, steps, onSeek, askAbout, handles, moved }: FigureProps) {
