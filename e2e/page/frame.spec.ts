@@ -5,7 +5,10 @@ import { expect, test } from '../support/lab-page.ts'
 const welcome = (page: Page) => page.getByRole('region', { name: 'Welcome' })
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 
-test('a first visit says what the site is and offers one action, once', async ({ lab, page }) => {
+test('a first visit says what the site is and leads through a crash, a write and a cut, once', async ({
+  lab,
+  page,
+}) => {
   await page.goto('/')
   await expect(welcome(page)).toContainText(
     /Distributed systems.*\d+ lessons and \d+ labs on Raft, gossip, consistent hashing/,
@@ -18,13 +21,31 @@ test('a first visit says what the site is and offers one action, once', async ({
   await button(page, 'Count the votes').click()
   await expect(lab.caption).toContainText('n3 is the new leader')
   await expect(lab.server('n3')).toHaveAttribute('data-leader', 'true')
-  await button(page, 'Next: break the network').click()
+  const scissors = page.getByRole('button', { name: /^Cut between/ })
+  await expect(scissors).toHaveCount(0)
+  await button(page, 'Let Ada write').press('Enter')
+  await expect(lab.caption).toContainText('Ada’s x = 1 is committed.')
+  await expect(page.getByRole('group', { name: 'Log entries' })).toContainText('x = 1')
+  await scissors.click()
+  await expect(lab.caption).toContainText(/No side has a majority.*n1 is still down/)
+  await button(page, 'Go on in free play').click()
   await expect(welcome(page)).toBeHidden()
-  await expect(page.getByRole('group', { name: 'Where to cut' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Heal the cut between n1, n2, n3 and n4, n5' })).toBeVisible()
   await expect(lab.server('n1')).toHaveAttribute('data-status', 'down')
   await expect(lab.server('n3')).toHaveAttribute('data-leader', 'true')
   await page.goto('/?theme=night')
   await expect(button(page, 'Timeline')).toBeVisible()
+})
+
+test('the welcome helps a visitor who has crashed a majority, and opens the book @release', async ({ lab, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 })
+  await page.goto('/')
+  for (const id of ['n1', 'n2', 'n3']) await lab.server(id).click()
+  for (const name of ['Restart n1', 'Let Ada write']) await button(page, name).click()
+  await page.getByRole('button', { name: /^Cut between/ }).click()
+  await expect(button(page, 'Go on in free play')).toBeVisible()
+  await button(page, 'The book ›').click()
+  await expect(page).toHaveURL(/\?chapter=/)
 })
 
 test('a link to a lab has no welcome, and a call of window.netsplit ends it @release', async ({ lab, page }) => {

@@ -35,6 +35,7 @@ export const Dock = memo(function Dock() {
   const playing = useStore((s) => s.playing)
   const disabled = useStore((s) => (s.frame === null ? 'the lab is loading' : null))
   const welcome = useStore((s) => s.welcome)
+  const isExplaining = useStore((s) => s.dialog === 'why')
   const presenting = useStore((s) => s.presenting !== null)
   const needed = useNeededControls()
   const open = useStore((s) => s.timeline)
@@ -43,7 +44,8 @@ export const Dock = memo(function Dock() {
   const watching = useStore(dockOf) === 'playback'
   const ways = useScenarioWays()
   if (watching && ways === 'dock') return <PageScenario isDock />
-  if (welcome) return <DockView {...{ playing, disabled }} onToggle={actions.toggle} />
+  // On a phone, the play button would cover the button that closes *Why?*.
+  if (welcome) return isExplaining ? null : <DockView {...{ playing, disabled }} onToggle={actions.toggle} />
   const timeline = open && (
     <div className="timeline" role="group" aria-label="Timeline" data-dozen={hasDozen || undefined}>
       <Part key={lab} name="The timeline">

@@ -24,6 +24,7 @@ import { useBare } from '../frame/stage/use-bare.ts'
 import { useOffers } from '../frame/stage/use-offers.ts'
 import { isFreePlay, useVerbs } from '../frame/stage/use-verbs.ts'
 import { narratorOf } from '../core/time/playback-now.ts'
+import { useWelcomeStep } from './header/use-welcome-step.ts'
 import '../frame/stage/stage-area.css'
 
 /** From this multiple of a lab's own speed on, a transition would be overtaken by the next one, so there is none. */
@@ -155,18 +156,20 @@ function LabStage({ shown }: { shown: Shown }) {
   const { Stage } = shown.lab.view
   // Loaded ahead, because a late first item would push the others from under the pointer.
   useOffers(shown.lab.view)
-  const bare = useBare()
+  const scene = useWelcomeStep()?.scene
+  const bare = useBare() && !scene
+  const verbs = useVerbs()
   const own = useStore((s) => (narratorOf(s) === 'cues' ? s.scenario : s.scenario?.steps[s.step])?.stage)
   // Free play keeps the picture of its story, with all its parts.
   const picture = useStore(({ detour, question }) => question && detour?.scenario.steps[detour.step]?.stage?.picture)
   const choice = useMemo(() => own ?? (picture ? { picture, parts: {} } : undefined), [own, picture])
   return (
     <MessageReaderContext value={messageReader}>
-      <StageChoiceContext value={choice}>
+      <StageChoiceContext value={scene?.choice ?? choice}>
         <AnswersContext value={useStore(answersOf)}>
-          <VerbsContext value={useVerbs()}>
+          <VerbsContext value={scene?.verbs ?? verbs}>
             <MarkedFaultsContext value={useStore((s) => (isFreePlay(s) ? markedFaultsOf(s) : null))}>
-              <Stage {...useLabProps(shown)} bare={bare} />
+              <Stage {...useLabProps(shown)} {...(scene && { guide: 'script' as const })} bare={bare} />
             </MarkedFaultsContext>
           </VerbsContext>
         </AnswersContext>

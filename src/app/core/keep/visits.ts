@@ -77,13 +77,10 @@ function setAside(key: string, { place }: LeftRun, topic: string | undefined): v
   leftRuns.nameStored(asideKey(key), before.id)
 }
 
-/** Also after a dialog or a reload has closed the welcome, until the user does more than it offers. */
+/** Also after a dialog or a reload has closed the welcome, until the user does more than crash and restart. */
 const isLookAtWelcome = ({ welcome, place, run }: PageState): boolean =>
-  welcome ||
-  (place.welcome !== undefined &&
-    (run?.commands ?? [])
-      .filter(isByUser)
-      .every(({ command }) => command.type === 'crash' || command.type === 'restart'))
+  (welcome || place.welcome !== undefined) &&
+  (run?.commands ?? []).filter(isByUser).every(({ command }) => command.type === 'crash' || command.type === 'restart')
 
 /** The run with its script's commands as the user's own. */
 const adopted = (run: NonNullable<PageState['run']>) => ({

@@ -23,6 +23,7 @@ import { cueIndexOf, isAtAnswer } from '../../core/time/cues.ts'
 import { useScenarioWays } from '../../frame/dock/folding.ts'
 import { narratorOf } from '../../core/time/playback-now.ts'
 import { isPreparation } from '../../../kernel/run.ts'
+import { useWelcomeStep } from '../header/use-welcome-step.ts'
 import './free-caption.css'
 
 /** How often the caption is chosen during playback. */
@@ -86,8 +87,9 @@ function RunCaption({ step }: CaptionProps) {
   const free = useFreePlay(state)
   const current = useCurrent(step ? { ...state, scenario: null } : state, free)
   const told = useReadable(current, generation, playing && pace?.isPaced !== true)
+  const next = useWelcomeStep()?.hint
   const { text, hint, tone, wrong, at, until } = welcome
-    ? welcomeWords(state, current, told)
+    ? welcomeWords(state, current, told, next)
     : withTitle(told, step?.title)
   const longest = useMemo(() => longestOf(script), [script])
   const hasTools = isFreePlay(state)
@@ -207,9 +209,14 @@ function tagsFaults(state: PageState): boolean {
   return type === 'challenge' || (!isLocked && !state.welcome && !isNarrated(state))
 }
 
-function welcomeWords(state: PageState, current: CaptionWords, { text, tone }: CaptionWords): CaptionWords {
+function welcomeWords(
+  state: PageState,
+  current: CaptionWords,
+  { text, tone }: CaptionWords,
+  next = 'Click a server to crash or restart it.',
+): CaptionWords {
   const { lab, frame, script, run } = state
-  if (run?.commands.some(isByUser)) return { ...SILENT, text, tone, hint: 'Click a server to crash or restart it.' }
+  if (run?.commands.some(isByUser)) return { ...SILENT, text, tone, hint: next }
   const part = script[welcomePart(state)]
   const standing = frame === null ? undefined : lab?.view.caption?.(frame.view, frame.world)?.text
   const hint = 'Each heartbeat resets a follower’s timer. If a timer runs out, the servers elect a new leader.'

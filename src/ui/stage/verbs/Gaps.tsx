@@ -40,7 +40,9 @@ export function Gaps({ gaps, sides, world, dispatch }: GapsProps) {
     preview(null)
     dispatch({ type: 'cut', links: linksToCut(world, pairsOf(gap)) })
   }
-  const offered = gaps.flatMap((gap, i) => (mayCut || cut.includes(gap) ? { gap, id: `gap ${gap.id ?? i}` } : []))
+  const offered = gaps.flatMap((gap, i) =>
+    (mayCut && (verbs.onlyGap ?? i) === i) || cut.includes(gap) ? { gap, id: `gap ${gap.id ?? i}` } : [],
+  )
   return (
     <Marks label="Gaps between the servers" ids={offered.map(({ id }) => id)}>
       {offered.map(({ gap, id }) => {

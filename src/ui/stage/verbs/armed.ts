@@ -14,8 +14,17 @@ export const usePreview = create<readonly Link[] | null>()(() => null)
 
 export const preview = (links: readonly Link[] | null): void => usePreview.setState(links, true)
 
-/** Which buttons are always visible. The others show on hover and focus. Null on a stage that takes no commands. */
-export const VerbsContext = createContext<{ crash: boolean; cut: boolean; hasMenus?: boolean } | null>(null)
+/** Which buttons are always visible. The others show on hover and focus. */
+export interface Verbs {
+  crash: boolean
+  cut: boolean
+  hasMenus?: boolean
+  /** The index of the only gap that has scissors, or -1 for none. */
+  onlyGap?: number
+}
+
+/** Null on a stage that takes no commands. */
+export const VerbsContext = createContext<Verbs | null>(null)
 
 /** Whether the reader is invited to every fault, as outside stories and lessons. */
 export function useIsFreePlay(): boolean {
