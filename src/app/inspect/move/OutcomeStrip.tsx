@@ -38,7 +38,7 @@ export function OutcomeStrip({ place, track, row, hint }: StripProps) {
       aria-hidden="true"
     >
       {handle && strip && sentence === undefined ? (
-        <Labels {...{ handle, at, strip, bands, track, row }} />
+        <Labels {...{ place, handle, at, strip, bands, track, row }} />
       ) : (
         <div className="outcome-words" style={spanOf(...row)} data-sentence={handle ? 'strip' : 'hint'}>
           {sentence}
@@ -56,7 +56,7 @@ export function OutcomeStrip({ place, track, row, hint }: StripProps) {
   )
 }
 
-interface LabelsProps extends Pick<StripProps, 'track' | 'row'> {
+interface LabelsProps extends Pick<StripProps, 'place' | 'track' | 'row'> {
   handle: Handle
   at: Micros
   strip: Strip
@@ -64,14 +64,16 @@ interface LabelsProps extends Pick<StripProps, 'track' | 'row'> {
 }
 
 /** The words stand above their bands. If one row cannot hold them, they form a legend. */
-function Labels({ handle, at, strip, bands, track, row: [start, end] }: LabelsProps) {
+function Labels({ place, handle, at, strip, bands, track, row: [start, end] }: LabelsProps) {
   const size = useScale()
   const measure = (text: string) => textWidth(text, 14 * size, 620)
   const leadAt = (time: string) => `${handle.word} at ${time}${strip.lead && `: ${strip.lead}…`}`
   const last = endText(strip)
   // The lead keeps the room of its widest time, so that the labels stand still during a drag.
   const widest = formatInstant(track.to).replaceAll(/\d/g, '0')
-  const room = [start + measure(leadAt(widest)) + GAP, end - measure(last) - GAP] as const
+  const between = [start + measure(leadAt(widest)) + GAP, end - measure(last) - GAP] as const
+  // *Why?* has a second row for the lead and the end.
+  const room = place === 'why' ? ([start, end] as const) : between
   const placed = track.isUpright ? null : labelsOf(bands, room, measure)
   const current = bands.find(({ stretch }) => stretch.positions.includes(at))?.stretch.words
   return (
