@@ -21,7 +21,7 @@ export async function askHeadline(player: Player): Promise<Explanation | null> {
 }
 
 /** Makes a random move, and lets some seconds of playback pass. Returns the move's label. */
-export function moveAndWait(player: Player, random: Random, check?: SituationCheck): string {
+function moveAndWait(player: Player, random: Random, check?: SituationCheck): string {
   const move = randomMove(player, random, check)
   player.press(move)
   player.wait(player.speed * SECOND * (2 + random.int(14)))
