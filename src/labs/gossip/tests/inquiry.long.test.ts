@@ -79,7 +79,7 @@ it('shows the helper that gets round a cut link, and a suspicion without helpers
   expect(alone.play(12).join()).toMatch(/suspected.*cleared/)
 })
 
-it.each([1, 2, 3, 4, 5])('offers a replay that prevents the false death, with seed %i', (seed) => {
+it.each([1, 2, 3, 4, 5])('tells a false death, which a longer timeout prevents, with seed %i', (seed) => {
   const done = [
     { type: 'pause', process: 'g4' },
     { type: 'resume', process: 'g4' },
@@ -91,8 +91,7 @@ it.each([1, 2, 3, 4, 5])('offers a replay that prevents the false death, with se
   }
   const first = pausing({})
   expect(first.said(done).text).toBe('g4 is back, but it was wrongly declared dead meanwhile.')
-  const [replay] = first.said(done).suggestions.flatMap((one) => (one && 'begin' in one ? [one.begin] : []))
-  const second = pausing(replay?.config ?? {})
+  const second = pausing({ suspicionMult: 12 })
   expect(second.steps).not.toContain('g4 dead')
   expect(second.said().text).toMatch(/^g4 was suspected of having crashed, but refuted that in time/)
 })

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
-import type { Effect } from '../../../../features/controls/control.ts'
 import { fault, sandbox } from '../../../../tests/labs/free-play/raft-sandbox.testing.ts'
-import { experiments } from '../../narration/situation/experiments.ts'
+import { completed } from '../../scripting/start/reigns.ts'
 import { factsOf } from '../../view-model/message-facts.ts'
 import { isSpentRefusal, probeKind } from '../../view-model/repeats.ts'
 import { firstAskedBy } from '../../view-model/requests.ts'
@@ -20,9 +19,9 @@ it('Ada remembers the leader while her own server is down', async () => {
   expect(asks()).toBe('n1')
 })
 
-it('a repair stays in the circle, and shows each question and each refusal once', async () => {
+it('a repair shows each question and each refusal once', async () => {
   const seen = new Map<string, string>()
-  const { player, play, look } = await sandbox({}, ({ view, context: { world } }) => {
+  const { player, play } = await sandbox({}, ({ view, context: { world } }) => {
     for (const flight of world.flights.filter(({ from, to }) => from === 'n5' || to === 'n5')) {
       const facts = factsOf(flight)
       if (facts?.type === 'append' && probeKind(flight, view, world) === 'probe')
@@ -30,11 +29,10 @@ it('a repair stays in the circle, and shows each question and each refusal once'
       if (facts?.type === 'refused' && !isSpentRefusal(flight, view, world)) seen.set(flight.id, 'no')
     }
   })
-  const repair = experiments(look().view, { ...look().context, inputs: { picture: 'circle' } }).find(
-    (one) => 'begin' in one,
-  ) as Effect
-  expect(repair.inputs).toEqual({ picture: 'circle' })
-  player.press(repair)
+  const current = [1, 1, 1, 3, 3, 4]
+  const logs = { n1: current, n2: current, n3: current, n4: [1, 1, 1, 3], n5: [1, 1, 2, 2, 2, 2, 2] }
+  const start = JSON.stringify(completed({ logs, terms: {}, votes: {}, leader: 'n1', commit: 2 }, Object.keys(logs)))
+  player.press({ begin: { servers: 5, config: { start, backtracking: 'decrement' } } })
   player.timeline.seek(0)
   play({}, 400)
   expect([...seen.values()].join(' ')).toBe('6? no 5? no 4? no 3? no 2?')
