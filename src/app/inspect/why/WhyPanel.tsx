@@ -98,6 +98,8 @@ function reasonOf(caption: AskedCaption | null, answer: Explanation | null) {
 function WhyWords({ subject, answer, caption, at, offered }: Asked & { at: Micros | null; offered: Offered | null }) {
   const isUnfolded = useWhy((s) => s.isUnfolded)
   const isPlaying = useStore((s) => s.playing)
+  // At a scenario's caption, the menu would make the panel cover the stage.
+  const hasRoom = useStore((s) => s.scenario === null) || isUnfolded
   const now = useStore((s) => s.frame?.moment.at ?? 0)
   const moved = at !== null && at !== now && (subject?.type === 'process' || subject?.type === 'item')
   const isExplained = answer !== null && typeof answer !== 'string'
@@ -125,7 +127,7 @@ function WhyWords({ subject, answer, caption, at, offered }: Asked & { at: Micro
             </ol>
           </details>
         )}
-        {offered && !isPlaying && <Questions {...offered} current={heading} isMenu />}
+        {offered && hasRoom && !isPlaying && <Questions {...offered} current={heading} isMenu />}
       </div>
       {moved && subject !== null && (
         <footer>
