@@ -37,11 +37,12 @@ describe.each(experiments)('the experiment of $id', ({ lab, topic }) => {
     }
   })
 
-  it.runIf(topic.id === 'sites')('is a real system without changes', async () => {
-    const { systems = [] } = (await lab.sites?.survey()) ?? {}
-    const { config } = (await Player.open(lab, topic)).timeline.run().setup
-    expect(systemName(systems, config)).not.toContain('your changes')
-  })
+  if (topic.id === 'sites')
+    it('is a real system without changes', async () => {
+      const { systems = [] } = (await lab.sites?.survey()) ?? {}
+      const { config } = (await Player.open(lab, topic)).timeline.run().setup
+      expect(systemName(systems, config)).not.toContain('your changes')
+    })
 
   it('begins without a delay that counts as a fault', async () => {
     const { faults } = (await Player.open(lab, topic)).look().context
