@@ -43,4 +43,11 @@ test('What if… leads to the handle in Timeline, which the keys move', async ({
   await page.keyboard.press('Shift+ArrowRight')
   await expect(handle).toHaveAttribute('aria-valuetext', /is saved$/)
   await expect.poll(async () => (await lab.state()).operations).toMatchObject([{ outcome: { type: 'ok' } }])
+  // A client's lane stays while the run is played again, and so does the focus on its handle.
+  const request = page.getByRole('slider', { name: 'Ada’s request' })
+  await lab.settled()
+  await request.press('Shift+ArrowRight')
+  await expect(request).toHaveAttribute('aria-valuetext', /Ada is not told/)
+  await lab.settled()
+  await expect(request).toBeFocused()
 })

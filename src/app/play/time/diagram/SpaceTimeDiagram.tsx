@@ -1,4 +1,4 @@
-import { type Ref, type RefObject, useMemo, useSyncExternalStore } from 'react'
+import { type Ref, type RefObject, useMemo, useState, useSyncExternalStore } from 'react'
 import { createPortal } from 'react-dom'
 import type { ProcessId } from '../../../../kernel/types.ts'
 import type { Hop } from '../../../../features/narration/explain.ts'
@@ -61,10 +61,14 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
   const picture = useMove((s) => (s.picture !== null && 'lanes' in s.picture && !isAdded ? s.picture : null))
   const lanes = picture?.lanes ?? own
   const actions = useActionHandles()
-  const active = useMemo(
+  const activeNow = useMemo(
     () => (hasRoom(room, dense, servers, clients) ? activeIn(own, dense ? overview : null, clients) : ''),
     [own, dense, overview, servers, clients, room],
   )
+  // The lanes stand still under a handle, also while the moved run's details load.
+  const isMoving = useMove((s) => s.chosen?.place === 'timeline')
+  const [active, setActive] = useState(activeNow)
+  if (!isMoving && active !== activeNow) setActive(activeNow)
   const selected = useStore((s) => s.selected)
   const rows = useMemo(
     () => rowsOf(servers, active, hidden, selected, room, size),

@@ -105,6 +105,8 @@ function useFeeds(drawing: RefObject<(now: Micros) => void>, { width, hidden, se
     const wanted = around(window)
     if (!tooMany) feed.want({ from: wanted.from, to: Math.min(wanted.to, reached) })
     const adds = tooMany || detail.crowded || !isKnown(detail.lanes, window, reached)
+    // A moved run brings its own lines.
+    if (useMove.getState().picture !== null) return
     if (adds !== dense && (overview !== null || !adds)) setDense(adds)
   }
   return { feed, dense, request }
