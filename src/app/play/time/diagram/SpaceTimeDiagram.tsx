@@ -65,10 +65,10 @@ export function SpaceTimeDiagram(props: SpaceTimeDiagramProps) {
     () => (hasRoom(room, dense, servers, clients) ? activeIn(own, dense ? overview : null, clients) : ''),
     [own, dense, overview, servers, clients, room],
   )
-  // The lanes stand still under a handle, also while the moved run's details load.
+  // No lane goes away under a handle, not even while the moved run's details load.
   const isMoving = useMove((s) => s.chosen?.place === 'timeline')
   const [active, setActive] = useState(activeNow)
-  if (!isMoving && active !== activeNow) setActive(activeNow)
+  if (isMoving ? activeNow.length > active.length : activeNow !== active) setActive(activeNow)
   const selected = useStore((s) => s.selected)
   const rows = useMemo(
     () => rowsOf(servers, active, hidden, selected, room, size),
