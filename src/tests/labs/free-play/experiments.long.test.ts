@@ -37,13 +37,6 @@ describe.each(experiments)('the experiment of $id', ({ lab, topic }) => {
     }
   })
 
-  if (topic.id === 'sites')
-    it('is a real system without changes', async () => {
-      const { systems = [] } = (await lab.sites?.survey()) ?? {}
-      const { config } = (await Player.open(lab, topic)).timeline.run().setup
-      expect(systemName(systems, config)).not.toContain('your changes')
-    })
-
   it('begins without a delay that counts as a fault', async () => {
     const { faults } = (await Player.open(lab, topic)).look().context
     expect(faults.filter(({ kind }) => kind === 'delay')).toEqual([])
@@ -72,5 +65,14 @@ it.each(labs.filter(({ aliases }) => 'leader' in aliases))(
     expect(predicates.map(({ pattern }) => pattern)).toEqual(
       expect.arrayContaining(['there is a leader', 'SERVER is leader']),
     )
+  },
+)
+
+it.each(experiments.filter(({ topic }) => topic.id === 'sites'))(
+  '$id is a real system without changes',
+  async ({ lab, topic }) => {
+    const { systems = [] } = (await lab.sites?.survey()) ?? {}
+    const { config } = (await Player.open(lab, topic)).timeline.run().setup
+    expect(systemName(systems, config)).not.toContain('your changes')
   },
 )

@@ -1,14 +1,10 @@
 import { must } from '../../../base/assert.ts'
-import { SECOND } from '../../../base/units.ts'
 import type { Subject } from '../../../features/cause/subject.ts'
 import type { Explanation } from '../../../features/narration/explain.ts'
 import { namerOf } from '../../../features/narration/namer.ts'
 import { explain } from '../../../engine/explain/explain.ts'
 import type { Timeline } from '../../../engine/timeline/timeline.ts'
-import type { Random } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
 import type { Player } from '../free-play/player.testing.ts'
-import { randomMove } from '../free-play/random-move.testing.ts'
 
 /** The answer to *Why?*, with the names that the page shows. */
 export const ask = (timeline: Timeline, subject: Subject): Promise<Explanation> =>
@@ -18,14 +14,6 @@ export const ask = (timeline: Timeline, subject: Subject): Promise<Explanation> 
 export async function askHeadline(player: Player): Promise<Explanation | null> {
   const { subject } = player.look().headline
   return subject ? ask(player.timeline, subject) : null
-}
-
-/** Makes a random move, and lets some seconds of playback pass. Returns the move's label. */
-function moveAndWait(player: Player, random: Random, check?: SituationCheck): string {
-  const move = randomMove(player, random, check)
-  player.press(move)
-  player.wait(player.speed * SECOND * (2 + random.int(14)))
-  return move.label
 }
 
 /** An answer as it reads with its sentences, and as it looks with them covered. */
