@@ -8,13 +8,13 @@ import {
   whatHappened,
 } from '../../../../kit/index.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
-import { CLUSTER_RULES, IDLE } from './cluster-rules.ts'
+import { CLUSTER_RULES, IDLE } from './cluster-cases.ts'
 import { factsOf, withRemark } from './facts.ts'
-import { HEARTBEAT_RULES } from './heartbeat-rules.ts'
-import { ALL_KNOW, REQUEST_RULES, SPREADING_RULES, STUCK_RULES } from './news-rules.ts'
-import { NEWCOMER_RULES } from './newcomer-rules.ts'
-import { PROBE_RULES } from './probe-rules.ts'
-import { NO_SERVER, RECOVERY_RULES } from './recovery-rules.ts'
+import { HEARTBEAT_RULES } from './heartbeat-cases.ts'
+import { ALL_KNOW, REQUEST_RULES, SPREADING_RULES, STUCK_RULES } from './news-cases.ts'
+import { NEWCOMER_RULES } from './newcomer-cases.ts'
+import { PROBE_RULES } from './probe-cases.ts'
+import { NO_SERVER, RECOVERY_RULES } from './recovery-cases.ts'
 import { suggest } from './suggestions.ts'
 
 /** The first rule that applies gives the headline. */

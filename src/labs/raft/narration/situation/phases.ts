@@ -1,7 +1,7 @@
 import { actionPhase, type Headline, type Phase, type PhaseDraft, phase, phasesInOrder } from '../../../../kit/index.ts'
 import { changePhases, electionPhases, joinPhases, repairPhases } from './cluster-phases.ts'
 import type { Facts } from './facts.ts'
-import { RECOVERY_RULES } from './recovery-rules.ts'
+import { RECOVERY_RULES } from './recovery-cases.ts'
 import { requestPhases, strandedPhases } from './request-phases.ts'
 
 const LONGEST_ACTION = 32

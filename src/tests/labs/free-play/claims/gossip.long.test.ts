@@ -11,7 +11,7 @@ import type { GossipView } from '../../../../labs/gossip/view-model/view-types.t
 import type { Player, Screen } from '../player.testing.ts'
 import { stageFindings } from './gossip-stage.testing.ts'
 import type { Step } from './headlines.testing.ts'
-import { testRules } from './rules.testing.ts'
+import { testRules } from './cases.testing.ts'
 
 type Now = Screen<GossipView>
 type Test = (world: World<Gossip>) => boolean

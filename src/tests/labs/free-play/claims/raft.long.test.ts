@@ -11,7 +11,7 @@ import type { RaftView } from '../../../../labs/raft/view-model/view-types.ts'
 import type { Player, Screen } from '../player.testing.ts'
 import { act, fault, sandbox } from '../raft-sandbox.testing.ts'
 import { stageFindings } from './raft-stage.testing.ts'
-import { type RuleTests, testRules } from './rules.testing.ts'
+import { type RuleTests, testRules } from './cases.testing.ts'
 
 type Now = Screen<RaftView>
 

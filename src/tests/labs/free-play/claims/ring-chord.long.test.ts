@@ -9,7 +9,7 @@ import type { Ring } from '../../../../labs/ring/types.ts'
 import { isLookupOutdated, latestLookup, liveIds, nodeState } from '../../../../labs/ring/view-model/chord/observe.ts'
 import type { ChordView } from '../../../../labs/ring/view-model/chord/view-types.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
-import { testRules } from './rules.testing.ts'
+import { testRules } from './cases.testing.ts'
 import { fingerTable, outdatedTable, ownerTable } from '../../../../labs/ring/view/chord/tables.ts'
 
 type Now = Screen<ChordView>

@@ -9,7 +9,7 @@ import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { check } from '../../../../labs/ring/checks/situation.testing.ts'
 import { lab } from '../../../../labs/ring/lab.ts'
 import { STORE_RULES } from '../../../../labs/ring/narration/situation/store.ts'
-import { LOAD_RULES, SHARD_OUTAGE_RULES } from '../../../../labs/ring/narration/situation/rules/shards.ts'
+import { LOAD_RULES, SHARD_OUTAGE_RULES } from '../../../../labs/ring/narration/situation/cases/shards.ts'
 import type { RingConfig } from '../../../../labs/ring/protocol/config.ts'
 import type { KeyOperation, Outcome } from '../../../../labs/ring/protocol/operations.ts'
 import { followedOf, keyOnStage } from '../../../../labs/ring/view-model/focus.ts'
@@ -18,7 +18,7 @@ import type { KeyView, RingLabView } from '../../../../labs/ring/view-model/view
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
 import type { Step } from './headlines.testing.ts'
 import { stageFindings } from './ring-stage.testing.ts'
-import { type RuleTests, testRules } from './rules.testing.ts'
+import { type RuleTests, testRules } from './cases.testing.ts'
 
 type Now = Screen<RingLabView>
 

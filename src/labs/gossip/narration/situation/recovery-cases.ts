@@ -3,7 +3,7 @@ import type { ServerView } from '../../view-model/view-types.ts'
 import { countText } from '../../view-model/words.ts'
 import { asks, asksOf } from '../subjects.ts'
 import { calm, type Facts, rule, strandedText } from './facts.ts'
-import { allKnow } from './news-rules.ts'
+import { allKnow } from './news-cases.ts'
 import { healPhases, joinPhases } from './phases.ts'
 
 /** After this time, the headline tells what is still wrong instead. */

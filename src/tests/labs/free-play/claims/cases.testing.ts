@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { AnyLab } from '../../../../features/definition/definition.ts'
-import type { HeadlineRule } from '../../../../features/situation/headline-rules.ts'
+import type { HeadlineRule } from '../../../../features/situation/headline-cases.ts'
 import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { findingsOf, isBroken } from '../findings.testing.ts'
 import type { Player, Screen } from '../player.testing.ts'
