@@ -130,7 +130,7 @@ export type {
 } from '../features/controls/control.ts'
 export type { MenuAction, ProcessMenu } from '../features/controls/menu.ts'
 export type { Fault, FaultKind } from '../features/situation/fault.ts'
-export { chooseHeadline, rulesOver } from '../features/situation/headline-cases.ts'
+export { casesOver, chooseHeadline } from '../features/situation/headline-cases.ts'
 export { faultKindsText } from '../features/situation/fault-kinds.ts'
 export { joinSentences } from '../features/situation/sentences.ts'
 export { whatHappened } from '../features/situation/what-happened.ts'

@@ -2,7 +2,7 @@ import type { Headline } from './situation.ts'
 import type { SuggestionContext } from './suggestion.ts'
 
 interface Named {
-  /** Unique in its table. Tests know the rule by it. */
+  /** Unique in its table. Tests know the case by it. */
   id: string
   /**
    * Set if it says more than what is or was: that something can, cannot or will happen, or that all is well. It then
@@ -12,15 +12,15 @@ interface Named {
 }
 
 /** One row of a lab's table of headlines. */
-export interface HeadlineRule<Facts> extends Named {
-  /** Undefined if the rule does not apply. */
+export interface HeadlineCase<Facts> extends Named {
+  /** Undefined if the case does not apply. */
   tell(facts: Facts): Headline | undefined
 }
 
 type Falsy = false | null | undefined | 0 | ''
 
-/** Makes the rules of one table. A rule applies if `when` returns anything truthy, which `say` then receives. */
-export const rulesOver =
+/** Makes the cases of one table. A case applies if `when` returns anything truthy, which `say` then receives. */
+export const casesOver =
   <Facts>() =>
   <Found>({
     when,
@@ -29,7 +29,7 @@ export const rulesOver =
   }: Named & {
     when(facts: Facts): Found
     say(facts: Facts, found: Exclude<Found, Falsy>): Headline
-  }): HeadlineRule<Facts> => ({
+  }): HeadlineCase<Facts> => ({
     ...named,
     tell(facts) {
       const found = when(facts)
@@ -37,17 +37,17 @@ export const rulesOver =
     },
   })
 
-/** The headline of the first rule that applies. If none does, a lab says `whatHappened`. */
+/** The headline of the first case that applies. If none does, a lab says `whatHappened`. */
 export function chooseHeadline<Facts>(
-  rules: readonly HeadlineRule<Facts>[],
+  cases: readonly HeadlineCase<Facts>[],
   facts: Facts,
   context: SuggestionContext,
 ): Headline | undefined {
-  for (const rule of rules) {
-    if (rule.claim === true && context.unaccounted.length > 0) continue
-    const headline = rule.tell(facts)
+  for (const one of cases) {
+    if (one.claim === true && context.unaccounted.length > 0) continue
+    const headline = one.tell(facts)
     if (headline !== undefined)
-      return { isCertain: rule.claim === 'certain', ...headline, id: rule.id, isFact: rule.claim === undefined }
+      return { isCertain: one.claim === 'certain', ...headline, id: one.id, isFact: one.claim === undefined }
   }
   return undefined
 }

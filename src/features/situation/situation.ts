@@ -9,7 +9,7 @@ import type { Cause, Suggestion, SuggestionContext } from './suggestion.ts'
 export type Situate<V> = (view: V, context: SuggestionContext) => Situation
 
 export interface Situation {
-  /** The id of the rule that gave the headline, in a lab with a table of rules. */
+  /** The id of the case that gave the headline, in a lab with a table of cases. */
   id?: string | undefined
   /**
    * The first that holds. `broken`: a promise is broken. `stuck`: nothing changes until the user acts. `waiting`: a

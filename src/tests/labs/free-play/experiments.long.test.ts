@@ -42,7 +42,7 @@ describe.each(experiments)('the experiment of $id', ({ lab, topic }) => {
     expect(faults.filter(({ kind }) => kind === 'delay')).toEqual([])
   })
 
-  // A table of rules can tell the facts of a fault without accounting for it.
+  // A table of cases can tell the facts of a fault without accounting for it.
   it.runIf(lab.situation && !['raft', 'gossip', 'ring'].includes(lab.id))(
     'accounts for the faults that its own controls make',
     async () => {

@@ -4,7 +4,7 @@ import { ms, seconds } from '../../../base/units.ts'
 import { findControl } from '../../../features/controls/find-control.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import { cutOff } from '../../../features/situation/faults.ts'
-import { chooseHeadline, rulesOver } from '../../../features/situation/headline-cases.ts'
+import { casesOver, chooseHeadline } from '../../../features/situation/headline-cases.ts'
 import type { Command } from '../../../kernel/command.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import { lab as clocks } from '../../../labs/clocks/lab.ts'
@@ -156,15 +156,15 @@ describe('under a fault that a lab does not account for', () => {
 
   it('a table skips its claims, but neither facts nor certainties', async () => {
     const { play, player } = await open()
-    const ruleOf = (id: string, claim?: true | 'certain') =>
-      rulesOver<string[]>()({
+    const caseOf = (id: string, claim?: true | 'certain') =>
+      casesOver<string[]>()({
         id,
         ...(claim && { claim }),
         when: (ids) => ids.includes(id),
         say: () => ({ state: 'calm', text: id, subject: null }),
       })
-    const rules = [ruleOf('guess', true), ruleOf('sure', 'certain'), ruleOf('fact')]
-    const chosen = (...ids: string[]) => chooseHeadline(rules, ids, player.look().context)?.id
+    const cases = [caseOf('guess', true), caseOf('sure', 'certain'), caseOf('fact')]
+    const chosen = (...ids: string[]) => chooseHeadline(cases, ids, player.look().context)?.id
     expect(chosen('fact', 'guess')).toBe('guess')
     play(loss(0.3))
     expect([chosen('guess', 'sure'), chosen('guess', 'fact'), chosen('guess')]).toEqual(['sure', 'fact', undefined])

@@ -7,7 +7,7 @@ import {
   calm,
   type Facts,
   PROBING,
-  rule,
+  headlineCase,
   serversThat,
   strandedText,
   verdictText,
@@ -92,8 +92,8 @@ function mutualText({ matrix, servers }: Facts, id: string): string | false {
 }
 
 /** Cuts, faults of several servers, and settings. */
-export const CLUSTER_RULES = [
-  rule({
+export const CLUSTER_CASES = [
+  headlineCase({
     id: 'partition',
     claim: 'certain',
     when: ({ isPartitioned, sides, subject }) =>
@@ -125,7 +125,7 @@ export const CLUSTER_RULES = [
       return { ...stuck, state: 'busy', text: waits ? `The network is cut. ${waits}` : `${cut} No ping gets across.` }
     },
   }),
-  rule({
+  headlineCase({
     id: 'one-way',
     when: ({ sides, subject }) => sides.length === 2 && subject === 'servers' && sides.find(({ isHeard }) => !isHeard),
     say(facts, { ids }) {
@@ -139,7 +139,7 @@ export const CLUSTER_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'split',
     when: ({ split, config, hasCut, hasOtherFault, subject }) =>
       subject === 'servers' && split && config.reconnectInterval === 0 && !hasCut && !hasOtherFault,
@@ -149,7 +149,7 @@ export const CLUSTER_RULES = [
       subject: asks('apart'),
     }),
   }),
-  rule({
+  headlineCase({
     id: 'pings-retried',
     when: (facts) =>
       facts.last?.type === 'network' && !facts.isNewsRecent && !hasFalseDeath(facts) && retriesText(facts),
@@ -163,13 +163,13 @@ export const CLUSTER_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'new-setting',
     when: (facts) => facts.servers.length > FEW && !facts.isNewsRecent && !hasFalseDeath(facts) && settingText(facts),
     say: ({ news }, fact) =>
       calm(withRemark(`${fact}.`, news ? 'Write again, and compare.' : 'Write some news.'), null),
   }),
-  rule({
+  headlineCase({
     id: 'servers-stopped',
     when: ({ stopped, last, subject }) => subject === 'servers' && last?.type !== 'cut' && stopped.length > 0,
     say(facts) {
@@ -204,7 +204,7 @@ export const CLUSTER_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'doubts',
     when: (facts) =>
       !(facts.hasWritten && facts.news) && (hasFalseDeath(facts) || (facts.onlyFault && !facts.isNewsRecent)),
@@ -219,7 +219,7 @@ export const CLUSTER_RULES = [
   }),
 ]
 
-export const IDLE = rule({
+export const IDLE = headlineCase({
   id: 'idle',
   claim: true,
   when: ({ news }) => news === undefined,

@@ -7,7 +7,7 @@ import {
   listOf,
   plural,
   type ProcessId,
-  rulesOver,
+  casesOver,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import type { GossipConfig } from '../../protocol/config.ts'
@@ -15,7 +15,7 @@ import type { Action } from '../../types.ts'
 import type { GossipView, Inquiry, RumourView, ServerView } from '../../view-model/view-types.ts'
 import { followedIn, stoppedIn, type Subject, subjectOf } from '../../view-model/subject.ts'
 
-/** All that the rules may read. */
+/** All that the cases may read. */
 export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext, 'at' | 'actedAt' | 'last' | 'events'> {
   config: GossipConfig
   /** The user's last command, if that is an action on a server. */
@@ -45,7 +45,7 @@ export interface Facts extends Omit<GossipView, 'news'>, Pick<SuggestionContext,
   loss: string | undefined
 }
 
-export const rule: ReturnType<typeof rulesOver<Facts>> = rulesOver<Facts>()
+export const headlineCase: ReturnType<typeof casesOver<Facts>> = casesOver<Facts>()
 
 export const lastAction = ({ last }: SuggestionContext): Action | undefined =>
   last?.type === 'act' ? (last.action as Action) : undefined

@@ -1,7 +1,7 @@
 import { formatDuration, listOf } from '../../../../kit/index.ts'
 import { secondsText } from '../../protocol/config.ts'
 import { asks } from '../subjects.ts'
-import { calm, type Facts, rule } from './facts.ts'
+import { calm, type Facts, headlineCase } from './facts.ts'
 
 const isDown = ({ stopped }: Facts, id: string) => stopped.some((one) => one.id === id && one.status === 'down')
 
@@ -13,8 +13,8 @@ const timeoutText = ({ config: { detector, start, heartbeatTimeout, failTime, cl
     : `A watcher believes a server dead after ${start ? 'its timeout' : secondsText(heartbeatTimeout)} without a heartbeat.`
 
 /** With heartbeats or gossiped counters in place of SWIM. */
-export const HEARTBEAT_RULES = [
-  rule({
+export const HEARTBEAT_CASES = [
+  headlineCase({
     id: 'false-alarm',
     when: (facts) => facts.heartbeats?.senders.find(({ id, accusers }) => accusers.length > 0 && !isDown(facts, id)),
     say: (facts, { id, accusers }) =>
@@ -25,7 +25,7 @@ export const HEARTBEAT_RULES = [
         'allowed',
       ),
   }),
-  rule({
+  headlineCase({
     id: 'missing-heartbeats',
     when: (facts) => facts.heartbeats?.senders.find(({ id }) => isDown(facts, id)),
     say(facts, { id, accusers, watchers }) {
@@ -44,7 +44,7 @@ export const HEARTBEAT_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'heartbeats',
     when: ({ heartbeats }) => heartbeats,
     say(facts) {

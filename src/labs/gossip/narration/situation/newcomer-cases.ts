@@ -3,7 +3,7 @@ import { joinersOf } from '../../view-model/subject.ts'
 import type { NewcomerView } from '../../view-model/view-types.ts'
 import { countText } from '../../view-model/words.ts'
 import { asks, asksOf } from '../subjects.ts'
-import { type Facts, rule, seedsText, strandedText, verdictText, withRemark } from './facts.ts'
+import { type Facts, headlineCase, seedsText, strandedText, verdictText, withRemark } from './facts.ts'
 import { ROUND_LASTS } from './phases.ts'
 
 /** After this long without progress, the headline only counts. */
@@ -47,8 +47,8 @@ function ofNewcomer(facts: Facts, newcomer: NewcomerView, state: Headline['state
 }
 
 /** The server that was added last, until all know of it. */
-export const NEWCOMER_RULES = [
-  rule({
+export const NEWCOMER_CASES = [
+  headlineCase({
     id: 'seeds-down',
     claim: 'certain',
     when: ({ newcomer, servers }) =>
@@ -60,7 +60,7 @@ export const NEWCOMER_RULES = [
       return ofNewcomer(facts, one, 'stuck', text)
     },
   }),
-  rule({
+  headlineCase({
     id: 'asks-seeds',
     when: ({ newcomer }) => newcomer?.listed === null && newcomer,
     say(facts, one) {
@@ -70,7 +70,7 @@ export const NEWCOMER_RULES = [
       return ofNewcomer(facts, one, 'calm', text)
     },
   }),
-  rule({
+  headlineCase({
     id: 'newcomer-known',
     when: ({ newcomer, ...facts }) => newcomer && joinersOf(newcomer, facts).knownTo.length === newcomer.of && newcomer,
     say(facts, one) {
@@ -89,7 +89,7 @@ export const NEWCOMER_RULES = [
       return { ...ofNewcomer(facts, one, 'calm', withRemark(fact, old)), ...missed, tone: 'good' }
     },
   }),
-  rule({
+  headlineCase({
     id: 'newcomer-behind-cut',
     claim: 'certain',
     when({ newcomer, isPartitioned, sides, running }) {
@@ -107,7 +107,7 @@ export const NEWCOMER_RULES = [
       return ofNewcomer(facts, one, 'stuck', `${one.id} has joined its side of the cut. ${beyond}`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'newcomer-spreads',
     when: ({ newcomer }) => newcomer,
     say(facts, one) {

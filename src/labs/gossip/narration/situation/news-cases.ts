@@ -5,13 +5,13 @@ import type { RumourView } from '../../view-model/view-types.ts'
 import { countText, cutRoundsOf, isTie, nameIn, roundsIn } from '../../view-model/words.ts'
 import { CLASSIC_RULES, secondsText } from '../../protocol/config.ts'
 import { asksOf } from '../subjects.ts'
-import { calm, type Facts, rule, serversThat, withRemark } from './facts.ts'
+import { calm, type Facts, headlineCase, serversThat, withRemark } from './facts.ts'
 import { cutPhases, newsPhases } from './phases.ts'
 
 const MULTIPLY = 'The servers that know multiply, so ten times as many need only a little longer.'
 
-export const REQUEST_RULES = [
-  rule({
+export const REQUEST_CASES = [
+  headlineCase({
     id: 'read',
     when: ({ read, last, action, answers }) =>
       action?.type === 'read' && read
@@ -31,7 +31,7 @@ export const REQUEST_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'write-lost',
     claim: 'certain',
     when: ({ lostWrites, last, actedAt, isPicked }) =>
@@ -101,14 +101,14 @@ function spreadingText(facts: Facts, { id, name }: RumourView): string {
   return `“${name}” is spreading: servers ${facts.settings.mode === 'pull' ? 'ask others for news' : 'pass it on to others'} at random.`
 }
 
-export const SPREADING_RULES = [
-  rule({
+export const SPREADING_CASES = [
+  headlineCase({
     id: 'spreading',
     claim: true,
     when: ({ outlook, isPicked, news }) => outlook === 'gossip' && !isPicked && news,
     say: (facts, news) => ofNews(facts, 'busy', spreadingText(facts, news), replacement(facts)),
   }),
-  rule({
+  headlineCase({
     id: 'anti-entropy',
     claim: true,
     when: ({ outlook, isPicked, news }) => outlook === 'anti-entropy' && !isPicked && news,
@@ -117,7 +117,7 @@ export const SPREADING_RULES = [
       return ofNews(facts, 'busy', `${reached(news)}. Anti-entropy will carry it ${howFar}.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'under-way',
     when: ({ outlook, isPicked, news }) => outlook && !isPicked && news,
     say(facts, news) {
@@ -139,8 +139,8 @@ function obstacleText({ servers, hasCut, isRepeated, outlook, last }: Facts): st
 }
 
 /** The newest news has not reached everyone, and is not on its way. */
-export const STUCK_RULES = [
-  rule({
+export const STUCK_CASES = [
+  headlineCase({
     id: 'rival-sides',
     claim: 'certain',
     when({ isPartitioned, sides, running, rumours, record }) {
@@ -158,7 +158,7 @@ export const STUCK_RULES = [
       phases: cutPhases(facts),
     }),
   }),
-  rule({
+  headlineCase({
     id: 'news-behind-cut',
     claim: 'certain',
     when: (facts) => facts.news && beyondCut(facts).length > 0 && facts.news,
@@ -175,7 +175,7 @@ export const STUCK_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'news-missed',
     when: ({ news, subject }) => subject === 'news' && news && news.at.length < news.of && news,
     say(facts, news) {
@@ -227,7 +227,7 @@ export function allKnow(facts: Facts, news: RumourView): Headline {
   return { ...headline, ...(luck && { subject: null, why: luck }), tone: 'good' }
 }
 
-export const ALL_KNOW = rule({
+export const ALL_KNOW = headlineCase({
   id: 'all-know',
   // A later fault is the newer matter.
   when: ({ news, isNewsRecent, hasOtherFault, subject }) =>

@@ -3,7 +3,7 @@ import type { Inquiry } from '../../view-model/view-types.ts'
 import { excuseOf } from '../../view-model/words.ts'
 import { secondsText } from '../../protocol/config.ts'
 import { asks, type Question } from '../subjects.ts'
-import { afterFault, type Facts, faultWordings, PROBING, rule, serversThat } from './facts.ts'
+import { afterFault, type Facts, faultWordings, PROBING, headlineCase, serversThat } from './facts.ts'
 import { probePhases } from './phases.ts'
 
 const QUESTIONS: Readonly<Record<Inquiry['step'], Question>> = {
@@ -61,8 +61,8 @@ const returnText = ({ last }: Facts, { target }: Inquiry): string | false =>
   last?.type === 'resume' && last.process !== target && `${last.process} is back.`
 
 /** The failure detection of one server. One headline lasts until the outcome. */
-export const PROBE_RULES = [
-  rule({
+export const PROBE_CASES = [
+  headlineCase({
     id: 'acks-unread',
     when: ({ probe }) => probe?.truth === 'running' && probe.unreadAcks.length > 0 && probe,
     say(facts, probe) {
@@ -78,7 +78,7 @@ export const PROBE_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'rightly-dead',
     when: (facts) => isDead(facts) && facts.probe?.truth === 'crashed' && facts.probe,
     say(facts, probe) {
@@ -87,7 +87,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, `${target} is rightly declared dead${after}.`, 'good')
     },
   }),
-  rule({
+  headlineCase({
     id: 'wrongly-dead',
     when: (facts) => isDead(facts) && facts.probe,
     say(facts, probe) {
@@ -96,7 +96,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, joinSentences(fact, !facts.stopped[0] && faultWordings(facts)), 'allowed')
     },
   }),
-  rule({
+  headlineCase({
     id: 'silent-server',
     claim: 'certain',
     when: ({ probe }) => probe && ['crashed', 'paused', 'stalled'].includes(probe.truth) && probe,
@@ -109,7 +109,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, joinSentences(`${probe.target} ${fact}.`, loss))
     },
   }),
-  rule({
+  headlineCase({
     id: 'pings-lost',
     when: ({ loss, probe, isPicked, last }) =>
       loss && !isPicked && last?.type !== 'resume' && probe?.truth === 'running' && probe,
@@ -118,7 +118,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, `${some} pings to running servers get no ack.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'helper-ack',
     when: ({ probe }) => probe?.step === 'reached' && probe,
     say(facts, probe) {
@@ -128,7 +128,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, text, 'good')
     },
   }),
-  rule({
+  headlineCase({
     id: 'refutation-missed',
     when(facts) {
       const { probe, at } = facts
@@ -142,7 +142,7 @@ export const PROBE_RULES = [
       return { ...headline, subject: asks('standing', target) }
     },
   }),
-  rule({
+  headlineCase({
     id: 'refuted',
     when: ({ probe }) => probe?.step === 'cleared' && probe,
     say(facts, probe) {
@@ -158,7 +158,7 @@ export const PROBE_RULES = [
       return ofProbe(facts, probe, joinSentences(returnText(facts, probe), fact), isInTime ? 'good' : 'plain')
     },
   }),
-  rule({
+  headlineCase({
     id: 'missed-ack',
     when: ({ probe }) => probe,
     say(facts, probe) {

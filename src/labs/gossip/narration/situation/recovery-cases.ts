@@ -2,7 +2,7 @@ import { type Headline, SECOND } from '../../../../kit/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { countText } from '../../view-model/words.ts'
 import { asks, asksOf } from '../subjects.ts'
-import { calm, type Facts, rule, strandedText } from './facts.ts'
+import { calm, type Facts, headlineCase, strandedText } from './facts.ts'
 import { allKnow } from './news-cases.ts'
 import { healPhases, joinPhases } from './phases.ts'
 
@@ -12,7 +12,7 @@ const LONGEST_RECOVERY = 20 * SECOND
 const REFUTATION =
   'A server that hears of its own death refutes it: it gossips “I am alive” with a higher incarnation number.'
 
-export const NO_SERVER = rule({
+export const NO_SERVER = headlineCase({
   id: 'no-server',
   when: ({ running }) => running.length === 0,
   say: () => ({
@@ -39,8 +39,8 @@ function ofJoin(facts: Facts, joiner: ServerView, state: Headline['state'], text
 }
 
 /** The user's last restart, new server, leave or heal. */
-export const RECOVERY_RULES = [
-  rule({
+export const RECOVERY_CASES = [
+  headlineCase({
     id: 'join-unanswered',
     when: ({ joiner, at, actedAt }) => joiner?.isAlone && at - actedAt > SECOND && joiner,
     say(facts, joiner) {
@@ -48,7 +48,7 @@ export const RECOVERY_RULES = [
       return ofJoin(facts, joiner, 'calm', text)
     },
   }),
-  rule({
+  headlineCase({
     id: 'joining',
     when(facts) {
       const { joiner, news, outlook, doubted } = facts
@@ -60,7 +60,7 @@ export const RECOVERY_RULES = [
       return ofJoin(facts, joiner, 'busy', `${joiner.id} ${did} with an empty memory, and must catch up.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'joined',
     when(facts) {
       const { joiner, doubted, outlook, news } = facts
@@ -82,7 +82,7 @@ export const RECOVERY_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'leave',
     when: ({ action, last, servers }) =>
       action?.type === 'leave' &&
@@ -94,12 +94,12 @@ export const RECOVERY_RULES = [
       return calm(`${id} has announced its leave, and has shut down.`, subject)
     },
   }),
-  rule({
+  headlineCase({
     id: 'healed-all-know',
     when: (facts) => isHealed(facts) && facts.subject === 'news' && !isBehind(facts) && facts.news,
     say: (facts, news) => ({ ...allKnow(facts, news), phases: healPhases(facts) }),
   }),
-  rule({
+  headlineCase({
     id: 'healing',
     claim: true,
     when: (facts) => isHealed(facts) && isRecent(facts) && (isBehind(facts) ? facts.outlook : facts.doubted.length),
@@ -111,7 +111,7 @@ export const RECOVERY_RULES = [
       phases: healPhases(facts),
     }),
   }),
-  rule({
+  headlineCase({
     id: 'one-cluster',
     claim: true,
     when: (facts) =>

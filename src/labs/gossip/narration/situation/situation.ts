@@ -8,26 +8,26 @@ import {
   whatHappened,
 } from '../../../../kit/index.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
-import { CLUSTER_RULES, IDLE } from './cluster-cases.ts'
+import { CLUSTER_CASES, IDLE } from './cluster-cases.ts'
 import { factsOf, withRemark } from './facts.ts'
-import { HEARTBEAT_RULES } from './heartbeat-cases.ts'
-import { ALL_KNOW, REQUEST_RULES, SPREADING_RULES, STUCK_RULES } from './news-cases.ts'
-import { NEWCOMER_RULES } from './newcomer-cases.ts'
-import { PROBE_RULES } from './probe-cases.ts'
-import { NO_SERVER, RECOVERY_RULES } from './recovery-cases.ts'
+import { HEARTBEAT_CASES } from './heartbeat-cases.ts'
+import { ALL_KNOW, REQUEST_CASES, SPREADING_CASES, STUCK_CASES } from './news-cases.ts'
+import { NEWCOMER_CASES } from './newcomer-cases.ts'
+import { PROBE_CASES } from './probe-cases.ts'
+import { NO_SERVER, RECOVERY_CASES } from './recovery-cases.ts'
 import { suggest } from './suggestions.ts'
 
-/** The first rule that applies gives the headline. */
-export const RULES = [
+/** The first case that applies gives the headline. */
+export const CASES = [
   NO_SERVER,
-  ...HEARTBEAT_RULES,
-  ...NEWCOMER_RULES,
-  ...REQUEST_RULES,
-  ...RECOVERY_RULES,
-  ...SPREADING_RULES,
-  ...PROBE_RULES,
-  ...STUCK_RULES,
-  ...CLUSTER_RULES,
+  ...HEARTBEAT_CASES,
+  ...NEWCOMER_CASES,
+  ...REQUEST_CASES,
+  ...RECOVERY_CASES,
+  ...SPREADING_CASES,
+  ...PROBE_CASES,
+  ...STUCK_CASES,
+  ...CLUSTER_CASES,
   ALL_KNOW,
   IDLE,
 ]
@@ -57,7 +57,7 @@ function anchored({ subject, state }: Headline, { matrix }: GossipView, { events
 
 export const situate: Situate<GossipView> = (view, context) => {
   const facts = factsOf(view, context)
-  const headline = chooseHeadline(RULES, facts, context) ?? whatHappened(context)
+  const headline = chooseHeadline(CASES, facts, context) ?? whatHappened(context)
   // Heartbeat detectors keep the chain of causes.
   const phases = view.heartbeats === null ? (headline.phases ?? []) : undefined
   const text = withRemark(headline.text, joinsText(view, context, headline.text))

@@ -1,10 +1,10 @@
-import { joinSentences, rulesOver, subjects, who } from '../../../../kit/index.ts'
+import { joinSentences, casesOver, subjects, who } from '../../../../kit/index.ts'
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
 import { busy, electionOf, resigns, until, WHY } from './words.ts'
 
-const rule = rulesOver<Facts>()
+const headlineCase = casesOver<Facts>()
 
 /** The latest campaign of the servers that can win, or before any, the silence that they wait in. */
 function electionSubject({ election: { tries, former }, electable }: Facts) {
@@ -30,8 +30,8 @@ function deafVoter({ linkCut, leader, election, view, voters, world, lines, conf
 }
 
 /** From the loss of a leader until the next one wins. */
-export const ELECTION_RULES = [
-  rule({
+export const ELECTION_CASES = [
+  headlineCase({
     id: 'handover',
     when({ leader, lines }) {
       const line = linesOf(lines, 'handsOver', 'keptLead', 'elected').at(-1)
@@ -47,7 +47,7 @@ export const ELECTION_RULES = [
         { why: WHY.handover },
       ),
   }),
-  rule({
+  headlineCase({
     id: 'split-vote',
     when: ({ leader, election }) => leader === undefined && election.split,
     say: ({ election, fault, hasOtherFault }, { details: { term }, seq }) =>
@@ -60,7 +60,7 @@ export const ELECTION_RULES = [
         election.waits,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'race',
     when({ leader, context, election }) {
       const [first, second, third] = election.tries
@@ -74,7 +74,7 @@ export const ELECTION_RULES = [
         election.waits,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'link-cut',
     claim: 'certain',
     when: deafVoter,
@@ -85,7 +85,7 @@ export const ELECTION_RULES = [
         leader ? until(context, due) : election.waits,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'higher-term',
     when({ leader, election: { outdated, deposals, former, refusals }, electable, context, isRepair }) {
       const deposal = deposals.findLast(({ about }) => about[0] === former?.id)
@@ -105,7 +105,7 @@ export const ELECTION_RULES = [
         election.waits,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'candidate-refused',
     when: ({ leader, election }) => leader === undefined && election.refusals[0]?.about[1],
     say({ election: { refusals, waits }, voters }, id) {
@@ -113,7 +113,7 @@ export const ELECTION_RULES = [
       return busy(text, electionOf(refusals[0]), waits)
     },
   }),
-  rule({
+  headlineCase({
     id: 'leader-resigns',
     when: ({ leader, election: { resignation, former } }) =>
       leader === undefined && resignation?.about[0] === former?.id && resignation,
@@ -124,7 +124,7 @@ export const ELECTION_RULES = [
         election.waits,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'leader-lost',
     claim: true,
     when: ({ leader, election }) => leader === undefined && election.absence,
@@ -142,7 +142,7 @@ export const ELECTION_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'no-leader',
     when: ({ leader }) => leader === undefined,
     say(facts) {

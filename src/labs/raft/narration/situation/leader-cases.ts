@@ -7,7 +7,7 @@ import {
   obstacle,
   plural,
   repairs,
-  rulesOver,
+  casesOver,
   subjects,
   verb,
   who,
@@ -21,7 +21,7 @@ import { busy, calm, electionOf, entryName, resigns, stuck, WHY } from './words.
 
 type LeaderFacts = Facts & { leader: ServerView }
 
-const rule = rulesOver<LeaderFacts>()
+const headlineCase = casesOver<LeaderFacts>()
 
 const leads = ({ id, term }: ServerView): string => `${who(id)} leads term ${term}.`
 
@@ -52,8 +52,8 @@ function repairSubject({ leader, lines, context, config }: LeaderFacts) {
 const shutDown = ({ id }: ServerView) => crashOf(id, `Shut ${who(id)} down`)
 
 /** A leader is connected to a majority: its work, or else the outcome of the last action. */
-export const LEADER_RULES = [
-  rule({
+export const LEADER_CASES = [
+  headlineCase({
     id: 'join-stuck',
     claim: 'certain',
     when({ join, leader, world }) {
@@ -68,7 +68,7 @@ export const LEADER_RULES = [
       return stuck(text, WHY.learner, { about: [id], suggestions: repairs(world, [id]) })
     },
   }),
-  rule({
+  headlineCase({
     id: 'awaits-own-entry',
     claim: true,
     when({ config: { leaderNoop, mistakes }, leader, join, laggards, election }) {
@@ -83,7 +83,7 @@ export const LEADER_RULES = [
         about: [leader.id],
       }),
   }),
-  rule({
+  headlineCase({
     id: 'join-refused',
     when: ({ join, config, away, view }) =>
       config.strictReconfigCheck &&
@@ -98,7 +98,7 @@ export const LEADER_RULES = [
         suggestions: repairs(world, away),
       }),
   }),
-  rule({
+  headlineCase({
     id: 'joins',
     claim: true,
     when: ({ join }) => !join?.isDone && join,
@@ -115,7 +115,7 @@ export const LEADER_RULES = [
       })
     },
   }),
-  rule({
+  headlineCase({
     id: 'members-change',
     claim: true,
     when: ({ openChange, leader }) => openChange?.term === leader.term,
@@ -128,7 +128,7 @@ export const LEADER_RULES = [
       return busy(text, changeSubject(facts), { why: WHY.change })
     },
   }),
-  rule({
+  headlineCase({
     id: 'members-changed',
     when: ({ change, leader, openChange, join }) =>
       !openChange && (join ? join.isListed : change && (leader.configuration?.index ?? 0) >= change.details.index),
@@ -140,7 +140,7 @@ export const LEADER_RULES = [
       return calm(text, changeSubject(facts), { why: WHY.change, tone: join && 'good', suggestions })
     },
   }),
-  rule({
+  headlineCase({
     id: 'catch-up',
     claim: true,
     when: ({ election, laggards }) => election.won === undefined && laggards[0],
@@ -155,7 +155,7 @@ export const LEADER_RULES = [
       })
     },
   }),
-  rule({
+  headlineCase({
     id: 'replicates',
     claim: true,
     when: ({ leader, world }) =>
@@ -167,7 +167,7 @@ export const LEADER_RULES = [
         name: String(entry.index),
       }),
   }),
-  rule({
+  headlineCase({
     id: 'link-bypassed',
     claim: 'certain',
     when: ({ linkCut, followers, world }) =>
@@ -181,7 +181,7 @@ export const LEADER_RULES = [
         won ? electionOf(won, about) : WHY.star,
       ),
   }),
-  rule({
+  headlineCase({
     id: 'candidate-lost',
     when: ({ election: { won, refusals, deposals }, isRepair, leader }) =>
       won && !(isRepair && deposals[0]) && refusals[0]?.about[1] !== leader.id && refusals[0]?.about[1],
@@ -191,7 +191,7 @@ export const LEADER_RULES = [
         electionOf(election.refusals[0]),
       ),
   }),
-  rule({
+  headlineCase({
     id: 'leader-deposed',
     when: ({ election, context }) => context.last && election.deposals.at(-1),
     say({ leader, election, lines, fault }, { about: [old, by], seq }) {
@@ -206,7 +206,7 @@ export const LEADER_RULES = [
       return calm(joinSentences(text, fault), electionOf({ seq }))
     },
   }),
-  rule({
+  headlineCase({
     id: 'leader-resigned',
     when: ({ election: { resignation, former } }) => resignation?.about[0] === former?.id && resignation,
     say: ({ leader, fault }, line) =>
@@ -214,7 +214,7 @@ export const LEADER_RULES = [
         about: [leader.id, ...line.about],
       }),
   }),
-  rule({
+  headlineCase({
     id: 'two-leaders',
     when: ({ view }) => view.servers.find(({ stale, status }) => stale && status === 'up'),
     say({ leader, context, followers, outage }, old) {
@@ -227,7 +227,7 @@ export const LEADER_RULES = [
       return calm(`${leads(leader)} ${text}`, subject, { about })
     },
   }),
-  rule({
+  headlineCase({
     id: 'leads-without',
     claim: true,
     when: ({ away, isJoint }) => away.length > 0 && !isJoint,
@@ -246,7 +246,7 @@ export const LEADER_RULES = [
       return calm(text, withoutSubject(facts), { about: [id, ...away] })
     },
   }),
-  rule({
+  headlineCase({
     id: 'no-vote',
     when({ view, voters, join, hasOtherFault, context: { last } }) {
       const isNews = ({ id, status }: ServerView) => status === 'up' || (last?.type === 'crash' && last.process === id)
@@ -261,7 +261,7 @@ export const LEADER_RULES = [
       return calm(`${who(id)} runs, but is no member. ${rest}`, WHY.removed, { suggestions: [shutDown(server)] })
     },
   }),
-  rule({
+  headlineCase({
     id: 'at-rest',
     claim: true,
     when: ({ away, voters }) => away.length === 0 && voters.length > 1,
@@ -280,7 +280,7 @@ export const LEADER_RULES = [
       })
     },
   }),
-  rule({
+  headlineCase({
     id: 'leads',
     when: () => true,
     say(facts) {

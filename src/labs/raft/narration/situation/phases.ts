@@ -1,7 +1,7 @@
 import { actionPhase, type Headline, type Phase, type PhaseDraft, phase, phasesInOrder } from '../../../../kit/index.ts'
 import { changePhases, electionPhases, joinPhases, repairPhases } from './cluster-phases.ts'
 import type { Facts } from './facts.ts'
-import { RECOVERY_RULES } from './recovery-cases.ts'
+import { RECOVERY_CASES } from './recovery-cases.ts'
 import { requestPhases, strandedPhases } from './request-phases.ts'
 
 const LONGEST_ACTION = 32
@@ -20,7 +20,7 @@ export function phasesOf(facts: Facts, headline: Headline): Phase[] {
 
 function draftOf(facts: Facts, { id, state, isRoutine }: Headline): PhaseDraft {
   const { request, leader, join, electable } = facts
-  if (RECOVERY_RULES.some((rule) => rule.id === id) || id === 'join-refused') return []
+  if (RECOVERY_CASES.some((one) => one.id === id) || id === 'join-refused') return []
   const isBlocked = leader === undefined && (electable.length === 0 || id === 'deaf-leader')
   if (isRoutine && !isBlocked && id !== 'join-stuck')
     return [...changePhases(facts), phase('elections', 'elections repeat')]

@@ -3,7 +3,7 @@ import {
   joinSentences,
   listOf,
   plural,
-  rulesOver,
+  casesOver,
   type Subject,
   type Suggestion,
   subjects,
@@ -17,7 +17,7 @@ import { linesOf } from '../facts.ts'
 import type { Facts } from './facts.ts'
 import { busy, calm } from './words.ts'
 
-const rule = rulesOver<Facts>()
+const headlineCase = casesOver<Facts>()
 
 /** `n1 and n5 have stopped.`, and the same without names. */
 function ofServers(ids: readonly string[], one: string, many: string): string[] {
@@ -51,8 +51,8 @@ function withLoss(
 }
 
 /** From forcing a new cluster until no server of the old one runs. */
-export const RECOVERY_RULES = [
-  rule({
+export const RECOVERY_CASES = [
+  headlineCase({
     id: 'two-clusters',
     when: ({ view, world, leader }) => leader && formerLeader(view, world),
     say(facts, old) {
@@ -60,7 +60,7 @@ export const RECOVERY_RULES = [
       return withLoss(facts, [both, 'Two clusters take writes.'], forced([old.id]))
     },
   }),
-  rule({
+  headlineCase({
     id: 'cluster-forced',
     when: ({ lines, view, voters, stopped }) =>
       linesOf(lines, 'forcedCluster')[0] && voters.length === 1 && !stopped[0] && view.recovery.founder,
@@ -72,7 +72,7 @@ export const RECOVERY_RULES = [
       return { ...told, ...(!leader && { state: 'busy', ...election.waits }), about: [id] }
     },
   }),
-  rule({
+  headlineCase({
     id: 'old-servers-run',
     when({ view: { servers, recovery } }) {
       const ids = servers.flatMap(({ id, status }) => (status === 'up' && recovery.former.includes(id) ? id : []))
@@ -84,7 +84,7 @@ export const RECOVERY_RULES = [
       return withLoss(facts, text, forced(ids), stuck)
     },
   }),
-  rule({
+  headlineCase({
     id: 'old-servers-stopped',
     when({ lines, leader }) {
       const ids = [...new Set(linesOf(lines, 'expelled').flatMap(({ about }) => about.slice(0, 1)))]
@@ -99,7 +99,7 @@ export const RECOVERY_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'wiped-member-exits',
     when: ({ lines, leader, request }) => leader && !request && linesOf(lines, 'exitedEmpty').at(-1)?.about[0],
     say: (_facts, id) =>

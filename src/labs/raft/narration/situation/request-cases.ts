@@ -6,7 +6,7 @@ import {
   listOf,
   obstacle,
   repairs,
-  rulesOver,
+  casesOver,
   subjects,
   who,
   whoAll,
@@ -19,9 +19,9 @@ import type { RequestFacts } from './request-facts.ts'
 import { awaitsOwnEntry } from './request-phases.ts'
 import { busy, calm, electionOf, until, WHY } from './words.ts'
 
-const rule = rulesOver<Facts>()
+const headlineCase = casesOver<Facts>()
 
-const READ_RULES = {
+const READ_STEPS = {
   log: 'The read goes through the log, like a write.',
   readIndex: 'The leader first checks that it still leads.',
   followerRead: 'Any server may answer, once the leader confirms.',
@@ -67,8 +67,8 @@ function replyText({ context, config }: Facts, { name, isOpen, isRepeated, commi
 }
 
 /** The user's requests, and the writes that a repair erases. */
-export const REQUEST_RULES = [
-  rule({
+export const REQUEST_CASES = [
+  headlineCase({
     id: 'wrong-answer',
     when: ({ request }) => request?.wrong,
     say: (_, wrong) => ({
@@ -78,7 +78,7 @@ export const REQUEST_RULES = [
       tells: wrong,
     }),
   }),
-  rule({
+  headlineCase({
     id: 'erased',
     // It waits for the last copy, so that it names all.
     when: ({ erasure, losers, request }) => !losers[0] && !(request?.isErased && request.isCommitted) && erasure,
@@ -99,7 +99,7 @@ export const REQUEST_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'old-leader-returns',
     claim: true,
     when: ({ isRepair, election, laggards, losers, followers, erasure }) =>
@@ -113,7 +113,7 @@ export const REQUEST_RULES = [
         electionOf(election.deposals.find(({ about }) => about[0] === id)) ?? subjects.process(id),
       ),
   }),
-  rule({
+  headlineCase({
     id: 'read-answered',
     when: ({ request }) => request?.mode && request.answer && { ...request, ...request.answer },
     say(facts, { fate, from, served, via = from }) {
@@ -125,7 +125,7 @@ export const REQUEST_RULES = [
       })
     },
   }),
-  rule({
+  headlineCase({
     id: 'committed',
     when: ({ request }) => request?.mode === null && request.isCommitted && request,
     say(facts, request) {
@@ -134,7 +134,7 @@ export const REQUEST_RULES = [
       return outcome(facts, [text, ...fate], { tone: 'good', about: committed?.about })
     },
   }),
-  rule({
+  headlineCase({
     id: 'request-stranded',
     claim: true,
     when: ({ request, world }) =>
@@ -149,7 +149,7 @@ export const REQUEST_RULES = [
       return outcome(facts, `${subject} waits on a side without a majority.`, more)
     },
   }),
-  rule({
+  headlineCase({
     id: 'read-awaits-write',
     when: (facts) => facts.request?.isUnderWay && awaitsOwnEntry(facts, facts.request) && facts.request,
     say: (_facts, { id, name }) =>
@@ -159,7 +159,7 @@ export const REQUEST_RULES = [
         { why: WHY.ownTerm },
       ),
   }),
-  rule({
+  headlineCase({
     id: 'request-awaits-election',
     claim: true,
     when: ({ request, leader, election }) =>
@@ -171,7 +171,7 @@ export const REQUEST_RULES = [
       return busy(text, subjects.request({ id }), { ...waits, why: WHY.inheritance })
     },
   }),
-  rule({
+  headlineCase({
     id: 'request-runs',
     claim: true,
     when: ({ request }) => request?.isUnderWay && request,
@@ -184,7 +184,7 @@ export const REQUEST_RULES = [
       const subject = subjects.request({ id })
       const wait = blocked && `${asSentence(blocked)} ${name} waits, and then tries the next server.`
       if (command.type === 'get')
-        return busy(`${name} reads ${command.key}. ${wait || READ_RULES[askedMode]}`, subject, {
+        return busy(`${name} reads ${command.key}. ${wait || READ_STEPS[askedMode]}`, subject, {
           ...waits,
           why: READS[askedMode][1],
         })
@@ -203,7 +203,7 @@ export const REQUEST_RULES = [
       return busy(`${name} ${deed}. ${wait || 'The leader commits it once a majority confirms.'}`, subject, more)
     },
   }),
-  rule({
+  headlineCase({
     id: 'request-unconfirmed',
     when: ({ request }) => request,
     say({ fault, leader, world }, { id, client, name, what, fate, isOpen, mode, logged, entry, answer }) {

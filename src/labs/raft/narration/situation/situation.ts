@@ -1,34 +1,34 @@
 import { chooseHeadline, repairs, type Situate, type Suggestion, whatHappened } from '../../../../kit/index.ts'
 import { clusterOf } from '../../view-model/cluster-size.ts'
 import type { RaftView } from '../../view-model/view-types.ts'
-import { ELECTION_RULES } from './election-cases.ts'
+import { ELECTION_CASES } from './election-cases.ts'
 import { experiments } from './experiments.ts'
 import { type Facts, factsOf } from './facts.ts'
-import { LEADER_RULES } from './leader-cases.ts'
+import { LEADER_CASES } from './leader-cases.ts'
 import { withNews } from './news.ts'
 import { phasesOf } from './phases.ts'
-import { RECOVERY_RULES, recoverySteps, replaceSteps } from './recovery-cases.ts'
-import { REQUEST_RULES } from './request-cases.ts'
-import { STUCK_RULES } from './stuck-cases.ts'
+import { RECOVERY_CASES, recoverySteps, replaceSteps } from './recovery-cases.ts'
+import { REQUEST_CASES } from './request-cases.ts'
+import { STUCK_CASES } from './stuck-cases.ts'
 import { nextSteps } from './suggestions.ts'
 
-/** The first rule that applies gives the headline: a forced recovery, what is stuck, then the user's request, then the cluster. */
-export const RULES = [
-  ...RECOVERY_RULES,
-  ...STUCK_RULES,
-  ...REQUEST_RULES,
-  ...ELECTION_RULES,
-  ...LEADER_RULES.map((rule) => ({
-    ...rule,
-    tell: ({ leader, ...facts }: Facts) => leader && rule.tell({ ...facts, leader }),
+/** The first case that applies gives the headline: a forced recovery, what is stuck, then the user's request, then the cluster. */
+export const CASES = [
+  ...RECOVERY_CASES,
+  ...STUCK_CASES,
+  ...REQUEST_CASES,
+  ...ELECTION_CASES,
+  ...LEADER_CASES.map((one) => ({
+    ...one,
+    tell: ({ leader, ...facts }: Facts) => leader && one.tell({ ...facts, leader }),
   })),
 ]
 
-const WITHOUT_PREDICTIONS = RULES.filter(({ claim }) => claim !== true)
+const WITHOUT_PREDICTIONS = CASES.filter(({ claim }) => claim !== true)
 
 export const situate: Situate<RaftView> = (view, context) => {
   const facts = factsOf(view, context)
-  const headline = chooseHeadline(facts.isSound ? RULES : WITHOUT_PREDICTIONS, facts, context) ?? whatHappened(context)
+  const headline = chooseHeadline(facts.isSound ? CASES : WITHOUT_PREDICTIONS, facts, context) ?? whatHappened(context)
   const phases = phasesOf(facts, headline)
   // An outcome keeps the headline while its last phases end, as they surely do.
   const isEnding =

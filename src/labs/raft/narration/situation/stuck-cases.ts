@@ -1,11 +1,11 @@
-import { crashOf, joinSentences, repairs, rulesOver, subjects, who } from '../../../../kit/index.ts'
+import { crashOf, joinSentences, repairs, casesOver, subjects, who } from '../../../../kit/index.ts'
 import { dueAt, isCut, isLonely } from '../../view-model/reach.ts'
 import { linesOf } from '../facts.ts'
 import { roundTripText } from '../round-trip.ts'
 import type { Facts } from './facts.ts'
 import { electionOf, repeats, stuck, until, WHY } from './words.ts'
 
-const rule = rulesOver<Facts>()
+const headlineCase = casesOver<Facts>()
 
 /** From this many elections of one server, or deposed leaders, on, they are told as one thing that repeats. */
 const MANY = 3
@@ -47,8 +47,8 @@ const isNews = ({ context, config, request }: Facts, line: { at: number } | unde
   line !== undefined && !request?.isOpen && context.at - line.at <= QUIET_TIMEOUTS * config.electionTimeoutMax
 
 /** Nothing commits, or the same trouble repeats. */
-export const STUCK_RULES = [
-  rule({
+export const STUCK_CASES = [
+  headlineCase({
     id: 'too-few-up',
     claim: 'certain',
     when: (facts) =>
@@ -66,7 +66,7 @@ export const STUCK_RULES = [
       return stuck(text, shortfall(facts), { about, why: WHY.majority, suggestions: repairs(world, intact) })
     },
   }),
-  rule({
+  headlineCase({
     id: 'no-majority',
     claim: 'certain',
     when: hasNoMajority,
@@ -79,7 +79,7 @@ export const STUCK_RULES = [
       return stuck(joinSentences(request?.fate, none, !request && 'Nothing commits.'), shortfall(facts), more)
     },
   }),
-  rule({
+  headlineCase({
     id: 'deaf-leader',
     claim: 'certain',
     when: deafLeader,
@@ -96,7 +96,7 @@ export const STUCK_RULES = [
       })
     },
   }),
-  rule({
+  headlineCase({
     id: 'removed-disturbs',
     when(facts) {
       const line = linesOf(facts.lines, 'refusedVote').findLast(({ details, about: [voter = '', candidate] }) => {
@@ -114,7 +114,7 @@ export const STUCK_RULES = [
         },
       ),
   }),
-  rule({
+  headlineCase({
     id: 'elections-repeat',
     when: ({ leader, election }) => leader === undefined && election.mostTries >= MANY,
     say({ request, fault, world, config, electable }) {
@@ -129,7 +129,7 @@ export const STUCK_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'leaders-change',
     when(facts) {
       const deposals = facts.election.deposals.filter(({ at }) => at > (facts.context.request?.answeredAt ?? 0))

@@ -1,4 +1,4 @@
-import { obstacle, rulesOver, sample, sidesOf, type SuggestionContext } from '../../../../kit/index.ts'
+import { obstacle, casesOver, sample, sidesOf, type SuggestionContext } from '../../../../kit/index.ts'
 import { nameOf, successorOf } from '../../protocol/chord/ids.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { hasRightFingers, knowsNeighbours, ownerOf } from '../../view-model/chord/observe.ts'
@@ -8,7 +8,7 @@ import type { Facts } from '../../view-model/facts.ts'
 /** All that Chord's headlines may depend on. */
 type ChordFacts = ReturnType<typeof chordFacts>
 
-export const rule: ReturnType<typeof rulesOver<ChordFacts>> = rulesOver()
+export const headlineCase: ReturnType<typeof casesOver<ChordFacts>> = casesOver()
 
 export function chordFacts(view: ChordView, context: SuggestionContext) {
   const { nodes, hasFingers, isAutomatic } = view

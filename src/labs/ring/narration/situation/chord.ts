@@ -11,7 +11,7 @@ import {
 } from '../../../../kit/index.ts'
 import { STABILIZE_EVERY } from '../../protocol/config.ts'
 import type { ChordView } from '../../view-model/chord/view-types.ts'
-import { chordFacts, rule } from './chord-facts.ts'
+import { chordFacts, headlineCase } from './chord-facts.ts'
 import { lookupPhases, pointerPhases } from './chord-phases.ts'
 import { busy, calm, good, list, stuck, verb, warning } from './words.ts'
 
@@ -35,8 +35,8 @@ const REJOIN =
 const lookupOf = ({ asker, key }: { asker: string; key: number }) =>
   subjects.headline('lookup', { about: [asker], key: `${key}` })
 
-export const CHORD_RULES = [
-  rule({
+export const CHORD_CASES = [
+  headlineCase({
     id: 'chord-found',
     when: ({ lookup }) => lookup?.answer === lookup?.owner && lookup,
     say(_, { asker, key, owner, usualOwner, path }) {
@@ -47,7 +47,7 @@ export const CHORD_RULES = [
       return calm(text, lookupOf({ asker, key }))
     },
   }),
-  rule({
+  headlineCase({
     id: 'chord-wrong-answer',
     when: ({ lookup }) => lookup?.answer && { ...lookup, id: lookup.answer },
     say({ isAutomatic, nodes }, { asker, key, owner, id }) {
@@ -55,7 +55,7 @@ export const CHORD_RULES = [
       return warning(text, lookupOf({ asker, key }), !isAutomatic && stabilizeAll(nodes))
     },
   }),
-  rule({
+  headlineCase({
     id: 'chord-silent-hop',
     when: ({ lookup }) => lookup?.silent && { ...lookup, ...lookup.silent },
     say: (_, { holder, key, id, obstacle, until }) => ({
@@ -66,18 +66,18 @@ export const CHORD_RULES = [
       waitsUntil: until,
     }),
   }),
-  rule({
+  headlineCase({
     id: 'chord-looking',
     when: ({ lookup }) => lookup?.isInFlight && lookup,
     say: (_, { asker, key }) => busy(`${asker} looks for key ${key}. Each hop brings the lookup closer.`),
   }),
-  rule({
+  headlineCase({
     id: 'chord-no-answer',
     when: ({ lookup }) => lookup,
     say: (_, { asker, key }) =>
       warning(`${asker} has no answer to its lookup of ${key}.`, lookupOf({ asker, key }), LOOKUP),
   }),
-  rule({
+  headlineCase({
     id: 'chord-cut',
     when: ({ sides }) => sides,
     say: (_, sides) =>
@@ -86,7 +86,7 @@ export const CHORD_RULES = [
         'A node drops a peer that does not answer. It cannot tell a crash from a cut.',
       ),
   }),
-  rule({
+  headlineCase({
     id: 'chord-stabilising',
     claim: true,
     when: ({ isResponsive, isAutomatic, outdated, rings }) => isResponsive && isAutomatic && (rings > 1 || outdated[0]),
@@ -97,7 +97,7 @@ export const CHORD_RULES = [
       return { ...told, about: outdated, isRoutine: true }
     },
   }),
-  rule({
+  headlineCase({
     id: 'chord-outdated',
     when: ({ outdated, isAutomatic }) => outdated.length > 0 && !isAutomatic,
     say({ outdated, nodes }) {
@@ -108,7 +108,7 @@ export const CHORD_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'chord-stable',
     claim: true,
     when: ({ isResponsive }) => isResponsive,
@@ -122,7 +122,7 @@ export const CHORD_RULES = [
 export const situateChord: Situate<ChordView> = (view, context) => {
   const { nodes, lookup } = view
   const facts = chordFacts(view, context)
-  const told = chooseHeadline(CHORD_RULES, facts, context) ?? whatHappened(context)
+  const told = chooseHeadline(CHORD_CASES, facts, context) ?? whatHappened(context)
   const hop = nodes.find(({ id, status }) => id === lookup?.query.path[1] && status === 'up')
   const asked = facts.lookup && lookup && lookupPhases(lookup, context, told.id === 'chord-no-answer')
   return {

@@ -3,7 +3,7 @@ import {
   obstacle,
   type ProcessId,
   type Request,
-  rulesOver,
+  casesOver,
   sidesOf,
   subjects,
   who,
@@ -25,10 +25,10 @@ import { clip, type StoreContext, valueAt } from './words.ts'
 const REPAIRS = new Set(['mend', 'restart', 'resume'])
 const TIMEOUTS = ['clientTimeout', 'requestTimeout', 'replicaTimeout']
 
-/** All that the store's rules decide on. They use `context` only for their suggestions and phases. */
+/** All that the store's cases decide on. They use `context` only for their suggestions and phases. */
 export type StoreFacts = ReturnType<typeof storeFacts>
 
-export const rule: ReturnType<typeof rulesOver<StoreFacts>> = rulesOver()
+export const headlineCase: ReturnType<typeof casesOver<StoreFacts>> = casesOver()
 
 export function storeFacts(context: StoreContext) {
   const { view, world, key, config, last, done, inputs, faults, answers, actedAt, at } = context

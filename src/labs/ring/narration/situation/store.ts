@@ -17,49 +17,49 @@ import { linesOf } from '../facts.ts'
 import { arrangedPhases } from './phases.ts'
 import { repairPhases } from './repair-phases.ts'
 import { requestPhases } from './request-phases.ts'
-import { COPY_RULES } from './cases/copies.ts'
+import { COPY_CASES } from './cases/copies.ts'
 import { DISK_WIPED, KEY_LOST, KEYS_LOST, LAST_COPY_REMOVED } from './cases/losses.ts'
-import { MEMBERSHIP_RULES } from './cases/membership.ts'
-import { NO_SERVER, OUTAGE_RULES } from './cases/outages.ts'
-import { ANSWER_RULES, FAILURE_RULES, OPEN_REQUEST_RULES } from './cases/requests.ts'
-import { EARLIER_WRITE, REPLAY_RULES, replayCauses, RESTING_RULES } from './cases/settings.ts'
-import { LOAD_RULES, SHARD_OUTAGE_RULES } from './cases/shards.ts'
+import { MEMBERSHIP_CASES } from './cases/membership.ts'
+import { NO_SERVER, OUTAGE_CASES } from './cases/outages.ts'
+import { ANSWER_CASES, FAILURE_CASES, OPEN_REQUEST_CASES } from './cases/requests.ts'
+import { EARLIER_WRITE, REPLAY_CASES, replayCauses, RESTING_CASES } from './cases/settings.ts'
+import { LOAD_CASES, SHARD_OUTAGE_CASES } from './cases/shards.ts'
 import { isAnswerShown, storeFacts } from './store-facts.ts'
 import { forRing, forShards } from './suggestions.ts'
 import { deedsText, type StoreContext } from './words.ts'
 import { LEVELS_SET, SITES_IN_REACH, UNAVAILABLE } from './cases/levels.ts'
 
-/** The first rule that applies gives the headline: what the user has begun, and then how the store stands. */
-export const STORE_RULES = [
+/** The first case that applies gives the headline: what the user has begun, and then how the store stands. */
+export const STORE_CASES = [
   DISK_WIPED,
   NO_SERVER,
-  ...OPEN_REQUEST_RULES,
-  ...REPLAY_RULES,
+  ...OPEN_REQUEST_CASES,
+  ...REPLAY_CASES,
   UNAVAILABLE,
-  ...FAILURE_RULES,
-  ...ANSWER_RULES,
+  ...FAILURE_CASES,
+  ...ANSWER_CASES,
   LAST_COPY_REMOVED,
-  ...MEMBERSHIP_RULES,
+  ...MEMBERSHIP_CASES,
   KEY_LOST,
   KEYS_LOST,
-  ...SHARD_OUTAGE_RULES,
+  ...SHARD_OUTAGE_CASES,
   EARLIER_WRITE,
-  ...COPY_RULES,
+  ...COPY_CASES,
   SITES_IN_REACH,
-  ...OUTAGE_RULES,
+  ...OUTAGE_CASES,
   LEVELS_SET,
-  ...RESTING_RULES,
-  ...LOAD_RULES,
+  ...RESTING_CASES,
+  ...LOAD_CASES,
 ]
 
 export const situateStore: Situate<RingLabView> = (view, given) => {
   const key = keyOnStage(view, given.world, followedOf(view, given.inputs))
   const now: StoreContext = { ...given, view, key, config: given.world.config as RingConfig }
   const facts = storeFacts(now)
-  const ruled = chooseHeadline(STORE_RULES, facts, now)
-  const told = ruled ?? whatHappened({ ...sinceLastAction(now), faults: facts.faults })
+  const chosen = chooseHeadline(STORE_CASES, facts, now)
+  const told = chosen ?? whatHappened({ ...sinceLastAction(now), faults: facts.faults })
   const causes = replayCauses(facts)
-  const ways = ruled?.state === 'calm' || ruled?.state === 'busy' ? [] : repairs(now.world, told.about)
+  const ways = chosen?.state === 'calm' || chosen?.state === 'busy' ? [] : repairs(now.world, told.about)
   const tour = facts.shards ? forShards(now) : forRing(now)
   return {
     ...withSiteNews(withChanges(told, now), now),

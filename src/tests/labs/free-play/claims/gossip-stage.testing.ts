@@ -113,7 +113,7 @@ export function stageFindings(world: World<Gossip>, view: GossipView, situation:
     ...[situation, ...(situation.phases ?? [])].map(({ text }) => text),
   ]
   const lit = marksOf(props).filter(({ glows }, i) => glows && truth.ids[i] !== view.newcomer?.id).length
-  const told = Object.entries(HEADLINES).find(([, rules]) => rules.test(situation.id ?? ''))?.[0] ?? subject
+  const told = Object.entries(HEADLINES).find(([, ids]) => ids.test(situation.id ?? ''))?.[0] ?? subject
   return [
     ...claimsOf(world, truth).flatMap(([words, holds]) =>
       texts.map((text) => words.test(text) && !holds(...(words.exec(text) ?? []).slice(1)) && `“${text}” is false`),

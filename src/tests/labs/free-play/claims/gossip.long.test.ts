@@ -2,7 +2,7 @@ import { must } from '../../../../base/assert.ts'
 import { acts, configures, cutOff, type Effect, ms, seconds, type World } from '../../../../kit/index.ts'
 import { check } from '../../../../labs/gossip/checks/situation.testing.ts'
 import { lab } from '../../../../labs/gossip/lab.ts'
-import { RULES } from '../../../../labs/gossip/narration/situation/situation.ts'
+import { CASES } from '../../../../labs/gossip/narration/situation/situation.ts'
 import type { GossipConfig } from '../../../../labs/gossip/protocol/config.ts'
 import type { Gossip } from '../../../../labs/gossip/types.ts'
 import { beliefOf, isLive } from '../../../../labs/gossip/view-model/beliefs.ts'
@@ -11,7 +11,7 @@ import type { GossipView } from '../../../../labs/gossip/view-model/view-types.t
 import type { Player, Screen } from '../player.testing.ts'
 import { stageFindings } from './gossip-stage.testing.ts'
 import type { Step } from './headlines.testing.ts'
-import { testRules } from './cases.testing.ts'
+import { testCases } from './cases.testing.ts'
 
 type Now = Screen<GossipView>
 type Test = (world: World<Gossip>) => boolean
@@ -80,10 +80,10 @@ const CUT_LINK = {
 const inFew = (...steps: Step<GossipView>[]) => ({ sandbox: 'detection', steps })
 const play = (...steps: Step<GossipView>[]) => ({ steps })
 
-testRules<GossipView>(
+testCases<GossipView>(
   lab,
   check,
-  RULES,
+  CASES,
   {
     'no-server': {
       holds: (copy) => upIn(worldOf(copy)).length === 0,

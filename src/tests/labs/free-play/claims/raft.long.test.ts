@@ -3,7 +3,7 @@ import { findControl } from '../../../../features/controls/find-control.ts'
 import { cutOff, type Effect, ms, seconds, type World } from '../../../../kit/index.ts'
 import { check } from '../../../../labs/raft/checks/situation.testing.ts'
 import { lab } from '../../../../labs/raft/lab.ts'
-import { RULES } from '../../../../labs/raft/narration/situation/situation.ts'
+import { CASES } from '../../../../labs/raft/narration/situation/situation.ts'
 import { ETCD } from '../../../../labs/raft/tests/etcd/etcd.testing.ts'
 import type { Raft } from '../../../../labs/raft/types.ts'
 import { currentLeader, serverState } from '../../../../labs/raft/view-model/observe.ts'
@@ -11,7 +11,7 @@ import type { RaftView } from '../../../../labs/raft/view-model/view-types.ts'
 import type { Player, Screen } from '../player.testing.ts'
 import { act, fault, sandbox } from '../raft-sandbox.testing.ts'
 import { stageFindings } from './raft-stage.testing.ts'
-import { type RuleTests, testRules } from './cases.testing.ts'
+import { type CaseTests, testCases } from './cases.testing.ts'
 
 type Now = Screen<RaftView>
 
@@ -91,7 +91,7 @@ const asBen =
     const operation = { ...(command?.type === 'invoke' && (command.operation as object)), via: 'n5' }
     return { commands: [{ type: 'invoke', client: 'c4', operation }] }
   }
-const play = (...steps: NonNullable<RuleTests<RaftView>[string]['play']>['steps']) => ({ steps: [ms(200), ...steps] })
+const play = (...steps: NonNullable<CaseTests<RaftView>[string]['play']>['steps']) => ({ steps: [ms(200), ...steps] })
 
 const DEAF = cutLinks('n2>n1', 'n3>n1', 'n4>n1', 'n5>n1')
 const CHECK_QUORUM = { type: 'configure', config: { checkQuorum: true } } as const
@@ -113,7 +113,7 @@ const FORCE = act('n4', { type: 'forceNewCluster' })
 const FORCED = [cut('n4', 'n5'), 'write', ms(300), 'crash n1 n2 n3', FORCE, seconds(1)]
 const RETURNED = [...FORCED, 'restart n1 n2 n3', seconds(1), 'write', ms(400)]
 
-const TESTS: RuleTests<RaftView> = {
+const TESTS: CaseTests<RaftView> = {
   'two-clusters': { play: play(...RETURNED) },
   'cluster-forced': { play: play(...FORCED) },
   'old-servers-run': { play: play(...FORCED, 'restart n1') },
@@ -212,7 +212,7 @@ const TESTS: RuleTests<RaftView> = {
   leads: { play: play(loss(0.1)) },
 }
 
-testRules(lab, check, RULES, TESTS, {
+testCases(lab, check, CASES, TESTS, {
   stage: stageFindings,
   openings: {
     etcd: { sandbox: 'sites', steps: AS_ETCD },

@@ -3,13 +3,13 @@ import { must } from '../../../../base/assert.ts'
 import { acts, type AnyLab, configures, cutOff, ms, seconds, type World } from '../../../../kit/index.ts'
 import { check } from '../../../../labs/ring/checks/situation.testing.ts'
 import { lab } from '../../../../labs/ring/lab.ts'
-import { CHORD_RULES } from '../../../../labs/ring/narration/situation/chord.ts'
+import { CHORD_CASES } from '../../../../labs/ring/narration/situation/chord.ts'
 import { nameOf, successorOf } from '../../../../labs/ring/protocol/chord/ids.ts'
 import type { Ring } from '../../../../labs/ring/types.ts'
 import { isLookupOutdated, latestLookup, liveIds, nodeState } from '../../../../labs/ring/view-model/chord/observe.ts'
 import type { ChordView } from '../../../../labs/ring/view-model/chord/view-types.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
-import { testRules } from './cases.testing.ts'
+import { testCases } from './cases.testing.ts'
 import { fingerTable, outdatedTable, ownerTable } from '../../../../labs/ring/view/chord/tables.ts'
 
 type Now = Screen<ChordView>
@@ -80,10 +80,10 @@ const lookUp = acts('n2', { type: 'lookup', id: 54 })
 const inHalves = ({ context }: Now) => cutOff(['n2', 'n9', 'n17', 'n24'], context.world)
 const heal = ({ context }: Now) => ({ commands: [{ type: 'mend', links: context.world.cuts } as const] })
 
-testRules<ChordView>(
+testCases<ChordView>(
   lab as AnyLab,
   check,
-  CHORD_RULES,
+  CHORD_CASES,
   {
     'chord-found': { play: { steps: [lookUp, ms(200)] } },
     'chord-wrong-answer': { play: { steps: [crash('n58'), lookUp, ms(200)] } },

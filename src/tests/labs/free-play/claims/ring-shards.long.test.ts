@@ -3,13 +3,13 @@ import { must } from '../../../../base/assert.ts'
 import { type AnyLab, asks, cutOff, ms, type World } from '../../../../kit/index.ts'
 import { check } from '../../../../labs/ring/checks/situation.testing.ts'
 import { lab } from '../../../../labs/ring/lab.ts'
-import { LOAD_RULES, SHARD_OUTAGE_RULES } from '../../../../labs/ring/narration/situation/cases/shards.ts'
+import { LOAD_CASES, SHARD_OUTAGE_CASES } from '../../../../labs/ring/narration/situation/cases/shards.ts'
 import type { KeyOperation, Outcome } from '../../../../labs/ring/protocol/operations.ts'
 import type { Ring } from '../../../../labs/ring/types.ts'
 import { newRanges } from '../../../../labs/ring/view-model/shards/load.ts'
 import type { RingLabView } from '../../../../labs/ring/view-model/view-types.ts'
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
-import { testRules } from './cases.testing.ts'
+import { testCases } from './cases.testing.ts'
 import { namesByServer } from '../../../../labs/ring/view/shards/ranges.ts'
 import { commonView, serverState } from '../../../../labs/ring/view-model/cluster.ts'
 import { keyPlace, placement } from '../../../../labs/ring/protocol/placement.ts'
@@ -90,10 +90,10 @@ const crash = (process: string) => ({ type: 'crash', process }) as const
 const ranges = (splitAt: string) => (now: Now) => newRanges(splitAt, now.context.at)
 const cutN1 = ({ context }: Now) => cutOff(['n1'], context.world)
 
-testRules<RingLabView>(
+testCases<RingLabView>(
   lab as AnyLab,
   check,
-  [...SHARD_OUTAGE_RULES, ...LOAD_RULES],
+  [...SHARD_OUTAGE_CASES, ...LOAD_CASES],
   {
     'shards-no-leader': {
       holds: (copy, now) => ableServers(copy, now, { type: 'put', key: 'x', value: 'probe' }) === 0,

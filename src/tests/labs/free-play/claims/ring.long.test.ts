@@ -8,8 +8,8 @@ import { type AnyLab, asks, cutOff, ms, type ProcessId, seconds, siteOf } from '
 import type { SituationCheck } from '../../../../kit/testing/situation-check.ts'
 import { check } from '../../../../labs/ring/checks/situation.testing.ts'
 import { lab } from '../../../../labs/ring/lab.ts'
-import { STORE_RULES } from '../../../../labs/ring/narration/situation/store.ts'
-import { LOAD_RULES, SHARD_OUTAGE_RULES } from '../../../../labs/ring/narration/situation/cases/shards.ts'
+import { STORE_CASES } from '../../../../labs/ring/narration/situation/store.ts'
+import { LOAD_CASES, SHARD_OUTAGE_CASES } from '../../../../labs/ring/narration/situation/cases/shards.ts'
 import type { RingConfig } from '../../../../labs/ring/protocol/config.ts'
 import type { KeyOperation, Outcome } from '../../../../labs/ring/protocol/operations.ts'
 import { followedOf, keyOnStage } from '../../../../labs/ring/view-model/focus.ts'
@@ -18,7 +18,7 @@ import type { KeyView, RingLabView } from '../../../../labs/ring/view-model/view
 import { Player, sandboxesOf, type Screen } from '../player.testing.ts'
 import type { Step } from './headlines.testing.ts'
 import { stageFindings } from './ring-stage.testing.ts'
-import { type RuleTests, testRules } from './cases.testing.ts'
+import { type CaseTests, testCases } from './cases.testing.ts'
 
 type Now = Screen<RingLabView>
 
@@ -117,7 +117,7 @@ const LINK = [
   { from: 'n2', to: 'n4' },
 ]
 
-const tests: RuleTests<RingLabView> = {
+const tests: CaseTests<RingLabView> = {
   'no-server': {
     holds: (copy, now) =>
       [get, put].every((request) => ableServers(copy, now, (via) => request('x', via)).length === 0),
@@ -389,7 +389,7 @@ const tests: RuleTests<RingLabView> = {
   },
 }
 
-const rules = STORE_RULES.filter((rule) => ![...SHARD_OUTAGE_RULES, ...LOAD_RULES].includes(rule))
+const cases = STORE_CASES.filter((one) => ![...SHARD_OUTAGE_CASES, ...LOAD_CASES].includes(one))
 
 /** The data centres run with Cassandra's levels, and a further sandbox with its preset. */
 const topics = lab.topics?.flatMap((topic) => {
@@ -398,7 +398,7 @@ const topics = lab.topics?.flatMap((topic) => {
   return [withSetup('local-quorum'), { ...withSetup('old-until-a-repair'), id: 'cassandra-5' }]
 })
 
-testRules({ ...lab, topics } as AnyLab, check as SituationCheck, rules, tests, {
+testCases({ ...lab, topics } as AnyLab, check as SituationCheck, cases, tests, {
   sandboxes: ['hashing', 'market', 'copies', 'sites', 'cassandra-5'],
   stage: stageFindings,
 })

@@ -4,7 +4,7 @@ import { valuesOf } from '../../../protocol/store/versions.ts'
 import { copyOf, isInConflict, standingOf } from '../../../view-model/standing.ts'
 import type { KeyView } from '../../../view-model/view-types.ts'
 import { linesOf } from '../../facts.ts'
-import { isUnconfirmed, rule } from '../store-facts.ts'
+import { isUnconfirmed, headlineCase } from '../store-facts.ts'
 import {
   busy,
   calm,
@@ -39,8 +39,8 @@ function differenceText(key: KeyView, ids: readonly ProcessId[]): string {
 const OWN_REPAIR =
   'A repair compares a server’s Merkle trees with those of the other owners of its keys, and they exchange what differs. All of them must answer.'
 
-export const COPY_RULES = [
-  rule({
+export const COPY_CASES = [
+  headlineCase({
     id: 'operator-repair',
     when({ repairer, view, context: { events, actedAt } }) {
       const end = linesOf(events, 'repairDone', 'repairFailed').find(
@@ -56,14 +56,14 @@ export const COPY_RULES = [
         : warning(`${name}’s repair has failed: ${who(end.about[1])} did not answer.`, OWN_REPAIR)
     },
   }),
-  rule({
+  headlineCase({
     id: 'copying',
     when: ({ view, context }) =>
       view.servers.some(({ id, copiesTo }) => copiesTo.some((to) => !obstacle(context.world, id, to))),
     say: ({ view: { n } }) =>
       busy(`Each key now needs ${plural(n, 'copy', 'copies')}, so the servers send their keys to the new owners.`),
   }),
-  rule({
+  headlineCase({
     id: 'conflict',
     claim: true,
     when({ copies, view }) {
@@ -80,7 +80,7 @@ export const COPY_RULES = [
       return { ...busy(text, copiesOfKey(key)), about: rivals, isRoutine: true }
     },
   }),
-  rule({
+  headlineCase({
     id: 'repairing',
     claim: true,
     when: ({ copies }) => copies && (copies.hints[0] || (copies.differing[0] && copies.isComparing)) && copies,
@@ -100,7 +100,7 @@ export const COPY_RULES = [
       return { ...busy(text, copiesOfKey(key), readNow(context, key)), about, isRoutine: true }
     },
   }),
-  rule({
+  headlineCase({
     id: 'copies-differ',
     when: ({ copies }) => copies?.differing[0] && copies,
     say({ config, context }, { key, differing }) {
@@ -113,7 +113,7 @@ export const COPY_RULES = [
       return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), turnOn, readNow(context, key))
     },
   }),
-  rule({
+  headlineCase({
     id: 'copies-agree',
     when({ isRepair, faults, copies }) {
       const key = isRepair && faults.length === 0 && copies?.key
@@ -128,7 +128,7 @@ export const COPY_RULES = [
       return good(`All ${key.owners.length} copies agree: ${state}.${remark}`, copiesOfKey(key))
     },
   }),
-  rule({
+  headlineCase({
     id: 'siblings-met',
     when({ isRepair, faults, copies }) {
       const key = isRepair && faults.length === 0 && copies?.key
@@ -141,7 +141,7 @@ export const COPY_RULES = [
         copiesOfKey(key),
       ),
   }),
-  rule({
+  headlineCase({
     id: 'only-copies-back',
     claim: true,
     when({ view, last, copies, shards, faults, isRepair, isRetimed }) {

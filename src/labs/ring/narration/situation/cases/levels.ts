@@ -2,14 +2,14 @@ import { joinSentences, listOf, obstacle, plural, repairs, siteOf } from '../../
 import { within } from '../../../protocol/levels.ts'
 import { reachOfSites } from '../../../view-model/sides.ts'
 import { inSite, levelsText, overlapText } from '../../level-words.ts'
-import { rule } from '../store-facts.ts'
+import { headlineCase } from '../store-facts.ts'
 import { requestsAcross, weakerLevel } from '../suggestions.ts'
 import { calm, clip, letAsk, stuck, verb, warning } from '../words.ts'
 import { faultText } from './outages.ts'
 import { only, whose } from './requests.ts'
 import { hasSet, isAtRest, isCopied } from './settings.ts'
 
-export const UNAVAILABLE = rule({
+export const UNAVAILABLE = headlineCase({
   id: 'unavailable',
   when: ({ failure }) =>
     failure?.outcome?.type === 'failed' &&
@@ -36,7 +36,7 @@ export const UNAVAILABLE = rule({
   },
 })
 
-export const SITES_IN_REACH = rule({
+export const SITES_IN_REACH = headlineCase({
   id: 'sites-in-reach',
   claim: true,
   when: ({ outage, view, isRetimed }) => view.sites && !isRetimed && outage,
@@ -75,7 +75,7 @@ export const SITES_IN_REACH = rule({
   },
 })
 
-export const LEVELS_SET = rule({
+export const LEVELS_SET = headlineCase({
   id: 'levels-set',
   claim: true,
   when: (facts) => facts.view.sites && hasSet(facts, 'r', 'w') && isAtRest(facts) && isCopied(facts) && facts.view,

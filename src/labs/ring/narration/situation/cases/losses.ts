@@ -1,13 +1,13 @@
 import { joinSentences, who } from '../../../../../kit/index.ts'
 import { actionOf } from '../../../view-model/focus.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
-import { rule } from '../store-facts.ts'
+import { headlineCase } from '../store-facts.ts'
 import { clip, copiesOfKey, keysText, stoppedText, verb, warning } from '../words.ts'
 
 export const lostText = (keys: readonly { key: string }[]): string =>
   `${keysText(keys)} ${verb(keys, 'is', 'are')} lost.`
 
-export const DISK_WIPED = rule({
+export const DISK_WIPED = headlineCase({
   id: 'disk-wiped',
   when: ({ last, context, view, lostWrite }) => last?.type === 'wipe' && (view.lost[0] ?? lostWrite) && context.wiped,
   say({ view: { lost }, lostWrite: tells }, { clause }) {
@@ -16,7 +16,7 @@ export const DISK_WIPED = rule({
   },
 })
 
-export const LAST_COPY_REMOVED = rule({
+export const LAST_COPY_REMOVED = headlineCase({
   id: 'last-copy-lost',
   when: ({ view, removed }) => removed && view.lost.some((key) => copyOf(key, removed)) && removed,
   say({ view, lostWrite: tells }, id) {
@@ -28,7 +28,7 @@ export const LAST_COPY_REMOVED = rule({
   },
 })
 
-export const KEY_LOST = rule({
+export const KEY_LOST = headlineCase({
   id: 'key-lost',
   claim: true,
   when: ({ key, view, isRush }) => key && !isRush && isLost(key, view) && key,
@@ -37,7 +37,7 @@ export const KEY_LOST = rule({
 })
 
 /** Gives way to a key that the user asks for or picks, and to the sides of a cut. */
-export const KEYS_LOST = rule({
+export const KEYS_LOST = headlineCase({
   id: 'keys-lost',
   when: ({ view, shards, outage, context: { inputs } }) =>
     view.lost[0] &&

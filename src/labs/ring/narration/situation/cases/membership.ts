@@ -7,7 +7,7 @@ import { arrivedOf, isRestoring } from '../../../view-model/table/transfers.ts'
 import type { ChangeView, RingLabView } from '../../../view-model/view-types.ts'
 import { linesOf } from '../../facts.ts'
 import { membershipPhases } from '../membership-phases.ts'
-import { rule, type StoreFacts } from '../store-facts.ts'
+import { headlineCase, type StoreFacts } from '../store-facts.ts'
 import {
   areNamed,
   busy,
@@ -49,8 +49,8 @@ function selectedKey({ context: { inputs, view } }: StoreFacts, server: string) 
   return isSelected ? { subject: subjects.headline('place', { key, about: [server] }) } : {}
 }
 
-export const MEMBERSHIP_RULES = [
-  rule({
+export const MEMBERSHIP_CASES = [
+  headlineCase({
     id: 'refuses-to-start',
     claim: 'certain',
     when({ context: { events, actedAt }, stopped }) {
@@ -66,7 +66,7 @@ export const MEMBERSHIP_RULES = [
       return { ...stuck(text, why, { control: `remove-server=${id}`, label: `Remove ${who(id)}` }), about: [id] }
     },
   }),
-  rule({
+  headlineCase({
     id: 'change-blocked',
     claim: 'certain',
     when: ({ movers }) => movers.find(({ causes }) => causes.length > 0),
@@ -85,7 +85,7 @@ export const MEMBERSHIP_RULES = [
       return { ...told, about: [id], phases: membershipPhases(context, { server: id, type }) }
     },
   }),
-  rule({
+  headlineCase({
     id: 'change-interrupted',
     claim: 'certain',
     when: ({ stopped }) =>
@@ -100,7 +100,7 @@ export const MEMBERSHIP_RULES = [
       return { ...stuck(text, why), about: [id] }
     },
   }),
-  rule({
+  headlineCase({
     id: 'changing',
     claim: 'certain',
     when: ({ movers, view }) => movers.find(({ id }) => id === view.change?.server) ?? movers[0],
@@ -118,7 +118,7 @@ export const MEMBERSHIP_RULES = [
       }
     },
   }),
-  rule({
+  headlineCase({
     id: 'removed',
     when(facts) {
       const { change, keys, keyCount } = facts.view
@@ -127,7 +127,7 @@ export const MEMBERSHIP_RULES = [
     },
     say: (facts, change) => ({ ...ofRemoval(facts, change), ...selectedKey(facts, change.server) }),
   }),
-  rule({
+  headlineCase({
     id: 'changed',
     when: ({ changed }) => changed,
     say: (facts, change) => ({

@@ -1,13 +1,13 @@
 import { cutOffServers, hasSites, namesBySite, plural, repairs, siteNews, who } from '../../../../../kit/index.ts'
 import { quorumOn } from '../../../view-model/sides.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
-import { rule, type StoreFacts } from '../store-facts.ts'
+import { headlineCase, type StoreFacts } from '../store-facts.ts'
 import { requestsAcross } from '../suggestions.ts'
 import { calm, clip, keysText, letAsk, list, ONE_COPY, stoppedText, stuck, verb, warning } from '../words.ts'
 
 type Outage = NonNullable<StoreFacts['outage']>
 
-export const NO_SERVER = rule({
+export const NO_SERVER = headlineCase({
   id: 'no-server',
   claim: 'certain',
   when: ({ view }) => view.servers.every(({ status }) => status === 'down' || status === 'paused'),
@@ -24,8 +24,8 @@ export function faultText({ stopped, context }: StoreFacts, { isCut, sides }: Ou
   return `The network is cut, and ${stopped[1] ? `${stopped.length} servers stopped` : stoppedText(stopped, context.world)}`
 }
 
-export const OUTAGE_RULES = [
-  rule({
+export const OUTAGE_CASES = [
+  headlineCase({
     id: 'only-copy-out-of-reach',
     claim: true,
     when: ({ outage, view }) =>
@@ -40,7 +40,7 @@ export const OUTAGE_RULES = [
       return stuck(text, ONE_COPY, read || null, ...repairs(facts.context.world, missed.owners))
     },
   }),
-  rule({
+  headlineCase({
     id: 'owners-in-reach',
     claim: true,
     when({ outage, isRetimed, stopped, view }) {
@@ -61,7 +61,7 @@ export const OUTAGE_RULES = [
       return stuck(text, why, ...repairs(context.world, key.owners), ...requests)
     },
   }),
-  rule({
+  headlineCase({
     id: 'only-holder-down',
     when({ outage, stopped: [server, other], faults, view }) {
       const keys = view.keys.filter(({ copies }) => copies.every((copy) => copy.server === server?.id))

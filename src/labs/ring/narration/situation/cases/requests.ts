@@ -1,7 +1,7 @@
 import { type Headline, joinSentences, listOf, plural, repairs, siteOf, who } from '../../../../../kit/index.ts'
 import { mergesOf } from '../../../view-model/draft.ts'
 import { isLost } from '../../../view-model/standing.ts'
-import { isUnconfirmed, rule, type StoreFacts } from '../store-facts.ts'
+import { isUnconfirmed, headlineCase, type StoreFacts } from '../store-facts.ts'
 import { waysToQuorum } from '../suggestions.ts'
 import {
   askAgainWith,
@@ -54,8 +54,8 @@ const waits = ({ givesUpAt, subject }: Request, text: string): Headline => ({
   waitsUntil: givesUpAt,
 })
 
-export const OPEN_REQUEST_RULES = [
-  rule({
+export const OPEN_REQUEST_CASES = [
+  headlineCase({
     id: 'waiting-in-vain',
     when: ({ waiting }) => (waiting?.unheard ?? waiting?.unforwarded) && waiting,
     say(_, request) {
@@ -64,7 +64,7 @@ export const OPEN_REQUEST_RULES = [
       return waits(request, `${did}, but ${(unheard ?? unforwarded)?.clause}.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'short-of-quorum',
     claim: true,
     when({ waiting, view, context: { world } }) {
@@ -77,7 +77,7 @@ export const OPEN_REQUEST_RULES = [
       return waits(request, `${whose(request)} needs ${needs}, and ${who(tally?.coordinator)} can get ${only(alive)}.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'asking',
     when: ({ waiting }) => waiting,
     say(facts, request) {
@@ -101,8 +101,8 @@ function failed(facts: StoreFacts, request: Request, text: string, ...ways: Sugg
   return warning(text, subject, again.type !== 'find' && letAsk(facts.context, client, again, 'Ask again'), ...ways)
 }
 
-export const FAILURE_RULES = [
-  rule({
+export const FAILURE_CASES = [
+  headlineCase({
     id: 'caught-up',
     when: ({ failure, isRepair, copies }) =>
       isRepair &&
@@ -117,14 +117,14 @@ export const FAILURE_RULES = [
       return failed(facts, { ...failure, ...(isItsOwn && { subject: copiesOfKey(key) }) }, text)
     },
   }),
-  rule({
+  headlineCase({
     id: 'no-answer',
     when: ({ failure }) => failure?.unheard && failure,
     say(facts, request) {
       return failed(facts, request, `${whose(request)} got no answer: ${request.unheard?.clause}.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'future-owner-silent',
     when({ failure, context }) {
       const { owners = [], quotas = [], coming } = failure?.tally ?? {}
@@ -140,7 +140,7 @@ export const FAILURE_RULES = [
       return failed(facts, request, text)
     },
   }),
-  rule({
+  headlineCase({
     id: 'too-few-answered',
     when({ failure }) {
       if (!failure?.tally) return false
@@ -160,7 +160,7 @@ export const FAILURE_RULES = [
       return failed(facts, request, text, ...ways)
     },
   }),
-  rule({
+  headlineCase({
     id: 'failed',
     // Without a recorded cause, the kit names the fault.
     when: ({ failure, context }) => (failure?.causes[0] || context.unaccounted.length === 0) && failure,
@@ -196,8 +196,8 @@ function missedLoss({ view }: StoreFacts, request: Request): string | false {
     : 'the latest write is lost'
 }
 
-export const ANSWER_RULES = [
-  rule({
+export const ANSWER_CASES = [
+  headlineCase({
     id: 'write-gone',
     when: ({ answer }) =>
       answer?.outcome?.type === 'written' &&
@@ -213,13 +213,13 @@ export const ANSWER_RULES = [
         : calm(`${write} was confirmed, but no server has it any more.`, why, read)
     },
   }),
-  rule({
+  headlineCase({
     id: 'found',
     when: ({ answer }) => answer?.outcome?.type === 'found' && { ...answer, ...answer.outcome },
     say: (_, { name, from, keys }) =>
       good(`${name} had to ask ${plural(from.length, 'server')} to find ${plural(keys.length, 'key')}.`, SEARCH),
   }),
-  rule({
+  headlineCase({
     id: 'siblings',
     when({ answer, view }) {
       const values = answer?.outcome && 'values' in answer.outcome ? answer.outcome.values : []
@@ -239,7 +239,7 @@ export const ANSWER_RULES = [
       )
     },
   }),
-  rule({
+  headlineCase({
     id: 'saved',
     when: ({ answer }) => answer?.outcome?.type === 'written' && { ...answer, ...answer.outcome },
     say(facts, request) {
@@ -256,7 +256,7 @@ export const ANSWER_RULES = [
       return good(`${name} has deleted ${keyName}: ${did}`, subject, read)
     },
   }),
-  rule({
+  headlineCase({
     id: 'stale-read',
     when: ({ answer }) => answer?.outcome?.type === 'read' && answer.stale && { ...answer, ...answer.outcome },
     say(facts, request) {
@@ -289,7 +289,7 @@ export const ANSWER_RULES = [
       return { ...told, tells: stale?.promise === 'broken' ? undefined : stale }
     },
   }),
-  rule({
+  headlineCase({
     id: 'read',
     when: ({ answer }) => answer?.outcome?.type === 'read' && { ...answer, ...answer.outcome },
     say(facts, request) {

@@ -3,7 +3,7 @@ import { positionOf } from '../../../protocol/store/positions.ts'
 import { plainCircle, shownShares } from '../../../view-model/shares.ts'
 import { copyOf } from '../../../view-model/standing.ts'
 import { weakWriteOf } from '../../../view-model/table/quorums.ts'
-import { rule, type StoreFacts } from '../store-facts.ts'
+import { headlineCase, type StoreFacts } from '../store-facts.ts'
 import { calm, clip, list, valueAt, verb, warning } from '../words.ts'
 import { inSite, levelsText } from '../../level-words.ts'
 
@@ -20,8 +20,8 @@ export function replayCauses({ replayed = '', view, config }: StoreFacts) {
 const CHANCE =
   'Positions fall at random, so a few can be worse than one, but many average out. A share counts all possible hashes: a few keys fall unevenly even on fair shares.'
 
-export const REPLAY_RULES = [
-  rule({
+export const REPLAY_CASES = [
+  headlineCase({
     id: 'versions-replayed',
     when: ({ replayed }) => replayed === 'versions',
     say: ({ view }) =>
@@ -29,7 +29,7 @@ export const REPLAY_RULES = [
         ? calm('Of two concurrent writes, the later timestamp now wins.')
         : calm('Writes that have not seen each other are now both kept, as siblings.'),
   }),
-  rule({
+  headlineCase({
     id: 'tokens-replayed',
     when: ({ replayed, view }) => (replayed === 'restocked' || replayed === 'tokens') && view.coming,
     say({ view, config, context }, coming) {
@@ -48,7 +48,7 @@ export const hasSet = ({ last }: StoreFacts, ...keys: string[]): boolean =>
   last?.type === 'configure' && keys.some((key) => key in last.config)
 
 /** Follows a change of W or R at once, even during a cut. */
-export const EARLIER_WRITE = rule({
+export const EARLIER_WRITE = headlineCase({
   id: 'earlier-write',
   when: (facts) => hasSet(facts, 'r', 'w') && !hasSet(facts, 'n') && weakWriteOf(facts.view),
   say: ({ view: { n, needs } }, { key, acks, lacking }) =>
@@ -73,21 +73,21 @@ const quorumsText = ({ view: { needs, sites }, config }: StoreFacts): string =>
 
 const nextText = (n: number): string => `the next ${n === 1 ? 'server' : `${n} servers`} clockwise from its hash`
 
-export const RESTING_RULES = [
-  rule({
+export const RESTING_CASES = [
+  headlineCase({
     id: 'lossy',
     when: ({ faults: [fault, other], isRush, shards }) =>
       fault?.kind === 'loss' && !other && !isRush && !shards && fault,
     say: (facts, { label }) =>
       calm(`The network has ${label}, and a coordinator sends no message twice.`, quorumsText(facts)),
   }),
-  rule({
+  headlineCase({
     id: 'link-cut',
     when: ({ faults: [fault, other], shards }) =>
       fault?.kind === 'partial-cut' && fault.about.length === 2 && !other && !shards && fault,
     say: (_, { clause }) => calm(`${capitalize(clause)}. All other links work.`),
   }),
-  rule({
+  headlineCase({
     id: 'copies-set',
     when: (facts) => hasSet(facts, 'n') && isAtRest(facts) && isCopied(facts) && facts.view,
     say(facts, { n, needs }) {
@@ -95,7 +95,7 @@ export const RESTING_RULES = [
       return calm(`Each key is now on ${nextText(n)}.${quorums}`, quorumsText(facts))
     },
   }),
-  rule({
+  headlineCase({
     id: 'quorums-set',
     claim: true,
     when: (facts) => hasSet(facts, 'r', 'w') && isAtRest(facts) && isCopied(facts) && !facts.view.sloppy && facts.view,
@@ -105,7 +105,7 @@ export const RESTING_RULES = [
       return calm(`W + R = ${w} + ${r} ${is} above the ${plural(n, 'copy', 'copies')}, ${rest}.`, quorumsText(facts))
     },
   }),
-  rule({
+  headlineCase({
     id: 'placement',
     claim: true,
     when: isAtRest,

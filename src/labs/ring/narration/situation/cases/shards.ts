@@ -1,7 +1,7 @@
 import { plural, who } from '../../../../../kit/index.ts'
 import { LETTERS } from '../../../view-model/circle-view.ts'
 import type { RingLabView } from '../../../view-model/view-types.ts'
-import { rule } from '../store-facts.ts'
+import { headlineCase } from '../store-facts.ts'
 import { calm, letAsk, list, stoppedText, stuck } from '../words.ts'
 
 /** Above this multiple of an even share, a pile is plainly over the line. */
@@ -24,8 +24,8 @@ function lettersOf({ ranges, servers }: RingLabView, ids: readonly string[]): st
   return spans.length === 0 || spans.length > 2 ? '' : ` (${spans.join(' and ')})`
 }
 
-export const SHARD_OUTAGE_RULES = [
-  rule({
+export const SHARD_OUTAGE_CASES = [
+  headlineCase({
     id: 'shards-no-leader',
     claim: 'certain',
     when: ({ shards, view, stopped }) =>
@@ -38,7 +38,7 @@ export const SHARD_OUTAGE_RULES = [
       return { ...stuck(text, `Only ${who(id)} takes writes, and nobody takes over.`), about: [id] }
     },
   }),
-  rule({
+  headlineCase({
     id: 'shards-unavailable',
     claim: true,
     when: ({ shards }) => shards?.lost[0] && shards.lost,
@@ -66,8 +66,8 @@ export const SHARD_OUTAGE_RULES = [
 ]
 
 /** In a rush, names and numbers would change faster than anybody can read them. */
-export const LOAD_RULES = [
-  rule({
+export const LOAD_CASES = [
+  headlineCase({
     id: 'shards-load',
     claim: true,
     when: ({ shards, view }) => view.layout !== 'single' && view.layout !== 'replicas' && shards?.most && shards,
@@ -84,7 +84,7 @@ export const LOAD_RULES = [
       return told(`${layout === 'ring' ? 'Hashes spread the work' : 'No shard is hot'}: at most, ${share}.`)
     },
   }),
-  rule({
+  headlineCase({
     id: 'shards-layout',
     claim: true,
     when: ({ shards }) => shards,
