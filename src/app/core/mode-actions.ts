@@ -27,7 +27,7 @@ export const modesOf = ({ use: { getState: get }, update }: PageStore) => ({
     update({ dialog, mode: next, menu: null, notices: { ...notices, plain: null } })
   },
 
-  /** Replaces the scenario by another telling of it, such as one with the answer to the reader's action. */
+  /** Changes the scenario's steps or words and keeps the run, as when a story adds its answer to the reader's action. */
   retell: (scenario: PlannedScenario, playing = get().playing): void =>
     update({ mode: amended(get().mode, { scenario }), playing }),
   markStep: (step: number): void => update({ mode: amended(get().mode, { step }) }),

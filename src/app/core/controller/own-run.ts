@@ -17,6 +17,9 @@ import type { Host } from './host.ts'
 /** The page gives up on a run after this many engine failures without a frame between them. */
 const MAX_DEATHS = 3
 
+/** More steps than any run has. A moment with this many shows all steps of its instant. */
+const ALL_STEPS = 1e12
+
 interface How extends Omit<Opening, 'at'> {
   /** For a run that was shown before: which one it is, and how far its script had come. */
   identity?: Identity | undefined
@@ -44,6 +47,7 @@ export class OwnRun extends EngineClient {
   #identity: Identity = { id: newId() }
   #expectations: readonly Expectation[] = []
   #unanswered: Unanswered | null = null
+  #restartsAt: Moment | null = null
   #deaths = 0
   #choice: ServerChoice | undefined
 
@@ -72,6 +76,11 @@ export class OwnRun extends EngineClient {
     return this.#unanswered
   }
 
+  /** Where a restart in place opens. Null unless its first frame is pending. */
+  get restartsAt(): Moment | null {
+    return this.#get().run === null ? null : this.#restartsAt
+  }
+
   /** Opens a run at an instant. Without an `identity`, it is a new run. */
   open(run: AnyRun, script: Script, expected: readonly Expectation[], at: Micros, how: How = {}): void {
     const { fired = [], identity = { id: newId() }, change, ...opening } = how
@@ -82,6 +91,7 @@ export class OwnRun extends EngineClient {
     this.#identity = identity
     this.#expectations = expected
     this.#unanswered = null
+    this.#restartsAt = isRestart && how.stopAtPart === undefined ? { at, steps: how.steps ?? ALL_STEPS } : null
     this.window = {}
     this.load({ run, script, fired, expected }, { at, ...opening })
     const origin = isRestart ? 'setup' : this.#get().origin
@@ -202,6 +212,7 @@ export class OwnRun extends EngineClient {
     const { script: _, expected: __, ...shown } = report
     const { moment, reached } = shown.frame
     this.#unanswered = null
+    this.#restartsAt = null
     this.#deaths = 0
     this.#update({
       ...shown,
@@ -221,6 +232,7 @@ export class OwnRun extends EngineClient {
     const outcome = isLost ? 'The run could not be brought back.' : `The run is back ${place}.`
     const at = isFirst ? (frame?.moment.at ?? 0) : 0
     this.#unanswered = null
+    this.#restartsAt = null
     this.start().post({ type: 'choose', choice: this.#choice })
     if (!isLost) this.load({ run, script, fired, expected: this.#expectations }, { at, tree })
     const bad = `The engine stopped: ${why}. ${outcome}`

@@ -130,3 +130,46 @@ test.each(['?lab=raft&sandbox', SITES, SCENARIO])(
     expect(await marksAfter((page) => mark(page, 2))).toEqual(['1', '1,2'])
   },
 )
+
+/** Makes a change, and reloads before the engine has answered it. */
+async function reloadAfter(change: (page: Controller) => void, { browser, tab }: Awaited<ReturnType<typeof visit>>) {
+  await browser.wait(SAVED_MS)
+  browser.latencyMs = 700
+  change(tab.page)
+  await browser.wait(100)
+  browser.latencyMs = 0
+  tab.reload()
+  await browser.wait(SAVED_MS)
+}
+
+test('a restart survives a reload before its first frame', async () => {
+  const shown = await visit()
+  const { browser, tab, actAt } = shown
+  await actAt(1, 1)
+  await reloadAfter((page) => restartWith(page, 99), shown)
+  const { run, frame, lab, notices } = tab.page.state
+  expect([run?.setup.seed, frame?.moment.at, notices.bad]).toEqual([99, lab?.engine.defaults.opensAt, null])
+  expect((await storedRuns(browser)).map(({ marks }) => marks)).toEqual([[], [1]])
+})
+
+test('new names survive a reload before their first frame', async () => {
+  const shown = await visit(SITES)
+  const { browser, tab, actAt } = shown
+  await actAt(1, 1)
+  const moment = tab.page.state.frame?.moment
+  await reloadAfter((page) => ['Oslo', 'Lima'].forEach((name) => renameSite(page, name)), shown)
+  expect([tab.page.state.run?.setup.sites?.[0]?.name, tab.page.state.frame?.moment]).toEqual(['Lima', moment])
+  expect((await storedRuns(browser)).map(({ marks }) => marks)).toEqual([[1]])
+})
+
+test('a reload during an undo brings back the run that was on screen, with its future', async () => {
+  const shown = await visit()
+  const { browser, tab, actAt } = shown
+  await actAt(2, 1)
+  await actAt(4, 2)
+  tab.page.time.seek(SECOND)
+  await reloadAfter(({ client }) => client.turnBack('undo'), shown)
+  await actAt(1, 3)
+  await browser.wait(SAVED_MS)
+  expect((await storedRuns(browser)).map(({ marks }) => marks)).toEqual([[1, 2, 3]])
+})

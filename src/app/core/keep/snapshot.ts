@@ -14,7 +14,7 @@ import { withUnanswered } from './unanswered.ts'
 const MOST_ACTIONS = 3
 const LONGEST_SUMMARY = 300
 
-/** All that is stored of the run on screen, at the address `query`. Null before its first frame. */
+/** All that is stored of the run on screen, at the address `query`. Null while a run from elsewhere is opening. */
 export function snapshotOf(page: Controller, query: string): KeptRun | null {
   const { client, host } = page
   const { state, moment } = withUnanswered(page)

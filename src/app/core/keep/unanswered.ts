@@ -5,12 +5,17 @@ import type { PageState } from '../state.ts'
 
 /**
  * The state and the moment to keep. They include the commands that the engine has not answered yet, placed as
- * `Timeline.act` will place them, because a page that leaves cannot wait. The moment is null before the first frame.
+ * `Timeline.act` will place them, because a page that leaves cannot wait. Only the engine knows the outcome of
+ * an undo, so until its frame the run on screen is kept. The moment is null while a run from elsewhere is opening.
  */
 export function withUnanswered(page: Controller, state = page.state): { state: PageState; moment: Moment | null } {
-  const { unanswered } = page.client
+  const { unanswered, restartsAt } = page.client
   const { run, frame, fired, tree } = state
-  if (unanswered === null || run === null || frame === null) return { state, moment: page.time.displayedMoment() }
+  if (run === null || frame === null) return { state, moment: restartsAt }
+  if (unanswered === null) {
+    const reached = Math.max(state.reached, frame.reached)
+    return { state: { ...state, reached }, moment: restartsAt ?? page.time.displayedMoment() }
+  }
   const { at, steps } = unanswered.at
   const within = at === frame.moment.at ? frame.stepsHere : 0
   const added = unanswered.commands.map((one) => ({ at, within, ...one }))

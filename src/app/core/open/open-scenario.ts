@@ -12,6 +12,7 @@ import { features } from '../features.ts'
 import { answerFieldsOf } from '../../../files/scenario/answer-fields.ts'
 import type { Controller } from '../controller/controller.ts'
 import { controller } from '../controller/page.ts'
+import type { Identity } from '../keep/kept-runs.ts'
 
 /** Opens a ready-made scenario, or says that there is none of this name. */
 export async function openNamed(id: string, page = controller): Promise<void> {
@@ -32,7 +33,7 @@ export async function openUndoably(id: string): Promise<void> {
 export async function openScenario(
   given: unknown,
   id = '',
-  change: { seed?: number } = {},
+  { identity, ...change }: { seed?: number; identity?: Identity | undefined } = {},
   page = controller,
 ): Promise<string | null> {
   const said = page.state.notices.bad
@@ -40,7 +41,7 @@ export async function openScenario(
   if (typeof file === 'object' && file !== null && 'sides' in file) return await openTwo(file, id, change, page)
   const read = await readScenario(engineLoaders, file, change)
   if (!read.ok) return refuse(read.error, page)
-  return await showScenario(read.value, id, said, page)
+  return await showScenario(read.value, id, said, page, identity)
 }
 
 function refuse(error: string, page: Controller): string {
@@ -75,6 +76,7 @@ export async function showScenario(
   id: string,
   said: string | null,
   page = controller,
+  identity?: Identity,
 ): Promise<string | null> {
   const lab = await page.host.loadLab(engine.id, { version: engine.version })
   if (lab === null) return `no view for ${engine.id}`
@@ -93,6 +95,6 @@ export async function showScenario(
   const [first] = steps
   // A lesson runs up to its first step, which may wait for a condition.
   const start = first !== undefined ? until : (challenge?.opensAt ?? 0)
-  page.client.open(run, script, expectations, start, first && { stopAtPart: first.part })
+  page.client.open(run, script, expectations, start, { identity, ...(first && { stopAtPart: first.part }) })
   return null
 }

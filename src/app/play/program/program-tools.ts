@@ -1,7 +1,5 @@
 import { ms, parseDuration } from '../../../base/units.ts'
 import type { FromEngine } from '../../../engine/messages.ts'
-import type { TimedCommand } from '../../../kernel/run.ts'
-import type { LabTypes } from '../../../kernel/types.ts'
 import { type Exercise, PROGRAM_LAB } from '../../../files/exercise/exercise.ts'
 import { readScenario } from '../../../files/scenario/scenario.ts'
 import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
@@ -13,14 +11,14 @@ import { DEFAULT_SEED } from '../../core/address/place.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { startAfresh } from '../../core/open/afresh.ts'
 import { engineLoaders } from '../../core/open/engines.ts'
-import { openScenario } from '../../core/open/open-scenario.ts'
 import { save } from '../../frame/controls/save.ts'
 import { useStore } from '../../core/store.ts'
 import { hasAddedCommands } from '../../core/keep/origin.ts'
-import { client, displayedMoment } from '../../core/time/playback.ts'
+import { client } from '../../core/time/playback.ts'
 import { openPort, type Port } from '../../core/worker/port.ts'
 import { nextFrame } from '../../core/worker/wait-for-frame.ts'
 import { willOpen } from '../../core/open/pending.ts'
+import { replaceProgram, showTestRun } from './edited-run.ts'
 
 const get = useStore.getState
 
@@ -46,31 +44,9 @@ export async function prepareExercise(exercise: Exercise, code: string): Promise
   return null
 }
 
-/** Replays the current run's commands with another program, up to the same instant. */
-function replace(code: string): void {
-  const { run, script, tree, frame } = get()
-  const moment = displayedMoment()
-  if (run === null || moment === null) return
-  const { setup, commands } = run
-  const again = {
-    ...run,
-    setup: { ...setup, config: { ...setup.config, code } },
-    commands: commands.filter(({ scripted }) => scripted !== true).map(atItsInstant),
-  }
-  client.open(again, script, client.expectations, moment.at, { tree: { ...tree, branches: [], redoable: false } })
-  // Without a frame the stage would unmount, and the editor would lose its focus.
-  client.keepPicture(frame)
-}
-
-/** Keeps the page's heading, so that the editor does not jump. */
-function show(scenario: ScenarioFile): ReturnType<typeof openScenario> {
-  const { question } = get()
-  return openScenario({ ...scenario, ...(question !== undefined && { question }) })
-}
-
 /** Opens a failed test's run at its failure. One that passes, or that has a pause, plays from its first command. */
 async function open(scenario: ScenarioFile): Promise<void> {
-  if ((await show(scenario)) !== null) return
+  if ((await showTestRun(scenario)) !== null) return
   actions.pause()
   actions.seek(parseDuration(scenario.until ?? '0ms') ?? 0)
   const { generation } = get()
@@ -80,12 +56,6 @@ async function open(scenario: ScenarioFile): Promise<void> {
   if (failure !== undefined && !scenario.script?.some(({ pause }) => pause)) return actions.seek(failure.at)
   actions.seek((parseDuration(scenario.script?.[0]?.at ?? '0ms') ?? 0) - ms(100))
   actions.play()
-}
-
-/** Another program takes other steps, so a command has no place among those of its instant. */
-function atItsInstant(timed: TimedCommand<LabTypes>): TimedCommand<LabTypes> {
-  const { within: _, ...command } = timed
-  return command
 }
 
 /** An engine that is silent for this long hangs in a built-in function, where steps are not counted. */
@@ -134,10 +104,10 @@ const shown = async (): Promise<void> => {
 
 export const tools: ProgramTools = {
   begin: (exercise, code) => willOpen(prepareExercise(exercise, code).then((start) => start?.())),
-  replace,
+  replace: replaceProgram,
   test,
   open,
-  play: async (scenario) => void (await show(scenario)),
+  play: async (scenario) => void (await showTestRun(scenario)),
   hasActed: () => hasAddedCommands(get()),
   download: (name, code) => save(name, new Blob([code], { type: 'text/javascript' })),
   assign: () => openAssignments('set'),

@@ -1,0 +1,42 @@
+import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
+import type { TimedCommand } from '../../../kernel/run.ts'
+import type { LabTypes } from '../../../kernel/types.ts'
+import { controller } from '../../core/controller/page.ts'
+import { isChanged } from '../../core/keep/origin.ts'
+import { withUnanswered } from '../../core/keep/unanswered.ts'
+import { openScenario } from '../../core/open/open-scenario.ts'
+
+/* An edited program plays the same run again. The run keeps its identity, unless its entry holds work that would go. */
+
+/** Replays the current run's commands with another program, up to the same instant. Branches are left behind. */
+export function replaceProgram(code: string, page = controller): void {
+  const { client } = page
+  const { state, moment } = withUnanswered(page)
+  const { run, script, tree, frame } = state
+  if (run === null || moment === null) return
+  const { setup, commands } = run
+  const again = {
+    ...run,
+    setup: { ...setup, config: { ...setup.config, code } },
+    commands: commands.filter(({ scripted }) => scripted !== true).map(atItsInstant),
+  }
+  client.open(again, script, client.expectations, moment.at, {
+    identity: tree.branches.length === 0 ? client.identity : undefined,
+    tree: { ...tree, branches: [], redoable: false },
+  })
+  // Without a frame the stage would unmount, and the editor would lose its focus.
+  client.keepPicture(frame)
+}
+
+/** Opens a test's run. It keeps the page's heading, so that the editor does not jump. */
+export function showTestRun(file: ScenarioFile, page = controller): Promise<string | null> {
+  const { state } = withUnanswered(page)
+  const { question, scenario } = state
+  const identity = scenario?.title === file.title && !isChanged(state) ? page.client.identity : undefined
+  return openScenario({ ...file, ...(question !== undefined && { question }) }, '', { identity }, page)
+}
+
+/** Another program takes other steps, so a command has no place among those of its instant. */
+function atItsInstant({ within: _, ...command }: TimedCommand<LabTypes>): TimedCommand<LabTypes> {
+  return command
+}
