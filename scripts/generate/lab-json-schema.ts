@@ -107,7 +107,7 @@ function commandSchema(lab: AnyLab): Schema {
     name,
     { type: SCALAR, description: says, examples: [example[name]] },
   ])
-  const options = new Set(lab.verbs.flatMap((verb) => verb.options))
+  const options = new Set(lab.verbs.flatMap((verb) => verb.options ?? []))
   const beside = [...options].map((option) => [
     option,
     { type: SCALAR, description: `With ${verbsWith(lab, option)}.` },
@@ -123,7 +123,7 @@ function commandSchema(lab: AnyLab): Schema {
 
 const verbsWith = ({ verbs }: AnyLab, option: string): string =>
   verbs
-    .filter(({ options }) => options.includes(option))
+    .filter(({ options = [] }) => options.includes(option))
     .map(({ name }) => name)
     .join(', ')
 

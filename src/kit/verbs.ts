@@ -20,6 +20,16 @@ export function withServer<T extends LabTypes>(
   return world.ids('server').includes(id) ? then(id) : { error: `expected a server, found “${name}”` }
 }
 
+/** A verb that has the name of an action without fields, and whose value is the server that takes it: `leave: n3`. */
+export function serverVerb<T extends LabTypes>(type: T['action']['type'], example: string, says: string): Verb<T> {
+  return {
+    name: type,
+    says,
+    example: { [type]: example },
+    read: (name, _options, world) => withServer(name, world, (id) => act(id, { type })),
+  }
+}
+
 /**
  * A client operation with the options `via` (the server to ask, added to the operation) and `client` (by default the
  * client beside that server). Both may name a site.

@@ -7,6 +7,7 @@ import { Pool } from '../pool.ts'
 import { asData, type Outcome, table } from './report.ts'
 import { columnCount, type Task } from './trials.ts'
 import { printJson, printText } from '../print.ts'
+import { figuresOf } from '../../features/definition/figures.ts'
 
 interface Options {
   lab?: string | undefined
@@ -66,7 +67,7 @@ async function run(
       for (const [column, numbers] of (await pool.run(task)).entries()) columns[column]?.set(numbers, from)
     }),
   )
-  const judgements = figureCheck.figures.map((figure) => judge(figure, columns[figure.column] as Float64Array))
+  const judgements = figuresOf(figureCheck).map((figure) => judge(figure, columns[figure.column] as Float64Array))
   return { lab, figureCheck, trials, judgements }
 }
 

@@ -1,5 +1,5 @@
 import { draw, stream } from '../../base/random.ts'
-import type { FigureCheck } from '../../features/definition/figures.ts'
+import { type FigureCheck, figuresOf } from '../../features/definition/figures.ts'
 
 /** A range of a figure check's trials, from `from` up to but not including `to`. */
 export interface Task {
@@ -29,4 +29,4 @@ export function runTrials(
 }
 
 export const columnCount = (figureCheck: FigureCheck): number =>
-  1 + Math.max(...figureCheck.figures.map(({ column }) => column))
+  1 + Math.max(...figuresOf(figureCheck).map(({ column }) => column))

@@ -91,7 +91,7 @@ function labGuesses({ verbs }: AnyLab, command: AnyCommand): ScriptCommand[] {
   const texts = textsIn(command)
   const words = [...new Set(texts.map(([, text]) => text))].slice(0, MOST_WORDS)
   const { key, value } = Object.fromEntries(texts)
-  const guesses = verbs.flatMap(({ name, options }) => {
+  const guesses = verbs.flatMap(({ name, options = [] }) => {
     const all = [`${key} = ${value}`, ...words].map((word) => ({ [name]: word }))
     for (const option of options.slice(0, MOST_OPTIONS))
       all.push(...all.flatMap((said) => words.map((word) => ({ ...said, [option]: word }))))

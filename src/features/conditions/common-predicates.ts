@@ -1,6 +1,6 @@
 import type { LabTypes, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
-import type { Predicate } from '../definition/parts/predicate.ts'
+import { byPattern, type Predicate } from '../definition/parts/predicate.ts'
 import { historyPredicates } from './history-predicates.ts'
 import { lossPredicates } from './loss-predicates.ts'
 import { siteCalled } from '../sites/own-names.ts'
@@ -10,9 +10,9 @@ export const NO_VIOLATION = 'no violation'
 export const VIOLATION = 'violation of MONITOR'
 
 /** Whether it holds for this process, or for each server of this site. */
-function each(world: World<LabTypes>, name: string | undefined, holds: (id: string) => boolean): boolean {
+function each(world: World<LabTypes>, name: string, holds: (id: string) => boolean): boolean {
   const site = siteCalled(world, name)
-  return site < 0 ? name !== undefined && world.has(name) && holds(name) : serversAt(world, site).every(holds)
+  return site < 0 ? world.has(name) && holds(name) : serversAt(world, site).every(holds)
 }
 
 /** For the labs that have sites. */
@@ -23,64 +23,54 @@ export const isInSite = <T extends LabTypes>(): Predicate<T> => ({
 })
 
 /** Built-in predicates, available in every lab. */
-const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = [
-  {
-    pattern: NO_VIOLATION,
+const COMMON_PREDICATES: readonly Predicate<LabTypes>[] = byPattern({
+  [NO_VIOLATION]: {
     says: 'No monitor has found its property broken so far, and each can still tell.',
     holds: (_world, _args, seen) => seen.violations.length === 0 && seen.undecided().length === 0,
   },
-  {
-    pattern: VIOLATION,
+  [VIOLATION]: {
     says: 'This monitor has found its property broken; a name of several words stands in double quotes.',
     holds: (_world, [name], seen) => seen.violations.some((v) => v.monitor === name),
   },
-  {
-    pattern: 'PROCESS is up',
+  'PROCESS is up': {
     says: 'It runs.',
     takesSites: true,
     holds: (world, [name]) => each(world, name, (id) => world.status(id) === 'up'),
   },
-  {
-    pattern: 'PROCESS is down',
+  'PROCESS is down': {
     says: 'It has crashed and not restarted.',
     takesSites: true,
     holds: (world, [name]) => each(world, name, (id) => world.status(id) === 'down'),
   },
-  {
-    pattern: 'PROCESS is paused',
+  'PROCESS is paused': {
     says: 'It is stopped; messages and timers wait.',
     takesSites: true,
     holds: (world, [name]) => each(world, name, (id) => world.status(id) === 'paused'),
   },
-  {
-    pattern: 'PROCESS is cut from PROCESS',
+  'PROCESS is cut from PROCESS': {
     says: 'What the first sends does not reach the second.',
     takesSites: true,
     holds: (world, [from, to]) => each(world, from, (a) => each(world, to, (b) => world.isCut(a, b))),
   },
-  {
-    pattern: 'nothing is cut',
+  'nothing is cut': {
     says: 'Every link is whole.',
     holds: (world) => world.cuts().length === 0,
   },
-  {
-    pattern: 'a message from PROCESS to PROCESS is held',
+  'a message from PROCESS to PROCESS is held': {
     says: 'The message waits at the receiver until it is delivered by hand.',
     holds: (world, [from, to]) =>
       world.flights().some((flight) => flight.held && flight.from === from && flight.to === to),
   },
-  {
-    pattern: 'TYPE from PROCESS to PROCESS is held',
+  'TYPE from PROCESS to PROCESS is held': {
     says: 'The same for messages of one type, such as AppendEntries.',
     holds: (world, [type, from, to]) =>
       world.flights().some((f) => f.held && f.message.type === type && f.from === from && f.to === to),
   },
-  {
-    pattern: 'NUMBER messages are held',
+  'NUMBER messages are held': {
     says: 'Exactly this many messages wait at their receivers.',
     holds: (world, [count]) => world.flights().filter(({ held }) => held).length === Number(count),
   },
-]
+})
 
 /** The built-in predicates available in this lab. */
 export function commonPredicatesOf(lab: AnyLab): readonly Predicate<LabTypes>[] {

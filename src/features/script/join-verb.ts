@@ -7,7 +7,6 @@ export function joinVerb<T extends LabTypes>(says: string, example = 'n6'): Verb
     name: 'join',
     says,
     example: { join: example },
-    options: [],
     read(value, _options, world) {
       if (value[0] !== example[0] || !/^.\d+$/.test(value))
         return { error: `expected a name such as “${example}”, found “${value}”` }

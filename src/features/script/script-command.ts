@@ -151,10 +151,11 @@ function readLabCommand(
   const { [verb.name]: given, as: name, ...options } = said
   const value = textOf(given)
   if (value === null) return fail(`${verb.name}: expected a text or a number, found ${JSON.stringify(given)}`)
+  const { options: allowed = [], namesProcesses = allowed.length === 0 } = verb
   const resolved: Record<string, string> = {}
   for (const [key, option] of Object.entries(options)) {
-    if (!verb.options.includes(key)) {
-      const known = [...verb.options, 'as'].join(', ')
+    if (!allowed.includes(key)) {
+      const known = [...allowed, 'as'].join(', ')
       return fail(`${verb.name}: expected one of ${known} beside it, found the unknown field “${key}”`)
     }
     const text = textOf(option)
@@ -163,7 +164,6 @@ function readLabCommand(
     if (!process.ok) return fail(`${verb.name}: ${process.error}`)
     resolved[key] = process.value
   }
-  const { namesProcesses = verb.options.length === 0 } = verb
   const names = namesProcesses === true ? value : (namesProcesses && namesProcesses.exec(value)?.[0]) || ''
   const what = readAliases(lab, names, world)
   if (!what.ok) return fail(`${verb.name}: ${what.error}`)

@@ -82,7 +82,7 @@ export interface FaultRun<T extends LabTypes> {
   readonly watch: Watch<T>
   readonly ledger: Ledger
   readonly history: History
-  /** Adds to a coverage counter. Every note is counted under its type automatically. */
+  /** Adds to a coverage counter. Notes count by themselves, as do `wiped` disks and crashes with `unsynced` writes. */
   readonly count: (counter: string, by?: number) => void
 }
 
@@ -206,7 +206,7 @@ function startRun<T extends LabTypes>(
   const bootEvents: Event<T>[] = []
   let run: FaultRun<T> | null = null
   const simulation = new Simulation<T>(lab, { setup: script.setup, commands: [] }, undefined, {
-    wants: watch.wants | ledger.wants | observed,
+    wants: watch.wants | ledger.wants | observed | eventSet(['crashed', 'wiped']),
     causes: false,
     observe(event, world) {
       const known = watch.violations.length
@@ -214,6 +214,8 @@ function startRun<T extends LabTypes>(
       ledger.observe(event, world, watch, known)
       history.add(event)
       if (event.type === 'noted') count(event.note.type)
+      if (event.type === 'crashed' && event.unsynced > 0) count('unsynced')
+      if (event.type === 'wiped') count('wiped')
       if ((observed & (1 << eventCode(event.type))) === 0) return
       if (run === null) bootEvents.push(event)
       else script.observe?.(event, run)

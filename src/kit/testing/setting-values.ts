@@ -2,7 +2,8 @@ import { must } from '../../base/assert.ts'
 import { Random, stream } from '../../base/random.ts'
 import type { Lab } from '../../features/definition/definition.ts'
 import type { Setting } from '../../features/definition/parts/setting.ts'
-import type { LabTypes } from '../../kernel/types.ts'
+import type { LabTypes, Setup } from '../../kernel/types.ts'
+import { type SetupChange, setupWith } from '../simulate.ts'
 
 type Key<T extends LabTypes> = Setting<T>['key']
 
@@ -15,6 +16,14 @@ export function drawConfig<T extends LabTypes>(lab: Lab<T>, seed: number): T['co
     .filter(({ random }) => random?.start !== undefined || random?.chance !== undefined)
     .map((setting) => [setting.key, drawStart(setting, new Random(stream(seed, `setting ${setting.key}`)))])
   return { ...lab.defaults.config, ...Object.fromEntries(drawn) }
+}
+
+/** The setup of a random run. Its settings are those of `drawConfig`, except for those in `change.config`. */
+export function drawnSetup<T extends LabTypes>(
+  lab: Lab<T>,
+  change: SetupChange<NoInfer<T>> & { seed: number },
+): Setup<T> {
+  return setupWith(lab, { ...change, config: { ...drawConfig(lab, change.seed), ...change.config } })
 }
 
 /** Draws these settings from a plan's own stream instead. The seeds that it or a test names depend on their order. */

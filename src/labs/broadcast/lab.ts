@@ -1,4 +1,13 @@
-import { labWithVariants, listSettings, ms, serversWithClients, variant } from '../../kit/index.ts'
+import {
+  constant,
+  labWithVariants,
+  listSettings,
+  ms,
+  networkWith,
+  serversWithClients,
+  uniform,
+  variant,
+} from '../../kit/index.ts'
 import { everyoneDelivers } from './checks/everyone-delivers.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { orderMonitors } from './checks/order-monitors.ts'
@@ -60,14 +69,8 @@ export const lab = labWithVariants<Broadcast>(
       minServers: 2,
       maxServers: MOST_SERVERS,
       config: DEFAULT_CONFIG,
-      network: {
-        latency: { type: 'uniform', min: ms(10), max: ms(100) },
-        loss: 0,
-        duplication: 0,
-        fifo: false,
-        bandwidth: 0,
-      },
-      disk: { sync: { type: 'constant', value: 0 }, lying: false },
+      network: networkWith(uniform(ms(10), ms(100))),
+      disk: { sync: constant(0), lying: false },
       workload: { rate: 8, readShare: 0.15, keys: 1, distribution: 'uniform' },
       opensAt: ms(20),
       speed: 0.05,

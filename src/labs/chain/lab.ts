@@ -1,4 +1,15 @@
-import { clientName, type Lab, listSettings, ms, seconds, serversWithClients, who } from '../../kit/index.ts'
+import {
+  clientName,
+  constant,
+  type Lab,
+  listSettings,
+  ms,
+  networkWith,
+  seconds,
+  serversWithClients,
+  uniform,
+  who,
+} from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
 import { savedPayments } from './checks/saved-payments.ts'
@@ -33,14 +44,8 @@ export const lab: Lab<Chain> = {
     minServers: 2,
     maxServers: 50,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(200), max: ms(400) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(200), ms(400))),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 0.2, readShare: 0, keys: 1, distribution: 'uniform' },
     opensAt: seconds(10),
     speed: 4,

@@ -1,4 +1,4 @@
-import { type Lab, listSettings, ms, who } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, uniform, who } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { savedDecisions } from './checks/saved-decisions.ts'
@@ -37,14 +37,8 @@ export const lab: Lab<Clocks> = {
     minServers: 1,
     maxServers: FRIENDS.length,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(30) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(1) }, lying: false },
+    network: networkWith(uniform(ms(20), ms(30))),
+    disk: { sync: constant(ms(1)), lying: false },
     clocks: { offset: ms(100), driftPpm: 15 },
     workload: { rate: 4, readShare: 0.1, keys: 1, distribution: 'uniform' },
     slowestLatency: ms(10_000),

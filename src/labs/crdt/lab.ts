@@ -1,4 +1,4 @@
-import { type Lab, listSettings, ms, serversWithClients } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, serversWithClients, uniform } from '../../kit/index.ts'
 import { history } from './checks/history-model.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors, watches } from './checks/monitors.ts'
@@ -35,14 +35,8 @@ export const lab: Lab<Crdt> = {
     minServers: 2,
     maxServers: MAX_DEVICES,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(140), max: ms(180) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(1) }, lying: false },
+    network: networkWith(uniform(ms(140), ms(180))),
+    disk: { sync: constant(ms(1)), lying: false },
     workload: { rate: 6, readShare: 0.5, keys: 2, distribution: 'uniform' },
     opensAt: ms(100),
     speed: 0.3,

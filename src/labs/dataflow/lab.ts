@@ -1,4 +1,15 @@
-import { clientName, type Lab, listSettings, ms, type ProcessSetup, seconds, type Topic } from '../../kit/index.ts'
+import {
+  clientName,
+  constant,
+  type Lab,
+  listSettings,
+  ms,
+  networkWith,
+  type ProcessSetup,
+  seconds,
+  type Topic,
+  uniform,
+} from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors, watches } from './checks/monitors.ts'
 import { actionText, label, outcomeText, requestWords, payload, story } from './narration/story.ts'
@@ -48,14 +59,8 @@ export const lab: Lab<Flow> = {
     minServers: 4,
     maxServers: 10,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(40), max: ms(60) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(40), ms(60))),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 1, readShare: 1, keys: 3, distribution: 'uniform' },
     slowestLatency: ms(1000),
     opensAt: seconds(1),

@@ -1,4 +1,14 @@
-import { clientName, type Lab, listSettings, ms, type ProcessSetup, seconds } from '../../kit/index.ts'
+import {
+  clientName,
+  constant,
+  type Lab,
+  listSettings,
+  ms,
+  networkWith,
+  type ProcessSetup,
+  seconds,
+  uniform,
+} from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
 import { savedKeys } from './checks/saved-keys.ts'
@@ -38,14 +48,8 @@ export const lab: Lab<Discovery> = {
     minServers: 3,
     maxServers: 5,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(30) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(20), ms(30))),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 2, readShare: 0.8, keys: 3, distribution: 'uniform' },
     slowestLatency: ms(400),
     opensAt: seconds(1),

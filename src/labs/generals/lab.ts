@@ -1,12 +1,15 @@
 import { armyName } from './view-model/describe.ts'
 import {
   clientName,
+  constant,
   type FaultKind,
   labWithVariants,
   listSettings,
   ms,
+  networkWith,
   type Study,
   type Topic,
+  uniform,
   variant,
 } from '../../kit/index.ts'
 import { history } from './checks/history-model.ts'
@@ -131,14 +134,8 @@ export const lab = labWithVariants<Generals>(
       minServers: 2,
       maxServers: 13,
       config: DEFAULT_CONFIG,
-      network: {
-        latency: { type: 'uniform', min: ms(20), max: ms(30) },
-        loss: 0,
-        duplication: 0,
-        fifo: false,
-        bandwidth: 0,
-      },
-      disk: { sync: { type: 'constant', value: ms(1) }, lying: false },
+      network: networkWith(uniform(ms(20), ms(30))),
+      disk: { sync: constant(ms(1)), lying: false },
       workload: { rate: 4, readShare: 0.3, keys: 3, distribution: 'uniform' },
       opensAt: ms(105),
       speed: 0.03,

@@ -1,4 +1,4 @@
-import { type Lab, listSettings, ms } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, uniform } from '../../kit/index.ts'
 import { metrics } from './checks/metrics.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
@@ -39,14 +39,8 @@ export const lab: Lab<Gossip> = {
     minServers: 1,
     maxServers: 10_000,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(60) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: 0 }, lying: false },
+    network: networkWith(uniform(ms(20), ms(60))),
+    disk: { sync: constant(0), lying: false },
     workload: { rate: 0.5, readShare: 0, keys: 1, distribution: 'uniform' },
     opensAt: OPENS_AT,
     speed: 0.25,

@@ -1,5 +1,5 @@
 import { stageName } from './view-model/names.ts'
-import { type Lab, listSettings, ms, type ProcessSetup } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, type ProcessSetup, uniform } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors/index.ts'
 import { savedWrites } from './checks/saved-writes.ts'
@@ -41,15 +41,9 @@ export const lab: Lab<Kafka> = {
     minServers: 1,
     maxServers: 6,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(30) },
-      loss: 0,
-      duplication: 0,
-      fifo: true,
-      bandwidth: 0,
-    },
+    network: networkWith(uniform(ms(20), ms(30)), { fifo: true }),
     // Writes reach the page cache at once. The setting `crash` decides whether they survive.
-    disk: { sync: { type: 'constant', value: 0 }, lying: false },
+    disk: { sync: constant(0), lying: false },
     workload: { rate: 10, readShare: 0, keys: 3, distribution: 'uniform' },
     opensAt: ms(700),
     speed: 0.1,

@@ -1,4 +1,4 @@
-import { CAST, type Lab, listSettings, ms, serversWithClients } from '../../kit/index.ts'
+import { CAST, constant, type Lab, listSettings, ms, networkWith, serversWithClients } from '../../kit/index.ts'
 import { monitors, watches } from './checks/monitors.ts'
 import { outcomeText, story } from './narration/story.ts'
 import { client } from './protocol/client.ts'
@@ -25,8 +25,8 @@ export const lab: Lab<Maelstrom> = {
     minServers: 1,
     maxServers: 100,
     config: DEFAULT_CONFIG,
-    network: { latency: { type: 'constant', value: ms(100) }, loss: 0, duplication: 0, fifo: false, bandwidth: 0 },
-    disk: { sync: { type: 'constant', value: 0 }, lying: false },
+    network: networkWith(constant(ms(100))),
+    disk: { sync: constant(0), lying: false },
     workload: { rate: 5, readShare: 0.5, keys: 1, distribution: 'uniform' },
     opensAt: ms(100),
     speed: 0.2,

@@ -3,10 +3,12 @@ import {
   labWithVariants,
   listSettings,
   ms,
+  networkWith,
   serversWithClients,
   type StartModel,
   type Study,
   type Topic,
+  uniform,
   variant,
 } from '../../kit/index.ts'
 import { history } from './checks/history-model.ts'
@@ -95,14 +97,8 @@ export const lab = labWithVariants<Paxos>(
       minServers: 3,
       maxServers: 9,
       config: DEFAULT_CONFIG,
-      network: {
-        latency: { type: 'uniform', min: ms(20), max: ms(30) },
-        loss: 0,
-        duplication: 0,
-        fifo: true,
-        bandwidth: 0,
-      },
-      disk: { sync: { type: 'uniform', min: ms(2), max: ms(6) }, lying: false },
+      network: networkWith(uniform(ms(20), ms(30)), { fifo: true }),
+      disk: { sync: uniform(ms(2), ms(6)), lying: false },
       workload: { rate: 10, readShare: 0.4, keys: 3, distribution: 'uniform' },
       // Two proposers have just begun.
       opensAt: ms(12),

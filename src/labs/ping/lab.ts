@@ -1,4 +1,4 @@
-import { type Lab, listSettings, ms, serversWithClients } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, serversWithClients, uniform } from '../../kit/index.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
 import { outcomeText, story } from './narration/story.ts'
@@ -29,14 +29,8 @@ export const lab: Lab<Ping> = {
     minServers: 2,
     maxServers: 12,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(60) },
-      loss: 0.02,
-      duplication: 0.02,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(20), ms(60)), { loss: 0.02, duplication: 0.02 }),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 2, readShare: 1, keys: 1, distribution: 'uniform' },
     opensAt: ms(1000),
     speed: 0.1,

@@ -1,5 +1,14 @@
 import { nameIn } from './narration/names.ts'
-import { hasSites, isInSite, type Lab, listSettings, ms, serversWithClients } from '../../kit/index.ts'
+import {
+  hasSites,
+  isInSite,
+  type Lab,
+  listSettings,
+  ms,
+  networkWith,
+  serversWithClients,
+  uniform,
+} from '../../kit/index.ts'
 import { savedWrites } from './checks/saved-writes.ts'
 import { history } from './checks/history-model.ts'
 import { metrics } from './checks/metrics.ts'
@@ -57,14 +66,8 @@ export const lab: Lab<Raft> = {
     minServers: 1,
     maxServers: 9,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(30) },
-      loss: 0,
-      duplication: 0,
-      fifo: true,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(2), max: ms(6) }, lying: false },
+    network: networkWith(uniform(ms(20), ms(30)), { fifo: true }),
+    disk: { sync: uniform(ms(2), ms(6)), lying: false },
     workload: { rate: 15, readShare: 0.4, keys: 3, distribution: 'uniform' },
     opensAt: ms(450),
     speed: 0.05,

@@ -5,7 +5,9 @@ import {
   labWithVariants,
   listSettings,
   ms,
+  networkWith,
   serversWithClients,
+  uniform,
   variant,
 } from '../../kit/index.ts'
 import { savedWrites } from './checks/saved-writes.ts'
@@ -59,14 +61,8 @@ const common: CommonParts<Ring> = {
     minServers: 1,
     maxServers: 100,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(15), max: ms(35) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(3) }, lying: false },
+    network: networkWith(uniform(ms(15), ms(35))),
+    disk: { sync: uniform(ms(1), ms(3)), lying: false },
     workload: { rate: 4, readShare: 0.5, keys: 12, distribution: 'uniform' },
     opensAt: ms(1500),
     speed: 0.1,

@@ -1,5 +1,14 @@
 import { nounOf, stageName } from './narration/names.ts'
-import { labWithVariants, listSettings, ms, type SearchModel, variant } from '../../kit/index.ts'
+import {
+  constant,
+  labWithVariants,
+  listSettings,
+  ms,
+  networkWith,
+  type SearchModel,
+  uniform,
+  variant,
+} from '../../kit/index.ts'
 import { mistakes as databaseMistakes } from './checks/database/mistakes.ts'
 import { monitors as databaseMonitors } from './checks/database/monitors.ts'
 import { savedRows } from './checks/database/saved-rows.ts'
@@ -99,14 +108,8 @@ export const lab = labWithVariants<Transactions>(
       minServers: 1,
       maxServers: 1,
       config: DEFAULT_CONFIG,
-      network: {
-        latency: { type: 'uniform', min: ms(3), max: ms(5) },
-        loss: 0,
-        duplication: 0,
-        fifo: false,
-        bandwidth: 0,
-      },
-      disk: { sync: { type: 'constant', value: ms(1) }, lying: false },
+      network: networkWith(uniform(ms(3), ms(5))),
+      disk: { sync: constant(ms(1)), lying: false },
       workload: { rate: 10, readShare: 0.5, keys: 2, distribution: 'uniform' },
       slowestLatency: ms(100),
       opensAt: ms(5),

@@ -1,4 +1,4 @@
-import { type Lab, listSettings, ms } from '../../kit/index.ts'
+import { constant, type Lab, listSettings, ms, networkWith, uniform } from '../../kit/index.ts'
 import { monitors, watches } from './checks/monitors.ts'
 import { operationText, outcomeText, payload } from './narration/labels.ts'
 import { story } from './narration/story.ts'
@@ -32,14 +32,8 @@ export const lab: Lab<Workbench> = {
     minServers: 1,
     maxServers: 50,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(10), max: ms(40) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(10), ms(40))),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 5, readShare: 0.5, keys: 1, distribution: 'uniform' },
     slowestLatency: ms(1000),
     opensAt: ms(1000),

@@ -1,4 +1,15 @@
-import { clientName, type Lab, listSettings, ms, type ProcessSetup, randomKey, seconds } from '../../kit/index.ts'
+import {
+  clientName,
+  constant,
+  type Lab,
+  listSettings,
+  ms,
+  networkWith,
+  type ProcessSetup,
+  randomKey,
+  seconds,
+  uniform,
+} from '../../kit/index.ts'
 import { history } from './checks/history.ts'
 import { mistakes } from './checks/mistakes.ts'
 import { monitors } from './checks/monitors.ts'
@@ -36,14 +47,8 @@ export const lab: Lab<Zoo> = {
     minServers: 1,
     maxServers: 9,
     config: DEFAULT_CONFIG,
-    network: {
-      latency: { type: 'uniform', min: ms(20), max: ms(30) },
-      loss: 0,
-      duplication: 0,
-      fifo: false,
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'constant', value: ms(2) }, lying: false },
+    network: networkWith(uniform(ms(20), ms(30))),
+    disk: { sync: constant(ms(2)), lying: false },
     workload: { rate: 4, readShare: 0.6, keys: 3, distribution: 'uniform' },
     opensAt: seconds(2),
     speed: 0.5,

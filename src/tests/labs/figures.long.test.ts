@@ -3,6 +3,7 @@ import { runTrials } from '../../cli/figures/trials.ts'
 import { figureChecksOnDisk } from '../../cli/loaders.ts'
 import { judge } from '../../files/scenario/judge.ts'
 import { oneIn } from '../../kit/testing/exhaustive.testing.ts'
+import { figuresOf } from '../../features/definition/figures.ts'
 
 const figureChecks = await figureChecksOnDisk()
 
@@ -16,7 +17,7 @@ describe('the published figures', () => {
 
   it.each(oneIn(5, figureChecks))('of $lab are within 3 standard errors: $figureCheck.title', ({ figureCheck }) => {
     const columns = runTrials(figureCheck, { seed: 1, from: 0, to: figureCheck.trials.short })
-    const judged = figureCheck.figures.map((figure) => judge(figure, columns[figure.column] as Float64Array))
+    const judged = figuresOf(figureCheck).map((figure) => judge(figure, columns[figure.column] as Float64Array))
     expect(judged.filter(({ ok }) => !ok)).toEqual([])
   })
 

@@ -1,15 +1,13 @@
 import { must } from '../../../base/assert.ts'
 import { MS, ms, seconds } from '../../../base/units.ts'
-import { type Event, eventSet } from '../../../kernel/event.ts'
-import { Simulation } from '../../../kernel/simulation.ts'
 import type { LabTypes } from '../../../kernel/types.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
-import type { FigureCheck, Figure } from '../../../features/definition/figures.ts'
+import type { FigureCheck } from '../../../features/definition/figures.ts'
 import { readScriptCommand } from '../../../features/script/script-command.ts'
 import type { ScriptCommand } from '../../../features/script/script.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab as raftLab } from '../../../labs/raft/lab.ts'
 import { lab as ringLab } from '../../../labs/ring/lab.ts'
+import { constant, simulate } from '../../../kit/index.ts'
 
 /** The one-way delay, in milliseconds. */
 const L = 25
@@ -18,24 +16,14 @@ const clientOf = (server: string): string => server.replace('n', 'c')
 
 /** Five settled servers, each with a client beside it. */
 function start(lab: AnyLab, config: object, seed: number) {
-  const base = defaultSetup<LabTypes>(lab, seed, SERVERS.length)
-  const setup: typeof base = {
-    ...base,
-    processes: [
-      ...base.processes.filter(({ role }) => role !== 'client'),
-      ...SERVERS.map((beside) => ({ id: clientOf(beside), role: 'client', beside })),
-    ],
-    config: { ...base.config, ...config },
-    network: { ...base.network, latency: { type: 'constant', value: ms(L) } },
-    disk: { sync: { type: 'constant', value: 0 }, lying: false },
-  }
+  const processes = [
+    ...lab.processes(SERVERS.length).filter(({ role }) => role !== 'client'),
+    ...SERVERS.map((beside) => ({ id: clientOf(beside), role: 'client', beside })),
+  ]
   const confirmed: number[] = []
-  const observe = (event: Event<LabTypes>): void => {
-    if (event.type === 'completed' && lab.outcomeText(event.outcome).verdict === 'ok') confirmed.push(event.at)
-  }
-  const world = new Simulation<LabTypes>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['completed']),
-    observe,
+  const setup = { seed, processes, config, latency: constant(ms(L)), sync: constant(0) }
+  const world = simulate<LabTypes>(lab, setup, {
+    completed: ({ outcome, at }) => lab.outcomeText(outcome).verdict === 'ok' && confirmed.push(at),
   })
   world.advanceTo(seconds(5))
   const run = (command: ScriptCommand): void => {
@@ -80,17 +68,7 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: `Five servers, L = ${L} ms each way, instant disks. Writes without faults, then one to each server in a 2 | 3 partition.`,
     trials: { short: 5, long: 200 },
     prepare: () => trial,
-    figures: EXPECTED.map(
-      ([title, published, unit, source], column): Figure => ({
-        title,
-        source,
-        column,
-        statistic: { type: 'mean' },
-        unit,
-        digits: 1,
-        published,
-        judged: 'equal',
-      }),
-    ),
+    digits: 1,
+    figures: EXPECTED.map(([title, published, unit, source]) => ({ title, published, unit, source })),
   },
 ]

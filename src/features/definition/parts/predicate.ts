@@ -43,3 +43,31 @@ export interface Seen {
   /** The client history. Long runs keep only the latest part. */
   readonly history?: { readonly records: readonly OperationRecord[] }
 }
+
+/** One argument for each word of the pattern that is in capitals. */
+type Arguments<Pattern extends string> = Pattern extends `${infer First} ${infer Rest}`
+  ? [...Arguments<First>, ...Arguments<Rest>]
+  : Pattern extends Uppercase<Pattern>
+    ? Pattern extends Lowercase<Pattern>
+      ? []
+      : [string]
+    : []
+
+/** A lab's predicates see only its own outcomes. */
+interface SeenIn<T extends LabTypes> extends Seen {
+  outcome(operation: string): { done: boolean; outcome: T['outcome'] | null }
+}
+
+/** A predicate without its pattern. */
+export interface Meaning<T extends LabTypes, Args = readonly string[]>
+  extends Omit<Predicate<T>, 'pattern' | 'holds' | 'vacuous'> {
+  holds: (world: World<T>, args: Args, seen: SeenIn<T>) => boolean
+  vacuous?: (world: World<T>, args: Args, seen: SeenIn<T>) => string | null
+}
+
+/** Lists the predicates of a table. The arguments of each get their type from its pattern. */
+export function byPattern<T extends LabTypes, Patterns extends string>(
+  table: { [Pattern in Patterns]: Meaning<NoInfer<T>, Arguments<Pattern>> },
+): Predicate<T>[] {
+  return Object.entries<Meaning<T, never>>(table).map(([pattern, meaning]) => ({ pattern, ...meaning }) as Predicate<T>)
+}

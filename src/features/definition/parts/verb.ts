@@ -40,7 +40,7 @@ export interface Verb<T extends LabTypes> {
   says: string
   example: Record<string, string>
   /** Additional keys allowed beside the name. */
-  options: readonly string[]
+  options?: readonly string[]
   /** The value, or this start of it, names processes, so its aliases are resolved first. The default without options. */
   namesProcesses?: boolean | RegExp
   /** The commands that a short form in a script stands for, or null if this is not one. */

@@ -1,7 +1,4 @@
-import type { Random } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
-import type { Setup, World } from '../../../kernel/types.ts'
+import { ms, type Random, seconds, type Setup, setupWith, uniform, type World } from '../../../kit/index.ts'
 import type { FaultPlan } from '../../../kit/testing/fault-runs.ts'
 import { lab } from '../lab.ts'
 import { type BroadcastConfig, OPENING_BALANCE } from '../protocol/config.ts'
@@ -23,9 +20,7 @@ export const plan: FaultPlan<Broadcast> = {
   script: ({ seed, random, config }) => ({
     setup: drawSetup(seed, random, config),
     schedule: { from: ms(100), until: seconds(3), gap: { min: ms(50), max: ms(400) } },
-    observes: ['crashed'],
     observe(event, { count }) {
-      if (event.type === 'crashed' && event.unsynced > 0) count('unsynced')
       if (event.type === 'noted' && event.note.type === 'arrived' && event.note.waits) count('held back')
     },
     afterHealing({ simulation }) {
@@ -36,16 +31,15 @@ export const plan: FaultPlan<Broadcast> = {
 }
 
 function drawSetup(seed: number, random: Random, change: Partial<BroadcastConfig>): Setup<Broadcast> {
-  const config: BroadcastConfig = {
-    ...drawConfig(lab, seed),
-    ...change,
-  }
-  return {
-    ...defaultSetup(lab, seed, random.pick([2, 3, 3, 4, 4, 5, config.relay ? 4 : 8]), config),
-    network: { ...lab.defaults.network, loss: random.pick([0, 0.05, 0.2]), duplication: random.pick([0, 0.1]) },
-    disk: { sync: { type: 'uniform', min: 0, max: ms(random.pick([2, 40])) }, lying: false },
-    workload: { ...lab.defaults.workload, rate: 12 },
-  }
+  const config = { ...drawConfig(lab, seed), ...change }
+  return setupWith(lab, {
+    seed,
+    config,
+    servers: random.pick([2, 3, 3, 4, 4, 5, config.relay ? 4 : 8]),
+    network: { loss: random.pick([0, 0.05, 0.2]), duplication: random.pick([0, 0.1]) },
+    sync: uniform(0, ms(random.pick([2, 40]))),
+    workload: { rate: 12 },
+  })
 }
 
 function chatProblem(world: World<Broadcast>): string | null {

@@ -1,20 +1,8 @@
-import {
-  defaultSetup,
-  eventSet,
-  type FigureCheck,
-  type Figure,
-  must,
-  ms,
-  MS,
-  type ProcessId,
-  seconds,
-  Simulation,
-} from '../../../kit/index.ts'
+import { constant, type FigureCheck, ms, MS, must, type ProcessId, seconds, simulate } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import type { BroadcastConfig, Order } from '../protocol/config.ts'
 import type { Request } from '../protocol/requests.ts'
 import type { Recording } from '../protocol/state.ts'
-import type { Broadcast } from '../types.ts'
 import { request } from '../view-model/requests.ts'
 import { chatOf, packetsSent } from './states.ts'
 
@@ -23,15 +11,10 @@ const DELAY = ms(10)
 
 /** A cluster with a constant delay. `parts` collects each server's latest recording. */
 function begin(servers: number, config: Partial<BroadcastConfig>) {
-  const network = { ...lab.defaults.network, latency: { type: 'constant', value: DELAY } } as const
-  const setup = { ...defaultSetup(lab, 1, servers, { ...lab.defaults.config, ...config }), network }
   const parts = new Map<ProcessId, { recording: Recording; at: number }>()
-  const simulation = new Simulation<Broadcast>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['noted']),
-    observe(event) {
-      if (event.type === 'noted' && 'recording' in event.note)
-        parts.set(event.process, { recording: event.note.recording, at: event.at })
-    },
+  const setup = { servers, config, latency: constant(DELAY) }
+  const simulation = simulate(lab, setup, {
+    noted: ({ note, process, at }) => 'recording' in note && parts.set(process, { recording: note.recording, at }),
   })
   /** Acts, and lets `wait` pass. */
   const act = (id: ProcessId, action: Request, wait = 0): void => {
@@ -43,24 +26,12 @@ function begin(servers: number, config: Partial<BroadcastConfig>) {
 
 /** A figure check without chance: one trial, and one figure for each of its numbers. */
 function exact(
-  about: Pick<FigureCheck, 'id' | 'title' | 'setup'> & Pick<Figure, 'source' | 'unit'>,
-  published: Readonly<Record<string, number>>,
+  about: Pick<FigureCheck, 'id' | 'title' | 'setup' | 'source' | 'unit'>,
+  numbers: Readonly<Record<string, number>>,
   measure: () => readonly number[],
 ): FigureCheck {
-  const { source, unit, ...rest } = about
-  const figures = Object.entries(published).map(
-    ([title, number], column): Figure => ({
-      title,
-      source,
-      unit,
-      column,
-      statistic: { type: 'mean' },
-      digits: 3,
-      published: number,
-      judged: 'equal',
-    }),
-  )
-  return { ...rest, trials: { short: 2, long: 2 }, prepare: () => measure, figures }
+  const figures = Object.entries(numbers).map(([title, published]) => ({ title, published }))
+  return { ...about, digits: 3, trials: { short: 2, long: 2 }, prepare: () => measure, figures }
 }
 
 /** n1 sends m1 and m3, n2 sends m2 after m1, and n3 receives them in this order. */

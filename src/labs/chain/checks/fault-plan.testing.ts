@@ -1,15 +1,12 @@
-import { seconds } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
+import { type Command, seconds, type Simulation } from '../../../kit/index.ts'
 import type { FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import { MERCHANT } from '../protocol/config.ts'
 import { STRATEGIES } from '../protocol/state.ts'
 import { type Chain, FLAWS } from '../types.ts'
 import { allReceipts, followOneTip, nodeState, walletState } from '../view-model/states.ts'
 import { WalletAudit } from './wallet-audit.testing.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /**
  * Crashes, cuts, attackers and invalid blocks. After healing, all nodes must come to follow one tip. Harsh runs also
@@ -28,15 +25,16 @@ export const plan: FaultPlan<Chain> = {
   script({ seed, random, config, isHarsh }) {
     const audit = new WalletAudit()
     return {
-      setup: {
-        ...defaultSetup(lab, seed, 3 + random.int(3), {
-          ...drawConfig(lab, seed),
+      setup: drawnSetup(lab, {
+        seed,
+        servers: 3 + random.int(3),
+        config: {
           ...drawInOrder(lab, random, ['topic', 'window', 'tieBreak', 'warpRule']),
           ...(isHarsh && { confirmations: random.pick([0, 1, 3]), power: random.pick([0, 70]) }),
           ...config,
-        }),
-        workload: lab.defaults.workload,
-      },
+        },
+        workload: {},
+      }),
       schedule: { from: seconds(5), until: seconds(200), gap: { min: seconds(3), max: seconds(20) } },
       odds: { restart: 0.25, resume: 0.3, mend: 0.35, crash: 0.42, pause: 0.46 },
       extraFault: (run, process, dice) =>

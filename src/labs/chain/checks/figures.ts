@@ -1,4 +1,4 @@
-import { type FigureCheck, type Figure, type Micros, ms, must, seconds, type Simulation } from '../../../kit/index.ts'
+import { type FigureCheck, type Micros, ms, must, seconds, type Simulation } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { ancestor } from '../protocol/block.ts'
 import type { ChainConfig } from '../protocol/config.ts'
@@ -6,21 +6,6 @@ import { doubleSpend, trial } from '../studies/attacks.ts'
 import { overtakes, selfishShare } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { minedBy, nodeState } from '../view-model/states.ts'
-
-const figures = (
-  source: string,
-  rows: readonly (readonly [title: string, published: number, unit?: string])[],
-): Figure[] =>
-  rows.map(([title, published, unit = 'share'], column) => ({
-    title,
-    source,
-    column,
-    statistic: { type: 'mean' },
-    unit,
-    digits: unit === 'share' ? 2 : 3,
-    published,
-    judged: 'equal',
-  }))
 
 const first = (run: Simulation<Chain>) => must(nodeState(run, 'n1'), 'n1')
 const ATTACKS = [
@@ -67,10 +52,12 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'A delay of 1 ms and a fixed difficulty. The attacker must get ahead, and gives up 20 blocks behind.',
     trials: { short: 100, long: 4000 },
     prepare: () => (seed) => ATTACKS.map(([power, depth]) => Number(doubleSpend(lab, seed, power, depth).isStolen)),
-    figures: figures(
-      'Rosenfeld 2014, §4, for a lead of one block',
-      ATTACKS.map(([power, depth]) => [`${power} % against ${depth}`, overtakes(power / 100, depth).ahead]),
-    ),
+    source: 'Rosenfeld 2014, §4, for a lead of one block',
+    unit: 'share',
+    figures: ATTACKS.map(([power, depth]) => ({
+      title: `${power} % against ${depth}`,
+      published: overtakes(power / 100, depth).ahead,
+    })),
   },
   {
     id: 'selfish',
@@ -78,11 +65,12 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'A selfish miner with 40 %, a delay of 1 ms and a fixed difficulty, for 3,000 intervals.',
     trials: { short: 10, long: 60 },
     prepare: () => (seed) => [...selfish(seed, 'first'), ...selfish(seed, 'random').slice(0, 1)],
-    figures: figures('Eyal & Sirer 2014, equation 8', [
-      ['Share of the chain, first seen wins', selfishShare(0.4, 0)],
-      ['Blocks per interval; honestly 0.4', 0.341, 'blocks'],
-      ['Share of the chain, random tie break', selfishShare(0.4, 0.5)],
-    ]),
+    source: 'Eyal & Sirer 2014, equation 8',
+    figures: [
+      { title: 'Share of the chain, first seen wins', published: selfishShare(0.4, 0), unit: 'share' },
+      { title: 'Blocks per interval; honestly 0.4', published: 0.341, unit: 'blocks', digits: 3 },
+      { title: 'Share of the chain, random tie break', published: selfishShare(0.4, 0.5), unit: 'share' },
+    ],
   },
   {
     id: 'interval',
@@ -90,7 +78,8 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'A window of 20 blocks, measured over 20 windows.',
     trials: { short: 20, long: 200 },
     prepare: () => meanInterval,
-    figures: figures('The difficulty rule of Bitcoin Core', [['window / (window − 2)', 20 / 18, 'intervals']]),
+    source: 'The difficulty rule of Bitcoin Core',
+    figures: [{ title: 'window / (window − 2)', published: 20 / 18, unit: 'intervals', digits: 3 }],
   },
   {
     id: 'limit',
@@ -99,10 +88,11 @@ export const figureChecks: readonly FigureCheck[] = [
       'Fifty honest miners hold 1 − β and lose blocks to a constant delay. At the limit, their chain grows by only β blocks per interval, like the attacker’s.',
     trials: { short: 10, long: 20 },
     prepare: () => (seed) => [honestGrowth(seed, 0.488, ms(100)), honestGrowth(seed, 0.382, seconds(1))],
-    figures: figures('Dembo and others 2020: β = (1 − β) / (1 + (1 − β) λΔ)', [
-      ['An interval of ten delays', 0.488],
-      ['An interval of one delay', 0.382],
-    ]),
+    source: 'Dembo and others 2020: β = (1 − β) / (1 + (1 − β) λΔ)',
+    figures: [
+      { title: 'An interval of ten delays', published: 0.488, unit: 'share' },
+      { title: 'An interval of one delay', published: 0.382, unit: 'share' },
+    ],
   },
   {
     id: 'stale',
@@ -110,6 +100,7 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'Six equal miners, a delay d of 300 ms and an interval T of 10 s.',
     trials: { short: 20, long: 100 },
     prepare: () => staleShare,
-    figures: figures('A Poisson process, for small x', [['x / (1 + x), with x = (1 − 1/n) d / T', 0.025 / 1.025]]),
+    source: 'A Poisson process, for small x',
+    figures: [{ title: 'x / (1 + x), with x = (1 − 1/n) d / T', published: 0.025 / 1.025, unit: 'share' }],
   },
 ]

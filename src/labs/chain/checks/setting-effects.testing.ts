@@ -1,4 +1,4 @@
-import { ms } from '../../../base/units.ts'
+import { ms } from '../../../kit/index.ts'
 import type { SettingEffect } from '../../../kit/testing/setting-effects.ts'
 import type { Chain } from '../types.ts'
 

@@ -1,5 +1,4 @@
-import type { Event } from '../../../kernel/event.ts'
-import type { OperationId, World } from '../../../kernel/types.ts'
+import type { Event, OperationId, World } from '../../../kit/index.ts'
 import type { Chain } from '../types.ts'
 import { allReceipts, nodeState } from '../view-model/states.ts'
 

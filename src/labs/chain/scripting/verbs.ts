@@ -14,7 +14,6 @@ const nodeVerb = (
   name,
   says,
   example: { [name]: example },
-  options: [],
   read(value, _options, world) {
     const [id = '', ...rest] = value.trim().split(/\s+/)
     const action = read(rest.join(' '))
@@ -41,14 +40,12 @@ export const verbs: readonly Verb<Chain>[] = [
     name: 'takeBack',
     says: 'A wallet spends the coin of its last payment again, to itself, with five times the fee. For p1, this is p1x.',
     example: { takeBack: 'c1' },
-    options: [],
     read: (client, _options, world) => invoke({ type: 'takeBack' }, { client }, world),
   },
   {
     name: 'ship',
     says: 'The merchant ships for the latest payment at once, without waiting for more confirmations.',
     example: { ship: 'c2' },
-    options: [],
     read: (value) =>
       value === MERCHANT
         ? act(value, { type: 'ship' })

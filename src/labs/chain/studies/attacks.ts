@@ -1,9 +1,10 @@
 import {
-  defaultSetup,
+  constant,
   type Lab,
   type Micros,
   must,
   seconds,
+  simulate,
   Simulation,
   type StudyProgress,
 } from '../../../kit/index.ts'
@@ -20,10 +21,8 @@ export function trial(
   config: Partial<ChainConfig>,
   delay: Micros = 1000,
 ): Simulation<Chain> {
-  const setup = defaultSetup(lab, seed, nodes, { ...lab.defaults.config, window: 1_000_000, ...config })
-  const network = { ...setup.network, latency: { type: 'constant', value: delay } as const }
-  const disk = { sync: { type: 'constant', value: 0 } as const, lying: false }
-  return new Simulation<Chain>(lab, { setup: { ...setup, network, disk }, commands: [] })
+  const settings = { window: 1_000_000, ...config }
+  return simulate(lab, { seed, servers: nodes, config: settings, latency: constant(delay), sync: constant(0) })
 }
 
 /** Plays one double spend of n3 to its end. */

@@ -1,17 +1,11 @@
-import type { Random } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
-import type { Setup, World } from '../../../kernel/types.ts'
+import { type Command, ms, type Random, seconds, type Simulation, uniform, type World } from '../../../kit/index.ts'
 import type { FaultPlan } from '../../../kit/testing/fault-runs.ts'
-import { cutOff, usualFault } from '../../../kit/testing/faults.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
+import { cutOff, drawNetwork, usualFault } from '../../../kit/testing/faults.ts'
 import { lab } from '../lab.ts'
-import type { ClocksConfig } from '../protocol/config.ts'
 import { allAgree } from '../scripting/predicates.ts'
 import type { Clocks } from '../types.ts'
 import { externalConsistency } from './monitors/external.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** Enough time for a note to arrive on the slowest links. */
 const TELLING = ms(400)
@@ -31,15 +25,22 @@ export const plan: FaultPlan<Clocks> = {
     refusals: { counter: 'refused', share: 0.05 },
   },
   script: ({ seed, random, config }) => ({
-    setup: drawSetup(seed, random, config),
+    setup: drawnSetup(lab, {
+      seed,
+      config: {
+        ...drawInOrder(lab, random, ['keep', 'stamp', 'sync', 'timeServers', 'maxOffset', 'passStamp']),
+        ...config,
+      },
+      servers: 2 + random.int(5),
+      network: drawNetwork(random, { slowestMs: [10, 30, 80], loss: [0, 0.02, 0.2], duplication: [0, 0.1], fifo: 0.3 }),
+      sync: uniform(ms(1), ms(random.pick([3, 40]))),
+      workload: { rate: 25, readShare: 0.1, keys: 2 },
+    }),
     // Commit wait needs clocks that stay within their bounds, and these faults set them wrong.
     monitors: lab.monitors.filter((monitor) => monitor !== externalConsistency),
     schedule: { from: ms(300), until: seconds(8), gap: { min: ms(100), max: ms(600) } },
     injectFaults: ({ simulation }) => simulation.apply(fault(random, simulation)),
-    observes: ['crashed', 'wiped'],
     observe(event, { count }) {
-      if (event.type === 'crashed' && event.unsynced > 0) count('unsynced')
-      if (event.type === 'wiped') count('wiped')
       if (event.type === 'noted' && event.note.type === 'heard' && event.note.holds.length > 1) count('siblings')
     },
     heal: ({ simulation }) => heal(simulation),
@@ -50,28 +51,7 @@ export const plan: FaultPlan<Clocks> = {
   }),
 }
 
-function drawSetup(seed: number, random: Random, change: Partial<ClocksConfig>): Setup<Clocks> {
-  const config: ClocksConfig = {
-    ...drawConfig(lab, seed),
-    ...drawInOrder(lab, random, ['keep', 'stamp', 'sync', 'timeServers', 'maxOffset', 'passStamp']),
-    ...change,
-  }
-  const base = defaultSetup(lab, seed, 2 + random.int(5))
-  return {
-    ...base,
-    processes: lab.processes(base.processes.filter(({ role }) => role === 'server').length, config),
-    config,
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([10, 30, 80])) },
-      loss: random.pick([0, 0.02, 0.2]),
-      duplication: random.pick([0, 0.1]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 40])) }, lying: false },
-    workload: { rate: 25, readShare: 0.1, keys: 2, distribution: 'uniform' },
-  }
-}
+const ODDS = { restart: 0.45, resume: 0.5, mend: 0.6, crash: 0.7, pause: 0.75 }
 
 /** The next fault or repair. */
 function fault(random: Random, world: World<Clocks>): Command<Clocks> {
@@ -80,13 +60,7 @@ function fault(random: Random, world: World<Clocks>): Command<Clocks> {
   const down = friends.filter((id) => world.status(id) === 'down')
   const dice = random.unit()
   if (down.length > 0 && dice < 0.1) return { type: 'wipe', process: random.pick(down) }
-  const usual = usualFault(random, world, target, dice, {
-    restart: 0.45,
-    resume: 0.5,
-    mend: 0.6,
-    crash: 0.7,
-    pause: 0.75,
-  })
+  const usual = usualFault(random, world, target, dice, ODDS)
   if (usual !== null) return usual
   if (dice < 0.85) return { type: 'clock', process: target, offset: random.int(ms(600)) - ms(300) }
   if (dice < 0.86) return { type: 'configure', config: { keep: random.pick(['siblings', 'lastWrite']) } }

@@ -1,20 +1,17 @@
 import {
-  defaultSetup,
-  type Event,
-  eventSet,
+  constant,
   type FigureCheck,
-  type Figure,
+  type Listeners,
   type Micros,
   ms,
   MS,
   Random,
   seconds,
-  type Setup,
-  Simulation,
+  type SetupChange,
+  simulate,
   stream,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
-import type { ClocksConfig } from '../protocol/config.ts'
 import type { Clocks } from '../types.ts'
 import { countedEvent, hardwareAhead } from '../view-model/observe.ts'
 
@@ -28,34 +25,9 @@ export const figureChecks: readonly FigureCheck[] = [
   hybridAhead(),
 ]
 
-interface Change {
-  config?: Partial<ClocksConfig>
-  setup?: Partial<Setup<Clocks>>
-  see?(event: Event<Clocks>, simulation: Simulation<Clocks>): void
-}
-
-function begin(seed: number, { config, setup, see }: Change): Simulation<Clocks> {
-  const base = defaultSetup(lab, seed, 2)
-  const all: ClocksConfig = { ...base.config, plan: 'none', ...config }
-  const processes = lab.processes(2, all)
-  const disk = { sync: { type: 'constant', value: 0 }, lying: false } as const
-  const observer = {
-    wants: eventSet(['noted', 'completed']),
-    causes: false,
-    observe: (event: Event<Clocks>) => see?.(event, simulation),
-  }
-  const simulation: Simulation<Clocks> = new Simulation<Clocks>(
-    lab,
-    { setup: { ...base, processes, config: all, disk, ...setup }, commands: [] },
-    undefined,
-    observer,
-  )
-  return simulation
-}
-
-function mean(published: number, about: Pick<Figure, 'title' | 'source' | 'column'>): Figure {
-  return { ...about, statistic: { type: 'mean' }, unit: 'ms', digits: 3, published, judged: 'equal' }
-}
+/** Two friends without a plan, whose disks take no time. */
+const begin = (change: SetupChange<Clocks>, listeners?: Listeners<Clocks>) =>
+  simulate(lab, { ...change, servers: 2, sync: constant(0), config: { plan: 'none', ...change.config } }, listeners)
 
 /** The error of a sample is half the difference of the two one-way delays. */
 function samples(): FigureCheck {
@@ -67,30 +39,27 @@ function samples(): FigureCheck {
     trials: { short: 400, long: 20_000 },
     prepare: () => (seed) => {
       const errors: number[] = []
-      const simulation = begin(seed, {
-        config: { sync: 'ntp', timeServers: 1 },
-        setup: { clocks: { offset: ms(100), driftPpm: 0 } },
-        see(event, world) {
-          if (event.type !== 'noted' || event.process !== 'alice') return
-          if (event.note.type !== 'sampled' && event.note.type !== 'corrected') return
-          const ahead = event.note.type === 'sampled' ? event.note.sample.ahead : event.note.ahead
+      const config = { sync: 'ntp', timeServers: 1 } as const
+      const setup = { seed, config, clocks: { offset: ms(100), driftPpm: 0 } }
+      const simulation = begin(setup, {
+        noted({ note, process }, world) {
+          if (process !== 'alice' || (note.type !== 'sampled' && note.type !== 'corrected')) return
+          const ahead = note.type === 'sampled' ? note.sample.ahead : note.ahead
           errors.push(Math.abs(ahead + hardwareAhead(world, 'alice')) / MS)
         },
       })
       simulation.advanceTo(seconds(15))
       return [errors[0] as number, errors.at(-1) as number]
     },
+    unit: 'ms',
+    digits: 3,
     figures: [
-      mean(10 / 6, {
-        title: 'mean error of one sample',
-        source: 'half the mean difference of two uniform ways',
-        column: 0,
-      }),
-      mean(1.0579, {
+      { title: 'mean error of one sample', source: 'half the mean difference of two uniform ways', published: 10 / 6 },
+      {
         title: 'mean error of the best of 8',
         source: 'the same, given the least of eight sums of two uniform ways',
-        column: 1,
-      }),
+        published: 1.0579,
+      },
     ],
   }
 }
@@ -104,12 +73,11 @@ function lostWrite(apart: number): FigureCheck {
     setup: `Two friends whose clocks are wrong by up to ${most} ms decide ${apart} ms apart; the last write wins by the time of day.`,
     trials: { short: 1_500, long: 100_000 },
     prepare: () => (seed) => {
-      const simulation = begin(seed, {
+      const simulation = begin({
+        seed,
         config: { keep: 'lastWrite', stamp: 'wall', sync: 'none' },
-        setup: {
-          clocks: { offset: ms(most), driftPpm: 0 },
-          network: { ...lab.defaults.network, latency: { type: 'constant', value: ms(5) } },
-        },
+        clocks: { offset: ms(most), driftPpm: 0 },
+        latency: constant(ms(5)),
       })
       const ask = (via: string, value: string): void =>
         simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'decide', key: 'dinner', value, via } })
@@ -119,25 +87,19 @@ function lostWrite(apart: number): FigureCheck {
       simulation.advanceTo(simulation.now + ms(apart))
       ask('ben', 'B')
       simulation.advanceTo(simulation.now + ms(20))
-      simulation.apply({
-        type: 'invoke',
-        client: 'c1',
-        operation: { type: 'tell', key: 'dinner', to: 'alice', via: 'ben' },
-      })
+      const tell = { type: 'tell', key: 'dinner', to: 'alice', via: 'ben' } as const
+      simulation.apply({ type: 'invoke', client: 'c1', operation: tell })
       simulation.advanceTo(simulation.now + ms(50))
       const state = simulation.state('alice')
       return [state?.kind === 'friend' && state.stored.notes['dinner']?.[0]?.value === 'A' ? 1 : 0]
     },
+    source: '(2E − Δ)² / 8E² for two clocks uniform within ±E',
+    unit: 'share',
     figures: [
       {
         title: 'share of runs in which the later one is lost',
-        source: '(2E − Δ)² / 8E² for two clocks uniform within ±E',
-        column: 0,
         statistic: { type: 'above', limit: 0.5 },
-        unit: 'share',
-        digits: 2,
         published: (2 * most - apart) ** 2 / (8 * most * most),
-        judged: 'equal',
       },
     ],
   }
@@ -153,36 +115,30 @@ function commitWait(): FigureCheck {
     trials: { short: 400, long: 10_000 },
     prepare: () => (seed) => {
       let done: Micros = 0
-      const simulation = begin(seed, {
-        config: { sync: 'trueTime', commitWait: true, patience: seconds(1) },
-        setup: {
-          clocks: { offset: 0, driftPpm: 0 },
-          network: { ...lab.defaults.network, latency: { type: 'constant', value: ms(1) } },
-        },
-        see: (event) => {
-          if (event.type === 'completed') done = event.at
-        },
-      })
+      const config = { sync: 'trueTime', commitWait: true, patience: seconds(1) } as const
+      const setup = { seed, config, clocks: { offset: 0, driftPpm: 0 }, latency: constant(ms(1)) }
+      const simulation = begin(setup, { completed: ({ at }) => (done = at) })
       simulation.advanceTo(seconds(14.11) + Math.floor(new Random(stream(seed, 'instant')).unit() * seconds(29.98)))
       const asked = simulation.now
-      simulation.apply({
-        type: 'invoke',
-        client: 'c1',
-        operation: { type: 'decide', key: 'dinner', value: 'A', via: 'alice' },
-      })
+      const decide = { type: 'decide', key: 'dinner', value: 'A', via: 'alice' } as const
+      simulation.apply({ type: 'invoke', client: 'c1', operation: decide })
       simulation.advanceTo(asked + seconds(1))
       // The client's own round trip does not count.
       return [(done - asked) / MS - 2]
     },
+    unit: 'ms',
     figures: [
-      mean(8, { title: 'mean', source: 'Corbett et al. 2012 §4.2.1: at least twice the mean doubt, 4 ms', column: 0 }),
+      {
+        title: 'mean',
+        source: 'Corbett et al. 2012 §4.2.1: at least twice the mean doubt, 4 ms',
+        published: 8,
+        digits: 3,
+      },
       {
         title: 'longest',
         source: 'twice the greatest doubt, 7 ms',
         column: 0,
         statistic: { type: 'quantile', p: 0.99 },
-        unit: 'ms',
-        digits: 2,
         published: 14.05,
         judged: 'atMost',
       },
@@ -198,31 +154,24 @@ function hybridAhead(): FigureCheck {
     trials: { short: 100, long: 5_000 },
     prepare: () => (seed) => {
       let most = 0
-      const simulation = begin(seed, {
-        config: { sync: 'none' },
-        setup: {
-          clocks: { offset: ms(100), driftPpm: 0 },
-          workload: { ...lab.defaults.workload, rate: 20 },
-        },
-        see(event, world) {
+      const clocks = { offset: ms(100), driftPpm: 0 }
+      const setup = { seed, config: { sync: 'none' }, clocks, workload: { rate: 20 } } as const
+      const simulation = begin(setup, {
+        noted(event, world) {
           const happened = countedEvent(event, world)
-          if (happened === null) return
-          const { hybrid, wall } = happened
-          most = Math.max(most, hybrid.l - wall)
+          if (happened !== null) most = Math.max(most, happened.hybrid.l - happened.wall)
         },
       })
       simulation.advanceTo(seconds(3))
       const apart = Math.abs(hardwareAhead(simulation, 'alice') - hardwareAhead(simulation, 'ben'))
       return [most / Math.max(1, apart)]
     },
+    source: 'Kulkarni et al. 2014, corollary 1',
+    unit: 'share',
     figures: [
       {
         title: 'share of runs in which it is more than the difference between the two clocks',
-        source: 'Kulkarni et al. 2014, corollary 1',
-        column: 0,
         statistic: { type: 'above', limit: 1 },
-        unit: 'share',
-        digits: 2,
         published: 0,
         judged: 'atMost',
       },

@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, awaitFlights, type Driven, type ReadBack, type ToldWrite } from '../../../kit/testing/read-back.ts'
 import { isLastWrite } from '../protocol/config.ts'
 import { DINNER } from '../protocol/dinner.ts'

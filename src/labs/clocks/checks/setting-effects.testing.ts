@@ -1,4 +1,4 @@
-import { ms, seconds } from '../../../base/units.ts'
+import { ms, seconds } from '../../../kit/index.ts'
 import type { SettingEffect } from '../../../kit/testing/setting-effects.ts'
 import type { Clocks } from '../types.ts'
 

@@ -40,7 +40,6 @@ export const verbs: readonly Verb<Clocks>[] = [
     name: 'askTime',
     says: 'A friend asks the time servers now.',
     example: { askTime: 'ben' },
-    options: [],
     read: (process, _options, world) =>
       world.ids('server').includes(process)
         ? act<Clocks>(process, { type: 'askTime' })

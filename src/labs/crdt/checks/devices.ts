@@ -1,4 +1,4 @@
-import { defaultSetup, ms, type ProcessId, Simulation } from '../../../kit/index.ts'
+import { constant, ms, type ProcessId, simulate, Simulation } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { type CrdtConfig, sendsState } from '../protocol/config.ts'
 import type { Request } from '../protocol/requests.ts'
@@ -12,9 +12,8 @@ export class Devices {
   readonly #simulation: Simulation<Crdt>
 
   constructor(count: number, change: Partial<CrdtConfig>, seed = 1) {
-    const setup = defaultSetup(lab, seed, count, { ...lab.defaults.config, syncEvery: ms(3_600_000), ...change })
-    const network = { ...setup.network, latency: { type: 'constant', value: ms(1) } } as const
-    this.#simulation = new Simulation<Crdt>(lab, { setup: { ...setup, network }, commands: [] })
+    const config = { syncEvery: ms(3_600_000), ...change }
+    this.#simulation = simulate(lab, { seed, servers: count, config, latency: constant(ms(1)) })
     this.ids = this.#simulation.ids('server')
     const links = this.ids.flatMap((from) => this.ids.filter((to) => to !== from).map((to) => ({ from, to })))
     this.#simulation.apply({ type: 'cut', links })

@@ -1,17 +1,13 @@
-import type { Random } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
+import { ms, seconds, uniform } from '../../../kit/index.ts'
+import { drawNetwork } from '../../../kit/testing/faults.ts'
 import { checkSessions } from '../../../check/consistency/sessions.ts'
-import { History } from '../../../check/history.ts'
 import { readRecords } from '../../../check/reader.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
-import type { Setup } from '../../../kernel/types.ts'
-import { type FaultPlan, healAll } from '../../../kit/testing/fault-runs.ts'
+import type { FaultPlan } from '../../../kit/testing/fault-runs.ts'
 import { lab } from '../lab.ts'
-import type { CrdtConfig } from '../protocol/config.ts'
 import type { Crdt } from '../types.ts'
 import { history } from './history-model.ts'
 import { agreementOf, keysOf, savedBy } from './values.ts'
-import { drawConfig } from '../../../kit/testing/setting-values.ts'
+import { drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 const FAULTS_UNTIL = seconds(5)
 
@@ -28,10 +24,16 @@ export const plan: FaultPlan<Crdt> = {
     conflicts: { counter: 'conflict', share: 0.1 },
   },
   script({ seed, random, config }) {
-    const records = new History()
     let isWiped = false
     return {
-      setup: drawSetup(seed, random, config),
+      setup: drawnSetup(lab, {
+        seed,
+        config,
+        servers: 2 + random.int(4),
+        network: drawNetwork(random, { slowestMs: [20, 200], loss: [0, 0.05, 0.3], duplication: [0, 0.2], fifo: 0.3 }),
+        sync: uniform(ms(1), ms(random.pick([3, 60]))),
+        workload: { rate: 30, readShare: 0.4, keys: 2 },
+      }),
       schedule: { from: ms(100), until: FAULTS_UNTIL, gap: { min: ms(50), max: ms(500) } },
       odds: { restart: 0.35, resume: 0.4, mend: 0.5, crash: 0.62, pause: 0.66 },
       extraFault({ simulation }, process, dice) {
@@ -40,51 +42,26 @@ export const plan: FaultPlan<Crdt> = {
         const type = savedBy(simulation, process).offline ? 'online' : 'offline'
         return dice < 0.88 ? { type: 'act', process, action: { type } } : null
       },
-      observes: ['crashed', 'wiped', 'invoked', 'completed'],
+      observes: ['wiped', 'invoked', 'completed'],
       observe(event, { count, simulation }) {
-        records.add(event)
-        if (event.type === 'crashed' && event.unsynced > 0) count('unsynced')
-        if (event.type === 'wiped') count('wiped')
         isWiped ||= event.type === 'wiped'
         const writes = event.type === 'noted' ? savedBy(simulation, event.process).writes : []
         if (writes.length > keysOf(writes).length) count('conflict')
       },
-      heal({ simulation }) {
-        simulation.advanceTo(FAULTS_UNTIL)
-        healAll(simulation)
+      afterHealing({ simulation, history: { records } }) {
         simulation.advanceTo(FAULTS_UNTIL + ms(100))
         for (const process of simulation.ids('server'))
           simulation.apply({ type: 'act', process, action: { type: 'online' } })
-      },
-      afterHealing({ simulation }) {
+
         simulation.advanceTo(seconds(6))
         while (agreementOf(simulation) !== 'same' && simulation.now < seconds(60))
           simulation.advanceTo(simulation.now + seconds(1))
         if (agreementOf(simulation) !== 'same') return 'the devices differ after healing'
         // A device without its disk has forgotten what its owner wrote and read.
-        const { broken } = checkSessions(isWiped ? [] : readRecords(history, records.records).operations)
+        const { broken } = checkSessions(isWiped ? [] : readRecords(history, records).operations)
         const [level] = Object.entries(broken).find(([, found]) => found !== null) ?? []
         return level === undefined ? null : `the history breaks ${level}`
       },
     }
   },
-}
-
-function drawSetup(seed: number, random: Random, change: Partial<CrdtConfig>): Setup<Crdt> {
-  const config = {
-    ...drawConfig(lab, seed),
-    ...change,
-  }
-  return {
-    ...defaultSetup(lab, seed, 2 + random.int(4), config),
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([20, 200])) },
-      loss: random.pick([0, 0.05, 0.3]),
-      duplication: random.pick([0, 0.2]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 60])) }, lying: false },
-    workload: { rate: 30, readShare: 0.4, keys: 2, distribution: 'uniform' },
-  }
 }

@@ -1,4 +1,4 @@
-import { type FigureCheck, type Figure, Random, stream } from '../../../kit/index.ts'
+import { type FigureCheck, Random, stream } from '../../../kit/index.ts'
 import { type CrdtConfig, DEFAULT_CONFIG } from '../protocol/config.ts'
 import type { Request } from '../protocol/requests.ts'
 import { Devices } from './devices.ts'
@@ -44,17 +44,6 @@ const EXAMPLES: readonly Example[] = [
   },
 ]
 
-const exactly = (title: string, source: string, column: number, published: number, unit: string): Figure => ({
-  title,
-  source,
-  column,
-  statistic: { type: 'mean' },
-  unit,
-  digits: 0,
-  published,
-  judged: 'equal',
-})
-
 const examples: FigureCheck = {
   id: 'examples',
   title: 'Known merges',
@@ -67,9 +56,13 @@ const examples: FigureCheck = {
       devices.mergeAll()
       return Number(devices.ids.every((id, i) => devices.value(id) === result[i]))
     }),
-  figures: EXAMPLES.map(({ source, result: [a, b] }, i) =>
-    exactly(a === b ? `Both show “${a}”` : `With positions, they show “${a}” and “${b}”`, source, i, 1, 'share'),
-  ),
+  unit: 'share',
+  digits: 0,
+  figures: EXAMPLES.map(({ source, result: [a, b] }) => ({
+    title: a === b ? `Both show “${a}”` : `With positions, they show “${a}” and “${b}”`,
+    source,
+    published: 1,
+  })),
 }
 
 const tombstones: FigureCheck = {
@@ -89,7 +82,8 @@ const tombstones: FigureCheck = {
     devices.mergeAll()
     return [devices.saved('n1').chars.length]
   },
-  figures: [exactly('Stored characters', 'Roh et al. 2011: one for each insertion', 0, 60, 'characters')],
+  source: 'Roh et al. 2011: one for each insertion',
+  figures: [{ title: 'Stored characters', published: 60, unit: 'characters', digits: 0 }],
 }
 
 /** Published and measured merges: `npm run -s figures`. */

@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, awaitFlights, type Driven, type ReadBack, type ToldWrite } from '../../../kit/testing/read-back.ts'
 import type { Outcome, Request } from '../protocol/requests.ts'
 import { FIRST_UPDATES } from '../scripting/topics.ts'

@@ -1,4 +1,4 @@
-import type { Predicate, World } from '../../../kit/index.ts'
+import { byPattern, type Meaning, type Predicate, type World } from '../../../kit/index.ts'
 import { agreementOf, isOversold, keysOf, replicaState, savedBy, valueOf } from '../checks/values.ts'
 import { writesTo } from '../protocol/map.ts'
 import { itemsOf } from '../protocol/set.ts'
@@ -8,73 +8,62 @@ import type { Crdt } from '../types.ts'
 
 /** A sentence about what one device holds. */
 const ofDevice = (
-  pattern: string,
   says: string,
   holds: (saved: Saved, args: readonly string[], world: World<Crdt>) => boolean,
-): Predicate<Crdt> => ({
-  pattern,
+): Meaning<Crdt> => ({
   says,
   holds: (world, [id = '', ...args]) => world.ids('server').includes(id) && holds(savedBy(world, id), args, world),
 })
 
-export const predicates: readonly Predicate<Crdt>[] = [
-  {
-    pattern: 'all devices agree',
+export const predicates: readonly Predicate<Crdt>[] = byPattern({
+  'all devices agree': {
     says: 'All devices have seen the same updates and hold the same value.',
     vacuous: noUpdates,
     holds: (world) => agreementOf(world) === 'same',
   },
-  {
-    pattern: 'all updates have arrived',
+  'all updates have arrived': {
     says: 'All devices have seen the same updates.',
     vacuous: noUpdates,
     holds: (world) => agreementOf(world) !== 'pending',
   },
-  { pattern: 'tickets are oversold', says: 'A counter of tickets is below zero on some device.', holds: isOversold },
-  {
+  'tickets are oversold': { says: 'A counter of tickets is below zero on some device.', holds: isOversold },
+  'SERVER shows VALUE': {
     ...ofDevice(
-      'SERVER shows VALUE',
       'The device’s text or counter is exactly this. Put a text with spaces in double quotes.',
       (saved, [value], { config }) => valueOf(saved, config) === value,
     ),
     anyName: true,
   },
-  ofDevice('SERVER lists VALUE', 'The item is in the device’s set.', ({ tags }, [item = '']) =>
+  'SERVER lists VALUE': ofDevice('The item is in the device’s set.', ({ tags }, [item = '']) =>
     itemsOf(tags).includes(item),
   ),
-  ofDevice(
-    'SERVER has NUMBER tags of VALUE',
+  'SERVER has NUMBER tags of VALUE': ofDevice(
     'The device’s set has at least this many unmarked tags of the item.',
     ({ tags }, [count, item]) => tags.filter((tag) => tag.item === item && !tag.removed).length >= Number(count),
   ),
-  ofDevice(
-    'SERVER holds KEY = VALUE',
+  'SERVER holds KEY = VALUE': ofDevice(
     'This value wins the key in the device’s map.',
     ({ writes }, [key = '', value]) => writesTo(writes, key)[0]?.value === value,
   ),
-  ofDevice(
-    'SERVER has NUMBER conflicts',
+  'SERVER has NUMBER conflicts': ofDevice(
     'Exactly this many current writes of the device’s map are not shown, because a concurrent one wins.',
     ({ writes }, [count]) => writes.length - keysOf(writes).length === Number(count),
   ),
-  ofDevice(
-    'SERVER has NUMBER tombstones',
+  'SERVER has NUMBER tombstones': ofDevice(
     'The device stores exactly this many deleted characters or marked tags.',
     ({ chars, tags }, [count]) =>
       chars.length - chars.visible.length + tags.filter(({ removed }) => removed).length === Number(count),
   ),
-  ofDevice(
-    'SERVER has made NUMBER updates',
+  'SERVER has made NUMBER updates': ofDevice(
     'At least this many updates are the device’s own. Each typed or deleted character is one.',
     ({ actor, logs, seen }, [count]) => (logs[actor]?.length ?? seen[actor] ?? 0) >= Number(count),
   ),
-  ofDevice('SERVER is offline', 'The device’s switch is set to offline.', ({ offline }) => offline),
-  {
-    pattern: 'SERVER holds back NUMBER updates',
+  'SERVER is offline': ofDevice('The device’s switch is set to offline.', ({ offline }) => offline),
+  'SERVER holds back NUMBER updates': {
     says: 'Exactly this many operations wait at the device for their causes.',
-    holds: (world, [id = '', count]) => replicaState(world, id)?.waiting.length === Number(count),
+    holds: (world, [id, count]) => replicaState(world, id)?.waiting.length === Number(count),
   },
-]
+})
 
 function noUpdates(world: World<Crdt>): string | null {
   const hasUpdates = (id: string) => Object.values(savedBy(world, id).seen).some((count) => count > 0)

@@ -1,10 +1,10 @@
-import { act, pairWarning, type Verb, type VerbResult, withServer, type World } from '../../../kit/index.ts'
+import { act, pairWarning, serverVerb, type Verb, type VerbResult, withServer, type World } from '../../../kit/index.ts'
 import { savedBy } from '../checks/values.ts'
 import { ownerOf } from '../narration/words.ts'
 import { NOT_FOUND } from '../protocol/refusal.ts'
 import type { Request } from '../protocol/requests.ts'
 
-import type { Action, Crdt } from '../types.ts'
+import type { Crdt } from '../types.ts'
 
 type Options = Record<string, string>
 type Read = VerbResult<Crdt>
@@ -27,31 +27,22 @@ function onDevice(
   }
 }
 
-const does = (device: string, action: Action): Read => act<Crdt>(device, action)
 const asks = (device: string, operation: Request): Read => ({
   command: { type: 'invoke', client: ownerOf(device), operation },
 })
 const lengthOf = (text: string): number => Array.from(text).length
 const withLineFeeds = (text: string): string => text.replaceAll(/\r\n?/g, '\n')
 
-const connection = (type: 'offline' | 'online', says: string): Verb<Crdt> => ({
-  name: type,
-  says,
-  example: { [type]: 'n1' },
-  options: [],
-  read: (id, _options, world) => withServer(id, world, (device) => does(device, { type })),
-})
-
 export const verbs: readonly Verb<Crdt>[] = [
-  connection('offline', 'A device stops sending to the others and listening to them. It still takes updates.'),
-  connection('online', 'An offline device connects again, and synchronises with all others at once.'),
+  serverVerb('offline', 'n1', 'A device stops sending to the others and listening to them. It still takes updates.'),
+  serverVerb('online', 'n1', 'An offline device connects again, and synchronises with all others at once.'),
   onDevice(
     {
       name: 'synchronise',
       says: 'The device `via` sends its state to this peer now. With a map or a text, it asks the peer for operations.',
       example: { synchronise: 'n2', via: 'n1' },
     },
-    (id, device, _options, world) => withServer(id, world, (peer) => does(device, { type: 'synchronise', peer })),
+    (id, device, _options, world) => withServer(id, world, (peer) => act(device, { type: 'synchronise', peer })),
   ),
   onDevice(
     {
@@ -64,7 +55,7 @@ export const verbs: readonly Verb<Crdt>[] = [
       if (position !== undefined && !/^\d+$/.test(position))
         return { error: `position: expected a whole number, found “${position}”` }
       const at = position === undefined ? savedBy(world, device).chars.visible.length : Number(position)
-      return does(device, { type: 'edit', at, remove: 0, insert: withLineFeeds(text) })
+      return act(device, { type: 'edit', at, remove: 0, insert: withLineFeeds(text) })
     },
   ),
   onDevice(
@@ -73,22 +64,22 @@ export const verbs: readonly Verb<Crdt>[] = [
       const whole = savedBy(world, device).chars.text
       const text = withLineFeeds(given)
       const at = whole.includes(text) ? lengthOf(whole.slice(0, whole.indexOf(text))) : NOT_FOUND
-      return does(device, { type: 'edit', at, remove: lengthOf(text), insert: '' })
+      return act(device, { type: 'edit', at, remove: lengthOf(text), insert: '' })
     },
   ),
   onDevice(
     { name: 'count', says: 'Adds to the counter, or subtracts.', example: { count: '-1', via: 'n1' } },
     (by, device) =>
       /^[+−-]?\d+$/.test(by)
-        ? does(device, { type: 'count', by: Number(by.replace('−', '-')) })
+        ? act(device, { type: 'count', by: Number(by.replace('−', '-')) })
         : { error: `expected a whole number such as 3 or -1, found “${by}”` },
   ),
   onDevice({ name: 'add', says: 'Adds an item to the set.', example: { add: 'milk', via: 'n1' } }, (item, device) =>
-    does(device, { type: 'add', item }),
+    act(device, { type: 'add', item }),
   ),
   onDevice(
     { name: 'remove', says: 'Removes an item from the set.', example: { remove: 'milk', via: 'n1' } },
-    (item, device) => does(device, { type: 'remove', item }),
+    (item, device) => act(device, { type: 'remove', item }),
   ),
   onDevice(
     {

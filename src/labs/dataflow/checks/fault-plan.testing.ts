@@ -1,8 +1,5 @@
-import { ms, seconds } from '../../../base/units.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
+import { defaultSetup, linksBetween, ms, seconds, type Simulation } from '../../../kit/index.ts'
 import { type FaultPlan, type FaultRun, healAll } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
-import { linksBetween } from '../../../features/script/script-command.ts'
 import { lab } from '../lab.ts'
 import { rackOf } from '../protocol/batch/hdfs.ts'
 import { type Config, isBatch, MASTER, stateOf, STORE } from '../protocol/config.ts'
@@ -52,12 +49,10 @@ export const plan: FaultPlan<Flow> = {
     return {
       setup: defaultSetup(lab, seed, 4 + random.int(4), config),
       schedule: { from: ms(200), until: FAULTS_END, gap: { min: ms(200), max: ms(800) } },
-      heal({ simulation }) {
-        simulation.advanceTo(FAULTS_END)
-        healAll(simulation)
-        simulation.apply({ type: 'configure', config: { keepCapitals: false } })
+      afterHealing(run) {
+        run.simulation.apply({ type: 'configure', config: { keepCapitals: false } })
+        return isBatch(config) ? jobProblem(run) : streamProblem(run.simulation)
       },
-      afterHealing: (run) => (isBatch(config) ? jobProblem(run) : streamProblem(run.simulation)),
     }
   },
 }

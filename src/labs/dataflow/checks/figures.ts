@@ -1,26 +1,11 @@
-import {
-  defaultSetup,
-  eventSet,
-  type FigureCheck,
-  type Figure,
-  ms,
-  Random,
-  seconds,
-  Simulation,
-  stream,
-} from '../../../kit/index.ts'
+import { type FigureCheck, ms, Random, seconds, simulate, Simulation, stream } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import type { Config } from '../protocol/config.ts'
 import type { Flow, Note } from '../types.ts'
 import { masterOf, spoutOf, workersOf } from '../view-model/states.ts'
 
-function runOf(seed: number, workers: number, change: Partial<Config>, onNote: (note: Note) => void = () => {}) {
-  const setup = defaultSetup(lab, seed, workers, { ...lab.defaults.config, ...change })
-  return new Simulation<Flow>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['noted']),
-    observe: (event) => (event.type === 'noted' ? onNote(event.note) : undefined),
-  })
-}
+const runOf = (seed: number, servers: number, config: Partial<Config>, onNote?: (note: Note) => void) =>
+  simulate(lab, { seed, servers, config }, { noted: ({ note }) => onNote?.(note) })
 
 const stormRun = (seed: number, change: Partial<Config>, onNote: (note: Note) => void) =>
   runOf(seed, 6, { system: 'stream', state: 'memory', ...change }, onNote)
@@ -105,19 +90,6 @@ function replayDelay(seed: number): number[] {
   return [(30 * (replayedAt - emittedAt)) / seconds(1)]
 }
 
-const MEAN = { column: 0, statistic: { type: 'mean' }, judged: 'equal' } as const
-
-const mean = (column: number, title: string, source: string, unit: string, published: number): Figure => ({
-  ...MEAN,
-  column,
-  title,
-  source,
-  unit,
-  digits: 2,
-  published,
-})
-const beside = (figure: Figure): Figure => ({ ...figure, judged: 'report' })
-
 export const figureChecks: readonly FigureCheck[] = [
   {
     id: 'replay',
@@ -125,13 +97,12 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'One line goes to a crashed split task. Times are multiplied by 30, to match Storm’s timeout of 30 s.',
     trials: { short: 100, long: 2000 },
     prepare: () => replayDelay,
+    source: 'Storm’s RotatingMap with 2 buckets: 30 to 60 s',
+    unit: 's',
+    digits: 1,
     figures: [
       {
-        ...MEAN,
         title: 'Mean wait',
-        source: 'Storm’s RotatingMap with 2 buckets: 30 to 60 s',
-        unit: 's',
-        digits: 1,
         published: 45,
       },
     ],
@@ -144,11 +115,9 @@ export const figureChecks: readonly FigureCheck[] = [
     prepare: () => earlyZero,
     figures: [
       {
-        ...MEAN,
         title: 'Lines done too early',
         source: '1 − (1 − 2⁻⁸)¹¹',
         unit: 'share',
-        digits: 2,
         published: 0.0421,
       },
     ],
@@ -160,10 +129,10 @@ export const figureChecks: readonly FigureCheck[] = [
     trials: { short: 5, long: 50 },
     prepare: () => stragglers,
     figures: [
-      mean(0, 'Without backup tasks', '10 × 10 s', 's', 100),
-      mean(1, 'MapReduce’s rule', '10 s until a slot is free, plus 10 s', 's', 20),
-      mean(2, 'Spark 4', '3 medians, plus 10 s', 's', 40),
-      mean(3, 'Spark 3', '1.5 medians, plus 10 s', 's', 25),
+      { title: 'Without backup tasks', source: '10 × 10 s', unit: 's', published: 100 },
+      { title: 'MapReduce’s rule', source: '10 s until a slot is free, plus 10 s', unit: 's', published: 20 },
+      { title: 'Spark 4', source: '3 medians, plus 10 s', unit: 's', published: 40 },
+      { title: 'Spark 3', source: '1.5 medians, plus 10 s', unit: 's', published: 25 },
     ],
   },
   {
@@ -172,7 +141,7 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'Ten maps at once, with exponential times.',
     trials: { short: 200, long: 2000 },
     prepare: () => slowestTask,
-    figures: [mean(0, 'Time of the stage', 'the harmonic number H₁₀', 'mean tasks', 2.929)],
+    figures: [{ title: 'Time of the stage', source: 'the harmonic number H₁₀', unit: 'mean tasks', published: 2.929 }],
   },
   {
     id: 'locality',
@@ -180,10 +149,16 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: '18 blocks at random places on six workers with two slots each.',
     trials: { short: 100, long: 1000 },
     prepare: () => remoteReads,
+    unit: 'maps',
     figures: [
-      beside(mean(0, 'With a wait of 3 s', 'Zaharia et al. 2010: almost none', 'maps', 0)),
-      beside(mean(1, 'Without the wait', 'Dean & Ghemawat 2004, §3.4: most input is local', 'maps', 0)),
-      mean(2, 'On any worker', '18 × (1 − 3/6)', 'maps', 9),
+      { title: 'With a wait of 3 s', source: 'Zaharia et al. 2010: almost none', published: 0, judged: 'report' },
+      {
+        title: 'Without the wait',
+        source: 'Dean & Ghemawat 2004, §3.4: most input is local',
+        published: 0,
+        judged: 'report',
+      },
+      { title: 'On any worker', source: '18 × (1 − 3/6)', published: 9 },
     ],
   },
   {
@@ -193,8 +168,8 @@ export const figureChecks: readonly FigureCheck[] = [
     trials: { short: 300, long: 3000 },
     prepare: () => slowQueries,
     figures: [
-      mean(0, 'Slow with 10 requests', '1 − 0.99¹⁰', 'share', 0.0956),
-      mean(1, 'Slow with 100 requests', 'Dean & Barroso 2013', 'share', 0.634),
+      { title: 'Slow with 10 requests', source: '1 − 0.99¹⁰', unit: 'share', published: 0.0956 },
+      { title: 'Slow with 100 requests', source: 'Dean & Barroso 2013', unit: 'share', published: 0.634 },
     ],
   },
   {
@@ -204,9 +179,16 @@ export const figureChecks: readonly FigureCheck[] = [
       '18 blocks at random places, each with one replica on one rack and two on the other. The racks have 5 and 4 workers.',
     trials: { short: 1000, long: 10_000 },
     prepare: () => blockLost,
+    unit: 'share',
     figures: [
-      mean(0, 'A block is lost', '30/84 × (1 − (53/54)¹⁸) + 40/84 × (1 − (89/90)¹⁸)', 'share', 0.1888),
-      beside(mean(0, 'The same, beside a placement without racks', '1 − (83/84)¹⁸', 'share', 0.194)),
+      { title: 'A block is lost', source: '30/84 × (1 − (53/54)¹⁸) + 40/84 × (1 − (89/90)¹⁸)', published: 0.1888 },
+      {
+        title: 'The same, beside a placement without racks',
+        source: '1 − (83/84)¹⁸',
+        column: 0,
+        published: 0.194,
+        judged: 'report',
+      },
     ],
   },
 ]

@@ -1,5 +1,5 @@
+import { seconds } from '../../../kit/index.ts'
 import type { SettingEffect } from '../../../kit/testing/setting-effects.ts'
-import { seconds } from '../../../base/units.ts'
 import type { Flow } from '../types.ts'
 
 const SYSTEMS = ['mapreduce', 'rdd', 'lambda'] as const

@@ -1,20 +1,12 @@
 import { seconds, type World } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { isWhole, type SituationCheck, untrueFault } from '../../../kit/testing/situation-check.ts'
 import { isBatch, LOG, MASTER, STORE } from '../protocol/config.ts'
 import type { Flow } from '../types.ts'
 import { hostsInForce, isExact, masterOf } from '../view-model/states.ts'
 
 const IDS: Record<string, string> = { 'the master': MASTER, nimbus: MASTER, 'the store': STORE, 'the log': LOG }
 
-/** The faults that a text names, such as “w2 is down”, which do not hold. */
-function untrueFault(text: string, world: World<Flow>): string | undefined {
-  return [...text.matchAll(/(w\d+|the master|Nimbus|the store|the log) is (down|paused|cut off)/gi)].find(
-    ([, name = '', fault]) => {
-      const id = IDS[name.toLowerCase()] ?? name
-      return fault === 'cut off' ? !world.cuts().some(({ from }) => from === id) : world.status(id) !== fault
-    },
-  )?.[0]
-}
+const FAULT = /(w\d+|the master|Nimbus|the store|the log) is (down|paused|cut off)/gi
 
 const hasBlock = (world: World<Flow>, id: string, block: number): boolean => {
   const disk = world.durable(id)
@@ -24,10 +16,9 @@ const hasBlock = (world: World<Flow>, id: string, block: number): boolean => {
 export const check: SituationCheck<Flow> = {
   patience: () => seconds(40),
   contradiction({ state, text, why = '' }, world) {
-    const untrue = untrueFault(`${text} ${why}`, world)
-    if (untrue !== undefined) return `it is not true that ${untrue}`
-    const isWhole = world.cuts().length === 0 && world.processes.every(({ id }) => world.status(id) === 'up')
-    if (state === 'stuck' && isWhole) return 'nothing is down or cut'
+    const untrue = untrueFault(`${text} ${why}`, world, FAULT, (name) => IDS[name.toLowerCase()] ?? name)
+    if (untrue !== null) return untrue
+    if (state === 'stuck' && isWhole(world)) return 'nothing is down or cut'
     const [, block] = /every copy of block (\d+)/.exec(text) ?? []
     const reached = world.ids('server').filter((id) => world.status(id) === 'up' && !world.isCut(MASTER, id))
     if (block !== undefined && reached.some((id) => hasBlock(world, id, Number(block) - 1))) return 'a copy is in reach'

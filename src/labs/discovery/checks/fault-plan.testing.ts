@@ -1,14 +1,9 @@
-import { ms, seconds } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
 import type { FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
-import type { DiscoveryConfig } from '../protocol/config.ts'
 import type { Discovery } from '../types.ts'
-import { stateOfKind } from '../../../kit/index.ts'
+import { type Command, ms, type ProcessId, seconds, stateOfKind, type World } from '../../../kit/index.ts'
 import { Recovery } from './recovery.testing.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 const FAULTS_END = seconds(30)
 
@@ -29,8 +24,7 @@ export const plan: FaultPlan<Discovery> = {
     'a lost machine': { counter: 'machineLost', share: 0.03 },
   },
   script({ seed, random, config, isHarsh }) {
-    const drawn: DiscoveryConfig = {
-      ...drawConfig(lab, seed),
+    const drawn = {
       ...drawInOrder(lab, random, [
         'lookup',
         'registration',
@@ -48,17 +42,18 @@ export const plan: FaultPlan<Discovery> = {
       leaseTtl: seconds(4),
       ...config,
     }
-    const usual = defaultSetup(lab, seed, isHarsh ? random.pick([3, 5]) : 3, drawn)
     const recovery = new Recovery()
     return {
-      setup: {
-        ...usual,
-        network: { ...usual.network, loss: random.pick([0, 0.02]), duplication: 0.01 },
-        workload: { ...lab.defaults.workload, rate: random.pick([0.5, 2]), readShare: 0.4 },
-      },
+      setup: drawnSetup(lab, {
+        seed,
+        config: drawn,
+        servers: isHarsh ? random.pick([3, 5]) : 3,
+        network: { loss: random.pick([0, 0.02]), duplication: 0.01 },
+        workload: { rate: random.pick([0.5, 2]), readShare: 0.4 },
+      }),
       schedule: { from: ms(500), until: FAULTS_END, gap: { min: ms(500), max: seconds(3) } },
       odds: { restart: 0.3, resume: 0.35, mend: 0.4, crash: 0.5, pause: 0.55 },
-      extraFault: (run, target, dice) => (isHarsh ? harshFault(run, recovery) : null) ?? extraFault(run, target, dice),
+      extraFault: (run, _target, dice) => (isHarsh ? harshFault(run, recovery) : null) ?? extraFault(run, dice),
       observes: ['wiped', 'completed'],
       observe: (event, { simulation }) => recovery.observe(event, simulation),
       afterHealing: (run) => recovery.check(run) ?? (isHarsh ? recovery.checkMajority(run.simulation) : null),
@@ -66,11 +61,7 @@ export const plan: FaultPlan<Discovery> = {
   },
 }
 
-function extraFault(
-  { random, simulation }: FaultRun<Discovery>,
-  _target: string,
-  dice: number,
-): Command<Discovery> | null {
+function extraFault({ random, simulation }: FaultRun<Discovery>, dice: number): Command<Discovery> | null {
   if (dice > 0.92) return null
   const process = random.pick(simulation.ids(dice > 0.8 ? 'agent' : 'instance'))
   if (simulation.status(process) === 'down') return { type: 'restart', process }

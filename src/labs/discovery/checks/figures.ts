@@ -1,5 +1,4 @@
 import {
-  type Figure,
   type FigureCheck,
   ln,
   ms,
@@ -20,18 +19,6 @@ import { catalogOf, listOf } from '../view-model/states.ts'
 type Run = Simulation<Discovery>
 const QUIET = { requestEvery: seconds(60), callers: 1 }
 
-const mean = (title: string, published: number, source: string, more: Partial<Figure> = {}): Figure => ({
-  title,
-  published,
-  source,
-  column: 0,
-  statistic: { type: 'mean' },
-  unit: 's',
-  digits: 1,
-  judged: 'equal',
-  ...more,
-})
-
 /** The seconds from now until the condition holds, to the nearest 50 ms. */
 function timeUntil(run: Run, holds: () => boolean): number {
   const from = run.now
@@ -48,20 +35,12 @@ function afterDeath(seed: number, config: Partial<DiscoveryConfig>, spread: numb
 
 const untilUnlisted = (run: Run): number => timeUntil(run, () => catalogOf(run)?.rows[0]?.id !== 'f1')
 
-const figureCheck = (
-  id: string,
-  title: string,
-  setup: string,
-  short: number,
-  trial: (seed: number) => number[],
-  figures: Figure[],
-): FigureCheck => ({
-  id,
-  title,
-  setup,
+/** Its figures are in seconds, unless they say otherwise. */
+const timed = (short: number, check: Omit<FigureCheck, 'trials'>): FigureCheck => ({
+  unit: 's',
+  digits: 1,
   trials: { short, long: short * 5 },
-  prepare: () => trial,
-  figures,
+  ...check,
 })
 
 /** A grey instance passes its checks, so only ejection can take it out. */
@@ -122,82 +101,90 @@ function antiEntropy(machines: number, published: number): FigureCheck {
         return [(runs[number] ??= waitsIn(number + 1))[Math.floor(seed / SHARED_RUNS) % machines] ?? Number.NaN]
       }
     },
-    figures: [
-      mean('Wait for the next full sync', published, `E[X²]/2E[X] for X from 60 to ${max} s, from Consul’s ae.go`),
-    ],
+    source: `E[X²]/2E[X] for X from 60 to ${max} s, from Consul’s ae.go`,
+    figures: [{ title: 'Wait for the next full sync', published, unit: 's', digits: 1 }],
   }
 }
 
 export const figureChecks: readonly FigureCheck[] = [
-  figureCheck(
-    'lease',
-    'A dead instance’s lease',
-    'A lease of 10 s, renewed at a third of it; the leader looks every 0.5 s.',
-    60,
-    (seed) => [untilUnlisted(afterDeath(seed, { ...QUIET, registration: 'lease' }, 10))],
-    [mean('Until it is revoked', 8.58, 'TTL − TTL/6 + 0.25 s, from etcd’s lessor.go')],
-  ),
-  figureCheck(
-    'dns',
-    'A stale DNS answer',
-    'One caller, a check every 10 s, and a TTL of 30 s.',
-    60,
-    (seed) => [measure(lab, seed, { lookup: 'dns', callers: 1 }, seconds(120), false).forgotten ?? Number.NaN],
-    [mean('A dead instance is still used for', 20, '(interval + TTL)/2')],
-  ),
-  figureCheck(
-    'long-lease',
-    'A dead instance’s long lease',
-    'A lease of 60 s, renewed at a third of it.',
-    40,
-    (seed) => [
+  timed(60, {
+    id: 'lease',
+    title: 'A dead instance’s lease',
+    setup: 'A lease of 10 s, renewed at a third of it; the leader looks every 0.5 s.',
+    prepare: () => (seed) => [untilUnlisted(afterDeath(seed, { ...QUIET, registration: 'lease' }, 10))],
+    source: 'TTL − TTL/6 + 0.25 s, from etcd’s lessor.go',
+    figures: [{ title: 'Until it is revoked', published: 8.58 }],
+  }),
+  timed(60, {
+    id: 'dns',
+    title: 'A stale DNS answer',
+    setup: 'One caller, a check every 10 s, and a TTL of 30 s.',
+    prepare: () => (seed) => [
+      measure(lab, seed, { lookup: 'dns', callers: 1 }, seconds(120), false).forgotten ?? Number.NaN,
+    ],
+    figures: [{ title: 'A dead instance is still used for', published: 20, source: '(interval + TTL)/2' }],
+  }),
+  timed(40, {
+    id: 'long-lease',
+    title: 'A dead instance’s long lease',
+    setup: 'A lease of 60 s, renewed at a third of it.',
+    prepare: () => (seed) => [
       untilUnlisted(afterDeath(seed, { ...QUIET, instances: 1, registration: 'lease', leaseTtl: seconds(60) }, 20, 25)),
     ],
-    [mean('Until it is revoked', 50.25, 'TTL − TTL/6 + 0.25 s, from etcd’s lessor.go')],
-  ),
-  figureCheck(
-    'eureka',
-    'Eureka’s lease of 90 s',
-    'One of ten instances dies just after a renewal. Eviction runs every 60 s.',
-    12,
-    untilEvicted,
-    [mean('Until it is evicted', 210, '180 to 240 s, from Eureka’s Lease.java')],
-  ),
-  figureCheck(
-    'cache',
-    'Lookups with a cache',
-    'One caller whose requests come at random, two a second on average, with a DNS TTL of 2 s.',
-    20,
-    lookupRate,
-    [mean('Lookups', 0.4, 'λ/(1 + λT), Jung, Berger and Balakrishnan (2003)', { unit: 'a second', digits: 3 })],
-  ),
-  figureCheck(
-    'ejection',
-    'Ejecting a dead address',
-    'Four addresses chosen at random, and five requests a second from each caller.',
-    60,
-    (seed) => [
+    source: 'TTL − TTL/6 + 0.25 s, from etcd’s lessor.go',
+    figures: [{ title: 'Until it is revoked', published: 50.25 }],
+  }),
+  timed(12, {
+    id: 'eureka',
+    title: 'Eureka’s lease of 90 s',
+    setup: 'One of ten instances dies just after a renewal. Eviction runs every 60 s.',
+    prepare: () => untilEvicted,
+    figures: [{ title: 'Until it is evicted', published: 210, source: '180 to 240 s, from Eureka’s Lease.java' }],
+  }),
+  timed(20, {
+    id: 'cache',
+    title: 'Lookups with a cache',
+    setup: 'One caller whose requests come at random, two a second on average, with a DNS TTL of 2 s.',
+    prepare: () => lookupRate,
+    source: 'λ/(1 + λT), Jung, Berger and Balakrishnan (2003)',
+    unit: 'a second',
+    digits: 3,
+    figures: [{ title: 'Lookups', published: 0.4 }],
+  }),
+  timed(60, {
+    id: 'ejection',
+    title: 'Ejecting a dead address',
+    setup: 'Four addresses chosen at random, and five requests a second from each caller.',
+    prepare: () => (seed) => [
       untilEjected(seed, 'c1', { lookup: 'hardcoded', callers: 1 }),
       untilEjected(seed, 'lb1', { lookup: 'balancer', callers: 3 }),
     ],
-    [
-      mean('By a caller', 3.9, '5n requests less half a gap, with Envoy’s consecutive_5xx of 5'),
-      mean('By a load balancer with three callers', 1.3, 'the same, at three times the rate', { column: 1, digits: 2 }),
+    figures: [
+      {
+        title: 'By a caller',
+        published: 3.9,
+        source: '5n requests less half a gap, with Envoy’s consecutive_5xx of 5',
+      },
+      {
+        title: 'By a load balancer with three callers',
+        published: 1.3,
+        source: 'the same, at three times the rate',
+        digits: 2,
+      },
     ],
-  ),
+  }),
   antiEntropy(128, 46.7),
   antiEntropy(129, 65),
   antiEntropy(257, 84),
-  figureCheck(
-    'reap',
-    'Deregistering what stays critical',
-    'deregisterAfter is 60 s, and the agent looks every 30 s.',
-    30,
-    (seed) => {
+  timed(30, {
+    id: 'reap',
+    title: 'Deregistering what stays critical',
+    setup: 'deregisterAfter is 60 s, and the agent looks every 30 s.',
+    prepare: () => (seed) => {
       const run = afterDeath(seed, { ...QUIET, instances: 1, deregisterAfter: seconds(60) }, 30)
       timeUntil(run, () => stateOfKind(run, 'm1', 'agent')?.entry?.status === 'critical')
       return [untilUnlisted(run)]
     },
-    [mean('From critical to removed', 75, 'Consul’s agent.go')],
-  ),
+    figures: [{ title: 'From critical to removed', published: 75, source: 'Consul’s agent.go' }],
+  }),
 ]

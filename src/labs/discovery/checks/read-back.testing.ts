@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, type ReadBack } from '../../../kit/testing/read-back.ts'
 import type { ServerState } from '../protocol/registry/server-state.ts'
 import type { Operation, Outcome } from '../protocol/state.ts'

@@ -1,7 +1,4 @@
 // What must hold after the faults have healed. Each check returns the problem in words, or null.
-import { type Micros, seconds } from '../../../base/units.ts'
-import type { Event } from '../../../kernel/event.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
 import type { FaultRun } from '../../../kit/testing/fault-runs.ts'
 import { fooRows, LEADER_KEY } from '../protocol/registry/catalog.ts'
 import { isRemote } from '../protocol/hosts/dhcp.ts'
@@ -10,7 +7,7 @@ import { numberOf } from '../protocol/rules.ts'
 import { select } from '../protocol/registry/select.ts'
 import type { Discovery } from '../types.ts'
 import { catalogOf, isStale, leaderOf, listOf } from '../view-model/states.ts'
-import { stateOfKind } from '../../../kit/index.ts'
+import { type Event, type Micros, seconds, type Simulation, stateOfKind } from '../../../kit/index.ts'
 
 type Run = Simulation<Discovery>
 

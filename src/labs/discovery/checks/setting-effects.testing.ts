@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import type { SettingEffect } from '../../../kit/testing/setting-effects.ts'
 import { LOOKUPS } from '../protocol/config.ts'
 import type { Discovery } from '../types.ts'

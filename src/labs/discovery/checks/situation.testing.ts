@@ -1,11 +1,8 @@
-import { type ProcessId, seconds, stateOfKind, type World } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { seconds, stateOfKind } from '../../../kit/index.ts'
+import { canTalk, isWhole, type SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { Discovery } from '../types.ts'
 import { isStale, listOf } from '../view-model/states.ts'
-
-const canTalk = (world: World<Discovery>, a: ProcessId, b: ProcessId): boolean =>
-  world.status(a) === 'up' && world.status(b) === 'up' && !world.isCut(a, b) && !world.isCut(b, a)
 
 export const check: SituationCheck<Discovery> = {
   patience: () => seconds(128),
@@ -21,9 +18,9 @@ export const check: SituationCheck<Discovery> = {
         ),
     )
     if (state === 'calm' && fails) return 'a list has an address that fails'
-    const isWhole = world.cuts().length === 0 && world.processes.every(({ id }) => world.status(id) === 'up')
     const allRun = world.ids('instance').every((id) => stateOfKind(world, id, 'instance')?.running)
-    if (state === 'stuck' && isWhole && allRun && world.config.lookup !== 'hardcoded') return 'no fault is in force'
+    if (state === 'stuck' && isWhole(world) && allRun && world.config.lookup !== 'hardcoded')
+      return 'no fault is in force'
     const hasMajority = servers.some(
       (id) => 2 * servers.filter((other) => canTalk(world, id, other)).length > servers.length,
     )

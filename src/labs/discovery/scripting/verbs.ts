@@ -18,7 +18,6 @@ const order = (type: Exclude<Action['type'], 'behave'>, role: string, example: s
   name: type,
   says,
   example: { [type]: example },
-  options: [],
   read: (id, _options, world) => orderTo(role, id, { type }, world),
 })
 
@@ -61,7 +60,6 @@ export const verbs: readonly V[] = [
     name: 'behave',
     says: `The instance becomes ${BEHAVIOURS.join(', ')}. A grey one passes its check and fails requests.`,
     example: { behave: 'f3 grey' },
-    options: [],
     read(value, _options, world) {
       const [id = '', ...rest] = value.trim().split(/\s+/)
       const as = BEHAVIOURS.find((one) => one === rest.join(' '))

@@ -1,13 +1,4 @@
-import {
-  defaultSetup,
-  type LabBase,
-  type Micros,
-  ms,
-  SECOND,
-  seconds,
-  Simulation,
-  stateOfKind,
-} from '../../../kit/index.ts'
+import { constant, type LabBase, type Micros, ms, SECOND, seconds, simulate, stateOfKind } from '../../../kit/index.ts'
 import { type DiscoveryConfig, type Lookup } from '../protocol/config.ts'
 import { addressOf } from '../protocol/rules.ts'
 import type { Discovery } from '../types.ts'
@@ -26,15 +17,8 @@ const DEATH = seconds(20)
 const STEP = ms(100)
 
 /** A run on a network with a delay of 1 ms. */
-export function quickRun(
-  lab: LabBase<Discovery>,
-  seed: number,
-  config: Partial<DiscoveryConfig>,
-): Simulation<Discovery> {
-  const usual = defaultSetup(lab, seed, 3, { ...lab.defaults.config, ...config })
-  const network = { ...usual.network, latency: { type: 'constant', value: ms(1) } as const }
-  return new Simulation<Discovery>(lab, { setup: { ...usual, network }, commands: [] })
-}
+export const quickRun = (lab: LabBase<Discovery>, seed: number, config: Partial<DiscoveryConfig>) =>
+  simulate(lab, { seed, config, latency: constant(ms(1)) })
 
 /** f2 dies. If `replaced`, a new machine replaces it 5 s later. */
 export function measure(

@@ -1,14 +1,4 @@
-import {
-  defaultSetup,
-  eventSet,
-  type LabBase,
-  type Micros,
-  ms,
-  seconds,
-  Simulation,
-  stateOfKind,
-  type Study,
-} from '../../../kit/index.ts'
+import { type LabBase, type Micros, ms, seconds, simulate, stateOfKind, type Study } from '../../../kit/index.ts'
 import { freshAddresses, NO_TOLL } from '../checks/fresh-addresses.ts'
 import { type Lookup, LOOKUPS, TITLES } from '../protocol/config.ts'
 import { LECTURE } from '../scripting/presets.ts'
@@ -64,20 +54,14 @@ function checkDelays(delays: Partial<Delays>): void {
 
 /** With `share`, the death comes that share of a period after the file's first rewrite. */
 function runLane(lab: LabBase<Discovery>, lookup: Lookup, delays: Partial<Delays>, share?: number): Lane {
-  const config = { ...lab.defaults.config, ...LECTURE.config, ...delays, lookup, callers: 1 }
-  const usual = defaultSetup(lab, SEED, 3, config)
-  const setup = { ...usual, network: { ...usual.network, ...LECTURE.network } }
+  const config = { ...LECTURE.config, ...delays, lookup, callers: 1 }
   const memory = freshAddresses.begin()
-  const run = new Simulation<Discovery>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['noted']),
-    causes: false,
-    ids: false,
-    observe: (event, world) => void freshAddresses.watch(memory, event, world),
-  })
+  const setup = { seed: SEED, config, network: { ...LECTURE.network } }
+  const run = simulate(lab, setup, { noted: (event, world) => freshAddresses.watch(memory, event, world) })
   const toll = () => freshAddresses.shows?.(memory) ?? NO_TOLL
   run.advanceTo(0)
   const rewrite = stateOfKind(run, 'c1', 'caller')?.refreshAt ?? 0
-  const death = share === undefined ? DEATH : rewrite + Math.round(share * config.fileEvery)
+  const death = share === undefined ? DEATH : rewrite + Math.round(share * run.config.fileEvery)
   run.advanceTo(death)
   run.apply({ type: 'act', process: 'f2', action: { type: 'stop' } })
   const limit = death + (lookup === 'hardcoded' ? WATCHED : seconds(7500))

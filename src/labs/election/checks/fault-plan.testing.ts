@@ -1,5 +1,4 @@
-import { ms, seconds } from '../../../base/units.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
+import { constant, ms, seconds, setupWith, uniform } from '../../../kit/index.ts'
 import { type FaultPlan, type FaultRun, healAll } from '../../../kit/testing/fault-runs.ts'
 import { cutOff, usualFault } from '../../../kit/testing/faults.ts'
 import { lab } from '../lab.ts'
@@ -33,14 +32,9 @@ export const plan: FaultPlan<Election> = {
     const drawn = { ringOrder: shuffledRing(random, servers), holdFor: ms(60) }
     const config: ElectionConfig = { ...drawConfig(lab, seed), ...drawn, ...given }
     const isGentle = !isHarsh && random.chance(1 / 3)
-    const setup = defaultSetup(lab, seed, servers, config)
+    const sync = constant(random.pick([0, ms(3)]))
     return {
-      setup: {
-        ...setup,
-        network: { ...setup.network, latency: { type: 'uniform', min: ms(2), max: ms(40) } },
-        disk: { sync: { type: 'constant', value: random.pick([0, ms(3)]) }, lying: false },
-        workload: lab.defaults.workload,
-      },
+      setup: setupWith(lab, { seed, servers, config, latency: uniform(ms(2), ms(40)), sync, workload: {} }),
       schedule: { from: ms(1), until: END, gap: { min: ms(1), max: ms(160) } },
       injectFaults: (run) => step(run, isGentle),
       heal(run) {
@@ -59,10 +53,8 @@ function step({ simulation, random }: FaultRun<Election>, isGentle: boolean): vo
   if (random.chance(0.85)) {
     simulation.apply({ type: 'act', process, action: { type: isLock(algorithm) ? 'request' : 'elect' } })
   } else if (!isGentle) {
-    simulation.apply(
-      usualFault<Election>(random, simulation, process, random.unit(), ODDS) ??
-        cutOff<Election>(random, simulation, process),
-    )
+    const fault = usualFault<Election>(random, simulation, process, random.unit(), ODDS)
+    simulation.apply(fault ?? cutOff<Election>(random, simulation, process))
   } else if (algorithm === 'bully' && random.chance(0.3)) simulation.apply({ type: 'crash', process })
 }
 

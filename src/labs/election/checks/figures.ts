@@ -1,4 +1,4 @@
-import { type FigureCheck, type Figure, Random, stream } from '../../../kit/index.ts'
+import { type FigureCheck, Random, stream } from '../../../kit/index.ts'
 import { MOST_SERVERS } from '../protocol/config.ts'
 import { serverOf } from '../protocol/ids.ts'
 import { playRound, type Round, shuffledRing } from './rounds.ts'
@@ -15,26 +15,17 @@ interface Count {
 
 /** One figure for each count and each size from 2 to 12. */
 function figureCheck(
-  head: Pick<FigureCheck, 'id' | 'title' | 'setup'> & Pick<Figure, 'source' | 'unit'>,
+  head: Pick<FigureCheck, 'id' | 'title' | 'setup' | 'source' | 'unit'>,
   counts: readonly Count[],
   trials = { short: 2, long: 2 },
 ): FigureCheck {
-  const { source, unit, ...named } = head
   const cases = counts.flatMap((count) => SIZES.map((n) => ({ count, n })))
   return {
-    ...named,
+    ...head,
     trials,
     prepare: () => (seed) => cases.map(({ count, n }) => count.measure(n, seed)),
-    figures: cases.map(({ count, n }, column) => ({
-      title: `${count.title}, n = ${n}`,
-      source,
-      column,
-      statistic: { type: 'mean' },
-      unit,
-      digits: trials.long > 2 ? 3 : 0,
-      published: count.published(n),
-      judged: 'equal',
-    })),
+    digits: trials.long > 2 ? 3 : 0,
+    figures: cases.map(({ count, n }) => ({ title: `${count.title}, n = ${n}`, published: count.published(n) })),
   }
 }
 

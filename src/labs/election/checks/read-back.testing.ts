@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, type ReadBack, toldByHistory } from '../../../kit/testing/read-back.ts'
 import type { Election } from '../types.ts'
 import { history } from './writes.ts'

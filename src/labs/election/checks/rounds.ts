@@ -1,4 +1,4 @@
-import { defaultSetup, eventSet, type ProcessId, type Random, seconds, Simulation } from '../../../kit/index.ts'
+import { type ProcessId, type Random, sample, seconds, simulate } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { type ElectionConfig, isLock } from '../protocol/config.ts'
 import type { Election } from '../types.ts'
@@ -18,23 +18,21 @@ export function playRound(
   starters: readonly ProcessId[],
   down: readonly ProcessId[] = [],
 ): Round {
-  const config = { ...lab.defaults.config, heartbeat: 0, ...change }
-  const setup = defaultSetup(lab, 1, servers, config)
   const round: Round = { sent: {}, total: 0, delays: 0 }
-  const delay = setup.network.latency.type === 'constant' ? setup.network.latency.value : Number.NaN
+  const delay = sample(lab.defaults.network.latency, 0.5)
   let leftAt: number | null = null
-  const simulation = new Simulation<Election>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['sent', 'noted']),
-    observe(event) {
-      if (event.type === 'sent') {
-        round.sent[event.message.type] = (round.sent[event.message.type] ?? 0) + 1
-        round.total++
-      } else if (event.type === 'noted' && event.note.type === 'left') leftAt ??= event.at
-      else if (event.type === 'noted' && event.note.type === 'entered' && leftAt !== null)
-        round.delays ||= (event.at - leftAt) / delay
+  const setup = { servers, config: { heartbeat: 0, ...change } }
+  const simulation = simulate(lab, setup, {
+    sent({ message }) {
+      round.sent[message.type] = (round.sent[message.type] ?? 0) + 1
+      round.total++
+    },
+    noted({ note, at }) {
+      if (note.type === 'left') leftAt ??= at
+      if (note.type === 'entered' && leftAt !== null) round.delays ||= (at - leftAt) / delay
     },
   })
-  const action = { type: isLock(config.algorithm) ? 'request' : 'elect' } as const
+  const action = { type: isLock(simulation.config.algorithm) ? 'request' : 'elect' } as const
   for (const process of down) simulation.apply({ type: 'crash', process })
   for (const process of starters) simulation.apply({ type: 'act', process, action })
   simulation.advanceTo(seconds(3))

@@ -1,17 +1,8 @@
-import { act, keyVerb, pairVerb, type Requests, type Verb, withServer } from '../../../kit/index.ts'
+import { keyVerb, pairVerb, type Requests, serverVerb, type Verb } from '../../../kit/index.ts'
 import type { Election } from '../types.ts'
 
-const action = (name: Election['action']['type'], says: string): Verb<Election> => ({
-  name,
-  says,
-  example: { [name]: 'n1' },
-  options: [],
-  namesProcesses: true,
-  read: (id, _options, world) => withServer(id, world, (server) => act(server, { type: name })),
-})
-
-export const elect = action('elect', 'The server starts an election.')
-export const request = action('request', 'The server asks for the lock.')
+export const elect = serverVerb<Election>('elect', 'n1', 'The server starts an election.')
+export const request = serverVerb<Election>('request', 'n1', 'The server asks for the lock.')
 
 export const storeVerbs: readonly Verb<Election>[] = [
   pairVerb<Election>(

@@ -1,4 +1,4 @@
-import { defaultSetup, eventSet, type Lab, ms, Simulation, type StudyProgress } from '../../../kit/index.ts'
+import { constant, type Lab, ms, simulate, type StudyProgress } from '../../../kit/index.ts'
 import { fileAfter, NEW_FILE } from '../checks/shared-file.ts'
 import type { Election } from '../types.ts'
 import type { Turns, TurnsSetup } from '../view-model/view-types.ts'
@@ -7,16 +7,13 @@ const DELAY = ms(10)
 
 /** Plays two entries: n1 asks for the lock, and `rival` one message delay later. */
 export function playTurns(lab: Lab<Election>, { servers, rival, ...change }: TurnsSetup): Turns {
-  const usual = defaultSetup(lab, 1, servers, { ...lab.defaults.config, holdFor: 4 * DELAY, ...change })
-  const setup = { ...usual, network: { ...usual.network, latency: { type: 'constant', value: DELAY } as const } }
+  const setup = { servers, config: { holdFor: 4 * DELAY, ...change }, latency: constant(DELAY) }
   const played: Turns = { legs: [], stays: [] }
   let file = NEW_FILE
-  const run = new Simulation<Election>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['sent', 'noted']),
-    observe(event) {
+  const run = simulate(lab, setup, {
+    sent: ({ message, process, to, at }) => played.legs.push({ type: message.type, from: process, to, at: at / DELAY }),
+    noted(event) {
       const at = event.at / DELAY
-      if (event.type === 'sent') played.legs.push({ type: event.message.type, from: event.process, to: event.to, at })
-      if (event.type !== 'noted') return
       file = fileAfter(file, event.process, event.note)
       if (event.note.type === 'entered') played.stays.push({ id: event.process, from: at, to: at, read: file.count })
       const stay = played.stays.find(({ id }) => id === event.process)

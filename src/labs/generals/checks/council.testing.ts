@@ -1,10 +1,17 @@
-import { Random, stream } from '../../../base/random.ts'
-import { type Micros, ms, seconds } from '../../../base/units.ts'
+import {
+  defaultSetup,
+  type Micros,
+  ms,
+  type ProcessId,
+  Random,
+  seconds,
+  setupWith,
+  Simulation,
+  stream,
+  uniform,
+} from '../../../kit/index.ts'
 import { Watch } from '../../../check/monitor.ts'
-import { Simulation } from '../../../kernel/simulation.ts'
-import type { ProcessId } from '../../../kernel/types.ts'
 import { monitorsOf } from '../../../features/definition/monitors-of.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import { signatureOf } from '../protocol/byzantine/general.ts'
 import { type GeneralsConfig, START, type Value } from '../protocol/config.ts'
@@ -42,11 +49,10 @@ export function councilRun(seed: number, change: Partial<GeneralsConfig> = {}, d
   const random = new Random(stream(seed, 'generals council'))
   const { problem, generals, traitors } = drawn ?? random.pick(COUNCILS)
   const config = { ...lab.defaults.config, ...change, problem, traitors, order: random.pick(VALUES) }
-  const base = defaultSetup(lab, seed, generals, config)
   // Within a round.
-  const latency = { type: 'uniform', min: ms(1), max: ms(39) } as const
+  const latency = uniform(ms(1), ms(39))
   const watch = new Watch<Generals>(monitorsOf(lab, config))
-  const setup = { ...base, network: { ...base.network, latency } }
+  const setup = setupWith(lab, { seed, servers: generals, config, latency })
   const simulation = new Simulation<Generals>(lab, { setup, commands: [] }, undefined, watch)
   const everybody = simulation.ids('server')
   const loyal = everybody.slice()

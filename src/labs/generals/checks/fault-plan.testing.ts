@@ -1,9 +1,17 @@
-import { Random, stream } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
-import type { ProcessId, Setup, World } from '../../../kernel/types.ts'
+import {
+  constant,
+  ms,
+  type ProcessId,
+  Random,
+  seconds,
+  type Setup,
+  type Simulation,
+  stream,
+  uniform,
+  type World,
+} from '../../../kit/index.ts'
+import { drawNetwork } from '../../../kit/testing/faults.ts'
 import { type FaultPlan, reviveAll } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import { faultsOf } from '../protocol/pbft/quorum.ts'
@@ -12,7 +20,7 @@ import type { Generals } from '../types.ts'
 import { serverState } from '../view-model/server-state.ts'
 import { councilRun, jobsRun } from './council.testing.ts'
 import { isLoyal, isTraitor } from './guarantee.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 const FAULTS_UNTIL = seconds(4)
 const LENGTH = seconds(9)
@@ -35,7 +43,7 @@ export const plan: FaultPlan<Generals> = {
     const drawn = drawSetup(seed, random, config)
     // These two mistakes do their harm without faults.
     const isQuiet = mistake === 'oneLiarTooMany' || mistake === 'samePatience'
-    const latency = mistake === 'samePatience' ? ({ type: 'constant', value: ms(150) } as const) : drawn.network.latency
+    const latency = mistake === 'samePatience' ? constant(ms(150)) : drawn.network.latency
     return {
       setup: { ...drawn, network: { ...drawn.network, latency } },
       // A replica that has lost its disk may vote again.
@@ -43,11 +51,8 @@ export const plan: FaultPlan<Generals> = {
       schedule: { from: ms(300), until: isQuiet ? 0 : FAULTS_UNTIL, gap: { min: ms(100), max: ms(600) } },
       odds: { restart: 0.35, resume: 0.45, mend: 0.6, crash: 0.8, pause: 0.85 },
       begin({ simulation }) {
-        for (const { process, plan: lie } of drawLiars(
-          random,
-          simulation.ids('server'),
-          Number(mistake === 'oneLiarTooMany'),
-        ))
+        const liars = drawLiars(random, simulation.ids('server'), Number(mistake === 'oneLiarTooMany'))
+        for (const { process, plan: lie } of liars)
           simulation.apply({ type: 'act', process, action: { type: 'traitor', plan: lie } })
       },
       observes: ['completed', 'started'],
@@ -94,26 +99,20 @@ function drawLiars(random: Random, ids: readonly ProcessId[], more: number) {
 }
 
 function drawSetup(seed: number, random: Random, change: Partial<GeneralsConfig>): Setup<Generals> {
-  const config: GeneralsConfig = {
-    ...drawConfig(lab, seed),
+  const config: Partial<GeneralsConfig> = {
     problem: 'replicas',
     ...drawInOrder(lab, random, ['transport', 'checkpointEvery', 'patience']),
     ...drawInOrder(lab, new Random(stream(seed, 'generals switches')), ['tentative', 'readOnly']),
     ...change,
   }
-  const base = defaultSetup(lab, seed, random.pick([4, 4, 4, 5, 6, 7]), config)
-  return {
-    ...base,
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([10, 30, 60])) },
-      loss: random.pick([0, 0.02, 0.1]),
-      duplication: random.pick([0, 0.05]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 20])) }, lying: false },
-    workload: { rate: 12, readShare: 0.3, keys: 3, distribution: 'uniform' },
-  }
+  return drawnSetup(lab, {
+    seed,
+    config,
+    servers: random.pick([4, 4, 4, 5, 6, 7]),
+    network: drawNetwork(random, { slowestMs: [10, 30, 60], loss: [0, 0.02, 0.1], duplication: [0, 0.05], fifo: 0.3 }),
+    sync: uniform(ms(1), ms(random.pick([3, 20]))),
+    workload: { rate: 12, readShare: 0.3, keys: 3 },
+  })
 }
 
 function heal(simulation: Simulation<Generals>): void {

@@ -1,12 +1,12 @@
 import {
-  defaultSetup,
-  eventSet,
+  constant,
   type FigureCheck,
-  type Figure,
+  type Listeners,
   ms,
   Random,
   SECOND,
-  Simulation,
+  type SetupChange,
+  simulate,
   stream,
   type World,
 } from '../../../kit/index.ts'
@@ -17,57 +17,17 @@ import type { Generals } from '../types.ts'
 import { serverState } from '../view-model/server-state.ts'
 import { decisions } from './decisions.ts'
 
-const share = (title: string, column: number, published: number): Figure => ({
-  title,
-  source: 'exact: (1 − P)ᵏ and (1 − P)ᵏ⁻¹ · P with P = pʳ',
-  column,
-  statistic: { type: 'above', limit: 0.5 },
-  unit: 'share',
-  digits: 2,
-  published,
-  judged: 'equal',
-})
-const exactly = (title: string, source: string, column: number, unit: string, published: number): Figure => ({
-  title,
-  source,
-  column,
-  statistic: { type: 'mean' },
-  unit,
-  digits: 0,
-  published,
-  judged: 'equal',
-})
-
-interface Run {
-  servers: number
-  config: Partial<GeneralsConfig>
-  loss?: number
-  /** A constant latency; random if left out. */
-  delay?: number
-}
-
-function begin(seed: number, { servers, config, loss = 0, delay }: Run) {
-  const base = defaultSetup(lab, seed, servers, { ...lab.defaults.config, ...config })
-  const latency = delay === undefined ? base.network.latency : ({ type: 'constant', value: delay } as const)
-  const setup = {
-    ...base,
-    network: { ...base.network, loss, latency },
-    disk: { sync: { type: 'constant', value: 0 } as const, lying: false },
-  }
+/** A run whose disks take no time. */
+function begin(seed: number, change: SetupChange<Generals>) {
   const seen = { sent: 0, answeredAt: 0 }
-  const simulation = new Simulation<Generals>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['sent', 'completed']),
-    observe(event) {
-      if (event.type === 'sent') seen.sent++
-      else seen.answeredAt = event.at
-    },
-  })
-  return { simulation, seen }
+  const listeners: Listeners<Generals> = { sent: () => seen.sent++, completed: ({ at }) => (seen.answeredAt = at) }
+  return { simulation: simulate(lab, { seed, sync: constant(0), ...change }, listeners), seen }
 }
 
 /** Whether both armies attack, and whether one is alone. */
 function dawn(seed: number, words: number, copies: number): [number, number] {
-  const { simulation } = begin(seed, { servers: 2, config: { words, copies, capture: 'network' }, loss: 0.2 })
+  const config = { words, copies, capture: 'network' } as const
+  const { simulation } = begin(seed, { servers: 2, config, network: { loss: 0.2 } })
   simulation.advanceTo(SECOND)
   const attacking = simulation.ids('server').filter((id) => attacks(simulation, id)).length
   return [attacking === 2 ? 1 : 0, attacking === 1 ? 1 : 0]
@@ -99,6 +59,7 @@ function obeysDespiteTwo(seed: number): number {
 const write = { type: 'invoke', client: 'c1', operation: { type: 'write', key: 'x', value: '1' } } as const
 
 const read = { type: 'invoke', client: 'c1', operation: { type: 'read', key: 'x' } } as const
+const CASTRO = 'Castro & Liskov 1999'
 const LAMPORT = 'Lamport, Shostak & Pease 1982'
 
 export const figureChecks: readonly FigureCheck[] = [
@@ -108,12 +69,14 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'each messenger is lost with probability 0.2',
     trials: { short: 1500, long: 100_000 },
     prepare: () => (seed) => [...dawn(seed, 1, 5), ...dawn(seed, 5, 1)],
+    source: 'exact: (1 − P)ᵏ and (1 − P)ᵏ⁻¹ · P with P = pʳ',
+    unit: 'share',
     figures: [
-      share('five copies: both attack', 0, 0.99968),
-      share('five copies: one army alone', 1, 0.00032),
-      share('five messages: both attack', 2, 0.32768),
-      share('five messages: one army alone', 3, 0.08192),
-    ],
+      { title: 'five copies: both attack', published: 0.99968 },
+      { title: 'five copies: one army alone', published: 0.00032 },
+      { title: 'five messages: both attack', published: 0.32768 },
+      { title: 'five messages: one army alone', published: 0.08192 },
+    ].map((figure) => ({ ...figure, statistic: { type: 'above', limit: 0.5 } })),
   },
   {
     id: 'orders',
@@ -123,16 +86,21 @@ export const figureChecks: readonly FigureCheck[] = [
     prepare: () => (seed) => [
       messagesOf(seed, 'oral', 4, 1),
       messagesOf(seed, 'oral', 7, 2),
+      messagesOf(seed, 'oral', 10, 3),
       messagesOf(seed, 'signed', 4, 1),
       obeysDespiteTwo(seed),
-      messagesOf(seed, 'oral', 10, 3),
     ],
+    digits: 0,
     figures: [
-      exactly('OM(1), 4 generals', LAMPORT, 0, 'messages', 9),
-      exactly('OM(2), 7 generals', LAMPORT, 1, 'messages', 156),
-      exactly('OM(3), 10 generals', LAMPORT, 4, 'messages', 3609),
-      exactly('SM(1), 4 generals: (n − 1)²', LAMPORT, 2, 'messages', 9),
-      exactly('OM(1) obeys with 7 generals and 2 liars, as 7 > 2 · 2 + 1', `${LAMPORT}, Lemma 1`, 3, '', 1),
+      { title: 'OM(1), 4 generals', source: LAMPORT, unit: 'messages', published: 9 },
+      { title: 'OM(2), 7 generals', source: LAMPORT, unit: 'messages', published: 156 },
+      { title: 'OM(3), 10 generals', source: LAMPORT, unit: 'messages', published: 3609 },
+      { title: 'SM(1), 4 generals: (n − 1)²', source: LAMPORT, unit: 'messages', published: 9 },
+      {
+        title: 'OM(1) obeys with 7 generals and 2 liars, as 7 > 2 · 2 + 1',
+        source: `${LAMPORT}, Lemma 1`,
+        published: 1,
+      },
     ],
   },
   {
@@ -141,26 +109,34 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'every message takes 20 ms, and nothing is lost',
     trials: { short: 3, long: 10 },
     prepare: () => (seed) => {
-      const four = begin(seed, { servers: 4, config: { problem: 'replicas' }, delay: ms(20) })
-      const seven = begin(seed, { servers: 7, config: { problem: 'replicas' }, delay: ms(20) })
-      const headless = begin(seed, { servers: 4, config: { problem: 'replicas' }, delay: ms(20) })
+      const replicas = (servers: number, change: Partial<GeneralsConfig> = {}) =>
+        begin(seed, { servers, config: { problem: 'replicas', ...change }, latency: constant(ms(20)) })
+      const four = replicas(4)
+      const seven = replicas(7)
+      const headless = replicas(4)
       headless.simulation.apply({ type: 'crash', process: 'r0' })
-      const early = begin(seed, { servers: 4, config: { problem: 'replicas', tentative: true }, delay: ms(20) })
-      const direct = begin(seed, { servers: 4, config: { problem: 'replicas', readOnly: true }, delay: ms(20) })
+      const early = replicas(4, { tentative: true })
+      const direct = replicas(4, { readOnly: true })
       for (const { simulation } of [four, seven, headless, early, direct]) {
         simulation.apply(simulation === direct.simulation ? read : write)
         simulation.advanceTo(simulation === headless.simulation ? SECOND : ms(250))
       }
-      const answers = [four, headless, early, direct].map(({ seen }) => seen.answeredAt / 1000)
+      const answers = [four, early, direct, headless].map(({ seen }) => seen.answeredAt / 1000)
       return [four.seen.sent, seven.seen.sent, ...answers]
     },
+    digits: 0,
     figures: [
-      exactly('messages, 4 replicas', 'Castro & Liskov 1999, §4.2: 2n² − n + 1', 0, 'messages', 29),
-      exactly('messages, 7 replicas', 'Castro & Liskov 1999, §4.2: 2n² − n + 1', 1, 'messages', 92),
-      exactly('answer after five delays', 'Castro & Liskov 1999, Figure 1', 2, 'ms', 100),
-      exactly('with tentative replies after four', 'Castro & Liskov 1999, §5.1', 4, 'ms', 80),
-      exactly('a read-only request after two', 'Castro & Liskov 1999, §5.1', 5, 'ms', 40),
-      exactly('the primary is down: two timeouts and six delays', 'Castro & Liskov 1999, §4.4', 3, 'ms', 720),
+      { title: 'messages, 4 replicas', source: `${CASTRO}, §4.2: 2n² − n + 1`, unit: 'messages', published: 29 },
+      { title: 'messages, 7 replicas', source: `${CASTRO}, §4.2: 2n² − n + 1`, unit: 'messages', published: 92 },
+      { title: 'answer after five delays', source: `${CASTRO}, Figure 1`, unit: 'ms', published: 100 },
+      { title: 'with tentative replies after four', source: `${CASTRO}, §5.1`, unit: 'ms', published: 80 },
+      { title: 'a read-only request after two', source: `${CASTRO}, §5.1`, unit: 'ms', published: 40 },
+      {
+        title: 'the primary is down: two timeouts and six delays',
+        source: `${CASTRO}, §4.4`,
+        unit: 'ms',
+        published: 720,
+      },
     ],
   },
 ]

@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, type Driven, type ReadBack, toldByHistory } from '../../../kit/testing/read-back.ts'
 import type { Generals } from '../types.ts'
 import { history } from './history-model.ts'

@@ -1,5 +1,5 @@
 import { type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { canTalk, type SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { verdict } from '../protocol/monitoring.ts'
 import { quorumOf } from '../protocol/pbft/quorum.ts'
 import type { Generals } from '../types.ts'
@@ -9,9 +9,6 @@ import { divergenceOf } from './divergence.ts'
 import { isTraitor } from './guarantee.ts'
 
 type Judge = (situation: Situation, world: World<Generals>) => string | null
-
-const canTalk = (world: World<Generals>, a: ProcessId, b: ProcessId): boolean =>
-  world.status(a) === 'up' && world.status(b) === 'up' && !world.isCut(a, b) && !world.isCut(b, a)
 
 const replicas: Judge = ({ state, text }, world) => {
   if (state === 'broken') return world.ids('server').filter((id) => isTraitor(world, id)).length > 1 ? null : 'few lie'

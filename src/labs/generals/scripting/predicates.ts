@@ -1,4 +1,4 @@
-import { type Predicate, type ProcessId, shownBy, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, shownBy, type World } from '../../../kit/index.ts'
 import { decisions } from '../checks/decisions.ts'
 import { divergenceOf } from '../checks/divergence.ts'
 import { guaranteeOf, isLoyal, isTraitor } from '../checks/guarantee.ts'
@@ -20,174 +20,148 @@ const attacking = (world: World<Generals>): number | null => {
   return decided.includes(null) || decided.length < 2 ? null : decided.filter((one) => one === 'attack').length
 }
 
-export const armyPredicates: readonly Predicate<Generals>[] = [
-  {
-    pattern: 'both armies attack',
+export const armyPredicates: readonly Predicate<Generals>[] = byPattern({
+  'both armies attack': {
     says: 'Dawn has come, and both armies attack.',
     holds: (world) => attacking(world) === 2,
   },
-  {
-    pattern: 'one army attacks alone',
+  'one army attacks alone': {
     says: 'Dawn has come, and one army attacks while the other stays.',
     holds: (world) => attacking(world) === 1,
   },
-  {
-    pattern: 'PROCESS attacks alone',
+  'PROCESS attacks alone': {
     says: 'Dawn has come, and only this army attacks.',
     holds: (world, [id]) => {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return attacking(world) === 1 && state?.kind === 'army' && state.decided === 'attack'
     },
   },
-  {
-    pattern: 'no messenger is under way',
+  'no messenger is under way': {
     says: 'No message travels between the armies.',
     holds: (world) => world.flights().every(({ from, to }) => from === 'c1' || to === 'c1'),
   },
-  {
-    pattern: 'no army attacks',
+  'no army attacks': {
     says: 'Dawn has come, and both armies stay.',
     holds: (world) => attacking(world) === 0,
   },
-  {
-    pattern: 'the enemy knows the plan',
+  'the enemy knows the plan': {
     says: 'It takes the messengers whose loss leaves one army alone.',
     holds: ({ config }) => config.capture === 'worst',
   },
-  {
-    pattern: 'a deed was done NUMBER times',
+  'a deed was done NUMBER times': {
     says: 'A2 has run some job exactly this many times.',
     holds: (world, [times]) => armies(world).some(({ done }) => Object.values(done).includes(Number(times))),
   },
-]
+})
 
-export const monitoringPredicates: readonly Predicate<Generals>[] = [
-  {
-    pattern: 'the monitors differ about PROCESS',
+export const monitoringPredicates: readonly Predicate<Generals>[] = byPattern({
+  'the monitors differ about PROCESS': {
     says: 'Not all monitors have the same opinion of this server.',
-    holds: (world, [id]) => differ(world, id as ProcessId),
+    holds: (world, [id]) => differ(world, id),
   },
-  {
-    pattern: 'PROCESS takes PROCESS to be WORD',
+  'PROCESS takes PROCESS to be WORD': {
     says: 'A monitor’s verdict on a server.',
     words: ['up', 'down', 'unclear'],
     holds(world, [monitor, about, word]) {
-      const state = serverState(world, monitor as ProcessId)
-      return state?.kind === 'monitor' && verdict(state, about as ProcessId, world.config.exchange) === word
+      const state = serverState(world, monitor)
+      return state?.kind === 'monitor' && verdict(state, about, world.config.exchange) === word
     },
   },
-]
+})
 
-export const generalPredicates: readonly Predicate<Generals>[] = [
-  {
-    pattern: 'the loyal lieutenants agree',
+export const generalPredicates: readonly Predicate<Generals>[] = byPattern({
+  'the loyal lieutenants agree': {
     says: 'Every loyal lieutenant has decided, and all the same (IC1).',
     holds: (world) => new Set(decisions(world)?.map(({ value }) => value)).size === 1,
   },
-  {
-    pattern: 'the loyal lieutenants disagree',
+  'the loyal lieutenants disagree': {
     says: 'Every loyal lieutenant has decided, and not all the same.',
     holds: (world) => new Set(decisions(world)?.map(({ value }) => value)).size > 1,
   },
-  {
-    pattern: 'the loyal commander is obeyed',
+  'the loyal commander is obeyed': {
     says: 'The commander is loyal, and every loyal lieutenant has decided as it ordered (IC2).',
     holds(world) {
       const decided = isLoyal(world, 'C') ? decisions(world) : null
       return decided !== null && decided.length > 0 && decided.every(({ value }) => value === world.config.order)
     },
   },
-  {
-    pattern: 'PROCESS decides to WORD',
+  'PROCESS decides to WORD': {
     says: 'What a general has decided.',
     words: ['attack', 'retreat'],
     holds(world, [id, word]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return (state?.kind === 'oral' || state?.kind === 'signed') && state.decided === word
     },
   },
-]
+})
 
-export const replicaPredicates: readonly Predicate<Generals>[] = [
-  {
-    pattern: 'request VALUE has number NUMBER on PROCESS',
+export const replicaPredicates: readonly Predicate<Generals>[] = byPattern({
+  'request VALUE has number NUMBER on PROCESS': {
     says: 'A replica has executed this request, such as "x = 1", at this number, and still has it in its log.',
     holds(world, [request, number, id]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       if (state?.kind !== 'replica' || Number(number) > state.stored.executed) return false
       return slotAt(state.stored, Number(number))?.digest.replace(/^\S+ /, '') === request
     },
   },
-  {
-    pattern: 'PROCESS has a certificate for VALUE',
+  'PROCESS has a certificate for VALUE': {
     says: 'This request, such as "x = 1", has prepared on the replica, and its log still has the votes.',
     holds(world, [id, request]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       if (state?.kind !== 'replica') return false
       return state.stored.slots.some(({ certificate }) => certificate !== null && short(certificate.digest) === request)
     },
   },
-  {
-    pattern: 'two loyal replicas differ',
+  'two loyal replicas differ': {
     says: 'They have executed different requests at the same number.',
     holds(world, _args, seen) {
       const rivals = shownBy(seen, oneRequestPerNumber)?.rivals
       return divergenceOf(world) !== null || rivals?.every((id) => !isTraitor(world, id)) === true
     },
   },
-  {
-    pattern: 'PROCESS has executed NUMBER requests',
+  'PROCESS has executed NUMBER requests': {
     says: 'A replica has executed at least this many numbers.',
     holds(world, [id, number]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return state?.kind === 'replica' && state.stored.executed >= Number(number)
     },
   },
-  {
-    pattern: 'PROCESS is in view NUMBER',
+  'PROCESS is in view NUMBER': {
     says: 'A replica takes part in this view.',
     holds(world, [id, view]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return state?.kind === 'replica' && state.stored.active && state.stored.view === Number(view)
     },
   },
-  {
-    pattern: 'checkpoint NUMBER is stable on PROCESS',
+  'checkpoint NUMBER is stable on PROCESS': {
     says: 'A quorum had the same state there, and the log before it is gone.',
     holds(world, [number, id]) {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return state?.kind === 'replica' && Number(number) > 0 && state.stored.stable.number >= Number(number)
     },
   },
-]
+})
 
 /** The conditions of all problems. */
-export const predicates: readonly Predicate<Generals>[] = [
-  {
-    pattern: 'PROCESS is a traitor',
+export const predicates: readonly Predicate<Generals>[] = byPattern({
+  'PROCESS is a traitor': {
     says: 'A user has made it lie.',
-    holds: (world, [id]) => isTraitor(world, id as ProcessId),
+    holds: (world, [id]) => isTraitor(world, id),
   },
-  {
-    pattern: 'the promise holds',
+  'the promise holds': {
     says: 'There are no more traitors than the algorithm withstands.',
     holds: (world) => guaranteeOf(world)?.holds === true,
   },
-  {
-    pattern: 'OPERATION succeeded',
+  'OPERATION succeeded': {
     says: 'The client was told that it is done.',
-    holds: (_world, [id], seen) =>
-      ['ok', 'done'].includes((seen.outcome(id as string).outcome as { type?: string } | null)?.type ?? ''),
+    holds: (_world, [id], seen) => ['ok', 'done'].includes(seen.outcome(id).outcome?.type ?? ''),
   },
-  {
-    pattern: 'OPERATION is unknown',
+  'OPERATION is unknown': {
     says: 'The client gave up, and does not know what became of it.',
-    holds: (_world, [id], seen) => (seen.outcome(id as string).outcome as { type?: string } | null)?.type === 'unknown',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'unknown',
   },
-  {
-    pattern: 'OPERATION returned VALUE',
+  'OPERATION returned VALUE': {
     says: 'What a client was told.',
-    holds: (_world, [id, value], seen) =>
-      (seen.outcome(id as string).outcome as { result?: string } | null)?.result === value,
+    holds: (_world, [id, value], seen) => (seen.outcome(id).outcome as { result?: string } | null)?.result === value,
   },
-]
+})

@@ -38,21 +38,18 @@ export const verbs: readonly Verb<Generals>[] = [
     name: 'tell',
     says: 'What a traitor says to one general from now on.',
     example: { tell: 'L3 > L1 retreat' },
-    options: [],
     read: (text) => withOrder(text, (from, to, value) => act<Generals>(from, { type: 'tell', to, value })),
   },
   {
     name: 'say',
     says: 'Changes what a traitor’s message under way says: to an order, a status or a request such as `x = 1`.',
     example: { say: 'L3 > L2 retreat' },
-    options: [],
     read: (value, _options, world) => readSay(value, world),
   },
   {
     name: 'inject',
     says: 'A traitor gives one general another order, of its own accord.',
     example: { inject: 'C > L1 retreat' },
-    options: [],
     read: (text, _options, world) =>
       withOrder(text, (from, to, order) => {
         const path = from === 'C' ? ['C'] : ['C', from]
@@ -83,7 +80,6 @@ export const verbs: readonly Verb<Generals>[] = [
     name: 'deed',
     says: 'A client gives A1 a job for A2, and A1 asks until it is done.',
     example: { deed: 'c1' },
-    options: [],
     read: (client, _options, world) => invoke({ type: 'deed' }, { client }, world),
   },
 ]

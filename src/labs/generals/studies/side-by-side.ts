@@ -1,15 +1,12 @@
-import { defaultSetup, type Lab, type Micros, ms, must, Simulation, type StudyProgress } from '../../../kit/index.ts'
+import { constant, type Lab, type Micros, ms, must, simulate, type StudyProgress } from '../../../kit/index.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import type { Generals } from '../types.ts'
 import { observeGenerals } from '../view-model/observe-generals.ts'
 import { serverState } from '../view-model/server-state.ts'
 import type { CallTrace, Mishap, Night, Sent } from '../view-model/view-types.ts'
 
-function trial(lab: Lab<Generals>, servers: number, config: Partial<GeneralsConfig>): Simulation<Generals> {
-  const setup = defaultSetup(lab, 1, servers, { ...lab.defaults.config, ...config })
-  const network = { ...setup.network, latency: { type: 'constant', value: ms(30) } as const }
-  return new Simulation<Generals>(lab, { setup: { ...setup, network }, commands: [] })
-}
+const trial = (lab: Lab<Generals>, servers: number, config: Partial<GeneralsConfig>) =>
+  simulate(lab, { servers, config, latency: constant(ms(30)) })
 
 /** Plays one remote call for `span` after its first request. The bank keeps no ids. */
 export function playCall(lab: Lab<Generals>, { type, does, retry, isOnce }: Mishap, span: Micros): CallTrace {

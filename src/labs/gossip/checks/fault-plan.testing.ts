@@ -1,37 +1,33 @@
-import type { Random } from '../../../base/random.ts'
-import { ms, SECOND } from '../../../base/units.ts'
-import type { Setup } from '../../../kernel/types.ts'
-import type { Coverage, FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
+import { ms, type Random, SECOND, type Setup } from '../../../kit/index.ts'
+import { drawNetwork } from '../../../kit/testing/faults.ts'
+import type { FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
 import { lab } from '../lab.ts'
 import type { GossipConfig } from '../protocol/config.ts'
 import type { Gossip } from '../types.ts'
 import { isLive } from '../view-model/beliefs.ts'
 import { interruption, newcomer, nextMove } from './moves.testing.ts'
 import { recoveryProblem, repair } from './recovery.testing.ts'
-import { drawConfig } from '../../../kit/testing/setting-values.ts'
-
-const MIN_COVERAGE: Coverage = {
-  'a suspicion': { counter: 'suspects', share: 0.9 },
-  'a refutation': { counter: 'refutes', share: 0.5 },
-  'a running server declared dead': { counter: 'false death', share: 0.5 },
-  'a forgotten member': { counter: 'forgets', share: 0.3 },
-  'a rejoin': { counter: 'joined', share: 0.5 },
-  'a new server at 0 ms': { counter: 'added at 0', share: 0.02 },
-  'a new server during a cut': { counter: 'added in a cut', share: 0.2 },
-  'a new server whose seeds are all down': { counter: 'added without seeds', share: 0.05 },
-  'a crash during a join': { counter: 'crash while joining', share: 0.1 },
-  'a crash during a leave': { counter: 'crash while leaving', share: 0.03 },
-  'a server that never returns': { counter: 'stays down', share: 0.2 },
-  'a recovery without an operator': { counter: 'recovers alone', share: 0.3 },
-  'a write that anti-entropy must bring to all': { counter: 'write after repair', share: 0.3 },
-}
+import { drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** Every move that a user can make. Then the faults are repaired, and the cluster must recover. */
 export const plan: FaultPlan<Gossip> = {
   stream: 'chaos',
   harsh: { mayWipe: () => true, pageFaults: true },
-  minCoverage: MIN_COVERAGE,
+  minCoverage: {
+    'a suspicion': { counter: 'suspects', share: 0.9 },
+    'a refutation': { counter: 'refutes', share: 0.5 },
+    'a running server declared dead': { counter: 'false death', share: 0.5 },
+    'a forgotten member': { counter: 'forgets', share: 0.3 },
+    'a rejoin': { counter: 'joined', share: 0.5 },
+    'a new server at 0 ms': { counter: 'added at 0', share: 0.02 },
+    'a new server during a cut': { counter: 'added in a cut', share: 0.2 },
+    'a new server whose seeds are all down': { counter: 'added without seeds', share: 0.05 },
+    'a crash during a join': { counter: 'crash while joining', share: 0.1 },
+    'a crash during a leave': { counter: 'crash while leaving', share: 0.03 },
+    'a server that never returns': { counter: 'stays down', share: 0.2 },
+    'a recovery without an operator': { counter: 'recovers alone', share: 0.3 },
+    'a write that anti-entropy must bring to all': { counter: 'write after repair', share: 0.3 },
+  },
   script({ seed, random, config }) {
     const setup = drawSetup(seed, random, config)
     return {
@@ -72,18 +68,9 @@ function beforeJoin({ simulation, random, count }: FaultRun<Gossip>): void {
 }
 
 function drawSetup(seed: number, random: Random, config: Partial<GossipConfig>): Setup<Gossip> {
-  const base = defaultSetup(lab, seed, random.pick([3, 4, 5, 6, 8, 10, 12]))
+  const servers = random.pick([3, 4, 5, 6, 8, 10, 12])
   const lifeguard = random.chance(0.6)
   const chosen = { localHealth: lifeguard, dynamicSuspicion: lifeguard, buddySystem: lifeguard }
-  return {
-    ...base,
-    config: { ...drawConfig(lab, seed), ...chosen, ...config },
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([5, 60, 200])) },
-      loss: random.pick([0, 0.05, 0.2]),
-      duplication: random.pick([0, 0.05]),
-      fifo: false,
-      bandwidth: 0,
-    },
-  }
+  const network = drawNetwork(random, { slowestMs: [5, 60, 200], loss: [0, 0.05, 0.2], duplication: [0, 0.05] })
+  return drawnSetup(lab, { seed, servers, network, config: { ...chosen, ...config } })
 }

@@ -1,18 +1,15 @@
 import {
-  defaultSetup,
-  type Event,
-  eventSet,
-  type EventType,
+  constant,
   type FigureCheck,
-  type Figure,
+  type Listeners,
   type Micros,
   ms,
-  type NetworkSettings,
   Random,
   SECOND,
-  Simulation,
+  type SetupChange,
+  simulate,
   stream,
-  type World,
+  uniform,
 } from '../../../kit/index.ts'
 import { type GossipConfig, noMistakes } from '../protocol/config.ts'
 import { lab } from '../lab.ts'
@@ -40,28 +37,12 @@ export const figureChecks: readonly FigureCheck[] = [
 ]
 
 /** Half a millisecond one way: a LAN, and far below any timeout. */
-const LATENCY: Partial<NetworkSettings> = { latency: { type: 'constant', value: ms(0.5) } }
+const LATENCY = constant(ms(0.5))
 const PLAIN: Partial<GossipConfig> = { localHealth: false, dynamicSuspicion: false, buddySystem: false }
 const AT_RANDOM: Partial<GossipConfig> = { mistakes: { ...noMistakes, probeAtRandom: true } }
 
-interface Trial {
-  servers: number
-  config?: Partial<GossipConfig>
-  network?: Partial<NetworkSettings>
-  on: readonly EventType[]
-  see(event: Event<Gossip>, world: World<Gossip>): void
-}
-
-function begin(seed: number, { servers, config, network, on, see }: Trial): Simulation<Gossip> {
-  const base = defaultSetup(lab, seed, servers)
-  const setup = {
-    ...base,
-    config: { ...base.config, ...config },
-    network: { ...base.network, ...LATENCY, ...network },
-  }
-  const observer = { wants: eventSet(on), causes: false, observe: see }
-  return new Simulation<Gossip>(lab, { setup, commands: [] }, undefined, observer)
-}
+const begin = (change: SetupChange<Gossip>, listeners?: Listeners<Gossip>) =>
+  simulate(lab, { latency: LATENCY, ...change }, listeners)
 
 /**
  * In each protocol period every other server probes once. With random targets, nobody probes the crashed server with
@@ -69,23 +50,19 @@ function begin(seed: number, { servers, config, network, on, see }: Trial): Simu
  */
 function firstProbe(n: number, long: number, short: number): FigureCheck {
   const expected = 1 / (1 - power(1 - 1 / (n - 1), n - 1))
-  const figure = (column: number, order: string, judged: Figure['judged']): Figure => ({
-    title: `mean number of periods until a probe fails, ${order}`,
-    source: 'SWIM §3.1: 1/(1 − (1 − 1/(n − 1))^(n − 1)) → e/(e − 1)',
-    column,
-    statistic: { type: 'mean' },
-    unit: 'periods',
-    digits: 3,
-    published: expected,
-    judged,
-  })
   return {
     id: `first-probe-${n}`,
     title: `When a crash is first noticed, ${n} servers`,
     setup: `One of ${n} servers crashes at an instant drawn at random. Counted: protocol periods from then on, until the one in which somebody pings it.`,
     trials: { short, long },
     prepare: () => (seed) => [periodsUntilProbed(seed, n, AT_RANDOM), periodsUntilProbed(seed, n, {})],
-    figures: [figure(0, 'random order', 'equal'), figure(1, 'round-robin', 'report')],
+    source: 'SWIM §3.1: 1/(1 − (1 − 1/(n − 1))^(n − 1)) → e/(e − 1)',
+    unit: 'periods',
+    digits: 3,
+    figures: [
+      { title: 'mean number of periods until a probe fails, random order', published: expected },
+      { title: 'mean number of periods until a probe fails, round-robin', published: expected, judged: 'report' },
+    ],
   }
 }
 
@@ -93,11 +70,12 @@ function periodsUntilProbed(seed: number, servers: number, config: Partial<Gossi
   const random = new Random(stream(seed, 'crash'))
   const crashAt = 2 * SECOND + random.int(SECOND)
   const seen: { probedAt: Micros } = { probedAt: 0 }
-  const see = (event: Event<Gossip>): void => {
-    if (seen.probedAt > 0 || event.type !== 'sent' || event.at <= crashAt) return
-    if (event.to === 'g1' && event.message.type === 'Ping') seen.probedAt = event.at
-  }
-  const simulation = begin(seed, { servers, config, on: ['sent'], see })
+  const setup = { seed, servers, config }
+  const simulation = begin(setup, {
+    sent({ to, message, at }) {
+      if (at > crashAt && to === 'g1' && message.type === 'Ping') seen.probedAt ||= at
+    },
+  })
   simulation.advanceTo(crashAt)
   simulation.apply({ type: 'crash', process: 'g1' })
   for (let at = crashAt + SECOND; seen.probedAt === 0; at += SECOND) simulation.advanceTo(at)
@@ -114,18 +92,10 @@ function falseSuspicion(loss: number, long: number, short: number): FigureCheck 
     setup: `${servers} servers for 40 s, each datagram lost with this probability, three indirect probes, no reliable channel. A suspicion lasts so long that all are probed all the time.`,
     trials: { short, long },
     prepare: () => (seed) => [shareOfFailedProbes(seed, servers, loss)],
-    figures: [
-      {
-        title: 'share of probes that fail',
-        source: 'SWIM §3.1 with k = 3: (1 − q²)(1 − q⁴)³ for delivery probability q',
-        column: 0,
-        statistic: { type: 'mean' },
-        unit: 'share',
-        digits: 3,
-        published: (1 - q * q) * power(1 - power(q, 4), 3),
-        judged: 'equal',
-      },
-    ],
+    source: 'SWIM §3.1 with k = 3: (1 − q²)(1 − q⁴)³ for delivery probability q',
+    unit: 'share',
+    digits: 3,
+    figures: [{ title: 'share of probes that fail', published: (1 - q * q) * power(1 - power(q, 4), 3) }],
   }
 }
 
@@ -134,10 +104,8 @@ const PROBING = 40
 function shareOfFailedProbes(seed: number, servers: number, loss: number): number {
   let failed = 0
   const config = { ...PLAIN, streamProbe: false, suspicionMult: 100, pushPullInterval: 0 }
-  const see = (event: Event<Gossip>): void => {
-    if (event.type === 'noted' && event.note.type === 'probeFailed') failed++
-  }
-  const simulation = begin(seed, { servers, config, network: { loss }, on: ['noted'], see })
+  const setup = { seed, servers, config, network: { loss } }
+  const simulation = begin(setup, { noted: ({ note }) => note.type === 'probeFailed' && failed++ })
   simulation.advanceTo((PROBING + 1) * SECOND)
   // Exclude each server's last probe, because a failing one would still be in progress.
   let ended = 0
@@ -154,25 +122,13 @@ function noSuspicion(): FigureCheck {
     trials: { short: 60, long: 1_000 },
     prepare: () => (seed) => {
       let suspicions = 0
-      const see = (event: Event<Gossip>): void => {
-        if (event.type === 'noted' && event.note.type === 'suspects') suspicions++
-      }
-      const network = { latency: { type: 'uniform', min: 0, max: ms(120) } } as const
-      begin(seed, { servers, network, on: ['noted'], see }).advanceTo(60 * SECOND)
+      const setup = { seed, servers, latency: uniform(0, ms(120)) }
+      begin(setup, { noted: ({ note }) => note.type === 'suspects' && suspicions++ }).advanceTo(60 * SECOND)
       return [suspicions]
     },
-    figures: [
-      {
-        title: 'mean number of suspicions in a run',
-        source: 'SWIM §3.1: only a lost or late answer accuses',
-        column: 0,
-        statistic: { type: 'mean' },
-        unit: '',
-        digits: 0,
-        published: 0,
-        judged: 'atMost',
-      },
-    ],
+    source: 'SWIM §3.1: only a lost or late answer accuses',
+    digits: 0,
+    figures: [{ title: 'mean number of suspicions in a run', published: 0, judged: 'atMost' }],
   }
 }
 
@@ -184,47 +140,39 @@ function noSuspicion(): FigureCheck {
 function spread(n: number, long: number, short: number): FigureCheck {
   const published: Record<number, number> = { 30: 4.3, 100: 5.6, 1000: 8.3 }
   const expected = expectedSpread(n)
-  const mean = (title: string, column: number, source: string, number: number): Figure => ({
-    title,
-    source,
-    column,
-    statistic: { type: 'meanUpTo', limit: MAX_ROUNDS },
-    unit: 'rounds',
-    digits: 2,
-    published: number,
-    judged: 'report',
-  })
-  const share = (title: string, column: number): Figure => ({
-    title,
-    source: theory,
-    column,
-    statistic: { type: 'above', limit: MAX_ROUNDS },
-    unit: 'share',
-    digits: 2,
-    published: expected.unreached,
-    judged: 'report',
-  })
-  const given = 'an independent simulation, “about”, to one decimal'
+
   const theory = 'expected numbers round by round, each server telling 3 a round up to the retransmit limit'
+  const rounds = {
+    source: 'an independent simulation, “about”, to one decimal',
+    published: published[n] as number,
+    statistic: { type: 'meanUpTo', limit: MAX_ROUNDS },
+  } as const
+  const share = {
+    source: theory,
+    published: expected.unreached,
+    statistic: { type: 'above', limit: MAX_ROUNDS },
+  } as const
   return {
     id: `spread-${n}`,
     title: `How long a rumour takes to reach ${n} servers`,
     setup: `One of ${n} servers is told a rumour. In step: all tick at once, and only gossip to 3 carries it. Free: ticks every 200 ms at their own times, on the back of probes too, half a millisecond one way; in units of 200 ms. Means are of the runs in which it reached all.`,
     trials: { short, long },
     prepare: () => (seed) => [roundsInStep(seed, n), roundsUntilAllKnow(seed, n)],
+    unit: 'rounds',
+    judged: 'report',
     figures: [
-      mean('mean rounds until the last has heard, in step', 0, given, published[n] as number),
-      mean('the same, against the theory', 0, theory, expected.rounds),
-      share('share of runs in which it did not reach all, in step', 0),
-      mean('mean time until the last has heard, free', 1, given, published[n] as number),
-      share('share of runs in which it did not reach all, free', 1),
+      { ...rounds, title: 'mean rounds until the last has heard, in step', column: 0 },
+      { ...rounds, title: 'the same, against the theory', column: 0, source: theory, published: expected.rounds },
+      { ...share, title: 'share of runs in which it did not reach all, in step', column: 0, unit: 'share' },
+      { ...rounds, title: 'mean time until the last has heard, free', column: 1 },
+      { ...share, title: 'share of runs in which it did not reach all, free', column: 1, unit: 'share' },
     ],
   }
 }
 
 /** With the setting `rounds`. It looks in the middle of each round, when that round's messages have arrived. */
 function roundsInStep(seed: number, servers: number): number {
-  const simulation = begin(seed, { servers, config: { rounds: true }, on: [], see: () => {} })
+  const simulation = begin({ seed, servers, config: { rounds: true } })
   simulation.apply({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'r1' } })
   for (let round = 1; round <= MAX_ROUNDS; round++) {
     simulation.advanceTo((round + 0.5) * simulation.config.gossipInterval)
@@ -237,12 +185,14 @@ function roundsInStep(seed: number, servers: number): number {
 
 function roundsUntilAllKnow(seed: number, servers: number): number {
   const heard = { times: 0, lastAt: 0 }
-  const see = (event: Event<Gossip>): void => {
-    if (event.type !== 'noted' || (event.note.type !== 'hears' && event.note.type !== 'tells')) return
-    heard.times++
-    heard.lastAt = event.at
-  }
-  const simulation = begin(seed, { servers, on: ['noted'], see })
+  const setup = { seed, servers }
+  const simulation = begin(setup, {
+    noted({ note, at }) {
+      if (note.type !== 'hears' && note.type !== 'tells') return
+      heard.times++
+      heard.lastAt = at
+    },
+  })
   const toldAt = SECOND + new Random(stream(seed, 'tell')).int(SECOND)
   simulation.advanceTo(toldAt)
   simulation.apply({ type: 'act', process: 'g1', action: { type: 'tell', rumour: 'r1' } })
@@ -275,16 +225,13 @@ function lifeguard(): FigureCheck {
       const guarded = falseDeaths(seed, {})
       return [swim, guarded, guarded - swim / 5]
     },
+    source: 'no number: the paper’s own depends on its machines',
     figures: [
-      report('false positives, plain SWIM', 0),
-      report('false positives, Lifeguard', 1),
+      { title: 'false positives, plain SWIM', published: 0, judged: 'report' },
+      { title: 'false positives, Lifeguard', published: 0, judged: 'report' },
       {
         title: 'false positives with Lifeguard beyond a fifth of those without',
         source: 'Lifeguard (arXiv 1707.00788v1): fewer by a factor of more than 50 in most of its cases',
-        column: 2,
-        statistic: { type: 'mean' },
-        unit: '',
-        digits: 2,
         published: 0,
         judged: 'atMost',
       },
@@ -292,20 +239,16 @@ function lifeguard(): FigureCheck {
   }
 }
 
-function report(title: string, column: number): Figure {
-  const source = 'no number: the paper’s own depends on its machines'
-  return { title, source, column, statistic: { type: 'mean' }, unit: '', digits: 2, published: 0, judged: 'report' }
-}
-
 const STALLED = ['g1', 'g2', 'g3', 'g4']
 
 function falseDeaths(seed: number, config: Partial<GossipConfig>): number {
   let wrong = 0
-  const see = (event: Event<Gossip>, world: World<Gossip>): void => {
-    if (event.type !== 'noted' || event.note.type !== 'declares') return
-    if (!STALLED.includes(event.note.node) && isLive(world, event.note.node)) wrong++
-  }
-  const simulation = begin(seed, { servers: 32, config, on: ['noted'], see })
+  const setup = { seed, servers: 32, config }
+  const simulation = begin(setup, {
+    noted({ note }, world) {
+      if (note.type === 'declares' && !STALLED.includes(note.node) && isLive(world, note.node)) wrong++
+    },
+  })
   const random = new Random(stream(seed, 'stalls'))
   let at = 5 * SECOND + random.int(SECOND)
   while (at < 65 * SECOND) {

@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import { ask, awaitFlights, type Driven, type ReadBack } from '../../../kit/testing/read-back.ts'
 import type { Gossip } from '../types.ts'
 import { lastRead } from '../view-model/read.ts'

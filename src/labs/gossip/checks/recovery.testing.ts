@@ -1,5 +1,4 @@
-import { type Micros, SECOND } from '../../../base/units.ts'
-import type { ProcessId, Setup, World } from '../../../kernel/types.ts'
+import { type Micros, type ProcessId, SECOND, type Setup, type World } from '../../../kit/index.ts'
 import type { FaultRun } from '../../../kit/testing/fault-runs.ts'
 import { agree } from '../scripting/predicates.ts'
 import type { Gossip } from '../types.ts'

@@ -1,4 +1,4 @@
-import { type Predicate, type ProcessId, SECOND, unquoted, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, type ProcessId, SECOND, unquoted, type World } from '../../../kit/index.ts'
 import { beliefOf, holdsBeliefs, isLive, phaseOf } from '../view-model/beliefs.ts'
 import { valueIn } from '../protocol/stamps.ts'
 import { lastRead } from '../view-model/read.ts'
@@ -12,195 +12,162 @@ import { isRepeated } from '../view-model/spread.ts'
 const BELIEFS: readonly (Standing | 'unknown')[] = [...STANDINGS, 'unknown']
 
 /** The sentences that scenarios can use. A belief is alive, suspect, dead, left or unknown. */
-export const predicates: readonly Predicate<Gossip>[] = [
-  {
-    pattern: 'everyone believes SERVER is WORD',
+export const predicates: readonly Predicate<Gossip>[] = byPattern({
+  'everyone believes SERVER is WORD': {
     says: 'All live servers but itself.',
     vacuous: (world, [about]) => nobodyLive(world, about),
     noted: true,
     words: BELIEFS,
     holds: (world, [about, word]) => believers(world, about, word).length === others(world, about).length,
   },
-  {
-    pattern: 'somebody believes SERVER is WORD',
+  'somebody believes SERVER is WORD': {
     says: 'At least one live server other than itself.',
     vacuous: (world, [about]) => nobodyLive(world, about),
     noted: true,
     words: BELIEFS,
     holds: (world, [about, word]) => world.ids('server').some((id) => believes(world, id, about, word)),
   },
-  {
-    pattern: 'SERVER believes SERVER is WORD',
+  'SERVER believes SERVER is WORD': {
     says: 'What the first holds the second for: alive, suspect, dead, left or unknown.',
     noted: true,
     words: BELIEFS,
-    holds: (world, [holder, about, word]) =>
-      isLive(world, holder as ProcessId) && beliefOf(world, holder as ProcessId, about as ProcessId) === word,
+    holds: (world, [holder, about, word]) => isLive(world, holder) && beliefOf(world, holder, about) === word,
   },
-  {
-    pattern: 'SERVER holds SERVER as WORD in incarnation NUMBER',
+  'SERVER holds SERVER as WORD in incarnation NUMBER': {
     says: 'The first one’s row for the second has exactly this state and incarnation.',
     words: STANDINGS,
     holds(world, [holder, about, word, incarnation]) {
-      const row = world.state(holder as ProcessId)?.members.get(about as ProcessId)
+      const row = world.state(holder)?.members.get(about)
       return row?.standing === word && row?.incarnation === Number(incarnation)
     },
   },
-  {
-    pattern: 'SERVER holds SERVER with counter NUMBER since second NUMBER',
+  'SERVER holds SERVER with counter NUMBER since second NUMBER': {
     says: 'With the detector `gossip`: the first one’s row for the second has this counter, which rose in this second of its clock.',
     holds(world, [holder, about, count, second]) {
-      const row = world.state(holder as ProcessId)?.counters[about as ProcessId]
+      const row = world.state(holder)?.counters[about]
       return row?.count === Number(count) && row.state !== 'removed' && Math.floor(row.at / SECOND) === Number(second)
     },
   },
-  {
-    pattern: 'SERVER last compared news from SERVER',
+  'SERVER last compared news from SERVER': {
     says: 'Among up to 12 servers: the latest news that differed from the first one’s table came from the second.',
-    holds: (world, [id, from]) => world.state(id as ProcessId)?.compared.at(-1)?.from === from,
+    holds: (world, [id, from]) => world.state(id)?.compared.at(-1)?.from === from,
   },
-  {
-    pattern: 'NUMBER servers believe SERVER is WORD',
+  'NUMBER servers believe SERVER is WORD': {
     says: 'At least this many live servers.',
     noted: true,
     words: BELIEFS,
     holds: (world, [count, about, word]) => believers(world, about, word).length >= Number(count),
   },
-  {
-    pattern: 'all live servers agree',
+  'all live servers agree': {
     says: 'Every live server believes just those alive that are, in their present incarnations.',
     vacuous: (world) => nobodyLive(world),
     holds: agree,
   },
-  {
-    pattern: 'there are NUMBER clusters',
+  'there are NUMBER clusters': {
     says: 'The live servers fall into exactly this many groups in which they believe each other alive.',
     noted: true,
     holds: (world, [count]) => clusters(world) === Number(count),
   },
-  {
-    pattern: 'rumour WORD has reached everyone',
+  'rumour WORD has reached everyone': {
     says: 'Every live server knows it.',
     vacuous: (world) => nobodyLive(world),
     noted: true,
-    holds: (world, [rumour]) => live(world).every((id) => knows(world, id, rumour as string)),
+    holds: (world, [rumour]) => live(world).every((id) => knows(world, id, rumour)),
   },
-  {
-    pattern: 'rumour WORD has reached NUMBER servers',
+  'rumour WORD has reached NUMBER servers': {
     says: 'At least this many live servers know it.',
     noted: true,
-    holds: (world, [rumour, count]) =>
-      live(world).filter((id) => knows(world, id, rumour as string)).length >= Number(count),
+    holds: (world, [rumour, count]) => live(world).filter((id) => knows(world, id, rumour)).length >= Number(count),
   },
-  {
-    pattern: 'SERVER knows WORD',
+  'SERVER knows WORD': {
     says: 'It has heard this rumour since it started.',
-    holds: (world, [id, rumour]) => knows(world, id as ProcessId, rumour as string),
+    holds: (world, [id, rumour]) => knows(world, id, rumour),
   },
-  {
-    pattern: 'nobody repeats WORD',
+  'nobody repeats WORD': {
     says: 'No live server still passes this rumour on.',
     vacuous: (world) => nobodyLive(world),
-    holds: (world, [word]) => !live(world).some((id) => repeats(world, id, word as string)),
+    holds: (world, [word]) => !live(world).some((id) => repeats(world, id, word)),
   },
-  {
-    pattern: 'servers ask NUMBER helpers',
+  'servers ask NUMBER helpers': {
     says: 'The setting `indirectChecks` is at least this.',
     noted: true,
     holds: ({ config }, [count]) => config.indirectChecks >= Number(count),
   },
-  {
-    pattern: 'SERVER last reached SERVER through a helper',
+  'SERVER last reached SERVER through a helper': {
     says: 'In the first one’s latest probe of the second that needed helpers, one of them brought an ack.',
     holds: (world, [id, about]) =>
-      world
-        .state(id as ProcessId)
-        ?.missed.some(({ target, via }) => target === about && via !== null && via !== about) ?? false,
+      world.state(id)?.missed.some(({ target, via }) => target === about && via !== null && via !== about) ?? false,
   },
-  {
-    pattern: 'the last read was stale',
+  'the last read was stale': {
     says: 'The server that was read last had not heard the newest rumour then.',
     vacuous: (world) => (lastRead(world) ? null : 'nobody has read'),
     noted: true,
     holds: (world) => (lastRead(world)?.missing ?? null) !== null,
   },
-  {
-    pattern: 'SERVER is in incarnation NUMBER',
+  'SERVER is in incarnation NUMBER': {
     says: 'It has reached at least this incarnation.',
     noted: true,
-    holds: (world, [id, count]) => (memoryOf(world, id as ProcessId)?.incarnation ?? 0) >= Number(count),
+    holds: (world, [id, count]) => (memoryOf(world, id)?.incarnation ?? 0) >= Number(count),
   },
-  {
-    pattern: 'SERVER doubts itself',
+  'SERVER doubts itself': {
     says: 'Its health score is above 0.',
-    holds: (world, [id]) => (world.state(id as ProcessId)?.score ?? 0) > 0,
+    holds: (world, [id]) => (world.state(id)?.score ?? 0) > 0,
   },
-  {
-    pattern: 'SERVER is joining',
+  'SERVER is joining': {
     says: 'It has started and no seed has answered yet.',
     noted: true,
-    holds: (world, [id]) => world.state(id as ProcessId)?.phase === 'joining',
+    holds: (world, [id]) => world.state(id)?.phase === 'joining',
   },
-  {
-    pattern: 'SERVER has left',
+  'SERVER has left': {
     says: 'It has announced its leave and shut down.',
     holds: (world, [id]) =>
-      phaseOf(world, id as ProcessId) === 'left' &&
-      (!since4.exitsAfterLeaving(world) || world.status(id as ProcessId) === 'down'),
+      phaseOf(world, id) === 'left' && (!since4.exitsAfterLeaving(world) || world.status(id) === 'down'),
   },
-  {
-    pattern: 'nobody suspects anybody',
+  'nobody suspects anybody': {
     says: 'No live server has a suspicion.',
     vacuous: (world) => nobodyLive(world),
     noted: true,
     holds: (world) => live(world).every((id) => world.state(id)?.suspicions.size === 0),
   },
-  {
-    pattern: 'NUMBER suspicions were raised',
+  'NUMBER suspicions were raised': {
     says: 'At least this many, over all servers since each started.',
     noted: true,
     holds: (world, [count]) => total(world, 'suspicions') >= Number(count),
   },
-  {
-    pattern: 'NUMBER deaths were declared',
+  'NUMBER deaths were declared': {
     says: 'At least so often a server’s own patience with a suspect was over.',
     noted: true,
     holds: (world, [count]) => total(world, 'deaths') >= Number(count),
   },
-  {
-    pattern: 'SERVER suspects NUMBER others',
+  'SERVER suspects NUMBER others': {
     says: 'At this moment, at least this many, stalled or not.',
     noted: true,
-    holds: (world, [id, count]) => (memoryOf(world, id as ProcessId)?.suspicions.size ?? 0) >= Number(count),
+    holds: (world, [id, count]) => (memoryOf(world, id)?.suspicions.size ?? 0) >= Number(count),
   },
-  {
-    pattern: 'SERVER asks others about SERVER',
+  'SERVER asks others about SERVER': {
     says: 'The first has had no answer from the second in time, and waits for answers through others.',
     holds: (world, [id, about]) => {
-      const probe = world.state(id as ProcessId)?.probe
+      const probe = world.state(id)?.probe
       return probe?.stage === 'indirect' && probe.target === about
     },
   },
-  {
-    pattern: 'SERVER has declared NUMBER deaths',
+  'SERVER has declared NUMBER deaths': {
     says: 'Its own patience with a suspect was over at least so often since it started, stalled or not.',
     noted: true,
-    holds: (world, [id, count]) => (memoryOf(world, id as ProcessId)?.tally.deaths ?? 0) >= Number(count),
+    holds: (world, [id, count]) => (memoryOf(world, id)?.tally.deaths ?? 0) >= Number(count),
   },
-  {
-    pattern: 'NUMBER accusations were refuted',
+  'NUMBER accusations were refuted': {
     says: 'At least this many, over all servers since each started.',
     noted: true,
     holds: (world, [count]) => total(world, 'refutations') >= Number(count),
   },
-  {
-    pattern: 'some live server is believed dead',
+  'some live server is believed dead': {
     says: 'A running, paused or stalled server believes that a live one is dead.',
     vacuous: (world) => nobodyLive(world),
     noted: true,
     holds: (world) => holders(world).some((id) => holdsDead(world, id)),
   },
-]
+})
 
 /** A server's memory is gone from the note that it has left, one step before its process ends. */
 const memoryOf = (world: World<Gossip>, id: ProcessId): ServerState | null =>
@@ -215,15 +182,14 @@ const holdsDead = (world: World<Gossip>, id: ProcessId): boolean =>
 
 const live = (world: World<Gossip>): ProcessId[] => world.ids('server').filter((id) => isLive(world, id))
 
-const others = (world: World<Gossip>, about: string | undefined): ProcessId[] =>
-  live(world).filter((id) => id !== about)
+const others = (world: World<Gossip>, about: string): ProcessId[] => live(world).filter((id) => id !== about)
 
-const believers = (world: World<Gossip>, about: string | undefined, word: string | undefined): ProcessId[] =>
+const believers = (world: World<Gossip>, about: string, word: string): ProcessId[] =>
   world.ids('server').filter((id) => believes(world, id, about, word))
 
 /** Whether another live server holds this belief. The belief is tested first, because it rules out most servers. */
-const believes = (world: World<Gossip>, id: ProcessId, about: string | undefined, word: string | undefined): boolean =>
-  beliefOf(world, id, about as ProcessId) === word && id !== about && isLive(world, id)
+const believes = (world: World<Gossip>, id: ProcessId, about: string, word: string): boolean =>
+  beliefOf(world, id, about) === word && id !== about && isLive(world, id)
 
 function total(world: World<Gossip>, what: 'suspicions' | 'deaths' | 'refutations'): number {
   return world.ids('server').reduce((sum, id) => sum + (memoryOf(world, id)?.tally[what] ?? 0), 0)

@@ -1,4 +1,4 @@
-import { act, joinVerb, type Verb, type VerbResult, withServer } from '../../../kit/index.ts'
+import { act, joinVerb, serverVerb, type Verb, type VerbResult, withServer } from '../../../kit/index.ts'
 import { isLive, phaseOf, seedsIn } from '../view-model/beliefs.ts'
 import { CLIENTS } from '../view-model/clients.ts'
 import type { Gossip } from '../types.ts'
@@ -52,13 +52,7 @@ export const verbs: readonly Verb<Gossip>[] = [
       return error === null ? join.read(value, options, world) : { error }
     },
   },
-  {
-    name: 'leave',
-    says: 'A server announces that it leaves, and shuts down once the announcement is sent.',
-    example: { leave: 'g3' },
-    options: [],
-    read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'leave' })),
-  },
+  serverVerb('leave', 'g3', 'A server announces that it leaves, and shuts down once the announcement is sent.'),
   {
     name: 'rejoin',
     says: 'A server exchanges member lists with its seeds, or with the server `via`. One that has left is restarted.',
@@ -90,7 +84,6 @@ export const verbs: readonly Verb<Gossip>[] = [
     name: 'probe',
     says: 'A server probes the next one now.',
     example: { probe: 'g3' },
-    options: [],
     read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'probeNow' })),
   },
 ]

@@ -1,20 +1,20 @@
-import { Random, stream } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, Setup, World } from '../../../kernel/types.ts'
 import {
-  type Coverage,
-  type Draw,
-  type FaultPlan,
-  type FaultRun,
-  healAll,
-  reviveAll,
-} from '../../../kit/testing/fault-runs.ts'
+  type Command,
+  linksBetween,
+  type MistakePlan,
+  ms,
+  type ProcessId,
+  Random,
+  seconds,
+  type Setup,
+  stream,
+  uniform,
+  type World,
+} from '../../../kit/index.ts'
+import { type Draw, type FaultPlan, type FaultRun, healAll, reviveAll } from '../../../kit/testing/fault-runs.ts'
 import { usualFault } from '../../../kit/testing/faults.ts'
 import { readFields } from '../../../features/definition/config.ts'
-import type { MistakePlan } from '../../../features/definition/hunt.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
-import { linksBetween, readScriptCommand } from '../../../features/script/script-command.ts'
+import { readScriptCommand } from '../../../features/script/script-command.ts'
 import { lab } from '../lab.ts'
 import type { KafkaConfig } from '../protocol/config.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -30,28 +30,7 @@ import {
   setControllerLinks,
   SLOW_LINK,
 } from './late-proposals.testing.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
-
-const MIN_COVERAGE: Coverage = {
-  'five elections': { counter: 'elected', times: 5, share: 0.2 },
-  'a truncated log': { counter: 'cut', share: 0.15 },
-  'a follower that rejoined the ISR': { counter: 'joins', share: 0.4 },
-  'an eligible replica elected': { counter: 'elr', share: 0.1 },
-  'the last known leader elected': { counter: 'last', share: 0.3 },
-  'a preferred leader elected': { counter: 'preferred', share: 0.3 },
-  'eligible replicas cleared': { counter: 'elrCleared', share: 0.03 },
-  'three rebalances': { counter: 'rebalances', times: 3, share: 0.2 },
-  'a consumer that polled too late': { counter: 'pollTimedOut', share: 0.01 },
-  'a failed save': { counter: 'saveFailed', share: 0.1 },
-  'a duplicate batch': { counter: 'repeated', share: 0.4 },
-  'a commit marker': { counter: 'commit marker', share: 0.15 },
-  'an abort marker': { counter: 'abort marker', share: 0.15 },
-  'a transaction that timed out': { counter: 'timeout', share: 0.05 },
-  'a request with an old producer epoch': { counter: 'stale', share: 0.05 },
-  'every answer compared with the logs': { counter: 'judged', share: 0.5 },
-  'every input compared with the output': { counter: 'judged transaction', share: 0.05 },
-  '30 records committed': { counter: 'committed', times: 30, share: 0.25 },
-}
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 // A slow consumer's next join overtakes its LeaveGroup. In the last, a marker lands between two copies of a write.
 const FAILED_SEEDS = [699221177, 734, 1181, 20274387]
@@ -65,7 +44,26 @@ export const plan: FaultPlan<Kafka> = {
   stream: 'kafka chaos',
   // The poem never ends, and the final checks need logs at rest.
   harsh: { notDrawn: ['poem'], mayWipe },
-  minCoverage: MIN_COVERAGE,
+  minCoverage: {
+    'five elections': { counter: 'elected', times: 5, share: 0.2 },
+    'a truncated log': { counter: 'cut', share: 0.15 },
+    'a follower that rejoined the ISR': { counter: 'joins', share: 0.4 },
+    'an eligible replica elected': { counter: 'elr', share: 0.1 },
+    'the last known leader elected': { counter: 'last', share: 0.3 },
+    'a preferred leader elected': { counter: 'preferred', share: 0.3 },
+    'eligible replicas cleared': { counter: 'elrCleared', share: 0.03 },
+    'three rebalances': { counter: 'rebalances', times: 3, share: 0.2 },
+    'a consumer that polled too late': { counter: 'pollTimedOut', share: 0.01 },
+    'a failed save': { counter: 'saveFailed', share: 0.1 },
+    'a duplicate batch': { counter: 'repeated', share: 0.4 },
+    'a commit marker': { counter: 'commit marker', share: 0.15 },
+    'an abort marker': { counter: 'abort marker', share: 0.15 },
+    'a transaction that timed out': { counter: 'timeout', share: 0.05 },
+    'a request with an old producer epoch': { counter: 'stale', share: 0.05 },
+    'every answer compared with the logs': { counter: 'judged', share: 0.5 },
+    'every input compared with the output': { counter: 'judged transaction', share: 0.05 },
+    '30 records committed': { counter: 'committed', times: 30, share: 0.25 },
+  },
   failedSeeds: FAILED_SEEDS,
   script(draw) {
     // Some mistakes need more than bad luck, and borrow the faults of their hunt.
@@ -119,8 +117,7 @@ function mayWipe(process: ProcessId, _wiped: unknown, world: World<Kafka>): bool
 }
 
 function drawSetup({ seed, random, config: given }: Draw<Kafka>, hunted: MistakePlan<Kafka> | null): Setup<Kafka> {
-  const config: KafkaConfig = {
-    ...drawConfig(lab, seed),
+  const config = {
     ...configOf({ ...QUICK, autoCommitEvery: '60ms' }),
     ...drawInOrder(lab, random, [
       'partitions',
@@ -138,17 +135,14 @@ function drawSetup({ seed, random, config: given }: Draw<Kafka>, hunted: Mistake
     ...configOf(hunted?.config ?? {}),
     ...given,
   }
-  return {
-    ...defaultSetup(lab, seed, random.pick(hunted?.servers ?? [2, 3, 3, 4]), config),
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(hunted === null ? random.pick([2, 5, 12]) : 8) },
-      loss: random.pick([0, 0, 0.02]),
-      duplication: random.pick([0, 0.05]),
-      fifo: random.chance(0.7),
-      bandwidth: 0,
-    },
-    workload: { rate: hunted?.workload?.rate ?? 60, readShare: 0, keys: 3, distribution: 'uniform' },
-  }
+  return drawnSetup(lab, {
+    seed,
+    config,
+    servers: random.pick(hunted?.servers ?? [2, 3, 3, 4]),
+    latency: uniform(ms(1), ms(hunted === null ? random.pick([2, 5, 12]) : 8)),
+    network: { loss: random.pick([0, 0, 0.02]), duplication: random.pick([0, 0.05]), fifo: random.chance(0.7) },
+    workload: { rate: hunted?.workload?.rate ?? 60, readShare: 0, keys: 3 },
+  })
 }
 
 function configOf(fields: object): Partial<KafkaConfig> {
@@ -174,17 +168,13 @@ function applyHunted({ act }: MistakePlan<Kafka>, { random, simulation }: FaultR
   if (read?.ok === true) simulation.apply(read.value as Command<Kafka>)
 }
 
+const ODDS = { restart: 0.25, resume: 0.35, mend: 0.45, crash: 0.55, pause: 0.6 }
+
 function nextFault(random: Random, world: World<Kafka>): Command<Kafka> {
   const brokers = world.ids('server')
   const target = random.pick(brokers)
   const dice = random.unit()
-  const usual = usualFault(random, world, target, dice, {
-    restart: 0.25,
-    resume: 0.35,
-    mend: 0.45,
-    crash: 0.55,
-    pause: 0.6,
-  })
+  const usual = usualFault(random, world, target, dice, ODDS)
   if (usual !== null) return usual
   if (random.chance(0.2)) return clientFault(random, world)
   const [controller] = world.ids('controller') as [ProcessId]
@@ -249,11 +239,8 @@ function afterHealing(
   answers: readonly [Send, Outcome][],
   isUncertain: (answer: [Send, Outcome]) => boolean,
 ): string | null {
-  simulation.apply({
-    type: 'invoke',
-    client: 'w1',
-    operation: { type: 'send', key: 'sea', value: 'last', acks: 'all' },
-  })
+  const operation = { type: 'send', key: 'sea', value: 'last', acks: 'all' } as const
+  simulation.apply({ type: 'invoke', client: 'w1', operation })
   const isIntact = (): boolean => watch.unpromised().every((why) => why === null)
   const problem = (): string | undefined => {
     const last = answers.find(([{ value }]) => value === 'last')?.[1]

@@ -1,14 +1,13 @@
 import {
-  defaultSetup,
-  eventSet,
+  constant,
+  type Distribution,
   type FigureCheck,
-  type Figure,
   type Micros,
   ms,
   Random,
   seconds,
-  type Setup,
-  Simulation,
+  type SetupChange,
+  simulate,
   stream,
 } from '../../../kit/index.ts'
 import type { Acks, KafkaConfig } from '../protocol/config.ts'
@@ -27,10 +26,9 @@ export const figureChecks: readonly FigureCheck[] = [
 ]
 
 /** A setup in which fetches wait for the one write, and the producer does not linger. */
-function quiet(seed: number, change: Partial<KafkaConfig>, latency: Setup<Kafka>['network']['latency']): Setup<Kafka> {
-  const config = { ...lab.defaults.config, poem: false, linger: 0, fetchWait: seconds(100), ...change }
-  const setup = defaultSetup<Kafka>(lab, seed, 3, config)
-  return { ...setup, network: { ...setup.network, latency, fifo: false } }
+function quiet(seed: number, change: Partial<KafkaConfig>, latency: Distribution): SetupChange<Kafka> {
+  const config = { poem: false, linger: 0, fetchWait: seconds(100), ...change }
+  return { seed, servers: 3, config, network: { latency, fifo: false } }
 }
 
 interface Times {
@@ -43,29 +41,22 @@ interface Times {
   read: Micros
 }
 
-function timesOf(setup: Setup<Kafka>, acks: Acks): Times {
+function timesOf(setup: SetupChange<Kafka>, acks: Acks): Times {
   const times: Times = { appended: NaN, committed: NaN, majority: NaN, told: NaN, read: NaN }
   const sentAt = seconds(1)
-  const simulation = new Simulation<Kafka>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['noted', 'completed', 'delivered']),
-    observe(event) {
-      if (event.at < sentAt) return
-      const after = event.at - sentAt
-      if (event.type === 'completed') times.told = after
-      const isConfirmed = event.type === 'delivered' && event.message.type === 'Fetch' && event.message.offset === 1
-      if (isConfirmed && Number.isNaN(times.majority)) times.majority = after
-      if (event.type !== 'noted') return
-      if (event.note.type === 'appended' && Number.isNaN(times.appended)) times.appended = after
-      if (event.note.type === 'committed') times.committed = after
-      if (event.note.type === 'read') times.read = after
+  const simulation = simulate(lab, setup, {
+    completed: ({ at }) => (times.told = at - sentAt),
+    delivered({ message, at }) {
+      if (message.type === 'Fetch' && message.offset === 1 && Number.isNaN(times.majority)) times.majority = at - sentAt
+    },
+    noted({ note, at }) {
+      if (note.type === 'appended' && Number.isNaN(times.appended)) times.appended = at - sentAt
+      if (note.type === 'committed' || note.type === 'read') times[note.type] = at - sentAt
     },
   })
   simulation.advanceTo(sentAt)
-  simulation.apply({
-    type: 'invoke',
-    client: 'w1',
-    operation: { type: 'send', key: null, value: 'm', partition: 'p0', acks },
-  })
+  const operation = { type: 'send', key: null, value: 'm', partition: 'p0', acks } as const
+  simulation.apply({ type: 'invoke', client: 'w1', operation })
   simulation.advanceTo(sentAt + seconds(0.9))
   return times
 }
@@ -78,21 +69,17 @@ function writes(delay: number): FigureCheck {
     setup: 'Nothing else is written, followers and the consumer wait for records, and the producer does not linger.',
     trials: { short: 3, long: 10 },
     prepare: () => (seed) => {
-      const setup = quiet(seed, {}, { type: 'constant', value: ms(delay) })
+      const setup = quiet(seed, {}, constant(ms(delay)))
       const one = timesOf(setup, '1')
       const all = timesOf(setup, 'all')
       return [one.told / ms(delay), all.told / ms(delay), all.read / ms(delay)]
     },
     figures: [
-      mean('delays until the producer has its answer, acks=1', 0, 2, source),
-      mean('delays until the producer has its answer, acks=all', 1, 4, source),
-      mean('delays until a reader has it', 2, 4, source),
+      { title: 'delays until the producer has its answer, acks=1', published: 2, source },
+      { title: 'delays until the producer has its answer, acks=all', published: 4, source },
+      { title: 'delays until a reader has it', published: 4, source },
     ],
   }
-}
-
-function mean(title: string, column: number, published: number, source: string): Figure {
-  return { title, source, column, statistic: { type: 'mean' }, unit: '', digits: 2, published, judged: 'equal' }
 }
 
 /** Each follower takes two latencies, and the leader waits for the slower of the two. */
@@ -103,15 +90,13 @@ function exponentialLinks(m: number): FigureCheck {
     setup: 'Three replicas in sync, followers wait for records.',
     trials: { short: 250, long: 10_000 },
     prepare: () => (seed) => {
-      const { appended, committed, majority } = timesOf(
-        quiet(seed, {}, { type: 'exponential', floor: 0, mean: ms(m) }),
-        'all',
-      )
+      const setup = quiet(seed, {}, { type: 'exponential', floor: 0, mean: ms(m) })
+      const { appended, committed, majority } = timesOf(setup, 'all')
       return [(committed - appended) / ms(m), (majority - appended) / ms(m)]
     },
     figures: [
-      mean('mean latencies', 0, 2.75, 'the later of two sums of two exponential times: 4 − 1.25'),
-      mean('mean latencies until a majority has it', 1, 1.25, 'the earlier of the same two sums'),
+      { title: 'mean latencies', published: 2.75, source: 'the later of two sums of two exponential times: 4 − 1.25' },
+      { title: 'mean latencies until a majority has it', published: 1.25, source: 'the earlier of the same two sums' },
     ],
   }
 }
@@ -128,13 +113,8 @@ function noticedCrash(): FigureCheck {
       const config = { ...production, fetchWait: seconds(60), partitions: 1, consumers: 0 }
       const crashAt = seconds(10) + random.int(seconds(10))
       let fencedAt = NaN
-      const setup = quiet(seed, config, { type: 'constant', value: ms(1) })
-      const simulation = new Simulation<Kafka>(lab, { setup, commands: [] }, undefined, {
-        wants: eventSet(['noted']),
-        observe(event) {
-          if (event.type === 'noted' && event.note.type === 'fenced') fencedAt = event.at
-        },
-      })
+      const setup = quiet(seed, config, constant(ms(1)))
+      const simulation = simulate(lab, setup, { noted: ({ note, at }) => note.type === 'fenced' && (fencedAt = at) })
       simulation.advanceTo(crashAt)
       simulation.apply({ type: 'crash', process: 'b2' })
       simulation.advanceTo(crashAt + seconds(10))
@@ -142,16 +122,16 @@ function noticedCrash(): FigureCheck {
     },
     figures: [
       {
-        ...mean(
-          'seconds until it is fenced',
-          0,
-          8,
-          'broker.session.timeout.ms less half of broker.heartbeat.interval.ms',
-        ),
+        title: 'seconds until it is fenced',
+        source: 'broker.session.timeout.ms less half of broker.heartbeat.interval.ms',
+        published: 8,
         unit: 's',
       },
       {
-        ...mean('later than 9 s', 0, 0, 'broker.session.timeout.ms, and one latency'),
+        title: 'later than 9 s',
+        source: 'broker.session.timeout.ms, and one latency',
+        column: 0,
+        published: 0,
         statistic: { type: 'above', limit: 9.001 },
         unit: 'share',
         judged: 'atMost',
@@ -170,16 +150,14 @@ function keysThatStay(partitions: number): FigureCheck {
       const key = `key ${new Random(stream(seed, 'key')).int(1_000_000_000)}`
       return [kafkaPartition(key, partitions) === kafkaPartition(key, partitions + 1) ? 1 : 0]
     },
+    source: 'a hash leaves the same remainder with P and with P + 1 once in P + 1 times',
+    unit: 'share',
+    digits: 1,
     figures: [
       {
         title: 'keys that stay where they were',
-        source: 'a hash leaves the same remainder with P and with P + 1 once in P + 1 times',
-        column: 0,
         statistic: { type: 'above', limit: 0 },
-        unit: 'share',
-        digits: 1,
         published: 1 / (partitions + 1),
-        judged: 'equal',
       },
     ],
   }

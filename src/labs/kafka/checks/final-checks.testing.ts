@@ -1,4 +1,4 @@
-import type { World } from '../../../kernel/types.ts'
+import type { World } from '../../../kit/index.ts'
 import { isTopicPartition, OUTPUT } from '../protocol/cluster.ts'
 import { copiesAgree, metadataOf, replicaOf } from '../view-model/world.ts'
 import type { Outcome, Send } from '../protocol/producer/state.ts'

@@ -1,4 +1,4 @@
-import { seconds } from '../../../base/units.ts'
+import { seconds } from '../../../kit/index.ts'
 import type { OperationRecord } from '../../../check/history.ts'
 import type { Driven, ReadBack, ToldWrite } from '../../../kit/testing/read-back.ts'
 import { isTopicPartition, partitionIn } from '../protocol/cluster.ts'

@@ -1,5 +1,5 @@
-import { type ProcessId, seconds, type World } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { type ProcessId, seconds } from '../../../kit/index.ts'
+import { isWhole, type SituationCheck, untrueFault } from '../../../kit/testing/situation-check.ts'
 import type { Kafka } from '../types.ts'
 import { metadataOf, replicaOf } from '../view-model/world.ts'
 
@@ -10,23 +10,14 @@ const idOf = (name: string): ProcessId =>
   ({ 'the controller': 'k1', 'the producer': 'w1', ada: 'c1', ben: 'c2', cleo: 'c3', dev: 'c4' })[name.toLowerCase()] ??
   `b${name.at(-1)}`
 
-/** The faults that a text names, such as “Broker 2 is down”, which do not hold. */
-function untrueFault(text: string, world: World<Kafka>): string | undefined {
-  const claims = text.matchAll(
-    /(Broker \d|[Tt]he controller|[Tt]he producer|Ada|Ben|Cleo|Dev) is (down|paused|cut off)/g,
-  )
-  return [...claims].find(([, name = '', fault]) =>
-    fault === 'cut off' ? !world.cuts().some(({ from }) => from === idOf(name)) : world.status(idOf(name)) !== fault,
-  )?.[0]
-}
+const FAULT = /(Broker \d|[Tt]he controller|[Tt]he producer|Ada|Ben|Cleo|Dev) is (down|paused|cut off)/g
 
 export const check: SituationCheck<Kafka> = {
   patience: () => seconds(16),
   contradiction({ state, text, why = '' }, world, { request, actedAt }) {
-    const untrue = untrueFault(`${text} ${why}`, world)
-    if (untrue !== undefined) return `it is not true that ${untrue}`
-    const isWhole = world.cuts().length === 0 && world.processes.every(({ id }) => world.status(id) === 'up')
-    if (state === 'stuck' && isWhole && !/fenced|must abort/.test(text)) return 'nothing is down or cut'
+    const untrue = untrueFault(`${text} ${why}`, world, FAULT, idOf)
+    if (untrue !== null) return untrue
+    if (state === 'stuck' && isWhole(world) && !/fenced|must abort/.test(text)) return 'nothing is down or cut'
     const { partitions } = metadataOf(world)
     const isServed = partitions.every(
       ({ leader, isr }) => leader !== null && world.status(leader) === 'up' && isr.length >= world.config.minInsync,

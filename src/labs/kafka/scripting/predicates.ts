@@ -1,7 +1,5 @@
-import type { Predicate, ProcessId, Seen, World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, type ProcessId, type Seen, stateOfKind, type World } from '../../../kit/index.ts'
 import { isTopicPartition, OUTPUT, partitionIn, type PartitionState } from '../protocol/cluster.ts'
-import type { ConsumerState } from '../protocol/consumer/state.ts'
-import type { Outcome } from '../protocol/producer/state.ts'
 import { ACKS, type Acks } from '../protocol/config.ts'
 import { processedIn } from '../checks/monitors/processed.ts'
 import { controllerState, copiesAgree, groupIn, metadataOf, replicaOf } from '../view-model/world.ts'
@@ -11,90 +9,74 @@ import { exposedIn } from '../view-model/observe-receipts.ts'
 import { openIn, visibleIn } from '../view-model/observe-transactions.ts'
 
 /** The sentences of scenarios. The default partition is `p0`. */
-export const predicates: readonly Predicate<Kafka>[] = [
-  {
-    pattern: 'SERVER leads PARTITION',
+export const predicates: readonly Predicate<Kafka>[] = byPattern({
+  'SERVER leads PARTITION': {
     says: 'The controller has made this broker the leader of the partition, whether the broker knows it or not.',
-    holds: (world, [id, partition]) => id !== undefined && stateOf(world, partition)?.leader === id,
+    holds: (world, [id, partition]) => stateOf(world, partition)?.leader === id,
   },
-  {
-    pattern: 'there is a leader',
+  'there is a leader': {
     says: 'The controller has made a broker the leader of p0.',
     holds: (world) => (stateOf(world, 'p0')?.leader ?? null) !== null,
   },
-  {
-    pattern: 'SERVER is leader',
+  'SERVER is leader': {
     says: 'The controller has made this broker the leader of p0.',
-    holds: (world, [id = '']) => stateOf(world, 'p0')?.leader === id,
+    holds: (world, [id]) => stateOf(world, 'p0')?.leader === id,
   },
-  {
-    pattern: 'PARTITION has no leader',
+  'PARTITION has no leader': {
     says: 'No broker may lead the partition now.',
     holds: (world, [partition]) => stateOf(world, partition)?.leader === null,
   },
-  {
-    pattern: 'SERVER takes itself for the leader of PARTITION',
+  'SERVER takes itself for the leader of PARTITION': {
     says: 'The broker answers as the leader of the partition; it may have been replaced and not know it.',
     holds: (world, [id, partition]) => {
-      const replica = copyOn(world, id, partition)
+      const replica = replicaOf(world, id, partition)
       return replica !== null && 'role' in replica && replica.role === 'leader'
     },
   },
-  {
-    pattern: 'SERVER is in sync',
+  'SERVER is in sync': {
     says: 'The broker is one of the in-sync replicas (ISR) of p0.',
-    holds: (world, [id]) => stateOf(world, 'p0')?.isr.includes(id as ProcessId) === true,
+    holds: (world, [id]) => stateOf(world, 'p0')?.isr.includes(id) === true,
   },
-  {
-    pattern: 'PARTITION has NUMBER replicas in sync',
+  'PARTITION has NUMBER replicas in sync': {
     says: 'The partition has exactly this many in-sync replicas, counting its leader.',
     holds: (world, [partition, count]) => stateOf(world, partition)?.isr.length === Number(count),
   },
-  {
-    pattern: 'every election was clean',
+  'every election was clean': {
     says: 'No unclean election has taken place.',
     holds: (world) => (controllerState(world)?.uncleanElections ?? 0) === 0,
   },
-  {
-    pattern: 'all replicas are in sync',
+  'all replicas are in sync': {
     says: 'No partition is under-replicated.',
     holds: (world) => metadataOf(world).partitions.every(({ isr, replicas }) => isr.length === replicas.length),
   },
-  {
-    pattern: 'SERVER is eligible',
+  'SERVER is eligible': {
     says: 'The broker is one of the eligible leader replicas (ELR) of p0.',
-    holds: (world, [id]) => stateOf(world, 'p0')?.elr.includes(id as ProcessId) === true,
+    holds: (world, [id]) => stateOf(world, 'p0')?.elr.includes(id) === true,
   },
-  {
-    pattern: 'VALUE is on SERVER',
+  'VALUE is on SERVER': {
     says: 'The broker’s copy of some partition of the topic has a record with this value.',
     holds: (world, [value, id]) => countOf(world, id, value) > 0,
   },
-  {
-    pattern: 'VALUE is on SERVER once',
+  'VALUE is on SERVER once': {
     says: 'The broker’s copies have exactly one record with this value.',
     holds: (world, [value, id]) => countOf(world, id, value) === 1,
   },
-  {
-    pattern: 'VALUE is in PARTITION',
+  'VALUE is in PARTITION': {
     says: 'Some broker’s copy of the partition has a record with this value.',
     holds: (world, [value, partition]) =>
-      world.ids('server').some((id) => valuesOn(world, id, partition).includes(value as string)),
+      world.ids('server').some((id) => valuesOn(world, id, partition).includes(value)),
   },
-  {
-    pattern: 'high watermark of PARTITION on SERVER is NUMBER',
+  'high watermark of PARTITION on SERVER is NUMBER': {
     says: 'The broker knows that all records before this offset are committed.',
-    holds: (world, [partition, id, offset]) => copyOn(world, id, partition)?.highWatermark === Number(offset),
+    holds: (world, [partition, id, offset]) => replicaOf(world, id, partition)?.highWatermark === Number(offset),
   },
-  {
-    pattern: 'SERVER has NUMBER records of PARTITION',
+  'SERVER has NUMBER records of PARTITION': {
     says: 'The broker’s copy of the partition ends at this offset.',
-    holds: (world, [id, count, partition]) => copyOn(world, id, partition)?.log.length === Number(count),
+    holds: (world, [id, count, partition]) => replicaOf(world, id, partition)?.log.length === Number(count),
   },
-  {
-    pattern: 'all copies of PARTITION agree',
+  'all copies of PARTITION agree': {
     says: 'Every broker that has a copy of the partition has the same records in it.',
-    vacuous: (world, [partition = '']) =>
+    vacuous: (world, [partition]) =>
       world.ids('server').some((id) => replicaOf(world, id, partition)?.log.length)
         ? null
         : `${partition} has no records`,
@@ -103,18 +85,15 @@ export const predicates: readonly Predicate<Kafka>[] = [
       return state !== undefined && copiesAgree(world, state)
     },
   },
-  {
-    pattern: 'PROCESS reads PARTITION',
+  'PROCESS reads PARTITION': {
     says: 'The consumer has the partition, alone or as its share in the group.',
-    holds: (world, [id, partition]) => readerState(world, id)?.readings.has(partition as PartitionId) === true,
+    holds: (world, [id, partition]) => readerState(world, id)?.readings.has(partition) === true,
   },
-  {
-    pattern: 'PROCESS reads NUMBER partitions',
+  'PROCESS reads NUMBER partitions': {
     says: 'The consumer has this many partitions.',
     holds: (world, [id, count]) => readerState(world, id)?.readings.size === Number(count),
   },
-  {
-    pattern: 'NUMBER partitions have no reader',
+  'NUMBER partitions have no reader': {
     says: 'No consumer reads this many partitions of the topic.',
     holds: (world, [count]) => {
       const topic = metadataOf(world).partitions.filter(({ id }) => isTopicPartition(id))
@@ -122,117 +101,90 @@ export const predicates: readonly Predicate<Kafka>[] = [
       return topic.filter(({ id }) => !readers.some(({ readings }) => readings.has(id))).length === Number(count)
     },
   },
-  {
-    pattern: 'saved position of PARTITION is NUMBER',
+  'saved position of PARTITION is NUMBER': {
     says: 'The group’s coordinator has this committed offset for the partition; 0 if it has none.',
     holds: (world, [id, offset]) =>
       (groupIn(world)?.saved.find(({ partition }) => partition === id)?.offset ?? 0) === Number(offset),
   },
-  {
-    pattern: 'the group is in generation NUMBER',
+  'the group is in generation NUMBER': {
     says: 'The group has completed this many rebalances. With the protocol `consumer` it is the group epoch.',
     holds: (world, [generation]) => groupIn(world)?.generation === Number(generation),
   },
-  {
-    pattern: 'PROCESS has read NUMBER records',
+  'PROCESS has read NUMBER records': {
     says: 'The consumer has processed this many records since it started.',
     holds: (world, [id, count]) => readerState(world, id)?.processed === Number(count),
   },
-  {
-    pattern: 'PROCESS has read VALUE',
+  'PROCESS has read VALUE': {
     says: 'The consumer has processed a record with this value, among its last 8.',
     holds: (world, [id, value]) => readerState(world, id)?.recent.some(({ record }) => record.value === value) === true,
   },
-  {
-    pattern: 'acks is WORD',
+  'acks is WORD': {
     says: 'The producers’ setting has this value.',
     words: ACKS,
     holds: ({ config }, [acks]) => config.acks === acks,
   },
-  {
-    pattern: 'min.insync.replicas is NUMBER',
+  'min.insync.replicas is NUMBER': {
     says: 'The setting has this value.',
     holds: ({ config }, [count]) => config.minInsync === Number(count),
   },
-  {
-    pattern: 'offsets are committed WORD',
+  'offsets are committed WORD': {
     says: 'The consumers commit their offsets `before` or `after` their work.',
     words: ['before', 'after'],
     holds: ({ config }, [when]) => config.saves === when,
   },
-  {
-    pattern: 'NUMBER records were processed twice',
+  'NUMBER records were processed twice': {
     says: 'A member of the group has processed this many records again. A repeat in a transaction does not count.',
     holds: (_world, [count], seen) => processedIn(seen).twice === Number(count),
   },
-  {
-    pattern: 'NUMBER records were skipped',
+  'NUMBER records were skipped': {
     says: 'The committed offset has passed this many records that no member of the group will ever process.',
     holds: (_world, [count], seen) => processedIn(seen).never === Number(count),
   },
-  {
-    pattern: 'a record with acks WORD is lost',
+  'a record with acks WORD is lost': {
     isAboutLoss: true,
     says: 'The partition’s leader lacks a record that was acknowledged.',
     words: ACKS,
     holds: (world, [acks], seen) => hasLost(world, acks as Acks, seen),
   },
-  {
-    pattern: 'epochs of PARTITION on SERVER are VALUE',
+  'epochs of PARTITION on SERVER are VALUE': {
     says: 'The records of the broker’s copy have these leader epochs, in double quotes: "0 2 2".',
     holds: (world, [partition, id, epochs]) =>
-      Array.from(copyOn(world, id, partition)?.log ?? [], ({ epoch }) => epoch).join(' ') === epochs,
+      Array.from(replicaOf(world, id, partition)?.log ?? [], ({ epoch }) => epoch).join(' ') === epochs,
   },
-  {
-    pattern: 'VALUE is visible',
+  'VALUE is visible': {
     says: 'A read_committed consumer can get a record with this value.',
     holds: (world, [value]) => timesVisible(world, value) > 0,
   },
-  {
-    pattern: 'VALUE is visible once',
+  'VALUE is visible once': {
     says: 'A read_committed consumer can get exactly one record with this value.',
     holds: (world, [value]) => timesVisible(world, value) === 1,
   },
-  {
-    pattern: 'PARTITION has an open transaction',
+  'PARTITION has an open transaction': {
     says: 'A transaction has records below the partition’s high watermark, and no marker there yet.',
-    holds: (world, [partition]) => openIn(world, partition as PartitionId).length > 0,
+    holds: (world, [partition]) => openIn(world, partition).length > 0,
   },
-  {
-    pattern: 'OPERATION succeeded',
+  'OPERATION succeeded': {
     says: 'The record was acknowledged, or the transaction began or ended as asked.',
-    holds: (_world, [id], seen) => ['ok', 'done'].includes(outcome(seen, id)?.type ?? ''),
+    holds: (_world, [id], seen) => ['ok', 'done'].includes(seen.outcome(id).outcome?.type ?? ''),
   },
-  {
-    pattern: 'OPERATION failed',
+  'OPERATION failed': {
     says: 'The producer gave up, and every attempt was refused: the record is nowhere. For a commit: the transaction is aborted.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'failed',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'failed',
   },
-  {
-    pattern: 'OPERATION is unknown',
+  'OPERATION is unknown': {
     says: 'The producer gave up and does not know whether the record is in the log.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'unknown',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'unknown',
   },
-]
+})
 
-const outcome = (seen: Seen, id: string | undefined): Outcome | null =>
-  seen.outcome(id as string).outcome as Outcome | null
+const readerState = (world: World<Kafka>, id: string) => stateOfKind(world, id, 'consumer')
 
-function readerState(world: World<Kafka>, id: string | undefined): ConsumerState | null {
-  const state = world.has(id as string) ? world.state(id as string) : null
-  return state?.kind === 'consumer' ? state : null
-}
-
-const stateOf = (world: World<Kafka>, id: PartitionId | undefined): PartitionState | undefined =>
-  partitionIn(metadataOf(world), id as PartitionId)
-
-const copyOn = (world: World<Kafka>, broker: string | undefined, id: string | undefined) =>
-  replicaOf(world, broker as ProcessId, id as PartitionId)
+const stateOf = (world: World<Kafka>, id: PartitionId): PartitionState | undefined => partitionIn(metadataOf(world), id)
 
 /** The values in a broker’s copy of one partition, or of all. */
-function valuesOn(world: World<Kafka>, broker: ProcessId | undefined, id?: PartitionId): string[] {
+function valuesOn(world: World<Kafka>, broker: ProcessId, id?: PartitionId): string[] {
   const ids = id === undefined ? metadataOf(world).partitions.map((one) => one.id) : [id]
-  return ids.flatMap((one) => [...(copyOn(world, broker, one)?.log ?? [])].map(({ value }) => value))
+  return ids.flatMap((one) => [...(replicaOf(world, broker, one)?.log ?? [])].map(({ value }) => value))
 }
 
 /** Whether the current leader lacks a record that was acknowledged. */
@@ -248,11 +200,11 @@ const hasLost = (world: World<Kafka>, acks: Acks, seen: Seen): boolean =>
     )
   })
 
-const timesVisible = (world: World<Kafka>, value: string | undefined): number =>
+const timesVisible = (world: World<Kafka>, value: string): number =>
   metadataOf(world)
     .partitions.filter(({ id }) => isTopicPartition(id) || id === OUTPUT)
     .flatMap(({ id }) => visibleIn(world, id))
     .filter((one) => one.value === value).length
 
-const countOf = (world: World<Kafka>, broker: ProcessId | undefined, value: string | undefined): number =>
+const countOf = (world: World<Kafka>, broker: ProcessId, value: string): number =>
   valuesOn(world, broker).filter((one) => one === value).length

@@ -20,7 +20,6 @@ export const verbs: readonly Verb<Kafka>[] = [
     name: 'hand',
     says: 'The controller moves the leadership of a partition to another replica that is in sync, as a planned election does.',
     example: { hand: 'p0 to b2' },
-    options: [],
     read(text, _options, world) {
       const found = /^\s*(\S+)\s+to\s+(\S+)\s*$/.exec(text)
       if (found === null) return { error: `expected a partition and a broker, as in “p0 to b2”, found “${text}”` }
@@ -33,7 +32,6 @@ export const verbs: readonly Verb<Kafka>[] = [
     name: 'elect',
     says: 'An election on request, as by `kafka-leader-election.sh`, for one partition or `all`. `preferred` moves the leadership to the first replica. `unclean` gives a partition without a leader to any active replica, whatever the setting `unclean` says.',
     example: { elect: 'preferred all' },
-    options: [],
     read(text, _options, world) {
       const [, election, partition = ''] = /^\s*(\S+)\s+(\S+)\s*$/.exec(text) ?? []
       if (election !== 'preferred' && election !== 'unclean')
@@ -48,40 +46,15 @@ export const verbs: readonly Verb<Kafka>[] = [
     name: 'addPartition',
     says: 'The topic gets one more partition. Records stay where they are; from now on, some keys go elsewhere.',
     example: { addPartition: 'lines' },
-    options: [],
     read(topic, _options, world) {
       if (topic !== 'lines') return { error: `expected the topic “lines”, found “${topic}”` }
       return controllerAction({ type: 'addPartition' }, world)
     },
   },
-  {
-    name: 'subscribe',
-    says: 'A consumer joins the group.',
-    example: { subscribe: 'c3' },
-    options: [],
-    read: (consumer, _options, world) => consumerAction(consumer, { type: 'subscribe' }, world),
-  },
-  {
-    name: 'unsubscribe',
-    says: 'A consumer saves its positions and leaves the group.',
-    example: { unsubscribe: 'c3' },
-    options: [],
-    read: (consumer, _options, world) => consumerAction(consumer, { type: 'unsubscribe' }, world),
-  },
-  {
-    name: 'poll',
-    says: 'A consumer polls the records that it has fetched, and processes them.',
-    example: { poll: 'c1' },
-    options: [],
-    read: (consumer, _options, world) => consumerAction(consumer, { type: 'poll' }, world),
-  },
-  {
-    name: 'save',
-    says: 'A member of the group saves its positions: the offsets after everything it has polled.',
-    example: { save: 'c1' },
-    options: [],
-    read: (consumer, _options, world) => consumerAction(consumer, { type: 'save' }, world),
-  },
+  consumerVerb('subscribe', 'c3', 'A consumer joins the group.'),
+  consumerVerb('unsubscribe', 'c3', 'A consumer saves its positions and leaves the group.'),
+  consumerVerb('poll', 'c1', 'A consumer polls the records that it has fetched, and processes them.'),
+  consumerVerb('save', 'c1', 'A member of the group saves its positions: the offsets after everything it has polled.'),
   transactionVerb('begin', 'A producer begins a transaction. Its next records belong to it, and use acks=all.'),
   transactionVerb('commit', 'A producer commits its transaction, once all its records are acknowledged.'),
   transactionVerb(
@@ -92,7 +65,6 @@ export const verbs: readonly Verb<Kafka>[] = [
     name: 'stop',
     says: 'A broker shuts down cleanly: it hands over its partitions, closes its connections, and marks its logs as complete.',
     example: { stop: 'b2' },
-    options: [],
     read(broker, _options, world) {
       const problem = noBroker(broker, world)
       return problem === null ? act<Kafka>(broker, { type: 'stop' }) : { error: problem }
@@ -105,7 +77,6 @@ function transactionVerb(type: 'begin' | 'commit' | 'abort', says: string): Verb
     name: type,
     says,
     example: { [type]: 'w1' },
-    options: [],
     read(client, _options, world) {
       const known = world.ids('client')
       if (!known.includes(client))
@@ -117,10 +88,17 @@ function transactionVerb(type: 'begin' | 'commit' | 'abort', says: string): Verb
   }
 }
 
-function consumerAction(id: string, action: Action, world: World<Kafka>): Read {
-  const known = world.ids('consumer')
-  if (!known.includes(id)) return { error: `expected one of the consumers ${known.join(', ')}, found “${id}”` }
-  return act<Kafka>(id, action)
+function consumerVerb(type: 'subscribe' | 'unsubscribe' | 'poll' | 'save', example: string, says: string): Verb<Kafka> {
+  return {
+    name: type,
+    says,
+    example: { [type]: example },
+    read(id, _options, world) {
+      const known = world.ids('consumer')
+      if (!known.includes(id)) return { error: `expected one of the consumers ${known.join(', ')}, found “${id}”` }
+      return act(id, { type })
+    },
+  }
 }
 
 const controllerAction = (action: Action, world: World<Kafka>): Read =>

@@ -1,10 +1,9 @@
-import { ms, seconds } from '../../../base/units.ts'
+import { ms, seconds } from '../../../kit/index.ts'
 import { parseBody } from '../../../check/maelstrom/json.ts'
 import type { FaultPlan } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { Maelstrom } from '../types.ts'
-import { drawConfig } from '../../../kit/testing/setting-values.ts'
+import { drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** Nodes write rising numbers to seq-kv and read them while they crash and pause. No node may ever read backwards. */
 export const plan: FaultPlan<Maelstrom> = {
@@ -15,9 +14,8 @@ export const plan: FaultPlan<Maelstrom> = {
     const latest = new Map<string, number>()
     let written = 0
     let problem: string | null = null
-    const setup = defaultSetup(lab, seed, 2 + random.int(3), { ...drawConfig(lab, seed), ...config })
     return {
-      setup: { ...setup, workload: lab.defaults.workload },
+      setup: drawnSetup(lab, { seed, config, servers: 2 + random.int(3), workload: {} }),
       schedule: { from: ms(10), until: seconds(2), gap: { min: ms(10), max: ms(40) } },
       injectFaults({ simulation }) {
         const process = random.pick(simulation.ids('server'))

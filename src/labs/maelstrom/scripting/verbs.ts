@@ -1,4 +1,4 @@
-import type { Predicate, Random, Requests, Verb, World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, type Random, type Requests, type Verb, type World } from '../../../kit/index.ts'
 import { type Body, fieldOf, parseBody, type WorkloadName } from '../../../kit/maelstrom.ts'
 import type { Action, Maelstrom } from '../types.ts'
 
@@ -31,9 +31,8 @@ function lastWithStore(world: World<Maelstrom>, id: string) {
   return state?.kind === 'node' ? state.lines.findLast(({ peer }) => peer === 'seq-kv') : undefined
 }
 
-export const predicates: readonly Predicate<Maelstrom>[] = [
-  {
-    pattern: 'seq-kv has given a stale answer',
+export const predicates: readonly Predicate<Maelstrom>[] = byPattern({
+  'seq-kv has given a stale answer': {
     says: 'It has answered with a value that a later write had replaced.',
     noted: true,
     holds(world) {
@@ -41,20 +40,18 @@ export const predicates: readonly Predicate<Maelstrom>[] = [
       return state?.kind === 'service' && state.stale > 0
     },
   },
-  {
-    pattern: 'SERVER waits for seq-kv',
+  'SERVER waits for seq-kv': {
     says: 'Its latest message to seq-kv has no answer yet.',
-    holds: (world, [id = '']) => lastWithStore(world, id)?.way === 'to',
+    holds: (world, [id]) => lastWithStore(world, id)?.way === 'to',
   },
-  {
-    pattern: 'SERVER has read NUMBER',
+  'SERVER has read NUMBER': {
     says: 'The latest answer from seq-kv gave it this value.',
-    holds(world, [id = '', value]) {
+    holds(world, [id, value]) {
       const line = lastWithStore(world, id)
       return line?.way === 'from' && parseBody(line.body)['value'] === Number(value)
     },
   },
-]
+})
 
 /** A request for the page's own workload. The command line has its own clients, which follow Maelstrom's. */
 export function sampleRequest(workload: WorkloadName, random: Random, n: number, reads: boolean): Body {

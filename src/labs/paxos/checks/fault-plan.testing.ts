@@ -1,8 +1,6 @@
-import type { Random } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
-import type { Setup } from '../../../kernel/types.ts'
+import { ms, type Random, seconds, type Setup, setupWith, uniform } from '../../../kit/index.ts'
+import { drawNetwork } from '../../../kit/testing/faults.ts'
 import type { FaultPlan } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { Mode, PaxosConfig } from '../protocol/config.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
@@ -66,16 +64,17 @@ function drawSetup(seed: number, random: Random, change: Partial<PaxosConfig>): 
     ...drawInOrder(lab, random, ['mode', 'ownValues', 'acceptQuorum', 'window', 'learners', 'backoff', 'retry']),
     ...change,
   }
-  return {
-    ...defaultSetup(lab, seed, servers, config),
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([5, 20, 40])) },
-      loss: random.pick([0, 0.02, 0.1, 0.2]),
-      duplication: random.pick([0, 0.05]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 20])) }, lying: false },
-    workload: { rate: config.mode === 'log' ? 60 : 25, readShare: 0.3, keys: 2, distribution: 'uniform' },
-  }
+  return setupWith(lab, {
+    seed,
+    servers,
+    config,
+    network: drawNetwork(random, {
+      slowestMs: [5, 20, 40],
+      loss: [0, 0.02, 0.1, 0.2],
+      duplication: [0, 0.05],
+      fifo: 0.3,
+    }),
+    sync: uniform(ms(1), ms(random.pick([3, 20]))),
+    workload: { rate: config.mode === 'log' ? 60 : 25, readShare: 0.3, keys: 2 },
+  })
 }

@@ -1,16 +1,14 @@
 import {
-  defaultSetup,
-  eventSet,
+  constant,
   type FigureCheck,
-  type Figure,
   linksBetween,
+  type Listeners,
   type Micros,
   ms,
-  type ProcessId,
   Random,
   seconds,
-  type Setup,
-  Simulation,
+  type SetupChange,
+  simulate,
   stream,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
@@ -18,6 +16,8 @@ import { explore } from '../studies/state-space.ts'
 import type { Paxos } from '../types.ts'
 import { chosenValue } from '../view-model/board.ts'
 import { diskOf } from '../view-model/servers.ts'
+
+const TWO_PHASES = 'Lamport 2001 §2.2: two phases, each a request and an answer'
 
 /** How long a value takes, and how many messages: `npm run -s figures`. */
 export const figureChecks: readonly FigureCheck[] = [
@@ -35,9 +35,27 @@ export const figureChecks: readonly FigureCheck[] = [
   differentVotes(),
 ]
 
-function base(seed: number, servers: number): Setup<Paxos> {
-  const disk = { sync: { type: 'constant', value: 0 }, lying: false } as const
-  return { ...defaultSetup<Paxos>(lab, seed, servers), disk }
+/** A run whose disks take no time. */
+const begin = (change: SetupChange<Paxos>, listeners?: Listeners<Paxos>) =>
+  simulate(lab, { sync: constant(0), ...change }, listeners)
+
+/** Plays one command of a stable leader. Returns its wait for the votes, and the messages that it took. */
+function oneCommand(change: SetupChange<Paxos>, askAt: Micros, until: Micros): { waited: Micros; sent: number } {
+  const cost = { waited: 0, sent: 0 }
+  let askedAt = 0
+  const simulation = begin(change, {
+    sent: ({ message }) => ['Prepare', 'Accept', 'Accepted'].includes(message.type) && cost.sent++,
+    noted({ note, at }) {
+      if (note.type === 'asks') askedAt = at
+      if (note.type === 'learned' && note.votes !== null) cost.waited = at - askedAt
+    },
+  })
+  simulation.apply({ type: 'fire', process: 'n1', timer: 'election' })
+  simulation.advanceTo(askAt)
+  cost.sent = 0
+  simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'write', key: 'x', value: '1', via: 'n1' } })
+  simulation.advanceTo(until)
+  return cost
 }
 
 /** Prepare, Promise, Accept, Accepted. */
@@ -48,37 +66,29 @@ function loneProposer(servers: number, delay: number): FigureCheck {
     setup: 'Nobody else proposes, nothing is lost, and disks take no time.',
     trials: { short: 5, long: 20 },
     prepare: () => (seed) => {
-      const setup = base(seed, servers)
-      const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
-      const config = { ...setup.config, ownValues: 0 }
+      const setup = { seed, servers, config: { ownValues: 0 }, latency: constant(ms(delay)) }
       let sent = 0
       let chosenAt = 0
       let knownAt = 0
       let votes = 0
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
-        wants: eventSet(['sent', 'noted']),
-        observe(event) {
-          if (event.type === 'sent' && event.message.type !== 'Chosen') sent++
-          if (event.type !== 'noted') return
-          if (event.note.type === 'voted' && ++votes === Math.floor(servers / 2) + 1) chosenAt = event.at
-          if (event.note.type === 'learned' && event.note.votes !== null) knownAt = event.at
+      const simulation = begin(setup, {
+        sent: ({ message }) => message.type !== 'Chosen' && sent++,
+        noted({ note, at }) {
+          if (note.type === 'voted' && ++votes === Math.floor(servers / 2) + 1) chosenAt = at
+          if (note.type === 'learned' && note.votes !== null) knownAt = at
         },
       })
       simulation.apply({ type: 'act', process: 'n1', action: { type: 'begin' } })
       simulation.advanceTo(seconds(1))
       return [chosenAt / ms(delay), knownAt / ms(delay), sent]
     },
+    source: TWO_PHASES,
     figures: [
-      figure('delays until a value is chosen', 0, 3),
-      figure('delays until the proposer knows', 1, 4),
-      figure('messages', 2, 4 * (servers - 1)),
+      { title: 'delays until a value is chosen', published: 3 },
+      { title: 'delays until the proposer knows', published: 4 },
+      { title: 'messages', published: 4 * (servers - 1) },
     ],
   }
-}
-
-function figure(title: string, column: number, published: number): Figure {
-  const source = 'Lamport 2001 §2.2: two phases, each a request and an answer'
-  return { title, source, column, statistic: { type: 'mean' }, unit: '', digits: 2, published, judged: 'equal' }
 }
 
 /** Two proposers that do not hear each other, so that both begin in round 1; the three servers between them decide. */
@@ -91,31 +101,26 @@ function duel(delay: number): FigureCheck {
       'n1 and n5 of five servers each begin at a random instant. The link between them is cut, and disks take no time.',
     trials: { short: 400, long: 10_000 },
     prepare: () => (seed) => {
-      const setup = base(seed, 5)
-      const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
-      const config = { ...setup.config, ownValues: 0 }
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] })
+      const simulation = begin({ seed, servers: 5, config: { ownValues: 0 }, latency: constant(ms(delay)) })
       simulation.apply({ type: 'cut', links: linksBetween(['n1'], ['n5'], simulation) })
       const random = new Random(stream(seed, 'duel'))
       const starts = ['n1', 'n5'].map((id) => ({ id, at: Math.floor(random.unit() * ms(within)) }))
-      const [first, second] = starts.toSorted((a, b) => a.at - b.at) as [Start, Start]
-      for (const { id, at } of [first, second]) {
+      starts.sort((a, b) => a.at - b.at)
+      for (const { id, at } of starts) {
         simulation.advanceTo(at)
         simulation.apply({ type: 'act', process: id, action: { type: 'begin', value: id } })
       }
       simulation.advanceTo(seconds(2))
-      return [chosenValue(simulation) === first.id ? 0 : 1]
+      return [chosenValue(simulation) === starts[0]?.id ? 0 : 1]
     },
+    source: '½(1 − (1 − 2d/B)²) for starts uniform within B and a delay of d',
+    unit: 'share',
+    digits: 1,
     figures: [
       {
         title: 'share of runs in which the earlier proposal loses',
-        source: '½(1 − (1 − 2d/B)²) for starts uniform within B and a delay of d',
-        column: 0,
         statistic: { type: 'above', limit: 0.5 },
-        unit: 'share',
-        digits: 1,
         published: (1 - (1 - (2 * delay) / within) ** 2) / 2,
-        judged: 'equal',
       },
     ],
   }
@@ -129,29 +134,15 @@ function stableLeader(servers: number, delay: number): FigureCheck {
     setup: 'The leader has its promises. Nothing is lost, and disks take no time.',
     trials: { short: 5, long: 20 },
     prepare: () => (seed) => {
-      const setup = base(seed, servers)
-      const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
-      const config = { ...setup.config, mode: 'log' } as const
-      let sent = 0
-      let askedAt = 0
-      let knownAt = 0
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
-        wants: eventSet(['sent', 'noted']),
-        observe(event) {
-          if (event.type === 'sent' && ['Prepare', 'Accept', 'Accepted'].includes(event.message.type)) sent++
-          if (event.type !== 'noted') return
-          if (event.note.type === 'asks') askedAt = event.at
-          if (event.note.type === 'learned' && event.note.votes !== null) knownAt = event.at
-        },
-      })
-      simulation.apply({ type: 'fire', process: 'n1', timer: 'election' })
-      simulation.advanceTo(ms(100))
-      sent = 0
-      simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'write', key: 'x', value: '1', via: 'n1' } })
-      simulation.advanceTo(ms(250))
-      return [(knownAt - askedAt) / ms(delay), sent]
+      const setup = { seed, servers, config: { mode: 'log' }, latency: constant(ms(delay)) } as const
+      const { waited, sent } = oneCommand(setup, ms(100), ms(250))
+      return [waited / ms(delay), sent]
     },
-    figures: [figure('delays until the leader knows', 0, 2), figure('messages', 1, 2 * (servers - 1))],
+    source: TWO_PHASES,
+    figures: [
+      { title: 'delays until the leader knows', published: 2 },
+      { title: 'messages', published: 2 * (servers - 1) },
+    ],
   }
 }
 
@@ -164,19 +155,11 @@ function registers(delay: number): FigureCheck {
     setup: 'Three replicas, one client, nothing is lost, and disks take no time.',
     trials: { short: 5, long: 20 },
     prepare: () => (seed) => {
-      const setup = base(seed, 3)
-      const network = { ...setup.network, latency: { type: 'constant', value: ms(delay) } } as const
-      const config = { ...setup.config, mode: 'keys' } as const
+      const setup = { seed, servers: 3, config: { mode: 'keys' }, latency: constant(ms(delay)) } as const
       const times: number[] = []
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
-        wants: eventSet(['completed']),
-        observe: ({ at }) => times.push(at),
-      })
-      simulation.apply({
-        type: 'invoke',
-        client: 'c1',
-        operation: { type: 'cas', key: 'x', expected: null, value: '1' },
-      })
+      const simulation = begin(setup, { completed: ({ at }) => times.push(at) })
+      const write = { type: 'cas', key: 'x', expected: null, value: '1' } as const
+      simulation.apply({ type: 'invoke', client: 'c1', operation: write })
       simulation.advanceTo(seconds(1))
       simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'serialRead', key: 'x' } })
       simulation.advanceTo(seconds(2))
@@ -185,15 +168,10 @@ function registers(delay: number): FigureCheck {
       return [trips(0, times[0]) - 1, trips(seconds(1), times[1]) - 1]
     },
     figures: [
-      { ...figure('round trips of a write', 0, 4), source },
-      { ...figure('round trips of a serial read', 1, 3), source },
+      { title: 'round trips of a write', published: 4, source },
+      { title: 'round trips of a serial read', published: 3, source },
     ],
   }
-}
-
-interface Start {
-  id: ProcessId
-  at: Micros
 }
 
 /** A stable leader's wait for votes, by quorum size. */
@@ -204,71 +182,43 @@ function quorumWait(quorum: number, expected: number): FigureCheck {
     setup: 'One way takes 20 to 30 ms, uniformly; disks take no time. The leader’s own vote is one of them.',
     trials: { short: 60, long: 1_000 },
     prepare: () => (seed) => {
-      const setup = base(seed, 5)
-      const config = { ...setup.config, mode: 'log', acceptQuorum: quorum } as const
+      const config = { mode: 'log', acceptQuorum: quorum } as const
       // With FIFO links, a heartbeat in flight could delay the Accept.
-      const network = { ...setup.network, fifo: false }
-      let askedAt = 0
-      let waited = 0
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
-        wants: eventSet(['noted']),
-        observe(event) {
-          if (event.type !== 'noted') return
-          if (event.note.type === 'asks') askedAt = event.at
-          if (event.note.type === 'learned' && event.note.votes !== null) waited = event.at - askedAt
-        },
-      })
-      simulation.apply({ type: 'fire', process: 'n1', timer: 'election' })
-      simulation.advanceTo(ms(140))
-      simulation.apply({ type: 'invoke', client: 'c1', operation: { type: 'write', key: 'x', value: '1', via: 'n1' } })
-      simulation.advanceTo(ms(300))
+      const { waited } = oneCommand({ seed, servers: 5, config, network: { fifo: false } }, ms(140), ms(300))
       return [waited / ms(1)]
     },
-    figures: [
-      {
-        title: 'mean wait',
-        source: 'order statistics of the sum of two uniform delays',
-        column: 0,
-        statistic: { type: 'mean' },
-        unit: 'ms',
-        digits: 2,
-        published: expected,
-        judged: 'equal',
-      },
-    ],
+    source: 'order statistics of the sum of two uniform delays',
+    unit: 'ms',
+    figures: [{ title: 'mean wait', published: expected }],
   }
 }
 
 function endlessDuel(): FigureCheck {
-  const source = 'Lamport 2001 §2.4: each Prepare causes the next one, a delay later'
   return {
     id: 'endless-duel',
     title: 'Two proposers that retry at once, for 60 s',
     setup: 'They start 5 ms apart. One way takes 10 ms, and disks take no time.',
     trials: { short: 2, long: 5 },
     prepare: () => (seed) => {
-      const setup = base(seed, 3)
-      const network = { ...setup.network, latency: { type: 'constant', value: ms(10) } } as const
-      const config = { ...setup.config, ownValues: 0, retry: 'at once' } as const
+      const setup = { seed, servers: 3, config: { ownValues: 0, retry: 'at once' }, latency: constant(ms(10)) } as const
       let ballots = 0
-      const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, network, config }, commands: [] }, undefined, {
-        wants: eventSet(['noted']),
-        observe(event) {
-          if (event.type === 'noted' && event.note.type === 'began') ballots++
-        },
-      })
+      const simulation = begin(setup, { noted: ({ note }) => note.type === 'began' && ballots++ })
       simulation.apply({ type: 'act', process: 'n1', action: { type: 'begin' } })
       simulation.advanceTo(ms(5))
       simulation.apply({ type: 'act', process: 'n2', action: { type: 'begin' } })
       simulation.advanceTo(seconds(60))
       return [ballots, chosenValue(simulation) === null ? 0 : 1]
     },
-    figures: [figure('ballots', 0, 6001), figure('values chosen', 1, 0)].map((one) => ({ ...one, source, digits: 0 })),
+    figures: [
+      { title: 'ballots', published: 6001 },
+      { title: 'values chosen', published: 0 },
+    ],
+    source: 'Lamport 2001 §2.4: each Prepare causes the next one, a delay later',
+    digits: 0,
   }
 }
 
 function stateCounts(): FigureCheck {
-  const source = 'tlaplus/Examples, manifest.json of Paxos and PaxosHowToWinATuringAward'
   return {
     id: 'states',
     title: 'Reachable states of Lamport’s models',
@@ -280,30 +230,31 @@ function stateCounts(): FigureCheck {
       return () => [small.states, small.depth, large.states, large.depth]
     },
     figures: [
-      figure('1 acceptor, 1 value: states', 0, 25),
-      figure('1 acceptor, 1 value: depth', 1, 9),
-      figure('3 acceptors, 2 values: states', 2, 3921),
-      figure('3 acceptors, 2 values: depth', 3, 17),
-    ].map((one) => ({ ...one, source, digits: 0 })),
+      { title: '1 acceptor, 1 value: states', published: 25 },
+      { title: '1 acceptor, 1 value: depth', published: 9 },
+      { title: '3 acceptors, 2 values: states', published: 3921 },
+      { title: '3 acceptors, 2 values: depth', published: 17 },
+    ],
+    source: 'tlaplus/Examples, manifest.json of Paxos and PaxosHowToWinATuringAward',
+    digits: 0,
   }
 }
 
 function differentVotes(): FigureCheck {
-  const source = 'f + 1 of 2f + 1: a new value needs a quorum in which nobody has voted'
   return {
     id: 'different-votes',
     title: 'Different values among the acceptors’ last votes',
     setup: 'Each server in turn proposes its own value, asks those without a vote first, and only it gets to vote.',
     trials: { short: 2, long: 20 },
     prepare: () => (seed) => [3, 5, 7].map((servers) => spreadVotes(seed, servers)),
-    figures: [1, 2, 3].map((f) => ({ ...figure(`${2 * f + 1} acceptors`, f - 1, f + 1), source, digits: 0 })),
+    figures: [1, 2, 3].map((f) => ({ title: `${2 * f + 1} acceptors`, published: f + 1 })),
+    source: 'f + 1 of 2f + 1: a new value needs a quorum in which nobody has voted',
+    digits: 0,
   }
 }
 
 function spreadVotes(seed: number, servers: number): number {
-  const setup = base(seed, servers)
-  const config = { ...setup.config, ownValues: 0 }
-  const simulation = new Simulation<Paxos>(lab, { setup: { ...setup, config }, commands: [] })
+  const simulation = begin({ seed, servers, config: { ownValues: 0 } })
   const ids = simulation.ids('server')
   for (const [i, process] of ids.entries()) {
     const voted = ids.slice(0, Math.min(i, (servers - 1) / 2))

@@ -1,6 +1,13 @@
-import { noServerRuns, type Predicate, type ProcessId, type Seen, shownBy, type World } from '../../../kit/index.ts'
+import {
+  byPattern,
+  noServerRuns,
+  type Predicate,
+  type ProcessId,
+  type Seen,
+  shownBy,
+  type World,
+} from '../../../kit/index.ts'
 import { readBallot, roundOf } from '../protocol/ballot.ts'
-import type { Outcome } from '../protocol/operations.ts'
 import { prepareQuorum } from '../protocol/quorum.ts'
 import { atSlot } from '../protocol/state.ts'
 import { NO_OP } from '../protocol/value.ts'
@@ -10,84 +17,68 @@ import { currentLeader, diskOf, logState, registersOf, valueState } from '../vie
 import { aliases } from './aliases.ts'
 import { agreement } from '../checks/monitors/agreement.ts'
 
-export const valuePredicates: readonly Predicate<Paxos>[] = [
-  {
-    pattern: 'proposers wait at random',
+export const valuePredicates: readonly Predicate<Paxos>[] = byPattern({
+  'proposers wait at random': {
     says: 'The setting `retry` is `backoff`.',
     noted: true,
     holds: ({ config }) => config.retry === 'backoff',
   },
-  {
-    pattern: 'promises report votes',
+  'promises report votes': {
     says: 'The mistake `promiseWithoutVote` is off.',
     noted: true,
     holds: ({ config }) => !config.mistakes.promiseWithoutVote,
   },
-  {
-    pattern: 'a value is chosen',
+  'a value is chosen': {
     says: 'A quorum has voted for one value in one ballot, whether anybody knows it or not.',
     noted: true,
     holds: (world, _args, seen) => firstChosen(seen) !== undefined || chosenValue(world) !== null,
   },
-  {
-    pattern: 'VALUE is chosen',
+  'VALUE is chosen': {
     says: 'A quorum has voted for this value in one ballot, whether anybody knows it or not.',
     noted: true,
     holds: (world, [value], seen) => firstChosen(seen) === value || chosenValue(world, value) === value,
   },
-  {
-    pattern: 'SERVER has refused VALUE',
+  'SERVER has refused VALUE': {
     says: 'A refusal of this ballot, such as 2.3, is on its way from the server.',
     holds: (world, [id, ballot]) =>
       world
         .flights()
-        .some(
-          ({ from, message }) =>
-            from === id && message.type === 'Reject' && message.ballot === readBallot(ballot as string),
-        ),
+        .some(({ from, message }) => from === id && message.type === 'Reject' && message.ballot === readBallot(ballot)),
   },
-  {
-    pattern: 'SERVER knows VALUE',
+  'SERVER knows VALUE': {
     says: 'The server has learned that this value is chosen.',
-    holds: (world, [id, value]) => valueState(world, id as ProcessId)?.chosen.at(0)?.id === value,
+    holds: (world, [id, value]) => valueState(world, id)?.chosen.at(0)?.id === value,
   },
-]
+})
 
-export const logPredicates: readonly Predicate<Paxos>[] = [
-  {
-    pattern: 'there is a leader',
+export const logPredicates: readonly Predicate<Paxos>[] = byPattern({
+  'there is a leader': {
     says: 'Some server that is up leads the log.',
     holds: (world) => currentLeader(world) !== null,
   },
-  {
-    pattern: 'SERVER is leader',
+  'SERVER is leader': {
     says: 'The server leads in the highest ballot that has a leader.',
     holds: (world, [id]) => currentLeader(world) === id,
   },
-  {
-    pattern: 'there is a stale leader',
+  'there is a stale leader': {
     says: 'A server believes that it leads, and another leads in a higher ballot.',
     holds: (world) => aliases.stale(world) !== null,
   },
-  {
-    pattern: 'slot NUMBER is chosen',
+  'slot NUMBER is chosen': {
     says: 'Some server that is up knows what is chosen in this slot of the log.',
     holds: (world, [slot]) => knownIn(world, Number(slot)) !== null,
   },
-  {
-    pattern: 'slot NUMBER holds a no-op',
+  'slot NUMBER holds a no-op': {
     says: 'Some server that is up knows that a no-op is chosen in this slot.',
     holds: (world, [slot]) => knownIn(world, Number(slot)) === NO_OP.id,
   },
-  {
-    pattern: 'NUMBER slots are executed everywhere',
+  'NUMBER slots are executed everywhere': {
     says: 'Every server that is up has executed at least this many slots.',
     vacuous: noServerRuns,
     holds: (world, [count]) =>
       world.ids('server').every((id) => (logState(world, id)?.store.executed ?? Infinity) >= Number(count)),
   },
-  {
-    pattern: 'all stores agree',
+  'all stores agree': {
     says: 'Every server that is up has executed the same slots, and holds the same keys and values.',
     vacuous: (world) =>
       world.ids('server').some((id) => logState(world, id)?.store.executed)
@@ -95,78 +86,64 @@ export const logPredicates: readonly Predicate<Paxos>[] = [
         : 'no running server has executed a slot',
     holds: (world) => new Set(world.ids('server').flatMap((id) => storeText(world, id))).size <= 1,
   },
-]
+})
 
 /** The conditions of all modes. */
-export const predicates: readonly Predicate<Paxos>[] = [
-  {
-    pattern: 'SERVER has promised VALUE',
+export const predicates: readonly Predicate<Paxos>[] = byPattern({
+  'SERVER has promised VALUE': {
     says: 'The server votes in no ballot below this one, written as on the board: 2.3 is the counter 2 of the third server.',
-    holds: (world, [id, ballot]) =>
-      (diskOf(world, id as ProcessId)?.promised ?? -1) >= (readBallot(ballot as string) ?? Infinity),
+    holds: (world, [id, ballot]) => (diskOf(world, id)?.promised ?? -1) >= (readBallot(ballot) ?? Infinity),
   },
-  {
-    pattern: 'SERVER votes for VALUE',
+  'SERVER votes for VALUE': {
     says: 'The last vote on the server’s disk is for this value.',
-    holds: (world, [id, value]) => diskOf(world, id as ProcessId)?.votes.at(0)?.value.id === value,
+    holds: (world, [id, value]) => diskOf(world, id)?.votes.at(0)?.value.id === value,
   },
-  {
-    pattern: 'round NUMBER was begun',
+  'round NUMBER was begun': {
     says: 'Some server has begun a ballot with this counter or a higher one.',
     holds: (world, [round]) =>
       world.ids('server').some((id) => roundOf(diskOf(world, id)?.tried ?? 0) >= Math.max(1, Number(round))),
   },
-  {
-    pattern: 'a ballot needs NUMBER promises',
+  'a ballot needs NUMBER promises': {
     says: 'A proposer asks for votes when exactly this many servers have promised.',
     holds: (world, [count]) => prepareQuorum(world, world.ids('server').length) === Number(count),
   },
-  {
-    pattern: 'key KEY is VALUE on SERVER',
+  'key KEY is VALUE on SERVER': {
     says: 'The server holds this value: what it has executed, or its last commit of the key.',
-    holds: (world, [key, value, id]) => valueOn(world, id as ProcessId, key as string) === value,
+    holds: (world, [key, value, id]) => valueOn(world, id, key) === value,
   },
-  {
-    pattern: 'OPERATION succeeded',
+  'OPERATION succeeded': {
     says: 'The client was told that it is done, or what is chosen.',
-    holds: (_world, [id], seen) => ['chosen', 'written', 'read', 'applied'].includes(outcome(seen, id)?.type ?? ''),
+    holds: (_world, [id], seen) =>
+      ['chosen', 'written', 'read', 'applied'].includes(seen.outcome(id).outcome?.type ?? ''),
   },
-  {
-    pattern: 'OPERATION returned VALUE',
+  'OPERATION returned VALUE': {
     says: 'The client was told this: a value, `nothing` for a key that holds none, or `ok` for a write that is done.',
     holds(_world, [id, value], seen) {
-      const told = outcome(seen, id)
+      const told = seen.outcome(id).outcome
       if (told?.type === 'written' || told?.type === 'applied') return value === 'ok'
       return told !== null && 'value' in told && (told.value ?? 'nothing') === value
     },
   },
-  {
-    pattern: 'OPERATION was declined',
+  'OPERATION was declined': {
     says: 'The client was told that its condition was false, so that nothing was applied.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'notApplied',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'notApplied',
   },
-  {
-    pattern: 'OPERATION cannot tell',
+  'OPERATION cannot tell': {
     says: 'The client was told that the votes show no chosen value.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'cannotTell',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'cannotTell',
   },
-  {
-    pattern: 'OPERATION is unknown',
+  'OPERATION is unknown': {
     says: 'The client gave up: its request may still take effect.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'unknown',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'unknown',
   },
-  {
-    pattern: 'OPERATION failed',
+  'OPERATION failed': {
     says: 'The client was told that nothing happened.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'failed',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'failed',
   },
-]
+})
 
 /** A value stays chosen when the disks no longer show its votes. */
 const firstChosen = (seen: Seen) => shownBy(seen, agreement)
-
-const outcome = (seen: Seen, id: string | undefined): Outcome | null =>
-  seen.outcome(id as string).outcome as Outcome | null
 
 function knownIn(world: World<Paxos>, slot: number): string | null {
   for (const id of world.ids('server')) {

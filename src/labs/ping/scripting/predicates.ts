@@ -1,23 +1,19 @@
-import type { Predicate } from '../../../kit/index.ts'
-import type { Outcome } from '../protocol/state.ts'
+import { byPattern, type Predicate } from '../../../kit/index.ts'
 import { serverState } from '../view-model/observe.ts'
 import type { Ping } from '../types.ts'
 
 /** The sentences that scenarios can use as conditions. */
-export const predicates: readonly Predicate<Ping>[] = [
-  {
-    pattern: 'SERVER has counted NUMBER answers',
+export const predicates: readonly Predicate<Ping>[] = byPattern({
+  'SERVER has counted NUMBER answers': {
     says: 'At least this many pings of the server were answered since it started.',
-    holds: (world, [id, count]) => (serverState(world, id as string)?.answered ?? -1) >= Number(count),
+    holds: (world, [id, count]) => (serverState(world, id)?.answered ?? -1) >= Number(count),
   },
-  {
-    pattern: 'SERVER has missed NUMBER answers',
+  'SERVER has missed NUMBER answers': {
     says: 'At least this many pings of the server were not answered in time since it started.',
-    holds: (world, [id, count]) => (serverState(world, id as string)?.missed ?? -1) >= Number(count),
+    holds: (world, [id, count]) => (serverState(world, id)?.missed ?? -1) >= Number(count),
   },
-  {
-    pattern: 'OPERATION was answered',
+  'OPERATION was answered': {
     says: 'The client was told a round-trip time. Operations are numbered by client: c1#2 is c1’s second.',
-    holds: (_world, [id], seen) => (seen.outcome(id as string).outcome as Outcome | null)?.type === 'answered',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'answered',
   },
-]
+})

@@ -1,17 +1,14 @@
 import {
   type Command,
   type Distribution,
-  eventSet,
   type Lab,
   type Micros,
   ms,
   type ProcessId,
-  type Setup,
-  Simulation,
+  simulate,
   toMs,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import { ETHERNET, LONGEST, worstCase } from '../surveys/figure-16.ts'
 import type { Raft } from '../types.ts'
 import { serversOnly } from './elections.ts'
@@ -29,16 +26,14 @@ export interface Benchmark {
 
 /** One trial of Figure 16: the ms from the leader's crash until all others hear from a new one, up to `LONGEST`. */
 export function downtime(seed: number, benchmark: Benchmark): number {
-  const setup = setupOf(seed, benchmark)
+  const { min, max, latency = ETHERNET, engine = lab } = benchmark
+  const config = { electionTimeoutMin: ms(min), electionTimeoutMax: ms(max) }
   const heard = new Set<ProcessId>()
-  const world = new Simulation<Raft>(benchmark.engine ?? lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['delivered']),
-    causes: false,
-    observe(event) {
-      if (event.type !== 'delivered' || event.message.type !== 'AppendEntries') return
-      if (event.message.term > 1) heard.add(event.process)
-    },
+  const change = { seed, processes: serversOnly(SERVERS), config, latency }
+  const world = simulate(engine, change, {
+    delivered: ({ message, process }) => message.type === 'AppendEntries' && message.term > 1 && heard.add(process),
   })
+  const { setup } = world.run
   const wait = (time: Micros) => world.advanceTo(world.now + time)
   function prepare(command: Command<Raft>): void {
     wait(0)
@@ -50,16 +45,3 @@ export function downtime(seed: number, benchmark: Benchmark): number {
   while (heard.size < SERVERS - 2 && world.now < crashed + LONGEST) world.step()
   return toMs(Math.min(LONGEST, world.now - crashed))
 }
-
-const setupOf = (seed: number, { min, max, latency = ETHERNET }: Benchmark): Setup<Raft> => ({
-  seed,
-  processes: serversOnly(SERVERS),
-  config: {
-    ...DEFAULT_CONFIG,
-    electionTimeoutMin: ms(min),
-    electionTimeoutMax: ms(max),
-  },
-  network: { ...lab.defaults.network, latency },
-  disk: lab.defaults.disk,
-  workload: null,
-})

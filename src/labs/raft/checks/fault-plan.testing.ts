@@ -1,13 +1,23 @@
-import { Random, stream } from '../../../base/random.ts'
-import { type Micros, ms, SECOND } from '../../../base/units.ts'
+import {
+  type Command,
+  type Event,
+  LINEARIZABILITY,
+  linksBetween,
+  type Micros,
+  ms,
+  type ProcessId,
+  Random,
+  SECOND,
+  type Setup,
+  type Simulation,
+  stream,
+  uniform,
+  type World,
+} from '../../../kit/index.ts'
 import { History } from '../../../check/history.ts'
 import { checkHistory, type Verdict } from '../../../check/linearizability/linearizability.ts'
-import { LINEARIZABILITY } from '../../../check/linearizability/linearizable.ts'
 import { readRecords } from '../../../check/reader.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { Event } from '../../../kernel/event.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
-import type { Link, ProcessId, Setup, World } from '../../../kernel/types.ts'
+import type { Link } from '../../../kernel/types.ts'
 import {
   type Draw,
   type FaultPlan,
@@ -16,8 +26,6 @@ import {
   reviveAll,
 } from '../../../kit/testing/fault-runs.ts'
 import { usualFault } from '../../../kit/testing/faults.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
-import { linksBetween } from '../../../features/script/script-command.ts'
 import { lab } from '../lab.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Raft } from '../types.ts'
@@ -29,7 +37,7 @@ import { MISTAKE_PLANS, type MistakePlan } from './mistake-plans.testing.ts'
 import { canSpare, endConditions, unrecovered } from './settled.testing.ts'
 import { strikeMidway } from './strikes.testing.ts'
 import { userMove } from './user-moves.testing.ts'
-import { drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** Linearizability is checked once, at the end of a run. */
 const SAFETY = lab.monitors.filter(({ name }) => name !== LINEARIZABILITY)
@@ -58,7 +66,7 @@ export const plan: FaultPlan<Raft> = {
     'a linearizable history': { counter: 'linearizable', share: 0.999 },
     'a leader change': { counter: 'becameLeader', times: 2, share: 0.5 },
     'a truncated log': { counter: 'truncated', share: 0.35 },
-    'a crash that loses unsynced writes': { counter: 'lostWrites', share: 0.5 },
+    'a crash that loses unsynced writes': { counter: 'unsynced', share: 0.5 },
     '20 operations': { counter: 'answered', times: 20, share: 0.5 },
     'reads that bypass the log': { counter: 'directReads', times: 10, share: 0.4 },
     'lease reads': { counter: 'readsWithLeases', times: 10, share: 0.04 },
@@ -81,24 +89,20 @@ export const plan: FaultPlan<Raft> = {
 function script({ seed, random, config, mistake }: Draw<Raft>): FaultScript<Raft> {
   const special = MISTAKE_PLANS[mistake ?? ''] ?? {}
   const servers = special.servers ?? random.pick([3, 4, 5, 5, 5, 7])
-  const history = new History()
   const membership = new Random(stream(seed, 'membership'))
   const clocks = new Random(stream(seed, 'slow clocks'))
   const usualChanges = membership.chance(0.5) ? 0.4 : 0
   // Dirty reads are stale by design.
   const isDirty = mistake === null && config.readMode === 'dirty'
-  const setup = drawnSetup(seed, servers, random, special, config)
+  const setup = drawSetup(seed, servers, random, special, config)
   const moves = new Random(stream(seed, 'user moves'))
   const hasUser = mistake === null && moves.chance(0.5)
   return {
     setup,
     monitors: isDirty ? SAFETY.filter(({ name }) => name !== 'Fresh Reads') : SAFETY,
     schedule: { from: ms(400), until: special.quiet ? 0 : LENGTH - 2 * SECOND, gap: special.gap ?? GAP },
-    observes: ['invoked', 'completed', 'crashed'],
-    observe(event, run) {
-      history.add(event)
-      countCoverage(event, run)
-    },
+    observes: ['invoked', 'completed'],
+    observe: countCoverage,
     begin: ({ simulation }) => driftClocks(simulation, new Random(stream(seed, 'clocks')), special.driftPpm ?? 40_000),
     injectFaults(run) {
       const { simulation } = run
@@ -112,7 +116,7 @@ function script({ seed, random, config, mistake }: Draw<Raft>): FaultScript<Raft
       strikeMidway({ ...run, random: moves })
     },
     heal: (run) => heal(run, hasUser ? moves : null),
-    afterHealing({ simulation, count }) {
+    afterHealing({ simulation, count, history }) {
       simulation.advanceTo(LENGTH)
       // Some mistakes use timeouts or clocks with which no cluster settles.
       if (mistake !== null) return null
@@ -143,7 +147,6 @@ function heal({ simulation, count }: FaultRun<Raft>, moves: Random | null): void
 }
 
 function countCoverage(event: Event<Raft>, { count, simulation }: FaultRun<Raft>): void {
-  if (event.type === 'crashed' && event.unsynced > 0) count('lostWrites')
   if (event.type === 'completed' && event.outcome.type === 'ok') {
     count('answered')
     if (event.outcome.served.mode === 'log') return
@@ -182,31 +185,26 @@ function slowLeader(simulation: Simulation<Raft>, random: Random, ppm: number): 
 }
 
 /** A slow disk, so that crashes find writes under way, and latencies wide enough for messages to overtake each other. */
-function drawnSetup(
+function drawSetup(
   seed: number,
   servers: number,
   random: Random,
   { config, workload, latency }: MistakePlan,
   mistake: Partial<RaftConfig>,
 ): Setup<Raft> {
-  const base = defaultSetup(lab, seed, servers)
   const drawn = {
     ...drawnSwitches(new Random(stream(seed, 'switches'))),
     ...membershipSwitches(new Random(stream(seed, 'membership switches')), servers),
   }
-  return {
-    ...base,
-    config: { ...drawConfig(lab, seed), clientTimeout: ms(800), clientRetry: ms(120), ...drawn, ...config, ...mistake },
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: latency ?? ms(random.pick([10, 25, 60])) },
-      loss: random.pick([0, 0.02, 0.1]),
-      duplication: random.pick([0, 0.05]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([5, 20, 40])) }, lying: false },
-    workload: { rate: 30, readShare: 0.3, keys: 3, distribution: 'uniform', ...workload },
-  }
+  return drawnSetup(lab, {
+    seed,
+    servers,
+    config: { clientTimeout: ms(800), clientRetry: ms(120), ...drawn, ...config, ...mistake },
+    latency: uniform(ms(1), latency ?? ms(random.pick([10, 25, 60]))),
+    network: { loss: random.pick([0, 0.02, 0.1]), duplication: random.pick([0, 0.05]), fifo: random.chance(0.3) },
+    sync: uniform(ms(1), ms(random.pick([5, 20, 40]))),
+    workload: { rate: 30, readShare: 0.3, keys: 3, ...workload },
+  })
 }
 
 /** A random combination of valid settings. */
@@ -260,10 +258,7 @@ function churn(random: Random, world: World<Raft>): Command<Raft> {
 function cutAround(random: Random, target: ProcessId, servers: readonly ProcessId[], world: World<Raft>): Link[] {
   const others = servers.filter((id) => id !== target)
   const side = [target, ...others.filter(() => random.chance(0.3))]
-  const links = linksBetween(
-    side,
-    servers.filter((id) => !side.includes(id)),
-    world,
-  )
+  const rest = others.filter((id) => !side.includes(id))
+  const links = linksBetween(side, rest, world)
   return random.chance(0.8) ? links : links.filter(() => random.chance(0.5))
 }

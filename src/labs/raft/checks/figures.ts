@@ -1,4 +1,4 @@
-import { type FigureCheck, type Figure, type Micros, ms } from '../../../kit/index.ts'
+import { type FigureCheck, type Micros, ms, type WrittenFigure } from '../../../kit/index.ts'
 import { CURVES } from '../surveys/figure-16.ts'
 import { downtime } from './downtime.ts'
 import { election } from './elections.ts'
@@ -39,15 +39,11 @@ function firstTimeout(): FigureCheck {
         const { firstTimeout } = election({ seed, servers, down, timeout: RANGE, latency: [ms(1), ms(1)] })
         return (firstTimeout - RANGE[0]) / (RANGE[1] - RANGE[0])
       }),
-    figures: clusters.map(({ servers, down }, column) => ({
+    source: 'thesis §9.1: 1/(s+1)',
+    digits: 4,
+    figures: clusters.map(({ servers, down }) => ({
       title: `mean of ${servers - down} servers’ first timeout, in the range from 0 to 1`,
-      source: 'thesis §9.1: 1/(s+1)',
-      column,
-      statistic: { type: 'mean' },
-      unit: '',
-      digits: 4,
       published: 1 / (servers - down + 1),
-      judged: 'equal',
     })),
   }
 }
@@ -69,16 +65,14 @@ function splitVote(share: number, long: number, short: number): FigureCheck {
     prepare: () => (seed) => [
       election({ seed, servers: 5, down: 1, timeout: RANGE, latency: [latency, latency] }).terms - 1,
     ],
+    source: 'thesis §9.2: Pr(D₃,₄ ≤ l)',
+    unit: 'share',
+    digits: 3,
     figures: [
       {
         title: 'split votes',
-        source: 'thesis §9.2: Pr(D₃,₄ ≤ l)',
-        column: 0,
         statistic: { type: 'above', limit: 0 },
-        unit: 'share',
-        digits: 3,
         published: 6 * two - 8 * two * share + 3 * two * two,
-        judged: 'equal',
       },
     ],
   }
@@ -92,20 +86,18 @@ function splitVote(share: number, long: number, short: number): FigureCheck {
 function wideArea(down: number, average: number, limits: number[]): FigureCheck {
   const [mean, most] = limits
   const common = { source: 'thesis §9.4', column: 0, unit: 'ms', digits: 1 } as const
-  const figures: Figure[] = [
+  const figures: WrittenFigure[] = [
     {
       ...common,
       title: 'mean election time',
       source: 'thesis Figure 9.7, the point on the curve',
-      statistic: { type: 'mean' },
       published: average,
       publishedTrials: AVAILSIM_TRIALS,
-      judged: 'equal',
     },
   ]
   if (mean !== undefined && most !== undefined) {
     figures.push(
-      { ...common, title: 'mean, “within about”', statistic: { type: 'mean' }, published: mean, judged: 'atMost' },
+      { ...common, title: 'mean, “within about”', published: mean, judged: 'atMost' },
       {
         ...common,
         title: `99.9 % within ${most / 1_000} s: share that takes longer`,
@@ -154,7 +146,7 @@ function crashedLeader({ min, max, median, mean, longest }: (typeof CURVES)[numb
     prepare: () => (seed) => [downtime(seed, { min, max })],
     figures: [
       { ...common, title: `median ${downtimeIs}`, statistic: { type: 'quantile', p: 0.5 }, published: median },
-      { ...common, title: `mean ${downtimeIs}`, statistic: { type: 'mean' }, published: mean },
+      { ...common, title: `mean ${downtimeIs}`, published: mean },
       { ...common, title: `longest ${downtimeIs}`, statistic: { type: 'max' }, published: longest },
     ],
   }

@@ -1,7 +1,4 @@
-import type { Random } from '../../../base/random.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
-import { linksBetween } from '../../../features/script/script-command.ts'
+import { type Command, linksBetween, type ProcessId, type Random, type World } from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { ConfigChange, ConfigRequest } from '../protocol/membership/conf-change.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'

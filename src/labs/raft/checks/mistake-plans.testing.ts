@@ -1,5 +1,4 @@
-import { type Micros, ms } from '../../../base/units.ts'
-import type { Workload } from '../../../kernel/types.ts'
+import { type Micros, ms, type Workload } from '../../../kit/index.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 
 /** How the runs for one mistake differ from the usual ones. */

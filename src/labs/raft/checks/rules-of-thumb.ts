@@ -1,14 +1,14 @@
 import {
   calculators,
-  defaultSetup,
-  eventSet,
+  constant,
   type FigureCheck,
   ms,
   SECOND,
-  type Setup,
-  Simulation,
+  type SetupChange,
+  simulate,
   slowestFrom,
   slowPages,
+  toMs,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import type { Raft } from '../types.ts'
@@ -18,26 +18,19 @@ const WARM_UP = 3 * SECOND
 const WRITES = { rate: 10, readShare: 0, keys: 3, distribution: 'uniform' } as const
 
 /** The latencies in milliseconds and the number of messages in `length` microseconds of a run. */
-function measure(setup: Setup<Raft>, length: number): { latencies: number[]; messages: number } {
+function measure(setup: SetupChange<Raft>, length: number): { latencies: number[]; messages: number } {
   const result = { latencies: [] as number[], messages: 0 }
   const calls = new Map<string, number>()
-  const simulation = new Simulation<Raft>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['sent', 'invoked', 'completed']),
-    causes: false,
-    observe(event) {
-      if (event.type === 'invoked') calls.set(event.operation, event.at)
-      if (event.at <= WARM_UP) return
-      if (event.type === 'sent') result.messages++
-      if (event.type === 'completed') result.latencies.push((event.at - (calls.get(event.operation) ?? 0)) / ms(1))
-    },
+  const simulation = simulate(lab, setup, {
+    invoked: ({ operation, at }) => calls.set(operation, at),
+    sent: ({ at }) => at > WARM_UP && result.messages++,
+    completed: ({ operation, at }) => at > WARM_UP && result.latencies.push(toMs(at - (calls.get(operation) ?? 0))),
   })
   while (simulation.step(WARM_UP + length));
   return result
 }
 
-const setupOf = (seed: number, servers: number): Setup<Raft> => defaultSetup(lab, seed, servers)
-const fixed = (milliseconds: number) => ({ type: 'constant', value: ms(milliseconds) }) as const
-const mean = { statistic: { type: 'mean' }, digits: 1, source: 'docs/CALCULATORS.md' } as const
+const SOURCE = 'docs/CALCULATORS.md'
 
 const SYNCS = [0, 1, 10, 50]
 const IDLE = [
@@ -54,21 +47,16 @@ export const rulesOfThumb: readonly FigureCheck[] = [
     trials: { short: 3, long: 10 },
     prepare: () => (seed) =>
       SYNCS.map((sync) => {
-        const base = setupOf(seed, 5)
-        const network = { ...base.network, latency: fixed(1) }
-        const disk = { ...base.disk, sync: fixed(sync) }
-        return slowestFrom(
-          measure({ ...base, network, disk, workload: { ...WRITES, rate: 1 } }, 60 * SECOND).latencies,
-          0.5,
-        )
+        const setup = { seed, latency: constant(ms(1)), sync: constant(ms(sync)), workload: { ...WRITES, rate: 1 } }
+        return slowestFrom(measure({ ...setup, servers: 5 }, 60 * SECOND).latencies, 0.5)
       }),
-    figures: SYNCS.map((sync, column) => ({
-      ...mean,
+    figures: SYNCS.map((sync) => ({
+      source: SOURCE,
+      digits: 1,
       title: `4l + d with a sync of ${sync} ms`,
-      column,
+
       unit: 'ms',
       published: calculators.writeLatency(1, sync),
-      judged: 'equal',
     })),
   },
   {
@@ -78,15 +66,14 @@ export const rulesOfThumb: readonly FigureCheck[] = [
     trials: { short: 3, long: 10 },
     prepare: () => (seed) =>
       IDLE.map(({ servers, heartbeat }) => {
-        const base = setupOf(seed, servers)
-        return (
-          measure({ ...base, config: { ...base.config, heartbeatInterval: ms(heartbeat) } }, 12 * SECOND).messages / 12
-        )
+        const config = { heartbeatInterval: ms(heartbeat) }
+        return measure({ seed, servers, config }, 12 * SECOND).messages / 12
       }),
-    figures: IDLE.map(({ servers, heartbeat }, column) => ({
-      ...mean,
+    figures: IDLE.map(({ servers, heartbeat }) => ({
+      source: SOURCE,
+      digits: 1,
       title: `2(n − 1) per heartbeat: ${servers} servers, ${heartbeat} ms`,
-      column,
+
       unit: '/s',
       published: (2000 * (servers - 1)) / heartbeat,
       judged: 'report',
@@ -98,20 +85,16 @@ export const rulesOfThumb: readonly FigureCheck[] = [
     setup: 'Five servers, 5 % loss, ten writes a second for 100 s. Consecutive writes are not quite independent.',
     trials: { short: 3, long: 20 },
     prepare: () => (seed) => {
-      const base = setupOf(seed, 5)
-      const { latencies } = measure(
-        { ...base, network: { ...base.network, loss: 0.05 }, workload: WRITES },
-        100 * SECOND,
-      )
+      const { latencies } = measure({ seed, servers: 5, network: { loss: 0.05 }, workload: WRITES }, 100 * SECOND)
       const { pages, slow } = slowPages(latencies, 0.05, 20, 20)
       return [slow / pages]
     },
+    source: SOURCE,
+    unit: 'share',
+    digits: 1,
     figures: [
       {
-        ...mean,
         title: '20 writes, one slower than the p95',
-        column: 0,
-        unit: 'share',
         published: calculators.tail(0.05, 20),
         judged: 'report',
       },

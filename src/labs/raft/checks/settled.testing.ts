@@ -1,6 +1,4 @@
-import { SECOND } from '../../../base/units.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
+import { type ProcessId, SECOND, type Simulation, type World } from '../../../kit/index.ts'
 import { lastIndex, lastTerm } from '../protocol/log/entry.ts'
 import type { ConfigRequest } from '../protocol/membership/conf-change.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'

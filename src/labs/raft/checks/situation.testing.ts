@@ -1,14 +1,11 @@
 import { type ProcessId, seconds, type World } from '../../../kit/index.ts'
-import type { SituationCheck } from '../../../kit/testing/situation-check.ts'
+import { canTalk, type SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { quorumVote } from '../protocol/quorum.ts'
 import type { Raft } from '../types.ts'
 import { menu } from '../view-model/menu.ts'
 import { serverState } from '../view-model/observe.ts'
 import { clusterAt, newestCluster } from './monitors/memory.ts'
 import { writingLeaders } from './takes-writes.ts'
-
-const canTalk = (world: World<Raft>, a: ProcessId, b: ProcessId): boolean =>
-  world.status(a) === 'up' && world.status(b) === 'up' && !world.isCut(a, b) && !world.isCut(b, a)
 
 /** Whether it votes or leads, and can talk to a quorum of its configuration. */
 function isQuorate(world: World<Raft>, id: ProcessId): boolean {

@@ -1,6 +1,4 @@
-import { ms } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
+import { type Command, ms, type ProcessId, type World } from '../../../kit/index.ts'
 import type { FaultRun } from '../../../kit/testing/fault-runs.ts'
 import { lastIndex } from '../protocol/log/entry.ts'
 import { membersOf } from '../protocol/membership/config-entry.ts'

@@ -1,9 +1,6 @@
-import type { Random } from '../../../base/random.ts'
-import { ms } from '../../../base/units.ts'
+import { type Command, ms, type Random, type World } from '../../../kit/index.ts'
 import { controlsOf, pressablesOf } from '../../../features/controls/find-control.ts'
 import { viewWorld } from '../../../engine/worker/world-view.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { World } from '../../../kernel/types.ts'
 import { lab } from '../lab.ts'
 import { READ_MODES } from '../protocol/messages.ts'
 import { atOnce } from '../scripting/align-timers.ts'
@@ -76,7 +73,7 @@ const VERB_VALUES: Record<string, ((random: Random, world: World<Raft>) => strin
 }
 
 /** The lab's verbs and `latency`, in the order on which the recorded seeds depend. */
-const VERBS = lab.verbs.flatMap(({ name, options }) => [
+const VERBS = lab.verbs.flatMap(({ name, options = [] }) => [
   ...(name === 'bandwidth' ? [{ name: 'latency', options: [] }] : []),
   { name, options },
 ])

@@ -1,14 +1,13 @@
-import type { Predicate } from '../../../kit/index.ts'
+import { byPattern, type Predicate, type World } from '../../../kit/index.ts'
 import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 
 /** Conditions on the repair of a log. */
-export const logPredicates: readonly Predicate<Raft>[] = [
-  {
-    pattern: 'SERVER has the log VALUE',
+export const logPredicates: readonly Predicate<Raft>[] = byPattern({
+  'SERVER has the log VALUE': {
     says: 'These are the terms of its entries after any snapshot, in double quotes: `"1 1 2"`.',
     anyName: true,
-    holds: (world, [id = '', terms = '']) =>
+    holds: (world, [id, terms]) =>
       (serverState(world, id) ?? world.durable(id))?.log
         .slice()
         .map(({ term }) => term)
@@ -18,15 +17,13 @@ export const logPredicates: readonly Predicate<Raft>[] = [
         .split(/[\s,]+/)
         .join(),
   },
-  {
-    pattern: 'NUMBER servers hold NUMBER entries',
+  'NUMBER servers hold NUMBER entries': {
     says: 'Exactly this many running servers have a log of at least this length.',
     holds: (world, [count, length]) =>
       world.ids('server').filter((id) => (serverState(world, id)?.log.length ?? -1) >= Number(length)).length ===
       Number(count),
   },
-  {
-    pattern: 'SERVER refuses prevLogIndex NUMBER',
+  'SERVER refuses prevLogIndex NUMBER': {
     says: 'Its refusal of such an AppendEntries is in flight.',
     holds: (world, [id, index]) =>
       world
@@ -36,14 +33,17 @@ export const logPredicates: readonly Predicate<Raft>[] = [
             from === id && message.type === 'AppendEntriesReply' && message.conflict?.rejected === Number(index),
         ),
   },
-  ...(['next', 'match'] as const).map(
-    (field): Predicate<Raft> => ({
-      pattern: `the ${field}Index of SERVER is NUMBER`,
-      says: 'The leader keeps exactly this number for that follower.',
-      holds(world, [id = '', index]) {
-        const leader = currentLeader(world)
-        return leader !== null && serverState(world, leader)?.progress.get(id)?.[field] === Number(index)
-      },
-    }),
-  ),
-]
+  'the nextIndex of SERVER is NUMBER': {
+    says: 'The leader keeps exactly this number for that follower.',
+    holds: (world, [id, index]) => progressOf(world, id)?.next === Number(index),
+  },
+  'the matchIndex of SERVER is NUMBER': {
+    says: 'The leader keeps exactly this number for that follower.',
+    holds: (world, [id, index]) => progressOf(world, id)?.match === Number(index),
+  },
+})
+
+function progressOf(world: World<Raft>, follower: string) {
+  const leader = currentLeader(world)
+  return leader === null ? undefined : serverState(world, leader)?.progress.get(follower)
+}

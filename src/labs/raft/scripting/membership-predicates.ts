@@ -1,4 +1,4 @@
-import { type Predicate, type ProcessId, shownBy, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, type ProcessId, shownBy, type World } from '../../../kit/index.ts'
 import { writingLeaders } from '../checks/takes-writes.ts'
 import { keptPromises } from '../checks/monitors/kept-promises.ts'
 import { clusterAt, isQuorum } from '../checks/monitors/memory.ts'
@@ -8,24 +8,20 @@ import type { Raft } from '../types.ts'
 import { currentLeader, serverState } from '../view-model/observe.ts'
 
 /** Scenario predicates for configurations and snapshots. Membership refers to the leader's configuration. */
-export const membershipPredicates: readonly Predicate<Raft>[] = [
-  {
-    pattern: 'SERVER is a voter',
+export const membershipPredicates: readonly Predicate<Raft>[] = byPattern({
+  'SERVER is a voter': {
     says: 'The leader’s configuration has it as a voter, in either set.',
-    holds: (world, [id]) => ofLeader(world, (config) => isVoter(config, id as string)),
+    holds: (world, [id]) => ofLeader(world, (config) => isVoter(config, id)),
   },
-  {
-    pattern: 'SERVER is a learner',
+  'SERVER is a learner': {
     says: 'The leader’s configuration has it as a learner.',
-    holds: (world, [id]) => ofLeader(world, (config) => config.learners.includes(id as string)),
+    holds: (world, [id]) => ofLeader(world, (config) => config.learners.includes(id)),
   },
-  {
-    pattern: 'SERVER is no member',
+  'SERVER is no member': {
     says: 'The leader’s configuration does not have it.',
-    holds: (world, [id]) => ofLeader(world, (config) => !membersOf(config).includes(id as string)),
+    holds: (world, [id]) => ofLeader(world, (config) => !membersOf(config).includes(id)),
   },
-  {
-    pattern: 'NUMBER of NUMBER voters are down',
+  'NUMBER of NUMBER voters are down': {
     says: 'The leader’s configuration has exactly this many voters, and this many of them have crashed.',
     holds: (world, [down, all]) =>
       ofLeader(world, ({ voters }) => {
@@ -33,29 +29,24 @@ export const membershipPredicates: readonly Predicate<Raft>[] = [
         return voters.length === Number(all) && crashed.length === Number(down)
       }),
   },
-  {
-    pattern: 'a majority is connected',
+  'a majority is connected': {
     says: 'Some running voter reaches a majority of its voters both ways, counting itself.',
     holds: (world) => world.ids('server').some((id) => reachesMajority(world, id)),
   },
-  {
-    pattern: 'two clusters take writes',
+  'two clusters take writes': {
     says: 'A forced cluster and an earlier one each have a leader that reaches its majority.',
     holds: (world) => new Set(writingLeaders(world).map((id) => clusterAt(world, id))).size > 1,
   },
-  {
-    pattern: 'NUMBER writes are given up',
+  'NUMBER writes are given up': {
     isAboutLoss: true,
     says: 'Forcing a new cluster has lost exactly this many acknowledged writes.',
     holds: (_world, [count], seen) => (shownBy(seen, keptPromises)?.givenUp.length ?? 0) === Number(count),
   },
-  {
-    pattern: 'the configuration is joint',
+  'the configuration is joint': {
     says: 'The leader’s configuration has two sets of voters.',
     holds: (world) => ofLeader(world, ({ outgoing }) => outgoing.length > 0),
   },
-  {
-    pattern: 'the configuration is settled',
+  'the configuration is settled': {
     says: 'The leader’s configuration is committed and not joint.',
     holds: (world) => {
       const leader = leaderState(world)
@@ -64,12 +55,11 @@ export const membershipPredicates: readonly Predicate<Raft>[] = [
       return last.config === leader.config && last.index <= leader.commitIndex && last.config.outgoing.length === 0
     },
   },
-  {
-    pattern: 'SERVER has compacted NUMBER entries',
+  'SERVER has compacted NUMBER entries': {
     says: 'At least this many entries are gone from its log, and a snapshot stands for them.',
-    holds: (world, [id, count]) => (serverState(world, id as ProcessId)?.log.first ?? -1) >= Number(count),
+    holds: (world, [id, count]) => (serverState(world, id)?.log.first ?? -1) >= Number(count),
   },
-]
+})
 
 function reachesMajority(world: World<Raft>, id: ProcessId): boolean {
   const state = serverState(world, id)

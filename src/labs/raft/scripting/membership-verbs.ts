@@ -4,6 +4,7 @@ import {
   joinSiteVerb,
   type ProcessId,
   serverAt,
+  serverVerb,
   type Verb,
   type VerbResult,
   withServer,
@@ -17,58 +18,45 @@ import { aliases } from './aliases.ts'
 /** Scenario verbs for membership changes. `via` defaults to the leader of the latest term. */
 export const membershipVerbs: readonly Verb<Raft>[] = [
   {
+    ...simple('addVoter'),
     name: 'addServer',
     says: 'The leader takes a server in as a voter; it is a learner until it has caught up, if so configured.',
     example: { addServer: 'n4' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => simple('addVoter', value, options, world),
   },
   {
+    ...simple('addLearner'),
     name: 'addLearner',
     says: 'The leader takes a server in as a learner; of a voter it makes one.',
     example: { addLearner: 'n4' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => simple('addLearner', value, options, world),
   },
   {
+    ...simple('addVoter'),
     name: 'promote',
     says: 'The leader makes a learner a voter, even one that lags, unless `strictReconfigCheck` is on.',
     example: { promote: 'n4' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => simple('addVoter', value, options, world),
   },
   {
+    ...simple('remove'),
     name: 'removeServer',
     says: 'The leader takes a server out of the configuration.',
     example: { removeServer: 'n2' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => simple('remove', value, options, world),
   },
   {
+    ...joint({ autoLeave: true }),
     name: 'changeServers',
     says: 'The leader enters a joint configuration: `+n4` adds a voter, `~n4` a learner, `-n1` removes; it leaves by itself.',
     example: { changeServers: '+n4 +n5 -n1' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => joint(value, true, options, world),
   },
   {
+    ...joint({ autoLeave: false }),
     name: 'enterJoint',
     says: 'The same, but the joint configuration stays until `leaveJoint`.',
     example: { enterJoint: '+n4 -n1' },
-    options: ['via'],
-    namesProcesses: true,
-    read: (value, options, world) => joint(value, false, options, world),
   },
   {
     name: 'leaveJoint',
     says: 'A server, the leader, leaves the joint configuration.',
     example: { leaveJoint: 'leader' },
-    options: [],
     read: (via, _options, world) => ask({ op: 'leaveJoint' }, { via }, world),
   },
   joinSiteVerb(
@@ -80,44 +68,38 @@ export const membershipVerbs: readonly Verb<Raft>[] = [
     name: 'askToJoin',
     says: 'A server asks to join as a voter, the leader if it knows one, else any voter.',
     example: { askToJoin: 'n6' },
-    options: [],
     read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'askToJoin', as: 'voter' })),
   },
-  {
-    name: 'forceNewCluster',
-    says: 'A running server becomes the only voter. It keeps only the entries that it knows to be committed.',
-    example: { forceNewCluster: 'n4' },
-    options: [],
-    read: (value, _options, world) => withServer(value, world, (id) => act(id, { type: 'forceNewCluster' })),
-  },
+  serverVerb(
+    'forceNewCluster',
+    'n4',
+    'A running server becomes the only voter. It keeps only the entries that it knows to be committed.',
+  ),
 ]
 
-function simple(
-  type: ConfigChange['type'],
-  value: string,
-  options: Record<string, string>,
-  world: World<Raft>,
-): VerbResult<Raft> {
-  return withServer(value, world, (id) => ask({ op: 'simple', changes: [{ type, id }] }, options, world))
+type Reading = Pick<Verb<Raft>, 'options' | 'namesProcesses' | 'read'>
+
+function simple(type: ConfigChange['type']): Reading {
+  const read: Reading['read'] = (value, options, world) =>
+    withServer(value, world, (id) => ask({ op: 'simple', changes: [{ type, id }] }, options, world))
+  return { options: ['via'], namesProcesses: true, read }
 }
 
 const SIGNS: Record<string, ConfigChange['type']> = { '+': 'addVoter', '~': 'addLearner', '-': 'remove' }
 
-function joint(
-  value: string,
-  autoLeave: boolean,
-  options: Record<string, string>,
-  world: World<Raft>,
-): VerbResult<Raft> {
-  const changes: ConfigChange[] = []
-  for (const word of value.trim().split(/\s+(?=[+~-])/)) {
-    const type = SIGNS[word.slice(0, 1)]
-    const id = idOf(world, word.slice(1))
-    if (type === undefined || !world.ids('server').includes(id))
-      return { error: `expected servers such as “+n4 ~n5 -n1”, found “${word}”` }
-    changes.push({ type, id })
+function joint({ autoLeave }: { autoLeave: boolean }): Reading {
+  const read: Reading['read'] = (value, options, world) => {
+    const changes: ConfigChange[] = []
+    for (const word of value.trim().split(/\s+(?=[+~-])/)) {
+      const type = SIGNS[word.slice(0, 1)]
+      const id = idOf(world, word.slice(1))
+      if (type === undefined || !world.ids('server').includes(id))
+        return { error: `expected servers such as “+n4 ~n5 -n1”, found “${word}”` }
+      changes.push({ type, id })
+    }
+    return ask({ op: 'enterJoint', changes, autoLeave }, options, world)
   }
-  return ask({ op: 'enterJoint', changes, autoLeave }, options, world)
+  return { options: ['via'], namesProcesses: true, read }
 }
 
 function ask(request: ConfigRequest, options: { via?: string }, world: World<Raft>): VerbResult<Raft> {

@@ -1,8 +1,7 @@
-import { noServerRuns, type Predicate, type ProcessId, type Seen, type World } from '../../../kit/index.ts'
+import { byPattern, noServerRuns, type Predicate, type ProcessId, type World } from '../../../kit/index.ts'
 import { disagreement } from '../checks/agreement.ts'
 import { resultText } from '../narration/labels.ts'
 import { lastIndex } from '../protocol/log/entry.ts'
-import type { Outcome } from '../protocol/operations.ts'
 import { isMajority } from '../protocol/quorum.ts'
 import type { ServerState } from '../protocol/state.ts'
 import type { Raft } from '../types.ts'
@@ -11,159 +10,128 @@ import { aliases } from './aliases.ts'
 import { logPredicates } from './log-predicates.ts'
 import { membershipPredicates } from './membership-predicates.ts'
 
-/** The conditions that scenarios can use. */
-export const predicates: readonly Predicate<Raft>[] = [
-  {
-    pattern: 'there is a leader',
+const corePredicates: readonly Predicate<Raft>[] = byPattern({
+  'there is a leader': {
     says: 'Some server that is up leads.',
     holds: (world) => currentLeader(world) !== null,
   },
-  {
-    pattern: 'there is a leader in term NUMBER',
+  'there is a leader in term NUMBER': {
     says: 'Some server leads exactly this term.',
     holds: (world, [term]) =>
       servers(world).some(({ state }) => state.role === 'leader' && state.currentTerm === Number(term)),
   },
-  {
-    pattern: 'SERVER is leader',
+  'SERVER is leader': {
     says: 'The server leads the highest term that has a leader.',
     holds: (world, [id]) => currentLeader(world) === id,
   },
-  {
-    pattern: 'SERVER thinks it leads',
+  'SERVER thinks it leads': {
     says: 'The server is in the role of leader, of whatever term.',
-    holds: (world, [id]) => serverState(world, id as ProcessId)?.role === 'leader',
+    holds: (world, [id]) => serverState(world, id)?.role === 'leader',
   },
-  {
-    pattern: 'there is a stale leader',
+  'there is a stale leader': {
     says: 'A server believes that it leads, and another leads a later term.',
     holds: (world) => aliases.stale(world) !== null,
   },
-  {
-    pattern: 'SERVER is candidate',
+  'SERVER is candidate': {
     says: 'The server campaigns.',
-    holds: (world, [id]) => serverState(world, id as ProcessId)?.role === 'candidate',
+    holds: (world, [id]) => serverState(world, id)?.role === 'candidate',
   },
-  {
-    pattern: 'there is a candidate',
+  'there is a candidate': {
     says: 'Some server that is up campaigns.',
     holds: (world) => servers(world).some(({ state }) => state.role === 'candidate'),
   },
-  {
-    pattern: 'SERVER is follower',
+  'SERVER is follower': {
     says: 'The server is up and follows.',
-    holds: (world, [id]) => serverState(world, id as ProcessId)?.role === 'follower',
+    holds: (world, [id]) => serverState(world, id)?.role === 'follower',
   },
-  {
-    pattern: 'SERVER has voted for SERVER',
+  'SERVER has voted for SERVER': {
     says: 'The first, as far as it remembers, has given its vote in its current term to the second.',
-    holds: (world, [id, candidate]) => serverState(world, id as ProcessId)?.votedFor === candidate,
+    holds: (world, [id, candidate]) => serverState(world, id)?.votedFor === candidate,
   },
-  {
-    pattern: 'NUMBER servers are up',
+  'NUMBER servers are up': {
     says: 'Exactly this many servers run.',
     holds: (world, [count]) => world.ids('server').filter((id) => world.status(id) === 'up').length === Number(count),
   },
-  {
-    pattern: 'SERVER is in term NUMBER',
+  'SERVER is in term NUMBER': {
     says: 'The server’s current term is exactly this.',
-    holds: (world, [id, term]) => serverState(world, id as ProcessId)?.currentTerm === Number(term),
+    holds: (world, [id, term]) => serverState(world, id)?.currentTerm === Number(term),
   },
-  {
-    pattern: 'some server has reached term NUMBER',
+  'some server has reached term NUMBER': {
     says: 'A term at least this high has begun.',
     holds: (world, [term]) =>
       world
         .ids('server')
         .some((id) => ((serverState(world, id) ?? world.durable(id))?.currentTerm ?? 0) >= Number(term)),
   },
-  {
-    pattern: 'entry NUMBER is committed',
+  'entry NUMBER is committed': {
     says: 'Some server that is up knows the entry at this index to be committed.',
     holds: (world, [index]) => servers(world).some(({ state }) => state.commitIndex >= Number(index)),
   },
-  {
-    pattern: 'entry NUMBER is committed everywhere',
+  'entry NUMBER is committed everywhere': {
     says: 'Every server is up and knows the entry at this index to be committed.',
     holds: (world, [index]) => {
       const all = servers(world)
       return all.length === world.ids('server').length && all.every(({ state }) => state.commitIndex >= Number(index))
     },
   },
-  {
-    pattern: 'SERVER has committed NUMBER entries',
+  'SERVER has committed NUMBER entries': {
     says: 'The server’s commitIndex is at least this.',
-    holds: (world, [id, count]) => (serverState(world, id as ProcessId)?.commitIndex ?? -1) >= Number(count),
+    holds: (world, [id, count]) => (serverState(world, id)?.commitIndex ?? -1) >= Number(count),
   },
-  {
-    pattern: 'SERVER holds NUMBER entries',
+  'SERVER holds NUMBER entries': {
     says: 'The server’s log is at least this long.',
     holds: (world, [id, count]) => {
-      const state = serverState(world, id as ProcessId)
+      const state = serverState(world, id)
       return state !== null && lastIndex(state.log) >= Number(count)
     },
   },
-  {
-    pattern: 'key KEY is VALUE on SERVER',
+  'key KEY is VALUE on SERVER': {
     says: 'The server has applied this value; `nothing` for an absent key.',
-    holds: (world, [key, value, id]) => holdsValue(serverState(world, id as ProcessId), key as string, value as string),
+    holds: (world, [key, value, id]) => holdsValue(serverState(world, id), key, value),
   },
-  {
-    pattern: 'key KEY is VALUE somewhere',
+  'key KEY is VALUE somewhere': {
     says: 'At least one server that is up has applied this value.',
     vacuous: noServerRuns,
     holds: (world, [key, value]) => countValue(world, key, value) > 0,
   },
-  {
-    pattern: 'key KEY is VALUE on a majority',
+  'key KEY is VALUE on a majority': {
     says: 'More than half of all servers have applied this value.',
     holds: (world, [key, value]) => isMajority(countValue(world, key, value), world.ids('server').length),
   },
-  {
-    pattern: 'key KEY is VALUE everywhere',
+  'key KEY is VALUE everywhere': {
     says: 'Every server has applied this value.',
     holds: (world, [key, value]) => countValue(world, key, value) === world.ids('server').length,
   },
-  {
-    pattern: 'all logs agree',
+  'all logs agree': {
     says: 'All servers are up, and their logs hold the same entries. Snapshots are compared by their data.',
     vacuous: (world) =>
       noServerRuns(world) ??
       (servers(world).some(({ state }) => lastIndex(state.log) > 0) ? null : 'all logs are empty'),
     holds: (world) => disagreement(world) === null,
   },
-  {
-    pattern: 'OPERATION succeeded',
+  'OPERATION succeeded': {
     says: 'The operation returned, and was carried out. Operations are numbered by client: c1#2 is c1’s second; or named by `as`.',
-    holds: (_world, [id], seen) => outcomeType(seen, id) === 'ok',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'ok',
   },
-  {
-    pattern: 'OPERATION returned VALUE',
+  'OPERATION returned VALUE': {
     says: 'The operation succeeded with this result.',
     holds: (_world, [id, value], seen) => {
-      const { outcome } = seen.outcome(id as string)
-      const known = outcome as Outcome | null
-      return known?.type === 'ok' && resultText(known.result) === value
+      const { outcome } = seen.outcome(id)
+      return outcome?.type === 'ok' && resultText(outcome.result) === value
     },
   },
-  {
-    pattern: 'OPERATION is unknown',
+  'OPERATION is unknown': {
     says: 'Its client gave up waiting: the operation may or may not have happened.',
-    holds: (_world, [id], seen) => outcomeType(seen, id) === 'unknown',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'unknown',
   },
-  {
-    pattern: 'OPERATION failed',
+  'OPERATION failed': {
     says: 'It was a read, and every server that was asked refused it.',
-    holds: (_world, [id], seen) => outcomeType(seen, id) === 'failed',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'failed',
   },
-  ...logPredicates,
-  ...membershipPredicates,
-]
+})
 
-function outcomeType(seen: Seen, id: string | undefined): Outcome['type'] | null {
-  const { outcome } = seen.outcome(id as string)
-  return (outcome as Outcome | null)?.type ?? null
-}
+/** The conditions that scenarios can use. */
+export const predicates = [...corePredicates, ...logPredicates, ...membershipPredicates]
 
 function servers(world: World<Raft>): { id: ProcessId; state: ServerState }[] {
   return world.ids('server').flatMap((id) => {
@@ -172,8 +140,8 @@ function servers(world: World<Raft>): { id: ProcessId; state: ServerState }[] {
   })
 }
 
-function countValue(world: World<Raft>, key: string | undefined, value: string | undefined): number {
-  return servers(world).filter(({ state }) => holdsValue(state, key as string, value as string)).length
+function countValue(world: World<Raft>, key: string, value: string): number {
+  return servers(world).filter(({ state }) => holdsValue(state, key, value)).length
 }
 
 function holdsValue(state: ServerState | null, key: string, value: string): boolean {

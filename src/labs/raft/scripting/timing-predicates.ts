@@ -1,4 +1,4 @@
-import { ms, type Predicate, type Seen } from '../../../kit/index.ts'
+import { byPattern, ms, type Predicate, type Seen } from '../../../kit/index.ts'
 import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { READ_MODES } from '../protocol/messages.ts'
@@ -9,9 +9,8 @@ const records = ({ history }: Seen) => history?.records ?? []
 const isOk = ({ outcome }: { outcome: unknown }): boolean => (outcome as Outcome).type === 'ok'
 
 /** Conditions about how fast and how much. */
-export const timingPredicates: readonly Predicate<Raft>[] = [
-  {
-    pattern: 'NUMBER of the last NUMBER operations took less than NUMBER ms',
+export const timingPredicates: readonly Predicate<Raft>[] = byPattern({
+  'NUMBER of the last NUMBER operations took less than NUMBER ms': {
     says: 'At least this many succeeded in that time. False until enough operations have ended.',
     noted: true,
     holds(_world, [count, last, limit], seen) {
@@ -28,23 +27,19 @@ export const timingPredicates: readonly Predicate<Raft>[] = [
       return wanted === 0 && spare >= 0
     },
   },
-  {
-    pattern: 'an operation has just succeeded',
+  'an operation has just succeeded': {
     says: 'A client got its answer at this instant.',
     holds: (world, _args, seen) => records(seen).some((one) => one.return === world.now && isOk(one)),
   },
-  {
-    pattern: 'message NUMBER from SERVER to SERVER is in flight',
+  'message NUMBER from SERVER to SERVER is in flight': {
     says: 'Each link counts its messages from 1.',
     holds: (world, [n, from, to]) => world.flights().some(({ id }) => id === `${from}>${to}#${n}`),
   },
-  {
-    pattern: 'the servers have sent NUMBER to NUMBER messages',
+  'the servers have sent NUMBER to NUMBER messages': {
     says: 'Counts the messages between servers since the start.',
     holds: (world, [least, most]) => sentBy(world) >= Number(least) && sentBy(world) <= Number(most),
   },
-  {
-    pattern: 'NUMBER of the disks take NUMBER ms',
+  'NUMBER of the disks take NUMBER ms': {
     says: 'Exactly this many servers have a disk with this fixed sync time.',
     noted: true,
     holds: (world, [count, time]) =>
@@ -53,15 +48,13 @@ export const timingPredicates: readonly Predicate<Raft>[] = [
         return sync.type === 'constant' && sync.value === ms(Number(time))
       }).length === Number(count),
   },
-  {
-    pattern: 'reads are WORD',
+  'reads are WORD': {
     says: 'The setting `readMode` has this value.',
     words: READ_MODES,
     noted: true,
     holds: ({ config }, [mode]) => config.readMode === mode,
   },
-  {
-    pattern: 'the servers have their default settings',
+  'the servers have their default settings': {
     says: 'Only the clients’ two settings may differ from the defaults.',
     noted: true,
     holds: ({ config }) =>
@@ -69,4 +62,4 @@ export const timingPredicates: readonly Predicate<Raft>[] = [
         ([key, value]) => /^(client|mistakes)/.test(key) || config[key as keyof typeof config] === value,
       ),
   },
-]
+})

@@ -9,7 +9,6 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     name: 'bandwidth',
     says: 'Limits each link to this many bytes a second; 0 ends the limit.',
     example: { bandwidth: '1000 B/s' },
-    options: [],
     read(text) {
       const bytes = parseWhole(/^(.*)B\/s\s*$/.exec(text)?.[1] ?? '', 0, 1e12)
       if (bytes === null) return expected('1000 B/s', text)
@@ -20,7 +19,6 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     name: 'sync',
     says: 'Fixes the time of a sync on the disk of one server, or of `all`.',
     example: { sync: 'n2 50ms' },
-    options: [],
     read(text, _options, world) {
       const [name, time] = splitAmount(world, text)
       const process = idOf(world, name)
@@ -33,7 +31,6 @@ export const timingVerbs: readonly Verb<Raft>[] = [
     name: 'forgeVote',
     says: 'A RequestVote of this term appears on a link. Its sender never sent it.',
     example: { forgeVote: 'n2 > n1 term 1000' },
-    options: [],
     read(text, _options, world) {
       const [, sender = '', receiver = '', term] = /^([^>]+)>(.*\S)\s+term\s+(\d{1,9})\s*$/.exec(text) ?? []
       const from = idOf(world, sender.trim())

@@ -60,7 +60,6 @@ export const verbs: readonly Verb<Raft>[] = [
     name: 'timeout',
     says: 'A server’s election timer expires now.',
     example: { timeout: 'n3' },
-    options: [],
     read: (value, _options, world) =>
       withServer(serverAt(world, value), world, (process) => ({
         command: { type: 'fire', process, timer: 'election' },
@@ -70,7 +69,6 @@ export const verbs: readonly Verb<Raft>[] = [
     name: 'campaign',
     says: 'A server campaigns now, as if its election timer had expired.',
     example: { campaign: 'n3' },
-    options: [],
     read: (value, _options, world) =>
       withServer(serverAt(world, value), world, (process) => act(process, { type: 'campaign' })),
   },
@@ -78,7 +76,6 @@ export const verbs: readonly Verb<Raft>[] = [
     name: 'transfer',
     says: 'The leader hands over to this server (thesis §3.10).',
     example: { transfer: 'n3' },
-    options: [],
     read: (value, _options, world) =>
       // Without a leader, ask the target, which refuses with a reason.
       withServer(serverAt(world, value), world, (to) => act(aliases.leader(world) ?? to, { type: 'transfer', to })),
@@ -87,14 +84,12 @@ export const verbs: readonly Verb<Raft>[] = [
     name: 'stop',
     says: 'A server shuts down in an orderly way. A leader hands over first.',
     example: { stop: 'n1' },
-    options: [],
     read: (value, _options, world) => withServer(serverAt(world, value), world, (id) => act(id, { type: 'stop' })),
   },
   {
     name: 'tamper',
     says: 'The oldest write in flight from a leader to a follower gets another value, as if the leader lied.',
     example: { tamper: 'n1 > n2 6' },
-    options: [],
     namesProcesses: /^.*\s(?=\S)/,
     read: (text, _options, world) => tamper(text, world),
   },

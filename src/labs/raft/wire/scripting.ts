@@ -1,4 +1,4 @@
-import { type Predicate, SECOND, type Seen, type Verb, withServer, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, SECOND, type Seen, type Verb, withServer, type World } from '../../../kit/index.ts'
 import { encode, fieldsIn, FORMATS, lengthOf, type Plain, schemaOf, writtenIn } from '../../../kit/wire.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import { type AppendEntries, READ_MODES } from '../protocol/messages.ts'
@@ -15,7 +15,6 @@ export const upgradeVerbs: readonly Verb<Raft>[] = [
     name: 'upgrade',
     says: 'Restarts a server in the next version of `schemaChange`.',
     example: { upgrade: 'n3' },
-    options: [],
     read: (value, _options, world) =>
       withServer(value, world, (id) => {
         const next = upgraded(world.configOf(id))
@@ -27,7 +26,6 @@ export const upgradeVerbs: readonly Verb<Raft>[] = [
     name: 'downgrade',
     says: 'Restarts a server in its previous version.',
     example: { downgrade: 'n3' },
-    options: [],
     read: (value, _options, world) =>
       withServer(value, world, (id) => {
         const before = downgraded(world.configOf(id).installed)
@@ -38,28 +36,24 @@ export const upgradeVerbs: readonly Verb<Raft>[] = [
 
 const configs = (world: World<Raft>): RaftConfig[] => world.ids('server').map((id) => world.configOf(id))
 
-export const upgradePredicates: readonly Predicate<Raft>[] = [
-  {
-    pattern: 'every server runs version NUMBER',
+export const upgradePredicates: readonly Predicate<Raft>[] = byPattern({
+  'every server runs version NUMBER': {
     says: 'All servers have this version of the schema. The first is 1.',
     noted: true,
     holds: (world, [n]) => configs(world).every(({ installed }) => versionNumber(installed) === Number(n)),
   },
-  {
-    pattern: 'SERVER runs version NUMBER',
+  'SERVER runs version NUMBER': {
     says: 'It has this version of the schema.',
     noted: true,
-    holds: (world, [id, n]) => versionNumber(world.configOf(id as string).installed) === Number(n),
+    holds: (world, [id, n]) => versionNumber(world.configOf(id).installed) === Number(n),
   },
-  {
-    pattern: 'messages are written in WORD',
+  'messages are written in WORD': {
     says: 'The setting `wireFormat` has this value.',
     words: FORMATS,
     noted: true,
     holds: ({ config }, [format]) => config.wireFormat === format,
   },
-  {
-    pattern: 'a KEY in flight takes NUMBER bytes in WORD',
+  'a KEY in flight takes NUMBER bytes in WORD': {
     says: 'A message of this type has this size in this format, with the first version’s schema.',
     anyName: true,
     words: FORMATS,
@@ -69,8 +63,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
         return lengthOf(encode(schema, toWire(message) as Plain, format as (typeof FORMATS)[number])) === Number(bytes)
       }),
   },
-  {
-    pattern: 'SERVER will read KEY as VALUE',
+  'SERVER will read KEY as VALUE': {
     says: 'A message in flight from another version will give it this value for this field.',
     anyName: true,
     holds: (world, [id, name, value]) =>
@@ -82,8 +75,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
         )
       }),
   },
-  {
-    pattern: 'every server sends the term only as KEY with number NUMBER',
+  'every server sends the term only as KEY with number NUMBER': {
     says: 'In every server’s schema, the term of AppendEntries has this name and number, and no other.',
     anyName: true,
     noted: true,
@@ -94,8 +86,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
         return second === undefined && only?.name === name && only?.number === Number(number)
       }),
   },
-  {
-    pattern: 'the last upgrades were NUMBER seconds apart',
+  'the last upgrades were NUMBER seconds apart': {
     says: 'At least this much time lay between any two servers’ latest upgrades.',
     noted: true,
     holds(world, [seconds]) {
@@ -105,24 +96,21 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
       )
     },
   },
-  {
-    pattern: 'NUMBER per cent of the writes succeeded',
+  'NUMBER per cent of the writes succeeded': {
     says: 'At least this share of the writes that have ended succeeded. True before the first one ends.',
     vacuous: (_world, _args, seen) => (endedWrites(seen).length === 0 ? 'no write has ended' : null),
     noted: true,
     holds: (_world, [share], seen) => writeShare(seen) >= Number(share),
   },
-  {
-    pattern: 'OPERATION was served by WORD',
+  'OPERATION was served by WORD': {
     says: 'The operation succeeded, in this read mode.',
     words: READ_MODES,
     holds(_world, [id, mode], seen) {
-      const outcome = seen.outcome(id as string).outcome as Outcome | null
+      const { outcome } = seen.outcome(id)
       return outcome?.type === 'ok' && outcome.served.mode === mode
     },
   },
-  {
-    pattern: 'a complete heartbeat of fewer than NUMBER bytes is in flight',
+  'a complete heartbeat of fewer than NUMBER bytes is in flight': {
     says: 'It is this short in Protocol Buffers, and its receiver reads every field of Figure 2 correctly; none is 0.',
     holds: (world, [bytes]) =>
       world.flights().some(({ message, from, to }) => {
@@ -130,7 +118,7 @@ export const upgradePredicates: readonly Predicate<Raft>[] = [
         return heartbeatBytes(message, world.configOf(from), world.configOf(to)) < Number(bytes)
       }),
   },
-]
+})
 
 const endedWrites = ({ history }: Seen) =>
   (history?.records ?? []).filter(

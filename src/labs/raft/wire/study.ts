@@ -1,12 +1,4 @@
-import {
-  type AnyLabBase,
-  defaultSetup,
-  eventSet,
-  ms,
-  seconds,
-  Simulation,
-  type StudyProgress,
-} from '../../../kit/index.ts'
+import { type AnyLabBase, ms, seconds, simulate, type StudyProgress } from '../../../kit/index.ts'
 import { changeProblem, stepsOf } from '../../../kit/wire.ts'
 import type { RaftConfig } from '../protocol/config.ts'
 import type { Raft } from '../types.ts'
@@ -55,21 +47,21 @@ export function* measureUpgrade(
 }
 
 function upgradeAll(lab: AnyLabBase, config: Partial<RaftConfig>, seed: number): UpgradeResult {
-  const usual = defaultSetup<Raft>(lab, seed)
-  const workload = { ...lab.defaults.workload, rate: 10, readShare: 0 }
-  const setup = { ...usual, workload, config: { ...usual.config, ...config } }
   const counts = { ended: 0, written: 0, samples: 0, led: 0 }
-  const sim = new Simulation<Raft>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['completed']),
-    observe(event) {
-      if (event.type !== 'completed' || event.at < FIRST_UPGRADE) return
-      counts.ended++
-      if (event.outcome.type === 'ok') counts.written++
+  const sim = simulate<Raft>(
+    lab,
+    { seed, config, workload: { rate: 10, readShare: 0 } },
+    {
+      completed({ at, outcome }) {
+        if (at < FIRST_UPGRADE) return
+        counts.ended++
+        if (outcome.type === 'ok') counts.written++
+      },
     },
-  })
+  )
   sim.advanceTo(FIRST_UPGRADE)
   // The versions are mixed until the last server is upgraded.
-  const turns = stepsOf(setup.config.schemaChange).flatMap(() => sim.ids('server'))
+  const turns = stepsOf(sim.config.schemaChange).flatMap(() => sim.ids('server'))
   for (const id of turns.slice(0, -1)) {
     sim.apply(install(id, upgraded(sim.configOf(id)) as string, sim.now))
     for (const end = sim.now + BETWEEN; sim.now < end; counts.samples++) {

@@ -1,12 +1,8 @@
-import { Random, stream } from '../../../base/random.ts'
-import { ms, seconds } from '../../../base/units.ts'
+import { type Command, ms, type ProcessId, Random, seconds, type Setup, stream, uniform } from '../../../kit/index.ts'
 import { checkSessions, SESSION_LEVELS } from '../../../check/consistency/sessions.ts'
 import { readRecords } from '../../../check/reader.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, Setup } from '../../../kernel/types.ts'
 import { type Draw, type FaultPlan, type FaultRun, type FaultScript, healAll } from '../../../kit/testing/fault-runs.ts'
-import { cutOff, usualFault } from '../../../kit/testing/faults.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
+import { cutOff, drawNetwork, usualFault } from '../../../kit/testing/faults.ts'
 import { lab } from '../lab.ts'
 import type { RingConfig } from '../protocol/config.ts'
 import type { Ring } from '../types.ts'
@@ -15,7 +11,7 @@ import { history } from './history-model.ts'
 import { Operator } from './operator.testing.ts'
 import { notRecovered, Receipts, repair } from './recovery.testing.ts'
 import { hasRightFingers, knowsNeighbours, viewNodes } from '../view-model/chord/observe.ts'
-import { drawChange, drawConfig, drawInOrder } from '../../../kit/testing/setting-values.ts'
+import { drawChange, drawInOrder, drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** In these runs a leave lost an acknowledged write, or left it on too few disks. They have no operator. */
 const EARLY_SEEDS = [
@@ -69,7 +65,7 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
   const dice = new Random(stream(seed, 'ring rebalancing'))
   const rebalancing = version === undefined && { streamCopies: dice.chance(0.4), dropMoved: dice.chance(0.4) }
   const receipts = new Receipts()
-  const setup = drawnSetup(seed, random, { hints, ...rebalancing, ...config })
+  const setup = drawSetup(seed, random, { hints, ...rebalancing, ...config })
   const isOperated = version === undefined && !EARLY_SEEDS.includes(seed)
   const operator = new Operator(new Random(stream(seed, 'ring operator')))
   return {
@@ -108,8 +104,8 @@ function script({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring
   }
 }
 
-function drawnSetup(seed: number, random: Random, change: Partial<RingConfig>): Setup<Ring> {
-  const base = defaultSetup(lab, seed, random.pick([3, 4, 5, 5, 6, 7]))
+function drawSetup(seed: number, random: Random, change: Partial<RingConfig>): Setup<Ring> {
+  const processes = lab.processes(random.pick([3, 4, 5, 5, 6, 7]))
   const [n, r, w] = random.pick([
     [3, 2, 2],
     [3, 2, 2],
@@ -118,8 +114,7 @@ function drawnSetup(seed: number, random: Random, change: Partial<RingConfig>): 
     [3, 1, 1],
     [2, 1, 2],
   ] as const)
-  const config: RingConfig = {
-    ...drawConfig(lab, seed),
+  const config: Partial<RingConfig> = {
     n,
     r,
     w,
@@ -129,19 +124,14 @@ function drawnSetup(seed: number, random: Random, change: Partial<RingConfig>): 
     antiEntropyInterval: seconds(1),
     ...change,
   }
-  return {
-    ...base,
+  return drawnSetup(lab, {
+    seed,
+    processes,
     config,
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([10, 40, 80])) },
-      loss: random.pick([0, 0.02, 0.1]),
-      duplication: random.pick([0, 0.05]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 20])) }, lying: false },
-    workload: { rate: 25, readShare: 0.4, keys: 4, distribution: 'uniform' },
-  }
+    network: drawNetwork(random, { slowestMs: [10, 40, 80], loss: [0, 0.02, 0.1], duplication: [0, 0.05], fifo: 0.3 }),
+    sync: uniform(ms(1), ms(random.pick([3, 20]))),
+    workload: { rate: 25, readShare: 0.4, keys: 4 },
+  })
 }
 
 function extraFault({ random, simulation }: FaultRun<Ring>, target: ProcessId, dice: number): Command<Ring> | null {
@@ -158,14 +148,12 @@ function extraFault({ random, simulation }: FaultRun<Ring>, target: ProcessId, d
 /** Lookups and joins among the faults. After healing, every pointer must become right. */
 function chordScript({ seed, random, config, version }: Draw<Ring>): FaultScript<Ring> {
   const chores = new Random(stream(seed, 'chord chores'))
-  const base = defaultSetup(lab, seed, random.pick([3, 5, 8]), { ...drawConfig(lab, seed), ...config })
-  const { stabilizeInterval, peerTimeout } = base.config
+  const servers = random.pick([3, 5, 8])
+  const network = { loss: random.pick([0, 0.05]), duplication: random.pick([0, 0.05]) }
+  const setup = drawnSetup(lab, { seed, servers, config, network })
+  const { stabilizeInterval, peerTimeout } = setup.config
   return {
-    setup: {
-      ...base,
-      workload: null,
-      network: { ...base.network, loss: random.pick([0, 0.05]), duplication: random.pick([0, 0.05]) },
-    },
+    setup,
     schedule: { from: ms(100), until: seconds(5), gap: { min: ms(100), max: ms(600) } },
     odds: { restart: 0.2, resume: 0.3, mend: 0.4, crash: 0.55, pause: 0.6 },
     extraFault({ simulation }, process, dice) {

@@ -1,4 +1,4 @@
-import { draw, type FigureCheck, type Figure, stream } from '../../../kit/index.ts'
+import { draw, type FigureCheck, stream, type WrittenFigure } from '../../../kit/index.ts'
 import { boundedPartitioner } from '../protocol/partition/bounded-load.ts'
 import { jumpPartitioner } from '../protocol/partition/jump.ts'
 import { ketamaPartitioner } from '../protocol/partition/ketama.ts'
@@ -57,16 +57,12 @@ function ketamaShares(n: number, long: number, short: number): FigureCheck {
   }
 }
 
-function variation(n: number, tokens: number): Figure {
+function variation(n: number, tokens: number): WrittenFigure {
   return {
     title: 'mean square of the coefficient of variation',
     source: 'Dirichlet distribution: (n − 1)/(nV + 1) for n servers with V random tokens',
-    column: 0,
-    statistic: { type: 'mean' },
-    unit: '',
     digits: 5,
     published: (n - 1) / (n * tokens + 1),
-    judged: 'equal',
   }
 }
 
@@ -85,15 +81,11 @@ function keysAtRandom(): FigureCheck {
     setup: 'Keys are random 64-bit words. Rules that give each server the same share leave the noise of the keys.',
     trials: { short: 200, long: 4_000 },
     prepare: () => (seed) => Object.values(rules).map((by) => squaredVariation(loadsOf(by, keys, seed))),
-    figures: Object.keys(rules).map((name, column) => ({
+    figures: Object.keys(rules).map((name) => ({
       title: `mean square of the coefficient of variation, ${name}`,
       source: 'multinomial distribution: (n − 1)/m for m keys',
-      column,
-      statistic: { type: 'mean' },
-      unit: '',
       digits: 5,
       published: (n - 1) / keys,
-      judged: 'equal',
     })),
   }
 }
@@ -105,10 +97,9 @@ function moved(
   expected: number,
   build: (servers: readonly Server[], seed: number) => Partitioner,
 ): FigureCheck {
-  const others: Figure = {
+  const others: WrittenFigure = {
     title: 'joins at which a key moved between two old servers',
     source: 'Karger et al. 1997: monotone',
-    column: 1,
     statistic: { type: 'above', limit: 0 },
     unit: 'share',
     digits: 1,
@@ -125,12 +116,8 @@ function moved(
       {
         title: 'mean share of the keys',
         source: name === 'modulo' ? 'n/(n + 1): equal remainders are rare' : 'an even share, 1/(n + 1)',
-        column: 0,
-        statistic: { type: 'mean' },
         unit: 'share',
-        digits: 2,
         published: expected,
-        judged: 'equal',
       },
       ...(name === 'modulo' ? [] : [others]),
     ],
@@ -154,18 +141,9 @@ function streamed(n: number, copies: number): FigureCheck {
       }
       return [streams / 1_000]
     },
-    figures: [
-      {
-        title: 'mean share of the keys',
-        source: 'by symmetry: N/(n + 1)',
-        column: 0,
-        statistic: { type: 'mean' },
-        unit: 'share',
-        digits: 2,
-        published: copies / (n + 1),
-        judged: 'equal',
-      },
-    ],
+    source: 'by symmetry: N/(n + 1)',
+    unit: 'share',
+    figures: [{ title: 'mean share of the keys', published: copies / (n + 1) }],
   }
 }
 
@@ -182,14 +160,13 @@ function maglevEvenness(): FigureCheck {
       for (const owner of maglevTable(servers(n, seed), 5_003)) counts[owner] = (counts[owner] as number) + 1
       return [Math.max(...counts) - Math.min(...counts)]
     },
+    source: 'Eisenbud et al. 2016 §3.4: at most 1',
+    unit: 'share',
+    digits: 1,
     figures: [
       {
         title: 'tables in which they differ by more than 1',
-        source: 'Eisenbud et al. 2016 §3.4: at most 1',
-        column: 0,
         statistic: { type: 'above', limit: 1 },
-        unit: 'share',
-        digits: 1,
         published: 0,
         judged: 'atMost',
       },
@@ -213,7 +190,6 @@ function boundedPeak(c: number): FigureCheck {
       {
         title: `rings on which it has more than ${c} times the mean`,
         source: 'Mirrokni, Thorup & Zadimoghaddam 2016: ⌈cm/n⌉',
-        column: 0,
         statistic: { type: 'above', limit: Math.ceil((c * keys) / n) * (n / keys) },
         unit: 'share',
         digits: 1,
@@ -223,10 +199,7 @@ function boundedPeak(c: number): FigureCheck {
       {
         title: 'mean load of the busiest without the bound',
         source: 'the same ring',
-        column: 1,
-        statistic: { type: 'mean' },
         unit: 'times the mean',
-        digits: 2,
         published: c,
         judged: 'report',
       },

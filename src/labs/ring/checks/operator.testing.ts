@@ -1,12 +1,9 @@
-import type { Random } from '../../../base/random.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
 import { cutOff } from '../../../kit/testing/faults.ts'
 import { afterMove } from '../protocol/store/view.ts'
 import type { Ring } from '../types.ts'
 import { diskOf, serverState } from '../view-model/cluster.ts'
 import { drawChange } from '../../../kit/testing/setting-values.ts'
-import { listSettings } from '../../../kit/index.ts'
+import { type Command, listSettings, type ProcessId, type Random, type World } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { StoreSettings } from '../protocol/config.ts'
 

@@ -1,4 +1,4 @@
-import { ms, seconds } from '../../../base/units.ts'
+import { ms, seconds } from '../../../kit/index.ts'
 import { ask, type Driven, type ReadBack, toldByHistory, type ToldWrite } from '../../../kit/testing/read-back.ts'
 import { isLastWrite } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'

@@ -1,8 +1,12 @@
-import { seconds } from '../../../base/units.ts'
+import {
+  type Event,
+  type OperationId,
+  type ProcessId,
+  seconds,
+  type Simulation,
+  type World,
+} from '../../../kit/index.ts'
 import type { Ledger } from '../../../check/ledger/ledger.ts'
-import type { Event } from '../../../kernel/event.ts'
-import type { Simulation } from '../../../kernel/simulation.ts'
-import type { OperationId, ProcessId, World } from '../../../kernel/types.ts'
 import { acksNeeded, answersNeeded, isLastWrite, isSloppy, type RingConfig } from '../protocol/config.ts'
 import type { Operation } from '../protocol/operations.ts'
 import { keyPlace, placement } from '../protocol/placement.ts'

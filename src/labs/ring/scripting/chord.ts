@@ -1,18 +1,19 @@
-import { noServerRuns, act, joinVerb, type Predicate, type Verb, withServer } from '../../../kit/index.ts'
+import {
+  act,
+  byPattern,
+  joinVerb,
+  noServerRuns,
+  type Predicate,
+  serverVerb,
+  type Verb,
+  withServer,
+} from '../../../kit/index.ts'
 import { chordSize, idOf, isNodeName } from '../protocol/chord/ids.ts'
 import { givenRing } from '../protocol/store/positions.ts'
 import type { Ring } from '../types.ts'
 import { hasRightFingers, knowsNeighbours, latestLookup, nodeState, viewNodes } from '../view-model/chord/observe.ts'
 
 const join = joinVerb<Ring>('A node joins. Its name gives its id.')
-
-const order = (type: 'stabilize' | 'fixFingers', says: string): Verb<Ring> => ({
-  name: type,
-  says,
-  example: { [type]: 'n1' },
-  options: [],
-  read: (id, _options, world) => withServer(id, world, (process) => act(process, { type })),
-})
 
 export const verbs: readonly Verb<Ring>[] = [
   {
@@ -30,8 +31,8 @@ export const verbs: readonly Verb<Ring>[] = [
         : { error: `expected an id from 0 to ${chordSize(world.config) - 1} or a given key, found “${key}”` }
     },
   },
-  order('stabilize', 'Chord: a node checks its successor and predecessor now.'),
-  order('fixFingers', 'Chord: a node refreshes all its fingers now.'),
+  serverVerb('stabilize', 'n1', 'Chord: a node checks its successor and predecessor now.'),
+  serverVerb('fixFingers', 'n1', 'Chord: a node refreshes all its fingers now.'),
   {
     ...join,
     read: (name, options, world) =>
@@ -41,66 +42,56 @@ export const verbs: readonly Verb<Ring>[] = [
   },
 ]
 
-export const predicates: readonly Predicate<Ring>[] = [
-  {
-    pattern: 'the successor of SERVER is SERVER',
+export const predicates: readonly Predicate<Ring>[] = byPattern({
+  'the successor of SERVER is SERVER': {
     says: 'Chord: by the first node’s own pointer.',
-    holds: (world, [id = '', other = '']) => nodeState(world, id)?.successors[0] === idOf(other),
+    holds: (world, [id, other]) => nodeState(world, id)?.successors[0] === idOf(other),
   },
-  {
-    pattern: 'the predecessor of SERVER is SERVER',
+  'the predecessor of SERVER is SERVER': {
     says: 'Chord: by the first node’s own pointer.',
-    holds: (world, [id = '', other = '']) => nodeState(world, id)?.predecessor === idOf(other),
+    holds: (world, [id, other]) => nodeState(world, id)?.predecessor === idOf(other),
   },
-  {
-    pattern: 'finger NUMBER of SERVER is SERVER',
+  'finger NUMBER of SERVER is SERVER': {
     says: 'Chord: finger 1 aims at the node’s id + 1, finger 2 at + 2, finger 3 at + 4, and so on.',
-    holds: (world, [i, id = '', other = '']) => nodeState(world, id)?.fingers[Number(i) - 1] === idOf(other),
+    holds: (world, [i, id, other]) => nodeState(world, id)?.fingers[Number(i) - 1] === idOf(other),
   },
-  {
-    pattern: 'SERVER has an outdated finger',
+  'SERVER has an outdated finger': {
     says: 'Chord: one of its fingers is not the first running node at or after the id that it aims at.',
     holds: (world, [id]) => viewNodes(world).some((node) => node.name === id && !hasRightFingers(node)),
   },
-  {
-    pattern: 'SERVER waits for its successor',
+  'SERVER waits for its successor': {
     says: 'Chord: it has sent its successor a question, and has no answer yet.',
-    holds(world, [id = '']) {
+    holds(world, [id]) {
       const self = nodeState(world, id)
       return self?.calls.some(({ to }) => to === self.successors[0]) ?? false
     },
   },
-  {
-    pattern: 'all nodes know their neighbours',
+  'all nodes know their neighbours': {
     says: 'Chord: every running node has the right successor and predecessor.',
     vacuous: noServerRuns,
     holds: (world) => viewNodes(world).every(knowsNeighbours),
   },
-  {
-    pattern: 'all fingers are right',
+  'all fingers are right': {
     says: 'Chord: no running node has an outdated finger.',
     vacuous: noServerRuns,
     holds: (world) => viewNodes(world).every(hasRightFingers),
   },
-  {
-    pattern: 'the lookup has reached SERVER',
+  'the lookup has reached SERVER': {
     says: 'Chord: this node has handled the latest lookup.',
-    holds: (world, [id = '']) => latestLookup(world)?.query.path.includes(idOf(id)) ?? false,
+    holds: (world, [id]) => latestLookup(world)?.query.path.includes(idOf(id)) ?? false,
   },
-  {
-    pattern: 'the lookup of NUMBER found SERVER',
+  'the lookup of NUMBER found SERVER': {
     says: 'Chord: the latest lookup was for this id, and has ended with this answer.',
-    holds(world, [key, id = '']) {
+    holds(world, [key, id]) {
       const lookup = latestLookup(world)
       return lookup?.isDone === true && lookup.query.id === Number(key) && lookup.successor === idOf(id)
     },
   },
-  {
-    pattern: 'the lookup took NUMBER hops',
+  'the lookup took NUMBER hops': {
     says: 'Chord: the latest lookup has ended, and was passed on exactly this often.',
     holds(world, [hops]) {
       const lookup = latestLookup(world)
       return lookup?.isDone === true && lookup.query.path.length - 1 === Number(hops)
     },
   },
-]
+})

@@ -1,4 +1,4 @@
-import { noServerRuns, type Predicate, type Seen, type World } from '../../../kit/index.ts'
+import { byPattern, noServerRuns, type Predicate, type World } from '../../../kit/index.ts'
 import { answersNeeded } from '../protocol/config.ts'
 import type { Outcome } from '../protocol/operations.ts'
 import { valuesOf, type Versions } from '../protocol/store/versions.ts'
@@ -11,102 +11,82 @@ import { CUSTOMERS } from './workload.ts'
 import { sentByLetter } from '../view-model/client-view.ts'
 
 /** The conditions that scenarios can use. */
-export const predicates: readonly Predicate<Ring>[] = [
-  {
-    pattern: 'SERVER holds KEY = VALUE',
+export const predicates: readonly Predicate<Ring>[] = byPattern({
+  'SERVER holds KEY = VALUE': {
     says: 'The server’s own copy of the key has this value, alone.',
-    holds: (world, [id, key, value]) => only(copyOn(world, id as string, key as string), value as string),
+    holds: (world, [id, key, value]) => only(copyOn(world, id, key), value),
   },
-  {
-    pattern: 'SERVER holds no KEY',
+  'SERVER holds no KEY': {
     says: 'The server has no copy of the key, or only a tombstone.',
-    holds: (world, [id, key]) => valuesOf(copyOn(world, id as string, key as string) ?? EMPTY).length === 0,
+    holds: (world, [id, key]) => valuesOf(copyOn(world, id, key) ?? EMPTY).length === 0,
   },
-  {
-    pattern: 'KEY has NUMBER siblings on SERVER',
+  'KEY has NUMBER siblings on SERVER': {
     says: 'The server’s copy of the key has this many versions side by side.',
-    holds: (world, [key, count, id]) =>
-      (copyOn(world, id as string, key as string)?.siblings.length ?? 0) === Number(count),
+    holds: (world, [key, count, id]) => (copyOn(world, id, key)?.siblings.length ?? 0) === Number(count),
   },
-  {
-    pattern: 'SERVER owns KEY',
+  'SERVER owns KEY': {
     says: 'The key’s preference list has the server, by the ring that most servers know.',
     anyName: true,
-    holds: (world, [id, key]) => viewKey(world, commonView(world), key as string).owners.includes(id as string),
+    holds: (world, [id, key]) => viewKey(world, commonView(world), key).owners.includes(id),
   },
-  {
-    pattern: 'SERVER keeps NUMBER hints for SERVER',
+  'SERVER keeps NUMBER hints for SERVER': {
     says: 'The first server keeps this many keys for the second, which could not be reached.',
-    holds: (world, [id, count, other]) => hintsFor(world, id as string, other as string) === Number(count),
+    holds: (world, [id, count, other]) => hintsFor(world, id, other) === Number(count),
   },
-  {
-    pattern: 'SERVER is in the ring',
+  'SERVER is in the ring': {
     says: 'The server is a member, and neither joining nor leaving.',
-    holds: (world, [id]) => commonView(world)[id as string]?.status === 'normal',
+    holds: (world, [id]) => commonView(world)[id]?.status === 'normal',
   },
-  {
-    pattern: 'the join of SERVER moves at least NUMBER percent of the keys',
+  'the join of SERVER moves at least NUMBER percent of the keys': {
     says: 'Of all keys that there are, so many have other owners with this server in the ring than without it.',
     vacuous: noJoin,
-    holds: (world, [id, percent]) => movedBy(world, id as string) * 100 >= Number(percent),
+    holds: (world, [id, percent]) => movedBy(world, id) * 100 >= Number(percent),
   },
-  {
-    pattern: 'the join of SERVER moves at most NUMBER percent of the keys',
+  'the join of SERVER moves at most NUMBER percent of the keys': {
     says: 'Of all keys that there are, no more than this many have other owners with this server in the ring than without it.',
     vacuous: noJoin,
-    holds: (world, [id, percent]) => movedBy(world, id as string) * 100 <= Number(percent),
+    holds: (world, [id, percent]) => movedBy(world, id) * 100 <= Number(percent),
   },
-  {
-    pattern: 'there are NUMBER keys',
+  'there are NUMBER keys': {
     says: 'The servers hold this many different keys, or more.',
     holds: (world, [count]) => allKeys(world).length >= Number(count),
   },
-  {
-    pattern: 'some server is asked NUMBER percent of its share',
+  'some server is asked NUMBER percent of its share': {
     says: 'Clients ask it at least this many per cent of the mean of all servers.',
     vacuous: noRequests,
     holds: (world, [percent]) => busiest(world) * 100 >= Number(percent),
   },
-  {
-    pattern: 'no server is asked NUMBER percent of its share',
+  'no server is asked NUMBER percent of its share': {
     says: 'Clients ask none this many per cent of the mean of all servers, or more.',
     vacuous: noRequests,
     holds: (world, [percent]) => busiest(world) * 100 < Number(percent),
   },
-  {
-    pattern: 'clients have sent NUMBER requests',
+  'clients have sent NUMBER requests': {
     says: 'At least this many reads and writes, together.',
     holds: (world, [count]) => sum([...requestsPerServer(world).values()]) >= Number(count),
   },
-  {
-    pattern: 'SERVER carries NUMBER percent of the load',
+  'SERVER carries NUMBER percent of the load': {
     says: 'Its store has served at least this share of the reads and writes of all stores.',
     holds(world, [id, percent]) {
       const load = (server: string) => loadOf(world, server)
-      const own = world.ids('server').includes(id as string) ? load(id as string) : 0
+      const own = world.ids('server').includes(id) ? load(id) : 0
       return own > 0 && own * 100 >= Number(percent) * sum(world.ids('server').map(load))
     },
   },
-  {
-    pattern: 'SERVER has served NUMBER requests',
+  'SERVER has served NUMBER requests': {
     says: 'Its store has served at least this many reads and writes since it started.',
-    holds: (world, [id, count]) =>
-      world.ids('server').includes(id as string) && loadOf(world, id as string) >= Number(count),
+    holds: (world, [id, count]) => world.ids('server').includes(id) && loadOf(world, id) >= Number(count),
   },
-  {
-    pattern: 'SERVER has served NUMBER writes',
+  'SERVER has served NUMBER writes': {
     says: 'Its store has served exactly this many writes since it started.',
-    holds: (world, [id, count]) =>
-      world.ids('server').includes(id as string) && serverState(world, id as string)?.writes === Number(count),
+    holds: (world, [id, count]) => world.ids('server').includes(id) && serverState(world, id)?.writes === Number(count),
   },
-  {
-    pattern: 'SERVER owns NUMBER customers',
+  'SERVER owns NUMBER customers': {
     says: 'It is the first owner of at least this many of the shop’s 24 customers, stored or not.',
     holds: (world, [id, count]) =>
       CUSTOMERS.filter((key) => viewKey(world, commonView(world), key, []).owners[0] === id).length >= Number(count),
   },
-  {
-    pattern: 'the range of SERVER covers NUMBER requests',
+  'the range of SERVER covers NUMBER requests': {
     says: 'At least this many of the requests so far were for keys in its present range.',
     holds(world, [id, count]) {
       const ids = world.ids('server')
@@ -117,51 +97,42 @@ export const predicates: readonly Predicate<Ring>[] = [
       )
     },
   },
-  {
-    pattern: 'the busiest server has served NUMBER requests',
+  'the busiest server has served NUMBER requests': {
     says: 'Some store has served at least this many reads and writes since it started.',
     holds: (world, [count]) => world.ids('server').some((id) => loadOf(world, id) >= Number(count)),
   },
-  {
-    pattern: 'reads wait for NUMBER answers',
+  'reads wait for NUMBER answers': {
     says: 'R has this value.',
     holds: (world, [count]) => answersNeeded(world.config) === Number(count),
   },
-  {
-    pattern: 'SERVER owns NUMBER percent of the ring',
+  'SERVER owns NUMBER percent of the ring': {
     says: 'Its arcs are at least this share of the ring that most servers know.',
     holds(world, [id, percent]) {
       const ids = world.ids('server')
       const shares = sharesOf(viewCircle(presentCircle(commonView(world)), ids), ids.length)
-      return (shares[ids.indexOf(id as string)] ?? -1) * 100 >= Number(percent)
+      return (shares[ids.indexOf(id)] ?? -1) * 100 >= Number(percent)
     },
   },
-  {
-    pattern: 'SERVER has left the ring',
+  'SERVER has left the ring': {
     says: 'Most servers know that it has left, or was removed.',
-    holds: (world, [id]) => commonView(world)[id as string]?.status === 'left',
+    holds: (world, [id]) => commonView(world)[id]?.status === 'left',
   },
-  {
-    pattern: 'SERVER has NUMBER tokens',
+  'SERVER has NUMBER tokens': {
     says: 'It has exactly this many places on the ring that most servers know.',
-    holds: (world, [id, count]) => commonView(world)[id as string]?.tokens.length === Number(count),
+    holds: (world, [id, count]) => commonView(world)[id]?.tokens.length === Number(count),
   },
-  {
-    pattern: 'SERVER has moved its token',
+  'SERVER has moved its token': {
     says: 'One of its tokens is not where its name puts it.',
-    holds(world, [name]) {
-      const id = name as string
+    holds(world, [id]) {
       const own = world.ids('server').includes(id) ? diskOf(world, id)?.view[id]?.tokens : undefined
       return own !== undefined && own.join() !== tokensFor(id, world.config).join()
     },
   },
-  {
-    pattern: 'a handoff is on its way',
+  'a handoff is on its way': {
     says: 'A server sends keys that it kept for another, such as its hints.',
     holds: (world) => world.flights().some(({ message }) => message.type === 'HandOff' && message.items.length > 0),
   },
-  {
-    pattern: 'a repair is on its way',
+  'a repair is on its way': {
     says: 'A message of read repair or anti-entropy carries data to a server.',
     holds: (world) =>
       world
@@ -172,61 +143,52 @@ export const predicates: readonly Predicate<Ring>[] = [
             (message.type === 'Exchange' && message.items.length > 0),
         ),
   },
-  {
-    pattern: 'all servers know the same ring',
+  'all servers know the same ring': {
     says: 'No server that is up knows another ring than the rest.',
     vacuous: noServerRuns,
     holds: (world) => allKnowOneRing(world),
   },
-  {
-    pattern: 'all replicas agree',
+  'all replicas agree': {
     says: 'For every key all its owners that are up hold the same versions, and nobody keeps a hint.',
     vacuous: (world) => noKeys(world) ?? noReplicaRuns(world),
     holds: (world) => allAgree(world),
   },
-  {
-    pattern: 'every key lies with its owners',
+  'every key lies with its owners': {
     says: 'Of every key all its owners hold a copy, on disk if they are down.',
     vacuous: noKeys,
     holds: (world) => ownersHoldAllKeys(world),
   },
-  {
-    pattern: 'OPERATION read nothing',
+  'OPERATION read nothing': {
     says: 'The client was told that there is no such key.',
-    holds: (_world, [id], seen) => isRead(seen, id as string, []),
+    holds: (_world, [id], seen) => isRead(seen.outcome(id).outcome, []),
   },
-  {
-    pattern: 'OPERATION read VALUE',
+  'OPERATION read VALUE': {
     says: 'The client was given this value, alone. Operations are numbered by client: c1#2 is c1’s second.',
-    holds: (_world, [id, value], seen) => isRead(seen, id as string, [value as string]),
+    holds: (_world, [id, value], seen) => isRead(seen.outcome(id).outcome, [value]),
   },
-  {
-    pattern: 'OPERATION read NUMBER siblings',
+  'OPERATION read NUMBER siblings': {
     says: 'The client was given this many concurrent values.',
     holds(_world, [id, count], seen) {
-      const outcome = outcomeOf(seen, id as string)
+      const { outcome } = seen.outcome(id)
       return outcome?.type === 'read' && outcome.values.length === Number(count)
     },
   },
-  {
-    pattern: 'OPERATION searched NUMBER servers',
+  'OPERATION searched NUMBER servers': {
     says: 'A `find` is complete, with answers from exactly this many servers.',
     holds(_world, [id, count], seen) {
-      const outcome = outcomeOf(seen, id as string)
+      const { outcome } = seen.outcome(id)
       return outcome?.type === 'found' && outcome.from.length === Number(count)
     },
   },
-  {
-    pattern: 'OPERATION was written',
+  'OPERATION was written': {
     says: 'The client was told that enough servers stored it.',
-    holds: (_world, [id], seen) => outcomeOf(seen, id as string)?.type === 'written',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'written',
   },
-  {
-    pattern: 'OPERATION failed',
+  'OPERATION failed': {
     says: 'The client was told that it was not done.',
-    holds: (_world, [id], seen) => outcomeOf(seen, id as string)?.type === 'failed',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'failed',
   },
-]
+})
 
 /** The keys whose first `owners` owners depend on this server being in the ring. */
 export function keysMovedBy(world: World<Ring>, id: string, owners = Infinity): string[] {
@@ -294,10 +256,7 @@ function hintsFor(world: World<Ring>, id: string, other: string): number {
   return diskOf(world, id)?.hints[other]?.size ?? 0
 }
 
-const outcomeOf = (seen: Seen, id: string): Outcome | null => seen.outcome(id).outcome as Outcome | null
-
-function isRead(seen: Seen, id: string, values: readonly string[]): boolean {
-  const outcome = outcomeOf(seen, id)
+function isRead(outcome: Outcome | null, values: readonly string[]): boolean {
   if (outcome?.type !== 'read') return false
   return outcome.values.length === values.length && outcome.values.every((value, i) => value === values[i])
 }

@@ -1,11 +1,12 @@
 import {
-  clientName,
   act,
+  clientName,
   invoke,
   joinSiteVerb,
   type KeySyntax,
   keyVerb,
   pairVerb,
+  serverVerb,
   type Verb,
   withServer,
 } from '../../../kit/index.ts'
@@ -62,13 +63,7 @@ export const verbs: readonly Verb<Ring>[] = [
     ...join,
     read: (name, options, world) => join.read(name === 'next' ? nextName(world.ids('server')) : name, options, world),
   },
-  {
-    name: 'leave',
-    says: 'A server leaves the ring and sends its ranges on.',
-    example: { leave: 'n3' },
-    options: [],
-    read: (id, _options, world) => withServer(id, world, (process) => act(process, { type: 'leave' })),
-  },
+  serverVerb('leave', 'n3', 'A server leaves the ring and sends its ranges on.'),
   {
     name: 'remove',
     says: 'A server that is down is taken out of the ring, by the server `by`.',
@@ -98,13 +93,11 @@ export const verbs: readonly Verb<Ring>[] = [
         return act(process, { type: 'moveToken', token, to: place })
       }),
   },
-  {
-    name: 'repair',
-    says: 'A server makes all copies of its keys alike, as `nodetool repair --full` does. It fails if another of their owners does not answer.',
-    example: { repair: 'n1' },
-    options: [],
-    read: (id, _options, world) => withServer(id, world, (process) => act(process, { type: 'repair' })),
-  },
+  serverVerb(
+    'repair',
+    'n1',
+    'A server makes all copies of its keys alike, as `nodetool repair --full` does. It fails if another of their owners does not answer.',
+  ),
   {
     name: 'compareTrees',
     says: 'A server compares its Merkle tree with that of the server `with` now.',

@@ -1,34 +1,29 @@
-import type { Predicate } from '../../../kit/index.ts'
+import { byPattern, type Predicate } from '../../../kit/index.ts'
 import { lookInto, observe } from '../view-model/observe.ts'
-import type { Outcome } from '../protocol/state.ts'
 import { short } from '../narration/labels.ts'
 import type { Workbench } from '../types.ts'
 
-export const predicates: readonly Predicate<Workbench>[] = [
-  {
-    pattern: 'SERVER has WORD VALUE',
+export const predicates: readonly Predicate<Workbench>[] = byPattern({
+  'SERVER has WORD VALUE': {
     says: 'This field of its program’s state is this value; a list, a map or a set is as long as the value says.',
     anyName: true,
-    vacuous: (world, [id = '', name = '']) =>
+    vacuous: (world, [id, name]) =>
       lookInto(world, id, [name])[name] === undefined ? `${id} has no field “${name}”` : null,
     holds(world, [id, name, value]) {
-      const { [name as string]: now } = lookInto(world, id as string, [name as string])
+      const { [name]: now } = lookInto(world, id, [name])
       return now !== undefined && (Array.isArray(now) ? String(now.length) : short(now)) === value
     },
   },
-  {
-    pattern: 'there is a leader',
+  'there is a leader': {
     says: 'The program of at least one server says that it leads.',
     holds: (world) => observe(world).servers.some(({ leads }) => leads),
   },
-  {
-    pattern: 'SERVER is leader',
+  'SERVER is leader': {
     says: 'Its program says that it leads.',
     holds: (world, [asked]) => observe(world).servers.some(({ id, leads }) => leads && id === asked),
   },
-  {
-    pattern: 'OPERATION was answered',
+  'OPERATION was answered': {
     says: 'The client had its answer, and no error. Operations are numbered by client: c1#2 is c1’s second.',
-    holds: (_world, [id], seen) => (seen.outcome(id as string).outcome as Outcome | null)?.type === 'answered',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'answered',
   },
-]
+})

@@ -1,54 +1,43 @@
-import { ms, seconds } from '../../../base/units.ts'
-import type { Command } from '../../../kernel/command.ts'
-import type { ProcessId, World } from '../../../kernel/types.ts'
-import type { Coverage, FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../features/definition/setup.ts'
+import { type Command, ms, type ProcessId, seconds, uniform, type World } from '../../../kit/index.ts'
+import type { FaultPlan, FaultRun } from '../../../kit/testing/fault-runs.ts'
 import { lab } from '../lab.ts'
-import { quorumOf, votersOf, type ZooConfig } from '../protocol/config.ts'
+import { quorumOf, votersOf } from '../protocol/config.ts'
 import { walk } from '../protocol/data/tree.ts'
 import { lastZxid } from '../protocol/server/state.ts'
 import { isWriting } from '../protocol/server/storage.ts'
 import type { Zoo } from '../types.ts'
 import { clientState, holdersOf, leaderOf, serverState, treesAgree } from '../view-model/states.ts'
-import { drawConfig } from '../../../kit/testing/setting-values.ts'
-
-const MIN_COVERAGE: Coverage = {
-  'a second leader': { counter: 'leading', times: 2, share: 0.5 },
-  'twenty commits': { counter: 'committed', times: 20, share: 0.6 },
-  'an expired session': { counter: 'sessionExpired', share: 0.3 },
-  'a watch event': { counter: 'notified', share: 0.7 },
-  'a lock that changes hands': { counter: 'acquired', times: 2, share: 0.6 },
-  'a DIFF': { counter: 'DIFF', share: 0.9 },
-  'a SNAP': { counter: 'SNAP', share: 0.2 },
-  'a TRUNC': { counter: 'truncated', share: 0.01 },
-}
+import { drawnSetup } from '../../../kit/testing/setting-values.ts'
 
 /** Faults of servers and clients, with short ticks. After healing, all trees agree and the recipes work. */
 export const plan: FaultPlan<Zoo> = {
   stream: 'faults',
-  minCoverage: MIN_COVERAGE,
-  harsh: { mayWipe },
-  script({ seed, random, config, isHarsh }) {
-    const drawn: ZooConfig = {
-      ...drawConfig(lab, seed),
-      tickTime: ms(200),
-      ...config,
-    }
-    const usual = defaultSetup(lab, seed, random.pick([3, 3, 4, 5]), drawn)
-    return {
-      setup: {
-        ...usual,
-        network: { ...usual.network, latency: { type: 'uniform', min: ms(1), max: ms(random.pick([10, 50])) } },
-        disk: { sync: { type: 'uniform', min: ms(1), max: ms(30) }, lying: false },
-        workload: { ...lab.defaults.workload, rate: 8 },
-      },
-      schedule: { from: ms(500), until: seconds(9), gap: { min: ms(50), max: ms(700) } },
-      odds: { restart: 0.4, resume: 0.5, mend: 0.55, crash: 0.62, pause: 0.66 },
-      extraFault,
-      observe: (event, { count }) => event.type === 'noted' && event.note.type === 'following' && count(event.note.by),
-      afterHealing: (run) => recovery(run) ?? (isHarsh ? restartByHand(run) : null),
-    }
+  minCoverage: {
+    'a second leader': { counter: 'leading', times: 2, share: 0.5 },
+    'twenty commits': { counter: 'committed', times: 20, share: 0.6 },
+    'an expired session': { counter: 'sessionExpired', share: 0.3 },
+    'a watch event': { counter: 'notified', share: 0.7 },
+    'a lock that changes hands': { counter: 'acquired', times: 2, share: 0.6 },
+    'a DIFF': { counter: 'DIFF', share: 0.9 },
+    'a SNAP': { counter: 'SNAP', share: 0.2 },
+    'a TRUNC': { counter: 'truncated', share: 0.01 },
   },
+  harsh: { mayWipe },
+  script: ({ seed, random, config, isHarsh }) => ({
+    setup: drawnSetup(lab, {
+      seed,
+      config: { tickTime: ms(200), ...config },
+      servers: random.pick([3, 3, 4, 5]),
+      latency: uniform(ms(1), ms(random.pick([10, 50]))),
+      sync: uniform(ms(1), ms(30)),
+      workload: { rate: 8 },
+    }),
+    schedule: { from: ms(500), until: seconds(9), gap: { min: ms(50), max: ms(700) } },
+    odds: { restart: 0.4, resume: 0.5, mend: 0.55, crash: 0.62, pause: 0.66 },
+    extraFault,
+    observe: (event, { count }) => event.type === 'noted' && event.note.type === 'following' && count(event.note.by),
+    afterHealing: (run) => recovery(run) ?? (isHarsh ? restartByHand(run) : null),
+  }),
 }
 
 function extraFault({ random, simulation }: FaultRun<Zoo>, target: string, dice: number): Command<Zoo> | null {

@@ -1,10 +1,8 @@
 import {
   type Command,
-  defaultSetup,
+  constant,
   type Event,
-  eventSet,
   type FigureCheck,
-  type Figure,
   linksBetween,
   type Micros,
   ms,
@@ -12,6 +10,7 @@ import {
   Random,
   SECOND,
   seconds,
+  simulate,
   Simulation,
   stream,
 } from '../../../kit/index.ts'
@@ -29,19 +28,10 @@ class Trial {
   events: Event<Zoo>[] = []
 
   constructor(seed: number, servers: number, config: Partial<ZooConfig>, delay = D, startAt = 0) {
-    const usual = defaultSetup(lab, seed, servers, {
-      ...lab.defaults.config,
-      topic: 'zab',
-      clients: servers,
-      ...config,
-    })
-    const network = { ...usual.network, latency: { type: 'constant', value: delay } as const }
-    const setup = { ...usual, network, disk: { sync: { type: 'constant', value: 0 } as const, lying: false } }
-    this.simulation = new Simulation<Zoo>(lab, { setup, commands: [] }, undefined, {
-      wants: eventSet(['noted', 'sent', 'completed']),
-      causes: false,
-      observe: (event) => void this.events.push(event),
-    })
+    const settings = { topic: 'zab', clients: servers, ...config } as const
+    const setup = { seed, servers, config: settings, latency: constant(delay), sync: constant(0) }
+    const keep = (event: Event<Zoo>) => this.events.push(event)
+    this.simulation = simulate(lab, setup, { noted: keep, sent: keep, completed: keep })
     for (const type of startAt > 0 ? (['pause', 'resume'] as const) : []) {
       for (const process of this.simulation.ids('server')) this.simulation.apply({ type, process })
       this.simulation.advanceTo(startAt)
@@ -82,20 +72,6 @@ class Trial {
     return [(end - start) / D, sent.length]
   }
 }
-
-type Row = readonly [title: string, published: number, unit: string, judged?: Figure['judged']]
-
-const figures = (source: string, rows: readonly Row[], digits = 2): Figure[] =>
-  rows.map(([title, published, unit, judged = 'equal'], column) => ({
-    title,
-    source,
-    column,
-    statistic: { type: 'mean' },
-    unit,
-    digits,
-    published,
-    judged,
-  }))
 
 const once = { short: 2, long: 2 }
 
@@ -148,12 +124,8 @@ function twoLeaders(seed: number, halfTicks: number): number[] {
 }
 
 function herd(seed: number, watchParent: boolean): number {
-  const trial = new Trial(
-    seed,
-    3,
-    { clients: 100, sessionTimeout: seconds(40), mistakes: { ...lab.defaults.config.mistakes, watchParent } },
-    10,
-  )
+  const mistakes = { ...lab.defaults.config.mistakes, watchParent }
+  const trial = new Trial(seed, 3, { clients: 100, sessionTimeout: seconds(40), mistakes }, 10)
   const clients = trial.simulation.ids('client')
   for (const process of clients) trial.apply({ type: 'act', process, action: { type: 'lock', path: '/lock' } }, ms(1))
   let events = 0
@@ -171,18 +143,16 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'Five voters, a one-way delay d, and an instant disk.',
     trials: once,
     prepare: () => costs,
-    figures: figures(
-      `${PAPER}, §4`,
-      [
-        ['Write through a follower: 6d', 6, 'd'],
-        ['Its messages between servers: 3n − 2', 13, 'messages'],
-        ['Write through the leader: 4d', 4, 'd'],
-        ['Its messages between servers: 3n − 3', 12, 'messages'],
-        ['Read: 2d', 2, 'd'],
-        ['Its messages between servers', 0, 'messages'],
-      ],
-      0,
-    ),
+    source: `${PAPER}, §4`,
+    digits: 0,
+    figures: [
+      { title: 'Write through a follower: 6d', published: 6, unit: 'd' },
+      { title: 'Its messages between servers: 3n − 2', published: 13, unit: 'messages' },
+      { title: 'Write through the leader: 4d', published: 4, unit: 'd' },
+      { title: 'Its messages between servers: 3n − 3', published: 12, unit: 'messages' },
+      { title: 'Read: 2d', published: 2, unit: 'd' },
+      { title: 'Its messages between servers', published: 0, unit: 'messages' },
+    ],
   },
   {
     id: 'expiry',
@@ -190,10 +160,11 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'A timeout of 6 s and a tick of 2 s, from the client’s last request.',
     trials: { short: 100, long: 1000 },
     prepare: () => (seed) => [expiry(seed, 'c3'), expiry(seed, 'c1')],
-    figures: figures('ExpiryQueue.roundToNextInterval', [
-      ['At the leader: timeout + tick / 2', 7, 's'],
-      ['At a follower, which reports with the next ping', 7.5, 's'],
-    ]),
+    source: 'ExpiryQueue.roundToNextInterval',
+    figures: [
+      { title: 'At the leader: timeout + tick / 2', published: 7, unit: 's' },
+      { title: 'At a follower, which reports with the next ping', published: 7.5, unit: 's' },
+    ],
   },
   {
     id: 'election',
@@ -201,11 +172,12 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'Three servers, a delay d of 25 ms. The leader is killed.',
     trials: once,
     prepare: () => election,
-    figures: figures('FastLeaderElection.finalizeWait; Leader.lead', [
-      ['Election: 200 ms + 2d', 250, 'ms'],
-      ['From the first FOLLOWERINFO until the leader serves', 5, 'd'],
-      ['Until the follower serves', 6, 'd'],
-    ]),
+    source: 'FastLeaderElection.finalizeWait; Leader.lead',
+    figures: [
+      { title: 'Election: 200 ms + 2d', published: 250, unit: 'ms' },
+      { title: 'From the first FOLLOWERINFO until the leader serves', published: 5, unit: 'd' },
+      { title: 'Until the follower serves', published: 6, unit: 'd' },
+    ],
   },
   {
     id: 'two-leaders',
@@ -213,14 +185,15 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: 'Five servers with zoo_sample.cfg and a delay of 25 ms. The leader is cut off just after a ping.',
     trials: once,
     prepare: () => (seed) => [...twoLeaders(seed, 4), ...twoLeaders(seed, 5)],
-    figures: figures('Leader.lead; Learner.syncWithLeader', [
-      ['Ping at a full tick: the followers leave after', 10, 's'],
-      ['The old leader stops after', 12, 's'],
-      ['Both serve for', 1.6, 's'],
-      ['Ping at a half tick: the followers leave after', 10, 's'],
-      ['The old leader stops after', 11, 's'],
-      ['Both serve for', 0.6, 's'],
-    ]),
+    source: 'Leader.lead; Learner.syncWithLeader',
+    figures: [
+      { title: 'Ping at a full tick: the followers leave after', published: 10, unit: 's' },
+      { title: 'The old leader stops after', published: 12, unit: 's' },
+      { title: 'Both serve for', published: 1.6, unit: 's' },
+      { title: 'Ping at a half tick: the followers leave after', published: 10, unit: 's' },
+      { title: 'The old leader stops after', published: 11, unit: 's' },
+      { title: 'Both serve for', published: 0.6, unit: 's' },
+    ],
   },
   {
     id: 'herd',
@@ -228,13 +201,11 @@ export const figureChecks: readonly FigureCheck[] = [
     setup: '100 clients queue for a lock and release it in turn.',
     trials: once,
     prepare: () => (seed) => [herd(seed, false), herd(seed, true)],
-    figures: figures(
-      `${PAPER}, §2.4`,
-      [
-        ['Watching the predecessor: n − 1', 99, 'events'],
-        ['Watching the parent: n(n − 1) / 2', 4950, 'events'],
-      ],
-      0,
-    ),
+    source: `${PAPER}, §2.4`,
+    digits: 0,
+    figures: [
+      { title: 'Watching the predecessor: n − 1', published: 99, unit: 'events' },
+      { title: 'Watching the parent: n(n − 1) / 2', published: 4950, unit: 'events' },
+    ],
   },
 ]

@@ -1,4 +1,4 @@
-import { defaultSetup, eventSet, type LabBase, type LabConsole, must, seconds, Simulation } from '../../../kit/index.ts'
+import { type LabBase, type LabConsole, must, seconds, simulate } from '../../../kit/index.ts'
 import type { ZooConfig } from '../protocol/config.ts'
 import { commandOf, hasPrompt, pastedOutputTest } from '../protocol/console/parse.ts'
 import { promptText } from '../protocol/console/print.ts'
@@ -15,20 +15,10 @@ export function openConsole(
   settings: Partial<ZooConfig> = {},
   servers = lab.defaults.servers,
 ): LabConsole {
-  const config: ZooConfig = {
-    ...lab.defaults.config,
-    ...settings,
-    sessionTimeout: seconds(30),
-    topic: 'znodes',
-    clients: 1,
-  }
-  const usual = defaultSetup(lab, 1, servers, config)
-  const setup = { ...usual, network: { ...usual.network, latency: INSTANT }, disk: { ...usual.disk, sync: INSTANT } }
+  const config = { ...settings, sessionTimeout: seconds(30), topic: 'znodes', clients: 1 } as const
+  const setup = { servers, config, latency: INSTANT, sync: INSTANT }
   const answers: string[] = []
-  const simulation = new Simulation<Zoo>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['completed']),
-    observe: (event) => void (event.type === 'completed' && answers.push(event.outcome.text ?? '')),
-  })
+  const simulation = simulate(lab, setup, { completed: ({ outcome }) => answers.push(outcome.text ?? '') })
   const runUntil = (isDone: () => boolean): void => {
     const limit = simulation.now + PATIENCE
     while (!isDone()) if (!simulation.step(limit)) return

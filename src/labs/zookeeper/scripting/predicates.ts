@@ -1,4 +1,4 @@
-import { noServerRuns, type Predicate, shownBy, type World } from '../../../kit/index.ts'
+import { byPattern, type Meaning, noServerRuns, type Predicate, shownBy, type World } from '../../../kit/index.ts'
 import { type ClientState, lockOf, type Outcome } from '../protocol/client/state.ts'
 import { find, type Znode } from '../protocol/data/tree.ts'
 import { isServing, type ServerState } from '../protocol/server/state.ts'
@@ -14,11 +14,8 @@ import {
 } from '../view-model/states.ts'
 import { oneWriter } from '../checks/client-monitors.ts'
 
-type Sentence = Predicate<Zoo>
-
 /** The first slot names the process, and `value` is the other slot. */
-const ofServer = (pattern: string, says: string, test: (self: ServerState, value: string) => boolean): Sentence => ({
-  pattern,
+const ofServer = (says: string, test: (self: ServerState, value: string) => boolean): Meaning<Zoo> => ({
   says,
   holds(world, [id = '', value = '']) {
     const self = serverState(world, id)
@@ -26,8 +23,7 @@ const ofServer = (pattern: string, says: string, test: (self: ServerState, value
   },
 })
 
-const ofClient = (pattern: string, says: string, test: (self: ClientState, value: string) => boolean): Sentence => ({
-  pattern,
+const ofClient = (says: string, test: (self: ClientState, value: string) => boolean): Meaning<Zoo> => ({
   says,
   holds(world, [id = '', value = '']) {
     const self = clientState(world, id)
@@ -35,13 +31,12 @@ const ofClient = (pattern: string, says: string, test: (self: ClientState, value
   },
 })
 
-const ofOutcome = (pattern: string, says: string, test: (outcome: Outcome, value: string) => boolean): Sentence => ({
-  pattern,
+const ofOutcome = (says: string, test: (outcome: Outcome, value: string) => boolean): Meaning<Zoo> => ({
   says,
   noted: true,
   holds(_world, [id = '', value = ''], seen) {
-    const { done, outcome } = seen.outcome(id)
-    return done && test(outcome as Outcome, value)
+    const { outcome } = seen.outcome(id)
+    return outcome !== null && test(outcome, value)
   },
 })
 
@@ -53,109 +48,93 @@ function znodeOn(world: World<Zoo>, id: string | null, path: string): Znode | un
 const running = (world: World<Zoo>) => world.ids('server').filter((id) => world.status(id) !== 'down')
 const clients = (world: World<Zoo>) => world.ids('client').flatMap((id) => clientState(world, id) ?? [])
 
-const ABOUT_TREES: readonly Sentence[] = [
-  {
-    pattern: 'PATH exists on SERVER',
+const ABOUT_TREES: readonly Predicate<Zoo>[] = byPattern({
+  'PATH exists on SERVER': {
     says: 'The znode is in this server’s tree.',
-    holds: (world, [path = '', id = '']) => znodeOn(world, id, path) !== undefined,
+    holds: (world, [path, id]) => znodeOn(world, id, path) !== undefined,
   },
-  {
-    pattern: 'PATH exists everywhere',
+  'PATH exists everywhere': {
     says: 'Every server that is not down has the znode.',
-    holds: (world, [path = '']) =>
+    holds: (world, [path]) =>
       running(world).length > 0 && running(world).every((id) => znodeOn(world, id, path) !== undefined),
   },
-  {
-    pattern: 'PATH is VALUE on SERVER',
+  'PATH is VALUE on SERVER': {
     says: 'The znode has this data in this server’s tree.',
-    holds: (world, [path = '', value, id = '']) => znodeOn(world, id, path)?.data === value,
+    holds: (world, [path, value, id]) => znodeOn(world, id, path)?.data === value,
   },
-  {
-    pattern: 'PATH has NUMBER children',
+  'PATH has NUMBER children': {
     says: 'The znode has exactly this many children in the newest tree.',
-    holds: (world, [path = '', count]) => znodeOn(world, newestServer(world), path)?.children.length === Number(count),
+    holds: (world, [path, count]) => znodeOn(world, newestServer(world), path)?.children.length === Number(count),
   },
-  {
-    pattern: 'all trees agree',
+  'all trees agree': {
     says: 'Every server that can join the leader serves, and all have applied the same transactions.',
     vacuous: noServerRuns,
     holds: treesAgree,
   },
-]
+})
 
-const ABOUT_SERVERS: readonly Sentence[] = [
-  { pattern: 'there is a leader', says: 'A leader serves.', holds: (world) => leaderOf(world) !== null },
-  {
-    pattern: 'NUMBER servers lead',
+const ABOUT_SERVERS: readonly Predicate<Zoo>[] = byPattern({
+  'there is a leader': { says: 'A leader serves.', holds: (world) => leaderOf(world) !== null },
+  'NUMBER servers lead': {
     says: 'Exactly this many servers serve as leader.',
     holds: (world, [count]) => leadersOf(world).length === Number(count),
   },
-  ofServer('SERVER is leader', 'It serves as leader.', (self) => isServing(self) && self.role.type === 'leader'),
-  ofServer(
-    'SERVER leads epoch NUMBER',
+  'SERVER is leader': ofServer('It serves as leader.', (self) => isServing(self) && self.role.type === 'leader'),
+  'SERVER leads epoch NUMBER': ofServer(
     'It serves as leader of this epoch.',
     (self, epoch) => self.role.type === 'leader' && isServing(self) && self.role.epoch === Number(epoch),
   ),
-  ofServer('SERVER serves', 'It accepts clients, as leader, follower or observer.', isServing),
-  ofServer(
-    'SERVER votes for SERVER',
+  'SERVER serves': ofServer('It accepts clients, as leader, follower or observer.', isServing),
+  'SERVER votes for SERVER': ofServer(
     'It takes part in an election, and this is its current vote.',
     ({ role, vote }, id) => role.type === 'looking' && vote.leader === id,
   ),
-  {
+  'SERVER is in phase WORD': {
     ...ofServer(
-      'SERVER is in phase WORD',
       'It leads or follows, in the phase discovery, synchronization or broadcast.',
       ({ role }, phase) => role.type !== 'looking' && role.phase === phase,
     ),
     words: ['discovery', 'synchronization', 'broadcast'],
   },
-  ofServer('SERVER is looking', 'It takes part in an election.', ({ role }) => role.type === 'looking'),
-  {
+  'SERVER is looking': ofServer('It takes part in an election.', ({ role }) => role.type === 'looking'),
+  'SERVER was synced by WORD': {
     ...ofServer(
-      'SERVER was synced by WORD',
       'Its current leader brought it up to date by DIFF, TRUNC or SNAP.',
       ({ role }, how) => role.type === 'learner' && role.syncedBy === how,
     ),
     words: ['DIFF', 'TRUNC', 'SNAP'],
   },
-  {
-    pattern: 'SERVER has epoch NUMBER on disk',
+  'SERVER has epoch NUMBER on disk': {
     says: 'This is the currentEpoch that would survive a crash.',
-    holds(world, [id = '', epoch]) {
+    holds(world, [id, epoch]) {
       const disk = world.durable(id)
       return disk?.kind === 'server' && disk.currentEpoch === Number(epoch)
     },
   },
-]
+})
 
-const ABOUT_CLIENTS: readonly Sentence[] = [
-  {
-    pattern: 'all clients are connected',
+const ABOUT_CLIENTS: readonly Predicate<Zoo>[] = byPattern({
+  'all clients are connected': {
     says: 'Every client that is not down has a session and a server.',
     vacuous: (world) => (clients(world).length === 0 ? 'no client is running' : null),
     holds: (world) => clients(world).every(({ phase }) => phase === 'connected'),
   },
-  ofClient('CLIENT is connected', 'It has a session and a server.', ({ phase }) => phase === 'connected'),
-  ofClient(
-    'CLIENT is connected to SERVER',
+  'CLIENT is connected': ofClient('It has a session and a server.', ({ phase }) => phase === 'connected'),
+  'CLIENT is connected to SERVER': ofClient(
     'Its session is at this server.',
     ({ phase, server }, id) => phase === 'connected' && server === id,
   ),
-  ofClient('CLIENT is expired', 'It has learned that a session of its own expired.', ({ expiries }) => expiries > 0),
-  {
-    pattern: 'CLIENT has a session',
+  'CLIENT is expired': ofClient('It has learned that a session of its own expired.', ({ expiries }) => expiries > 0),
+  'CLIENT has a session': {
     says: 'The newest tree has a session of this client, whatever the client believes.',
     holds: (world, [id]) =>
       serverState(world, newestServer(world) ?? '')?.db.sessions.some(({ client }) => client === id) === true,
   },
-  ofClient(
-    'CLIENT got NUMBER events',
+  'CLIENT got NUMBER events': ofClient(
     'Exactly this many watch events have reached it.',
     ({ events }, count) => events === Number(count),
   ),
-  {
-    pattern: 'NUMBER clients wait for PATH',
+  'NUMBER clients wait for PATH': {
     says: 'Exactly this many clients sleep in this queue.',
     holds: (world, [count, path]) =>
       world.ids('client').filter((id) => {
@@ -164,59 +143,50 @@ const ABOUT_CLIENTS: readonly Sentence[] = [
         return lock?.step === 'waiting' && lock.path === path
       }).length === Number(count),
   },
-  ofClient(
-    'CLIENT holds PATH',
+  'CLIENT holds PATH': ofClient(
     'It believes that it holds this lock, or has won this election.',
     (self, path) => lockOf(self)?.step === 'holding' && lockOf(self)?.path === path,
   ),
-  ofClient(
-    'CLIENT waits for PATH',
+  'CLIENT waits for PATH': ofClient(
     'It sleeps in this queue until a watch fires.',
     (self, path) => lockOf(self)?.step === 'waiting' && lockOf(self)?.path === path,
   ),
-  {
-    pattern: 'NUMBER clients hold PATH',
+  'NUMBER clients hold PATH': {
     says: 'Exactly this many clients believe that they hold this lock.',
     holds: (world, [count, path]) => holdersOf(world, path).length === Number(count),
   },
-  ofClient(
-    'CLIENT knows NUMBER services',
+  'CLIENT knows NUMBER services': ofClient(
     'Its latest listing for `discover` has exactly this many names.',
     ({ recipes }, count) =>
       recipes.some((recipe) => recipe.type === 'discover' && recipe.names.length === Number(count)),
   ),
-  ofClient(
-    'CLIENT uses configuration VALUE',
+  'CLIENT uses configuration VALUE': ofClient(
     'All parts that `readConfig` last accepted have this value.',
     ({ recipes }, value) =>
       recipes.some(
         (recipe) => recipe.type === 'readConfig' && new Set(recipe.inUse).size === 1 && recipe.inUse[0] === value,
       ),
   ),
-  ofClient(
-    'CLIENT used a mixed configuration',
+  'CLIENT used a mixed configuration': ofClient(
     '`readConfig` has accepted parts with different values.',
     ({ recipes }) => recipes.some((recipe) => recipe.type === 'readConfig' && recipe.mixed),
   ),
-  {
-    pattern: 'the store refused CLIENT',
+  'the store refused CLIENT': {
     says: 'One of the shared store’s latest writes came from this client and had an old fencing token.',
     holds(world, [id]) {
       const store = world.has('store') ? world.state('store') : null
       return store?.kind === 'store' && store.writes.some(({ by, verdict }) => by === id && verdict === 'refused')
     },
   },
-  {
-    pattern: 'the store has the work of CLIENT',
+  'the store has the work of CLIENT': {
     says: 'The latest write that the shared store accepted came from this client.',
     holds: (_world, [id], seen) => shownBy(seen, oneWriter) === id,
   },
-  ofOutcome('OPERATION succeeded', 'The client was told ok.', ({ type }) => type === 'ok'),
-  ofOutcome(
-    'OPERATION failed with WORD',
+  'OPERATION succeeded': ofOutcome('The client was told ok.', ({ type }) => type === 'ok'),
+  'OPERATION failed with WORD': ofOutcome(
     'The client got this error, such as NoNode, NoAuth or ConnectionLoss.',
     (outcome, error) => outcome.type === 'failed' && outcome.error === error,
   ),
-]
+})
 
 export const predicates = [...ABOUT_TREES, ...ABOUT_SERVERS, ...ABOUT_CLIENTS]

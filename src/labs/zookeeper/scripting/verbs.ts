@@ -85,16 +85,12 @@ export const verbs: readonly Verb<Zoo>[] = [
     name: 'unlock',
     says: 'The client releases its lock, or leaves the queue.',
     example: { unlock: 'c1' },
-    options: [],
-    namesProcesses: true,
     read: (client, _options, world) => withClient({ client }, world, (id) => act(id, { type: 'unlock' })),
   },
   {
     name: 'closeSession',
     says: 'The client ends its session. Its next operation opens a new one.',
     example: { closeSession: 'c1' },
-    options: [],
-    namesProcesses: true,
     read: (client, _options, world) => invoke({ type: 'closeSession' }, { client }, world),
   },
   {
@@ -117,7 +113,6 @@ export const verbs: readonly Verb<Zoo>[] = [
     name: 'addClient',
     says: 'Starts another client.',
     example: { addClient: 'c4' },
-    options: [],
     read(id, _options, world) {
       const servers = world.ids('server')
       const clients = world.ids('client')

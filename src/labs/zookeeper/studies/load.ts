@@ -1,12 +1,4 @@
-import {
-  defaultSetup,
-  eventSet,
-  type LabBase,
-  type ProcessId,
-  seconds,
-  Simulation,
-  type Study,
-} from '../../../kit/index.ts'
+import { type LabBase, type ProcessId, seconds, simulate, type Study } from '../../../kit/index.ts'
 import type { Operation } from '../protocol/client/state.ts'
 import type { Zoo } from '../types.ts'
 
@@ -35,15 +27,11 @@ export const loadIn = (lab: LabBase<Zoo>): Study =>
   }
 
 function measure(lab: LabBase<Zoo>, servers: number): Load {
-  const setup = defaultSetup(lab, 1, servers, { ...lab.defaults.config, topic: 'znodes', clients: CLIENTS })
+  const setup = { servers, config: { topic: 'znodes', clients: CLIENTS } } as const
   const received = new Map<ProcessId, number>()
-  const run = new Simulation<Zoo>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['delivered']),
-    causes: false,
-    ids: false,
-    observe(event) {
-      if (event.type === 'delivered' && WORK.has(event.message.type))
-        received.set(event.process, (received.get(event.process) ?? 0) + 1)
+  const run = simulate(lab, setup, {
+    delivered({ message, process }) {
+      if (WORK.has(message.type)) received.set(process, (received.get(process) ?? 0) + 1)
     },
   })
   const busiest = (operation: Operation): number => {

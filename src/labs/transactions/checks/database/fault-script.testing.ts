@@ -1,25 +1,31 @@
-import type { Random } from '../../../../base/random.ts'
-import { ms, seconds } from '../../../../base/units.ts'
-import type { Command } from '../../../../kernel/command.ts'
-import type { Event } from '../../../../kernel/event.ts'
-import type { Simulation } from '../../../../kernel/simulation.ts'
-import type { Setup, World } from '../../../../kernel/types.ts'
+import {
+  type Command,
+  type Event,
+  ms,
+  type Random,
+  seconds,
+  type Simulation,
+  uniform,
+  type World,
+} from '../../../../kit/index.ts'
 import type { Draw, FaultScript } from '../../../../kit/testing/fault-runs.ts'
-import { defaultSetup } from '../../../../features/definition/setup.ts'
-import type { TransactionsConfig } from '../../protocol/config.ts'
 import { lab } from '../../lab.ts'
 import { committedValue } from '../../view-model/database/rows-view.ts'
 import { databaseState } from '../../view-model/database/states.ts'
 import type { Statement } from '../../protocol/database/statements/statement.ts'
 import type { DatabaseOperation } from '../../protocol/database/state.ts'
 import type { Transactions } from '../../types.ts'
-import { drawConfig, drawInOrder } from '../../../../kit/testing/setting-values.ts'
+import { drawInOrder, drawnSetup } from '../../../../kit/testing/setting-values.ts'
 
 /** Random transactions at a random level, while the database crashes and sessions are cut off. */
 export function databaseScript({ seed, random, config }: Draw<Transactions>): FaultScript<Transactions> {
   const tally = new Tally()
   return {
-    setup: drawSetup(seed, random, config),
+    setup: drawnSetup(lab, {
+      seed,
+      config: { rows: 'x = 1, y = 2, n = 0', ...drawInOrder(lab, random, ['method', 'level', 'sessions']), ...config },
+      sync: uniform(ms(1), ms(random.pick([2, 20]))),
+    }),
     schedule: { from: ms(20), until: seconds(1), gap: { min: ms(2), max: ms(12) } },
     injectFaults({ simulation }) {
       const up = simulation.ids('client').filter((id) => simulation.status(id) === 'up')
@@ -88,21 +94,6 @@ function randomStatement(random: Random): Statement {
     { type: 'insert', row, value: random.int(100) },
     { type: 'remove', where: `id = ${row}` },
   ])
-}
-
-function drawSetup(seed: number, random: Random, change: Partial<TransactionsConfig>): Setup<Transactions> {
-  const config: TransactionsConfig = {
-    ...drawConfig(lab, seed),
-    rows: 'x = 1, y = 2, n = 0',
-    ...drawInOrder(lab, random, ['method', 'level', 'sessions']),
-    ...change,
-  }
-  return {
-    ...defaultSetup(lab, seed),
-    processes: lab.processes(1, config),
-    config,
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([2, 20])) }, lying: false },
-  }
 }
 
 /** A random fault, or the recovery from the last one. */

@@ -1,9 +1,8 @@
-import { defaultSetup, eventSet, type FigureCheck, ms, Random, Simulation, stream } from '../../../../kit/index.ts'
+import { constant, type FigureCheck, ms, Random, simulate, stream } from '../../../../kit/index.ts'
 import { lab } from '../../lab.ts'
 import { committedValue } from '../../view-model/database/rows-view.ts'
 import { databaseState } from '../../view-model/database/states.ts'
 import type { Level, Statement } from '../../protocol/database/statements/statement.ts'
-import type { Transactions } from '../../types.ts'
 
 const WINDOW = 1000
 const LENGTH = 100
@@ -21,48 +20,25 @@ function figureCheck(level: Level, published: number): FigureCheck {
     setup: 'Each begins at a random instant, reads x, and writes x + 1 after 100 ms.',
     trials: { short: 300, long: 5000 },
     prepare: () => (seed) => [trial(seed, level) ? 1 : 0],
-    figures: [
-      {
-        title: 'a change is lost',
-        source: '1 − (1 − d/W)²: they overlap',
-        column: 0,
-        statistic: { type: 'above', limit: 0.5 },
-        unit: 'share',
-        digits: 1,
-        published,
-        judged: 'equal',
-      },
-    ],
+    source: '1 − (1 − d/W)²: they overlap',
+    unit: 'share',
+    digits: 1,
+    figures: [{ title: 'a change is lost', statistic: { type: 'above', limit: 0.5 }, published }],
   }
 }
 
 /** Whether both have committed, and x has grown by only one. */
 function trial(seed: number, level: Level): boolean {
   const random = new Random(stream(seed, 'lost updates'))
-  const setup = defaultSetup<Transactions>(lab, seed)
+  const setup = { seed, config: { level, rows: 'x = 0' }, latency: constant(ms(1)), sync: constant(0) }
   const read = new Map<string, number>()
   let commits = 0
-  const simulation = new Simulation<Transactions>(
-    lab,
-    {
-      setup: {
-        ...setup,
-        config: { ...setup.config, level, rows: 'x = 0' },
-        network: { ...setup.network, latency: { type: 'constant', value: ms(1) } },
-        disk: { sync: { type: 'constant', value: 0 }, lying: false },
-      },
-      commands: [],
+  const simulation = simulate(lab, setup, {
+    completed({ outcome, process }) {
+      if (outcome.type === 'rows') read.set(process, outcome.rows[0]?.value ?? 0)
+      if (outcome.type === 'done') commits++
     },
-    undefined,
-    {
-      wants: eventSet(['completed']),
-      observe(event) {
-        if (event.type !== 'completed') return
-        if (event.outcome.type === 'rows') read.set(event.process, event.outcome.rows[0]?.value ?? 0)
-        else if (event.outcome.type === 'done') commits++
-      },
-    },
-  )
+  })
   const ask = (client: string, statements: readonly Statement[]): void =>
     simulation.apply({ type: 'invoke', client, operation: { type: 'run', statements } })
   const steps = ['T1', 'T2'].flatMap((client) => {

@@ -1,4 +1,4 @@
-import { ms } from '../../../../base/units.ts'
+import { ms } from '../../../../kit/index.ts'
 import { ask, type ReadBack, type ToldWrite } from '../../../../kit/testing/read-back.ts'
 import type { DatabaseOperation, DatabaseOutcome } from '../../protocol/database/state.ts'
 import type { Database } from '../../types.ts'

@@ -1,12 +1,11 @@
-import type { Random } from '../../../../base/random.ts'
-import { ms, seconds } from '../../../../base/units.ts'
-import type { Setup } from '../../../../kernel/types.ts'
-import { type Draw, type FaultScript, healAll } from '../../../../kit/testing/fault-runs.ts'
+import { constant, ms, seconds, uniform } from '../../../../kit/index.ts'
+import { drawNetwork } from '../../../../kit/testing/faults.ts'
+import type { Draw, FaultScript } from '../../../../kit/testing/fault-runs.ts'
 import { lab } from '../../lab.ts'
 import { BARISTAS, CUSTOMERS } from '../../protocol/shop/config.ts'
 import { processes } from '../../protocol/shop/processes.ts'
 import type { Transactions } from '../../types.ts'
-import { drawConfig } from '../../../../kit/testing/setting-values.ts'
+import { drawnSetup } from '../../../../kit/testing/setting-values.ts'
 
 const FAULTS_UNTIL = seconds(6)
 /** Long enough for a queue of abandoned orders, each of which holds the till until it times out. */
@@ -16,7 +15,19 @@ const RECOVERY = seconds(60)
 export function shopScript({ seed, random, config }: Draw<Transactions>): FaultScript<Transactions> {
   const outcomes: Transactions['outcome'][] = []
   return {
-    setup: drawSetup(seed, random, config),
+    setup: drawnSetup(lab, {
+      seed,
+      config: { layout: 'shop', guests: 0, ...config },
+      processes: processes(),
+      network: drawNetwork(random, {
+        slowestMs: [5, 40, 1500],
+        loss: [0, 0.05, 0.2],
+        duplication: [0, 0.1],
+        fifo: 0.3,
+      }),
+      sync: uniform(ms(1), ms(random.pick([3, 20]))),
+      workload: { rate: 2, readShare: 0, keys: CUSTOMERS.length },
+    }),
     // Two separate writes lose the notification in a crash. That is what this setting shows.
     ...(config.publish === 'both' && { monitors: lab.monitors.filter(({ name }) => name !== 'Told After All') }),
     schedule: { from: ms(300), until: FAULTS_UNTIL, gap: { min: ms(50), max: ms(550) } },
@@ -30,13 +41,9 @@ export function shopScript({ seed, random, config }: Draw<Transactions>): FaultS
       if (event.type === 'noted' && event.note.type === 'finished')
         count(event.note.commit ? 'participant commits' : 'participant aborts')
     },
-    heal({ simulation }) {
-      simulation.advanceTo(FAULTS_UNTIL)
-      healAll(simulation)
-      simulation.apply({ type: 'network', settings: { latency: { type: 'constant', value: ms(10) } } })
-      simulation.advanceTo(FAULTS_UNTIL + RECOVERY)
-    },
     afterHealing({ simulation }) {
+      simulation.apply({ type: 'network', settings: { latency: constant(ms(10)) } })
+      simulation.advanceTo(FAULTS_UNTIL + RECOVERY)
       outcomes.length = 0
       simulation.apply({ type: 'invoke', client: 'c5', operation: { type: 'order', drink: 'espresso' } })
       simulation.advanceTo(simulation.now + seconds(6))
@@ -45,28 +52,5 @@ export function shopScript({ seed, random, config }: Draw<Transactions>): FaultS
       if (last?.type === 'served' || (last?.type === 'sorry' && /no beans|declined/.test(last.why))) return null
       return `after healing, a customer was told “${last?.type ?? 'nothing'}”`
     },
-  }
-}
-
-function drawSetup(seed: number, random: Random, change: Partial<Transactions['config']>): Setup<Transactions> {
-  const config: Transactions['config'] = {
-    ...drawConfig(lab, seed),
-    layout: 'shop',
-    guests: 0,
-    ...change,
-  }
-  return {
-    seed,
-    processes: processes(),
-    config,
-    network: {
-      latency: { type: 'uniform', min: ms(1), max: ms(random.pick([5, 40, 1500])) },
-      loss: random.pick([0, 0.05, 0.2]),
-      duplication: random.pick([0, 0.1]),
-      fifo: random.chance(0.3),
-      bandwidth: 0,
-    },
-    disk: { sync: { type: 'uniform', min: ms(1), max: ms(random.pick([3, 20])) }, lying: false },
-    workload: { rate: 2, readShare: 0, keys: CUSTOMERS.length, distribution: 'uniform' },
   }
 }

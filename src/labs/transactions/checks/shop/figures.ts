@@ -1,56 +1,24 @@
-import {
-  defaultSetup,
-  eventSet,
-  type FigureCheck,
-  type Figure,
-  type Micros,
-  ms,
-  seconds,
-  Simulation,
-} from '../../../../kit/index.ts'
+import { constant, type FigureCheck, type Micros, ms, seconds, simulate } from '../../../../kit/index.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import { lab } from '../../lab.ts'
-import type { Transactions } from '../../types.ts'
 import { CUSTOMERS } from '../../protocol/shop/config.ts'
-
-const figure = (
-  title: string,
-  source: string,
-  column: number,
-  unit: string,
-  digits: number,
-  published: number,
-): Figure => ({
-  title,
-  source,
-  column,
-  statistic: { type: 'mean' },
-  unit,
-  digits,
-  published,
-  judged: 'equal',
-})
 
 /** Starts a run in which each customer orders `drinks` lattes. */
 function startShop(seed: number, change: Partial<TransactionsConfig>, drinks: number, latency: Micros) {
-  const config: TransactionsConfig = { ...lab.defaults.config, layout: 'shop', guests: 0, purse: 1000, ...change }
-  const base = defaultSetup(lab, seed, 1, config)
-  const setup = {
-    ...base,
-    network: { ...base.network, latency: { type: 'constant', value: latency } as const },
-    disk: { sync: { type: 'constant', value: 0 } as const, lying: false },
-  }
+  const config = { layout: 'shop', guests: 0, purse: 1000, ...change } as const
+  const setup = { seed, servers: 1, config, latency: constant(latency), sync: constant(0) }
   const seen = { messages: 0, served: 0, acks: 0, handed: [] as Micros[], workDone: 0, committed: 0 }
-  const simulation = new Simulation<Transactions>(lab, { setup, commands: [] }, undefined, {
-    wants: eventSet(['sent', 'completed', 'noted']),
-    observe(event) {
-      if (event.type === 'sent' && VOTING.includes(event.message.type)) seen.messages++
-      if (event.type === 'sent' && event.message.type === 'Ack') seen.acks++
-      if (event.type === 'sent' && event.message.type === 'Done') seen.workDone = event.at
-      if (event.type === 'noted' && event.note.type === 'finished') seen.committed = event.at
-      if (event.type === 'completed' && event.outcome.type === 'served') seen.served++
-      if (event.type === 'noted' && event.note.type === 'made') seen.handed.push(event.at)
+  const simulation = simulate(lab, setup, {
+    sent({ message, at }) {
+      if (VOTING.includes(message.type)) seen.messages++
+      if (message.type === 'Ack') seen.acks++
+      if (message.type === 'Done') seen.workDone = at
     },
+    noted({ note, at }) {
+      if (note.type === 'finished') seen.committed = at
+      if (note.type === 'made') seen.handed.push(at)
+    },
+    completed: ({ outcome }) => outcome.type === 'served' && seen.served++,
   })
   for (let i = 0; i < drinks; i++) {
     for (const client of CUSTOMERS)
@@ -71,12 +39,8 @@ function pace(seed: number, commit: 'saga' | 'twoPhase'): number {
 
 /** The share of orders that are served when 10 % of the commands to the till and the stock are lost. */
 function served(seed: number, tries: number): number {
-  const { simulation, seen } = startShop(
-    seed,
-    { commit: 'saga', tries, retryAfter: ms(100), payTime: ms(1), makeTime: ms(1) },
-    2,
-    ms(1),
-  )
+  const config = { commit: 'saga', tries, retryAfter: ms(100), payTime: ms(1), makeTime: ms(1) } as const
+  const { simulation, seen } = startShop(seed, config, 2, ms(1))
   for (const to of ['till', 'stock'])
     simulation.apply({ type: 'link', link: { from: 'desk', to }, settings: { loss: 0.1 } })
   simulation.advanceTo(seconds(5))
@@ -98,10 +62,26 @@ export const shopExperiments: readonly FigureCheck[] = [
         (seen.committed - seen.workDone) / ms(1),
       ]
     },
+    digits: 0,
     figures: [
-      figure('votes, decisions and acknowledgements', 'exact: 4N for N participants', 0, 'messages', 0, 16),
-      figure('without acknowledgements', 'Gray & Lamport 2006: 3N − 3, N = 5 with the desk', 1, 'messages', 0, 12),
-      figure('from the end of the work until all have committed', 'Gray & Lamport 2006', 2, 'message delays', 0, 4),
+      {
+        title: 'votes, decisions and acknowledgements',
+        source: 'exact: 4N for N participants',
+        unit: 'messages',
+        published: 16,
+      },
+      {
+        title: 'without acknowledgements',
+        source: 'Gray & Lamport 2006: 3N − 3, N = 5 with the desk',
+        unit: 'messages',
+        published: 12,
+      },
+      {
+        title: 'from the end of the work until all have committed',
+        source: 'Gray & Lamport 2006',
+        unit: 'message delays',
+        published: 4,
+      },
     ],
   },
   {
@@ -110,9 +90,15 @@ export const shopExperiments: readonly FigureCheck[] = [
     setup: 'to pay takes 100 ms, to make a drink 300 ms; two baristas; messages and disks take no time',
     trials: { short: 1, long: 3 },
     prepare: () => (seed) => [pace(seed, 'saga'), pace(seed, 'twoPhase')],
+    unit: 'ms',
+    digits: 0,
     figures: [
-      figure('sagas: as fast as two baristas', 'exact: 300 / 2', 0, 'ms', 0, 150),
-      figure('two-phase commit: the drawer is locked until the drink is made', 'exact: 100 + 300', 1, 'ms', 0, 400),
+      { title: 'sagas: as fast as two baristas', source: 'exact: 300 / 2', published: 150 },
+      {
+        title: 'two-phase commit: the drawer is locked until the drink is made',
+        source: 'exact: 100 + 300',
+        published: 400,
+      },
     ],
   },
   {
@@ -122,8 +108,8 @@ export const shopExperiments: readonly FigureCheck[] = [
     trials: { short: 60, long: 3000 },
     prepare: () => (seed) => [served(seed, 1), served(seed, 2)],
     figures: [
-      figure('one try for each step', 'exact: q², q = 0.9', 0, 'share', 3, 0.81),
-      figure('two tries', 'exact: (1 − (1 − q)²)²', 1, 'share', 3, 0.9801),
+      { title: 'one try for each step', source: 'exact: q², q = 0.9', unit: 'share', digits: 3, published: 0.81 },
+      { title: 'two tries', source: 'exact: (1 − (1 − q)²)²', unit: 'share', digits: 3, published: 0.9801 },
     ],
   },
 ]

@@ -1,4 +1,4 @@
-import { seconds } from '../../../../base/units.ts'
+import { seconds } from '../../../../kit/index.ts'
 import type { Driven, ReadBack } from '../../../../kit/testing/read-back.ts'
 import { PRICE } from '../../protocol/shop/config.ts'
 import { lookUp } from '../../protocol/shop/ledger.ts'

@@ -1,11 +1,10 @@
-import { commonName, findCycle, graphOf, type Predicate, type Seen, type World } from '../../../../kit/index.ts'
+import { byPattern, commonName, findCycle, graphOf, type Predicate, type World } from '../../../../kit/index.ts'
 import { committedValue } from '../../view-model/database/rows-view.ts'
 import { savedDatabase } from '../../view-model/database/saved.ts'
 import { since3 } from '../../legacy/versions.ts'
 import { databaseState, sessionState } from '../../view-model/database/states.ts'
 import { sessionOf } from '../../protocol/database/messages.ts'
 import { dependencies, emptyHistory } from '../../protocol/database/history.ts'
-import type { DatabaseOutcome } from '../../protocol/database/state.ts'
 import { planOf } from '../../protocol/database/statements/plan.ts'
 import { waitsFor } from '../../protocol/database/store/locks.ts'
 import type { Database } from '../../types.ts'
@@ -24,14 +23,12 @@ const ANOMALIES = [
 ]
 
 /** The conditions that scenarios of the database can test. */
-export const predicates: readonly Predicate<Database>[] = [
-  {
-    pattern: 'row KEY is VALUE',
+export const predicates: readonly Predicate<Database>[] = byPattern({
+  'row KEY is VALUE': {
     says: 'Its committed value. `gone`: there is no such row.',
-    holds: (world, [row, value]) => String(committed(world, row as string) ?? 'gone') === value,
+    holds: (world, [row, value]) => String(committed(world, row) ?? 'gone') === value,
   },
-  {
-    pattern: 'KEY + KEY is below VALUE',
+  'KEY + KEY is below VALUE': {
     says: 'The sum of two committed values.',
     holds(world, [one, other, value]) {
       const values = [one, other].map((row) => committed(world, row as string))
@@ -41,24 +38,20 @@ export const predicates: readonly Predicate<Database>[] = [
       )
     },
   },
-  {
-    pattern: 'CLIENT waits for CLIENT',
+  'CLIENT waits for CLIENT': {
     says: 'A session’s statement waits for the transaction of another one.',
-    holds: (world, [waiting, other]) => waitsOf(world, waiting as string).includes(other as string),
+    holds: (world, [waiting, other]) => waitsOf(world, waiting).includes(other),
   },
-  {
-    pattern: 'CLIENT waits',
+  'CLIENT waits': {
     says: 'A session’s statement waits for another transaction.',
-    holds: (world, [session]) => waitsOf(world, session as string).length > 0,
+    holds: (world, [session]) => waitsOf(world, session).length > 0,
   },
-  {
-    pattern: 'CLIENT locks KEY',
+  'CLIENT locks KEY': {
     says: 'The session’s transaction holds a lock on the row, to read it or to write it.',
     holds: (world, [session, row]) =>
       databaseState(world)?.store.locks.some(({ by, key }) => key === row && sessionOf(by) === session) === true,
   },
-  {
-    pattern: 'the plan has run',
+  'the plan has run': {
     says: 'Each session has had the answers to all its planned statements.',
     holds: (world) =>
       world.ids('client').every((id) => {
@@ -66,8 +59,7 @@ export const predicates: readonly Predicate<Database>[] = [
         return state?.current === null && state.next >= planOf(world.config.plan, id).length
       }),
   },
-  {
-    pattern: 'the history shows WORD',
+  'the history shows WORD': {
     says: 'The worst cycle in the dependencies of the last transactions that committed since the database started.',
     words: ANOMALIES,
     noted: true,
@@ -76,28 +68,22 @@ export const predicates: readonly Predicate<Database>[] = [
       return cycle !== null && commonName(cycle) === name
     },
   },
-  {
-    pattern: 'OPERATION returned VALUE',
+  'OPERATION returned VALUE': {
     says: 'The answer to a statement: "x = 100, y = 50", "no row", done; to SQL also "count = 2", "UPDATE 1".',
     holds(_world, [id, value], seen) {
-      const told = outcome(seen, id)
+      const told = seen.outcome(id).outcome
       return told !== null && outcomeText(told).text === value
     },
   },
-  {
-    pattern: 'OPERATION succeeded',
+  'OPERATION succeeded': {
     says: 'The database has run the statement.',
-    holds: (_world, [id], seen) => ['rows', 'done', 'result'].includes(outcome(seen, id)?.type ?? ''),
+    holds: (_world, [id], seen) => ['rows', 'done', 'result'].includes(seen.outcome(id).outcome?.type ?? ''),
   },
-  {
-    pattern: 'OPERATION was aborted',
+  'OPERATION was aborted': {
     says: 'The database has rolled the transaction back.',
-    holds: (_world, [id], seen) => outcome(seen, id)?.type === 'aborted',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'aborted',
   },
-]
-
-const outcome = (seen: Seen, id: string | undefined): DatabaseOutcome | null =>
-  seen.outcome(id as string).outcome as DatabaseOutcome | null
+})
 
 function committed(world: World<Database>, key: string) {
   const unsynced = since3.waitsForDisk(world) ? null : databaseState(world)

@@ -7,7 +7,6 @@ const sessions: readonly Verb<Database>[] = ['T1', 'T2', 'T3', 'T4'].map((sessio
   name: session,
   says: `Session ${session} runs statements, one after the other: SQL, or begin, read, find, write, add, update, insert, remove, commit, rollback.`,
   example: { [session]: 'begin; read x; write x = 130; commit' },
-  options: [],
   read(text, _options, world) {
     if (!world.ids('client').includes(session))
       return { error: `there is no session ${session}; expected one of ${world.ids('client').join(', ')}` }
@@ -28,8 +27,6 @@ const victim: Verb<Database> = {
   name: 'victim',
   says: 'The database ends a deadlock by aborting the transaction of this session, if it is in one. See `keepDeadlocks`.',
   example: { victim: 'T1' },
-  options: [],
-  namesProcesses: true,
   read: (session, _options, world) =>
     world.ids('client').includes(session)
       ? act<Database>('db', { type: 'victim', session })

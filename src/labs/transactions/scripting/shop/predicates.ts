@@ -1,8 +1,7 @@
-import { type Predicate, SECOND, type World } from '../../../../kit/index.ts'
+import { byPattern, type Meaning, type Predicate, SECOND, type World } from '../../../../kit/index.ts'
 import { since3 } from '../../legacy/versions.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import type { Step } from '../../protocol/shop/steps.ts'
-import { outcomeType } from '../predicates.ts'
 import type { Shop } from '../../types.ts'
 import {
   baristaOf,
@@ -20,127 +19,107 @@ const booksSeen: typeof booksOf = (world, id) => (since3.waitsForDisk(world) ? b
 const rowSeen = (world: World<Shop>, id: string, row: string): number => booksSeen(world, id)?.rows[row] ?? 0
 
 /** A number in the books of a service. */
-const counted = (pattern: string, says: string, service: string, row: string): Predicate<Shop> => ({
-  pattern,
+const counted = (says: string, service: string, row: string): Meaning<Shop> => ({
   says,
   holds: (world, [count]) => rowSeen(world, service, row) === Number(count),
 })
 
 /** The conditions that shop scenarios can use. */
-export const predicates: readonly Predicate<Shop>[] = [
-  {
-    pattern: 'OPERATION was served',
+export const predicates: readonly Predicate<Shop>[] = byPattern({
+  'OPERATION was served': {
     says: 'The customer has the drink.',
-    holds: (_world, [id], seen) => outcomeType(seen.outcome(id as string).outcome) === 'served',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'served',
   },
-  {
-    pattern: 'OPERATION was refused',
+  'OPERATION was refused': {
     says: 'The customer was told that there is no coffee, and has paid nothing.',
-    holds: (_world, [id], seen) => outcomeType(seen.outcome(id as string).outcome) === 'sorry',
+    holds: (_world, [id], seen) => seen.outcome(id).outcome?.type === 'sorry',
   },
-  {
-    pattern: 'the order of CLIENT is at WORD',
+  'the order of CLIENT is at WORD': {
     says: 'The step that the desk has asked for: pay, enqueue, make, deliver.',
     words: ['pay', 'enqueue', 'make', 'deliver'],
-    holds: (world, [customer, step]) => stepOf(world, customer as string) === step,
+    holds: (world, [customer, step]) => stepOf(world, customer) === step,
   },
-  {
-    pattern: 'SERVER has voted yes',
+  'SERVER has voted yes': {
     says: 'Its vote is on disk. It keeps its lock until it has a decision.',
-    holds: (world, [id]) => preparedAt(world, id as string, booksSeen).length > 0,
+    holds: (world, [id]) => preparedAt(world, id, booksSeen).length > 0,
   },
-  {
-    pattern: 'SERVER tells SERVER the decision',
+  'SERVER tells SERVER the decision': {
     says: 'A commit or an abort is on its way from the first to the second.',
     holds: (world, [sender, receiver]) =>
       world
         .flights()
         .some(({ from, to, message }) => from === sender && to === receiver && message.type === 'Decision'),
   },
-  {
-    pattern: 'SERVER votes',
+  'SERVER votes': {
     says: 'It is going to say yes, though its disk may not have the vote yet.',
-    holds: (world, [id]) => serviceOf(world, id as string)?.tasks.some(({ state }) => state === 'prepared') === true,
+    holds: (world, [id]) => serviceOf(world, id)?.tasks.some(({ state }) => state === 'prepared') === true,
   },
-  {
-    pattern: 'SERVER may still say no',
+  'SERVER may still say no': {
     says: 'In two-phase commit: the desk has not decided, or a participant has not voted.',
-    holds: (world, [id]) => mayRefuse(world, id as string),
+    holds: (world, [id]) => mayRefuse(world, id),
   },
-  {
-    pattern: 'SERVER has aborted',
+  'SERVER has aborted': {
     says: 'The outcome of its last order in two-phase commit.',
-    holds: (world, [id]) => booksSeen(world, id as string)?.ended.recent.at(-1)?.[1] === 'aborted',
+    holds: (world, [id]) => booksSeen(world, id)?.ended.recent.at(-1)?.[1] === 'aborted',
   },
-  {
-    pattern: 'the order of CLIENT is over',
+  'the order of CLIENT is over': {
     says: 'The customer has ordered something, and the desk has nothing more to do for it.',
     holds: (world, [customer]) =>
       deskOf(world)?.past.some((one) => one.customer === customer) === true &&
       !Object.values(deskOf(world)?.tickets ?? {}).some((one) => one.customer === customer),
   },
-  {
-    pattern: 'SERVER has committed',
+  'SERVER has committed': {
     says: 'The outcome of its last order in two-phase commit.',
-    holds: (world, [id]) => booksSeen(world, id as string)?.ended.recent.at(-1)?.[1] === 'committed',
+    holds: (world, [id]) => booksSeen(world, id)?.ended.recent.at(-1)?.[1] === 'committed',
   },
-  {
-    pattern: 'SERVER makes a drink',
+  'SERVER makes a drink': {
     says: 'A barista has one in hand.',
-    holds: (world, [id]) => (baristaOf(world, id as string)?.makes.length ?? 0) > 0,
+    holds: (world, [id]) => (baristaOf(world, id)?.makes.length ?? 0) > 0,
   },
-  {
-    pattern: 'everything is locked',
+  'everything is locked': {
     says: 'Till, stock, bar and shelf have voted yes to one order and wait for its decision.',
     noted: true,
     holds: (world) => preparedByAll(world, booksSeen) !== null,
   },
-  {
-    pattern: 'everything has been locked for NUMBER seconds',
+  'everything has been locked for NUMBER seconds': {
     says: 'The same, and each of them has waited this long for the decision.',
     noted: true,
     holds: (world, [count]) => Number(count) > 0 && doubtOf(world) >= Number(count) * SECOND,
   },
-  {
-    pattern: 'the desk decides',
+  'the desk decides': {
     says: 'It has decided to commit, though its disk may not have it yet.',
     holds: (world) => Object.values(deskOf(world)?.tickets ?? {}).some(({ course }) => course === 'committed'),
   },
-  {
-    pattern: 'the desk has decided to commit',
+  'the desk has decided to commit': {
     says: 'The decision is on its disk, and not everybody has acknowledged it.',
     holds(world) {
       const disk = world.has('desk') ? world.durable('desk') : null
       return disk?.kind === 'desk' && Object.values(disk.tickets).some(({ course }) => course === 'committed')
     },
   },
-  {
-    pattern: 'CLIENT has NUMBER coins',
+  'CLIENT has NUMBER coins': {
     says: 'What is in the customer’s purse.',
     holds: (world, [customer, count]) =>
-      customerOf(world, customer as string) !== null && rowSeen(world, 'till', customer as string) === Number(count),
+      customerOf(world, customer) !== null && rowSeen(world, 'till', customer) === Number(count),
   },
-  {
-    pattern: 'CLIENT has had NUMBER drinks',
+  'CLIENT has had NUMBER drinks': {
     says: 'Drinks handed over to the customer.',
-    holds: (world, [customer, count]) => customerOf(world, customer as string)?.cups === Number(count),
+    holds: (world, [customer, count]) => customerOf(world, customer)?.cups === Number(count),
   },
-  {
-    pattern: 'NUMBER baristas are on duty',
+  'NUMBER baristas are on duty': {
     says: 'The setting `baristas` has this value.',
     holds: ({ config }, [count]) => config.baristas === Number(count),
   },
-  {
-    pattern: 'the bar makes at least NUMBER drinks a second',
+  'the bar makes at least NUMBER drinks a second': {
     says: 'The throughput, measured over the last five drinks.',
     noted: true,
     holds: (world, [count]) => (throughputOf(world) ?? 0) >= Number(count),
   },
-  counted('the drawer has NUMBER coins', 'What the till has taken.', 'till', 'drawer'),
-  counted('the stock has NUMBER beans', 'Each drink takes one.', 'stock', 'beans'),
-  counted('NUMBER drinks were poured away', 'They were made and nobody wanted them any more.', 'bar', 'poured'),
-  counted('NUMBER drinks were written off', 'They were made and nobody fetched them.', 'shelf', 'writtenOff'),
-]
+  'the drawer has NUMBER coins': counted('What the till has taken.', 'till', 'drawer'),
+  'the stock has NUMBER beans': counted('Each drink takes one.', 'stock', 'beans'),
+  'NUMBER drinks were poured away': counted('They were made and nobody wanted them any more.', 'bar', 'poured'),
+  'NUMBER drinks were written off': counted('They were made and nobody fetched them.', 'shelf', 'writtenOff'),
+})
 
 function stepOf(world: World<Shop>, customer: string): Step | null {
   const ticket = Object.values(deskOf(world)?.tickets ?? {}).find((one) => one.customer === customer)
