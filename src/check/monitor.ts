@@ -1,5 +1,6 @@
 import { splitWordings, type Worded } from '../base/names.ts'
 import { assert } from '../base/assert.ts'
+import { Log } from '../base/log.ts'
 import { EVENT_TYPES, eventCode, eventSet, type Event, type EventType } from '../kernel/event.ts'
 import type { Observer } from '../kernel/simulation.ts'
 import type { LabTypes, ProcessId, World } from '../kernel/types.ts'
@@ -87,9 +88,29 @@ export function gate<T extends LabTypes, G>(definition: Gate<T, G>): Gate<T> {
   return definition
 }
 
-/** Erases the monitor's state type, so that different monitors fit in one list. */
-export function monitor<T extends LabTypes, M, S = unknown>(definition: Monitor<T, M, S>): Showing<T, S> {
-  return definition
+/**
+ * Erases the monitor's state type, so that different monitors fit in one list. Without `begin`, its memory is null.
+ * Without `copy`, it may change only its memory and the maps, sets and logs directly in it.
+ */
+export function monitor<T extends LabTypes, M = null, S = unknown>(
+  definition: Omit<Monitor<T, M, S>, 'begin' | 'copy'> & Partial<Pick<Monitor<T, M, S>, 'begin' | 'copy'>>,
+): Showing<T, S> {
+  return { begin: () => null, copy: copyMemory, ...definition }
+}
+
+function copyMemory(memory: unknown): unknown {
+  const collection = copyCollection(memory)
+  if (collection !== memory || memory === null) return collection
+  const copy: Record<string, unknown> = { ...(memory as object) }
+  for (const field in copy) copy[field] = copyCollection(copy[field])
+  return copy
+}
+
+/** Any other value is shared. */
+function copyCollection(value: unknown): unknown {
+  if (value instanceof Map) return new Map(value)
+  if (value instanceof Set) return new Set(value)
+  return value instanceof Log ? value.copy() : value
 }
 
 /** A monitor that shows an `S`. */

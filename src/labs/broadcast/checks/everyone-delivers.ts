@@ -35,7 +35,6 @@ export const everyoneDelivers = monitor<Broadcast, Memory, number>({
   on: ['noted', 'delivered', 'expired', 'started', 'resumed', 'crashed', 'wiped'],
   begin: () => ({ isWiped: false, reported: 0, posted: {}, forgotten: 0 }),
   shows: ({ forgotten }) => forgotten,
-  copy: (memory) => ({ ...memory }),
   unpromised: ({ isWiped }) => (isWiped ? WIPED : null),
   watch(memory, event, world) {
     if (event.type === 'noted' || event.type === 'crashed' || event.type === 'wiped') {

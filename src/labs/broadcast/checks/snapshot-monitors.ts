@@ -56,7 +56,6 @@ function snapshotMonitor(
     ...about,
     on: ['noted', 'started', 'crashed', 'wiped'],
     begin: () => ({ photos: [], moments: new Log(), isWiped: false }),
-    copy: (memory) => ({ ...memory, moments: memory.moments.copy() }),
     shows: ({ photos }) => photos.at(-1) ?? null,
     unpromised: ({ isWiped }) => (isWiped ? WIPED : null),
     watch(memory, event, world) {

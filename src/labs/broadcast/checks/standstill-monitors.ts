@@ -46,7 +46,6 @@ function standstillMonitor({ missing, excuse, ...about }: Property) {
     ...about,
     on: ['delivered', 'lost', 'synced', 'started', 'crashed', 'wiped', 'paused', 'stalled', 'resumed', 'cut', 'mended'],
     begin: () => ({ isWiped: false, wasRelayOff: false, stuck: null, reported: null }),
-    copy: (memory) => ({ ...memory }),
     shows: ({ stuck }) => stuck !== null,
     unpromised: ({ isWiped, stuck }) =>
       isWiped ? WIPED : stuck?.excuse ? `${stuck.text}, because ${stuck.excuse}` : null,

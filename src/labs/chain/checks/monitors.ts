@@ -23,13 +23,11 @@ const noteMonitor = (
   notes: readonly Note['type'][],
   check: (seen: Seen) => string | null,
 ): Monitor<Chain> =>
-  monitor<Chain, null>({
+  monitor<Chain>({
     name,
     says,
     source,
     on: ['noted'],
-    begin: () => null,
-    copy: () => null,
     watch(_memory, event, world) {
       if (event.type !== 'noted' || !notes.includes(event.note.type)) return null
       const { note, process: id } = event

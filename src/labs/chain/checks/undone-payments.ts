@@ -9,7 +9,6 @@ export const paymentsLast = monitor<Chain, { isBroken: boolean }>({
   source: 'Nakamoto 2008, §11',
   on: ['noted'],
   begin: () => ({ isBroken: false }),
-  copy: (memory) => ({ ...memory }),
   unpromised: ({ isBroken }) =>
     isBroken ? 'Confirmations make it unlikely that a payment is undone, but never impossible.' : null,
   watch(memory, event, world) {

@@ -25,13 +25,11 @@ function changed(event: Event<Crdt>, world: World<Crdt>): { id: ProcessId; saved
 
 const updateIn = (event: Event<Crdt>) => (event.type === 'noted' && event.note.type === 'updated' ? event.note : null)
 
-const stateless = { on: ['noted'], begin: () => null, copy: () => null } as const
-
-export const sameValue = monitor<Crdt, null>({
+export const sameValue = monitor<Crdt>({
   name: 'Same Updates, Same Value',
   says: 'Two replicas that have seen the same updates hold the same value, in whatever order these arrived.',
   source: 'Shapiro et al. 2011: strong eventual consistency',
-  ...stateless,
+  on: ['noted'],
   watch(_, event, world) {
     const { id, saved } = changed(event, world) ?? {}
     if (id === undefined || saved === undefined) return null
@@ -122,7 +120,6 @@ export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
   source: 'Shapiro et al. 2011: observed-remove set',
   on: ['noted'],
   begin: () => ({ removals: [], back: null }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ back }) => back,
   watch(memory, event, world) {
     const made = updateIn(event)
@@ -148,11 +145,11 @@ export const staysRemoved = monitor<Crdt, Removals, Removals['back']>({
   },
 })
 
-const causesFirst = monitor<Crdt, null>({
+const causesFirst = monitor<Crdt>({
   name: 'Causes First',
   says: 'A replica shows a write only after everything that its author had seen.',
   source: 'Ahamad et al. 1995: causal memory',
-  ...stateless,
+  on: ['noted'],
   watch(_memory, event, world): Finding | null {
     const replica = changed(event, world)
     const write = replica && prematureWrite(replica.saved)
@@ -170,7 +167,6 @@ export const uniqueIds = monitor<Crdt, UsedIds & { isReused: boolean }, boolean>
   on: ['noted', 'sent', 'started'],
   begin: () => ({ sent: {}, used: {}, isReused: false }),
   shows: ({ isReused }) => isReused,
-  copy: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     trackIds(memory, event, world)
     const id = updateIn(event)?.id

@@ -31,7 +31,6 @@ function watch(
     source: 'this lab',
     on: forgetsWith === undefined ? ['noted'] : ['noted', 'started'],
     begin: () => new Map(),
-    copy: (memory) => new Map(memory),
     watch(memory, event, world) {
       if (event.type === 'started' && event.process === forgetsWith) memory.clear()
       if (event.type !== 'noted' || !when(world.config)) return null

@@ -22,7 +22,6 @@ export const rightAnswers = monitor<Flow, Memory>({
   source: 'Storm, Trident State',
   on: ['invoked', 'completed', 'noted'],
   begin: () => ({ asked: new Map(), lines: 0, promised: false, wrong: [] }),
-  copy: (memory) => ({ ...memory, asked: new Map(memory.asked) }),
   watch(memory, event, world) {
     if (!hasStream(world.config)) return null
     const promised = stateOf(world.config) === 'txid'

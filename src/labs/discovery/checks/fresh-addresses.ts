@@ -30,7 +30,6 @@ export const freshAddresses = monitor<Discovery, { toll: Toll }, Toll>({
   source: 'this lab',
   on: ['noted', 'crashed', 'started', 'sent', 'cut', 'mended'],
   begin: () => ({ toll: NO_TOLL }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ toll }) => toll,
   unpromised: ({ toll }) => (toll.outage === null ? null : 'Every method needs time to notice a death.'),
   // The stage shows the failed requests, so the header needs no badge.

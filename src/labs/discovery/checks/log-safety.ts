@@ -62,7 +62,6 @@ export const logSafety = monitor<Discovery, Memory>({
   source: 'Raft, Figure 3',
   on: ['delivered', 'wiped'],
   begin: fresh,
-  copy: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     if (event.type === 'delivered') return 'term' in event.message ? check(memory, event.process, world) : null
     const servers = world.ids('server')

@@ -15,7 +15,6 @@ function ofNotes(name: string, says: string, source: string, check: Check): Moni
     source,
     on: ['noted'],
     begin: () => new Map(),
-    copy: (memory) => new Map(memory),
     watch(memory, event, world) {
       if (event.type !== 'noted') return null
       const text = check(event.note, { id: event.process, memory, world })
@@ -31,7 +30,6 @@ const registeredIsFound = monitor<Discovery, Set<string>>({
   source: 'Consul, Anti-entropy',
   on: ['noted', 'wiped'],
   begin: () => new Set(),
-  copy: (lost) => new Set(lost),
   watch(lost, event, world) {
     if (event.type === 'wiped' && world.ids('agent').includes(event.process))
       lost.add(stateOfKind(world, `f${numberOf(event.process)}`, 'instance')?.address ?? '')

@@ -49,7 +49,6 @@ export const everyoneIsServed = monitor<Election, { hasFault: boolean; reported:
   source: SOURCE,
   on: ['crashed', 'paused', 'stalled', 'adjusted', 'lost', 'doubled', 'replaced', 'delivered', 'expired', 'synced'],
   begin: () => ({ hasFault: false, reported: null }),
-  copy: (memory) => ({ ...memory }),
   unpromised: ({ hasFault }) =>
     hasFault ? 'The locks assume that no server fails and each message arrives once.' : null,
 

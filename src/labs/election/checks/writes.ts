@@ -28,7 +28,6 @@ export const savedWritesStay = monitor<Election, { latest: Latest }, Latest>({
   source: 'this lab',
   on: ['noted', 'completed'],
   begin: () => ({ latest: [] }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ latest }) => latest,
   unpromised: ({ latest }) =>
     latest.length === 0 ? null : 'The bully algorithm picks the highest id, not the server with the newest data.',

@@ -54,7 +54,6 @@ const correctness = monitor<Maelstrom, { history: Log<Entry>; blame: Blame | nul
   source: 'Maelstrom, doc/workloads.md',
   on: ['invoked', 'completed'],
   begin: () => ({ history: new Log(), blame: null }),
-  copy: ({ history, blame }) => ({ history: history.copy(), blame }),
   watch(memory, event, world) {
     const entry = entryOf(event)
     if (entry === null || memory.blame !== null) return null
@@ -81,7 +80,6 @@ const availability = monitor<Maelstrom, { open: Map<string, Entry>; blame: Blame
   source: 'Maelstrom, --availability total',
   on: ['invoked', 'completed'],
   begin: () => ({ open: new Map(), blame: null }),
-  copy: ({ open, blame }) => ({ open: new Map(open), blame }),
   watch(memory, event) {
     const { open } = memory
     const entry = entryOf(event)

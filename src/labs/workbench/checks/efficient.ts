@@ -16,7 +16,6 @@ export const fewMessages = monitor<Workbench, { requests: number; messages: numb
   source: 'Gossip Glomers, challenge 3e',
   on: ['invoked', 'sent'],
   begin: () => ({ requests: 0, messages: 0 }),
-  copy: (memory) => ({ ...memory }),
   watch(memory, event) {
     if (event.type === 'sent') {
       if (event.channel === 'datagram') memory.messages++

@@ -20,7 +20,6 @@ export const oneLeaderATerm = monitor<Workbench, Map<unknown, ProcessId>, number
   source: 'Raft, §5.2: Election Safety',
   on: HANDLED,
   begin: () => new Map(),
-  copy: (memory) => new Map(memory),
   shows: (memory) => new Set(memory.values()).size,
   watch(memory, event, world) {
     if (!('process' in event)) return null

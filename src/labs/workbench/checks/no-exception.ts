@@ -2,13 +2,11 @@ import { monitor } from '../../../kit/index.ts'
 import { failureText, programFault } from '../../../kit/programs.ts'
 import type { Workbench } from '../types.ts'
 
-export const noException = monitor<Workbench, null>({
+export const noException = monitor<Workbench>({
   name: 'No Exception',
   says: 'No handler throws, loops for ever or exceeds a limit on size. If one does, its server crashes.',
   source: 'this lab',
   on: ['noted'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event) {
     if (event.type !== 'noted' || event.note.type !== 'failed') return null
     const { process, note } = event

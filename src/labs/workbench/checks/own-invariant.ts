@@ -2,13 +2,11 @@ import { HANDLED, monitor, type ProcessId, type World } from '../../../kit/index
 import type { ProgramState, RunningProgram } from '../../../kit/programs.ts'
 import type { Workbench } from '../types.ts'
 
-export const ownInvariant = monitor<Workbench, null>({
+export const ownInvariant = monitor<Workbench>({
   name: 'Own Invariant',
   says: 'Each function that the program gives to invariant() returns true for the states of the running servers.',
   source: 'the program',
   on: [...HANDLED, 'crashed'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     const servers = world.ids('server')
     if (!('process' in event) || !servers.includes(event.process)) return null

@@ -64,7 +64,6 @@ const remembers = {
 export const decisionsSurvive = monitor<Clocks, { followed: Followed; dropped: string | null }, Followed>({
   on: remembers.on,
   begin: () => ({ followed: new Map(), dropped: null }),
-  copy: ({ followed, dropped }) => ({ followed: new Map(followed), dropped }),
   unpromised: ({ dropped }) => dropped,
   shows: ({ followed }) => followed,
   name: 'Decisions Survive',

@@ -17,7 +17,6 @@ export const externalConsistency = monitor<Clocks, Memory>({
   source: 'Corbett et al. 2012 §4.1.2',
   on: ['invoked', 'completed'],
   begin: () => ({ last: null, open: new Map() }),
-  copy: ({ last, open }) => ({ last, open: new Map(open) }),
   watch(memory, event, { config }) {
     if (event.type === 'invoked' && event.what.type === 'decide' && config.commitWait)
       memory.open.set(event.operation, memory.last)

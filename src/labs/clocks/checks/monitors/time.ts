@@ -74,13 +74,11 @@ export const liarsOutvoted = monitor<Clocks, Wrong>({
   },
 })
 
-export const durationsNotNegative = monitor<Clocks, null>({
+export const durationsNotNegative = monitor<Clocks>({
   name: 'Durations Are Not Negative',
   says: 'A measured duration is never negative, even if a clock is set back.',
   source: 'golang/go#12914',
   on: ['noted'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event) {
     if (event.type !== 'noted' || event.note.type !== 'answered' || event.note.took >= 0) return null
     const { by, took } = event.note
@@ -106,7 +104,6 @@ export const stampsStayNear = monitor<Clocks, Highest>({
   source: 'Kulkarni et al. 2014, corollary 1; cockroachdb/cockroach#7326',
   on: ['noted', 'started'],
   begin: () => new Map(),
-  copy: (highest) => new Map(highest),
   watch(highest, event, world) {
     if (event.type === 'started') show(highest, event.process, event.at + hardwareAhead(world, event.process))
     const happened = countedEvent(event, world)

@@ -34,7 +34,6 @@ const watchDecisions = (name: string, says: string, judge: Judge) =>
     source: 'Lamport, Shostak & Pease 1982',
     on: ['noted', 'started', ...DISTURBANCES],
     begin: () => ({ off: false, absent: [], unpromised: null, upshot: null }),
-    copy: (memory) => ({ ...memory }),
     watch(memory, event: Event<Generals>, world) {
       if (event.type === 'started' && event.at === 0) memory.absent = memory.absent.filter((id) => id !== event.process)
       else if (breaksSynchrony(event, world)) {

@@ -10,7 +10,6 @@ export const doneOnce = monitor<Generals, { call: Call | null }, Call | null>({
   source: 'Stripe, Idempotent requests',
   on: ['noted', 'sent', 'delivered'],
   begin: () => ({ call: null }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ call }) => call,
   watch(memory, event) {
     memory.call = follow(memory.call, event)

@@ -44,7 +44,6 @@ export const oneRequestPerNumber = monitor<Generals, Executions, Pick<Executions
   source: `${CASTRO}, §4.2`,
   on: ['noted'],
   begin: () => ({ first: new Map(), upshot: null, rivals: null, split: null }),
-  copy: (memory) => ({ ...memory, first: new Map(memory.first) }),
   upshot: ({ upshot }) => upshot,
   shows: ({ rivals, split }) => ({ rivals, split }),
   watch(memory, event, world) {
@@ -70,7 +69,6 @@ export const oneVotePerNumber = monitor<Generals, Map<string, string>>({
   source: `${CASTRO}, §4.2`,
   on: ['sent'],
   begin: () => new Map(),
-  copy: (memory) => new Map(memory),
   watch(memory, event, world) {
     if (event.type !== 'sent' || (event.message.type !== 'Prepare' && event.message.type !== 'PrePrepare')) return null
     const { view, number, digest } = event.message
@@ -99,7 +97,6 @@ export const keptPromises = monitor<Generals, { inbox: Inbox | null }, Inbox | n
   source: `${CASTRO}, §4.1`,
   on: ['completed', 'delivered'],
   begin: () => ({ inbox: null }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ inbox }) => inbox,
   watch(memory, event, world) {
     memory.inbox = withReply(memory.inbox, event)
@@ -152,7 +149,6 @@ export const requestsAreServed = monitor<Generals, Service>({
   source: `${CASTRO}, §4.5.2`,
   on: ['invoked', 'completed', 'expired', ...FAULTS],
   begin: () => ({ since: new Map(), isDisturbed: false, isReported: false }),
-  copy: ({ since, isDisturbed, isReported }) => ({ since: new Map(since), isDisturbed, isReported }),
   watch(memory, event, world) {
     noteService(memory, event)
     memory.isDisturbed ||= !canServe(world)

@@ -125,7 +125,6 @@ export const strongCompleteness = monitor<Gossip, Lives, Record<ProcessId, Micro
   source: 'SWIM §3.1, §4.3',
   on: ['crashed', 'started', 'paused', 'stalled', 'resumed', 'adjusted', 'changed', 'acted', 'expired'],
   begin: () => ({ down: new Map(), calm: new Map(), detector: 'swim', probe: 0, suspicion: 0 }),
-  copy: (memory) => ({ ...memory, down: new Map(memory.down), calm: new Map(memory.calm) }),
   unpromised,
   shows: ({ down }) => Object.fromEntries([...down].slice(-MAX_TABLE)),
   watch(memory, event, world) {

@@ -12,7 +12,6 @@ export const ownIncarnation = monitor<Gossip, Highest>({
   source: 'SWIM §4.2',
   on: HANDLED,
   begin: () => new Map(),
-  copy: (memory) => new Map(memory),
   watch(memory, event, world) {
     const changed = changedBy(event, world)
     if (changed === null) return null

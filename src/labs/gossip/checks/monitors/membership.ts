@@ -9,13 +9,11 @@ import { changedBy } from './memory.ts'
 import { addFalseAlarm, NO_FALSE_ALARMS } from '../../view-model/detection/false-alarms.ts'
 
 /** Stateless: inspects the member list after each handler. */
-export const noStrangers = monitor<Gossip, null>({
+export const noStrangers = monitor<Gossip>({
   name: 'No strangers',
   says: 'A member list never holds a server that never existed.',
   source: 'SWIM §4.2',
   on: HANDLED,
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     const changed = changedBy(event, world)
     const stranger = changed?.self.touched.find((node) => !world.has(node))
@@ -33,7 +31,6 @@ export const joinSharesMembers = monitor<Gossip, Joins, Joins>({
   source: 'memberlist memberlist.go, Join; state.go, mergeState',
   on: ['commanded', 'refused', 'invoked', 'noted', 'delivered', 'lost'],
   begin: () => ({ trail: null, seatedAfter: [], lastMove: null, falseAlarms: NO_FALSE_ALARMS }),
-  copy: (memory) => ({ ...memory }),
   shows: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     memory.trail = followJoin(memory.trail, event, world)
@@ -54,13 +51,11 @@ export const joinSharesMembers = monitor<Gossip, Joins, Joins>({
 })
 
 /** Members reported dead in a push/pull become suspects, so that they can refute. */
-export const pushPullOnlySuspects = monitor<Gossip, null>({
+export const pushPullOnlySuspects = monitor<Gossip>({
   name: 'Push/pull only suspects',
   says: 'A push/pull never marks a server dead: one that the partner reports dead becomes a suspect first.',
   source: 'memberlist state.go, mergeState',
   on: ['delivered'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     const changed = changedBy(event, world)
     if (event.type !== 'delivered' || event.message.type !== 'PushPull' || changed === null) return null
@@ -72,13 +67,11 @@ export const pushPullOnlySuspects = monitor<Gossip, null>({
 })
 
 /** A server refutes an accusation against its current incarnation with a higher one. */
-export const accusedRefutes = monitor<Gossip, null>({
+export const accusedRefutes = monitor<Gossip>({
   name: 'The accused refutes',
   says: 'A server that hears itself called suspect or dead, and does not leave, is at once in a later incarnation than that.',
   source: 'SWIM §4.2',
   on: ['delivered'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     const changed = changedBy(event, world)
     if (event.type !== 'delivered' || changed === null || !belongs(changed.self)) return null

@@ -38,7 +38,6 @@ export const allOrNothing = monitor<Kafka, Memory>({
   source: 'KIP-98, KIP-890',
   on: ['noted', 'completed'],
   begin: () => ({ ...nothingJudged(), early: [], transactions: new Map(), logs: new Map(), waived: null }),
-  copy: (memory) => ({ ...memory, transactions: new Map(memory.transactions), logs: new Map(memory.logs) }),
   wrongAnswers: ({ wrong }) => wrong,
   unpromised: ({ waived }) => waived,
   watch(memory, event, world): Finding | null {

@@ -108,7 +108,6 @@ export const committedReads = monitor<Kafka, Map<PartitionId, Offset>>({
   source: 'Kafka’s design documentation: only committed messages are given out to the consumer',
   on: ['noted'],
   begin: () => new Map(),
-  copy: (marks) => new Map(marks),
   watch(marks, event) {
     if (event.type !== 'noted') return null
     const { note, process } = event

@@ -9,7 +9,6 @@ export const liveLeader = monitor<Kafka, Set<ProcessId>>({
   source: 'KAFKA-19522',
   on: ['noted', 'started'],
   begin: () => new Set(),
-  copy: (fenced) => new Set(fenced),
   watch(fenced, event, world) {
     // A crash of the controller takes back the decisions that it had not synced.
     if (event.type === 'started' && world.ids('controller').includes(event.process)) {

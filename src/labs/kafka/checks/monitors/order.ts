@@ -7,13 +7,11 @@ import type { Kafka } from '../../types.ts'
 const MAX_LOOKBACK = 1000
 
 /** Reads the leader's log, so it needs no memory. */
-export const onceAndInOrder = monitor<Kafka, null>({
+export const onceAndInOrder = monitor<Kafka>({
   name: 'Once and in Order',
   says: 'The records that a producer has written with acks=all are in a partition once, and in their order.',
   source: 'KIP-98: the idempotent producer',
   on: ['noted'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world: World<Kafka>) {
     if (event.type !== 'noted' || event.note.type !== 'appended') return null
     const { note, process } = event

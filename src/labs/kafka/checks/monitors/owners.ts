@@ -22,7 +22,6 @@ export const oneOwner = monitor<Kafka, Memory>({
   source: 'Kafka’s design documentation, consumer groups; KIP-848',
   on: ['noted', 'crashed'],
   begin: () => ({ owned: new Map(), out: new Set(), committed: 0, epoch: 0, waived: null }),
-  copy: (memory) => ({ ...memory, owned: new Map(memory.owned), out: new Set(memory.out) }),
   unpromised: ({ waived }) => waived,
   watch(memory, event) {
     const { owned, out } = memory

@@ -22,7 +22,6 @@ export const processedOnce = monitor<Kafka, Memory, Processed>({
   source: 'Kafka’s design documentation: message delivery semantics',
   on: ['noted', 'completed', 'crashed'],
   begin: () => ({ ...nothingJudged(), done: NOTHING }),
-  copy: (memory) => ({ ...memory }),
   shows: ({ done }) => done,
   wrongAnswers: ({ wrong }) => wrong,
   unpromised: ({ done: { twice, never } }) =>

@@ -26,7 +26,6 @@ export const closedDoor = monitor<Paxos, Memory>({
   source: 'CASSANDRA-12126',
   on: ['noted'],
   begin: () => ({ writes: new Map(), closed: new Map() }),
-  copy: ({ writes, closed }) => ({ writes: new Map(writes), closed: new Map(closed) }),
   watch({ writes, closed }, event, world) {
     if (event.type !== 'noted') return null
     const { note, process } = event

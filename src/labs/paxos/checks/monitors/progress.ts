@@ -26,7 +26,7 @@ const OUTSIDE = ['crashed', 'cut', 'mended', 'paused', 'stalled', 'resumed', 'ch
 const DISTURBS = eventSet(['started', ...OUTSIDE])
 const disturbs = ({ type }: Event<Paxos>): boolean => (DISTURBS & (1 << eventCode(type))) !== 0
 
-const memory = { begin: (): Memory => ({ since: 0, at: 0 }), copy: (of: Memory): Memory => ({ ...of }) }
+const begin = (): Memory => ({ since: 0, at: 0 })
 
 /** No protocol guarantees a limit (Fischer, Lynch & Paterson 1985). With random backoff, almost every run meets this one. */
 const CHOOSE_WITHIN = 5 * SECOND
@@ -37,7 +37,7 @@ export const valueIsChosen = monitor<Paxos, Memory>({
   source:
     'Lamport 2001 §2.4; a hope, as no protocol can guarantee it (Fischer, Lynch & Paterson 1985), so the limit is this lab’s',
   on: [...HANDLED, ...OUTSIDE],
-  ...memory,
+  begin,
   watch(seen, event, world) {
     if (disturbs(event) || !proposes(event, world)) {
       if (disturbs(event) || nobodyProposes(world)) seen.since = event.at
@@ -74,7 +74,7 @@ export const logMovesOn = monitor<Paxos, Memory>({
   says: `While a leader and a quorum are up and connected, a slot that is chosen is executed within ${formatDuration(EXECUTE_WITHIN)}.`,
   source: 'Lamport 2001 §3: a new leader fills the gaps, so that commands behind them can be executed',
   on: [...HANDLED, ...OUTSIDE],
-  ...memory,
+  begin,
   watch(seen, event, world) {
     const leader = currentLeader(world)
     const self = leader === null ? null : logState(world, leader)

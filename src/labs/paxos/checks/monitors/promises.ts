@@ -12,7 +12,6 @@ export const promisesAreKept = monitor<Paxos, Map<ProcessId, Ballot>>({
   source: 'Lamport 2001 §2.2, P1a, and §2.5',
   on: ['sent', 'noted'],
   begin: () => new Map(),
-  copy: (promises) => new Map(promises),
   watch(promises, event, { config }) {
     if (event.type === 'sent' && event.message.type === 'Promise') {
       const { process, message } = event

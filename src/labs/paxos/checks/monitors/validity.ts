@@ -20,7 +20,6 @@ export const validity = monitor<Paxos, Memory, Decisions>({
   source: 'Lamport 2001 §2.1: only a value that has been proposed may be chosen',
   on: ['started', 'invoked', 'noted'],
   begin: () => ({ values: new Set(), asked: new Map(), decided: {} }),
-  copy: ({ values, asked, decided }) => ({ values: new Set(values), asked: new Map(asked), decided }),
   shows: ({ values, decided }): Decisions => ({ proposed: [...values].slice(-MOST_SHOWN), decided }),
   watch(memory, event, world) {
     const { values, asked, decided } = memory

@@ -31,7 +31,6 @@ export const replicasConverge = monitor<Ring, Calm>({
     'resumed',
   ],
   begin: () => ({ since: 0, lookedAt: 0 }),
-  copy: (memory) => ({ ...memory }),
   watch(memory, event, world) {
     if (event.type !== 'expired') {
       if (disturbs(event)) memory.since = event.at

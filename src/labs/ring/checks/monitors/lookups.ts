@@ -9,7 +9,6 @@ export const lookupsFindSuccessor = monitor<Ring, { hasChanged: boolean }>({
   source: 'Stoica et al. 2003 §IV-D',
   on: ['noted', 'crashed', 'started'],
   begin: () => ({ hasChanged: false }),
-  copy: (memory) => ({ ...memory }),
   unpromised: ({ hasChanged }) =>
     hasChanged ? 'The ring has changed, and a lookup can meet an outdated successor.' : null,
   unpromisedLabel: 'lookups may err',

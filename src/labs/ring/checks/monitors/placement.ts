@@ -6,13 +6,11 @@ import { diskOf } from '../../view-model/cluster.ts'
 import { allKeys } from '../../view-model/key-view.ts'
 
 /** The defining property of consistent hashing. */
-export const onlyItsShareMoves = monitor<Ring, null>({
+export const onlyItsShareMoves = monitor<Ring>({
   name: 'Only its share moves',
   says: 'A join gives keys to the newcomer alone, and a leave takes keys from the leaver alone: no key moves between two others.',
   source: 'Karger et al. 1997',
   on: ['noted'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     if (event.type !== 'noted' || world.config.layout !== 'ring') return null
     if (event.note.type !== 'joined' && event.note.type !== 'left') return null

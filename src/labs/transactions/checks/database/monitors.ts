@@ -47,7 +47,6 @@ export const monitors = [
     wrongAnswers: ({ wrong }) => wrong,
     unpromised: ({ allowed }) => allowed,
     unpromisedLabel: 'allowed here',
-    copy: (memory) => ({ ...memory }),
     watch(memory, event, { config: { method } }) {
       if (event.type === 'completed' && memory.unanswered?.session === event.process) {
         const { session: _, ...verdict } = memory.unanswered

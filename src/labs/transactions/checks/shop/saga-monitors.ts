@@ -19,7 +19,6 @@ export const chargedOnce = monitor<Shop, { payments: Payments; rushes: readonly 
   source: 'Stripe, Idempotent requests',
   on: ['noted'],
   begin: () => ({ payments: new Map(), rushes: [] }),
-  copy: ({ payments, rushes }) => ({ payments: new Map(payments), rushes }),
   shows: ({ rushes }) => rushes,
   watch(memory, event, world) {
     const { payments } = memory
@@ -46,7 +45,6 @@ export const nothingLeftOver = monitor<Shop, Undone>({
   source: 'Garcia-Molina & Salem 1987, §1: T1 … Tn, or T1 … Tj Cj … C1',
   on: ['noted'],
   begin: () => new Set(),
-  copy: (undone) => new Set(undone),
   watch(undone, event, world) {
     if (event.type !== 'noted' || world.config.commit !== 'saga') return null
     const { note, process } = event
@@ -82,7 +80,6 @@ export const toldAfterAll = monitor<Shop, Posted>({
   source: 'Eventuous #222 and prooph/pdo-event-store #189: events that nobody was told of',
   on: ['noted', 'crashed', 'lost'],
   begin: () => new Map(),
-  copy: (posted) => new Map(posted),
   watch(posted, event, world) {
     if (event.type === 'noted') {
       const { note } = event
@@ -128,13 +125,11 @@ function willArrive(world: World<Shop>, number: number, lostId: string | null): 
   )
 }
 
-export const moneyIsKept = monitor<Shop, null>({
+export const moneyIsKept = monitor<Shop>({
   name: 'Money Is Neither Made Nor Lost',
   says: 'The coins in all purses and the drawer always add up to the same total.',
   source: 'Garcia-Molina & Salem 1987, §1: a compensation must not restore the old state',
   on: ['synced'],
-  begin: () => null,
-  copy: () => null,
   watch(_memory, event, world) {
     if (event.type !== 'synced' || event.process !== 'till') return null
     const books = booksOf(world, 'till')

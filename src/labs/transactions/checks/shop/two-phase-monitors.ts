@@ -14,7 +14,6 @@ export const allOrNothing = monitor<Shop, Endings>({
   source: GRAY,
   on: ['noted'],
   begin: () => new Map(),
-  copy: (endings) => new Map(endings),
   watch(endings, event) {
     if (event.type !== 'noted' || event.note.type !== 'finished') return null
     const { process, note } = event
@@ -40,7 +39,6 @@ export const votesAreKept = monitor<Shop, Promises>({
   source: 'Gray 1978, §5.8.3: a participant in the ready state survives a crash in it',
   on: ['sent', 'noted', 'crashed'],
   begin: () => new Set(),
-  copy: (votes) => new Set(votes),
   watch(votes, event, world) {
     if (event.type === 'sent' && event.message.type === 'Vote' && event.message.yes)
       votes.add(`${event.process} ${event.message.order}`)
@@ -64,7 +62,6 @@ export const decisionsAreKept = monitor<Shop, Promises>({
   source: 'Mohan, Lindsay & Obermarck 1986: the commit record is forced before the decision is sent',
   on: ['sent', 'noted', 'crashed'],
   begin: () => new Set(),
-  copy: (decisions) => new Set(decisions),
   watch(decisions, event, world) {
     if (event.type === 'sent' && event.message.type === 'Decision' && event.message.commit && event.process === 'desk')
       decisions.add(event.message.order)
