@@ -5,7 +5,7 @@ import {
   must,
   seconds,
   simulate,
-  Simulation,
+  type Simulation,
   type StudyProgress,
 } from '../../../kit/index.ts'
 import type { ChainConfig } from '../protocol/config.ts'

@@ -1,4 +1,4 @@
-import { constant, ms, type ProcessId, simulate, Simulation } from '../../../kit/index.ts'
+import { constant, ms, type ProcessId, simulate, type Simulation } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { type CrdtConfig, sendsState } from '../protocol/config.ts'
 import type { Request } from '../protocol/requests.ts'

@@ -1,4 +1,4 @@
-import { type FigureCheck, ms, Random, seconds, simulate, Simulation, stream } from '../../../kit/index.ts'
+import { type FigureCheck, ms, Random, seconds, simulate, type Simulation, stream } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import type { Config } from '../protocol/config.ts'
 import type { Flow, Note } from '../types.ts'

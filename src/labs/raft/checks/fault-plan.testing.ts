@@ -14,7 +14,7 @@ import {
   uniform,
   type World,
 } from '../../../kit/index.ts'
-import { History } from '../../../check/history.ts'
+import type { History } from '../../../check/history.ts'
 import { checkHistory, type Verdict } from '../../../check/linearizability/linearizability.ts'
 import { readRecords } from '../../../check/reader.ts'
 import type { Link } from '../../../kernel/types.ts'

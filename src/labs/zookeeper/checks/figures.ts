@@ -11,7 +11,7 @@ import {
   SECOND,
   seconds,
   simulate,
-  Simulation,
+  type Simulation,
   stream,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
