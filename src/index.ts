@@ -18,7 +18,7 @@ import type { LabTypes, Workload } from './kernel/types.ts'
 import type { AnyLab, Lab as LabDefinition } from './features/definition/definition.ts'
 import { completeSetup, type PlannedRun } from './features/definition/planned-run.ts'
 import type { LabName } from './labs.generated.ts'
-import { knowsRules, labAt, rulesOf } from './features/definition/rules.ts'
+import { knowsRules, labAt, rulesOf } from './features/definition/versions.ts'
 import {
   labProblem,
   type Malformed,

@@ -1,7 +1,7 @@
 import { failAt, ok, type Result } from '../../base/result.ts'
 import { withMistake } from '../../features/definition/config.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import { labAt } from '../../features/definition/rules.ts'
+import { labAt } from '../../features/definition/versions.ts'
 import type { Bounds } from '../../features/run/search-model.ts'
 import type { Place } from '../../features/run/moment.ts'
 import type { AnyRun } from '../../engine/messages.ts'

@@ -1,7 +1,7 @@
 import { withNames } from '../../base/names.ts'
 import { MS } from '../../base/units.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import { labAt } from '../../features/definition/rules.ts'
+import { labAt } from '../../features/definition/versions.ts'
 import { namerOf } from '../../features/narration/namer.ts'
 import { beginSearch, Search } from '../../search/search.ts'
 import { surroundingsOf } from '../../search/setup.ts'

@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
-import { labAt } from '../../features/definition/rules.ts'
+import { labAt } from '../../features/definition/versions.ts'
 import { isBad, type RunOutcome, type RunResult } from '../../features/outcome/result.ts'
 import { askedBy } from '../../features/survey/comparisons.ts'
 import { seeded, type SurveyJob } from '../../features/survey/plan.ts'

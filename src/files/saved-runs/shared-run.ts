@@ -7,7 +7,7 @@ import { type Branch, FIRST_BRANCH, sharedCommands } from '../../features/run/br
 import type { Challenge } from '../scenario/challenge.ts'
 import type { AnyLab } from '../../features/definition/definition.ts'
 import type { Moment } from '../../features/run/moment.ts'
-import { labAt } from '../../features/definition/rules.ts'
+import { labAt } from '../../features/definition/versions.ts'
 import type { Expectation, Fired, Script } from '../../features/script/script.ts'
 import { defaultSetup, serverCount } from '../../features/definition/setup.ts'
 import type { Together } from '../comparison/sides.ts'

@@ -10,7 +10,7 @@ import type { Challenge } from './challenge.ts'
 import type { AnyLab, LabLoaders } from '../../features/definition/definition.ts'
 import type { Known } from '../../features/conditions/condition-names.ts'
 import type { ConfigFile } from '../../features/definition/config-file.ts'
-import { knowsRules, labAt, rulesOf } from '../../features/definition/rules.ts'
+import { knowsRules, labAt, rulesOf } from '../../features/definition/versions.ts'
 import { conditionsProblem, questionsProblem, readExpectations, type WindowEnds } from './scenario-conditions.ts'
 import {
   conclusionProblem,

@@ -1,6 +1,6 @@
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import type { CoursePlace, Difficulty } from '../../../files/scenario/course.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import type { LabView } from '../../../ui/lab-view.ts'
 import { engineLoaders } from './engines.ts'
 

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../../base/units.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { faultRun } from '../../../kit/testing/fault-runs.ts'
 import { plan } from '../checks/fault-plan.testing.ts'
 import { lab } from '../lab.ts'

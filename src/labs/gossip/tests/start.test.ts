@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { ms } from '../../../base/units.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../features/definition/setup.ts'
 import { Given } from '../../../features/start/given.ts'
 import { comparePatterns } from '../scripting/start-heartbeats.ts'

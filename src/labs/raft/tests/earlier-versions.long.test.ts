@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { lab } from '../lab.ts'
 import { recordedRun, VERSION_3 } from './earlier-versions.testing.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../features/definition/setup.ts'
 import { ms } from '../../../base/units.ts'
 import { Simulation } from '../../../kernel/simulation.ts'

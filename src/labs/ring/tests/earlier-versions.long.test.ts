@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { faultRun } from '../../../kit/testing/fault-runs.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { plan } from '../checks/fault-plan.testing.ts'
 import { lab } from '../lab.ts'
 import { earlierRun, VERSION_3 } from './earlier-versions.testing.ts'

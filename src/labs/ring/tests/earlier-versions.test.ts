@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { lab } from '../lab.ts'
 import { since4, since9 } from '../legacy/versions.ts'
 import { earlierRun, VERSION_3 } from './earlier-versions.testing.ts'

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from 'vitest'
 import { faultRun } from '../../../kit/testing/fault-runs.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { plan } from '../checks/fault-plan.testing.ts'
 import { lab } from '../lab.ts'
 import { since2 } from '../legacy/versions.ts'

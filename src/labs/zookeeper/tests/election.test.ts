@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { seconds } from '../../../base/units.ts'
 import { Simulation } from '../../../kernel/simulation.ts'
-import { labAt } from '../../../features/definition/rules.ts'
+import { labAt } from '../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../features/definition/setup.ts'
 import { lab } from '../lab.ts'
 import type { Zoo } from '../types.ts'

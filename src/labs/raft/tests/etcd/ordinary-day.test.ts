@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { configWarnings } from '../../../../features/definition/config.ts'
-import { labAt } from '../../../../features/definition/rules.ts'
+import { labAt } from '../../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../../features/definition/setup.ts'
 import { faultMark } from '../../../../engine/diagram/lane-spans.ts'
 import { eventSet } from '../../../../kernel/event.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { History } from '../../../../check/history.ts'
-import { labAt } from '../../../../features/definition/rules.ts'
+import { labAt } from '../../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../../features/definition/setup.ts'
 import { eventSet } from '../../../../kernel/event.ts'
 import { Simulation } from '../../../../kernel/simulation.ts'

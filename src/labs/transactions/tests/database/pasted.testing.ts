@@ -1,7 +1,7 @@
 import { must } from '../../../../base/assert.ts'
 import { ms } from '../../../../base/units.ts'
 import { Simulation } from '../../../../kernel/simulation.ts'
-import { labAt } from '../../../../features/definition/rules.ts'
+import { labAt } from '../../../../features/definition/versions.ts'
 import { defaultSetup } from '../../../../features/definition/setup.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
 import { lab } from '../../lab.ts'
