@@ -18,7 +18,7 @@ import type { LabTypes, Workload } from './kernel/types.ts'
 import type { AnyLab, Lab as LabDefinition } from './features/definition/definition.ts'
 import { completeSetup, type PlannedRun } from './features/definition/planned-run.ts'
 import type { LabName } from './labs.generated.ts'
-import { knowsRules, labAt, rulesOf } from './features/definition/versions.ts'
+import { knowsVersion, labAt, versionsOf } from './features/definition/versions.ts'
 import {
   labProblem,
   type Malformed,
@@ -129,8 +129,8 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
 
   constructor(lab: LabDefinition<T>, run: PlannedRun<T> = {}, from?: Checkpoint<T>, observer?: Observer<T>) {
     const version = run.labVersion ?? (from && checkpointVersions.get(from)) ?? lab.version
-    if (!knowsRules(lab, version))
-      throw new RangeError(shortened(`labVersion: expected one of ${rulesOf(lab).join(', ')}, found “${version}”`))
+    if (!knowsVersion(lab, version))
+      throw new RangeError(shortened(`labVersion: expected one of ${versionsOf(lab).join(', ')}, found “${version}”`))
     const engine = labAt(lab, version)
     const setup = completeSetup(engine, run.setup)
     const { commands, malformed } = readPlanned(engine, run.commands ?? [], setup)
@@ -213,7 +213,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     return id
   }
 
-  /** Restores a checkpoint under the rules that it was taken with, optionally with other commands. */
+  /** Restores a checkpoint in the lab's version that it was taken with, optionally with other commands. */
   static override from<T extends LabTypes>(
     lab: Engine<T>,
     checkpoint: Checkpoint<T>,
@@ -228,7 +228,7 @@ export class Simulation<T extends LabTypes> extends KernelSimulation<T> {
     return checkpoint
   }
 
-  /** The run as a value. `labVersion` lets a later release replay it by the same rules. */
+  /** The run as a value. `labVersion` lets a later release replay it in the same way. */
   override get run(): Pick<Run<T>, 'labVersion' | 'setup' | 'commands'> {
     return { labVersion: this.#labVersion, ...super.run }
   }

@@ -40,7 +40,7 @@ function lookup(servers: number, tokens: number): (angle: number) => string {
   const ids = Array.from({ length: servers }, (_, i) => `n${i + 1}`)
   const circle = presentCircle(ringOf(ids, { tokens, hash: 'murmur3' }))
   const place = (angle: number): number => Math.floor((((angle + TURN / 4) / TURN + 1) % 1) * 4294967296)
-  return (angle) => clockwise(circle, place(angle), 1, { rules: 4 })[0] as string
+  return (angle) => clockwise(circle, place(angle), 1, { labVersion: 4 })[0] as string
 }
 
 test('what is drawn at a place of the circle is the server that the lookup gives it to', async ({ lab, page }) => {

@@ -52,7 +52,7 @@ async function challengeJob(task: ChallengeTask, data: unknown, from: Catalogue)
 
 async function jobFrom(task: ChallengeTask, file: object, read: ReadRun): Promise<Result<ChallengeJob>> {
   const { lab, besideLab, shared } = read
-  // These labs follow the rules of the version that the student used.
+  // These labs follow the version that the student used.
   const labs = { [besideLab.id]: async () => besideLab, [lab.id]: async () => lab }
   const wrong = fail(`Expected a run of “${task.title}”, found one of another lab`)
   if (hasSides(file)) {

@@ -37,7 +37,7 @@ import type {
 
 /** The part of a lab that a simulation needs. */
 export interface Engine<T extends LabTypes> {
-  /** The rules version that the handlers follow. Defaults to the latest. */
+  /** The lab’s version that the handlers follow. Defaults to the latest. */
   readonly version?: string
   /** Processing time per message. Only affects processes that are slowed down. */
   readonly handling?: Micros
@@ -49,7 +49,7 @@ export interface Engine<T extends LabTypes> {
   /** Why this message cannot be edited or forged as `from`, or null if it can. By default all messages can. */
   mayReplace?(message: T['message'], from: ProcessId, world: World<T>): string | null
   /** The n-th operation of a workload. */
-  workload(random: Random, n: number, settings: Workload, config: T['config'], rules?: number): T['operation']
+  workload(random: Random, n: number, settings: Workload, config: T['config'], labVersion?: number): T['operation']
 }
 
 /**
@@ -59,7 +59,7 @@ export interface Engine<T extends LabTypes> {
 export class Core<T extends LabTypes> {
   readonly engine: Engine<T>
   readonly seed: number
-  readonly rules: number
+  readonly labVersion: number
   readonly handling: Micros
   readonly sites: Setup<T>['sites']
   readonly #clocks: ClockSettings | undefined
@@ -120,7 +120,7 @@ export class Core<T extends LabTypes> {
     this.handling = engine.handling ?? 0
     this.sites = setup.sites
     this.#clocks = setup.clocks
-    this.rules = Number(engine.version ?? Number.POSITIVE_INFINITY)
+    this.labVersion = Number(engine.version ?? Number.POSITIVE_INFINITY)
     this.seed = setup.seed
     this.#farStreams = new LinkStreams(setup.seed)
     this.config = setup.config

@@ -17,7 +17,7 @@ export const USES = { now: 1, elapsed: 2, random: 4 } as const
 export class KernelEnv<T extends LabTypes> implements Env<T> {
   self: ProcessId = ''
   config: T['config']
-  readonly rules: number
+  readonly labVersion: number
   trace: Env<T>['trace'] = undefined
   readonly #core: Core<T>
   /** The running machine. Set before any handler is called. */
@@ -26,7 +26,7 @@ export class KernelEnv<T extends LabTypes> implements Env<T> {
   constructor(core: Core<T>) {
     this.#core = core
     this.config = core.config
-    this.rules = core.rules
+    this.labVersion = core.labVersion
   }
 
   enter(machine: Machine<T>): void {

@@ -118,8 +118,8 @@ export abstract class Execution<T extends LabTypes> implements World<T> {
   get config(): T['config'] {
     return this.core.config
   }
-  get rules(): number {
-    return this.core.rules
+  get labVersion(): number {
+    return this.core.labVersion
   }
   get network(): NetworkSettings {
     return this.core.network

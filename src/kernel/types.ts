@@ -68,7 +68,7 @@ export interface Process<T extends LabTypes, State = T['state']> {
   /** The process is being killed while its machine keeps running. Sends what the operating system would: TCP resets. */
   killed?(self: State, env: Env<T>): void
   /** Its disk after a crash, with what it has saved in the background. Nothing waits for such writes, so they are no events. */
-  flushed?(self: State, durable: T['durable'], run: { readonly rules: number }): LabTypes['durable']
+  flushed?(self: State, durable: T['durable'], run: { readonly labVersion: number }): LabTypes['durable']
   /**
    * Loads the memory that the next expiry or receipt needs into the CPU cache, which helps with thousands of processes.
    * The result is ignored.
@@ -95,9 +95,9 @@ export interface Protocol<T extends LabTypes> {
   /** Whether messages between these two processes have no latency. */
   isLocal?(from: ProcessId, to: ProcessId): boolean
   /** The latency that the run's configuration gives this link, in place of the network's. A `link` command overrides it. */
-  latency?(from: ProcessId, to: ProcessId, config: T['config'], rules: number): Distribution | undefined
+  latency?(from: ProcessId, to: ProcessId, config: T['config'], labVersion: number): Distribution | undefined
   /** Whether these two processes share a device, so that holding the whole network does not hold their messages. */
-  sharesDevice?(from: ProcessId, to: ProcessId, run: { readonly rules: number }): boolean
+  sharesDevice?(from: ProcessId, to: ProcessId, run: { readonly labVersion: number }): boolean
   /** Why no such process can be added now, or the links that are cut when it starts. By default, all are whole. */
   admit?(id: ProcessId, world: World<T>, sideOf?: ProcessId): { refusal: string } | { cuts: readonly Link[] }
 }
@@ -108,8 +108,8 @@ export type Channel = 'datagram' | 'stream'
 export interface Env<T extends LabTypes> {
   readonly self: ProcessId
   readonly config: T['config']
-  /** The version of the lab whose rules this run follows. */
-  readonly rules: number
+  /** The version of the lab that this run follows. */
+  readonly labVersion: number
   /** For a client, the server that it is beside, and whether a `move` command has put it there. */
   readonly beside?: ProcessId | undefined
   readonly hasMoved?: boolean
@@ -154,7 +154,7 @@ export interface Env<T extends LabTypes> {
 /** The read-only part of `Env`. */
 export type Place<T extends LabTypes> = Pick<
   Env<T>,
-  'self' | 'config' | 'rules' | 'peers' | 'beside' | 'hasMoved' | 'sites' | 'siteOf'
+  'self' | 'config' | 'labVersion' | 'peers' | 'beside' | 'hasMoved' | 'sites' | 'siteOf'
 >
 
 export interface SendOptions {
@@ -265,8 +265,8 @@ export type Status = 'up' | 'paused' | 'stalled' | 'down'
 export interface World<T extends LabTypes> {
   readonly now: Micros
   readonly config: T['config']
-  /** The version of the lab whose rules this run follows. */
-  readonly rules: number
+  /** The version of the lab that this run follows. */
+  readonly labVersion: number
   readonly network: NetworkSettings
   readonly disk: DiskSettings
   readonly workload: Workload | null

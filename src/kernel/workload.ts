@@ -30,7 +30,7 @@ export function work<T extends LabTypes>(core: Core<T>, env: KernelEnv<T>, due: 
   if (idle === 0) return true
   const random = new Random(stream(core.seed, `operation ${n}`))
   const client = idleClient(core, random.int(idle))
-  const operation = core.engine.workload(random, n, workload, core.config, core.rules)
+  const operation = core.engine.workload(random, n, workload, core.config, core.labVersion)
   invoke(core, env, core.own(client.index), operation, 0)
   return true
 }

@@ -15,7 +15,7 @@ import type { OutcomeParts } from '../outcome/outcome.ts'
 
 type Timed = TimedCommand<LabTypes>
 
-/** A lab under the rules of the run, with what it adds to *What if…*. */
+/** A lab in the version of the run, with what it adds to *What if…*. */
 export interface ModelledLab {
   lab: AnyLab
   model: WhatIfModel<LabTypes> | undefined

@@ -252,9 +252,9 @@ interface OutsideInput<T extends LabTypes> {
 /** The part of a lab needed to set up, simulate and draw a run. The library's `defaultSetup` needs no more. */
 export interface LabBase<T extends LabTypes> {
   readonly id: string
-  /** Increment this whenever behaviour changes. A run keeps the version and rules it was created with. */
+  /** Increment this whenever behaviour changes. A run keeps the version that it was created with. */
   readonly version: string
-  /** The earlier versions whose rules the lab still plays, with the defaults that differed. */
+  /** The earlier versions that the lab still plays, with the defaults that differed. */
   readonly earlier?: Readonly<Record<string, Earlier<T>>>
   readonly about: About
   readonly protocol: Protocol<T>
@@ -268,7 +268,7 @@ export interface LabBase<T extends LabTypes> {
   mayReplace?(message: T['message'], from: ProcessId, world: World<T>): string | null
   /** The processes of a cluster with this many servers, including clients. May depend on the configuration. */
   processes(servers: number, config?: T['config']): readonly ProcessSetup[]
-  workload(random: Random, n: number, settings: Workload, config: T['config'], rules?: number): T['operation']
+  workload(random: Random, n: number, settings: Workload, config: T['config'], labVersion?: number): T['operation']
   /** The weight, colour and label of a process's lane in the space-time diagram, given its current state. */
   lane(world: World<T>, process: ProcessId): LaneStyle
   /** An operation in a few words: `x ← 5`. */

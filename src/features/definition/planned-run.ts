@@ -22,7 +22,7 @@ import { changeRefusal, configured, readFields } from './config.ts'
 
 /** A partial run. Omitted fields use the lab's defaults. */
 export interface PlannedRun<T extends LabTypes> {
-  /** The rules version. Defaults to the latest; saved runs specify theirs. */
+  /** The lab's version. Defaults to the latest; saved runs specify theirs. */
   labVersion?: string
   setup?: PlannedSetup<T>
   /** In time order. Defaults to none. */

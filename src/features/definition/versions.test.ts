@@ -5,7 +5,7 @@ import { Timeline } from '../../engine/timeline/timeline.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import { lab as newest } from '../../labs/ping/lab.ts'
 import type { AnyLab } from './definition.ts'
-import { labAt, rulesOf } from './versions.ts'
+import { labAt, versionsOf } from './versions.ts'
 import { readScenario, type ScenarioRead } from '../../files/scenario/scenario.ts'
 import { writeScenario } from '../../files/scenario/scenario-export.ts'
 import { defaultSetup, freshRun } from './setup.ts'
@@ -32,9 +32,9 @@ describe('a lab at an earlier version', () => {
   })
 
   it('is told to handlers and observers by its number', () => {
-    for (const version of rulesOf(ping)) {
+    for (const version of versionsOf(ping)) {
       const run = { ...freshRun<LabTypes>(ping, defaultSetup<LabTypes>(ping, 1)), labVersion: version }
-      expect(new Timeline(ping, run).world.rules).toBe(Number(version))
+      expect(new Timeline(ping, run).world.labVersion).toBe(Number(version))
     }
   })
 })

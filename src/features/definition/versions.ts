@@ -2,11 +2,11 @@ import type { AnyLabBase, Defaults } from './definition.ts'
 import { isSwitches } from './switches.ts'
 
 /**
- * The lab with the rules (`env.rules`) and defaults of an earlier version, so that old runs replay unchanged. Returns
+ * The lab with the behaviour and defaults of an earlier version, so that old runs replay unchanged. Returns
  * the lab itself for an unknown version.
  */
 export function labAt<L extends AnyLabBase>(lab: L, version: string | undefined): L {
-  if (version === undefined || version === lab.version || !knowsRules(lab, version)) return lab
+  if (version === undefined || version === lab.version || !knowsVersion(lab, version)) return lab
   const made = MADE.get(lab) ?? new Map<string, AnyLabBase>()
   MADE.set(lab, made)
   const known = made.get(version)
@@ -17,12 +17,12 @@ export function labAt<L extends AnyLabBase>(lab: L, version: string | undefined)
   return earlier
 }
 
-/** Whether runs of this version can be played by the rules that made them. */
-export const knowsRules = (lab: AnyLabBase, version: string): boolean =>
+/** Whether runs of this version can be played as they were made. */
+export const knowsVersion = (lab: AnyLabBase, version: string): boolean =>
   version === lab.version || Object.hasOwn(lab.earlier ?? {}, version)
 
-/** The versions whose rules a run may follow, the oldest first. */
-export const rulesOf = (lab: AnyLabBase): readonly string[] => [
+/** The versions that a run may follow, the oldest first. */
+export const versionsOf = (lab: AnyLabBase): readonly string[] => [
   ...new Set([...Object.keys(lab.earlier ?? {}), lab.version]),
 ]
 

@@ -54,7 +54,7 @@ export const scenarioSchema = fields({
   lab: v.pipe(v.string(), v.description('The lab, by its name, such as `raft`.')),
   rules: described(
     v.pipe(v.number(), v.integer('expected a whole number'), v.minValue(1, 'expected at least 1')),
-    'The version of the lab whose rules the run follows. Exports write it. By default the newest.',
+    'The version of the lab that the run follows. Exports write it. By default the newest.',
   ),
   title: v.pipe(text, v.nonEmpty('expected a title'), v.description('The name that the reader sees.')),
   about: described(text, 'A description for the reader.'),

@@ -10,7 +10,7 @@ import type { Challenge } from './challenge.ts'
 import type { AnyLab, LabLoaders } from '../../features/definition/definition.ts'
 import type { Known } from '../../features/conditions/condition-names.ts'
 import type { ConfigFile } from '../../features/definition/config-file.ts'
-import { knowsRules, labAt, rulesOf } from '../../features/definition/versions.ts'
+import { knowsVersion, labAt, versionsOf } from '../../features/definition/versions.ts'
 import { conditionsProblem, questionsProblem, readExpectations, type WindowEnds } from './scenario-conditions.ts'
 import {
   conclusionProblem,
@@ -146,7 +146,7 @@ export async function readScenario(
     )
   }
   const newest = await load()
-  const unknown = rulesProblem(newest, shape.value) ?? conclusionProblem(shape.value)
+  const unknown = versionProblem(newest, shape.value) ?? conclusionProblem(shape.value)
   if (unknown !== null) return unknown
   const lab = labAt(newest, shape.value.rules?.toString())
   const problem = input === undefined ? null : inputProblem(lab, input)
@@ -176,7 +176,7 @@ export function readScenarioOf(newest: AnyLab, value: unknown): ScenarioRead {
   if (!shape.ok) return refuse(shape.problem.path, shape.problem.why)
   if (shape.value.lab !== newest.id)
     return refuse(['lab'], `expected ${newest.id}, found “${shape.value.lab.slice(0, 60)}”`)
-  const unknown = rulesProblem(newest, shape.value)
+  const unknown = versionProblem(newest, shape.value)
   if (unknown !== null) return unknown
   if (shape.value.beats !== undefined) return refuse(['beats'], 'expected a script, found the beats of a lesson')
   const lab = labAt(newest, shape.value.rules?.toString())
@@ -184,10 +184,10 @@ export function readScenarioOf(newest: AnyLab, value: unknown): ScenarioRead {
   return scenario.ok ? done({ lab, scenario: scenario.value }) : scenario
 }
 
-/** Rejects unknown rules versions, because the scenario would play differently under other rules. */
-function rulesProblem(lab: AnyLab, { rules }: ScenarioFile): Refused | null {
-  if (rules === undefined || knowsRules(lab, String(rules))) return null
-  return refuse(['rules'], `expected one of ${rulesOf(lab).join(', ')}, or none for the newest, found ${rules}`)
+/** Rejects an unknown version, because the scenario would play differently in another. */
+function versionProblem(lab: AnyLab, { rules }: ScenarioFile): Refused | null {
+  if (rules === undefined || knowsVersion(lab, String(rules))) return null
+  return refuse(['rules'], `expected one of ${versionsOf(lab).join(', ')}, or none for the newest, found ${rules}`)
 }
 
 async function interpretBeats(lab: AnyLab, labs: LabLoaders, file: ScenarioFile): Promise<Read<Scenario>> {

@@ -31,7 +31,7 @@ export function transmit<T extends LabTypes>(
   const digest = protocol.digest === undefined ? mixValue(17, message) : protocol.digest(message)
   const sentSeq = announce(core, from, target, to, n, message, digest, channel, cause, kind)
   const randomness = core.linkStream(from, target)
-  const usual = link?.own?.latency ?? protocol.latency?.(from.id, to, core.config, core.rules) ?? settings.latency
+  const usual = link?.own?.latency ?? protocol.latency?.(from.id, to, core.config, core.labVersion) ?? settings.latency
   const latency = protocol.isLocal?.(from.id, to) === true ? 0 : sample(usual, drawUnit(randomness, n * DRAWS))
   const arrivesAt = isPlain(settings, channel)
     ? core.now + latency

@@ -49,7 +49,7 @@ export interface Draw<T extends LabTypes> {
   readonly config: Partial<T['config']>
   readonly mistake: string | null
   readonly isHarsh: boolean
-  /** The earlier version whose rules the run follows, if any. */
+  /** The earlier version that the run follows, if any. */
   readonly version: string | undefined
 }
 

@@ -67,9 +67,9 @@ export const lab: Lab<Flow> = {
     speed: 0.5,
   },
   processes,
-  workload: (random, _n, { keys }, config, rules = Infinity) => ({
+  workload: (random, _n, { keys }, config, labVersion = Infinity) => ({
     type: 'find',
-    word: corpusOf({ config, rules }).commonest[random.int(keys)]?.[0] ?? 'raven',
+    word: corpusOf({ config, labVersion }).commonest[random.int(keys)]?.[0] ?? 'raven',
   }),
   mayReplace: () => 'the machines of a cluster trust each other, so this lab does not forge messages',
   lane: () => ({ weight: 'thin', hue: null, label: 'running' }),

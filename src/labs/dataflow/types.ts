@@ -21,7 +21,7 @@ export type Flow = {
 
 export type FlowEnv = Env<Flow>
 /** What a process knows before its first boot. */
-export type Start = Pick<FlowEnv, 'self' | 'config' | 'rules' | 'founders'>
+export type Start = Pick<FlowEnv, 'self' | 'config' | 'labVersion' | 'founders'>
 export type Timer =
   | 'tick'
   | 'submit'

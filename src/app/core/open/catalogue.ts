@@ -36,7 +36,7 @@ export const labIds: readonly string[] = Object.keys(views)
   .map((path) => path.split('/').at(-3) as string)
   .toSorted()
 
-/** Loads a lab's engine and view; null if the id is unknown. `version` selects the rules of a saved run. */
+/** Loads a lab's engine and view; null if the id is unknown. `version` is that of a saved run. */
 export async function loadLab(
   id: string,
   { version }: { version?: string } = {},

@@ -9,6 +9,8 @@ export const MOVED: ReadonlyMap<string, readonly string[]> = new Map(
     CHECKS: ['contributors#pages'],
     EXERCISE: ['workbench/exercises'],
     'FORMATS#changing-what-a-lab-does': ['contributors#pages'],
+    'FORMATS#rules': ['FORMATS#versions-of-labs'],
+    'SHARING#rules': ['FORMATS#versions-of-labs'],
     HISTORY: ['JUDGING-HISTORIES'],
     HTTP: ['raft/http'],
     INTERNALS: ['contributors#pages'],

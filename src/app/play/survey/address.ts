@@ -16,7 +16,7 @@ const PARTS = ['metric', 'compare', 'rows', 'runs', 'from', 'says'].map((part) =
 const MAX_QUERY = 6_000
 const LINK = 'run='
 
-/** The parameters that give this chart again. `survey.from` is a run's link, which has its settings and rules. */
+/** The parameters that give this chart again. `survey.from` is a run's link, which has its settings and version. */
 export function parametersOf(lab: AnyLab, { run, measure, compare, rows, runs }: Choice): Record<string, string> {
   const own = 'metric' in measure ? measure : null
   const link = writeLink(lab, {

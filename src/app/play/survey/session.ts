@@ -13,7 +13,7 @@ import { parametersOf } from './address.ts'
 import { type Choice, completed, NOTHING, runsAfter, type Wish } from './choice.ts'
 
 export interface Chart {
-  /** With the rules of the chart's runs. */
+  /** In the version of the chart's runs. */
   lab: AnyLab
   surveys: readonly Survey[]
   choice: Choice

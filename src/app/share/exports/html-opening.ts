@@ -3,7 +3,7 @@ import type { PageState, PlannedScenario } from '../../core/state.ts'
 
 /**
  * The scenario whose file gives the run on screen. One that came in a link has no file: it may have another seed, or
- * the script and rules of an earlier release.
+ * the script and lab's version of an earlier release.
  */
 export function scenarioToOpen({ scenario, detour, run }: PageState): PlannedScenario | undefined {
   const hasStorySetup = JSON.stringify(detour?.run.setup) === JSON.stringify(run?.setup)

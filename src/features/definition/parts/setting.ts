@@ -27,10 +27,10 @@ export interface Setting<T extends LabTypes> {
   /** Whether it is listed with the client settings. */
   ofClients?: boolean
   /**
-   * An error message if this value conflicts with the rest of the configuration; otherwise null. `rules` is the lab's
+   * An error message if this value conflicts with the rest of the configuration; otherwise null. `labVersion` is the lab's
    * version, and is absent for the newest.
    */
-  refusal?(config: T['config'], rules?: number): string | null
+  refusal?(config: T['config'], labVersion?: number): string | null
   /** A clause that says why this value is allowed but probably not meant; otherwise null. */
   warning?(config: T['config']): string | null
   control?: SettingControl<T['config'], unknown>
@@ -89,7 +89,7 @@ export interface Preset<T extends LabTypes> {
   network?: Partial<NetworkSettings>
   disk?: Partial<DiskSettings>
   /** The settings that the real system derives from those that a file gives. */
-  follows?(given: Partial<T['config']>, rules: number): Partial<T['config']>
+  follows?(given: Partial<T['config']>, labVersion: number): Partial<T['config']>
 }
 
 /** A deliberate bug, enabled in the configuration. */

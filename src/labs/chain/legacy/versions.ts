@@ -1,18 +1,15 @@
-/** The rules version of a run. Both `env` and `world` have it. */
-interface Run {
-  readonly rules: number
-}
+import { fromVersion } from '../../../kit/index.ts'
 
 /** Behaviour that version 2 introduced. A run keeps the version it was created with. */
 export const since2 = {
   /** A double spender also reads the public chain, and repeats its payment, so no lost message stalls it. */
-  attackerWatchesChain: (run: Run) => run.rules >= 2,
+  attackerWatchesChain: fromVersion(2),
   /** A double spender measures how far it is behind in work. In blocks, a falling difficulty lets it keep pace for ever. */
-  givesUpByWork: (run: Run) => run.rules >= 2,
+  givesUpByWork: fromVersion(2),
   /** A payment counts only in the mempool or in the chain (Core's `CWallet::transactionAddedToMempool`). */
-  ignoresRefusedPayments: (run: Run) => run.rules >= 2,
+  ignoresRefusedPayments: fromVersion(2),
   /** A node mines on its edited copy try by try, until the copy is heavier or the node takes another strategy. */
-  reminingTakesTime: (run: Run) => run.rules >= 2,
+  reminingTakesTime: fromVersion(2),
   /** The merchant writes each shipment to its disk before it ships. */
-  recordsShipments: (run: Run) => run.rules >= 2,
+  recordsShipments: fromVersion(2),
 }

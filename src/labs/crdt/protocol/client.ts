@@ -22,5 +22,5 @@ export const client = requestClient<Crdt, ClientState>({
 
 export const isLocal = (from: string, to: string): boolean => from[0] === 'c' || to[0] === 'c'
 
-export const sharesDevice = (from: string, to: string, run: { readonly rules: number }): boolean =>
+export const sharesDevice = (from: string, to: string, run: { readonly labVersion: number }): boolean =>
   isLocal(from, to) && since2.sparesOwnDevice(run)

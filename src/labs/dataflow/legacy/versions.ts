@@ -1,45 +1,43 @@
-type Versioned = { readonly rules: number }
-
-const from2 = (run: Versioned): boolean => run.rules >= 2
+import { fromVersion } from '../../../kit/index.ts'
 
 /** What version 2 does differently. */
 export const since2 = {
   /** What exists before the run is on the disks, so that only a wipe removes it. */
-  startsFromDisk: from2,
+  startsFromDisk: fromVersion(2),
   /** Durations and request numbers come from the monotonic clock. */
-  ignoresWallClock: from2,
+  ignoresWallClock: fromVersion(2),
   /** An attempt that cannot get its input, or never starts, fails and runs elsewhere. */
-  givesUp: from2,
+  givesUp: fromVersion(2),
   /** A write leaves out the data nodes that failed it. */
-  excludesFailedNodes: from2,
+  excludesFailedNodes: fromVersion(2),
   /** The name node picks the source and the target of a copy at random. */
-  copiesAtRandom: from2,
+  copiesAtRandom: fromVersion(2),
   /** A finished MapReduce job and its output outlive the master's restart. */
-  keepsOutput: from2,
+  keepsOutput: fromVersion(2),
   /** A task fetches a partition from another worker's cache. */
-  fetchesCached: from2,
+  fetchesCached: fromVersion(2),
   /** Switching the cache off empties it. */
-  unpersists: from2,
+  unpersists: fromVersion(2),
   /** Several rows of one word add up. */
-  addsRows: from2,
+  addsRows: fromVersion(2),
   /** A stream's answer comes from where the counts are, and says which part is exact. */
-  qualifiesAnswers: from2,
+  qualifiesAnswers: fromVersion(2),
   /** A word begins with a letter, runs across invisible characters, and has a final sigma. */
-  segmentsWords: from2,
+  segmentsWords: fromVersion(2),
   /** A short text has smaller blocks, so that all workers get a part of it. */
-  spreadsText: from2,
+  spreadsText: fromVersion(2),
 }
 
 /** What version 3 does differently. */
 export const since3 = {
   /** Lambda's spout reads a backlog as fast as its lines are acked, and not only at the pace of the log. */
-  catchesUp: (run: Versioned): boolean => run.rules >= 3,
+  catchesUp: fromVersion(3),
 }
 
 /** What version 4 does differently. */
 export const since4 = {
   /** A job fails when the name node knows no replica of a block that it needs. */
-  failsWithoutBlock: (run: Versioned): boolean => run.rules >= 4,
+  failsWithoutBlock: fromVersion(4),
   /** A task's failed fetches add up over its attempts, so two workers behind a cut cannot undo each other's work for ever. */
-  addsUpFailedFetches: (run: Versioned): boolean => run.rules >= 4,
+  addsUpFailedFetches: fromVersion(4),
 }

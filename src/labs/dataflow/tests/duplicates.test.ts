@@ -8,7 +8,7 @@ it.each([
   [['one', 'one'], 'The acker reports a line as done, but 1 of its words are not counted'],
   [['one', 'one', 'two'], undefined],
 ])('a duplicate does not make up for a lost word: %j', (words, text) => {
-  const world = { rules: 2, config: { ...lab.defaults.config, system: 'stream', text: 'one two' } } as World<Flow>
+  const world = { labVersion: 2, config: { ...lab.defaults.config, system: 'stream', text: 'one two' } } as World<Flow>
   const monitor = monitors.find(({ name }) => name === 'No Word Forgotten')
   const memory = monitor?.begin()
   const notes = [

@@ -53,7 +53,7 @@ it.each(['ΟΔΟΣ', 'Σ', 'ΣΟΦΟΣ', 'ΑΣΣ', 'ΟΔΟ\u0301Σ', 'ΑΣ\u0301
 )
 
 it('cuts a long text into at most 18 blocks without losing a word', () => {
-  const { blocks, truth } = corpusOf({ config: { text: 'constructor raven\r\n'.repeat(10_000) }, rules: 2 })
+  const { blocks, truth } = corpusOf({ config: { text: 'constructor raven\r\n'.repeat(10_000) }, labVersion: 2 })
   expect([blocks, truth.get('constructor'), truth.get('raven')]).toEqual([18, 10_000, 10_000])
 })
 

@@ -8,7 +8,7 @@ import { leaseRulesOf } from './registration.ts'
 import type { Snapshot } from './messages.ts'
 import { addressOf } from './rules.ts'
 
-export type Founding = Pick<Env<Discovery>, 'self' | 'config' | 'rules' | 'founders'>
+export type Founding = Pick<Env<Discovery>, 'self' | 'config' | 'labVersion' | 'founders'>
 
 /** Whether the run begins with its first instances registered and passing. */
 export const isWarm = (env: Founding): boolean =>

@@ -1,5 +1,7 @@
+import { fromVersion } from '../../../kit/index.ts'
+
 /** Behaviour that version 2 introduced. A run keeps the version it was created with, so that it replays identically. */
 export const since2 = {
   /** A bully starts an election after every restart, even if its disk has not kept that it ran before. */
-  electsAfterEveryRestart: (run: { readonly rules: number }): boolean => run.rules >= 2,
+  electsAfterEveryRestart: fromVersion(2),
 }

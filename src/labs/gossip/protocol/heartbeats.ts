@@ -45,10 +45,10 @@ export function givenLatency(
   from: ProcessId,
   to: ProcessId,
   config: GossipConfig,
-  rules: number,
+  labVersion: number,
 ): Distribution | undefined {
   const delay = config.start ? routeOf(from, to, config)?.delay : null
-  return delay && since5.usesGivenDelays({ rules }) ? { type: 'uniform', min: delay[0], max: delay[1] } : undefined
+  return delay && since5.usesGivenDelays({ labVersion }) ? { type: 'uniform', min: delay[0], max: delay[1] } : undefined
 }
 
 export function timeoutOf(sender: ProcessId, watcher: ProcessId, config: GossipConfig): Micros {

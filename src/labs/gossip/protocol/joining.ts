@@ -32,7 +32,7 @@ export function onJoinTimeout(self: ServerState, env: Env<Gossip>): void {
 }
 
 /** The first servers of the cluster, excluding this one. */
-export function seedsOf(env: Pick<Env<Gossip>, 'self' | 'config' | 'peers' | 'rules'>): readonly ProcessId[] {
+export function seedsOf(env: Pick<Env<Gossip>, 'self' | 'config' | 'peers' | 'labVersion'>): readonly ProcessId[] {
   const { seeds } = env.config
   const others = env
     .peers('server')

@@ -34,7 +34,7 @@ export function believedDeadBy(world: World<Gossip>, holder: ProcessId): Process
 }
 
 export const seedsIn = (world: World<Gossip>, self: ProcessId): readonly ProcessId[] =>
-  seedsOf({ self, config: world.configOf(self), rules: world.rules, peers: (role) => world.ids(role) })
+  seedsOf({ self, config: world.configOf(self), labVersion: world.labVersion, peers: (role) => world.ids(role) })
 
 /** The letter of a belief in the matrix. */
 const LETTERS: Record<Standing | 'unknown', string> = {

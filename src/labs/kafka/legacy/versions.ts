@@ -1,79 +1,72 @@
-/** The part of `Env` or `World` that names the version whose rules a run follows. */
-interface Run {
-  readonly rules: number
-}
+import { fromVersion } from '../../../kit/index.ts'
 
-const isSince2 = ({ rules }: Run): boolean => rules >= 2
-
-/** Rules that runs of version 1 do not follow. */
+/** Behaviour that version 2 introduced. */
 export const since2 = {
   // Controller
   /** Eligible leader replicas are cleared when `min.insync.replicas` changes. */
-  clearsElr: isSince2,
+  clearsElr: fromVersion(2),
   /** The controller checks periodically for preferred and unclean elections. */
-  electsPeriodically: isSince2,
+  electsPeriodically: fromVersion(2),
   /** A broker is fenced as soon as its shutdown is granted. */
-  fencesOnShutdown: isSince2,
+  fencesOnShutdown: fromVersion(2),
   /** A new partition starts on the active brokers. */
-  placesOnActiveBrokers: isSince2,
+  placesOnActiveBrokers: fromVersion(2),
 
   // Broker
   /** A broker closes its connections when it stops or refuses a write with acks=0. */
-  closesConnections: isSince2,
+  closesConnections: fromVersion(2),
   /** A follower checks the leader epoch in a consumer's fetch. */
-  checksNearFetches: isSince2,
+  checksNearFetches: fromVersion(2),
   /** With the mistake `noMaximalIsr`, a leader does not wait for a follower that it has proposed to add. */
-  ignoresJoiningFollower: isSince2,
+  ignoresJoiningFollower: fromVersion(2),
   /** Coordinators refuse to log offsets and transactions while too few replicas are in sync. */
-  refusesBelowMinIsr: isSince2,
+  refusesBelowMinIsr: fromVersion(2),
   /** Requests to coordinators, and markers, are repeated as soon as the metadata names another leader. */
-  resendsToNewLeader: isSince2,
+  resendsToNewLeader: fromVersion(2),
 
   // Clients
   /** A client fetches metadata after a restart, and before it writes to an unknown partition. */
-  fetchesMissingMetadata: isSince2,
+  fetchesMissingMetadata: fromVersion(2),
   /** `delivery.timeout.ms` is an upper bound. */
-  expiresOnTime: isSince2,
+  expiresOnTime: fromVersion(2),
   /** A full batch does not wait for `linger.ms`. */
-  sendsFullBatch: isSince2,
+  sendsFullBatch: fromVersion(2),
   /** A fenced producer stays fenced until it restarts. */
-  staysFenced: isSince2,
+  staysFenced: fromVersion(2),
   /** A transactional request fails if every attempt was refused. */
-  knowsRefusedRequests: isSince2,
+  knowsRefusedRequests: fromVersion(2),
 
   // Groups
   /** A consumer leaves the group after `max.poll.interval.ms` without a poll. */
-  leavesAfterSlowPoll: isSince2,
+  leavesAfterSlowPoll: fromVersion(2),
   /** A consumer that loses its membership finishes the records it has polled, and reports a failed save. */
-  finishesPolledRecords: isSince2,
+  finishesPolledRecords: fromVersion(2),
   /** Automatic saves send every position. */
-  savesAllPositions: isSince2,
+  savesAllPositions: fromVersion(2),
   /** A saved position carries its leader epoch. */
-  savesEpoch: isSince2,
+  savesEpoch: fromVersion(2),
   /** The coordinator recognises a restarted consumer, as a static or a new member. */
-  recognisesRestarts: isSince2,
+  recognisesRestarts: fromVersion(2),
   /** A newcomer extends the first rebalance. */
-  extendsFirstRebalance: isSince2,
+  extendsFirstRebalance: fromVersion(2),
   /** A rebalance ends at its deadline, whatever the heartbeat interval. */
-  endsJoinOnTime: isSince2,
+  endsJoinOnTime: fromVersion(2),
   /** A JoinGroup that is repeated while the group syncs starts no further rebalance. */
-  repeatsJoinReply: isSince2,
+  repeatsJoinReply: fromVersion(2),
   /** The rebalance timeout also removes members of the protocol `consumer`, and the note names it. */
-  expelsAfterRebalanceTimeout: isSince2,
+  expelsAfterRebalanceTimeout: fromVersion(2),
 }
 
-/** Rules that runs of versions 1 and 2 do not follow. */
+/** Behaviour that version 3 introduced. */
 export const since3 = {
   /** A batch without a reply keeps the later ones in the window of requests in flight, even if they have replies. */
-  keepsWindow: ({ rules }: Run): boolean => rules >= 3,
+  keepsWindow: fromVersion(3),
 }
 
-const isSince4 = ({ rules }: Run): boolean => rules >= 4
-
-/** Rules that runs of versions 1 to 3 do not follow. */
+/** Behaviour that version 4 introduced. */
 export const since4 = {
   /** A proposal ends only with its partition epoch, which the controller also ends when it refuses the proposal. */
-  endsProposalWithEpoch: isSince4,
+  endsProposalWithEpoch: fromVersion(4),
   /** A leader repeats a proposal with the broker epochs that its members had at first. */
-  repeatsSameProposal: isSince4,
+  repeatsSameProposal: fromVersion(4),
 }

@@ -130,7 +130,7 @@ function viewFollowers(
   const { leading, highWatermark, log } = replica
   if (leading === null) return []
   const now = elapsed(world.clock(broker), world.now)
-  const place = { config: world.config, rules: world.rules, elapsed: () => now }
+  const place = { config: world.config, labVersion: world.labVersion, elapsed: () => now }
   return leading.followers.map((follower) => {
     const { id, end, caughtUpAt } = follower
     const holdsBack = end <= highWatermark && end < log.length && isWaitedFor(self, replica, leading, follower, place)

@@ -7,7 +7,7 @@ import { acceptQuorum, prepareQuorum } from '../protocol/quorum.ts'
 import type { Paxos } from '../types.ts'
 
 export function quorumsOf({ config, servers }: StartContext<Paxos>): { promises: number; votes: number } {
-  const run = { config, rules: Infinity }
+  const run = { config, labVersion: Infinity }
   return { promises: prepareQuorum(run, servers.length), votes: acceptQuorum(run, servers.length) }
 }
 

@@ -5,7 +5,7 @@ import { givenState } from './given-state.ts'
 /** Both `env` and `world` have these fields. */
 interface Run {
   readonly config: PaxosConfig
-  readonly rules: number
+  readonly labVersion: number
 }
 
 /** All servers are acceptors, unless a given state names some. */

@@ -19,7 +19,7 @@ script:
   - { at: 10ms, title: All three logs hold two entries of term 1., say: n1 campaigns for term 2., do: { timeout: n1 } }
   - at: 500ms
     title: n1 leads, and has committed nothing.
-    say: It counts copies only of entries from its own term. So Ben’s read must wait too.
+    say: It counts copies only of entries from its own term. So Dev’s read must wait too.
     do: { read: x, via: n1, client: c2, mode: readIndex, as: waiting }
   - { at: 1s, title: Ada writes x = 1., do: { write: x = 1, via: n1, client: c1 } }
   - { when: entry 3 is committed, title: Her entry commits the two before it., say: Now n1 can answer the read. }

@@ -65,6 +65,7 @@ export const presets: readonly Preset<Raft>[] = [
     says: 'etcd’s defaults: pre-vote, check-quorum, forwarding, elections after 1–2 s, and requests that fail after 7 s.',
     source: 'etcd 3.5',
     config: { ...ETCD_RULES, ...etcdTimeouts() },
-    follows: (given, rules) => (since7.derivesTimeouts({ rules }) ? etcdTimeouts(given.electionTimeoutMin) : {}),
+    follows: (given, labVersion) =>
+      since7.derivesTimeouts({ labVersion }) ? etcdTimeouts(given.electionTimeoutMin) : {},
   },
 ]

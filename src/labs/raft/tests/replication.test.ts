@@ -8,7 +8,7 @@ import { EntryLog, makeEntry } from '../protocol/log/entry.ts'
 import { acknowledge, becomeReplicate, maySend, probe, reject, sent } from '../protocol/log/progress.ts'
 import { Cluster } from './cluster.testing.ts'
 
-const NEWEST = { rules: Number(lab.version) }
+const NEWEST = { labVersion: Number(lab.version) }
 
 const logOf = (...terms: number[]): EntryLog =>
   new EntryLog(terms.map((term, i) => makeEntry(i + 1, term, { type: 'noop' })))

@@ -12,8 +12,8 @@ import type { MembershipView } from './view-types.ts'
 
 /** Uses the same checks as the commands themselves (`membership.ts`, `transfer.ts`). */
 export function membershipOf(world: World<Raft>, leader: ProcessId, state: ServerState): MembershipView {
-  const { rules } = world
-  const place = { self: leader, config: world.configOf(leader), rules, peers: (role: string) => world.ids(role) }
+  const { labVersion } = world
+  const place = { self: leader, config: world.configOf(leader), labVersion, peers: (role: string) => world.ids(role) }
   const why = (request: ConfigRequest): string | null => changeRefusal(state, request, place)
   const one = (type: ConfigChange['type'], id: ProcessId) => why({ op: 'simple', changes: [{ type, id }] })
   return {

@@ -35,8 +35,8 @@ export function viewRecovery(world: World<Raft>, past: Partial<Seen> | undefined
     survivors: [],
   }
   if (up.some(hasMajority)) return view
-  const { config, rules } = world
-  const members = up.filter((id) => forceRefusal(stateOf(id), { self: id, config, rules }) === null)
+  const { config, labVersion } = world
+  const members = up.filter((id) => forceRefusal(stateOf(id), { self: id, config, labVersion }) === null)
   const gone = new Set(givenUp)
   const kept = [...promised].filter((one) => !gone.has(one))
   return {

@@ -25,7 +25,7 @@ function holders(tokens: readonly Token[], key: number, copies = 1): string[] {
       ] as const,
   )
   const circle = presentCircle(Object.fromEntries(members))
-  return [...clockwise(circle, placeOfPosition(key, SIZE), copies, { rules: Infinity })]
+  return [...clockwise(circle, placeOfPosition(key, SIZE), copies, { labVersion: Infinity })]
 }
 
 const walkFrom = (tokens: readonly Token[], key: number) => [

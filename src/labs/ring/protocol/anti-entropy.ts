@@ -4,7 +4,7 @@ import { isHealingOn } from './config.ts'
 import { mergeItems } from './disk.ts'
 import { mayRepair } from './failure-detection.ts'
 import type { RequestId, RingMessage } from './messages.ts'
-import { placement, type PlacementRules } from './placement.ts'
+import { placement, type PlacementInputs } from './placement.ts'
 import type { Durable, ServerState } from './state.ts'
 import type { Item, Segment, Shelf } from './store/shelf.ts'
 import { isRemoved } from './store/view.ts'
@@ -93,7 +93,7 @@ function sendItems(
 
 /** Per segment, a server's stored keys that both servers own according to its ring. */
 export function sharedLeaves(
-  at: PlacementRules,
+  at: PlacementInputs,
   { view, shelf }: Pick<Durable, 'view' | 'shelf'>,
   servers: readonly ProcessId[],
   self: ProcessId,
@@ -104,7 +104,7 @@ export function sharedLeaves(
     const all = coming === null || at.config.streamCopies ? owners : [...owners, ...coming]
     return all.includes(peer) && all.includes(self)
   }
-  const inputs = [view, at.config, at.rules, servers.length, self]
+  const inputs = [view, at.config, at.labVersion, servers.length, self]
   return shelf.segments.map((segment) => {
     if (segment.length === 0) return segment
     let known = sharedParts.get(segment)

@@ -1,5 +1,4 @@
-import type { Env, ProcessId } from '../../../kit/index.ts'
-import type { Versioned } from '../legacy/versions.ts'
+import type { Env, ProcessId, Versioned } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import { isLastWrite } from './config.ts'
 import { keyPlace } from './placement.ts'

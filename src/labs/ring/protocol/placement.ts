@@ -1,5 +1,4 @@
-import { copiesOf, type Env, type ProcessId } from '../../../kit/index.ts'
-import type { Versioned } from '../legacy/versions.ts'
+import { copiesOf, type Env, type ProcessId, type Versioned } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import type { RingConfig } from './config.ts'
 import { hashFunctions } from './hash/functions.ts'
@@ -23,13 +22,13 @@ export function keyPlace(config: RingConfig, key: string): number {
 }
 
 /** The inputs to key placement, available on both `env` and `world`. */
-export interface PlacementRules extends Versioned {
+export interface PlacementInputs extends Versioned {
   readonly config: RingConfig
 }
 
 /** `servers` lists every server that has ever existed, in order. */
 export function placement(
-  at: PlacementRules,
+  at: PlacementInputs,
   view: RingView,
   servers: readonly ProcessId[],
   key: string,
@@ -58,12 +57,12 @@ export function standIns(view: RingView, place: number, owners: readonly Process
   return rest.filter((id) => !owners.includes(id) && view[id]?.status === 'normal')
 }
 
-function onRing(at: PlacementRules, view: RingView, place: number): Placement {
+function onRing(at: PlacementInputs, view: RingView, place: number): Placement {
   const owners = copies(at, presentCircle(view), place)
   return { owners, coming: isChanging(view) ? copies(at, comingCircle(view), place) : null }
 }
 
-function copies(at: PlacementRules, circle: Circle, place: number): readonly ProcessId[] {
+function copies(at: PlacementInputs, circle: Circle, place: number): readonly ProcessId[] {
   const { n, mistakes } = at.config
   if (mistakes.moduloPlacement) return byModulo(circle, hashAt(place, givenRing(at.config)?.size), n)
   if (mistakes.tokensNotServers) return nextTokens(circle, place, n)
@@ -74,7 +73,7 @@ function copies(at: PlacementRules, circle: Circle, place: number): readonly Pro
 export const siteRack = (site: number): string => `site ${site + 1}`
 
 /** Walks clockwise, and takes each server whose site still lacks a copy (Cassandra, `NetworkTopologyStrategy`). */
-function bySite(at: PlacementRules, circle: Circle, place: number): ProcessId[] {
+function bySite(at: PlacementInputs, circle: Circle, place: number): ProcessId[] {
   const lacking = new Map(copiesOf(at.config).map((count, site) => [siteRack(site), count]))
   return clockwise(circle, place, circle.servers.length, at).filter((id) => {
     const rack = circle.servers.find(({ name }) => name === id)?.rack ?? siteRack(0)

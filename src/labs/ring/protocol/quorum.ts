@@ -1,6 +1,6 @@
-import type { ProcessId } from '../../../kit/index.ts'
-import { since9, type Versioned } from '../legacy/versions.ts'
-import type { Placement, PlacementRules } from './placement.ts'
+import type { ProcessId, Versioned } from '../../../kit/index.ts'
+import { since9 } from '../legacy/versions.ts'
+import type { Placement, PlacementInputs } from './placement.ts'
 import type { Asked, Request } from './state.ts'
 import { numberQuotas, type Quota, type SiteOf, totalOf, within } from './levels.ts'
 
@@ -9,7 +9,7 @@ import { numberQuotas, type Quota, type SiteOf, totalOf, within } from './levels
  * reach a write's quota, so the smaller count applies (ScyllaDB, `docs/dev/topology-over-raft.md`). A level also
  * needs one more answer for each pending owner.
  */
-export function countOf(request: Request, at: PlacementRules, siteOf: SiteOf) {
+export function countOf(request: Request, at: PlacementInputs, siteOf: SiteOf) {
   const isRead = request.type === 'get'
   const heard = isRead ? request.asked.filter(({ server }) => request.answers.has(server)) : request.acks
   const rings = isRead || request.coming === null ? [request.owners] : [request.owners, request.coming]

@@ -8,7 +8,7 @@ const KEYS = 500
 /** The first owner of the key at each of these places. */
 function ownersAmong(ids: readonly ProcessId[], places: readonly number[], world: World<Ring>, isModulo: boolean) {
   const config = { ...world.config, n: 1, mistakes: { ...world.config.mistakes, moduloPlacement: isModulo } }
-  const at = { config, rules: world.rules }
+  const at = { config, labVersion: world.labVersion }
   const view = ringOf(ids, config)
   return places.map((place) => placement(at, view, ids, '', place).owners[0])
 }

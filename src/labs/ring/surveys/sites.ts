@@ -23,7 +23,7 @@ const setOf = (owners: readonly string[]): string => owners.toSorted().join()
 /** The first key of each set of owners. All rows of a table ask about the same ring. */
 function ownerSets(world: World<Ring>) {
   const view = commonView(world)
-  const ring = JSON.stringify([view, world.config, world.rules])
+  const ring = JSON.stringify([view, world.config, world.labVersion])
   if (placed.ring !== ring) {
     placed = { ring, sets: new Map() }
     const count = new Set(rangesOf(world).map(({ owners }) => setOf(owners))).size

@@ -3,7 +3,7 @@ import { ms } from '../../../base/units.ts'
 import { isLater, mergeLast, NOTHING, type Version, write, writeLast } from '../protocol/store/versions.ts'
 import { quietRing } from './quiet-ring.testing.ts'
 
-const NOW = { rules: 4 }
+const NOW = { labVersion: 4 }
 const version = (value: string | null, by: string, stamp = 7): Version => ({ dot: { by, n: 1 }, value, stamp })
 
 describe('Where the last write wins', () => {

@@ -64,7 +64,7 @@ export function viewChange(
     byModulo:
       parts.some((one) => one.type === 'move') || held || isReplacement
         ? null
-        : transfersBetween({ rules: world.rules, config: modulo }, rings, ids, keys),
+        : transfersBetween({ labVersion: world.labVersion, config: modulo }, rings, ids, keys),
   }
 }
 

@@ -65,7 +65,7 @@ export function observe(world: World<Ring>, window: Window, past?: Pick<Seen, 's
     givenSize: givenRing(config)?.size,
     ...viewQuorums(world),
     lastWrite: isLastWrite(config),
-    rules: world.rules,
+    labVersion: world.labVersion,
     sloppy: isSloppy(config),
     servers,
     circle,

@@ -9,7 +9,7 @@ import type { KeyView, RingLabView } from './view-types.ts'
 type Standing = 'current' | 'behind' | 'concurrent' | 'missing'
 
 /** The conflict resolution rule. */
-export type Order = Pick<RingLabView, 'lastWrite' | 'rules'>
+export type Order = Pick<RingLabView, 'lastWrite' | 'labVersion'>
 
 export const copyOf = (key: KeyView, server: ProcessId): Versions | null =>
   key.copies.find((copy) => copy.server === server && copy.hintFor === null)?.versions ?? null

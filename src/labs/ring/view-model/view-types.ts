@@ -23,7 +23,7 @@ export interface RingLabView {
   sites: readonly ({ servers: readonly ProcessId[] } & Record<Use, readonly Quota[]>)[] | null
   lastWrite: boolean
   /** The run's lab version, which determines tie-breaking under last write wins. */
-  rules: number
+  labVersion: number
   sloppy: boolean
   servers: readonly ServerView[]
   /** Token ownership in the most common ring view; null if placement does not use tokens. */

@@ -97,8 +97,8 @@ export class DatabaseSettings {
     says: 'CREATE TABLE and INSERT statements for up to 4 tables. They replace the table of `rows`.',
     source: 'this lab',
     live: false,
-    refusal({ schema }, rules = Infinity) {
-      const problem = schemaProblem(schema, { rules })
+    refusal({ schema }, labVersion = Infinity) {
+      const problem = schemaProblem(schema, { labVersion })
       return problem === null ? null : `Statement ${(problem.line ?? 0) + 1}: ${problem.message}.`
     },
   })

@@ -156,7 +156,7 @@ class StandIn implements Server {
     const recorder: Partial<DrawingEnv> = {
       self: env.self,
       config: env.config,
-      rules: env.rules,
+      labVersion: env.labVersion,
       peers: (role) => env.peers(role),
       elapsed: () => env.elapsed(),
       now: () => read('now'),

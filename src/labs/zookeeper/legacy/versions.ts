@@ -1,12 +1,9 @@
-/** The rules version of a run. Both `env` and `world` have it. */
-interface Run {
-  readonly rules: number
-}
+import { fromVersion } from '../../../kit/index.ts'
 
 /** Behaviour that version 2 introduced. A run keeps the version it was created with. */
 export const since2 = {
   /** A looking server sends its vote as soon as a peer connects (`QuorumCnxManager.SendWorker.run`). */
-  votesOnConnect: (run: Run) => run.rules >= 2,
+  votesOnConnect: fromVersion(2),
   /** The console has `help`, and tells a mistyped command from one that is not modelled. */
-  consoleHelps: (run: Run) => run.rules >= 2,
+  consoleHelps: fromVersion(2),
 }

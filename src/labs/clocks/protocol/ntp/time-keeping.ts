@@ -28,7 +28,7 @@ export interface Origin {
 /** Both `env` and `world` have these fields. */
 interface Run {
   readonly config: ClocksConfig
-  readonly rules: number
+  readonly labVersion: number
 }
 
 interface Request extends Origin {

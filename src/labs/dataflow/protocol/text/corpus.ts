@@ -24,11 +24,12 @@ export interface Corpus {
 
 const parsed = new Map<string, { corpus: Corpus; isSpread: boolean }>()
 
-export const scannerOf = (run: { readonly rules: number }): typeof scan => (since2.segmentsWords(run) ? scan : scanV1)
+export const scannerOf = (run: { readonly labVersion: number }): typeof scan =>
+  since2.segmentsWords(run) ? scan : scanV1
 const wordsIn = (tokens: readonly { word: string }[]): string[] => tokens.map(({ word }) => word)
 
 /** An empty text stands for the poem. */
-export function corpusOf(run: { readonly config: { readonly text: string }; readonly rules: number }): Corpus {
+export function corpusOf(run: { readonly config: { readonly text: string }; readonly labVersion: number }): Corpus {
   const { text } = run.config
   const scanner = scannerOf(run)
   const isSpread = since2.spreadsText(run)
@@ -47,7 +48,7 @@ export function corpusOf(run: { readonly config: { readonly text: string }; read
   return corpus
 }
 
-export const poem = (): Corpus => corpusOf({ config: { text: '' }, rules: Infinity })
+export const poem = (): Corpus => corpusOf({ config: { text: '' }, labVersion: Infinity })
 
 /** Keeps the text's own lines if they are few and short. Otherwise cuts it into lines with equally many words. */
 function linesOf(text: string, scanner: typeof scan): string[] {

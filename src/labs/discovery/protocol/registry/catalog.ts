@@ -80,7 +80,7 @@ export const fooRows = ({ rows, lostMachines }: Catalog): Row[] =>
     .filter(({ service }) => service === 'foo')
     .map((row): Row => (lostMachines.includes(row.machine) ? { ...row, status: 'critical' } : row))
 
-export function apply(before: Catalog, change: Change, run: { rules: number }): Catalog {
+export function apply(before: Catalog, change: Change, run: { labVersion: number }): Catalog {
   if (change.type === 'save') return { ...before, snapshot: { ...before, snapshot: null } }
   if (change.type === 'restore') {
     const { snapshot, syncs, restores } = before

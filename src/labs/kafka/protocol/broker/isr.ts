@@ -7,7 +7,7 @@ import type { Kafka } from '../../types.ts'
 import { answerFetches, answerWrites } from './replies.ts'
 
 /** The part of `Env` that an observer can provide too. */
-type Clocked = Pick<Env<Kafka>, 'config' | 'elapsed' | 'rules'>
+type Clocked = Pick<Env<Kafka>, 'config' | 'elapsed' | 'labVersion'>
 
 /* A leader maintains the ISR and the high watermark. */
 

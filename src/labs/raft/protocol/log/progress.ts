@@ -1,5 +1,5 @@
-import type { Micros, ProcessId } from '../../../../kit/index.ts'
-import { since4, type Versioned } from '../../legacy/versions.ts'
+import type { Micros, ProcessId, Versioned } from '../../../../kit/index.ts'
+import { since4 } from '../../legacy/versions.ts'
 import type { Snapshot } from '../snapshots/snapshot-value.ts'
 
 /**

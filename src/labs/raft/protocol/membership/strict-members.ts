@@ -16,7 +16,7 @@ import { type Identity, isSameIdentity } from './identity.ts'
 /** Such a server serves only dirty reads, and cannot be forced into a new cluster. */
 export const isStrictLearner = (
   { config }: ServerState,
-  place: Pick<Place<Raft>, 'self' | 'config' | 'rules'>,
+  place: Pick<Place<Raft>, 'self' | 'config' | 'labVersion'>,
 ): boolean => since7.hasStrictMembers(place) && config.learners.includes(place.self)
 
 /** etcd's `BootstrapTimeoutEffective`. */

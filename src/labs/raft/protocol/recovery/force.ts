@@ -1,5 +1,5 @@
-import type { Env, Place, ProcessId } from '../../../../kit/index.ts'
-import { since8, type Versioned } from '../../legacy/versions.ts'
+import type { Env, Place, ProcessId, Versioned } from '../../../../kit/index.ts'
+import { since8 } from '../../legacy/versions.ts'
 import type { Raft } from '../../types.ts'
 import { applyCommitted } from '../commit.ts'
 import { lastIndex, makeEntry } from '../log/entry.ts'
@@ -54,7 +54,10 @@ export function withFlushedCommit(self: ServerState, disk: Stable, run: Versione
 }
 
 /** etcd panics if it is forced from a learner, because no voter is left. */
-export function forceRefusal(self: ServerState, place: Pick<Place<Raft>, 'self' | 'config' | 'rules'>): string | null {
+export function forceRefusal(
+  self: ServerState,
+  place: Pick<Place<Raft>, 'self' | 'config' | 'labVersion'>,
+): string | null {
   if (!membersOf(self.config).includes(place.self)) return 'it is no member'
   return isStrictLearner(self, place) ? 'it is a learner, and etcd can force a new cluster only from a voter' : null
 }

@@ -60,7 +60,9 @@ function withTally(route: RequestRoute, coordinator: ProcessId, world: World<Rin
   const found = open.find(({ operation }) => operation === route.operation)
   if (found === undefined) return route
   const request = asSaved(world, coordinator, found)
-  const count = countOf(request, { rules: world.rules, config: world.configOf(coordinator) }, (id) => siteOf(world, id))
+  const count = countOf(request, { labVersion: world.labVersion, config: world.configOf(coordinator) }, (id) =>
+    siteOf(world, id),
+  )
   const coming = request.type === 'put' ? request.coming : null
   return {
     ...route,

@@ -137,7 +137,9 @@ function markShortfall(asked: Asked, exchange: Exchange, world: World<Ring>, unt
   const counted = isRead
     ? { ...open, answers: new Map([...open.answers].filter(([one]) => heard.includes(one))) }
     : open
-  const { quotas } = countOf(counted, { rules: world.rules, config: world.configOf(on) }, (one) => siteOf(world, one))
+  const { quotas } = countOf(counted, { labVersion: world.labVersion, config: world.configOf(on) }, (one) =>
+    siteOf(world, one),
+  )
   const short = quotas.find(({ got, need }) => got < need) ?? quotas[0]
   if (short === undefined) return
   const targets = distinct([...exchange.sent.map(({ to }) => to), ...owners])

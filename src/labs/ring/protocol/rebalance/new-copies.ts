@@ -45,7 +45,7 @@ function advance(self: ServerState, copying: Copying, env: Env<Ring>): void {
 
 /** For each server, the items that it owns only because N has risen. */
 function newCopies({ disk }: ServerState, env: Env<Ring>): Map<ProcessId, Item[]> {
-  const before = { rules: env.rules, config: { ...env.config, n: disk.copies ?? env.config.n } }
+  const before = { labVersion: env.labVersion, config: { ...env.config, n: disk.copies ?? env.config.n } }
   const parcels = new Map<ProcessId, Item[]>()
   for (const item of items(disk.shelf)) {
     const [former = [], present = []] = [before, env].map((at) => {

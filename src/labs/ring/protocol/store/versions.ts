@@ -1,5 +1,5 @@
-import { since4, since7, type Versioned } from '../../legacy/versions.ts'
-import { utf8 } from '../../../../kit/index.ts'
+import { since4, since7 } from '../../legacy/versions.ts'
+import { utf8, type Versioned } from '../../../../kit/index.ts'
 
 /**
  * A replica's state for one key: the versions that nothing has superseded (siblings), and a version vector of every

@@ -1,6 +1,6 @@
-import { mix, mixString, mixValue, type ProcessId } from '../../../../kit/index.ts'
+import { mix, mixString, mixValue, type ProcessId, type Versioned } from '../../../../kit/index.ts'
 import { racksFirst } from '../../legacy/v3-placement.ts'
-import { since4, type Versioned } from '../../legacy/versions.ts'
+import { since4 } from '../../legacy/versions.ts'
 import { hashFunctions } from '../hash/functions.ts'
 import { type HashName, position } from '../hash/hash-function.ts'
 import { Points } from '../partition/points.ts'

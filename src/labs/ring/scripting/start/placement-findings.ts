@@ -19,7 +19,9 @@ export function placementFindings(
   if (positions.length === 0) return []
   const circle = presentCircle(ringOf(servers, config))
   const owners = keys.map(([key, at]) => {
-    const [first = '', ...rest] = clockwise(circle, keyPlace(config, key), Math.max(3, config.n), { rules: Infinity })
+    const [first = '', ...rest] = clockwise(circle, keyPlace(config, key), Math.max(3, config.n), {
+      labVersion: Infinity,
+    })
     return [
       key === `${at}` ? key : `${key} (at ${at})`,
       `${first} (at ${firstFrom(at, positions.flat())})`,

@@ -11,7 +11,9 @@ const MOST_KEYS = 4
 const MOST_ROWS = 20
 
 const ownersOf = (key: string, { servers, config }: StartContext<Ring>): ProcessId[] =>
-  clockwise(presentCircle(ringOf(servers, config)), keyPlace(config, key), config.n, { rules: Infinity }).toSorted()
+  clockwise(presentCircle(ringOf(servers, config)), keyPlace(config, key), config.n, {
+    labVersion: Infinity,
+  }).toSorted()
 
 export function hintFindings({ versions }: RingStart, context: StartContext<Ring>): StartFinding<Ring>[] {
   const sentences = versions.flatMap(({ server, key, value }) => {

@@ -27,7 +27,7 @@ function both(ring: RingView) {
   const circle = presentCircle(ring)
   return {
     picture: viewCircle(circle, ids),
-    lookup: (at: number) => ids.indexOf(clockwise(circle, at, 1, { rules: 4 })[0] ?? ''),
+    lookup: (at: number) => ids.indexOf(clockwise(circle, at, 1, { labVersion: 4 })[0] ?? ''),
   }
 }
 

@@ -3,8 +3,8 @@ import { merge, NOTHING, type Versions, write } from '../../protocol/store/versi
 import type { KeyView } from '../../view-model/view-types.ts'
 import { standingOf } from '../../view-model/standing.ts'
 
-const SIBLINGS = { lastWrite: false, rules: 4 }
-const LAST = { lastWrite: true, rules: 4 }
+const SIBLINGS = { lastWrite: false, labVersion: 4 }
+const LAST = { lastWrite: true, labVersion: 4 }
 
 /** Compares the copies on n1, n2 and so on. Null means no copy. */
 function standings(states: readonly (Versions | null)[], order = SIBLINGS): string[] {

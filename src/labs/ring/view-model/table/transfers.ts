@@ -1,6 +1,6 @@
 import type { ProcessId } from '../../../../kit/index.ts'
 import { type Deliveries } from '../../checks/monitors/deliveries.ts'
-import { placement, type PlacementRules } from '../../protocol/placement.ts'
+import { placement, type PlacementInputs } from '../../protocol/placement.ts'
 import { distinct } from '../../protocol/quorum.ts'
 import type { RingView } from '../../protocol/store/view.ts'
 import { copyOf } from '../standing.ts'
@@ -8,7 +8,7 @@ import type { KeyView, RingLabView, Transfer } from '../view-types.ts'
 
 /** The copies that get a new server between two rings. */
 export function transfersBetween(
-  rules: PlacementRules,
+  rules: PlacementInputs,
   rings: readonly [RingView, RingView],
   ids: readonly ProcessId[],
   keys: readonly KeyView[],
@@ -25,7 +25,7 @@ export function transfersBetween(
 
 /** The copies that their owners lacked when a server was removed. */
 export function copiesToRestore(
-  rules: PlacementRules,
+  rules: PlacementInputs,
   ring: RingView,
   keys: readonly KeyView[],
   held: NonNullable<Deliveries['held']>,

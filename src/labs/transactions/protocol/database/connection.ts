@@ -1,4 +1,5 @@
-import { type Run, since3 } from '../../legacy/versions.ts'
+import type { Versioned } from '../../../../kit/index.ts'
+import { since3 } from '../../legacy/versions.ts'
 import type { Method, Request, TransactionId } from './store/types.ts'
 import { needsTransaction, type Modes, type Sql } from './sql/syntax.ts'
 import { type Answers, computed, isSkipped, SKIPPED } from './statements/computed.ts'
@@ -33,7 +34,7 @@ export interface Sending {
   readonly session: string
   readonly statement: Statement
   readonly method: Method
-  readonly run: Run
+  readonly run: Versioned
   /** Why the statement is invalid, or null. */
   readonly problem: string | null
   /** The earlier answers of a transaction. */

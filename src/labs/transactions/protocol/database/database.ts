@@ -41,7 +41,7 @@ export const database: Process<Database, DatabaseState> = {
   copy: (self) => ({ ...self, store: copyStore(self.store) }),
 }
 
-export function recover(durable: Database['durable'] | null, env: Pick<DatabaseEnv, 'config' | 'rules'>) {
+export function recover(durable: Database['durable'] | null, env: Pick<DatabaseEnv, 'config' | 'labVersion'>) {
   if (!since2.followsPostgres(env)) return v1.recover(durable, env.config)
   const fresh = openStore(env.config, env)
   const store = durable !== null && 'tuples' in durable ? reopen(fresh.catalog, durable) : fresh

@@ -1,4 +1,5 @@
-import { NEWEST, type Run } from '../../legacy/versions.ts'
+import type { Versioned } from '../../../../kit/index.ts'
+import { NEWEST } from '../../legacy/versions.ts'
 import { type Connection, newConnection, recordOutcome, route } from './connection.ts'
 import { findRunning, waitsFor } from './store/locks.ts'
 import { type InitialData, openStore } from './store/store.ts'
@@ -31,7 +32,7 @@ export interface Replay {
 }
 
 /** Runs a plan on a new database, without a network. As with *Run next*, a session that waits sends the rest later. */
-export function replay(plan: StatementOrder, rules: Rules, data: InitialData, run: Run = NEWEST): Replay {
+export function replay(plan: StatementOrder, rules: Rules, data: InitialData, run: Versioned = NEWEST): Replay {
   const player = new Player(plan, rules, openStore(data, run), run)
   const unsent = [...plan.keys()]
   for (;;) {
@@ -47,12 +48,12 @@ class Player {
   readonly events: TransactionEvent[] = []
   readonly #plan: StatementOrder
   readonly #rules: Rules
-  readonly #run: Run
+  readonly #run: Versioned
   readonly #connections = new Map<string, Connection>()
   /** The step that each transaction awaits an answer to. */
   readonly #pending = new Map<TransactionId, number>()
 
-  constructor(plan: StatementOrder, rules: Rules, store: Store, run: Run) {
+  constructor(plan: StatementOrder, rules: Rules, store: Store, run: Versioned) {
     this.#run = run
     this.#plan = plan
     this.#rules = rules

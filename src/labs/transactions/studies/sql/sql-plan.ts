@@ -58,7 +58,11 @@ export function planSql({ texts, rows, ignoresConstraints = false }: SqlRequest,
     add('note', 'no transaction is begun, so one begins here, as in Oracle', at),
   )
   for (const at of ignoresConstraints ? setup.filter(needsEnforcing) : [])
-    add('problem', 'this run has earlier rules, without foreign keys and GENERATED ALWAYS; open the lab afresh', at)
+    add(
+      'problem',
+      'this run follows an earlier version of the lab, without foreign keys and GENERATED ALWAYS; open the lab afresh',
+      at,
+    )
   for (const { at, text } of standInProblems([...setup, ...steps])) add('problem', text, at)
   const rowsProblem = problemOfRows(rows.trim())
   if (rowsProblem !== null) add('problem', `Rows: ${rowsProblem}`)

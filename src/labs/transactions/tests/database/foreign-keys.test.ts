@@ -100,7 +100,7 @@ describe('the constraints of version 2 of the transactions lab', () => {
       const { ignoresConstraints } = runPlan({ plan: '' }, version)
       return planSql({ texts: { T1: race(JOIN, DISSOLVE) }, rows: '', ignoresConstraints }, 1000).problems
     })
-    expect(problems).toEqual([[expect.stringContaining('line 3: this run has earlier rules')], []])
+    expect(problems).toEqual([[expect.stringContaining('line 3: this run follows an earlier version')], []])
   })
 
   it('do not keep a scenario file from running', async () => {

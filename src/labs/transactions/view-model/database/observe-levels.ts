@@ -1,4 +1,4 @@
-import type { World } from '../../../../kit/index.ts'
+import type { World, Versioned } from '../../../../kit/index.ts'
 import { emptyHistory, initialRows, remember } from '../../protocol/database/history.ts'
 import { outcomeText, rowText, shownText } from '../../narration/database/words.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
@@ -11,7 +11,6 @@ import { statementProblem } from '../../protocol/database/statements/read.ts'
 import { type Answer, LEVELS } from '../../protocol/database/statements/statement.ts'
 import type { Database } from '../../types.ts'
 import type { LevelView } from '../view-types.ts'
-import type { Run } from '../../legacy/versions.ts'
 import { anomalyIn } from './graph-view.ts'
 import { sessionState } from './states.ts'
 import { valueOf } from './rows-view.ts'
@@ -40,7 +39,7 @@ export function sentPlan(world: World<Database>): StatementOrder | null {
 
 type Isolation = Pick<Rules, 'method' | 'level'>
 
-export function replayAt(plan: StatementOrder, isolation: Isolation, config: TransactionsConfig, run?: Run) {
+export function replayAt(plan: StatementOrder, isolation: Isolation, config: TransactionsConfig, run?: Versioned) {
   const { store, turns, events } = replay(
     plan,
     { ...isolation, overrideLevel: true, trigger: config.trigger },

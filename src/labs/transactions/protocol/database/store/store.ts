@@ -1,5 +1,6 @@
+import type { Versioned } from '../../../../../kit/index.ts'
 import { withoutUnenforced } from '../../../legacy/v2.ts'
-import { NEWEST, type Run, since3 } from '../../../legacy/versions.ts'
+import { NEWEST, since3 } from '../../../legacy/versions.ts'
 import { DEFAULT_CATALOG, define, NO_TABLES } from '../sql/catalog.ts'
 import { caught, SqlError, unsupported } from '../sql/errors.ts'
 import { parseSql, splitStatements } from '../sql/parse.ts'
@@ -24,7 +25,7 @@ export interface InitialData {
 const opened = new Map<string, Store>()
 
 /** A new store. Throws `SqlError` if the schema is invalid; the setting refuses such a schema. */
-export function openStore({ rows, schema = '' }: InitialData, run: Run = NEWEST): Store {
+export function openStore({ rows, schema = '' }: InitialData, run: Versioned = NEWEST): Store {
   const name = schema === '' ? `rows ${rows}` : `${since3.enforcesConstraints(run)} ${schema}`
   if (opened.size > 20) opened.clear()
   const inserts = (): Step[] =>
@@ -35,7 +36,7 @@ export function openStore({ rows, schema = '' }: InitialData, run: Run = NEWEST)
   return copyStore(store)
 }
 
-export function schemaProblem(schema: string, run: Run): SqlError | null {
+export function schemaProblem(schema: string, run: Versioned): SqlError | null {
   const store = caught(() => openStore({ rows: '', schema }, run))
   return store instanceof SqlError ? store : null
 }
@@ -51,7 +52,7 @@ interface Step {
  * key applies from its own place on, because a dump fills its tables in any order first. The `line` of an error is the
  * position of its statement.
  */
-export function setUp(texts: readonly string[], run: Run = NEWEST): Store {
+export function setUp(texts: readonly string[], run: Versioned = NEWEST): Store {
   let catalog = NO_TABLES
   const steps: (Step & { table: string })[] = []
   for (const [i, text] of texts.entries()) {
@@ -70,7 +71,7 @@ export function setUp(texts: readonly string[], run: Run = NEWEST): Store {
   return filled(catalog, steps)
 }
 
-function afterDefinition(catalog: Catalog, sql: Sql, run: Run): Catalog {
+function afterDefinition(catalog: Catalog, sql: Sql, run: Versioned): Catalog {
   if (isDefinition(sql)) return define(catalog, since3.enforcesConstraints(run) ? sql : withoutUnenforced(sql))
   if (isData(sql)) return catalog
   throw unsupported('expected CREATE TABLE, CREATE INDEX or INSERT')
