@@ -131,6 +131,7 @@ export type {
 export type { MenuAction, ProcessMenu } from '../features/controls/menu.ts'
 export type { Fault, FaultKind } from '../features/situation/fault.ts'
 export { casesOver, chooseHeadline } from '../features/situation/headline-cases.ts'
+export { headlines, type Reason } from '../features/situation/headlines.ts'
 export { faultKindsText } from '../features/situation/fault-kinds.ts'
 export { joinSentences } from '../features/situation/sentences.ts'
 export { whatHappened } from '../features/situation/what-happened.ts'
@@ -145,7 +146,7 @@ export {
   timerOf,
   withSetting,
 } from '../features/situation/faults.ts'
-export type { Headline, Situate, Situation } from '../features/situation/situation.ts'
+export { type Headline, isUnderWay, type Situate, type Situation } from '../features/situation/situation.ts'
 export type { Phase } from '../features/situation/phase.ts'
 export {
   actionPhase,
@@ -160,6 +161,7 @@ export type {
   Suggest,
   Suggestion,
   SuggestionContext,
+  Suggestions,
   ToldEvent,
 } from '../features/situation/suggestion.ts'
 export type {
@@ -173,6 +175,7 @@ export type { CutContents, CutCount, CutEvent, CutModel, CutReport } from '../fe
 export { isInSite, noServerRuns } from '../features/conditions/common-predicates.ts'
 export type { LabFindings, LabOutcomes, ServerFact } from '../features/conditions/findings.ts'
 export type { LabConsole } from '../features/definition/console.ts'
+export { resultsOf } from '../features/outcome/results-of.ts'
 export { amountOf, timeOf } from '../features/outcome/amounts.ts'
 export type { LabResults, Played, RunResult } from '../features/outcome/result.ts'
 export { otherLoss } from '../features/what-if/model.ts'
@@ -218,7 +221,8 @@ export { isLostTrip } from '../features/cause/sketch.ts'
 export type { Inquiry, MarkLook, Noted, Requested, Trace, Trip } from '../features/cause/sketch.ts'
 export { defineFacts } from '../features/narration/fact.ts'
 export { names, verb } from '../features/narration/list-of.ts'
-export type { Sentence } from '../features/narration/sentence.ts'
+export { say, type Sentence, turn } from '../features/narration/sentence.ts'
+export { byType, linesByType } from '../features/narration/by-type.ts'
 export type { Fallen, Flying, WorldView } from '../features/narration/world-view.ts'
 export { roleStudy } from '../features/rules/play-role.ts'
 export type { Cell as RoleCell, Role } from '../features/rules/role-play.ts'
@@ -284,7 +288,7 @@ export { defineMistakes, hasMistake } from './mistakes.ts'
 export { choice, count, defaultsOf, duration, listSettings, settingsOf, text, toggle } from './settings.ts'
 export type { ConfigOf } from './settings.ts'
 export { wholeNumbers } from '../features/controls/setting-control.ts'
-export { capitalize, lines, listOf, percent, plural, say } from './text.ts'
+export { capitalize, lines, listOf, percent, plural } from './text.ts'
 export { type CommonParts, labWithVariants, variant } from './variants.ts'
 export { act, clientBeside, invoke, serverVerb, type VerbResult, withServer } from './verbs.ts'
 

@@ -1,15 +1,6 @@
 import { startsWithName } from '../base/names.ts'
-import type { ProcessId } from '../kernel/types.ts'
-import type { Sentence, Tone } from '../features/narration/sentence.ts'
 
 export { listOf } from '../features/narration/list-of.ts'
-
-/** A sentence for the story of a run. `about` lists the processes that it mentions. */
-export const say = (text: string, about: readonly ProcessId[], tone: Tone = 'plain'): Sentence => ({
-  text,
-  about,
-  tone,
-})
 
 /** A count with its noun: `1 key`, `2 keys`, `3 entries`. */
 export const plural = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`

@@ -26,15 +26,16 @@ export async function loadOutcomeParts(lab: AnyLab): Promise<OutcomeParts> {
 /** What came of the run up to the timeline's moment, with people's names as on the page. */
 export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
   const { lab, world, witness } = timeline
-  const { situate = () => ({ state: 'calm', text: '', subject: null, suggestions: [] }), results } = parts
-  const { view, context, situation } = situationNow(timeline, { situate, inputs: {}, selected: null, window: {} })
+  const { situate = () => ({ state: 'calm', text: '', subject: null }), results } = parts
+  const narrator = { situate, inputs: {}, selected: null, window: {} }
+  const { view, context, situation, ownHeadline } = situationNow(timeline, narrator)
   return withNames(namerOf(lab, world), () => {
     const isKnown = ({ seq }: { seq: number }) => seq <= timeline.seq
     const lines = (witness.near ?? timeline.chronicle).stories.filter(isKnown)
     const operations = timeline.chronicle.history.records.filter(({ callSeq }) => callSeq <= timeline.seq)
     const actions = actionsSoFar(timeline)
     const since = actions[0]?.at ?? lab.defaults.opensAt
-    const played = { world, view, context, situation, actions, since, lines, operations }
+    const played = { world, view, context, situation, ownHeadline, actions, since, lines, operations }
     const found = [
       ...requestResults(timeline, situation.state === 'stuck'),
       lostWrites(timeline),
@@ -42,10 +43,10 @@ export function outcomeOf(timeline: Timeline, parts: OutcomeParts): RunOutcome {
       rules(context.violations),
       unpromisedRules(witness.watched(), context.violations, world.now),
       runningServers(world),
-      ...(results?.(played) ?? []),
+      ...(results?.(played) ?? []).map((one) => one && { at: world.now, ...one }),
     ].flatMap((one) => one || [])
     if (situation.text === '') return worstFirst(found)
-    const mayBeStuck = situation.id === WHAT_HAPPENED && situate(view, context).state === 'stuck'
+    const mayBeStuck = situation.id === WHAT_HAPPENED && ownHeadline.state === 'stuck'
     return worstFirst([...found, headline(situation, mayBeStuck, found, world.now)])
   })
 }

@@ -3,8 +3,8 @@ import { latestAnswers } from '../../check/answers/answers.ts'
 import { namerOf } from '../../features/narration/namer.ts'
 import type { Viewer } from '../../features/pace/stretch.ts'
 import { happened } from '../../features/situation/happened.ts'
-import { headlineOf, type ShownHeadline } from '../../features/situation/headline.ts'
-import type { Situate, Situation } from '../../features/situation/situation.ts'
+import { headlineOf } from '../../features/situation/headline.ts'
+import type { Situate } from '../../features/situation/situation.ts'
 import type { SuggestionContext } from '../../features/situation/suggestion.ts'
 import { withinLimits } from '../../features/situation/what-happened.ts'
 import type { Timeline } from '../timeline/timeline.ts'
@@ -16,15 +16,15 @@ export interface Narrator extends Viewer {
 }
 
 /** The situation and the headline that the page would show at the timeline's moment. */
-export function situationNow(
-  timeline: Timeline,
-  narrator: Narrator,
-): { view: unknown; context: SuggestionContext; situation: Situation; headline: ShownHeadline } {
+export function situationNow(timeline: Timeline, narrator: Narrator) {
   const { lab, world, chronicle } = timeline
   const view = lab.observe(world, narrator.window, chronicle)
   const context = contextNow(timeline, narrator)
-  const situation = withNames(namerOf(lab, world), () => withinLimits(narrator.situate(view, context), context))
-  return { view, context, situation, headline: headlineOf(situation, context) }
+  const told = withNames(namerOf(lab, world), () => {
+    const ownHeadline = narrator.situate(view, context)
+    return { ownHeadline, situation: withinLimits(ownHeadline, context) }
+  })
+  return { view, context, ...told, headline: headlineOf(told.situation, context) }
 }
 
 /** What has happened by the timeline's moment, with people's names as on the page. */

@@ -6,7 +6,7 @@ import type { LabTypes, Link, LinkSettings, MessageId, ProcessId, ProcessSetup, 
 import { configChange, diskChange, linkChange, workloadChange } from './change-words.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { betweenText, cutInBrief, endsOf, linkText } from './link-text.ts'
-import type { Sentence, Tone } from './sentence.ts'
+import { say, type Sentence } from './sentence.ts'
 import type { Settings } from '../definition/run-settings.ts'
 import { hasSites, namesBySite } from '../sites/sites.ts'
 import type { Simulation } from '../../kernel/simulation.ts'
@@ -242,8 +242,6 @@ type Places = Pick<World<LabTypes>, 'processes' | 'cuts' | 'sites'>
 
 /** A command's sentence without its actor. */
 const did = (text: string, about: readonly ProcessId[]): Sentence => say(text, about, 'plain')
-
-const say = (text: string, about: readonly ProcessId[], tone: Tone): Sentence => ({ text, about, tone })
 
 const healedText = (links: readonly Link[], world: Places): string =>
   world.cuts().length === 0 ? 'healed the network' : `healed ${linkText(links, world.processes, world.sites)}`

@@ -31,3 +31,13 @@ export interface Sentence {
 }
 
 export type Tone = 'plain' | 'good' | 'bad' | 'user'
+
+/** A sentence for the story of a run. `about` lists the processes that it mentions. */
+export const say = (text: string, about: readonly ProcessId[], tone: Tone = 'plain'): Sentence => ({
+  text,
+  about,
+  tone,
+})
+
+/** Makes a sentence a turning point of the chain below the headline, which tells it in the words of `brief`. */
+export const turn = (brief: string, sentence: Sentence): Sentence => ({ ...sentence, brief, isTurn: true })

@@ -4,7 +4,7 @@ import type { Event, EventOf } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId, World } from '../../kernel/types.ts'
 import type { AnyLab } from '../definition/definition.ts'
 import { refusalText } from './common-story.ts'
-import type { Sentence } from './sentence.ts'
+import { say, type Sentence } from './sentence.ts'
 import { causeOf, type Past } from './explain.ts'
 
 /* Wording of causal chains, shared by all labs. Reuses the lab's narration where there is one. */
@@ -100,9 +100,3 @@ function expiredText(lab: AnyLab, event: EventOf<LabTypes, 'expired'>, past: Pas
 
 export const orList = (names: readonly string[]): string =>
   names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`
-
-const say = (text: string, about: readonly ProcessId[], tone: Sentence['tone'] = 'plain'): Sentence => ({
-  text,
-  about,
-  tone,
-})

@@ -1,5 +1,5 @@
 import { type Micros, MS, SECOND } from '../../base/units.ts'
-import type { Amount, RunResult } from './result.ts'
+import type { Amount } from './result.ts'
 
 /** `275 ms`, `4.2 s`, `3 rounds`. */
 export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): string {
@@ -8,7 +8,7 @@ export function amountWords({ value, unit }: Pick<Amount, 'value' | 'unit'>): st
 }
 
 /** An amount, with the clause that ends in it. */
-export const amountOf = (start: string, amount: Amount): Pick<RunResult, 'says' | 'amount'> => ({
+export const amountOf = (start: string, amount: Amount) => ({
   says: `${start} ${amountWords(amount)}`,
   amount,
 })

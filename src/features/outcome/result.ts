@@ -5,7 +5,7 @@ import type { LabTypes, World } from '../../kernel/types.ts'
 import type { Inputs } from '../controls/control.ts'
 import type { Subject } from '../cause/subject.ts'
 import { asSentence, withFullStop } from '../situation/sentences.ts'
-import type { Situation } from '../situation/situation.ts'
+import type { Headline, Situation } from '../situation/situation.ts'
 import type { SuggestionContext, ToldEvent } from '../situation/suggestion.ts'
 
 /** What came of a run up to one moment: its results, worst first. Every summary of a run reads this list. */
@@ -58,7 +58,7 @@ export interface RunResult {
   request?: string
   /** What *Why?* explains. Null if there is nothing to add. */
   subject: Subject | null
-  /** When the stage shows it. Something that does not happen has no instant. */
+  /** When the stage shows it. For a lab's result, the default is now. Something that does not happen has `undefined`. */
   at?: Micros | undefined
   /** When its client makes the next request. */
   replacedAt?: Micros
@@ -87,6 +87,8 @@ export interface Played<T extends LabTypes> {
   view: T['view']
   context: SuggestionContext
   situation: Situation
+  /** The lab's own headline. In `situation`, it gives way to a fault that the lab does not account for. */
+  ownHeadline: Headline
   /** The commands of the user or a script, without those that prepare an experiment. */
   actions: readonly TimedCommand<T>[]
   /** The instant of the first action, or else the one at which the page opens the lab. Earlier events only set it up. */

@@ -3,10 +3,10 @@ import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { ProcessId } from '../../kernel/types.ts'
 import type { Subject } from '../cause/subject.ts'
 import type { Phase } from './phase.ts'
-import type { Cause, Suggestion, SuggestionContext } from './suggestion.ts'
+import type { Cause, SuggestionContext, Suggestions } from './suggestion.ts'
 
 /** Tells where the run stands, from its present state. */
-export type Situate<V> = (view: V, context: SuggestionContext) => Situation
+export type Situate<V> = (view: V, context: SuggestionContext) => Headline
 
 export interface Situation {
   /** The id of the case that gave the headline, in a lab with a table of cases. */
@@ -47,12 +47,15 @@ export interface Situation {
   /** Set in a stuck system that nothing can help. The page then suggests starting again. */
   isHopeless?: boolean | undefined
   /** Best first. The first that can be done is offered, and the others stand in a menu. If stuck, it is the way out. */
-  suggestions: readonly (Suggestion | false | null | undefined)[]
+  suggestions: Suggestions
 }
 
-/** A situation whose suggestions may be added later. */
+/** A situation as a lab tells it. It need not have suggestions of its own. */
 export type Headline = Omit<Situation, 'suggestions'> & Partial<Pick<Situation, 'suggestions'>>
+
+/** Whether the run goes on by itself towards a result. */
+export const isUnderWay = ({ state }: Pick<Headline, 'state'>): boolean => state === 'busy' || state === 'waiting'
 
 const TONES = { broken: 'bad', stuck: 'allowed', waiting: 'plain', busy: 'plain', calm: 'plain' } as const
 
-export const toneOf = ({ tone, state }: Situation): NonNullable<Situation['tone']> => tone ?? TONES[state]
+export const toneOf = ({ tone, state }: Headline): NonNullable<Situation['tone']> => tone ?? TONES[state]

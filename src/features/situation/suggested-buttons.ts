@@ -4,7 +4,7 @@ import type { ProcessView, WorldView } from '../narration/world-view.ts'
 import type { ButtonControl, Control } from '../controls/control.ts'
 import { findControl } from '../controls/find-control.ts'
 import { crashOf, cutOff, pauseOf, repairs } from './faults.ts'
-import type { Suggest, Suggestion, SuggestionContext } from './suggestion.ts'
+import type { Suggestion, SuggestionContext, Suggestions } from './suggestion.ts'
 
 const MOST_BUTTONS = 9
 
@@ -13,7 +13,7 @@ const MOST_BUTTONS = 9
  * lab's own, so that there is always one.
  */
 export function suggestedButtons(
-  suggestions: ReturnType<Suggest<unknown>>,
+  suggestions: Suggestions,
   context: SuggestionContext,
   controls: readonly Control[],
 ): ButtonControl[] {

@@ -9,7 +9,10 @@ import type { Fault } from './fault.ts'
 import type { WipedDisks } from './wiped-disks.ts'
 
 /** The things to try next in an experiment, best first. The page offers the first that can be done. */
-export type Suggest<V> = (view: V, context: SuggestionContext) => readonly (Suggestion | false | null | undefined)[]
+export type Suggest<V> = (view: V, context: SuggestionContext) => Suggestions
+
+/** Best first, with gaps for those that do not apply. */
+export type Suggestions = readonly (Suggestion | false | null | undefined)[]
 
 /** A dock control, named by its id or as `ID=VALUE`, or an effect of its own. The label is a few words: an order. */
 export type Suggestion = (

@@ -16,8 +16,10 @@ export const NO_FAULT = 'No fault is in force.'
 const FEWEST_ANSWERS = 4
 
 /** The lab's situation as the page tells it. A wipe is announced when it happens, also if the lab has no words for it. */
-export function withinLimits(own: Situation, context: SuggestionContext): Situation {
-  const situation = trusted(own, context)
+export function withinLimits(own: Headline, context: SuggestionContext): Situation {
+  // After a pause, a timer may be overdue.
+  const waitsUntil = own.waitsUntil && Math.max(context.at, own.waitsUntil)
+  const situation = trusted({ ...own, waitsUntil, suggestions: own.suggestions ?? [] }, context)
   const { wiped, last } = context
   if (!wiped || last?.type !== 'wipe' || situation.tells !== undefined || toneOf(situation) === 'bad') return situation
   const isTold = situation.text.includes(wiped.clause)

@@ -1,4 +1,13 @@
-import { type LabResults, listOf, MS, type Played, type RunResult, who } from '../../../kit/index.ts'
+import {
+  isUnderWay,
+  type LabResults,
+  listOf,
+  MS,
+  type Played,
+  resultsOf,
+  type RunResult,
+  who,
+} from '../../../kit/index.ts'
 import { versionsOf } from '../protocol/conflicts.ts'
 import type { Clocks } from '../types.ts'
 import { eventsOf, idOf, orderBy } from '../view-model/order.ts'
@@ -8,25 +17,22 @@ import type { FriendView } from '../view-model/view-types.ts'
 import { keyOf, obstacles } from '../view-model/words.ts'
 import { blockage } from './situation/ntp.ts'
 import { planOf } from './situation/outcome.ts'
-import { situate } from './situation/situation.ts'
 import { asks } from './subjects.ts'
 
 type Run = Played<Clocks>
 
-export const results: LabResults<Clocks> = (played) => {
-  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
-  const run = { ...played, situation: situate(played.view, played.context) }
+export const results: LabResults<Clocks> = (run) => {
   const { view, context, world } = run
   const own = showsNtp(view, context.world)
     ? [timeServers(run), bound(run), { ...letters(run), isRepeat: true, weight: 5 }]
     : [letters(run), ...(world.config.start ? [] : [plans(run), wallOrder(run)])]
   return [...own, worstClock(run)].map(
-    (one) => one && { ...one, says: one.says.replaceAll('Time server', 'the time server'), at: world.now },
+    (one) => one && { ...one, says: one.says.replaceAll('Time server', 'the time server') },
   )
 }
 
 function plans({ view, context }: Run): RunResult {
-  const common = { id: 'plans', topic: 'who has which plan', weight: 45, subject: null }
+  const result = resultsOf({ id: 'plans', topic: 'who has which plan', weight: 45 })
   const heldBy = ({ notes }: FriendView) => {
     const values = versionsOf(notes, keyOf(view))
       .map(({ value }) => value.slice(0, 20))
@@ -36,7 +42,7 @@ function plans({ view, context }: Run): RunResult {
   const [first, ...others] = [...new Set(view.friends.map(heldBy))]
   if (first === undefined || others.length === 0) {
     const says = first === 'no plan' ? 'nobody has a plan' : `all friends have the same plan (${first})`
-    return { ...common, state: 'same', ...(context.world.workload === null && { which: says }), says }
+    return result.fine('same', says, { ...(context.world.workload === null && { which: says }) })
   }
   const clauses = [first, ...others].slice(0, 2).map((plan) => {
     const names = view.friends.filter((one) => heldBy(one) === plan).map(({ id }) => who(id))
@@ -44,91 +50,79 @@ function plans({ view, context }: Run): RunResult {
   })
   const generally = 'the friends have different plans'
   const says = others.length > 1 ? generally : `${generally}: ${clauses.join(', and ')}`
-  return {
-    ...common,
-    state: 'different',
-    ...(context.world.workload === null && { which: says }),
-    isSetback: true,
-    says,
-    generally,
-  }
+  return result.setback('different', says, { ...(context.world.workload === null && { which: says }), generally })
 }
 
 /** Whether the wall clocks reverse the latest two plans, of which one knew of the other. */
 function wallOrder({ view }: Run): RunResult | false {
   const [a, b] = latestPair(eventsOf(view).filter(({ key }) => key === keyOf(view)))
   if (a === undefined || b === undefined) return false
-  const common = { id: 'order', topic: 'the order of the plans', weight: 42, subject: asks('plans', [a, b].map(idOf)) }
+  const result = resultsOf({
+    id: 'order',
+    topic: 'the order of the plans',
+    weight: 42,
+    subject: asks('plans', [a, b].map(idOf)),
+  })
   const order = orderBy('vector', a, b)
-  if (order === 'neither')
-    return { ...common, state: 'concurrent', says: `${planOf(a)} and ${planOf(b)} are concurrent` }
+  if (order === 'neither') return result.fine('concurrent', `${planOf(a)} and ${planOf(b)} are concurrent`)
   const [older, newer] = order === 'before' ? [a, b] : [b, a]
   if (orderBy('wall', older, newer) !== 'after')
-    return { ...common, state: 'ordered', says: `the wall clocks rightly put ${planOf(newer)} after ${planOf(older)}` }
+    return result.fine('ordered', `the wall clocks rightly put ${planOf(newer)} after ${planOf(older)}`)
   const says = `the wall clocks put ${planOf(newer)} before ${planOf(older)}, although it came later`
-  return {
-    ...common,
-    state: 'reversed',
-    grade: 'allowed',
-    says,
+  return result.allowed('reversed', says, {
     generally: 'the wall clocks reverse two plans',
     otherwise: 'no two plans are reversed',
-  }
+  })
 }
 
-function letters({ view: { friends }, context, situation }: Run): RunResult {
-  const common = { id: 'letters', topic: 'who can send letters', weight: 15, subject: null }
-  const stuck = { kind: 'stuck', grade: 'allowed', weight: 44 } as const
+function letters({ view: { friends }, context, ownHeadline }: Run): RunResult {
+  const result = resultsOf({ id: 'letters', topic: 'who can send letters', weight: 15 })
+
   if (friends.every(({ status }) => status !== 'up')) {
     const isRepeat = friends.every(({ status }) => status === 'down')
-    return {
-      ...common,
-      ...stuck,
-      state: 'none',
+    return result.stuck('none', 'no letter can arrive, because every friend is down or paused', {
+      weight: 44,
       isRepeat,
-      says: 'no letter can arrive, because every friend is down or paused',
-    }
+    })
   }
   const [cause] = friends.flatMap((a) =>
     friends.flatMap((b) => (a !== b && obstacles(context.world, a.id, b.id)) || []),
   )
-  if (cause === undefined) return { ...common, state: 'all', says: 'all letters can arrive' }
-  const harm = situation.state === 'stuck' ? { ...stuck, subject: situation.subject ?? null } : { isSetback: true }
+  if (cause === undefined) return result.fine('all', 'all letters can arrive')
   const which = friends.flatMap(({ id, status }) => (status === 'up' ? [] : id)).join()
-  return { ...common, ...harm, which, state: 'some', says: `some letters cannot arrive, because ${cause}` }
+
+  const says = `some letters cannot arrive, because ${cause}`
+  return ownHeadline.state === 'stuck'
+    ? result.stuck('some', says, { which, weight: 44, subject: ownHeadline.subject })
+    : result.setback('some', says, { which })
 }
 
 function timeServers({ view, context }: Run): RunResult {
-  const common = { id: 'time servers', topic: 'who gets the time', weight: 40 }
+  const result = resultsOf({ id: 'time servers', topic: 'who gets the time', weight: 40 })
   const [blocked] = view.friends.flatMap(({ id, status }) => {
     if (status !== 'up') return { id, says: `${who(id)} is ${status} and cannot get the time` }
     const cause = blockage(view, id, context.world)
     return cause === null ? [] : { id, says: `${who(id)} cannot get the time, because ${cause}` }
   })
-  if (blocked === undefined)
-    return { ...common, state: 'reached', says: 'every friend can get the time', subject: null }
+  if (blocked === undefined) return result.fine('reached', 'every friend can get the time')
   const isRunning = view.friends.some(({ id, status }) => id === blocked.id && status === 'up')
   const subject = isRunning ? asks('time', [], blocked.id) : null
   const otherwise = 'nobody waits for the time'
-  return { ...common, state: 'blocked', kind: 'stuck', grade: 'allowed', says: blocked.says, otherwise, subject }
+  return result.stuck('blocked', blocked.says, { otherwise, subject })
 }
 
-function bound({ view: { friends, dial }, situation }: Run): RunResult {
-  const common = { id: 'error bound', topic: 'the error bounds' }
+function bound({ view: { friends, dial }, ownHeadline }: Run): RunResult {
+  const result = resultsOf({ id: 'error bound', topic: 'the error bounds', weight: 5 })
   const wrong = friends.find((one) => one.bound !== null && Math.abs(one.ahead) > one.bound)
-  if (wrong === undefined)
-    return { ...common, state: 'kept', weight: 5, says: 'no clock is outside its error bound', subject: null }
-  return {
-    ...common,
-    state: 'exceeded',
-    // The next reply may still correct it.
-    ...(situation.state === 'busy' || situation.state === 'waiting' ? { isSetback: true } : { grade: 'allowed' }),
+  if (wrong === undefined) return result.fine('kept', 'no clock is outside its error bound')
+  const says = `${who(wrong.id)}’s clock is ${errorText(wrong.ahead, dial)}, although its error bound is ${spanText(wrong.bound ?? 0, dial)}`
+  // The next reply may still correct it.
+  return (isUnderWay(ownHeadline) ? result.setback : result.allowed)('exceeded', says, {
     weight: 41,
-    says: `${who(wrong.id)}’s clock is ${errorText(wrong.ahead, dial)}, although its error bound is ${spanText(wrong.bound ?? 0, dial)}`,
     generally: 'a clock is outside its error bound',
     otherwise: 'no clock has an error bound',
     subject: asks('time', [], wrong.id),
-  }
+  })
 }
 
 function worstClock({ view, context }: Run): RunResult | undefined {

@@ -1,76 +1,43 @@
-import { type LabResults, type Played, type RunResult, subjects, who } from '../../../kit/index.ts'
+import { type LabResults, type Played, resultsOf, type RunResult, subjects, who } from '../../../kit/index.ts'
 import type { Crdt } from '../types.ts'
-import { apart, gapsIn, lackText, situate } from './situation.ts'
+import { apart, gapsIn, lackText } from './situation.ts'
 import { NOUNS, quote, signed } from './words.ts'
 
-export const results: LabResults<Crdt> = (played) => {
-  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
-  const run = { ...played, situation: situate(played.view, played.context) }
-  return [agreement(run), merges(run), sharedValue(run), contact(run)].map(
-    (one) => one && { ...one, at: run.world.now },
-  )
-}
+export const results: LabResults<Crdt> = (run) => [agreement(run), merges(run), sharedValue(run), contact(run)]
 
-function agreement({ view, context, situation }: Played<Crdt>): RunResult {
+function agreement({ view, context, ownHeadline }: Played<Crdt>): RunResult {
   const noun = NOUNS[view.data]
-  const common = { id: 'copies', topic: 'whether the copies agree', weight: 45, subject: null }
+  const result = resultsOf({ id: 'copies', topic: 'whether the copies agree', weight: 45 })
   if (view.agreement === 'diverged') {
     const says = `the laptops have the same updates, but not the same ${noun}`
-    return {
-      ...common,
-      state: 'diverged',
-      grade: 'broken',
-      weight: 95,
-      says,
-      subject: subjects.process(view.devices[0]?.id),
-    }
+    return result.broken('diverged', says, { weight: 95, subject: subjects.process(view.devices[0]?.id) })
   }
   const gaps = gapsIn(view)
   const [gap] = gaps
-  if (gap === undefined) return { ...common, state: 'same', says: `all laptops have the same ${noun}` }
-  const behind = {
-    ...common,
-    generally: 'a laptop lacks an update',
-    subject: subjects.process(gap.to.id),
-  } as const
+  if (gap === undefined) return result.fine('same', `all laptops have the same ${noun}`)
+  const behind = { generally: 'a laptop lacks an update', subject: subjects.process(gap.to.id) }
   const causes = gaps.map(({ from, to }) => apart(from, to, context.world))
   if (causes.includes(null))
-    return {
-      ...behind,
-      state: 'merging',
-      isSetback: true,
-      weight: 19,
-      says: `${lackText(gaps)} until the laptops next merge`,
-    }
-  return {
-    ...behind,
-    state: 'apart',
-    says: `${lackText(gaps)}, because ${causes[0]}`,
-    // Working offline is the purpose. The headline decides when it calls for a way out.
-    ...(situation.state === 'stuck' ? { kind: 'stuck', grade: 'allowed' } : { isSetback: true }),
-  }
+    return result.setback('merging', `${lackText(gaps)} until the laptops next merge`, { ...behind, weight: 19 })
+  // Working offline is the purpose. The headline decides when it calls for a way out.
+  const graded = ownHeadline.state === 'stuck' ? result.stuck : result.setback
+  return graded('apart', `${lackText(gaps)}, because ${causes[0]}`, behind)
 }
 
 /** A wrong result, which the laptops may even agree on. */
 function merges({ view }: Played<Crdt>): RunResult {
-  const common = { id: 'merges', topic: 'whether the merges are right', weight: 96, subject: null }
+  const result = resultsOf({ id: 'merges', topic: 'whether the merges are right', weight: 96 })
   if (view.wrong !== null) {
     const says =
       view.rightCount === null
         ? view.wrong.replace(/^[A-Z]/, (letter) => letter.toLowerCase())
         : `a laptop shows a wrong count, which should be ${signed(view.rightCount)}`
-    return { ...common, state: 'wrong', grade: 'broken', says, generally: 'a merge gives a wrong result' }
+    return result.broken('wrong', says, { generally: 'a merge gives a wrong result' })
   }
   if (view.isOversold)
-    return {
-      ...common,
-      state: 'oversold',
-      grade: 'allowed',
-      says: 'more tickets are sold than there are',
-      subject: subjects.headline('merge'),
-    }
+    return result.allowed('oversold', 'more tickets are sold than there are', { subject: subjects.headline('merge') })
   const says = view.tickets > 0 ? 'no laptop shows more tickets sold than there are' : 'no merge gives a wrong result'
-  return { ...common, state: 'right', weight: 5, says }
+  return result.fine('right', says, { weight: 5 })
 }
 
 /** Under a workload, chance decides the value. */
@@ -90,19 +57,17 @@ function sharedValue({ view, context }: Played<Crdt>): RunResult | false {
 }
 
 function contact({ view: { devices }, context }: Played<Crdt>): RunResult {
-  const common = { id: 'contact', topic: 'which laptops can exchange updates', weight: 15, subject: null }
+  const result = resultsOf({ id: 'contact', topic: 'which laptops can exchange updates', weight: 15 })
   if (devices.every(({ status }) => status !== 'up')) {
     const isRepeat = devices.every(({ status }) => status === 'down')
-    const says = 'no laptop is running'
-    return { ...common, state: 'none', kind: 'stuck', grade: 'allowed', weight: 50, isRepeat, says }
+    return result.stuck('none', 'no laptop is running', { weight: 50, isRepeat })
   }
   const reach = devices.map((a) => devices.filter((b) => apart(a, b, context.world) === null).length)
-  if (reach.every((count) => count === devices.length))
-    return { ...common, state: 'all', says: 'all laptops can exchange updates' }
+  if (reach.every((count) => count === devices.length)) return result.fine('all', 'all laptops can exchange updates')
   const most = Math.max(1, ...reach)
   const some = most < devices.length ? `only ${most} of ${devices.length}` : 'not all'
   const [running, second] = devices.filter(({ status }) => status === 'up')
   const alone = second ? 'the laptops cannot exchange updates' : `only ${who(running?.id)} is running`
   const says = most === 1 ? alone : `${some} laptops can exchange updates`
-  return { ...common, state: `${most} together`, isSetback: true, says }
+  return result.setback(`${most} together`, says)
 }

@@ -3,6 +3,7 @@ import {
   castName,
   failedPhase,
   type Headline,
+  headlines,
   listOf,
   must,
   obstacle,
@@ -121,14 +122,13 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
   const subject = subjects.headline('merge')
   const loss =
     lost && data === 'counter' && view.mistakes.oneNumber ? ': a merge of two numbers has lost an update' : ''
-  if (view.wrong !== null) return { state: 'broken', text: `${view.wrong}${loss}.`, subject, why }
+  if (view.wrong !== null) return headlines.broken(`${view.wrong}${loss}.`, subject, { why })
   if (agreement === 'diverged')
-    return { state: 'broken', text: `All laptops have the same edits, but not the same ${NOUNS[data]}.`, subject, why }
-  if (view.isOversold)
-    return { state: 'calm', tone: 'allowed', text: 'More tickets were sold than there are.', subject, why: OVERSOLD }
+    return headlines.broken(`All laptops have the same edits, but not the same ${NOUNS[data]}.`, subject, { why })
+  if (view.isOversold) return headlines.warning('More tickets were sold than there are.', subject, { why: OVERSOLD })
   const stopped = devices.find(({ status }) => status !== 'up')
   if (devices.every(({ status }) => status !== 'up'))
-    return { state: 'stuck', isCertain: true, text: 'No laptop is running.', subject: null, why: ALONE }
+    return headlines.stuck('No laptop is running.', ALONE, { isCertain: true })
   const isStopped = `${who(stopped?.id ?? '')} is ${stopped?.status}`
   if (lost !== null && lost.at >= context.actedAt)
     return {
@@ -144,21 +144,12 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
   const offline = devices.filter((device) => device.offline).map(({ id }) => castName(id))
   const isOffline = offline.length > 0 && `${listOf(offline)} ${offline.length === 1 ? 'is' : 'are'} offline`
   const fault = stopped ? isStopped : isOffline || (world.cuts.length > 0 && 'The network is cut')
-  if (fault)
-    return {
-      state: 'calm',
-      text: `${fault}, but editing goes on${stopped ? ' without it.' : `. ${HOW[data]}`}`,
-      subject: null,
-      why: ALONE,
-    }
+  if (fault) return headlines.calm(`${fault}, but editing goes on${stopped ? ' without it.' : `. ${HOW[data]}`}`, ALONE)
   const result = merged(view, context)
   if (result !== null) return { state: 'calm', ...result }
-  return {
-    state: 'calm',
-    text: `All laptops have the same ${NOUNS[data]}, with nobody in charge. ${HOW[data]}`,
-    subject,
+  return headlines.calm(`All laptops have the same ${NOUNS[data]}, with nobody in charge. ${HOW[data]}`, subject, {
     why,
-  }
+  })
 }
 
 function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Headline {
@@ -190,8 +181,8 @@ function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceVie
   const due = open.flatMap((gap) => timerOf(world, (sendsState(view) ? gap.from : gap.to).id, 'sync')?.dueAt ?? [])
   const text = 'Not all laptops have every update yet. They merge at their next contact.'
   return isSent || world.processes.some(({ unsynced }) => unsynced > 0)
-    ? { state: 'busy', text, subject: null, why }
-    : { state: 'waiting', waitsUntil: Math.min(...due), text, subject: null, why }
+    ? headlines.busy(text, why)
+    : headlines.waiting(text, why, { waitsUntil: Math.min(...due) })
 }
 
 /** Concurrent updates that a merge will have to settle. */

@@ -1,42 +1,40 @@
-import { type LabResults, plural, type RunResult, type Situation, subjects, timeOf } from '../../../kit/index.ts'
+import {
+  type Headline,
+  type LabResults,
+  plural,
+  resultsOf,
+  type RunResult,
+  subjects,
+  timeOf,
+} from '../../../kit/index.ts'
 import { isWordCount } from '../protocol/batch/functions.ts'
 import { isBatch, MASTER } from '../protocol/config.ts'
 import type { Flow } from '../types.ts'
 import { isStillCounting } from '../view-model/still-counting.ts'
-import { situate } from './situation/situation.ts'
 import { surplusOf } from './situation/stream.ts'
 import { hindrance, masterName, type Now, quote } from './situation/words.ts'
 
-export const results: LabResults<Flow> = ({ view, context, world, lines }) => {
-  // The headline of the run gives way to a fault that the lab does not account for, but the facts behind it hold.
-  const situation = situate(view, context)
+export const results: LabResults<Flow> = ({ view, context, world, lines, ownHeadline }) => {
   const now = { ...context, view, config: world.config }
   const own = isBatch(now.config)
-    ? [job(now, situation), jobTime(now, lines), repeatedWork(now)]
-    : [stream(now, situation), view.system === 'lambda' ? views(now) : counts(now)]
-  return [...own, workers(now)].map((one) => one && { at: world.now, ...one })
+    ? [job(now, ownHeadline), jobTime(now, lines), repeatedWork(now)]
+    : [stream(now, ownHeadline), view.system === 'lambda' ? views(now) : counts(now)]
+  return [...own, workers(now)]
 }
 
 /** The headline has found out what cannot go on, and which machines that is about. */
-function stuck(now: Now, { about = [] }: Situation, generally: string) {
+function stuck(result: ReturnType<typeof resultsOf>, now: Now, { about = [] }: Headline, generally: string): RunResult {
   const stopped = about.map((id) => hindrance(now, id, id)).filter((one) => one !== null)
   const [first = now.world.cuts.length > 0 ? 'the network is cut' : undefined] = stopped
   const cause =
     stopped.length > 2 ? `${stopped.length} machines that it needs are not running` : stopped.join(' and ') || first
-  return {
-    state: 'stuck',
-    kind: 'stuck',
-    grade: 'allowed',
-    weight: 66,
-    says: cause ? `${generally}, because ${cause}` : generally,
-    generally,
-  } as const
+  return result.stuck('stuck', cause ? `${generally}, because ${cause}` : generally, { weight: 66, generally })
 }
 
-function job(now: Now, situation: Situation): RunResult {
+function job(now: Now, ownHeadline: Headline): RunResult {
   const { job: latest, total, tasks, system } = now.view
-  const common = { id: 'job', topic: 'whether the job finishes', weight: 45, subject: null }
-  if (situation.state === 'stuck') {
+  const result = resultsOf({ id: 'job', topic: 'whether the job finishes', weight: 45 })
+  if (ownHeadline.state === 'stuck') {
     const isMasters = hindrance(now, MASTER, MASTER) !== null
     const halt =
       latest?.done === false
@@ -44,22 +42,17 @@ function job(now: Now, situation: Situation): RunResult {
         : isMasters || !latest
           ? 'no job can run'
           : 'the job’s output cannot be read'
-    return { ...common, ...stuck(now, situation, halt) }
+    return stuck(result, now, ownHeadline, halt)
   }
-  if (latest === null) return { ...common, state: 'none', says: 'no job has started' }
-  if (!latest.done) return { ...common, state: 'running', isSetback: true, says: 'the job is still running' }
-  if (latest.failed) return { ...common, state: 'failed', grade: 'allowed', weight: 66, says: 'the job has failed' }
+  if (latest === null) return result.fine('none', 'no job has started')
+  if (!latest.done) return result.setback('running', 'the job is still running')
+  if (latest.failed) return result.allowed('failed', 'the job has failed', { weight: 66 })
   if (system === 'rdd' && tasks.some(({ stage, state }) => stage === 'map' && state === 'lost'))
-    return {
-      ...common,
-      state: 'lost',
-      grade: 'allowed',
-      says: 'the job is done, but some partitions must be computed again',
-    }
-  if (latest.program === 'join' || !isWordCount(now.view)) return { ...common, state: 'done', says: 'the job finishes' }
-  if (total.count === total.truth) return { ...common, state: 'done', says: 'the job finishes with the right counts' }
+    return result.allowed('lost', 'the job is done, but some partitions must be computed again')
+  if (latest.program === 'join' || !isWordCount(now.view)) return result.fine('done', 'the job finishes')
+  if (total.count === total.truth) return result.fine('done', 'the job finishes with the right counts')
   const says = `the job counts ${plural(total.count, 'word')}, but the text has ${total.truth}`
-  return { ...common, state: 'wrong', grade: 'broken', weight: 102, says, generally: 'the job counts wrongly' }
+  return result.broken('wrong', says, { weight: 102, generally: 'the job counts wrongly' })
 }
 
 /** A job that a crash of the master has ended starts again, so the time counts from its first start. */
@@ -93,65 +86,58 @@ function repeatedWork({ view }: Now): RunResult | false {
   }
 }
 
-function stream(now: Now, situation: Situation): RunResult {
+function stream(now: Now, ownHeadline: Headline): RunResult {
   const { system, tickets } = now.view
-  const common = { id: 'stream', topic: 'whether the stream goes on', weight: 35, subject: null }
-  if (situation.state === 'stuck')
-    return {
-      ...common,
-      ...stuck(now, situation, system === 'lambda' ? 'the word counts fall behind' : 'the stream is stuck'),
-    }
+  const result = resultsOf({ id: 'stream', topic: 'whether the stream goes on', weight: 35 })
+  if (ownHeadline.state === 'stuck')
+    return stuck(result, now, ownHeadline, system === 'lambda' ? 'the word counts fall behind' : 'the stream is stuck')
   if (tickets.some(({ state, words }) => state === 'open' && words.some(({ isMissing }) => isMissing)))
-    return { ...common, state: 'replay', grade: 'allowed', says: 'a word is lost, so its line must be replayed' }
-  if (situation.state === 'waiting' && situation.about !== undefined)
-    return { ...common, state: 'moving', isSetback: true, says: 'some tasks wait to be moved to other workers' }
-  return { ...common, state: 'flowing', says: now.view.finished ? 'the stream has ended' : 'the stream keeps flowing' }
+    return result.allowed('replay', 'a word is lost, so its line must be replayed')
+  if (ownHeadline.state === 'waiting' && ownHeadline.about !== undefined)
+    return result.setback('moving', 'some tasks wait to be moved to other workers')
+  return result.fine('flowing', now.view.finished ? 'the stream has ended' : 'the stream keeps flowing')
 }
 
 function counts(now: Now): RunResult {
   const { total, state, finished } = now.view
-  const common = { id: 'counts', topic: 'whether the counts are right', subject: null }
+  const result = resultsOf({ id: 'counts', topic: 'whether the counts are right', weight: 20 })
   const surplus = state === 'txid' ? total.count - total.truth : surplusOf(now)
   const amount = { title: 'Miscounted words', value: Math.abs(surplus), unit: 'words', margin: 1 }
-  const wrong = { ...common, grade: 'allowed', weight: 70, amount, lasts: true } as const
+  const wrong = { weight: 70, amount, lasts: true }
   if (surplus > 0)
-    return {
+    return result.allowed('high', `Storm counts ${plural(surplus, 'word')} too many`, {
       ...wrong,
-      state: 'high',
-      says: `Storm counts ${plural(surplus, 'word')} too many`,
       generally: 'words are counted twice',
       subject: subjects.headline('replay'),
-    }
+    })
   if (finished && surplus < 0)
-    return {
+    return result.allowed('low', `Storm counts ${plural(-surplus, 'word')} too few`, {
       ...wrong,
-      state: 'low',
-      says: `Storm counts ${plural(-surplus, 'word')} too few`,
       generally: 'words are missed',
-    }
-  return { ...common, state: 'right', weight: 20, says: 'Storm does not count too many words' }
+    })
+  return result.fine('right', 'Storm does not count too many words')
 }
 
 function views({ view }: Now): RunResult {
   const { lambda, followed } = view
   // A lost word is no lasting error, but the answer lacks it until its line is replayed.
   const error = lambda.error || (isStillCounting(view) ? 0 : followed.count - followed.truth)
-  const common = { id: 'counts', topic: 'whether the count is right', subject: null }
+  const result = resultsOf({ id: 'counts', topic: 'whether the count is right', weight: 20 })
   const count = `the count of ${quote(followed.word)}`
-  if (error === 0) return { ...common, state: 'right', weight: 20, says: `${count} is right` }
+  if (error === 0) return result.fine('right', `${count} is right`)
   const state = error > 0 ? 'high' : 'low'
   const says = `${count} is too ${state} by ${Math.abs(error)}`
   const amount = { title: 'Error of the count', value: Math.abs(error), unit: '', margin: 1 }
-  return { ...common, state, amount, grade: 'allowed', weight: 70, says, generally: `${count} is too ${state}` }
+  return result.allowed(state, says, { amount, weight: 70, generally: `${count} is too ${state}` })
 }
 
 function workers(now: Now): RunResult {
-  const common = { id: 'workers', topic: 'how many workers are in reach', weight: 12, subject: null }
+  const result = resultsOf({ id: 'workers', topic: 'how many workers are in reach', weight: 12 })
   const all = now.view.machines.filter(({ rack }) => rack !== null)
   const { length } = all.filter(({ id }) => hindrance(now, MASTER, id) === null)
   const absent = hindrance(now, MASTER, MASTER)
   const says = absent
     ? `${absent} and reaches no worker`
     : `${masterName(now)} reaches ${length === all.length ? 'all' : `${length || 'none'} of`} ${all.length} workers`
-  return { ...common, state: `${all.length - length} missing`, isSetback: length < all.length, says }
+  return result.fine(`${all.length - length} missing`, says, { isSetback: length < all.length })
 }

@@ -2,13 +2,13 @@
 import {
   acts,
   blockerOf,
+  type Headline,
   listOf,
   type Micros,
   obstacle,
   type ProcessId,
   repairs,
   SECOND,
-  type Situation,
   type SuggestionContext,
   timerOf,
   who,
@@ -32,7 +32,7 @@ export interface Mismatch {
 export type Leg = 'check' | 'report' | 'list'
 
 /** If it is stuck, `text` is the headline's second sentence. Otherwise `reason` is, and `text` is the present phase. */
-type Step = Omit<Situation, 'subject'> & { leg?: Leg; reason?: string }
+type Step = Omit<Headline, 'subject'> & { leg?: Leg; reason?: string }
 export type Awaited = Step & { leg: Leg }
 
 const on = (leg: Leg, step: Step): Awaited => ({ leg, ...step })

@@ -1,5 +1,5 @@
 // What the latest death has cost, and where the time went.
-import { plural, type Situation, subjects, type SuggestionContext } from '../../../kit/index.ts'
+import { type Headline, plural, subjects, type SuggestionContext } from '../../../kit/index.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
@@ -26,7 +26,7 @@ export function noticing(
 }
 
 /** The outage that has ended since the user's last action. */
-export function lastOutage(view: DiscoveryView, context: SuggestionContext): Situation | undefined {
+export function lastOutage(view: DiscoveryView, context: SuggestionContext): Headline | undefined {
   const { outage, failed, piles } = view.toll
   if (!outage?.endedAt || outage.endedAt < context.actedAt || outage.endedAt <= outage.diedAt) return undefined
   const { address, diedAt, noticedAt, endedAt } = outage

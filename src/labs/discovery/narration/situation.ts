@@ -3,6 +3,8 @@ import {
   blockerOf,
   briefObstacle,
   crashOf,
+  type Headline,
+  headlines,
   listOf,
   obstacle,
   type PhaseDraft,
@@ -10,9 +12,9 @@ import {
   repairs,
   seconds,
   type Situate,
-  type Situation,
   subjects,
   type SuggestionContext,
+  type Suggestions,
   who,
 } from '../../../kit/index.ts'
 import { RESULT_TEXT } from '../protocol/callers/caller.ts'
@@ -28,7 +30,7 @@ import { lastOutage, noticing } from './outage.ts'
 import { actionPhases, arrivedPhases, newsPhases } from './phases.ts'
 
 type Context = SuggestionContext
-interface Told extends Situation {
+interface Told extends Headline {
   news?: PhaseDraft
   /** More addresses fail than the one that the text is about. */
   hasOtherFailures?: boolean
@@ -49,7 +51,7 @@ const situationOf: Situate<DiscoveryView> = (view, context) => {
   const { events, world, request, last, at } = context
   if (view.demo !== 'none') {
     const text = events.findLast(({ tone }) => tone === 'good' || tone === 'bad')?.text ?? 'The hosts start.'
-    return { state: 'calm', text, subject: null, suggestions: [] }
+    return headlines.calm(text, null, { suggestions: [] })
   }
   const told: Told = standstill(view, context) ??
     trouble(view, context) ?? { ...allWell(view, context), news: arrivedPhases(view, context) }
@@ -88,43 +90,36 @@ const situationOf: Situate<DiscoveryView> = (view, context) => {
 }
 
 /** Each leads back to the street. The sliders belong to the race, so no setting is among them. */
-const fromRace = (own: Situation['suggestions']): Situation['suggestions'] => [
+const fromRace = (own: Suggestions): Suggestions => [
   { control: 'call', label: 'Go back and call foo' },
   ...own.map((one) => one && 'commands' in one && { ...one, inputs: RACE_CLOSED }),
   { control: 'compare', label: 'Back to the street', more: true },
 ]
 
 /** Faults that no list can make up for. */
-function standstill(view: DiscoveryView, context: Context): Situation | null {
+function standstill(view: DiscoveryView, context: Context): Headline | null {
   const { world } = context
   const { callers, instances } = view
   const [first] = callers
   if (first !== undefined && callers.every(({ status }) => status !== 'up'))
-    return {
-      state: 'stuck',
-      text: `${who(first.id)} is ${first.status}, so nobody calls foo.`,
-      subject: null,
-      why: 'Only the callers send requests.',
-      suggestions: repairs(world, [first.id]),
-    }
+    return headlines.stuck(
+      `${who(first.id)} is ${first.status}, so nobody calls foo.`,
+      'Only the callers send requests.',
+      { suggestions: repairs(world, [first.id]) },
+    )
   if (isDeserted(view))
-    return {
-      state: 'stuck',
-      isCertain: true,
-      text: 'No instance of foo runs, so every request fails.',
-      subject: null,
-      why: `${listOf(instances.map(({ id }) => id))} ${instances.length === 1 ? 'is' : 'are'} dead, and no list or setting can make up for that. A restarted instance gets a new address, which ${view.lookup === 'hardcoded' ? 'the code will never have' : 'must then reach the lists'}.`,
-      suggestions: [{ control: 'replace' }],
-    }
+    return headlines.stuck(
+      'No instance of foo runs, so every request fails.',
+      `${listOf(instances.map(({ id }) => id))} ${instances.length === 1 ? 'is' : 'are'} dead, and no list or setting can make up for that. A restarted instance gets a new address, which ${view.lookup === 'hardcoded' ? 'the code will never have' : 'must then reach the lists'}.`,
+      { isCertain: true, suggestions: [{ control: 'replace' }] },
+    )
   const lonely = lonelyCaller(view, context)
   if (lonely !== undefined)
-    return {
-      state: 'stuck',
-      text: `${who(lonely.id)} is cut off from every instance, so ${who(lonely.id)}’s requests fail.`,
-      subject: null,
-      why: 'No list can help while no message gets through. The agents check the instances from the other side of the cut, so they see no fault.',
-      suggestions: repairs(world),
-    }
+    return headlines.stuck(
+      `${who(lonely.id)} is cut off from every instance, so ${who(lonely.id)}’s requests fail.`,
+      'No list can help while no message gets through. The agents check the instances from the other side of the cut, so they see no fault.',
+      { suggestions: repairs(world) },
+    )
   return null
 }
 
@@ -174,13 +169,11 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
     ({ id, trouble: ill }) => obstacle(world, empty.id, id) ?? `${id} is ${ill ?? 'filtered out'}`,
   )
   const ids = instances.map(({ id }) => id)
-  return {
-    state: 'stuck',
-    text: `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`,
-    subject: null,
-    why: `${listOf(reasons)}.`,
-    suggestions: [{ control: 'replace' }, ...repairs(world, ids)],
-  }
+  return headlines.stuck(
+    `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`,
+    `${listOf(reasons)}.`,
+    { suggestions: [{ control: 'replace' }, ...repairs(world, ids)] },
+  )
 }
 
 const METHODS = {
@@ -191,17 +184,11 @@ const METHODS = {
   balancer: 'The caller knows only the load balancer, which checks the instances and spreads the requests.',
 }
 
-const calm = (text: string, tone: Situation['tone'] = 'plain', why?: string): Situation => ({
-  state: 'calm',
-  text,
-  subject: null,
-  tone,
-  why,
-  suggestions: [],
-})
+const calm = (text: string, tone: Headline['tone'] = 'plain', why?: string): Headline =>
+  headlines.calm(text, why, { tone, suggestions: [] })
 
 /** Every list is right. */
-function allWell(view: DiscoveryView, context: Context): Situation {
+function allWell(view: DiscoveryView, context: Context): Headline {
   const { world, actedAt, at } = context
   const { lookup, callers, balancers } = view
   const holder = [...balancers, ...callers].find(({ status }) => status === 'up')
@@ -247,7 +234,7 @@ function allWell(view: DiscoveryView, context: Context): Situation {
 }
 
 /** A listed instance whose agent the registry does not hear. */
-function silentAgent(view: DiscoveryView, { world, at }: Context, { list }: ListView): Situation | null {
+function silentAgent(view: DiscoveryView, { world, at }: Context, { list }: ListView): Headline | null {
   if (view.lookup === 'hardcoded' || view.lookup === 'balancer') return null
   const able = quorate(view, world)
   const doomed = view.instances.find(
@@ -268,7 +255,7 @@ function silentAgent(view: DiscoveryView, { world, at }: Context, { list }: List
   }
 }
 
-function served(view: DiscoveryView, world: Context['world'], holder: ListView): Situation {
+function served(view: DiscoveryView, world: Context['world'], holder: ListView): Headline {
   const used = listOf(
     holder.list.map(({ address }) => processAt(address)),
     { max: 4 },
@@ -281,11 +268,7 @@ function served(view: DiscoveryView, world: Context['world'], holder: ListView):
   )
 }
 
-function experiments(
-  view: DiscoveryView,
-  { world, last: done }: Context,
-  { state }: Situation,
-): Situation['suggestions'] {
+function experiments(view: DiscoveryView, { world, last: done }: Context, { state }: Headline): Suggestions {
   const { lookup, instances, delays, toll } = view
   const last = instances.findLast(({ running, status }) => running && status === 'up')
   const hasDied = toll.outage !== null

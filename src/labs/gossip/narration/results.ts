@@ -4,6 +4,7 @@ import {
   type LabResults,
   type Micros,
   type Played,
+  resultsOf,
   type RunResult,
   subjects,
   timeOf,
@@ -32,92 +33,63 @@ const reads = ({ lines }: Played<Gossip>): RunResult[] =>
   lines.flatMap((line) => {
     const read = readIn(line)
     if (read === null) return []
-    const { at, seq } = line
+    const { at } = line
     const name = read.client === null ? read.server : castName(read.client)
-    const common = {
+    const result = resultsOf({
       id: `answer ${read.client ?? read.server} at ${toMs(at)} ms`,
       topic: 'the answers to requests',
       request: `${name}’s read`,
       at,
-      subject: { type: 'event', seq },
-    } as const
+      subject: subjects.event(line),
+      weight: 30,
+    })
     return read.missing === null
-      ? {
-          ...common,
-          state: 'right',
-          weight: 30,
-          says:
-            read.answer === null ? `${name} finds no news` : `${name} reads the newest news, “${valueIn(read.answer)}”`,
-        }
-      : {
-          ...common,
-          state: 'stale',
+      ? result.fine(
+          'right',
+          read.answer === null ? `${name} finds no news` : `${name} reads the newest news, “${valueIn(read.answer)}”`,
+        )
+      : result.allowed('stale', `${name}’s read misses the newest news, “${valueIn(read.missing)}”`, {
           kind: 'wrong',
-          grade: 'allowed',
           weight: 100,
-          says: `${name}’s read misses the newest news, “${valueIn(read.missing)}”`,
-        }
+        })
   })
 
-const SPREAD = { id: 'spread', topic: 'who knows the news', window: { news: 1 } }
+const SPREAD = { id: 'spread', topic: 'who knows the news', weight: 42, window: { news: 1 } }
 
 function spread({ view, world }: Played<Gossip>): RunResult[] {
   const { record, lostWrite } = view
   const [rumour] = view.rumours
+  const result = resultsOf(SPREAD)
   if (lostWrite) {
-    const lost = { state: 'lost', kind: 'loss', grade: 'allowed', isRepeat: true, weight: 95 } as const
-    return [
-      {
-        ...SPREAD,
-        ...lost,
-        window: {},
-        says: `the news “${lostWrite.name}” is lost`,
-        at: lostWrite.lostAt,
-        subject: asksOf('news', lostWrite.rumour),
-      },
-    ]
+    const lost = { kind: 'loss', isRepeat: true, weight: 95, window: {}, at: lostWrite.lostAt } as const
+    const subject = asksOf('news', lostWrite.rumour)
+    return [result.allowed('lost', `the news “${lostWrite.name}” is lost`, { ...lost, subject })]
   }
   if (rumour === undefined) return []
   const columns = record ? record.rounds.length + record.late.length + 1 : 0
   const inputs = { columns: `${Math.max(LEAST_COLUMNS, columns)}` }
   const subject = asksOf('news', rumour.id)
-  if (rumour.at.length < rumour.of) return [{ ...unfinished(rumour, view.outlook), subject, inputs, at: world.now }]
+  if (rumour.at.length < rumour.of) return [{ ...unfinished(rumour, view.outlook), subject, inputs }]
   const says = `the news “${rumour.name}” reaches all running servers`
-  if (record === null || record.doneIn === null)
-    return [{ ...SPREAD, state: 'all', weight: 42, says, at: world.now, subject }]
+  if (record === null || record.doneIn === null) return [result.fine('all', says, { subject })]
   const { doneIn, rounds, late, inRounds } = record
-  const common = { at: rumour.lastAt, subject, inputs, window: SPREAD.window }
+  const reached = { at: rumour.lastAt, subject, inputs, window: SPREAD.window }
   const all = `${says} in`
   const count = amountOf(all, { title: 'Rounds until all know', value: doneIn, unit: 'rounds', margin: 1 })
   const time = timeOf(all, 'Time until all know', rumour.lastAt - rumour.begunAt)
+  const counted = [...rounds, ...late].filter(({ round }) => round <= doneIn)
   const wasted = [...rounds, ...late].reduce((sum, { repeated }) => sum + repeated, 0)
   const waste = { title: 'Wasted calls', value: wasted, unit: 'calls', margin: Math.max(5, wasted / 4) }
   const idle = `${wasted || 'no'} gossip ${wasted > 1 ? 'calls are' : 'call is'} wasted on old news`
   // The chart counts rounds only if all servers gossip together. Otherwise it shows the time.
-  const rank = (isShown: boolean) => (isShown ? { weight: 42 } : { weight: 21, isRepeat: true })
+  const rank = (isShown: boolean) => (isShown ? reached : { ...reached, weight: 21, isRepeat: true })
   return [
-    {
-      ...SPREAD,
-      state: 'all',
-      ...count,
-      curve: curveOf(byRound([...rounds, ...late].filter(({ round }) => round <= doneIn))),
-      ...rank(inRounds),
-      isRace: true,
-      ...common,
-    },
-    {
-      ...SPREAD,
-      id: 'spread time',
-      ...time,
-      curve: curveOf(byTime(rumour)),
-      ...rank(!inRounds),
-      isRace: true,
-      ...common,
-    },
+    { ...SPREAD, state: 'all', ...count, curve: curveOf(byRound(counted)), isRace: true, ...rank(inRounds) },
+    { ...SPREAD, id: 'spread time', ...time, curve: curveOf(byTime(rumour)), isRace: true, ...rank(!inRounds) },
     // Lost calls are not counted, so loss would seem to save some.
     ...(world.network.loss > 0
       ? []
-      : [{ id: 'waste', topic: 'how many calls are wasted', says: idle, amount: waste, weight: 15, ...common }]),
+      : [{ id: 'waste', topic: 'how many calls are wasted', says: idle, amount: waste, weight: 15, ...reached }]),
   ]
 }
 
@@ -140,31 +112,18 @@ function byTime({ at, begunAt, lastAt }: RumourView): Curve['points'] {
 }
 
 /** News that some servers lack: it is still on its way to them, or it has stopped. */
-function unfinished({ name, at, of }: RumourView, outlook: GossipView['outlook']): Omit<RunResult, 'subject'> {
+function unfinished({ name, at, of }: RumourView, outlook: GossipView['outlook']): RunResult {
   const reach = `${at.length} of ${of} running servers`
-  const missing = { title: 'Servers without the news', value: of - at.length, unit: 'servers', margin: 2 }
+  const amount = { title: 'Servers without the news', value: of - at.length, unit: 'servers', margin: 2 }
+  const result = resultsOf({ ...SPREAD, amount })
   if (outlook !== null) {
     const says = `the news “${name}” is still spreading and has reached ${reach}`
-    return {
-      ...SPREAD,
-      state: 'spreading',
-      isSetback: true,
-      weight: 45,
-      says,
-      generally: 'the news is still spreading',
-      amount: missing,
-    }
+    return result.setback('spreading', says, { weight: 45, generally: 'the news is still spreading' })
   }
-  return {
-    ...SPREAD,
-    state: 'stuck',
-    kind: 'stuck',
-    grade: 'allowed',
+  return result.stuck('stuck', `the news “${name}” reaches only ${reach}`, {
     weight: 55,
-    says: `the news “${name}” reaches only ${reach}`,
     generally: 'some servers miss the news',
-    amount: missing,
-  }
+  })
 }
 
 /** Makes the stage follow the probes of one server. */
@@ -197,7 +156,7 @@ function takenForDead(run: Played<Gossip>): RunResult | false {
       says: `${count} live ${count > 1 ? 'servers are' : 'server is'} still taken for dead`,
       generally: 'a live server is still taken for dead',
       otherwise: 'in the end, no live server is taken for dead',
-      at: run.world.now,
+
       subject: asks('verdict', victims[0]),
     }
   )
@@ -208,16 +167,8 @@ function accusation(run: Played<Gossip>): RunResult {
   const { view, world } = run
   const { step, victims } = view.falseAlarms
   const last = victims.at(-1)
-  const topic = 'whether live servers are taken for dead'
-  if (last === undefined)
-    return {
-      id: 'accusation',
-      topic,
-      state: 'none',
-      weight: 5,
-      says: 'no live server is suspected or taken for dead',
-      subject: null,
-    }
+  const result = resultsOf({ id: 'accusation', topic: 'whether live servers are taken for dead', weight: 5 })
+  if (last === undefined) return result.fine('none', 'no live server is suspected or taken for dead', { at: undefined })
   const { node, at } = last
   const { length } = victims
   const words = step === 'declared' ? 'wrongly declared dead' : 'wrongly suspected of having crashed'
@@ -226,13 +177,10 @@ function accusation(run: Played<Gossip>): RunResult {
   const live = victims.some((one) => world.status(one.node) === 'down') ? '' : 'live '
   const [one, many] = still === length ? ['is', 'are'] : ['was', 'were']
   const rest = still > 0 && still < length ? `, and ${still} still ${still > 1 ? 'are' : 'is'}` : ''
-  return {
-    id: 'accusation',
-    topic,
+  const says = `${length} ${live}${length > 1 ? `servers ${many}` : `server ${one}`} ${words}${length > 2 ? ' by at least one other' : ''}${rest}`
+  return (step === 'declared' ? result.allowed : result.setback)(step, says, {
+    weight: step === 'declared' ? 50 : 40,
     isPast: still === 0,
-    state: step,
-    ...(step === 'declared' ? { grade: 'allowed', weight: 50 } : { isSetback: true, weight: 40 }),
-    says: `${length} ${live}${length > 1 ? `servers ${many}` : `server ${one}`} ${words}${length > 2 ? ' by at least one other' : ''}${rest}`,
     generally: `at least one live server is ${words}`,
     amount: {
       title: `Live servers that are ${words}`,
@@ -243,7 +191,7 @@ function accusation(run: Played<Gossip>): RunResult {
     window: { falseAlarms: 1, ...(length === 1 && following(world, node)) },
     at,
     subject: subjects.event(victims[0]),
-  }
+  })
 }
 
 /** The times from the last crash to its suspicion and its verdict. A false alarm that comes true has no such time. */
@@ -257,38 +205,35 @@ function detection({ actions, lines, world }: Played<Gossip>): RunResult[] {
   return steps.flatMap((step): RunResult | [] => {
     const first = all.find((one) => one.step === step && one.node === process && one.isDown && one.at >= crash.at)
     const words = step === 'declared' ? 'declared dead' : step
-    const common = {
+    const result = resultsOf({
       id: `${step} after ${toMs(crash.at)} ms`,
       topic: 'how soon a crash is noticed',
       weight: step === 'declared' ? 38 : 24,
       window: following(world, process),
-    }
-    const shown = ({ at, seq }: (typeof all)[number]) => ({ ...common, at, subject: { type: 'event', seq } as const })
+      at: undefined,
+    })
+    const shown = (line: (typeof all)[number]) => ({ at: line.at, subject: subjects.event(line) })
     if (early) {
       const says = `${process} is taken for dead even before it crashes`
-      return step === 'declared' ? { ...shown(early), state: 'early', isSetback: true, says } : []
+      return step === 'declared' ? result.setback('early', says, shown(early)) : []
     }
     if (first === undefined)
       return world.status(process) === 'down'
-        ? {
-            ...common,
-            state: 'not yet',
-            isSetback: true,
+        ? result.setback('not yet', `the crashed ${process} is not yet ${words}`, {
             isRace: true,
-            says: `the crashed ${process} is not yet ${words}`,
             subject: asks('standing', process),
-          }
-        : { ...common, state: 'back', says: `${process} is back before it is ${words}`, subject: null }
-    const time = timeOf(
+          })
+        : result.fine('back', `${process} is back before it is ${words}`)
+    const { says: took, amount } = timeOf(
       `after its crash, ${process} is ${words} in`,
       `Time until a crashed server is ${words}`,
       first.at - crash.at,
     )
     if (all.some((one) => one.by === first.by && one.step === step && !one.isDown && one.at <= first.at)) {
       const says = `the crashed ${process} is ${words}, but by a server that also takes live ones for dead`
-      return { ...shown(first), state: 'unsound', isSetback: true, says, ...(time.amount && { estimate: time.amount }) }
+      return result.setback('unsound', says, { ...shown(first), estimate: amount })
     }
-    return { ...shown(first), ...time, state: step, isRace: true }
+    return result.fine(step, took, { ...shown(first), amount, isRace: true })
   })
 }
 

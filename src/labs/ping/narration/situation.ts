@@ -3,6 +3,7 @@ import {
   crashOf,
   cutOff,
   failedPhase,
+  headlines,
   obstacle,
   phase,
   type Phase,
@@ -21,22 +22,15 @@ export const situate: Situate<PingView> = ({ servers }, context) => {
   const asker = running.find(({ id, neighbour }) => obstacle(world, id, neighbour) !== null)
   const [first] = running
   if (first === undefined)
-    return {
-      state: 'stuck',
+    return headlines.stuck('No server is running.', 'Nobody is left to ping.', {
       isCertain: true,
-      text: 'No server is running.',
-      subject: null,
-      why: 'Nobody is left to ping.',
       suggestions: repairs(world),
-    }
+    })
   if (asker === undefined)
-    return {
-      state: 'calm',
-      text: 'Each server pings the next one and counts the answers.',
-      subject: null,
+    return headlines.calm('Each server pings the next one and counts the answers.', null, {
       phases: stepsOf(context),
       suggestions: [crashOf(first.neighbour), cutOff([first.neighbour], world), { control: 'ask' }],
-    }
+    })
   const { id, neighbour } = asker
   return {
     state: 'stuck',

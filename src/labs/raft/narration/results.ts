@@ -4,6 +4,7 @@ import {
   listOf,
   type Played,
   plural,
+  resultsOf,
   type RunResult,
   subjects,
   timeOf,
@@ -47,36 +48,30 @@ const ableLeader = ({ world, view }: Played<Raft>) =>
 
 function majority(run: Played<Raft>): RunResult {
   const { world, view, situation } = run
-  const common = { id: 'majority', topic: 'whether writes can commit' }
-  if (world.network.hold) {
-    const says = 'all messages are held, so no write commits'
-    return { ...common, state: 'none', kind: 'stuck', grade: 'allowed', weight: 50, says, at: world.now, subject: null }
-  }
+  const result = resultsOf({ id: 'majority', topic: 'whether writes can commit', weight: 50 })
+  if (world.network.hold) return result.stuck('none', 'all messages are held, so no write commits')
   const able = ableLeader(run)
   if (able !== undefined) {
-    const subject = { type: 'process', process: able } as const
     const says = `${who(able)} leads a majority and can commit writes`
-    return { ...common, state: 'led', weight: 10, says, generally: 'a leader can commit writes', subject }
+    const subject = subjects.process(able)
+    return result.fine('led', says, { weight: 10, generally: 'a leader can commit writes', subject, at: undefined })
   }
   const voters = view.members?.voters ?? []
-  const lacking = {
-    ...common,
-    state: 'none',
-    at: world.now,
-    subject: subjects.headline(hasElectable(run) ? 'elections' : 'no-majority', { about: voters }),
-  }
-  const stuck = { ...lacking, kind: 'stuck', grade: 'allowed', weight: 50 } as const
+  const subject = subjects.headline(hasElectable(run) ? 'elections' : 'no-majority', { about: voters })
   if (!hasElectable(run)) {
     const why = isMajorityUp(world) ? 'no server reaches a majority' : 'no majority is left'
     const says = view.recovery.founder
       ? 'the new cluster has no majority, so it commits no write'
       : `${why}, so no more writes commit`
-    return { ...stuck, says, isRepeat: world.ids('server').every((id) => world.status(id) === 'down') }
+    return result.stuck('none', says, {
+      subject,
+      isRepeat: world.ids('server').every((id) => world.status(id) === 'down'),
+    })
   }
   if (situation.state === 'stuck')
-    return { ...stuck, says: 'no leader has a majority, so no write commits', subject: situation.subject ?? null }
+    return result.stuck('none', 'no leader has a majority, so no write commits', { subject: situation.subject })
   // An election that is under way at this moment is chance, so it weighs less than a client's wait.
-  return { ...lacking, isSetback: true, weight: 19, says: 'no leader can commit writes at the moment' }
+  return result.setback('none', 'no leader can commit writes at the moment', { subject, weight: 19 })
 }
 
 /** Whether some server reaches a majority that would vote for it. */
@@ -96,24 +91,19 @@ function hasElectable(run: Played<Raft>): boolean {
 function leader(run: Played<Raft>): RunResult | false {
   const process = ableLeader(run)
   if (process === undefined) return false
-  const common = { id: 'leader', topic: 'who leads', weight: 40, lasts: true }
-  const subject = { type: 'process', process } as const
+  const subject = subjects.process(process)
+  const result = resultsOf({ id: 'leader', topic: 'who leads', weight: 40, lasts: true, subject, at: undefined })
   const name = who(process)
-  if (run.view.recovery.founder)
-    return { ...common, state: 'forced', isSetback: true, says: `${name} leads a forced new cluster`, subject }
+  if (run.view.recovery.founder) return result.setback('forced', `${name} leads a forced new cluster`)
   // The first election does not count as a change of leader.
   const won = electionsOf(run).filter(({ details }) => details.term > 1)
   const last = won.at(-1)
-  if (last === undefined) return { ...common, state: 'kept', says: `${name} stays leader`, subject }
-  return {
-    ...common,
-    says: `${name} ${won.length === 1 ? 'wins a new election' : `ends up as leader after ${won.length} more elections`}`,
-    state: 'elected',
-    isSetback: true,
-    generally: 'a new election is held',
-    at: last.at,
-    subject: { type: 'event', seq: last.seq },
-  }
+  if (last === undefined) return result.fine('kept', `${name} stays leader`)
+  return result.setback(
+    'elected',
+    `${name} ${won.length === 1 ? 'wins a new election' : `ends up as leader after ${won.length} more elections`}`,
+    { generally: 'a new election is held', at: last.at, subject: subjects.event(last) },
+  )
 }
 
 function failover(run: Played<Raft>): RunResult | undefined {
@@ -130,34 +120,23 @@ function failover(run: Played<Raft>): RunResult | undefined {
     weight: 22,
     at: won.at,
     isRace: true,
-    subject: { type: 'event', seq: won.seq },
+    subject: subjects.event(won),
   }
 }
 
 /** A running server that acts as leader, but cannot commit. */
 function oldLeader(run: Played<Raft>): RunResult {
   const { world } = run
-  const common = { id: 'old leader', topic: 'who leads' }
+  const result = resultsOf({ id: 'old leader', topic: 'who leads', weight: 0 })
   const able = writingLeaders(world)
   const process = runningIn(run).find((id) => !able.includes(id) && serverState(world, id)?.role === 'leader')
   if (process === undefined)
-    return {
-      ...common,
-      state: 'none',
-      weight: 0,
-      says: 'no server keeps acting as leader after losing its majority',
-      subject: null,
-    }
-  return {
-    ...common,
-    state: 'leads',
-    grade: 'allowed',
+    return result.fine('none', 'no server keeps acting as leader after losing its majority', { at: undefined })
+  return result.allowed('leads', `${who(process)} keeps acting as leader after losing its majority`, {
     weight: 35,
-    says: `${who(process)} keeps acting as leader after losing its majority`,
     generally: 'a server keeps acting as leader after losing its majority',
-    at: world.now,
-    subject: { type: 'process', process },
-  }
+    subject: subjects.process(process),
+  })
 }
 
 /** The members that a working leader does not reach. */
@@ -165,45 +144,38 @@ function followers(run: Played<Raft>): RunResult | undefined {
   const { world, view } = run
   const able = ableLeader(run)
   if (able === undefined || view.members === undefined) return undefined
-  const common = { id: 'followers', topic: 'whom the leader reaches' }
+  const result = resultsOf({ id: 'followers', topic: 'whom the leader reaches', weight: 0 })
   const away = membersOf(view.members).filter(
     (id) => id !== able && (world.status(id) !== 'up' || world.isCut(able, id) || world.isCut(id, able)),
   )
-  if (away.length === 0)
-    return { ...common, state: 'all', weight: 0, says: 'the leader reaches every follower', subject: null }
+  if (away.length === 0) return result.fine('all', 'the leader reaches every follower', { at: undefined })
   const count = plural(away.length, 'follower')
-  return {
-    ...common,
-    state: `${away.length} away`,
-    isSetback: true,
-    weight: 12,
-    says: `the leader cannot reach ${away.length > 2 ? count : listOf(whoAll(away))}`,
-    generally: `the leader cannot reach ${count}`,
-    at: world.now,
-    subject: subjects.headline('reach', { about: [able] }),
-  }
+  return result.setback(
+    `${away.length} away`,
+    `the leader cannot reach ${away.length > 2 ? count : listOf(whoAll(away))}`,
+    {
+      weight: 12,
+      generally: `the leader cannot reach ${count}`,
+      subject: subjects.headline('reach', { about: [able] }),
+    },
+  )
 }
 
 /** How long too few servers were up. Whether that is still so is told by the result `majority`. */
 function outage({ lines, world }: Played<Raft>): RunResult {
-  const common = { id: 'outage', topic: 'the time without a majority' }
+  const result = resultsOf({ id: 'outage', topic: 'the time without a majority', weight: 0 })
   const turns = linesOf(lines, 'lostMajority', 'hasMajority', 'forcedCluster')
   const isLoss = (i: number) => turns[i]?.details.type === 'lostMajority'
   const first = turns.find((_, i) => isLoss(i))
-  if (first === undefined)
-    return { ...common, state: 'none', weight: 0, says: 'more than half of the voters keep running', subject: null }
+  if (first === undefined) return result.fine('none', 'more than half of the voters keep running', { at: undefined })
   const time = turns.reduce((sum, { at }, i) => sum + (isLoss(i) ? (turns[i + 1]?.at ?? world.now) - at : 0), 0)
   const isPast = !isLoss(turns.length - 1)
-  return {
-    ...common,
-    ...timeOf(`at least half of the voters ${isPast ? 'were' : 'are'} down for`, 'Time without a majority', time),
-    isPast,
-    state: 'some',
-    isSetback: true,
-    weight: 25,
-    at: first.at,
-    subject: { type: 'event', seq: first.seq },
-  }
+  const { says, amount } = timeOf(
+    `at least half of the voters ${isPast ? 'were' : 'are'} down for`,
+    'Time without a majority',
+    time,
+  )
+  return result.setback('some', says, { amount, isPast, weight: 25, at: first.at, subject: subjects.event(first) })
 }
 
 function term({ world }: Played<Raft>): RunResult {
@@ -218,6 +190,5 @@ function term({ world }: Played<Raft>): RunResult {
     ...amountOf('the highest election term is', amount),
     weight: 18,
     subject: subjects.process(world.ids('server').find((id) => serverState(world, id)?.currentTerm === value)),
-    at: world.now,
   }
 }

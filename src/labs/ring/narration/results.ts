@@ -7,7 +7,7 @@ import { agreement, availability, lostKeys } from './results/keys.ts'
 export const results: LabResults<Ring> = (run) => {
   const { view, world, context } = run
   if (view.layout === 'chord') return [...lookups(run), pointers(view, context)]
-  const all = [
+  return [
     lostKeys(view, context),
     availability(view, context.world),
     agreement(view, run),
@@ -15,5 +15,4 @@ export const results: LabResults<Ring> = (run) => {
     moves(view, world.config),
     ...balance(view, world.config),
   ]
-  return all.map((one) => one && { ...one, at: world.now })
 }

@@ -2,8 +2,8 @@ import {
   capitalize,
   cutOff,
   type Headline,
+  headlines,
   repairs,
-  type Situation,
   type SuggestionContext,
   type WorldView,
 } from '../../../../kit/index.ts'
@@ -12,7 +12,7 @@ import { coins } from '../labels.ts'
 import { asks, asksOwed } from '../subjects.ts'
 import { blockOf, progress } from './links.ts'
 
-export function ofBank(view: BankView, { world }: SuggestionContext): Situation {
+export function ofBank(view: BankView, { world }: SuggestionContext): Headline {
   const { photo, mistakes, servers } = view
   const told = tell(view, world)
   const mends = repairs(world, told.about)
@@ -35,41 +35,28 @@ export function ofBank(view: BankView, { world }: SuggestionContext): Situation 
 
 function tell(view: BankView, world: WorldView): Headline {
   const { photo, servers, owed, coins: all } = view
-  if (photo?.problem)
-    return { state: 'broken', text: `${capitalize(photo.problem)}.`, subject: asks('snapshot', [], photo.snapshot) }
+  if (photo?.problem) return headlines.broken(`${capitalize(photo.problem)}.`, asks('snapshot', [], photo.snapshot))
   if (servers.every(({ status }) => status !== 'up'))
-    return {
-      state: 'stuck',
+    return headlines.stuck('No server is running.', 'Balances, payments and recordings are safe on disk.', {
       isCertain: true,
-      text: 'No server is running.',
-      subject: null,
-      why: 'Balances, payments and recordings are safe on disk.',
-    }
+    })
   if (photo !== null && !photo.isComplete) return taking(view, photo, world)
   const blocked = owed.find((one) => one.type === 'Payment' && blockOf(one, world) !== null)
   if (blocked !== undefined)
-    return {
-      state: 'stuck',
-      about: [blocked.to, blocked.from],
-      text: `${blocked.from}’s payment to ${blocked.to} waits: ${blockOf(blocked, world)}.`,
-      subject: asksOwed(blocked),
-    }
+    return headlines.stuck(
+      `${blocked.from}’s payment to ${blocked.to} waits: ${blockOf(blocked, world)}.`,
+      asksOwed(blocked),
+      { about: [blocked.to, blocked.from] },
+    )
   if (photo === null) {
     const why = 'Coins that are under way are in no balance. So asking each server for its balance would miss them.'
-    return {
-      state: 'calm',
-      text: `The servers share ${coins(all)}, but each knows only its own balance.`,
-      subject: null,
-      why,
-    }
+    return headlines.calm(`The servers share ${coins(all)}, but each knows only its own balance.`, why)
   }
   const onLinks = photo.links.reduce((sum, link) => sum + link.coins, 0)
-  return {
-    state: 'calm',
-    tone: 'good',
-    text: `The snapshot has all ${coins(photo.total)}: ${photo.total - onLinks} in balances, ${onLinks} on links.`,
-    subject: asks('snapshot', [], photo.snapshot),
-  }
+  return headlines.good(
+    `The snapshot has all ${coins(photo.total)}: ${photo.total - onLinks} in balances, ${onLinks} on links.`,
+    asks('snapshot', [], photo.snapshot),
+  )
 }
 
 function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: WorldView): Headline {
@@ -88,24 +75,14 @@ function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: 
     blocked && !mistakes.balancesOnly ? null : progress(due, world, { busy: { text, subject: null, why }, lacks })
   if (now !== null) return now
   if (blocked !== undefined)
-    return {
-      state: 'stuck',
+    return headlines.stuck(`${lacks(blocked)}: ${blockOf(blocked, world)}.`, asksOwed(blocked), {
       about: [blocked.to, blocked.from],
-      text: `${lacks(blocked)}: ${blockOf(blocked, world)}.`,
-      subject: asksOwed(blocked),
-    }
+    })
   if (mistakes.starterOnly)
-    return {
-      state: 'broken',
-      text: 'This snapshot cannot end: only its starter sends markers.',
-      subject: asks('snapshot', [], photo.snapshot),
-      why,
-    }
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: 'This snapshot cannot end: a server has lost its part of it.',
-    subject: null,
-    why,
-  }
+    return headlines.broken(
+      'This snapshot cannot end: only its starter sends markers.',
+      asks('snapshot', [], photo.snapshot),
+      { why },
+    )
+  return headlines.warning('This snapshot cannot end: a server has lost its part of it.', why)
 }

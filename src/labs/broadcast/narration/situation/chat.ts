@@ -3,10 +3,10 @@ import {
   crashOf,
   cutOff,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
   type WorldView,
@@ -25,7 +25,7 @@ const PROMISES = {
   total: 'All servers deliver in the order in which n1 numbers the messages.',
 }
 
-export function ofChat(view: ChatView, { world }: SuggestionContext): Situation {
+export function ofChat(view: ChatView, { world }: SuggestionContext): Headline {
   const { servers, order, anomaly, slow, relay, valuesDiffer } = view
   const told = tell(view, world)
   const mends = repairs(world, told.about)
@@ -51,15 +51,11 @@ export function ofChat(view: ChatView, { world }: SuggestionContext): Situation 
 
 function tell(view: ChatView, world: WorldView): Headline {
   const { servers, owed, anomaly } = view
-  if (anomaly?.tone === 'bad') return { state: 'broken', text: `${anomaly.text}.`, subject: asksAnomaly(view) }
+  if (anomaly?.tone === 'bad') return headlines.broken(`${anomaly.text}.`, asksAnomaly(view))
   if (servers.every(({ status }) => status !== 'up'))
-    return {
-      state: 'stuck',
+    return headlines.stuck('No server is running.', 'Chats and unacknowledged messages are safe on disk.', {
       isCertain: true,
-      text: 'No server is running.',
-      subject: null,
-      why: 'Chats and unacknowledged messages are safe on disk.',
-    }
+    })
   const [held] = servers.flatMap(({ id, status, pending }) =>
     pending.flatMap((one) => (one.kind === 'held' && status === 'up' ? { id, ...one } : [])),
   )
@@ -90,22 +86,14 @@ function stuck(owed: Owed, holds: string | undefined, world: WorldView): Headlin
 /** A wrong order that the settings allow. */
 function disorder(view: ChatView): Headline | null {
   const { servers, anomaly, valuesDiffer, posted } = view
-  if (!valuesDiffer)
-    return anomaly?.cure
-      ? { state: 'calm', tone: 'allowed', text: `${anomaly.text}.`, subject: asksAnomaly(view) }
-      : null
+  if (!valuesDiffer) return anomaly?.cure ? headlines.warning(`${anomaly.text}.`, asksAnomaly(view)) : null
   const complete = servers.filter(({ delivered }) => delivered === posted)
   const unlike = complete.filter(({ value }, i) => complete.findIndex((one) => one.value === value) === i)
   const values = listOf(
     unlike.map(({ id, value }) => `${value} at ${id}`),
     { max: 3 },
   )
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `The same commands in different orders: ${values}.`,
-    subject: asksValues(view),
-  }
+  return headlines.warning(`The same commands in different orders: ${values}.`, asksValues(view))
 }
 
 /** Nothing waits yet, but under total order the next message would. */
@@ -114,22 +102,17 @@ function withoutSequencer({ servers, order }: ChatView, world: WorldView): Headl
   const rule = `Under total order, a server delivers a message only once ${SEQUENCER} has numbered it.`
   const status = servers[0]?.status
   if (status !== 'up')
-    return {
-      state: 'stuck',
-      isCertain: true,
-      about: [SEQUENCER],
-      subject: null,
-      text: `The sequencer ${SEQUENCER} is ${status}, so nobody can deliver a new message.`,
-      why: `${rule} Nobody takes over, so new messages wait at their writers until ${SEQUENCER} runs again.`,
-    }
+    return headlines.stuck(
+      `The sequencer ${SEQUENCER} is ${status}, so nobody can deliver a new message.`,
+      `${rule} Nobody takes over, so new messages wait at their writers until ${SEQUENCER} runs again.`,
+      { isCertain: true, about: [SEQUENCER] },
+    )
   const apart = servers.flatMap((one) => (one.status === 'up' && obstacle(world, one.id, SEQUENCER) ? one.id : []))
   if (apart.length === 0) return null
-  return {
-    state: 'stuck',
-    text: `The cut parts ${listOf(apart, { max: 3 })} from the sequencer ${SEQUENCER}, so only its side can go on chatting.`,
-    subject: null,
-    why: `${rule} Beyond the cut, even a writer’s own message waits until the network is healed.`,
-  }
+  return headlines.stuck(
+    `The cut parts ${listOf(apart, { max: 3 })} from the sequencer ${SEQUENCER}, so only its side can go on chatting.`,
+    `${rule} Beyond the cut, even a writer’s own message waits until the network is healed.`,
+  )
 }
 
 function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Headline {
@@ -137,26 +120,21 @@ function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Head
   if (behind) {
     const why =
       'A server repeats only what has not been acknowledged. A message that a disk has lost afterwards is gone.'
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      isCertain: true,
-      text: `${castName(behind.id)} lacks a message that nobody will send again.`,
-      subject: subjects.process(behind.id),
-      why,
-    }
+    return headlines.warning(
+      `${castName(behind.id)} lacks a message that nobody will send again.`,
+      subjects.process(behind.id),
+      { isCertain: true, why },
+    )
   }
   const stopped = servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${id} is ${status}`))
   const faults = [...(cuts.length > 0 ? ['the network is cut'] : []), ...stopped]
   const why = `${PROMISES[order]} A sender repeats each message until it is acknowledged, so a server catches up after a fault.`
   if (faults.length > 0)
-    return {
-      state: 'calm',
-      text: `No chat lacks a message, but ${listOf(faults, { max: 3 })}.`,
-      subject: null,
-      why: 'All messages were delivered before the fault. A new one reaches only the running servers on its writer’s side. Its sender keeps it on disk, and repeats it until the others are back.',
-    }
+    return headlines.calm(
+      `No chat lacks a message, but ${listOf(faults, { max: 3 })}.`,
+      'All messages were delivered before the fault. A new one reaches only the running servers on its writer’s side. Its sender keeps it on disk, and repeats it until the others are back.',
+    )
   const alike = order === 'total' ? ', in the same order' : ''
-  if (posted <= 1) return { state: 'calm', text: PROMISES[order], subject: null, why }
-  return { state: 'calm', text: `Every chat has all ${posted} messages${alike}.`, subject: asks('delivered'), why }
+  if (posted <= 1) return headlines.calm(PROMISES[order], why)
+  return headlines.calm(`Every chat has all ${posted} messages${alike}.`, asks('delivered'), { why })
 }

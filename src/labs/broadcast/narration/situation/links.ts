@@ -1,4 +1,4 @@
-import { cutOffServers, type Headline, timerOf, type WorldView } from '../../../../kit/index.ts'
+import { cutOffServers, type Headline, headlines, timerOf, type WorldView } from '../../../../kit/index.ts'
 import type { BroadcastConfig } from '../../protocol/config.ts'
 import type { Owed } from '../../view-model/view-types.ts'
 import { asksOwed } from '../subjects.ts'
@@ -37,13 +37,10 @@ export function progress(
   const { from, to } = next.owed
   if ((world.config as BroadcastConfig).mistakes.neverResend) {
     const text = `${words.lacks(next.owed)}, and nobody sends it again.`
-    return { state: 'stuck', isHopeless: true, text, subject: asksOwed(next.owed) }
+    return headlines.stuck(text, asksOwed(next.owed), { isHopeless: true })
   }
-  return {
-    state: 'waiting',
+  return headlines.waiting(`${words.lacks(next.owed)}. ${from} will send it again.`, asksOwed(next.owed), {
     waitsUntil: next.dueAt,
     about: [from, to],
-    text: `${words.lacks(next.owed)}. ${from} will send it again.`,
-    subject: asksOwed(next.owed),
-  }
+  })
 }

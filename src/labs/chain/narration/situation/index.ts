@@ -1,12 +1,12 @@
 import {
   type Headline,
+  headlines,
   listOf,
   percent,
   plural,
   repairs,
   sidesOf,
   type Situate,
-  type Situation,
   subjects,
   type SuggestionContext,
   timerOf,
@@ -77,26 +77,22 @@ export const campsOf = (nodes: readonly NodeView[], { world }: SuggestionContext
 const strengthOf = (camp: readonly NodeView[]): string =>
   `${names(camp.map(({ id }) => id))} ${camp.length > 1 ? 'have' : 'has'} ${percent(powerOf(camp))} of the power`
 
-function ofNobodyMining({ nodes, height }: ChainView, { world }: SuggestionContext): Situation | null {
+function ofNobodyMining({ nodes, height }: ChainView, { world }: SuggestionContext): Headline | null {
   if (powerOf(nodes) > 0) return null
   const miners = nodes.filter(({ share }) => share > 0).map(({ id }) => id)
-  return {
-    state: 'stuck',
-    isCertain: true,
-    text: `No miner is running, so the chain stays at block ${height}.`,
-    subject: null,
-    why: 'The blocks are safe on the nodes’ disks, but only a new block confirms a payment. One running miner is enough: a blockchain needs no majority.',
-    suggestions: repairs(world, miners),
-  }
+  return headlines.stuck(
+    `No miner is running, so the chain stays at block ${height}.`,
+    'The blocks are safe on the nodes’ disks, but only a new block confirms a payment. One running miner is enough: a blockchain needs no majority.',
+    { isCertain: true, suggestions: repairs(world, miners) },
+  )
 }
 
-const stoppedCheat = ({ id, status }: NodeView, { world }: SuggestionContext): Situation => ({
-  state: 'stuck',
-  text: `${id} is ${status}, so its own branch cannot grow.`,
-  subject: null,
-  why: 'The other miners do not wait for it. It falls further behind with each public block.',
-  suggestions: repairs(world, [id]),
-})
+const stoppedCheat = ({ id, status }: NodeView, { world }: SuggestionContext): Headline =>
+  headlines.stuck(
+    `${id} is ${status}, so its own branch cannot grow.`,
+    'The other miners do not wait for it. It falls further behind with each public block.',
+    { suggestions: repairs(world, [id]) },
+  )
 
 function ofCopy(
   { edited, nodes, config, branches: [own, copy] }: ChainView,
@@ -107,24 +103,22 @@ function ofCopy(
     'Each block holds its parent’s hash, so a change breaks that block and all after it. Each needs new work, while the others keep mining. The nodes follow the copy only if it gets ahead.'
   if (copy.isAttackers && own.state === 'abandoned') {
     const text = `${copy.founder}’s copy has more work, so the nodes follow it. The past is rewritten.`
-    return { state: 'calm', tone: 'allowed', text, subject: null, why }
+    return headlines.warning(text, why)
   }
   const cheat = nodes.find(({ id }) => id === edited?.by)
   if (edited === null || cheat === undefined) return null
   if (cheat.status !== 'up') return stoppedCheat(cheat, context)
   const camps = campsOf(nodes, context)
   if (camps.length > 1)
-    return {
-      state: 'calm',
-      text: `${cheat.id} has a changed copy. The network is cut, and ${camps.length} sides mine on their own.`,
-      subject: null,
-      why: `${camps.map(strengthOf).join('. ')}. After healing, the copy must beat the heaviest public branch of any side.\n${why}`,
-    }
+    return headlines.calm(
+      `${cheat.id} has a changed copy. The network is cut, and ${camps.length} sides mine on their own.`,
+      `${camps.map(strengthOf).join('. ')}. After healing, the copy must beat the heaviest public branch of any side.\n${why}`,
+    )
   const text =
     edited.tries === null
       ? `${cheat.id} ${changeOf(copy)}. That breaks ${plural(edited.broken, 'block')}, so nobody takes the copy.`
       : `${cheat.id} mines its copy again. The nodes take it only if it gets ahead.`
-  return { state: 'calm', text, subject: null, why }
+  return headlines.calm(text, why)
 }
 
 function changeOf({ blocks: [block], founder }: BranchView): string {
@@ -157,25 +151,15 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
   if (blocked?.state === 'stuck') return { ...blocked, why: `${blocked.why}\n${why}` }
   const behind = chaseOf(view, attacker, context.world)?.behind ?? 0
   if (behind >= FAR_BEHIND)
-    return {
-      state: 'calm',
-      text: `Ben has shipped, and is paid so far: ${id}’s branch is ${behind} blocks behind.`,
-      subject: null,
-      why,
-    }
+    return headlines.calm(`Ben has shipped, and is paid so far: ${id}’s branch is ${behind} blocks behind.`, why)
   const { payment } = view
   const isPaid = payment?.from === id && payment.isShipped && payment.atMerchant > 0
   if (isPaid && campsOf(view.nodes, context).length > 1)
-    return { state: 'calm', text: `Ben has shipped, and is paid so far on his side of the cut.`, subject: null, why }
-  if (strategy === 'doubleSpend' || strategy === 'byHand')
-    return { state: 'calm', text: doubleSpending(id), subject: null, why }
-  return {
-    state: 'calm',
+    return headlines.calm(`Ben has shipped, and is paid so far on his side of the cut.`, why)
+  if (strategy === 'doubleSpend' || strategy === 'byHand') return headlines.calm(doubleSpending(id), why)
+  return headlines.calm(`${id} holds back the blocks that it finds. It has ${attacker.hidden} in secret.`, why, {
     isRoutine: true,
-    text: `${id} holds back the blocks that it finds. It has ${attacker.hidden} in secret.`,
-    subject: null,
-    why,
-  }
+  })
 }
 
 /** It holds before and after Ben ships, so the headline need not change in the middle of the race. */
@@ -188,7 +172,7 @@ function ofPublished({ payment, branches: [own, rival] }: ChainView, context: Su
     return null
   const isWhole = cuts.length === 0 && processes.every(({ status }) => status === 'up')
   const spends = rival.blocks.some((block) => block.payment !== null && block.payment.id !== payment.id)
-  return isWhole && spends ? { state: 'calm', text: doubleSpending(payment.from), subject: null, why: HEAVIEST } : null
+  return isWhole && spends ? headlines.calm(doubleSpending(payment.from), HEAVIEST) : null
 }
 
 function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | null {
@@ -226,21 +210,17 @@ function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionC
   const stored = branches[lane]
   if (stored === undefined) return null
   const holders = nodes.flatMap(({ id, branch }) => (branch === lane ? id : []))
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${names(holders)} ${holders.length === 1 ? 'is' : 'are'} down.`,
-    subject: null,
-    why: `No running node has block ${stored.height}, so they mine without it. If its holders restart while their branch is still heavier, all take it. Otherwise its blocks become stale.`,
-    suggestions: repairs(world, holders),
-  }
+  return headlines.warning(
+    `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${names(holders)} ${holders.length === 1 ? 'is' : 'are'} down.`,
+    `No running node has block ${stored.height}, so they mine without it. If its holders restart while their branch is still heavier, all take it. Otherwise its blocks become stale.`,
+    { suggestions: repairs(world, holders) },
+  )
 }
 
 function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, context: SuggestionContext): Headline {
   const up = nodes.filter(({ status }) => status === 'up')
   const sides = campsOf(nodes, context)
-  const calm = (text: string, why = '') =>
-    ({ state: 'calm', isRoutine: true, text, subject: null, why: `${HEAVIEST} ${why}`.trim() }) as const
+  const calm = (text: string, why = '') => headlines.calm(text, `${HEAVIEST} ${why}`.trim(), { isRoutine: true })
   if (sides.length > 1) {
     const shares = sides.map((side) => percent(powerOf(side)))
     return calm(

@@ -1,5 +1,6 @@
 import {
   type Headline,
+  headlines,
   listOf,
   obstacle,
   percent,
@@ -25,10 +26,9 @@ export function ofSettled({ payment }: ChainView, context: SuggestionContext): H
   if (payment?.isConflicted !== true || context.world.cuts.length > 0) return null
   const why =
     'The heavier branch spends the same coin otherwise, and a coin can be spent only once. No rule was broken.'
-  if (!payment.isShipped)
-    return { state: 'calm', text: 'The coin is spent otherwise, but Ben had not shipped.', subject: null, why }
+  if (!payment.isShipped) return headlines.calm('The coin is spent otherwise, but Ben had not shipped.', why)
   const text = `Ben has shipped, and ${who(payment.from)} has the coin back.`
-  return { state: 'calm', tone: 'allowed', text, subject: subjects.headline('theft'), why, tells: lossOf(context) }
+  return headlines.warning(text, subjects.headline('theft'), { why, tells: lossOf(context) })
 }
 
 /** A published double spend that leads, where Ben cannot hear of it. */
@@ -59,12 +59,10 @@ export function ofUnseenRival(
 export function ofForgotten({ payment, nodes }: ChainView): Headline | null {
   const payer = nodes.find(({ id }) => id === payment?.from)
   if (payer?.strategy !== 'honest' || payment?.isAtMerchant !== false || nodes[1]?.status !== 'up') return null
-  return {
-    state: 'calm',
-    text: `${payer.id}’s attack is over, and Ben’s node does not have the payment. Nobody repeats it.`,
-    subject: null,
-    why: `${payer.id} repeats its payment only while it attacks, and a crash ends an attack. The payment can still arrive in another miner’s block.`,
-  }
+  return headlines.calm(
+    `${payer.id}’s attack is over, and Ben’s node does not have the payment. Nobody repeats it.`,
+    `${payer.id} repeats its payment only while it attacks, and a crash ends an attack. The payment can still arrive in another miner’s block.`,
+  )
 }
 
 const withOwner = (id: string): string => ({ n1: 'Ada’s node n1', n2: 'his node n2' })[id] ?? who(id)
@@ -136,13 +134,11 @@ export function ofPayment(view: ChainView, context: SuggestionContext): Headline
   const isDone = isShipped && atMerchant >= config.confirmations
   const blocked = isDone ? null : blockage(view, context)
   if (blocked !== null)
-    return {
-      state: 'stuck',
-      text: `Ben ${atMerchant > 0 ? `has seen ${seen}, and waits` : 'waits for the payment'}: ${blocked.cause}.`,
-      subject: null,
-      why: blocked.why,
-      suggestions: repairs(world, blocked.ids),
-    }
+    return headlines.stuck(
+      `Ben ${atMerchant > 0 ? `has seen ${seen}, and waits` : 'waits for the payment'}: ${blocked.cause}.`,
+      blocked.why,
+      { suggestions: repairs(world, blocked.ids) },
+    )
   const isCut = sidesOf(world).length > 1
   const finality = isCut ? riskOf(view, context) : NEVER_FINAL
   if (undone > 0 && !(isDone && isCut)) {
@@ -157,19 +153,15 @@ export function ofPayment(view: ChainView, context: SuggestionContext): Headline
     }
   }
   if (loss === 'lost')
-    return {
-      state: 'busy',
+    return headlines.busy('The payment was accepted, but the heaviest chain does not have it any more.', finality, {
       tone: 'allowed',
       isCertain: true,
-      text: 'The payment was accepted, but the heaviest chain does not have it any more.',
-      subject: null,
-      why: finality,
       tells: lossOf(context),
-    }
+    })
   if (isDone) {
     const where = `${isOnBothSides(view) ? '' : ', but only'} on his side of the cut`
     const text = `Ben has shipped. The payment has ${plural(atMerchant, 'confirmation')}${isCut ? where : ''}.`
-    return { state: 'calm', tone: isCut ? 'allowed' : 'good', text, subject: null, why: finality }
+    return headlines.calm(text, finality, { tone: isCut ? 'allowed' : 'good' })
   }
   const resend = payment.from === 'c1' ? timerOf(world, 'c1', 'resend') : timerOf(world, payment.from, 'announce')
   if (
@@ -177,16 +169,14 @@ export function ofPayment(view: ChainView, context: SuggestionContext): Headline
     !isComing(view, context) &&
     world.processes.every(({ id, unsynced }) => id !== payment.from || unsynced === 0)
   )
-    return {
-      state: 'waiting',
-      text: `The payment has not reached Ben’s node. ${who(payment.from)} will send it again.`,
-      subject: null,
-      why: 'A mempool is kept only in memory, and a cut loses messages. So the payer repeats a payment every 30 s until it is in a block.',
-      waitsUntil: resend.dueAt,
-    }
+    return headlines.waiting(
+      `The payment has not reached Ben’s node. ${who(payment.from)} will send it again.`,
+      'A mempool is kept only in memory, and a cut loses messages. So the payer repeats a payment every 30 s until it is in a block.',
+      { waitsUntil: resend.dueAt },
+    )
   const text = isShipped
     ? `Ben has shipped early. The payment has ${seen}`
     : `${who(payment.from)} pays Ben, who ships after ${plural(config.confirmations, 'confirmation')}`
   const why = `${finality}\nNo timer decides this wait: each try of a miner is a lottery.`
-  return { state: 'busy', text: `${text}${isCut ? ' on his side of the cut' : ''}.`, subject: null, why }
+  return headlines.busy(`${text}${isCut ? ' on his side of the cut' : ''}.`, why)
 }

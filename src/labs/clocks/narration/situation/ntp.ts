@@ -1,11 +1,11 @@
 import {
   crashOf,
   type Headline,
+  headlines,
   MS,
   obstacle,
   phasesInOrder,
   repairs,
-  type Situation,
   type SuggestionContext,
   timerOf,
   who,
@@ -24,7 +24,7 @@ type Told = Omit<Headline, 'subject'> & { subject?: null }
 
 const ASK = { control: 'ask-time' }
 
-export function ofNtp(view: ClocksView, context: SuggestionContext): Situation {
+export function ofNtp(view: ClocksView, context: SuggestionContext): Headline {
   const { world, selected, at, done } = context
   const { friends, timeServers, dial } = view
   const friend = (friends.find(({ id }) => id === selected) ?? friends[0]) as FriendView
@@ -79,13 +79,7 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
   const name = who(id)
   if (status !== 'up') {
     const why = 'The hardware clock runs on. NTP’s correction is only in memory, so a crash loses it.'
-    return {
-      state: 'stuck',
-      isCertain: true,
-      text: `${name} is ${status}, and cannot ask for the time.`,
-      subject: null,
-      why,
-    }
+    return headlines.stuck(`${name} is ${status}, and cannot ask for the time.`, why, { isCertain: true })
   }
   const blocked = blockage(view, id, world)
   if (blocked !== null) {
@@ -95,12 +89,10 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
     }
   }
   if (isExchanging(friend, world))
-    return {
-      state: 'busy',
-      text: `${clock}. ${name} asks for the time.`,
-      subject: null,
-      why: `${name} cannot see that error. The reply says the time at the server, and ${name} adds half of the round trip.`,
-    }
+    return headlines.busy(
+      `${clock}. ${name} asks for the time.`,
+      `${name} cannot see that error. The reply says the time at the server, and ${name} adds half of the round trip.`,
+    )
   const isOutside = view.timeServers.every((server) => Math.abs(ahead - server.ahead) > (bound ?? -1))
   const poll = timerOf(world, id, 'poll')
   const isLost = friend.asking.length === view.timeServers.length

@@ -1,4 +1,12 @@
-import { type Headline, listOf, type Suggestion, type SuggestionContext, subjects, who } from '../../../../kit/index.ts'
+import {
+  type Headline,
+  headlines,
+  listOf,
+  subjects,
+  type Suggestion,
+  type SuggestionContext,
+  who,
+} from '../../../../kit/index.ts'
 import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
 import { type Version, versionId, versionsOf } from '../../protocol/conflicts.ts'
 import { compareVectors } from '../../protocol/logical-clocks.ts'
@@ -26,29 +34,22 @@ export function outcome(
   const config = world.config as ClocksConfig
   const answer = request?.outcome as Outcome | undefined
   if (request && last?.type === 'invoke' && answer?.type === 'held')
-    return {
-      state: 'calm',
-      text: `${who(friendOf(world, request.client))} plans ${valuesText(answer.versions).slice(0, 60)}.`,
-      subject: subjects.process(friendOf(world, request.client)),
-    }
+    return headlines.calm(
+      `${who(friendOf(world, request.client))} plans ${valuesText(answer.versions).slice(0, 60)}.`,
+      subjects.process(friendOf(world, request.client)),
+    )
   const drop = latestDrop(events)
   if (drop !== null) return overruled(view, config, ...drop)
   const [first, second] = latestPair(events)
   const spreads = 'A friend decides alone. Others learn of a plan only from a letter.'
-  if (first === undefined)
-    return { state: 'calm', text: 'Nobody has a plan for dinner yet.', subject: null, why: spreads }
+  if (first === undefined) return headlines.calm('Nobody has a plan for dinner yet.', spreads)
   const names = listOf(
     unaware.map((id) => who(id)),
     { max: 2 },
   )
   const news = unaware.length === 0 ? '' : ` ${names} ${unaware.length === 1 ? 'has' : 'have'} not heard yet.`
   if (second === undefined)
-    return {
-      state: 'calm',
-      text: `${who(first.friend)} plans ${valueOf(first)}.${news || ' Everybody knows it.'}`,
-      subject: null,
-      why: spreads,
-    }
+    return headlines.calm(`${who(first.friend)} plans ${valueOf(first)}.${news || ' Everybody knows it.'}`, spreads)
   if (orderBy('vector', first, second) === 'neither') return concurrent(view, config, first, second)
   const [older, newer] = orderBy('vector', first, second) === 'before' ? [first, second] : [second, first]
   const replaces = `${planOf(newer)} replaces ${planOf(older)}`
@@ -56,16 +57,11 @@ export function outcome(
   const text = `${arrived?.text ?? replaces}.${news}`
   const order = asks('plans', [older, newer].map(idOf))
   const subject = arrived ? subjects.process(arrived.friend) : order
-  if (isLastWrite(config)) return { state: 'calm', text, subject }
+  if (isLastWrite(config)) return headlines.calm(text, subject)
   const clock = shownClock(events, config, selectionOf(inputs).clock, view.display.shown)
   return orderBy(clock, older, newer) === 'after'
-    ? {
-        state: 'calm',
-        tone: 'allowed',
-        text: `${replaces}, although ${clock} clocks call ${valueOf(older)} the later one.`,
-        subject: order,
-      }
-    : { state: 'calm', text, subject }
+    ? headlines.warning(`${replaces}, although ${clock} clocks call ${valueOf(older)} the later one.`, order)
+    : headlines.calm(text, subject)
 }
 
 /** What the newer plan did at the last friend that it reached, unless it just replaced the older one. */
@@ -94,11 +90,10 @@ function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: Eve
     : holder
       ? `${who(holder.id)} keeps both.`
       : 'Neither knew of the other.'
-  return {
-    state: 'calm',
-    text: `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
-    subject: asks('plans', [a, b].map(idOf)),
-  }
+  return headlines.calm(
+    `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
+    asks('plans', [a, b].map(idOf)),
+  )
 }
 
 /** The dropped plan and its winner, unless a newer plan has followed. */
@@ -120,14 +115,12 @@ function overruled(view: ClocksView, { stamp }: ClocksConfig, loser: Version, wi
   const about = [loser.writer, winner.writer]
   const subject = asks('dropped', [versionId(loser)])
   if (!view.lost.includes(versionId(loser)))
-    return { state: 'calm', about, text: `${who(loser.writer)}’s ${gone} gives way: ${won} ${beats}.`, subject }
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    about,
-    text: `${who(loser.writer)}’s ${isNewer ? 'newer ' : ''}${gone} is lost${holder ? `, unknown to ${who(holder.id)}` : ''}: ${won} ${beats}.`,
+    return headlines.calm(`${who(loser.writer)}’s ${gone} gives way: ${won} ${beats}.`, subject, { about })
+  return headlines.warning(
+    `${who(loser.writer)}’s ${isNewer ? 'newer ' : ''}${gone} is lost${holder ? `, unknown to ${who(holder.id)}` : ''}: ${won} ${beats}.`,
     subject,
-  }
+    { about },
+  )
 }
 
 /** A Lamport clock saves a plan that knew of the winner. Concurrent plans are saved only by keeping both. */

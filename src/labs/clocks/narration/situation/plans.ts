@@ -1,13 +1,14 @@
 import {
   type Headline,
+  headlines,
   listOf,
   MS,
   obstacle,
   phasesInOrder,
   repairs,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
+  type Suggestions,
   who,
 } from '../../../../kit/index.ts'
 import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
@@ -22,7 +23,7 @@ import { cureOf, outcome, planOf } from './outcome.ts'
 import { planPhases } from './phases.ts'
 
 /** The friends and their plans: a request or a letter that is under way or blocked, or else the latest outcome. */
-export function ofPlans(view: ClocksView, context: SuggestionContext): Situation {
+export function ofPlans(view: ClocksView, context: SuggestionContext): Headline {
   const { world, last } = context
   const events = eventsOf(view).filter(({ key }) => key === keyOf(view))
   const latest = events.findLast(({ kind }) => kind === 'decided')
@@ -47,12 +48,11 @@ const knows = (own: readonly EventView[], event: EventView): boolean =>
 function openRequest({ friends }: ClocksView, { request, world }: SuggestionContext): Headline | null {
   const held = friends.find(({ waitsUntil, status }) => waitsUntil !== null && status === 'up')
   if (held?.waitsUntil)
-    return {
-      state: 'waiting',
-      waitsUntil: held.waitsUntil,
-      text: `${who(held.id)} holds back the OK until the plan’s stamp is surely past.`,
-      subject: asks('commit-wait', [], held.id),
-    }
+    return headlines.waiting(
+      `${who(held.id)} holds back the OK until the plan’s stamp is surely past.`,
+      asks('commit-wait', [], held.id),
+      { waitsUntil: held.waitsUntil },
+    )
   if (request?.verdict !== 'waiting') return null
   const what = request.operation as Operation
   const id = what.via ?? friendOf(world, request.client)
@@ -68,19 +68,13 @@ function openRequest({ friends }: ClocksView, { request, world }: SuggestionCont
   if (friend.status !== 'up') {
     const fate = friend.status === 'down' ? 'is lost unless a restart comes first' : 'waits until the pause ends'
     const why = `${who(id)} stopped before your request arrived, so it ${fate}. Earlier plans are safe on disk.`
-    return {
-      state: 'stuck',
-      text: `${who(id)} is ${friend.status}, and cannot ${deed}.`,
-      about: [id],
-      subject: null,
-      why,
-    }
+    return headlines.stuck(`${who(id)} is ${friend.status}, and cannot ${deed}.`, why, { about: [id] })
   }
   const why = `Your request is a message too, and has not reached ${who(id)} yet.`
   const isWriting = world.processes.some((one) => one.id === request.client && one.unsynced > 0)
   const isComing = isWriting || world.flights.some(({ from }) => from === request.client)
   const text = what.type === 'tell' ? sending(world, id, what.to) : `${who(id)} is about to ${deed}.`
-  return isComing ? { state: 'busy', text, subject: null, why } : null
+  return isComing ? headlines.busy(text, why) : null
 }
 
 function sending(world: SuggestionContext['world'], from: string, to: string | undefined): string {
@@ -107,28 +101,23 @@ function openLetter(
   const isWriting = world.processes.some(({ id, unsynced, status }) => id === from && status === 'up' && unsynced > 0)
   if (isWriting || world.flights.some((one) => isNote(one) && one.from === from && one.to === to)) {
     const why = 'A letter carries the sender’s plans and logical clocks. The reader’s logical clocks jump above them.'
-    return { state: 'busy', text: sending(world, from, to), about, subject: null, why }
+    return headlines.busy(sending(world, from, to), why, { about })
   }
   const subject = asks('letter', [idOf(sent)])
   if (lines.some(({ fact, at }) => fact === FACT.refused && at >= sent.trueAt))
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${who(to)} has refused ${letter}: its stamp is too far ahead.`,
-      subject,
-    }
+    return headlines.warning(`${who(to)} has refused ${letter}: its stamp is too far ahead.`, subject)
   const plans = events.filter((one) => one.kind === 'decided' && orderBy('vector', one, sent) === 'before')
   const reader = friends.find(({ id }) => id === to)
   if (plans.length > 0 && plans.every((plan) => knows(reader?.events ?? [], plan))) {
     const text = `${who(to)} already knows what ${who(from)} plans. Only a further letter has not arrived.`
     const why = `That letter holds no plan that is new to ${who(to)}, so it need not be sent again.`
-    return friends.some(({ status }) => status === 'up') ? { state: 'calm', text, subject: null, why } : null
+    return friends.some(({ status }) => status === 'up') ? headlines.calm(text, why) : null
   }
   // A fault that came after the sending may not be what stopped the letter.
   const link = context.actedAt > sent.trueAt + 1 ? '. Now' : ':'
   return blocked === null
-    ? { state: 'calm', tone: 'allowed', text: `${letter} has not reached ${who(to)}. Nobody sends it again.`, subject }
-    : { state: 'stuck', text: `${letter} has not reached ${who(to)}${link} ${blocked}.`, about, subject }
+    ? headlines.warning(`${letter} has not reached ${who(to)}. Nobody sends it again.`, subject)
+    : headlines.stuck(`${letter} has not reached ${who(to)}${link} ${blocked}.`, subject, { about })
 }
 
 /** The latest plan can get no further. */
@@ -139,40 +128,29 @@ function unreached(
   { world }: SuggestionContext,
 ): Headline | null {
   if (friends.every(({ status }) => status !== 'up'))
-    return {
-      state: 'stuck',
+    return headlines.stuck('No friend is running.', 'Their plans and logical clocks are safe on disk.', {
       isCertain: true,
-      text: 'No friend is running.',
-      subject: null,
-      why: 'Their plans and logical clocks are safe on disk.',
-    }
+    })
   const aware = friends.filter(({ id }) => !unaware.includes(id))
   const blocks = unaware.flatMap((to) => aware.map(({ id }) => obstacles(world, id, to)))
   if (latest === undefined || world.flights.some(isNote) || blocks.length === 0 || blocks.includes(null)) return null
-  return {
-    state: 'stuck',
-    text: `${listOf(
+  return headlines.stuck(
+    `${listOf(
       unaware.map((id) => who(id)),
       { max: 2 },
     )} cannot hear of ${planOf(latest)}: ${blocks[0]}.`,
-    about: [...unaware, latest.friend],
-    subject: asks('unreached', [idOf(latest)], ...unaware),
-  }
+    asks('unreached', [idOf(latest)], ...unaware),
+    { about: [...unaware, latest.friend] },
+  )
 }
 
 function fault({ friends }: ClocksView, { world }: SuggestionContext): Headline | null {
   const stopped = friends.find(({ status }) => status !== 'up')
   const why =
     'A friend decides alone, and saves its plan and its logical clocks on disk. It needs the others only to tell them.'
-  if (stopped)
-    return {
-      state: 'calm',
-      text: `${who(stopped.id)} is ${stopped.status}. Whoever runs can still propose.`,
-      subject: null,
-      why,
-    }
+  if (stopped) return headlines.calm(`${who(stopped.id)} is ${stopped.status}. Whoever runs can still propose.`, why)
   if (world.cuts.length === 0) return null
-  return { state: 'calm', text: 'No letter crosses the cut, but every friend can still propose.', subject: null, why }
+  return headlines.calm('No letter crosses the cut, but every friend can still propose.', why)
 }
 
 /** Propose, tell, answer with another plan; and do it again with a wrong clock. */
@@ -181,7 +159,7 @@ function nextSteps(
   events: readonly EventView[],
   unaware: readonly string[],
   { world, inputs }: SuggestionContext,
-): Situation['suggestions'] {
+): Suggestions {
   const config = world.config as ClocksConfig
   const running = view.friends.filter(({ status }) => status === 'up').map(({ id }) => id)
   const decisions = events.filter(({ kind }) => kind === 'decided')

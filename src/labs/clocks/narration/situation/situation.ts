@@ -1,4 +1,4 @@
-import { repairs, type Situate, type Situation, type SuggestionContext, who } from '../../../../kit/index.ts'
+import { type Headline, headlines, repairs, type Situate, type SuggestionContext, who } from '../../../../kit/index.ts'
 import type { ClocksConfig } from '../../protocol/config.ts'
 import { showsNtp } from '../../view-model/subject.ts'
 import type { ClocksView } from '../../view-model/view-types.ts'
@@ -11,24 +11,24 @@ export const situate: Situate<ClocksView> = (view, context) => {
   return ofPlans(view, context)
 }
 
-function ofGiven({ friends }: ClocksView, { world, events, inputs }: SuggestionContext): Situation {
+function ofGiven({ friends }: ClocksView, { world, events, inputs }: SuggestionContext): Headline {
   const stopped = friends.find(({ status }) => status !== 'up')
   const why = 'An event happens when its column is due and its message has arrived. Nobody repeats a lost message.'
   if (stopped !== undefined) {
     const text = `${who(stopped.id)} is ${stopped.status}, so its later events wait.`
-    return { state: 'stuck', text, subject: null, why, suggestions: repairs(world) }
+    return headlines.stuck(text, why, { suggestions: repairs(world) })
   }
   const latest = events.findLast(({ tone }) => tone !== 'user')
-  return {
-    state: 'calm',
-    text: latest ? `${latest.text.replace(/\.$/, '')}.` : 'All clocks are at 0. Play, and each event gets its stamp.',
-    subject: null,
-    why: `${why}\nClick an event for its past and future, or two to compare them.`,
-    suggestions: [
-      inputs['clock'] === 'vector'
-        ? { control: 'clock=lamport', label: 'Show Lamport times' }
-        : { control: 'clock=vector', label: 'Show vector clocks' },
-      { control: 'set-up', label: 'List stamps and cuts' },
-    ],
-  }
+  return headlines.calm(
+    latest ? `${latest.text.replace(/\.$/, '')}.` : 'All clocks are at 0. Play, and each event gets its stamp.',
+    `${why}\nClick an event for its past and future, or two to compare them.`,
+    {
+      suggestions: [
+        inputs['clock'] === 'vector'
+          ? { control: 'clock=lamport', label: 'Show Lamport times' }
+          : { control: 'clock=vector', label: 'Show vector clocks' },
+        { control: 'set-up', label: 'List stamps and cuts' },
+      ],
+    },
+  )
 }

@@ -1,4 +1,13 @@
-import { formatDuration, type Headline, listOf, plural, repairs, subjects, timerOf } from '../../../../kit/index.ts'
+import {
+  formatDuration,
+  type Headline,
+  headlines,
+  listOf,
+  plural,
+  repairs,
+  subjects,
+  timerOf,
+} from '../../../../kit/index.ts'
 import { isWordCount } from '../../protocol/batch/functions.ts'
 import { PARENT, STAGES } from '../../protocol/batch/jobs.ts'
 import { MASTER } from '../../protocol/config.ts'
@@ -49,8 +58,8 @@ function standing(now: Now): Headline {
   if (cause !== null) return stuck(now, `No task is handed out: ${cause}.`, why, [MASTER])
   if (latest !== null) return latest.done ? result(now, latest) : (jobTrouble(now, latest, 'The job') ?? progress(now))
   const waitsUntil = timerOf(now.world, MASTER, 'submit')?.dueAt
-  if (waitsUntil === undefined) return { state: 'calm', text: 'No job is running.', subject: null, why }
-  return { state: 'waiting', text: 'The master will start the job by itself.', subject: null, why, waitsUntil }
+  if (waitsUntil === undefined) return headlines.calm('No job is running.', why)
+  return headlines.waiting('The master will start the job by itself.', why, { waitsUntil })
 }
 
 const isHeard = (now: Now, id: string | null): boolean => id !== null && hindrance(now, MASTER, id) === null
@@ -167,35 +176,27 @@ function progress(now: Now): Headline {
       isGone || isCut
         ? `The output of ${names(lost)} ${isGone ? 'is lost with' : 'is out of reach on'} ${where}.`
         : `The job goes on, without the earlier work of ${where} on ${names(lost)}.`
-    return { state: 'busy', tone: 'allowed', text, subject: subjects.headline('redo'), why: lossWhy(now, lost) }
+    return headlines.busy(text, subjects.headline('redo'), { tone: 'allowed', why: lossWhy(now, lost) })
   }
   const slow = stragglerOf(now.view)
   if (slow !== undefined) {
     const cure = backup === 'off' ? 'A backup task would run' : 'A backup task runs'
     const text = `The job waits for ${slow.id}, which computes more slowly than usual.`
-    return {
-      state: 'busy',
+    return headlines.busy(
       text,
-      subject: null,
-      why: `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
-    }
+      `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
+    )
   }
   if (repeated.length > 0)
-    return {
-      state: 'busy',
-      text: `The job goes on, at the cost of repeating ${names(repeated)}.`,
-      subject: subjects.headline('redo'),
+    return headlines.busy(`The job goes on, at the cost of repeating ${names(repeated)}.`, subjects.headline('redo'), {
       why: system === 'rdd' ? LINEAGE : REDO,
-    }
-  return {
-    state: 'busy',
-    text:
-      system === 'rdd'
-        ? 'Spark computes the partitions that the result needs.'
-        : 'The job has three steps: map each block, shuffle the pairs by key, then reduce.',
-    subject: null,
-    why: 'A stage starts when the one before it is done, because each of its tasks needs output from all of those.',
-  }
+    })
+  return headlines.busy(
+    system === 'rdd'
+      ? 'Spark computes the partitions that the result needs.'
+      : 'The job has three steps: map each block, shuffle the pairs by key, then reduce.',
+    'A stage starts when the one before it is done, because each of its tasks needs output from all of those.',
+  )
 }
 
 function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headline {
@@ -206,15 +207,10 @@ function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headlin
       lostBlock === null
         ? `A task gets ${plural(config.maxAttempts, 'attempt')}. Repeating cannot help against a bad record, or a cut that stays.`
         : 'HDFS keeps three copies, and so survives the loss of two. A new job can read the block when a worker with a copy is back.'
-    return {
-      state: 'calm',
-      tone: 'allowed',
+    return headlines.warning(`The job has failed, because ${failureOf(lostBlock)}.`, why, {
       isCertain: true,
-      text: `The job has failed, because ${failureOf(lostBlock)}.`,
-      subject: null,
-      why,
       suggestions: repairs(world),
-    }
+    })
   }
   const lost = tasks.filter(({ stage, state }) => stage === 'map' && state === 'lost')
   if (system === 'rdd' && lost.length > 0) return lostPartitions(now, lost)
@@ -232,8 +228,7 @@ function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headlin
   if (program === 'join') return { ...done, text: 'The join kept the words that are in both halves of the text.' }
   if (!isWordCount(view)) return { ...done, text: 'The job is done, with one result for each key.' }
   const counted = `Job ${id} took ${formatDuration(Math.round(age / 1e5) * 1e5)} and counted ${plural(total.count, 'word')}`
-  if (total.count !== total.truth)
-    return { state: 'broken', text: `${counted}, but the text has ${total.truth}.`, subject: null }
+  if (total.count !== total.truth) return headlines.broken(`${counted}, but the text has ${total.truth}.`)
   const subject = tasks.some(({ runs }) => runs > 1) ? subjects.headline('redo') : null
   return { ...done, tone: 'good', subject, text: `${counted}, which is right. ${effort(view)}`.trim() }
 }
@@ -245,15 +240,15 @@ function lostPartitions(now: Now, lost: readonly TaskView[]): Headline {
   const missing = lost.find((task) => !holdersOf(now, task).some(({ id }) => isHeard(now, id)))
   return (
     withoutWorkers(now, halt) ??
-    (missing && withoutBlock(now, missing, halt)) ?? {
-      state: 'calm',
-      tone: 'allowed',
-      text: `The output of ${names(lost)} is lost. The next collect computes ${mayLoseMore ? 'it' : 'only that'} again.`,
-      subject: null,
-      why: lossWhy(now, lost),
-      ...wronglyGivenUp(now, lost, `The next collect repeats ${names(lost)}.`),
-      suggestions: [{ control: 'collect', label: 'Collect again' }],
-    }
+    (missing && withoutBlock(now, missing, halt)) ??
+    headlines.warning(
+      `The output of ${names(lost)} is lost. The next collect computes ${mayLoseMore ? 'it' : 'only that'} again.`,
+      lossWhy(now, lost),
+      {
+        ...wronglyGivenUp(now, lost, `The next collect repeats ${names(lost)}.`),
+        suggestions: [{ control: 'collect', label: 'Collect again' }],
+      },
+    )
   )
 }
 

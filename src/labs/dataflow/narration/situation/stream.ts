@@ -4,6 +4,7 @@ import {
   crashOf,
   formatDuration,
   type Headline,
+  headlines,
   listOf,
   plural,
   repairs,
@@ -114,7 +115,7 @@ function streamTrouble(now: Now): Headline | null {
   if (killed?.timeout) {
     const why = 'The machine still sends heartbeats, so its tasks stay there. Their memory is gone.'
     const text = `The worker process on ${killed.id} has crashed. Its supervisor restarts it.`
-    return { state: 'waiting', text, subject: null, why, waitsUntil: killed.timeout.dueAt }
+    return headlines.waiting(text, why, { waitsUntil: killed.timeout.dueAt })
   }
   const spout = hosts['spout'] ?? ''
   const needs = [...workers.map((host) => [spout, host] as const), ...workers.map((host) => [host, STORE] as const)]
@@ -216,30 +217,24 @@ function counts(now: Now): Headline {
   const why = state === 'txid' ? skips : twice
   const surplus = state === 'txid' ? total.count - total.truth : surplusOf(now)
   if (surplus > 0)
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `Replays have counted ${plural(surplus, 'word')} too many.`,
-      subject: subjects.headline('replay'),
+    return headlines.warning(`Replays have counted ${plural(surplus, 'word')} too many.`, subjects.headline('replay'), {
       why,
-    }
+    })
   const replay = sinceAction(now, 'replayed').at(-1)
   if (replay !== undefined && state === 'txid')
-    return {
-      state: 'calm',
-      tone: 'good',
-      text: `Line ${replay.details.line + 1} was replayed, and no word counts twice.`,
-      subject: subjects.event(replay),
-      why,
-    }
+    return headlines.good(
+      `Line ${replay.details.line + 1} was replayed, and no word counts twice.`,
+      subjects.event(replay),
+      { why },
+    )
   const counted =
     total.count === 0
       ? 'No word is counted yet.'
       : `Storm has counted ${total.count} of the ${total.truth} words sent so far.`
   const nimbus = hindrance(now, MASTER, MASTER)
-  if (nimbus === null) return { state: 'calm', text: counted, subject: null, why, isRoutine: now.last === undefined }
+  if (nimbus === null) return headlines.calm(counted, why, { isRoutine: now.last === undefined })
   const role = 'No word passes through Nimbus. It is needed only to move the tasks of a worker that has failed.'
-  return { state: 'calm', text: `${counted} ${nimbus}, but no word needs it.`, subject: null, why: role }
+  return headlines.calm(`${counted} ${nimbus}, but no word needs it.`, role)
 }
 
 const miscount = ({
@@ -255,13 +250,7 @@ function views(now: Now): Headline {
     'Each batch run counts the whole log anew, and replaces the speed view’s part for those lines. No earlier error survives it.'
   if (keepCapitals) {
     const text = layers.error < 0 ? `${miscount(now)}: the buggy code misses it with a capital letter.` : BUG
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text,
-      subject: null,
-      why: `Both layers run this code, but the log is unharmed. ${why}`,
-    }
+    return headlines.warning(text, `Both layers run this code, but the log is unharmed. ${why}`)
   }
   if (layers.error !== 0) {
     const waitsUntil = job?.done === false ? undefined : timerOf(now.world, MASTER, 'submit')?.dueAt
@@ -276,20 +265,13 @@ function views(now: Now): Headline {
     }
   }
   const repaired = repairOf(now)?.details.repaired
-  if (repaired)
-    return {
-      state: 'calm',
-      tone: 'good',
-      text: `A batch run has repaired the count of ${quote(repaired)}.`,
-      subject: null,
-      why,
-    }
+  if (repaired) return headlines.good(`A batch run has repaired the count of ${quote(repaired)}.`, why)
   if (hasStartedRun(now) && sinceAction(now, 'viewLoaded').length === 0)
-    return { state: 'busy', text: 'A batch run recounts the whole log, while the stream goes on.', subject: null, why }
+    return headlines.busy('A batch run recounts the whole log, while the stream goes on.', why)
   const recent = layers.begun - layers.batchLines
   const text =
     layers.batchLines === 0
       ? 'The batch view is still empty, so the answer comes from the speed view alone.'
       : `The batch view covers ${plural(layers.batchLines, 'line')}, and the speed view ${recent > 0 ? `${recent} more` : 'is empty'}.`
-  return { state: 'calm', text, subject: null, why, isRoutine: now.last === undefined }
+  return headlines.calm(text, why, { isRoutine: now.last === undefined })
 }

@@ -2,6 +2,7 @@ import {
   cutOffServers,
   formatDuration,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   repairs,
@@ -47,14 +48,11 @@ export function hindrance(now: Now, from: string, to: string): string | null {
 }
 
 /** The way out begins with the first machine that it is about and that stands still. */
-export const stuck = (now: Now, text: string, why: string, about: readonly string[]): Headline => ({
-  state: 'stuck',
-  text,
-  subject: null,
-  why,
-  about,
-  suggestions: repairs(now.world, about.filter((id) => statusOf(now, id) !== 'up').slice(0, 1)),
-})
+export const stuck = (now: Now, text: string, why: string, about: readonly string[]): Headline =>
+  headlines.stuck(text, why, {
+    about,
+    suggestions: repairs(now.world, about.filter((id) => statusOf(now, id) !== 'up').slice(0, 1)),
+  })
 
 /** The master's wait for the heartbeats of these workers. `lead` says what is held up, and `then` what follows. */
 export function awaited(now: Now, workers: readonly (string | null)[], lead: string, then: string): Headline | null {
@@ -67,13 +65,13 @@ export function awaited(now: Now, workers: readonly (string | null)[], lead: str
   )
   const is = ids.length === 1 ? 'is' : 'are'
   const subject = ids.length > 2 ? `${ids.length} workers` : listOf(ids)
-  return {
-    state: 'waiting',
-    text: `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but ${masterName(now)} has not given ${ids.length === 1 ? 'it' : 'them'} up yet.`,
-    subject: null,
-    why: `A crash looks like a delay, so ${masterName(now)} gives a worker up only after ${formatDuration(now.config.lostAfter)} without a heartbeat. ${then}`,
-    waitsUntil: Math.min(...silent.map(({ timeout }) => timeout?.dueAt ?? Infinity)),
-    about: ids,
-    suggestions: silent.some(({ status }) => status === 'up') ? repairs(now.world) : repairs(now.world, ids),
-  }
+  return headlines.waiting(
+    `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but ${masterName(now)} has not given ${ids.length === 1 ? 'it' : 'them'} up yet.`,
+    `A crash looks like a delay, so ${masterName(now)} gives a worker up only after ${formatDuration(now.config.lostAfter)} without a heartbeat. ${then}`,
+    {
+      waitsUntil: Math.min(...silent.map(({ timeout }) => timeout?.dueAt ?? Infinity)),
+      about: ids,
+      suggestions: silent.some(({ status }) => status === 'up') ? repairs(now.world) : repairs(now.world, ids),
+    },
+  )
 }

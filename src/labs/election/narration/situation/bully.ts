@@ -2,10 +2,10 @@ import {
   blockerOf,
   cutOff,
   type Headline,
+  headlines,
   obstacle,
   phasesInOrder,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
   timerOf,
@@ -23,7 +23,7 @@ import { bullyPhases } from './phases.ts'
 const RULE = 'A bully leads if no higher server answers in time.'
 const ELECTING = 'An election is under way. A server leads if no higher one answers.'
 
-export function ofBully(view: ElectionView, context: SuggestionContext): Situation {
+export function ofBully(view: ElectionView, context: SuggestionContext): Headline {
   const { servers, holders } = view
   const { world, done, mayBegin } = context
   const running = servers.filter(({ status }) => status === 'up')
@@ -69,33 +69,18 @@ export function ofBully(view: ElectionView, context: SuggestionContext): Situati
 function rivals({ holders, blame }: ElectionView, world: WorldView): Headline | null {
   if (holders.length < 2) return null
   const both = `${few(holders)} lead at the same time`
-  if (blame === 'mistake')
-    return {
-      state: 'broken',
-      text: `${both}.`,
-      subject: null,
-      why: `${RULE} With this mistake, it asks only the next one.`,
-    }
+  if (blame === 'mistake') return headlines.broken(`${both}.`, `${RULE} With this mistake, it asks only the next one.`)
   const subject = subjects.headline('leaders')
   const cause = obstacleBetween(world, holders.at(-1) ?? '', holders[0] ?? '')
   const loses = 'Both accept writes. When they meet, the lower one steps down, and its data is replaced.'
   if (cause !== null)
-    return {
-      state: 'stuck',
-      text: `${both}: ${cause}.`,
-      subject,
+    return headlines.stuck(`${both}: ${cause}.`, subject, {
       why: `${RULE} Across a cut, a running server looks like a crashed one.\n${loses}`,
-    }
+    })
   const why = `${RULE} The lower one has not heard from the higher one. ${loses}`
   if ((world.config as ElectionConfig).heartbeat === 0 && world.flights.length === 0)
-    return { state: 'stuck', text: `${both}, and no heartbeat tells them.`, subject, why }
-  return {
-    state: 'busy',
-    tone: 'allowed',
-    text: `${both}, until ${holders[0]} hears from ${holders.at(-1)}.`,
-    subject,
-    why,
-  }
+    return headlines.stuck(`${both}, and no heartbeat tells them.`, subject, { why })
+  return headlines.busy(`${both}, until ${holders[0]} hears from ${holders.at(-1)}.`, subject, { tone: 'allowed', why })
 }
 
 /** A server whose best rival follows a still higher one, which is out of its reach. */
@@ -103,13 +88,11 @@ function outranked(running: readonly ServerView[], world: WorldView): Headline |
   const best = (id: string) => running.findLast((one) => obstacle(world, id, one.id) === null)?.id ?? id
   const id = running.find((one) => best(best(one.id)) !== best(one.id))?.id
   if (id === undefined) return null
-  return {
-    state: 'stuck',
-    isRoutine: true,
-    text: `${id} can neither lead nor follow: ${best(id)} outranks it, and ${best(best(id))} is cut off from it.`,
-    subject: null,
-    why: `${best(id)} answers each election of ${id} with “ok”, but never wins. So ${id} waits for a winner, and starts again.`,
-  }
+  return headlines.stuck(
+    `${id} can neither lead nor follow: ${best(id)} outranks it, and ${best(best(id))} is cut off from it.`,
+    `${best(id)} answers each election of ${id} with “ok”, but never wins. So ${id} waits for a winner, and starts again.`,
+    { isRoutine: true },
+  )
 }
 
 function electing(running: readonly ServerView[], world: WorldView): Headline | null {
@@ -120,22 +103,18 @@ function electing(running: readonly ServerView[], world: WorldView): Headline | 
     .some((one) => !obstacle(world, id, one.id))
   const [answer, result] = ['answer', 'result'].map((timer) => timerOf(world, id, timer))
   if (answer && isHighest)
-    return {
-      state: 'waiting',
-      waitsUntil: answer.dueAt,
-      text: ELECTING,
-      subject: null,
-      why: `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`,
-    }
+    return headlines.waiting(
+      ELECTING,
+      `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`,
+      { waitsUntil: answer.dueAt },
+    )
   if (result && !world.flights.some(({ type }) => type === 'Coordinator'))
-    return {
-      state: 'waiting',
-      waitsUntil: result.dueAt,
-      text: ELECTING,
-      subject: null,
-      why: 'A higher server has taken over the election. If no winner speaks before the timer expires, it starts again.',
-    }
-  return { state: 'busy', text: ELECTING, subject: null, why: RULE }
+    return headlines.waiting(
+      ELECTING,
+      'A higher server has taken over the election. If no winner speaks before the timer expires, it starts again.',
+      { waitsUntil: result.dueAt },
+    )
+  return headlines.busy(ELECTING, RULE)
 }
 
 /** Servers whose leader sends them no heartbeats. */
@@ -153,7 +132,7 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
   const news = world.flights.find(
     ({ type, from, to }) => type === 'Coordinator' && to === first.id && !obstacle(world, from, to),
   )
-  if (news) return { state: 'busy', text: ELECTING, subject: null, why: RULE }
+  if (news) return headlines.busy(ELECTING, RULE)
   const ids = orphans.map(({ id }) => id)
   const isCutOff = ({ id, leader }: ServerView) =>
     leader === first.leader && blockerOf(world, id, leader ?? '')?.state === 'cut off'
@@ -161,23 +140,21 @@ function orphaned({ holders }: ElectionView, running: readonly ServerView[], wor
     ? `${all(ids, 'is', 'are')} cut off from the leader ${first.leader}, but ${ids.length === 1 ? 'has' : 'have'} not noticed yet.`
     : `${causeOf(first)}, but ${all(ids, 'has', 'have')} not noticed yet.`
   const due = ids.flatMap((id) => timerOf(world, id, 'silence')?.dueAt ?? [])
-  if (due.length === 0)
-    return { state: 'stuck', text, subject: null, why: 'Without heartbeats, only a new election finds that out.' }
+  if (due.length === 0) return headlines.stuck(text, 'Without heartbeats, only a new election finds that out.')
   const why = `A follower starts an election after ${MISSED_HEARTBEATS} missed heartbeats. Until then it passes each request to its old leader.`
-  return { state: 'waiting', waitsUntil: Math.min(...due), text, subject: null, about: ids, why }
+  return headlines.waiting(text, why, { waitsUntil: Math.min(...due), about: ids })
 }
 
 /** The leader may never have seen the request, because it can have gone to an earlier one. */
 function unanswered(asked: string, leader: string, isWaiting: boolean, { flights }: WorldView): Headline {
   const why =
     'A server passes a request to the leader that it knows. If that one is gone, the request is lost, and the client gives up after a timeout.'
-  if (!isWaiting)
-    return { state: 'calm', tone: 'allowed', text: `${leader} leads, but ${asked} got no answer.`, subject: null, why }
+  if (!isWaiting) return headlines.warning(`${leader} leads, but ${asked} got no answer.`, why)
   const isUnderWay = flights.some(({ type }) => type === 'Call' || type === 'Answer')
   const text = isUnderWay
     ? `${asked} needs an answer from the leader ${leader}.`
     : `${leader} leads, but ${asked} has no answer.`
-  return { state: 'busy', text, subject: null, why }
+  return headlines.busy(text, why)
 }
 
 function settled(view: ElectionView, { world, request, last }: SuggestionContext): Headline {
@@ -195,22 +172,17 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
     const cause = obstacle(world, request.client, via)
     const isMoving = world.flights.some(({ type, to }) => type === 'Answer' || (type === 'Call' && to !== via))
     if (cause !== null && (request.verdict === 'open' || (outcome === undefined && !isMoving)))
-      return {
-        state: 'stuck',
-        about: [via],
-        text: `${asked} gets no answer: ${cause}.`,
-        subject: null,
-        why: 'A client asks only its own server, and gives up after a timeout.',
-      }
+      return headlines.stuck(
+        `${asked} gets no answer: ${cause}.`,
+        'A client asks only its own server, and gives up after a timeout.',
+        { about: [via] },
+      )
     if (outcome === undefined) return unanswered(asked, leader ?? '', request.verdict === 'waiting', world)
     if (outcome.type === 'saved' && outcome.by === leader)
-      return {
-        state: 'calm',
-        tone: 'good',
-        text: `The leader ${leader} has saved ${operationText(operation)}.`,
-        subject: null,
-        why: 'The leader answers at once, and sends copies to the lower servers afterwards. It asks no majority.',
-      }
+      return headlines.good(
+        `The leader ${leader} has saved ${operationText(operation)}.`,
+        'The leader answers at once, and sends copies to the lower servers afterwards. It asks no majority.',
+      )
   }
   if (round.isOver && servers.every(({ store }) => store.length === 0)) {
     const announced = round.hops.filter(
@@ -218,19 +190,14 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
     )
     const repeats =
       announced.length > 1 ? `${leader} won again whenever a lower server asked it, and told everybody each time.` : why
-    return {
-      state: 'calm',
-      tone: 'good',
-      text: elected(view, leader ?? ''),
-      subject: announced.length > 1 ? null : subjects.headline('leader'),
+    return headlines.good(elected(view, leader ?? ''), announced.length > 1 ? null : subjects.headline('leader'), {
       why: repeats,
-    }
+    })
   }
   const isHighest = servers.findLast(({ status }) => status === 'up')?.id === leader
-  return {
-    state: 'calm',
-    text: `${leader} leads${isHighest ? ', because no running server has a higher id' : ''}.`,
-    subject: subjects.headline('leader'),
-    why,
-  }
+  return headlines.calm(
+    `${leader} leads${isHighest ? ', because no running server has a higher id' : ''}.`,
+    subjects.headline('leader'),
+    { why },
+  )
 }

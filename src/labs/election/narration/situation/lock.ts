@@ -1,10 +1,10 @@
 import {
   crashOf,
   type Headline,
+  headlines,
   listOf,
   phasesInOrder,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
   timerOf,
@@ -22,7 +22,7 @@ const RULES: Record<string, string> = {
   ricartAgrawala: 'A server may enter once every other server has replied.',
 }
 
-export function ofLock(view: ElectionView, context: SuggestionContext): Situation {
+export function ofLock(view: ElectionView, context: SuggestionContext): Headline {
   const { world, done } = context
   const { servers, holders, manager } = view
   const told = tell(view, world)
@@ -55,52 +55,32 @@ function tell(view: ElectionView, world: WorldView): Headline {
   const [why = '', waits] = [RULES[algorithm], waiting.length > 0 ? all(waiting, 'waits', 'wait') : null]
   if (holders.length > 1) {
     const text = `${few(holders)} are inside at the same time.`
-    return view.blame === 'mistake'
-      ? { state: 'broken', text, subject: null, why }
-      : { state: 'calm', tone: 'allowed', text, subject: null, why }
+    return view.blame === 'mistake' ? headlines.broken(text, why) : headlines.warning(text, why)
   }
   const turns = `${all(round.starters, 'has', 'have')} asked for the lock. One server at a time may enter.`
   const inside = servers.find(({ lock }) => lock.phase === 'inside')
   const leave = inside && timerOf(world, inside.id, 'leave')
   if (inside && leave)
-    return {
-      state: 'waiting',
-      waitsUntil: leave.dueAt,
-      text: turns,
-      subject: null,
-      why: `${why} The holder leaves after a fixed time.`,
-    }
+    return headlines.waiting(turns, `${why} The holder leaves after a fixed time.`, { waitsUntil: leave.dueAt })
   if (inside)
-    return {
-      state: 'stuck',
-      isCertain: true,
-      about: [inside.id],
-      text: `${inside.id} is ${inside.status}, but still holds the lock. ${waits ?? 'Nobody else can enter'}.`,
-      subject: null,
-      why: `${why} Nobody has a timeout, because a silent holder may still be at work. It gives the lock up when it runs again.`,
-    }
+    return headlines.stuck(
+      `${inside.id} is ${inside.status}, but still holds the lock. ${waits ?? 'Nobody else can enter'}.`,
+      `${why} Nobody has a timeout, because a silent holder may still be at work. It gives the lock up when it runs again.`,
+      { isCertain: true, about: [inside.id] },
+    )
   const halted = unread(view, world) ?? (round.isStuck ? inVain(view, waiting, world) : lostLock(view, world))
   if (halted !== null) return halted
-  if (waits !== null || world.flights.some(({ type }) => type === 'Release'))
-    return { state: 'busy', text: turns, subject: null, why }
+  if (waits !== null || world.flights.some(({ type }) => type === 'Release')) return headlines.busy(turns, why)
   const stopped = world.processes.find(({ status }) => status !== 'up')
   if (stopped || world.cuts.length > 0) {
     const fault = stopped ? `${stopped.id} is ${stopped.status}` : 'the network is cut'
-    return {
-      state: 'calm',
-      text: `The critical section is free, but ${fault}.`,
-      subject: null,
-      why: `${why} A message that is lost is never sent again.`,
-    }
+    return headlines.calm(
+      `The critical section is free, but ${fault}.`,
+      `${why} A message that is lost is never sent again.`,
+    )
   }
-  if (!round.isOver || algorithm === 'token') return { state: 'calm', text: why, subject: null }
-  return {
-    state: 'calm',
-    tone: 'good',
-    text: `The critical section is free again. That took ${costOf(view)}.`,
-    subject: null,
-    why,
-  }
+  if (!round.isOver || algorithm === 'token') return headlines.calm(why)
+  return headlines.good(`The critical section is free again. That took ${costOf(view)}.`, why)
 }
 
 /** Servers wait, and nothing moves. A restart helps only if no message is lost. */
@@ -113,7 +93,7 @@ function inVain(view: ElectionView, waiting: readonly string[], world: WorldView
     losses.findLast(({ type, from, to }) => waiting.includes(type === 'Request' ? from : to)) ?? losses.at(-1)
   const down = servers.find(({ status, lock }) => status === 'down' && (lock.hasToken || lock.deferred.length > 0))
   if (lost === undefined && down !== undefined)
-    return { state: 'stuck', about: [down.id], text: `${waits} for ${down.id}, which is down.`, subject: null, why }
+    return headlines.stuck(`${waits} for ${down.id}, which is down.`, why, { about: [down.id] })
   const renewal = newToken(world)
   if (renewal !== null) return renewal
   // Neither a pause nor its sender's crash loses a message.
@@ -124,16 +104,13 @@ function inVain(view: ElectionView, waiting: readonly string[], world: WorldView
   const what = lost
     ? `${lost.from}’s ${lost.type.toLowerCase()} to ${lost.to} was lost`
     : 'a message that it needs will never come'
-  return {
-    state: 'stuck',
-    isHopeless: true,
-    text:
-      waiting.length > 1 && losses.length > 1
-        ? `${waits} forever: ${lossesText(losses, world)}.`
-        : `${waits} forever: ${what}${cause ? `, as ${cause}` : ''}.`,
-    subject: waiting.length > 1 ? null : subjects.headline('halted'),
-    why: `${why} So no restart and no healing helps.\n${lacksText(view)}`.trim(),
-  }
+  return headlines.stuck(
+    waiting.length > 1 && losses.length > 1
+      ? `${waits} forever: ${lossesText(losses, world)}.`
+      : `${waits} forever: ${what}${cause ? `, as ${cause}` : ''}.`,
+    waiting.length > 1 ? null : subjects.headline('halted'),
+    { isHopeless: true, why: `${why} So no restart and no healing helps.\n${lacksText(view)}`.trim() },
+  )
 }
 
 /** The lost messages, after the faults that are still in their way. */
@@ -168,23 +145,18 @@ function lostLock({ algorithm, round, servers, manager }: ElectionView, world: W
   const lost = round.hops.findLast(({ fate }) => fate === 'lost')
   if (lost?.type === 'Token')
     return (
-      newToken(world) ?? {
-        state: 'stuck',
-        isHopeless: true,
-        text: `The token was lost on its way to ${lost.to}. Nobody can enter again.`,
-        subject: subjects.headline('halted'),
-        why,
-      }
+      newToken(world) ??
+      headlines.stuck(
+        `The token was lost on its way to ${lost.to}. Nobody can enter again.`,
+        subjects.headline('halted'),
+        { isHopeless: true, why },
+      )
     )
   const holder = servers.find(({ id, lock }) => id === manager?.queue[0] && lock.phase === 'idle')
   if (holder === undefined || lost?.type !== 'Release') return null
-  return {
-    state: 'stuck',
+  return headlines.stuck(`${holder.id}’s release was lost, so the manager never grants the lock again.`, why, {
     isHopeless: true,
-    text: `${holder.id}’s release was lost, so the manager never grants the lock again.`,
-    subject: null,
-    why,
-  }
+  })
 }
 
 function newToken(world: WorldView): Headline | null {
@@ -192,12 +164,6 @@ function newToken(world: WorldView): Headline | null {
   const why =
     'With this mistake, n1 takes a long silence for a lost token. If the token is only slow, there will be two.'
   return timer
-    ? {
-        state: 'waiting',
-        waitsUntil: timer.dueAt,
-        text: 'The token is lost. n1 will make a new one.',
-        subject: null,
-        why,
-      }
+    ? headlines.waiting('The token is lost. n1 will make a new one.', why, { waitsUntil: timer.dueAt })
     : null
 }

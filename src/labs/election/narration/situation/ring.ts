@@ -1,12 +1,14 @@
 import {
   blockerOf,
   crashOf,
+  type Headline,
+  headlines,
   phasesInOrder,
   repairs,
   sidesOf,
-  type Situation,
   subjects,
   type SuggestionContext,
+  type Suggestions,
 } from '../../../../kit/index.ts'
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { starts } from '../../view-model/controls.ts'
@@ -15,12 +17,12 @@ import { all, elected, few, gapIn, obstacleBetween, unread } from './words.ts'
 import { ringPhases } from './phases.ts'
 import { isSkipped } from '../../view-model/skips.ts'
 
-export const ofRing = (view: ElectionView, context: SuggestionContext): Situation => ({
+export const ofRing = (view: ElectionView, context: SuggestionContext): Headline => ({
   ...tell(view, context),
   phases: phasesInOrder(ringPhases(view, context), ['lap']),
 })
 
-function tell(view: ElectionView, context: SuggestionContext): Situation {
+function tell(view: ElectionView, context: SuggestionContext): Headline {
   const { holders, round } = view
   const { world } = context
   const suggestions = experiments(view, context)
@@ -40,34 +42,26 @@ function tell(view: ElectionView, context: SuggestionContext): Situation {
   const halted = unread(view, world) ?? (round.isStuck ? stuck(view, context) : null)
   if (halted !== null) return halted
   if (world.flights.length > 0)
-    return {
-      state: 'busy',
-      text: 'The ids travel clockwise. The one that comes back wins.',
-      subject: null,
-      why: RULE,
-      suggestions,
-    }
+    return headlines.busy('The ids travel clockwise. The one that comes back wins.', RULE, { suggestions })
   return atRest(view, context, suggestions)
 }
 
 const RULE =
   'A server passes on a higher id, and replaces or drops a lower one. The server whose id comes back has won.'
 
-function atRest(view: ElectionView, context: SuggestionContext, suggestions: Situation['suggestions']): Situation {
+function atRest(view: ElectionView, context: SuggestionContext, suggestions: Suggestions): Headline {
   const { servers, holders, round } = view
   const { world } = context
   const [leader] = holders
   const running = servers.filter(({ status }) => status === 'up')
   const gone = running.find((one) => one.leader !== null && !holders.includes(one.leader))?.leader
   if (leader === undefined && gone)
-    return {
-      state: 'stuck',
-      text: `Nobody leads, but the others still follow ${gone}.`,
-      subject: null,
-      why: 'This ring has no heartbeats. Nobody notices that the leader is gone until somebody starts an election.',
-      suggestions: wayOut(view, context),
-    }
-  const calm = (text: string, why = RULE): Situation => ({ state: 'calm', text, subject: null, why, suggestions })
+    return headlines.stuck(
+      `Nobody leads, but the others still follow ${gone}.`,
+      'This ring has no heartbeats. Nobody notices that the leader is gone until somebody starts an election.',
+      { suggestions: wayOut(view, context) },
+    )
+  const calm = (text: string, why = RULE): Headline => headlines.calm(text, why, { suggestions })
   if (leader === undefined) return calm('Nobody leads. Any server may start an election.')
   const unaware = running.filter((one) => one.leader !== leader).map(({ id }) => id)
   if (unaware.length > 0) {
@@ -111,21 +105,18 @@ function deadEnd(view: ElectionView, participants: readonly string[], { world }:
   return `${what} was lost on its way to ${lost.to}. ${cause ?? 'Nobody sends it again'}`
 }
 
-function stuck(view: ElectionView, context: SuggestionContext): Situation {
+function stuck(view: ElectionView, context: SuggestionContext): Headline {
   const participants = view.servers.flatMap(({ id, election }) => (election === null ? [] : id))
   const lead = view.holders.length > 0 ? all(participants, 'is', 'are') : 'The election is'
-  return {
-    state: 'stuck',
+  return headlines.stuck(`${lead} stuck: ${deadEnd(view, participants, context)}.`, subjects.headline('halted'), {
     about: participants,
-    text: `${lead} stuck: ${deadEnd(view, participants, context)}.`,
-    subject: subjects.headline('halted'),
     why: `${ONE_FAULT} Nobody has a timeout.\nA server that has sent an id is a participant until it hears of a winner, and drops every lower id. So once the ring is whole, a higher id must start again.`,
     suggestions: wayOut(view, context),
-  }
+  })
 }
 
 /** Repair the ring, or let it skip the dead. Then the highest id starts, because no participant drops that. */
-function wayOut(view: ElectionView, { world }: SuggestionContext): Situation['suggestions'] {
+function wayOut(view: ElectionView, { world }: SuggestionContext): Suggestions {
   const ranked = view.servers.toSorted((a, b) => b.candidateId - a.candidateId)
   const highest = ranked.find(({ status }) => status === 'up')
   const commands = starts(view, [highest?.id ?? ''])
@@ -148,7 +139,7 @@ function wayOut(view: ElectionView, { world }: SuggestionContext): Situation['su
   return [mends.length === downIn(view).length && (skips ? again : skip), repair, ...mends]
 }
 
-function experiments(view: ElectionView, { world, mayBegin }: SuggestionContext): Situation['suggestions'] {
+function experiments(view: ElectionView, { world, mayBegin }: SuggestionContext): Suggestions {
   const { servers, round, ring } = view
   const free = servers.filter(({ status }) => status === 'up').map(({ id }) => id)
   const starter = round.starters.includes(free[0] ?? '') ? free.at(-1) : free[0]

@@ -1,10 +1,11 @@
 import {
   cutOffServers,
+  type Headline,
+  headlines,
   listOf,
   obstacle,
   plural,
   repairs,
-  type Situation,
   type WorldView,
 } from '../../../../kit/index.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
@@ -34,14 +35,11 @@ export function elected(view: ElectionView, leader: string): string {
 }
 
 /** A message that lies unread at a paused process, and holds everything up. */
-export function unread({ round: { waitsFor } }: ElectionView, world: WorldView): Situation | null {
+export function unread({ round: { waitsFor } }: ElectionView, world: WorldView): Headline | null {
   if (waitsFor.length === 0) return null
-  return {
-    state: 'stuck',
-    about: waitsFor,
-    text: `A message waits for ${few(waitsFor)}, which ${waitsFor.length === 1 ? 'is' : 'are'} paused.`,
-    subject: null,
-    why: 'Nothing is lost, but nobody has a timeout. So the others wait until the pause ends.',
-    suggestions: repairs(world, waitsFor),
-  }
+  return headlines.stuck(
+    `A message waits for ${few(waitsFor)}, which ${waitsFor.length === 1 ? 'is' : 'are'} paused.`,
+    'Nothing is lost, but nobody has a timeout. So the others wait until the pause ends.',
+    { about: waitsFor, suggestions: repairs(world, waitsFor) },
+  )
 }

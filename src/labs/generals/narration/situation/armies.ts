@@ -1,10 +1,11 @@
 import {
   type Headline,
+  headlines,
   obstacle,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
+  type Suggestions,
   who,
 } from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
@@ -14,7 +15,7 @@ import { absence, nextTimer, runAgain, tooLate } from './words.ts'
 const NO_PLAN =
   'A sender never learns whether its message arrived, unless another message confirms it. But then that one is the last, and its sender has the same doubt.\nSo each further message only moves the risk to the other army. This is the Two Generals problem.'
 
-function experiments({ world }: SuggestionContext): Situation['suggestions'] {
+function experiments({ world }: SuggestionContext): Suggestions {
   const { capture, copies } = world.config as GeneralsConfig
   return [
     { control: 'lose' },
@@ -27,7 +28,7 @@ function experiments({ world }: SuggestionContext): Situation['suggestions'] {
   ]
 }
 
-export function ofArmies(view: GeneralsView, plan: ArmiesView, context: SuggestionContext): Situation {
+export function ofArmies(view: GeneralsView, plan: ArmiesView, context: SuggestionContext): Headline {
   const { words, lost, captives, dawn } = plan
   const armies = view.people.filter(({ role }) => role === 'army')
   const absent = armies
@@ -37,36 +38,25 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
   const loss = lost === null ? undefined : `Message ${lost} of ${words} was ${captives > 0 ? 'captured' : 'lost'}`
   const suggestions = experiments(context)
   const timer = nextTimer(context, ['A1', 'A2'], 'dawn')
-  if (timer !== undefined) {
-    return {
-      state: 'waiting',
-      text: `${absent ?? 'Only a joint attack wins'}. The armies decide at dawn.`,
-      subject: null,
-      why: 'They must attack together, because either loses alone. At dawn, each attacks only if it has the messages that it expects. Nobody tells a general that a messenger was lost.',
-      waitsUntil: timer.dueAt,
-      suggestions,
-    }
-  }
+  if (timer !== undefined)
+    return headlines.waiting(
+      `${absent ?? 'Only a joint attack wins'}. The armies decide at dawn.`,
+      'They must attack together, because either loses alone. At dawn, each attacks only if it has the messages that it expects. Nobody tells a general that a messenger was lost.',
+      { waitsUntil: timer.dueAt, suggestions },
+    )
   const asleep = armies.find(({ decision }) => decision === 'open')
   if (asleep?.status === 'up')
-    return { state: 'busy', text: `${who(asleep.id)} runs again, and decides late.`, subject: null, suggestions }
+    return headlines.busy(`${who(asleep.id)} runs again, and decides late.`, null, { suggestions })
   if (asleep !== undefined)
-    return {
-      state: 'stuck',
-      text: `${absence(asleep)}, and cannot decide whether to attack.`,
-      subject: null,
-      why: 'It reads its messages and decides only when it runs again. The other army does not wait for that.',
-      suggestions: repairs(context.world, [asleep.id]),
-    }
+    return headlines.stuck(
+      `${absence(asleep)}, and cannot decide whether to attack.`,
+      'It reads its messages and decides only when it runs again. The other army does not wait for that.',
+      { suggestions: repairs(context.world, [asleep.id]) },
+    )
   const [first, second] = armies.filter(({ decision }) => decision === 'attack')
   const cause = absent ?? loss
   const outcome: Headline = second
-    ? {
-        state: 'calm',
-        tone: 'good',
-        text: 'Both armies attack at dawn, and win. Neither was sure of the other.',
-        subject: null,
-      }
+    ? headlines.good('Both armies attack at dawn, and win. Neither was sure of the other.')
     : {
         state: first ? 'broken' : 'calm',
         text: `${cause ? `${cause}, so at` : 'At'} dawn ${first ? `${who(first.id)} attacks alone` : 'nobody attacks'}.`,
@@ -81,17 +71,16 @@ export function ofCall(
   view: GeneralsView,
   call: NonNullable<ArmiesView['call']>,
   context: SuggestionContext,
-): Situation {
+): Headline {
   const { world } = context
   const { number = 1, isAnswered = false } = call.attempts.at(-1) ?? {}
   const suggestions = [{ control: 'lose' }, { control: 'job', label: 'Pay again' }, runAgain(view)]
   const why =
     'The shop cannot tell a lost request from a lost answer, so it asks again. The bank must remember each payment, and charge for it only once.'
-  if (call.times > 1)
-    return { state: 'broken', text: `Ada is charged ${call.times} times.`, subject: null, why, suggestions }
+  if (call.times > 1) return headlines.broken(`Ada is charged ${call.times} times.`, why, { suggestions })
   if (isAnswered) {
     const text = `Ada is charged once, and the shop knows it${number > 1 ? ` after ${number} requests` : ''}.`
-    return { state: 'calm', tone: 'good', text, subject: null, why, suggestions }
+    return headlines.good(text, why, { suggestions })
   }
   const way = view.people.some(({ id }) => id === 'B') ? ['A1', 'B', 'A2'] : ['A1', 'A2']
   const isGone = view.people.some(
@@ -100,22 +89,17 @@ export function ofCall(
   const isBlocked = way.slice(1).some((id, i) => obstacle(world, way[i] as string, id) !== null)
   const text = `The shop has no answer to request ${number}`
   if (isGone)
-    return {
-      state: 'stuck',
-      text: `${text}, and a machine has crashed.`,
-      subject: null,
-      why: 'Nobody has a disk here, so a crash loses the payment for good.',
-      isHopeless: true,
-      suggestions: [runAgain(view)],
-    }
+    return headlines.stuck(
+      `${text}, and a machine has crashed.`,
+      'Nobody has a disk here, so a crash loses the payment for good.',
+      { isHopeless: true, suggestions: [runAgain(view)] },
+    )
   if (isBlocked)
-    return {
-      state: 'stuck',
-      text: `${text}: ${world.cuts.length > 0 ? 'the way to the bank is cut' : 'a machine on the way is paused'}.`,
-      subject: null,
+    return headlines.stuck(
+      `${text}: ${world.cuts.length > 0 ? 'the way to the bank is cut' : 'a machine on the way is paused'}.`,
       why,
-      suggestions: repairs(world),
-    }
+      { suggestions: repairs(world) },
+    )
   const asking = {
     text: 'The shop asks the bank to charge Ada, and waits for the answer.',
     subject: null,
@@ -126,12 +110,5 @@ export function ofCall(
   if (world.flights.length > 0) return { ...asking, state: 'busy' }
   const retry = nextTimer(context, ['A1'], 'repeat')
   if (retry) return { ...asking, state: 'waiting', waitsUntil: retry.dueAt }
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `${text}, and never retries. Was Ada charged?`,
-    subject: null,
-    why,
-    suggestions,
-  }
+  return headlines.warning(`${text}, and never retries. Was Ada charged?`, why, { suggestions })
 }

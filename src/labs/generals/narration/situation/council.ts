@@ -1,4 +1,13 @@
-import { listOf, plural, repairs, type Situation, subjects, type SuggestionContext } from '../../../../kit/index.ts'
+import {
+  type Headline,
+  headlines,
+  listOf,
+  plural,
+  repairs,
+  subjects,
+  type SuggestionContext,
+  type Suggestions,
+} from '../../../../kit/index.ts'
 import { type GeneralsConfig, START } from '../../protocol/config.ts'
 import { nextCase } from '../../view-model/controls.ts'
 import { untilOutcome } from '../../view-model/outcome.ts'
@@ -9,7 +18,7 @@ import { absence, absences, cutText, names, nextTimer, runAgain, they, tooLate }
 const SYNCHRONY =
   'The algorithm assumes that every loyal letter arrives within its round. A lieutenant cannot tell a crash, a cut or a delay from a silent traitor, so a missing letter counts as “retreat”.'
 
-export function ofCouncil(view: GeneralsView, council: CouncilView, context: SuggestionContext): Situation {
+export function ofCouncil(view: GeneralsView, council: CouncilView, context: SuggestionContext): Headline {
   const { world } = context
   const { bound } = world.config as GeneralsConfig
   const loyal = view.people.filter(({ traitor }) => traitor === null)
@@ -22,33 +31,22 @@ export function ofCouncil(view: GeneralsView, council: CouncilView, context: Sug
   if (timer !== undefined) {
     const cut = world.cuts.length > 0 && cutText(world)
     const fault = absent ?? cut
-    return {
-      state: 'waiting',
-      text: `The generals exchange letters for ${plural(council.rounds, 'round')}${fault ? `, but ${fault}` : ''}.`,
-      subject: null,
-      why: `They decide when the last round ends. ${SYNCHRONY}`,
-      waitsUntil: timer.dueAt,
-      suggestions: experiments(view),
-    }
+    return headlines.waiting(
+      `The generals exchange letters for ${plural(council.rounds, 'round')}${fault ? `, but ${fault}` : ''}.`,
+      `They decide when the last round ends. ${SYNCHRONY}`,
+      { waitsUntil: timer.dueAt, suggestions: experiments(view) },
+    )
   }
   if (council.outcome !== null)
     return tooLate(view, context, START + council.rounds * bound) ?? outcomeOf(view, council, council.outcome, absent)
   const asleep = lieutenants.find(({ standing }) => standing === 'waits')
   if (asleep?.status === 'up')
-    return {
-      state: 'busy',
-      text: `${asleep.id} runs again, and decides late.`,
-      subject: null,
-      suggestions: [runAgain(view)],
-    }
-  return {
-    state: 'stuck',
-    text: asleep ? `${absence(asleep)}, and has not decided.` : 'No loyal lieutenant is left to decide.',
-    subject: null,
-    why: asleep ? SYNCHRONY : 'Generals have no disk, so a restart does not bring back their letters.',
-    isHopeless: asleep === undefined,
-    suggestions: asleep ? repairs(world, [asleep.id]) : [runAgain(view)],
-  }
+    return headlines.busy(`${asleep.id} runs again, and decides late.`, null, { suggestions: [runAgain(view)] })
+  return headlines.stuck(
+    asleep ? `${absence(asleep)}, and has not decided.` : 'No loyal lieutenant is left to decide.',
+    asleep ? SYNCHRONY : 'Generals have no disk, so a restart does not bring back their letters.',
+    { isHopeless: asleep === undefined, suggestions: asleep ? repairs(world, [asleep.id]) : [runAgain(view)] },
+  )
 }
 
 function outcomeOf(
@@ -56,7 +54,7 @@ function outcomeOf(
   { lieutenants }: CouncilView,
   { says, good }: NonNullable<CouncilView['outcome']>,
   absent: string | undefined,
-): Situation {
+): Headline {
   const { people, problem } = view
   const liars = liarsOf(view)
   const loyal = lieutenants.filter(({ id, decided }) => decided !== null && !liars.includes(id))
@@ -90,24 +88,21 @@ function outcomeOf(
     if (fault && faulty > most) {
       const long = `${all}, but without a guarantee: ${fault}${liars.length > 0 ? `, and ${they(liars, 'lies', 'lie')}` : ''}.`
       const text = long.length > 105 ? `${all}, but ${faulty} faulty generals are too many for a guarantee.` : long
-      return { state: 'calm', tone: 'allowed', text, subject: null, why, suggestions: [...again, ...experiments(view)] }
+      return headlines.warning(text, why, { suggestions: [...again, ...experiments(view)] })
     }
     const despite =
       liars.length === 0 ? '' : `, despite the ${liars.length === 1 ? 'traitor' : 'traitors'} ${names(liars)}`
     const note = fault ?? (isTooFew && liars.length > 0 ? 'Three generals cannot guarantee this' : undefined)
     const text = `${all}${despite}.${note ? ` ${note}.` : ''}`
-    return { state: 'calm', tone: 'good', text, subject, why, suggestions: experiments(view) }
+    return headlines.good(text, subject, { why, suggestions: experiments(view) })
   }
   const isSplit = attack.length > 0 && retreat.length > 0
   const result = isSplit ? `${attack[0]} attacks, while ${retreat[0]} retreats` : says
   const lead = fault ?? (isTooFew ? 'Three generals are too few' : liars.length > 1 ? 'The traitors win' : undefined)
-  return {
-    state: 'broken',
-    text: `${lead ?? 'A goal is missed'}${fault ? ', and' : ':'} ${result}.`,
-    subject,
+  return headlines.broken(`${lead ?? 'A goal is missed'}${fault ? ', and' : ':'} ${result}.`, subject, {
     why,
     suggestions: fault ? again : cures(view),
-  }
+  })
 }
 
 function reasonOf(view: GeneralsView): string {
@@ -122,7 +117,7 @@ function reasonOf(view: GeneralsView): string {
   return `${rule} A liar can send each one a different copy, which tips one majority and not another.\n${view.promise?.says} m traitors take 3m + 1 generals and m + 1 rounds.`
 }
 
-function cures(view: GeneralsView): Situation['suggestions'] {
+function cures(view: GeneralsView): Suggestions {
   const generals = view.people.length
   const liars = liarsOf(view).length
   const seven = { servers: Math.max(7, generals), config: { traitors: 2 }, ...untilOutcome(view) }
@@ -135,7 +130,7 @@ function cures(view: GeneralsView): Situation['suggestions'] {
   ]
 }
 
-function experiments(view: GeneralsView): Situation['suggestions'] {
+function experiments(view: GeneralsView): Suggestions {
   const generals = view.people.length
   const liars = liarsOf(view)
   const isOral = view.problem === 'oral'

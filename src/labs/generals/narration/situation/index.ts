@@ -1,4 +1,4 @@
-import { type PhaseDraft, phasesInOrder, type Situate, type Situation } from '../../../../kit/index.ts'
+import { type Headline, type PhaseDraft, phasesInOrder, type Situate } from '../../../../kit/index.ts'
 import type { GeneralsView, LogView } from '../../view-model/view-types.ts'
 import { ofArmies, ofCall } from './armies.ts'
 import { ofCouncil } from './council.ts'
@@ -23,7 +23,7 @@ const tell: Situate<GeneralsView> = (view, context) => {
   return told.causes ? told : withPhases(told, requestPhases(view, log as LogView, context, told))
 }
 
-const withPhases = (told: Situation, draft: PhaseDraft): Situation => ({
+const withPhases = (told: Headline, draft: PhaseDraft): Headline => ({
   ...told,
   phases: phasesInOrder(told.state === 'stuck' || told.state === 'calm' ? halted(draft) : draft, [
     'ask',

@@ -1,9 +1,10 @@
 import {
   crashOf,
   formatDuration,
+  type Headline,
+  headlines,
   phasesInOrder,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
@@ -33,7 +34,7 @@ export function beliefsOf(view: GeneralsView, { monitors, machines }: WallView, 
   )
 }
 
-export function ofMonitors(view: GeneralsView, wall: WallView, context: SuggestionContext): Situation {
+export function ofMonitors(view: GeneralsView, wall: WallView, context: SuggestionContext): Headline {
   const all = beliefsOf(view, wall, context)
   const late = nextTimeout(all)
   const back = all.find(isBack)
@@ -50,34 +51,28 @@ const nextTimeout = (all: readonly Belief[]): Belief | undefined =>
 
 const isBack = ({ silence, timer }: Belief): boolean => !silence && !timer
 
-function tell(view: GeneralsView, wall: WallView, all: readonly Belief[], context: SuggestionContext): Situation {
+function tell(view: GeneralsView, wall: WallView, all: readonly Belief[], context: SuggestionContext): Headline {
   const { world } = context
   const { freshness } = world.config as GeneralsConfig
   const last = wall.machines.findLast(({ up }) => up)
   const faults = [{ control: 'cut-cable' }, last && crashOf(last.id), { control: 'lie' }, { control: 'pause' }]
   const suggestions = [...repairs(world), ...faults]
   if (all.length === 0)
-    return {
-      state: 'stuck',
-      isCertain: true,
-      text: 'No monitor is running, so nobody would notice a crash.',
-      subject: null,
-      why: 'The servers’ heartbeats reach nobody.',
-      suggestions: repairs(world, wall.monitors),
-    }
+    return headlines.stuck(
+      'No monitor is running, so nobody would notice a crash.',
+      'The servers’ heartbeats reach nobody.',
+      { isCertain: true, suggestions: repairs(world, wall.monitors) },
+    )
   const late = nextTimeout(all)
   if (late !== undefined)
-    return {
-      state: 'waiting',
-      text: 'Heartbeats are missing. A monitor notices only when its hourglass runs out.',
-      subject: null,
-      why: `${late.id} ${late.silence}. ${late.monitor} waits ${formatDuration(freshness)} after the last heartbeat. ${SILENCE}`,
-      waitsUntil: late.timer?.dueAt,
-      suggestions,
-    }
+    return headlines.waiting(
+      'Heartbeats are missing. A monitor notices only when its hourglass runs out.',
+      `${late.id} ${late.silence}. ${late.monitor} waits ${formatDuration(freshness)} after the last heartbeat. ${SILENCE}`,
+      { waitsUntil: late.timer?.dueAt, suggestions },
+    )
   if (all.some(isBack)) {
     const text = 'A server can be heard again, but only its next heartbeat shows that.'
-    return { state: 'busy', text, subject: null, why: 'One heartbeat refills an hourglass.', suggestions }
+    return headlines.busy(text, 'One heartbeat refills an hourglass.', { suggestions })
   }
   const wrong = all.filter(({ status, verdict }) => verdict !== (status === 'down' ? 'down' : 'up'))
   const first = wrong.find(({ silence }) => silence) ?? wrong[0]
@@ -87,12 +82,12 @@ function tell(view: GeneralsView, wall: WallView, all: readonly Belief[], contex
   const lead = watchers.length > 1 ? 'The monitors agree' : `Only ${watchers[0]} is running, and it says`
   const text = `${lead}: ${down.length === 0 ? 'every server is up' : `${they(down, 'is', 'are')} down`}.`
   const subject = down.length === 1 ? subjects.headline('alert', { about: [...watchers.slice(0, 1), ...down] }) : null
-  return { state: 'calm', tone: 'good', text, subject, why: SILENCE, suggestions }
+  return headlines.good(text, subject, { why: SILENCE, suggestions })
 }
 
 type Belief = ReturnType<typeof beliefsOf>[number]
 
-function misjudged(view: GeneralsView, wrong: Belief, all: readonly Belief[], { world }: SuggestionContext): Situation {
+function misjudged(view: GeneralsView, wrong: Belief, all: readonly Belief[], { world }: SuggestionContext): Headline {
   const { monitor, id, status, silence, verdict } = wrong
   const { exchange, thirdMonitor, freshness } = world.config as GeneralsConfig
   const alike = all.flatMap((one) => (one.id === id && one.verdict === verdict ? one.monitor : []))
@@ -106,25 +101,22 @@ function misjudged(view: GeneralsView, wrong: Belief, all: readonly Belief[], { 
   if (status !== 'down' && silence !== null && mends.length > 0) {
     const cause = status === 'up' ? `It runs, but ${silence}` : `It has not crashed: it is only ${status}`
     const dead = all.flatMap((one) => (one.monitor === monitor && one.status === 'down' ? one.id : []))
-    return {
-      state: 'stuck',
-      text: `${claim}. ${cause}.${dead.length > 0 ? ` ${dead.length > 2 ? 'Others have' : they(dead, 'has', 'have')} really crashed.` : ''}`,
+    return headlines.stuck(
+      `${claim}. ${cause}.${dead.length > 0 ? ` ${dead.length > 2 ? 'Others have' : they(dead, 'has', 'have')} really crashed.` : ''}`,
       subject,
-      why: `${id} ${silence}, so ${monitor} has had no heartbeat from it for over ${formatDuration(freshness)}.\n${SILENCE}`,
-      suggestions: [...mends, { control: 'crash' }],
-    }
+      {
+        why: `${id} ${silence}, so ${monitor} has had no heartbeat from it for over ${formatDuration(freshness)}.\n${SILENCE}`,
+        suggestions: [...mends, { control: 'crash' }],
+      },
+    )
   }
   const cause = liars.length > 0 ? they(liars, 'lies', 'lie') : 'the notes of the monitors differ'
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `${claim}. It ${status === 'up' ? 'runs' : `is ${status}`}, but ${cause}.`,
-    subject,
+  return headlines.warning(`${claim}. It ${status === 'up' ? 'runs' : `is ${status}`}, but ${cause}.`, subject, {
     why: liars.length > 0 ? LIES : 'Each monitor follows the majority of the latest notes that it has from the others.',
     suggestions: [
       liars.length > 0 && !exchange && { control: 'compare-notes' },
       ...mends,
       !thirdMonitor && { control: 'third-monitor', label: 'Add a third monitor' },
     ],
-  }
+  })
 }

@@ -1,9 +1,10 @@
 import {
+  type Headline,
+  headlines,
   listOf,
   obstacle,
   type ProcessId,
   repairs,
-  type Situation,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
@@ -29,7 +30,7 @@ export function noQuorum(
   { people }: GeneralsView,
   log: LogView,
   { world, actedAt, last }: SuggestionContext,
-): Situation {
+): Headline {
   const { quorum } = log
   const replicas = people.filter(({ role }) => role === 'replica')
   const up = replicas.filter(({ status }) => status === 'up')
@@ -50,14 +51,9 @@ export function noQuorum(
     isNew && client.waitsFor ? `${who(client.id)}’s “${short(client.waitsFor)}” waits for` : 'A new request needs'
   const isTangled = largest.length >= quorum
   const full = `${lead} ${quorum} votes, but ${causes}.`
-  return {
-    state: 'stuck',
-    isCertain: true,
-    text:
-      isTangled || full.length > 100 ? `${lead} ${quorum} voters that reach each other, and there are too few.` : full,
-    subject: null,
-    why: `${isTangled ? `The cuts leave no ${quorum} replicas that all reach each other` : `Too few of the ${replicas.length} replicas can vote: ${causes}`}. A new primary would not help, because a view change also takes ${quorum}.\nWith fewer, two groups could agree on different requests, so PBFT stops instead.`,
-    isHopeless,
-    suggestions: [...(isHopeless ? [] : repairs(world)), moreReplicas(log)],
-  }
+  return headlines.stuck(
+    isTangled || full.length > 100 ? `${lead} ${quorum} voters that reach each other, and there are too few.` : full,
+    `${isTangled ? `The cuts leave no ${quorum} replicas that all reach each other` : `Too few of the ${replicas.length} replicas can vote: ${causes}`}. A new primary would not help, because a view change also takes ${quorum}.\nWith fewer, two groups could agree on different requests, so PBFT stops instead.`,
+    { isCertain: true, isHopeless, suggestions: [...(isHopeless ? [] : repairs(world)), moreReplicas(log)] },
+  )
 }

@@ -2,13 +2,14 @@ import {
   asCause,
   cutOff,
   type Headline,
+  headlines,
   plural,
   type ProcessId,
   repairs,
-  type Situation,
   type Subject,
   subjects,
   type SuggestionContext,
+  type Suggestions,
   who,
 } from '../../../../kit/index.ts'
 import type { Action, Outcome } from '../../protocol/operations.ts'
@@ -22,7 +23,7 @@ import { coreOf, isMute, moreReplicas, noQuorum } from './quorum.ts'
 import { type Cluster, failureOf, ofRequest } from './request.ts'
 import { names, they } from './words.ts'
 
-export function ofReplicas(view: GeneralsView, log: LogView, context: SuggestionContext): Situation {
+export function ofReplicas(view: GeneralsView, log: LogView, context: SuggestionContext): Headline {
   if (log.split !== null) return ofSplit(view, log, log.split, context)
   const voters = view.people.filter((one) => !isMute(one))
   const core = coreOf(voters, log.quorum, context)
@@ -39,23 +40,24 @@ export function ofReplicas(view: GeneralsView, log: LogView, context: Suggestion
   return { suggestions: experiments(cluster), ...told }
 }
 
-function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { events }: SuggestionContext): Situation {
+function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { events }: SuggestionContext): Headline {
   const { quorum, replicas } = log
   const [first, second] = sides.map(({ id, digest }) => `${id} wrote “${short(digest)}”`)
   const reason = view.promise?.holds
     ? 'There are not too many liars, so a replica has broken a rule of PBFT.'
     : `Each saw ${quorum} matching votes, because the liars voted for both requests. Two quorums of ${quorum} among ${replicas.length} may share only ${2 * quorum - replicas.length} replicas, and PBFT is safe only if one of those is honest.\n${view.promise?.says}`
-  return {
-    state: 'broken',
-    text: `Agreement is broken: on line ${number}, ${first} but ${second}.`,
-    subject: subjects.headline('split'),
-    causes: events
-      .filter(({ action }) => (action as Action | undefined)?.type === 'traitor')
-      .slice(-3)
-      .map(asCause),
-    why: `${reason} An executed request cannot be taken back.`,
-    suggestions: [moreReplicas(log), { control: 'read' }],
-  }
+  return headlines.broken(
+    `Agreement is broken: on line ${number}, ${first} but ${second}.`,
+    subjects.headline('split'),
+    {
+      causes: events
+        .filter(({ action }) => (action as Action | undefined)?.type === 'traitor')
+        .slice(-3)
+        .map(asCause),
+      why: `${reason} An executed request cannot be taken back.`,
+      suggestions: [moreReplicas(log), { control: 'read' }],
+    },
+  )
 }
 
 /** Honest replicas in reach that have executed less than others, as sentences for the headline and for *Why?*. */
@@ -111,8 +113,8 @@ function atRest(cluster: Cluster): Headline {
     absent.length === 1 ? `${only} ${failureOf(cluster, only)}` : `${they(absent, 'is', 'are')} out of reach`
   const { behind, reason } = laggardsOf(cluster)
   const why = `${reason}A request needs the votes of ${quorum} of ${replicas.length} replicas. Any two such quorums share an honest replica, as long as at most ${most} ${most === 1 ? 'lies' : 'lie'}.`
-  const calm = (text: string, tone?: Situation['tone'], subject: Subject | null = null) =>
-    ({ state: 'calm', text, tone, subject, why }) as const
+  const calm = (text: string, tone?: Headline['tone'], subject: Subject | null = null) =>
+    headlines.calm(text, subject, { tone, why })
   const faulty = view.people.flatMap(({ id, traitor, hasLied }) => (traitor !== null || hasLied ? id : []))
   const excess = faulty.length > liars.length ? `${names(faulty)} have lied` : they(liars, 'lies', 'lie')
   const fault = liars.length > 0 ? they(liars, 'lies', 'lie') : absent.length > 0 && missing
@@ -168,7 +170,7 @@ function withoutFault({ log: { replicas, quorum }, current, primary }: Cluster, 
   return `${primary} is the primary. Any ${quorum} of ${replicas.length} replicas can agree, despite ${plural(faultsOf(replicas.length), 'liar')}.`
 }
 
-function experiments(cluster: Cluster): Situation['suggestions'] {
+function experiments(cluster: Cluster): Suggestions {
   const { view, log, context, primary } = cluster
   const { world, last } = context
   const write = { control: 'write', label: 'Write a value' }

@@ -1,11 +1,11 @@
 import {
   actionPhase,
   failedPhase,
+  type Headline,
   type Micros,
   phase,
   type PhaseDraft,
   plural,
-  type Situation,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
@@ -23,7 +23,7 @@ export function requestPhases(
   view: GeneralsView,
   log: LogView,
   context: SuggestionContext,
-  { state, waitsUntil }: Pick<Situation, 'state' | 'waitsUntil'>,
+  { state, waitsUntil }: Pick<Headline, 'state' | 'waitsUntil'>,
 ): PhaseDraft {
   const { request, actedAt } = context
   const action = actionPhase(context)

@@ -1,4 +1,12 @@
-import { type Headline, obstacle, type ProcessId, repairs, type SuggestionContext, who } from '../../../../kit/index.ts'
+import {
+  type Headline,
+  headlines,
+  obstacle,
+  type ProcessId,
+  repairs,
+  type SuggestionContext,
+  who,
+} from '../../../../kit/index.ts'
 import type { GeneralsConfig } from '../../protocol/config.ts'
 import { faultsOf, primaryOf } from '../../protocol/pbft/quorum.ts'
 import { personOf } from '../../view-model/describe.ts'
@@ -36,26 +44,20 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   const waits = `${name}’s “${short(digest)}” waits`
   const retry = nextTimer(context, [client.id], 'retry')
   if (retry === undefined || core.filter((id) => obstacle(world, client.id, id) === null).length < needed)
-    return {
-      state: 'stuck',
-      text: `${waits}: ${name} is ${retry ? 'cut off from the replicas that have a quorum' : 'paused'}.`,
-      subject: null,
-      why: `A client needs ${needed} matching replies, so that one of them is honest. ${name} gets too few, although ${names(core)} can serve others.`,
-      suggestions: repairs(world, [client.id]),
-    }
+    return headlines.stuck(
+      `${waits}: ${name} is ${retry ? 'cut off from the replicas that have a quorum' : 'paused'}.`,
+      `A client needs ${needed} matching replies, so that one of them is honest. ${name} gets too few, although ${names(core)} can serve others.`,
+      { suggestions: repairs(world, [client.id]) },
+    )
   const giveUp = nextTimer(context, [client.id], 'giveUp')
   const age = at - (giveUp?.setAt ?? at)
   const honest = view.people.filter(({ traitor }) => traitor === null || traitor === 'byHand')
   if (age > 3 * clientTimeout && coreOf(honest, log.quorum, context).length === 0)
-    return {
-      state: 'waiting',
-      text: `${waits}. A quorum of ${log.quorum} now has to include a liar.`,
-      subject: null,
-      why: `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`,
-      isRoutine: true,
-      waitsUntil: giveUp?.dueAt,
-      suggestions: repairs(world),
-    }
+    return headlines.waiting(
+      `${waits}. A quorum of ${log.quorum} now has to include a liar.`,
+      `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`,
+      { isRoutine: true, waitsUntil: giveUp?.dueAt, suggestions: repairs(world) },
+    )
   const changing = ofViewChange(cluster)
   if (changing !== null) return changing
   const asked = age < clientTimeout ? client.asks : primary
@@ -67,13 +69,11 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   if (failure === null && (isMoving || (isWriting && age < clientTimeout))) return ofOrdering(cluster, name, digest)
   const cause = causeOf(cluster, asked, failure)
   const timer = nextTimer(context, core, 'patience')
-  return {
-    state: 'waiting',
-    text: `${waits}: ${cause}.`,
-    subject: null,
-    why: `${timer ? `The replicas know of a request that ${primary} has not got executed, and their timers run` : `${name} sent the request only to ${asked} at first, and repeats it to all replicas. Each then starts a timer`}. When these expire, they ask for view ${cluster.current + 1}, which has another primary.`,
-    waitsUntil: (timer ?? retry).dueAt,
-  }
+  return headlines.waiting(
+    `${waits}: ${cause}.`,
+    `${timer ? `The replicas know of a request that ${primary} has not got executed, and their timers run` : `${name} sent the request only to ${asked} at first, and repeats it to all replicas. Each then starts a timer`}. When these expire, they ask for view ${cluster.current + 1}, which has another primary.`,
+    { waitsUntil: (timer ?? retry).dueAt },
+  )
 }
 
 function causeOf({ primary }: Cluster, asked: ProcessId, failure: string | null): string {
@@ -96,7 +96,7 @@ function ofViewChange(cluster: Cluster): Headline | null {
   const why = `The replicas take turns as primary. A view begins when its primary has heard from ${log.quorum} replicas what they have prepared. If it does not begin in time, they try the next one, and wait twice as long.`
   if (failure !== null && timer !== undefined) {
     const text = `View ${wanted} cannot begin: its primary ${next} ${failure}. The replicas will skip it.`
-    return { state: 'waiting', text, subject: null, why, waitsUntil: timer.dueAt }
+    return headlines.waiting(text, why, { waitsUntil: timer.dueAt })
   }
   const askers = (number: number) => changing.flatMap(({ id, view }) => (view === number ? id : []))
   const highest = Math.max(...changing.map(({ view }) => view))
@@ -104,7 +104,7 @@ function ofViewChange(cluster: Cluster): Headline | null {
     highest === wanted
       ? `replicas ask for ${next} as the primary of view ${wanted}`
       : `${they(askers(wanted), 'asks', 'ask')} for view ${wanted}, but ${names(askers(highest))} for view ${highest}`
-  return { state: 'busy', text: `View change: ${wish}.`, subject: null, why }
+  return headlines.busy(`View change: ${wish}.`, why)
 }
 
 function ofOrdering({ log, primary, current }: Cluster, name: string, digest: string): Headline {
@@ -122,12 +122,11 @@ function ofOrdering({ log, primary, current }: Cluster, name: string, digest: st
       : told.length > 0
         ? `So far, ${they(told, 'has', 'have')} ${what} on line ${row?.number}${rival ? ', and an honest replica votes for only one request per line' : ''}.\n`
         : ''
-  const busy = (text: string): Headline => ({
-    state: 'busy',
-    text,
-    subject: null,
-    why: `${sofar}The primary proposes a line (pre-prepare). ${quorum} votes (prepare) rule out any other request on it, and ${quorum} confirms (commit) make sure that the next primary learns of it.`,
-  })
+  const busy = (text: string): Headline =>
+    headlines.busy(
+      text,
+      `${sofar}The primary proposes a line (pre-prepare). ${quorum} votes (prepare) rule out any other request on it, and ${quorum} confirms (commit) make sure that the next primary learns of it.`,
+    )
   if (rival)
     return busy(`${primary} lies: it proposes both ${what} and “${short(rival.digest)}” for line ${row?.number}.`)
   return busy(`${name} asks for ${what}. ${quorum} of ${replicas.length} replicas must agree on its line.`)

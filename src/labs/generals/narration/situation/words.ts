@@ -1,9 +1,10 @@
 import {
   cutOffServers,
+  type Headline,
+  headlines,
   listOf,
   type Micros,
   type ProcessId,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
   who,
@@ -54,21 +55,21 @@ export const absence = (person: PersonView): string | null => absences([person])
 export const runAgain = (view: GeneralsView): Suggestion => ({ label: 'Run it again', begin: untilOutcome(view) })
 
 /** The generals decide once. A fault after that is offered from the start of a new run. */
-export function tooLate(view: GeneralsView, context: SuggestionContext, decidedAt: Micros): Situation | null {
+export function tooLate(view: GeneralsView, context: SuggestionContext, decidedAt: Micros): Headline | null {
   const { world, last, actedAt } = context
   const crashes = view.people.flatMap(({ id, status }) =>
     status === 'down' ? { type: 'crash' as const, process: id } : [],
   )
   const commands = [...crashes, ...(world.cuts.length > 0 ? [{ type: 'cut' as const, links: world.cuts }] : [])]
   if (actedAt <= decidedAt || !['crash', 'pause', 'cut', 'restart', 'mend'].includes(last?.type ?? '')) return null
-  return {
-    state: 'calm',
-    text: 'The generals have already decided, so this comes too late to matter.',
-    subject: null,
-    why: 'They exchange their messages once, and decide at a fixed time. Only a fault before that time changes the outcome.',
-    suggestions: [
-      commands.length > 0 && { label: 'Run again with these faults', begin: { commands, ...untilOutcome(view) } },
-      runAgain(view),
-    ],
-  }
+  return headlines.calm(
+    'The generals have already decided, so this comes too late to matter.',
+    'They exchange their messages once, and decide at a fixed time. Only a fault before that time changes the outcome.',
+    {
+      suggestions: [
+        commands.length > 0 && { label: 'Run again with these faults', begin: { commands, ...untilOutcome(view) } },
+        runAgain(view),
+      ],
+    },
+  )
 }

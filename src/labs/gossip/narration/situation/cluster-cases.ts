@@ -6,10 +6,11 @@ import {
   afterFault,
   calm,
   type Facts,
-  PROBING,
   headlineCase,
+  PROBING,
   serversThat,
   strandedText,
+  stuck,
   verdictText,
   withRemark,
 } from './facts.ts'
@@ -102,27 +103,21 @@ export const CLUSTER_CASES = [
       const cut = cutText(facts)
       const lone = loneServer(facts)
       const phases = cutPhases(facts)
-      const stuck = { state: 'stuck', subject: asks('apart', lone), why: PROBING, phases } as const
-      if (live.length < 2)
-        return { ...stuck, text: `${cut} Only one side has a running server.`, subject: null, phases: [] }
+      const apart = (text: string, more?: Partial<Headline>) =>
+        stuck(text, asks('apart', lone), { why: PROBING, phases, ...more })
+      if (live.length < 2) return stuck(`${cut} Only one side has a running server.`, PROBING, { phases: [] })
       if (lone && live.some(({ ids, dead }) => ids.length > 1 && dead === 1)) {
         const text = `${lone} is declared dead, but it is only cut off.`
         const verdict = phase('dead', `${lone} believed dead`, true)
-        return {
-          ...stuck,
-          text,
-          subject: asks('verdict', lone),
-          about: [lone],
-          phases: [...phases.slice(0, -1), verdict],
-        }
+        return apart(text, { subject: asks('verdict', lone), about: [lone], phases: [...phases.slice(0, -1), verdict] })
       }
       const verdict = verdictText(facts)
       const waits = strandedText(facts)
       const alone = live.find(({ stranded, running }) => stranded.length === running)
       if (waits && alone)
-        return { ...stuck, text: waits, subject: asks('join', facts.sides.flatMap(({ stranded }) => stranded)[0]?.id) }
-      if (verdict) return { ...stuck, text: waits ? `${verdict} ${waits}` : `${cut} ${verdict}` }
-      return { ...stuck, state: 'busy', text: waits ? `The network is cut. ${waits}` : `${cut} No ping gets across.` }
+        return apart(waits, { subject: asks('join', facts.sides.flatMap(({ stranded }) => stranded)[0]?.id) })
+      if (verdict) return apart(waits ? `${verdict} ${waits}` : `${cut} ${verdict}`)
+      return apart(waits ? `The network is cut. ${waits}` : `${cut} No ping gets across.`, { state: 'busy' })
     },
   }),
   headlineCase({
@@ -133,21 +128,19 @@ export const CLUSTER_CASES = [
       const fact = lone && (ids[0] === lone ? `Nobody hears ${lone}.` : `${lone} hears nobody.`)
       const beliefs = (lone && mutualText(facts, lone)) || 'No ping across the cut gets its ack.'
       const subject = (lone && mutualText(facts, lone) ? asks('standing', lone) : mostDoubted(facts)) ?? asks('apart')
-      return {
-        ...calm(`${fact ?? 'Messages cross the cut only one way.'} ${beliefs}`, subject, PROBING),
-        isRoutine: true,
-      }
+      const text = `${fact ?? 'Messages cross the cut only one way.'} ${beliefs}`
+      return calm(text, subject, { why: PROBING, isRoutine: true })
     },
   }),
   headlineCase({
     id: 'split',
     when: ({ split, config, hasCut, hasOtherFault, subject }) =>
       subject === 'servers' && split && config.reconnectInterval === 0 && !hasCut && !hasOtherFault,
-    say: ({ pastCuts }) => ({
-      state: 'stuck',
-      text: `${pastCuts.length > 0 ? 'No link is cut now, but some' : 'Some'} running servers still believe each other dead.`,
-      subject: asks('apart'),
-    }),
+    say: ({ pastCuts }) =>
+      stuck(
+        `${pastCuts.length > 0 ? 'No link is cut now, but some' : 'Some'} running servers still believe each other dead.`,
+        asks('apart'),
+      ),
   }),
   headlineCase({
     id: 'pings-retried',
@@ -156,18 +149,14 @@ export const CLUSTER_CASES = [
     say({ settings, config }, counts) {
       const ways = [settings.helpers > 0 && ' through helpers', config.streamProbe && ' over TCP'].filter(Boolean)
       const why = `${counts}. A helper is another server that pings on request. TCP sends a lost packet again.`
-      return calm(
-        `Pings get lost too. But before it suspects anyone, a server retries${ways.join(' and')}.`,
-        asks('rescue'),
-        why,
-      )
+      const text = `Pings get lost too. But before it suspects anyone, a server retries${ways.join(' and')}.`
+      return calm(text, asks('rescue'), { why })
     },
   }),
   headlineCase({
     id: 'new-setting',
     when: (facts) => facts.servers.length > FEW && !facts.isNewsRecent && !hasFalseDeath(facts) && settingText(facts),
-    say: ({ news }, fact) =>
-      calm(withRemark(`${fact}.`, news ? 'Write again, and compare.' : 'Write some news.'), null),
+    say: ({ news }, fact) => calm(withRemark(`${fact}.`, news ? 'Write again, and compare.' : 'Write some news.')),
   }),
   headlineCase({
     id: 'servers-stopped',
@@ -208,14 +197,12 @@ export const CLUSTER_CASES = [
     id: 'doubts',
     when: (facts) =>
       !(facts.hasWritten && facts.news) && (hasFalseDeath(facts) || (facts.onlyFault && !facts.isNewsRecent)),
-    say: (facts) => ({
-      ...calm(
+    say: (facts) =>
+      calm(
         slownessText(facts) || afterFault(facts, doubtsText(facts)),
         mostDoubted(facts) ?? (facts.split ? asks('apart') : facts.hasCut || facts.loss ? asks('rescue') : null),
-        PROBING,
+        { why: PROBING, isRoutine: true },
       ),
-      isRoutine: true,
-    }),
   }),
 ]
 
@@ -224,13 +211,10 @@ export const IDLE = headlineCase({
   claim: true,
   when: ({ news }) => news === undefined,
   say({ servers, running, settings, doubted, lostWrite }) {
-    if (servers.length === 1) return calm(`${servers[0]?.id} is a cluster of one. Others can join through it.`, null)
+    if (servers.length === 1) return calm(`${servers[0]?.id} is a cluster of one. Others can join through it.`)
     const pings = `Every ${secondsText(settings.probeInterval)}, each server pings one other.`
-    if (servers.length <= FEW) return calm(withRemark(pings, !doubted[0] && 'Nobody is suspected.'), null)
-    return calm(
-      `${countText(running.length)} servers, and no news ${lostWrite ? 'is left' : 'yet'}.`,
-      lostWrite && asksOf('lost', lostWrite.rumour),
-      pings,
-    )
+    if (servers.length <= FEW) return calm(withRemark(pings, !doubted[0] && 'Nobody is suspected.'))
+    const text = `${countText(running.length)} servers, and no news ${lostWrite ? 'is left' : 'yet'}.`
+    return calm(text, lostWrite && asksOf('lost', lostWrite.rumour), { why: pings })
   },
 })

@@ -1,13 +1,13 @@
 import {
   capitalize,
+  casesOver,
   type Fault,
   faultKindsText,
-  type Headline,
+  headlines,
   joinSentences,
   listOf,
   plural,
   type ProcessId,
-  casesOver,
   type SuggestionContext,
 } from '../../../../kit/index.ts'
 import type { GossipConfig } from '../../protocol/config.ts'
@@ -122,10 +122,4 @@ export function verdictText({ sides }: Facts): string | undefined {
 export const PROBING =
   'Each server pings one other at a time. If no ack comes, not even through helpers, it suspects that server, and declares it dead unless it refutes in time. Gossip tells the others.'
 
-export const calm = (text: string, subject: Headline['subject'], why?: string, tone?: Headline['tone']): Headline => ({
-  state: 'calm',
-  text,
-  subject: subject ?? null,
-  why,
-  tone,
-})
+export const { busy, calm, good, stuck, warning } = headlines

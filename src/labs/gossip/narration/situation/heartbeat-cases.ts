@@ -1,7 +1,7 @@
 import { formatDuration, listOf } from '../../../../kit/index.ts'
 import { secondsText } from '../../protocol/config.ts'
 import { asks } from '../subjects.ts'
-import { calm, type Facts, headlineCase } from './facts.ts'
+import { calm, type Facts, headlineCase, warning } from './facts.ts'
 
 const isDown = ({ stopped }: Facts, id: string) => stopped.some((one) => one.id === id && one.status === 'down')
 
@@ -18,12 +18,9 @@ export const HEARTBEAT_CASES = [
     id: 'false-alarm',
     when: (facts) => facts.heartbeats?.senders.find(({ id, accusers }) => accusers.length > 0 && !isDown(facts, id)),
     say: (facts, { id, accusers }) =>
-      calm(
-        `${id} is believed dead by ${some(accusers)}, but it has not crashed.`,
-        asks('standing', id),
-        timeoutText(facts),
-        'allowed',
-      ),
+      warning(`${id} is believed dead by ${some(accusers)}, but it has not crashed.`, asks('standing', id), {
+        why: timeoutText(facts),
+      }),
   }),
   headlineCase({
     id: 'missing-heartbeats',
@@ -37,11 +34,8 @@ export const HEARTBEAT_CASES = [
       const nobody = watchers.every((one) => isDown(facts, one))
         ? 'no running server watches it'
         : 'no watcher believes it dead'
-      return calm(
-        `${id} has crashed, and ${accusers[0] ? `${some(accusers)} noticed` : nobody}.`,
-        accusers[0] ? asks('standing', id) : null,
-        why.join(' '),
-      )
+      const text = `${id} has crashed, and ${accusers[0] ? `${some(accusers)} noticed` : nobody}.`
+      return calm(text, accusers[0] ? asks('standing', id) : null, { why: why.join(' ') })
     },
   }),
   headlineCase({
@@ -49,7 +43,7 @@ export const HEARTBEAT_CASES = [
     when: ({ heartbeats }) => heartbeats,
     say(facts) {
       const does = facts.counters ? 'raises its own counter, and gossips its table' : 'sends its watchers heartbeats'
-      return calm(`Each running server ${does}.`, null, timeoutText(facts))
+      return calm(`Each running server ${does}.`, timeoutText(facts))
     },
   }),
 ]

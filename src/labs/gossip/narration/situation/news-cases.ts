@@ -5,7 +5,7 @@ import type { RumourView } from '../../view-model/view-types.ts'
 import { countText, cutRoundsOf, isTie, nameIn, roundsIn } from '../../view-model/words.ts'
 import { CLASSIC_RULES, secondsText } from '../../protocol/config.ts'
 import { asksOf } from '../subjects.ts'
-import { calm, type Facts, headlineCase, serversThat, withRemark } from './facts.ts'
+import { calm, type Facts, headlineCase, serversThat, stuck, warning, withRemark } from './facts.ts'
 import { cutPhases, newsPhases } from './phases.ts'
 
 const MULTIPLY = 'The servers that know multiply, so ten times as many need only a little longer.'
@@ -24,11 +24,8 @@ export const REQUEST_CASES = [
       const text = loss ? `${server} ${got}: ${loss} was confirmed, but is lost.` : `${readText(read)}.`
       const ask = phase('ask', `${client === null ? 'a client' : castName(client)} asks ${server}`, { at })
       const phases = [ask, phase('answer', `${server} answers from memory`, { at })]
-      return {
-        ...calm(text, asksOf('read', client ?? '', server), undefined, loss || missing ? 'allowed' : 'good'),
-        about: [server],
-        phases,
-      }
+      const tone = loss || missing ? 'allowed' : 'good'
+      return calm(text, asksOf('read', client ?? '', server), { tone, about: [server], phases })
     },
   }),
   headlineCase({
@@ -42,14 +39,13 @@ export const REQUEST_CASES = [
       ),
     say({ actedAt, last }, { rumour, name, server, at, wasSent }) {
       const subject = asksOf('lost', rumour)
-      if (last?.type !== 'crash')
-        return calm(`“${name}” is lost: no running server has it.`, subject, undefined, 'allowed')
+      if (last?.type !== 'crash') return warning(`“${name}” is lost: no running server has it.`, subject)
       const reason = wasSent
         ? 'every server that knew it has crashed'
         : `${server} confirmed it, but crashed before it could gossip`
       const steps = [phase('told', `${server} confirms`, { at }), phase('crash', 'a crash', { at: actedAt })]
       const phases = [...steps, failedPhase('all', 'no copy is left')]
-      return { ...calm(`“${name}” is lost: ${reason}.`, subject, undefined, 'allowed'), phases }
+      return warning(`“${name}” is lost: ${reason}.`, subject, { phases })
     },
   }),
 ]
@@ -151,12 +147,12 @@ export const STUCK_CASES = [
       })
       return left && right && left !== right && `One side has “${left.name}”, the other “${right.name}”.`
     },
-    say: (facts, fact) => ({
-      state: 'stuck',
-      text: `${fact} ${facts.sides.every(({ dead, others }) => dead === others) ? 'Each believes the other dead' : 'Neither hears the other'}.`,
-      subject: replacement(facts) ?? asksOf('news', facts.news?.id),
-      phases: cutPhases(facts),
-    }),
+    say: (facts, fact) =>
+      stuck(
+        `${fact} ${facts.sides.every(({ dead, others }) => dead === others) ? 'Each believes the other dead' : 'Neither hears the other'}.`,
+        replacement(facts) ?? asksOf('news', facts.news?.id),
+        { phases: cutPhases(facts) },
+      ),
   }),
   headlineCase({
     id: 'news-behind-cut',

@@ -2,7 +2,7 @@ import { type Headline, SECOND } from '../../../../kit/index.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { countText } from '../../view-model/words.ts'
 import { asks, asksOf } from '../subjects.ts'
-import { calm, type Facts, headlineCase, strandedText } from './facts.ts'
+import { busy, calm, type Facts, good, headlineCase, strandedText, stuck } from './facts.ts'
 import { allKnow } from './news-cases.ts'
 import { healPhases, joinPhases } from './phases.ts'
 
@@ -15,12 +15,11 @@ const REFUTATION =
 export const NO_SERVER = headlineCase({
   id: 'no-server',
   when: ({ running }) => running.length === 0,
-  say: () => ({
-    state: 'stuck',
-    text: 'No server is running.',
-    subject: null,
-    why: 'Only a running server answers. A crash also erases its news, which it keeps only in memory.',
-  }),
+  say: () =>
+    stuck(
+      'No server is running.',
+      'Only a running server answers. A crash also erases its news, which it keeps only in memory.',
+    ),
 })
 
 /** Whether nothing known keeps the servers apart. */
@@ -90,7 +89,7 @@ export const RECOVERY_CASES = [
       servers.find(({ id, phase }) => id === last.process && ['leaving', 'left'].includes(phase)),
     say(_, { id, phase }) {
       const subject = asks('leave', id)
-      if (phase === 'leaving') return { state: 'busy', text: `${id} tells the others that it leaves.`, subject }
+      if (phase === 'leaving') return busy(`${id} tells the others that it leaves.`, subject)
       return calm(`${id} has announced its leave, and has shut down.`, subject)
     },
   }),
@@ -103,13 +102,12 @@ export const RECOVERY_CASES = [
     id: 'healing',
     claim: true,
     when: (facts) => isHealed(facts) && isRecent(facts) && (isBehind(facts) ? facts.outlook : facts.doubted.length),
-    say: (facts) => ({
-      state: 'busy',
-      text: `The cut has healed. ${facts.config.reconnectInterval > 0 ? 'Servers compare notes, and any that was thought dead says “I am alive!”' : 'The servers must catch up.'}`,
-      subject: facts.doubted[0] ? asks('reunion') : asksOf('news', facts.news?.id),
-      why: REFUTATION,
-      phases: healPhases(facts),
-    }),
+    say: (facts) =>
+      busy(
+        `The cut has healed. ${facts.config.reconnectInterval > 0 ? 'Servers compare notes, and any that was thought dead says “I am alive!”' : 'The servers must catch up.'}`,
+        facts.doubted[0] ? asks('reunion') : asksOf('news', facts.news?.id),
+        { why: REFUTATION, phases: healPhases(facts) },
+      ),
   }),
   headlineCase({
     id: 'one-cluster',
@@ -121,7 +119,7 @@ export const RECOVERY_CASES = [
     say(facts) {
       const all = `${countText(facts.running.length)} ${facts.running.length < facts.servers.length ? 'running ' : ''}`
       const text = `All ${all}servers are one cluster${isHealed(facts) || facts.totals.refutations > 0 ? ' again' : ''}.`
-      return { ...calm(text, asks('reunion'), REFUTATION, 'good'), phases: isHealed(facts) ? healPhases(facts) : [] }
+      return good(text, asks('reunion'), { why: REFUTATION, phases: isHealed(facts) ? healPhases(facts) : [] })
     },
   }),
 ]

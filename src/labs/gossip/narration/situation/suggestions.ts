@@ -4,8 +4,8 @@ import {
   cutOff,
   linksBetween,
   repairs,
-  type Situation,
   type SuggestionContext,
+  type Suggestions,
 } from '../../../../kit/index.ts'
 import { FEW, type GossipConfig } from '../../protocol/config.ts'
 import { valueProblem } from '../../protocol/stamps.ts'
@@ -15,8 +15,6 @@ import type { GossipView, Inquiry } from '../../view-model/view-types.ts'
 import { followedIn } from '../../view-model/subject.ts'
 import { isFalseDeath } from '../../view-model/words.ts'
 import { lastAction } from './facts.ts'
-
-type Suggestions = Situation['suggestions']
 
 /** The way out of a stuck system, or else the next step of the tour: write, cut, write, read, heal, crash. */
 export function suggest(view: GossipView, context: SuggestionContext, isStuck: boolean): Suggestions {

@@ -4,6 +4,7 @@ import {
   crashOf,
   cutOffServers,
   formatDuration,
+  headlines,
   listOf,
   obstacle,
   plural,
@@ -76,16 +77,12 @@ export function absence(now: Now, own: GroupView, shares: readonly Share[]): Kaf
   const left = unread(shares.filter(({ partition, readers }) => owned.includes(partition.id) && readers.length === 0))
   const lead = left === 0 ? '' : `${plural(left, 'record')} ${left === 1 ? 'waits' : 'wait'}: `
   if (timer !== undefined)
-    return {
-      state: 'waiting',
-      text:
-        repeatText(now, own, shares, timer.of) ??
+    return headlines.waiting(
+      repeatText(now, own, shares, timer.of) ??
         `${lead}${absenceOf(timer.of) ?? `${who(timer.of)} has restarted`}, but stays a member until the session times out.`,
-      subject: null,
-      why: `The coordinator cannot tell a crash from a delay. After ${formatDuration(config.memberTimeout)} without a heartbeat, it gives the member’s partitions to the others, who go on from the committed offsets.`,
-      waitsUntil: timer.dueAt,
-      about: [timer.of],
-    }
+      `The coordinator cannot tell a crash from a delay. After ${formatDuration(config.memberTimeout)} without a heartbeat, it gives the member’s partitions to the others, who go on from the committed offsets.`,
+      { waitsUntil: timer.dueAt, about: [timer.of] },
+    )
   const willing = view.consumers.filter(({ state, status }) => state !== 'outside' || status === 'down')
   if (willing.every(({ id }) => absenceOf(id) !== null)) {
     const causes = willing.map(({ id }) => absenceOf(id)).join(', and ') || 'No consumer has joined'
@@ -141,7 +138,7 @@ function rebalance({ view, world }: Now, own: GroupView, shares: readonly Share[
     state !== 'stable' ||
     shares.some(({ readers }) => !members.some(({ id }) => readers.includes(id))) ||
     view.consumers.some((one) => isJoining(one) && !obstacle(world, one.id, coordinator ?? one.id))
-  return isMoving ? { state: 'busy', text: REBALANCES[protocol], subject: null, why: PROTOCOLS[protocol] } : null
+  return isMoving ? headlines.busy(REBALANCES[protocol], PROTOCOLS[protocol]) : null
 }
 
 function handOverText({ moves }: GroupView): string {
@@ -162,12 +159,7 @@ const WHEN = { before: 'before the work', after: 'after the work', auto: 'on a t
 function atWork({ view, world, config }: Now, { saves }: GroupView, shares: readonly Share[]): KafkaHeadline | null {
   if (config.poem || world.workload !== null || unread(shares) + unanswered(view).length === 0) return null
   const text = `The group works through the records. Each reader commits its offset ${WHEN[saves]}.`
-  return {
-    state: 'busy',
-    text,
-    subject: null,
-    why: `The committed offset says where the next reader starts. ${SAVES[saves]}`,
-  }
+  return headlines.busy(text, `The committed offset says where the next reader starts. ${SAVES[saves]}`)
 }
 
 /** The latest record that was processed `twice`, or `skipped`. */
@@ -199,7 +191,7 @@ function result(
   if (faults.length > 0 && (tells !== undefined || !hasMovedOn)) {
     const text = onlyRepeat(processed) ?? `So far, the group has ${listOf(faults)}.`
     const subject = mishandled(now, processed.never > 0 ? 'skipped' : 'twice')
-    return { state: 'calm', tone: 'allowed', text, subject, why: SAVES[saves], tells }
+    return headlines.warning(text, subject, { why: SAVES[saves], tells })
   }
   const owners = members
     .map(
@@ -208,7 +200,7 @@ function result(
     )
     .join('')
   const why = `${owners}A partition has one reader in the group, which keeps its records in order. ${PROTOCOLS[protocol]}`
-  const calm = (text: string): KafkaHeadline => ({ state: 'calm', text, subject: null, why })
+  const calm = (text: string): KafkaHeadline => headlines.calm(text, why)
   const out = view.consumers.find(({ id, readings }) => readings.length > 0 && !members.some((one) => one.id === id))
   const absent = out && absenceText(now, out.id, coordinator)
   if (absent) return calm(`${absent}, and out of the group. Others have taken over.`)
@@ -219,7 +211,7 @@ function result(
   if (last?.type === 'invoke' && now.request?.verdict === 'ok' && unread(shares) === 0) {
     const luck = saves === 'before' ? 'None was skipped this time.' : 'None was repeated this time.'
     const text = `Every record is processed. ${saves === 'transaction' ? 'Each result counts once.' : luck}`
-    return { state: 'calm', tone: 'good', text, subject: null, why: owners + SAVES[saves] }
+    return headlines.good(text, owners + SAVES[saves])
   }
   if (members.length > shares.length) return calm('With more consumers than partitions, some stay idle.')
   const isNews = last?.type === 'act' || (last && eventsOf(now, 'rebalances').some(({ at }) => at >= actedAt))

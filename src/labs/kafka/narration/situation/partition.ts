@@ -2,6 +2,7 @@ import {
   acts,
   capitalize,
   formatDuration,
+  headlines,
   obstacle,
   type ProcessId,
   repairs,
@@ -49,8 +50,7 @@ function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionV
   const awaited = complete.length > 0 || lastLeader === null ? complete : [lastLeader]
   const isHeard = (broker: ProcessId) => obstacle(world, controller.id, broker) === null
   const back = awaited.find(isHeard)
-  if (back !== undefined)
-    return { state: 'busy', text: `${lead} yet. ${who(back)} is reporting to the controller.`, subject: null }
+  if (back !== undefined) return headlines.busy(`${lead} yet. ${who(back)} is reporting to the controller.`)
   const running = replicas.map(({ broker }) => broker).filter(isHeard)
   const mayForce = controller.brokers.some((one) => running.includes(one.id) && !one.fenced)
   const force = mayForce && {
@@ -77,8 +77,7 @@ function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionV
       waitsUntil: timer.dueAt,
       suggestions: [force, ...repairs(world, awaited)],
     }
-  if (config.unclean && running.length > 0)
-    return { state: 'busy', text: `${lead} yet. Any replica may be elected.`, subject: null }
+  if (config.unclean && running.length > 0) return headlines.busy(`${lead} yet. Any replica may be elected.`)
   const [first, ...others] = repairs(world, awaited)
   const faults = new Set(awaited.map((broker) => faultOf(now, broker, controller.id)))
   const fault = `${awaited.length === 1 ? 'it is' : 'they are'} ${faults.size === 1 ? [...faults][0] : 'out of reach'}`
@@ -126,7 +125,7 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
   const { status, role } = replicaOn(partition, leader) ?? {}
   if (status === 'up' && role === 'leader') return null
   if (obstacle(world, controller.id, leader) === null)
-    return { state: 'busy', text: `The controller tells ${who(leader)} to lead ${log}.`, subject: null }
+    return headlines.busy(`The controller tells ${who(leader)} to lead ${log}.`)
   const fault = status === 'up' ? 'waits for orders' : `is ${status}`
   const cause = `${who(leader)} ${fault}, and the controller is ${faultOf(now, controller.id, leader)}`
   const why = `${who(leader)} is the leader of ${log}. Only the controller can elect another, or let a restarted broker lead again.`
@@ -159,8 +158,7 @@ function withFollowers(now: Now, partition: PartitionView): KafkaHeadline | null
     return { ...stuck(now, text, why, [view.controller.id, id]), cause: `${fault}, and ${absent}` }
   }
   const timer = countdownOf(view, 'fence', id) ?? countdownOf(view, 'lag', id, partition.id)
-  if (timer === undefined)
-    return { state: 'busy', text: `${fault}. The leader asks the controller to go on without it.`, subject: null }
+  if (timer === undefined) return headlines.busy(`${fault}. The leader asks the controller to go on without it.`)
   const lag = `The leader drops a follower that has lagged for ${formatDuration(config.lagMax)} (replica.lag.time.max.ms), and checks twice in that time.`
   return {
     state: 'waiting',
@@ -185,11 +183,7 @@ function tooFewInSync(
     hindrance(now, broker, one) ?? hindrance(now, controller, one) ?? hindrance(now, controller, broker)
   const joining = out.find((one) => reasonOf(one) === null)
   if (joining !== undefined)
-    return {
-      state: 'busy',
-      text: `${who(joining)} is catching up, so that ${logName(id)} can commit again.`,
-      subject: null,
-    }
+    return headlines.busy(`${who(joining)} is catching up, so that ${logName(id)} can commit again.`)
   const cause = `only ${spellBrokers(isr)} ${isr.length === 1 ? 'is' : 'are'} in sync, and min.insync.replicas is ${minInsync}`
   const writes =
     now.config.acks === 'all' ? 'refuses new records' : 'still stores new records, but does not commit them'

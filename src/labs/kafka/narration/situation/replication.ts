@@ -1,4 +1,15 @@
-import { crashOf, cutOff, hasMistake, obstacle, type ProcessId, repairs, subjects, who } from '../../../../kit/index.ts'
+import {
+  crashOf,
+  cutOff,
+  hasMistake,
+  headlines,
+  obstacle,
+  type ProcessId,
+  repairs,
+  subjects,
+  type Suggestions,
+  who,
+} from '../../../../kit/index.ts'
 import { chosenPartition, countdownOf, replicaOn } from '../../view-model/chosen.ts'
 import { latestOf } from '../../view-model/names.ts'
 import { endangered, lostRecords } from '../../view-model/predict-crash.ts'
@@ -44,14 +55,14 @@ function atRisk({ view, world, config, last }: Now, { id, leader, replicas }: Pa
   if (risk === undefined || risk.holders.length > 1) return null
   const others = risks.filter(({ holders }) => holders.length <= 1).length - 1
   const [more, lost] = others > 0 ? [` and ${others} more`, 'they are'] : ['', `${quote(risk)} is`]
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`,
-    subject: subjects.request(risk.operation === null ? null : { id: risk.operation }),
-    why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
-    suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
-  }
+  return headlines.warning(
+    `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`,
+    subjects.request(risk.operation === null ? null : { id: risk.operation }),
+    {
+      why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
+      suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
+    },
+  )
 }
 
 const ACKS = {
@@ -74,17 +85,15 @@ function loss(now: Now): KafkaHeadline | null {
     lost.acks === 'all'
       ? config.minInsync < 2 && { control: 'min-insync=2', label: 'Demand two copies: min.insync=2' }
       : config.acks !== 'all' && { control: 'acks=all', label: 'Switch to acks=all' }
-  return {
-    state: 'calm',
-    tone: isBug ? 'bad' : 'allowed',
-    text: isMixed
-      ? `${all} acknowledged records are lost, among them ${quote(lost)}.`
-      : lossText(now, lost, values.length),
-    subject: null,
-    why: `${ACKS[lost.acks]} The latest leader has no copy of ${quotes(values)}, and its log is the one that counts: every other broker truncates its own to match.`,
-    tells: answers.findLast(({ operation, verdict }) => operation === lost.operation && verdict === 'lost'),
-    suggestions: [cure, ...repairs(now.world, lost.holders)],
-  }
+  return headlines.calm(
+    isMixed ? `${all} acknowledged records are lost, among them ${quote(lost)}.` : lossText(now, lost, values.length),
+    `${ACKS[lost.acks]} The latest leader has no copy of ${quotes(values)}, and its log is the one that counts: every other broker truncates its own to match.`,
+    {
+      tone: isBug ? 'bad' : 'allowed',
+      tells: answers.findLast(({ operation, verdict }) => operation === lost.operation && verdict === 'lost'),
+      suggestions: [cure, ...repairs(now.world, lost.holders)],
+    },
+  )
 }
 
 /** Whether the user sent this record after the controller had replaced the leader that acknowledged it. */
@@ -116,40 +125,25 @@ function progress(now: Now, partition: PartitionView): KafkaHeadline {
   const { id, isr, replicas, highWatermark } = partition
   const leader = partition.leader as ProcessId
   const [open] = unanswered(now.view)
-  if (open !== undefined)
-    return { state: 'busy', text: sending(open), subject: sendOf(now, open), why: ACKS[open.acks] }
+  if (open !== undefined) return headlines.busy(sending(open), sendOf(now, open), { why: ACKS[open.acks] })
   const last = now.last?.type === 'invoke' ? ownRecords(now).findLast((one) => one.partition === id) : undefined
   if (last?.state === 'failed' || last?.state === 'unknown') {
     const fate = last.state === 'failed' ? 'It is in no log.' : 'It may be in the log, or not.'
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `The producer has given up on ${quote(last)}. ${fate}`,
-      subject: null,
-    }
+    return headlines.warning(`The producer has given up on ${quote(last)}. ${fate}`)
   }
   const why = 'A record is committed when every in-sync replica has it. Consumers get only committed records.'
   const all = isr.length === 1 ? 'the only in-sync replica has' : `all ${isr.length} in-sync replicas have`
   if (last !== undefined && last.offset !== null)
     return last.offset < highWatermark
-      ? {
-          state: 'calm',
-          tone: 'good',
-          text: `${quote(last)} is committed: ${all} it.`,
-          subject: sendOf(now, last),
-          why,
-        }
-      : { state: 'calm', text: sending(last), subject: null, why }
+      ? headlines.good(`${quote(last)} is committed: ${all} it.`, sendOf(now, last), { why })
+      : headlines.calm(sending(last), why)
   const leads = `${who(leader)} leads ${logName(id)}`
   const remark = remarkOn(now, partition, leader)
   const text = remark ? `${leads}. ${remark}` : `${leads}, with ${isr.length} of ${replicas.length} replicas in sync.`
   const subject = remark ? null : subjects.headline('leader', { key: id })
-  return {
-    state: 'calm',
-    text,
-    subject,
+  return headlines.calm(text, subject, {
     why: `Only the controller changes the leader and the in-sync replicas. ${why}`,
-  }
+  })
 }
 
 /** A fault that holds nothing up yet. */
@@ -163,10 +157,7 @@ function remarkOn({ view, world }: Now, { replicas, isr }: PartitionView, leader
   return apart && `${who(apart.id)} cannot reach it.`
 }
 
-function nextSteps(
-  { view, world, config, last }: Now,
-  partition: PartitionView,
-): NonNullable<KafkaHeadline['suggestions']> {
+function nextSteps({ view, world, config, last }: Now, partition: PartitionView): Suggestions {
   const { leader, replicas } = partition
   const follower = replicas.find(({ broker, status }) => broker !== leader && status === 'up')?.broker
   const send = unanswered(view).length === 0 && view.producers[0]?.status === 'up' && { control: 'send' }

@@ -1,4 +1,4 @@
-import { blockerOf, crashOf, formatDuration, obstacle, repairs, who } from '../../../../kit/index.ts'
+import { blockerOf, crashOf, formatDuration, headlines, obstacle, repairs, who } from '../../../../kit/index.ts'
 import { TXNS } from '../../protocol/cluster.ts'
 import { countdownOf, shownCopy } from '../../view-model/chosen.ts'
 import type { ProducerView, TransactionsView, TransactionView } from '../../view-model/view-types.ts'
@@ -106,11 +106,7 @@ const absentReader = ({ view, world }: Now) =>
 function torn({ latest }: TransactionsView): KafkaHeadline | null {
   const one = latest.find((each) => each.torn.length > 0)
   if (one === undefined) return null
-  return {
-    state: 'broken',
-    text: `The transaction is ${one.state}, but ${quotes(one.torn)} got the opposite marker.`,
-    subject: null,
-  }
+  return headlines.broken(`The transaction is ${one.state}, but ${quotes(one.torn)} got the opposite marker.`)
 }
 
 const timeoutWhy = ({ config }: Now): string =>
@@ -122,7 +118,7 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
   const timer = countdownOf(now.view, 'abort', coordinator ?? '')
   if (status !== 'up' && timer !== undefined) {
     const text = `The producer is ${status}. Its transaction stays open until the coordinator’s timeout.`
-    return { state: 'waiting', text, subject: null, why: timeoutWhy(now), waitsUntil: timer.dueAt, about: [id] }
+    return headlines.waiting(text, timeoutWhy(now), { waitsUntil: timer.dueAt, about: [id] })
   }
   if (status !== 'up') {
     const text = `The producer is ${status}${hasTimedOut(now) ? '. Its transaction has timed out, and is aborted' : ', and sends nothing'}.`
@@ -150,37 +146,26 @@ function underWay(now: Now, { ids, latest, coordinator }: TransactionsView): Kaf
   const marking = ids.find(({ unmarked }) => unmarked.length > 0)
   if (state === 'committing' || state === 'aborting' || (marking && state !== 'open')) {
     const isCommit = marking ? marking.state.endsWith('Commit') : state === 'committing'
-    return {
-      state: 'busy',
-      text: `To ${isCommit ? 'commit' : 'abort'}, the coordinator logs the decision, and then marks each partition.`,
-      subject: null,
-      why: `The coordinator is the leader of the transaction log: ${who(coordinator ?? '')}. That log is replicated, so a new coordinator goes on where the old one ended. The markers let consumers read on.`,
-    }
+    return headlines.busy(
+      `To ${isCommit ? 'commit' : 'abort'}, the coordinator logs the decision, and then marks each partition.`,
+      `The coordinator is the leader of the transaction log: ${who(coordinator ?? '')}. That log is replicated, so a new coordinator goes on where the old one ended. The markers let consumers read on.`,
+    )
   }
   const record = unanswered(now.view).find((one) => one.transaction === null)
-  return record
-    ? { state: 'busy', text: `The producer sends ${quote(record)} without a transaction.`, subject: null }
-    : null
+  return record ? headlines.busy(`The producer sends ${quote(record)} without a transaction.`) : null
 }
 
 function open(now: Now, { coordinator }: TransactionsView, { values }: TransactionView): KafkaHeadline {
   const why = timeoutWhy(now)
-  if (values.length === 0)
-    return { state: 'calm', text: 'A transaction is open, and has no records yet.', subject: null, why }
+  if (values.length === 0) return headlines.calm('A transaction is open, and has no records yet.', why)
   if (hasTimedOut(now))
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: 'The transaction has timed out, and is aborted. The producer does not know yet.',
-      subject: null,
-      why,
-    }
+    return headlines.warning('The transaction has timed out, and is aborted. The producer does not know yet.', why)
   const waitsUntil = countdownOf(now.view, 'abort', coordinator ?? '')?.dueAt
   const reader =
     now.config.isolation === 'read_committed' ? 'so the consumer waits' : 'but the consumer reads it anyway'
   const effect = absentReader(now) ? 'so its records do not count yet' : reader
   const text = `The transaction is open, ${effect}. A timeout would abort it.`
-  if (unanswered(now.view).length > 0) return { state: 'busy', text, subject: null, why }
+  if (unanswered(now.view).length > 0) return headlines.busy(text, why)
   // It is the user's turn, so the clock must not hurry to the timeout.
   return { state: waitsUntil === undefined ? 'calm' : 'waiting', text, subject: null, why, waitsUntil, isRoutine: true }
 }
@@ -198,17 +183,11 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
   const timer = countdownOf(view, 'abort', coordinator ?? '')
   if (timer !== undefined) {
     const text = 'An unfinished transaction blocks every record after it, until its timeout.'
-    return { state: 'waiting', text, subject: null, why: timeoutWhy(now), waitsUntil: timer.dueAt }
+    return headlines.waiting(text, timeoutWhy(now), { waitsUntil: timer.dueAt })
   }
   const why =
     'Kafka knows nothing of pairs. A read_committed consumer gets all records between Begin and Commit, or none.'
-  const calm = (text: string, tone?: KafkaHeadline['tone']): KafkaHeadline => ({
-    state: 'calm',
-    text,
-    subject: null,
-    why,
-    tone,
-  })
+  const calm = (text: string, tone?: KafkaHeadline['tone']): KafkaHeadline => headlines.calm(text, why, { tone })
   const absent = absentReader(now)
   const record = view.producers[0]?.requests.findLast(({ isPoem }) => !isPoem)
   if (record?.transaction === null && (now.request?.operation as { type?: string } | undefined)?.type === 'send')

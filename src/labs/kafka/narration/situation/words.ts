@@ -2,6 +2,7 @@ import {
   blockerOf,
   cutOffServers,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   type ProcessId,
@@ -49,14 +50,11 @@ const INTERNAL: Readonly<Record<string, string>> = {
 export const logName = (id: PartitionId): string => INTERNAL[id] ?? who(id)
 
 /** The way out begins with the first process that it is about and that stands still. */
-export const stuck = ({ world }: Now, text: string, why: string, about: readonly ProcessId[]): KafkaHeadline => ({
-  state: 'stuck',
-  text,
-  subject: null,
-  why,
-  about,
-  suggestions: repairs(world, about.filter((id) => obstacle(world, id, id)).slice(0, 1)),
-})
+export const stuck = ({ world }: Now, text: string, why: string, about: readonly ProcessId[]): KafkaHeadline =>
+  headlines.stuck(text, why, {
+    about,
+    suggestions: repairs(world, about.filter((id) => obstacle(world, id, id)).slice(0, 1)),
+  })
 
 /** What keeps `id` from talking to `other`, which runs. Only the side that the user has cut off is called so. */
 export function faultOf({ world }: Now, id: ProcessId, other: ProcessId): string | null {

@@ -1,4 +1,13 @@
-import { type Headline, listOf, obstacle, type ProcessId, repairs, subjects, who } from '../../../../kit/index.ts'
+import {
+  type Headline,
+  headlines,
+  listOf,
+  obstacle,
+  type ProcessId,
+  repairs,
+  subjects,
+  who,
+} from '../../../../kit/index.ts'
 import type { PaxosConfig } from '../../protocol/config.ts'
 import { type Operation, type Outcome, TIMED_OUT } from '../../protocol/operations.ts'
 import { type Claim, claimsOf, onePerPerson, ownerOf, ownersOf, tagOf } from '../../view-model/claims.ts'
@@ -37,12 +46,11 @@ export function withKeys(now: Now): Headline {
   const key = claims.find((one) => ownersOf(view, one.key).length > 1)?.key
   const isPlain = (now.world.config as PaxosConfig).mistakes.plainWrite
   if (key !== undefined && isPlain)
-    return {
-      state: 'broken',
-      text: `${listOf(ownersOf(view, key))} were each told that “${key}” is theirs.`,
-      subject: claim('two owners', [], key),
-      why: 'Without Paxos, nothing checks that a name is free, and the later write replaces the earlier one.',
-    }
+    return headlines.broken(
+      `${listOf(ownersOf(view, key))} were each told that “${key}” is theirs.`,
+      claim('two owners', [], key),
+      { why: 'Without Paxos, nothing checks that a name is free, and the later write replaces the earlier one.' },
+    )
   const followed = claims.find(({ id, outcome }) => outcome === null && id === followedRequest(now)?.client)
   const isFollowed = (client: ProcessId) => followed === undefined || client === followed.id
   const rounds = view.servers
@@ -145,22 +153,19 @@ function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Headline 
   const unsure = claims.find(({ id }) => id === unknown?.client)
   const away = view.servers.filter(({ status }) => status !== 'up').map(({ id }) => id)
   const isFaulty = away.length > 0 || world.cuts.length > 0
-  const state = 'calm'
   if (isPlain && last?.type !== 'invoke')
-    return { state, text: 'Paxos is off, so a claim is a plain write that checks nothing.', subject: null }
+    return headlines.calm('Paxos is off, so a claim is a plain write that checks nothing.')
   if (unsure?.outcome?.type === 'unknown') return inDoubt(now, unsure, unsure.outcome.why)
   if (latest?.outcome && (!isFaulty || last?.type === 'invoke')) return answered(latest, latest.outcome)
-  if (!isFaulty) return { state, text: 'There is no leader: each key runs its own Paxos.', subject: null }
+  if (!isFaulty) return headlines.calm('There is no leader: each key runs its own Paxos.')
   const where =
     world.cuts.length > 0
       ? 'The network is split. Only the side with a quorum'
       : `Without ${listOf(away, { max: 3 })}, a quorum still`
-  return {
-    state,
-    text: `${where} can read and write.`,
-    subject: null,
-    why: `Any ${quorumOf(now)} of the ${view.servers.length} servers are a quorum, and there is no leader to replace.`,
-  }
+  return headlines.calm(
+    `${where} can read and write.`,
+    `Any ${quorumOf(now)} of the ${view.servers.length} servers are a quorum, and there is no leader to replace.`,
+  )
 }
 
 /** A request that has ended without a result. */
@@ -177,18 +182,18 @@ function inDoubt(now: Now, { id, name, key, column }: Claim, reason: string): He
   const isTaken = state === 'taken' && kind === 'username'
   const via = view.servers.find((one) => isQuorate(now, one.id))?.id ?? null
   const read = invoke(view, via, { type: 'serialRead', key })
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `${name} does not know the outcome: ${cause}.${isTaken ? ` “${key}” is ${says}.` : ''}`,
-    subject: subjects.process(id),
-    why: `${name} asked only ${server}. If any server voted for the request, a later ballot may finish it, so it has neither failed nor succeeded for sure. A read of “${key}” settles that.`,
-    suggestions: [read && { label: `Read “${key}”`, commands: [read] }],
-  }
+  return headlines.warning(
+    `${name} does not know the outcome: ${cause}.${isTaken ? ` “${key}” is ${says}.` : ''}`,
+    subjects.process(id),
+    {
+      why: `${name} asked only ${server}. If any server voted for the request, a later ballot may finish it, so it has neither failed nor succeeded for sure. A read of “${key}” settles that.`,
+      suggestions: [read && { label: `Read “${key}”`, commands: [read] }],
+    },
+  )
 }
 
 function answered({ id, name, key, what }: Claim, outcome: Outcome): Headline {
-  const good = (text: string): Headline => ({ state: 'calm', tone: 'good', text, subject: subjects.process(id) })
+  const good = (text: string): Headline => headlines.good(text, subjects.process(id))
   const holder = 'value' in outcome && outcome.value !== null ? ownerOf(outcome.value) : null
   const holds = holder === null ? 'is empty' : holder.isPerson ? `belongs to ${holder.text}` : `holds ${holder.text}`
   if (outcome.type === 'applied' && claimantOf(what) !== null)
@@ -196,10 +201,5 @@ function answered({ id, name, key, what }: Claim, outcome: Outcome): Headline {
   if (outcome.type === 'notApplied') return good(`${name} is refused: “${key}” ${holds}.`)
   if (outcome.type === 'read') return good(`${name} reads that “${key}” ${holds}.`)
   if (outcome.type === 'applied' || outcome.type === 'written') return good(`${name}’s write to “${key}” is saved.`)
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `${name}’s request for “${key}” failed, and changed nothing.`,
-    subject: null,
-  }
+  return headlines.warning(`${name}’s request for “${key}” failed, and changed nothing.`)
 }

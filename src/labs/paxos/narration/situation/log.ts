@@ -2,6 +2,7 @@ import {
   acts,
   crashOf,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   type ProcessId,
@@ -71,11 +72,10 @@ function conflict({ view }: Now): Headline | null {
   for (const a of known) {
     const b = known.find(({ slot, text }) => slot === a.slot && text !== a.text)
     if (b === undefined) continue
-    return {
-      state: 'broken',
-      text: `Slot ${a.slot} was chosen twice: ${a.id} has “${a.text}”, and ${b.id} has “${b.text}”.`,
-      subject: claim('two values', [], `${a.slot}`),
-    }
+    return headlines.broken(
+      `Slot ${a.slot} was chosen twice: ${a.id} has “${a.text}”, and ${b.id} has “${b.text}”.`,
+      claim('two values', [], `${a.slot}`),
+    )
   }
   return null
 }
@@ -93,12 +93,11 @@ function electing(now: Now): Headline {
     old?.status === 'up' && !world.cuts.some(({ from, to }) => from === old.id && to === id)
   const isShort = old?.status === 'up' && !isQuorate(now, old.id, view.acceptQuorum)
   if (isShort && able.every(({ id, role }) => role === 'follower' && isHeard(id)))
-    return {
-      state: 'stuck',
-      text: `The leader ${shortfall(now, old.id, view.acceptQuorum)}. Its heartbeats still prevent an election.`,
-      subject: claim('no quorum', [old.id]),
-      suggestions: [...repairs(world), crashOf(old.id)],
-    }
+    return headlines.stuck(
+      `The leader ${shortfall(now, old.id, view.acceptQuorum)}. Its heartbeats still prevent an election.`,
+      claim('no quorum', [old.id]),
+      { suggestions: [...repairs(world), crashOf(old.id)] },
+    )
   const dueOf = ({ id }: ServerView) => timerOf(world, id, 'election')?.dueAt ?? Infinity
   const next = able.toSorted((a, b) => dueOf(a) - dueOf(b))[0]?.id ?? ''
   const trouble = isShort ? 'cannot reach a quorum' : old?.status === 'up' ? 'is overtaken' : `is ${old?.status}`
@@ -122,16 +121,13 @@ function gap({ view, world }: Now, { id, executed }: ServerView): Headline | nul
   const isEmpty = slots.some(({ slot, kind }) => slot === executed + 1 && kind === 'empty')
   if (!isEmpty || !slots.some(({ kind }) => kind === 'chosen')) return null
   const other = view.servers.find((one) => one.id !== id && one.status === 'up')?.id ?? id
-  return {
-    state: 'stuck',
-    text: `Slot ${executed + 1} is a gap, so no later command can be executed.`,
-    subject: claim('gap', [id]),
+  return headlines.stuck(`Slot ${executed + 1} is a gap, so no later command can be executed.`, claim('gap', [id]), {
     why: 'Commands run in the order of their slots. A new leader must fill each slot without a vote with a no-op, and this one did not.',
     suggestions: [
       (world.config as PaxosConfig).mistakes.leaveGaps && { control: 'fill-gaps', label: 'Fill gaps again' },
       { label: `Let ${other} take over`, ...acts(other, { type: 'begin' }) },
     ],
-  }
+  })
 }
 
 function serving(now: Now, { id: leader }: ServerView): Headline | null {
@@ -171,18 +167,12 @@ function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
   const { view, request, last } = now
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
   const what = request && operationText(request.operation as Operation)
-  const state = 'calm'
   const name = who(request?.client ?? '')
   const subject = subjects.request(request)
   if (outcome?.type === 'written')
-    return { state, tone: 'good', text: `“${what}” is chosen and executed, and ${name} has the answer.`, subject }
+    return headlines.good(`“${what}” is chosen and executed, and ${name} has the answer.`, subject)
   if (outcome?.type === 'read')
-    return {
-      state,
-      tone: 'good',
-      text: `${name} reads ${outcome.value ?? 'nothing'}. The read took a slot too.`,
-      subject,
-    }
+    return headlines.good(`${name} reads ${outcome.value ?? 'nothing'}. The read took a slot too.`, subject)
   const near = view.servers.find((one) => request && obstacle(now.world, request.client, one.id) === null)
   if (
     outcome?.type === 'unknown' &&
@@ -190,51 +180,38 @@ function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
     obstacle(now.world, request?.client ?? '', id) !== null &&
     !isQuorate(now, near.id)
   )
-    return {
-      state,
-      tone: 'allowed',
-      text: `${name} gave up on “${what}”: ${shortfall(now, near.id)}.`,
-      subject,
+    return headlines.warning(`${name} gave up on “${what}”: ${shortfall(now, near.id)}.`, subject, {
       why: `${name} can reach ${near.id}, but not the leader ${id}, which has a quorum. The outcome is unknown: if any server has voted for the command, a later leader may still finish it.`,
       suggestions: repairs(now.world),
-    }
+    })
   if (outcome?.type === 'unknown')
-    return {
-      state,
-      tone: 'allowed',
-      text: `${name} gave up, and does not know whether “${what}” took effect.`,
-      subject,
+    return headlines.warning(`${name} gave up, and does not know whether “${what}” took effect.`, subject, {
       why: 'If any server has voted for it, a later leader may still finish it.',
-    }
+    })
   const leads = `${id} leads ballot ${roundIn(attempt?.ballot ?? '0')}`
   const old = view.servers
     .filter((one) => one.id !== id && one.role === 'leader' && one.status === 'up')
     .map((one) => one.id)
   if (old.length > 0)
-    return {
-      state,
-      text: `${leads}. ${listOf(old)} still thinks that it leads, but can choose nothing.`,
-      subject: claim('old leader', [old[0] ?? id, id]),
-      why: `${listOf(old)} has not heard of ${id}’s ballot. A quorum has promised that ballot, and refuses to vote in an older one.`,
-    }
+    return headlines.calm(
+      `${leads}. ${listOf(old)} still thinks that it leads, but can choose nothing.`,
+      claim('old leader', [old[0] ?? id, id]),
+      {
+        why: `${listOf(old)} has not heard of ${id}’s ballot. A quorum has promised that ballot, and refuses to vote in an older one.`,
+      },
+    )
   const isWhole = view.servers.every((one) => obstacle(now.world, id, one.id) === null)
   if (isWhole)
-    return {
-      state,
-      text: `${leads}. Its promises cover every slot of the log.`,
-      subject: claim('leads', [id]),
+    return headlines.calm(`${leads}. Its promises cover every slot of the log.`, claim('leads', [id]), {
       why: SURVIVES,
-    }
+    })
   const absent = absentFor(now, id)
   const why = `A command needs ${view.acceptQuorum} votes, and ${id} still gets those of ${listOf(reachOf(now, id))}.`
   // The first leader has no election to explain, and the words say why it can go on.
   const election = round > 1 ? claim('leads', [id]) : null
-  return {
-    state,
-    text: `${leads}${absent.length > 50 ? '' : `. ${absent}`}, but a quorum is enough.`,
-    subject: election,
+  return headlines.calm(`${leads}${absent.length > 50 ? '' : `. ${absent}`}, but a quorum is enough.`, election, {
     why,
-  }
+  })
 }
 
 const SURVIVES =

@@ -2,6 +2,7 @@ import {
   capitalize,
   cutOffServers,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   type ProcessId,
@@ -48,7 +49,7 @@ export const followedRequest = ({ requests, actedAt }: Now) =>
     .toSorted((a, b) => (a.answeredAt ?? Number.MAX_VALUE) - (b.answeredAt ?? Number.MAX_VALUE))
     .at(-1)
 
-export const busy = (text: string): Headline => ({ state: 'busy', text, subject: null })
+export const busy = (text: string): Headline => headlines.busy(text)
 
 /** Null unless the timer is running. */
 export function waiting(
@@ -59,7 +60,7 @@ export function waiting(
   subject: Subject | null,
 ): Headline | null {
   const waitsUntil = timerOf(world, id, timer)?.dueAt
-  return waitsUntil === undefined ? null : { state: 'waiting', text, why, waitsUntil, about: [id], subject }
+  return waitsUntil === undefined ? null : headlines.waiting(text, subject, { why, waitsUntil, about: [id] })
 }
 
 const acceptorsOf = ({ view }: Now): ProcessId[] => view.servers.flatMap(({ id, isAcceptor }) => (isAcceptor ? id : []))
@@ -125,14 +126,15 @@ export function noQuorum(
   const near = stopped.filter(
     (id) => !world.cuts.some(({ from, to }) => [from, to].includes(id) && [from, to].includes(best ?? '')),
   )
-  return {
-    state: 'stuck',
-    isCertain: true,
-    subject: isHarmed ? subjects.request(request) : best === undefined ? null : claim('no quorum', [best]),
-    text: `${lead}: ${lead.length + absent.length > 100 ? short : absent}.`,
-    why: `A ballot needs a quorum, but ${short}.\n${rest}`,
-    suggestions: repairs(world, acceptorsOf(now).length - stopped.length < quorumOf(now) ? near : []),
-  }
+  return headlines.stuck(
+    `${lead}: ${lead.length + absent.length > 100 ? short : absent}.`,
+    isHarmed ? subjects.request(request) : best === undefined ? null : claim('no quorum', [best]),
+    {
+      isCertain: true,
+      why: `A ballot needs a quorum, but ${short}.\n${rest}`,
+      suggestions: repairs(world, acceptorsOf(now).length - stopped.length < quorumOf(now) ? near : []),
+    },
+  )
 }
 
 /** A client that cannot reach the server that it has asked. */

@@ -2,26 +2,24 @@ import {
   acts,
   cutOff,
   repairs,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
+  type Suggestions,
 } from '../../../../kit/index.ts'
 import type { PaxosConfig } from '../../protocol/config.ts'
 import type { Request } from '../../protocol/operations.ts'
 import { claim, invoke } from '../../view-model/controls.ts'
 import type { PaxosView } from '../../view-model/view-types.ts'
 
-type Maybe = Situation['suggestions']
-
 /** Leads to the harm that each topic's rules prevent, and back. */
-export function nextSteps(view: PaxosView, context: SuggestionContext): Maybe {
+export function nextSteps(view: PaxosView, context: SuggestionContext): Suggestions {
   const mends = repairs(context.world)
   if (upIds(view).length < Math.max(2, view.acceptQuorum)) return mends
   const [first, ...rest] = { value: forValue, log: forLog, keys: forKeys }[view.mode](view, context).filter(Boolean)
   return [first, ...mends, ...rest, ...(view.mode === 'value' ? further(context) : [])]
 }
 
-const further = ({ world: { network } }: SuggestionContext): Maybe => [
+const further = ({ world: { network } }: SuggestionContext): Suggestions => [
   {
     more: true,
     label: network.hold ? 'Let messages arrive by themselves' : 'Deliver each message by hand',
@@ -34,7 +32,7 @@ const further = ({ world: { network } }: SuggestionContext): Maybe => [
 
 const upIds = ({ servers }: PaxosView) => servers.flatMap(({ id, status }) => (status === 'up' ? id : []))
 
-function forValue(view: PaxosView, { world, broken }: SuggestionContext): Maybe {
+function forValue(view: PaxosView, { world, broken }: SuggestionContext): Suggestions {
   const { chosen, ballots } = view
   const { retry, mistakes } = world.config as PaxosConfig
   const [first = '', second = ''] = upIds(view)
@@ -68,7 +66,7 @@ function forValue(view: PaxosView, { world, broken }: SuggestionContext): Maybe 
 const REPORT = { control: 'report-votes', label: 'Report votes again' }
 const HIDE = { control: 'report-votes', label: 'Hide votes in promises' }
 
-function forLog(view: PaxosView, { world, request, broken }: SuggestionContext): Maybe {
+function forLog(view: PaxosView, { world, request, broken }: SuggestionContext): Suggestions {
   const { leader, servers } = view
   const { promiseWithoutVote } = (world.config as PaxosConfig).mistakes
   if (leader === null) return [{ control: 'write', label: 'Write without a leader' }]
@@ -95,7 +93,7 @@ function forLog(view: PaxosView, { world, request, broken }: SuggestionContext):
 
 const NAMES = ['neo', 'zed', 'max', 'kim', 'sam', 'lou']
 
-function forKeys(view: PaxosView, { world, request }: SuggestionContext): Maybe {
+function forKeys(view: PaxosView, { world, request }: SuggestionContext): Suggestions {
   const config = world.config as PaxosConfig
   const ids = upIds(view)
   const free = NAMES.find((name) => !view.keys.some(({ key }) => key === name))

@@ -2,6 +2,7 @@ import {
   acts,
   capitalize,
   type Headline,
+  headlines,
   listOf,
   type ProcessId,
   repairs,
@@ -19,11 +20,10 @@ export function withOneValue(now: Now): Headline {
   const { view } = now
   const winners = winnersOf(view).map(({ text }) => text)
   if (winners.length > 1)
-    return {
-      state: 'broken',
-      text: `${winners.length === 2 ? 'Two' : winners.length} values were chosen: ${listOf(winners)}.`,
-      subject: claim('two values', [], '1'),
-    }
+    return headlines.broken(
+      `${winners.length === 2 ? 'Two' : winners.length} values were chosen: ${listOf(winners)}.`,
+      claim('two values', [], '1'),
+    )
   const proposers = view.servers
     .filter(({ status, attempt }) => status === 'up' && attempt !== null)
     .map(({ id }) => id)
@@ -59,14 +59,15 @@ function votesSoFar({ view: { ballots, servers, chosen } }: Now): string {
 function duel({ view, world }: Now, able: readonly ProcessId[]): Headline | null {
   const isHasty = (world.config as PaxosConfig).retry === 'at once'
   if (!isHasty || view.chosen !== null || able.length < 2 || view.ballots.length < 3) return null
-  return {
-    state: 'stuck',
-    isRoutine: true,
-    subject: claim('duel', able),
-    text: `A duel: ${listOf(able, { max: 3 })} keep overtaking each other’s ballots, so nothing is chosen.`,
-    why: 'A server that has promised a newer ballot refuses to vote in an older one. Proposers that retry at once can overtake each other for ever.',
-    suggestions: [{ control: 'random-wait', label: 'Wait at random' }],
-  }
+  return headlines.stuck(
+    `A duel: ${listOf(able, { max: 3 })} keep overtaking each other’s ballots, so nothing is chosen.`,
+    claim('duel', able),
+    {
+      isRoutine: true,
+      why: 'A server that has promised a newer ballot refuses to vote in an older one. Proposers that retry at once can overtake each other for ever.',
+      suggestions: [{ control: 'random-wait', label: 'Wait at random' }],
+    },
+  )
 }
 
 function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: readonly ProcessId[]): Headline {
@@ -128,16 +129,17 @@ function blocked(now: Now, ids: readonly ProcessId[]): Headline | null {
   const all = ids.length === 2 ? `Neither ${first} nor ${ids[1]}` : `None of the ${ids.length} proposers`
   const free = view.servers.findLast(({ id }) => isQuorate(now, id))?.id
   const stopped = view.servers.flatMap(({ id }) => (world.cuts.length === 0 ? id : []))
-  return {
-    state: 'stuck',
-    about: ids,
-    subject: claim('no quorum', ids),
-    text: `${ids.length > 1 ? `${all} can reach a quorum` : `${first}’s ballot cannot finish`}: ${shortfall(now, first)}.`,
-    suggestions: [
-      ...repairs(world, stopped),
-      free !== undefined && { label: `Let ${free} propose green`, ...acts(free, { type: 'begin', value: 'green' }) },
-    ],
-  }
+  return headlines.stuck(
+    `${ids.length > 1 ? `${all} can reach a quorum` : `${first}’s ballot cannot finish`}: ${shortfall(now, first)}.`,
+    claim('no quorum', ids),
+    {
+      about: ids,
+      suggestions: [
+        ...repairs(world, stopped),
+        free !== undefined && { label: `Let ${free} propose green`, ...acts(free, { type: 'begin', value: 'green' }) },
+      ],
+    },
+  )
 }
 
 function atRest(now: Now): Headline {
@@ -152,28 +154,24 @@ function atRest(now: Now): Headline {
     return busy(`${who(asker.id)} asks ${asker.asking.server}: ${operationText(asker.asking.what).replace(/\?$/, '')}.`)
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
   if (outcome?.type === 'cannotTell')
-    return {
-      state: 'calm',
-      text: `${who(request?.client ?? '')} cannot tell whether a value is chosen: the votes that arrived show no quorum.`,
-      subject: subjects.request(request),
-      why: 'Looking changes nothing, and may miss a quorum. Only a proposal finds out for certain.',
-    }
+    return headlines.calm(
+      `${who(request?.client ?? '')} cannot tell whether a value is chosen: the votes that arrived show no quorum.`,
+      subjects.request(request),
+      { why: 'Looking changes nothing, and may miss a quorum. Only a proposal finds out for certain.' },
+    )
   if (chosen !== null) return decided(now, chosen.text, isKnown)
   const rule = `A value is chosen when ${acceptQuorum} of ${servers.length} vote for it in the same ballot.`
   const [newest] = ballots
-  if (newest === undefined) return { state: 'calm', text: `${rule} No ballot has begun.`, subject: null }
+  if (newest === undefined) return headlines.calm(`${rule} No ballot has begun.`)
   if (spread !== null)
-    return {
-      state: 'calm',
-      text: `${capitalize(spread)} is not chosen: its votes are from different ballots.`,
-      subject: claim('spread', [], spread),
-    }
-  return {
-    state: 'calm',
-    text: `Nothing is chosen: ${newest.owner} did not finish its ballot, and no running server proposes.`,
-    subject: null,
-    why: 'No server takes over by itself. The next proposer will hear of the votes in its quorum, and must carry their value on.',
-  }
+    return headlines.calm(
+      `${capitalize(spread)} is not chosen: its votes are from different ballots.`,
+      claim('spread', [], spread),
+    )
+  return headlines.calm(
+    `Nothing is chosen: ${newest.owner} did not finish its ballot, and no running server proposes.`,
+    'No server takes over by itself. The next proposer will hear of the votes in its quorum, and must carry their value on.',
+  )
 }
 
 function decided({ view, world, unaccounted }: Now, chosen: string, isKnown: boolean): Headline {
@@ -201,5 +199,5 @@ function decided({ view, world, unaccounted }: Now, chosen: string, isKnown: boo
   }
   // A lost vote or a forged message can undo the choice.
   const isCertain = !unaccounted.some(({ kind }) => kind === 'wipe' || kind === 'lying-disk' || kind === 'message')
-  return { state: 'calm', tone: 'good', isCertain, text: `${capitalize(chosen)} is chosen${restOf()}`, subject, why }
+  return headlines.good(`${capitalize(chosen)} is chosen${restOf()}`, subject, { isCertain, why })
 }

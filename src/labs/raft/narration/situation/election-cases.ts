@@ -78,11 +78,11 @@ export const ELECTION_CASES = [
     id: 'link-cut',
     claim: 'certain',
     when: deafVoter,
-    say: ({ leader, election, context, detour, outage }, { id, source, due, call }) =>
+    say: ({ leader, election, detour, outage }, { id, source, due, call }) =>
       busy(
         joinSentences(`${who(id)} cannot hear ${who(source)}, so it calls an election.`, !outage && detour),
         electionOf(call) ?? subjects.headline('silence', { about: [source, id] }),
-        leader ? until(context, due) : election.waits,
+        leader ? until(due) : election.waits,
       ),
   }),
   headlineCase({

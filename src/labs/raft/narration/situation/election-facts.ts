@@ -9,7 +9,7 @@ import { until } from './words.ts'
 
 /** The change of leader that is under way, or else the latest one since the last action. */
 export function electionFacts(facts: ClusterFacts) {
-  const { view, world, context, lines, leader, electable } = facts
+  const { view, world, lines, leader, electable } = facts
   const wins = linesOf(lines, 'elected')
   const won = wins.findLast(({ details }) => details.term === leader?.term)
   const before = wins.findLast((line) => line !== won)?.seq ?? 0
@@ -42,7 +42,7 @@ export function electionFacts(facts: ClusterFacts) {
     refusals: behind.filter(({ about }, i) => behind.findIndex((one) => one.about[0] === about[0]) === i),
     split: refusals.findLast((line) => !stale[0] && isSplit(facts, line, tries)),
     favourite,
-    waits: until(context, leader || favourite || outdated ? undefined : nextTimeout),
+    waits: until(leader || favourite || outdated ? undefined : nextTimeout),
   }
 }
 

@@ -3,6 +3,7 @@ import {
   type Played,
   plural,
   type ProcessId,
+  resultsOf,
   type RunResult,
   subjects,
   who,
@@ -24,25 +25,24 @@ const serversThat = (ids: readonly ProcessId[], one: string, many: string): stri
 function splitBrain({ world, view: { recovery }, lines }: Played<Raft>): RunResult | false {
   const leaders = writingLeaders(world)
   const old = leaders.find((id) => recovery.former.includes(id))
-  const common = {
+  const result = resultsOf({
     id: 'split brain',
     topic: 'how many clusters take writes',
     otherwise: 'only one cluster takes writes',
-    grade: 'allowed',
     weight: 88,
-  } as const
+  })
   if (old === undefined) {
     const forced = linesOf(lines, 'forcedCluster').at(-1)
     const says = `the old cluster took ${plural(recovery.lateWrites, 'write')} after the new one was forced (split brain)`
     const subject = subjects.event(forced)
-    return recovery.lateWrites > 0 && { ...common, state: 'ended', says, subject }
+    return recovery.lateWrites > 0 && result.allowed('ended', says, { subject, at: undefined })
   }
   const fresh = leaders.find((id) => !recovery.former.includes(id))
   const says = fresh
     ? `two clusters take writes (split brain): ${who(fresh)} leads the new one, and ${who(old)} the old one`
     : `${who(old)} still takes writes for the old cluster, although a new one was forced`
   const subject = { type: 'process', process: old } as const
-  return { ...common, state: 'split', says, generally: 'the old cluster still takes writes', at: world.now, subject }
+  return result.allowed('split', says, { generally: 'the old cluster still takes writes', subject })
 }
 
 function doomedWrites({ world, view }: Played<Raft>): RunResult | false {
@@ -59,7 +59,6 @@ function doomedWrites({ world, view }: Played<Raft>): RunResult | false {
       otherwise: 'no write goes to an old cluster',
       amount: { title: 'Writes that will be lost', value: doomed, unit: 'writes', margin: 1 },
       subject: subjects.headline('forced', { about: view.recovery.former.filter((id) => world.status(id) === 'up') }),
-      at: world.now,
     }
   )
 }
@@ -81,7 +80,7 @@ function shutDown({ world, view, lines }: Played<Raft>): RunResult | undefined {
       otherwise: 'no server shuts down',
       at: last.at,
       lasts: true,
-      subject: { type: 'event', seq: last.seq },
+      subject: subjects.event(last),
     }
   )
 }
@@ -105,7 +104,7 @@ export function wipedMembers({ world, view, lines }: Played<Raft>): RunResult | 
       otherwise: 'no server exits',
       at: last.at,
       lasts: true,
-      subject: { type: 'event', seq: last.seq },
+      subject: subjects.event(last),
     }
   )
 }
@@ -123,8 +122,8 @@ function oldServers({ world, view }: Played<Raft>): RunResult | undefined {
     says: `${serversThat(ids, 'still runs', 'still run')} in the old cluster`,
     otherwise: 'no server runs in an old cluster',
     isRepeat: writingLeaders(world).some((id) => ids.includes(id)),
-    at: world.now,
-    subject: { type: 'process', process },
+
+    subject: subjects.process(process),
   }
 }
 
@@ -139,7 +138,7 @@ function onlyVoter({ world, view }: Played<Raft>): RunResult | undefined {
     weight: 30,
     says: `${who(process)} is the only voter of the new cluster, so it must not fail`,
     otherwise: 'the cluster has several voters',
-    at: world.now,
-    subject: { type: 'process', process },
+
+    subject: subjects.process(process),
   }
 }

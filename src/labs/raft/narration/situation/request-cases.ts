@@ -71,12 +71,7 @@ export const REQUEST_CASES = [
   headlineCase({
     id: 'wrong-answer',
     when: ({ request }) => request?.wrong,
-    say: (_, wrong) => ({
-      state: 'calm',
-      text: wrong.text,
-      subject: subjects.request({ id: wrong.operation }),
-      tells: wrong,
-    }),
+    say: (_, wrong) => calm(wrong.text, subjects.request({ id: wrong.operation }), { tells: wrong }),
   }),
   headlineCase({
     id: 'erased',
@@ -142,7 +137,7 @@ export const REQUEST_CASES = [
     say(facts, { name, what, client, failure, isOpen, id }) {
       const subject = `${name}’s ${what}`
       if (!isOpen) return outcome(facts, `${subject} ${failure}: that side has no majority.`, { tone: 'allowed' })
-      const waits = until(facts.context, dueAt(facts.world, client, 'timeout'))
+      const waits = until(dueAt(facts.world, client, 'timeout'))
       if (!facts.leader)
         return busy(`${subject} cannot reach the majority, which elects a leader.`, subjects.request({ id }), waits)
       const more = { ...waits, state: 'stuck', suggestions: repairs(facts.world) } as const
@@ -180,7 +175,7 @@ export const REQUEST_CASES = [
       { id, client, command, name, what, askedMode, entry, asking },
     ) {
       const blocked = entry === undefined && asking !== null && obstacle(world, client, asking)
-      const waits = until(context, blocked ? dueAt(world, client, 'retry') : undefined)
+      const waits = until(blocked ? dueAt(world, client, 'retry') : undefined)
       const subject = subjects.request({ id })
       const wait = blocked && `${asSentence(blocked)} ${name} waits, and then tries the next server.`
       if (command.type === 'get')

@@ -83,7 +83,7 @@ export const STUCK_CASES = [
     id: 'deaf-leader',
     claim: 'certain',
     when: deafLeader,
-    say({ context, world, request, config }, id) {
+    say({ world, request, config }, id) {
       const deaf = `${who(id)} cannot hear a majority`
       const text = request
         ? joinSentences(request.fate, `${deaf}.`)
@@ -91,7 +91,7 @@ export const STUCK_CASES = [
       return stuck(text, subjects.request(request) ?? subjects.headline('reach', { about: [id] }), {
         // If check-quorum has just been switched on, its timer has not started.
         ...(config.checkQuorum && { state: 'busy' }),
-        ...until(context, dueAt(world, id, 'quorum')),
+        ...until(dueAt(world, id, 'quorum')),
         about: [id],
       })
     },

@@ -4,9 +4,9 @@ import {
   namesBySite,
   repairs,
   siteFaults,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
+  type Suggestions,
   who,
   withSetting,
 } from '../../../../kit/index.ts'
@@ -15,10 +15,8 @@ import { reachedBy, valueAt } from '../../view-model/reach.ts'
 import { askAt, draftOf } from '../../view-model/requests.ts'
 import type { RaftView, ServerView } from '../../view-model/view-types.ts'
 
-type Maybe = Situation['suggestions']
-
 /** With a working leader: leads from a healthy cluster to a lost write and a stale read, and from each to its repair. */
-export function nextSteps(view: RaftView, context: SuggestionContext, leader: ServerView): Maybe {
+export function nextSteps(view: RaftView, context: SuggestionContext, leader: ServerView): Suggestions {
   const { servers } = view
   const { world } = context
   const { writeAt, key } = requestsOf(view, context)
@@ -42,7 +40,7 @@ export function nextSteps(view: RaftView, context: SuggestionContext, leader: Se
 const hasMissed = ({ lastIndex }: ServerView, { recent }: ServerView): boolean =>
   recent.some(({ index, kind }) => index > lastIndex && kind === 'write')
 
-function whileWhole(view: RaftView, context: SuggestionContext, leader: ServerView): Maybe {
+function whileWhole(view: RaftView, context: SuggestionContext, leader: ServerView): Suggestions {
   const { servers } = view
   const { world, request, last, done } = context
   const { write, key } = requestsOf(view, context)
@@ -61,7 +59,7 @@ function whileWhole(view: RaftView, context: SuggestionContext, leader: ServerVi
 
 const HEAL = { control: 'heal', label: 'Heal the network' }
 
-function twoLeaders(view: RaftView, context: SuggestionContext, old: ServerView, leader: ServerView): Maybe {
+function twoLeaders(view: RaftView, context: SuggestionContext, old: ServerView, leader: ServerView): Suggestions {
   const { writeAt, key } = requestsOf(view, context)
   const holdsWrite = old.recent.some(({ committed, kind }) => !committed && kind === 'write')
   const isLevel = valueAt(old, key) === valueAt(leader, key)
@@ -75,7 +73,7 @@ function twoLeaders(view: RaftView, context: SuggestionContext, old: ServerView,
 }
 
 /** A read at a server that is behind, and then the same read in the mode that changes its answer. */
-function staleRead(view: RaftView, context: SuggestionContext, server: ServerView, name: string): Maybe {
+function staleRead(view: RaftView, context: SuggestionContext, server: ServerView, name: string): Suggestions {
   const read = requestsOf(view, context).readAt(server, `Read at ${name}`)
   const asked = context.request?.operation as Operation | undefined
   if (asked?.command.type !== 'get' || asked.via !== server.id || context.last?.type !== 'invoke') return [read]

@@ -1,35 +1,18 @@
-import {
-  type Headline,
-  type Micros,
-  type ProcessId,
-  type Subject,
-  subjects,
-  type SuggestionContext,
-  who,
-} from '../../../../kit/index.ts'
+import { type Headline, headlines, type Micros, type ProcessId, subjects, who } from '../../../../kit/index.ts'
 import { entryText, withOwner } from '../labels.ts'
 
 const LONGEST_ENTRY = 24
 
-/** `why` is the subject that *Why?* draws, or the words that are its whole answer. */
-const inState =
-  (state: Headline['state'], usual?: Partial<Headline>) =>
-  (text: string, why: Subject | string | null, more?: Partial<Headline>): Headline => ({
-    state,
-    text,
-    ...(typeof why === 'string' ? { subject: null, why } : { subject: why }),
-    ...usual,
-    ...more,
-  })
+export const { busy, calm } = headlines
 
-export const calm = inState('calm')
-export const busy = inState('busy')
-export const stuck = inState('stuck', { isRoutine: true })
-export const repeats = inState('calm', { tone: 'allowed', isRoutine: true })
+/** Trouble that lasts while the servers' timers go on, so it is routine. */
+export const stuck: typeof calm = (text, reason, more) => headlines.stuck(text, reason, { isRoutine: true, ...more })
+export const repeats: typeof calm = (text, reason, more) =>
+  headlines.warning(text, reason, { isRoutine: true, ...more })
 
 /** Waits for a timer, if one is running. */
-export const until = ({ at }: SuggestionContext, due: Micros = Infinity): Partial<Headline> =>
-  due === Infinity ? {} : { state: 'waiting', waitsUntil: Math.max(at, due) }
+export const until = (due: Micros = Infinity): Partial<Headline> =>
+  due === Infinity ? {} : { state: 'waiting', waitsUntil: due }
 
 /** An entry or a request within a sentence: `x = 5`, `read of x`. */
 export function named(command: string): string {

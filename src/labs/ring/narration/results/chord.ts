@@ -2,9 +2,10 @@ import {
   amountOf,
   type Played,
   type ProcessId,
+  resultsOf,
   type RunResult,
-  type SuggestionContext,
   subjects,
+  type SuggestionContext,
   timeOf,
   toMs,
   type World,
@@ -34,33 +35,30 @@ export function lookups({ actions, lines, world }: Played<Ring>): RunResult[] {
       (one) => one.at >= at && one.about[0] === asker && lookupIn(one)?.key === key && !answered.has(one.seq),
     )
     const lookup = end && lookupIn(end)
-    // A long run keeps only its first and its latest event lines.
-    const open = { id, topic, subject: subjects.headline('lookup', { about: [asker], key: `${key}` }) }
-    if (!lookup) return lines.some((one) => one.at === at) ? [unanswered(open, name, isOpen(world, asker, key))] : []
+    if (!lookup) {
+      // A long run keeps only its first and its latest event lines.
+      if (!lines.some((one) => one.at === at)) return []
+      const subject = subjects.headline('lookup', { about: [asker], key: `${key}` })
+      const open = resultsOf({ id, topic, weight: 60, subject, at: undefined })
+      return isOpen(world, asker, key)
+        ? [open.setback('open', `${name} is still under way`)]
+        : [open.allowed('unknown', `${name} gets no answer`, { kind: 'failed' })]
+    }
     answered.add(end.seq)
-    const common = { topic, at: end.at, subject: { type: 'event', seq: end.seq } } as const
+    const ended = { topic, at: end.at, subject: subjects.event(end) }
     if (lookup.found !== lookup.owner) {
       const says = `${name} returns ${lookup.found}, but the key belongs to ${lookup.owner}`
       const generally = 'a lookup returns the wrong node'
-      return [{ id, ...common, state: 'wrong', kind: 'wrong', grade: 'allowed', weight: 100, says, generally }]
+      return [{ id, ...ended, state: 'wrong', kind: 'wrong', grade: 'allowed', weight: 100, says, generally }]
     }
     const hops = { title: 'Hops of the lookup', value: lookup.hops, unit: 'hops', margin: 1 }
     return [
-      { id, state: 'found', weight: 40, ...common, ...amountOf(`${asker} finds key ${key} after`, hops) },
-      { id: `wait of ${id}`, weight: 20, ...common, ...timeOf(`${name} takes`, 'Time of the lookup', end.at - at) },
+      { id, state: 'found', weight: 40, ...ended, ...amountOf(`${asker} finds key ${key} after`, hops) },
+      { id: `wait of ${id}`, weight: 20, ...ended, ...timeOf(`${name} takes`, 'Time of the lookup', end.at - at) },
     ]
   })
   return [...new Map(results.map((one) => [one.id, one])).values()]
 }
-
-const unanswered = (
-  common: Pick<RunResult, 'id' | 'topic' | 'subject'>,
-  name: string,
-  isUnderWay: boolean,
-): RunResult =>
-  isUnderWay
-    ? { ...common, state: 'open', isSetback: true, weight: 60, says: `${name} is still under way` }
-    : { ...common, state: 'unknown', kind: 'failed', grade: 'allowed', weight: 60, says: `${name} gets no answer` }
 
 /** Whether a message carries the lookup, or a node will pass it on again after a timeout. */
 function isOpen(world: World<Ring>, asker: ProcessId, key: number): boolean {
@@ -77,26 +75,21 @@ export function pointers(view: ChordView, context: SuggestionContext): RunResult
   if (view.nodes.every(({ status }) => status === 'down')) return null
   const { rings, outdated, isAutomatic, sides } = chordFacts(view, context)
   const [first, second] = outdated
-  const common = {
+  const result = resultsOf({
     id: 'pointers',
     topic: 'whether the pointers are right',
-    at: context.at,
     subject: first === undefined ? null : subjects.headline('pointers', { about: outdated }),
-  }
-  if (first === undefined)
-    return { ...common, state: 'right', weight: 5, says: 'all running nodes form one ring, with the right pointers' }
-  const harm = isAutomatic && sides < 2 ? { isSetback: true } : ({ kind: 'stuck', grade: 'allowed' } as const)
+    weight: 5,
+  })
+  if (first === undefined) return result.fine('right', 'all running nodes form one ring, with the right pointers')
+  const harm = isAutomatic && sides < 2 ? result.setback : result.stuck
   if (rings > 1) {
     const says = `the nodes form ${rings} separate rings`
-    return { ...common, ...harm, state: 'split', weight: 55, says, generally: 'the nodes form separate rings' }
+    return harm('split', says, { weight: 55, generally: 'the nodes form separate rings' })
   }
-  return {
-    ...common,
-    ...harm,
-    state: 'outdated',
+  return harm('outdated', `${outdated.length} ${second ? 'nodes have' : 'node has'} outdated pointers`, {
     weight: 30,
-    says: `${outdated.length} ${second ? 'nodes have' : 'node has'} outdated pointers`,
     generally: 'some nodes have outdated pointers',
     amount: { title: 'Nodes with outdated pointers', value: outdated.length, unit: 'nodes', margin: 1 },
-  }
+  })
 }

@@ -2,6 +2,7 @@ import {
   obstacle,
   type Played,
   plural,
+  resultsOf,
   type RunResult,
   sidesOf,
   type SuggestionContext,
@@ -72,7 +73,7 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
   const unread = keysWhere((all) => !all.some(({ read }) => read))
   const unwritten = keysWhere((all) => !all.some(({ write }) => write))
   const oneSided = keysWhere((all) => all.some(({ read, write }) => !read || !write))
-  const common = { id: 'keys', topic: 'which keys are available', subject: null }
+  const result = resultsOf({ id: 'keys', topic: 'which keys are available', weight: 50 })
   // If any key is lost, the state is `lost`, whatever holds for the other keys.
   const stateOf = (otherwise: 'away' | 'kept') => (view.lost.length > 0 ? 'lost' : otherwise)
   const away = unread.length > unwritten.length ? unread : unwritten
@@ -80,34 +81,28 @@ export function availability(view: RingLabView, world: WorldView): RunResult {
     const use = away !== unwritten ? 'read' : unread.length < away.length ? 'written' : 'read or written'
     const other = use === 'read' ? 'written' : 'read'
     const fate = unread.length > 0 && unwritten.length > 0 ? `cannot be ${use}` : `can be ${other} but not ${use}`
-    return {
-      ...common,
-      state: stateOf('away'),
-      which: use,
-      kind: 'stuck',
-      grade: 'allowed',
-      isRepeat: view.servers.every(({ status }) => status === 'down'),
-      weight: 50,
-      says:
-        away.length > 1 && away.length === view.keyCount ? `no key can be ${use}` : `${someKeys(away, view)} ${fate}`,
-      generally: 'some keys are unavailable',
-      amount: keysAmount('Unavailable keys', away),
-    }
+    return result.stuck(
+      stateOf('away'),
+      away.length > 1 && away.length === view.keyCount ? `no key can be ${use}` : `${someKeys(away, view)} ${fate}`,
+      {
+        which: use,
+        isRepeat: view.servers.every(({ status }) => status === 'down'),
+        generally: 'some keys are unavailable',
+        amount: keysAmount('Unavailable keys', away),
+      },
+    )
   }
   if (oneSided.length === 0) {
     const says = `every ${view.lost.length > 0 ? 'remaining ' : ''}key can be read and written`
-    return { ...common, state: stateOf('kept'), weight: 5, says }
+    return result.fine(stateOf('kept'), says, { weight: 5 })
   }
   const hasOneCopy = oneSided.every(({ owners }) => owners.length === 1)
-  return {
-    ...common,
-    state: stateOf('kept'),
+  const says = `${someKeys(oneSided, view)} can be read and written on only one side of the cut`
+  return (hasOneCopy ? result.stuck : result.setback)(stateOf('kept'), says, {
     which: 'one side',
-    ...(hasOneCopy ? { kind: 'stuck', grade: 'allowed' } : { isSetback: true }),
     weight: 44,
-    says: `${someKeys(oneSided, view)} can be read and written on only one side of the cut`,
     generally: 'some keys are unavailable on one side of the cut',
-  }
+  })
 }
 
 /** Whether a request, a hint or anti-entropy is about to make the running owners' copies alike. */
@@ -127,27 +122,26 @@ function isBeingRepaired(key: KeyView, { servers }: RingLabView, { world, contex
 /** Whether the running owners of each key hold the same. */
 export function agreement(view: RingLabView, run: Played<Ring>): RunResult {
   const differing = view.keys.filter(({ agreed }) => !agreed)
-  const common = { id: 'copies', topic: 'whether the copies agree', subject: copiesOfKey(differing[0]) }
+  const result = resultsOf({
+    id: 'copies',
+    topic: 'whether the copies agree',
+    subject: copiesOfKey(differing[0]),
+    weight: 0,
+  })
   const lasting = differing.filter((key) => !isBeingRepaired(key, view, run))
   const [first, second] = lasting
-  if (differing.length === 0)
-    return { ...common, state: 'agree', weight: 0, says: 'the copies on the running servers agree' }
+  if (differing.length === 0) return result.fine('agree', 'the copies on the running servers agree')
   if (first === undefined) {
     const says = `the copies of ${someKeys(differing, view)} do not agree yet`
-    return { ...common, state: 'catching up', isSetback: true, weight: 10, says, generally: 'copies do not agree yet' }
+    return result.setback('catching up', says, { weight: 10, generally: 'copies do not agree yet' })
   }
   const isOld = (id: string) => ['behind', 'missing'].includes(standingOf(first, id, view))
   const old = second ? [] : first.owners.filter((id) => run.world.status(id) !== 'down' && isOld(id))
-  return {
-    ...common,
-    state: 'differ',
-    grade: 'allowed',
-    weight: 32,
-    says: old[0]
+  return result.allowed(
+    'differ',
+    old[0]
       ? `${list(whoAll(old))} ${verb(old, 'lacks', 'lack')} the latest value of “${clip(first.key)}”`
       : `the copies of ${someKeys(lasting, view)} stay different`,
-    generally: 'copies stay different',
-    inputs: { followed: first.key },
-    subject: copiesOfKey(first),
-  }
+    { weight: 32, generally: 'copies stay different', inputs: { followed: first.key }, subject: copiesOfKey(first) },
+  )
 }

@@ -13,7 +13,7 @@ import { STABILIZE_EVERY } from '../../protocol/config.ts'
 import type { ChordView } from '../../view-model/chord/view-types.ts'
 import { chordFacts, headlineCase } from './chord-facts.ts'
 import { lookupPhases, pointerPhases } from './chord-phases.ts'
-import { busy, calm, good, list, stuck, verb, warning } from './words.ts'
+import { busy, calm, good, list, stuck, verb, waiting, warning } from './words.ts'
 
 const LOOKUP = { control: 'lookup', label: 'Look the key up' }
 
@@ -52,19 +52,18 @@ export const CHORD_CASES = [
     when: ({ lookup }) => lookup?.answer && { ...lookup, id: lookup.answer },
     say({ isAutomatic, nodes }, { asker, key, owner, id }) {
       const text = `${asker}’s lookup named ${id} for key ${key}, but it belongs to ${owner}.`
-      return warning(text, lookupOf({ asker, key }), !isAutomatic && stabilizeAll(nodes))
+      return warning(text, lookupOf({ asker, key }), { suggestions: [!isAutomatic && stabilizeAll(nodes)] })
     },
   }),
   headlineCase({
     id: 'chord-silent-hop',
     when: ({ lookup }) => lookup?.silent && { ...lookup, ...lookup.silent },
-    say: (_, { holder, key, id, obstacle, until }) => ({
-      state: 'waiting',
-      text: `${holder} has passed the lookup of ${key} on, but ${obstacle ?? `${id} has not confirmed it`}.`,
-      subject: null,
-      why: `Without a reply before its timeout, ${holder} drops ${id} from its tables and takes another way.`,
-      waitsUntil: until,
-    }),
+    say: (_, { holder, key, id, obstacle, until }) =>
+      waiting(
+        `${holder} has passed the lookup of ${key} on, but ${obstacle ?? `${id} has not confirmed it`}.`,
+        `Without a reply before its timeout, ${holder} drops ${id} from its tables and takes another way.`,
+        { waitsUntil: until },
+      ),
   }),
   headlineCase({
     id: 'chord-looking',
@@ -75,7 +74,7 @@ export const CHORD_CASES = [
     id: 'chord-no-answer',
     when: ({ lookup }) => lookup,
     say: (_, { asker, key }) =>
-      warning(`${asker} has no answer to its lookup of ${key}.`, lookupOf({ asker, key }), LOOKUP),
+      warning(`${asker} has no answer to its lookup of ${key}.`, lookupOf({ asker, key }), { suggestions: [LOOKUP] }),
   }),
   headlineCase({
     id: 'chord-cut',
@@ -102,10 +101,10 @@ export const CHORD_CASES = [
     when: ({ outdated, isAutomatic }) => outdated.length > 0 && !isAutomatic,
     say({ outdated, nodes }) {
       const text = `${list(outdated)} ${verb(outdated, 'has', 'have')} outdated pointers. Stabilisation is off.`
-      return {
-        ...stuck(text, subjects.headline('pointers', { about: outdated }), stabilizeAll(nodes)),
+      return stuck(text, subjects.headline('pointers', { about: outdated }), {
+        suggestions: [stabilizeAll(nodes)],
         about: outdated,
-      }
+      })
     },
   }),
   headlineCase({

@@ -8,6 +8,7 @@ import {
   sidesOf,
   siteFaults,
   siteOf,
+  type Suggestions,
   who,
 } from '../../../../kit/index.ts'
 import { hasLevel, type Use } from '../../protocol/config.ts'
@@ -15,7 +16,7 @@ import { homeOf } from '../../view-model/controls.ts'
 import { draftOf } from '../../view-model/draft.ts'
 import { busiestOf } from '../../view-model/shards/load.ts'
 import type { KeyView, Tally } from '../../view-model/view-types.ts'
-import { askAgainWith, isAtLiveSite, letAnyoneAsk, letAsk, type StoreContext, type Suggestions } from './words.ts'
+import { askAgainWith, isAtLiveSite, letAnyoneAsk, letAsk, type StoreContext } from './words.ts'
 import { configure, quotasOf, unmet } from '../../protocol/levels.ts'
 
 export function forShards({ view, world, done }: StoreContext): Suggestions {

@@ -1,6 +1,6 @@
 import {
   hasSites,
-  type Headline,
+  headlines,
   isSiteDown,
   listOf,
   namesBySite,
@@ -107,21 +107,4 @@ export function askAgainWith(now: StoreContext, config: object, setting: string)
   return withSetting(letAsk(now, client, again), config, `Ask again with ${setting}`)
 }
 
-export type Suggestions = NonNullable<Headline['suggestions']>
-
-/** `why` is the subject that *Why?* draws, or else its whole answer in words. */
-const headline =
-  (state: Headline['state'], tone?: Headline['tone']) =>
-  (text: string, why?: string | Subject | null, ...suggestions: Suggestions): Headline => ({
-    state,
-    tone,
-    text,
-    suggestions,
-    ...(typeof why === 'string' ? { why, subject: null } : { subject: why ?? null }),
-  })
-
-export const calm = headline('calm')
-export const busy = headline('busy')
-export const stuck = headline('stuck')
-export const good = headline('calm', 'good')
-export const warning = headline('calm', 'allowed')
+export const { busy, calm, good, stuck, waiting, warning } = headlines

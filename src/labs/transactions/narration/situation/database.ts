@@ -5,13 +5,13 @@ import {
   crashOf,
   failedPhase,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   type Phase,
   phase,
   phasesInOrder,
   repairs,
-  type Situation,
   subjects,
   type SuggestionContext,
   who,
@@ -25,7 +25,7 @@ import { runNext } from '../../view-model/database/run-next.ts'
 import type { AnomalyView, DatabaseView, LineView, SessionView } from '../../view-model/view-types.ts'
 import { meaningOf, preventedText } from '../database/words.ts'
 
-export function inDatabase(database: DatabaseView, context: SuggestionContext): Situation {
+export function inDatabase(database: DatabaseView, context: SuggestionContext): Headline {
   const { sessions, graph, turn } = database
   const told =
     halted(database, context) ?? crashed(database, context) ?? outcome(database, context) ?? latest(database, context)
@@ -124,21 +124,21 @@ function crashed({ sessions, lines }: DatabaseView, context: SuggestionContext):
     return lost.includes(one) || (last?.verb === 'commit' && last.isLost && last.state !== 'unknown')
   })
   const causes = listOf([...new Set(unsaved.map(({ id }) => causeOfLoss(lines, id, context)))])
-  return {
-    state: 'calm',
-    tone: 'allowed',
-    text: `${listOf(unsaved.map(({ id }) => who(id)))} must start again: ${causes} rolled back what was not committed.`,
-    subject: subjects.headline('rolled back', { about: unsaved.map(({ id }) => id) }),
-    suggestions: lost.map(({ id, planned, next, status }) => {
-      const sent = programOf(world.config as TransactionsConfig)
-        .flatMap(({ session, statement }) => (session === id ? statement : []))
-        .slice(0, planned - next.length)
-      const verbs = sent.map((statement) => statementFacts(statement).verb)
-      const begin = verbs.findLastIndex((verb) => ['begin', 'commit', 'rollback'].includes(verb))
-      const statements = [{ type: 'rollback' }, ...(verbs[begin] === 'begin' ? sent.slice(begin) : [])]
-      return status === 'up' && { label: `${who(id)} starts again`, ...asks(id, { type: 'run', statements }) }
-    }),
-  }
+  return headlines.warning(
+    `${listOf(unsaved.map(({ id }) => who(id)))} must start again: ${causes} rolled back what was not committed.`,
+    subjects.headline('rolled back', { about: unsaved.map(({ id }) => id) }),
+    {
+      suggestions: lost.map(({ id, planned, next, status }) => {
+        const sent = programOf(world.config as TransactionsConfig)
+          .flatMap(({ session, statement }) => (session === id ? statement : []))
+          .slice(0, planned - next.length)
+        const verbs = sent.map((statement) => statementFacts(statement).verb)
+        const begin = verbs.findLastIndex((verb) => ['begin', 'commit', 'rollback'].includes(verb))
+        const statements = [{ type: 'rollback' }, ...(verbs[begin] === 'begin' ? sent.slice(begin) : [])]
+        return status === 'up' && { label: `${who(id)} starts again`, ...asks(id, { type: 'run', statements }) }
+      }),
+    },
+  )
 }
 
 const goesNext = (session: SessionView) => ({ label: `${who(session.id)} goes next`, commands: [runNext(session)] })
@@ -156,49 +156,39 @@ function halted({ status, sessions, lines }: DatabaseView, { world }: Suggestion
   const lost = sessions.filter((one) => status === 'down' && one.transaction !== null && !isCommitting(one))
   const harm = lost.length > 0 ? `and has lost ${lostIn(lost)}` : 'so it runs no statement'
   if (status !== 'up')
-    return {
-      state: 'stuck',
-      isCertain: true,
-      text: `The database is ${status}, ${harm}.`,
-      subject: null,
-      why,
-      suggestions,
-    }
+    return headlines.stuck(`The database is ${status}, ${harm}.`, why, { isCertain: true, suggestions })
   const parted = sessions.find(({ id, busy }) => busy && obstacle(world, id, 'db') !== null)
   if (parted !== undefined)
-    return {
-      state: 'stuck',
-      text: `${who(parted.id)} gets no answer: ${obstacle(world, parted.id, 'db')}.`,
-      subject: subjects.process(parted.id),
-      why: 'A session sends one statement at a time, and has no timeout.',
-      suggestions: repairs(world, [parted.id]),
-    }
+    return headlines.stuck(
+      `${who(parted.id)} gets no answer: ${obstacle(world, parted.id, 'db')}.`,
+      subjects.process(parted.id),
+      { why: 'A session sends one statement at a time, and has no timeout.', suggestions: repairs(world, [parted.id]) },
+    )
   const cycle = sessions.filter(({ isDeadlocked }) => isDeadlocked)
   if (cycle.length > 0)
-    return {
-      state: 'stuck',
-      isCertain: true,
-      text: `Deadlock: ${listOf(cycle.map(({ id }) => who(id)))} wait for each other’s locks.`,
-      subject: subjects.headline('waits', { about: cycle.map(({ id }) => id) }),
-      suggestions: cycle.map(({ id }) => ({ control: `abort-${id.toLowerCase()}` })),
-    }
+    return headlines.stuck(
+      `Deadlock: ${listOf(cycle.map(({ id }) => who(id)))} wait for each other’s locks.`,
+      subjects.headline('waits', { about: cycle.map(({ id }) => id) }),
+      { isCertain: true, suggestions: cycle.map(({ id }) => ({ control: `abort-${id.toLowerCase()}` })) },
+    )
   const holders = ({ waitsFor }: SessionView) =>
     sessions.filter(({ id }) => waitsFor.some((one) => sessionOf(one) === id))
   const waiter = sessions.find((one) => holders(one).some(({ busy }) => !busy))
   if (waiter === undefined) return null
   const idle = holders(waiter).filter(({ busy }) => !busy)
   const names = listOf(idle.map(({ id }) => who(id)))
-  return {
-    state: 'stuck',
-    text: `${who(waiter.id)} waits for a lock that ${names} ${idle.length > 1 ? 'hold' : 'holds'}.`,
-    subject: subjects.headline('waits', { about: [waiter.id] }),
-    suggestions: idle.flatMap((holder) => {
-      if (holder.status !== 'up') return repairs(world, [holder.id])
-      return holder.next.length > 0
-        ? goesNext(holder)
-        : { label: `Commit ${who(holder.id)}`, ...asks(holder.id, COMMIT) }
-    }),
-  }
+  return headlines.stuck(
+    `${who(waiter.id)} waits for a lock that ${names} ${idle.length > 1 ? 'hold' : 'holds'}.`,
+    subjects.headline('waits', { about: [waiter.id] }),
+    {
+      suggestions: idle.flatMap((holder) => {
+        if (holder.status !== 'up') return repairs(world, [holder.id])
+        return holder.next.length > 0
+          ? goesNext(holder)
+          : { label: `Commit ${who(holder.id)}`, ...asks(holder.id, COMMIT) }
+      }),
+    },
+  )
 }
 
 const COMMIT = { type: 'commit' }
@@ -210,17 +200,15 @@ function outcome(database: DatabaseView, context: SuggestionContext): Headline |
   if (sessions.some(({ busy }) => busy)) return null
   const prevented = preventedText(ring, level)
   if (prevented !== null)
-    return {
-      state: 'calm',
-      tone: 'good',
-      text: `${prevented}.`,
-      subject: subjects.process(
+    return headlines.good(
+      `${prevented}.`,
+      subjects.process(
         sessions.find(({ id }) => ring.nodes.some((one) => one.session === id && one.state === 'aborted'))?.id,
       ),
-    }
+    )
   if (graph.anomaly === null) return null
   const text = `If all commit, this is a ${graph.anomaly.name}. Will the database notice?`
-  return { state: 'calm', text, subject: null, why: `${graph.anomaly.says}.` }
+  return headlines.calm(text, `${graph.anomaly.says}.`)
 }
 
 function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, context: SuggestionContext): Headline {
@@ -242,63 +230,51 @@ function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, co
 /** What a doctor has just counted or done. */
 function ofDoctor(lines: readonly LineView[], last: LineView): Headline | null {
   const name = who(last.session)
-  if (last.isSkipped)
-    return { state: 'calm', tone: 'good', text: `${name} does not sign off, and stays on call.`, subject: null }
+  if (last.isSkipped) return headlines.good(`${name} does not sign off, and stays on call.`)
   if (last.duty === 'count' && last.count === '1')
-    return { state: 'calm', text: `${name} counts only 1 doctor on call, so it is not safe to leave.`, subject: null }
+    return headlines.calm(`${name} counts only 1 doctor on call, so it is not safe to leave.`)
   if (last.duty !== 'count' || last.count !== '2') return null
   const newest = [...new Map(lines.map((line) => [line.session, line])).values()]
   const names = newest.flatMap(({ session, duty, count }) =>
     duty === 'count' && count === last.count ? who(session) : [],
   )
   if (names.length === 0) return null
-  return {
-    state: 'calm',
-    text: `${listOf(names)} ${names.length > 1 ? 'each count 2 doctors on call, so both believe' : 'counts 2 doctors on call, and believes'} that it is safe to leave.`,
-    subject: null,
-    why: 'One doctor must stay on call. Each checks that with a count, which is out of date once the other has left.',
-  }
+  return headlines.calm(
+    `${listOf(names)} ${names.length > 1 ? 'each count 2 doctors on call, so both believe' : 'counts 2 doctors on call, and believes'} that it is safe to leave.`,
+    'One doctor must stay on call. Each checks that with a count, which is out of date once the other has left.',
+  )
 }
 
 function latest({ sessions, lines, graph, ring, turn, doctors }: DatabaseView, context: SuggestionContext): Headline {
   const { world, events } = context
   const asking = sessions.find(({ busy, waitsFor }) => busy && waitsFor.length === 0)
-  if (asking !== undefined)
-    return { state: 'busy', text: `${who(asking.id)} waits for the database’s answer.`, subject: null }
+  if (asking !== undefined) return headlines.busy(`${who(asking.id)} waits for the database’s answer.`)
   const last = lines.toSorted((a, b) => (a.answeredAt ?? 0) - (b.answeredAt ?? 0)).at(-1)
   const story = exampleOf(world.config as TransactionsConfig)?.story
-  if (last === undefined)
-    return { state: 'calm', text: story ?? 'Several sessions use the same rows at once.', subject: null }
+  if (last === undefined) return headlines.calm(story ?? 'Several sessions use the same rows at once.')
   const lost = sessions.filter(({ over }) => over).map(({ id }) => who(id))
   if (lost.length > 0)
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${listOf(lost)} must start again: a statement was refused, which aborts its whole transaction.`,
-      subject: subjects.process(sessions.find(({ over }) => over)?.id),
-      why: `The database answered: ${lines.findLast(({ state }) => state === 'failed')?.answer ?? 'aborted'}. The session must roll back before it can go on.`,
-    }
+    return headlines.warning(
+      `${listOf(lost)} must start again: a statement was refused, which aborts its whole transaction.`,
+      subjects.process(sessions.find(({ over }) => over)?.id),
+      {
+        why: `The database answered: ${lines.findLast(({ state }) => state === 'failed')?.answer ?? 'aborted'}. The session must roll back before it can go on.`,
+      },
+    )
   if (last.isLost && last.verb === 'commit')
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${who(last.session)}’s commit saved nothing: ${causeOfLoss(lines, last.session, context)} had already rolled the transaction back.`,
-      subject: subjects.headline('rolled back', { about: [last.session] }),
-    }
+    return headlines.warning(
+      `${who(last.session)}’s commit saved nothing: ${causeOfLoss(lines, last.session, context)} had already rolled the transaction back.`,
+      subjects.headline('rolled back', { about: [last.session] }),
+    )
   const order = graph.order?.map((id) => who(id)) ?? []
   const stays = lines.filter(({ session }) => session === last.session).at(-2)?.isSkipped
     ? ` ${who(last.session)} stays on call.`
     : ''
   if (turn === null && order.length > 1 && ring.nodes.every(({ state }) => state === 'committed' || state === 'idle'))
-    return {
-      state: 'calm',
-      tone: 'good',
-      text: `No anomaly: this is the same as running ${order.join(', then ')}.${stays}`,
-      subject: null,
-    }
+    return headlines.good(`No anomaly: this is the same as running ${order.join(', then ')}.${stays}`)
   const counted = doctors && ofDoctor(lines, last)
   if (counted !== null) return counted
   const told = events.findLast(({ about, kind }) => kind === undefined && about.includes(last.session))?.text
   const text = told !== undefined && told.length < 100 ? told : `${who(last.session)} has the answer`
-  return { state: 'calm', text: `${text.replace(/\.$/, '')}.`, subject: null }
+  return headlines.calm(`${text.replace(/\.$/, '')}.`)
 }

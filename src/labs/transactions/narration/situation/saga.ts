@@ -1,4 +1,4 @@
-import { type Headline, listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
+import { type Headline, headlines, listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
 import { SERVICE_OF, silenceOf } from '../../protocol/shop/steps.ts'
 import type { TicketView } from '../../view-model/shop/view-types.ts'
 import { atService, busy, claim, isTalking, type Now, stuck, waiting } from './waits.ts'
@@ -59,12 +59,10 @@ function withoutCup(now: Now, { order, customer, cells }: TicketView): Headline 
   if (isTalking(now, 'stock', 'bar')) return null
   return (
     (isKept &&
-      waiting(now, ['stock', 'relay'], `${name}’s cup did not reach bar. The stock will send it again.`, why)) || {
-      state: 'stuck',
+      waiting(now, ['stock', 'relay'], `${name}’s cup did not reach bar. The stock will send it again.`, why)) ||
+    headlines.stuck(`${name}’s beans are taken, but bar will never hear of the cup.`, claim('lost cup', order), {
       isHopeless: true,
-      text: `${name}’s beans are taken, but bar will never hear of the cup.`,
-      subject: claim('lost cup', order),
       why: 'The stock’s message to the bar is gone, and nothing will send it again. The bar keeps telling the desk that it is not done.',
-    }
+    })
   )
 }

@@ -5,14 +5,15 @@ import {
   crashOf,
   cutOff,
   type Headline,
+  headlines,
   listOf,
   obstacle,
   phase,
   phasesInOrder,
   repairs,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
+  type Suggestions,
   who,
 } from '../../../../kit/index.ts'
 import type { TransactionsConfig } from '../../protocol/config.ts'
@@ -27,7 +28,7 @@ import { claim, isTalking, type Now, stuck, underWay, waiting } from './waits.ts
 const RANKS = ['broken', 'stuck', 'waiting', 'busy', 'calm']
 
 /** Tells the order that is worst off, or else the last result. */
-export function inShop(shop: ShopView, context: SuggestionContext): Situation {
+export function inShop(shop: ShopView, context: SuggestionContext): Headline {
   const { world, request } = context
   const now = { shop, world, config: world.config as TransactionsConfig }
   const focus = focusOf(shop)
@@ -70,11 +71,10 @@ function torn(ticket: TicketView | undefined): Headline | null {
   const [committed, aborted] = ['committed', 'undone'].map(
     (end) => ticket.cells.find(({ second }) => second === end)?.service,
   )
-  return {
-    state: 'broken',
-    text: `All or nothing is broken: ${committed} committed ${who(ticket.customer)}’s order, but ${aborted} aborted it.`,
-    subject: claim('torn', ticket.order),
-  }
+  return headlines.broken(
+    `All or nothing is broken: ${committed} committed ${who(ticket.customer)}’s order, but ${aborted} aborted it.`,
+    claim('torn', ticket.order),
+  )
 }
 
 /** A customer whose order neither the desk nor a service is working on. */
@@ -117,51 +117,41 @@ function idle(now: Now, ticket: TicketView | undefined): Headline {
   if (stopped !== null) return stuck(now, `${stopped}, so nobody can order.`, ONLY_DESK, ['desk'])
   const fault = SERVICES.map((id) => obstacle(world, 'desk', id)).find((one) => one !== null)
   const why = 'Every order needs all four services.'
-  if (fault !== undefined)
-    return { state: 'calm', tone: 'allowed', text: `No order can be served now: ${fault}.`, subject: null, why }
-  if (shop.crashesAfterVotes)
-    return { state: 'calm', text: 'desk will crash as soon as an order has four yes votes.', subject: null }
+  if (fault !== undefined) return headlines.warning(`No order can be served now: ${fault}.`, why)
+  if (shop.crashesAfterVotes) return headlines.calm('desk will crash as soon as an order has four yes votes.')
   if (ticket !== undefined) return ended(ticket, isSaga)
   const absent = BARISTAS.flatMap((id) => obstacle(world, 'bar', id) ?? [])
-  if (absent.length > 0)
-    return { state: 'calm', text: `${listOf(absent)}. The bar will notice that only by a timeout.`, subject: null }
+  if (absent.length > 0) return headlines.calm(`${listOf(absent)}. The bar will notice that only by a timeout.`)
   if (shop.machines.every(({ works }) => !works))
-    return { state: 'calm', text: 'Both machines are broken, so a latte will fail.', subject: null }
+    return headlines.calm('Both machines are broken, so a latte will fail.')
   const text = isSaga
     ? 'A saga commits one step at a time, each in its own database.'
     : 'An order must commit in four databases, or in none.'
-  return { state: 'calm', text, subject: null }
+  return headlines.calm(text)
 }
 
 function ended(ticket: TicketView, isSaga: boolean): Headline {
   const name = who(ticket.customer)
-  const state = 'calm'
   if (ticket.state === 'writtenOff')
-    return {
-      state,
-      tone: 'allowed',
-      text: `${name} has paid, but did not fetch the drink. It is written off.`,
-      subject: claim('written off', ticket.order),
-    }
+    return headlines.warning(
+      `${name} has paid, but did not fetch the drink. It is written off.`,
+      claim('written off', ticket.order),
+    )
   if (ticket.state === 'done' || ticket.hasCommit)
-    return {
-      state,
-      tone: 'good',
-      text: `${name}’s order is committed in all four databases${isSaga ? ', one after the other' : ''}.`,
-      subject: isSaga ? null : claim('decided', ticket.order),
-    }
+    return headlines.good(
+      `${name}’s order is committed in all four databases${isSaga ? ', one after the other' : ''}.`,
+      isSaga ? null : claim('decided', ticket.order),
+    )
   if (!isSaga)
-    return {
-      state,
-      text: `${name}’s order is aborted (${ticket.why ?? 'desk logged no commit'}). ${name} paid nothing.`,
-      subject: claim('decided', ticket.order),
-    }
+    return headlines.calm(
+      `${name}’s order is aborted (${ticket.why ?? 'desk logged no commit'}). ${name} paid nothing.`,
+      claim('decided', ticket.order),
+    )
   const wasPaid = ticket.cells.some(({ service, first }) => service === 'till' && first === 'done')
-  return {
-    state,
-    text: `${name}’s order failed (${failureOf(ticket)}). Its steps are undone, and ${name} ${wasPaid ? 'is refunded' : 'owes nothing'}.`,
-    subject: claim('undone', ticket.order),
-  }
+  return headlines.calm(
+    `${name}’s order failed (${failureOf(ticket)}). Its steps are undone, and ${name} ${wasPaid ? 'is refunded' : 'owes nothing'}.`,
+    claim('undone', ticket.order),
+  )
 }
 
 /** Leads from a good order to each protocol's weak spot, and back. */
@@ -170,7 +160,7 @@ function nextSteps(
   { state }: Headline,
   ticket: TicketView | undefined,
   { last }: SuggestionContext,
-): Situation['suggestions'] {
+): Suggestions {
   const isSaga = shop.commit === 'saga'
   const mends = repairs(world)
   const order = { control: 'order' }

@@ -1,5 +1,6 @@
 import {
   type Headline,
+  headlines,
   obstacle,
   type ProcessId,
   repairs,
@@ -27,7 +28,7 @@ export type ClaimId =
 export const claim = (id: ClaimId, order: string, ...about: ProcessId[]): Subject =>
   subjects.headline(id, { key: order, about })
 
-export const busy = (text: string, subject: Subject | null = null): Headline => ({ state: 'busy', text, subject })
+export const busy = (text: string, subject: Subject | null = null): Headline => headlines.busy(text, subject)
 
 /** The answer to *Why?*: a subject that is drawn, or words. */
 export type Reason = Subject | string

@@ -2,12 +2,13 @@ import {
   asks,
   briefObstacle,
   formatDuration,
+  type Headline,
+  headlines,
   listOf,
   obstacle,
   type ProcessId,
   repairs,
   SECOND,
-  type Situation,
   type Suggestion,
   type SuggestionContext,
   timerOf,
@@ -121,7 +122,7 @@ export function silenceRule({ world }: SuggestionContext): string {
 }
 
 /** No leader can commit: too few servers can talk, they wait for the old leader, or they elect a new one. */
-export function leaderless(view: ZooView, context: SuggestionContext): Situation {
+export function leaderless(view: ZooView, context: SuggestionContext): Headline {
   const { servers, quorum, clients } = view
   const asker = clients.find((one) => one.asks !== null)
   const able = servers.filter((one) => one.votes && isQuorate(view, one))
@@ -138,14 +139,11 @@ export function leaderless(view: ZooView, context: SuggestionContext): Situation
   const patient = able.filter(({ patience, role }) => patience !== null && role !== 'leader')
   const [first] = patient.toSorted((a, b) => (a.patience?.dueAt ?? 0) - (b.patience?.dueAt ?? 0))
   if (first?.patience && first.leader !== null)
-    return {
-      state: 'waiting',
-      text: `${briefObstacle(context.world, first.id, first.leader) ?? barrier(context, first.id, first.leader) ?? ''}, but ${names(patient)} still ${patient.length === 1 ? 'waits' : 'wait'} for this leader.${meanwhile}`,
-      subject: null,
-      why: `${silenceRule(context)} Until then nobody votes, and no write commits.\nIf only the leader’s process crashes, its connections close and the election starts at once.`,
-      waitsUntil: first.patience.dueAt,
-      suggestions,
-    }
+    return headlines.waiting(
+      `${briefObstacle(context.world, first.id, first.leader) ?? barrier(context, first.id, first.leader) ?? ''}, but ${names(patient)} still ${patient.length === 1 ? 'waits' : 'wait'} for this leader.${meanwhile}`,
+      `${silenceRule(context)} Until then nobody votes, and no write commits.\nIf only the leader’s process crashes, its connections close and the election starts at once.`,
+      { waitsUntil: first.patience.dueAt, suggestions },
+    )
   const own = stalled(view, context)?.why ?? ''
   const why =
     `A leader needs the votes of ${quorum} servers, and the newest log wins. It then picks a new epoch, and copies its history to a quorum. Until then these servers answer nothing, not even reads.\n${own}`.trim()
@@ -154,15 +152,12 @@ export function leaderless(view: ZooView, context: SuggestionContext): Situation
   const resends = looking.map(({ id }) => timerOf(context.world, id, 'resendVote'))
   const isIdle = resends.every((timer) => timer !== undefined && timer.dueAt - timer.setAt > SECOND)
   if (!isElected && looking.length > 0 && isIdle && !context.world.flights.some(({ type }) => type === 'Notification'))
-    return {
-      state: 'waiting',
-      text: `A quorum can talk, but the election waits until the votes are sent again.${meanwhile}`,
-      subject: null,
-      why: 'A server that hears no votes sends its own again, and doubles the wait each time, up to 60 s. Nothing tells it that the network is whole again.',
-      waitsUntil: Math.min(...resends.map((timer) => timer?.dueAt ?? Infinity)),
-      suggestions,
-    }
-  return { state: 'busy', text: `${electionText(able, quorum)}.${meanwhile}`, subject: null, why, suggestions }
+    return headlines.waiting(
+      `A quorum can talk, but the election waits until the votes are sent again.${meanwhile}`,
+      'A server that hears no votes sends its own again, and doubles the wait each time, up to 60 s. Nothing tells it that the network is whole again.',
+      { waitsUntil: Math.min(...resends.map((timer) => timer?.dueAt ?? Infinity)), suggestions },
+    )
+  return headlines.busy(`${electionText(able, quorum)}.${meanwhile}`, why, { suggestions })
 }
 
 /** A leader that has lost its followers does not vote until it steps down. */
@@ -173,7 +168,7 @@ function electionText(able: readonly ServerView[], quorum: number): string {
     : `${names(able)} ${able.length === 1 ? 'is looking for' : 'are choosing'} a leader`
 }
 
-function withoutQuorum(view: ZooView, context: SuggestionContext, meanwhile: string): Situation {
+function withoutQuorum(view: ZooView, context: SuggestionContext, meanwhile: string): Headline {
   const { servers, quorum, topic } = view
   const voters = servers.filter(({ votes }) => votes)
   const up = voters.filter(({ status }) => status === 'up')
@@ -201,15 +196,15 @@ function withoutQuorum(view: ZooView, context: SuggestionContext, meanwhile: str
     serving.length > 0
       ? `${silenceRule(context)} Until then, ${names(serving)} still ${serving.length === 1 ? 'answers' : 'answer'} reads.`
       : 'A server without a leader closes its connections, and answers no reads either.'
-  return {
-    state: 'stuck',
-    isCertain: true,
-    text: `${up.length < quorum ? `${count}, and a quorum is ${quorum}` : `No side has a quorum of ${quorum}`}.${meanwhile || (own ? ` ${own.text}` : effect)}`,
-    subject: null,
-    why: `${own?.why ?? ''}\n${rule} ${rest}`.trim(),
-    suggestions: [
-      up.length >= quorum && context.world.cuts.length > 0 && repairs(context.world)[0],
-      ...waysOut(context, up.length < quorum ? voters.map(({ id }) => id) : []),
-    ],
-  }
+  return headlines.stuck(
+    `${up.length < quorum ? `${count}, and a quorum is ${quorum}` : `No side has a quorum of ${quorum}`}.${meanwhile || (own ? ` ${own.text}` : effect)}`,
+    `${own?.why ?? ''}\n${rule} ${rest}`.trim(),
+    {
+      isCertain: true,
+      suggestions: [
+        up.length >= quorum && context.world.cuts.length > 0 && repairs(context.world)[0],
+        ...waysOut(context, up.length < quorum ? voters.map(({ id }) => id) : []),
+      ],
+    },
+  )
 }

@@ -5,9 +5,9 @@ import {
   chainOf,
   formatDuration,
   type Headline,
+  headlines,
   obstacle,
   plural,
-  type Situation,
   subjects,
   type SuggestionContext,
   who,
@@ -21,7 +21,7 @@ const FENCING =
   'Each write carries a fencing token, a number that grows with each holder. With fencing, the file refuses a token below the highest that it has seen.'
 
 /** With a working leader: who has the lock, or whose session the queue waits for. */
-export function lockSituation(view: ZooView, context: SuggestionContext, leader: ServerView): Situation {
+export function lockSituation(view: ZooView, context: SuggestionContext, leader: ServerView): Headline {
   const { queue, clients, store } = view
   const live = queue.tickets.filter(({ deleted }) => !deleted)
   const silent = (queue.kind === 'register' ? live : live.slice(0, 1)).flatMap(
@@ -69,26 +69,17 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   const clause = isLeft ? `${name} has left an old session behind` : trouble?.clause
   if (clause === undefined) return null
   if ((ticket.expiresAt ?? 0) < context.at)
-    return (
-      passing(view, 1) ?? {
-        state: 'busy',
-        text: `${name}’s session has expired, and its znode is being deleted.`,
-        subject: null,
-      }
-    )
+    return passing(view, 1) ?? headlines.busy(`${name}’s session has expired, and its znode is being deleted.`)
   const { tickTime } = context.world.config as ZooConfig
   const timeout =
     owner.session === null || owner.session === 'expired' ? '' : ` of ${formatDuration(owner.session.timeout)}`
-  return {
-    state: 'waiting',
-    text:
-      trouble?.isLasting === false && !isOrphan
-        ? `${clause}. ${name} must reach another server before the session expires.`
-        : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${isLeft ? 'that' : `${name}’s`} session expires.`,
-    subject: null,
-    why: `${name}’s znode is ephemeral: it lasts as long as the session. The leader cannot tell a dead client from a slow one, so it waits for the whole timeout${timeout}. It checks once a tick, which adds up to ${formatDuration(tickTime)}.`,
-    waitsUntil: ticket.expiresAt ?? context.at,
-  }
+  return headlines.waiting(
+    trouble?.isLasting === false && !isOrphan
+      ? `${clause}. ${name} must reach another server before the session expires.`
+      : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${isLeft ? 'that' : `${name}’s`} session expires.`,
+    `${name}’s znode is ephemeral: it lasts as long as the session. The leader cannot tell a dead client from a slow one, so it waits for the whole timeout${timeout}. It checks once a tick, which adds up to ${formatDuration(tickTime)}.`,
+    { waitsUntil: ticket.expiresAt ?? context.at },
+  )
 }
 
 export const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ? 'the lead' : 'the lock')
@@ -97,19 +88,14 @@ export const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ?
 function passing(view: ZooView, place: number): Headline | null {
   const heir = view.queue.tickets.filter(({ deleted }) => !deleted)[place]?.owner
   if (!heir || view.queue.kind === 'register') return null
-  return {
-    state: 'busy',
-    text: `${capitalize(prizeOf(view))} passes to ${who(heir)}, who is next in the queue.`,
-    subject: null,
-  }
+  return headlines.busy(`${capitalize(prizeOf(view))} passes to ${who(heir)}, who is next in the queue.`)
 }
 
 function holding(view: ZooView, context: SuggestionContext, leader: ServerView, live: readonly Ticket[]): Headline {
   const { queue, clients } = view
   if (queue.kind === 'register') {
     const expiry = context.events.findLast(({ fact, at }) => fact === FACT.sessionExpired && at >= context.actedAt)
-    const text = `${queue.path} lists ${plural(live.length, 'service')}.`
-    return { state: 'calm', text, subject: subjects.event(expiry) }
+    return headlines.calm(`${queue.path} lists ${plural(live.length, 'service')}.`, subjects.event(expiry))
   }
   const prize = prizeOf(view)
   const holders = clients.filter(({ activity }) => activity === 'holding')
@@ -118,22 +104,16 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
   const name = who(holder.id)
   const blocked = view.store && obstacle(context.world, holder.id, 'store')
   if (blocked)
-    return {
-      state: 'stuck',
-      text: `${name} has ${prize}, but cannot write: ${blocked}.`,
-      subject: null,
-      why: 'The file is no part of ZooKeeper. The session is alive, so nobody else gets a turn.',
-      suggestions: waysOut(context, ['store']),
-    }
+    return headlines.stuck(
+      `${name} has ${prize}, but cannot write: ${blocked}.`,
+      'The file is no part of ZooKeeper. The session is alive, so nobody else gets a turn.',
+      { suggestions: waysOut(context, ['store']) },
+    )
   const subject = subjects.headline('holder', { about: [holder.id] })
   if (holders.length > 1)
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${names(holders)} each believe that they have ${prize}. Only ${name} does.`,
-      subject,
+    return headlines.warning(`${names(holders)} each believe that they have ${prize}. Only ${name} does.`, subject, {
       why: `A holder that is paused or cut off loses its session, and is the last to know.\n${FENCING}`,
-    }
+    })
   const late = context.events.findLast(({ fact, at }) => fact === FACT.stored && at >= context.actedAt)
   if (late !== undefined)
     return {
@@ -146,12 +126,13 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
   const waiters = clients.filter(
     ({ activity, status, session }) => activity === 'waiting' && status === 'up' && session !== 'expired',
   )
-  return {
-    state: 'calm',
-    text: `${name} has ${prize}, with the lowest number.${waiters.length === 0 ? '' : ` ${names(waiters)} ${waiters.length === 1 ? 'waits' : 'wait'}.`}`,
+  return headlines.calm(
+    `${name} has ${prize}, with the lowest number.${waiters.length === 0 ? '' : ` ${names(waiters)} ${waiters.length === 1 ? 'waits' : 'wait'}.`}`,
     subject,
-    why: `Each worker creates an ephemeral znode with the next number under ${queue.path}. The lowest number has ${prize}, and every other worker watches the znode before its own.`,
-  }
+    {
+      why: `Each worker creates an ephemeral znode with the next number under ${queue.path}. The lowest number has ${prize}, and every other worker watches the znode before its own.`,
+    },
+  )
 }
 
 function vacant(
@@ -163,34 +144,26 @@ function vacant(
 ): Headline {
   const next = view.clients.find(({ id }) => id === head?.owner)
   if (next?.activity === 'waiting' && next.number !== head?.number)
-    return {
-      state: 'stuck',
-      text: `The queue has stopped: ${who(next.id)} does not know that number ${head?.number} is theirs.`,
-      subject: null,
-      why: 'The answer to a create was lost, and the worker created a second znode. The first stays for as long as the session.',
-      suggestions: [{ control: 'crash' }],
-    }
-  if (next !== undefined)
-    return (
-      passing(view, Number(next.activity === 'leaving')) ?? {
-        state: 'busy',
-        text: `${who(next.id)} gives up ${prize}.`,
-        subject: null,
-      }
+    return headlines.stuck(
+      `The queue has stopped: ${who(next.id)} does not know that number ${head?.number} is theirs.`,
+      'The answer to a create was lost, and the worker created a second znode. The first stays for as long as the session.',
+      { suggestions: [{ control: 'crash' }] },
     )
+  if (next !== undefined)
+    return passing(view, Number(next.activity === 'leaving')) ?? headlines.busy(`${who(next.id)} gives up ${prize}.`)
   const willing = view.clients.filter(({ activity, status }) => activity !== 'idle' || status === 'down')
   const troubles = willing.map((one) => troubleOf(view, context, one, leader))
-  if (willing.length === 0) return { state: 'calm', text: `Nobody has asked for ${prize}.`, subject: null }
+  if (willing.length === 0) return headlines.calm(`Nobody has asked for ${prize}.`)
   if (!troubles.every((one) => one?.isLasting))
-    return { state: 'busy', text: `Nobody has ${prize}. The workers ask for a number.`, subject: null }
-  return {
-    state: 'stuck',
-    text: `Nobody has ${prize}: no worker is running and connected.`,
-    subject: null,
-    why: troubles.map((one) => `${one?.clause}.`).join(' '),
-    suggestions: waysOut(
-      context,
-      willing.map(({ id }) => id),
-    ),
-  }
+    return headlines.busy(`Nobody has ${prize}. The workers ask for a number.`)
+  return headlines.stuck(
+    `Nobody has ${prize}: no worker is running and connected.`,
+    troubles.map((one) => `${one?.clause}.`).join(' '),
+    {
+      suggestions: waysOut(
+        context,
+        willing.map(({ id }) => id),
+      ),
+    },
+  )
 }

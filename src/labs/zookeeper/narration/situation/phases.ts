@@ -1,12 +1,12 @@
 import {
   actionPhase,
   failedPhase,
+  type Headline,
   type Phase,
   phase,
   type PhaseDraft,
   phasesInOrder,
   type Request,
-  type Situation,
   type SuggestionContext,
   who,
 } from '../../../../kit/index.ts'
@@ -19,7 +19,7 @@ import { isQuorate, triedServer, troubleOf, workingLeader } from './ensemble.ts'
 import { isEntryOf, isWrite, loggersOf } from './stalled.ts'
 
 /** The steps of a request, an election or a change of the lock's holder. Undefined if the last action led to none. */
-export function stepsOf(view: ZooView, context: SuggestionContext, { state }: Situation): Phase[] | undefined {
+export function stepsOf(view: ZooView, context: SuggestionContext, { state }: Headline): Phase[] | undefined {
   const { last, request } = context
   if (last === undefined) return undefined
   if (request !== undefined && last.type === 'invoke')

@@ -4,11 +4,13 @@ import {
   chainOf,
   crashOf,
   cutOff,
+  type Headline,
+  headlines,
   type Request,
-  type Situation,
   type Subject,
   subjects,
   type SuggestionContext,
+  type Suggestions,
   timerOf,
   who,
 } from '../../../../kit/index.ts'
@@ -36,7 +38,7 @@ import { isWrite, loggersOf } from './stalled.ts'
 type Context = SuggestionContext
 
 /** The request that a client still waits for, while a leader works. */
-export function openRequest(view: ZooView, context: Context, leader: ServerView): Situation | null {
+export function openRequest(view: ZooView, context: Context, leader: ServerView): Headline | null {
   const asking = view.clients.filter((one) => one.asks !== null)
   const client = asking.find(({ id }) => id === context.request?.client) ?? asking[0]
   if (client === undefined || (context.world.workload !== null && context.request?.verdict !== 'waiting')) return null
@@ -46,7 +48,7 @@ export function openRequest(view: ZooView, context: Context, leader: ServerView)
   if (trouble === null) {
     const step = client.phase === 'connected' ? `is under way, through ${client.server}` : 'waits for a connection'
     const why = `${who(client.id)} talks to ${client.server}, which answers reads itself. A write goes to the leader ${leader.id}, and is answered once ${view.quorum} logs have it.`
-    return { state: 'busy', text: `${asked} ${step}.`, subject: null, why, suggestions }
+    return headlines.busy(`${asked} ${step}.`, why, { suggestions })
   }
   const isNew = leader.log.every(({ zxid, isSession }) => isSession || epochOf(zxid) < leader.epoch)
   const text = `${isNew ? `${leader.id} leads epoch ${leader.epoch}. ` : ''}${asked} waits: ${trouble.clause}.`
@@ -61,12 +63,12 @@ export function openRequest(view: ZooView, context: Context, leader: ServerView)
   const timer = timerOf(context.world, client.id, 'serverSilent') ?? timerOf(context.world, client.id, 'reconnect')
   const why = `A client talks to one server, which passes writes and syncs on to the leader. ${who(client.id)} leaves a silent server after two thirds of the session timeout, and then cannot know what became of the request.`
   return timer === undefined
-    ? { state: 'stuck', text, subject: null, why, suggestions }
-    : { state: 'waiting', text, subject: null, why, waitsUntil: timer.dueAt, suggestions: [write, ...suggestions] }
+    ? headlines.stuck(text, why, { suggestions })
+    : headlines.waiting(text, why, { waitsUntil: timer.dueAt, suggestions: [write, ...suggestions] })
 }
 
 /** With a working leader and no open request: the last result, and the servers that are left out. */
-export function treeSituation(view: ZooView, context: Context, leader: ServerView): Situation {
+export function treeSituation(view: ZooView, context: Context, leader: ServerView): Headline {
   const { servers, quorum } = view
   const result = resultOf(view, context, leader)
   const out = servers.filter((one) => !isWith(one, leader))
@@ -113,7 +115,7 @@ export function treeSituation(view: ZooView, context: Context, leader: ServerVie
   }
 }
 
-type Result = Pick<Situation, 'text' | 'tone' | 'why'> & { subject?: Subject | null }
+type Result = Pick<Headline, 'text' | 'tone' | 'why'> & { subject?: Subject | null }
 
 /** The answer to the last action, or the fate of a write that got no answer. */
 function resultOf(view: ZooView, context: Context, leader: ServerView): Result | undefined {
@@ -191,12 +193,7 @@ function fateOf(view: ZooView, request: Request, leader: ServerView): Result {
   }
 }
 
-function nextSteps(
-  view: ZooView,
-  context: Context,
-  leader: ServerView,
-  out: readonly ServerView[],
-): Situation['suggestions'] {
+function nextSteps(view: ZooView, context: Context, leader: ServerView, out: readonly ServerView[]): Suggestions {
   const { world, last, broken, done } = context
   const { read, problem } = draftOf(view, context)
   const isDelayed = last?.type === 'link' && last.settings?.hold === true

@@ -77,7 +77,7 @@ export const COPY_CASES = [
     },
     say(_, { rivals, winner, loser, key }) {
       const text = `${winner} and ${loser} are in conflict. ${winner} has the later timestamp, and the later one wins.`
-      return { ...busy(text, copiesOfKey(key)), about: rivals, isRoutine: true }
+      return busy(text, copiesOfKey(key), { about: rivals, isRoutine: true })
     },
   }),
   headlineCase({
@@ -97,7 +97,7 @@ export const COPY_CASES = [
         ? `${lackers} ${verb(behind, 'has', 'have')} no copy of ${clip(key.key)} yet.`
         : `${list(late)} ${verb(late, 'has', 'have')} missed a ${missed}.`
       const text = behind.length === 0 ? `The copies of ${clip(key.key)} differ.` : lag
-      return { ...busy(text, copiesOfKey(key), readNow(context, key)), about, isRoutine: true }
+      return busy(text, copiesOfKey(key), { suggestions: [readNow(context, key)], about, isRoutine: true })
     },
   }),
   headlineCase({
@@ -110,7 +110,7 @@ export const COPY_CASES = [
         return warning(joinSentences([`${differ}: ${text}.`, `${differ}.`]), copiesOfKey(key))
       if (watchesSilence(config)) return warning(`${text}. A hint, a read or a repair may fix that.`, copiesOfKey(key))
       const turnOn = { control: 'anti-entropy', label: 'Turn on anti-entropy' }
-      return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), turnOn, readNow(context, key))
+      return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), { suggestions: [turnOn, readNow(context, key)] })
     },
   }),
   headlineCase({
@@ -154,6 +154,6 @@ export const COPY_CASES = [
     say: (_, { id, own }) =>
       id === undefined
         ? good('The cut has healed, so every key is in reach again.', ONE_COPY)
-        : { ...good(`${who(id)} is back, with ${keysText(own)} still on its disk.`, ONE_COPY), about: [id] },
+        : good(`${who(id)} is back, with ${keysText(own)} still on its disk.`, ONE_COPY, { about: [id] }),
   }),
 ]

@@ -26,13 +26,10 @@ export const UNAVAILABLE = headlineCase({
     const owners = within(request, key?.owners ?? [], (id) => siteOf(world, id))
     const away = owners.filter((id) => obstacle(world, server, id) ?? obstacle(world, id, server))
     if (away[0] && owners.length - away.length < need)
-      return stuck(
-        text,
-        subject,
-        weakerLevel(context, server, key, what.type === 'get' ? 'r' : 'w'),
-        ...repairs(world, away),
-      )
-    return warning(text, subject, what.type !== 'find' && letAsk(context, client, what, 'Ask again'))
+      return stuck(text, subject, {
+        suggestions: [weakerLevel(context, server, key, what.type === 'get' ? 'r' : 'w'), ...repairs(world, away)],
+      })
+    return warning(text, subject, { suggestions: [what.type !== 'find' && letAsk(context, client, what, 'Ask again')] })
   },
 })
 
@@ -70,8 +67,9 @@ export const SITES_IN_REACH = headlineCase({
       key,
       able.flatMap((site) => view.sites?.[site]?.servers ?? []),
     )
-    if (able.length === 0) return stuck(text, levelsText(config), ...repairs(world, key.owners), ...requests)
-    return (isHarmless ? calm : warning)(text, levelsText(config), ...requests)
+    if (able.length === 0)
+      return stuck(text, levelsText(config), { suggestions: [...repairs(world, key.owners), ...requests] })
+    return (isHarmless ? calm : warning)(text, levelsText(config), { suggestions: requests })
   },
 })
 

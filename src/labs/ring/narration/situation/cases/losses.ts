@@ -12,7 +12,7 @@ export const DISK_WIPED = headlineCase({
   when: ({ last, context, view, lostWrite }) => last?.type === 'wipe' && (view.lost[0] ?? lostWrite) && context.wiped,
   say({ view: { lost }, lostWrite: tells }, { clause }) {
     const what = lost[0] ? lostText(lost) : 'The last copy of a stored value is lost.'
-    return { ...warning(`${clause}. ${what}`, copiesOfKey(lost[0])), tells }
+    return warning(`${clause}. ${what}`, copiesOfKey(lost[0]), { tells })
   },
 })
 
@@ -21,10 +21,11 @@ export const LAST_COPY_REMOVED = headlineCase({
   when: ({ view, removed }) => removed && view.lost.some((key) => copyOf(key, removed)) && removed,
   say({ view, lostWrite: tells }, id) {
     const keys = view.lost.filter((key) => copyOf(key, id))
-    return {
-      ...warning(`${who(id)} was removed, and took the only copy of ${keysText(keys)} with it.`, copiesOfKey(keys[0])),
-      tells,
-    }
+    return warning(
+      `${who(id)} was removed, and took the only copy of ${keysText(keys)} with it.`,
+      copiesOfKey(keys[0]),
+      { tells },
+    )
   },
 })
 

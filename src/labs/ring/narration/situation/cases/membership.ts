@@ -63,7 +63,10 @@ export const MEMBERSHIP_CASES = [
         view.lost[0] && [lostText(view.lost), ''],
       )
       const why = `Cassandra does not let a server with an empty disk take a member’s place. Remove ${who(id)} from the ring and restart it. It then joins as a new server, and fetches its keys.`
-      return { ...stuck(text, why, { control: `remove-server=${id}`, label: `Remove ${who(id)}` }), about: [id] }
+      return stuck(text, why, {
+        suggestions: [{ control: `remove-server=${id}`, label: `Remove ${who(id)}` }],
+        about: [id],
+      })
     },
   }),
   headlineCase({
@@ -81,7 +84,7 @@ export const MEMBERSHIP_CASES = [
         (key) => isLost(key, view) || members.some((one) => one.status === 'up' && copyOf(key, one.id)),
       )
       const remove = dead !== undefined && isSpare && { control: `remove-server=${dead}`, label: `Remove ${who(dead)}` }
-      const told = stuck(text, changeOf(id), remove, ...repairs(context.world, blockers))
+      const told = stuck(text, changeOf(id), { suggestions: [remove, ...repairs(context.world, blockers)] })
       return { ...told, about: [id], phases: membershipPhases(context, { server: id, type }) }
     },
   }),
@@ -97,7 +100,7 @@ export const MEMBERSHIP_CASES = [
         : ''
       const text = `${who(id)} is ${status}, so its ${member === 'joining' ? 'join' : 'leave'} is stuck.${writes}`
       const why = `Until it has ended, ${twoQuorums(needs.w)}. To call it off, remove ${who(id)}.`
-      return { ...stuck(text, why), about: [id] }
+      return stuck(text, why, { about: [id] })
     },
   }),
   headlineCase({
@@ -110,12 +113,11 @@ export const MEMBERSHIP_CASES = [
       const text = parts[1]
         ? `${partsText(view, parts)}.`
         : `${who(id)} is ${UNDER_WAY[type]}, and must first ${passesHints ? 'pass its hints on' : DUTIES[type]}.`
-      return {
-        ...busy(text, MOVES),
+      return busy(text, MOVES, {
         ...selectedKey(facts, id),
         about: [id],
         phases: membershipPhases(context, { server: id, type }),
-      }
+      })
     },
   }),
   headlineCase({
@@ -130,17 +132,14 @@ export const MEMBERSHIP_CASES = [
   headlineCase({
     id: 'changed',
     when: ({ changed }) => changed,
-    say: (facts, change) => ({
-      ...calm(
-        changeText(facts, change),
-        change.byModulo ? `${MOVES} ${isModuloBetter(change) ? SMALL : WHOLE}` : MOVES,
-      ),
-      ...(change.parts.length === 1 && !isModuloBetter(change) && { subject: changeOf(change.server) }),
-      ...(!isRejoin(facts, change) && selectedKey(facts, change.server)),
-      ...(isRejoin(facts, change) && facts.view.lost[0] && { subject: copiesOfKey(facts.view.lost[0]) }),
-      about: [change.server],
-      phases: membershipPhases(facts.context, change),
-    }),
+    say: (facts, change) =>
+      calm(changeText(facts, change), change.byModulo ? `${MOVES} ${isModuloBetter(change) ? SMALL : WHOLE}` : MOVES, {
+        ...(change.parts.length === 1 && !isModuloBetter(change) && { subject: changeOf(change.server) }),
+        ...(!isRejoin(facts, change) && selectedKey(facts, change.server)),
+        ...(isRejoin(facts, change) && facts.view.lost[0] && { subject: copiesOfKey(facts.view.lost[0]) }),
+        about: [change.server],
+        phases: membershipPhases(facts.context, change),
+      }),
   }),
 ]
 
@@ -170,8 +169,10 @@ function ofRemoval(facts: StoreFacts, { server, transfers }: ChangeView): Headli
   )
   if (!hasSources || config.mistakes.noHealing || context.unaccounted.length > 0) return warning(lack, RESTORES)
   return config.antiEntropyInterval > 0
-    ? { ...busy(`${fact}. The other servers must restore ${copies}.`, RESTORES), isRoutine: true }
-    : stuck(`${lack} Anti-entropy is off.`, RESTORES, { control: 'anti-entropy', label: 'Turn on anti-entropy' })
+    ? busy(`${fact}. The other servers must restore ${copies}.`, RESTORES, { isRoutine: true })
+    : stuck(`${lack} Anti-entropy is off.`, RESTORES, {
+        suggestions: [{ control: 'anti-entropy', label: 'Turn on anti-entropy' }],
+      })
 }
 
 const isModuloBetter = ({ byModulo, transfers }: ChangeView): boolean =>

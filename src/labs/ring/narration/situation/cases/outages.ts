@@ -37,7 +37,7 @@ export const OUTAGE_CASES = [
       const what = outOfReach.every((one) => copyOf(one, one.owners[0] ?? '')) ? 'copy' : 'owner'
       const subject = client && isCut ? `${who(client)} cannot` : 'Nobody can'
       const text = `${faultText(facts, outage)}. ${subject} reach the only ${what} of ${keysText(outOfReach)}.`
-      return stuck(text, ONE_COPY, read || null, ...repairs(facts.context.world, missed.owners))
+      return stuck(text, ONE_COPY, { suggestions: [read || null, ...repairs(facts.context.world, missed.owners)] })
     },
   }),
   headlineCase({
@@ -57,8 +57,8 @@ export const OUTAGE_CASES = [
       const why = `${list(key.owners)} ${verb(key.owners, 'owns', 'own')} ${key.key}. A write needs ${view.needs.w} and a read ${view.needs.r} of them${view.sloppy ? ', or other servers that stand in' : ''}.`
       const served = able.flatMap(({ servers }) => servers)
       const requests = requestsAcross(context, key, served)
-      if (able.length > 0) return calm(text, why, ...requests)
-      return stuck(text, why, ...repairs(context.world, key.owners), ...requests)
+      if (able.length > 0) return calm(text, why, { suggestions: requests })
+      return stuck(text, why, { suggestions: [...repairs(context.world, key.owners), ...requests] })
     },
   }),
   headlineCase({
@@ -71,7 +71,7 @@ export const OUTAGE_CASES = [
       warning(
         `${stoppedText(stopped, context.world)}, with the only copy of ${keysText(keys)}.`,
         'A new copy can only be made from another one.',
-        ...repairs(context.world),
+        { suggestions: repairs(context.world) },
       ),
   }),
 ]

@@ -1,4 +1,13 @@
-import { type Headline, joinSentences, listOf, plural, repairs, siteOf, who } from '../../../../../kit/index.ts'
+import {
+  type Headline,
+  joinSentences,
+  listOf,
+  plural,
+  repairs,
+  siteOf,
+  type Suggestions,
+  who,
+} from '../../../../../kit/index.ts'
 import { mergesOf } from '../../../view-model/draft.ts'
 import { isLost } from '../../../view-model/standing.ts'
 import { isUnconfirmed, headlineCase, type StoreFacts } from '../store-facts.ts'
@@ -14,7 +23,6 @@ import {
   letAsk,
   list,
   stuck,
-  type Suggestions,
   valueAt,
   warning,
 } from '../words.ts'
@@ -47,12 +55,8 @@ const attainable = ({ tally, causes }: Request) =>
     (id) => id === tally?.coordinator || !causes.some(({ from, to }) => to === id || from === id),
   )
 
-const waits = ({ givesUpAt, subject }: Request, text: string): Headline => ({
-  state: 'waiting',
-  text,
-  subject,
-  waitsUntil: givesUpAt,
-})
+const waits = ({ givesUpAt, subject }: Request, text: string): Headline =>
+  waiting(text, subject, { waitsUntil: givesUpAt })
 
 export const OPEN_REQUEST_CASES = [
   headlineCase({
@@ -96,9 +100,12 @@ export const OPEN_REQUEST_CASES = [
 function failed(facts: StoreFacts, request: Request, text: string, ...ways: Suggestions): Headline {
   const { client, what, causes, subject } = request
   const lasting = causes.flatMap(({ lasts, to }) => (lasts && facts.last?.type !== 'move' ? to : []))
-  if (lasting.length > 0) return stuck(text, subject, ...ways, ...repairs(facts.context.world, lasting))
+  if (lasting.length > 0)
+    return stuck(text, subject, { suggestions: [...ways, ...repairs(facts.context.world, lasting)] })
   const { via: _, ...again } = what
-  return warning(text, subject, again.type !== 'find' && letAsk(facts.context, client, again, 'Ask again'), ...ways)
+  return warning(text, subject, {
+    suggestions: [again.type !== 'find' && letAsk(facts.context, client, again, 'Ask again'), ...ways],
+  })
 }
 
 export const FAILURE_CASES = [
@@ -209,8 +216,10 @@ export const ANSWER_CASES = [
       const read = 'key' in what && letAsk(context, client, { type: 'get', key: what.key })
       const why = 'A value stays only until another write replaces it, or its last copy is lost.'
       return lost
-        ? warning(joinSentences([lost.text, `${write} was confirmed, but is lost.`]), request.subject, read)
-        : calm(`${write} was confirmed, but no server has it any more.`, why, read)
+        ? warning(joinSentences([lost.text, `${write} was confirmed, but is lost.`]), request.subject, {
+            suggestions: [read],
+          })
+        : calm(`${write} was confirmed, but no server has it any more.`, why, { suggestions: [read] })
     },
   }),
   headlineCase({
@@ -235,7 +244,11 @@ export const ANSWER_CASES = [
           ? `${name} reads ${values.length} siblings, ${listOf(values.map(clip), { max: 3 })}, and must merge them.`
           : `${name} ${did} without having read ${unread}, so it stays beside the ${made}, as a sibling.`,
         subject,
-        ...mergesOf(values).map(({ label, value }) => letAsk(context, client, { type: 'put', key, value }, label)),
+        {
+          suggestions: mergesOf(values).map(({ label, value }) =>
+            letAsk(context, client, { type: 'put', key, value }, label),
+          ),
+        },
       )
     },
   }),
@@ -250,10 +263,11 @@ export const ANSWER_CASES = [
       const confirmed = `${list(acks)} confirmed it.`
       const written = what.type === 'put' && `${name}’s ${keyName} = ${clip(what.value)}`
       const more = tally?.coming && acks.length > tally.need ? ['Its next owners needed a quorum too.', ''] : false
-      if (written) return good(joinSentences(`${written} is saved: ${confirmed}`, more), subject, read)
+      if (written)
+        return good(joinSentences(`${written} is saved: ${confirmed}`, more), subject, { suggestions: [read] })
       const hasTombstone = values.length === 0 && !facts.config.mistakes.noTombstones
       const did = hasTombstone ? `${list(acks)} stored a tombstone in its place.` : confirmed
-      return good(`${name} has deleted ${keyName}: ${did}`, subject, read)
+      return good(`${name} has deleted ${keyName}: ${did}`, subject, { suggestions: [read] })
     },
   }),
   headlineCase({
@@ -285,7 +299,9 @@ export const ANSWER_CASES = [
       const raise = view.sites
         ? view.levels.r !== 'ALL' && askAgainWith(facts.context, { r: 'ALL' }, 'R = ALL')
         : view.r < r && askAgainWith(facts.context, { r }, `R = ${r}`)
-      const told = loss ? warning(`${got}: ${loss}.`, request.subject) : warning(text, request.subject, raise)
+      const told = loss
+        ? warning(`${got}: ${loss}.`, request.subject)
+        : warning(text, request.subject, { suggestions: [raise] })
       return { ...told, tells: stale?.promise === 'broken' ? undefined : stale }
     },
   }),

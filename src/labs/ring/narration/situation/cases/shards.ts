@@ -35,7 +35,7 @@ export const SHARD_OUTAGE_CASES = [
       const hasCopies = view.servers.length > 1 && view.servers.slice(1).every(({ keys }) => keys > 0)
       const rest = others[0] ? ` ${stoppedText(others)}.` : hasCopies ? ' The replicas still have their copies.' : ''
       const text = `The leader ${who(id)} is ${status}, so nobody can write.${rest}`
-      return { ...stuck(text, `Only ${who(id)} takes writes, and nobody takes over.`), about: [id] }
+      return stuck(text, `Only ${who(id)} takes writes, and nobody takes over.`, { about: [id] })
     },
   }),
   headlineCase({
@@ -48,7 +48,7 @@ export const SHARD_OUTAGE_CASES = [
       const { status = 'up' } = context.world.processes.find(({ id }) => id === client) ?? {}
       if (status !== 'up') {
         const why = 'The servers keep their keys while a client is away.'
-        return { ...stuck(`${who(client)} is ${status}, and can ask no server.`, why), about: [client] }
+        return stuck(`${who(client)} is ${status}, and can ask no server.`, why, { about: [client] })
       }
       const still = stopped.filter(({ id }) => lost.includes(id))
       const about = still.map(({ id }) => id)
@@ -60,7 +60,7 @@ export const SHARD_OUTAGE_CASES = [
       const text = `${faults.filter(Boolean).join(', and ')}. Unavailable${cut[0] ? ` to ${who(client)}` : ''}: ${count}${lettersOf(view, lost)}.`
       const why = 'Each key is stored on only one server. To stay available, a shard needs replicas.'
       const read = isNewFault && gone[0] && letAsk(context, client, { type: 'get', key: gone[0].key })
-      return { ...stuck(text, why, read), about }
+      return stuck(text, why, { suggestions: [read], about })
     },
   }),
 ]
@@ -72,7 +72,7 @@ export const LOAD_CASES = [
     claim: true,
     when: ({ shards, view }) => view.layout !== 'single' && view.layout !== 'replicas' && shards?.most && shards,
     say({ view: { layout, keyCount, recent }, isRush }, { server, most, even, total, isHot }) {
-      const told = (text: string) => ({ ...calm(text, layout === 'ring' ? BY_HASH : BY_LETTER), isRoutine: isRush })
+      const told = (text: string) => calm(text, layout === 'ring' ? BY_HASH : BY_LETTER, { isRoutine: isRush })
       const keys = `${who(server?.id)} has ${server?.keys} of ${plural(keyCount, 'key')}`
       if (isRush)
         return told(isHot ? `${keys}, and far more than its share of the requests: a hot shard.` : 'No shard is hot.')
@@ -88,6 +88,6 @@ export const LOAD_CASES = [
     id: 'shards-layout',
     claim: true,
     when: ({ shards }) => shards,
-    say: ({ view: { layout }, isRush }) => ({ ...calm(LAYOUTS[layout]), isRoutine: isRush }),
+    say: ({ view: { layout }, isRush }) => calm(LAYOUTS[layout], null, { isRoutine: isRush }),
   }),
 ]
