@@ -23,7 +23,7 @@ import type { Metric } from './metrics.ts'
 import type { HuntHints } from './hunt.ts'
 import type { ProgramBox } from '../program/running.ts'
 import type { AnyWords, Rulebook } from '../rules/rulebook.ts'
-import type { Sentence } from '../narration/sentence.ts'
+import type { OutcomeWords, Sentence } from '../narration/sentence.ts'
 import type { ScriptReader } from './script-reader.ts'
 import type { SearchModel } from '../run/search-model.ts'
 import type { StartModel } from '../start/start-model.ts'
@@ -273,17 +273,7 @@ export interface LabBase<T extends LabTypes> {
   lane(world: World<T>, process: ProcessId): LaneStyle
   /** An operation in a few words: `x ← 5`. */
   operationText(what: T['operation']): string
-  /**
-   * An outcome in a word or two. The verdict is `open` if it is unknown whether the operation took effect.
-   * A comparison shows `headline` in large type, if `text` is only a detail.
-   */
-  outcomeText(outcome: T['outcome']): {
-    text: string
-    verdict: 'ok' | 'failed' | 'open'
-    /** Set if `text` would only repeat the request. */
-    isDone?: true
-    headline?: string
-  }
+  outcomeText(outcome: T['outcome']): OutcomeWords
   /** A message in a word or two, for its mark on the stage. */
   label(message: T['message']): string
   /** The data that a message carries, in a few letters, for its pill on the stage. Null for a routine message. */

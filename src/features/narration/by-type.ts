@@ -8,15 +8,18 @@ interface Typed {
 /** A table needs an entry for each type, unless it has a `default`. */
 type Table<Entries, Default> = Entries | (Partial<Entries> & { default: Default })
 
-type Entry<Value, Words> = Words | ((value: Value) => Words)
+type Entry<Value, Words, More extends unknown[]> = Words | ((value: Value, ...more: More) => Words)
 
-/** Makes a function that describes a message or an outcome, from a table with the words for each of its types. */
-export function byType<Value extends Typed, Words = string>(
-  table: Table<{ [Type in Value['type']]: Entry<Value & { type: Type }, Words> }, Entry<Value, Words>>,
-): (value: Value) => Words {
-  return (value) => {
+/**
+ * Makes a function that describes a message, an action or an outcome, from a table with the words for each of its
+ * types. `More` lists that function's further parameters.
+ */
+export function byType<Value extends Typed, Words = string, More extends unknown[] = []>(
+  table: Table<{ [Type in Value['type']]: Entry<Value & { type: Type }, Words, More> }, Entry<Value, Words, More>>,
+): (value: Value, ...more: More) => Words {
+  return (value, ...more) => {
     const entry = entryFor(table, value)
-    return (typeof entry === 'function' ? entry(value) : entry) as Words
+    return (typeof entry === 'function' ? entry(value, ...more) : entry) as Words
   }
 }
 

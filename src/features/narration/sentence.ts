@@ -30,6 +30,17 @@ export interface Sentence {
   details?: { readonly type: string }
 }
 
+/** An outcome in a word or two. */
+export interface OutcomeWords {
+  text: string
+  /** `open` if it is unknown whether the operation took effect. */
+  verdict: 'ok' | 'failed' | 'open'
+  /** Set if `text` would only repeat the request. */
+  isDone?: true
+  /** A comparison shows this in large type, if `text` is only a detail. */
+  headline?: string
+}
+
 export type Tone = 'plain' | 'good' | 'bad' | 'user'
 
 /** A sentence for the story of a run. `about` lists the processes that it mentions. */

@@ -1,4 +1,4 @@
-import { type Event, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import { type Event, linesByType, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
 import type { Payment } from '../protocol/block.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Strategy } from '../protocol/state.ts'
@@ -7,7 +7,7 @@ import type { Action, Chain, Note } from '../types.ts'
 
 export function story(event: Event<Chain>, world: World<Chain>): Sentence | null {
   if (event.type === 'noted') {
-    const told = walletSentence(event.process, event.note) ?? nodeSentence(event.process, event.note, world)
+    const told = tellNote(event.process, event.note, world)
     const brief = briefOf(event.process, event.note)
     return told && { ...told, details: { type: event.note.type }, ...(brief && { brief, isTurn: true }) }
   }
@@ -40,72 +40,44 @@ function briefOf(id: string, note: Note): string | false {
   return note.type === 'shipped' ? `${who(id)} shipped` : note.type === 'gaveUp' && `${id} gave up`
 }
 
-function walletSentence(id: string, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'confirmed':
-      return say(`${who(id)} sees ${plural(note.confirmations, 'confirmation')} of the payment`, [id])
-    case 'undone':
-      return say(
-        `${who(id)} sees a payment lose ${plural(note.had, 'confirmation')}: ${note.conflicted ? 'the heavier branch spends its coin' : 'it is back in the mempool'}`,
-        [id],
-        'bad',
-      )
-    case 'shipped':
-      return say(
-        `${who(id, 'The merchant')} ships to ${who(note.to)} after ${plural(note.confirmations, 'confirmation')}`,
-        [id, note.to],
-        'good',
-      )
-    case 'robbed':
-      return say(
-        `${who(id, 'The merchant')} has shipped and is not paid: ${who(note.by)} has the coin back`,
-        [id, note.by],
-        'bad',
-      )
-    default:
-      return null
-  }
-}
-
-function nodeSentence(id: string, note: Note, world: World<Chain>): Sentence | null {
-  switch (note.type) {
-    case 'mined':
-      return say(
-        `${id} finds block ${note.height}${note.nonce === null ? '' : ` with nonce ${note.nonce}`}${note.secret ? ' and keeps it secret' : ''}`,
-        [id],
-      )
-    case 'rejected':
-      return say(`${id} rejects block ${note.height}: ${note.why}`, [id], 'bad')
-    case 'reorganised':
-      return say(`${id} reorganises: it leaves ${plural(note.left, 'block')} for another branch of ${note.joined}`, [
-        id,
-      ])
-    case 'retargeted':
-      return say(
-        `Block ${note.height} begins a window of ${world.config.window}: the difficulty is multiplied by ${note.factor.toFixed(2)}`,
-        [id],
-      )
-    case 'published':
-      return say(`${id} publishes ${plural(note.blocks, 'secret block')}`, [id])
-    case 'gaveUp':
-      return say(`${id} gives up, and loses the rewards of ${plural(note.blocks, 'secret block')}`, [id], 'good')
-    case 'replaced':
-      return say(`${id} replaces a payment with one that spends the same coin for a higher fee`, [id], 'bad')
-    case 'edited': {
-      const deed =
-        note.hashes === 0
-          ? `changes block ${note.height}`
-          : `mines block ${note.height} again with ${plural(note.hashes, 'hash', 'hashes')}`
-      return say(
-        `${id} ${deed}: ${plural(note.broken, 'block')} of its copy ${note.broken === 1 ? 'misses' : 'miss'} the target`,
-        [id],
-        note.broken > 0 ? 'bad' : 'good',
-      )
-    }
-    default:
-      return null
-  }
-}
+const tellNote = linesByType<Chain>({
+  confirmed: (id, { confirmations }) => `${who(id)} sees ${plural(confirmations, 'confirmation')} of the payment`,
+  undone: (id, { had, conflicted }) =>
+    say(
+      `${who(id)} sees a payment lose ${plural(had, 'confirmation')}: ${conflicted ? 'the heavier branch spends its coin' : 'it is back in the mempool'}`,
+      [id],
+      'bad',
+    ),
+  shipped: (id, { to, confirmations }) =>
+    say(
+      `${who(id, 'The merchant')} ships to ${who(to)} after ${plural(confirmations, 'confirmation')}`,
+      [id, to],
+      'good',
+    ),
+  robbed: (id, { by }) =>
+    say(`${who(id, 'The merchant')} has shipped and is not paid: ${who(by)} has the coin back`, [id, by], 'bad'),
+  mined: (id, { height, nonce, secret }) =>
+    `${id} finds block ${height}${nonce === null ? '' : ` with nonce ${nonce}`}${secret ? ' and keeps it secret' : ''}`,
+  rejected: (id, { height, why }) => say(`${id} rejects block ${height}: ${why}`, [id], 'bad'),
+  reorganised: (id, { left, joined }) =>
+    `${id} reorganises: it leaves ${plural(left, 'block')} for another branch of ${joined}`,
+  retargeted: (_, { height, factor }, world) =>
+    `Block ${height} begins a window of ${world.config.window}: the difficulty is multiplied by ${factor.toFixed(2)}`,
+  published: (id, { blocks }) => `${id} publishes ${plural(blocks, 'secret block')}`,
+  gaveUp: (id, { blocks }) =>
+    say(`${id} gives up, and loses the rewards of ${plural(blocks, 'secret block')}`, [id], 'good'),
+  replaced: (id) => say(`${id} replaces a payment with one that spends the same coin for a higher fee`, [id], 'bad'),
+  edited: (id, { hashes, height, broken }) => {
+    const deed =
+      hashes === 0 ? `changes block ${height}` : `mines block ${height} again with ${plural(hashes, 'hash', 'hashes')}`
+    return say(
+      `${id} ${deed}: ${plural(broken, 'block')} of its copy ${broken === 1 ? 'misses' : 'miss'} the target`,
+      [id],
+      broken > 0 ? 'bad' : 'good',
+    )
+  },
+  default: null,
+})
 
 export const STRATEGY_TEXT: Record<Strategy, string> = {
   honest: 'mine honestly',

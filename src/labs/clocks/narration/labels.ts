@@ -1,4 +1,4 @@
-import { capitalize, formatDuration, onPage, type Micros, MS } from '../../../kit/index.ts'
+import { byType, capitalize, formatDuration, type Micros, MS, onPage, type OutcomeWords } from '../../../kit/index.ts'
 import type { ClocksConfig } from '../protocol/config.ts'
 import type { Stamps, Version } from '../protocol/conflicts.ts'
 import { DINNER } from '../protocol/dinner.ts'
@@ -23,20 +23,13 @@ export function operationText(what: Operation): string {
 }
 
 /** An outcome in a word or two. */
-export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open'; isDone?: true } {
-  switch (outcome.type) {
-    case 'decided':
-      return { text: `decided ${outcome.version.value}`, verdict: 'ok', isDone: true }
-    case 'heard':
-      return { text: `heard by ${capitalize(outcome.by)}`, verdict: 'ok' }
-    case 'refused':
-      return { text: `refused by ${capitalize(outcome.by)}`, verdict: 'failed' }
-    case 'held':
-      return { text: valuesText(outcome.versions), verdict: 'ok' }
-    case 'unknown':
-      return { text: 'unknown', verdict: 'open' }
-  }
-}
+export const outcomeText = byType<Outcome, OutcomeWords>({
+  decided: ({ version }) => ({ text: `decided ${version.value}`, verdict: 'ok', isDone: true }),
+  heard: ({ by }) => ({ text: `heard by ${capitalize(by)}`, verdict: 'ok' }),
+  refused: ({ by }) => ({ text: `refused by ${capitalize(by)}`, verdict: 'failed' }),
+  held: ({ versions }) => ({ text: valuesText(versions), verdict: 'ok' }),
+  unknown: { text: 'unknown', verdict: 'open' },
+})
 
 /** A friend's name, or whose client it is. */
 export function nameOf(
@@ -96,25 +89,18 @@ function stampText({ wall, lamport, hybrid }: Stamps, stamp: ClocksConfig['stamp
 }
 
 /** A word or two for the mark on the stage. */
-export function label(message: Message): string {
-  switch (message.type) {
-    case 'Note':
-      if (message.key === STAMPS_ONLY) return `L = ${message.lamport}`
-      return message.versions.map(({ value }) => value).join(', ') || 'nothing'
-    case 'Heard':
-      return 'heard'
-    case 'Refused':
-      return 'refused'
-    case 'Ask':
-      return requestText(message.what)
-    case 'Answer':
-      return 'answer'
-    case 'TimeRequest':
-      return 'what time?'
-    case 'TimeReply':
-      return 'time'
-  }
-}
+export const label = byType<Message>({
+  Note: ({ key, lamport, versions }) => {
+    if (key === STAMPS_ONLY) return `L = ${lamport}`
+    return versions.map(({ value }) => value).join(', ') || 'nothing'
+  },
+  Heard: 'heard',
+  Refused: 'refused',
+  Ask: ({ what }) => requestText(what),
+  Answer: 'answer',
+  TimeRequest: 'what time?',
+  TimeReply: 'time',
+})
 
 function requestText(what: Request): string {
   switch (what.type) {

@@ -1,4 +1,14 @@
-import { type Event, formatDuration, onPage, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  type Event,
+  formatDuration,
+  linesByType,
+  onPage,
+  say,
+  type Sentence,
+  turn,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import { writtenAt } from '../checks/saved-decisions.ts'
 import { DINNER } from '../protocol/dinner.ts'
 import type { Message } from '../protocol/messages.ts'
@@ -49,41 +59,30 @@ function tell(event: Event<Clocks>, world: World<Clocks>): Sentence | null {
   }
 }
 
-function tellNote(id: string, note: Note, world: World<Clocks>): Sentence | null {
-  switch (note.type) {
-    case 'decided':
-      return tellDecided(id, note)
-    case 'told':
-      return say(`${who(id)} tells ${who(note.to)}: ${note.values.join(' or ') || 'nothing'}`, [id, note.to])
-    case 'heard':
-      return tellHeard(id, note)
-    case 'overruled': {
-      if (world.config.commitWait && writtenAt(note.lost, world) < writtenAt(note.by, world))
-        return say(`${who(id)} keeps ${note.by.value}, which was written after ${note.lost.value}`, [id])
-      const loss = say(lossText(note.lost, note.by, world.config.stamp), [id, note.lost.writer], 'bad')
-      return { ...loss, brief: `${who(id)} dropped ${note.lost.value}`, isTurn: true }
-    }
-    case 'refused': {
-      const ahead = formatDuration(roughly(note.ahead))
-      const text = `${who(id)} refuses a message from ${who(note.from)}: its timestamp is ${ahead} ahead`
-      return { ...say(text, [id, note.from], 'bad'), fact: FACT.refused, brief: `${who(id)} refused it`, isTurn: true }
-    }
-    case 'corrected':
-      return Math.abs(note.by) < 10_000 ? null : tellCorrected(id, note)
-    case 'distrusts':
-      return say(
-        `${who(id)} ignores ${who(note.server)}: compared with the majority, it is ${aheadText(note.off)}`,
-        [id, note.server],
-        'good',
-      )
-    case 'noMajority':
-      return say(`${who(id)} leaves the watch alone: ${note.sources} time servers do not agree`, [id], 'bad')
-    case 'sampled':
-      return world.config.sync !== 'single' && isTooDistant(note.distance, world) ? tellTooDistant(id, note) : null
-    case 'answered':
-      return null
-  }
-}
+const tellNote = linesByType<Clocks>({
+  decided: tellDecided,
+  told: (id, { to, values }) => say(`${who(id)} tells ${who(to)}: ${values.join(' or ') || 'nothing'}`, [id, to]),
+  heard: tellHeard,
+  overruled: (id, { lost, by }, world) => {
+    if (world.config.commitWait && writtenAt(lost, world) < writtenAt(by, world))
+      return `${who(id)} keeps ${by.value}, which was written after ${lost.value}`
+    const loss = say(lossText(lost, by, world.config.stamp), [id, lost.writer], 'bad')
+    return turn(`${who(id)} dropped ${lost.value}`, loss)
+  },
+  refused: (id, note) => {
+    const ahead = formatDuration(roughly(note.ahead))
+    const text = `${who(id)} refuses a message from ${who(note.from)}: its timestamp is ${ahead} ahead`
+    return { ...turn(`${who(id)} refused it`, say(text, [id, note.from], 'bad')), fact: FACT.refused }
+  },
+  corrected: (id, note) => (Math.abs(note.by) < 10_000 ? null : tellCorrected(id, note)),
+  distrusts: (id, { server, off }) =>
+    say(`${who(id)} ignores ${who(server)}: compared with the majority, it is ${aheadText(off)}`, [id, server], 'good'),
+  noMajority: (id, { sources }) =>
+    say(`${who(id)} leaves the watch alone: ${sources} time servers do not agree`, [id], 'bad'),
+  sampled: (id, note, world) =>
+    world.config.sync !== 'single' && isTooDistant(note.distance, world) ? tellTooDistant(id, note) : null,
+  answered: null,
+})
 
 function tellTooDistant(id: string, { server, sample }: Extract<Note, { type: 'sampled' }>): Sentence {
   const trip = formatDuration(roughly(sample.delay))
@@ -109,7 +108,7 @@ function tellHeard(id: string, { from, holds, isNew }: Extract<Note, { type: 'he
   if (holds.length > 1 && isNew) {
     const values = holds.join(' and ')
     const text = `${who(id)} now holds ${holds.length} plans: ${values} are concurrent`
-    return { ...say(text, [id, from], 'good'), brief: `${who(id)} got a concurrent plan`, isTurn: true }
+    return turn(`${who(id)} got a concurrent plan`, say(text, [id, from], 'good'))
   }
   const text = isNew ? `now plans ${holds.join(' or ')}` : `keeps ${holds.join(' or ')}`
   const brief = `${who(id)} ${isNew ? 'took over' : 'kept'} ${holds.join(' and ')}`
@@ -120,7 +119,7 @@ function tellCorrected(id: string, { by, atOnce }: Extract<Note, { type: 'correc
   const far = formatDuration(roughly(Math.abs(by)))
   const way = by > 0 ? 'forward' : 'back'
   const text = `${who(id)} sets the watch ${far} ${way}${atOnce ? '' : ', gradually'}`
-  return { ...say(text, [id], 'good'), brief: `${who(id)} set the clock ${far} ${way}`, isTurn: true }
+  return turn(`${who(id)} set the clock ${far} ${way}`, say(text, [id], 'good'))
 }
 
 /** Clients only carry the user's requests, so the story leaves out their routine answers. */

@@ -2,6 +2,7 @@ import {
   type Event,
   formatDuration,
   instantAt,
+  linesByType,
   listOf,
   plural,
   say,
@@ -68,84 +69,79 @@ export function story(event: Event<Flow>, world: World<Flow>): Sentence | null {
   const id = 'process' in event ? (event.process ?? '') : ''
   if (event.type === 'completed') return say(`${who(id)} gets the answer: ${outcomeText(event.outcome).text}`, [id])
   if (event.type !== 'noted') return null
-  const told = jobStory(id, event.note, world) ?? failureStory(id, event.note) ?? streamStory(id, event.note, world)
+  const told = tellNote(id, event.note, world)
   const details = factOf(event.note, world)
   return told && details ? { ...told, details } : told
 }
 
-function jobStory(id: string, note: Note, world: World<Flow>): Sentence | null {
-  switch (note.type) {
-    case 'submitted': {
-      const skips = note.skipped > 0 ? `, and skips ${plural(note.skipped, 'map')} whose files still exist` : ''
-      return say(`${id} starts job ${note.job} with ${plural(note.stages, 'stage')}${skips}`, [id])
-    }
-    case 'started':
-      if (note.backup) return say(`${note.worker} runs a backup copy of ${taskName(note)}`, [note.worker])
-      return note.again ? say(`${note.worker} runs ${taskName(note)} again`, [note.worker]) : null
-    case 'read':
-      if (note.holder !== undefined)
-        return say(`${id} fetches partition ${note.part + 1} from the cache of ${note.holder}`, [id, note.holder])
-      return note.from === 'network' ? say(`${id} reads block ${note.part + 1} over the network`, [id]) : null
-    case 'outputLost':
-      return say(
-        `${id} writes off ${note.worker}’s disk, so its finished ${listOf(note.tasks.map(taskName), { max: 4 })} must run again`,
-        [note.worker],
-        'bad',
-      )
-    case 'workerLost':
-      return say(`${id} has no heartbeat from ${note.worker} and gives it up`, [id, note.worker])
-    case 'nodeDead':
-      return say(`The name node declares ${note.worker} dead, and copies its blocks`, [id, note.worker])
-    case 'jobDone': {
-      if (!isBatch(world.config)) return null
-      const list = note.commonest.length > 0 ? `: ${ranking(world)}` : ''
-      const did = isWordCount(world.config) ? `counted ${plural(note.words, 'word')}` : 'finished'
-      return say(`Job ${note.job} ${did} in ${formatDuration(note.took)}${list}`, [id], 'good')
-    }
-    default:
-      return null
-  }
-}
+const tellNote = linesByType<Flow>({
+  submitted: (id, { skipped, job, stages }) => {
+    const skips = skipped > 0 ? `, and skips ${plural(skipped, 'map')} whose files still exist` : ''
+    return `${id} starts job ${job} with ${plural(stages, 'stage')}${skips}`
+  },
+  started: (_, note) => {
+    if (note.backup) return say(`${note.worker} runs a backup copy of ${taskName(note)}`, [note.worker])
+    return note.again ? say(`${note.worker} runs ${taskName(note)} again`, [note.worker]) : null
+  },
+  read: (id, { holder, part, from }) => {
+    if (holder !== undefined)
+      return say(`${id} fetches partition ${part + 1} from the cache of ${holder}`, [id, holder])
+    return from === 'network' ? `${id} reads block ${part + 1} over the network` : null
+  },
+  outputLost: (id, { worker, tasks }) =>
+    say(
+      `${id} writes off ${worker}’s disk, so its finished ${listOf(tasks.map(taskName), { max: 4 })} must run again`,
+      [worker],
+      'bad',
+    ),
+  workerLost: (id, { worker }) => say(`${id} has no heartbeat from ${worker} and gives it up`, [id, worker]),
+  nodeDead: (id, { worker }) => say(`The name node declares ${worker} dead, and copies its blocks`, [id, worker]),
+  jobDone: (id, { commonest, words, job, took }, world) => {
+    if (!isBatch(world.config)) return null
+    const list = commonest.length > 0 ? `: ${ranking(world)}` : ''
+    const did = isWordCount(world.config) ? `counted ${plural(words, 'word')}` : 'finished'
+    return say(`Job ${job} ${did} in ${formatDuration(took)}${list}`, [id], 'good')
+  },
+  taskFailed: (id, note) => {
+    const cause = `${taskName(note)} ${FAILURES[note.stuck ?? 'exception']}`
+    if (!note.failsJob) return say(`On ${note.worker}, ${cause}`, [note.worker], note.stuck ? 'bad' : 'plain')
+    const last = note.stuck ? `. On ${note.worker}, it ${FAILURES[note.stuck]}` : ''
+    return say(`The job fails, because ${taskName(note)} has failed ${plural(note.times, 'time')}${last}`, [id], 'bad')
+  },
+  writeFailed: (_, { part, worker, node }) =>
+    say(`Reducer ${part} on ${worker} cannot store its output on ${node}, and leaves that node out`, [worker, node]),
+  blockLost: (id, { block }) =>
+    say(`The job fails, because the name node knows no replica of block ${block + 1}`, [id], 'bad'),
+  blockMissing: (id, { block }) => say(`No live worker has block ${block + 1}, so the job waits for one`, [id], 'bad'),
+  diskEmpty: (id) =>
+    say(`${id} cannot start: the list of files and the assignments were on its wiped disk`, [id], 'bad'),
+  written: (_, { part, pipeline }) => say(`The output of reducer ${part} is stored on ${listOf(pipeline)}`, pipeline),
+  restarted: (id) => say(`The supervisor on ${id} restarts its worker process`, [id], 'good'),
+  cleared: (id, { task }) => `On ${id}, count ${task} clears its memory`,
+  moved: (_, { task, from, to }) => say(`Nimbus moves ${task} from ${from} to ${to}`, [from, to]),
+  replayed: (id, { line, failed }) =>
+    say(
+      `Line ${line + 1} ${failed ? 'has a failed tuple' : 'was not fully acked in time'}, so the spout replays all its words`,
+      [id],
+      'bad',
+    ),
+  streamDone: (id, _note, world) => {
+    if (world.config.system === 'lambda') return null
+    const counts = resultIn(world)
+    const truth = totalOf(corpusOf(world).truth)
+    const text = `Counted ${totalOf(counts)} words, and the text has ${truth}: ${ranking(world)}`
+    return say(text, [id], totalOf(counts) === truth ? 'good' : 'bad')
+  },
+  viewLoaded: (id, { lines }, world) =>
+    say(`A new batch view covers ${plural(lines, 'line')}: ${ranking(world)}`, [id], 'good'),
+  default: null,
+})
 
 const FAILURES = {
   exception: 'throws an exception',
   fetch: 'gives up after too many failed fetches',
   read: 'gives up, because no replica of its block answers',
   silence: 'is given up, because the worker does not confirm that it runs',
-}
-
-function failureStory(id: string, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'taskFailed': {
-      const cause = `${taskName(note)} ${FAILURES[note.stuck ?? 'exception']}`
-      if (!note.failsJob) return say(`On ${note.worker}, ${cause}`, [note.worker], note.stuck ? 'bad' : 'plain')
-      const last = note.stuck ? `. On ${note.worker}, it ${FAILURES[note.stuck]}` : ''
-      return say(
-        `The job fails, because ${taskName(note)} has failed ${plural(note.times, 'time')}${last}`,
-        [id],
-        'bad',
-      )
-    }
-    case 'writeFailed':
-      return say(
-        `Reducer ${note.part} on ${note.worker} cannot store its output on ${note.node}, and leaves that node out`,
-        [note.worker, note.node],
-      )
-    case 'blockLost':
-      return say(`The job fails, because the name node knows no replica of block ${note.block + 1}`, [id], 'bad')
-    case 'blockMissing':
-      return say(`No live worker has block ${note.block + 1}, so the job waits for one`, [id], 'bad')
-    case 'diskEmpty':
-      return say(`${id} cannot start: the list of files and the assignments were on its wiped disk`, [id], 'bad')
-    case 'written':
-      return say(`The output of reducer ${note.part} is stored on ${listOf(note.pipeline)}`, note.pipeline)
-    case 'restarted':
-      return say(`The supervisor on ${id} restarts its worker process`, [id], 'good')
-    case 'cleared':
-      return say(`On ${id}, count ${note.task} clears its memory`, [id])
-    default:
-      return null
-  }
 }
 
 export function actionText(action: Action, id: string): string {
@@ -155,30 +151,6 @@ export function actionText(action: Action, id: string): string {
   if (action.type === 'replay') return 'let the oldest open line time out'
   if (action.type === 'clear') return 'ordered all count tasks to clear'
   return action.type === 'killWorker' ? `crashed the worker process on ${id}` : `made ${id} fail its next tuple`
-}
-
-function streamStory(id: string, note: Note, world: World<Flow>): Sentence | null {
-  switch (note.type) {
-    case 'moved':
-      return say(`Nimbus moves ${note.task} from ${note.from} to ${note.to}`, [note.from, note.to])
-    case 'replayed':
-      return say(
-        `Line ${note.line + 1} ${note.failed ? 'has a failed tuple' : 'was not fully acked in time'}, so the spout replays all its words`,
-        [id],
-        'bad',
-      )
-    case 'streamDone': {
-      if (world.config.system === 'lambda') return null
-      const counts = resultIn(world)
-      const truth = totalOf(corpusOf(world).truth)
-      const text = `Counted ${totalOf(counts)} words, and the text has ${truth}: ${ranking(world)}`
-      return say(text, [id], totalOf(counts) === truth ? 'good' : 'bad')
-    }
-    case 'viewLoaded':
-      return say(`A new batch view covers ${plural(note.lines, 'line')}: ${ranking(world)}`, [id], 'good')
-    default:
-      return null
-  }
 }
 
 export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'open' } {

@@ -1,6 +1,7 @@
 import {
   type Event,
   type LaneStyle,
+  linesByType,
   listOf,
   plural,
   type ProcessId,
@@ -39,17 +40,16 @@ export function story(event: Event<Discovery>, world: World<Discovery>): Sentenc
     return note.to === 0
       ? say('The clean-up deletes the zone’s plan: no address is left.', [id], 'bad')
       : say(`The zone now serves plan ${note.to}.`, [id])
-  const text = plainText(note, id)
+  const line = tellNote(id, note, world)
   const isUsed = world.config.lookup !== 'hardcoded' && world.config.lookup !== 'balancer'
   const brief = (isUsed || note.type === 'ejected') && briefOf(note, id)
-  return text === null
-    ? null
-    : {
-        ...say(text, [id]),
-        ...(brief && { brief }),
-        ...(isUsed && note.type === 'elected' && { fact: FACT.elected }),
-        isRoutine: note.type === 'failed' || note.type === 'fullSync',
-      }
+  if (line === null) return null
+  return {
+    ...line,
+    ...(brief && { brief }),
+    ...(isUsed && note.type === 'elected' && { fact: FACT.elected }),
+    isRoutine: note.type === 'failed' || note.type === 'fullSync',
+  }
 }
 
 function briefOf(note: Note, id: ProcessId): string | false {
@@ -107,49 +107,36 @@ function listStory(
   )
 }
 
-function plainText(note: Note, id: ProcessId): string | null {
-  switch (note.type) {
-    case 'elected':
-      // Every run begins with the first election, also where no registry is drawn.
-      return note.term > 1 ? `${who(id)} now leads the registry.` : null
-    case 'listed':
-      return `The catalogue lists ${note.row.id} at ${note.row.address}, as ${note.row.status}.`
-    case 'removed':
-      return `The catalogue removes ${note.row.address}.`
-    case 'status':
-      return `The catalogue marks ${note.row.address} as ${note.status}.`
-    case 'machineLost':
-      return `Machine ${note.machine} has been silent, so the leader marks it as lost.`
-    case 'restored':
-      return `A snapshot is restored, and foo’s index goes from ${note.from} to ${note.to}.`
-    case 'revoking':
-      return `The lease of ${note.lease} is revoked.`
-    case 'preserving':
-      return `Self-preservation: only ${note.renewals} renewals in a minute, and eviction needs more than ${note.threshold}.`
-    case 'health':
-      return `The agent on ${who(id)} now calls its instance ${note.status}.`
-    case 'fullSync':
-      return `The agent on ${who(id)} starts a full sync.`
-    case 'installed':
-      return `${who(id)} was too far behind, and installs the leader’s snapshot of ${plural(note.length, 'entry', 'entries')}.`
-    case 'limited':
-      return `${who(id)} has reached the rate limit, and watches again in ${(note.wait / SECOND).toFixed(1)} s.`
-    case 'keys':
-      return note.reread
-        ? `${who(id)} has missed compacted events, and reads all keys again.`
-        : `${who(id)} learns that ${listOf(note.events.map(({ key, value }) => `${key} is ${value ?? 'deleted'}`))}.`
-    case 'stopped':
-      return `${who(id)} at ${note.address} dies.`
-    case 'started':
-      return `A new ${who(id)} starts at ${note.address}.`
-    case 'failed':
-      return `${who(id)}’s request${note.address === null ? '' : ` to ${note.address}`} fails: ${RESULT_TEXT[note.result]}.`
-    case 'ejected':
-      return `${who(id)} ejects ${note.address} after five errors in a row.`
-    default:
-      return null
-  }
-}
+const tellNote = linesByType<Discovery>({
+  elected: (id, { term }) => {
+    // Every run begins with the first election, also where no registry is drawn.
+    return term > 1 ? `${who(id)} now leads the registry.` : null
+  },
+  listed: (_, { row }) => `The catalogue lists ${row.id} at ${row.address}, as ${row.status}.`,
+  removed: (_, { row }) => `The catalogue removes ${row.address}.`,
+  status: (_, { row, status }) => `The catalogue marks ${row.address} as ${status}.`,
+  machineLost: (_, { machine }) => `Machine ${machine} has been silent, so the leader marks it as lost.`,
+  restored: (_, { from, to }) => `A snapshot is restored, and foo’s index goes from ${from} to ${to}.`,
+  revoking: (_, { lease }) => `The lease of ${lease} is revoked.`,
+  preserving: (_, { renewals, threshold }) =>
+    `Self-preservation: only ${renewals} renewals in a minute, and eviction needs more than ${threshold}.`,
+  health: (id, { status }) => `The agent on ${who(id)} now calls its instance ${status}.`,
+  fullSync: (id) => `The agent on ${who(id)} starts a full sync.`,
+  installed: (id, { length }) =>
+    `${who(id)} was too far behind, and installs the leader’s snapshot of ${plural(length, 'entry', 'entries')}.`,
+  limited: (id, { wait }) =>
+    `${who(id)} has reached the rate limit, and watches again in ${(wait / SECOND).toFixed(1)} s.`,
+  keys: (id, { reread, events }) =>
+    reread
+      ? `${who(id)} has missed compacted events, and reads all keys again.`
+      : `${who(id)} learns that ${listOf(events.map(({ key, value }) => `${key} is ${value ?? 'deleted'}`))}.`,
+  stopped: (id, { address }) => `${who(id)} at ${address} dies.`,
+  started: (id, { address }) => `A new ${who(id)} starts at ${address}.`,
+  failed: (id, { address, result }) =>
+    `${who(id)}’s request${address === null ? '' : ` to ${address}`} fails: ${RESULT_TEXT[result]}.`,
+  ejected: (id, { address }) => `${who(id)} ejects ${address} after five errors in a row.`,
+  default: null,
+})
 
 export function actionText(action: Action, id: ProcessId): string {
   if (action.type === 'behave') return `made ${who(id)} ${action.as}`

@@ -1,5 +1,6 @@
 import {
   type Event,
+  linesByType,
   names,
   type ProcessId,
   say,
@@ -21,7 +22,7 @@ export const actionText = ({ type }: Election['action'], id: ProcessId): string 
 export function story(event: Event<Election>, world: World<Election>): Sentence | null {
   if (event.type === 'noted') {
     const { process: id, note } = event
-    const sentence = electionSentence(id, note, world) ?? lockSentence(id, note)
+    const sentence = tellNote(id, note, world)
     return sentence && { ...sentence, ...briefOf(id, note), details: note }
   }
   if (event.type === 'invoked') return say(`${who(event.process)} asks: ${operationText(event.what)}`, [event.process])
@@ -50,31 +51,30 @@ const TRIGGERS: Record<Trigger, string> = {
   noResult: 'has heard of no winner, and starts again',
 }
 
-function electionSentence(id: ProcessId, note: Note, world: World<Election>): Sentence | null {
-  switch (note.type) {
-    case 'started':
-      return say(`${id} ${TRIGGERS[note.trigger]}`, [id])
-    case 'compared':
-      if (note.did === 'forwarded') return say(`${id} forwards the id ${note.id}`, [id])
-      if (note.did === 'replaced')
-        return say(`${id} replaces the id ${note.id} with its higher ${candidateId(id, world.config)}`, [id])
-      return say(`${id} drops the id ${note.id}: it has already sent a higher one`, [id])
-    case 'skipped':
-      return say(`${id} cannot reach ${note.server}, and skips it`, [id, note.server])
-    case 'outranked':
-      return say(`${id} gets “ok” from ${note.by}, and waits for the winner`, [id, note.by])
-    case 'won':
-      return victory(id, world)
-    case 'follows':
-      return say(`${id} ${note.wasLeading ? 'steps down and ' : ''}follows ${note.leader}`, [id, note.leader])
-    case 'saved':
-      return say(`${id} saves ${writeText(note.key, note.value)}`, [id])
-    case 'copied':
-      return say(`${id} replaces its data with ${note.from}’s`, [id, note.from])
-    default:
-      return null
-  }
-}
+const tellNote = linesByType<Election>({
+  started: (id, { trigger }) => `${id} ${TRIGGERS[trigger]}`,
+  compared: (id, note, world) => {
+    if (note.did === 'forwarded') return `${id} forwards the id ${note.id}`
+    if (note.did === 'replaced')
+      return `${id} replaces the id ${note.id} with its higher ${candidateId(id, world.config)}`
+    return `${id} drops the id ${note.id}: it has already sent a higher one`
+  },
+  skipped: (id, { server }) => say(`${id} cannot reach ${server}, and skips it`, [id, server]),
+  outranked: (id, { by }) => say(`${id} gets “ok” from ${by}, and waits for the winner`, [id, by]),
+  won: (id, _note, world) => victory(id, world),
+  follows: (id, { wasLeading, leader }) =>
+    say(`${id} ${wasLeading ? 'steps down and ' : ''}follows ${leader}`, [id, leader]),
+  saved: (id, { key, value }) => `${id} saves ${writeText(key, value)}`,
+  copied: (id, { from }) => say(`${id} replaces its data with ${from}’s`, [id, from]),
+  requested: (id, { stamp }) => `${id} asks for the lock${stamp > 0 ? `, with timestamp ${stamp}` : ''}`,
+  deferred: (id, { to, isInside }) =>
+    say(`${id} defers its reply to ${to}: ${isInside ? 'it is inside' : 'its own request comes first'}`, [id, to]),
+  queued: (id, { server, behind }) => say(`${id} queues ${server}: ${behind} has the lock`, [id, server, behind]),
+  entered: (id) => say(`${id} enters the critical section`, [id], 'good'),
+  left: (id) => `${id} leaves the critical section`,
+  madeToken: (id) => say(`${id} has waited long for the token, and makes a new one`, [id], 'bad'),
+  default: null,
+})
 
 function victory(id: ProcessId, world: World<Election>): Sentence {
   const rivals = leadersIn(world).filter((other) => other !== id)
@@ -87,26 +87,4 @@ function victory(id: ProcessId, world: World<Election>): Sentence {
     [id, ...rivals],
     'bad',
   )
-}
-
-function lockSentence(id: ProcessId, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'requested':
-      return say(`${id} asks for the lock${note.stamp > 0 ? `, with timestamp ${note.stamp}` : ''}`, [id])
-    case 'deferred':
-      return say(
-        `${id} defers its reply to ${note.to}: ${note.isInside ? 'it is inside' : 'its own request comes first'}`,
-        [id, note.to],
-      )
-    case 'queued':
-      return say(`${id} queues ${note.server}: ${note.behind} has the lock`, [id, note.server, note.behind])
-    case 'entered':
-      return say(`${id} enters the critical section`, [id], 'good')
-    case 'left':
-      return say(`${id} leaves the critical section`, [id])
-    case 'madeToken':
-      return say(`${id} has waited long for the token, and makes a new one`, [id], 'bad')
-    default:
-      return null
-  }
 }

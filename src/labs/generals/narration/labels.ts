@@ -1,4 +1,4 @@
-import { castOf } from '../../../kit/index.ts'
+import { byType, castOf } from '../../../kit/index.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import { digestOf, operationText } from '../protocol/pbft/messages.ts'
@@ -11,64 +11,40 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 }
 
 /** A word or two for the mark on the stage. */
-export function label(message: Message): string {
-  switch (message.type) {
-    case 'Word':
-      return message.n === 1 ? 'attack at dawn' : `answer ${message.n - 1}`
-    case 'Report':
-      return message.status
-    case 'Heard':
-      return `${message.about} ${message.status}`
-    case 'Say':
-    case 'Signed':
-      return message.value
-    case 'Request':
-      return operationText(message.request.operation)
-    case 'PrePrepare':
-      return `${message.number}: ${short(message.digest)}`
-    case 'Prepare':
-    case 'Commit':
-      return `${message.type} ${message.number}`
-    case 'Reply':
-      return message.result
-    case 'ViewChange':
-    case 'NewView':
-      return `${message.type} ${message.view}`
-    default:
-      return message.type
-  }
-}
+export const label = byType<Message>({
+  Word: ({ n }) => (n === 1 ? 'attack at dawn' : `answer ${n - 1}`),
+  Report: ({ status }) => status,
+  Heard: ({ about, status }) => `${about} ${status}`,
+  Say: ({ value }) => value,
+  Signed: ({ value }) => value,
+  Request: ({ request }) => operationText(request.operation),
+  PrePrepare: ({ number, digest }) => `${number}: ${short(digest)}`,
+  Prepare: (message) => `${message.type} ${message.number}`,
+  Commit: (message) => `${message.type} ${message.number}`,
+  Reply: ({ result }) => result,
+  ViewChange: (message) => `${message.type} ${message.view}`,
+  NewView: (message) => `${message.type} ${message.view}`,
+  default: (message) => message.type,
+})
 
 /** What a message says, for its pill. Null for a routine message. */
-export function payload(message: Message): string | null {
-  switch (message.type) {
-    case 'Word':
-      return `${message.n}. ${letterText(message.n)}`
-    case 'Report':
-      return message.status === 'ok' ? null : message.status
-    case 'Heard':
-    case 'Checkpoint':
-      return null
-    case 'Signed':
-      return `${message.value} · ${message.signatures.map((signature) => signature.split(':')[0]).join(' ')}`
-    case 'PrePrepare':
-    case 'Prepare':
-    case 'Commit':
-      return short(message.digest)
-    case 'ViewChange':
-      return `View ${message.view}?`
-    case 'NewView':
-      return `New view ${message.view}`
-    case 'Ask':
-    case 'Deed':
-      return 'job'
-    case 'Done':
-    case 'Answer':
-      return 'done'
-    default:
-      return label(message)
-  }
-}
+export const payload = byType<Message, string | null>({
+  Word: ({ n }) => `${n}. ${letterText(n)}`,
+  Report: ({ status }) => (status === 'ok' ? null : status),
+  Heard: null,
+  Checkpoint: null,
+  Signed: ({ value, signatures }) => `${value} · ${signatures.map((signature) => signature.split(':')[0]).join(' ')}`,
+  PrePrepare: ({ digest }) => short(digest),
+  Prepare: ({ digest }) => short(digest),
+  Commit: ({ digest }) => short(digest),
+  ViewChange: ({ view }) => `View ${view}?`,
+  NewView: ({ view }) => `New view ${view}`,
+  Ask: 'job',
+  Deed: 'job',
+  Done: 'done',
+  Answer: 'done',
+  default: (message) => label(message),
+})
 
 /** The n-th message of the two generals. */
 export const letterText = (n: number): string => ['Attack at dawn', 'Agreed'][n - 1] ?? 'Confirmed'

@@ -1,4 +1,14 @@
-import { type Event, formatDuration, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  type Event,
+  formatDuration,
+  linesByType,
+  type ProcessId,
+  say,
+  type Sentence,
+  turn,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import { isTraitor } from '../checks/guarantee.ts'
 import type { Message } from '../protocol/messages.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -40,9 +50,6 @@ export function story(event: Event<Generals>, world: World<Generals>): Sentence 
   }
 }
 
-/** An event that the chain below the headline tells. */
-const turn = (sentence: Sentence, brief: string): Sentence => ({ ...sentence, brief, isTurn: true })
-
 /** Of PBFT's votes, only the one that completes a quorum matters. Heartbeats never do. */
 export function arrival(message: Message, from: ProcessId, to: ProcessId, world: World<Generals>): string | null {
   const state = serverState(world, to)
@@ -59,50 +66,32 @@ export function arrival(message: Message, from: ProcessId, to: ProcessId, world:
 
 const asked = (what: Operation): string => (what.type === 'deed' ? `run a job on ${who('A2')}` : operationText(what))
 
-function tell(id: ProcessId, note: Note, world: World<Generals>): Sentence | null {
-  switch (note.type) {
-    case 'turned':
-      return say(`${who(id)} ${note.plan === 'honest' ? '' : 'is a traitor: it '}${HOW[note.plan]}`, [id])
-    case 'lied':
-      return say(`${who(id)} lies to ${who(note.to)}: the order is “${note.value}”`, [id, note.to])
-    case 'dawned':
-      return turn(say(dawned(id, note), [id]), `${who(id)} ${note.attacks ? 'attacked' : 'stayed'}`)
-    case 'captured':
-      return turn(say(captured(note.n, world), [id], 'bad'), 'a messenger was captured')
-    case 'did':
-      return say(
-        `The bank charges Ada${note.times > 1 ? ` again (${note.times} times in all)` : ''}`,
-        [id],
-        note.times > 1 ? 'bad' : 'good',
-      )
-    case 'alerted':
-      return turn(say(alerted(id, note, world), [id, note.about], 'bad'), `${id} called ${note.about} down`)
-    case 'cleared':
-      return turn(
-        say(`${who(id)} considers ${note.about} healthy again`, [id, note.about], 'good'),
-        `${id} called ${note.about} up`,
-      )
-    case 'decided':
-      if (isTraitor(world, id)) return null
-      return {
-        ...say(`${who(id)} decides to ${note.value}: ${note.because}`, [id]),
-        brief: `${id} chose ${note.value}`,
-      }
-    case 'executed':
-      return null
-    case 'suspects':
-      return turn(
-        say(`${who(id)} asks for view ${note.view}: ${WHY[note.why]}`, [id], 'bad'),
-        `a replica asked for view ${note.view}`,
-      )
-    case 'entered':
-      return note.leads ? turn(say(`${who(id)} leads view ${note.view}`, [id], 'good'), `${id} became primary`) : null
-    case 'stable':
-      return null
-    case 'caughtUp':
-      return say(`${who(id)} fetches ${numbers(note.from + 1, note.to)} from the others`, [id])
-  }
-}
+const tell = linesByType<Generals>({
+  turned: (id, { plan }) => `${who(id)} ${plan === 'honest' ? '' : 'is a traitor: it '}${HOW[plan]}`,
+  lied: (id, { to, value }) => say(`${who(id)} lies to ${who(to)}: the order is “${value}”`, [id, to]),
+  dawned: (id, note) => turn(`${who(id)} ${note.attacks ? 'attacked' : 'stayed'}`, say(dawned(id, note), [id])),
+  captured: (id, { n }, world) => turn('a messenger was captured', say(captured(n, world), [id], 'bad')),
+  did: (id, { times }) =>
+    say(`The bank charges Ada${times > 1 ? ` again (${times} times in all)` : ''}`, [id], times > 1 ? 'bad' : 'good'),
+  alerted: (id, note, world) =>
+    turn(`${id} called ${note.about} down`, say(alerted(id, note, world), [id, note.about], 'bad')),
+  cleared: (id, { about }) =>
+    turn(`${id} called ${about} up`, say(`${who(id)} considers ${about} healthy again`, [id, about], 'good')),
+  decided: (id, { value, because }, world) => {
+    if (isTraitor(world, id)) return null
+    return {
+      ...say(`${who(id)} decides to ${value}: ${because}`, [id]),
+      brief: `${id} chose ${value}`,
+    }
+  },
+  executed: null,
+  suspects: (id, { view, why }) =>
+    turn(`a replica asked for view ${view}`, say(`${who(id)} asks for view ${view}: ${WHY[why]}`, [id], 'bad')),
+  entered: (id, { leads, view }) =>
+    leads ? turn(`${id} became primary`, say(`${who(id)} leads view ${view}`, [id], 'good')) : null,
+  stable: null,
+  caughtUp: (id, { from, to }) => `${who(id)} fetches ${numbers(from + 1, to)} from the others`,
+})
 
 const numbers = (from: number, to: number): string => (from === to ? `number ${to}` : `numbers ${from} to ${to}`)
 

@@ -1,4 +1,4 @@
-import { listOf, plural } from '../../../kit/index.ts'
+import { byType, listOf, plural } from '../../../kit/index.ts'
 import { type Message, standingIn, type Update } from '../protocol/messages.ts'
 import { valueIn } from '../protocol/stamps.ts'
 
@@ -17,30 +17,19 @@ const news = (update: Update): string =>
 const named = (rumours: readonly string[]): string =>
   rumours.length > 3 ? plural(rumours.length, 'rumour') : listOf(rumours.map((rumour) => `‘${valueIn(rumour)}’`))
 
-function purpose(message: Message): string {
-  switch (message.type) {
-    case 'Ping':
-    case 'StreamPing':
-      return 'Are you alive?'
-    // An ack may be relayed for another server.
-    case 'Ack':
-      return 'Your ping is answered: alive.'
-    case 'StreamAck':
-    case 'Heartbeat':
-      return 'I am alive.'
-    case 'IndirectPing':
-      return `${message.target} has not answered me. Please ping it for me.`
-    case 'Nack':
-      return 'I pinged it for you, and have no answer either.'
-    case 'Gossip':
-      return 'Pass it on.'
-    case 'PushPull':
-      return `Here is my list of members.${message.reply ? '' : ' Send me yours.'}`
-    case 'Rumours':
-      return `${message.rumours.length > 0 ? `I have heard ${named(message.rumours)}.` : 'I bring no news.'}${message.ask ? ' What have you heard?' : ''}`
-    case 'Feedback':
-      return message.known.length > 0 ? `I already knew ${named(message.known)}.` : 'That was new to me.'
-    case 'Counters':
-      return `Here are my heartbeat counters for ${plural(message.rows.length, 'server')}.`
-  }
-}
+const purpose = byType<Message>({
+  Ping: 'Are you alive?',
+  StreamPing: 'Are you alive?',
+  // An ack may be relayed for another server.
+  Ack: 'Your ping is answered: alive.',
+  StreamAck: 'I am alive.',
+  Heartbeat: 'I am alive.',
+  IndirectPing: ({ target }) => `${target} has not answered me. Please ping it for me.`,
+  Nack: 'I pinged it for you, and have no answer either.',
+  Gossip: 'Pass it on.',
+  PushPull: ({ reply }) => `Here is my list of members.${reply ? '' : ' Send me yours.'}`,
+  Rumours: ({ rumours, ask }) =>
+    `${rumours.length > 0 ? `I have heard ${named(rumours)}.` : 'I bring no news.'}${ask ? ' What have you heard?' : ''}`,
+  Feedback: ({ known }) => (known.length > 0 ? `I already knew ${named(known)}.` : 'That was new to me.'),
+  Counters: ({ rows }) => `Here are my heartbeat counters for ${plural(rows.length, 'server')}.`,
+})

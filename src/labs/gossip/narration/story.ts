@@ -1,8 +1,10 @@
 import {
+  byType,
   castName,
   elapsed,
   type Event,
   formatDuration,
+  linesByType,
   listOf,
   type Micros,
   plural,
@@ -49,21 +51,22 @@ function exchangeSentence(event: Event<Gossip>, world: World<Gossip>): Sentence 
   return { ...say(text, [id, ...back], 'good'), brief: `${id} got ${from}’s member list`, isTurn: true }
 }
 
+function accused(step: Accusation['step'], by: ProcessId, node: ProcessId, world: World<Gossip>) {
+  const isDown = !world.has(node) || world.status(node) === 'down'
+  const details: Accusation = { type: 'accusation', step, by, node, isDown }
+  return { fact: FACT[step], details }
+}
+
 /** A told event as a link of the chain below the headline. */
 function linkOf(id: ProcessId, note: Note, world: World<Gossip>): Partial<Sentence> {
-  const accused = (step: Accusation['step'], node: ProcessId) => {
-    const isDown = !world.has(node) || world.status(node) === 'down'
-    const details: Accusation = { type: 'accusation', step, by: id, node, isDown }
-    return { fact: FACT[step], details }
-  }
   switch (note.type) {
     case 'probeFailed':
       return { brief: `${id} got no ack from ${note.node}` }
     case 'suspects':
-      return { brief: `${id} suspected ${note.node}`, ...accused('suspected', note.node) }
+      return { brief: `${id} suspected ${note.node}`, ...accused('suspected', id, note.node, world) }
     case 'declares':
     case 'misses':
-      return { brief: `${id} declared ${note.node} dead`, isTurn: true, ...accused('declared', note.node) }
+      return { brief: `${id} declared ${note.node} dead`, isTurn: true, ...accused('declared', id, note.node, world) }
     case 'refutes':
       return { brief: `${id} refuted`, fact: FACT.refuted }
     case 'joined':
@@ -77,68 +80,42 @@ function linkOf(id: ProcessId, note: Note, world: World<Gossip>): Partial<Senten
   }
 }
 
-export function actionText(action: Action, process: ProcessId): string {
-  switch (action.type) {
-    case 'tell':
-      return `told ${process} the rumour “${action.rumour}”`
-    case 'write':
-      return `${action.client ? `let ${castName(action.client)} write` : 'wrote'} “${action.value}” at ${process}`
-    case 'read':
-      return action.client
-        ? `let ${castName(action.client)} read at ${process}`
-        : `asked ${process} for the latest news`
-    case 'leave':
-      return `asked ${process} to leave`
-    case 'join':
-      return `asked ${process} to join through ${action.via ?? 'its seeds'}`
-    case 'probeNow':
-      return `let ${process} probe at once`
-    case 'sendTable':
-      return `let ${process} send its table to ${action.to}`
-  }
-}
+export const actionText = byType<Action, string, [process: ProcessId]>({
+  tell: ({ rumour }, process) => `told ${process} the rumour “${rumour}”`,
+  write: ({ client, value }, process) =>
+    `${client ? `let ${castName(client)} write` : 'wrote'} “${value}” at ${process}`,
+  read: ({ client }, process) =>
+    client ? `let ${castName(client)} read at ${process}` : `asked ${process} for the latest news`,
+  leave: (_, process) => `asked ${process} to leave`,
+  join: ({ via }, process) => `asked ${process} to join through ${via ?? 'its seeds'}`,
+  probeNow: (_, process) => `let ${process} probe at once`,
+  sendTable: ({ to }, process) => `let ${process} send its table to ${to}`,
+})
 
-function noteSentence(id: ProcessId, note: Note, world: World<Gossip>): Sentence | null {
-  switch (note.type) {
-    case 'probeFailed':
-      return failedProbeSentence(id, note, world)
-    case 'suspects':
-      return note.by === id ? say(`${id} suspects ${note.node} and tells the others`, [id, note.node], 'bad') : null
-    case 'declares':
-      return deathSentence(id, note, world)
-    case 'misses':
-      return missSentence(id, note.node, world)
-    case 'refutes':
-      return refutationSentence(id, note, world)
-    case 'believes':
-      return agreementSentence(id, note, world)
-    case 'joins':
-      if (note.seeds.length === 0) return say(`${id} is the only seed, so it has nobody to ask`, [id])
-      return say(`${id} asks ${listOf(note.seeds, { max: 6 })} to let it join`, [id])
-    case 'joined':
-      return say(
-        `${id} has joined through ${note.via} and knows ${plural(note.known, 'server')}`,
-        [id, note.via],
-        'good',
-      )
-    case 'reconnects':
-      return reconnectSentence(id, note.to, world)
-    case 'forgets':
-      return forgottenSentence(note, world)
-    case 'leaves':
-      return say(`${id} tells the others that it leaves`, [id])
-    case 'gone':
-      return say(`${id} has left`, [id])
-    case 'hears':
-      return spreadSentence(id, note, world)
-    case 'answers':
-      return answerSentence(id, world)
-    case 'confirms':
-    case 'tells':
-    case 'losesInterest':
-      return null
-  }
-}
+const noteSentence = linesByType<Gossip>({
+  probeFailed: failedProbeSentence,
+  suspects: (id, { by, node }) =>
+    by === id ? say(`${id} suspects ${node} and tells the others`, [id, node], 'bad') : null,
+  declares: deathSentence,
+  misses: (id, { node }, world) => missSentence(id, node, world),
+  refutes: refutationSentence,
+  believes: agreementSentence,
+  joins: (id, { seeds }) => {
+    if (seeds.length === 0) return `${id} is the only seed, so it has nobody to ask`
+    return `${id} asks ${listOf(seeds, { max: 6 })} to let it join`
+  },
+  joined: (id, { via, known }) =>
+    say(`${id} has joined through ${via} and knows ${plural(known, 'server')}`, [id, via], 'good'),
+  reconnects: (id, { to }, world) => reconnectSentence(id, to, world),
+  forgets: (_, note, world) => forgottenSentence(note, world),
+  leaves: (id) => `${id} tells the others that it leaves`,
+  gone: (id) => `${id} has left`,
+  hears: spreadSentence,
+  answers: (id, _note, world) => answerSentence(id, world),
+  confirms: null,
+  tells: null,
+  losesInterest: null,
+})
 
 function missSentence(id: ProcessId, node: ProcessId, world: World<Gossip>): Sentence {
   const wrongly = world.status(node) === 'down' ? '' : `, wrongly: ${node} is ${world.status(node)}`

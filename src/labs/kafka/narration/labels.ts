@@ -1,4 +1,4 @@
-import { plural, type ProcessId, who } from '../../../kit/index.ts'
+import { byType, plural, type ProcessId, who } from '../../../kit/index.ts'
 import { isTopicPartition } from '../protocol/cluster.ts'
 import type { FetchReply, Message } from '../protocol/messages.ts'
 import type { ProducerRecord } from '../protocol/record.ts'
@@ -30,22 +30,13 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 }
 
 /** A word or two for the mark on the stage. */
-export function label(message: Message): string {
-  switch (message.type) {
-    case 'Produce':
-      return message.records.length === 1
-        ? (message.records[0] as ProducerRecord).value
-        : `${message.records.length} records`
-    case 'ProduceReply':
-      return message.refusal === null ? 'ok' : 'no'
-    case 'Fetch':
-      return `fetch ${message.offset}`
-    case 'FetchReply':
-      return fetchLabel(message)
-    default:
-      return message.type
-  }
-}
+export const label = byType<Message>({
+  Produce: ({ records }) => (records.length === 1 ? (records[0] as ProducerRecord).value : `${records.length} records`),
+  ProduceReply: ({ refusal }) => (refusal === null ? 'ok' : 'no'),
+  Fetch: ({ offset }) => `fetch ${offset}`,
+  FetchReply: fetchLabel,
+  default: (message) => message.type,
+})
 
 /** Records and their receipts are data. Fetches, heartbeats and metadata are routine. */
 export function payload(message: Message): string | null {

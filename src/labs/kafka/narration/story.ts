@@ -1,4 +1,14 @@
-import { type Event, plural, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  byType,
+  type Event,
+  linesByType,
+  plural,
+  say,
+  type Sentence,
+  turn,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import { FACT } from './facts.ts'
 import { memberName, processOf } from './member-name.ts'
 import type { Note } from '../protocol/notes.ts'
@@ -11,7 +21,7 @@ import { operationText } from './labels.ts'
 export function story(event: Event<Kafka>, world: World<Kafka>): Sentence | null {
   switch (event.type) {
     case 'noted': {
-      const line = tellJoin(event.note, world) ?? tellNote(event.process, event.note)
+      const line = tellJoin(event.note, world) ?? tellNote(event.process, event.note, world)
       return line && { ...line, details: event.note }
     }
     case 'invoked':
@@ -44,141 +54,104 @@ function tellJoin(note: Note, world: World<Kafka>): Sentence | null {
   return isNew ? say(`${who(id)} joins; the group rebalances`, note.members.map(processOf)) : null
 }
 
-/** Puts a sentence into the chain below the headline. */
-const link = (brief: string, sentence: Sentence, isTurn = true): Sentence => ({ ...sentence, brief, isTurn })
-
 const listed = (ids: readonly string[]): string => (ids.length === 0 ? 'nobody' : ids.map((id) => who(id)).join(', '))
 
-function tellNote(id: string, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'recovered':
-      return note.lost === 0
-        ? say(`${who(id)} is back with its whole log`, [id])
-        : say(`${who(id)} is back without ${plural(note.lost, 'record')} that it had not flushed`, [id], 'bad')
-    case 'elected':
-      return link(
-        `${note.leader === null ? 'nobody' : who(note.leader)} was elected${note.how === 'unclean' ? ' uncleanly' : ''}`,
-        tellElection(note),
-      )
-    case 'isr':
-      return link(
-        `in sync: ${spellBrokers(note.isr)}`,
-        say(
-          `In sync for ${who(note.partition)}: ${listed(note.isr)}${note.elr.length === 0 ? '' : `; eligible to lead: ${listed(note.elr)}`}`,
-          note.isr,
-        ),
-        false,
-      )
-    case 'cut':
-      return link(
-        `${who(id)} truncated its log`,
-        say(
-          `${who(id)} truncates ${who(note.partition)} at offset ${note.to} and drops “${note.records[0]?.value}”${note.records.length > 1 ? ` and ${note.records.length - 1} more` : ''}`,
-          [id],
-          'bad',
-        ),
-      )
-    case 'elrCleared':
-      return say(
-        `min.insync.replicas has changed, so ${listed(note.elr)} may no longer lead ${who(note.partition)}`,
-        note.elr,
-      )
-    case 'fenced':
-      if (note.why === 'shutdown')
-        return say(`The controller grants ${who(note.broker)} its shutdown and fences it`, [note.broker])
-      return link(
-        `${who(note.broker)} was fenced`,
-        say(
-          `The controller gets no heartbeat from ${who(note.broker)} and fences it: it may not lead or count as in sync`,
-          [note.broker],
-        ),
-      )
-    case 'unfenced':
-      return say(`The controller hears ${who(note.broker)} again`, [note.broker])
-    case 'repeated':
-      return say(`${who(id)} already has this batch of ${who(note.producer)}, and answers with its offset`, [
-        id,
-        note.producer,
-      ])
-    case 'retries':
-      return say(`${who(id)} retries its write to ${who(note.partition)}: ${WHY[note.why] ?? note.why}`, [id])
-    default:
-      return tellGroup(id, note) ?? tellTransaction(id, note)
-  }
-}
-
-function tellGroup(id: string, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'rebalances':
-      if (note.members.length === 0) return say('The group has no members left', [id])
-      return say(
-        `The group rebalances; its members are ${listed(note.members.map(memberName))}`,
-        note.members.map(processOf),
-      )
-    case 'expelled': {
-      const why = note.why === 'rebalance' ? 'did not give up its partitions in time' : 'has been silent for too long'
-      const name = memberName(note.member)
-      const line = link(`${name} was expelled`, say(`${name} ${why} and is out of the group`, [processOf(note.member)]))
-      return processOf(note.member) === note.member ? { ...line, fact: FACT.expelled } : line
-    }
-    case 'pollTimedOut':
-      return say(
-        `${who(id)} has not polled within max.poll.interval.ms and leaves the group, with ${plural(note.unprocessed, 'record')} still to process`,
+const tellNote = linesByType<Kafka>({
+  recovered: (id, { lost }) =>
+    lost === 0
+      ? `${who(id)} is back with its whole log`
+      : say(`${who(id)} is back without ${plural(lost, 'record')} that it had not flushed`, [id], 'bad'),
+  elected: (_, note) =>
+    turn(
+      `${note.leader === null ? 'nobody' : who(note.leader)} was elected${note.how === 'unclean' ? ' uncleanly' : ''}`,
+      tellElection(note),
+    ),
+  isr: (_, { partition, isr, elr }) => ({
+    ...say(
+      `In sync for ${who(partition)}: ${listed(isr)}${elr.length === 0 ? '' : `; eligible to lead: ${listed(elr)}`}`,
+      isr,
+    ),
+    brief: `in sync: ${spellBrokers(isr)}`,
+  }),
+  cut: (id, { partition, to, records }) =>
+    turn(
+      `${who(id)} truncated its log`,
+      say(
+        `${who(id)} truncates ${who(partition)} at offset ${to} and drops “${records[0]?.value}”${records.length > 1 ? ` and ${records.length - 1} more` : ''}`,
         [id],
         'bad',
-      )
-    case 'owns': {
-      const text = `${who(id)} reads ${note.partitions.length === 0 ? 'nothing' : listed(note.partitions)}`
-      return link(text, say(text, [id]), false)
-    }
-    case 'saved':
-      return say(
-        `${who(note.member)} saves its position: ${note.positions.map(({ partition, offset }) => `${who(partition)} at ${offset}`).join(', ')}`,
-        [note.member],
-      )
-    case 'saveFailed':
-      return say(`${who(id)} cannot save its position: ${WHY[note.why] ?? note.why}`, [id], 'bad')
-    case 'truncated':
-      return say(
-        `${who(id)} notices that ${who(note.partition)} was truncated, and goes back from offset ${note.from} to ${note.to}`,
-        [id],
-        'bad',
-      )
-    default:
-      return null
-  }
-}
-
-function tellTransaction(id: string, note: Note): Sentence | null {
-  switch (note.type) {
-    case 'begins':
-      return say(`${who(id)} begins a transaction`, [id], 'good')
-    case 'ends':
-      return say(`${who(id)} asks to ${note.marker} its transaction`, [id])
-    case 'ended':
-      return note.marker === null
-        ? say(`${who(id)} does not know whether its transaction committed`, [id], 'bad')
-        : say(`${who(id)}’s transaction is ${note.marker === 'commit' ? 'committed' : 'aborted'}`, [id], 'good')
-    case 'producerFenced':
-      return say(`${who(id)} is fenced (ProducerFencedException). It cannot write again until it restarts`, [id], 'bad')
-    case 'initialized':
-      return say(`${who(note.client)} gets producer epoch ${note.epoch} for ${note.id}`, [id, note.client])
-    case 'decided':
-      return link(
-        note.cause === 'timeout' ? 'the transaction timed out' : `the coordinator logged “${note.marker}”`,
-        say(`Coordinator ${who(id)} logs “${note.marker}” for ${note.id}${CAUSE[note.cause]}`, [id]),
-      )
-    case 'marked':
-      return say(`${who(id)} appends the ${note.marker} marker of ${note.id} to ${who(note.partition)}`, [id])
-    case 'stale':
-      return say(
-        `${who(id)} refuses ${note.request} from ${who(note.client)}: it has producer epoch ${note.epoch}, the current one is ${note.current}`,
-        [id, note.client],
-      )
-    default:
-      return null
-  }
-}
+      ),
+    ),
+  elrCleared: (_, { elr, partition }) =>
+    say(`min.insync.replicas has changed, so ${listed(elr)} may no longer lead ${who(partition)}`, elr),
+  fenced: (_, { why, broker }) => {
+    if (why === 'shutdown') return say(`The controller grants ${who(broker)} its shutdown and fences it`, [broker])
+    return turn(
+      `${who(broker)} was fenced`,
+      say(`The controller gets no heartbeat from ${who(broker)} and fences it: it may not lead or count as in sync`, [
+        broker,
+      ]),
+    )
+  },
+  unfenced: (_, { broker }) => say(`The controller hears ${who(broker)} again`, [broker]),
+  repeated: (id, { producer }) =>
+    say(`${who(id)} already has this batch of ${who(producer)}, and answers with its offset`, [id, producer]),
+  retries: (id, { partition, why }) => `${who(id)} retries its write to ${who(partition)}: ${WHY[why] ?? why}`,
+  rebalances: (_, { members }) => {
+    if (members.length === 0) return 'The group has no members left'
+    return say(`The group rebalances; its members are ${listed(members.map(memberName))}`, members.map(processOf))
+  },
+  expelled: (_, note) => {
+    const why = note.why === 'rebalance' ? 'did not give up its partitions in time' : 'has been silent for too long'
+    const name = memberName(note.member)
+    const line = turn(`${name} was expelled`, say(`${name} ${why} and is out of the group`, [processOf(note.member)]))
+    return processOf(note.member) === note.member ? { ...line, fact: FACT.expelled } : line
+  },
+  pollTimedOut: (id, { unprocessed }) =>
+    say(
+      `${who(id)} has not polled within max.poll.interval.ms and leaves the group, with ${plural(unprocessed, 'record')} still to process`,
+      [id],
+      'bad',
+    ),
+  owns: (id, { partitions }) => {
+    const text = `${who(id)} reads ${partitions.length === 0 ? 'nothing' : listed(partitions)}`
+    return { ...say(text, [id]), brief: text }
+  },
+  saved: (_, { member, positions }) =>
+    say(
+      `${who(member)} saves its position: ${positions.map(({ partition, offset }) => `${who(partition)} at ${offset}`).join(', ')}`,
+      [member],
+    ),
+  saveFailed: (id, { why }) => say(`${who(id)} cannot save its position: ${WHY[why] ?? why}`, [id], 'bad'),
+  truncated: (id, { partition, from, to }) =>
+    say(
+      `${who(id)} notices that ${who(partition)} was truncated, and goes back from offset ${from} to ${to}`,
+      [id],
+      'bad',
+    ),
+  begins: (id) => say(`${who(id)} begins a transaction`, [id], 'good'),
+  ends: (id, { marker }) => `${who(id)} asks to ${marker} its transaction`,
+  ended: (id, { marker }) =>
+    marker === null
+      ? say(`${who(id)} does not know whether its transaction committed`, [id], 'bad')
+      : say(`${who(id)}’s transaction is ${marker === 'commit' ? 'committed' : 'aborted'}`, [id], 'good'),
+  producerFenced: (id) =>
+    say(`${who(id)} is fenced (ProducerFencedException). It cannot write again until it restarts`, [id], 'bad'),
+  initialized: (id, note) =>
+    say(`${who(note.client)} gets producer epoch ${note.epoch} for ${note.id}`, [id, note.client]),
+  decided: (id, note) =>
+    turn(
+      note.cause === 'timeout' ? 'the transaction timed out' : `the coordinator logged “${note.marker}”`,
+      say(`Coordinator ${who(id)} logs “${note.marker}” for ${note.id}${CAUSE[note.cause]}`, [id]),
+    ),
+  marked: (id, note) => `${who(id)} appends the ${note.marker} marker of ${note.id} to ${who(note.partition)}`,
+  stale: (id, { request, client, epoch, current }) =>
+    say(
+      `${who(id)} refuses ${request} from ${who(client)}: it has producer epoch ${epoch}, the current one is ${current}`,
+      [id, client],
+    ),
+  default: null,
+})
 
 const CAUSE = { asked: '', timeout: ': the transaction timed out', replaced: ': a new instance has taken over the id' }
 
@@ -234,23 +207,14 @@ function tellOutcome(id: string, outcome: Outcome, record: string): Sentence | n
 }
 
 /** A user's action, to follow “You”. */
-export function actionText(action: Action, process: string): string {
-  switch (action.type) {
-    case 'hand':
-      return `moved the leadership of ${who(action.partition)} to ${who(action.to)}`
-    case 'elect':
-      return `started ${action.election === 'unclean' ? 'an unclean' : 'a preferred'} election for ${action.partition === 'all' ? 'all partitions' : who(action.partition)}`
-    case 'addPartition':
-      return 'added a partition'
-    case 'stop':
-      return `shut ${who(process)} down cleanly`
-    case 'subscribe':
-      return `let ${who(process)} join the group`
-    case 'unsubscribe':
-      return `let ${who(process)} leave the group`
-    case 'save':
-      return `let ${who(process)} save its positions`
-    case 'poll':
-      return `let ${who(process)} poll`
-  }
-}
+export const actionText = byType<Action, string, [process: string]>({
+  hand: ({ partition, to }) => `moved the leadership of ${who(partition)} to ${who(to)}`,
+  elect: ({ election, partition }) =>
+    `started ${election === 'unclean' ? 'an unclean' : 'a preferred'} election for ${partition === 'all' ? 'all partitions' : who(partition)}`,
+  addPartition: 'added a partition',
+  stop: (_, process) => `shut ${who(process)} down cleanly`,
+  subscribe: (_, process) => `let ${who(process)} join the group`,
+  unsubscribe: (_, process) => `let ${who(process)} leave the group`,
+  save: (_, process) => `let ${who(process)} save its positions`,
+  poll: (_, process) => `let ${who(process)} poll`,
+})

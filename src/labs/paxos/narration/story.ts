@@ -1,11 +1,13 @@
 import {
+  byType,
   capitalize,
   type Event,
+  linesByType,
+  onPage,
   plural,
   type ProcessId,
   say,
   type Sentence,
-  onPage,
   who,
   type World,
 } from '../../../kit/index.ts'
@@ -27,7 +29,7 @@ const storyOf =
   (event: Event<Paxos>, world: World<Paxos>): Sentence | null => {
     if (event.type === 'noted') {
       const told = tellNote(event.process, event.note, world) ?? tellCommon(event.process, event.note)
-      return told && { ...told, fact: event.note.type, details: event.note, ...linkOf(event.process, event.note, told) }
+      return told && { ...told, fact: event.note.type, details: event.note, ...linkOf(event.note, event.process, told) }
     }
     if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
     if (event.type !== 'invoked') return null
@@ -38,66 +40,50 @@ const storyOf =
     return say(`${who(id, `Client ${id}`)} asks ${server}: ${operationText(what)}`, [id])
   }
 
+const turn = (brief: string) => ({ brief, isTurn: true })
+
 /** A note's place in the chain below the headline. */
-function linkOf(id: ProcessId, note: Note, { tone }: Sentence): Partial<Sentence> {
-  const turn = (brief: string) => ({ brief, isTurn: true })
-  switch (note.type) {
-    case 'began':
-      return { brief: `${id} began ballot ${roundOf(note.ballot)}` }
-    case 'asks':
-      return note.bound === null ? {} : turn(`${id} heard of a vote for ${valueText(note.value)}`)
-    case 'voted':
-      return tone === 'good' ? turn(`a quorum voted for ${valueText(note.value)}`) : {}
-    case 'learned':
-      return note.value.command === null ? {} : { brief: `slot ${note.slot} was chosen` }
-    case 'beaten':
-      return { brief: `${id} was overtaken` }
-    case 'leads':
-      return turn(`${id} won ballot ${roundOf(note.ballot)}`)
-    case 'stepsDown':
-      return turn(`${id} stepped down`)
-    case 'finishes':
-      return turn(`${id} found an unfinished write`)
-    default:
-      return {}
-  }
-}
-
-export const valueStory = storyOf((id, note, world) => {
-  switch (note.type) {
-    case 'began': {
-      const known = valueState(world, id)?.chosen.at(0)
-      const though = known ? `, although it knows that ${known.id} is chosen` : ''
-      return say(`${id} starts ${roundText(note.ballot, world)} for ${note.value}${though}`, [id])
-    }
-    case 'asks':
-      return tellAsked(id, note, world)
-    case 'voted':
-      return tellVote(id, note, world)
-    case 'learned':
-      return note.votes === null
-        ? say(`${id} hears that ${note.value.id} is chosen`, [id])
-        : say(`${id} counts ${note.votes} votes in one ballot and learns that ${note.value.id} is chosen`, [id])
-    default:
-      return null
-  }
+const linkOf = byType<Note, Partial<Sentence>, [id: ProcessId, told: Sentence]>({
+  began: ({ ballot }, id) => ({ brief: `${id} began ballot ${roundOf(ballot)}` }),
+  asks: ({ bound, value }, id) => (bound === null ? {} : turn(`${id} heard of a vote for ${valueText(value)}`)),
+  voted: ({ value }, _id, told) => (told.tone === 'good' ? turn(`a quorum voted for ${valueText(value)}`) : {}),
+  learned: ({ value, slot }) => (value.command === null ? {} : { brief: `slot ${slot} was chosen` }),
+  beaten: (_, id) => ({ brief: `${id} was overtaken` }),
+  leads: ({ ballot }, id) => turn(`${id} won ballot ${roundOf(ballot)}`),
+  stepsDown: (_, id) => turn(`${id} stepped down`),
+  finishes: (_, id) => turn(`${id} found an unfinished write`),
+  default: {},
 })
 
-export const logStory = storyOf((id, note) => {
-  switch (note.type) {
-    case 'began':
-      return say(`${id} hears no leader and starts ballot ${roundOf(note.ballot)}`, [id])
-    case 'leads':
-      return say(`${id} leads ballot ${roundOf(note.ballot)}${takenText(note)}`, [id], 'good')
-    case 'stepsDown':
-      return say(`${id} no longer leads: ${note.to ?? 'another'} has a higher ballot`, [id])
-    case 'learned':
-      if (note.votes === null) return null
-      return say(`${valueText(note.value)} is chosen in slot ${note.slot}, with ${note.votes} votes`, [id])
-    default:
-      return null
-  }
+const tellOfValue = linesByType<Paxos>({
+  began: (id, { ballot, value }, world) => {
+    const known = valueState(world, id)?.chosen.at(0)
+    const though = known ? `, although it knows that ${known.id} is chosen` : ''
+    return `${id} starts ${roundText(ballot, world)} for ${value}${though}`
+  },
+  asks: tellAsked,
+  voted: tellVote,
+  learned: (id, { votes, value }) =>
+    votes === null
+      ? `${id} hears that ${value.id} is chosen`
+      : `${id} counts ${votes} votes in one ballot and learns that ${value.id} is chosen`,
+  default: null,
 })
+
+export const valueStory = storyOf(tellOfValue)
+
+const tellOfLog = linesByType<Paxos>({
+  began: (id, { ballot }) => `${id} hears no leader and starts ballot ${roundOf(ballot)}`,
+  leads: (id, note) => say(`${id} leads ballot ${roundOf(note.ballot)}${takenText(note)}`, [id], 'good'),
+  stepsDown: (id, { to }) => `${id} no longer leads: ${to ?? 'another'} has a higher ballot`,
+  learned: (_, { votes, value, slot }) => {
+    if (votes === null) return null
+    return `${valueText(value)} is chosen in slot ${slot}, with ${votes} votes`
+  },
+  default: null,
+})
+
+export const logStory = storyOf(tellOfLog)
 
 export const keysStory = storyOf((id, note) => {
   if (note.type === 'began') return say(`${id} starts ballot ${roundOf(note.ballot)}`, [id])

@@ -1,4 +1,4 @@
-import { nameIds, onPage, type ProcessId, unreachable, who, whoAll } from '../../../kit/index.ts'
+import { byType, nameIds, onPage, type ProcessId, unreachable, who, whoAll } from '../../../kit/index.ts'
 import type { ClusterConfig } from '../protocol/membership/conf-change.ts'
 import type { Message, ReadMode } from '../protocol/messages.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
@@ -81,30 +81,18 @@ export function refusalWords(decided: DecidedView | null, candidate: ProcessId):
 }
 
 /** The text on a message's pill. An accepted AppendEntries gives its match index; heartbeats have none. */
-export function payload(message: Message): string | null {
-  switch (message.type) {
-    case 'AppendEntries': {
-      const [first, second] = message.entries
-      if (first === undefined) return null
-      return second === undefined ? plainText(commandText(first.command)) : `${message.entries.length} entries`
-    }
-    case 'AppendEntriesReply':
-      return message.success ? String(message.matchIndex) : 'no'
-    case 'RequestVoteReply':
-    case 'PreVoteReply':
-      return message.voteGranted ? 'yes' : 'no'
-    case 'ClientRequest':
-      return plainText(commandText(message.command))
-    case 'ClientReply':
-      return resultText(message.result)
-    case 'InstallSnapshot':
-      return message.data === '' ? null : 'snapshot'
-    default:
-      return PAYLOADS[message.type] ?? null
-  }
-}
-
-const PAYLOADS: Partial<Record<Message['type'], string>> = {
+export const payload = byType<Message, string | null>({
+  AppendEntries: ({ entries }) => {
+    const [first, second] = entries
+    if (first === undefined) return null
+    return second === undefined ? plainText(commandText(first.command)) : `${entries.length} entries`
+  },
+  AppendEntriesReply: ({ success, matchIndex }) => (success ? String(matchIndex) : 'no'),
+  RequestVoteReply: ({ voteGranted }) => (voteGranted ? 'yes' : 'no'),
+  PreVoteReply: ({ voteGranted }) => (voteGranted ? 'yes' : 'no'),
+  ClientRequest: ({ command }) => plainText(commandText(command)),
+  ClientReply: ({ result }) => resultText(result),
+  InstallSnapshot: ({ data }) => (data === '' ? null : 'snapshot'),
   RequestVote: 'vote?',
   PreVote: 'pre-vote?',
   TimeoutNow: 'take over',
@@ -112,7 +100,8 @@ const PAYLOADS: Partial<Record<Message['type'], string>> = {
   NotLeader: 'not leader',
   JoinRequest: 'join?',
   MemberQuery: 'member?',
-}
+  default: null,
+})
 
 export function resultText(result: Result): string {
   switch (result.type) {

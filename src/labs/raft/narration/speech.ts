@@ -1,56 +1,38 @@
-import { who } from '../../../kit/index.ts'
+import { byType, who } from '../../../kit/index.ts'
 import type { AppendEntries, AppendEntriesReply, Message } from '../protocol/messages.ts'
 import type { Command, Result } from '../protocol/store.ts'
 import { namedText } from './labels.ts'
 import { headerOf } from '../protocol/recovery/cluster.ts'
 
 /** A message in its sender's words. */
-export function says(message: Message): string {
-  switch (message.type) {
-    case 'RequestVote':
-      return `Vote for me in term ${message.term}. My log ${message.lastLogIndex === 0 ? 'is empty' : `ends with entry ${message.lastLogIndex}, of term ${message.lastLogTerm}`}.`
-    case 'RequestVoteReply':
-      return `You ${message.voteGranted ? 'have' : 'do not get'} my vote in term ${message.term}.`
-    case 'PreVote':
-      return `Would you vote for me in term ${message.nextTerm}?`
-    case 'PreVoteReply':
-      return `I would ${message.voteGranted ? '' : 'not '}vote for you.`
-    case 'AppendEntries':
-      return append(message)
-    case 'AppendEntriesReply':
-      return appended(message)
-    case 'TimeoutNow':
-      return 'Take over from me: start an election now.'
-    case 'ReadIndex':
-      return 'Which entries must I apply before I answer a read?'
-    case 'ReadIndexReply':
-      return `Answer the read when you have applied entry ${message.index}.`
-    case 'ClientRequest':
-      return request(message.command)
-    case 'ClientReply':
-      return answer(message.result)
-    case 'NotLeader':
-      return `I cannot serve this. Ask ${who(message.leaderHint ?? 'another server')}.`
-    case 'InstallSnapshot':
-      return `Here is ${message.done && message.offset === 0 ? '' : 'a part of '}my snapshot, up to entry ${message.lastIncludedIndex}.`
-    case 'InstallSnapshotReply':
-      return message.matchIndex > 0
-        ? `I have everything up to entry ${message.matchIndex}.`
-        : 'I do not have the whole snapshot.'
-    case 'JoinRequest':
-      return 'Please add me to the cluster.'
-    case 'MemberQuery':
-      return headerOf(message).identity ? 'I am new. Am I a member?' : 'My disk is empty. Have I run before?'
-    case 'MemberReply':
-      return 'Yes, you are a member.'
-    case 'Removed':
-      return headerOf(message).isWiped
-        ? 'You have run before, so you cannot return with an empty disk.'
-        : 'You have been removed from the cluster for good.'
-    case 'JoinReply':
-      return message.accepted ? 'I accept your request to join.' : 'I cannot add you now.'
-  }
-}
+export const says = byType<Message>({
+  RequestVote: ({ term, lastLogIndex, lastLogTerm }) =>
+    `Vote for me in term ${term}. My log ${lastLogIndex === 0 ? 'is empty' : `ends with entry ${lastLogIndex}, of term ${lastLogTerm}`}.`,
+  RequestVoteReply: ({ voteGranted, term }) => `You ${voteGranted ? 'have' : 'do not get'} my vote in term ${term}.`,
+  PreVote: ({ nextTerm }) => `Would you vote for me in term ${nextTerm}?`,
+  PreVoteReply: ({ voteGranted }) => `I would ${voteGranted ? '' : 'not '}vote for you.`,
+  AppendEntries: append,
+  AppendEntriesReply: appended,
+  TimeoutNow: 'Take over from me: start an election now.',
+  ReadIndex: 'Which entries must I apply before I answer a read?',
+  ReadIndexReply: ({ index }) => `Answer the read when you have applied entry ${index}.`,
+  ClientRequest: ({ command }) => request(command),
+  ClientReply: ({ result }) => answer(result),
+  NotLeader: ({ leaderHint }) => `I cannot serve this. Ask ${who(leaderHint ?? 'another server')}.`,
+  InstallSnapshot: ({ done, offset, lastIncludedIndex }) =>
+    `Here is ${done && offset === 0 ? '' : 'a part of '}my snapshot, up to entry ${lastIncludedIndex}.`,
+  InstallSnapshotReply: ({ matchIndex }) =>
+    matchIndex > 0 ? `I have everything up to entry ${matchIndex}.` : 'I do not have the whole snapshot.',
+  JoinRequest: 'Please add me to the cluster.',
+  MemberQuery: (message) =>
+    headerOf(message).identity ? 'I am new. Am I a member?' : 'My disk is empty. Have I run before?',
+  MemberReply: 'Yes, you are a member.',
+  Removed: (message) =>
+    headerOf(message).isWiped
+      ? 'You have run before, so you cannot return with an empty disk.'
+      : 'You have been removed from the cluster for good.',
+  JoinReply: ({ accepted }) => (accepted ? 'I accept your request to join.' : 'I cannot add you now.'),
+})
 
 function append({ term, entries, prevLogIndex, prevLogTerm }: AppendEntries): string {
   const [first] = entries

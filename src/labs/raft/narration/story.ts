@@ -1,6 +1,7 @@
 import {
   type Command,
   type Event,
+  linesByType,
   listOf,
   nameIds,
   plural,
@@ -104,135 +105,93 @@ export function jointAction(commands: readonly Command<Raft>[]) {
 }
 
 /** Notes whose sentence depends on the state of the cluster. */
-function tellInWorld(id: ProcessId, note: Note, world: World<Raft>): Sentence | null {
-  switch (note.type) {
-    case 'committed':
-      return tellCommit(id, note, world)
-    case 'becameLeader':
-      return turn(
-        say(`${who(id)} wins term ${note.term} with ${votesText(world, id, note.votes)}`, [id, ...note.votes], 'good'),
-      )
-    case 'becameCandidate': {
-      const text = `${who(id)} ${CAMPAIGNS[note.after]} for term ${note.term}`
-      return withOutcome(tooFewText(world, 'a leader needs'), text, [id])
-    }
-    case 'voted':
-      return say(`${who(id)} decides to vote for ${who(note.candidate)} in term ${note.term}`, [id, note.candidate])
-    case 'forcedCluster':
-      return { ...turn(say(forcedText(id, note, world), [id], 'bad')), damage: 'New cluster forced' }
-    case 'expelled':
-      return turn(say(`${who(id)} stops: ${who(note.by)} says that it was removed for good`, [id, note.by], 'bad'))
-    case 'exitedEmpty': {
-      const text = `${who(id)} exits: its disk is empty, but ${who(note.by)} knows it as a member. Remove it, and add it again`
-      return turn(say(text, [id, note.by], 'bad'))
-    }
-    case 'exitedAlone':
-      return turn(say(`${who(id)} exits: it is new, and reaches no server that lists it as a member`, [id], 'bad'))
-    case 'stopped':
-      return say(`${who(id)} shuts down`, [id])
-    case 'startedEmpty':
-      return say(`${who(id)} gives up its old data, and enters the new cluster with an empty disk`, [id])
-    default:
-      return tellNote(id, note)
-  }
-}
+const tellInWorld = linesByType<Raft>({
+  committed: (id, note, world) => tellCommit(id, note, world),
+  becameLeader: (id, { term, votes }, world) =>
+    asTurn(say(`${who(id)} wins term ${term} with ${votesText(world, id, votes)}`, [id, ...votes], 'good')),
+  becameCandidate: (id, { after, term }, world) => {
+    const text = `${who(id)} ${CAMPAIGNS[after]} for term ${term}`
+    return withOutcome(tooFewText(world, 'a leader needs'), text, [id])
+  },
+  voted: (id, { candidate, term }) =>
+    say(`${who(id)} decides to vote for ${who(candidate)} in term ${term}`, [id, candidate]),
+  forcedCluster: (id, note, world) => ({
+    ...asTurn(say(forcedText(id, note, world), [id], 'bad')),
+    damage: 'New cluster forced',
+  }),
+  expelled: (id, { by }) =>
+    asTurn(say(`${who(id)} stops: ${who(by)} says that it was removed for good`, [id, by], 'bad')),
+  exitedEmpty: (id, { by }) => {
+    const text = `${who(id)} exits: its disk is empty, but ${who(by)} knows it as a member. Remove it, and add it again`
+    return asTurn(say(text, [id, by], 'bad'))
+  },
+  exitedAlone: (id) =>
+    asTurn(say(`${who(id)} exits: it is new, and reaches no server that lists it as a member`, [id], 'bad')),
+  stopped: (id) => `${who(id)} shuts down`,
+  startedEmpty: (id) => `${who(id)} gives up its old data, and enters the new cluster with an empty disk`,
+  becamePreCandidate: (id, { term }) => `${who(id)} timed out and asks whether it could win term ${term} (pre-vote)`,
+  transferBegun: (id, { to }) =>
+    say(`${who(id)} hands its leadership over to ${who(to)}, and takes no requests meanwhile`, [id, to]),
+  transferAborted: (id, { to }) =>
+    say(`${who(id)} stays leader: ${who(to)} has not taken over within an election timeout`, [id, to], 'bad'),
+  transferGivenUp: (id, { to }) => say(`${who(id)} stays leader: ${who(to)} is losing its vote`, [id, to], 'bad'),
+  forgotEntries: (id, note) => say(forgotText(id, note), [note.server, id], 'bad'),
+  forwarded: (id, { client, to }) =>
+    say(`${who(id)} forwards the request of ${who(client)} to ${who(to)}`, [id, client, to]),
+  steppedDown: tellStepDown,
+  refusedVote: tellRefusal,
+  askedAgain: (id, { from, to, text }) =>
+    say(`${who(id)} has no result from ${who(from)} and tries ${who(to)}: ${plainText(text)}`, [id, from, to]),
+  redirected: (id, { to, from }) =>
+    to === null
+      ? say(`${who(from)} tells ${who(id)} that it knows no leader`, [id, from])
+      : say(`${who(from)} redirects ${who(id)} to ${who(to)}, the leader`, [id, from, to]),
+  truncated: (id, note) => asTurn(say(truncatedText(id, note), [id, note.leader], 'bad')),
+  tookSnapshot: (id, { index }) => `${who(id)} takes a snapshot of entries 1 to ${index}`,
+  sendsSnapshot: (id, { to, index }) =>
+    say(`${who(id)} sends ${who(to)} its snapshot up to entry ${index}: the entries that it lacks are gone`, [id, to]),
+  installedSnapshot: (id, { from, index }) =>
+    say(`${who(id)} installs the snapshot of ${who(from)}, up to entry ${index}`, [id, from], 'good'),
+  restored: (id, { snapshot, entries, term }) => {
+    const both = `a snapshot up to entry ${snapshot}, a log up to entry ${entries}`
+    const log = snapshot > 0 ? both : plural(entries, 'entry', 'entries')
+    return `${who(id)} is back with ${log} and term ${term} from its disk`
+  },
+  configProposed: (id, note) => say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)]),
+  configCommitted: (id, { index, config }) =>
+    say(`The configuration of entry ${index} is committed: ${configText(config)}`, [id], 'good'),
+  unreadable: (id, { message, from, why }) =>
+    say(`${who(id)} cannot read ${message} from ${who(from)} and drops it: ${why}`, [id, from]),
+  misread: (id, note) =>
+    say(`${who(id)} reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
+      id,
+      note.from,
+    ]),
+  asksToJoin: (id, { as }) => `${who(id)} asks to join as a ${as}`,
+  default: null,
+})
 
 /** A change of role, a loss or a refusal. */
-const turn = (sentence: Sentence): Sentence => ({ ...sentence, isTurn: true })
+const asTurn = (sentence: Sentence): Sentence => ({ ...sentence, isTurn: true })
 
 function tellStepDown(id: ProcessId, { because, was, term }: Extract<Note, { type: 'steppedDown' }>): Sentence {
   if (because === id)
-    return turn(say(`${who(id)} steps down: no majority has answered it for an election timeout`, [id], 'bad'))
-  if (because === null) return turn(say(`${who(id)} is no longer in the configuration and steps down`, [id]))
+    return asTurn(say(`${who(id)} steps down: no majority has answered it for an election timeout`, [id], 'bad'))
+  if (because === null) return asTurn(say(`${who(id)} is no longer in the configuration and steps down`, [id]))
   if (was !== 'leader')
     return say(`${who(id)} gives up its candidacy: it heard from ${who(because)} in term ${term}`, [id, because])
-  return turn(say(`${who(id)} steps down: ${who(because)} is in term ${term}`, [id, because]))
+  return asTurn(say(`${who(id)} steps down: ${who(because)} is in term ${term}`, [id, because]))
 }
 
 function tellRefusal(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): Sentence {
   const { candidate, pre, why } = note
   const text = `${who(id)} refuses ${who(candidate)} its ${pre ? 'pre-vote' : 'vote'}: ${refusalText(id, note)}`
   const told = say(text, [id, candidate])
-  return why === 'notUpToDate' ? turn(told) : told
+  return why === 'notUpToDate' ? asTurn(told) : told
 }
 
 const withOutcome = (outcome: string | null, text: string, about: readonly ProcessId[]): Sentence =>
   outcome === null ? say(text, about) : say(`${outcome}. ${text}`, about, 'bad')
-
-/** Makes the sentences that begin with this process, and are about it and some others. */
-const sentenceOn =
-  (id: ProcessId) =>
-  (deed: string, others: readonly ProcessId[] = [], tone?: Sentence['tone']): Sentence =>
-    say(`${who(id)} ${deed}`, [id, ...others], tone)
-
-function tellNote(id: ProcessId, note: Note): Sentence | null {
-  const tell = sentenceOn(id)
-  switch (note.type) {
-    case 'becamePreCandidate':
-      return tell(`timed out and asks whether it could win term ${note.term} (pre-vote)`)
-    case 'transferBegun':
-      return tell(`hands its leadership over to ${who(note.to)}, and takes no requests meanwhile`, [note.to])
-    case 'transferAborted':
-      return tell(`stays leader: ${who(note.to)} has not taken over within an election timeout`, [note.to], 'bad')
-    case 'transferGivenUp':
-      return tell(`stays leader: ${who(note.to)} is losing its vote`, [note.to], 'bad')
-    case 'forgotEntries':
-      return say(forgotText(id, note), [note.server, id], 'bad')
-    case 'forwarded':
-      return tell(`forwards the request of ${who(note.client)} to ${who(note.to)}`, [note.client, note.to])
-    case 'steppedDown':
-      return tellStepDown(id, note)
-    case 'refusedVote':
-      return tellRefusal(id, note)
-    case 'askedAgain':
-      return tell(`has no result from ${who(note.from)} and tries ${who(note.to)}: ${plainText(note.text)}`, [
-        note.from,
-        note.to,
-      ])
-    case 'redirected':
-      return note.to === null
-        ? say(`${who(note.from)} tells ${who(id)} that it knows no leader`, [id, note.from])
-        : say(`${who(note.from)} redirects ${who(id)} to ${who(note.to)}, the leader`, [id, note.from, note.to])
-    default:
-      return tellLogNote(id, note)
-  }
-}
-
-/** Notes about logs, snapshots, restarts and membership. */
-function tellLogNote(id: ProcessId, note: Note): Sentence | null {
-  const tell = sentenceOn(id)
-  switch (note.type) {
-    case 'truncated':
-      return turn(say(truncatedText(id, note), [id, note.leader], 'bad'))
-    case 'tookSnapshot':
-      return tell(`takes a snapshot of entries 1 to ${note.index}`)
-    case 'sendsSnapshot':
-      return tell(`sends ${who(note.to)} its snapshot up to entry ${note.index}: the entries that it lacks are gone`, [
-        note.to,
-      ])
-    case 'installedSnapshot':
-      return tell(`installs the snapshot of ${who(note.from)}, up to entry ${note.index}`, [note.from], 'good')
-    case 'restored': {
-      const both = `a snapshot up to entry ${note.snapshot}, a log up to entry ${note.entries}`
-      const log = note.snapshot > 0 ? both : plural(note.entries, 'entry', 'entries')
-      return tell(`is back with ${log} and term ${note.term} from its disk`)
-    }
-    case 'configProposed':
-      return say(proposedText(id, note), [id, ...note.changes.map((change) => change.id)])
-    case 'configCommitted':
-      return say(`The configuration of entry ${note.index} is committed: ${configText(note.config)}`, [id], 'good')
-    case 'unreadable':
-      return tell(`cannot read ${note.message} from ${who(note.from)} and drops it: ${note.why}`, [note.from])
-    case 'misread':
-      return tell(`reads ${note.field} ${note.read} in ${note.message}; ${who(note.from)} meant ${note.meant}`, [
-        note.from,
-      ])
-    case 'asksToJoin':
-      return tell(`asks to join as a ${note.as}`)
-    default:
-      return null
-  }
-}
 
 type Truncated = Extract<Note, { type: 'truncated' }>
 
@@ -284,13 +243,15 @@ function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): S
     }
     case 'failed':
       if (outcome.byLearner)
-        return turn(say(`${who(client, `Client ${client}`)} is refused: ${nameIds(outcome.why)}`, [client], 'bad'))
-      return turn(say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'))
+        return asTurn(say(`${who(client, `Client ${client}`)} is refused: ${nameIds(outcome.why)}`, [client], 'bad'))
+      return asTurn(
+        say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'),
+      )
     case 'unknown': {
       const state = world.state(client)
       const isRead = state?.kind === 'client' && state.ended?.what.command.type === 'get'
       const rest = isRead ? 'its read has no answer' : 'its write may or may not count'
-      return turn(
+      return asTurn(
         say(`${who(client, `Client ${client}`)} gives up waiting (${nameIds(outcome.why)}): ${rest}`, [client], 'bad'),
       )
     }

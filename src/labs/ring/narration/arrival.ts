@@ -11,9 +11,7 @@ const REASONS = {
 }
 
 /** Tells the arrival of a message that carries a request, a value or an answer. */
-export function arrival(message: Ring['message'], sender: ProcessId, receiver: ProcessId): string | null {
-  const from = who(sender)
-  const to = who(receiver)
+export function arrival(message: Ring['message'], from: ProcessId, to: ProcessId): string | null {
   const data = payload(message)
   switch (message.type) {
     case 'Get':

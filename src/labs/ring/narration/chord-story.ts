@@ -1,4 +1,4 @@
-import { type Event, plural, say, type Sentence, type World } from '../../../kit/index.ts'
+import { type Event, linesByType, plural, say, type Sentence, type World } from '../../../kit/index.ts'
 import { nameOf, successorOf } from '../protocol/chord/ids.ts'
 import type { Ring } from '../types.ts'
 import { liveIds } from '../view-model/chord/observe.ts'
@@ -33,42 +33,33 @@ interface Lookup {
 
 export const lookupIn = ({ details }: Sentence) => (details?.type === 'lookedUp' ? (details as Lookup) : null)
 
-function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {
-  switch (note.type) {
-    case 'forwarded':
-      return say(
-        `${id} passes the lookup of ${note.id} to n${note.to}, ${world.config.fingers ? `its last finger before ${note.id}` : 'its successor'}`,
-        [id, nameOf(note.to)],
-      )
-    case 'lookedUp': {
-      const { query, successor } = note
-      const right = successorOf(query.id, liveIds(world))
-      return successor === right
-        ? say(
-            `${id} finds key ${query.id} at n${right}, after ${plural(query.path.length - 1, 'hop')}`,
-            [id, nameOf(right)],
-            'good',
-          )
-        : say(
-            `${id} is told that n${successor} has key ${query.id}, but it belongs to n${right}: n${query.path.at(-1)} had an outdated successor`,
-            [id],
-            'bad',
-          )
-    }
-    case 'newSuccessor':
-      return say(
-        nameOf(note.node) === id
-          ? `${id} reaches no other node, and forms a ring of its own`
-          : `${id} takes n${note.node} as its successor`,
-        [id],
-      )
-    case 'newPredecessor':
-      return say(`${id} takes n${note.node} as its predecessor`, [id])
-    case 'newFinger':
-      return say(`${id} points its finger for ${note.start} at n${note.node}`, [id])
-    case 'forgot':
-      return say(`${id} gets no answer from n${note.node}, and drops it from its tables`, [id])
-    default:
-      return null
-  }
-}
+const tell = linesByType<Ring>({
+  forwarded: (id, note, world) =>
+    say(
+      `${id} passes the lookup of ${note.id} to n${note.to}, ${world.config.fingers ? `its last finger before ${note.id}` : 'its successor'}`,
+      [id, nameOf(note.to)],
+    ),
+  lookedUp: (id, note, world) => {
+    const { query, successor } = note
+    const right = successorOf(query.id, liveIds(world))
+    return successor === right
+      ? say(
+          `${id} finds key ${query.id} at n${right}, after ${plural(query.path.length - 1, 'hop')}`,
+          [id, nameOf(right)],
+          'good',
+        )
+      : say(
+          `${id} is told that n${successor} has key ${query.id}, but it belongs to n${right}: n${query.path.at(-1)} had an outdated successor`,
+          [id],
+          'bad',
+        )
+  },
+  newSuccessor: (id, { node }) =>
+    nameOf(node) === id
+      ? `${id} reaches no other node, and forms a ring of its own`
+      : `${id} takes n${node} as its successor`,
+  newPredecessor: (id, { node }) => `${id} takes n${node} as its predecessor`,
+  newFinger: (id, { start, node }) => `${id} points its finger for ${start} at n${node}`,
+  forgot: (id, { node }) => `${id} gets no answer from n${node}, and drops it from its tables`,
+  default: null,
+})

@@ -1,9 +1,8 @@
-import { nameIds, plural, who, writeText } from '../../../kit/index.ts'
+import { byType, nameIds, type OutcomeWords, plural, who, writeText } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import type { Operation, Outcome } from '../protocol/operations.ts'
 import type { Item } from '../protocol/store/shelf.ts'
 import type { Versions } from '../protocol/store/versions.ts'
-import type { ChordMessage } from '../protocol/chord/types.ts'
 
 type Message = Ring['message']
 
@@ -23,83 +22,51 @@ export function operationText(what: Operation): string {
 }
 
 /** A short label for an outcome. */
-export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | 'failed' | 'open' } {
-  switch (outcome.type) {
-    case 'read':
-      return { text: values(outcome.values), verdict: 'ok' }
-    case 'written':
-      return {
-        text: outcome.values.length > 1 ? `written, beside ${outcome.values.length - 1}` : 'written',
-        verdict: 'ok',
-      }
-    case 'found':
-      return { text: plural(outcome.keys.length, 'key'), verdict: 'ok' }
-    case 'failed':
-      return { text: nameIds(outcome.why), verdict: 'failed' }
-    case 'unknown':
-      return { text: nameIds(outcome.why), verdict: 'open' }
-  }
-}
+export const outcomeText = byType<Outcome, OutcomeWords>({
+  read: (outcome) => ({ text: values(outcome.values), verdict: 'ok' }),
+  written: (outcome) => ({
+    text: outcome.values.length > 1 ? `written, beside ${outcome.values.length - 1}` : 'written',
+    verdict: 'ok',
+  }),
+  found: ({ keys }) => ({ text: plural(keys.length, 'key'), verdict: 'ok' }),
+  failed: ({ why }) => ({ text: nameIds(why), verdict: 'failed' }),
+  unknown: ({ why }) => ({ text: nameIds(why), verdict: 'open' }),
+})
 
 /** The values of a read, as text. */
 export const values = (all: readonly string[]): string => (all.length === 0 ? 'nothing' : all.join(' and '))
 
 /** A word or two for the mark on the stage. */
-export function label(message: Message): string {
-  switch (message.type) {
-    case 'Get':
-    case 'ReadReplica':
-      return `get ${message.key}`
-    case 'Put':
-      return message.value === null ? `delete ${message.key}` : writeText(message.key, message.value)
-    case 'GetReply':
-    case 'ReplicaValue':
-      return valuesText(message.versions)
-    case 'PutReply':
-      return 'written'
-    case 'PutAccepted':
-      return 'accepted'
-    case 'Refusal':
-      return message.maybe ? 'timed out' : 'refused'
-    case 'WriteReplica':
-      return message.hintFor !== null
-        ? `hint for ${who(message.hintFor)}`
-        : message.repair
-          ? 'repair'
-          : `store ${message.key}`
-    case 'ReplicaStored':
-      return 'stored'
-    case 'HandOff':
-      return message.items.length === 1 ? (message.items[0] as Item).key : `${message.items.length} keys`
-    case 'HandOffStored':
-      return 'kept'
-    case 'Find':
-      return `find ${message.value}`
-    case 'Found':
-      return `${message.keys.length} found`
-    case 'Gossip':
-      return 'ring'
-    case 'StreamRequest':
-      return 'my ranges?'
-    case 'CheckCopies':
-      return `have ${plural(message.copies.length, 'key')}?`
-    case 'CopiesChecked':
-      return `have ${message.held.length}`
-    case 'Tree':
-      return `tree ${message.depth}`
-    case 'Exchange':
-      return `${message.items.length} keys`
-    default:
-      return chordLabel(message)
-  }
-}
-
-function chordLabel(message: ChordMessage): string {
-  if (message.type === 'FindSuccessor') return `who has ${message.query.id}?`
-  if (message.type === 'FoundSuccessor') return `n${message.successor} has ${message.query.id}`
-  if (message.type === 'Predecessor') return message.predecessor === null ? 'none' : `n${message.predecessor}`
-  return { GetPredecessor: 'predecessor?', Notify: 'notify', Ping: 'alive?', Ack: 'ack' }[message.type]
-}
+export const label = byType<Message>({
+  Get: ({ key }) => `get ${key}`,
+  ReadReplica: ({ key }) => `get ${key}`,
+  Put: ({ value, key }) => (value === null ? `delete ${key}` : writeText(key, value)),
+  GetReply: ({ versions }) => valuesText(versions),
+  ReplicaValue: ({ versions }) => valuesText(versions),
+  PutReply: 'written',
+  PutAccepted: 'accepted',
+  Refusal: ({ maybe }) => (maybe ? 'timed out' : 'refused'),
+  WriteReplica: ({ hintFor, repair, key }) =>
+    hintFor !== null ? `hint for ${who(hintFor)}` : repair ? 'repair' : `store ${key}`,
+  ReplicaStored: 'stored',
+  HandOff: ({ items }) => (items.length === 1 ? (items[0] as Item).key : `${items.length} keys`),
+  HandOffStored: 'kept',
+  Find: ({ value }) => `find ${value}`,
+  Found: ({ keys }) => `${keys.length} found`,
+  Gossip: 'ring',
+  StreamRequest: 'my ranges?',
+  CheckCopies: ({ copies }) => `have ${plural(copies.length, 'key')}?`,
+  CopiesChecked: ({ held }) => `have ${held.length}`,
+  Tree: ({ depth }) => `tree ${depth}`,
+  Exchange: ({ items }) => `${items.length} keys`,
+  FindSuccessor: ({ query }) => `who has ${query.id}?`,
+  FoundSuccessor: ({ successor, query }) => `n${successor} has ${query.id}`,
+  Predecessor: ({ predecessor }) => (predecessor === null ? 'none' : `n${predecessor}`),
+  GetPredecessor: 'predecessor?',
+  Notify: 'notify',
+  Ping: 'alive?',
+  Ack: 'ack',
+})
 
 /** The data on a message's pill. */
 export function payload(message: Message): string | null {

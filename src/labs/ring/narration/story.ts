@@ -1,6 +1,7 @@
 import {
   type Event,
   type EventOf,
+  linesByType,
   listOf,
   nameIds,
   onPage,
@@ -126,52 +127,59 @@ const serversText = (ids: readonly string[]): string => list(whoAll(ids))
 /** ` (for n2)` behind the name of a server that keeps a hint. */
 const inPlaceOf = (owners: readonly string[]): string => (owners.length === 0 ? '' : ` (for ${serversText(owners)})`)
 
-function tell(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {
-  switch (note.type) {
-    case 'wrote':
-      return tellWrote(id, note, world)
-    case 'replanned':
-      return say(
-        `${who(id)} learns of a newer ring, and sends its write of ${note.key} to ${serversText(note.servers)}`,
-        [id, ...note.servers],
-      )
-    case 'passedOn':
-      return say(`${who(id)} does not hold ${note.key} and passes the write on to ${who(note.to)}`, [id, note.to])
-    case 'repairDone':
-      return say(`${who(id)} has finished its repair: it has compared its keys with all their owners`, [id], 'good')
-    case 'repairFailed':
-      return say(`${who(id)}’s repair fails, because ${who(note.server)} does not answer`, [id, note.server], 'bad')
-    case 'suspects':
-      if (serverState(world, id)?.stillSilent.includes(note.server)) return null
-      return say(`${who(id)} has no answer from ${who(note.server)} and marks it unreachable`, [id, note.server])
-    case 'keepsHint':
-      return say(`${who(id)} keeps ${note.key} as a hint for ${who(note.server)}, which cannot be reached`, [
-        id,
-        note.server,
-      ])
-    case 'handedBack':
-      return say(`${who(id)} hands ${list(note.keys)} back to ${who(note.to)}`, [id, note.to], 'good')
-    case 'streamed':
-      if (note.why === 'copies') return say(`${who(id)} copies ${list(note.keys)} to ${who(note.to)}`, [id, note.to])
-      return say(`${who(id)} hears that ${who(note.to)} has received ${list(note.keys)}`, [id, note.to])
-    case 'repaired':
-      return say(
-        `${who(id)} repairs ${note.key} on ${serversText(note.servers)}, where a version was missing`,
-        [id, ...note.servers],
-        'good',
-      )
-    case 'healed':
-      return say(
-        `${who(id)} gets missing versions of ${list(note.keys)} from ${who(note.from)} by anti-entropy`,
-        [id, note.from],
-        'good',
-      )
-    case 'overruled':
-      return tellOverruled(id, note)
-    default:
-      return tellMembership(id, note, world)
-  }
-}
+const tell = linesByType<Ring>({
+  wrote: tellWrote,
+  replanned: (id, { key, servers }) =>
+    say(`${who(id)} learns of a newer ring, and sends its write of ${key} to ${serversText(servers)}`, [
+      id,
+      ...servers,
+    ]),
+  passedOn: (id, { key, to }) => say(`${who(id)} does not hold ${key} and passes the write on to ${who(to)}`, [id, to]),
+  repairDone: (id) =>
+    say(`${who(id)} has finished its repair: it has compared its keys with all their owners`, [id], 'good'),
+  repairFailed: (id, { server }) =>
+    say(`${who(id)}’s repair fails, because ${who(server)} does not answer`, [id, server], 'bad'),
+  suspects: (id, { server }, world) => {
+    if (serverState(world, id)?.stillSilent.includes(server)) return null
+    return say(`${who(id)} has no answer from ${who(server)} and marks it unreachable`, [id, server])
+  },
+  keepsHint: (id, { key, server }) =>
+    say(`${who(id)} keeps ${key} as a hint for ${who(server)}, which cannot be reached`, [id, server]),
+  handedBack: (id, { keys, to }) => say(`${who(id)} hands ${list(keys)} back to ${who(to)}`, [id, to], 'good'),
+  streamed: (id, { why, keys, to }) => {
+    if (why === 'copies') return say(`${who(id)} copies ${list(keys)} to ${who(to)}`, [id, to])
+    return say(`${who(id)} hears that ${who(to)} has received ${list(keys)}`, [id, to])
+  },
+  repaired: (id, { key, servers }) =>
+    say(`${who(id)} repairs ${key} on ${serversText(servers)}, where a version was missing`, [id, ...servers], 'good'),
+  healed: (id, { keys, from }) =>
+    say(`${who(id)} gets missing versions of ${list(keys)} from ${who(from)} by anti-entropy`, [id, from], 'good'),
+  overruled: tellOverruled,
+  joining: (id) => `${who(id)} asks to join the ring`,
+  joined: (id, { keys }, world) => tellJoined(id, keys, world),
+  droppedCopies: (id, { keys }) =>
+    `${who(id)} drops ${list(keys)}: it is no longer an owner, and every owner has a copy`,
+  waitsFor: (id, { servers }) => say(`${who(id)} still waits for ${serversText(servers)}`, [id, ...servers]),
+  leaving: (id) => `${who(id)} begins to leave and hands over its ranges`,
+  left: (id) => `${who(id)} has left the ring`,
+  removed: (id, { server }) => say(`${who(id)} takes ${who(server)} out of the ring`, [id, server]),
+  shutOut: (id) => `${who(id)} hears that it was removed, and stays out of the ring`,
+  refusesToStart: (id, { by }) =>
+    say(`${who(id)} refuses to start: its disk is empty, and ${who(by)} still knows it as a member`, [id, by], 'bad'),
+  passedHints: (id, { server, to, keys }) =>
+    say(`${who(id)} passes its hints for ${who(server)} on to ${who(to)}: ${list(keys)}`, [id, to]),
+  moved: (id) => say(`${who(id)} has moved, and the keys that changed owner have been handed over`, [id], 'good'),
+  movedToken: (id, _note, world) => {
+    if (diskOf(world, id)?.view[id]?.status === 'joining')
+      return say(`${who(id)} picks its place on the ring`, [id], 'user')
+    return say(
+      `${who(id)} ${world.config.tokens > 1 ? 'moves one of its places' : 'moves'} along the ring, so keys near the old and the new place can change owner`,
+      [id],
+      'user',
+    )
+  },
+  default: null,
+})
 
 function tellOverruled(id: string, { key, lost, by, seen }: Extract<Note, { type: 'overruled' }>): Sentence {
   const winner = by.value ?? 'a deletion'
@@ -182,50 +190,6 @@ function tellOverruled(id: string, { key, lost, by, seen }: Extract<Note, { type
   const though =
     seen === true ? `though ${lost.value ?? 'the deletion'} came after it` : 'though neither had seen the other'
   return say(`${who(id)} drops ${key} = ${lost.value ?? 'deleted'}: ${why}, ${though}`, [id], 'bad')
-}
-
-function tellMembership(id: string, note: Ring['note'], world: World<Ring>): Sentence | null {
-  switch (note.type) {
-    case 'joining':
-      return say(`${who(id)} asks to join the ring`, [id])
-    case 'joined':
-      return tellJoined(id, note.keys, world)
-    case 'droppedCopies':
-      return say(`${who(id)} drops ${list(note.keys)}: it is no longer an owner, and every owner has a copy`, [id])
-    case 'waitsFor':
-      return say(`${who(id)} still waits for ${serversText(note.servers)}`, [id, ...note.servers])
-    case 'leaving':
-      return say(`${who(id)} begins to leave and hands over its ranges`, [id])
-    case 'left':
-      return say(`${who(id)} has left the ring`, [id])
-    case 'removed':
-      return say(`${who(id)} takes ${who(note.server)} out of the ring`, [id, note.server])
-    case 'shutOut':
-      return say(`${who(id)} hears that it was removed, and stays out of the ring`, [id])
-    case 'refusesToStart':
-      return say(
-        `${who(id)} refuses to start: its disk is empty, and ${who(note.by)} still knows it as a member`,
-        [id, note.by],
-        'bad',
-      )
-    case 'passedHints':
-      return say(`${who(id)} passes its hints for ${who(note.server)} on to ${who(note.to)}: ${list(note.keys)}`, [
-        id,
-        note.to,
-      ])
-    case 'moved':
-      return say(`${who(id)} has moved, and the keys that changed owner have been handed over`, [id], 'good')
-    case 'movedToken':
-      if (diskOf(world, id)?.view[id]?.status === 'joining')
-        return say(`${who(id)} picks its place on the ring`, [id], 'user')
-      return say(
-        `${who(id)} ${world.config.tokens > 1 ? 'moves one of its places' : 'moves'} along the ring, so keys near the old and the new place can change owner`,
-        [id],
-        'user',
-      )
-    default:
-      return null
-  }
 }
 
 function tellJoined(id: string, received: number, world: World<Ring>): Sentence {

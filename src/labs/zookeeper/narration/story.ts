@@ -1,4 +1,15 @@
-import { type Event, listOf, plural, type ProcessId, say, type Sentence, who, type World } from '../../../kit/index.ts'
+import {
+  byType,
+  type Event,
+  linesByType,
+  listOf,
+  plural,
+  type ProcessId,
+  say,
+  type Sentence,
+  who,
+  type World,
+} from '../../../kit/index.ts'
 import type { Action, ClientNote, Outcome } from '../protocol/client/state.ts'
 import { requestOf } from '../protocol/console/commands.ts'
 import { sequenceOf } from '../protocol/data/paths.ts'
@@ -20,34 +31,24 @@ export function story(event: Event<Zoo>, world: World<Zoo>): Sentence | null {
     note.type === 'stored'
       ? storeSentence(note)
       : world.ids('server').includes(id)
-        ? serverSentence(id, note as ServerNote)
+        ? serverSentence(id, note as ServerNote, world)
         : clientSentence(id, note as ClientNote, world)
-  const brief = turnOf(id, note)
+  const brief = turnOf(note, id)
   const gain = note.type === 'acquired' && { details: { type: note.purpose === 'lock' ? 'lock' : 'lead' } }
   return sentence && { ...sentence, fact: note.type, ...(brief && { brief, isTurn: true }), ...gain }
 }
 
 /** A change of role, a loss or a refusal, in a few words. */
-function turnOf(id: ProcessId, note: Note): string | false {
-  switch (note.type) {
-    case 'looking':
-      return note.reason === 'noQuorum' || note.reason === 'counter'
-        ? `${id} stepped down`
-        : `${id} gave up on ${note.leader}`
-    case 'leading':
-      return `${id} won epoch ${note.epoch}`
-    case 'truncated':
-      return `${id} dropped ${plural(note.dropped, 'entry', 'entries')}`
-    case 'sessionExpired':
-      return `${who(note.client)}’s session expired`
-    case 'acquired':
-      return `${who(id)} got the ${note.purpose === 'lock' ? 'lock' : 'lead'}`
-    case 'stored':
-      return `${who(note.by)}’s late write was ${note.verdict === 'refused' ? 'refused' : 'accepted'}`
-    default:
-      return false
-  }
-}
+const turnOf = byType<Note, string | false, [id: ProcessId]>({
+  looking: ({ reason, leader }, id) =>
+    reason === 'noQuorum' || reason === 'counter' ? `${id} stepped down` : `${id} gave up on ${leader}`,
+  leading: ({ epoch }, id) => `${id} won epoch ${epoch}`,
+  truncated: ({ dropped }, id) => `${id} dropped ${plural(dropped, 'entry', 'entries')}`,
+  sessionExpired: ({ client }) => `${who(client)}’s session expired`,
+  acquired: ({ purpose }, id) => `${who(id)} got the ${purpose === 'lock' ? 'lock' : 'lead'}`,
+  stored: ({ by, verdict }) => `${who(by)}’s late write was ${verdict === 'refused' ? 'refused' : 'accepted'}`,
+  default: false,
+})
 
 export function actionText(action: Action, id: ProcessId): string {
   if (action.type === 'moveTo') return `moved ${who(id)} to ${action.server}`
@@ -64,121 +65,73 @@ const QUIT_TEXTS: Readonly<Record<Exclude<QuitReason, 'started'>, (id: ProcessId
   counter: (id) => `${id} stops leading: the zxid counter has run out`,
 }
 
-function serverSentence(id: ProcessId, note: ServerNote): Sentence | null {
-  switch (note.type) {
-    case 'looking':
-      return note.reason === 'started'
-        ? null
-        : say(QUIT_TEXTS[note.reason](id, note.leader), [id], note.reason === 'noQuorum' ? 'bad' : 'plain')
-    case 'elected':
-      return say(`${id} wins the election with the votes of ${listOf(note.voters)}`, note.voters)
-    case 'leading':
-      return say(`${id} leads epoch ${note.epoch}: a quorum has its history`, [id, ...note.followers], 'good')
-    case 'following': {
-      const how = { DIFF: 'is up to date', TRUNC: 'cut its log back', SNAP: 'got a whole snapshot' }
-      return {
-        ...say(`${id} follows ${note.leader} and ${how[note.by]}`, [id, note.leader]),
-        brief: note.by === 'SNAP' ? `${id} took ${note.leader}’s snapshot` : `${id} joined ${note.leader}`,
-        details: { type: note.by },
-      }
+const serverSentence = linesByType<Zoo, ServerNote>({
+  looking: (id, { reason, leader }) =>
+    reason === 'started' ? null : say(QUIT_TEXTS[reason](id, leader), [id], reason === 'noQuorum' ? 'bad' : 'plain'),
+  elected: (id, { voters }) => say(`${id} wins the election with the votes of ${listOf(voters)}`, voters),
+  leading: (id, { epoch, followers }) =>
+    say(`${id} leads epoch ${epoch}: a quorum has its history`, [id, ...followers], 'good'),
+  following: (id, { leader, by }) => {
+    const how = { DIFF: 'is up to date', TRUNC: 'cut its log back', SNAP: 'got a whole snapshot' }
+    return {
+      ...say(`${id} follows ${leader} and ${how[by]}`, [id, leader]),
+      brief: by === 'SNAP' ? `${id} took ${leader}’s snapshot` : `${id} joined ${leader}`,
+      details: { type: by },
     }
-    case 'truncated':
-      return say(
-        `${id} drops ${plural(note.dropped, 'uncommitted transaction')} after ${zxidText(note.to)}`,
-        [id],
-        'bad',
-      )
-    case 'turnedAway':
-      return say(`${id} turns ${note.learner} away: its history is newer than the leader’s`, [id, note.learner])
-    case 'committed':
-      return say(
-        `${id} commits “${changeText(note.txn, who)}”: ${listOf(note.acks)} ${note.acks.length === 1 ? 'has' : 'have'} it on disk`,
-        [id],
-      )
-    case 'sessionExpired': {
-      const gone =
-        note.paths.length === 0 ? '' : `, so ${listOf(note.paths.map(shortPath), { max: 2 })} will be deleted`
-      return say(`${who(note.client)}’s session has expired${gone}`, [id, note.client], 'bad')
-    }
-    case 'reaped':
-      return say(
-        `${id} deletes ${note.mode === 'ttl' ? 'the old TTL znode' : 'the empty container'} ${note.path}`,
-        [id],
-        'good',
-      )
-    case 'refusedClient':
-      return say(
-        `${id} refuses ${who(note.client)}, which has seen ${zxidText(note.seen)}; ${id} is only at ${zxidText(note.own)}`,
-        [id, note.client],
-        'good',
-      )
-    case 'packetTooLarge':
-      return say(
-        `${id} disconnects ${who(note.client)}: ${note.bytes} bytes are more than the limit of 1 MB`,
-        [id, note.client],
-        'bad',
-      )
-  }
-}
+  },
+  truncated: (id, { dropped, to }) =>
+    say(`${id} drops ${plural(dropped, 'uncommitted transaction')} after ${zxidText(to)}`, [id], 'bad'),
+  turnedAway: (id, { learner }) =>
+    say(`${id} turns ${learner} away: its history is newer than the leader’s`, [id, learner]),
+  committed: (id, { txn, acks }) =>
+    `${id} commits “${changeText(txn, who)}”: ${listOf(acks)} ${acks.length === 1 ? 'has' : 'have'} it on disk`,
+  sessionExpired: (id, { paths, client }) => {
+    const gone = paths.length === 0 ? '' : `, so ${listOf(paths.map(shortPath), { max: 2 })} will be deleted`
+    return say(`${who(client)}’s session has expired${gone}`, [id, client], 'bad')
+  },
+  reaped: (id, { mode, path }) =>
+    say(`${id} deletes ${mode === 'ttl' ? 'the old TTL znode' : 'the empty container'} ${path}`, [id], 'good'),
+  refusedClient: (id, { client, seen, own }) =>
+    say(
+      `${id} refuses ${who(client)}, which has seen ${zxidText(seen)}; ${id} is only at ${zxidText(own)}`,
+      [id, client],
+      'good',
+    ),
+  packetTooLarge: (id, { client, bytes }) =>
+    say(`${id} disconnects ${who(client)}: ${bytes} bytes are more than the limit of 1 MB`, [id, client], 'bad'),
+})
 
-function clientSentence(id: ProcessId, note: ClientNote, world: World<Zoo>): Sentence | null {
-  switch (note.type) {
-    case 'connected':
-      return say(
-        note.isNew
-          ? `${who(id)} opens a session at ${note.server}`
-          : `${who(id)} reconnects to ${note.server} and keeps the session`,
-        [id, note.server],
-      )
-    case 'disconnected':
-      return say(`${who(id)} is disconnected from ${note.server}${note.silent ? ', which has fallen silent' : ''}`, [
-        id,
-        note.server,
-      ])
-    case 'expired':
-      return say(
-        `${who(id)} ${note.told ? 'learns' : 'concludes'} that the session has expired${note.held === null ? '' : ', and queues again'}`,
-        [id],
-      )
-    case 'notified':
-      return say(
-        `${who(id)}’s watch on ${shortPath(note.path)} fires: ${EVENT_TEXTS[note.change]}`,
-        [id],
-        note.wakes ? 'plain' : 'good',
-      )
-    case 'queued':
-      return say(`${who(id)} waits behind number ${sequenceOf(note.behind)}`, [id])
-    case 'acquired': {
-      const other = holdersOf(world, note.path).find((holder) => holder !== id)
-      const what = note.purpose === 'lock' ? 'holds the lock' : 'is the leader'
-      if (other !== undefined) return say(`${who(id)} ${what}, but ${who(other)} believes so too`, [id, other], 'bad')
-      return {
-        ...say(`${who(id)} ${what}: number ${sequenceOf(note.node)} is the lowest`, [id], 'good'),
-        keys: [note.node],
-      }
+const clientSentence = linesByType<Zoo, ClientNote>({
+  connected: (id, { isNew, server }) =>
+    say(
+      isNew ? `${who(id)} opens a session at ${server}` : `${who(id)} reconnects to ${server} and keeps the session`,
+      [id, server],
+    ),
+  disconnected: (id, { server, silent }) =>
+    say(`${who(id)} is disconnected from ${server}${silent ? ', which has fallen silent' : ''}`, [id, server]),
+  expired: (id, { told, held }) =>
+    `${who(id)} ${told ? 'learns' : 'concludes'} that the session has expired${held === null ? '' : ', and queues again'}`,
+  notified: (id, { path, change, wakes }) =>
+    say(`${who(id)}’s watch on ${shortPath(path)} fires: ${EVENT_TEXTS[change]}`, [id], wakes ? 'plain' : 'good'),
+  queued: (id, { behind }) => `${who(id)} waits behind number ${sequenceOf(behind)}`,
+  acquired: (id, { path, purpose, node }, world) => {
+    const other = holdersOf(world, path).find((holder) => holder !== id)
+    const what = purpose === 'lock' ? 'holds the lock' : 'is the leader'
+    if (other !== undefined) return say(`${who(id)} ${what}, but ${who(other)} believes so too`, [id, other], 'bad')
+    return {
+      ...say(`${who(id)} ${what}: number ${sequenceOf(node)} is the lowest`, [id], 'good'),
+      keys: [node],
     }
-    case 'released':
-      return say(`${who(id)} releases ${note.path}`, [id])
-    case 'suspended':
-      return say(`${who(id)} stops working: without a connection, the lock may be lost`, [id])
-    case 'registered':
-      return say(`${who(id)} has registered as ${note.path}`, [id])
-    case 'discovered':
-      return say(
-        `${who(id)} finds ${listOf(note.names, { empty: 'no services', max: 5 })} in ${note.path}`,
-        [id],
-        'good',
-      )
-    case 'configured':
-      return say(
-        `${who(id)} uses the configuration ${note.values.join(', ')}`,
-        [id],
-        new Set(note.values).size > 1 ? 'bad' : 'good',
-      )
-    case 'answered':
-      return null
-  }
-}
+  },
+  released: (id, { path }) => `${who(id)} releases ${path}`,
+  suspended: (id) => `${who(id)} stops working: without a connection, the lock may be lost`,
+  registered: (id, { path }) => `${who(id)} has registered as ${path}`,
+  discovered: (id, { names, path }) =>
+    say(`${who(id)} finds ${listOf(names, { empty: 'no services', max: 5 })} in ${path}`, [id], 'good'),
+  configured: (id, { values }) =>
+    say(`${who(id)} uses the configuration ${values.join(', ')}`, [id], new Set(values).size > 1 ? 'bad' : 'good'),
+  answered: null,
+})
 
 function storeSentence({ by, verdict, number, newest }: StoreNote): Sentence | null {
   if (verdict === 'accepted') return null

@@ -1,4 +1,4 @@
-import { type LaneStyle, type ProcessId, who, type World } from '../../../kit/index.ts'
+import { byType, type LaneStyle, type ProcessId, who, type World } from '../../../kit/index.ts'
 import type { Operation, Outcome } from '../protocol/client/state.ts'
 import { commandOf } from '../protocol/console/parse.ts'
 import { nameOf, sequenceOf } from '../protocol/data/paths.ts'
@@ -116,43 +116,27 @@ const requestText = (request: Request | CreateSession): string =>
     : shorten(operationText(request).replace(/^(create \S*\/(lock-|n_)) = .*/, '$1'), 24)
 
 /** The data on a message's pill. Routine messages have none. */
-export function payload(message: Message): string | null {
-  switch (message.type) {
-    case 'Notification':
-      return message.state === 'looking' ? `vote ${message.leader}` : `${message.leader} leads`
-    case 'Request':
-    case 'REQUEST':
-      return requestText(message.request)
-    case 'Reply':
-      return resultText(message.result)
-    case 'PROPOSAL':
-    case 'INFORM':
-      return shorten(changeText(message.txn).replace(/^set /, ''), 24)
-    case 'WatchEvent':
-      return EVENT_TEXTS[message.change]
-    case 'StoreWrite':
-      return `token ${message.number}`
-    case 'LEADERINFO':
-      return `epoch ${message.epoch}`
-    case 'DIFF':
-      return `copy ${message.txns.length === 1 && message.txns[0] ? changeBrief(message.txns[0]) : `+${message.txns.length}`}`
-    case 'TRUNC':
-      return 'cut your log back'
-    case 'SNAP':
-      return 'snapshot'
-    case 'Connect':
-      return 'connect'
-    case 'Connected':
-      return message.timeout === 0 ? 'expired' : 'connected'
-    case 'PING':
-    case 'Heartbeat':
-    case 'REVALIDATE':
-    case 'Close':
-      return null
-    default:
-      return message.type
-  }
-}
+export const payload = byType<Message, string | null>({
+  Notification: ({ state, leader }) => (state === 'looking' ? `vote ${leader}` : `${leader} leads`),
+  Request: ({ request }) => requestText(request),
+  REQUEST: ({ request }) => requestText(request),
+  Reply: ({ result }) => resultText(result),
+  PROPOSAL: ({ txn }) => shorten(changeText(txn).replace(/^set /, ''), 24),
+  INFORM: ({ txn }) => shorten(changeText(txn).replace(/^set /, ''), 24),
+  WatchEvent: ({ change }) => EVENT_TEXTS[change],
+  StoreWrite: ({ number }) => `token ${number}`,
+  LEADERINFO: ({ epoch }) => `epoch ${epoch}`,
+  DIFF: ({ txns }) => `copy ${txns.length === 1 && txns[0] ? changeBrief(txns[0]) : `+${txns.length}`}`,
+  TRUNC: 'cut your log back',
+  SNAP: 'snapshot',
+  Connect: 'connect',
+  Connected: ({ timeout }) => (timeout === 0 ? 'expired' : 'connected'),
+  PING: null,
+  Heartbeat: null,
+  REVALIDATE: null,
+  Close: null,
+  default: (message) => message.type,
+})
 
 /** Tells the arrival of a message that carries a request, a vote or a history. */
 export function arrival(message: Message, sender: ProcessId, receiver: ProcessId): string | null {

@@ -1,4 +1,4 @@
-import { capitalize, listOf, who } from '../../../../kit/index.ts'
+import { byType, capitalize, listOf, type OutcomeWords, who } from '../../../../kit/index.ts'
 import type { DatabaseMessage } from '../../protocol/database/messages.ts'
 import type { DatabaseOperation, DatabaseOutcome } from '../../protocol/database/state.ts'
 import { type Abort, type Statement, statementText } from '../../protocol/database/statements/statement.ts'
@@ -42,33 +42,26 @@ export function label(message: DatabaseMessage): string {
 }
 
 /** The outcome of a statement in a few words. */
-export function outcomeText(outcome: DatabaseOutcome): { text: string; verdict: 'ok' | 'failed' | 'open' } {
-  switch (outcome.type) {
-    case 'rows':
-      return {
-        text: outcome.rows.map(({ id, value }) => `${rowText(id)} = ${value}`).join(', ') || 'no row',
-        verdict: 'ok',
-      }
-    case 'done':
-      return { text: 'done', verdict: 'ok' }
-    case 'refused':
-      return {
-        text: `${outcome.code === undefined ? 'refused' : `ERROR ${outcome.code}`}: ${outcome.why}`,
-        verdict: 'failed',
-      }
-    case 'aborted': {
-      const { why, code, message } = outcome
-      return {
-        text: message === undefined ? `aborted: ${ABORTS[why]}` : `ERROR ${code}: ${message}`,
-        verdict: 'failed',
-      }
+export const outcomeText = byType<DatabaseOutcome, OutcomeWords>({
+  rows: ({ rows }) => ({
+    text: rows.map(({ id, value }) => `${rowText(id)} = ${value}`).join(', ') || 'no row',
+    verdict: 'ok',
+  }),
+  done: { text: 'done', verdict: 'ok' },
+  refused: ({ code, why }) => ({
+    text: `${code === undefined ? 'refused' : `ERROR ${code}`}: ${why}`,
+    verdict: 'failed',
+  }),
+  aborted: (outcome) => {
+    const { why, code, message } = outcome
+    return {
+      text: message === undefined ? `aborted: ${ABORTS[why]}` : `ERROR ${code}: ${message}`,
+      verdict: 'failed',
     }
-    case 'result':
-      return { text: resultText(outcome), verdict: 'ok' }
-    case 'unknown':
-      return { text: 'unknown', verdict: 'open' }
-  }
-}
+  },
+  result: (outcome) => ({ text: resultText(outcome), verdict: 'ok' }),
+  unknown: { text: 'unknown', verdict: 'open' },
+})
 
 /** `count = 2`, `(1, Alice), (2, Bob)`, `UPDATE 1`. */
 function resultText({ tag, columns, rows, warning }: Extract<DatabaseOutcome, { type: 'result' }>): string {

@@ -1,32 +1,21 @@
-import { castName, castOf, type ProcessId } from '../../../../kit/index.ts'
+import { byType, castName, castOf, type ProcessId } from '../../../../kit/index.ts'
 import type { Drink } from '../../protocol/shop/config.ts'
 import type { ShopMessage } from '../../protocol/shop/messages.ts'
 import type { ShopAction, ShopOperation, ShopOutcome } from '../../protocol/shop/operations.ts'
 
 /** A word or two for the mark on the stage. */
-export function label(message: ShopMessage): string {
-  switch (message.type) {
-    case 'Order':
-    case 'Make':
-      return message.drink
-    case 'Sorry':
-      return 'sorry'
-    case 'Done':
-      return message.refused ?? 'done'
-    case 'Vote':
-      return message.yes ? 'yes' : 'no'
-    case 'Decision':
-      return message.commit ? 'commit' : 'abort'
-    case 'Command':
-      return `${message.undo ? 'undo' : 'do'} ${message.key}`
-    case 'Event':
-      return message.answer
-    case 'Made':
-      return message.works ? 'made' : 'broken'
-    default:
-      return message.type.toLowerCase()
-  }
-}
+export const label = byType<ShopMessage>({
+  Order: ({ drink }) => drink,
+  Make: ({ drink }) => drink,
+  Sorry: 'sorry',
+  Done: ({ refused }) => refused ?? 'done',
+  Vote: ({ yes }) => (yes ? 'yes' : 'no'),
+  Decision: ({ commit }) => (commit ? 'commit' : 'abort'),
+  Command: ({ undo, key }) => `${undo ? 'undo' : 'do'} ${key}`,
+  Event: ({ answer }) => answer,
+  Made: ({ works }) => (works ? 'made' : 'broken'),
+  default: (message) => message.type.toLowerCase(),
+})
 
 /** A message has the colour of the customer whose order it is about. */
 export const hue = (message: ShopMessage): number | null => ('order' in message ? castOf(message.order).hue : null)
