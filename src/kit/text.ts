@@ -5,6 +5,9 @@ export { listOf } from '../features/narration/list-of.ts'
 /** A count with its noun: `1 key`, `2 keys`, `3 entries`. */
 export const plural = (count: number, one: string, many = `${one}s`): string => `${count} ${count === 1 ? one : many}`
 
+/** `both`, `all 3`. */
+export const allOf = (count: number): string => (count === 2 ? 'both' : `all ${count}`)
+
 export const capitalize = (text: string): string =>
   startsWithName(text) ? text : text.slice(0, 1).toUpperCase() + text.slice(1)
 

@@ -11,8 +11,10 @@ export function listOf(
 }
 
 /** The names of these processes: `n1, n2 and Ada`. */
-export const names = (ids: readonly string[]): string => listOf(whoAll(ids))
+export const names = (ids: readonly string[], limit?: { max: number }): string => listOf(whoAll(ids), limit)
 
 /** `n1 is`, `n1 and n2 are`. */
-export const verb = (ids: readonly string[], one: string, many: string): string =>
-  `${names(ids)} ${ids.length === 1 ? one : many}`
+export const verb = (ids: readonly string[], one: string, many: string, limit?: { max: number }): string =>
+  `${names(ids, limit)} ${ids.length === 1 ? one : many}`
+
+export const idsOf = <Id>(all: readonly { id: Id }[]): Id[] => all.map(({ id }) => id)

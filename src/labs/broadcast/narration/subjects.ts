@@ -1,4 +1,4 @@
-import { type ProcessId, type Subject, subjects } from '../../../kit/index.ts'
+import { idsOf, type ProcessId, type Subject, subjects } from '../../../kit/index.ts'
 import type { ChatView, Owed } from '../view-model/view-types.ts'
 
 /** The states of affairs that *Why?* can draw in this lab. `why/draw.ts` has a drawing for each. */
@@ -24,11 +24,10 @@ export const asksOwed = (owed: Owed | undefined): Subject | null =>
 export const asksAnomaly = ({ anomaly }: ChatView): Subject | null =>
   anomaly && asks('anomaly', anomaly.about, anomaly.key)
 
-export function asksValues({ servers, posted }: ChatView): Subject {
+/** Among the servers that have delivered every message, one for each value. */
+export function withDifferentValues({ servers, posted }: ChatView) {
   const complete = servers.filter(({ delivered }) => delivered === posted)
-  const unlike = complete.filter(({ value }, i) => complete.findIndex((one) => one.value === value) === i)
-  return asks(
-    'values',
-    unlike.map(({ id }) => id),
-  )
+  return complete.filter(({ value }, i) => complete.findIndex((one) => one.value === value) === i)
 }
+
+export const asksValues = (view: ChatView): Subject => asks('values', idsOf(withDifferentValues(view)))

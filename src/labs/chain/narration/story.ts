@@ -11,24 +11,17 @@ export function story(event: Event<Chain>, world: World<Chain>): Sentence | null
     const brief = briefOf(event.process, event.note)
     return told && { ...told, details: { type: event.note.type }, ...(brief && { brief, isTurn: true }) }
   }
-  if (event.type === 'invoked')
-    return say(
-      `${who(event.process)} ${event.what.type === 'pay' ? `pays ${event.what.amount}` : 'spends the same coin again, to itself'}`,
-      [event.process],
-    )
-  if (event.type !== 'completed') return null
-  const { process: id, outcome } = event
-  if (outcome.type === 'ok')
-    return say(
-      `${who(id)} counts the payment as made, with ${plural(outcome.confirmations, 'confirmation')}`,
-      [id],
-      'good',
-    )
-  return say(
-    outcome.type === 'failed' ? `${who(id)}’s payment fails: ${outcome.why}` : `${who(id)} gives up waiting`,
-    [id],
-    'bad',
-  )
+  if (event.type === 'completed') return tellOutcome(event.process, event.outcome)
+  if (event.type !== 'invoked') return null
+  const deed = event.what.type === 'pay' ? `pays ${event.what.amount}` : 'spends the same coin again, to itself'
+  return say(`${who(event.process)} ${deed}`, [event.process])
+}
+
+function tellOutcome(id: string, outcome: Outcome): Sentence {
+  if (outcome.type === 'failed') return say(`${who(id)}’s payment fails: ${outcome.why}`, [id], 'bad')
+  if (outcome.type !== 'ok') return say(`${who(id)} gives up waiting`, [id], 'bad')
+  const confirmations = plural(outcome.confirmations, 'confirmation')
+  return say(`${who(id)} counts the payment as made, with ${confirmations}`, [id], 'good')
 }
 
 /** The events of the chain below the headline. */

@@ -1,4 +1,5 @@
 import {
+  idsOf,
   isUnderWay,
   type LabResults,
   listOf,
@@ -6,6 +7,7 @@ import {
   type Played,
   resultsOf,
   type RunResult,
+  verb,
   who,
 } from '../../../kit/index.ts'
 import { versionsOf } from '../protocol/conflicts.ts'
@@ -45,8 +47,8 @@ function plans({ view, context }: Run): RunResult {
     return result.fine('same', says, { ...(context.world.workload === null && { which: says }) })
   }
   const clauses = [first, ...others].slice(0, 2).map((plan) => {
-    const names = view.friends.filter((one) => heldBy(one) === plan).map(({ id }) => who(id))
-    return `${listOf(names, { max: 3 })} ${names.length > 1 ? 'have' : 'has'} ${plan}`
+    const holders = view.friends.filter((one) => heldBy(one) === plan)
+    return `${verb(idsOf(holders), 'has', 'have', { max: 3 })} ${plan}`
   })
   const generally = 'the friends have different plans'
   const says = others.length > 1 ? generally : `${generally}: ${clauses.join(', and ')}`

@@ -39,24 +39,15 @@ export function arrival({ type }: Message, from: string, to: string, world: Worl
 /** The command line has the friends' names too. */
 export function spell(text: string, world: World<Clocks>): string {
   const lanes = diagramOf(world.config)?.lanes
-  if (lanes === undefined) return onPage(text, withNames(text, world.ids('server')))
-  return onPage(
-    text,
-    text.replaceAll(/\bp(\d)\b/g, (id, n: string) => lanes[Number(n) - 1]?.name ?? id),
-  )
+  const named = lanes && text.replaceAll(/\bp(\d)\b/g, (id, n: string) => lanes[Number(n) - 1]?.name ?? id)
+  return onPage(text, named ?? withNames(text, world.ids('server')))
 }
 
 function tell(event: Event<Clocks>, world: World<Clocks>): Sentence | null {
-  switch (event.type) {
-    case 'noted':
-      return tellNote(event.process, event.note, world)
-    case 'invoked':
-      return event.what.type === 'ask' ? say(`Somebody asks ${operationText(event.what)}`, [event.process]) : null
-    case 'completed':
-      return tellOutcome(event.process, event.outcome, world)
-    default:
-      return null
-  }
+  if (event.type === 'noted') return tellNote(event.process, event.note, world)
+  if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
+  const isQuestion = event.type === 'invoked' && event.what.type === 'ask'
+  return isQuestion ? say(`Somebody asks ${operationText(event.what)}`, [event.process]) : null
 }
 
 const tellNote = linesByType<Clocks>({
@@ -123,17 +114,11 @@ function tellCorrected(id: string, { by, atOnce }: Extract<Note, { type: 'correc
 }
 
 /** Clients only carry the user's requests, so the story leaves out their routine answers. */
-function tellOutcome(id: string, outcome: Outcome, world: World<Clocks>): Sentence | null {
-  switch (outcome.type) {
-    case 'held':
-      return say(`The answer is ${valuesText(outcome.versions)}`, [id], 'good')
-    case 'refused':
-      return say(`${who(outcome.by)} refuses the request`, [id], 'bad')
-    case 'unknown':
-      return say('The request gets no answer', [id], 'bad')
-    case 'decided':
-      return world.config.commitWait ? say(`${outcome.version.value} is confirmed`, [id], 'good') : null
-    case 'heard':
-      return null
-  }
-}
+const tellOutcome = linesByType<Clocks, Outcome>({
+  held: (id, { versions }) => say(`The answer is ${valuesText(versions)}`, [id], 'good'),
+  refused: (id, { by }) => say(`${who(by)} refuses the request`, [id], 'bad'),
+  unknown: (id) => say('The request gets no answer', [id], 'bad'),
+  decided: (id, { version }, { config }) =>
+    config.commitWait ? say(`${version.value} is confirmed`, [id], 'good') : null,
+  heard: null,
+})

@@ -1,4 +1,12 @@
-import { castName, hasMistake, listOf, type Subject, subjects, type SuggestionContext } from '../../../kit/index.ts'
+import {
+  castName,
+  hasMistake,
+  type Headline,
+  headlines,
+  listOf,
+  subjects,
+  type SuggestionContext,
+} from '../../../kit/index.ts'
 import { deviceOf, type Id } from '../protocol/ids.ts'
 import { DELETED } from '../protocol/map.ts'
 import { type Char, isVisible } from '../protocol/char-list.ts'
@@ -8,12 +16,10 @@ import type { CrdtView, DeviceView } from '../view-model/view-types.ts'
 import { mergeRule } from './rules.ts'
 import { authorOf, idText, quote, sumText } from './words.ts'
 
-type MergeWords = { text: string; subject: Subject; why: string } | null
-
 const IDS = 'An id is a number and its author’s initial. The number counts first, and the author breaks a tie.'
 
 /** What the merge has made of competing updates, once all laptops agree. */
-export function merged(view: CrdtView, { done, last }: SuggestionContext): MergeWords {
+export function merged(view: CrdtView, { done, last }: SuggestionContext): Headline | null {
   const [device] = view.devices
   if (device === undefined) return null
   if (view.data === 'map') return conflict(device)
@@ -25,30 +31,25 @@ export function merged(view: CrdtView, { done, last }: SuggestionContext): Merge
   const totals = device.totals.map(
     ({ actor, added, subtracted }) => `${authorOf(actor)} ${sumText(added, subtracted, false)}`,
   )
-  return {
-    text: `All laptops have the same totals again: ${listOf(totals, { max: 3 })}.`,
-    subject: subjects.headline('merge'),
-    why: mergeRule(view),
-  }
+  const text = `All laptops have the same totals again: ${listOf(totals, { max: 3 })}.`
+  return headlines.calm(text, subjects.headline('merge'), { why: mergeRule(view) })
 }
 
 const whose = ({ actor }: Id, value: string): string =>
   `${authorOf(actor)}’s ${value === DELETED ? 'deletion' : quote(value, 12)}`
 
-function conflict({ fields }: DeviceView): MergeWords {
+function conflict({ fields }: DeviceView): Headline | null {
   const field = fields.find(({ writes }) => writes.length > 1)
   const [winner, other] = field?.writes ?? []
   if (winner === undefined || other === undefined) return null
   const [shown, kept] = [winner, other].map(({ id, value }) => whose(id, value))
-  return {
-    text: `All laptops show ${shown}, and keep ${kept} as a conflict. Click it to choose it.`,
-    subject: subjects.headline('merge', { key: field?.key }),
-    why: `Neither write had seen the other, so both are kept. ${shown} is shown because its id ${idText(winner.id)} is greater than ${idText(other.id)}.\n${IDS}`,
-  }
+  const text = `All laptops show ${shown}, and keep ${kept} as a conflict. Click it to choose it.`
+  const why = `Neither write had seen the other, so both are kept. ${shown} is shown because its id ${idText(winner.id)} is greater than ${idText(other.id)}.\n${IDS}`
+  return headlines.calm(text, subjects.headline('merge', { key: field?.key }), { why })
 }
 
 /** The item of the user's latest update, if one laptop has removed it and another's add keeps it. */
-function survivor({ items }: DeviceView, done: SuggestionContext['done']): MergeWords {
+function survivor({ items }: DeviceView, done: SuggestionContext['done']): Headline | null {
   const updates = done.flatMap((one) => {
     const action = one.type === 'act' ? (one.action as Action) : null
     return one.type === 'act' && action !== null && 'item' in action ? { ...action, by: one.process } : []
@@ -57,11 +58,9 @@ function survivor({ items }: DeviceView, done: SuggestionContext['done']): Merge
   const by = updates.findLast((one) => one.type === 'remove' && one.item === item)?.by
   const [gone, kept] = [true, false].map((isRemoved) => tags.findLast(({ removed }) => removed === isRemoved)?.id)
   if (by === undefined || gone === undefined || kept === undefined || deviceOf(kept.actor) === by) return null
-  return {
-    text: `${quote(item, 14)} stays on all laptops: ${castName(by)}’s remove never saw ${authorOf(kept.actor)}’s add, ${idText(kept)}.`,
-    subject: subjects.headline('merge', { key: item }),
-    why: `Each add makes a tag, named by a number and its author’s initial. A remove turns only the tags that it has seen into tombstones, such as ${idText(gone)}. ${idText(kept)} is left, and one tag is enough.`,
-  }
+  const text = `${quote(item, 14)} stays on all laptops: ${castName(by)}’s remove never saw ${authorOf(kept.actor)}’s add, ${idText(kept)}.`
+  const why = `Each add makes a tag, named by a number and its author’s initial. A remove turns only the tags that it has seen into tombstones, such as ${idText(gone)}. ${idText(kept)} is left, and one tag is enough.`
+  return headlines.calm(text, subjects.headline('merge', { key: item }), { why })
 }
 
 /** What the author of this character typed from it on, in one go. */
@@ -73,7 +72,7 @@ function typedFrom(first: Char, chars: DeviceView['chars']): string {
 }
 
 /** The latest two characters that different people typed at one place. */
-function neighbours({ chars }: DeviceView): MergeWords {
+function neighbours({ chars }: DeviceView): Headline | null {
   const firstAfter = new Map<string, Char>()
   let pair: [Char, Char] | undefined
   for (const char of chars) {
@@ -86,9 +85,7 @@ function neighbours({ chars }: DeviceView): MergeWords {
   if (pair === undefined) return null
   const [a, b] = pair
   const typed = (first: Char) => whose(first.id, typedFrom(first, chars))
-  return {
-    text: `Both edits are kept. On all laptops, ${authorOf(a.id.actor)}’s text stands before ${authorOf(b.id.actor)}’s.`,
-    subject: subjects.headline('merge'),
-    why: `${typed(a)} and ${typed(b)} were typed at the same place. They begin with the ids ${idText(a.id)} and ${idText(b.id)}, and the greater goes first.\n${IDS}`,
-  }
+  const text = `Both edits are kept. On all laptops, ${authorOf(a.id.actor)}’s text stands before ${authorOf(b.id.actor)}’s.`
+  const why = `${typed(a)} and ${typed(b)} were typed at the same place. They begin with the ids ${idText(a.id)} and ${idText(b.id)}, and the greater goes first.\n${IDS}`
+  return headlines.calm(text, subjects.headline('merge'), { why })
 }

@@ -59,12 +59,10 @@ export const situate: Situate<CrdtView> = (view, context) => {
     ...mends,
     inputs['ids'] !== 'on' && { control: 'ids', more: true as const },
   ]
-  // After a pause, a timer may be overdue.
   return {
     ...told,
     served: standingOf(view),
     servedSubject: subjects.process(gapsIn(view)[0]?.to.id),
-    waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
     phases: stepsOf(view, context),
     suggestions,
   }
@@ -127,8 +125,7 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
     return headlines.broken(`All laptops have the same edits, but not the same ${NOUNS[data]}.`, subject, { why })
   if (view.isOversold) return headlines.warning('More tickets were sold than there are.', subject, { why: OVERSOLD })
   const stopped = devices.find(({ status }) => status !== 'up')
-  if (devices.every(({ status }) => status !== 'up'))
-    return headlines.stuck('No laptop is running.', ALONE, { isCertain: true })
+  if (devices.every(({ status }) => status !== 'up')) return headlines.allStopped(ALONE, 'laptop')
   const isStopped = `${who(stopped?.id ?? '')} is ${stopped?.status}`
   if (lost !== null && lost.at >= context.actedAt)
     return {
@@ -145,11 +142,8 @@ function tell(view: CrdtView, context: SuggestionContext): Headline {
   const isOffline = offline.length > 0 && `${listOf(offline)} ${offline.length === 1 ? 'is' : 'are'} offline`
   const fault = stopped ? isStopped : isOffline || (world.cuts.length > 0 && 'The network is cut')
   if (fault) return headlines.calm(`${fault}, but editing goes on${stopped ? ' without it.' : `. ${HOW[data]}`}`, ALONE)
-  const result = merged(view, context)
-  if (result !== null) return { state: 'calm', ...result }
-  return headlines.calm(`All laptops have the same ${NOUNS[data]}, with nobody in charge. ${HOW[data]}`, subject, {
-    why,
-  })
+  const text = `All laptops have the same ${NOUNS[data]}, with nobody in charge. ${HOW[data]}`
+  return merged(view, context) ?? headlines.calm(text, subject, { why })
 }
 
 function unmerged(view: CrdtView, gaps: readonly Record<'from' | 'to', DeviceView>[], world: WorldView): Headline {

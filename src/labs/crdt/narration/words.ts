@@ -1,4 +1,4 @@
-import { castName, clientName, plural, type ProcessId, who } from '../../../kit/index.ts'
+import { byType, castName, clientName, plural, type ProcessId, who } from '../../../kit/index.ts'
 import { EVERYBODY, type Totals } from '../protocol/counter.ts'
 import { deviceOf, type Id } from '../protocol/ids.ts'
 import { DELETED } from '../protocol/map.ts'
@@ -64,27 +64,16 @@ export function outcomeText(outcome: Outcome): { text: string; verdict: 'ok' | '
 }
 
 /** A phrase that follows “You”. */
-export function actionText(action: Action, device: ProcessId): string {
-  const on = `on ${who(device)}`
-  switch (action.type) {
-    case 'synchronise':
-      return `had ${who(device)} synchronise with ${who(action.peer)}`
-    case 'offline':
-      return `took ${who(device)} offline`
-    case 'online':
-      return `put ${who(device)} online`
-    case 'count':
-      return `counted ${requestText(action)} ${on}`
-    case 'add':
-      return `added ${action.item} ${on}`
-    case 'remove':
-      return `removed ${action.item} ${on}`
-    case 'edit':
-      return action.insert === ''
-        ? `deleted ${plural(action.remove, 'character')} ${on}`
-        : `typed ${quote(action.insert)} ${on}`
-  }
-}
+export const actionText = byType<Action, string, [device: ProcessId]>({
+  synchronise: ({ peer }, device) => `had ${who(device)} synchronise with ${who(peer)}`,
+  offline: (_, device) => `took ${who(device)} offline`,
+  online: (_, device) => `put ${who(device)} online`,
+  count: (action, device) => `counted ${requestText(action)} on ${who(device)}`,
+  add: ({ item }, device) => `added ${item} on ${who(device)}`,
+  remove: ({ item }, device) => `removed ${item} on ${who(device)}`,
+  edit: ({ insert, remove }, device) =>
+    `${insert === '' ? `deleted ${plural(remove, 'character')}` : `typed ${quote(insert)}`} on ${who(device)}`,
+})
 
 /** Operations in a few words. With `isPlaced`, a single piece of typing says where it goes, and a write has its id. */
 export function opsText(ops: readonly Op[], isPlaced: boolean): string {
@@ -108,15 +97,7 @@ export function opsText(ops: readonly Op[], isPlaced: boolean): string {
   return head.left === null ? `${typed} at the start` : `${typed} after id ${idText(head.left)}`
 }
 
-const LABELS: Record<Message['type'], string> = {
-  State: 'state',
-  Operations: 'operations',
-  Sync: 'sync',
-  Request: 'request',
-  Reply: 'reply',
-}
-
-export const label = (message: Message): string => LABELS[message.type]
+export const label = (message: Message): string => message.type.toLowerCase()
 
 export function payload(message: Message): string | null {
   if (message.type === 'Operations')

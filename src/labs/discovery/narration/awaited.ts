@@ -3,6 +3,8 @@ import {
   acts,
   blockerOf,
   type Headline,
+  headlines,
+  idsOf,
   listOf,
   type Micros,
   obstacle,
@@ -10,6 +12,7 @@ import {
   repairs,
   SECOND,
   type SuggestionContext,
+  type Suggestions,
   timerOf,
   who,
   type WorldView,
@@ -32,22 +35,17 @@ export interface Mismatch {
 export type Leg = 'check' | 'report' | 'list'
 
 /** If it is stuck, `text` is the headline's second sentence. Otherwise `reason` is, and `text` is the present phase. */
-type Step = Omit<Headline, 'subject'> & { leg?: Leg; reason?: string }
+type Step = Headline & { leg?: Leg; reason?: string }
 export type Awaited = Step & { leg: Leg }
 
 const on = (leg: Leg, step: Step): Awaited => ({ leg, ...step })
-const busy = (text: string, why: string): Step => ({ state: 'busy', text, why, suggestions: [] })
-const stuck = (text: string, why: string, suggestions: Step['suggestions']): Step => ({
-  state: 'stuck',
-  text,
-  why,
-  suggestions,
-})
 
-const waiting = ({ at }: SuggestionContext, waitsUntil: Micros | null | undefined, text: string, why: string): Step =>
-  (waitsUntil ?? -1) < at
-    ? busy(text, why)
-    : { state: 'waiting', text, why, waitsUntil: waitsUntil ?? at, suggestions: [] }
+const { busy } = headlines
+
+const stuck = (text: string, why: string, suggestions: Suggestions): Step => headlines.stuck(text, why, { suggestions })
+
+const waiting = ({ at }: SuggestionContext, due: Micros | null | undefined, text: string, why: string): Step =>
+  (due ?? -1) < at ? busy(text, why) : headlines.waiting(text, why, { waitsUntil: due ?? at })
 
 export function awaited(view: DiscoveryView, context: SuggestionContext, mismatch: Mismatch): Awaited {
   const { holder, address, instance } = mismatch
@@ -72,12 +70,9 @@ function registryStep(view: DiscoveryView, context: SuggestionContext, mismatch:
   if (unheard) return unheard
   if (leader !== undefined) return on('check', agentStep(view, context, mismatch, leader))
   const timers = able.flatMap((id) => timerOf(context.world, id, 'election')?.dueAt ?? [])
-  const election = waiting(
-    context,
-    timers.length > 0 ? Math.min(...timers) : null,
-    'the registry elects a leader',
-    'Only the leader changes the catalogue. The other servers start an election when they have not heard from it for a while.',
-  )
+  const why =
+    'Only the leader changes the catalogue. The other servers start an election when they have not heard from it for a while.'
+  const election = waiting(context, timers.length > 0 ? Math.min(...timers) : null, 'the registry elects a leader', why)
   return isListed === works ? on('list', election) : election
 }
 
@@ -93,10 +88,7 @@ function noMajority(
   return stuck(
     `${cause}, so ${isSilent || isRecorded ? `${who(holder.id)} gets no new list` : 'it cannot record that'}.`,
     `The registry needs ${(servers.length >> 1) + 1} of its ${servers.length} servers to talk to each other. Requests do not pass through it, so ${who(holder.id)} keeps using the last list.`,
-    repairs(
-      world,
-      servers.filter(({ status }) => status !== 'up').map(({ id }) => id),
-    ),
+    repairs(world, idsOf(servers)),
   )
 }
 
@@ -121,22 +113,12 @@ function fixedList(
     )
   const isGone = holder.list.some((one) => one.address === address && one.stale)
   const why = `${address} is written in ${who(holder.id)}’s code. An instance that starts again gets a new address, so a restart does not help. ${rule}`
-  if (!isGone)
-    return stuck('Nothing changes the addresses in the code.', why, [
-      cure(instance),
-      ...repairs(world, [instance.id]),
-      ejects,
-    ])
-  return {
-    ...stuck(
-      ejection
-        ? 'Ejection hides at most one address, and the code never changes.'
-        : 'Only a new release corrects the code.',
-      why,
-      [ejects],
-    ),
-    isHopeless: !ejects,
-  }
+  const ways = [cure(instance), ...repairs(world, [instance.id]), ejects]
+  if (!isGone) return stuck('Nothing changes the addresses in the code.', why, ways)
+  const text = ejection
+    ? 'Ejection hides at most one address, and the code never changes.'
+    : 'Only a new release corrects the code.'
+  return { ...stuck(text, why, [ejects]), isHopeless: !ejects }
 }
 
 const cure = ({ id, trouble, running, status }: InstanceView) =>
@@ -221,15 +203,10 @@ function agentStep(
   const agentLists = agent.own?.startsWith(`${address},`) === true && agent.check !== 'critical'
   if (agentLists === works) return on('report', reportStep(context, agent.id, leader))
   const isChecked = obstacle(world, agent.id, instance.id) === null
-  if (works && !isChecked)
-    return {
-      ...stuck(
-        'Its agent cannot reach it, so its checks fail.',
-        'The registry lists only instances that pass their agent’s check.',
-        repairs(world),
-      ),
-      isCertain: true,
-    }
+  if (works && !isChecked) {
+    const why = 'The registry lists only instances that pass their agent’s check.'
+    return { ...stuck('Its agent cannot reach it, so its checks fail.', why, repairs(world)), isCertain: true }
+  }
   if (!works && looksWell(instance, address) && isChecked) return undetected(instance, world)
   const why = `The agent on ${instance.id}’s machine checks it every ${timeText(delays.checkInterval)}. ${works ? 'A new instance counts as failed until its first check passes.' : 'If only the process has crashed, the port refuses, and the check fails at once. After a crash or a pause nothing answers, so the check must time out first.'}`
   const text = agent.timesOutIn === null ? `${instance.id}’s next check` : `${instance.id}’s check must time out`
@@ -249,15 +226,11 @@ function reportStep(context: SuggestionContext, agent: ProcessId, leader: Proces
   )
 }
 
-const cached = ({ delays }: DiscoveryView, context: SuggestionContext, { id, refreshAt }: ListView): Step => ({
-  ...waiting(
-    context,
-    refreshAt,
-    'the cache must expire',
-    `${who(id)} keeps each DNS answer for its TTL (time to live) of ${timeText(delays.dnsTtl)}. Nobody can take a cached answer back.`,
-  ),
-  reason: 'The cached DNS answer is out of date.',
-})
+function cached({ delays }: DiscoveryView, context: SuggestionContext, { id, refreshAt }: ListView): Step {
+  const why = `${who(id)} keeps each DNS answer for its TTL (time to live) of ${timeText(delays.dnsTtl)}. Nobody can take a cached answer back.`
+  const step = waiting(context, refreshAt, 'the cache must expire', why)
+  return { ...step, reason: 'The cached DNS answer is out of date.' }
+}
 
 /** The registry knows. Null if it needs a leader to say so. */
 function nextCopy(
@@ -283,34 +256,23 @@ function nextCopy(
           `${name} keeps the last list until a server with newer data answers.`,
           repairs(world),
         )
-  if (lookup === 'configured' && holder.refreshAt > context.at)
-    return {
-      ...waiting(
-        context,
-        holder.refreshAt,
-        'the file’s next rewrite',
-        `${name} reads only the file, which is copied from the registry every ${timeText(delays.fileEvery)}.`,
-      ),
-      suggestions: [{ control: 'rewrite', label: 'Rewrite the file now' }],
-    }
+  if (lookup === 'configured' && holder.refreshAt > context.at) {
+    const why = `${name} reads only the file, which is copied from the registry every ${timeText(delays.fileEvery)}.`
+    const step = waiting(context, holder.refreshAt, 'the file’s next rewrite', why)
+    return { ...step, suggestions: [{ control: 'rewrite', label: 'Rewrite the file now' }] }
+  }
   if (lookup === 'dns' && holder.refreshAt > context.at) return cached(view, context, holder)
   const silence = obstacle(world, holder.id, holder.server)
-  if (silence !== null && !holder.limited)
-    return waiting(
-      context,
-      timerOf(world, holder.id, 'lookup')?.dueAt,
-      `${name} asks the silent ${holder.server}`,
-      `${silence}. ${name} tries the next server after 2 s without an answer, and uses the old list until then.`,
+  const awaitLookup = (text: string, why: string) =>
+    waiting(context, timerOf(world, holder.id, 'lookup')?.dueAt, text, why)
+  if (holder.limited)
+    return awaitLookup(
+      `${name} waits for the rate limit`,
+      'A watcher limits its blocking queries, so that many changes cannot overload the registry.',
     )
-  if (!holder.limited)
-    return busy(
-      `${name} gets the new list`,
-      `${name} waits for ${holder.server}’s answer, and uses the old list until then.`,
-    )
-  return waiting(
-    context,
-    timerOf(world, holder.id, 'lookup')?.dueAt,
-    `${name} waits for the rate limit`,
-    'A watcher limits its blocking queries, so that many changes cannot overload the registry.',
-  )
+  const meanwhile = 'and uses the old list until then'
+  if (silence === null)
+    return busy(`${name} gets the new list`, `${name} waits for ${holder.server}’s answer, ${meanwhile}.`)
+  const why = `${silence}. ${name} tries the next server after 2 s without an answer, ${meanwhile}.`
+  return awaitLookup(`${name} asks the silent ${holder.server}`, why)
 }

@@ -15,11 +15,8 @@ import type { Mismatch } from './awaited.ts'
 export const isDeserted = ({ instances }: DiscoveryView): boolean => instances.every(({ running }) => !running)
 
 /** The addresses that this list gets wrong. Those that a repair can bring back come first. */
-export function mismatches(
-  { instances, lookup, callers }: DiscoveryView,
-  { world }: Context,
-  holder: ListView,
-): Mismatch[] {
+export function mismatches(view: DiscoveryView, { world }: Context, holder: ListView): Mismatch[] {
+  const { instances, lookup, callers } = view
   const usable = holder.list.filter(({ ejected }) => !ejected)
   // With under half of its addresses left, a caller uses the ejected ones again.
   const used = 2 * usable.length < holder.list.length ? holder.list : usable

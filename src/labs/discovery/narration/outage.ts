@@ -1,5 +1,5 @@
 // What the latest death has cost, and where the time went.
-import { type Headline, plural, subjects, type SuggestionContext } from '../../../kit/index.ts'
+import { type Headline, headlines, plural, subjects, type SuggestionContext } from '../../../kit/index.ts'
 import { processAt } from '../protocol/rules.ts'
 import type { DiscoveryView } from '../view-model/view-types.ts'
 import { timeText } from '../view-model/words.ts'
@@ -33,14 +33,12 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Hea
   const id = processAt(address)
   const took = timeText(endedAt - diedAt)
   const subject = subjects.headline('address', { key: address })
-  const told = { state: 'calm', tone: 'good', subject, suggestions: [] } as const
+
   if (id === address) {
     const later = failed.times.findIndex((at) => at > endedAt)
-    return {
-      ...told,
-      text: `${id} was back after ${took}. ${plural(later < 0 ? failed.count : later, 'request')} failed meanwhile${later < 0 ? '' : `, and ${failed.count - later} since`}.`,
-      why: `Callers reach foo only through a load balancer, so each request to ${id} failed. It then started with an empty list, and had to learn and check the instances again.`,
-    }
+    const text = `${id} was back after ${took}. ${plural(later < 0 ? failed.count : later, 'request')} failed meanwhile${later < 0 ? '' : `, and ${failed.count - later} since`}.`
+    const why = `Callers reach foo only through a load balancer, so each request to ${id} failed. It then started with an empty list, and had to learn and check the instances again.`
+    return headlines.good(text, subject, { why })
   }
   // A caller that gets no answer through a load balancer cannot tell which instance was silent.
   const [own, where] = view.lookup === 'balancer' ? [failed.count, 'since it died'] : [piles[address] ?? 0, 'there']
@@ -55,9 +53,7 @@ export function lastOutage(view: DiscoveryView, context: SuggestionContext): Hea
   const others =
     failed.count > own ? `\nOf the ${failed.count} failures since ${id} died, the others had other causes.` : ''
   const hasMoved = view.instances.some((one) => one.id === id && one.address !== address)
-  return {
-    ...told,
-    text: `${id}’s ${hasMoved ? 'old ' : ''}address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`,
-    why: `${noticing(view, context, address)} ${copy}${others}`.trim(),
-  }
+  const text = `${id}’s ${hasMoved ? 'old ' : ''}address was dropped after ${took}. ${plural(own, 'request')} failed ${where}.`
+  const why = `${noticing(view, context, address)} ${copy}${others}`.trim()
+  return headlines.good(text, subject, { why })
 }

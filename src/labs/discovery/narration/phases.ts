@@ -43,10 +43,8 @@ const isChecked = ({ instance, works }: Mismatch): boolean =>
 /** News that is on its way. */
 export function newsPhases(view: DiscoveryView, news: Mismatch, { leg, state, text }: Awaited): PhaseDraft {
   const legs = legsOf(view, news)
-  const now = Math.max(
-    0,
-    legs.findIndex(([id]) => id === leg),
-  )
+  const place = legs.findIndex(([id]) => id === leg)
+  const now = Math.max(0, place)
   return legs.map(([id, words], i) => {
     // The registry can be the obstacle before any check has run.
     if (i < now) return (leg === 'list' || id !== 'check' || isChecked(news)) && phase(id, words, true)

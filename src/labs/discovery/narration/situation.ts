@@ -5,7 +5,9 @@ import {
   crashOf,
   type Headline,
   headlines,
+  idsOf,
   listOf,
+  LONGEST_HEADLINE,
   obstacle,
   type PhaseDraft,
   phasesInOrder,
@@ -37,7 +39,6 @@ interface Told extends Headline {
 }
 
 const ANSWER_LINGERS = seconds(4)
-const LONGEST_HEADLINE = 110
 
 export const situate: Situate<DiscoveryView> = (view, context) => {
   const [caller] = view.callers
@@ -51,12 +52,16 @@ const situationOf: Situate<DiscoveryView> = (view, context) => {
   const { events, world, request, last, at } = context
   if (view.demo !== 'none') {
     const text = events.findLast(({ tone }) => tone === 'good' || tone === 'bad')?.text ?? 'The hosts start.'
-    return headlines.calm(text, null, { suggestions: [] })
+    return headlines.calm(text, null)
   }
   const told: Told = standstill(view, context) ??
     trouble(view, context) ?? { ...allWell(view, context), news: arrivedPhases(view, context) }
   const { news = [], hasOtherFailures, ...now } = told
-  const own = [...now.suggestions, ...(now.state === 'stuck' ? repairs(world) : []), ...experiments(view, context, now)]
+  const own = [
+    ...(now.suggestions ?? []),
+    ...(now.state === 'stuck' ? repairs(world) : []),
+    ...experiments(view, context, now),
+  ]
   if (context.inputs['race'] === 'on') return { ...now, suggestions: fromRace(own) }
   const phases = phasesInOrder([...actionPhases(context, news), ...news], ['check', 'action'])
   const situation = { ...now, why: now.why ?? METHODS[view.lookup], suggestions: own, phases }
@@ -159,7 +164,7 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
       news: newsPhases(view, mismatch, step),
       hasOtherFailures: others.length > 0,
       why: [copied, step.why, `${noticing(view, context, mismatch.address)} ${also}`.trim()].filter(Boolean).join('\n'),
-      suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...step.suggestions],
+      suggestions: [isAcrossCut(mismatch, context) && repairs(world)[0], ...(step.suggestions ?? [])],
       tone: mismatch.works && step.state !== 'stuck' ? 'plain' : 'allowed',
     }
   }
@@ -168,11 +173,11 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
   const reasons = instances.map(
     ({ id, trouble: ill }) => obstacle(world, empty.id, id) ?? `${id} is ${ill ?? 'filtered out'}`,
   )
-  const ids = instances.map(({ id }) => id)
+
   return headlines.stuck(
     `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`,
     `${listOf(reasons)}.`,
-    { suggestions: [{ control: 'replace' }, ...repairs(world, ids)] },
+    { suggestions: [{ control: 'replace' }, ...repairs(world, idsOf(instances))] },
   )
 }
 
@@ -184,8 +189,7 @@ const METHODS = {
   balancer: 'The caller knows only the load balancer, which checks the instances and spreads the requests.',
 }
 
-const calm = (text: string, tone: Headline['tone'] = 'plain', why?: string): Headline =>
-  headlines.calm(text, why, { tone, suggestions: [] })
+const listedIn = ({ list }: ListView) => list.map(({ address }) => processAt(address))
 
 /** Every list is right. */
 function allWell(view: DiscoveryView, context: Context): Headline {
@@ -193,43 +197,35 @@ function allWell(view: DiscoveryView, context: Context): Headline {
   const { lookup, callers, balancers } = view
   const holder = [...balancers, ...callers].find(({ status }) => status === 'up')
 
-  if (holder === undefined) return calm('Nobody calls foo.')
+  if (holder === undefined) return headlines.calm('Nobody calls foo.')
   const name = who(holder.id)
   const ejected = holder.list.find((one) => one.ejected)
   if (ejected !== undefined)
-    return calm(
+    return headlines.good(
       `${name} has ejected ${processAt(ejected.address)}, and tries it again in ${ejected.pause} s.`,
-      'good',
       'After five errors in a row, a caller puts an address aside. Each further ejection lasts 30 s longer.',
     )
   const beyond = view.instances.flatMap(({ id }) => (blockerOf(world, holder.id, id)?.state === 'cut off' ? id : []))
-  const left = listOf(
-    holder.list.map(({ address }) => processAt(address)),
-    { max: 3 },
-  )
+  const left = listOf(listedIn(holder), { max: 3 })
   if (lookup === 'balancer' && beyond.length > 0)
-    return {
-      ...calm(`${name} cannot reach ${listOf(beyond, { max: 3 })}, and sends every request to ${left}.`),
-      suggestions: repairs(world),
-    }
+    return headlines.calm(
+      `${name} cannot reach ${listOf(beyond, { max: 3 })}, and sends every request to ${left}.`,
+      null,
+      { suggestions: repairs(world) },
+    )
   if (lookup !== 'hardcoded' && !quorate(view, world).some((id) => obstacle(world, holder.id, id) === null))
-    return calm(
+    return headlines.good(
       `The registry has no majority within ${name}’s reach, but requests go on.`,
-      'good',
       'Requests do not pass through the registry, and the last list is kept. Only changes are missed: a new instance stays unknown, and a dead one may still be called.',
     )
   const doomed = silentAgent(view, context, holder)
   if (doomed !== null) return doomed
   const failed = holder.list.find(({ results }) => results.length > 2 && results.every((one) => one !== 'ok'))
 
-  if (failed !== undefined && at - actedAt > ANSWER_LINGERS)
-    return {
-      ...calm(
-        `${name}’s last requests to ${processAt(failed.address)} failed: ${RESULT_TEXT[failed.results[2] ?? 'error']}.`,
-        'allowed',
-      ),
-      isCertain: true,
-    }
+  if (failed !== undefined && at - actedAt > ANSWER_LINGERS) {
+    const text = `${name}’s last requests to ${processAt(failed.address)} failed: ${RESULT_TEXT[failed.results[2] ?? 'error']}.`
+    return headlines.warning(text, null, { isCertain: true })
+  }
   return lastOutage(view, context) ?? served(view, world, holder)
 }
 
@@ -245,27 +241,19 @@ function silentAgent(view: DiscoveryView, { world, at }: Context, { list }: List
   )
   if (doomed === undefined) return null
   const waitsUntil = doomed.agent?.lostAt ?? -1
-  return {
-    ...calm(
-      `${doomed.id} works, but its agent is silent, so the registry gives the machine up.`,
-      'plain',
-      'The registry hears of an instance only through its agent, and cannot tell a silent agent from a dead machine.',
-    ),
-    ...(waitsUntil >= at && { state: 'waiting', waitsUntil }),
-  }
+  const text = `${doomed.id} works, but its agent is silent, so the registry gives the machine up.`
+  const why =
+    'The registry hears of an instance only through its agent, and cannot tell a silent agent from a dead machine.'
+  return waitsUntil >= at ? headlines.waiting(text, why, { waitsUntil }) : headlines.calm(text, why)
 }
 
 function served(view: DiscoveryView, world: Context['world'], holder: ListView): Headline {
-  const used = listOf(
-    holder.list.map(({ address }) => processAt(address)),
-    { max: 4 },
-  )
+  const used = listOf(listedIn(holder), { max: 4 })
   const absent = [...view.instances, ...view.servers].flatMap((one) =>
     'running' in one && !one.running ? `${one.id} is dead` : (briefObstacle(world, holder.id, one.id) ?? []),
   )
-  return calm(
-    `${who(holder.id)} sends requests to ${used}. ${absent.length === 0 ? 'Every address works' : `${listOf(absent.slice(0, 3))}, but the list is right`}.`,
-  )
+  const rest = absent.length === 0 ? 'Every address works' : `${listOf(absent.slice(0, 3))}, but the list is right`
+  return headlines.calm(`${who(holder.id)} sends requests to ${used}. ${rest}.`)
 }
 
 function experiments(view: DiscoveryView, { world, last: done }: Context, { state }: Headline): Suggestions {

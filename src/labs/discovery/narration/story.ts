@@ -1,4 +1,5 @@
 import {
+  byType,
   type Event,
   type LaneStyle,
   linesByType,
@@ -100,11 +101,8 @@ function listStory(
     ...(dropped.length > 0 ? [`drops ${listOf(dropped)}`] : []),
     ...(added.length > 0 ? [`learns the address ${listOf(added)}`] : []),
   ]
-  return say(
-    `${who(id)} ${parts.join(' and ')}.`,
-    [id],
-    gone.length > 0 || added.some((address) => versionAt(address) !== 'v1') ? 'good' : 'plain',
-  )
+  const isGood = gone.length > 0 || added.some((address) => versionAt(address) !== 'v1')
+  return say(`${who(id)} ${parts.join(' and ')}.`, [id], isGood ? 'good' : 'plain')
 }
 
 const tellNote = linesByType<Discovery>({
@@ -159,17 +157,24 @@ export function operationText(what: Operation): string {
     .join(', ')
 }
 
-export function payload(message: Message): string | null {
-  if (message.type === 'Request') return 'request'
-  if (message.type === 'Reply') return message.result === 'ok' ? null : RESULT_TEXT[message.result]
-  if (message.type === 'Query') return message.index === 0 ? 'foo?' : null
-  if (message.type === 'Answer') return 'new list'
-  if (message.type === 'CheckReply') return message.status === 'critical' ? 'check failed' : null
-  if (message.type === 'Write') return reportOf(message.changes[0])
-  if (message.type === 'ApplyPlan') return `plan ${message.plan}`
-  if (message.type === 'Members') return message.members.join(' ')
-  return HOST_WORDS[message.type] ?? null
-}
+export const payload = byType<Message, string | null>({
+  Request: 'request',
+  Reply: ({ result }) => (result === 'ok' ? null : RESULT_TEXT[result]),
+  Query: ({ index }) => (index === 0 ? 'foo?' : null),
+  Answer: 'new list',
+  CheckReply: ({ status }) => (status === 'critical' ? 'check failed' : null),
+  Write: ({ changes }) => reportOf(changes[0]),
+  ApplyPlan: ({ plan }) => `plan ${plan}`,
+  Members: ({ members }) => members.join(' '),
+  Discover: 'discover',
+  Offer: 'offer',
+  Accept: 'request',
+  Ack: 'ack',
+  Enrol: 'token',
+  Full: 'full',
+  CleanUp: 'clean up',
+  default: null,
+})
 
 function reportOf(change: Change | undefined): string | null {
   if (change?.type === 'put') return `${change.key.replace(/^foo\//, '')} = ${change.value}`.slice(0, 24)
@@ -185,16 +190,6 @@ export function label(message: Message): string {
   const change = message.type === 'Write' ? message.changes[0] : undefined
   if (change?.type === 'sync' && change.row !== null) return `Write ${change.row.address}`
   return 'address' in message && 'id' in message ? `${message.type} ${message.address}` : message.type
-}
-
-const HOST_WORDS: Partial<Record<Message['type'], string>> = {
-  Discover: 'discover',
-  Offer: 'offer',
-  Accept: 'request',
-  Ack: 'ack',
-  Enrol: 'token',
-  Full: 'full',
-  CleanUp: 'clean up',
 }
 
 export function lane(world: World<Discovery>, id: ProcessId): LaneStyle {

@@ -1,10 +1,10 @@
 import {
   type Event,
   linesByType,
-  names,
   type ProcessId,
   say,
   type Sentence,
+  verb,
   who,
   type World,
   writeText,
@@ -82,9 +82,5 @@ function victory(id: ProcessId, world: World<Election>): Sentence {
   const bully = isHighest ? 'no id is higher' : 'no higher server has answered'
   const text = `${id} leads: ${world.config.algorithm === 'ring' ? 'its own id has come back' : bully}`
   if (rivals.length === 0) return say(text, [id], 'good')
-  return say(
-    `${text}. But ${names(rivals)} still ${rivals.length === 1 ? 'leads' : 'lead'} too`,
-    [id, ...rivals],
-    'bad',
-  )
+  return say(`${text}. But ${verb(rivals, 'still leads', 'still lead')} too`, [id, ...rivals], 'bad')
 }

@@ -105,10 +105,7 @@ describe('the situation', () => {
       .apply({ type: 'cut', links })
       .start(...all(4))
       .after(1000)
-    const {
-      text,
-      suggestions: [first],
-    } = said(run)
+    const { text, suggestions: [first] = [] } = said(run)
     expect(text).toBe('n2 and n4 lead at the same time: n2 is cut off from n4.')
     for (const command of (first && 'commands' in first && first.commands) || []) run.apply(command as never)
     expect(run.after(1000).holders).toEqual(['n4'])

@@ -151,11 +151,8 @@ function agreement({ split }: LogView, run: Run): RunResult {
 
 function quorum(log: LogView, { view, context }: Run): RunResult {
   const result = resultsOf({ id: 'quorum', topic: 'whether a quorum is left', weight: 15 })
-  const { length } = coreOf(
-    view.people.filter((one) => !isMute(one)),
-    log.quorum,
-    context,
-  )
+  const voters = view.people.filter((one) => !isMute(one))
+  const { length } = coreOf(voters, log.quorum, context)
   if (length === 0) {
     const says = `fewer than ${log.quorum} replicas can vote together, so no new request is executed`
     return result.stuck('none', says, { weight: 66 })

@@ -24,30 +24,19 @@ import { outcomeText, payload } from './labels.ts'
 
 /** The sentences of this lab. Crashes, cuts and the like are narrated by shared code. */
 export function story(event: Event<Generals>, world: World<Generals>): Sentence | null {
-  switch (event.type) {
-    case 'noted': {
-      const sentence = tell(event.process, event.note, world)
-      return sentence && { ...sentence, details: event.note }
-    }
-    case 'lost':
-      if (event.message.type !== 'Word') return null
-      return say(
-        `The messenger of ${who(event.process)} with message ${event.message.n} is captured`,
-        [event.process, event.to],
-        'bad',
-      )
-    case 'invoked':
-      return say(`${who(event.process)} asks: ${asked(event.what)}`, [event.process])
-    case 'completed':
-      return event.outcome.type === 'unknown'
-        ? say(`${who(event.process)} gives up, and does not know whether it was done`, [event.process], 'bad')
-        : {
-            ...say(`${who(event.process)} is told: ${outcomeText(event.outcome).text}`, [event.process], 'good'),
-            fact: FACT.answered,
-          }
-    default:
-      return null
+  if (event.type === 'noted') {
+    const sentence = tell(event.process, event.note, world)
+    return sentence && { ...sentence, details: event.note }
   }
+  if (event.type === 'lost' && event.message.type === 'Word') {
+    const text = `The messenger of ${who(event.process)} with message ${event.message.n} is captured`
+    return say(text, [event.process, event.to], 'bad')
+  }
+  if (event.type === 'invoked') return say(`${who(event.process)} asks: ${asked(event.what)}`, [event.process])
+  if (event.type !== 'completed') return null
+  const { process: id, outcome } = event
+  if (outcome.type === 'unknown') return say(`${who(id)} gives up, and does not know whether it was done`, [id], 'bad')
+  return { ...say(`${who(id)} is told: ${outcomeText(outcome).text}`, [id], 'good'), fact: FACT.answered }
 }
 
 /** Of PBFT's votes, only the one that completes a quorum matters. Heartbeats never do. */

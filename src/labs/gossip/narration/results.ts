@@ -172,6 +172,12 @@ function accusation(run: Played<Gossip>): RunResult {
   const { node, at } = last
   const { length } = victims
   const words = step === 'declared' ? 'wrongly declared dead' : 'wrongly suspected of having crashed'
+  const amount = {
+    title: `Live servers that are ${words}`,
+    value: length,
+    unit: 'servers',
+    margin: Math.max(2, length / 4),
+  }
   const still = stillAccused(run).length
   // A victim that has crashed since is no live server.
   const live = victims.some((one) => world.status(one.node) === 'down') ? '' : 'live '
@@ -182,12 +188,7 @@ function accusation(run: Played<Gossip>): RunResult {
     weight: step === 'declared' ? 50 : 40,
     isPast: still === 0,
     generally: `at least one live server is ${words}`,
-    amount: {
-      title: `Live servers that are ${words}`,
-      value: length,
-      unit: 'servers',
-      margin: Math.max(2, length / 4),
-    },
+    amount,
     window: { falseAlarms: 1, ...(length === 1 && following(world, node)) },
     at,
     subject: subjects.event(victims[0]),

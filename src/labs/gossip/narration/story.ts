@@ -1,5 +1,7 @@
 import {
+  allOf,
   byType,
+  capitalize,
   castName,
   elapsed,
   type Event,
@@ -51,7 +53,7 @@ function exchangeSentence(event: Event<Gossip>, world: World<Gossip>): Sentence 
   return { ...say(text, [id, ...back], 'good'), brief: `${id} got ${from}’s member list`, isTurn: true }
 }
 
-function accused(step: Accusation['step'], by: ProcessId, node: ProcessId, world: World<Gossip>) {
+function accusation(step: Accusation['step'], by: ProcessId, node: ProcessId, world: World<Gossip>) {
   const isDown = !world.has(node) || world.status(node) === 'down'
   const details: Accusation = { type: 'accusation', step, by, node, isDown }
   return { fact: FACT[step], details }
@@ -63,10 +65,14 @@ function linkOf(id: ProcessId, note: Note, world: World<Gossip>): Partial<Senten
     case 'probeFailed':
       return { brief: `${id} got no ack from ${note.node}` }
     case 'suspects':
-      return { brief: `${id} suspected ${note.node}`, ...accused('suspected', id, note.node, world) }
+      return { brief: `${id} suspected ${note.node}`, ...accusation('suspected', id, note.node, world) }
     case 'declares':
     case 'misses':
-      return { brief: `${id} declared ${note.node} dead`, isTurn: true, ...accused('declared', id, note.node, world) }
+      return {
+        brief: `${id} declared ${note.node} dead`,
+        isTurn: true,
+        ...accusation('declared', id, note.node, world),
+      }
     case 'refutes':
       return { brief: `${id} refuted`, fact: FACT.refuted }
     case 'joined':
@@ -136,11 +142,8 @@ function answerSentence(id: ProcessId, world: World<Gossip>): Sentence {
 type Of<K extends Note['type']> = Extract<Note, { type: K }>
 
 /** Reports only the probe that started the suspicion, not later confirmations. */
-function failedProbeSentence(
-  id: ProcessId,
-  { node, helpers, nacks, score }: Of<'probeFailed'>,
-  world: World<Gossip>,
-): Sentence | null {
+function failedProbeSentence(id: ProcessId, note: Of<'probeFailed'>, world: World<Gossip>): Sentence | null {
+  const { node, helpers, nacks, score } = note
   if (world.state(id)?.suspicions.get(node)?.from[0] !== id) return null
   const tried = nacks > 0 ? `, ${nacks === 1 ? '1 of whom says that it' : `${nacks} of whom say that they`} tried` : ''
   const asked = helpers === 0 ? '' : `, directly or through ${plural(helpers, 'other')}${tried}`
@@ -157,11 +160,8 @@ function deathSentence(id: ProcessId, { node, confirmations }: Of<'declares'>, w
   return say(`${id} declares ${node} dead: no refutation in time, ${heard}${wrongly}`, [id, node], 'bad')
 }
 
-function refutationSentence(
-  id: ProcessId,
-  { incarnation, accused, by }: Of<'refutes'>,
-  world: World<Gossip>,
-): Sentence {
+function refutationSentence(id: ProcessId, note: Of<'refutes'>, world: World<Gossip>): Sentence {
+  const { incarnation, accused, by } = note
   const word = by === id ? `what a push/pull says, that it is ${accused}` : `${by}’s word that it is ${accused}`
   const of = accused === 'alive' ? 'what is said of its earlier life' : word
   const unaware = by === id && world.ids('server').length <= MAX_MATRIX ? unreachableDoubters(world, id) : []
@@ -193,8 +193,9 @@ function agreementSentence(id: ProcessId, { node, standing }: Of<'believes'>, wo
     (learnsMore(world, id, node) || others.some((other) => hasJustReturned(world, other, live)))
   )
     return reunionSentence(id, node, live, world)
+  const believers = others.length === 1 ? `The other, ${others[0]}, believes` : `All ${others.length} others believe`
   return say(
-    `${others.length === 1 ? `The other, ${others[0]}, believes` : `All ${others.length} others believe`} that ${node} ${standing === 'left' ? 'has' : 'is'} ${standing}`,
+    `${believers} that ${node} ${standing === 'left' ? 'has' : 'is'} ${standing}`,
     [id, node],
     standing === 'alive' ? 'good' : 'plain',
   )
@@ -230,11 +231,7 @@ function reunionSentence(
   const since = state?.members.get(node)?.since
   const last = state?.touched.findLast((other) => other !== id && state.members.get(other)?.since === since)
   if (last !== node || !live.every((a) => live.every((b) => a === b || beliefOf(world, a, b) === 'alive'))) return null
-  return say(
-    `${live.length === 2 ? 'Both' : `All ${live.length}`} servers that run believe each other alive`,
-    [id],
-    'good',
-  )
+  return say(`${capitalize(allOf(live.length))} servers that run believe each other alive`, [id], 'good')
 }
 
 /** Omits reconnect attempts that cannot get through. */

@@ -104,7 +104,7 @@ it('shows a split until the two sides join again', () => {
   timeline.act({ type: 'mend', links: shown().cuts })
   play(3)
   expect(said().text).toMatch(/running servers still believe each other dead/)
-  const [join] = said().suggestions
+  const [join] = said().suggestions ?? []
   expect(join).toMatchObject({ label: 'Join the two sides' })
   timeline.act((join as unknown as { commands: never[] }).commands[0] as never)
   play(10)

@@ -19,22 +19,14 @@ import { operationText } from './labels.ts'
 
 /** The lab's narration. Crashes and cuts are narrated by shared code. */
 export function story(event: Event<Kafka>, world: World<Kafka>): Sentence | null {
-  switch (event.type) {
-    case 'noted': {
-      const line = tellJoin(event.note, world) ?? tellNote(event.process, event.note, world)
-      return line && { ...line, details: event.note }
-    }
-    case 'invoked':
-      if (event.what.type !== 'send') return null
-      return {
-        ...say(`${who(event.process)} writes ${operationText(event.what)}`, [event.process]),
-        details: { type: 'sent' },
-      }
-    case 'completed':
-      return tellOutcome(event.process, event.outcome, recordOf(world, event))
-    default:
-      return null
+  if (event.type === 'noted') {
+    const line = tellJoin(event.note, world) ?? tellNote(event.process, event.note, world)
+    return line && { ...line, details: event.note }
   }
+  if (event.type === 'completed') return tellOutcome(event.process, event.outcome, recordOf(world, event))
+  if (event.type !== 'invoked' || event.what.type !== 'send') return null
+  const line = say(`${who(event.process)} writes ${operationText(event.what)}`, [event.process])
+  return { ...line, details: { type: 'sent' } }
 }
 
 /** The record of a finished request, in quotes. */
@@ -171,11 +163,8 @@ const WHY: Readonly<Record<string, string>> = {
 
 function tellElection({ partition, leader, epoch, how }: Extract<Note, { type: 'elected' }>): Sentence {
   if (leader === null) return say(`Nobody can lead ${who(partition)}: no complete copy is available`, [], 'bad')
-  return say(
-    `${who(leader)} leads ${who(partition)} in epoch ${epoch}${HOW[how]}`,
-    [leader],
-    how === 'unclean' ? 'bad' : 'plain',
-  )
+  const text = `${who(leader)} leads ${who(partition)} in epoch ${epoch}${HOW[how]}`
+  return say(text, [leader], how === 'unclean' ? 'bad' : 'plain')
 }
 
 const HOW: Readonly<Record<Extract<Note, { type: 'elected' }>['how'], string>> = {

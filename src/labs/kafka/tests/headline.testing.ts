@@ -2,7 +2,7 @@ import { withNames } from '../../../base/names.ts'
 import { namerOf } from '../../../features/narration/namer.ts'
 import { happened } from '../../../features/situation/happened.ts'
 import { viewWorld } from '../../../engine/worker/world-view.ts'
-import { type Command, defaultSetup, type Situation, type World } from '../../../kit/index.ts'
+import { type Command, defaultSetup, type Headline, type World } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import { situate } from '../narration/situation/situation.ts'
 import type { Kafka } from '../types.ts'
@@ -16,7 +16,7 @@ const NOTHING = {
 }
 
 /** The situation of a bare simulation, after the user's `last` command. No message in flight counts as a copy. */
-export function headlineOf(world: World<Kafka>, last?: Command<Kafka>): Situation {
+export function headlineOf(world: World<Kafka>, last?: Command<Kafka>): Headline {
   const now = {
     world: { ...viewWorld(lab, world, []), flights: [] },
     at: world.now,

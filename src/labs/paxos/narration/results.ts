@@ -1,4 +1,13 @@
-import { type LabResults, listOf, type Played, resultsOf, type RunResult, type Subject } from '../../../kit/index.ts'
+import {
+  idsOf,
+  type LabResults,
+  listOf,
+  type Played,
+  resultsOf,
+  type RunResult,
+  type Subject,
+  verb,
+} from '../../../kit/index.ts'
 import type { Paxos } from '../types.ts'
 import { winnersOf } from '../view-model/ballots.ts'
 import { tagOf } from '../view-model/claims.ts'
@@ -18,18 +27,11 @@ export const results: LabResults<Paxos> = (run) => {
 }
 
 /** `n1 has`, `n1 and n2 have`. */
-function each(servers: readonly { id: string }[], one: string, many: string): string {
-  const ids = servers.map(({ id }) => id)
-  return `${listOf(ids, { max: 3 })} ${ids.length === 1 ? one : many}`
-}
+const each = (servers: readonly { id: string }[], one: string, many: string): string =>
+  verb(idsOf(servers), one, many, { max: 3 })
 
 const about = (id: ClaimId, ...servers: ({ id: string } | undefined)[]): Subject | null =>
-  servers.every((one) => one !== undefined)
-    ? claim(
-        id,
-        servers.map((one) => one.id),
-      )
-    : null
+  servers.every((one) => one !== undefined) ? claim(id, idsOf(servers)) : null
 
 const WITHOUT_QUORUM = {
   value: 'no proposal can succeed',
@@ -41,10 +43,8 @@ function quorum({ view: { servers, mode } }: Run, now: Now): RunResult {
   const result = resultsOf({ id: 'quorum', topic: 'who can reach a quorum', weight: 5 })
   const out = servers.filter(({ id, status }) => status !== 'up' || !isQuorate(now, id))
   if (out.length === 0) return result.fine('all', 'all servers can reach a quorum')
-  const subject = about(
-    'no quorum',
-    out.find(({ status }) => status === 'up'),
-  )
+  const running = out.find(({ status }) => status === 'up')
+  const subject = about('no quorum', running)
   // A leader with a smaller quorum for votes goes on although nobody could be elected.
   if (out.length === servers.length && !(mode === 'log' && workingLeader(now)))
     return result.stuck('none', `no server can reach a quorum, so ${WITHOUT_QUORUM[mode]}`, { weight: 50, subject })

@@ -21,27 +21,21 @@ export const situate: Situate<PingView> = ({ servers }, context) => {
   const running = servers.filter(({ status }) => status === 'up')
   const asker = running.find(({ id, neighbour }) => obstacle(world, id, neighbour) !== null)
   const [first] = running
-  if (first === undefined)
-    return headlines.stuck('No server is running.', 'Nobody is left to ping.', {
-      isCertain: true,
-      suggestions: repairs(world),
-    })
+  if (first === undefined) return { ...headlines.allStopped('Nobody is left to ping.'), suggestions: repairs(world) }
   if (asker === undefined)
     return headlines.calm('Each server pings the next one and counts the answers.', null, {
       phases: stepsOf(context),
       suggestions: [crashOf(first.neighbour), cutOff([first.neighbour], world), { control: 'ask' }],
     })
   const { id, neighbour } = asker
-  return {
-    state: 'stuck',
-    text: `${id} gets no answer from ${neighbour}. It cannot tell a crash from a cut link.`,
+  // Until a ping has timed out, there is no event to explain, and `why` is the answer.
+  const subject = subjects.event(missesOf(context, id).at(-1))
+  return headlines.stuck(`${id} gets no answer from ${neighbour}. It cannot tell a crash from a cut link.`, subject, {
     phases: stepsOf(context, id),
     about: [id, neighbour],
-    // Until a ping has timed out, there is no event to explain, and `why` is the answer.
-    subject: subjects.event(missesOf(context, id).at(-1)),
     why: `${id} waits for a pong, but ${obstacle(world, id, neighbour)}.`,
     suggestions: repairs(world, [neighbour]),
-  }
+  })
 }
 
 /** The pings of a server that have timed out since the user's last action. */

@@ -135,8 +135,6 @@ export const ROLE_NAMES: Record<Role, string> = {
   leader: 'leader',
 }
 
-/** The read modes of thesis §6.4, in a few words and in a sentence. */
-
 /** How a read was served. */
 export const READ_NAMES: Record<ReadMode, string> = {
   log: 'through the log',

@@ -22,11 +22,8 @@ export function tellProgress(event: Event<Raft>, world: World<Raft>): Sentence |
 }
 
 /** Only commits of clients' requests are told. */
-export function tellCommit(
-  id: ProcessId,
-  { index, term, entries }: Extract<Note, { type: 'committed' }>,
-  world: World<Raft>,
-): Sentence | null {
+export function tellCommit(id: ProcessId, note: Note & { type: 'committed' }, world: World<Raft>): Sentence | null {
+  const { index, term, entries } = note
   const state = world.workload === null ? serverState(world, id) : null
   const operations = state === null ? [] : operationsBetween(state, index - entries, index)
   if (state === null || operations.length === 0) return null

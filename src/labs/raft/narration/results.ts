@@ -79,13 +79,8 @@ function hasElectable(run: Played<Raft>): boolean {
   const { world } = run
   const up = runningIn(run)
   const hears = (from: string, to: string) => from === to || (!world.isCut(from, to) && world.lossOf(from, to) < 1)
-  return up.some((id) =>
-    canElect(
-      world,
-      up.filter((to) => hears(id, to) && hears(to, id)),
-      [id],
-    ),
-  )
+  const reachOf = (id: string) => up.filter((to) => hears(id, to) && hears(to, id))
+  return up.some((id) => canElect(world, reachOf(id), [id]))
 }
 
 function leader(run: Played<Raft>): RunResult | false {
@@ -179,10 +174,8 @@ function outage({ lines, world }: Played<Raft>): RunResult {
 }
 
 function term({ world }: Played<Raft>): RunResult {
-  const value = Math.max(
-    0,
-    ...world.ids('server').map((id) => (serverState(world, id) ?? world.durable(id))?.currentTerm ?? 0),
-  )
+  const terms = world.ids('server').map((id) => (serverState(world, id) ?? world.durable(id))?.currentTerm ?? 0)
+  const value = Math.max(0, ...terms)
   const amount = { title: 'Highest term', value, unit: '', margin: Math.max(3, 0.6 * value) }
   return {
     id: 'term',

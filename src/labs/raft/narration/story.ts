@@ -233,6 +233,7 @@ function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>
 }
 
 function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): Sentence {
+  const name = who(client, `Client ${client}`)
   switch (outcome.type) {
     case 'ok': {
       const text = answerText(client, outcome, world)
@@ -242,18 +243,13 @@ function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): S
         : say(text, about, 'good')
     }
     case 'failed':
-      if (outcome.byLearner)
-        return asTurn(say(`${who(client, `Client ${client}`)} is refused: ${nameIds(outcome.why)}`, [client], 'bad'))
-      return asTurn(
-        say(`${who(client, `Client ${client}`)} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'),
-      )
+      if (outcome.byLearner) return asTurn(say(`${name} is refused: ${nameIds(outcome.why)}`, [client], 'bad'))
+      return asTurn(say(`${name} gives up its read: ${nameIds(outcome.why)}`, [client], 'bad'))
     case 'unknown': {
       const state = world.state(client)
       const isRead = state?.kind === 'client' && state.ended?.what.command.type === 'get'
       const rest = isRead ? 'its read has no answer' : 'its write may or may not count'
-      return asTurn(
-        say(`${who(client, `Client ${client}`)} gives up waiting (${nameIds(outcome.why)}): ${rest}`, [client], 'bad'),
-      )
+      return asTurn(say(`${name} gives up waiting (${nameIds(outcome.why)}): ${rest}`, [client], 'bad'))
     }
   }
 }

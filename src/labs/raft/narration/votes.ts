@@ -61,10 +61,8 @@ export function isMajorityUp(world: World<Raft>): boolean {
 
 function currentMembers(world: World<Raft>) {
   const newest = newestCluster(world)?.id ?? 0
-  return membersAmong(
-    world,
-    world.ids('server').filter((id) => clusterAt(world, id) === newest),
-  )
+  const servers = world.ids('server').filter((id) => clusterAt(world, id) === newest)
+  return membersAmong(world, servers)
 }
 
 /** The voters in a server's configuration; empty if a quorum is not a simple majority of them. */

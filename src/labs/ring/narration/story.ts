@@ -26,16 +26,9 @@ type Read = Extract<Outcome, { type: 'read' }>
 
 /** This lab's stories. Generic events, such as crashes and cuts, are narrated elsewhere. */
 export function story(event: Event<Ring>, world: World<Ring>): Sentence | null {
-  switch (event.type) {
-    case 'noted':
-      return tellNote(event, world)
-    case 'invoked':
-      return tellRequest(event, world)
-    case 'completed':
-      return { ...tellOutcome(event, world), details: { type: 'completed' } }
-    default:
-      return null
-  }
+  if (event.type === 'noted') return tellNote(event, world)
+  if (event.type === 'invoked') return tellRequest(event, world)
+  return event.type === 'completed' ? { ...tellOutcome(event, world), details: { type: 'completed' } } : null
 }
 
 /** Gossip suspects the same servers again and again, so that is routine. */
@@ -205,18 +198,12 @@ function tellJoined(id: string, received: number, world: World<Ring>): Sentence 
   const more = stored > first ? `, and keeps copies of ${stored - first} more` : ''
   if (stored === 0 && first === 0)
     return say(`${who(id)} has joined, and no key lies on its part of the ring yet`, [id], 'good')
-  return say(
-    `${who(id)} has joined: it takes over ${first} of ${plural(keys.length, 'key')}${names}${more}`,
-    [id],
-    'good',
-  )
+  const text = `${who(id)} has joined: it takes over ${first} of ${plural(keys.length, 'key')}${names}${more}`
+  return say(text, [id], 'good')
 }
 
-function tellWrote(
-  id: string,
-  { key, version, beside, owners }: Extract<Note, { type: 'wrote' }>,
-  world: World<Ring>,
-): Sentence {
+function tellWrote(id: string, note: Extract<Note, { type: 'wrote' }>, world: World<Ring>): Sentence {
+  const { key, version, beside, owners } = note
   const what = `${who(id)} ${version.value === null ? `deletes ${key}` : `writes ${key} = ${version.value}`}`
   if (beside > 0)
     return say(`${what}, and keeps ${plural(beside, 'value')} that the writer had not seen: siblings`, [id], 'bad')

@@ -6,18 +6,11 @@ import { operationText, outcomeText } from './labels.ts'
 
 /** Tells programs' output and failures, and clients' requests and replies. */
 export function story(event: Event<Workbench>): Sentence | null {
-  switch (event.type) {
-    case 'noted':
-      return tellNote(event.process, event.note)
-    case 'invoked':
-      return say(`${who(event.process)} asks: ${operationText(event.what)}`, [event.process])
-    case 'completed': {
-      const { text, verdict } = outcomeText(event.outcome)
-      return say(`${who(event.process)} gets: ${text}`, [event.process], verdict === 'ok' ? 'plain' : 'bad')
-    }
-    default:
-      return null
-  }
+  if (event.type === 'noted') return tellNote(event.process, event.note)
+  if (event.type === 'invoked') return say(`${who(event.process)} asks: ${operationText(event.what)}`, [event.process])
+  if (event.type !== 'completed') return null
+  const { text, verdict } = outcomeText(event.outcome)
+  return say(`${who(event.process)} gets: ${text}`, [event.process], verdict === 'ok' ? 'plain' : 'bad')
 }
 
 function tellNote(id: string, note: Note): Sentence {

@@ -23,19 +23,14 @@ export const results: LabResults<Zoo> = (run) => [
 const hasQuorum = (view: Run['view']): boolean => view.servers.some((one) => one.votes && isQuorate(view, one))
 
 function writes({ view }: Run): RunResult {
-  const result = resultsOf({ id: 'writes', topic: 'whether writes can commit', weight: isNew ? 35 : 10 })
+  const result = resultsOf({ id: 'writes', topic: 'whether writes can commit', weight: 10 })
   const leader = workingLeader(view)
   if (leader !== undefined) {
     const isNew = leader.epoch > 1
-    return result.fine(
-      isNew ? 'elected' : 'kept',
-      `${leader.id} ${isNew ? 'wins a new election' : 'stays leader'} and can commit writes`,
-      {
-        isSetback: isNew,
-        generally: `${isNew ? 'a leader is elected again' : 'the leader stays'} and can commit writes`,
-        subject: subjects.process(leader.id),
-      },
-    )
+    const says = `${leader.id} ${isNew ? 'wins a new election' : 'stays leader'} and can commit writes`
+    const generally = `${isNew ? 'a leader is elected again' : 'the leader stays'} and can commit writes`
+    const more = { generally, subject: subjects.process(leader.id) }
+    return isNew ? result.setback('elected', says, { ...more, weight: 35 }) : result.fine('kept', says, more)
   }
   const subject = subjects.process(
     view.servers.find(({ status, phase }) => status === 'up' && phase !== 'broadcast')?.id,

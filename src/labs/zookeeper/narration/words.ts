@@ -58,14 +58,8 @@ const bySequence = (a: string, b: string): number => (sequenceOf(a) ?? 0) - (seq
 
 export function resultText(result: Result): string {
   if (result.type !== 'ok') return result.type === 'unknown' ? 'unknown' : ERROR_TEXTS[result.error]
-  if (result.names !== undefined)
-    return `[${shorten(
-      result.names
-        .toSorted(bySequence)
-        .map((name) => sequenceOf(name) ?? name)
-        .join(', '),
-      22,
-    )}]`
+  const names = result.names?.toSorted(bySequence).map((name) => sequenceOf(name) ?? name)
+  if (names !== undefined) return `[${shorten(names.join(', '), 22)}]`
   return result.data === undefined ? 'ok' : shorten(result.data || 'no data', 20)
 }
 

@@ -157,8 +157,7 @@ describe('under a fault that a lab does not account for', () => {
   it('a table skips its claims, but neither facts nor certainties', async () => {
     const { play, player } = await open()
     const caseOf = (id: string, claim?: true | 'certain') =>
-      casesOver<string[]>()({
-        id,
+      casesOver<string[]>()(id, {
         ...(claim && { claim }),
         when: (ids) => ids.includes(id),
         say: () => ({ state: 'calm', text: id, subject: null }),

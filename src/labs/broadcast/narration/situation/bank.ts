@@ -3,6 +3,7 @@ import {
   cutOff,
   type Headline,
   headlines,
+  isUnderWay,
   repairs,
   type SuggestionContext,
   type WorldView,
@@ -16,7 +17,7 @@ export function ofBank(view: BankView, { world }: SuggestionContext): Headline {
   const { photo, mistakes, servers } = view
   const told = tell(view, world)
   const mends = repairs(world, told.about)
-  const isTaking = told.state === 'busy' || told.state === 'waiting'
+
   const hasCaught = photo?.isComplete === true && photo.links.some((link) => link.coins > 0)
   return {
     ...told,
@@ -25,7 +26,7 @@ export function ofBank(view: BankView, { world }: SuggestionContext): Headline {
       mistakes.balancesOnly &&
         told.state === 'broken' && { control: 'record-links', label: 'Replay, and record the links' },
       !mistakes.balancesOnly && hasCaught && { control: 'record-links', label: 'Replay with balances only' },
-      !isTaking && { control: 'snapshot' },
+      !isUnderWay(told) && { control: 'snapshot' },
       { control: 'pay' },
       ...mends,
       world.cuts.length === 0 && cutOff([servers.at(-1)?.id ?? ''], world),
@@ -37,9 +38,7 @@ function tell(view: BankView, world: WorldView): Headline {
   const { photo, servers, owed, coins: all } = view
   if (photo?.problem) return headlines.broken(`${capitalize(photo.problem)}.`, asks('snapshot', [], photo.snapshot))
   if (servers.every(({ status }) => status !== 'up'))
-    return headlines.stuck('No server is running.', 'Balances, payments and recordings are safe on disk.', {
-      isCertain: true,
-    })
+    return headlines.allStopped('Balances, payments and recordings are safe on disk.')
   if (photo !== null && !photo.isComplete) return taking(view, photo, world)
   const blocked = owed.find((one) => one.type === 'Payment' && blockOf(one, world) !== null)
   if (blocked !== undefined)
@@ -72,7 +71,7 @@ function taking({ servers, owed, mistakes }: BankView, photo: PhotoView, world: 
   const blocked = due.find((one) => blockOf(one, world) !== null)
   // With balances only, any one marker will do.
   const now =
-    blocked && !mistakes.balancesOnly ? null : progress(due, world, { busy: { text, subject: null, why }, lacks })
+    blocked && !mistakes.balancesOnly ? null : progress(due, world, { busy: headlines.busy(text, why), lacks })
   if (now !== null) return now
   if (blocked !== undefined)
     return headlines.stuck(`${lacks(blocked)}: ${blockOf(blocked, world)}.`, asksOwed(blocked), {

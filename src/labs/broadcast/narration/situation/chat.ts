@@ -15,7 +15,7 @@ import { ORDER_NAMES, SEQUENCER } from '../../protocol/config.ts'
 import { slowLink } from '../../view-model/requests.ts'
 import type { ChatView, Owed } from '../../view-model/view-types.ts'
 import { awaitedText, shortQuote } from '../labels.ts'
-import { asks, asksAnomaly, asksOwed, asksValues } from '../subjects.ts'
+import { asks, asksAnomaly, asksOwed, asksValues, withDifferentValues } from '../subjects.ts'
 import { blockOf, progress } from './links.ts'
 
 const PROMISES = {
@@ -53,9 +53,7 @@ function tell(view: ChatView, world: WorldView): Headline {
   const { servers, owed, anomaly } = view
   if (anomaly?.tone === 'bad') return headlines.broken(`${anomaly.text}.`, asksAnomaly(view))
   if (servers.every(({ status }) => status !== 'up'))
-    return headlines.stuck('No server is running.', 'Chats and unacknowledged messages are safe on disk.', {
-      isCertain: true,
-    })
+    return headlines.allStopped('Chats and unacknowledged messages are safe on disk.')
   const [held] = servers.flatMap(({ id, status, pending }) =>
     pending.flatMap((one) => (one.kind === 'held' && status === 'up' ? { id, ...one } : [])),
   )
@@ -65,7 +63,7 @@ function tell(view: ChatView, world: WorldView): Headline {
   const moving = owed.find((one) => blockOf(one, world) === null)
   const text = `${holds ?? `${shortQuote(moving ?? { text: '' })} is on its way to the chats`}.`
   const subject = held ? asks('held', [held.id]) : null
-  const now = progress(owed, world, { busy: { text, subject, why: PROMISES[view.order] }, lacks })
+  const now = progress(owed, world, { busy: headlines.busy(text, subject, { why: PROMISES[view.order] }), lacks })
   const wrong = disorder(view)
   if (now !== null) return now.state === 'busy' && wrong !== null && !held ? wrong : now
   const blocked = owed.find(({ type }) => type === 'Submit') ?? owed.find(({ to }) => to === held?.id) ?? owed[0]
@@ -76,24 +74,18 @@ function tell(view: ChatView, world: WorldView): Headline {
 function stuck(owed: Owed, holds: string | undefined, world: WorldView): Headline {
   const { from, to, type } = owed
   const cause = blockOf(owed, world)
-  const common = { state: 'stuck', about: [to, from], subject: asksOwed(owed) } as const
-  if (type === 'Submit')
-    return { ...common, text: `Nobody can deliver ${shortQuote(owed)}, which needs a number: ${cause}.` }
-  if (holds) return { ...common, text: `${holds}, but ${cause}.`, subject: asks('held', [to]) }
-  return { ...common, text: `${castName(to)} lacks ${shortQuote(owed)}: ${cause}.` }
+  const blocked = (text: string, subject = asksOwed(owed)) => headlines.stuck(text, subject, { about: [to, from] })
+  if (type === 'Submit') return blocked(`Nobody can deliver ${shortQuote(owed)}, which needs a number: ${cause}.`)
+  if (holds) return blocked(`${holds}, but ${cause}.`, asks('held', [to]))
+  return blocked(`${castName(to)} lacks ${shortQuote(owed)}: ${cause}.`)
 }
 
 /** A wrong order that the settings allow. */
 function disorder(view: ChatView): Headline | null {
-  const { servers, anomaly, valuesDiffer, posted } = view
+  const { anomaly, valuesDiffer } = view
   if (!valuesDiffer) return anomaly?.cure ? headlines.warning(`${anomaly.text}.`, asksAnomaly(view)) : null
-  const complete = servers.filter(({ delivered }) => delivered === posted)
-  const unlike = complete.filter(({ value }, i) => complete.findIndex((one) => one.value === value) === i)
-  const values = listOf(
-    unlike.map(({ id, value }) => `${value} at ${id}`),
-    { max: 3 },
-  )
-  return headlines.warning(`The same commands in different orders: ${values}.`, asksValues(view))
+  const values = withDifferentValues(view).map(({ id, value }) => `${value} at ${id}`)
+  return headlines.warning(`The same commands in different orders: ${listOf(values, { max: 3 })}.`, asksValues(view))
 }
 
 /** Nothing waits yet, but under total order the next message would. */

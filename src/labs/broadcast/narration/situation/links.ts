@@ -25,15 +25,15 @@ export function blockOf(owed: Owed, world: WorldView): string | null {
 export function progress(
   all: readonly Owed[],
   world: WorldView,
-  words: { busy: Omit<Headline, 'state'>; lacks(owed: Owed): string },
+  words: { busy: Headline; lacks(owed: Owed): string },
 ): Headline | null {
   const open = all.filter((owed) => blockOf(owed, world) === null)
-  if (open.some((owed) => isFlying(owed, world))) return { state: 'busy', ...words.busy }
+  if (open.some((owed) => isFlying(owed, world))) return words.busy
   const [next] = open
     .map((owed) => ({ owed, dueAt: timerOf(world, owed.from, `resend ${owed.to}`)?.dueAt }))
     .toSorted((a, b) => (a.dueAt ?? 0) - (b.dueAt ?? 0))
   if (next === undefined) return null
-  if (next.dueAt === undefined) return { state: 'busy', ...words.busy }
+  if (next.dueAt === undefined) return words.busy
   const { from, to } = next.owed
   if ((world.config as BroadcastConfig).mistakes.neverResend) {
     const text = `${words.lacks(next.owed)}, and nobody sends it again.`

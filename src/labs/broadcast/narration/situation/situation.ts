@@ -9,11 +9,5 @@ export const situate: Situate<BroadcastView> = (view, context) => {
   // Deliveries elsewhere do not explain what is stuck.
   const events = context.events.filter(({ tone, isTurn }) => told.state !== 'stuck' || tone === 'user' || isTurn)
   const causes = chainOf({ ...context, events })
-  // After a pause, a timer may be overdue.
-  return {
-    ...told,
-    causes,
-    phases: stepsOf(view, context),
-    waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
-  }
+  return { ...told, causes, phases: stepsOf(view, context) }
 }

@@ -1,7 +1,9 @@
 import {
   type Headline,
   headlines,
+  idsOf,
   listOf,
+  names,
   percent,
   plural,
   repairs,
@@ -10,6 +12,7 @@ import {
   subjects,
   type SuggestionContext,
   timerOf,
+  verb,
   who,
 } from '../../../../kit/index.ts'
 import { GIVES_UP_AT } from '../../protocol/strategies.ts'
@@ -65,7 +68,7 @@ function ofAbsentAttacker(view: ChainView, { world }: SuggestionContext): string
   return `\n${attacker.id} cannot attack while it is down. The risk applies if it returns for a new attack: against the miners that run now, it would find ${percent(runningShare(view, attacker, world))} of the new blocks.`
 }
 
-const names = (ids: readonly string[]): string => listOf(ids, { max: 3 })
+const FEW = { max: 3 }
 
 /** The running nodes on each side of the cuts. */
 export const campsOf = (nodes: readonly NodeView[], { world }: SuggestionContext): NodeView[][] =>
@@ -75,11 +78,11 @@ export const campsOf = (nodes: readonly NodeView[], { world }: SuggestionContext
 
 /** `n1 and n2 have 50 % of the power`. */
 const strengthOf = (camp: readonly NodeView[]): string =>
-  `${names(camp.map(({ id }) => id))} ${camp.length > 1 ? 'have' : 'has'} ${percent(powerOf(camp))} of the power`
+  `${verb(idsOf(camp), 'has', 'have', FEW)} ${percent(powerOf(camp))} of the power`
 
 function ofNobodyMining({ nodes, height }: ChainView, { world }: SuggestionContext): Headline | null {
   if (powerOf(nodes) > 0) return null
-  const miners = nodes.filter(({ share }) => share > 0).map(({ id }) => id)
+  const miners = idsOf(nodes.filter(({ share }) => share > 0))
   return headlines.stuck(
     `No miner is running, so the chain stays at block ${height}.`,
     'The blocks are safe on the nodes’ disks, but only a new block confirms a payment. One running miner is enough: a blockchain needs no majority.',
@@ -145,7 +148,7 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
   const absent = view.nodes.flatMap((node) => (node === attacker || rivals.includes(node) ? [] : node.id))
   const gain =
     absent.length > 0
-      ? `. Without ${names(absent)}, Ben’s side has ${percent(powerOf(rivals))}, so ${id} finds ${percent(runningShare(view, attacker, context.world))} of the blocks in this race`
+      ? `. Without ${names(absent, FEW)}, Ben’s side has ${percent(powerOf(rivals))}, so ${id} finds ${percent(runningShare(view, attacker, context.world))} of the blocks in this race`
       : ''
   const why = `${id} has ${percent(share)} of the hash power${gain}. ${plan}`
   if (blocked?.state === 'stuck') return { ...blocked, why: `${blocked.why}\n${why}` }
@@ -185,7 +188,7 @@ function ofHealing(view: ChainView, { world }: SuggestionContext): Headline | nu
   // A fork of one block comes and goes by itself.
   if (!isDoomed && lighter.length <= 1 && heavier.length <= 2) return null
   const lead = view.payment?.isShipped ? 'Ben has shipped, but the heavier branch' : 'The heavier branch'
-  const late = `${behind.length > 3 ? `${behind.length} nodes` : names(behind)} ${behind.length === 1 ? 'has' : 'have'}`
+  const late = behind.length > 3 ? `${behind.length} nodes have` : verb(behind, 'has', 'have')
   const process = ahead.find((id) => timerOf(world, id, 'announce'))
   return {
     state: timer ? 'waiting' : 'busy',
@@ -211,7 +214,7 @@ function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionC
   if (stored === undefined) return null
   const holders = nodes.flatMap(({ id, branch }) => (branch === lane ? id : []))
   return headlines.warning(
-    `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${names(holders)} ${holders.length === 1 ? 'is' : 'are'} down.`,
+    `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${verb(holders, 'is', 'are', FEW)} down.`,
     `No running node has block ${stored.height}, so they mine without it. If its holders restart while their branch is still heavier, all take it. Otherwise its blocks become stale.`,
     { suggestions: repairs(world, holders) },
   )

@@ -164,11 +164,8 @@ export function ofPayment(view: ChainView, context: SuggestionContext): Headline
     return headlines.calm(text, finality, { tone: isCut ? 'allowed' : 'good' })
   }
   const resend = payment.from === 'c1' ? timerOf(world, 'c1', 'resend') : timerOf(world, payment.from, 'announce')
-  if (
-    resend &&
-    !isComing(view, context) &&
-    world.processes.every(({ id, unsynced }) => id !== payment.from || unsynced === 0)
-  )
+  const isSaving = world.processes.some(({ id, unsynced }) => id === payment.from && unsynced > 0)
+  if (resend && !isComing(view, context) && !isSaving)
     return headlines.waiting(
       `The payment has not reached Ben’s node. ${who(payment.from)} will send it again.`,
       'A mempool is kept only in memory, and a cut loses messages. So the payer repeats a payment every 30 s until it is in a block.',

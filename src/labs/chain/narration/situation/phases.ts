@@ -28,12 +28,10 @@ export function chainPhases(view: ChainView, context: SuggestionContext): Phase[
 const lastAction = ({ events }: SuggestionContext, type: Action['type']): ToldEvent | undefined =>
   events.findLast(({ action }) => (action as Action | undefined)?.type === type)
 
-const noteAfter = (
-  { events }: SuggestionContext,
-  start: Pick<Phase, 'seq'> | undefined,
-  id: string,
-  type: Note['type'],
-) => events.findLast(({ details, about, seq }) => details?.type === type && about[0] === id && seq > (start?.seq ?? 0))
+type Start = Pick<Phase, 'seq'> | undefined
+
+const noteAfter = ({ events }: SuggestionContext, start: Start, id: string, type: Note['type']) =>
+  events.findLast(({ details, about, seq }) => details?.type === type && about[0] === id && seq > (start?.seq ?? 0))
 
 /** The event with which an attacker has ended its latest attack by publishing. */
 export const publicationOf = (context: SuggestionContext, id: string): ToldEvent | undefined =>
@@ -44,18 +42,12 @@ function ofRewrite({ edited, branches: [own, copy] }: ChainView, context: Sugges
   const edit = lastAction(context, 'edit')
   const after = (type: Note['type']) => noteAfter(context, edit, copy.founder, type) ?? true
   const broken = edited?.broken ?? 0
+  const redo = broken > 0 ? `${plural(broken, 'block')} to mine again` : 'mined again'
+  const lead = edited ? `get ahead: ${copy.length - broken} against ${own.length}` : 'published'
   return [
     phase('edit', `block ${copy.height - copy.length + 1} changed`, edit ?? true),
-    phase(
-      'redo',
-      broken > 0 ? `${plural(broken, 'block')} to mine again` : 'mined again',
-      broken === 0 && after('edited'),
-    ),
-    phase(
-      'race',
-      edited ? `get ahead: ${copy.length - broken} against ${own.length}` : 'published',
-      !edited && after('published'),
-    ),
+    phase('redo', redo, broken === 0 && after('edited')),
+    phase('race', lead, !edited && after('published')),
     copy.state === 'abandoned'
       ? failedPhase('follow', 'overtaken')
       : phase('follow', 'all follow it', own.state === 'abandoned'),
@@ -90,9 +82,6 @@ const race = ({ branches: [own, secret] }: ChainView, id: string): Phase =>
 function endOfRace({ from }: PaymentView, context: SuggestionContext): Phase {
   const published = publicationOf(context, from)
   if (published) return phase('race', `${from} publishes`, published)
-  return failedPhase(
-    'race',
-    `${from}’s attack ends`,
-    noteAfter(context, lastAction(context, 'strategy'), from, 'gaveUp'),
-  )
+  const gaveUp = noteAfter(context, lastAction(context, 'strategy'), from, 'gaveUp')
+  return failedPhase('race', `${from}’s attack ends`, gaveUp)
 }

@@ -19,13 +19,10 @@ import { obstacles } from '../../view-model/words.ts'
 import { asks } from '../subjects.ts'
 import { exchangePhases, isPolling } from './phases.ts'
 
-/** A headline is about the friend's clock, unless it has nothing to explain. */
-type Told = Omit<Headline, 'subject'> & { subject?: null }
-
 const ASK = { control: 'ask-time' }
 
 export function ofNtp(view: ClocksView, context: SuggestionContext): Headline {
-  const { world, selected, at, done } = context
+  const { world, selected, done } = context
   const { friends, timeServers, dial } = view
   const friend = (friends.find(({ id }) => id === selected) ?? friends[0]) as FriendView
   const hasRestarted = done.some((one) => one.type === 'restart' && one.process === friend.id)
@@ -37,7 +34,7 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Headline {
   const now = tell(view, friend, world, clock)
   const phases = phasesInOrder(exchangePhases(view, friend, context, isExchanging(friend, world)), ['ask'])
   const isRoutine = now.state !== 'waiting' && isPolling(friend, context)
-  const told = { about: [friend.id], subject: asks('time', [], friend.id), ...now, phases, isRoutine }
+  const told = { about: [friend.id], ...now, phases, isRoutine }
   const [server] = timeServers
   if (told.state === 'stuck' || server === undefined)
     return { ...told, suggestions: repairs(world, [friend.id, ...timeServers.map(({ id }) => id)]) }
@@ -47,8 +44,6 @@ export function ofNtp(view: ClocksView, context: SuggestionContext): Headline {
   const isWrong = (ahead: number) => Math.abs(ahead) > 50 * MS
   return {
     ...told,
-    // After a pause, a timer may be overdue.
-    waitsUntil: told.waitsUntil && Math.max(at, told.waitsUntil),
     suggestions: [
       (told.state === 'waiting' || (told.state === 'calm' && isWrong(friend.ahead - server.ahead))) && ASK,
       isWrong(server.ahead) && right && { label: 'Set the server right', commands: [right.command] },
@@ -74,20 +69,17 @@ const isExchanging = ({ id }: FriendView, { flights, processes }: WorldView): bo
   flights.some(({ from, to }) => from === id || to === id) ||
   processes.some(({ timers }) => timers.some(({ timer }) => timer.startsWith('reply ')))
 
-function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: string): Told {
+function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: string): Headline {
   const { id, status, ahead, bound } = friend
   const name = who(id)
+  const subject = asks('time', [], id)
   if (status !== 'up') {
     const why = 'The hardware clock runs on. NTP’s correction is only in memory, so a crash loses it.'
     return headlines.stuck(`${name} is ${status}, and cannot ask for the time.`, why, { isCertain: true })
   }
   const blocked = blockage(view, id, world)
-  if (blocked !== null) {
-    return {
-      state: 'stuck',
-      text: `${clock}. ${isChained(world.config as ClocksConfig) ? 'The chain is broken' : 'New requests fail'}: ${blocked}.`,
-    }
-  }
+  const effect = isChained(world.config as ClocksConfig) ? 'The chain is broken' : 'New requests fail'
+  if (blocked !== null) return headlines.stuck(`${clock}. ${effect}: ${blocked}.`, subject)
   if (isExchanging(friend, world))
     return headlines.busy(
       `${clock}. ${name} asks for the time.`,
@@ -97,45 +89,30 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
   const poll = timerOf(world, id, 'poll')
   const isLost = friend.asking.length === view.timeServers.length
   if (poll === undefined || !(isLost || isOutside) || friend.estimate?.low === null) return result(view, friend, clock)
-  return {
-    state: 'waiting',
-    waitsUntil: poll.dueAt,
-    text: `${clock}. ${isLost ? `No reply came, so ${name} asks again` : `${name} will find out`} at the next poll.`,
-  }
+  const text = `${clock}. ${isLost ? `No reply came, so ${name} asks again` : `${name} will find out`} at the next poll.`
+  return headlines.waiting(text, subject, { waitsUntil: poll.dueAt })
 }
 
 /** What the latest reply has achieved. */
-function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: string): Told {
+function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: string): Headline {
   const { ahead, bound, estimate, exchanges } = friend
   const name = who(friend.id)
-  if (estimate?.low === null) {
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `The time servers disagree, so ${name} sets nothing. ${clock}.`,
-    }
-  }
-  if (bound === null) return { state: 'calm', text: `${clock}. Without a reply, ${name} knows no error bound.` }
+  const subject = asks('time', [], friend.id)
+  if (estimate?.low === null)
+    return headlines.warning(`The time servers disagree, so ${name} sets nothing. ${clock}.`, subject)
+  if (bound === null) return headlines.calm(`${clock}. Without a reply, ${name} knows no error bound.`, subject)
   const span = spanText(bound, dial)
   if (Math.abs(ahead) > bound)
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${clock}, but ${name} believes that it is within ${span}.`,
-    }
+    return headlines.warning(`${clock}, but ${name} believes that it is within ${span}.`, subject)
   const [t0 = 0, t1 = 0, t2 = 0, t3 = 0] = exchanges[0]?.trueAt ?? []
   const there = t1 - t0
   const back = t3 - t2
   const isFooled = Math.abs(there - back) >= 20 * MS && Math.abs((there - back) / 2 - ahead) < 10 * MS
   if (isFooled && isOff(ahead, dial) && !isOff(timeServers[0]?.ahead ?? 0, dial))
-    return {
-      state: 'calm',
-      tone: 'allowed',
-      text: `${clock}: the ${there > back ? 'slow' : 'quick'} request took ${spanText(there, dial)}, and the reply ${spanText(back, dial)}.`,
-    }
-  return {
-    state: 'calm',
-    tone: isOff(ahead, dial) ? 'plain' : 'good',
-    text: `${clock}. ${name} only knows that it is within ${span}.`,
-  }
+    return headlines.warning(
+      `${clock}: the ${there > back ? 'slow' : 'quick'} request took ${spanText(there, dial)}, and the reply ${spanText(back, dial)}.`,
+      subject,
+    )
+  const tone = isOff(ahead, dial) ? 'plain' : 'good'
+  return headlines.calm(`${clock}. ${name} only knows that it is within ${span}.`, subject, { tone })
 }

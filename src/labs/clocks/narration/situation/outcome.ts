@@ -5,6 +5,7 @@ import {
   subjects,
   type Suggestion,
   type SuggestionContext,
+  verb,
   who,
 } from '../../../../kit/index.ts'
 import { type ClocksConfig, isLastWrite } from '../../protocol/config.ts'
@@ -43,11 +44,7 @@ export function outcome(
   const [first, second] = latestPair(events)
   const spreads = 'A friend decides alone. Others learn of a plan only from a letter.'
   if (first === undefined) return headlines.calm('Nobody has a plan for dinner yet.', spreads)
-  const names = listOf(
-    unaware.map((id) => who(id)),
-    { max: 2 },
-  )
-  const news = unaware.length === 0 ? '' : ` ${names} ${unaware.length === 1 ? 'has' : 'have'} not heard yet.`
+  const news = unaware.length === 0 ? '' : ` ${verb(unaware, 'has', 'have', { max: 2 })} not heard yet.`
   if (second === undefined)
     return headlines.calm(`${who(first.friend)} plans ${valueOf(first)}.${news || ' Everybody knows it.'}`, spreads)
   if (orderBy('vector', first, second) === 'neither') return concurrent(view, config, first, second)

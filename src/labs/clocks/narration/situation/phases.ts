@@ -40,16 +40,13 @@ export function planPhases(
   const ids = view.friends.map((friend) => friend.id)
   const stamp = (event: EventView) =>
     clock === 'vector' ? readingOf(clock, event, ids) : stampOf(event, clock, view.dial)
+  const endOf = (event?: EventView) => endAt(context, event?.trueAt)
   const step = (name: string, text: string, event?: EventView) =>
-    phase(name, event ? `${text}: ${stamp(event)}` : text, endAt(context, event?.trueAt))
+    phase(name, event ? `${text}: ${stamp(event)}` : text, endOf(event))
   const has = ({ friend, holds }: EventView) =>
     events.findLast((one) => one.friend === friend)?.holds.join() === holds.join() ? 'has' : 'had'
   const held = (friend: string, event?: EventView) =>
-    phase(
-      'hold',
-      event ? `${who(friend)} ${has(event)} ${plansText(event)}` : 'compare the plans',
-      endAt(context, event?.trueAt),
-    )
+    phase('hold', event ? `${who(friend)} ${has(event)} ${plansText(event)}` : 'compare the plans', endOf(event))
   const kind = what.type === 'decide' ? 'decided' : 'told'
   const own = events.findLast((one) => one.friend === id && one.kind === kind && one.trueAt >= request.cause.at)
   if (own === undefined && !isMoving) return [action, failedPhase(kind, `${who(id)} has not acted on it`)]
@@ -74,7 +71,7 @@ export function planPhases(
     return [...sent, phase('travel', 'the letter will be lost')]
   return [
     ...sent,
-    phase('travel', 'the letter travels', endAt(context, read?.trueAt)),
+    phase('travel', 'the letter travels', endOf(read)),
     step('read', `${who(to)} reads`, read),
     held(to, read),
   ]
@@ -108,19 +105,13 @@ export function exchangePhases(
   if (answered === undefined && !isMoving) return [action, ask, failedPhase('reply', 'no reply')]
   const [, read] = shown
   const end = endAt(context, answered)
+  const there = read === undefined ? 'the request travels' : `the server reads ${timeOfDay(read, dial)}`
+  const back = answered === undefined ? 'the reply travels' : `back after ${spanText(answered - asked, dial)}`
   return [
     action,
     ask,
-    phase(
-      'request',
-      read === undefined ? 'the request travels' : `the server reads ${timeOfDay(read, dial)}`,
-      read !== undefined,
-    ),
-    phase(
-      'reply',
-      answered === undefined ? 'the reply travels' : `back after ${spanText(answered - asked, dial)}`,
-      end,
-    ),
+    phase('request', there, read !== undefined),
+    phase('reply', back, end),
     phase('offset', 'work out the offset', end),
   ]
 }

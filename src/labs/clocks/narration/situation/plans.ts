@@ -1,8 +1,9 @@
 import {
   type Headline,
   headlines,
-  listOf,
+  isUnderWay,
   MS,
+  names,
   obstacle,
   phasesInOrder,
   repairs,
@@ -37,13 +38,15 @@ export function ofPlans(view: ClocksView, context: SuggestionContext): Headline 
     outcome(view, events, unaware, context)
   const mends = repairs(world, told.about)
   const next = nextSteps(view, events, unaware, context)
-  const isMoving = told.state === 'busy' || told.state === 'waiting'
-  const phases = phasesInOrder(planPhases(view, events, context, isMoving), ['travel'])
+
+  const phases = phasesInOrder(planPhases(view, events, context, isUnderWay(told)), ['travel'])
   return { ...told, phases, suggestions: told.state === 'stuck' ? [...mends, ...next] : [...next, ...mends] }
 }
 
 const knows = (own: readonly EventView[], event: EventView): boolean =>
   own.slice(-1).some((last) => idOf(last) === idOf(event) || orderBy('vector', event, last) === 'before')
+
+const DEEDS = { ask: 'show the plan', tell: 'send a letter' }
 
 function openRequest({ friends }: ClocksView, { request, world }: SuggestionContext): Headline | null {
   const held = friends.find(({ waitsUntil, status }) => waitsUntil !== null && status === 'up')
@@ -57,12 +60,7 @@ function openRequest({ friends }: ClocksView, { request, world }: SuggestionCont
   const what = request.operation as Operation
   const id = what.via ?? friendOf(world, request.client)
   const friend = friends.find((one) => one.id === id)
-  const deed =
-    what.type === 'decide'
-      ? `propose ${what.value.slice(0, 20)}`
-      : what.type === 'ask'
-        ? 'show the plan'
-        : 'send a letter'
+  const deed = what.type === 'decide' ? `propose ${what.value.slice(0, 20)}` : DEEDS[what.type]
   const isDone = friend?.events.some(({ kind, trueAt }) => kind !== 'heard' && trueAt >= request.cause.at)
   if (friend === undefined || isDone) return null
   if (friend.status !== 'up') {
@@ -128,17 +126,12 @@ function unreached(
   { world }: SuggestionContext,
 ): Headline | null {
   if (friends.every(({ status }) => status !== 'up'))
-    return headlines.stuck('No friend is running.', 'Their plans and logical clocks are safe on disk.', {
-      isCertain: true,
-    })
+    return headlines.allStopped('Their plans and logical clocks are safe on disk.', 'friend')
   const aware = friends.filter(({ id }) => !unaware.includes(id))
   const blocks = unaware.flatMap((to) => aware.map(({ id }) => obstacles(world, id, to)))
   if (latest === undefined || world.flights.some(isNote) || blocks.length === 0 || blocks.includes(null)) return null
   return headlines.stuck(
-    `${listOf(
-      unaware.map((id) => who(id)),
-      { max: 2 },
-    )} cannot hear of ${planOf(latest)}: ${blocks[0]}.`,
+    `${names(unaware, { max: 2 })} cannot hear of ${planOf(latest)}: ${blocks[0]}.`,
     asks('unreached', [idOf(latest)], ...unaware),
     { about: [...unaware, latest.friend] },
   )
@@ -167,8 +160,7 @@ function nextSteps(
   const reader = unaware.find((id) => writer !== undefined && obstacle(world, writer, id) === null)
   const rival = running.find((id) => id !== writer) ?? running[0]
   const value = nextPlan(view)
-  const isSent =
-    world.flights.some(isNote) || world.flights.some(({ facts }) => (facts as Request | undefined)?.type === 'tell')
+  const isSent = world.flights.some((one) => isNote(one) || (one.facts as Request | undefined)?.type === 'tell')
   const isEven = view.friends.every(({ ahead }) => Math.abs(ahead) < 50 * MS)
   const skew: Suggestion | false = isEven &&
     (!isLastWrite(config) || config.stamp === 'wall') && {

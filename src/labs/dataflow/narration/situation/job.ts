@@ -2,6 +2,7 @@ import {
   formatDuration,
   type Headline,
   headlines,
+  idsOf,
   listOf,
   plural,
   repairs,
@@ -14,7 +15,7 @@ import { MASTER } from '../../protocol/config.ts'
 import type { FlowView, TaskView } from '../../view-model/view-types.ts'
 import { failureOf } from '../failure.ts'
 import { type Fact, taskName } from '../story.ts'
-import { awaited, hindrance, type Now, statusOf, stuck } from './words.ts'
+import { awaited, hindrance, type Now, statusOf } from './words.ts'
 
 type Job = NonNullable<FlowView['job']>
 type Loss = Extract<Fact, { type: 'outputLost' }>
@@ -53,9 +54,9 @@ function standing(now: Now): Headline {
         : ['its table of tasks', 'results']
     const lost = `The master kept ${table} only in memory. Nobody knows any more which ${parts} are on which worker, so they are of no use.\nThe text stays in HDFS, so after a restart the job starts again.`
     const text = 'No job can run: the master is down, and has forgotten which tasks were done.'
-    return { ...stuck(now, text, lost, [MASTER]), isCertain: true }
+    return { ...headlines.stuckOn(now, text, lost, [MASTER]), isCertain: true }
   }
-  if (cause !== null) return stuck(now, `No task is handed out: ${cause}.`, why, [MASTER])
+  if (cause !== null) return headlines.stuckOn(now, `No task is handed out: ${cause}.`, why, [MASTER])
   if (latest !== null) return latest.done ? result(now, latest) : (jobTrouble(now, latest, 'The job') ?? progress(now))
   const waitsUntil = timerOf(now.world, MASTER, 'submit')?.dueAt
   if (waitsUntil === undefined) return headlines.calm('No job is running.', why)
@@ -75,8 +76,8 @@ function withoutWorkers(now: Now, halt: string): Headline | null {
     now.view.system === 'rdd' ? ' The lineage tells how to compute each partition, but that takes a worker.' : ''
   const why = `The master runs no task itself, and the text is on the workers’ disks.${lineage}`
   return areDown
-    ? { ...stuck(now, `${halt}: all ${ids.length} workers are down.`, why, ids), isCertain: true }
-    : stuck(now, `${halt}: the master reaches no worker.`, why, [])
+    ? { ...headlines.stuckOn(now, `${halt}: all ${ids.length} workers are down.`, why, ids), isCertain: true }
+    : headlines.stuckOn(now, `${halt}: the master reaches no worker.`, why, [])
 }
 
 /** Where the output of lost tasks was, and what became of those workers. */
@@ -119,16 +120,9 @@ export function jobTrouble(now: Now, { program }: Job, subject: string): Headlin
     const early = `A task that failed to fetch has reported lost output earlier, so the master did not wait with ${names(redone)}.`
     const rule = now.view.system === 'rdd' ? LINEAGE : REDO
     const then = `Then other workers take over ${held.length > 0 ? names(held) : 'what was there'}.\n${redone.length > 0 ? early : rule}`
-    return awaited(
-      now,
-      involved.map(({ worker }) => worker),
-      `${subject} ${delayOf(
-        tasks,
-        held,
-        involved.filter(({ worker }) => isAwaited(worker)),
-      )}`,
-      then,
-    )
+    const workers = involved.map(({ worker }) => worker)
+    const silent = involved.filter(({ worker }) => isAwaited(worker))
+    return awaited(now, workers, `${subject} ${delayOf(tasks, held, silent)}`, then)
   }
   return withoutBlock(now, missing, `${subject} is stuck`)
 }
@@ -153,10 +147,8 @@ function withoutBlock(now: Now, missing: TaskView, halt: string): Headline {
   const fault = holders.every(({ status }) => status === 'down') ? 'down' : 'out of reach'
   const causes = ids.flatMap((id) => hindrance(now, MASTER, id) ?? [])
   const why = `The job needs ${taskName(missing)}, which can run only with a copy of ${block}. ${listOf(causes, { empty: 'No disk has one' })}.\nHDFS keeps three copies, and so survives the loss of two. It makes new ones only from a copy that it can reach.`
-  return {
-    ...stuck(now, `${halt}: every copy of ${block} is ${fault}.`, why, ids),
-    isHopeless: ids.length === 0,
-  }
+  const told = headlines.stuckOn(now, `${halt}: every copy of ${block} is ${fault}.`, why, ids)
+  return { ...told, isHopeless: ids.length === 0 }
 }
 
 function progress(now: Now): Headline {
@@ -216,21 +208,18 @@ function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headlin
   if (system === 'rdd' && lost.length > 0) return lostPartitions(now, lost)
   const gone = tasks.find(({ copies }) => copies.length > 0 && copies.every(({ isDown }) => isDown))
   const kept = 'A reducer stores its output in HDFS, on three workers, so a finished reducer does not run again.'
-  if (gone !== undefined)
-    return stuck(
-      now,
-      `The job is done, but every copy of the output of ${taskName(gone)} is down.`,
-      kept,
-      gone.copies.map((one) => one.id),
-    )
+  if (gone !== undefined) {
+    const text = `The job is done, but every copy of the output of ${taskName(gone)} is down.`
+    return headlines.stuckOn(now, text, kept, idsOf(gone.copies))
+  }
   const why = system === 'rdd' ? LINEAGE : `${REDO} ${kept}`
-  const done = { state: 'calm', isCertain: true, subject: null, why } as const
-  if (program === 'join') return { ...done, text: 'The join kept the words that are in both halves of the text.' }
-  if (!isWordCount(view)) return { ...done, text: 'The job is done, with one result for each key.' }
+  const done = (text: string, more?: Partial<Headline>) => headlines.calm(text, why, { isCertain: true, ...more })
+  if (program === 'join') return done('The join kept the words that are in both halves of the text.')
+  if (!isWordCount(view)) return done('The job is done, with one result for each key.')
   const counted = `Job ${id} took ${formatDuration(Math.round(age / 1e5) * 1e5)} and counted ${plural(total.count, 'word')}`
   if (total.count !== total.truth) return headlines.broken(`${counted}, but the text has ${total.truth}.`)
   const subject = tasks.some(({ runs }) => runs > 1) ? subjects.headline('redo') : null
-  return { ...done, tone: 'good', subject, text: `${counted}, which is right. ${effort(view)}`.trim() }
+  return done(`${counted}, which is right. ${effort(view)}`.trim(), { tone: 'good', subject })
 }
 
 /** Lineage helps only with a worker, and with the partition's block or its cached words. */

@@ -17,8 +17,6 @@ export const situate: Situate<FlowView> = (view, context) => {
   ]
   return {
     ...told,
-    // After a pause, a timer may be overdue.
-    waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil),
     why: told.why && told.why + (told.state !== 'calm' ? sides(now) : ''),
     suggestions: suggestions.map((one) => one && byRole(now, one)),
     phases: phasesInOrder(phases, ['count', 'ack', 'give-up', 'start', 'move']),
@@ -44,11 +42,7 @@ function byRole(now: Now, suggestion: Suggestion): Suggestion {
 
 /** Who is on which side of the cut. */
 function sides(now: Now): string {
-  const all = sidesOf(now.world).map((side) =>
-    listOf(
-      side.map((id) => nameOf(now, id)),
-      { max: 12 },
-    ),
-  )
-  return all.length === 2 ? `\nOn one side of the cut: ${all[0]}. On the other: ${all[1]}.` : ''
+  const [one, other, third] = sidesOf(now.world).map((side) => side.map((id) => nameOf(now, id)))
+  if (!one || !other || third) return ''
+  return `\nOn one side of the cut: ${listOf(one, { max: 12 })}. On the other: ${listOf(other, { max: 12 })}.`
 }

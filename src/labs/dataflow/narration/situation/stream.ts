@@ -15,7 +15,7 @@ import { LOG, MASTER, STORE } from '../../protocol/config.ts'
 import { find } from '../../view-model/controls.ts'
 import { jobTrouble } from './job.ts'
 import { hasStartedRun, repairOf } from './phases.ts'
-import { awaited, hindrance, masterName, type Now, quote, sinceAction, statusOf, stuck } from './words.ts'
+import { awaited, hindrance, masterName, type Now, quote, sinceAction, statusOf } from './words.ts'
 
 const REPLAY =
   'The acker keeps one checksum for a line, so it cannot tell which word is missing. The spout replays the whole line.'
@@ -60,7 +60,8 @@ function layerTrouble(now: Now): Headline | null {
   const store = hindrance(now, STORE, STORE)
   const both =
     'The store holds the batch view and the speed view, and answers a query with their sum. Neither layer can write to it now. Both views are on its disk, and come back with it.'
-  if (store !== null) return stuck(now, `No query is answered, and both views stand still: ${store}.`, both, [STORE])
+  if (store !== null)
+    return headlines.stuckOn(now, `No query is answered, and both views stand still: ${store}.`, both, [STORE])
   const speed = streamTrouble(now)
   const batch = batchTrouble(now)
   const told = [speed, batch].find((one) => one?.state === 'waiting') ?? speed ?? batch
@@ -75,11 +76,11 @@ function layerTrouble(now: Now): Headline | null {
       layers.error === 0 ? 'No new line arrives, so answers grow old' : `${miscount(now)}, and no new batch run starts`
     const bug = keepCapitals ? ` ${BUG}` : ''
     const why = `Both layers read from the log. The speed layer can only finish the lines that it has read.${bug}\n${answers}`
-    return stuck(now, `${effect}: ${log}.`, why, [LOG])
+    return headlines.stuckOn(now, `${effect}: ${log}.`, why, [LOG])
   }
   if (told.state === 'stuck' && isLogCutOff(now)) {
     const why = `Both layers read from the log. It still takes new lines, so answers grow old.\n${answers}`
-    return stuck(now, 'Neither layer gets new lines: the log is cut off.', why, [LOG])
+    return headlines.stuckOn(now, 'Neither layer gets new lines: the log is cut off.', why, [LOG])
   }
   const other = speed && batch ? ` ${(told === speed ? batch : speed).text}` : ''
   return { ...told, why: `${told.why}\n${answers}${other}` }
@@ -103,7 +104,8 @@ function streamTrouble(now: Now): Headline | null {
   const store = hindrance(now, STORE, STORE)
   const acks = 'A line is done when all its words are counted and stored. Until then it is sent again and again.'
   const unstored = `A count task acks a word only when the store has added it, and ${store}. The counts are on the store’s disk.`
-  if (store !== null) return stuck(now, `The stored counts stand still: ${store}.`, `${unstored}\n${acks}`, [STORE])
+  if (store !== null)
+    return headlines.stuckOn(now, `The stored counts stand still: ${store}.`, `${unstored}\n${acks}`, [STORE])
   const tasks = Object.entries(hosts).filter(([task]) => task !== 'total')
   const workers = tasks.map(([, host]) => host)
   const hasSpare = machines.some(({ id, rack }) => rack !== null && hindrance(now, MASTER, id) === null)
@@ -129,22 +131,20 @@ function streamTrouble(now: Now): Headline | null {
       ? `All three count tasks are cut off from the store, so they cannot add to ${system === 'lambda' ? 'the speed view' : 'its counts'}`
       : `${effectOf(now, still, hasSpare)}: ${hindrance(now, from, to)}`
   const absent = hindrance(now, MASTER, MASTER)
+  const quoted = (id: string) => tasks.flatMap(([task, host]) => (host === id ? `“${task}”` : []))
+  const tasksOn = (id: string) => listOf(quoted(id), { max: 3 })
   if (absent !== null && still !== undefined && workers.includes(still)) {
-    const own = listOf(
-      tasks.flatMap(([task, host]) => (host === still ? `“${task}”` : [])),
-      { max: 3 },
-    )
-    const why = `${still} ran ${own}. Only ${masterName(now)} gives tasks to other workers, and ${absent}.\n${acks}`
-    return stuck(now, `${text}, and without ${masterName(now)} nobody moves its tasks.`, why, [MASTER, still])
+    const why = `${still} ran ${tasksOn(still)}. Only ${masterName(now)} gives tasks to other workers, and ${absent}.\n${acks}`
+    return headlines.stuckOn(now, `${text}, and without ${masterName(now)} nobody moves its tasks.`, why, [
+      MASTER,
+      still,
+    ])
   }
   const role = hasSpare
     ? `${master} moves only the tasks of workers that it does not hear.`
     : `${master} would move the tasks of a silent worker, but ${absent ?? 'it reaches no other'}.`
-  const runs = [to, from].flatMap((id) => {
-    const own = tasks.flatMap(([task, host]) => (host === id ? `“${task}”` : []))
-    return own.length > 0 ? `${id} has ${listOf(own, { max: 3 })}. ` : []
-  })
-  return stuck(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
+  const runs = [to, from].flatMap((id) => (workers.includes(id) ? `${id} has ${tasksOn(id)}. ` : []))
+  return headlines.stuckOn(now, `${text}.`, `${[...new Set(runs)].join('')}${acks}\n${role}`, [to, from])
 }
 
 function tasksToMove({ view }: Now, tasks: readonly (readonly [task: string, host: string])[]): string {
@@ -178,34 +178,23 @@ function batchTrouble(now: Now): Headline | null {
   const other = [LOG, STORE].find((id) => hindrance(now, MASTER, id))
   const why =
     'The master starts each batch run at the end of the log, and gives its result to the store. Until then, errors of the speed view stay.'
-  if (other !== undefined)
-    return stuck(
-      now,
-      `No new batch ${other === LOG ? 'run starts' : 'view comes'}: ${hindrance(now, MASTER, other)}.`,
-      why,
-      [other, MASTER],
-    )
-  return job?.done === false ? jobTrouble(now, job, 'The batch run') : null
+  if (other === undefined) return job?.done === false ? jobTrouble(now, job, 'The batch run') : null
+  const text = `No new batch ${other === LOG ? 'run starts' : 'view comes'}: ${hindrance(now, MASTER, other)}.`
+  return headlines.stuckOn(now, text, why, [other, MASTER])
 }
 
-function lostWord({ view: { tickets }, config, at }: Now): Headline | null {
+function lostWord({ view: { tickets }, config }: Now): Headline | null {
   const late = tickets.filter(({ state, words }) => state === 'open' && words.some(({ isMissing }) => isMissing))
   const [lost, ...more] = late.flatMap(({ words }) => words.filter(({ isMissing }) => isMissing))
   if (lost === undefined) return null
   const timeouts = late.flatMap(({ isReplay, isMoving, dueAt }) => (isReplay && isMoving ? [] : (dueAt ?? [])))
-  return {
-    ...(timeouts.length > 0
-      ? { state: 'waiting', waitsUntil: Math.max(at, Math.min(...timeouts)) }
-      : { state: 'busy' }),
-    tone: 'allowed',
-    text:
-      more.length === 0
-        ? `${quote(lost.word)} is lost, so line ${late[0]?.number} must be replayed whole.`
-        : `Several words are missing, so ${late.length === 1 ? `line ${late[0]?.number}` : 'their lines'} must be replayed whole.`,
-    subject: null,
-    why: `The spout waits between one and two times ${formatDuration(config.tupleTimeout)} for a line. ${REPLAY}`,
-    suggestions: [{ control: 'replay' }],
-  }
+  const text =
+    more.length === 0
+      ? `${quote(lost.word)} is lost, so line ${late[0]?.number} must be replayed whole.`
+      : `Several words are missing, so ${late.length === 1 ? `line ${late[0]?.number}` : 'their lines'} must be replayed whole.`
+  const why = `The spout waits between one and two times ${formatDuration(config.tupleTimeout)} for a line. ${REPLAY}`
+  const told = headlines.busy(text, why, { tone: 'allowed', suggestions: [{ control: 'replay' }] })
+  return timeouts.length > 0 ? { ...told, state: 'waiting', waitsUntil: Math.min(...timeouts) } : told
 }
 
 export const surplusOf = ({ view: { total, arriving } }: Now): number => total.count + arriving - total.truth
@@ -237,12 +226,8 @@ function counts(now: Now): Headline {
   return headlines.calm(`${counted} ${nimbus}, but no word needs it.`, role)
 }
 
-const miscount = ({
-  view: {
-    followed,
-    lambda: { error },
-  },
-}: Now): string => `The count of ${quote(followed.word)} is ${Math.abs(error)} too ${error > 0 ? 'high' : 'low'}`
+const miscount = ({ view }: Now): string =>
+  `The count of ${quote(view.followed.word)} is ${Math.abs(view.lambda.error)} too ${view.lambda.error > 0 ? 'high' : 'low'}`
 
 function views(now: Now): Headline {
   const { keepCapitals, job, lambda: layers } = now.view
@@ -255,14 +240,7 @@ function views(now: Now): Headline {
   if (layers.error !== 0) {
     const waitsUntil = job?.done === false ? undefined : timerOf(now.world, MASTER, 'submit')?.dueAt
     const text = `${miscount(now)}. It stays wrong until a batch run repairs it.`
-    return {
-      state: waitsUntil === undefined ? 'busy' : 'waiting',
-      tone: 'allowed',
-      text,
-      subject: null,
-      why,
-      waitsUntil,
-    }
+    return headlines[waitsUntil === undefined ? 'busy' : 'waiting'](text, why, { tone: 'allowed', waitsUntil })
   }
   const repaired = repairOf(now)?.details.repaired
   if (repaired) return headlines.good(`A batch run has repaired the count of ${quote(repaired)}.`, why)

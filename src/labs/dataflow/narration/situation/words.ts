@@ -11,6 +11,7 @@ import {
 import { type Config, LOG, MASTER, STORE } from '../../protocol/config.ts'
 import type { FlowView } from '../../view-model/view-types.ts'
 import type { Fact } from '../story.ts'
+import { shorten } from '../../../../kit/maelstrom.ts'
 
 /** The view, and what has happened. */
 export interface Now extends SuggestionContext {
@@ -26,10 +27,7 @@ export function sinceAction<T extends Fact['type']>({ events }: Now, type: T): T
   return later.filter((event): event is Told<T> => event.details?.type === type)
 }
 
-const LONGEST_WORD = 14
-
-export const quote = (word: string): string =>
-  `“${word.length > LONGEST_WORD ? `${word.slice(0, LONGEST_WORD - 1)}…` : word}”`
+export const quote = (word: string): string => `“${shorten(word, 14)}”`
 
 export const masterName = ({ config }: Now): string => (config.system === 'stream' ? 'Nimbus' : 'the master')
 
@@ -46,13 +44,6 @@ export function hindrance(now: Now, from: string, to: string): string | null {
   const [one, other] = apart.includes(from) && !apart.includes(to) ? [from, to] : [to, from]
   return obstacle(now.world, from, to) && `${nameOf(now, one)} is cut off from ${nameOf(now, other)}`
 }
-
-/** The way out begins with the first machine that it is about and that stands still. */
-export const stuck = (now: Now, text: string, why: string, about: readonly string[]): Headline =>
-  headlines.stuck(text, why, {
-    about,
-    suggestions: repairs(now.world, about.filter((id) => statusOf(now, id) !== 'up').slice(0, 1)),
-  })
 
 /** The master's wait for the heartbeats of these workers. `lead` says what is held up, and `then` what follows. */
 export function awaited(now: Now, workers: readonly (string | null)[], lead: string, then: string): Headline | null {

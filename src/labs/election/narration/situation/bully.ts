@@ -102,12 +102,10 @@ function electing(running: readonly ServerView[], world: WorldView): Headline | 
     .slice(running.findIndex((one) => one.id === id) + 1)
     .some((one) => !obstacle(world, id, one.id))
   const [answer, result] = ['answer', 'result'].map((timer) => timerOf(world, id, timer))
-  if (answer && isHighest)
-    return headlines.waiting(
-      ELECTING,
-      `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`,
-      { waitsUntil: answer.dueAt },
-    )
+  if (answer && isHighest) {
+    const why = `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`
+    return headlines.waiting(ELECTING, why, { waitsUntil: answer.dueAt })
+  }
   if (result && !world.flights.some(({ type }) => type === 'Coordinator'))
     return headlines.waiting(
       ELECTING,
@@ -158,11 +156,8 @@ function unanswered(asked: string, leader: string, isWaiting: boolean, { flights
 }
 
 function settled(view: ElectionView, { world, request, last }: SuggestionContext): Headline {
-  const {
-    holders: [leader],
-    round,
-    servers,
-  } = view
+  const { holders, round, servers } = view
+  const [leader] = holders
   const why = `${RULE} So the highest running id leads, whatever data it has.`
   if (request && (request.verdict === 'waiting' || last?.type === 'invoke')) {
     const operation = request.operation as Operation

@@ -88,10 +88,8 @@ export function bullyPhases(view: ElectionView, context: SuggestionContext, isNo
   ]
 }
 
-function requestPhases(
-  { id, client, cause, operation, outcome, verdict, answeredAt }: Request,
-  context: SuggestionContext,
-): PhaseDraft {
+function requestPhases(request: Request, context: SuggestionContext): PhaseDraft {
+  const { id, client, cause, operation, outcome, verdict, answeredAt } = request
   const saved = notesSince(context, cause.at).find((note) => note.type === 'saved' && note.operation === id)
   const isWrite = (operation as Operation).type === 'write'
   const answer = `${who(client)} gets ${verdict === 'waiting' ? 'the answer' : verdict === 'open' ? 'no answer' : `“${outcomeText(outcome as Outcome).text}”`}`
@@ -107,11 +105,8 @@ function requestPhases(
 }
 
 /** The turn of the server that is inside, or else of one that waits, or else of the last to leave. */
-export function lockPhases(
-  { servers, round, algorithm, manager }: ElectionView,
-  context: SuggestionContext,
-  isStuck: boolean,
-): PhaseDraft {
+export function lockPhases(view: ElectionView, context: SuggestionContext, isStuck: boolean): PhaseDraft {
+  const { servers, round, algorithm, manager } = view
   const fault = faultPhase(context)
   const notes = notesSince(context, round.startedAt)
   const left = notes.findLast(({ type, at }) => type === 'left' && at >= context.actedAt)

@@ -29,15 +29,10 @@ function tell(view: ElectionView, context: SuggestionContext): Headline {
   if (holders.length > 1 && world.flights.length === 0) {
     const cut = holders.flatMap((a) => holders.map((b) => obstacleBetween(world, a, b))).find(Boolean)
     const why = `Each has seen its own id come back, because the ring passed over the other.${cut ? ' A server beyond a cut looks dead. Healing alone changes nothing: it takes a new election.' : ''}`
-    const state = view.blame === 'mistake' ? 'broken' : 'calm'
-    return {
-      state,
-      tone: state === 'calm' ? 'allowed' : 'bad',
-      text: `${few(holders)} lead at the same time${cut ? `: ${cut}` : state === 'calm' ? ', and only a new election ends that' : ''}.`,
-      subject: null,
-      why,
-      suggestions: cut ? [...wayOut(view, context).filter(Boolean), ...suggestions] : suggestions,
-    }
+    const isBroken = view.blame === 'mistake'
+    const text = `${few(holders)} lead at the same time${cut ? `: ${cut}` : isBroken ? '' : ', and only a new election ends that'}.`
+    const ways = cut ? wayOut(view, context).filter(Boolean) : []
+    return (isBroken ? headlines.broken : headlines.warning)(text, why, { suggestions: [...ways, ...suggestions] })
   }
   const halted = unread(view, world) ?? (round.isStuck ? stuck(view, context) : null)
   if (halted !== null) return halted

@@ -6,11 +6,7 @@ import { ofRing } from './ring.ts'
 
 export const situate: Situate<ElectionView> = (view, context): Headline => {
   const { algorithm, servers } = view
-  if (servers.every(({ status }) => status !== 'up')) {
-    const why = 'Nobody is left to send a message.'
-    return headlines.stuck('No server is running.', why, { isCertain: true, suggestions: repairs(context.world) })
-  }
-  const told = (algorithm === 'ring' ? ofRing : algorithm === 'bully' ? ofBully : ofLock)(view, context)
-  // After a pause, a timer may be overdue.
-  return { ...told, waitsUntil: told.waitsUntil && Math.max(context.at, told.waitsUntil) }
+  if (servers.every(({ status }) => status !== 'up'))
+    return { ...headlines.allStopped('Nobody is left to send a message.'), suggestions: repairs(context.world) }
+  return (algorithm === 'ring' ? ofRing : algorithm === 'bully' ? ofBully : ofLock)(view, context)
 }

@@ -6,6 +6,7 @@ import {
   obstacle,
   plural,
   repairs,
+  verb,
   type WorldView,
 } from '../../../../kit/index.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
@@ -13,8 +14,7 @@ import type { ElectionView } from '../../view-model/view-types.ts'
 export const few = (ids: readonly string[]): string => listOf(ids, { max: 4 })
 
 /** `n1 waits`, `n1 and n2 wait`. */
-export const all = (ids: readonly string[], one: string, many: string): string =>
-  `${few(ids)} ${ids.length === 1 ? one : many}`
+export const all = (ids: readonly string[], one: string, many: string): string => verb(ids, one, many, { max: 4 })
 
 /** Like `obstacle`, but it names the cut-off side first. */
 export const obstacleBetween = (world: WorldView, a: string, b: string): string | null =>

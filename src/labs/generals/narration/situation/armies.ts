@@ -55,23 +55,19 @@ export function ofArmies(view: GeneralsView, plan: ArmiesView, context: Suggesti
     )
   const [first, second] = armies.filter(({ decision }) => decision === 'attack')
   const cause = absent ?? loss
-  const outcome: Headline = second
-    ? headlines.good('Both armies attack at dawn, and win. Neither was sure of the other.')
-    : {
-        state: first ? 'broken' : 'calm',
-        text: `${cause ? `${cause}, so at` : 'At'} dawn ${first ? `${who(first.id)} attacks alone` : 'nobody attacks'}.`,
-        subject: absent ? null : subjects.headline('dawn'),
-      }
   const why = absent ? `${absent}, so it misses the attack. The other army sees only its own messages.` : NO_PLAN
-  return tooLate(view, context, dawn) ?? { ...outcome, why, suggestions }
+  const late = tooLate(view, context, dawn)
+  if (late !== null) return late
+  if (second)
+    return headlines.good('Both armies attack at dawn, and win. Neither was sure of the other.', why, { suggestions })
+  const text = `${cause ? `${cause}, so at` : 'At'} dawn ${first ? `${who(first.id)} attacks alone` : 'nobody attacks'}.`
+  return headlines[first ? 'broken' : 'calm'](text, absent ? null : subjects.headline('dawn'), { why, suggestions })
 }
 
 /** A payment: A1 is a shop, and A2 a bank. */
-export function ofCall(
-  view: GeneralsView,
-  call: NonNullable<ArmiesView['call']>,
-  context: SuggestionContext,
-): Headline {
+export type Call = NonNullable<ArmiesView['call']>
+
+export function ofCall(view: GeneralsView, call: Call, context: SuggestionContext): Headline {
   const { world } = context
   const { number = 1, isAnswered = false } = call.attempts.at(-1) ?? {}
   const suggestions = [{ control: 'lose' }, { control: 'job', label: 'Pay again' }, runAgain(view)]
@@ -100,14 +96,11 @@ export function ofCall(
       why,
       { suggestions: repairs(world) },
     )
-  const asking = {
-    text: 'The shop asks the bank to charge Ada, and waits for the answer.',
-    subject: null,
-    why,
+  const asking = headlines.busy('The shop asks the bank to charge Ada, and waits for the answer.', why, {
     suggestions,
     isRoutine: number > 2,
-  }
-  if (world.flights.length > 0) return { ...asking, state: 'busy' }
+  })
+  if (world.flights.length > 0) return asking
   const retry = nextTimer(context, ['A1'], 'repeat')
   if (retry) return { ...asking, state: 'waiting', waitsUntil: retry.dueAt }
   return headlines.warning(`${text}, and never retries. Was Ada charged?`, why, { suggestions })

@@ -23,10 +23,7 @@ const tell: Situate<GeneralsView> = (view, context) => {
   return told.causes ? told : withPhases(told, requestPhases(view, log as LogView, context, told))
 }
 
-const withPhases = (told: Headline, draft: PhaseDraft): Headline => ({
-  ...told,
-  phases: phasesInOrder(told.state === 'stuck' || told.state === 'calm' ? halted(draft) : draft, [
-    'ask',
-    'pre-prepare',
-  ]),
-})
+function withPhases(told: Headline, draft: PhaseDraft): Headline {
+  const isOver = told.state === 'stuck' || told.state === 'calm'
+  return { ...told, phases: phasesInOrder(isOver ? halted(draft) : draft, ['ask', 'pre-prepare']) }
+}

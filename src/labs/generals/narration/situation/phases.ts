@@ -11,6 +11,7 @@ import {
 import { type GeneralsConfig, START } from '../../protocol/config.ts'
 import type { Note } from '../../protocol/notes.ts'
 import type { ArmiesView, CouncilView, GeneralsView } from '../../view-model/view-types.ts'
+import type { Call } from './armies.ts'
 
 /** What the participants have reported since an instant. */
 export const notesSince = ({ events }: SuggestionContext, since: Micros) =>
@@ -45,10 +46,7 @@ export function armyPhases(
   ]
 }
 
-export function callPhases(
-  { attempts, times, deed }: NonNullable<ArmiesView['call']>,
-  context: SuggestionContext,
-): PhaseDraft {
+export function callPhases({ attempts, times, deed }: Call, context: SuggestionContext): PhaseDraft {
   const { number = 1, isAnswered = false } = attempts.at(-1) ?? {}
   const charged = notesSince(context, 0).findLast((note) => note.type === 'did' && note.deed === deed)
   return [

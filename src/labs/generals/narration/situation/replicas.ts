@@ -3,6 +3,7 @@ import {
   cutOff,
   type Headline,
   headlines,
+  idsOf,
   plural,
   type ProcessId,
   repairs,
@@ -30,10 +31,7 @@ export function ofReplicas(view: GeneralsView, log: LogView, context: Suggestion
   if (core.length === 0) return noQuorum(view, log, context)
   const members = log.replicas.filter(({ id }) => core.includes(id))
   const current = Math.max(...members.map(({ begun }) => begun))
-  const primary = primaryOf(
-    current,
-    log.replicas.map(({ id }) => id),
-  )
+  const primary = primaryOf(current, idsOf(log.replicas))
   const cluster = { view, log, context, core, current, primary }
   const client = followedClient(log)
   const told = client?.waitsFor ? ofRequest(cluster, client, client.waitsFor) : atRest(cluster)

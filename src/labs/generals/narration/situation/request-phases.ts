@@ -2,6 +2,7 @@ import {
   actionPhase,
   failedPhase,
   type Headline,
+  idsOf,
   type Micros,
   phase,
   type PhaseDraft,
@@ -30,11 +31,7 @@ export function requestPhases(
   const client = followedClient(log)
   if (client !== undefined) {
     const cause = request?.cause.at === client.since ? request.cause : { at: client.since }
-    const timer = nextTimer(
-      context,
-      log.replicas.map(({ id }) => id),
-      'patience',
-    )
+    const timer = nextTimer(context, idsOf(log.replicas), 'patience')
     const change =
       state !== 'stuck' && log.replicas.filter(({ active }) => active).length < log.quorum && log.viewChange
     // The countdown stands beside the step, so the step names the timer that it counts.

@@ -1,6 +1,7 @@
 import {
   type Headline,
   headlines,
+  idsOf,
   obstacle,
   type ProcessId,
   repairs,
@@ -87,10 +88,7 @@ function ofViewChange(cluster: Cluster): Headline | null {
   const changing = log.replicas.filter(({ id, active }) => !active && core.includes(id))
   if (changing.length <= faultsOf(log.replicas.length)) return null
   const wanted = Math.min(...changing.map(({ view }) => view))
-  const next = primaryOf(
-    wanted,
-    log.replicas.map(({ id }) => id),
-  )
+  const next = primaryOf(wanted, idsOf(log.replicas))
   const failure = failureOf(cluster, next)
   const timer = nextTimer(context, core, 'newView')
   const why = `The replicas take turns as primary. A view begins when its primary has heard from ${log.quorum} replicas what they have prepared. If it does not begin in time, they try the next one, and wait twice as long.`

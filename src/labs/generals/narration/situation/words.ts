@@ -7,17 +7,13 @@ import {
   type ProcessId,
   type Suggestion,
   type SuggestionContext,
-  who,
+  whoAll,
   type WorldView,
 } from '../../../../kit/index.ts'
 import { untilOutcome } from '../../view-model/outcome.ts'
 import type { GeneralsView, PersonView } from '../../view-model/view-types.ts'
 
-export const names = (ids: readonly ProcessId[]): string =>
-  listOf(
-    ids.map((id) => who(id)),
-    { max: 3 },
-  )
+export const names = (ids: readonly ProcessId[]): string => listOf(whoAll(ids), { max: 3 })
 
 /** `r1 lies`, `r1 and r2 lie`. */
 export const they = (ids: readonly ProcessId[], one: string, many: string): string =>

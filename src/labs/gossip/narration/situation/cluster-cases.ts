@@ -4,6 +4,7 @@ import { countText, retriesText } from '../../view-model/words.ts'
 import { asks, asksOf } from '../subjects.ts'
 import {
   afterFault,
+  busy,
   calm,
   type Facts,
   headlineCase,
@@ -94,8 +95,7 @@ function mutualText({ matrix, servers }: Facts, id: string): string | false {
 
 /** Cuts, faults of several servers, and settings. */
 export const CLUSTER_CASES = [
-  headlineCase({
-    id: 'partition',
+  headlineCase('partition', {
     claim: 'certain',
     when: ({ isPartitioned, sides, subject }) =>
       isPartitioned && subject === 'servers' && sides.filter(({ running }) => running > 0),
@@ -120,8 +120,7 @@ export const CLUSTER_CASES = [
       return apart(waits ? `The network is cut. ${waits}` : `${cut} No ping gets across.`, { state: 'busy' })
     },
   }),
-  headlineCase({
-    id: 'one-way',
+  headlineCase('one-way', {
     when: ({ sides, subject }) => sides.length === 2 && subject === 'servers' && sides.find(({ isHeard }) => !isHeard),
     say(facts, { ids }) {
       const lone = loneServer(facts)
@@ -132,8 +131,7 @@ export const CLUSTER_CASES = [
       return calm(text, subject, { why: PROBING, isRoutine: true })
     },
   }),
-  headlineCase({
-    id: 'split',
+  headlineCase('split', {
     when: ({ split, config, hasCut, hasOtherFault, subject }) =>
       subject === 'servers' && split && config.reconnectInterval === 0 && !hasCut && !hasOtherFault,
     say: ({ pastCuts }) =>
@@ -142,8 +140,7 @@ export const CLUSTER_CASES = [
         asks('apart'),
       ),
   }),
-  headlineCase({
-    id: 'pings-retried',
+  headlineCase('pings-retried', {
     when: (facts) =>
       facts.last?.type === 'network' && !facts.isNewsRecent && !hasFalseDeath(facts) && retriesText(facts),
     say({ settings, config }, counts) {
@@ -153,13 +150,11 @@ export const CLUSTER_CASES = [
       return calm(text, asks('rescue'), { why })
     },
   }),
-  headlineCase({
-    id: 'new-setting',
+  headlineCase('new-setting', {
     when: (facts) => facts.servers.length > FEW && !facts.isNewsRecent && !hasFalseDeath(facts) && settingText(facts),
     say: ({ news }, fact) => calm(withRemark(`${fact}.`, news ? 'Write again, and compare.' : 'Write some news.')),
   }),
-  headlineCase({
-    id: 'servers-stopped',
+  headlineCase('servers-stopped', {
     when: ({ stopped, last, subject }) => subject === 'servers' && last?.type !== 'cut' && stopped.length > 0,
     say(facts) {
       const { stopped } = facts
@@ -183,18 +178,15 @@ export const CLUSTER_CASES = [
       const [least] = stopped.toSorted((a, b) => a.deadTo - b.deadTo || a.suspectedBy - b.suspectedBy)
       const unread = unreadAcksText(facts)
       const text = joinSentences(`${fact}.`, [unread || (hasFalseDeath(facts) ? doubtsText(facts) : belief), ''])
-      return {
-        state: isKnown || !facts.matrix ? 'calm' : 'busy',
-        text,
-        subject: (hasFalseDeath(facts) && mostDoubted(facts)) || asks('standing', least?.id),
+      const subject = (hasFalseDeath(facts) && mostDoubted(facts)) || asks('standing', least?.id)
+      return (isKnown || !facts.matrix ? calm : busy)(text, subject, {
         why: PROBING,
         phases,
         isCertain: unread !== false,
-      }
+      })
     },
   }),
-  headlineCase({
-    id: 'doubts',
+  headlineCase('doubts', {
     when: (facts) =>
       !(facts.hasWritten && facts.news) && (hasFalseDeath(facts) || (facts.onlyFault && !facts.isNewsRecent)),
     say: (facts) =>
@@ -206,8 +198,7 @@ export const CLUSTER_CASES = [
   }),
 ]
 
-export const IDLE = headlineCase({
-  id: 'idle',
+export const IDLE = headlineCase('idle', {
   claim: true,
   when: ({ news }) => news === undefined,
   say({ servers, running, settings, doubted, lostWrite }) {

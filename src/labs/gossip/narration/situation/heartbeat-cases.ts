@@ -14,32 +14,26 @@ const timeoutText = ({ config: { detector, start, heartbeatTimeout, failTime, cl
 
 /** With heartbeats or gossiped counters in place of SWIM. */
 export const HEARTBEAT_CASES = [
-  headlineCase({
-    id: 'false-alarm',
+  headlineCase('false-alarm', {
     when: (facts) => facts.heartbeats?.senders.find(({ id, accusers }) => accusers.length > 0 && !isDown(facts, id)),
     say: (facts, { id, accusers }) =>
       warning(`${id} is believed dead by ${some(accusers)}, but it has not crashed.`, asks('standing', id), {
         why: timeoutText(facts),
       }),
   }),
-  headlineCase({
-    id: 'missing-heartbeats',
+  headlineCase('missing-heartbeats', {
     when: (facts) => facts.heartbeats?.senders.find(({ id }) => isDown(facts, id)),
     say(facts, { id, accusers, watchers }) {
       const times = facts.heartbeats?.detections.filter((one) => one.id === id).slice(0, 4) ?? []
-      const why = [
-        timeoutText(facts),
-        ...times.map(({ watcher, after }) => `${watcher} took ${formatDuration(after)}.`),
-      ]
+      const delays = times.map(({ watcher, after }) => `${watcher} took ${formatDuration(after)}.`)
       const nobody = watchers.every((one) => isDown(facts, one))
         ? 'no running server watches it'
         : 'no watcher believes it dead'
       const text = `${id} has crashed, and ${accusers[0] ? `${some(accusers)} noticed` : nobody}.`
-      return calm(text, accusers[0] ? asks('standing', id) : null, { why: why.join(' ') })
+      return calm(text, accusers[0] ? asks('standing', id) : null, { why: [timeoutText(facts), ...delays].join(' ') })
     },
   }),
-  headlineCase({
-    id: 'heartbeats',
+  headlineCase('heartbeats', {
     when: ({ heartbeats }) => heartbeats,
     say(facts) {
       const does = facts.counters ? 'raises its own counter, and gossips its table' : 'sends its watchers heartbeats'

@@ -24,11 +24,9 @@ function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase
   return phasesInOrder([
     start,
     phase('ask', `asks ${plural(seeds.length, 'seed')}`, newcomer.knownTo.length > 0),
-    phase(
-      'list',
-      listed ? `member list from ${listed.from}` : 'gets the member list',
-      listed !== null && { at: listed.at },
-    ),
+    listed
+      ? phase('list', `member list from ${listed.from}`, { at: listed.at })
+      : phase('list', 'gets the member list'),
     isStuck
       ? failedPhase('known', count)
       : { ...phase('known', count, listed !== null && knownTo.length === of && { at: spreadAt }), ...pace },
@@ -37,19 +35,13 @@ function phasesOf(facts: Facts, newcomer: NewcomerView, isStuck: boolean): Phase
 
 function ofNewcomer(facts: Facts, newcomer: NewcomerView, state: Headline['state'], text: string): Headline {
   const about = [newcomer.id, ...joinersOf(newcomer, facts).others]
-  return {
-    state,
-    text,
-    subject: asks('join', newcomer.id),
-    about,
-    phases: phasesOf(facts, newcomer, state === 'stuck'),
-  }
+  const phases = phasesOf(facts, newcomer, state === 'stuck')
+  return { state, text, subject: asks('join', newcomer.id), about, phases }
 }
 
 /** The server that was added last, until all know of it. */
 export const NEWCOMER_CASES = [
-  headlineCase({
-    id: 'seeds-down',
+  headlineCase('seeds-down', {
     claim: 'certain',
     when: ({ newcomer, servers }) =>
       newcomer?.knownTo.length === 0 &&
@@ -60,8 +52,7 @@ export const NEWCOMER_CASES = [
       return ofNewcomer(facts, one, 'stuck', text)
     },
   }),
-  headlineCase({
-    id: 'asks-seeds',
+  headlineCase('asks-seeds', {
     when: ({ newcomer }) => newcomer?.listed === null && newcomer,
     say(facts, one) {
       if (facts.at - one.begunAt < PATIENCE)
@@ -70,8 +61,7 @@ export const NEWCOMER_CASES = [
       return ofNewcomer(facts, one, 'calm', text)
     },
   }),
-  headlineCase({
-    id: 'newcomer-known',
+  headlineCase('newcomer-known', {
     when: ({ newcomer, ...facts }) => newcomer && joinersOf(newcomer, facts).knownTo.length === newcomer.of && newcomer,
     say(facts, one) {
       const { news, servers } = facts
@@ -89,8 +79,7 @@ export const NEWCOMER_CASES = [
       return { ...ofNewcomer(facts, one, 'calm', withRemark(fact, old)), ...missed, tone: 'good' }
     },
   }),
-  headlineCase({
-    id: 'newcomer-behind-cut',
+  headlineCase('newcomer-behind-cut', {
     claim: 'certain',
     when({ newcomer, isPartitioned, sides, running }) {
       if (newcomer === null || !isPartitioned) return null
@@ -107,8 +96,7 @@ export const NEWCOMER_CASES = [
       return ofNewcomer(facts, one, 'stuck', `${one.id} has joined its side of the cut. ${beyond}`)
     },
   }),
-  headlineCase({
-    id: 'newcomer-spreads',
+  headlineCase('newcomer-spreads', {
     when: ({ newcomer }) => newcomer,
     say(facts, one) {
       const { id, spreadAt, of, knownTo } = one

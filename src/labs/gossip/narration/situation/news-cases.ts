@@ -1,4 +1,4 @@
-import { castName, failedPhase, type Headline, phase, plural } from '../../../../kit/index.ts'
+import { castName, failedPhase, type Headline, phase, plural, type Subject } from '../../../../kit/index.ts'
 import { readText } from '../../view-model/read.ts'
 import { beyondCut } from '../../view-model/subject.ts'
 import type { RumourView } from '../../view-model/view-types.ts'
@@ -11,8 +11,7 @@ import { cutPhases, newsPhases } from './phases.ts'
 const MULTIPLY = 'The servers that know multiply, so ten times as many need only a little longer.'
 
 export const REQUEST_CASES = [
-  headlineCase({
-    id: 'read',
+  headlineCase('read', {
     when: ({ read, last, action, answers }) =>
       action?.type === 'read' && read
         ? (answers.find(({ client, isWrite }) => !isWrite && client === action.client) ?? read)
@@ -28,8 +27,7 @@ export const REQUEST_CASES = [
       return calm(text, asksOf('read', client ?? '', server), { tone, about: [server], phases })
     },
   }),
-  headlineCase({
-    id: 'write-lost',
+  headlineCase('write-lost', {
     claim: 'certain',
     when: ({ lostWrites, last, actedAt, isPicked }) =>
       !isPicked &&
@@ -51,12 +49,8 @@ export const REQUEST_CASES = [
 ]
 
 /** `why` is for a crowd, whose messages are too many to be searched. */
-function ofNews(
-  facts: Facts,
-  state: Headline['state'],
-  text: string,
-  subject = asksOf('news', facts.news?.id),
-): Headline {
+function ofNews(facts: Facts, state: Headline['state'], text: string, about?: Subject): Headline {
+  const subject = about ?? asksOf('news', facts.news?.id)
   return { state, text, subject, why: gossipText(facts), phases: newsPhases(facts) }
 }
 
@@ -98,14 +92,12 @@ function spreadingText(facts: Facts, { id, name }: RumourView): string {
 }
 
 export const SPREADING_CASES = [
-  headlineCase({
-    id: 'spreading',
+  headlineCase('spreading', {
     claim: true,
     when: ({ outlook, isPicked, news }) => outlook === 'gossip' && !isPicked && news,
     say: (facts, news) => ofNews(facts, 'busy', spreadingText(facts, news), replacement(facts)),
   }),
-  headlineCase({
-    id: 'anti-entropy',
+  headlineCase('anti-entropy', {
     claim: true,
     when: ({ outlook, isPicked, news }) => outlook === 'anti-entropy' && !isPicked && news,
     say(facts, news) {
@@ -113,8 +105,7 @@ export const SPREADING_CASES = [
       return ofNews(facts, 'busy', `${reached(news)}. Anti-entropy will carry it ${howFar}.`)
     },
   }),
-  headlineCase({
-    id: 'under-way',
+  headlineCase('under-way', {
     when: ({ outlook, isPicked, news }) => outlook && !isPicked && news,
     say(facts, news) {
       const { onlyFault, outlook, isRepeated } = facts
@@ -136,8 +127,7 @@ function obstacleText({ servers, hasCut, isRepeated, outlook, last }: Facts): st
 
 /** The newest news has not reached everyone, and is not on its way. */
 export const STUCK_CASES = [
-  headlineCase({
-    id: 'rival-sides',
+  headlineCase('rival-sides', {
     claim: 'certain',
     when({ isPartitioned, sides, running, rumours, record }) {
       if (!isPartitioned || sides.length !== 2 || !record?.loser) return null
@@ -154,8 +144,7 @@ export const STUCK_CASES = [
         { phases: cutPhases(facts) },
       ),
   }),
-  headlineCase({
-    id: 'news-behind-cut',
+  headlineCase('news-behind-cut', {
     claim: 'certain',
     when: (facts) => facts.news && beyondCut(facts).length > 0 && facts.news,
     say(facts, { id, name }) {
@@ -163,16 +152,11 @@ export const STUCK_CASES = [
       const [old, ...others] = new Set(behind.map(({ news }) => news))
       const held = old && others.length === 0 && `${isTie(id, old) ? '' : 'the old '}“${nameIn(facts.rumours, old)}”`
       const who = serversThat(behind, 'has', behind.length > 3 ? 'beyond it have' : 'have')
-      return ofNews(
-        facts,
-        'stuck',
-        `“${name}” cannot cross the cut: ${who} ${held || 'not heard it'}.`,
-        asksOf('news', id, behind[0]?.id),
-      )
+      const text = `“${name}” cannot cross the cut: ${who} ${held || 'not heard it'}.`
+      return ofNews(facts, 'stuck', text, asksOf('news', id, behind[0]?.id))
     },
   }),
-  headlineCase({
-    id: 'news-missed',
+  headlineCase('news-missed', {
     when: ({ news, subject }) => subject === 'news' && news && news.at.length < news.of && news,
     say(facts, news) {
       const behind = facts.servers.filter(({ knows, status }) => !knows && status !== 'down')
@@ -214,17 +198,12 @@ export function allKnow(facts: Facts, news: RumourView): Headline {
   const limit = settings.mode === 'memberlist' ? `\nEach server stops after ${plural(settings.mostCalls, 'call')}.` : ''
   const luck = took && rival && `Partners are picked at random, so one try may be lucky or unlucky.${limit}`
   const isContest = loser || isTied || (cut === 0 && remark && remark.startsWith('It replaced'))
-  const headline = ofNews(
-    facts,
-    'calm',
-    withRemark(fact, remark || undefined),
-    isContest ? replacement(facts) : undefined,
-  )
+  const text = withRemark(fact, remark || undefined)
+  const headline = ofNews(facts, 'calm', text, isContest ? replacement(facts) : undefined)
   return { ...headline, ...(luck && { subject: null, why: luck }), tone: 'good' }
 }
 
-export const ALL_KNOW = headlineCase({
-  id: 'all-know',
+export const ALL_KNOW = headlineCase('all-know', {
   // A later fault is the newer matter.
   when: ({ news, isNewsRecent, hasOtherFault, subject }) =>
     subject === 'news' && (isNewsRecent || !hasOtherFault) && news && news.at.length >= news.of && news,

@@ -62,24 +62,18 @@ const returnText = ({ last }: Facts, { target }: Inquiry): string | false =>
 
 /** The failure detection of one server. One headline lasts until the outcome. */
 export const PROBE_CASES = [
-  headlineCase({
-    id: 'acks-unread',
+  headlineCase('acks-unread', {
     when: ({ probe }) => probe?.truth === 'running' && probe.unreadAcks.length > 0 && probe,
     say(facts, probe) {
       const { target, witness, step } = probe
       const status = facts.stopped.find(({ id }) => id === witness)?.status
       const verdict =
         step === 'dead' ? ` It believes ${target} dead.` : step === 'suspected' ? ` It suspects ${target}.` : ''
-      return ofProbe(
-        facts,
-        probe,
-        `${witness} is ${status}, so ${target}’s ack waits unread.${verdict}`,
-        step === 'dead' ? 'allowed' : undefined,
-      )
+      const text = `${witness} is ${status}, so ${target}’s ack waits unread.${verdict}`
+      return ofProbe(facts, probe, text, step === 'dead' ? 'allowed' : undefined)
     },
   }),
-  headlineCase({
-    id: 'rightly-dead',
+  headlineCase('rightly-dead', {
     when: (facts) => isDead(facts) && facts.probe?.truth === 'crashed' && facts.probe,
     say(facts, probe) {
       const { target, pingedAt, deadAt } = probe
@@ -87,8 +81,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, `${target} is rightly declared dead${after}.`, 'good')
     },
   }),
-  headlineCase({
-    id: 'wrongly-dead',
+  headlineCase('wrongly-dead', {
     when: (facts) => isDead(facts) && facts.probe,
     say(facts, probe) {
       const truth = probe.truth === 'restarted' || (probe.truth === 'cut off' && !facts.isPartitioned)
@@ -96,8 +89,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, joinSentences(fact, !facts.stopped[0] && faultWordings(facts)), 'allowed')
     },
   }),
-  headlineCase({
-    id: 'silent-server',
+  headlineCase('silent-server', {
     claim: 'certain',
     when: ({ probe }) => probe && ['crashed', 'paused', 'stalled'].includes(probe.truth) && probe,
     say(facts, probe) {
@@ -109,8 +101,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, joinSentences(`${probe.target} ${fact}.`, loss))
     },
   }),
-  headlineCase({
-    id: 'pings-lost',
+  headlineCase('pings-lost', {
     when: ({ loss, probe, isPicked, last }) =>
       loss && !isPicked && last?.type !== 'resume' && probe?.truth === 'running' && probe,
     say(facts, probe) {
@@ -118,8 +109,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, `${some} pings to running servers get no ack.`)
     },
   }),
-  headlineCase({
-    id: 'helper-ack',
+  headlineCase('helper-ack', {
     when: ({ probe }) => probe?.step === 'reached' && probe,
     say(facts, probe) {
       const { target, witness, via } = probe
@@ -128,8 +118,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, text, 'good')
     },
   }),
-  headlineCase({
-    id: 'refutation-missed',
+  headlineCase('refutation-missed', {
     when(facts) {
       const { probe, at } = facts
       const isLate = probe?.step === 'cleared' && at > (probe.clearedAt ?? 0) + SPREADING
@@ -142,8 +131,7 @@ export const PROBE_CASES = [
       return { ...headline, subject: asks('standing', target) }
     },
   }),
-  headlineCase({
-    id: 'refuted',
+  headlineCase('refuted', {
     when: ({ probe }) => probe?.step === 'cleared' && probe,
     say(facts, probe) {
       const { target, truth, suspectedAt, clearedAt, deadAt } = probe
@@ -158,8 +146,7 @@ export const PROBE_CASES = [
       return ofProbe(facts, probe, joinSentences(returnText(facts, probe), fact), isInTime ? 'good' : 'plain')
     },
   }),
-  headlineCase({
-    id: 'missed-ack',
+  headlineCase('missed-ack', {
     when: ({ probe }) => probe,
     say(facts, probe) {
       const { target, truth, witness, news, step } = probe

@@ -12,8 +12,7 @@ const LONGEST_RECOVERY = 20 * SECOND
 const REFUTATION =
   'A server that hears of its own death refutes it: it gossips “I am alive” with a higher incarnation number.'
 
-export const NO_SERVER = headlineCase({
-  id: 'no-server',
+export const NO_SERVER = headlineCase('no-server', {
   when: ({ running }) => running.length === 0,
   say: () =>
     stuck(
@@ -39,16 +38,14 @@ function ofJoin(facts: Facts, joiner: ServerView, state: Headline['state'], text
 
 /** The user's last restart, new server, leave or heal. */
 export const RECOVERY_CASES = [
-  headlineCase({
-    id: 'join-unanswered',
+  headlineCase('join-unanswered', {
     when: ({ joiner, at, actedAt }) => joiner?.isAlone && at - actedAt > SECOND && joiner,
     say(facts, joiner) {
       const text = strandedText(facts, joiner.id) ?? `${joiner.id} knows no other server: no seed has answered it.`
       return ofJoin(facts, joiner, 'calm', text)
     },
   }),
-  headlineCase({
-    id: 'joining',
+  headlineCase('joining', {
     when(facts) {
       const { joiner, news, outlook, doubted } = facts
       if (joiner === undefined || !isRecent(facts) || (news && joiner.knows)) return null
@@ -59,8 +56,7 @@ export const RECOVERY_CASES = [
       return ofJoin(facts, joiner, 'busy', `${joiner.id} ${did} with an empty memory, and must catch up.`)
     },
   }),
-  headlineCase({
-    id: 'joined',
+  headlineCase('joined', {
     when(facts) {
       const { joiner, doubted, outlook, news } = facts
       if (joiner === undefined || !isConnected(facts) || (isBehind(facts) && !(joiner.knows && outlook))) return null
@@ -81,8 +77,7 @@ export const RECOVERY_CASES = [
       }
     },
   }),
-  headlineCase({
-    id: 'leave',
+  headlineCase('leave', {
     when: ({ action, last, servers }) =>
       action?.type === 'leave' &&
       last?.type === 'act' &&
@@ -93,13 +88,11 @@ export const RECOVERY_CASES = [
       return calm(`${id} has announced its leave, and has shut down.`, subject)
     },
   }),
-  headlineCase({
-    id: 'healed-all-know',
+  headlineCase('healed-all-know', {
     when: (facts) => isHealed(facts) && facts.subject === 'news' && !isBehind(facts) && facts.news,
     say: (facts, news) => ({ ...allKnow(facts, news), phases: healPhases(facts) }),
   }),
-  headlineCase({
-    id: 'healing',
+  headlineCase('healing', {
     claim: true,
     when: (facts) => isHealed(facts) && isRecent(facts) && (isBehind(facts) ? facts.outlook : facts.doubted.length),
     say: (facts) =>
@@ -109,8 +102,7 @@ export const RECOVERY_CASES = [
         { why: REFUTATION, phases: healPhases(facts) },
       ),
   }),
-  headlineCase({
-    id: 'one-cluster',
+  headlineCase('one-cluster', {
     claim: true,
     when: (facts) =>
       (isHealed(facts) || (facts.action?.type === 'join' && isConnected(facts) && facts.running.length > 1)) &&

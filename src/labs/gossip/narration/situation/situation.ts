@@ -1,10 +1,10 @@
 import {
   chooseHeadline,
   type Headline,
-  listOf,
   SECOND,
   type Situate,
   type SuggestionContext,
+  verb,
   whatHappened,
 } from '../../../../kit/index.ts'
 import type { GossipView } from '../../view-model/view-types.ts'
@@ -35,15 +35,11 @@ export const CASES = [
 /** A join that overlaps with the next action is told together with it. */
 function joinsText({ servers }: GossipView, { events, actedAt, done }: SuggestionContext, told: string) {
   const { length } = events.filter(({ command, at }) => command === 'join' && at > actedAt - 2 * SECOND)
-  const added = done
-    .flatMap((one) => (one.type === 'join' ? one.process.id : []))
-    .toReversed()
-    .slice(0, length)
+  const joined = done.flatMap((one) => (one.type === 'join' ? one.process.id : []))
+  const added = joined.toReversed().slice(0, length)
   const ids = servers.flatMap(({ id }) => (added.includes(id) && !told.split(/\W/).includes(id) ? id : []))
-  return (
-    ids.length > 0 &&
-    `${listOf(ids, { max: 3 })} ${ids[1] ? 'are' : 'is'} new${done.at(-1)?.type === 'join' ? ' too' : ''}.`
-  )
+  const too = done.at(-1)?.type === 'join' ? ' too' : ''
+  return ids.length > 0 && `${verb(ids, 'is', 'are', { max: 3 })} new${too}.`
 }
 
 const LONG_QUIET = 30 * SECOND

@@ -43,11 +43,8 @@ function joinBeyondCut(view: GossipView, { inputs, done }: SuggestionContext): S
 }
 
 /** A cut is worth one write and one read before it is healed. */
-function isNewCut({ sides, servers, newcomer }: GossipView, { done }: SuggestionContext): boolean {
-  return (
-    newcomer === null && sides.length > 0 && servers.length > FEW && done.slice(-2).some(({ type }) => type === 'cut')
-  )
-}
+const isNewCut = ({ sides, servers, newcomer }: GossipView, { done }: SuggestionContext): boolean =>
+  newcomer === null && sides.length > 0 && servers.length > FEW && done.slice(-2).some(({ type }) => type === 'cut')
 
 function waysOut(view: GossipView, context: SuggestionContext): Suggestions {
   const { servers, split } = view

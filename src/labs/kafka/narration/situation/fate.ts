@@ -11,11 +11,7 @@ export function withFate(trouble: KafkaHeadline | null, lead: string, why: strin
   if (trouble === null) return null
   const text = `${lead} ${trouble.cause}.`
   const fits = trouble.cause !== undefined && text.length <= LONGEST_HEADLINE
-  return {
-    ...trouble,
-    ...(fits && { text, subject: null }),
-    why: `${why}\n${trouble.why ?? ''}`.trim(),
-  }
+  return { ...trouble, ...(fits && { text, subject: null }), why: `${why}\n${trouble.why ?? ''}`.trim() }
 }
 
 /** The replaced leader of a partition without one, if it alone has the acknowledged records that are not committed. */

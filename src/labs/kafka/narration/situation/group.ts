@@ -29,7 +29,6 @@ import {
   type Now,
   quote,
   quotes,
-  stuck,
   unanswered,
 } from './words.ts'
 import { batchPhases, rebalancePhases } from './phases.ts'
@@ -48,11 +47,10 @@ export function group(now: Now): KafkaHeadline {
 }
 
 /** “Partitions 1 and 2”. */
-const partitionsText = (ids: readonly string[]): string =>
-  `Partition${ids.length === 1 ? '' : 's'} ${listOf(
-    ids.map((id) => id.slice(1)),
-    { max: 4 },
-  )}`
+function partitionsText(ids: readonly string[]): string {
+  const numbers = ids.map((id) => id.slice(1))
+  return `Partition${ids.length === 1 ? '' : 's'} ${listOf(numbers, { max: 4 })}`
+}
 
 const unread = (shares: readonly Share[]): number =>
   shares.reduce((sum, { partition, read }) => sum + Math.max(0, partition.highWatermark - read), 0)
@@ -87,26 +85,21 @@ export function absence(now: Now, own: GroupView, shares: readonly Share[]): Kaf
   if (willing.every(({ id }) => absenceOf(id) !== null)) {
     const causes = willing.map(({ id }) => absenceOf(id)).join(', and ') || 'No consumer has joined'
     const why = `${causes}. To get partitions and to commit offsets, a consumer needs the coordinator: ${who(coordinator ?? '')}. The records stay in the log.`
-    const told = stuck(now, 'No consumer is in touch with the group’s coordinator.', why, [])
-    return { ...told, suggestions: [...repairs(world), { control: 'add-consumer' }] }
+    const suggestions = [...repairs(world), { control: 'add-consumer' }]
+    return headlines.stuck('No consumer is in touch with the group’s coordinator.', why, { suggestions })
   }
   for (const { partition, readers, read } of shares) {
     const cause = readers.map((id) => hindrance(now, id, partition.leader ?? id))
     if (read >= partition.highWatermark || cause.length === 0 || cause.includes(null)) continue
     if (!members.some(({ id }) => readers.includes(id))) continue
     const why = 'Its reader still sends heartbeats to the coordinator, so the partition goes to nobody else.'
-    return stuck(now, `Nobody fetches from ${who(partition.id)}: ${cause[0]}.`, why, readers)
+    return headlines.stuckOn(now, `Nobody fetches from ${who(partition.id)}: ${cause[0]}.`, why, readers)
   }
   return null
 }
 
 /** The work that a crashed member has done and not committed. */
-function repeatText(
-  { view, world }: Now,
-  { processed, saves }: GroupView,
-  shares: readonly Share[],
-  id: string,
-): string | undefined {
+function repeatText({ view, world }: Now, { processed, saves }: GroupView, shares: readonly Share[], id: string) {
   const isDown = view.consumers.some((one) => one.id === id && one.status === 'down')
   if (!isDown || saves !== 'after') return undefined
   // The commit of a finished batch may still be on its way.
@@ -176,11 +169,8 @@ function onlyRepeat({ records, twice, never }: GroupView['processed']): string |
   return `${quote(record)} was processed twice: by ${who(first)}, and again by ${who(second)}.`
 }
 
-function result(
-  now: Now,
-  { protocol, members, moves, processed, saves, coordinator }: GroupView,
-  shares: readonly Share[],
-): KafkaHeadline {
+function result(now: Now, own: GroupView, shares: readonly Share[]): KafkaHeadline {
+  const { protocol, members, moves, processed, saves, coordinator } = own
   const { last, answers, actedAt, view } = now
   const tells = answers.findLast(({ at, verdict }) => at >= actedAt && (verdict === 'wrong' || verdict === 'lost'))
   const faults = [
@@ -193,12 +183,8 @@ function result(
     const subject = mishandled(now, processed.never > 0 ? 'skipped' : 'twice')
     return headlines.warning(text, subject, { why: SAVES[saves], tells })
   }
-  const owners = members
-    .map(
-      ({ id, owns }) =>
-        `${who(processOf(id))} reads ${owns.length > 0 ? partitionsText(owns.toSorted()) : 'nothing'}. `,
-    )
-    .join('')
+  const shareText = (owns: readonly string[]) => (owns.length > 0 ? partitionsText(owns.toSorted()) : 'nothing')
+  const owners = members.map(({ id, owns }) => `${who(processOf(id))} reads ${shareText(owns)}. `).join('')
   const why = `${owners}A partition has one reader in the group, which keeps its records in order. ${PROTOCOLS[protocol]}`
   const calm = (text: string): KafkaHeadline => headlines.calm(text, why)
   const out = view.consumers.find(({ id, readings }) => readings.length > 0 && !members.some((one) => one.id === id))

@@ -13,7 +13,7 @@ import { countdownOf, replicaOn } from '../../view-model/chosen.ts'
 import { spellBrokers } from '../../view-model/names.ts'
 import { endangered, leaderAfter } from '../../view-model/predict-crash.ts'
 import type { PartitionView, ReplicaView } from '../../view-model/view-types.ts'
-import { faultOf, hindrance, type KafkaHeadline, logName, type Now, quote, stuck, unanswered } from './words.ts'
+import { faultOf, hindrance, type KafkaHeadline, logName, type Now, quote, unanswered } from './words.ts'
 
 /** Why one of these partitions commits nothing, or why a record does not reach it. Timers come before dead ends, and of those the nearest to the producer. */
 export function troubleIn(now: Now, partitions: readonly PartitionView[]): KafkaHeadline | null {
@@ -44,7 +44,7 @@ function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionV
   const lead = `${capitalize(logName(id))} has no leader`
   if (controller.status !== 'up') {
     const cause = `${logName(id)} has no leader, and the controller is ${controller.status}`
-    return { ...stuck(now, `${capitalize(cause)}.`, ONLY_THE_CONTROLLER, [controller.id]), cause }
+    return { ...headlines.stuckOn(now, `${capitalize(cause)}.`, ONLY_THE_CONTROLLER, [controller.id]), cause }
   }
   const complete = [...isr, ...elr]
   const awaited = complete.length > 0 || lastLeader === null ? complete : [lastLeader]
@@ -58,31 +58,26 @@ function leaderless(now: Now, { id, replicas, isr, elr, lastLeader }: PartitionV
     ...acts(controller.id, { type: 'elect', election: 'unclean', partition: 'all' }),
   }
   const causes = awaited.map((broker) => hindrance(now, controller.id, broker)).join(', and ')
-  const passedOver = replicas
-    .filter(({ broker }) => !awaited.includes(broker))
-    .map(
-      ({ broker }) =>
-        `${who(broker)} ${isHeard(broker) ? 'runs, but is passed over' : `is ${faultOf(now, broker, controller.id)}`}`,
-    )
+  const stateOf = (broker: ProcessId) =>
+    isHeard(broker) ? 'runs, but is passed over' : `is ${faultOf(now, broker, controller.id)}`
+  const passedOver = replicas.flatMap(({ broker }) =>
+    awaited.includes(broker) ? [] : `${who(broker)} ${stateOf(broker)}`,
+  )
   const doubt = `${passedOver.join(', and ')}. A broker that crashed or fell out of sync may lack such records. An unclean election lets it lead anyway, and what it lacks is lost.`
   const why = `A leader must have every committed record, so the controller waits for ${spellBrokers(awaited)}. ${capitalize(causes)}.${passedOver.length > 0 ? `\n${doubt}` : ''}`
   const timer = countdownOf(view, 'unclean', controller.id)
-  if (timer !== undefined)
-    return {
-      state: 'waiting',
-      text: `${lead} until the controller’s next unclean election.`,
-      subject: null,
-      cause: `${logName(id)} waits for the next unclean election`,
-      why: `The controller looks for an unclean election every ${formatDuration(config.uncleanEvery)}.\n${why}`,
-      waitsUntil: timer.dueAt,
-      suggestions: [force, ...repairs(world, awaited)],
-    }
+  if (timer !== undefined) {
+    const every = `The controller looks for an unclean election every ${formatDuration(config.uncleanEvery)}.\n${why}`
+    const more = { waitsUntil: timer.dueAt, suggestions: [force, ...repairs(world, awaited)] }
+    const told = headlines.waiting(`${lead} until the controller’s next unclean election.`, every, more)
+    return { ...told, cause: `${logName(id)} waits for the next unclean election` }
+  }
   if (config.unclean && running.length > 0) return headlines.busy(`${lead} yet. Any replica may be elected.`)
   const [first, ...others] = repairs(world, awaited)
   const faults = new Set(awaited.map((broker) => faultOf(now, broker, controller.id)))
   const fault = `${awaited.length === 1 ? 'it is' : 'they are'} ${faults.size === 1 ? [...faults][0] : 'out of reach'}`
   const only = `only ${spellBrokers(awaited)} may lead`
-  const told = stuck(now, `${lead}: ${only}, and ${fault}.`, why, awaited)
+  const told = headlines.stuckOn(now, `${lead}: ${only}, and ${fault}.`, why, awaited)
   const subject = subjects.headline('leader', { key: id, about: awaited })
   return { ...told, subject, cause: `${only} ${logName(id)}, and ${fault}`, suggestions: [first, force, ...others] }
 }
@@ -111,16 +106,8 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
     const led = view.partitions.filter((one) => one.leader === leader && logName(one.id) === who(one.id))
     const logs = led.length > 1 && log === who(partition.id) ? `${led.length} partitions` : log
     const cause = risk ? undefined : `${who(leader)} is ${fault}, and is still the leader of ${logs}`
-    return {
-      state: 'waiting',
-      text,
-      subject: null,
-      cause,
-      why,
-      waitsUntil: timer.dueAt,
-      about: [leader],
-      tone: risk && 'allowed',
-    }
+    const told = headlines.waiting(text, why, { waitsUntil: timer.dueAt, about: [leader], tone: risk && 'allowed' })
+    return { ...told, cause }
   }
   const { status, role } = replicaOn(partition, leader) ?? {}
   if (status === 'up' && role === 'leader') return null
@@ -134,7 +121,7 @@ function withoutItsLeader(now: Now, partition: PartitionView, leader: ProcessId)
     old === undefined
       ? `Nobody serves ${log}: ${cause}.`
       : `Only the old leader, ${who(old)}, serves ${log}. The new one, ${who(leader)}, ${fault}.`
-  return { ...stuck(now, text, why, [controller.id, leader]), cause }
+  return { ...headlines.stuckOn(now, text, why, [controller.id, leader]), cause }
 }
 
 function withFollowers(now: Now, partition: PartitionView): KafkaHeadline | null {
@@ -155,27 +142,18 @@ function withFollowers(now: Now, partition: PartitionView): KafkaHeadline | null
     const text = `${capitalize(logName(partition.id))} cannot commit: ${fault}, and no controller can drop it.`
     const absent = `the controller is ${faultOf(now, view.controller.id, leader.broker)}`
     const why = `${rule} ${who(id)} is one for ${logName(partition.id)}. Only the controller can change that, and ${absent}.`
-    return { ...stuck(now, text, why, [view.controller.id, id]), cause: `${fault}, and ${absent}` }
+    return { ...headlines.stuckOn(now, text, why, [view.controller.id, id]), cause: `${fault}, and ${absent}` }
   }
   const timer = countdownOf(view, 'fence', id) ?? countdownOf(view, 'lag', id, partition.id)
   if (timer === undefined) return headlines.busy(`${fault}. The leader asks the controller to go on without it.`)
   const lag = `The leader drops a follower that has lagged for ${formatDuration(config.lagMax)} (replica.lag.time.max.ms), and checks twice in that time.`
-  return {
-    state: 'waiting',
-    text: `${fault} but still counts as in sync, so commits wait.`,
-    subject: null,
-    cause: `${fault} but still counts as in sync`,
-    why: `${rule} ${timer.timer === 'fence' ? sessionWhy(now, id) : lag}`,
-    waitsUntil: timer.dueAt,
-    about: [id],
-  }
+  const cause = `${fault} but still counts as in sync`
+  const why = `${rule} ${timer.timer === 'fence' ? sessionWhy(now, id) : lag}`
+  return { ...headlines.waiting(`${cause}, so commits wait.`, why, { waitsUntil: timer.dueAt, about: [id] }), cause }
 }
 
-function tooFewInSync(
-  now: Now,
-  { id, replicas, isr, minInsync }: PartitionView,
-  { broker }: ReplicaView,
-): KafkaHeadline | null {
+function tooFewInSync(now: Now, partition: PartitionView, { broker }: ReplicaView): KafkaHeadline | null {
+  const { id, replicas, isr, minInsync } = partition
   if (isr.length >= minInsync) return null
   const controller = now.view.controller.id
   const out = replicas.map((one) => one.broker).filter((one) => !isr.includes(one))
@@ -187,12 +165,8 @@ function tooFewInSync(
   const cause = `only ${spellBrokers(isr)} ${isr.length === 1 ? 'is' : 'are'} in sync, and min.insync.replicas is ${minInsync}`
   const writes =
     now.config.acks === 'all' ? 'refuses new records' : 'still stores new records, but does not commit them'
-  const told = stuck(
-    now,
-    `${capitalize(logName(id))} cannot commit: ${cause}.`,
-    `No other replica of ${logName(id)} can join: ${[...new Set(out.map(reasonOf))].join(', and ')}. With acks=${now.config.acks}, the leader ${writes}.`,
-    [controller, ...out],
-  )
+  const why = `No other replica of ${logName(id)} can join: ${[...new Set(out.map(reasonOf))].join(', and ')}. With acks=${now.config.acks}, the leader ${writes}.`
+  const told = headlines.stuckOn(now, `${capitalize(logName(id))} cannot commit: ${cause}.`, why, [controller, ...out])
   const lower = { control: `min-insync=${isr.length}`, label: `Set min.insync=${isr.length}` }
   return { ...told, cause, suggestions: [...(told.suggestions ?? []), lower] }
 }
@@ -209,7 +183,7 @@ function strandedRecord(now: Now): KafkaHeadline | null {
     if (!cause || (old !== undefined && acks !== 'all')) continue
     const misled = old ? ` ${who(old.broker)} still believes that it leads, but no follower copies from it.` : ''
     const why = `Only the leader takes writes.${misled} The producer tries again and again, and gives up after ${formatDuration(config.deliveryTimeout)}.`
-    return stuck(now, `${quote(record)} gets no ack from the leader: ${cause}.`, why, [producer])
+    return headlines.stuckOn(now, `${quote(record)} gets no ack from the leader: ${cause}.`, why, [producer])
   }
   return null
 }

@@ -65,12 +65,7 @@ export function recordPhases(now: Now, partition: PartitionView): Phase[] | unde
 }
 
 /** The records that the user has just sent to a group. */
-export function batchPhases(
-  now: Now,
-  { saves }: GroupView,
-  shares: readonly Share[],
-  isSmooth: boolean,
-): Phase[] | undefined {
+export function batchPhases(now: Now, { saves }: GroupView, shares: readonly Share[], isSmooth: boolean) {
   const records = justSent(now)
   if (records.length === 0) return undefined
   const passed = (id: string, words: string, markOf: (share: Share) => number): Phase => {
@@ -153,18 +148,14 @@ export function transactionPhases(now: Now, { name, client, state }: Transaction
   ]
   if (!decided && (state === 'unknown' || state === 'aborted' || state === 'committed'))
     return phasesInOrder([...opening, state === 'unknown' && failedPhase('decided', 'no answer')])
+  const allMarked = marked.length === due && (markers.at(-1) ?? true)
   const coordinator = view.transactions?.coordinator
   const isLogged = decided?.isReplicated || markers.length > 0 || state === 'committed' || state === 'aborted'
   const isApart = !decided && asked && coordinator && obstacle(world, client, coordinator)
   return phasesInOrder([
     ...opening,
     phase('decided', isApart ? `reach ${who(coordinator)}` : `coordinator logs ${marker ?? 'it'}`, isLogged && decided),
-    stored.length > 0 &&
-      phase(
-        'marked',
-        `${marked.length} of ${plural(due, 'marker')}`,
-        marked.length === due && (markers.at(-1) ?? true),
-      ),
+    stored.length > 0 && phase('marked', `${marked.length} of ${plural(due, 'marker')}`, allMarked),
   ])
 }
 

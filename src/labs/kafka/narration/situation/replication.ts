@@ -1,8 +1,10 @@
 import {
+  allOf,
   crashOf,
   cutOff,
   hasMistake,
   headlines,
+  idsOf,
   obstacle,
   type ProcessId,
   repairs,
@@ -43,11 +45,10 @@ function atRisk({ view, world, config, last }: Now, { id, leader, replicas }: Pa
   const { controller } = view
   if (controller.brokers.some((one) => one.fenced && obstacle(world, one.id, controller.id) === null)) return null
   // A copy that has left the leader survives its crash.
-  const copying = view.traffic
-    .filter(
-      (one) => one.offset !== null && world.flights.some((f) => f.id === one.id && !f.held && f.endsAt === f.arrivesAt),
-    )
-    .flatMap(({ values }) => values)
+  const arriving = idsOf(world.flights.filter(({ held, endsAt, arrivesAt }) => !held && endsAt === arrivesAt))
+  const copying = view.traffic.flatMap(({ id, offset, values }) =>
+    offset !== null && arriving.includes(id) ? values : [],
+  )
   const risks = endangered(view, leader, config.unclean).filter(
     ({ partition, value, operation }) => partition === id && operation !== null && !copying.includes(value),
   )
@@ -132,7 +133,7 @@ function progress(now: Now, partition: PartitionView): KafkaHeadline {
     return headlines.warning(`The producer has given up on ${quote(last)}. ${fate}`)
   }
   const why = 'A record is committed when every in-sync replica has it. Consumers get only committed records.'
-  const all = isr.length === 1 ? 'the only in-sync replica has' : `all ${isr.length} in-sync replicas have`
+  const all = isr.length === 1 ? 'the only in-sync replica has' : `${allOf(isr.length)} in-sync replicas have`
   if (last !== undefined && last.offset !== null)
     return last.offset < highWatermark
       ? headlines.good(`${quote(last)} is committed: ${all} it.`, sendOf(now, last), { why })

@@ -15,22 +15,15 @@ import { failoverPhases } from './phases.ts'
 export const situate: Situate<KafkaView> = (view, context) => {
   const now = { ...context, view, config: context.world.config as KafkaConfig }
   const mode = modeOf(view, context.inputs['mode'])
-  const {
-    text,
-    why,
-    cause: _,
-    suggestions = [],
-    ...told
-  } = { copies: replication, group, transactions: transaction }[mode](now)
+  const { cause: _, ...told } = { copies: replication, group, transactions: transaction }[mode](now)
   const asked = context.request?.operation as Operation | undefined
   const request =
     asked &&
     `You ${asked.type === 'send' ? `sent ${mode === 'group' ? 'records up to ' : ''}${quote(asked)}` : ASKED[asked.type]}`
   return {
     ...told,
-    text: withArticles(text),
-    why: why && withArticles(why),
-    suggestions,
+    text: withArticles(told.text),
+    why: told.why && withArticles(told.why),
     phases: told.phases ?? failoverPhases(now),
     causes: chainOf(context, request).map((cause) => ({
       ...cause,

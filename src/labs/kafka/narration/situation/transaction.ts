@@ -5,7 +5,7 @@ import type { ProducerView, TransactionsView, TransactionView } from '../../view
 import { latestDecision } from './decision.ts'
 import { heldRecords, withFate } from './fate.ts'
 import { troubleIn } from './partition.ts'
-import { eventsOf, type KafkaHeadline, logName, type Now, quote, quotes, stuck, unanswered } from './words.ts'
+import { eventsOf, type KafkaHeadline, logName, type Now, quote, quotes, unanswered } from './words.ts'
 import { transactionPhases } from './phases.ts'
 
 export function transaction(now: Now): KafkaHeadline {
@@ -32,11 +32,7 @@ export function transaction(now: Now): KafkaHeadline {
 export const hasTimedOut = (now: Now): boolean => latestDecision(now)?.details.cause === 'timeout'
 
 /** A request that ends at a cut. Whatever else is wrong lies behind that cut. */
-function unheard(
-  now: Now,
-  { coordinator, ids }: TransactionsView,
-  { client, state }: TransactionView,
-): KafkaHeadline | null {
+function unheard(now: Now, { coordinator, ids }: TransactionsView, { client, state }: TransactionView) {
   const { view, world } = now
   if (coordinator === null || countdownOf(view, 'fence', coordinator)) return null
   const known = ids.flatMap((one) => one.state.split(' '))
@@ -47,7 +43,7 @@ function unheard(
   const text = hasTimedOut(now)
     ? 'The transaction has timed out, and the producer cannot reach the coordinator.'
     : `${who(client)} cannot reach the coordinator, ${who(coordinator)}, so ${request} waits.`
-  return stuck(now, text, why, [client])
+  return headlines.stuckOn(now, text, why, [client])
 }
 
 /** A commit or an abort that waits for the transaction log, or for its markers. */
@@ -62,12 +58,8 @@ function heldEnd(now: Now, { ids, latest }: TransactionsView): KafkaHeadline | n
     const unmarked = ids.flatMap((one) => one.unmarked)
     const awaited = partitions.filter(({ id }) => unmarked.includes(id))
     const why = `The transaction log has committed the decision, so it stands. A read_committed consumer waits until the coordinator has put a marker into ${awaited.map(({ id }) => logName(id)).join(' and ') || 'each partition'}.`
-    const trouble = troubleIn(now, awaited.length > 0 ? awaited : logs)
-    return withFate(
-      trouble,
-      `The ${logged} is decided, but ${awaited.length > 0 ? 'its marker waits' : 'unfinished'}:`,
-      why,
-    )
+    const lead = `The ${logged} is decided, but ${awaited.length > 0 ? 'its marker waits' : 'unfinished'}:`
+    return withFate(troubleIn(now, awaited.length > 0 ? awaited : logs), lead, why)
   }
   const asked = logged ?? (state === 'committing' ? 'commit' : state === 'aborting' ? 'abort' : undefined)
   if (asked === undefined) return null
@@ -122,21 +114,20 @@ function halted(now: Now, { coordinator, latest }: TransactionsView, producer: P
   }
   if (status !== 'up') {
     const text = `The producer is ${status}${hasTimedOut(now) ? '. Its transaction has timed out, and is aborted' : ', and sends nothing'}.`
-    return stuck(now, text, timeoutWhy(now), [id])
+    return headlines.stuckOn(now, text, timeoutWhy(now), [id])
   }
   if (isFenced) {
     const why = 'A timeout or a new instance raises the epoch, so that late requests of the old one change nothing.'
     const text = hasTimedOut(now)
       ? 'The transaction has timed out, and is aborted. The producer is fenced until it restarts.'
       : 'The producer is fenced: its epoch is out of date, and only a restart helps.'
-    const told = stuck(now, text, why, [id])
-    return { ...told, suggestions: [{ control: 'restart' }] }
+    return headlines.stuck(text, why, { about: [id], suggestions: [{ control: 'restart' }] })
   }
   const { state } = latest.findLast(({ client }) => client === id) ?? {}
   if (state === 'failed') {
     const why = 'A request of the transaction was refused, or got no answer within delivery.timeout.ms.'
-    const told = stuck(now, 'The transaction has failed, and the producer must abort it.', why, [id])
-    return { ...told, suggestions: [{ control: 'abort' }] }
+    const text = 'The transaction has failed, and the producer must abort it.'
+    return headlines.stuck(text, why, { about: [id], suggestions: [{ control: 'abort' }] })
   }
   return null
 }
@@ -187,7 +178,7 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
   }
   const why =
     'Kafka knows nothing of pairs. A read_committed consumer gets all records between Begin and Commit, or none.'
-  const calm = (text: string, tone?: KafkaHeadline['tone']): KafkaHeadline => headlines.calm(text, why, { tone })
+  const calm = (text: string, tone?: KafkaHeadline['tone']) => headlines.calm(text, why, { tone })
   const absent = absentReader(now)
   const record = view.producers[0]?.requests.findLast(({ isPoem }) => !isPoem)
   if (record?.transaction === null && (now.request?.operation as { type?: string } | undefined)?.type === 'send')
@@ -199,13 +190,9 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
     const text = `Committed, but ${who(absent.id)} ${fault}. The records stay in the log.`
     return { ...calm(text, 'good'), suggestions: repairs(world) }
   }
-  if (state === 'committed')
-    return calm(
-      heir
-        ? `Committed: ${who(heir)} took over as coordinator, and finished the transaction.`
-        : `Committed: the consumer gets ${quotes(values)}.`,
-      'good',
-    )
+  if (state === 'committed' && heir)
+    return calm(`Committed: ${who(heir)} took over as coordinator, and finished the transaction.`, 'good')
+  if (state === 'committed') return calm(`Committed: the consumer gets ${quotes(values)}.`, 'good')
   if (state === 'unknown')
     return calm('The producer got no answer, and does not know whether it has committed.', 'allowed')
   if (state !== 'aborted')
@@ -214,11 +201,7 @@ function result(now: Now, { latest, coordinator }: TransactionsView): KafkaHeadl
   return calm(`Aborted: the records stay in the log, ${absent ? 'but do not count' : `and the consumer ${reader}`}.`)
 }
 
-function nextSteps(
-  { view, world, config }: Now,
-  producer: ProducerView | undefined,
-  last: TransactionView | undefined,
-) {
+function nextSteps({ view, world, config }: Now, producer?: ProducerView, last?: TransactionView) {
   if (producer?.status !== 'up') return repairs(world)
   if (last?.state === 'committing' || last?.state === 'aborting') {
     const coordinator = view.transactions?.coordinator

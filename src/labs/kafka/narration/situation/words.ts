@@ -2,11 +2,9 @@ import {
   blockerOf,
   cutOffServers,
   type Headline,
-  headlines,
   listOf,
   obstacle,
   type ProcessId,
-  repairs,
   type Subject,
   subjects,
   type SuggestionContext,
@@ -35,11 +33,10 @@ export interface KafkaHeadline extends Headline {
 
 export const quote = ({ value }: { value: string }): string => `“${shorten(wordOf(value), 14)}”`
 
-export const quotes = (values: readonly string[]): string =>
-  listOf(
-    values.map((value) => quote({ value })),
-    { max: 3, empty: 'nothing new' },
-  )
+export function quotes(values: readonly string[]): string {
+  const all = values.map((value) => quote({ value }))
+  return listOf(all, { max: 3, empty: 'nothing new' })
+}
 
 const INTERNAL: Readonly<Record<string, string>> = {
   offsets: 'the group’s log',
@@ -48,13 +45,6 @@ const INTERNAL: Readonly<Record<string, string>> = {
 }
 
 export const logName = (id: PartitionId): string => INTERNAL[id] ?? who(id)
-
-/** The way out begins with the first process that it is about and that stands still. */
-export const stuck = ({ world }: Now, text: string, why: string, about: readonly ProcessId[]): KafkaHeadline =>
-  headlines.stuck(text, why, {
-    about,
-    suggestions: repairs(world, about.filter((id) => obstacle(world, id, id)).slice(0, 1)),
-  })
 
 /** What keeps `id` from talking to `other`, which runs. Only the side that the user has cut off is called so. */
 export function faultOf({ world }: Now, id: ProcessId, other: ProcessId): string | null {

@@ -16,7 +16,6 @@ import type { RoundView } from '../../view-model/view-types.ts'
 import { claimantOf, operationText } from '../labels.ts'
 import {
   absentFor,
-  busy,
   claim,
   followedRequest,
   isQuorate,
@@ -26,7 +25,6 @@ import {
   quorumOf,
   shortfall,
   stranded,
-  waiting,
 } from './reach.ts'
 
 /** A request as a link of the chain. */
@@ -86,46 +84,29 @@ function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: Proc
 
 function underWay({ view }: Now, key: string): Headline {
   const names = new Set(claimsOf(view).flatMap((one) => (one.key === key && one.outcome === null ? one.name : [])))
-  return busy(`The servers work on “${key}”${names.size > 0 ? ` for ${listOf([...names], { max: 3 })}` : ''}.`)
+  return headlines.busy(
+    `The servers work on “${key}”${names.size > 0 ? ` for ${listOf([...names], { max: 3 })}` : ''}.`,
+  )
 }
 
-function inRound(
-  now: Now,
-  id: ProcessId,
-  { client, key, count, needed, isWaiting }: RoundView,
-  name: string,
-): Headline {
+function inRound(now: Now, id: ProcessId, round: RoundView, name: string): Headline {
+  const { client, key, count, needed, isWaiting } = round
   const timers = now.world.processes.find((one) => one.id === id)?.timers ?? []
-  const timer = (kind: string): [ProcessId, string] => [
-    id,
-    timers.find((one) => one.timer.startsWith(`${kind} ${client}#`))?.timer ?? '',
-  ]
   const told = underWay(now, key)
+  const waits = (kind: string, text: string, why: string): Headline => {
+    const timer = timers.find((one) => one.timer.startsWith(`${kind} ${client}#`))?.timer ?? ''
+    return headlines.waitingFor(now, [id, timer], text, subjects.process(client), { why }) ?? told
+  }
   const givesUp = 'A coordinator asks only once. At its timeout it answers “unknown”.'
   if (!isQuorate(now, id)) {
-    const short = waiting(
-      now,
-      timer('cas'),
-      `${name}’s request waits: ${shortfall(now, id)}.`,
-      `${absentFor(now, id)}. ${ALONE} ${givesUp}`,
-      subjects.process(client),
-    )
-    return { ...(short ?? told), suggestions: repairs(now.world) }
+    const text = `${name}’s request waits: ${shortfall(now, id)}.`
+    return { ...waits('cas', text, `${absentFor(now, id)}. ${ALONE} ${givesUp}`), suggestions: repairs(now.world) }
   }
   const why =
     'Another coordinator has a higher ballot. If both retried at once, they could overtake each other for ever.'
-  if (isWaiting)
-    return (
-      waiting(
-        now,
-        timer('pause'),
-        `${id} was overtaken, and waits before it tries again for ${name}.`,
-        why,
-        subjects.process(client),
-      ) ?? told
-    )
+  if (isWaiting) return waits('pause', `${id} was overtaken, and waits before it tries again for ${name}.`, why)
   const lost = `${name}’s request waits: ${id} has ${count} of ${needed} answers, and no more are coming.`
-  return (!isTalking(now, id) && waiting(now, timer('cas'), lost, givesUp, subjects.process(client))) || told
+  return isTalking(now, id) ? told : waits('cas', lost, givesUp)
 }
 
 /** A request at which no coordinator works. */
@@ -133,15 +114,8 @@ function unanswered(now: Now, { id, name, key, column }: Claim): Headline {
   const server = now.view.servers[column]?.id ?? ''
   const why =
     'The request or its answer was lost. Asking again is not safe: a repeated claim could find its own effect, and be told “taken”.'
-  const lost =
-    !isTalking(now, id) &&
-    waiting(
-      now,
-      [id, 'timeout'],
-      `${name} waits in vain: no answer will come from ${server}.`,
-      why,
-      subjects.process(id),
-    )
+  const text = `${name} waits in vain: no answer will come from ${server}.`
+  const lost = !isTalking(now, id) && headlines.waitingFor(now, [id, 'timeout'], text, subjects.process(id), { why })
   return lost || underWay(now, key)
 }
 

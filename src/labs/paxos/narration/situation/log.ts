@@ -3,6 +3,7 @@ import {
   crashOf,
   type Headline,
   headlines,
+  idsOf,
   listOf,
   obstacle,
   type ProcessId,
@@ -16,19 +17,7 @@ import type { Operation, Outcome } from '../../protocol/operations.ts'
 import { roundIn } from '../../view-model/ballots.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
 import { operationText } from '../labels.ts'
-import {
-  absentFor,
-  busy,
-  claim,
-  isQuorate,
-  isTalking,
-  noQuorum,
-  type Now,
-  OVERLAP,
-  reachOf,
-  shortfall,
-  waiting,
-} from './reach.ts'
+import { absentFor, claim, isQuorate, isTalking, noQuorum, type Now, OVERLAP, reachOf, shortfall } from './reach.ts'
 
 /** The leader that can get a command chosen now. */
 export function workingLeader(now: Now): ServerView | undefined {
@@ -87,7 +76,7 @@ function electing(now: Now): Headline {
     .toSorted((a, b) => b.round - a.round)
     .find(({ id, role }) => role === 'candidate' && isTalking(now, id))
   if (candidate?.attempt)
-    return busy(`${candidate.id} asks for promises to lead ballot ${roundIn(candidate.attempt.ballot)}.`)
+    return headlines.busy(`${candidate.id} asks for promises to lead ballot ${roundIn(candidate.attempt.ballot)}.`)
   const old = view.servers.find(({ id }) => id === view.leader)
   const isHeard = (id: ProcessId) =>
     old?.status === 'up' && !world.cuts.some(({ from, to }) => from === old.id && to === id)
@@ -104,15 +93,9 @@ function electing(now: Now): Headline {
   const cause = old === undefined ? 'There is no leader' : `The leader ${old.id} ${trouble}`
   const why =
     'A server cannot see a crash or a cut. It only notices that no heartbeat comes, and then asks for promises in a higher ballot.'
-  return (
-    waiting(
-      now,
-      [next, 'election'],
-      `${cause}, so commands wait. ${next} will time out first.`,
-      why,
-      old ? claim('no leader', [old.id, next]) : null,
-    ) ?? busy(`${cause}.`)
-  )
+  const text = `${cause}, so commands wait. ${next} will time out first.`
+  const subject = old ? claim('no leader', [old.id, next]) : null
+  return headlines.waitingFor(now, [next, 'election'], text, subject, { why }) ?? headlines.busy(`${cause}.`)
 }
 
 /** Only the mistake `leaveGaps` leaves a slot empty. */
@@ -139,28 +122,20 @@ function serving(now: Now, { id: leader }: ServerView): Headline | null {
   const silent = obstacle(now.world, id, request.server)
   if (parted !== null) {
     const why = `Only a leader with a quorum can choose a command, and ${name} is on another side. ${OVERLAP}`
-    const told = waiting(
-      now,
-      [id, 'timeout'],
-      `${name}’s request cannot reach the leader ${leader}.`,
-      why,
-      subjects.process(id),
-    )
-    return told && { ...told, suggestions: repairs(now.world) }
+    const apart = `${name}’s request cannot reach the leader ${leader}.`
+    const suggestions = repairs(now.world)
+    return headlines.waitingFor(now, [id, 'timeout'], apart, subjects.process(id), { why, suggestions })
   }
   if (!isTalking(now, id) && (request.server !== leader || silent !== null)) {
     const why = 'A client finds the leader by trying the servers in turn, and by following their hints.'
     const cause = silent ?? `${request.server} does not lead`
-    const told = waiting(
-      now,
-      [id, 'again'],
-      `${name}’s request waits: ${cause}. ${name} will try the next server.`,
-      why,
-      subjects.process(id),
-    )
+    const waits = `${name}’s request waits: ${cause}. ${name} will try the next server.`
+    const told = headlines.waitingFor(now, [id, 'again'], waits, subjects.process(id), { why })
     if (told !== null) return told
   }
-  return busy(`${name} waits for “${text}”. The leader ${leader} needs ${now.view.acceptQuorum} votes for its slot.`)
+  return headlines.busy(
+    `${name} waits for “${text}”. The leader ${leader} needs ${now.view.acceptQuorum} votes for its slot.`,
+  )
 }
 
 function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
@@ -174,12 +149,8 @@ function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
   if (outcome?.type === 'read')
     return headlines.good(`${name} reads ${outcome.value ?? 'nothing'}. The read took a slot too.`, subject)
   const near = view.servers.find((one) => request && obstacle(now.world, request.client, one.id) === null)
-  if (
-    outcome?.type === 'unknown' &&
-    near &&
-    obstacle(now.world, request?.client ?? '', id) !== null &&
-    !isQuorate(now, near.id)
-  )
+  const isApart = obstacle(now.world, request?.client ?? '', id) !== null
+  if (outcome?.type === 'unknown' && near && isApart && !isQuorate(now, near.id))
     return headlines.warning(`${name} gave up on “${what}”: ${shortfall(now, near.id)}.`, subject, {
       why: `${name} can reach ${near.id}, but not the leader ${id}, which has a quorum. The outcome is unknown: if any server has voted for the command, a later leader may still finish it.`,
       suggestions: repairs(now.world),
@@ -189,9 +160,7 @@ function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
       why: 'If any server has voted for it, a later leader may still finish it.',
     })
   const leads = `${id} leads ballot ${roundIn(attempt?.ballot ?? '0')}`
-  const old = view.servers
-    .filter((one) => one.id !== id && one.role === 'leader' && one.status === 'up')
-    .map((one) => one.id)
+  const old = idsOf(view.servers.filter((one) => one.id !== id && one.role === 'leader' && one.status === 'up'))
   if (old.length > 0)
     return headlines.calm(
       `${leads}. ${listOf(old)} still thinks that it leads, but can choose nothing.`,

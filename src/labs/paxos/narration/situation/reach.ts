@@ -10,7 +10,6 @@ import {
   type Subject,
   subjects,
   type SuggestionContext,
-  timerOf,
   who,
 } from '../../../../kit/index.ts'
 import type { Outcome } from '../../protocol/operations.ts'
@@ -48,20 +47,6 @@ export const followedRequest = ({ requests, actedAt }: Now) =>
     .filter(({ answeredAt = actedAt }) => answeredAt >= actedAt)
     .toSorted((a, b) => (a.answeredAt ?? Number.MAX_VALUE) - (b.answeredAt ?? Number.MAX_VALUE))
     .at(-1)
-
-export const busy = (text: string): Headline => headlines.busy(text)
-
-/** Null unless the timer is running. */
-export function waiting(
-  { world }: Now,
-  [id, timer]: [ProcessId, string],
-  text: string,
-  why: string,
-  subject: Subject | null,
-): Headline | null {
-  const waitsUntil = timerOf(world, id, timer)?.dueAt
-  return waitsUntil === undefined ? null : headlines.waiting(text, subject, { why, waitsUntil, about: [id] })
-}
 
 const acceptorsOf = ({ view }: Now): ProcessId[] => view.servers.flatMap(({ id, isAcceptor }) => (isAcceptor ? id : []))
 
@@ -143,8 +128,15 @@ export function stranded(now: Now, nameOf: (client: ProcessId) => string = who):
     const fault = request?.outcome === null ? obstacle(now.world, id, request.server) : null
     if (request === null || fault === null) continue
     const why = `The client asks only ${request.server}. When it gives up, it does not know whether its request took effect.`
-    const told = waiting(now, [id, 'timeout'], `${nameOf(id)}’s request waits: ${fault}.`, why, subjects.process(id))
-    if (told !== null) return { ...told, suggestions: repairs(now.world, [request.server]) }
+    const more = { why, suggestions: repairs(now.world, [request.server]) }
+    const told = headlines.waitingFor(
+      now,
+      [id, 'timeout'],
+      `${nameOf(id)}’s request waits: ${fault}.`,
+      subjects.process(id),
+      more,
+    )
+    if (told !== null) return told
   }
   return null
 }

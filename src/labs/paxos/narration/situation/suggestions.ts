@@ -1,5 +1,6 @@
 import {
   acts,
+  crashOf,
   cutOff,
   repairs,
   type Suggestion,
@@ -39,10 +40,7 @@ function forValue(view: PaxosView, { world, broken }: SuggestionContext): Sugges
   const begin = (id: string, value: string) => acts(id, { type: 'begin', value }).commands ?? []
   const rivals = { label: 'Let two propose at once', commands: [...begin(first, 'blue'), ...begin(second, 'orange')] }
   const proposer = ballots.find(({ isOpen, owner }) => isOpen && upIds(view).includes(owner))?.owner
-  const crash = proposer !== undefined && {
-    label: `Crash ${proposer}, the proposer`,
-    commands: [{ type: 'crash', process: proposer }] as const,
-  }
+  const crash = proposer !== undefined && crashOf(proposer, `Crash ${proposer}, the proposer`)
   if (chosen === null && proposer !== undefined)
     return [
       retry === 'at once' && { control: 'random-wait', label: 'Wait at random' },
@@ -106,10 +104,7 @@ function forKeys(view: PaxosView, { world, request }: SuggestionContext): Sugges
   }
   const busy = view.servers.find(({ rounds, status }) => rounds.length > 0 && status === 'up')?.id
   if (busy !== undefined)
-    return [
-      { label: `Crash ${busy} midway`, commands: [{ type: 'crash', process: busy }] },
-      world.cuts.length === 0 && cutOff([busy], world),
-    ]
+    return [crashOf(busy, `Crash ${busy} midway`), world.cuts.length === 0 && cutOff([busy], world)]
   const paxos = { control: 'use-paxos', label: config.mistakes.plainWrite ? 'Switch Paxos on' : 'Switch Paxos off' }
   return request === undefined ? [race, { control: 'insert' }, paxos] : [race, paxos, { control: 'insert' }]
 }

@@ -3,6 +3,7 @@ import {
   capitalize,
   type Headline,
   headlines,
+  idsOf,
   listOf,
   type ProcessId,
   repairs,
@@ -14,7 +15,7 @@ import type { PaxosConfig } from '../../protocol/config.ts'
 import type { Outcome } from '../../protocol/operations.ts'
 import { compareBallots, roundIn, winnersOf } from '../../view-model/ballots.ts'
 import type { BallotView } from '../../view-model/view-types.ts'
-import { busy, claim, isQuorate, isTalking, noQuorum, type Now, shortfall, stranded, waiting } from './reach.ts'
+import { claim, isQuorate, isTalking, noQuorum, type Now, shortfall, stranded } from './reach.ts'
 
 export function withOneValue(now: Now): Headline {
   const { view } = now
@@ -24,9 +25,7 @@ export function withOneValue(now: Now): Headline {
       `${winners.length === 2 ? 'Two' : winners.length} values were chosen: ${listOf(winners)}.`,
       claim('two values', [], '1'),
     )
-  const proposers = view.servers
-    .filter(({ status, attempt }) => status === 'up' && attempt !== null)
-    .map(({ id }) => id)
+  const proposers = idsOf(view.servers.filter(({ status, attempt }) => status === 'up' && attempt !== null))
   const able = proposers.filter((id) => isQuorate(now, id))
   const newest = view.ballots.find(({ owner, isOpen }) => isOpen && able.includes(owner))
   if (newest !== undefined) return duel(now, able) ?? inRound(now, newest, able)
@@ -76,8 +75,8 @@ function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: r
   const why =
     'Its requests or their answers were lost. After a timeout it asks the silent servers again, in the same ballot.'
   const awaited = `${count} of the ${needed} ${value === null ? 'promises' : 'votes'} that it needs`
-  const silent =
-    !isTalking(now, owner) && waiting(now, [owner, 'retry'], `${owner} has ${awaited}, and will ask again.`, why, null)
+  const text = `${owner} has ${awaited}, and will ask again.`
+  const silent = !isTalking(now, owner) && headlines.waitingFor(now, [owner, 'retry'], text, why)
   if (silent) return silent
   const { chosen } = now.view
   if (chosen !== null && servers.every(({ learned }) => learned === null))
@@ -90,35 +89,28 @@ function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: r
       (isTie(one) || (one.isOpen && able.includes(one.owner))),
   )
   if (rival?.wanted && wanted && rival.wanted.text !== wanted.text)
-    return {
-      ...busy(
-        `${rival.owner} wants ${rival.wanted.text} and ${owner} wants ${wanted.text}. ${owner}’s ballot is the higher one.`,
-      ),
-      why: `${isTie(rival) ? 'Both ballots have the same counter, and the server’s number breaks the tie. ' : ''}A server that promises ${owner} refuses ${rival.owner}.`,
-    }
+    return headlines.busy(
+      `${rival.owner} wants ${rival.wanted.text} and ${owner} wants ${wanted.text}. ${owner}’s ballot is the higher one.`,
+      `${isTie(rival) ? 'Both ballots have the same counter, and the server’s number breaks the tie. ' : ''}A server that promises ${owner} refuses ${rival.owner}.`,
+    )
   return proposing(owner, (wanted ?? value)?.text)
 }
 
-const proposing = (server: ProcessId, value = 'a value'): Headline => ({
-  ...busy(`${server} tries to get ${value} chosen.`),
-  why: 'In phase 1 it asks for promises, which report earlier votes. In phase 2 it asks for votes: for the value of the highest reported vote, or else for its own.',
-})
+const proposing = (server: ProcessId, value = 'a value'): Headline =>
+  headlines.busy(
+    `${server} tries to get ${value} chosen.`,
+    'In phase 1 it asks for promises, which report earlier votes. In phase 2 it asks for votes: for the value of the highest reported vote, or else for its own.',
+  )
 
 function backingOff(now: Now): Headline | null {
   const why = 'If it retried at once, it could overtake the other proposer in turn, and neither would finish.'
-  const [first = null] = now.view.servers
-    .filter(({ id, attempt }) => attempt === null && isQuorate(now, id))
-    .flatMap(
-      ({ id }) =>
-        waiting(
-          now,
-          [id, 'retry'],
-          `${id} was overtaken, and waits before it tries a higher ballot.`,
-          why,
-          subjects.process(id),
-        ) ?? [],
-    )
-  return first
+  for (const { id, attempt } of now.view.servers) {
+    if (attempt !== null || !isQuorate(now, id)) continue
+    const text = `${id} was overtaken, and waits before it tries a higher ballot.`
+    const told = headlines.waitingFor(now, [id, 'retry'], text, subjects.process(id), { why })
+    if (told !== null) return told
+  }
+  return null
 }
 
 /** Proposers that cannot reach a quorum. */
@@ -151,7 +143,9 @@ function atRest(now: Now): Headline {
   if (asker?.request?.what.type === 'propose' && !isAnswered && isTalking(now, asker.id))
     return proposing(asker.request.server, asker.request.what.value)
   if (asker?.asking && !isAnswered)
-    return busy(`${who(asker.id)} asks ${asker.asking.server}: ${operationText(asker.asking.what).replace(/\?$/, '')}.`)
+    return headlines.busy(
+      `${who(asker.id)} asks ${asker.asking.server}: ${operationText(asker.asking.what).replace(/\?$/, '')}.`,
+    )
   const outcome = last?.type === 'invoke' ? (request?.outcome as Outcome | undefined) : undefined
   if (outcome?.type === 'cannotTell')
     return headlines.calm(

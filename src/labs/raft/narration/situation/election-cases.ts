@@ -31,8 +31,7 @@ function deafVoter({ linkCut, leader, election, view, voters, world, lines, conf
 
 /** From the loss of a leader until the next one wins. */
 export const ELECTION_CASES = [
-  headlineCase({
-    id: 'handover',
+  headlineCase('handover', {
     when({ leader, lines }) {
       const line = linesOf(lines, 'handsOver', 'keptLead', 'elected').at(-1)
       return (leader === undefined || leader.successor) && line?.details.type === 'handsOver' && line
@@ -47,8 +46,7 @@ export const ELECTION_CASES = [
         { why: WHY.handover },
       ),
   }),
-  headlineCase({
-    id: 'split-vote',
+  headlineCase('split-vote', {
     when: ({ leader, election }) => leader === undefined && election.split,
     say: ({ election, fault, hasOtherFault }, { details: { term }, seq }) =>
       busy(
@@ -60,8 +58,7 @@ export const ELECTION_CASES = [
         election.waits,
       ),
   }),
-  headlineCase({
-    id: 'race',
+  headlineCase('race', {
     when({ leader, context, election }) {
       const [first, second, third] = election.tries
       if (leader || context.last?.type !== 'fire' || !first || third || election.refusals[0]) return false
@@ -74,8 +71,7 @@ export const ELECTION_CASES = [
         election.waits,
       ),
   }),
-  headlineCase({
-    id: 'link-cut',
+  headlineCase('link-cut', {
     claim: 'certain',
     when: deafVoter,
     say: ({ leader, election, detour, outage }, { id, source, due, call }) =>
@@ -85,8 +81,7 @@ export const ELECTION_CASES = [
         leader ? until(due) : election.waits,
       ),
   }),
-  headlineCase({
-    id: 'higher-term',
+  headlineCase('higher-term', {
     when({ leader, election: { outdated, deposals, former, refusals }, electable, context, isRepair }) {
       const deposal = deposals.findLast(({ about }) => about[0] === former?.id)
       const term = outdated ? Math.max(...electable.map((one) => one.term)) : deposal?.details.term
@@ -105,16 +100,14 @@ export const ELECTION_CASES = [
         election.waits,
       ),
   }),
-  headlineCase({
-    id: 'candidate-refused',
+  headlineCase('candidate-refused', {
     when: ({ leader, election }) => leader === undefined && election.refusals[0]?.about[1],
     say({ election: { refusals, waits }, voters }, id) {
       const text = `${who(id)}’s log is behind, so it is refused by ${refusals.length} of the ${voters.length} voters.`
       return busy(text, electionOf(refusals[0]), waits)
     },
   }),
-  headlineCase({
-    id: 'leader-resigns',
+  headlineCase('leader-resigns', {
     when: ({ leader, election: { resignation, former } }) =>
       leader === undefined && resignation?.about[0] === former?.id && resignation,
     say: ({ election, fault }, line) =>
@@ -124,8 +117,7 @@ export const ELECTION_CASES = [
         election.waits,
       ),
   }),
-  headlineCase({
-    id: 'leader-lost',
+  headlineCase('leader-lost', {
     claim: true,
     when: ({ leader, election }) => leader === undefined && election.absence,
     say(facts, absence) {
@@ -142,16 +134,12 @@ export const ELECTION_CASES = [
       )
     },
   }),
-  headlineCase({
-    id: 'no-leader',
+  headlineCase('no-leader', {
     when: ({ leader }) => leader === undefined,
     say(facts) {
-      const {
-        election: { former, waits },
-        fault,
-      } = facts
+      const { former, waits } = facts.election
       const gone = former && former.status !== 'up' && `The leader ${who(former.id)} is ${former.status}.`
-      return busy(joinSentences(gone, 'The servers need a new leader.', fault), electionSubject(facts), {
+      return busy(joinSentences(gone, 'The servers need a new leader.', facts.fault), electionSubject(facts), {
         ...waits,
         why: WHY.timers,
       })

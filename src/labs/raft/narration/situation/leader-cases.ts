@@ -1,17 +1,18 @@
 import {
   asSentence,
+  casesOver,
   crashOf,
+  idsOf,
   joinSentences,
   listOf,
+  names,
   namesBySite,
   obstacle,
   plural,
   repairs,
-  casesOver,
   subjects,
   verb,
   who,
-  whoAll,
 } from '../../../../kit/index.ts'
 import { isCut } from '../../view-model/reach.ts'
 import type { ServerView } from '../../view-model/view-types.ts'
@@ -53,8 +54,7 @@ const shutDown = ({ id }: ServerView) => crashOf(id, `Shut ${who(id)} down`)
 
 /** A leader is connected to a majority: its work, or else the outcome of the last action. */
 export const LEADER_CASES = [
-  headlineCase({
-    id: 'join-stuck',
+  headlineCase('join-stuck', {
     claim: 'certain',
     when({ join, leader, world }) {
       if (join === undefined || join.isListed) return false
@@ -68,8 +68,7 @@ export const LEADER_CASES = [
       return stuck(text, WHY.learner, { about: [id], suggestions: repairs(world, [id]) })
     },
   }),
-  headlineCase({
-    id: 'awaits-own-entry',
+  headlineCase('awaits-own-entry', {
     claim: true,
     when({ config: { leaderNoop, mistakes }, leader, join, laggards, election }) {
       const isRepairing = laggards.length > 0 && election.won === undefined
@@ -83,8 +82,7 @@ export const LEADER_CASES = [
         about: [leader.id],
       }),
   }),
-  headlineCase({
-    id: 'join-refused',
+  headlineCase('join-refused', {
     when: ({ join, config, away, view }) =>
       config.strictReconfigCheck &&
       away[0] &&
@@ -98,8 +96,7 @@ export const LEADER_CASES = [
         suggestions: repairs(world, away),
       }),
   }),
-  headlineCase({
-    id: 'joins',
+  headlineCase('joins', {
     claim: true,
     when: ({ join }) => !join?.isDone && join,
     say(facts, { id, ids, willVote }) {
@@ -115,8 +112,7 @@ export const LEADER_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'members-change',
+  headlineCase('members-change', {
     claim: true,
     when: ({ openChange, leader }) => openChange?.term === leader.term,
     say(facts) {
@@ -128,8 +124,7 @@ export const LEADER_CASES = [
       return busy(text, changeSubject(facts), { why: WHY.change })
     },
   }),
-  headlineCase({
-    id: 'members-changed',
+  headlineCase('members-changed', {
     when: ({ change, leader, openChange, join }) =>
       !openChange && (join ? join.isListed : change && (leader.configuration?.index ?? 0) >= change.details.index),
     say(facts) {
@@ -140,23 +135,21 @@ export const LEADER_CASES = [
       return calm(text, changeSubject(facts), { why: WHY.change, tone: join && 'good', suggestions })
     },
   }),
-  headlineCase({
-    id: 'catch-up',
+  headlineCase('catch-up', {
     claim: true,
     when: ({ election, laggards }) => election.won === undefined && laggards[0],
     say({ leader, lines, followers, laggards, isRepair }, { id: first }) {
       // One headline for the whole repair: it also names those that have caught up meanwhile.
       const helped = linesOf(lines, 'caughtUp', 'installedSnapshot').map(({ about }) => about[0])
       const about = followers.filter((one) => laggards.includes(one) || helped.includes(one.id)).map(({ id }) => id)
-      const text = `${who(leader.id)} brings ${isRepair && about.length <= 2 ? listOf(whoAll(about)) : 'its followers'} up to date.`
+      const text = `${who(leader.id)} brings ${isRepair && about.length <= 2 ? names(about) : 'its followers'} up to date.`
       return busy(text, subjects.headline('catch-up', { about: [leader.id, first, ...about] }), {
         about,
         why: WHY.repair,
       })
     },
   }),
-  headlineCase({
-    id: 'replicates',
+  headlineCase('replicates', {
     claim: true,
     when: ({ leader, world }) =>
       !world.workload && leader.recent.findLast((one) => one.kind === 'write' && !one.committed),
@@ -167,8 +160,7 @@ export const LEADER_CASES = [
         name: String(entry.index),
       }),
   }),
-  headlineCase({
-    id: 'link-bypassed',
+  headlineCase('link-bypassed', {
     claim: 'certain',
     when: ({ linkCut, followers, world }) =>
       linkCut &&
@@ -181,8 +173,7 @@ export const LEADER_CASES = [
         won ? electionOf(won, about) : WHY.star,
       ),
   }),
-  headlineCase({
-    id: 'candidate-lost',
+  headlineCase('candidate-lost', {
     when: ({ election: { won, refusals, deposals }, isRepair, leader }) =>
       won && !(isRepair && deposals[0]) && refusals[0]?.about[1] !== leader.id && refusals[0]?.about[1],
     say: ({ leader, election }, id) =>
@@ -191,8 +182,7 @@ export const LEADER_CASES = [
         electionOf(election.refusals[0]),
       ),
   }),
-  headlineCase({
-    id: 'leader-deposed',
+  headlineCase('leader-deposed', {
     when: ({ election, context }) => context.last && election.deposals.at(-1),
     say({ leader, election, lines, fault }, { about: [old, by], seq }) {
       if (linesOf(lines, 'handsOver').some(({ about }) => about[1] === leader.id))
@@ -206,16 +196,14 @@ export const LEADER_CASES = [
       return calm(joinSentences(text, fault), electionOf({ seq }))
     },
   }),
-  headlineCase({
-    id: 'leader-resigned',
+  headlineCase('leader-resigned', {
     when: ({ election: { resignation, former } }) => resignation?.about[0] === former?.id && resignation,
     say: ({ leader, fault }, line) =>
       calm(joinSentences(resigns(line.about[0]), leads(leader), fault), subjects.event(line), {
         about: [leader.id, ...line.about],
       }),
   }),
-  headlineCase({
-    id: 'two-leaders',
+  headlineCase('two-leaders', {
     when: ({ view }) => view.servers.find(({ stale, status }) => stale && status === 'up'),
     say({ leader, context, followers, outage }, old) {
       const about = [leader.id, old.id]
@@ -227,27 +215,19 @@ export const LEADER_CASES = [
       return calm(`${leads(leader)} ${text}`, subject, { about })
     },
   }),
-  headlineCase({
-    id: 'leads-without',
+  headlineCase('leads-without', {
     claim: true,
     when: ({ away, isJoint }) => away.length > 0 && !isJoint,
     say(facts) {
-      const {
-        leader: { id, term },
-        voters: { length },
-        away,
-        outage,
-        world,
-      } = facts
+      const { leader, voters, away, outage, world } = facts
       const without = away.every((one) => outage?.away.includes(one))
         ? ''
         : ` without ${listOf(namesBySite(world, away), { max: 3 })}`
-      const text = `${who(id)} leads term ${term}${without}: ${length - away.length} of ${length} are still a majority.`
-      return calm(text, withoutSubject(facts), { about: [id, ...away] })
+      const text = `${who(leader.id)} leads term ${leader.term}${without}: ${voters.length - away.length} of ${voters.length} are still a majority.`
+      return calm(text, withoutSubject(facts), { about: [leader.id, ...away] })
     },
   }),
-  headlineCase({
-    id: 'no-vote',
+  headlineCase('no-vote', {
     when({ view, voters, join, hasOtherFault, context: { last } }) {
       const isNews = ({ id, status }: ServerView) => status === 'up' || (last?.type === 'crash' && last.process === id)
       return !join && !hasOtherFault && view.servers.find((one) => isNews(one) && !voters.includes(one.id))
@@ -261,8 +241,7 @@ export const LEADER_CASES = [
       return calm(`${who(id)} runs, but is no member. ${rest}`, WHY.removed, { suggestions: [shutDown(server)] })
     },
   }),
-  headlineCase({
-    id: 'at-rest',
+  headlineCase('at-rest', {
     claim: true,
     when: ({ away, voters }) => away.length === 0 && voters.length > 1,
     say(facts) {
@@ -280,24 +259,15 @@ export const LEADER_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'leads',
+  headlineCase('leads', {
     when: () => true,
     say(facts) {
-      const {
-        leader: { id, term },
-        stopped,
-        loneFault,
-        hasOtherFault,
-      } = facts
-      const ids = stopped.map((one) => one.id)
+      const { leader, stopped, loneFault, hasOtherFault } = facts
       // Under a further fault, “without” would suggest that the rest can commit.
-      const without = ids[0] && !hasOtherFault ? ` without ${listOf(whoAll(ids), { max: 3 })}` : ''
-      return calm(
-        joinSentences(`${who(id)} leads term ${term}${without}.`, loneFault),
-        without || facts.election.won ? withoutSubject(facts) : repairSubject(facts),
-        { about: [id], why: WHY.timers },
-      )
+      const without = stopped[0] && !hasOtherFault ? ` without ${names(idsOf(stopped), { max: 3 })}` : ''
+      const text = joinSentences(`${who(leader.id)} leads term ${leader.term}${without}.`, loneFault)
+      const subject = without || facts.election.won ? withoutSubject(facts) : repairSubject(facts)
+      return calm(text, subject, { about: [leader.id], why: WHY.timers })
     },
   }),
 ]

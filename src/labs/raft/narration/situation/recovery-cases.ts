@@ -32,12 +32,8 @@ function ofServers(ids: readonly string[], one: string, many: string): string[] 
 const forced = (about: readonly string[]) => subjects.headline('forced', { about })
 
 /** Bad news first: the writes that were given up since the last action, or else what became of the user's request. */
-function withLoss(
-  { context, lines, request, view }: Facts,
-  text: string[],
-  own: Subject | null,
-  otherwise?: string,
-): Headline {
+function withLoss(facts: Facts, text: string[], own: Subject | null, otherwise?: string): Headline {
+  const { context, lines, request, view } = facts
   const lost = context.answers.filter(({ verdict, promise }) => verdict === 'lost' && promise === 'allowed')
   const tells = lost.findLast(({ seq }) => seq >= (lines[0]?.seq ?? Infinity))
   if (request?.wrong && request.wrong.verdict !== 'lost')
@@ -52,16 +48,14 @@ function withLoss(
 
 /** From forcing a new cluster until no server of the old one runs. */
 export const RECOVERY_CASES = [
-  headlineCase({
-    id: 'two-clusters',
+  headlineCase('two-clusters', {
     when: ({ view, world, leader }) => leader && formerLeader(view, world),
     say(facts, old) {
       const both = `Two clusters take writes: ${who(facts.leader?.id)} leads the new one, ${who(old.id)} the old.`
       return withLoss(facts, [both, 'Two clusters take writes.'], forced([old.id]))
     },
   }),
-  headlineCase({
-    id: 'cluster-forced',
+  headlineCase('cluster-forced', {
     when: ({ lines, view, voters, stopped }) =>
       linesOf(lines, 'forcedCluster')[0] && voters.length === 1 && !stopped[0] && view.recovery.founder,
     say(facts, id) {
@@ -72,8 +66,7 @@ export const RECOVERY_CASES = [
       return { ...told, ...(!leader && { state: 'busy', ...election.waits }), about: [id] }
     },
   }),
-  headlineCase({
-    id: 'old-servers-run',
+  headlineCase('old-servers-run', {
     when({ view: { servers, recovery } }) {
       const ids = servers.flatMap(({ id, status }) => (status === 'up' && recovery.former.includes(id) ? id : []))
       return ids[0] && ids
@@ -84,23 +77,18 @@ export const RECOVERY_CASES = [
       return withLoss(facts, text, forced(ids), stuck)
     },
   }),
-  headlineCase({
-    id: 'old-servers-stopped',
+  headlineCase('old-servers-stopped', {
     when({ lines, leader }) {
       const ids = [...new Set(linesOf(lines, 'expelled').flatMap(({ about }) => about.slice(0, 1)))]
       return leader && ids[0] && ids.toSorted()
     },
     say(facts, ids) {
       const told = (whose: string) => `shut down on hearing of ${whose} removal`
-      return withLoss(
-        facts,
-        ofServers(ids, told('its'), told('their')),
-        subjects.event(linesOf(facts.lines, 'expelled').at(-1)),
-      )
+      const subject = subjects.event(linesOf(facts.lines, 'expelled').at(-1))
+      return withLoss(facts, ofServers(ids, told('its'), told('their')), subject)
     },
   }),
-  headlineCase({
-    id: 'wiped-member-exits',
+  headlineCase('wiped-member-exits', {
     when: ({ lines, leader, request }) => leader && !request && linesOf(lines, 'exitedEmpty').at(-1)?.about[0],
     say: (_facts, id) =>
       calm(`${who(id)}’s disk was wiped, so it exits. It must be removed and added again.`, subjects.process(id), {
@@ -115,11 +103,8 @@ const SAFE_SIZE = 3
 
 /** Forcing a new cluster from the best survivor. Then adding the other survivors, and new servers until it is safe. */
 export function recoverySteps({ view, world, context, leader, voters, join }: Facts): Suggestion[] {
-  const {
-    survivors: [best],
-    founder,
-    former,
-  } = view.recovery
+  const { survivors, founder, former } = view.recovery
+  const [best] = survivors
   if (best) return [{ label: 'Force a new cluster…', inputs: { force: best.id }, more: true }]
   if (!founder || !leader || join?.open[0] || formerLeader(view, world)) return []
   const hasSurvived = (id: string) =>

@@ -63,50 +63,33 @@ function doomedWrites({ world, view }: Played<Raft>): RunResult | false {
   )
 }
 
-function shutDown({ world, view, lines }: Played<Raft>): RunResult | undefined {
-  const stops = linesOf(lines, 'expelled').filter(
-    ({ about: [id = ''] }) => world.status(id) === 'down' && view.recovery.former.includes(id),
-  )
-  const last = stops.at(-1)
-  const ids = [...new Set(stops.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
-  return (
-    last && {
-      id: 'shut down',
-      topic: 'the old servers',
-      grade: 'allowed',
-      state: 'some',
-      weight: 34,
-      says: `${serversThat(ids, 'has', 'have')} shut down, because the new cluster removed ${ids.length > 1 ? 'them' : 'it'}`,
-      otherwise: 'no server shuts down',
-      at: last.at,
-      lasts: true,
-      subject: subjects.event(last),
-    }
-  )
+/** The servers that have ended by themselves, for a reason that `counts`, and the line of the last one. */
+function exitsOf({ world, lines }: Played<Raft>, fact: 'expelled' | 'exitedEmpty', counts: (id: ProcessId) => boolean) {
+  const exits = linesOf(lines, fact).filter(({ about: [id = ''] }) => counts(id) && world.status(id) === 'down')
+  const ids = [...new Set(exits.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
+  const last = exits.at(-1)
+  return { ids, shown: last && { at: last.at, lasts: true, subject: subjects.event(last) } }
+}
+
+function shutDown(run: Played<Raft>): RunResult | undefined {
+  const result = resultsOf({ id: 'shut down', topic: 'the old servers', weight: 34, otherwise: 'no server shuts down' })
+  const { ids, shown } = exitsOf(run, 'expelled', (id) => run.view.recovery.former.includes(id))
+  const says = `${serversThat(ids, 'has', 'have')} shut down, because the new cluster removed ${ids.length > 1 ? 'them' : 'it'}`
+  return shown && result.allowed('some', says, shown)
 }
 
 /** Members that have exited because their disks were wiped. */
-export function wipedMembers({ world, view, lines }: Played<Raft>): RunResult | undefined {
-  const members = view.members ? membersOf(view.members) : []
-  const exits = linesOf(lines, 'exitedEmpty').filter(
-    ({ about: [id = ''] }) => members.includes(id) && world.status(id) === 'down' && !world.durable(id)?.log.length,
-  )
-  const last = exits.at(-1)
-  const ids = [...new Set(exits.flatMap(({ about }) => about.slice(0, 1)))].toSorted()
-  return (
-    last && {
-      id: 'wiped members',
-      topic: 'the running servers',
-      grade: 'allowed',
-      state: 'some',
-      weight: 42,
-      says: `${serversThat(ids, 'exits', 'exit')}, because a member cannot return with a wiped disk`,
-      otherwise: 'no server exits',
-      at: last.at,
-      lasts: true,
-      subject: subjects.event(last),
-    }
-  )
+export function wipedMembers(run: Played<Raft>): RunResult | undefined {
+  const result = resultsOf({
+    id: 'wiped members',
+    topic: 'the running servers',
+    weight: 42,
+    otherwise: 'no server exits',
+  })
+  const members = run.view.members ? membersOf(run.view.members) : []
+  const { ids, shown } = exitsOf(run, 'exitedEmpty', (id) => members.includes(id) && !run.world.durable(id)?.log.length)
+  const says = `${serversThat(ids, 'exits', 'exit')}, because a member cannot return with a wiped disk`
+  return shown && result.allowed('some', says, shown)
 }
 
 function oldServers({ world, view }: Played<Raft>): RunResult | undefined {

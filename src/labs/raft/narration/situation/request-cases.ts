@@ -30,11 +30,8 @@ const READ_STEPS = {
 }
 
 /** A request's outcome, followed by the news of the cluster, or by the request on the other side of a cut. */
-function outcome(
-  { leader, election, earlier, world, request }: Facts,
-  text: string | string[],
-  more: Partial<Headline>,
-) {
+function outcome(facts: Facts, text: string | string[], more: Partial<Headline>) {
+  const { leader, election, earlier, world, request } = facts
   const won =
     leader && election.won && !more.about?.includes(leader.id) && `${who(leader.id)} leads term ${leader.term}.`
   const news = leader === undefined ? 'The servers need a new leader.' : won
@@ -68,13 +65,11 @@ function replyText({ context, config }: Facts, { name, isOpen, isRepeated, commi
 
 /** The user's requests, and the writes that a repair erases. */
 export const REQUEST_CASES = [
-  headlineCase({
-    id: 'wrong-answer',
+  headlineCase('wrong-answer', {
     when: ({ request }) => request?.wrong,
     say: (_, wrong) => calm(wrong.text, subjects.request({ id: wrong.operation }), { tells: wrong }),
   }),
-  headlineCase({
-    id: 'erased',
+  headlineCase('erased', {
     // It waits for the last copy, so that it names all.
     when: ({ erasure, losers, request }) => !losers[0] && !(request?.isErased && request.isCommitted) && erasure,
     say({ request }, { what, isOne, places, line, operation }) {
@@ -87,15 +82,11 @@ export const REQUEST_CASES = [
       const subject = subjects.headline('erased', { seq: line.seq, key: operation })
       if (request?.isUnderWay)
         return busy(joinSentences(text, request.isErased && `${request.name} tries again.`), subject, more)
-      return calm(
-        joinSentences(text, request?.isErased && !request.answer ? `${request.name} has given up.` : request?.fate),
-        subject,
-        more,
-      )
+      const fate = request?.isErased && !request.answer ? `${request.name} has given up.` : request?.fate
+      return calm(joinSentences(text, fate), subject, more)
     },
   }),
-  headlineCase({
-    id: 'old-leader-returns',
+  headlineCase('old-leader-returns', {
     claim: true,
     when: ({ isRepair, election, laggards, losers, followers, erasure }) =>
       isRepair &&
@@ -108,8 +99,7 @@ export const REQUEST_CASES = [
         electionOf(election.deposals.find(({ about }) => about[0] === id)) ?? subjects.process(id),
       ),
   }),
-  headlineCase({
-    id: 'read-answered',
+  headlineCase('read-answered', {
     when: ({ request }) => request?.mode && request.answer && { ...request, ...request.answer },
     say(facts, { fate, from, served, via = from }) {
       const server = hasLed(facts.view, from, served.term) ? `the leader ${who(from)}` : who(from)
@@ -120,8 +110,7 @@ export const REQUEST_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'committed',
+  headlineCase('committed', {
     when: ({ request }) => request?.mode === null && request.isCommitted && request,
     say(facts, request) {
       const { fate, committed } = request
@@ -129,8 +118,7 @@ export const REQUEST_CASES = [
       return outcome(facts, [text, ...fate], { tone: 'good', about: committed?.about })
     },
   }),
-  headlineCase({
-    id: 'request-stranded',
+  headlineCase('request-stranded', {
     claim: true,
     when: ({ request, world }) =>
       world.cuts[0] && request?.isStranded && !request.answer && !request.maySurvive && request,
@@ -144,8 +132,7 @@ export const REQUEST_CASES = [
       return outcome(facts, `${subject} waits on a side without a majority.`, more)
     },
   }),
-  headlineCase({
-    id: 'read-awaits-write',
+  headlineCase('read-awaits-write', {
     when: (facts) => facts.request?.isUnderWay && awaitsOwnEntry(facts, facts.request) && facts.request,
     say: (_facts, { id, name }) =>
       busy(
@@ -154,8 +141,7 @@ export const REQUEST_CASES = [
         { why: WHY.ownTerm },
       ),
   }),
-  headlineCase({
-    id: 'request-awaits-election',
+  headlineCase('request-awaits-election', {
     claim: true,
     when: ({ request, leader, election }) =>
       request?.isUnderWay && request.mode !== 'dirty' && (leader === undefined || election.won) && request,
@@ -166,40 +152,29 @@ export const REQUEST_CASES = [
       return busy(text, subjects.request({ id }), { ...waits, why: WHY.inheritance })
     },
   }),
-  headlineCase({
-    id: 'request-runs',
+  headlineCase('request-runs', {
     claim: true,
     when: ({ request }) => request?.isUnderWay && request,
-    say(
-      { world, context, leader, electable, majority },
-      { id, client, command, name, what, askedMode, entry, asking },
-    ) {
+    say({ world, context, leader, electable, majority }, request) {
+      const { client, command, name, what, askedMode, entry, asking } = request
       const blocked = entry === undefined && asking !== null && obstacle(world, client, asking)
       const waits = until(blocked ? dueAt(world, client, 'retry') : undefined)
-      const subject = subjects.request({ id })
+      const subject = subjects.request(request)
       const wait = blocked && `${asSentence(blocked)} ${name} waits, and then tries the next server.`
       if (command.type === 'get')
         return busy(`${name} reads ${command.key}. ${wait || READ_STEPS[askedMode]}`, subject, {
           ...waits,
           why: READS[askedMode][1],
         })
-      const deed =
-        command.type === 'delete'
-          ? `deletes ${command.key}`
-          : command.type === 'cas'
-            ? `asks for a ${what}`
-            : `writes ${what}`
+      const write = command.type === 'cas' ? `asks for a ${what}` : `writes ${what}`
+      const deed = command.type === 'delete' ? `deletes ${command.key}` : write
       const mayCrash = context.last?.type === 'invoke' && electable.length > majority
-      const more = {
-        ...waits,
-        why: WHY.commit,
-        suggestions: [mayCrash && leader && crashOf(leader.id, `Crash ${who(leader.id)} now`)],
-      }
+      const suggestions = [mayCrash && leader && crashOf(leader.id, `Crash ${who(leader.id)} now`)]
+      const more = { ...waits, why: WHY.commit, suggestions }
       return busy(`${name} ${deed}. ${wait || 'The leader commits it once a majority confirms.'}`, subject, more)
     },
   }),
-  headlineCase({
-    id: 'request-unconfirmed',
+  headlineCase('request-unconfirmed', {
     when: ({ request }) => request,
     say({ fault, leader, world }, { id, client, name, what, fate, isOpen, mode, logged, entry, answer }) {
       if (isOpen)

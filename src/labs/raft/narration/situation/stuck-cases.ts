@@ -48,8 +48,7 @@ const isNews = ({ context, config, request }: Facts, line: { at: number } | unde
 
 /** Nothing commits, or the same trouble repeats. */
 export const STUCK_CASES = [
-  headlineCase({
-    id: 'too-few-up',
+  headlineCase('too-few-up', {
     claim: 'certain',
     when: (facts) =>
       (hasNoMajority(facts) || hasOnlyOutsider(facts)) && facts.voters.length - facts.stopped.length < facts.majority,
@@ -66,8 +65,7 @@ export const STUCK_CASES = [
       return stuck(text, shortfall(facts), { about, why: WHY.majority, suggestions: repairs(world, intact) })
     },
   }),
-  headlineCase({
-    id: 'no-majority',
+  headlineCase('no-majority', {
     claim: 'certain',
     when: hasNoMajority,
     say(facts) {
@@ -79,8 +77,7 @@ export const STUCK_CASES = [
       return stuck(joinSentences(request?.fate, none, !request && 'Nothing commits.'), shortfall(facts), more)
     },
   }),
-  headlineCase({
-    id: 'deaf-leader',
+  headlineCase('deaf-leader', {
     claim: 'certain',
     when: deafLeader,
     say({ world, request, config }, id) {
@@ -96,8 +93,7 @@ export const STUCK_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'removed-disturbs',
+  headlineCase('removed-disturbs', {
     when(facts) {
       const line = linesOf(facts.lines, 'refusedVote').findLast(({ details, about: [voter = '', candidate] }) => {
         const isOutsider = facts.outsiders.some(({ id }) => id === candidate)
@@ -105,17 +101,13 @@ export const STUCK_CASES = [
       })
       return isNews(facts, line) && line
     },
-    say: ({ election }, { about: [, id = ''], seq }) =>
-      repeats(
-        `${who(id)} has left, but does not know it. Its elections disturb the others.`,
-        electionOf(election.deposals.findLast(({ about }) => about[1] === id) ?? { seq }),
-        {
-          suggestions: [crashOf(id, `Shut ${who(id)} down`)],
-        },
-      ),
+    say({ election }, { about: [, id = ''], seq }) {
+      const text = `${who(id)} has left, but does not know it. Its elections disturb the others.`
+      const subject = electionOf(election.deposals.findLast(({ about }) => about[1] === id) ?? { seq })
+      return repeats(text, subject, { suggestions: [crashOf(id, `Shut ${who(id)} down`)] })
+    },
   }),
-  headlineCase({
-    id: 'elections-repeat',
+  headlineCase('elections-repeat', {
     when: ({ leader, election }) => leader === undefined && election.mostTries >= MANY,
     say({ request, fault, world, config, electable }) {
       const slow = roundTripText(world, config)
@@ -129,8 +121,7 @@ export const STUCK_CASES = [
       )
     },
   }),
-  headlineCase({
-    id: 'leaders-change',
+  headlineCase('leaders-change', {
     when(facts) {
       const deposals = facts.election.deposals.filter(({ at }) => at > (facts.context.request?.answeredAt ?? 0))
       return deposals.length >= MANY && isNews(facts, deposals.at(-1)) && deposals.length

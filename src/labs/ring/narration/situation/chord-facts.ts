@@ -1,4 +1,4 @@
-import { obstacle, casesOver, sample, sidesOf, type SuggestionContext } from '../../../../kit/index.ts'
+import { casesOver, idsOf, obstacle, sample, sidesOf, type SuggestionContext } from '../../../../kit/index.ts'
 import { nameOf, successorOf } from '../../protocol/chord/ids.ts'
 import type { RingConfig } from '../../protocol/config.ts'
 import { hasRightFingers, knowsNeighbours, ownerOf } from '../../view-model/chord/observe.ts'
@@ -50,12 +50,7 @@ function lookupFacts(view: ChordView, { world, last, actedAt }: SuggestionContex
     holder,
     owner: nameOf(ownerOf(view, query.id)),
     /** The owner if no node were down. */
-    usualOwner: nameOf(
-      successorOf(
-        query.id,
-        view.nodes.map(({ id }) => id),
-      ),
-    ),
+    usualOwner: nameOf(successorOf(query.id, idsOf(view.nodes))),
     answer: view.nodes.find(({ id }) => isDone && id === successor)?.name,
     /** The hop that the holder waits for, if it is blocked or its message is gone. */
     silent: until !== null && (blocked !== null || !isInFlight) ? { id: to, obstacle: blocked, until } : null,

@@ -36,8 +36,7 @@ const lookupOf = ({ asker, key }: { asker: string; key: number }) =>
   subjects.headline('lookup', { about: [asker], key: `${key}` })
 
 export const CHORD_CASES = [
-  headlineCase({
-    id: 'chord-found',
+  headlineCase('chord-found', {
     when: ({ lookup }) => lookup?.answer === lookup?.owner && lookup,
     say(_, { asker, key, owner, usualOwner, path }) {
       const hops = plural(path.length - 1, 'hop')
@@ -47,16 +46,14 @@ export const CHORD_CASES = [
       return calm(text, lookupOf({ asker, key }))
     },
   }),
-  headlineCase({
-    id: 'chord-wrong-answer',
+  headlineCase('chord-wrong-answer', {
     when: ({ lookup }) => lookup?.answer && { ...lookup, id: lookup.answer },
     say({ isAutomatic, nodes }, { asker, key, owner, id }) {
       const text = `${asker}’s lookup named ${id} for key ${key}, but it belongs to ${owner}.`
       return warning(text, lookupOf({ asker, key }), { suggestions: [!isAutomatic && stabilizeAll(nodes)] })
     },
   }),
-  headlineCase({
-    id: 'chord-silent-hop',
+  headlineCase('chord-silent-hop', {
     when: ({ lookup }) => lookup?.silent && { ...lookup, ...lookup.silent },
     say: (_, { holder, key, id, obstacle, until }) =>
       waiting(
@@ -65,19 +62,16 @@ export const CHORD_CASES = [
         { waitsUntil: until },
       ),
   }),
-  headlineCase({
-    id: 'chord-looking',
+  headlineCase('chord-looking', {
     when: ({ lookup }) => lookup?.isInFlight && lookup,
     say: (_, { asker, key }) => busy(`${asker} looks for key ${key}. Each hop brings the lookup closer.`),
   }),
-  headlineCase({
-    id: 'chord-no-answer',
+  headlineCase('chord-no-answer', {
     when: ({ lookup }) => lookup,
     say: (_, { asker, key }) =>
       warning(`${asker} has no answer to its lookup of ${key}.`, lookupOf({ asker, key }), { suggestions: [LOOKUP] }),
   }),
-  headlineCase({
-    id: 'chord-cut',
+  headlineCase('chord-cut', {
     when: ({ sides }) => sides,
     say: (_, sides) =>
       stuck(
@@ -85,8 +79,7 @@ export const CHORD_CASES = [
         'A node drops a peer that does not answer. It cannot tell a crash from a cut.',
       ),
   }),
-  headlineCase({
-    id: 'chord-stabilising',
+  headlineCase('chord-stabilising', {
     claim: true,
     when: ({ isResponsive, isAutomatic, outdated, rings }) => isResponsive && isAutomatic && (rings > 1 || outdated[0]),
     say({ outdated, rings }) {
@@ -96,8 +89,7 @@ export const CHORD_CASES = [
       return { ...told, about: outdated, isRoutine: true }
     },
   }),
-  headlineCase({
-    id: 'chord-outdated',
+  headlineCase('chord-outdated', {
     when: ({ outdated, isAutomatic }) => outdated.length > 0 && !isAutomatic,
     say({ outdated, nodes }) {
       const text = `${list(outdated)} ${verb(outdated, 'has', 'have')} outdated pointers. Stabilisation is off.`
@@ -107,8 +99,7 @@ export const CHORD_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'chord-stable',
+  headlineCase('chord-stable', {
     claim: true,
     when: ({ isResponsive }) => isResponsive,
     say: ({ hasFingers }) =>

@@ -1,5 +1,5 @@
 import {
-  listOf,
+  names,
   obstacle,
   resultsOf,
   type RunResult,
@@ -19,11 +19,7 @@ export const databaseResults = (database: DatabaseView, context: SuggestionConte
   commits(database),
 ]
 
-const names = (ids: readonly string[]): string =>
-  listOf(
-    [...new Set(ids)].map((id) => who(id)),
-    { max: 3 },
-  )
+const few = (ids: readonly string[]): string => names([...new Set(ids)], { max: 3 })
 
 function anomaly({ graph, level }: DatabaseView): RunResult {
   const result = resultsOf({ id: 'anomaly', topic: 'whether there is an anomaly', weight: 40 })
@@ -49,7 +45,7 @@ function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext)
     })
   const cycle = sessions.filter(({ isDeadlocked }) => isDeadlocked).map(({ id }) => id)
   if (cycle.length > 0)
-    return result.stuck('deadlock', `${names(cycle)} are in a deadlock`, {
+    return result.stuck('deadlock', `${few(cycle)} are in a deadlock`, {
       subject: subjects.headline('waits', { about: cycle }),
     })
   const isIdle = (id: string) => sessions.some((one) => one.id === id && !one.busy)
@@ -57,7 +53,7 @@ function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext)
   if (waiter)
     return result.stuck(
       'lock',
-      `${who(waiter.id)} waits for a lock held by ${names(waiter.waitsFor.map((one) => sessionOf(one)))}`,
+      `${who(waiter.id)} waits for a lock held by ${few(waiter.waitsFor.map((one) => sessionOf(one)))}`,
       { subject: subjects.headline('waits', { about: [waiter.id] }) },
     )
   const absent = sessions.map(({ id }) => obstacle(world, id, 'db')).find((cause) => cause !== null)
@@ -71,7 +67,7 @@ function aborts({ sessions, status }: DatabaseView): RunResult {
   const ids = sessions.filter(({ over, isLost }) => over || isLost).map(({ id }) => id)
   if (ids.length === 0)
     return result.fine('none', `no session ${status === 'down' ? 'knows of an abort' : 'has to start again'}`)
-  const says = `${names(ids)} must start again after an abort`
+  const says = `${few(ids)} must start again after an abort`
   return result.allowed('aborted', says, { which: ids.join(), weight: 55, subject: subjects.process(ids[0]) })
 }
 
@@ -79,6 +75,6 @@ function commits({ ring }: DatabaseView): RunResult {
   const ids = [
     ...new Set(ring.nodes.filter(({ state }) => state === 'committed').map(({ session }) => session)),
   ].toSorted()
-  const says = `${names(ids)} ${ids.length > 1 ? 'have' : 'has'} committed`
+  const says = `${few(ids)} ${ids.length > 1 ? 'have' : 'has'} committed`
   return { id: 'commits', topic: 'who commits', state: ids.join(), weight: 35, says, subject: null }
 }

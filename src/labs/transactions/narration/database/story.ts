@@ -26,16 +26,9 @@ import { ABORTS, isRoutine, operationText, outcomeText, preventedText, shownText
 
 /** The sentences of the database. Crashes and cuts are described in the same way for all labs. */
 export function story(event: Event<Database>, world: World<Database>): Sentence | null {
-  switch (event.type) {
-    case 'invoked':
-      return say(`${who(event.process)}: ${operationText(event.what)}`, [event.process])
-    case 'completed':
-      return tellOutcome(event.process, event.outcome, world)
-    case 'noted':
-      return tellNote(event.note, world)
-    default:
-      return null
-  }
+  if (event.type === 'invoked') return say(`${who(event.process)}: ${operationText(event.what)}`, [event.process])
+  if (event.type === 'completed') return tellOutcome(event.process, event.outcome, world)
+  return event.type === 'noted' ? tellNote(event.note, world) : null
 }
 
 function tellNote(note: DatabaseNote, world: World<Database>): Sentence | null {
@@ -74,22 +67,15 @@ function tellAnomaly(events: readonly TransactionEvent[], world: World<Database>
 }
 
 /** Why a transaction was aborted, and because of which other one. */
-export function abortText(by: TransactionId, why: Abort, because: TransactionId | null): string {
-  switch (why) {
-    case 'deadlock':
-      return `${who(by)} is aborted: deadlock. It would wait for a transaction that waits for it`
-    case 'changed':
-      return `${who(by)} is aborted: ${who(because ?? 'another')} changed the row after ${who(by)} took its snapshot`
-    case 'dangerous':
-      return `${who(by)} is aborted: its conflict with ${who(because ?? 'another')} could break serializability`
-    case 'error':
-      return `${who(by)} is aborted: its statement failed`
-    case 'lost':
-      return `${who(by)} was rolled back by a crash or a broken connection`
-    case 'over':
-      return `${who(by)} was aborted before`
-  }
-}
+export const abortText = (by: TransactionId, why: Abort, because: TransactionId | null): string =>
+  ({
+    deadlock: `${who(by)} is aborted: deadlock. It would wait for a transaction that waits for it`,
+    changed: `${who(by)} is aborted: ${who(because ?? 'another')} changed the row after ${who(by)} took its snapshot`,
+    dangerous: `${who(by)} is aborted: its conflict with ${who(because ?? 'another')} could break serializability`,
+    error: `${who(by)} is aborted: its statement failed`,
+    lost: `${who(by)} was rolled back by a crash or a broken connection`,
+    over: `${who(by)} was aborted before`,
+  })[why]
 
 function tellOutcome(session: ProcessId, outcome: DatabaseOutcome, world: World<Database>): Sentence | null {
   const { text, verdict } = outcomeText(outcome)

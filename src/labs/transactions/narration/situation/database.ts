@@ -7,6 +7,7 @@ import {
   type Headline,
   headlines,
   listOf,
+  LONGEST_HEADLINE,
   obstacle,
   type Phase,
   phase,
@@ -50,8 +51,6 @@ export function inDatabase(database: DatabaseView, context: SuggestionContext): 
     ],
   }
 }
-
-const LONGEST_HEADLINE = 110
 
 /** Adds a commit that a crash or a broken connection has left without an answer. */
 function withOpenCommit({ text, why }: Headline, { sessions, lines, status }: DatabaseView): Partial<Headline> {
@@ -217,14 +216,11 @@ function anomaly({ name, excludedFrom }: AnomalyView, database: DatabaseView, co
   const isBroken = excludedFrom !== null && LEVELS.indexOf(excludedFrom) <= LEVELS.indexOf(database.level)
   const system = database.method === 'versions' ? 'PostgreSQL' : 'SQL Server'
   const cure = excludedFrom === null ? '' : ` In ${system}, the weakest level that prevents it is ${excludedFrom}.`
-  return {
-    state: isBroken ? 'broken' : 'calm',
-    tone: isBroken ? 'bad' : 'allowed',
-    text: `${capitalize(name)}: ${(isAsPlanned ? example.outcome : undefined) ?? meaningOf(name)}.`,
-    subject: subjects.headline('anomaly'),
+  const text = `${capitalize(name)}: ${(isAsPlanned ? example.outcome : undefined) ?? meaningOf(name)}.`
+  return (isBroken ? headlines.broken : headlines.warning)(text, subjects.headline('anomaly'), {
     why: `Running the transactions one after the other never gives this result.${cure}`,
     tells: context.answers.findLast(({ verdict, at }) => verdict === 'wrong' && at <= context.at),
-  }
+  })
 }
 
 /** What a doctor has just counted or done. */

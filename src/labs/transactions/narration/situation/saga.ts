@@ -1,7 +1,7 @@
 import { type Headline, headlines, listOf, obstacle, type ProcessId, timerOf, who } from '../../../../kit/index.ts'
 import { SERVICE_OF, silenceOf } from '../../protocol/shop/steps.ts'
 import type { TicketView } from '../../view-model/shop/view-types.ts'
-import { atService, busy, claim, isTalking, type Now, stuck, waiting } from './waits.ts'
+import { atService, claim, isTalking, type Now, stuck } from './waits.ts'
 
 /** Where a saga stands, or null if it has ended. */
 export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
@@ -16,7 +16,8 @@ export function sagaOrder(now: Now, ticket: TicketView): Headline | null {
   const tries = `The desk gives up after try ${now.config.tries}; this is try ${Math.max(0, desk.silent) + 1}.`
   const subject = claim('waits', order, 'desk', id)
   const told =
-    id !== 'shelf' && waiting(now, ['desk', `again ${order}`], `${name}’s order waits: ${fault}. ${tries}`, subject)
+    id !== 'shelf' &&
+    headlines.waitingFor(now, ['desk', `again ${order}`], `${name}’s order waits: ${fault}. ${tries}`, subject)
   return told || stuck(now, `${paid} waits: ${fault}.`, subject, ['desk', id])
 }
 
@@ -24,7 +25,7 @@ export const isOwed = ({ cells }: TicketView): boolean =>
   cells.some(({ service, first, second }) => service === 'till' && first === 'done' && second !== 'undone')
 
 export const compensating = (ticket: TicketView): Headline =>
-  busy(
+  headlines.busy(
     `${who(ticket.customer)}’s order failed (${failureOf(ticket)}), so desk undoes its steps, last first.`,
     claim('undone', ticket.order),
   )
@@ -57,12 +58,11 @@ function withoutCup(now: Now, { order, customer, cells }: TicketView): Headline 
   if (isKept && fault !== null)
     return stuck(now, `${name}’s cup cannot reach bar: ${fault}.`, claim('waits', order, 'stock', 'bar'), ['stock'])
   if (isTalking(now, 'stock', 'bar')) return null
-  return (
-    (isKept &&
-      waiting(now, ['stock', 'relay'], `${name}’s cup did not reach bar. The stock will send it again.`, why)) ||
-    headlines.stuck(`${name}’s beans are taken, but bar will never hear of the cup.`, claim('lost cup', order), {
-      isHopeless: true,
-      why: 'The stock’s message to the bar is gone, and nothing will send it again. The bar keeps telling the desk that it is not done.',
-    })
-  )
+  const text = `${name}’s cup did not reach bar. The stock will send it again.`
+  const resending = isKept && headlines.waitingFor(now, ['stock', 'relay'], text, why)
+  if (resending) return resending
+  return headlines.stuck(`${name}’s beans are taken, but bar will never hear of the cup.`, claim('lost cup', order), {
+    isHopeless: true,
+    why: 'The stock’s message to the bar is gone, and nothing will send it again. The bar keeps telling the desk that it is not done.',
+  })
 }

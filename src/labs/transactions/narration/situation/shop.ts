@@ -23,7 +23,7 @@ import type { CustomerView, ShopView, TicketView } from '../../view-model/shop/v
 import { orderPhases } from './order-phases.ts'
 import { compensating, failureOf, sagaOrder } from './saga.ts'
 import { aborting, twoPhaseOrder } from './two-phase.ts'
-import { claim, isTalking, type Now, stuck, underWay, waiting } from './waits.ts'
+import { claim, isTalking, type Now, stuck, underWay } from './waits.ts'
 
 const RANKS = ['broken', 'stuck', 'waiting', 'busy', 'calm']
 
@@ -91,20 +91,17 @@ function ofCustomer(now: Now, { id, order, status, place }: CustomerView): Headl
     return underWay(now, id)
   }
   const isPaused = shop.services.some((one) => one.id === 'desk' && one.status !== 'up' && one.status !== 'down')
-  if (isPaused)
-    return stuck(now, `${name}’s order waits: ${obstacle(world, id, 'desk')}.`, claim('waits', order, id, 'desk'), [
-      'desk',
-    ])
-  if (isTalking(now, id, 'desk') && obstacle(world, id, 'desk') === null) {
+  const fault = obstacle(world, id, 'desk')
+  if (isPaused) return stuck(now, `${name}’s order waits: ${fault}.`, claim('waits', order, id, 'desk'), ['desk'])
+  if (isTalking(now, id, 'desk') && fault === null) {
     if (ticket !== undefined) return (shop.commit === 'saga' ? compensating : aborting)(ticket)
     return { ...underWay(now, id), phases: phasesInOrder([phase('order', 'the order goes to the desk')]) }
   }
-  const fault = obstacle(world, id, 'desk')
   const isAborted = ticket?.hasCommit === false
   const untold = isAborted ? `${name}’s order is aborted, but ${name} is not told` : `${name} gets no answer`
   if (fault !== null) return stuck(now, `${untold}: ${fault}.`, claim('waits', order, id, 'desk'), ['desk'])
   const text = `${untold}: ${ticket?.why == null ? `desk ${isAborted ? 'logged no commit, and has forgotten' : 'has no record of'} the order` : 'the answer was lost'}.`
-  const told = waiting(now, [id, 'patience'], text, claim('unanswered', order))
+  const told = headlines.waitingFor(now, [id, 'patience'], text, claim('unanswered', order))
   return told && { ...told, suggestions: [{ label: `Let ${name} leave`, ...acts(id, { type: 'leave' }) }] }
 }
 

@@ -1,17 +1,6 @@
-import { type Headline, listOf, obstacle, type ProcessId, who } from '../../../../kit/index.ts'
+import { type Headline, headlines, listOf, obstacle, type ProcessId, type Reason, who } from '../../../../kit/index.ts'
 import type { CellView, TicketView } from '../../view-model/shop/view-types.ts'
-import {
-  atService,
-  busy,
-  claim,
-  isArriving,
-  isTalking,
-  type Now,
-  type Reason,
-  stuck,
-  underWay,
-  waiting,
-} from './waits.ts'
+import { atService, claim, isArriving, isTalking, type Now, stuck, underWay } from './waits.ts'
 
 const where = ({ cells }: TicketView, test: (cell: CellView) => boolean): ProcessId[] =>
   cells.filter(test).map(({ service }) => service)
@@ -46,17 +35,13 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
     const told = ticket.hasCommit ? underWay(now, customer) : aborting(ticket)
     if (prepared.some((id) => isTalking(now, 'desk', id))) return told
     const text = `${named(prepared)} voted yes to ${name}’s order, and will ask desk for the decision.`
-    return waiting(now, [asker, `doubt ${order}`], text, claim('blocked', order, asker)) ?? told
+    return headlines.waitingFor(now, [asker, `doubt ${order}`], text, claim('blocked', order, asker)) ?? told
   }
   if (saving.length > 0) return ticket.why === null ? underWay(now, customer) : aborting(ticket)
   if (where(ticket, ({ first }) => first === 'ready').some((id) => isArriving(now, 'Prepare', 'desk', id)))
     return underWay(now, customer)
-  if (
-    ticket.why !== null &&
-    ticket.state === 'open' &&
-    ticket.cells.some(({ service }) => isTalking(now, 'desk', service))
-  )
-    return aborting(ticket)
+  const isTold = ticket.cells.some(({ service }) => isTalking(now, 'desk', service))
+  if (ticket.why !== null && ticket.state === 'open' && isTold) return aborting(ticket)
   const stopped = obstacle(now.world, 'desk', 'desk') ?? 'desk has dropped it'
   const text =
     ticket.why !== null
@@ -65,24 +50,22 @@ export function twoPhaseOrder(now: Now, ticket: TicketView): Headline | null {
   const why =
     'A service that has not voted has promised nothing. Without a request to vote, it drops its work and frees its lock.'
   if (desk?.course === 'committed') return null
-  return where(ticket, () => true).flatMap((id) => waiting(now, [id, `idle ${order}`], text, why) ?? [])[0] ?? null
+  return (
+    where(ticket, () => true).flatMap((id) => headlines.waitingFor(now, [id, `idle ${order}`], text, why) ?? [])[0] ??
+    null
+  )
 }
 
 export const aborting = ({ order, customer }: TicketView): Headline =>
-  busy(`desk aborts ${who(customer)}’s order.`, claim('decided', order))
+  headlines.busy(`desk aborts ${who(customer)}’s order.`, claim('decided', order))
 
 function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
   const name = who(ticket.customer)
   const fault = obstacle(now.world, 'desk', id)
   const gone = timedOut(ticket)
   const doomed = gone.length > 0 ? `${name}’s order cannot commit: ${named(gone)} timed out` : null
-  if (fault !== null)
-    return stuck(
-      now,
-      `${doomed ? `${doomed}, and` : `${name}’s order waits:`} ${fault}.`,
-      claim('waits', ticket.order, 'desk', id),
-      [id],
-    )
+  const lead = doomed ? `${doomed}, and` : `${name}’s order waits:`
+  if (fault !== null) return stuck(now, `${lead} ${fault}.`, claim('waits', ticket.order, 'desk', id), [id])
   if (doomed)
     return {
       ...atService(now, ticket, id),
@@ -91,7 +74,7 @@ function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
     }
   const holder = now.shop.services.find((one) => one.id === id)?.lockedFor
   if (holder && where(ticket, ({ first }) => first === 'waits').includes(id))
-    return busy(
+    return headlines.busy(
       `${name}’s order waits for the lock of ${id}, which ${who(holder)} holds.`,
       claim('queued', ticket.order),
     )
@@ -101,7 +84,7 @@ function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
 function voting(now: Now, { order, customer, cells }: TicketView, silent: readonly ProcessId[]): Headline {
   const refuser = cells.find(({ second }) => second === 'undone')?.service
   const told = refuser
-    ? busy(`${who(customer)}’s order cannot commit: ${refuser} has aborted.`, claim('decided', order))
+    ? headlines.busy(`${who(customer)}’s order cannot commit: ${refuser} has aborted.`, claim('decided', order))
     : underWay(now, customer)
   const missing = silent.filter((id) => !isArriving(now, 'Vote', id, 'desk'))
   const faults = missing.map(
@@ -111,7 +94,7 @@ function voting(now: Now, { order, customer, cells }: TicketView, silent: readon
   const awaited = missing[faults.indexOf(fault ?? null)] ?? ''
   const text = `A vote for ${who(customer)}’s order is missing: ${fault}. The desk will abort.`
   const subject = claim('waits', order, 'desk', awaited)
-  return (fault !== undefined && waiting(now, ['desk', `votes ${order}`], text, subject)) || told
+  return (fault !== undefined && headlines.waitingFor(now, ['desk', `votes ${order}`], text, subject)) || told
 }
 
 /** Prepared participants that cannot hear the desk. */
@@ -123,35 +106,26 @@ function inDoubt(now: Now, ticket: TicketView, parted: readonly ProcessId[], isD
   const others = where(ticket, ({ second, isSaving }) => second !== 'due' && !isSaving)
   const helperOf = (id: ProcessId) => others.find((other) => obstacle(world, id, other) === null)
   const asker = parted.find((id) => helperOf(id) !== undefined)
-  const doubt = (id: ProcessId, text: string, reason: Reason) =>
-    waiting(now, [id, `doubt ${ticket.order}`], text, reason)
+
   const ending = isDeskUp ? (ticket.hasCommit ? 'committed' : 'aborted') : null
-  const blocked = stuck(
-    now,
+  const text =
     ending === null
       ? `${name}’s order is blocked: ${named(parted)} voted yes, and ${fault}.${config.askOthers && others.length === 0 ? ' None knows the decision.' : ''}`
-      : `${name}’s order is ${ending}, but ${first} has not heard that: ${fault}.`,
-    claim('blocked', ticket.order, first),
-    ['desk', first],
-  )
+      : `${name}’s order is ${ending}, but ${first} has not heard that: ${fault}.`
+  const blocked = stuck(now, text, claim('blocked', ticket.order, first), ['desk', first])
+  const doubt = (id: ProcessId, plan: string, reason: Reason) => {
+    const hears = `${id} hears no decision on ${name}’s order, and will ${plan}.`
+    return headlines.waitingFor(now, [id, `doubt ${ticket.order}`], hears, reason) ?? blocked
+  }
   if (config.askOthers && asker !== undefined) {
     const why =
       'A service that knows the decision passes it on. One that has not voted aborts, which settles the order too.'
-    return (
-      doubt(asker, `${asker} hears no decision on ${name}’s order, and will ask ${helperOf(asker)}.`, why) ?? blocked
-    )
+    return doubt(asker, `ask ${helperOf(asker)}`, why)
   }
   const hasty = config.mistakes.giveUpWaiting
     ? first
     : parted.find((id) => id === 'till' && config.mistakes.secondCoordinator)
-  if (hasty !== undefined)
-    return (
-      doubt(
-        hasty,
-        `${hasty} hears no decision on ${name}’s order, and will abort alone.`,
-        claim('blocked', ticket.order, hasty),
-      ) ?? blocked
-    )
+  if (hasty !== undefined) return doubt(hasty, 'abort alone', claim('blocked', ticket.order, hasty))
   const ask = asker !== undefined && { control: 'ask-others', label: 'Let them ask each other' }
   return { ...blocked, suggestions: [...(blocked.suggestions ?? []), ask] }
 }

@@ -3,6 +3,7 @@ import {
   headlines,
   obstacle,
   type ProcessId,
+  type Reason,
   repairs,
   type Subject,
   subjects,
@@ -28,16 +29,9 @@ export type ClaimId =
 export const claim = (id: ClaimId, order: string, ...about: ProcessId[]): Subject =>
   subjects.headline(id, { key: order, about })
 
-export const busy = (text: string, subject: Subject | null = null): Headline => headlines.busy(text, subject)
-
-/** The answer to *Why?*: a subject that is drawn, or words. */
-export type Reason = Subject | string
-
-const answerOf = (reason: Reason) => (typeof reason === 'string' ? { subject: null, why: reason } : { subject: reason })
-
 /** The one headline of an undisturbed order. Its phases tell the rest. */
 export const underWay = ({ shop }: Now, customer: ProcessId): Headline =>
-  busy(
+  headlines.busy(
     `${who(customer)} orders a drink. ${shop.commit === 'saga' ? 'Each step commits on its own' : 'All four databases must commit, or none'}.`,
   )
 
@@ -48,24 +42,8 @@ export const isArriving = ({ world }: Now, type: string, from: ProcessId, to: Pr
   world.flights.some((one) => one.type === type && one.from === from && one.to === to)
 
 /** Nothing goes on until these processes can talk. */
-export const stuck = ({ world }: Now, text: string, reason: Reason, ids: readonly ProcessId[]): Headline => ({
-  state: 'stuck',
-  text,
-  ...answerOf(reason),
-  about: ids,
-  suggestions: repairs(world, ids),
-})
-
-/** Null unless the timer is running. */
-export function waiting(
-  { world }: Now,
-  [id, timer]: [ProcessId, string],
-  text: string,
-  reason: Reason,
-): Headline | null {
-  const waitsUntil = timerOf(world, id, timer)?.dueAt
-  return waitsUntil === undefined ? null : { state: 'waiting', text, ...answerOf(reason), waitsUntil, about: [id] }
-}
+export const stuck = ({ world }: Now, text: string, reason: Reason, ids: readonly ProcessId[]): Headline =>
+  headlines.stuck(text, reason, { about: ids, suggestions: repairs(world, ids) })
 
 /** Whether a message is under way between the two, or one of them waits for its disk before it sends. */
 export const isTalking = ({ world }: Now, ...ids: [ProcessId, ProcessId]): boolean =>
@@ -97,7 +75,7 @@ export function atService(
       : (obstacle(world, 'bar', first) ?? `${who(first)} has not answered`)
     const rule = `A cup that is not made in time goes to the next free barista. After ${config.remakes + 1} failed tries, the order fails.`
     const why = obstacle(world, 'bar', first) === null ? rule : claim('waits', order, 'bar', first)
-    const told = waiting(now, ['bar', `hand ${first}`], `${name}’s cup waits: ${fault}.`, why)
+    const told = headlines.waitingFor(now, ['bar', `hand ${first}`], `${name}’s cup waits: ${fault}.`, why)
     if (told !== null) return told
   }
   const timers = world.processes.find((one) => one.id === id)?.timers ?? []
@@ -106,5 +84,5 @@ export function atService(
   const text = `${name}’s order waits: a message between desk and ${id} was lost.`
   const why =
     'The desk cannot tell a lost request from a lost answer. After a timeout it repeats the request, which does no harm, unless it has run out of tries.'
-  return waiting(now, ['desk', `again ${order}`], text, why) ?? doing
+  return headlines.waitingFor(now, ['desk', `again ${order}`], text, why) ?? doing
 }

@@ -4,6 +4,7 @@ import {
   formatDuration,
   type Headline,
   headlines,
+  idsOf,
   listOf,
   obstacle,
   type ProcessId,
@@ -13,6 +14,7 @@ import {
   type SuggestionContext,
   timerOf,
   who,
+  whoAll,
 } from '../../../../kit/index.ts'
 import type { ZooConfig } from '../../protocol/config.ts'
 import { draftOf } from '../../view-model/controls.ts'
@@ -20,11 +22,7 @@ import type { ClientView, ServerView, ZooView } from '../../view-model/view-type
 import { FACT } from '../facts.ts'
 import { stalled } from './stalled.ts'
 
-export const names = (servers: readonly { id: ProcessId }[]): string =>
-  listOf(
-    servers.map(({ id }) => who(id)),
-    { max: 3 },
-  )
+export const names = (servers: readonly { id: ProcessId }[]): string => listOf(whoAll(idsOf(servers)), { max: 3 })
 
 export const isQuorate = ({ servers, quorum }: ZooView, { reaches }: ServerView): boolean =>
   servers.filter(({ id, votes }) => votes && reaches.includes(id)).length >= quorum
@@ -32,6 +30,9 @@ export const isQuorate = ({ servers, quorum }: ZooView, { reaches }: ServerView)
 /** Whether this server serves under that leader, and can talk to it. */
 export const isWith = (server: ServerView, leader: ServerView): boolean =>
   server.phase === 'broadcast' && server.leader === leader.id && server.reaches.includes(leader.id)
+
+/** The servers that serve under this leader, itself included. */
+export const campOf = ({ servers }: ZooView, leader: ServerView) => servers.filter((one) => isWith(one, leader))
 
 /** The leader that can commit a write now. */
 export const workingLeader = ({ servers, quorum }: ZooView): ServerView | undefined =>
@@ -61,11 +62,8 @@ export function waysOut({ world }: SuggestionContext, first: readonly ProcessId[
   )
   const commands = [...links.values()].map((link) => ({ type: 'link', link, settings: { hold: false } }) as const)
   const urgent = world.processes.filter(({ id, status }) => status !== 'up' && first.includes(id)).length
-  return repairs(world, first).toSpliced(
-    urgent,
-    0,
-    ...(commands.length > 0 ? [{ label: 'End the delay', commands }] : []),
-  )
+  const ways = repairs(world, first)
+  return commands.length > 0 ? ways.toSpliced(urgent, 0, { label: 'End the delay', commands }) : ways
 }
 
 /** What keeps a client from the leader, as a clause. */
@@ -86,19 +84,11 @@ export function troubleOf({ servers }: ZooView, context: SuggestionContext, clie
 }
 
 /** A write by an idle client that is connected to one of these servers. */
-export function writeAt(
-  view: ZooView,
-  context: SuggestionContext,
-  servers: readonly ServerView[],
-  label: string,
-): Suggestion | false {
+export function writeAt(view: ZooView, context: SuggestionContext, servers: readonly ServerView[], label: string) {
   const { write, spent, problem } = draftOf(view, context)
   const client = clientAt(view, servers)
-  return (
-    view.topic !== 'locks' &&
-    problem === null &&
-    client !== undefined && { label, ...asks(client.id, write), inputs: spent }
-  )
+  if (view.topic === 'locks' || problem !== null || client === undefined) return false
+  return { label, ...asks(client.id, write), inputs: spent }
 }
 
 export const clientAt = ({ clients }: ZooView, servers: readonly ServerView[]): ClientView | undefined =>

@@ -11,7 +11,5 @@ export const situate: Situate<ZooView> = (view, context) => {
   const now = leader
     ? (openRequest(view, context, leader) ?? ofTopic(view, context, leader))
     : leaderless(view, context)
-  // A process that has just been resumed has overdue timers.
-  const waitsUntil = now.waitsUntil && Math.max(context.at, now.waitsUntil)
-  return { ...now, waitsUntil, phases: stepsOf(view, context, now) }
+  return { ...now, phases: stepsOf(view, context, now) }
 }

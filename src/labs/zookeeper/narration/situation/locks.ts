@@ -6,6 +6,7 @@ import {
   formatDuration,
   type Headline,
   headlines,
+  idsOf,
   obstacle,
   plural,
   subjects,
@@ -100,7 +101,7 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
   const prize = prizeOf(view)
   const holders = clients.filter(({ activity }) => activity === 'holding')
   const holder = holders.find(({ id }) => id === live[0]?.owner)
-  if (holder === undefined) return vacant(view, context, leader, live[0], prize)
+  if (holder === undefined) return vacant(view, context, leader, live[0])
   const name = who(holder.id)
   const blocked = view.store && obstacle(context.world, holder.id, 'store')
   if (blocked)
@@ -116,13 +117,7 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
     })
   const late = context.events.findLast(({ fact, at }) => fact === FACT.stored && at >= context.actedAt)
   if (late !== undefined)
-    return {
-      state: late.tone === 'bad' ? 'broken' : 'calm',
-      tone: late.tone === 'bad' ? 'bad' : 'good',
-      text: `${late.text}.`,
-      subject: subjects.event(late),
-      why: FENCING,
-    }
+    return headlines[late.tone === 'bad' ? 'broken' : 'good'](`${late.text}.`, subjects.event(late), { why: FENCING })
   const waiters = clients.filter(
     ({ activity, status, session }) => activity === 'waiting' && status === 'up' && session !== 'expired',
   )
@@ -135,13 +130,8 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
   )
 }
 
-function vacant(
-  view: ZooView,
-  context: SuggestionContext,
-  leader: ServerView,
-  head: Ticket | undefined,
-  prize: string,
-): Headline {
+function vacant(view: ZooView, context: SuggestionContext, leader: ServerView, head: Ticket | undefined): Headline {
+  const prize = prizeOf(view)
   const next = view.clients.find(({ id }) => id === head?.owner)
   if (next?.activity === 'waiting' && next.number !== head?.number)
     return headlines.stuck(
@@ -160,10 +150,7 @@ function vacant(
     `Nobody has ${prize}: no worker is running and connected.`,
     troubles.map((one) => `${one?.clause}.`).join(' '),
     {
-      suggestions: waysOut(
-        context,
-        willing.map(({ id }) => id),
-      ),
+      suggestions: waysOut(context, idsOf(willing)),
     },
   )
 }

@@ -24,14 +24,15 @@ import { operationText, resultText, shorten } from '../words.ts'
 import {
   askedBy,
   barrier,
+  campOf,
   clientAt,
-  writeAt,
   isWith,
   names,
   silenceRule,
   triedServer,
   troubleOf,
   waysOut,
+  writeAt,
 } from './ensemble.ts'
 import { isWrite, loggersOf } from './stalled.ts'
 
@@ -52,14 +53,7 @@ export function openRequest(view: ZooView, context: Context, leader: ServerView)
   }
   const isNew = leader.log.every(({ zxid, isSession }) => isSession || epochOf(zxid) < leader.epoch)
   const text = `${isNew ? `${leader.id} leads epoch ${leader.epoch}. ` : ''}${asked} waits: ${trouble.clause}.`
-  const write =
-    isNew &&
-    writeAt(
-      view,
-      context,
-      view.servers.filter((one) => isWith(one, leader)),
-      'Write at the new leader',
-    )
+  const write = isNew && writeAt(view, context, campOf(view, leader), 'Write at the new leader')
   const timer = timerOf(context.world, client.id, 'serverSilent') ?? timerOf(context.world, client.id, 'reconnect')
   const why = `A client talks to one server, which passes writes and syncs on to the leader. ${who(client.id)} leaves a silent server after two thirds of the session timeout, and then cannot know what became of the request.`
   return timer === undefined
@@ -199,12 +193,7 @@ function nextSteps(view: ZooView, context: Context, leader: ServerView, out: rea
   const isDelayed = last?.type === 'link' && last.settings?.hold === true
   const behind = out.filter(({ zxid }) => zxid < leader.zxid)
   const reader = problem === null ? clientAt(view, behind)?.id : undefined
-  const writes = writeAt(
-    view,
-    context,
-    view.servers.filter((one) => isWith(one, leader)),
-    'Write a new value',
-  )
+  const writes = writeAt(view, context, campOf(view, leader), 'Write a new value')
   const cut = view.servers.length > 1 && cutOff([leader.id], world, 'Cut the leader off')
   if (broken.length > 0 && view.electsById) return [{ control: 'election=log', label: 'Replay with the newest log' }]
   if (reader !== undefined && view.clients.some(({ id, last: own }) => id === reader && own?.old))

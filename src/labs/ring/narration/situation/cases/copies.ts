@@ -40,8 +40,7 @@ const OWN_REPAIR =
   'A repair compares a server’s Merkle trees with those of the other owners of its keys, and they exchange what differs. All of them must answer.'
 
 export const COPY_CASES = [
-  headlineCase({
-    id: 'operator-repair',
+  headlineCase('operator-repair', {
     when({ repairer, view, context: { events, actedAt } }) {
       const end = linesOf(events, 'repairDone', 'repairFailed').find(
         ({ at, about }) => at >= actedAt && about[0] === repairer,
@@ -56,15 +55,13 @@ export const COPY_CASES = [
         : warning(`${name}’s repair has failed: ${who(end.about[1])} did not answer.`, OWN_REPAIR)
     },
   }),
-  headlineCase({
-    id: 'copying',
+  headlineCase('copying', {
     when: ({ view, context }) =>
       view.servers.some(({ id, copiesTo }) => copiesTo.some((to) => !obstacle(context.world, id, to))),
     say: ({ view: { n } }) =>
       busy(`Each key now needs ${plural(n, 'copy', 'copies')}, so the servers send their keys to the new owners.`),
   }),
-  headlineCase({
-    id: 'conflict',
+  headlineCase('conflict', {
     claim: true,
     when({ copies, view }) {
       if (!copies?.isComparing || !view.lastWrite) return false
@@ -80,8 +77,7 @@ export const COPY_CASES = [
       return busy(text, copiesOfKey(key), { about: rivals, isRoutine: true })
     },
   }),
-  headlineCase({
-    id: 'repairing',
+  headlineCase('repairing', {
     claim: true,
     when: ({ copies }) => copies && (copies.hints[0] || (copies.differing[0] && copies.isComparing)) && copies,
     say({ view, last, context }, { key, differing, hints, repaired }) {
@@ -100,8 +96,7 @@ export const COPY_CASES = [
       return busy(text, copiesOfKey(key), { suggestions: [readNow(context, key)], about, isRoutine: true })
     },
   }),
-  headlineCase({
-    id: 'copies-differ',
+  headlineCase('copies-differ', {
     when: ({ copies }) => copies?.differing[0] && copies,
     say({ config, context }, { key, differing }) {
       const differ = `The copies of ${clip(key.key)} differ`
@@ -113,8 +108,7 @@ export const COPY_CASES = [
       return stuck(`${text}. Anti-entropy is off.`, copiesOfKey(key), { suggestions: [turnOn, readNow(context, key)] })
     },
   }),
-  headlineCase({
-    id: 'copies-agree',
+  headlineCase('copies-agree', {
     when({ isRepair, faults, copies }) {
       const key = isRepair && faults.length === 0 && copies?.key
       if (!key || key.owners.length < 2 || new Set(key.owners.map((id) => valueAt(key, id))).size > 1) return false
@@ -128,8 +122,7 @@ export const COPY_CASES = [
       return good(`All ${key.owners.length} copies agree: ${state}.${remark}`, copiesOfKey(key))
     },
   }),
-  headlineCase({
-    id: 'siblings-met',
+  headlineCase('siblings-met', {
     when({ isRepair, faults, copies }) {
       const key = isRepair && faults.length === 0 && copies?.key
       const copy = key && key.agreed && key.owners.length > 1 && copyOf(key, key.owners[0] ?? '')
@@ -141,8 +134,7 @@ export const COPY_CASES = [
         copiesOfKey(key),
       ),
   }),
-  headlineCase({
-    id: 'only-copies-back',
+  headlineCase('only-copies-back', {
     claim: true,
     when({ view, last, copies, shards, faults, isRepair, isRetimed }) {
       if (!isRepair || faults[0] || !copies || shards || isRetimed) return false

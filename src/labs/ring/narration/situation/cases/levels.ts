@@ -9,8 +9,7 @@ import { faultText } from './outages.ts'
 import { only, whose } from './requests.ts'
 import { hasSet, isAtRest, isCopied } from './settings.ts'
 
-export const UNAVAILABLE = headlineCase({
-  id: 'unavailable',
+export const UNAVAILABLE = headlineCase('unavailable', {
   when: ({ failure }) =>
     failure?.outcome?.type === 'failed' &&
     failure.outcome.unavailable && { ...failure, ...failure.outcome.unavailable },
@@ -25,16 +24,15 @@ export const UNAVAILABLE = headlineCase({
     )
     const owners = within(request, key?.owners ?? [], (id) => siteOf(world, id))
     const away = owners.filter((id) => obstacle(world, server, id) ?? obstacle(world, id, server))
-    if (away[0] && owners.length - away.length < need)
-      return stuck(text, subject, {
-        suggestions: [weakerLevel(context, server, key, what.type === 'get' ? 'r' : 'w'), ...repairs(world, away)],
-      })
+    if (away[0] && owners.length - away.length < need) {
+      const weaker = weakerLevel(context, server, key, what.type === 'get' ? 'r' : 'w')
+      return stuck(text, subject, { suggestions: [weaker, ...repairs(world, away)] })
+    }
     return warning(text, subject, { suggestions: [what.type !== 'find' && letAsk(context, client, what, 'Ask again')] })
   },
 })
 
-export const SITES_IN_REACH = headlineCase({
-  id: 'sites-in-reach',
+export const SITES_IN_REACH = headlineCase('sites-in-reach', {
   claim: true,
   when: ({ outage, view, isRetimed }) => view.sites && !isRetimed && outage,
   say(facts, outage) {
@@ -62,19 +60,15 @@ export const SITES_IN_REACH = headlineCase({
         `${subject} enough owners to ${deed}.`,
       ]),
     )
-    const requests = requestsAcross(
-      context,
-      key,
-      able.flatMap((site) => view.sites?.[site]?.servers ?? []),
-    )
+    const served = able.flatMap((site) => view.sites?.[site]?.servers ?? [])
+    const requests = requestsAcross(context, key, served)
     if (able.length === 0)
       return stuck(text, levelsText(config), { suggestions: [...repairs(world, key.owners), ...requests] })
     return (isHarmless ? calm : warning)(text, levelsText(config), { suggestions: requests })
   },
 })
 
-export const LEVELS_SET = headlineCase({
-  id: 'levels-set',
+export const LEVELS_SET = headlineCase('levels-set', {
   claim: true,
   when: (facts) => facts.view.sites && hasSet(facts, 'r', 'w') && isAtRest(facts) && isCopied(facts) && facts.view,
   say: ({ config }, { levels, needs }) =>

@@ -7,8 +7,7 @@ import { clip, copiesOfKey, keysText, stoppedText, verb, warning } from '../word
 export const lostText = (keys: readonly { key: string }[]): string =>
   `${keysText(keys)} ${verb(keys, 'is', 'are')} lost.`
 
-export const DISK_WIPED = headlineCase({
-  id: 'disk-wiped',
+export const DISK_WIPED = headlineCase('disk-wiped', {
   when: ({ last, context, view, lostWrite }) => last?.type === 'wipe' && (view.lost[0] ?? lostWrite) && context.wiped,
   say({ view: { lost }, lostWrite: tells }, { clause }) {
     const what = lost[0] ? lostText(lost) : 'The last copy of a stored value is lost.'
@@ -16,8 +15,7 @@ export const DISK_WIPED = headlineCase({
   },
 })
 
-export const LAST_COPY_REMOVED = headlineCase({
-  id: 'last-copy-lost',
+export const LAST_COPY_REMOVED = headlineCase('last-copy-lost', {
   when: ({ view, removed }) => removed && view.lost.some((key) => copyOf(key, removed)) && removed,
   say({ view, lostWrite: tells }, id) {
     const keys = view.lost.filter((key) => copyOf(key, id))
@@ -29,8 +27,7 @@ export const LAST_COPY_REMOVED = headlineCase({
   },
 })
 
-export const KEY_LOST = headlineCase({
-  id: 'key-lost',
+export const KEY_LOST = headlineCase('key-lost', {
   claim: true,
   when: ({ key, view, isRush }) => key && !isRush && isLost(key, view) && key,
   say: (_, { key }) =>
@@ -38,8 +35,7 @@ export const KEY_LOST = headlineCase({
 })
 
 /** Gives way to a key that the user asks for or picks, and to the sides of a cut. */
-export const KEYS_LOST = headlineCase({
-  id: 'keys-lost',
+export const KEYS_LOST = headlineCase('keys-lost', {
   when: ({ view, shards, outage, context: { inputs } }) =>
     view.lost[0] &&
     view.activity.about !== 'request' &&

@@ -50,8 +50,7 @@ function selectedKey({ context: { inputs, view } }: StoreFacts, server: string) 
 }
 
 export const MEMBERSHIP_CASES = [
-  headlineCase({
-    id: 'refuses-to-start',
+  headlineCase('refuses-to-start', {
     claim: 'certain',
     when({ context: { events, actedAt }, stopped }) {
       const refusals = linesOf(events, 'refusesToStart').filter(({ at }) => at >= actedAt)
@@ -69,8 +68,7 @@ export const MEMBERSHIP_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'change-blocked',
+  headlineCase('change-blocked', {
     claim: 'certain',
     when: ({ movers }) => movers.find(({ causes }) => causes.length > 0),
     say({ context, view, members }, { id, blockers, causes, type }) {
@@ -88,8 +86,7 @@ export const MEMBERSHIP_CASES = [
       return { ...told, about: [id], phases: membershipPhases(context, { server: id, type }) }
     },
   }),
-  headlineCase({
-    id: 'change-interrupted',
+  headlineCase('change-interrupted', {
     claim: 'certain',
     when: ({ stopped }) =>
       stopped.find(({ status, member }) => status !== 'stalled' && (member === 'joining' || member === 'leaving')),
@@ -103,8 +100,7 @@ export const MEMBERSHIP_CASES = [
       return stuck(text, why, { about: [id] })
     },
   }),
-  headlineCase({
-    id: 'changing',
+  headlineCase('changing', {
     claim: 'certain',
     when: ({ movers, view }) => movers.find(({ id }) => id === view.change?.server) ?? movers[0],
     say(facts, { id, type, passesHints }) {
@@ -120,8 +116,7 @@ export const MEMBERSHIP_CASES = [
       })
     },
   }),
-  headlineCase({
-    id: 'removed',
+  headlineCase('removed', {
     when(facts) {
       const { change, keys, keyCount } = facts.view
       const isNews = isRestoring(facts.view) || !outageOf(facts)
@@ -129,8 +124,7 @@ export const MEMBERSHIP_CASES = [
     },
     say: (facts, change) => ({ ...ofRemoval(facts, change), ...selectedKey(facts, change.server) }),
   }),
-  headlineCase({
-    id: 'changed',
+  headlineCase('changed', {
     when: ({ changed }) => changed,
     say: (facts, change) =>
       calm(changeText(facts, change), change.byModulo ? `${MOVES} ${isModuloBetter(change) ? SMALL : WHOLE}` : MOVES, {

@@ -1,4 +1,13 @@
-import { cutOffServers, hasSites, namesBySite, plural, repairs, siteNews, who } from '../../../../../kit/index.ts'
+import {
+  cutOffServers,
+  hasSites,
+  idsOf,
+  namesBySite,
+  plural,
+  repairs,
+  siteNews,
+  who,
+} from '../../../../../kit/index.ts'
 import { quorumOn } from '../../../view-model/sides.ts'
 import { copyOf, isLost } from '../../../view-model/standing.ts'
 import { headlineCase, type StoreFacts } from '../store-facts.ts'
@@ -7,8 +16,7 @@ import { calm, clip, keysText, letAsk, list, ONE_COPY, stoppedText, stuck, verb,
 
 type Outage = NonNullable<StoreFacts['outage']>
 
-export const NO_SERVER = headlineCase({
-  id: 'no-server',
+export const NO_SERVER = headlineCase('no-server', {
   claim: 'certain',
   when: ({ view }) => view.servers.every(({ status }) => status === 'down' || status === 'paused'),
   say: () => stuck('No server is running, so nobody can read or write.', 'A server comes back with only its disk.'),
@@ -25,8 +33,7 @@ export function faultText({ stopped, context }: StoreFacts, { isCut, sides }: Ou
 }
 
 export const OUTAGE_CASES = [
-  headlineCase({
-    id: 'only-copy-out-of-reach',
+  headlineCase('only-copy-out-of-reach', {
     claim: true,
     when: ({ outage, view }) =>
       view.n === 1 && !view.sloppy && outage?.outOfReach[0] && (outage.client || !outage.isCut) && outage,
@@ -40,8 +47,7 @@ export const OUTAGE_CASES = [
       return stuck(text, ONE_COPY, { suggestions: [read || null, ...repairs(facts.context.world, missed.owners)] })
     },
   }),
-  headlineCase({
-    id: 'owners-in-reach',
+  headlineCase('owners-in-reach', {
     claim: true,
     when({ outage, isRetimed, stopped, view }) {
       const copies = outage?.key.copies ?? []
@@ -61,8 +67,7 @@ export const OUTAGE_CASES = [
       return stuck(text, why, { suggestions: [...repairs(context.world, key.owners), ...requests] })
     },
   }),
-  headlineCase({
-    id: 'only-holder-down',
+  headlineCase('only-holder-down', {
     when({ outage, stopped: [server, other], faults, view }) {
       const keys = view.keys.filter(({ copies }) => copies.every((copy) => copy.server === server?.id))
       return outage && !other && faults.length === 1 && keys.length > 0 && view.keyCount === view.keys.length && keys
@@ -93,10 +98,7 @@ function ownersText({ stopped, view, context }: StoreFacts, { key, sides: [side]
   const drawsAllKeys = view.activity.about !== 'request' && keys.length === keyCount
   if (lacking.length > 0 && drawsAllKeys)
     return `${fault}. ${name} has enough owners up, but ${plural(lacking.length, 'other key does', 'other keys do')} not.`
-  const names = namesBySite(
-    context.world,
-    stopped.map(({ id }) => id),
-  )
+  const names = namesBySite(context.world, idsOf(stopped))
   if (up === key.owners.length) return `${fault}, but ${verb(names, 'does', 'do')} not own ${name}.`
   const so =
     up < Math.max(needs.r, needs.w) ? 'and other servers stand in for the rest' : 'so it can be read and written'

@@ -1,5 +1,6 @@
 import {
   type Headline,
+  headlines,
   joinSentences,
   listOf,
   plural,
@@ -55,12 +56,11 @@ const attainable = ({ tally, causes }: Request) =>
     (id) => id === tally?.coordinator || !causes.some(({ from, to }) => to === id || from === id),
   )
 
-const waits = ({ givesUpAt, subject }: Request, text: string): Headline =>
-  waiting(text, subject, { waitsUntil: givesUpAt })
+const waits = ({ givesUpAt, subject }: Request, text: string) =>
+  headlines.waiting(text, subject, { waitsUntil: givesUpAt })
 
 export const OPEN_REQUEST_CASES = [
-  headlineCase({
-    id: 'waiting-in-vain',
+  headlineCase('waiting-in-vain', {
     when: ({ waiting }) => (waiting?.unheard ?? waiting?.unforwarded) && waiting,
     say(_, request) {
       const { name, server, unheard, unforwarded } = request
@@ -68,8 +68,7 @@ export const OPEN_REQUEST_CASES = [
       return waits(request, `${did}, but ${(unheard ?? unforwarded)?.clause}.`)
     },
   }),
-  headlineCase({
-    id: 'short-of-quorum',
+  headlineCase('short-of-quorum', {
     claim: true,
     when({ waiting, view, context: { world } }) {
       const short = waiting?.tally && unmet(waiting.tally.quotas, attainable(waiting), (id) => siteOf(world, id))
@@ -81,8 +80,7 @@ export const OPEN_REQUEST_CASES = [
       return waits(request, `${whose(request)} needs ${needs}, and ${who(tally?.coordinator)} can get ${only(alive)}.`)
     },
   }),
-  headlineCase({
-    id: 'asking',
+  headlineCase('asking', {
     when: ({ waiting }) => waiting,
     say(facts, request) {
       const { name, server, what, key, keyName } = request
@@ -109,8 +107,7 @@ function failed(facts: StoreFacts, request: Request, text: string, ...ways: Sugg
 }
 
 export const FAILURE_CASES = [
-  headlineCase({
-    id: 'caught-up',
+  headlineCase('caught-up', {
     when: ({ failure, isRepair, copies }) =>
       isRepair &&
       failure?.causes[0]?.lasts === false &&
@@ -124,15 +121,11 @@ export const FAILURE_CASES = [
       return failed(facts, { ...failure, ...(isItsOwn && { subject: copiesOfKey(key) }) }, text)
     },
   }),
-  headlineCase({
-    id: 'no-answer',
+  headlineCase('no-answer', {
     when: ({ failure }) => failure?.unheard && failure,
-    say(facts, request) {
-      return failed(facts, request, `${whose(request)} got no answer: ${request.unheard?.clause}.`)
-    },
+    say: (facts, request) => failed(facts, request, `${whose(request)} got no answer: ${request.unheard?.clause}.`),
   }),
-  headlineCase({
-    id: 'future-owner-silent',
+  headlineCase('future-owner-silent', {
     when({ failure, context }) {
       const { owners = [], quotas = [], coming } = failure?.tally ?? {}
       const heir = failure?.silent.find((id) => coming?.includes(id) && !owners.includes(id))
@@ -147,8 +140,7 @@ export const FAILURE_CASES = [
       return failed(facts, request, text)
     },
   }),
-  headlineCase({
-    id: 'too-few-answered',
+  headlineCase('too-few-answered', {
     when({ failure }) {
       if (!failure?.tally) return false
       const { owners, quotas } = failure.tally
@@ -167,8 +159,7 @@ export const FAILURE_CASES = [
       return failed(facts, request, text, ...ways)
     },
   }),
-  headlineCase({
-    id: 'failed',
+  headlineCase('failed', {
     // Without a recorded cause, the kit names the fault.
     when: ({ failure, context }) => (failure?.causes[0] || context.unaccounted.length === 0) && failure,
     say(facts, request) {
@@ -204,8 +195,7 @@ function missedLoss({ view }: StoreFacts, request: Request): string | false {
 }
 
 export const ANSWER_CASES = [
-  headlineCase({
-    id: 'write-gone',
+  headlineCase('write-gone', {
     when: ({ answer }) =>
       answer?.outcome?.type === 'written' &&
       (answer.lost || (answer.what.type === 'put' && isOnNoServer(answer, answer.what.value))) &&
@@ -222,14 +212,12 @@ export const ANSWER_CASES = [
         : calm(`${write} was confirmed, but no server has it any more.`, why, { suggestions: [read] })
     },
   }),
-  headlineCase({
-    id: 'found',
+  headlineCase('found', {
     when: ({ answer }) => answer?.outcome?.type === 'found' && { ...answer, ...answer.outcome },
     say: (_, { name, from, keys }) =>
       good(`${name} had to ask ${plural(from.length, 'server')} to find ${plural(keys.length, 'key')}.`, SEARCH),
   }),
-  headlineCase({
-    id: 'siblings',
+  headlineCase('siblings', {
     when({ answer, view }) {
       const values = answer?.outcome && 'values' in answer.outcome ? answer.outcome.values : []
       const fewest = answer?.what.type === 'delete' ? 1 : 2
@@ -252,8 +240,7 @@ export const ANSWER_CASES = [
       )
     },
   }),
-  headlineCase({
-    id: 'saved',
+  headlineCase('saved', {
     when: ({ answer }) => answer?.outcome?.type === 'written' && { ...answer, ...answer.outcome },
     say(facts, request) {
       const { name, client, what, keyName, acks, values, tally, subject } = request
@@ -270,8 +257,7 @@ export const ANSWER_CASES = [
       return good(`${name} has deleted ${keyName}: ${did}`, subject, { suggestions: [read] })
     },
   }),
-  headlineCase({
-    id: 'stale-read',
+  headlineCase('stale-read', {
     when: ({ answer }) => answer?.outcome?.type === 'read' && answer.stale && { ...answer, ...answer.outcome },
     say(facts, request) {
       const { name, keyName, stale, isUsersKey, missedAcks: acks, from, values } = request
@@ -305,8 +291,7 @@ export const ANSWER_CASES = [
       return { ...told, tells: stale?.promise === 'broken' ? undefined : stale }
     },
   }),
-  headlineCase({
-    id: 'read',
+  headlineCase('read', {
     when: ({ answer }) => answer?.outcome?.type === 'read' && { ...answer, ...answer.outcome },
     say(facts, request) {
       const { name, key, keyName, from, values, versions, subject } = request

@@ -21,16 +21,14 @@ const CHANCE =
   'Positions fall at random, so a few can be worse than one, but many average out. A share counts all possible hashes: a few keys fall unevenly even on fair shares.'
 
 export const REPLAY_CASES = [
-  headlineCase({
-    id: 'versions-replayed',
+  headlineCase('versions-replayed', {
     when: ({ replayed }) => replayed === 'versions',
     say: ({ view }) =>
       view.lastWrite
         ? calm('Of two concurrent writes, the later timestamp now wins.')
         : calm('Writes that have not seen each other are now both kept, as siblings.'),
   }),
-  headlineCase({
-    id: 'tokens-replayed',
+  headlineCase('tokens-replayed', {
     when: ({ replayed, view }) => (replayed === 'restocked' || replayed === 'tokens') && view.coming,
     say({ view, config, context }, coming) {
       const largest = (circle: typeof coming) =>
@@ -48,8 +46,7 @@ export const hasSet = ({ last }: StoreFacts, ...keys: string[]): boolean =>
   last?.type === 'configure' && keys.some((key) => key in last.config)
 
 /** Follows a change of W or R at once, even during a cut. */
-export const EARLIER_WRITE = headlineCase({
-  id: 'earlier-write',
+export const EARLIER_WRITE = headlineCase('earlier-write', {
   when: (facts) => hasSet(facts, 'r', 'w') && !hasSet(facts, 'n') && weakWriteOf(facts.view),
   say: ({ view: { n, needs } }, { key, acks, lacking }) =>
     warning(
@@ -74,29 +71,25 @@ const quorumsText = ({ view: { needs, sites }, config }: StoreFacts): string =>
 const nextText = (n: number): string => `the next ${n === 1 ? 'server' : `${n} servers`} clockwise from its hash`
 
 export const RESTING_CASES = [
-  headlineCase({
-    id: 'lossy',
+  headlineCase('lossy', {
     when: ({ faults: [fault, other], isRush, shards }) =>
       fault?.kind === 'loss' && !other && !isRush && !shards && fault,
     say: (facts, { label }) =>
       calm(`The network has ${label}, and a coordinator sends no message twice.`, quorumsText(facts)),
   }),
-  headlineCase({
-    id: 'link-cut',
+  headlineCase('link-cut', {
     when: ({ faults: [fault, other], shards }) =>
       fault?.kind === 'partial-cut' && fault.about.length === 2 && !other && !shards && fault,
     say: (_, { clause }) => calm(`${capitalize(clause)}. All other links work.`),
   }),
-  headlineCase({
-    id: 'copies-set',
+  headlineCase('copies-set', {
     when: (facts) => hasSet(facts, 'n') && isAtRest(facts) && isCopied(facts) && facts.view,
     say(facts, { n, needs }) {
       const quorums = hasSet(facts, 'w') && hasSet(facts, 'r') ? ` Now W = ${needs.w} and R = ${needs.r}.` : ''
       return calm(`Each key is now on ${nextText(n)}.${quorums}`, quorumsText(facts))
     },
   }),
-  headlineCase({
-    id: 'quorums-set',
+  headlineCase('quorums-set', {
     claim: true,
     when: (facts) => hasSet(facts, 'r', 'w') && isAtRest(facts) && isCopied(facts) && !facts.view.sloppy && facts.view,
     say(facts, { n, needs: { r, w } }) {
@@ -105,8 +98,7 @@ export const RESTING_CASES = [
       return calm(`W + R = ${w} + ${r} ${is} above the ${plural(n, 'copy', 'copies')}, ${rest}.`, quorumsText(facts))
     },
   }),
-  headlineCase({
-    id: 'placement',
+  headlineCase('placement', {
     claim: true,
     when: isAtRest,
     say({ view: { n, circle, size }, key, members, context, config }) {

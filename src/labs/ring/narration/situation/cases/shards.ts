@@ -25,8 +25,7 @@ function lettersOf({ ranges, servers }: RingLabView, ids: readonly string[]): st
 }
 
 export const SHARD_OUTAGE_CASES = [
-  headlineCase({
-    id: 'shards-no-leader',
+  headlineCase('shards-no-leader', {
     claim: 'certain',
     when: ({ shards, view, stopped }) =>
       shards && view.layout === 'replicas' && stopped.find(({ id }) => id === view.servers[0]?.id),
@@ -38,8 +37,7 @@ export const SHARD_OUTAGE_CASES = [
       return stuck(text, `Only ${who(id)} takes writes, and nobody takes over.`, { about: [id] })
     },
   }),
-  headlineCase({
-    id: 'shards-unavailable',
+  headlineCase('shards-unavailable', {
     claim: true,
     when: ({ shards }) => shards?.lost[0] && shards.lost,
     say({ view, context, stopped, isNewFault }, lost) {
@@ -67,8 +65,7 @@ export const SHARD_OUTAGE_CASES = [
 
 /** In a rush, names and numbers would change faster than anybody can read them. */
 export const LOAD_CASES = [
-  headlineCase({
-    id: 'shards-load',
+  headlineCase('shards-load', {
     claim: true,
     when: ({ shards, view }) => view.layout !== 'single' && view.layout !== 'replicas' && shards?.most && shards,
     say({ view: { layout, keyCount, recent }, isRush }, { server, most, even, total, isHot }) {
@@ -84,8 +81,7 @@ export const LOAD_CASES = [
       return told(`${layout === 'ring' ? 'Hashes spread the work' : 'No shard is hot'}: at most, ${share}.`)
     },
   }),
-  headlineCase({
-    id: 'shards-layout',
+  headlineCase('shards-layout', {
     claim: true,
     when: ({ shards }) => shards,
     say: ({ view: { layout }, isRush }) => calm(LAYOUTS[layout], null, { isRoutine: isRush }),
