@@ -187,7 +187,7 @@ export { byPattern, type Meaning, type Predicate, type Seen } from '../features/
 export type { Requests, Verb } from '../features/definition/parts/verb.ts'
 export type { Topic } from '../features/definition/parts/topic.ts'
 export type { FigureCheck, WrittenFigure } from '../features/definition/figures.ts'
-export type { Glossary } from '../features/definition/glossary.ts'
+export { glossaryOf } from '../features/definition/glossary.ts'
 export type { HuntHints, MistakePlan } from '../features/definition/hunt.ts'
 export { metric, type Metric } from '../features/definition/metrics.ts'
 export type { Picture } from '../features/definition/pictures.ts'

@@ -10,6 +10,10 @@ export interface Term {
 
 export type Glossary = readonly Term[]
 
+/** A glossary from its definitions, by term. */
+export const glossaryOf = (terms: Record<string, Omit<Term, 'term'>>): Glossary =>
+  Object.entries(terms).map(([term, definition]) => ({ term, ...definition }))
+
 /** A piece of text: plain words or a glossary term. */
 export interface Piece {
   text: string

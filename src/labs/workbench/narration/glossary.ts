@@ -1,28 +1,24 @@
-import type { Glossary } from '../../../kit/index.ts'
+import { glossaryOf } from '../../../kit/index.ts'
 
-export const glossary: Glossary = [
-  {
-    term: 'handler',
+export const glossary = glossaryOf({
+  handler: {
     forms: ['handlers'],
     says: 'A function of your program that runs when a message arrives or a timer expires. It never waits.',
     source: 'this lab',
   },
-  {
-    term: 'idempotent',
+  idempotent: {
     forms: ['idempotence'],
     says: 'Doing it twice has the same effect as doing it once, so a repeated message does no harm.',
     source: 'RFC 9110, §9.2.2',
   },
-  {
-    term: 'shrinking',
+  shrinking: {
     forms: ['shrunk'],
     says: 'Removing faults, requests and servers from a failed run for as long as it still fails.',
     source: 'Zeller and Hildebrandt 2002',
   },
-  {
-    term: 'compare and set',
+  'compare and set': {
     forms: ['cas'],
     says: 'Writes a new value only if the key still holds the expected one.',
     source: 'Herlihy 1991',
   },
-]
+})
