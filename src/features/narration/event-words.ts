@@ -7,6 +7,7 @@ import type { Sentence } from './sentence.ts'
 import type { Past } from './explain.ts'
 import { commandText } from './common-story.ts'
 import { reasonText } from './why-words.ts'
+import { endsOf } from './link-text.ts'
 
 /** Describes any event, including those that narration and explanations skip. */
 export function eventText(
@@ -41,11 +42,9 @@ function plainText(lab: AnyLab, event: Event<LabTypes>): string {
     case 'changed':
       return `The ${SETTING[event.what]} changed`
     case 'doubled':
-      return `${lab.label(event.message)} from ${who(event.process)} to ${who(event.to)} was doubled`
     case 'delayed':
-      return `${lab.label(event.message)} from ${who(event.process)} to ${who(event.to)} was delayed`
     case 'replaced':
-      return `${lab.label(event.message)} from ${who(event.process)} to ${who(event.to)} was replaced`
+      return `${lab.label(event.message)} from ${who(event.process)} to ${who(event.to)} was ${event.type}`
     case 'wrote':
       return `${who(event.process)} began a write to its disk`
     case 'synced':
@@ -74,7 +73,7 @@ const linksText = (links: readonly Link[]): string =>
     : `${links.length} links were`
 
 function aboutEvent(event: Event<LabTypes>): readonly ProcessId[] {
-  if ('links' in event) return [...new Set(event.links.flatMap(({ from, to }) => [from, to]))]
+  if ('links' in event) return endsOf(event.links)
   const ends = 'to' in event ? [event.to] : []
   return 'process' in event ? [event.process, ...ends] : ends
 }

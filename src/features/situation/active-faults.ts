@@ -24,12 +24,10 @@ export function activeFaults(
   at: Micros,
 ): Fault[] {
   const past = run.commands.filter((one) => one.at <= at)
-  const [now, normal] = [past, past.filter(isPreparation)].map((some) =>
-    adjustmentsOf(
-      withUsualLatency(lab, run.setup),
-      some.map(({ command }) => command),
-    ),
-  ) as [Adjustments, Adjustments]
+  const setup = withUsualLatency(lab, run.setup)
+  const commandsOf = (some: typeof past) => some.map(({ command }) => command)
+  const now = adjustmentsOf(setup, commandsOf(past))
+  const normal = adjustmentsOf(setup, commandsOf(past.filter(isPreparation)))
   const has = (id: ProcessId) => world.processes.some((process) => process.id === id)
   const all = [
     ...(['down', 'paused', 'stalled'] as const).flatMap((status) => stopped(world, status)),

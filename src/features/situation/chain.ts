@@ -1,5 +1,6 @@
 import type { Cause, SuggestionContext, ToldEvent } from './suggestion.ts'
 import { namesBySite } from '../sites/sites.ts'
+import { listOf } from '../narration/list-of.ts'
 
 const MOST = 3
 /** An important event without a brief stands in the chain if its sentence has at most this many characters. */
@@ -42,7 +43,7 @@ function withEarlierCrashes(cause: Required<Cause>, { done, world }: SuggestionC
     .map(({ id }) => id)
   const down = namesBySite(world, ids)
   if (down.length < 2) return cause
-  const names = down.length > 3 ? `${ids.length} servers` : `${down.slice(0, -1).join(', ')} and ${down.at(-1)}`
+  const names = down.length > 3 ? `${ids.length} servers` : listOf(down)
   return { ...cause, text: `You crashed ${names}` }
 }
 

@@ -65,13 +65,8 @@ export function cutCables(world: Network): string[] {
         : [],
     ),
   )
-  return cables[0] &&
-    without(
-      cuts,
-      cables.flatMap(({ links }) => links),
-    ).length === 0
-    ? cables.map(({ text }) => text)
-    : []
+  const inCables = cables.flatMap(({ links }) => links)
+  return cables[0] && without(cuts, inCables).length === 0 ? cables.map(({ text }) => text) : []
 }
 
 function partialWords(world: Network): Pick<Fault, 'label' | 'clause' | 'about'> {

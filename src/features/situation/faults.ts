@@ -20,10 +20,8 @@ export const pauseOf = (process: ProcessId): Suggestion => on('pause', process, 
 /** Undoes each fault in force: the cuts, then the processes that stand still. Those in `first` come before all else. */
 export function repairs(world: WorldView, first: readonly ProcessId[] = []): Suggestion[] {
   const { cuts, processes, sites } = world
-  const down = wholeSites(
-    world,
-    processes.flatMap(({ id, status }) => (status === 'down' ? id : [])),
-  )
+  const crashed = processes.flatMap(({ id, status }) => (status === 'down' ? id : []))
+  const down = wholeSites(world, crashed)
   const restart = (id: ProcessId, site = -1): Suggestion[] => {
     if (!down.includes(site)) return [on('restart', id, `Restart ${who(id)}`)]
     return id === serversAt(world, site)[0]

@@ -6,7 +6,7 @@ import type { WorldView } from '../narration/world-view.ts'
 import { faultKindsText } from './fault-kinds.ts'
 import type { Fault } from './fault.ts'
 import { asSentence, joinSentences, LONGEST_HEADLINE } from './sentences.ts'
-import { type Headline, type Situation, toneOf } from './situation.ts'
+import { type Headline, isUnderWay, type Situation, toneOf } from './situation.ts'
 import type { Request, SuggestionContext, ToldEvent } from './suggestion.ts'
 
 export const WHAT_HAPPENED = 'what-happened'
@@ -37,7 +37,7 @@ function trusted(situation: Situation, context: SuggestionContext): Situation {
   if (situation.isFact === true) return withFaults(situation, context)
   if (state === 'broken' || tells !== undefined) return { ...situation, why: undefined }
   const headline = whatHappened(context, situation.served, situation.servedSubject)
-  const pace = (state === 'busy' || state === 'waiting') && { state, waitsUntil }
+  const pace = isUnderWay(situation) && { state, waitsUntil }
   return { ...headline, ...pace, isRoutine: isRoutine ?? headline.isRoutine, phases, causes, suggestions }
 }
 

@@ -63,11 +63,8 @@ const tellNote = linesByType<Chain>({
   edited: (id, { hashes, height, broken }) => {
     const deed =
       hashes === 0 ? `changes block ${height}` : `mines block ${height} again with ${plural(hashes, 'hash', 'hashes')}`
-    return say(
-      `${id} ${deed}: ${plural(broken, 'block')} of its copy ${broken === 1 ? 'misses' : 'miss'} the target`,
-      [id],
-      broken > 0 ? 'bad' : 'good',
-    )
+    const text = `${id} ${deed}: ${plural(broken, 'block')} of its copy ${broken === 1 ? 'misses' : 'miss'} the target`
+    return say(text, [id], broken > 0 ? 'bad' : 'good')
   },
   default: null,
 })

@@ -16,9 +16,6 @@ export function diagramStory(diagram: GivenDiagram, event: Event<Clocks>, world:
     ...(receivers.length === 0 ? [] : [`sends to ${listOf(receivers.map(({ name }) => name))}`]),
   ]
   const stamps = `Lamport time ${counted.lamport}, vector ${vectorText(counted.vector, world.ids('server'))}`
-  return say(
-    `At ${step.event.name}, ${who(event.process, diagram.lanes[step.event.lane]?.name)} ${listOf(deeds, { empty: 'has a local event' })}: ${stamps}`,
-    [event.process],
-    'good',
-  )
+  const text = `At ${step.event.name}, ${who(event.process, diagram.lanes[step.event.lane]?.name)} ${listOf(deeds, { empty: 'has a local event' })}: ${stamps}`
+  return say(text, [event.process], 'good')
 }

@@ -77,11 +77,8 @@ const tellNote = linesByType<Clocks>({
 
 function tellTooDistant(id: string, { server, sample }: Extract<Note, { type: 'sampled' }>): Sentence {
   const trip = formatDuration(roughly(sample.delay))
-  return say(
-    `${who(id)} cannot use the reply of ${who(server)}: after a round trip of ${trip} it may be over 1 s wrong`,
-    [id, server],
-    'bad',
-  )
+  const text = `${who(id)} cannot use the reply of ${who(server)}: after a round trip of ${trip} it may be over 1 s wrong`
+  return say(text, [id, server], 'bad')
 }
 
 function tellDecided(id: string, { key, version, over }: Extract<Note, { type: 'decided' }>): Sentence {

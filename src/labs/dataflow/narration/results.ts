@@ -110,11 +110,10 @@ function counts(now: Now): RunResult {
       generally: 'words are counted twice',
       subject: subjects.headline('replay'),
     })
-  if (finished && surplus < 0)
-    return result.allowed('low', `Storm counts ${plural(-surplus, 'word')} too few`, {
-      ...wrong,
-      generally: 'words are missed',
-    })
+  if (finished && surplus < 0) {
+    const says = `Storm counts ${plural(-surplus, 'word')} too few`
+    return result.allowed('low', says, { ...wrong, generally: 'words are missed' })
+  }
   return result.fine('right', 'Storm does not count too many words')
 }
 

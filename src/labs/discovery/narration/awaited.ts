@@ -85,11 +85,9 @@ function noMajority(
   // Without a running copy of the catalogue, the view does not show what the disks have recorded.
   const isSilent = Object.keys(copies).length === 0
   const cause = isSilent && lookup === 'dns' ? 'DNS is down' : 'The registry has no majority'
-  return stuck(
-    `${cause}, so ${isSilent || isRecorded ? `${who(holder.id)} gets no new list` : 'it cannot record that'}.`,
-    `The registry needs ${(servers.length >> 1) + 1} of its ${servers.length} servers to talk to each other. Requests do not pass through it, so ${who(holder.id)} keeps using the last list.`,
-    repairs(world, idsOf(servers)),
-  )
+  const text = `${cause}, so ${isSilent || isRecorded ? `${who(holder.id)} gets no new list` : 'it cannot record that'}.`
+  const why = `The registry needs ${(servers.length >> 1) + 1} of its ${servers.length} servers to talk to each other. Requests do not pass through it, so ${who(holder.id)} keeps using the last list.`
+  return stuck(text, why, repairs(world, idsOf(servers)))
 }
 
 function fixedList(
@@ -175,11 +173,8 @@ function unheardAgent(
   if (!instance || !agent || !leader) return null
   const blocked = obstacle(world, leader, agent)
   if (blocked === null || leaders.some((id) => obstacle(world, id, agent) === null)) return null
-  return stuck(
-    `Its agent is ${blockerOf(world, leader, agent)?.state}, so the registry does not list it.`,
-    whySilent(instance.id, agent, blocked),
-    repairs(world, [agent]),
-  )
+  const text = `Its agent is ${blockerOf(world, leader, agent)?.state}, so the registry does not list it.`
+  return stuck(text, whySilent(instance.id, agent, blocked), repairs(world, [agent]))
 }
 
 function agentStep(
@@ -215,11 +210,10 @@ function agentStep(
 
 function reportStep(context: SuggestionContext, agent: ProcessId, leader: ProcessId): Step {
   const retry = timerOf(context.world, agent, 'retry')
-  if (retry === undefined || context.at - retry.setAt < 1.5 * SECOND)
-    return busy(
-      'its agent reports',
-      `${agent} has seen the change. It counts once ${leader} has copied it to a majority of the registry.`,
-    )
+  if (retry === undefined || context.at - retry.setAt < 1.5 * SECOND) {
+    const why = `${agent} has seen the change. It counts once ${leader} has copied it to a majority of the registry.`
+    return busy('its agent reports', why)
+  }
   return busy(
     'its agent must report again',
     'The registry did not confirm the report. The agent then waits 15 to 30 s, and tries another server. A new leader or a full sync can end the wait sooner.',

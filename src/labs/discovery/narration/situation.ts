@@ -106,18 +106,15 @@ function standstill(view: DiscoveryView, context: Context): Headline | null {
   const { world } = context
   const { callers, instances } = view
   const [first] = callers
-  if (first !== undefined && callers.every(({ status }) => status !== 'up'))
-    return headlines.stuck(
-      `${who(first.id)} is ${first.status}, so nobody calls foo.`,
-      'Only the callers send requests.',
-      { suggestions: repairs(world, [first.id]) },
-    )
-  if (isDeserted(view))
-    return headlines.stuck(
-      'No instance of foo runs, so every request fails.',
-      `${listOf(instances.map(({ id }) => id))} ${instances.length === 1 ? 'is' : 'are'} dead, and no list or setting can make up for that. A restarted instance gets a new address, which ${view.lookup === 'hardcoded' ? 'the code will never have' : 'must then reach the lists'}.`,
-      { isCertain: true, suggestions: [{ control: 'replace' }] },
-    )
+  if (first !== undefined && callers.every(({ status }) => status !== 'up')) {
+    const text = `${who(first.id)} is ${first.status}, so nobody calls foo.`
+    return headlines.stuck(text, 'Only the callers send requests.', { suggestions: repairs(world, [first.id]) })
+  }
+  if (isDeserted(view)) {
+    const text = 'No instance of foo runs, so every request fails.'
+    const why = `${listOf(instances.map(({ id }) => id))} ${instances.length === 1 ? 'is' : 'are'} dead, and no list or setting can make up for that. A restarted instance gets a new address, which ${view.lookup === 'hardcoded' ? 'the code will never have' : 'must then reach the lists'}.`
+    return headlines.stuck(text, why, { isCertain: true, suggestions: [{ control: 'replace' }] })
+  }
   const lonely = lonelyCaller(view, context)
   if (lonely !== undefined)
     return headlines.stuck(
@@ -174,11 +171,10 @@ function trouble(view: DiscoveryView, context: Context): Told | null {
     ({ id, trouble: ill }) => obstacle(world, empty.id, id) ?? `${id} is ${ill ?? 'filtered out'}`,
   )
 
-  return headlines.stuck(
-    `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`,
-    `${listOf(reasons)}.`,
-    { suggestions: [{ control: 'replace' }, ...repairs(world, idsOf(instances))] },
-  )
+  const text = `No instance of foo is left for ${who(empty.id)}, so ${who(empty.id)}’s requests fail.`
+  return headlines.stuck(text, `${listOf(reasons)}.`, {
+    suggestions: [{ control: 'replace' }, ...repairs(world, idsOf(instances))],
+  })
 }
 
 const METHODS = {
@@ -207,12 +203,10 @@ function allWell(view: DiscoveryView, context: Context): Headline {
     )
   const beyond = view.instances.flatMap(({ id }) => (blockerOf(world, holder.id, id)?.state === 'cut off' ? id : []))
   const left = listOf(listedIn(holder), { max: 3 })
-  if (lookup === 'balancer' && beyond.length > 0)
-    return headlines.calm(
-      `${name} cannot reach ${listOf(beyond, { max: 3 })}, and sends every request to ${left}.`,
-      null,
-      { suggestions: repairs(world) },
-    )
+  if (lookup === 'balancer' && beyond.length > 0) {
+    const text = `${name} cannot reach ${listOf(beyond, { max: 3 })}, and sends every request to ${left}.`
+    return headlines.calm(text, null, { suggestions: repairs(world) })
+  }
   if (lookup !== 'hardcoded' && !quorate(view, world).some((id) => obstacle(world, holder.id, id) === null))
     return headlines.good(
       `The registry has no majority within ${name}’s reach, but requests go on.`,

@@ -62,11 +62,8 @@ function followers(run: Run): RunResult | false {
       subject: subjects.process(electing[0]),
     })
   const count = servers.length - out.length
-  return result.setback(
-    `${count} servers`,
-    `only ${count} of ${servers.length} servers ${count === 1 ? 'is running and knows' : 'are running and know'} a leader`,
-    { subject: subjects.process(out[0]?.id) },
-  )
+  const says = `only ${count} of ${servers.length} servers ${count === 1 ? 'is running and knows' : 'are running and know'} a leader`
+  return result.setback(`${count} servers`, says, { subject: subjects.process(out[0]?.id) })
 }
 
 /** A gap harms nobody until the next election. */
@@ -89,7 +86,6 @@ function cost({ view: { round, algorithm } }: Run, start: string): RunResult | f
     topic: 'the number of messages',
     ...amountOf(start, amount),
     weight: 15,
-
     subject: null,
   }
 }
@@ -130,7 +126,6 @@ function turns({ view: { file } }: Run): RunResult {
     state: `${file.updates}`,
     weight: 35,
     says,
-
     subject: null,
   }
 }
@@ -150,7 +145,6 @@ function lostUpdates({ view: { file, blame } }: Run): RunResult | false {
       generally: 'an update to the shared file is overwritten',
       otherwise: 'the shared file keeps every update',
       amount: { title: 'Overwritten updates', value: lost, unit: 'updates', margin: 1 },
-
       subject: null,
     }
   )

@@ -95,10 +95,8 @@ function runningMonitors({ monitors }: WallView, { world }: Run): RunResult {
   const up = monitors.filter((id) => world.status(id) === 'up')
   if (up.length === 0) return result.stuck('none', 'no monitor is running', { weight: 66 })
   if (up.length === monitors.length) return result.fine('all', 'every monitor is running')
-  return result.setback(
-    up.join(),
-    `${up.length} of ${monitors.length} monitors ${up.length > 1 ? 'are' : 'is'} running`,
-  )
+  const says = `${up.length} of ${monitors.length} monitors ${up.length > 1 ? 'are' : 'is'} running`
+  return result.setback(up.join(), says)
 }
 
 function decisions({ outcome, lieutenants }: CouncilView, run: Run): RunResult {
@@ -121,11 +119,10 @@ function decisions({ outcome, lieutenants }: CouncilView, run: Run): RunResult {
     })
   }
   const deed = attackers.length > 0 ? they(attackers, 'attacks', 'attack') : they(others, 'retreats', 'retreat')
-  if (!outcome.good)
-    return result.allowed('disobeyed', `${deed}, against the loyal commander’s order`, {
-      ...missed(run),
-      subject: subjects.process(attackers[0] ?? others[0]),
-    })
+  if (!outcome.good) {
+    const says = `${deed}, against the loyal commander’s order`
+    return result.allowed('disobeyed', says, { ...missed(run), subject: subjects.process(attackers[0] ?? others[0]) })
+  }
   const state = attackers.length > 0 ? 'attack' : 'retreat'
   return result.fine(state, `the loyal lieutenants agree to ${state}`)
 }

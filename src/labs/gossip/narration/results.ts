@@ -156,7 +156,6 @@ function takenForDead(run: Played<Gossip>): RunResult | false {
       says: `${count} live ${count > 1 ? 'servers are' : 'server is'} still taken for dead`,
       generally: 'a live server is still taken for dead',
       otherwise: 'in the end, no live server is taken for dead',
-
       subject: asks('verdict', victims[0]),
     }
   )

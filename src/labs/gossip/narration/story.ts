@@ -28,7 +28,7 @@ import type { Action, Gossip, Note } from '../types.ts'
 export function story(event: Event<Gossip>, world: World<Gossip>): Sentence | null {
   if (event.type !== 'noted') return exchangeSentence(event, world)
   const sentence = noteSentence(event.process, event.note, world)
-  return sentence && { ...linkOf(event.process, event.note, world), ...sentence }
+  return sentence && { ...linkOf(event.note, event.process, world), ...sentence }
 }
 
 /** An exchange of member lists leaves no note, so its message is told. */
@@ -59,32 +59,25 @@ function accusation(step: Accusation['step'], by: ProcessId, node: ProcessId, wo
   return { fact: FACT[step], details }
 }
 
-/** A told event as a link of the chain below the headline. */
-function linkOf(id: ProcessId, note: Note, world: World<Gossip>): Partial<Sentence> {
-  switch (note.type) {
-    case 'probeFailed':
-      return { brief: `${id} got no ack from ${note.node}` }
-    case 'suspects':
-      return { brief: `${id} suspected ${note.node}`, ...accusation('suspected', id, note.node, world) }
-    case 'declares':
-    case 'misses':
-      return {
-        brief: `${id} declared ${note.node} dead`,
-        isTurn: true,
-        ...accusation('declared', id, note.node, world),
-      }
-    case 'refutes':
-      return { brief: `${id} refuted`, fact: FACT.refuted }
-    case 'joined':
-      return { brief: `${id} joined through ${note.via}`, isTurn: true, fact: FACT.joined }
-    case 'reconnects':
-      return { brief: `${id} contacted ${note.to} again`, isTurn: true, fact: FACT.reconnected }
-    case 'gone':
-      return { brief: `${id} left`, isTurn: true }
-    default:
-      return { isRoutine: note.type === 'forgets' }
-  }
+function declaration({ node }: { node: ProcessId }, id: ProcessId, world: World<Gossip>): Partial<Sentence> {
+  return { brief: `${id} declared ${node} dead`, isTurn: true, ...accusation('declared', id, node, world) }
 }
+
+/** A told event as a link of the chain below the headline. */
+const linkOf = byType<Note, Partial<Sentence>, [id: ProcessId, world: World<Gossip>]>({
+  probeFailed: ({ node }, id) => ({ brief: `${id} got no ack from ${node}` }),
+  suspects: ({ node }, id, world) => ({
+    brief: `${id} suspected ${node}`,
+    ...accusation('suspected', id, node, world),
+  }),
+  declares: declaration,
+  misses: declaration,
+  refutes: (_, id) => ({ brief: `${id} refuted`, fact: FACT.refuted }),
+  joined: ({ via }, id) => ({ brief: `${id} joined through ${via}`, isTurn: true, fact: FACT.joined }),
+  reconnects: ({ to }, id) => ({ brief: `${id} contacted ${to} again`, isTurn: true, fact: FACT.reconnected }),
+  gone: (_, id) => ({ brief: `${id} left`, isTurn: true }),
+  default: ({ type }) => ({ isRoutine: type === 'forgets' }),
+})
 
 export const actionText = byType<Action, string, [process: ProcessId]>({
   tell: ({ rumour }, process) => `told ${process} the rumour “${rumour}”`,
@@ -165,11 +158,8 @@ function refutationSentence(id: ProcessId, note: Of<'refutes'>, world: World<Gos
   const word = by === id ? `what a push/pull says, that it is ${accused}` : `${by}’s word that it is ${accused}`
   const of = accused === 'alive' ? 'what is said of its earlier life' : word
   const unaware = by === id && world.ids('server').length <= MAX_MATRIX ? unreachableDoubters(world, id) : []
-  return say(
-    `${id} refutes ${of}: it is alive in incarnation ${incarnation}${unheardBy(unaware, world, id)}`,
-    [id, ...unaware.slice(0, 6)],
-    unaware.length === 0 ? 'good' : 'plain',
-  )
+  const text = `${id} refutes ${of}: it is alive in incarnation ${incarnation}${unheardBy(unaware, world, id)}`
+  return say(text, [id, ...unaware.slice(0, 6)], unaware.length === 0 ? 'good' : 'plain')
 }
 
 /** For a push/pull between servers that believe each other dead: the refutation needs another exchange. */
@@ -194,11 +184,8 @@ function agreementSentence(id: ProcessId, { node, standing }: Of<'believes'>, wo
   )
     return reunionSentence(id, node, live, world)
   const believers = others.length === 1 ? `The other, ${others[0]}, believes` : `All ${others.length} others believe`
-  return say(
-    `${believers} that ${node} ${standing === 'left' ? 'has' : 'is'} ${standing}`,
-    [id, node],
-    standing === 'alive' ? 'good' : 'plain',
-  )
+  const text = `${believers} that ${node} ${standing === 'left' ? 'has' : 'is'} ${standing}`
+  return say(text, [id, node], standing === 'alive' ? 'good' : 'plain')
 }
 
 /** Whether the belief is recent for at least half of the others. Filters out a newcomer learning old facts. */

@@ -13,10 +13,8 @@ export function outcomeText({ body }: Reply): { text: string; verdict: 'ok' | 'f
 export function story(event: Event<Maelstrom>): Sentence | null {
   if (event.type === 'noted') {
     const { to, request, writes } = event.note
-    return say(`${event.process} answers ${who(to)}’s ${request} from ${plural(writes, 'write')} ago`, [
-      event.process,
-      to,
-    ])
+    const text = `${event.process} answers ${who(to)}’s ${request} from ${plural(writes, 'write')} ago`
+    return say(text, [event.process, to])
   }
   if (event.type !== 'completed') return null
   const { process, outcome } = event

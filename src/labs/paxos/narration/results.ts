@@ -90,10 +90,8 @@ function learners({ view }: Run): RunResult | false {
   const result = resultsOf({ id: 'learners', topic: 'who knows the chosen value', weight: 5 })
   const unaware = view.servers.filter(({ status, learned }) => status !== 'down' && learned === null)
   if (unaware.length === 0) return result.fine('all', 'every running server knows the chosen value')
-  return result.setback(`${unaware.length} unaware`, `${each(unaware, 'does', 'do')} not know the chosen value`, {
-    weight: 25,
-    subject: about('unaware', unaware[0]),
-  })
+  const says = `${each(unaware, 'does', 'do')} not know the chosen value`
+  return result.setback(`${unaware.length} unaware`, says, { weight: 25, subject: about('unaware', unaware[0]) })
 }
 
 function leader({ view }: Run, now: Now): RunResult {

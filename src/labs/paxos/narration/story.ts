@@ -107,9 +107,8 @@ function tellCommon(id: ProcessId, note: Note): Sentence | null {
   if (note.type !== 'beaten') return null
   const [ballot, higher] = [note.ballot, note.by].map(ballotText)
   const plain = `ballot ${ballot}: the higher ballot ${higher} has overtaken it`
-  return say(`${id} gives up ${onPage(`ballot ${roundOf(note.ballot)}: a higher ballot has overtaken it`, plain)}`, [
-    id,
-  ])
+  const text = `${id} gives up ${onPage(`ballot ${roundOf(note.ballot)}: a higher ballot has overtaken it`, plain)}`
+  return say(text, [id])
 }
 
 /** The vote that completes a quorum chooses the value, before any server knows it. */

@@ -34,7 +34,6 @@ function missedPings({ view: { servers } }: Played<Ping>): RunResult | false {
     isPast: true,
     amount,
     weight: 20,
-
     subject: null,
   }
 }

@@ -1,4 +1,4 @@
-import type { ProcessId, Sentence, ToldEvent, World } from '../../../kit/index.ts'
+import { byType, type ProcessId, type Sentence, type ToldEvent, type World } from '../../../kit/index.ts'
 import type { ClusterConfig, ConfigChange, JoinAs } from '../protocol/membership/conf-change.ts'
 import type { ReadMode } from '../protocol/messages.ts'
 import type { Note, Occasion, Why } from '../protocol/notes.ts'
@@ -48,48 +48,31 @@ export const linesOf = <T extends Fact['type']>(events: readonly ToldEvent[], ..
 /** The id of the operation that an entry or a message belongs to. */
 export const operationOf = ({ client, serial }: { client: ProcessId; serial: number }): string => `${client}#${serial}`
 
-export function factOf(id: ProcessId, note: Note, world: World<Raft>): Fact | null {
-  switch (note.type) {
-    case 'becamePreCandidate':
-      return { type: 'campaigned', term: note.term, after: 'timeout' }
-    case 'becameCandidate':
-      return { type: 'campaigned', term: note.term, after: note.after }
-    case 'becameLeader':
-      return { type: 'elected', term: note.term, votes: note.votes.length }
-    case 'refusedVote':
-      return { type: 'refusedVote', term: note.term, why: note.why, pre: note.pre }
-    case 'steppedDown':
-      if (note.was !== 'leader') return null
-      return { type: note.because === id || note.because === null ? 'resigned' : 'deposed', term: note.term }
-    case 'transferBegun':
-      return { type: 'handsOver' }
-    case 'transferAborted':
-    case 'transferGivenUp':
-      return { type: 'keptLead' }
-    case 'askedAgain':
-      return { type: 'retried', operation: note.operation }
-    case 'redirected':
-      return note.to === null ? null : { type: 'redirected', operation: note.operation }
-    case 'truncated': {
-      const writes = (serverState(world, id)?.erased?.writes ?? [])
-        .filter(({ index, term, client }) => client !== '' && note.entries[index - note.from]?.term === term)
-        .map((entry) => ({ operation: operationOf(entry), client: entry.client, text: commandText(entry.command) }))
-      return { type: 'erased', term: note.term, writes }
-    }
-    case 'installedSnapshot':
-    case 'forcedCluster':
-    case 'expelled':
-    case 'exitedEmpty':
-      return { type: note.type }
-    case 'restored':
-      return isMajorityUp(world) ? { type: 'hasMajority' } : null
-    case 'asksToJoin':
-      return note
-    case 'configProposed':
-      return { type: 'changeLogged', index: note.index, changes: note.changes, config: note.config }
-    case 'configCommitted':
-      return { type: 'changeCommitted', config: note.config }
-    default:
-      return null
-  }
-}
+export const factOf = byType<Note, Fact | null, [id: ProcessId, world: World<Raft>]>({
+  becamePreCandidate: ({ term }) => ({ type: 'campaigned', term, after: 'timeout' }),
+  becameCandidate: ({ term, after }) => ({ type: 'campaigned', term, after }),
+  becameLeader: ({ term, votes }) => ({ type: 'elected', term, votes: votes.length }),
+  refusedVote: ({ term, why, pre }) => ({ type: 'refusedVote', term, why, pre }),
+  steppedDown: ({ was, because, term }, id) =>
+    was === 'leader' ? { type: because === id || because === null ? 'resigned' : 'deposed', term } : null,
+  transferBegun: { type: 'handsOver' },
+  transferAborted: { type: 'keptLead' },
+  transferGivenUp: { type: 'keptLead' },
+  askedAgain: ({ operation }) => ({ type: 'retried', operation }),
+  redirected: ({ to, operation }) => (to === null ? null : { type: 'redirected', operation }),
+  truncated: (note, id, world) => {
+    const writes = (serverState(world, id)?.erased?.writes ?? [])
+      .filter(({ index, term, client }) => client !== '' && note.entries[index - note.from]?.term === term)
+      .map((entry) => ({ operation: operationOf(entry), client: entry.client, text: commandText(entry.command) }))
+    return { type: 'erased', term: note.term, writes }
+  },
+  installedSnapshot: { type: 'installedSnapshot' },
+  forcedCluster: { type: 'forcedCluster' },
+  expelled: { type: 'expelled' },
+  exitedEmpty: { type: 'exitedEmpty' },
+  restored: (_, _id, world) => (isMajorityUp(world) ? { type: 'hasMajority' } : null),
+  asksToJoin: (note) => note,
+  configProposed: ({ index, changes, config }) => ({ type: 'changeLogged', index, changes, config }),
+  configCommitted: ({ config }) => ({ type: 'changeCommitted', config }),
+  default: null,
+})

@@ -145,15 +145,12 @@ function followers(run: Played<Raft>): RunResult | undefined {
   )
   if (away.length === 0) return result.fine('all', 'the leader reaches every follower', { at: undefined })
   const count = plural(away.length, 'follower')
-  return result.setback(
-    `${away.length} away`,
-    `the leader cannot reach ${away.length > 2 ? count : listOf(whoAll(away))}`,
-    {
-      weight: 12,
-      generally: `the leader cannot reach ${count}`,
-      subject: subjects.headline('reach', { about: [able] }),
-    },
-  )
+  const says = `the leader cannot reach ${away.length > 2 ? count : listOf(whoAll(away))}`
+  return result.setback(`${away.length} away`, says, {
+    weight: 12,
+    generally: `the leader cannot reach ${count}`,
+    subject: subjects.headline('reach', { about: [able] }),
+  })
 }
 
 /** How long too few servers were up. Whether that is still so is told by the result `majority`. */

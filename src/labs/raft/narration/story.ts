@@ -28,7 +28,7 @@ export function story(event: Event<Raft>, world: World<Raft>): Sentence | null {
   switch (event.type) {
     case 'noted': {
       const told = tellInWorld(event.process, event.note, world)
-      const fact = told && factOf(event.process, event.note, world)
+      const fact = told && factOf(event.note, event.process, world)
       return told && fact ? withFact(told, fact) : told
     }
     case 'sent':
@@ -219,18 +219,13 @@ function forgotText(leader: ProcessId, { server, upTo }: Extract<Note, { type: '
   return `${what}. ${who(leader)} sends them again. In production, remove a server that lost its disk and add it as a new one`
 }
 
-function refusalText(id: ProcessId, note: Extract<Note, { type: 'refusedVote' }>): string {
-  switch (note.why) {
-    case 'alreadyVoted':
-      return `it has voted for ${note.votedFor === id ? 'itself' : who(note.votedFor ?? 'nobody')} in term ${note.term}`
-    case 'notUpToDate':
-      return 'its own log is more up-to-date'
-    case 'oldTerm':
-      return `it is in term ${note.term} already`
-    case 'leaderCurrent':
-      return 'it has heard from a leader within the minimum election timeout'
-  }
-}
+const refusalText = (id: ProcessId, { why, votedFor, term }: Extract<Note, { type: 'refusedVote' }>): string =>
+  ({
+    alreadyVoted: `it has voted for ${votedFor === id ? 'itself' : who(votedFor ?? 'nobody')} in term ${term}`,
+    notUpToDate: 'its own log is more up-to-date',
+    oldTerm: `it is in term ${term} already`,
+    leaderCurrent: 'it has heard from a leader within the minimum election timeout',
+  })[why]
 
 function tellOutcome(client: ProcessId, outcome: Outcome, world: World<Raft>): Sentence {
   const name = who(client, `Client ${client}`)

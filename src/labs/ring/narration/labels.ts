@@ -68,38 +68,33 @@ export const label = byType<Message>({
   Ack: 'ack',
 })
 
-/** The data on a message's pill. */
-export function payload(message: Message): string | null {
-  switch (message.type) {
-    case 'Get':
-    case 'ReadReplica':
-      return `${message.key}?`
-    case 'Put':
-      return message.value === null ? `delete ${message.key}` : `${message.key} = ${message.value}`
-    case 'WriteReplica':
-      return `${message.key} = ${valuesText(message.versions)}`
-    case 'PutReply':
-    case 'ReplicaStored':
-      return 'ok'
-    case 'GetReply':
-    case 'ReplicaValue':
-    case 'Refusal':
-    case 'Find':
-    case 'Found':
-      return label(message)
-    case 'FindSuccessor':
-    case 'FoundSuccessor':
-      return message.query.purpose === 'lookup' || message.query.purpose === 'join' ? label(message) : null
-    case 'HandOff':
-    case 'Exchange':
-      return message.items.length > 1 ? `${message.items.length} keys` : itemText(message.items[0])
-    default:
-      return null
-  }
-}
+const itemText = ({ key, versions }: Pick<Item, 'key' | 'versions'>): string => `${key} = ${valuesText(versions)}`
 
-const itemText = (item: Item | undefined): string | null =>
-  item === undefined ? null : `${item.key} = ${valuesText(item.versions)}`
+const itemsText = ({ items }: { items: readonly Item[] }): string | null =>
+  items.length > 1 ? `${items.length} keys` : items[0] ? itemText(items[0]) : null
+
+const queryText = (message: Extract<Message, { query: object }>): string | null =>
+  message.query.purpose === 'lookup' || message.query.purpose === 'join' ? label(message) : null
+
+/** The data on a message's pill. */
+export const payload = byType<Message, string | null>({
+  Get: ({ key }) => `${key}?`,
+  ReadReplica: ({ key }) => `${key}?`,
+  Put: ({ key, value }) => (value === null ? `delete ${key}` : `${key} = ${value}`),
+  WriteReplica: itemText,
+  PutReply: 'ok',
+  ReplicaStored: 'ok',
+  GetReply: label,
+  ReplicaValue: label,
+  Refusal: label,
+  Find: label,
+  Found: label,
+  FindSuccessor: queryText,
+  FoundSuccessor: queryText,
+  HandOff: itemsText,
+  Exchange: itemsText,
+  default: null,
+})
 
 /** `5`, or `5 | 6` for siblings, or `none`. */
 export function valuesText(versions: Versions): string {

@@ -68,11 +68,8 @@ function tellOutcome({ process: id, operation, outcome }: EventOf<Ring, 'complet
     case 'written': {
       const stood = (server: string): string[] => (key === null ? [] : standsFor(world, key, server))
       const acks = outcome.acks.map((server) => `${who(server)}${inPlaceOf(stood(server))}`)
-      return say(
-        `${who(id)}’s write${key === null ? '' : ` of ${key}`} succeeds: ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} confirmed`,
-        [id, ...outcome.acks],
-        'good',
-      )
+      const text = `${who(id)}’s write${key === null ? '' : ` of ${key}`} succeeds: ${list(acks)} ${acks.length === 1 ? 'has' : 'have'} confirmed`
+      return say(text, [id, ...outcome.acks], 'good')
     }
     case 'found':
       return say(
@@ -165,11 +162,8 @@ const tell = linesByType<Ring>({
   movedToken: (id, _note, world) => {
     if (diskOf(world, id)?.view[id]?.status === 'joining')
       return say(`${who(id)} picks its place on the ring`, [id], 'user')
-    return say(
-      `${who(id)} ${world.config.tokens > 1 ? 'moves one of its places' : 'moves'} along the ring, so keys near the old and the new place can change owner`,
-      [id],
-      'user',
-    )
+    const text = `${who(id)} ${world.config.tokens > 1 ? 'moves one of its places' : 'moves'} along the ring, so keys near the old and the new place can change owner`
+    return say(text, [id], 'user')
   },
   default: null,
 })

@@ -9,7 +9,7 @@ import {
   who,
 } from '../../../kit/index.ts'
 import type { Zoo } from '../types.ts'
-import { barrier, isQuorate, isWith, names, workingLeader } from './situation/ensemble.ts'
+import { barrier, isQuorate, isWith, names, they, workingLeader } from './situation/ensemble.ts'
 import { prizeOf } from './situation/locks.ts'
 
 type Run = Played<Zoo>
@@ -52,24 +52,16 @@ function followers({ view, context }: Run): RunResult | false {
     (one) => one.status === 'up' && one.phase === 'broadcast' && hasOldTree(servers.indexOf(one)),
   )
   if (stale.length > 0)
-    return result.allowed(
-      'stale',
-      `${names(stale)} ${stale.length === 1 ? 'answers' : 'answer'} reads from an outdated copy`,
-      {
-        generally: 'a server answers reads from an outdated copy',
-        otherwise: 'no leader has newer data than the other servers',
-      },
-    )
+    return result.allowed('stale', `${they(stale, 'answers', 'answer')} reads from an outdated copy`, {
+      generally: 'a server answers reads from an outdated copy',
+      otherwise: 'no leader has newer data than the other servers',
+    })
   if (out.length === 0) return result.fine('all', 'every server gets updates from the leader', { weight: 5 })
-  return result.setback(
-    `${out.length} out`,
-    `${names(out)} ${out.length === 1 ? 'gets' : 'get'} no updates from the leader`,
-    {
-      weight: 20,
-      generally: `${plural(out.length, 'server gets', 'servers get')} no updates from the leader`,
-      subject: subjects.process(out[0]?.id),
-    },
-  )
+  return result.setback(`${out.length} out`, `${they(out, 'gets', 'get')} no updates from the leader`, {
+    weight: 20,
+    generally: `${plural(out.length, 'server gets', 'servers get')} no updates from the leader`,
+    subject: subjects.process(out[0]?.id),
+  })
 }
 
 function holder({ view, context, situation }: Run): RunResult | false {
@@ -120,7 +112,6 @@ function queue({ view }: Run): RunResult {
     isSetback: first !== undefined,
     weight: 30,
     says: rest ? `${size}, although ${rest}` : size,
-
     subject: null,
   }
 }
@@ -139,7 +130,6 @@ function lateWrites({ view: { store }, context }: Run): RunResult | false {
     isPast: true,
     generally: `the shared file ${isAccepted ? 'accepts' : 'refuses'} a late write`,
     otherwise: 'no former lock holder writes to the shared file',
-
     subject: subjects.process('store'),
     ...(isAccepted
       ? { grade: context.broken.length > 0 ? 'broken' : 'allowed', weight: 95 }

@@ -162,11 +162,8 @@ function outcomeSentence(id: ProcessId, outcome: Outcome, world: World<Zoo>): Se
   const missed = missedBy(world, id)
   if (missed !== null) {
     const newer = shorten(missed.node.data ?? 'it', 20)
-    return say(
-      `${who(id)} reads old data from ${missed.from}: ${missed.path} is ${outcome.type === 'ok' ? answer : 'missing'} there, but ${missed.server} has ${newer}`,
-      [id, missed.from],
-      'bad',
-    )
+    const text = `${who(id)} reads old data from ${missed.from}: ${missed.path} is ${outcome.type === 'ok' ? answer : 'missing'} there, but ${missed.server} has ${newer}`
+    return say(text, [id, missed.from], 'bad')
   }
   if (last.operation.type === 'console' && asked === 'help' && outcome.type === 'ok')
     return say(`${who(id)}’s console lists its commands`, [id])

@@ -41,12 +41,10 @@ function tell(view: BankView, world: WorldView): Headline {
     return headlines.allStopped('Balances, payments and recordings are safe on disk.')
   if (photo !== null && !photo.isComplete) return taking(view, photo, world)
   const blocked = owed.find((one) => one.type === 'Payment' && blockOf(one, world) !== null)
-  if (blocked !== undefined)
-    return headlines.stuck(
-      `${blocked.from}’s payment to ${blocked.to} waits: ${blockOf(blocked, world)}.`,
-      asksOwed(blocked),
-      { about: [blocked.to, blocked.from] },
-    )
+  if (blocked !== undefined) {
+    const text = `${blocked.from}’s payment to ${blocked.to} waits: ${blockOf(blocked, world)}.`
+    return headlines.stuck(text, asksOwed(blocked), { about: [blocked.to, blocked.from] })
+  }
   if (photo === null) {
     const why = 'Coins that are under way are in no balance. So asking each server for its balance would miss them.'
     return headlines.calm(`The servers share ${coins(all)}, but each knows only its own balance.`, why)

@@ -93,12 +93,11 @@ function withoutSequencer({ servers, order }: ChatView, world: WorldView): Headl
   if (order !== 'total') return null
   const rule = `Under total order, a server delivers a message only once ${SEQUENCER} has numbered it.`
   const status = servers[0]?.status
-  if (status !== 'up')
-    return headlines.stuck(
-      `The sequencer ${SEQUENCER} is ${status}, so nobody can deliver a new message.`,
-      `${rule} Nobody takes over, so new messages wait at their writers until ${SEQUENCER} runs again.`,
-      { isCertain: true, about: [SEQUENCER] },
-    )
+  if (status !== 'up') {
+    const text = `The sequencer ${SEQUENCER} is ${status}, so nobody can deliver a new message.`
+    const why = `${rule} Nobody takes over, so new messages wait at their writers until ${SEQUENCER} runs again.`
+    return headlines.stuck(text, why, { isCertain: true, about: [SEQUENCER] })
+  }
   const apart = servers.flatMap((one) => (one.status === 'up' && obstacle(world, one.id, SEQUENCER) ? one.id : []))
   if (apart.length === 0) return null
   return headlines.stuck(
@@ -112,11 +111,8 @@ function atRest({ servers, order, posted }: ChatView, { cuts }: WorldView): Head
   if (behind) {
     const why =
       'A server repeats only what has not been acknowledged. A message that a disk has lost afterwards is gone.'
-    return headlines.warning(
-      `${castName(behind.id)} lacks a message that nobody will send again.`,
-      subjects.process(behind.id),
-      { isCertain: true, why },
-    )
+    const text = `${castName(behind.id)} lacks a message that nobody will send again.`
+    return headlines.warning(text, subjects.process(behind.id), { isCertain: true, why })
   }
   const stopped = servers.flatMap(({ id, status }) => (status === 'up' ? [] : `${id} is ${status}`))
   const faults = [...(cuts.length > 0 ? ['the network is cut'] : []), ...stopped]

@@ -83,11 +83,10 @@ const strengthOf = (camp: readonly NodeView[]): string =>
 function ofNobodyMining({ nodes, height }: ChainView, { world }: SuggestionContext): Headline | null {
   if (powerOf(nodes) > 0) return null
   const miners = idsOf(nodes.filter(({ share }) => share > 0))
-  return headlines.stuck(
-    `No miner is running, so the chain stays at block ${height}.`,
-    'The blocks are safe on the nodes’ disks, but only a new block confirms a payment. One running miner is enough: a blockchain needs no majority.',
-    { isCertain: true, suggestions: repairs(world, miners) },
-  )
+  const text = `No miner is running, so the chain stays at block ${height}.`
+  const why =
+    'The blocks are safe on the nodes’ disks, but only a new block confirms a payment. One running miner is enough: a blockchain needs no majority.'
+  return headlines.stuck(text, why, { isCertain: true, suggestions: repairs(world, miners) })
 }
 
 const stoppedCheat = ({ id, status }: NodeView, { world }: SuggestionContext): Headline =>
@@ -160,9 +159,8 @@ function ofAttack(view: ChainView, attacker: NodeView, context: SuggestionContex
   if (isPaid && campsOf(view.nodes, context).length > 1)
     return headlines.calm(`Ben has shipped, and is paid so far on his side of the cut.`, why)
   if (strategy === 'doubleSpend' || strategy === 'byHand') return headlines.calm(doubleSpending(id), why)
-  return headlines.calm(`${id} holds back the blocks that it finds. It has ${attacker.hidden} in secret.`, why, {
-    isRoutine: true,
-  })
+  const text = `${id} holds back the blocks that it finds. It has ${attacker.hidden} in secret.`
+  return headlines.calm(text, why, { isRoutine: true })
 }
 
 /** It holds before and after Ben ships, so the headline need not change in the middle of the race. */
@@ -213,11 +211,9 @@ function ofStored({ nodes, branches, height }: ChainView, { world }: SuggestionC
   const stored = branches[lane]
   if (stored === undefined) return null
   const holders = nodes.flatMap(({ id, branch }) => (branch === lane ? id : []))
-  return headlines.warning(
-    `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${verb(holders, 'is', 'are', FEW)} down.`,
-    `No running node has block ${stored.height}, so they mine without it. If its holders restart while their branch is still heavier, all take it. Otherwise its blocks become stale.`,
-    { suggestions: repairs(world, holders) },
-  )
+  const text = `The running nodes are at block ${height}. Block ${stored.height} is safe on disk, but ${verb(holders, 'is', 'are', FEW)} down.`
+  const why = `No running node has block ${stored.height}, so they mine without it. If its holders restart while their branch is still heavier, all take it. Otherwise its blocks become stale.`
+  return headlines.warning(text, why, { suggestions: repairs(world, holders) })
 }
 
 function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, context: SuggestionContext): Headline {
@@ -226,10 +222,9 @@ function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, cont
   const calm = (text: string, why = '') => headlines.calm(text, `${HEAVIEST} ${why}`.trim(), { isRoutine: true })
   if (sides.length > 1) {
     const shares = sides.map((side) => percent(powerOf(side)))
-    return calm(
-      `${sides.length} sides mine on their own, with ${sides.length > 3 ? 'parts' : listOf(shares)} of the power. Only one branch will last.`,
-      `So no side stops.\n${sides.map(strengthOf).join('. ')}. After healing, all take the heaviest branch, and the other blocks become stale.`,
-    )
+    const text = `${sides.length} sides mine on their own, with ${sides.length > 3 ? 'parts' : listOf(shares)} of the power. Only one branch will last.`
+    const why = `So no side stops.\n${sides.map(strengthOf).join('. ')}. After healing, all take the heaviest branch, and the other blocks become stale.`
+    return calm(text, why)
   }
   const [lighter, heavier] = upper && lower ? [upper, lower].toSorted((a, b) => a.work - b.work) : []
   const stale = [lighter, heavier].find((one) => one?.state === 'abandoned')
@@ -239,10 +234,9 @@ function ofBranches({ nodes, branches: [upper, lower], height }: ChainView, cont
   if (lighter && lighter.work === heavier?.work)
     return fork('Two branches are tied. The next block decides.', 'In a tie, it keeps the one that it saw first.')
   if (lighter) return fork('The nodes are on two branches. The one with more work wins, if its blocks are valid.')
-  if (up.length < nodes.length)
-    return calm(
-      `${up.length} of ${nodes.length} nodes still ${up.length === 1 ? 'mines' : 'mine'}, with ${percent(powerOf(up))} of the power. The chain is at block ${height}.`,
-      'With less hash power, blocks take longer until the difficulty is adjusted.',
-    )
+  if (up.length < nodes.length) {
+    const text = `${up.length} of ${nodes.length} nodes still ${up.length === 1 ? 'mines' : 'mine'}, with ${percent(powerOf(up))} of the power. The chain is at block ${height}.`
+    return calm(text, 'With less hash power, blocks take longer until the difficulty is adjusted.')
+  }
   return calm(`All ${nodes.length} nodes race to find block ${height + 1}.`)
 }

@@ -59,10 +59,9 @@ export function ofUnseenRival(
 export function ofForgotten({ payment, nodes }: ChainView): Headline | null {
   const payer = nodes.find(({ id }) => id === payment?.from)
   if (payer?.strategy !== 'honest' || payment?.isAtMerchant !== false || nodes[1]?.status !== 'up') return null
-  return headlines.calm(
-    `${payer.id}’s attack is over, and Ben’s node does not have the payment. Nobody repeats it.`,
-    `${payer.id} repeats its payment only while it attacks, and a crash ends an attack. The payment can still arrive in another miner’s block.`,
-  )
+  const text = `${payer.id}’s attack is over, and Ben’s node does not have the payment. Nobody repeats it.`
+  const why = `${payer.id} repeats its payment only while it attacks, and a crash ends an attack. The payment can still arrive in another miner’s block.`
+  return headlines.calm(text, why)
 }
 
 const withOwner = (id: string): string => ({ n1: 'Ada’s node n1', n2: 'his node n2' })[id] ?? who(id)

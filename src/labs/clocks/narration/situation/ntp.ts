@@ -80,11 +80,10 @@ function tell(view: ClocksView, friend: FriendView, world: WorldView, clock: str
   const blocked = blockage(view, id, world)
   const effect = isChained(world.config as ClocksConfig) ? 'The chain is broken' : 'New requests fail'
   if (blocked !== null) return headlines.stuck(`${clock}. ${effect}: ${blocked}.`, subject)
-  if (isExchanging(friend, world))
-    return headlines.busy(
-      `${clock}. ${name} asks for the time.`,
-      `${name} cannot see that error. The reply says the time at the server, and ${name} adds half of the round trip.`,
-    )
+  if (isExchanging(friend, world)) {
+    const why = `${name} cannot see that error. The reply says the time at the server, and ${name} adds half of the round trip.`
+    return headlines.busy(`${clock}. ${name} asks for the time.`, why)
+  }
   const isOutside = view.timeServers.every((server) => Math.abs(ahead - server.ahead) > (bound ?? -1))
   const poll = timerOf(world, id, 'poll')
   const isLost = friend.asking.length === view.timeServers.length
@@ -108,11 +107,10 @@ function result({ timeServers, dial }: ClocksView, friend: FriendView, clock: st
   const there = t1 - t0
   const back = t3 - t2
   const isFooled = Math.abs(there - back) >= 20 * MS && Math.abs((there - back) / 2 - ahead) < 10 * MS
-  if (isFooled && isOff(ahead, dial) && !isOff(timeServers[0]?.ahead ?? 0, dial))
-    return headlines.warning(
-      `${clock}: the ${there > back ? 'slow' : 'quick'} request took ${spanText(there, dial)}, and the reply ${spanText(back, dial)}.`,
-      subject,
-    )
+  if (isFooled && isOff(ahead, dial) && !isOff(timeServers[0]?.ahead ?? 0, dial)) {
+    const text = `${clock}: the ${there > back ? 'slow' : 'quick'} request took ${spanText(there, dial)}, and the reply ${spanText(back, dial)}.`
+    return headlines.warning(text, subject)
+  }
   const tone = isOff(ahead, dial) ? 'plain' : 'good'
   return headlines.calm(`${clock}. ${name} only knows that it is within ${span}.`, subject, { tone })
 }

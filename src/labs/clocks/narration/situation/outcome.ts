@@ -87,10 +87,8 @@ function concurrent(view: ClocksView, config: ClocksConfig, a: EventView, b: Eve
     : holder
       ? `${who(holder.id)} keeps both.`
       : 'Neither knew of the other.'
-  return headlines.calm(
-    `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`,
-    asks('plans', [a, b].map(idOf)),
-  )
+  const text = `Only vectors show that ${planOf(b)} and ${planOf(a)} are concurrent. ${rule}`
+  return headlines.calm(text, asks('plans', [a, b].map(idOf)))
 }
 
 /** The dropped plan and its winner, unless a newer plan has followed. */
@@ -113,11 +111,8 @@ function overruled(view: ClocksView, { stamp }: ClocksConfig, loser: Version, wi
   const subject = asks('dropped', [versionId(loser)])
   if (!view.lost.includes(versionId(loser)))
     return headlines.calm(`${who(loser.writer)}’s ${gone} gives way: ${won} ${beats}.`, subject, { about })
-  return headlines.warning(
-    `${who(loser.writer)}’s ${isNewer ? 'newer ' : ''}${gone} is lost${holder ? `, unknown to ${who(holder.id)}` : ''}: ${won} ${beats}.`,
-    subject,
-    { about },
-  )
+  const text = `${who(loser.writer)}’s ${isNewer ? 'newer ' : ''}${gone} is lost${holder ? `, unknown to ${who(holder.id)}` : ''}: ${won} ${beats}.`
+  return headlines.warning(text, subject, { about })
 }
 
 /** A Lamport clock saves a plan that knew of the winner. Concurrent plans are saved only by keeping both. */

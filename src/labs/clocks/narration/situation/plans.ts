@@ -130,11 +130,8 @@ function unreached(
   const aware = friends.filter(({ id }) => !unaware.includes(id))
   const blocks = unaware.flatMap((to) => aware.map(({ id }) => obstacles(world, id, to)))
   if (latest === undefined || world.flights.some(isNote) || blocks.length === 0 || blocks.includes(null)) return null
-  return headlines.stuck(
-    `${names(unaware, { max: 2 })} cannot hear of ${planOf(latest)}: ${blocks[0]}.`,
-    asks('unreached', [idOf(latest)], ...unaware),
-    { about: [...unaware, latest.friend] },
-  )
+  const text = `${names(unaware, { max: 2 })} cannot hear of ${planOf(latest)}: ${blocks[0]}.`
+  return headlines.stuck(text, asks('unreached', [idOf(latest)], ...unaware), { about: [...unaware, latest.friend] })
 }
 
 function fault({ friends }: ClocksView, { world }: SuggestionContext): Headline | null {

@@ -174,10 +174,8 @@ function progress(now: Now): Headline {
   if (slow !== undefined) {
     const cure = backup === 'off' ? 'A backup task would run' : 'A backup task runs'
     const text = `The job waits for ${slow.id}, which computes more slowly than usual.`
-    return headlines.busy(
-      text,
-      `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`,
-    )
+    const why = `A stage ends with its slowest task. ${cure} the same task on another worker, and the first to finish wins.`
+    return headlines.busy(text, why)
   }
   if (repeated.length > 0)
     return headlines.busy(`The job goes on, at the cost of repeating ${names(repeated)}.`, subjects.headline('redo'), {
@@ -199,10 +197,8 @@ function result(now: Now, { failed, lostBlock, program, age, id }: Job): Headlin
       lostBlock === null
         ? `A task gets ${plural(config.maxAttempts, 'attempt')}. Repeating cannot help against a bad record, or a cut that stays.`
         : 'HDFS keeps three copies, and so survives the loss of two. A new job can read the block when a worker with a copy is back.'
-    return headlines.warning(`The job has failed, because ${failureOf(lostBlock)}.`, why, {
-      isCertain: true,
-      suggestions: repairs(world),
-    })
+    const text = `The job has failed, because ${failureOf(lostBlock)}.`
+    return headlines.warning(text, why, { isCertain: true, suggestions: repairs(world) })
   }
   const lost = tasks.filter(({ stage, state }) => stage === 'map' && state === 'lost')
   if (system === 'rdd' && lost.length > 0) return lostPartitions(now, lost)

@@ -210,12 +210,10 @@ function counts(now: Now): Headline {
       why,
     })
   const replay = sinceAction(now, 'replayed').at(-1)
-  if (replay !== undefined && state === 'txid')
-    return headlines.good(
-      `Line ${replay.details.line + 1} was replayed, and no word counts twice.`,
-      subjects.event(replay),
-      { why },
-    )
+  if (replay !== undefined && state === 'txid') {
+    const text = `Line ${replay.details.line + 1} was replayed, and no word counts twice.`
+    return headlines.good(text, subjects.event(replay), { why })
+  }
   const counted =
     total.count === 0
       ? 'No word is counted yet.'

@@ -56,13 +56,11 @@ export function awaited(now: Now, workers: readonly (string | null)[], lead: str
   )
   const is = ids.length === 1 ? 'is' : 'are'
   const subject = ids.length > 2 ? `${ids.length} workers` : listOf(ids)
-  return headlines.waiting(
-    `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but ${masterName(now)} has not given ${ids.length === 1 ? 'it' : 'them'} up yet.`,
-    `A crash looks like a delay, so ${masterName(now)} gives a worker up only after ${formatDuration(now.config.lostAfter)} without a heartbeat. ${then}`,
-    {
-      waitsUntil: Math.min(...silent.map(({ timeout }) => timeout?.dueAt ?? Infinity)),
-      about: ids,
-      suggestions: silent.some(({ status }) => status === 'up') ? repairs(now.world) : repairs(now.world, ids),
-    },
-  )
+  const text = `${lead}: ${subject} ${is} ${faults.size === 1 ? [...faults][0] : 'silent'}, but ${masterName(now)} has not given ${ids.length === 1 ? 'it' : 'them'} up yet.`
+  const why = `A crash looks like a delay, so ${masterName(now)} gives a worker up only after ${formatDuration(now.config.lostAfter)} without a heartbeat. ${then}`
+  return headlines.waiting(text, why, {
+    waitsUntil: Math.min(...silent.map(({ timeout }) => timeout?.dueAt ?? Infinity)),
+    about: ids,
+    suggestions: silent.some(({ status }) => status === 'up') ? repairs(now.world) : repairs(now.world, ids),
+  })
 }

@@ -88,11 +88,9 @@ function outranked(running: readonly ServerView[], world: WorldView): Headline |
   const best = (id: string) => running.findLast((one) => obstacle(world, id, one.id) === null)?.id ?? id
   const id = running.find((one) => best(best(one.id)) !== best(one.id))?.id
   if (id === undefined) return null
-  return headlines.stuck(
-    `${id} can neither lead nor follow: ${best(id)} outranks it, and ${best(best(id))} is cut off from it.`,
-    `${best(id)} answers each election of ${id} with “ok”, but never wins. So ${id} waits for a winner, and starts again.`,
-    { isRoutine: true },
-  )
+  const text = `${id} can neither lead nor follow: ${best(id)} outranks it, and ${best(best(id))} is cut off from it.`
+  const why = `${best(id)} answers each election of ${id} with “ok”, but never wins. So ${id} waits for a winner, and starts again.`
+  return headlines.stuck(text, why, { isRoutine: true })
 }
 
 function electing(running: readonly ServerView[], world: WorldView): Headline | null {
@@ -106,12 +104,11 @@ function electing(running: readonly ServerView[], world: WorldView): Headline | 
     const why = `${RULE} ${id} cannot tell a crashed server from a slow one, so it must wait for its timeout.`
     return headlines.waiting(ELECTING, why, { waitsUntil: answer.dueAt })
   }
-  if (result && !world.flights.some(({ type }) => type === 'Coordinator'))
-    return headlines.waiting(
-      ELECTING,
-      'A higher server has taken over the election. If no winner speaks before the timer expires, it starts again.',
-      { waitsUntil: result.dueAt },
-    )
+  if (result && !world.flights.some(({ type }) => type === 'Coordinator')) {
+    const why =
+      'A higher server has taken over the election. If no winner speaks before the timer expires, it starts again.'
+    return headlines.waiting(ELECTING, why, { waitsUntil: result.dueAt })
+  }
   return headlines.busy(ELECTING, RULE)
 }
 
@@ -166,12 +163,10 @@ function settled(view: ElectionView, { world, request, last }: SuggestionContext
     const asked = `${who(request.client)}’s ${operation.type}`
     const cause = obstacle(world, request.client, via)
     const isMoving = world.flights.some(({ type, to }) => type === 'Answer' || (type === 'Call' && to !== via))
-    if (cause !== null && (request.verdict === 'open' || (outcome === undefined && !isMoving)))
-      return headlines.stuck(
-        `${asked} gets no answer: ${cause}.`,
-        'A client asks only its own server, and gives up after a timeout.',
-        { about: [via] },
-      )
+    if (cause !== null && (request.verdict === 'open' || (outcome === undefined && !isMoving))) {
+      const text = `${asked} gets no answer: ${cause}.`
+      return headlines.stuck(text, 'A client asks only its own server, and gives up after a timeout.', { about: [via] })
+    }
     if (outcome === undefined) return unanswered(asked, leader ?? '', request.verdict === 'waiting', world)
     if (outcome.type === 'saved' && outcome.by === leader)
       return headlines.good(

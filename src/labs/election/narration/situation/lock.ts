@@ -2,6 +2,7 @@ import {
   crashOf,
   type Headline,
   headlines,
+  idsOf,
   listOf,
   phasesInOrder,
   repairs,
@@ -13,7 +14,7 @@ import {
 import type { ElectionConfig } from '../../protocol/config.ts'
 import { hindrance, starts } from '../../view-model/controls.ts'
 import type { ElectionView, Hop } from '../../view-model/view-types.ts'
-import { all, costOf, few, obstacleBetween, unread } from './words.ts'
+import { all, costOf, few, obstacleBetween, unread, waitersIn } from './words.ts'
 import { lockPhases } from './phases.ts'
 
 const RULES: Record<string, string> = {
@@ -49,9 +50,7 @@ export function ofLock(view: ElectionView, context: SuggestionContext): Headline
 
 function tell(view: ElectionView, world: WorldView): Headline {
   const { algorithm, holders, round, servers } = view
-  const waiting = servers
-    .filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
-    .map(({ id }) => id)
+  const waiting = idsOf(waitersIn(view))
   const [why = '', waits] = [RULES[algorithm], waiting.length > 0 ? all(waiting, 'waits', 'wait') : null]
   if (holders.length > 1) {
     const text = `${few(holders)} are inside at the same time.`
@@ -74,10 +73,8 @@ function tell(view: ElectionView, world: WorldView): Headline {
   const stopped = world.processes.find(({ status }) => status !== 'up')
   if (stopped || world.cuts.length > 0) {
     const fault = stopped ? `${stopped.id} is ${stopped.status}` : 'the network is cut'
-    return headlines.calm(
-      `The critical section is free, but ${fault}.`,
-      `${why} A message that is lost is never sent again.`,
-    )
+    const text = `The critical section is free, but ${fault}.`
+    return headlines.calm(text, `${why} A message that is lost is never sent again.`)
   }
   if (!round.isOver || algorithm === 'token') return headlines.calm(why)
   return headlines.good(`The critical section is free again. That took ${costOf(view)}.`, why)
@@ -129,7 +126,7 @@ function lossesText(losses: readonly Hop[], { cuts, processes }: WorldView): str
 /** Under Ricart–Agrawala, the replies that each waiting server lacks. */
 function lacksText({ servers, algorithm }: ElectionView): string {
   if (algorithm !== 'ricartAgrawala') return ''
-  const waiters = servers.filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
+  const waiters = waitersIn({ servers })
   const lines = waiters.slice(0, 4).map(({ id, lock: { missing } }) => {
     const defer = servers.flatMap((one) => (one.lock.deferred.some(({ to }) => to === id) ? one.id : []))
     return `${id} has no reply from ${few(missing)}${defer.length > 0 ? ` (${all(defer, 'defers', 'defer')} it)` : ''}.`
@@ -154,9 +151,8 @@ function lostLock({ algorithm, round, servers, manager }: ElectionView, world: W
     )
   const holder = servers.find(({ id, lock }) => id === manager?.queue[0] && lock.phase === 'idle')
   if (holder === undefined || lost?.type !== 'Release') return null
-  return headlines.stuck(`${holder.id}’s release was lost, so the manager never grants the lock again.`, why, {
-    isHopeless: true,
-  })
+  const text = `${holder.id}’s release was lost, so the manager never grants the lock again.`
+  return headlines.stuck(text, why, { isHopeless: true })
 }
 
 function newToken(world: WorldView): Headline | null {

@@ -13,7 +13,7 @@ import type { Note } from '../../protocol/notes.ts'
 import type { Operation, Outcome } from '../../protocol/state.ts'
 import type { ElectionView } from '../../view-model/view-types.ts'
 import { outcomeText } from '../labels.ts'
-import { all } from './words.ts'
+import { all, waitersIn } from './words.ts'
 
 /** What the servers have reported since an instant. */
 const notesSince = ({ events }: SuggestionContext, since: Micros) =>
@@ -110,7 +110,7 @@ export function lockPhases(view: ElectionView, context: SuggestionContext, isStu
   const fault = faultPhase(context)
   const notes = notesSince(context, round.startedAt)
   const left = notes.findLast(({ type, at }) => type === 'left' && at >= context.actedAt)
-  const waiting = servers.filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
+  const waiting = waitersIn(view)
   const server =
     servers.find(({ lock }) => lock.phase === 'inside') ??
     waiting.find(({ id }) => id === manager?.queue.find((one) => one !== left?.by)) ??

@@ -50,12 +50,11 @@ function atRest(view: ElectionView, context: SuggestionContext, suggestions: Sug
   const [leader] = holders
   const running = servers.filter(({ status }) => status === 'up')
   const gone = running.find((one) => one.leader !== null && !holders.includes(one.leader))?.leader
-  if (leader === undefined && gone)
-    return headlines.stuck(
-      `Nobody leads, but the others still follow ${gone}.`,
-      'This ring has no heartbeats. Nobody notices that the leader is gone until somebody starts an election.',
-      { suggestions: wayOut(view, context) },
-    )
+  if (leader === undefined && gone) {
+    const text = `Nobody leads, but the others still follow ${gone}.`
+    const why = 'This ring has no heartbeats. Nobody notices that the leader is gone until somebody starts an election.'
+    return headlines.stuck(text, why, { suggestions: wayOut(view, context) })
+  }
   const calm = (text: string, why = RULE): Headline => headlines.calm(text, why, { suggestions })
   if (leader === undefined) return calm('Nobody leads. Any server may start an election.')
   const unaware = running.filter((one) => one.leader !== leader).map(({ id }) => id)

@@ -16,6 +16,9 @@ export const few = (ids: readonly string[]): string => listOf(ids, { max: 4 })
 /** `n1 waits`, `n1 and n2 wait`. */
 export const all = (ids: readonly string[], one: string, many: string): string => verb(ids, one, many, { max: 4 })
 
+export const waitersIn = ({ servers }: Pick<ElectionView, 'servers'>) =>
+  servers.filter(({ lock, status }) => lock.phase === 'waiting' && status !== 'down')
+
 /** Like `obstacle`, but it names the cut-off side first. */
 export const obstacleBetween = (world: WorldView, a: string, b: string): string | null =>
   cutOffServers(world).includes(a) ? obstacle(world, b, a) : obstacle(world, a, b)
@@ -37,9 +40,7 @@ export function elected(view: ElectionView, leader: string): string {
 /** A message that lies unread at a paused process, and holds everything up. */
 export function unread({ round: { waitsFor } }: ElectionView, world: WorldView): Headline | null {
   if (waitsFor.length === 0) return null
-  return headlines.stuck(
-    `A message waits for ${few(waitsFor)}, which ${waitsFor.length === 1 ? 'is' : 'are'} paused.`,
-    'Nothing is lost, but nobody has a timeout. So the others wait until the pause ends.',
-    { about: waitsFor, suggestions: repairs(world, waitsFor) },
-  )
+  const text = `A message waits for ${few(waitsFor)}, which ${waitsFor.length === 1 ? 'is' : 'are'} paused.`
+  const why = 'Nothing is lost, but nobody has a timeout. So the others wait until the pause ends.'
+  return headlines.stuck(text, why, { about: waitsFor, suggestions: repairs(world, waitsFor) })
 }

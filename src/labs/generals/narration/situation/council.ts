@@ -31,11 +31,9 @@ export function ofCouncil(view: GeneralsView, council: CouncilView, context: Sug
   if (timer !== undefined) {
     const cut = world.cuts.length > 0 && cutText(world)
     const fault = absent ?? cut
-    return headlines.waiting(
-      `The generals exchange letters for ${plural(council.rounds, 'round')}${fault ? `, but ${fault}` : ''}.`,
-      `They decide when the last round ends. ${SYNCHRONY}`,
-      { waitsUntil: timer.dueAt, suggestions: experiments(view) },
-    )
+    const text = `The generals exchange letters for ${plural(council.rounds, 'round')}${fault ? `, but ${fault}` : ''}.`
+    const why = `They decide when the last round ends. ${SYNCHRONY}`
+    return headlines.waiting(text, why, { waitsUntil: timer.dueAt, suggestions: experiments(view) })
   }
   if (council.outcome !== null)
     return tooLate(view, context, START + council.rounds * bound) ?? outcomeOf(view, council, council.outcome, absent)

@@ -101,14 +101,11 @@ function misjudged(view: GeneralsView, wrong: Belief, all: readonly Belief[], { 
   if (status !== 'down' && silence !== null && mends.length > 0) {
     const cause = status === 'up' ? `It runs, but ${silence}` : `It has not crashed: it is only ${status}`
     const dead = all.flatMap((one) => (one.monitor === monitor && one.status === 'down' ? one.id : []))
-    return headlines.stuck(
-      `${claim}. ${cause}.${dead.length > 0 ? ` ${dead.length > 2 ? 'Others have' : they(dead, 'has', 'have')} really crashed.` : ''}`,
-      subject,
-      {
-        why: `${id} ${silence}, so ${monitor} has had no heartbeat from it for over ${formatDuration(freshness)}.\n${SILENCE}`,
-        suggestions: [...mends, { control: 'crash' }],
-      },
-    )
+    const text = `${claim}. ${cause}.${dead.length > 0 ? ` ${dead.length > 2 ? 'Others have' : they(dead, 'has', 'have')} really crashed.` : ''}`
+    return headlines.stuck(text, subject, {
+      why: `${id} ${silence}, so ${monitor} has had no heartbeat from it for over ${formatDuration(freshness)}.\n${SILENCE}`,
+      suggestions: [...mends, { control: 'crash' }],
+    })
   }
   const cause = liars.length > 0 ? they(liars, 'lies', 'lie') : 'the notes of the monitors differ'
   return headlines.warning(`${claim}. It ${status === 'up' ? 'runs' : `is ${status}`}, but ${cause}.`, subject, {

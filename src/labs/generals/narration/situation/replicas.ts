@@ -44,18 +44,15 @@ function ofSplit(view: GeneralsView, log: LogView, { number, sides }: Split, { e
   const reason = view.promise?.holds
     ? 'There are not too many liars, so a replica has broken a rule of PBFT.'
     : `Each saw ${quorum} matching votes, because the liars voted for both requests. Two quorums of ${quorum} among ${replicas.length} may share only ${2 * quorum - replicas.length} replicas, and PBFT is safe only if one of those is honest.\n${view.promise?.says}`
-  return headlines.broken(
-    `Agreement is broken: on line ${number}, ${first} but ${second}.`,
-    subjects.headline('split'),
-    {
-      causes: events
-        .filter(({ action }) => (action as Action | undefined)?.type === 'traitor')
-        .slice(-3)
-        .map(asCause),
-      why: `${reason} An executed request cannot be taken back.`,
-      suggestions: [moreReplicas(log), { control: 'read' }],
-    },
-  )
+  const text = `Agreement is broken: on line ${number}, ${first} but ${second}.`
+  return headlines.broken(text, subjects.headline('split'), {
+    causes: events
+      .filter(({ action }) => (action as Action | undefined)?.type === 'traitor')
+      .slice(-3)
+      .map(asCause),
+    why: `${reason} An executed request cannot be taken back.`,
+    suggestions: [moreReplicas(log), { control: 'read' }],
+  })
 }
 
 /** Honest replicas in reach that have executed less than others, as sentences for the headline and for *Why?*. */
@@ -130,11 +127,8 @@ function atRest(cluster: Cluster): Headline {
     const lie = lieAbout(cluster, operationText(operation))
     if (lie && `${result} ${lie.text}${behind}`.length < 110)
       return { ...calm(`${result} ${lie.text}${behind}`, 'good'), why: `${lie.why}\n${reason}`.trim() }
-    return calm(
-      `${result} in view ${current}${fault ? `, although ${fault}` : ''}.${behind}`,
-      'good',
-      subjects.request(request),
-    )
+    const text = `${result} in view ${current}${fault ? `, although ${fault}` : ''}.${behind}`
+    return calm(text, 'good', subjects.request(request))
   }
   if (faulty.length > most)
     return calm(`${excess}, and PBFT withstands only ${most} of ${replicas.length}. Agreement can break.`, 'allowed')
@@ -150,12 +144,10 @@ function atRest(cluster: Cluster): Headline {
   if (core.length - gone.length < quorum)
     return calm(`${they(gone, 'has', 'have')} left view ${current}, so its primary ${primary} has no quorum.`)
   const elected = current > 0 ? subjects.headline('primary') : null
-  if (fault)
-    return calm(
-      `${fault}, but the others still make a quorum of ${quorum}. ${primary} is the primary.`,
-      undefined,
-      elected,
-    )
+  if (fault) {
+    const text = `${fault}, but the others still make a quorum of ${quorum}. ${primary} is the primary.`
+    return calm(text, undefined, elected)
+  }
   return calm(withoutFault(cluster, faulty), undefined, elected)
 }
 

@@ -44,21 +44,19 @@ export function ofRequest(cluster: Cluster, client: LogView['clients'][number], 
   const needed = faultsOf(log.replicas.length) + 1
   const waits = `${name}’s “${short(digest)}” waits`
   const retry = nextTimer(context, [client.id], 'retry')
-  if (retry === undefined || core.filter((id) => obstacle(world, client.id, id) === null).length < needed)
-    return headlines.stuck(
-      `${waits}: ${name} is ${retry ? 'cut off from the replicas that have a quorum' : 'paused'}.`,
-      `A client needs ${needed} matching replies, so that one of them is honest. ${name} gets too few, although ${names(core)} can serve others.`,
-      { suggestions: repairs(world, [client.id]) },
-    )
+  if (retry === undefined || core.filter((id) => obstacle(world, client.id, id) === null).length < needed) {
+    const text = `${waits}: ${name} is ${retry ? 'cut off from the replicas that have a quorum' : 'paused'}.`
+    const why = `A client needs ${needed} matching replies, so that one of them is honest. ${name} gets too few, although ${names(core)} can serve others.`
+    return headlines.stuck(text, why, { suggestions: repairs(world, [client.id]) })
+  }
   const giveUp = nextTimer(context, [client.id], 'giveUp')
   const age = at - (giveUp?.setAt ?? at)
   const honest = view.people.filter(({ traitor }) => traitor === null || traitor === 'byHand')
-  if (age > 3 * clientTimeout && coreOf(honest, log.quorum, context).length === 0)
-    return headlines.waiting(
-      `${waits}. A quorum of ${log.quorum} now has to include a liar.`,
-      `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`,
-      { isRoutine: true, waitsUntil: giveUp?.dueAt, suggestions: repairs(world) },
-    )
+  if (age > 3 * clientTimeout && coreOf(honest, log.quorum, context).length === 0) {
+    const text = `${waits}. A quorum of ${log.quorum} now has to include a liar.`
+    const why = `Fewer than ${log.quorum} honest replicas reach each other, so the liars decide whether anything is executed. ${name} retries until the time runs out.`
+    return headlines.waiting(text, why, { isRoutine: true, waitsUntil: giveUp?.dueAt, suggestions: repairs(world) })
+  }
   const changing = ofViewChange(cluster)
   if (changing !== null) return changing
   const asked = age < clientTimeout ? client.asks : primary

@@ -58,14 +58,12 @@ export function tooLate(view: GeneralsView, context: SuggestionContext, decidedA
   )
   const commands = [...crashes, ...(world.cuts.length > 0 ? [{ type: 'cut' as const, links: world.cuts }] : [])]
   if (actedAt <= decidedAt || !['crash', 'pause', 'cut', 'restart', 'mend'].includes(last?.type ?? '')) return null
-  return headlines.calm(
-    'The generals have already decided, so this comes too late to matter.',
-    'They exchange their messages once, and decide at a fixed time. Only a fault before that time changes the outcome.',
-    {
-      suggestions: [
-        commands.length > 0 && { label: 'Run again with these faults', begin: { commands, ...untilOutcome(view) } },
-        runAgain(view),
-      ],
-    },
-  )
+  const why =
+    'They exchange their messages once, and decide at a fixed time. Only a fault before that time changes the outcome.'
+  return headlines.calm('The generals have already decided, so this comes too late to matter.', why, {
+    suggestions: [
+      commands.length > 0 && { label: 'Run again with these faults', begin: { commands, ...untilOutcome(view) } },
+      runAgain(view),
+    ],
+  })
 }

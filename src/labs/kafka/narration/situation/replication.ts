@@ -56,14 +56,11 @@ function atRisk({ view, world, config, last }: Now, { id, leader, replicas }: Pa
   if (risk === undefined || risk.holders.length > 1) return null
   const others = risks.filter(({ holders }) => holders.length <= 1).length - 1
   const [more, lost] = others > 0 ? [` and ${others} more`, 'they are'] : ['', `${quote(risk)} is`]
-  return headlines.warning(
-    `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`,
-    subjects.request(risk.operation === null ? null : { id: risk.operation }),
-    {
-      why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
-      suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
-    },
-  )
+  const text = `Only ${who(leader)} has ${quote(risk)}${more}. If it ${config.crash === 'power' ? 'loses power' : 'crashes'} now, ${lost} lost.`
+  return headlines.warning(text, subjects.request(risk.operation === null ? null : { id: risk.operation }), {
+    why: `${ACKS[risk.acks]} The next leader would have no copy. A cut that gets the leader replaced does the same as a crash.`,
+    suggestions: [{ control: 'crash', label: 'Crash the leader now' }],
+  })
 }
 
 const ACKS = {

@@ -137,10 +137,9 @@ function underWay(now: Now, { ids, latest, coordinator }: TransactionsView): Kaf
   const marking = ids.find(({ unmarked }) => unmarked.length > 0)
   if (state === 'committing' || state === 'aborting' || (marking && state !== 'open')) {
     const isCommit = marking ? marking.state.endsWith('Commit') : state === 'committing'
-    return headlines.busy(
-      `To ${isCommit ? 'commit' : 'abort'}, the coordinator logs the decision, and then marks each partition.`,
-      `The coordinator is the leader of the transaction log: ${who(coordinator ?? '')}. That log is replicated, so a new coordinator goes on where the old one ended. The markers let consumers read on.`,
-    )
+    const text = `To ${isCommit ? 'commit' : 'abort'}, the coordinator logs the decision, and then marks each partition.`
+    const why = `The coordinator is the leader of the transaction log: ${who(coordinator ?? '')}. That log is replicated, so a new coordinator goes on where the old one ended. The markers let consumers read on.`
+    return headlines.busy(text, why)
   }
   const record = unanswered(now.view).find((one) => one.transaction === null)
   return record ? headlines.busy(`The producer sends ${quote(record)} without a transaction.`) : null

@@ -84,9 +84,8 @@ function withoutQuorum(now: Now, claims: readonly Claim[], nameOf: (client: Proc
 
 function underWay({ view }: Now, key: string): Headline {
   const names = new Set(claimsOf(view).flatMap((one) => (one.key === key && one.outcome === null ? one.name : [])))
-  return headlines.busy(
-    `The servers work on “${key}”${names.size > 0 ? ` for ${listOf([...names], { max: 3 })}` : ''}.`,
-  )
+  const text = `The servers work on “${key}”${names.size > 0 ? ` for ${listOf([...names], { max: 3 })}` : ''}.`
+  return headlines.busy(text)
 }
 
 function inRound(now: Now, id: ProcessId, round: RoundView, name: string): Headline {
@@ -136,10 +135,8 @@ function atRest(now: Now, claims: readonly Claim[], isPlain: boolean): Headline 
     world.cuts.length > 0
       ? 'The network is split. Only the side with a quorum'
       : `Without ${listOf(away, { max: 3 })}, a quorum still`
-  return headlines.calm(
-    `${where} can read and write.`,
-    `Any ${quorumOf(now)} of the ${view.servers.length} servers are a quorum, and there is no leader to replace.`,
-  )
+  const why = `Any ${quorumOf(now)} of the ${view.servers.length} servers are a quorum, and there is no leader to replace.`
+  return headlines.calm(`${where} can read and write.`, why)
 }
 
 /** A request that has ended without a result. */
@@ -156,14 +153,11 @@ function inDoubt(now: Now, { id, name, key, column }: Claim, reason: string): He
   const isTaken = state === 'taken' && kind === 'username'
   const via = view.servers.find((one) => isQuorate(now, one.id))?.id ?? null
   const read = invoke(view, via, { type: 'serialRead', key })
-  return headlines.warning(
-    `${name} does not know the outcome: ${cause}.${isTaken ? ` “${key}” is ${says}.` : ''}`,
-    subjects.process(id),
-    {
-      why: `${name} asked only ${server}. If any server voted for the request, a later ballot may finish it, so it has neither failed nor succeeded for sure. A read of “${key}” settles that.`,
-      suggestions: [read && { label: `Read “${key}”`, commands: [read] }],
-    },
-  )
+  const text = `${name} does not know the outcome: ${cause}.${isTaken ? ` “${key}” is ${says}.` : ''}`
+  return headlines.warning(text, subjects.process(id), {
+    why: `${name} asked only ${server}. If any server voted for the request, a later ballot may finish it, so it has neither failed nor succeeded for sure. A read of “${key}” settles that.`,
+    suggestions: [read && { label: `Read “${key}”`, commands: [read] }],
+  })
 }
 
 function answered({ id, name, key, what }: Claim, outcome: Outcome): Headline {

@@ -161,14 +161,12 @@ function atRest(now: Now, { id, attempt, round }: ServerView): Headline {
     })
   const leads = `${id} leads ballot ${roundIn(attempt?.ballot ?? '0')}`
   const old = idsOf(view.servers.filter((one) => one.id !== id && one.role === 'leader' && one.status === 'up'))
-  if (old.length > 0)
-    return headlines.calm(
-      `${leads}. ${listOf(old)} still thinks that it leads, but can choose nothing.`,
-      claim('old leader', [old[0] ?? id, id]),
-      {
-        why: `${listOf(old)} has not heard of ${id}’s ballot. A quorum has promised that ballot, and refuses to vote in an older one.`,
-      },
-    )
+  if (old.length > 0) {
+    const text = `${leads}. ${listOf(old)} still thinks that it leads, but can choose nothing.`
+    return headlines.calm(text, claim('old leader', [old[0] ?? id, id]), {
+      why: `${listOf(old)} has not heard of ${id}’s ballot. A quorum has promised that ballot, and refuses to vote in an older one.`,
+    })
+  }
   const isWhole = view.servers.every((one) => obstacle(now.world, id, one.id) === null)
   if (isWhole)
     return headlines.calm(`${leads}. Its promises cover every slot of the log.`, claim('leads', [id]), {

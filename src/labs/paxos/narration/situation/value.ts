@@ -20,11 +20,10 @@ import { claim, isQuorate, isTalking, noQuorum, type Now, shortfall, stranded } 
 export function withOneValue(now: Now): Headline {
   const { view } = now
   const winners = winnersOf(view).map(({ text }) => text)
-  if (winners.length > 1)
-    return headlines.broken(
-      `${winners.length === 2 ? 'Two' : winners.length} values were chosen: ${listOf(winners)}.`,
-      claim('two values', [], '1'),
-    )
+  if (winners.length > 1) {
+    const text = `${winners.length === 2 ? 'Two' : winners.length} values were chosen: ${listOf(winners)}.`
+    return headlines.broken(text, claim('two values', [], '1'))
+  }
   const proposers = idsOf(view.servers.filter(({ status, attempt }) => status === 'up' && attempt !== null))
   const able = proposers.filter((id) => isQuorate(now, id))
   const newest = view.ballots.find(({ owner, isOpen }) => isOpen && able.includes(owner))
@@ -58,15 +57,12 @@ function votesSoFar({ view: { ballots, servers, chosen } }: Now): string {
 function duel({ view, world }: Now, able: readonly ProcessId[]): Headline | null {
   const isHasty = (world.config as PaxosConfig).retry === 'at once'
   if (!isHasty || view.chosen !== null || able.length < 2 || view.ballots.length < 3) return null
-  return headlines.stuck(
-    `A duel: ${listOf(able, { max: 3 })} keep overtaking each other’s ballots, so nothing is chosen.`,
-    claim('duel', able),
-    {
-      isRoutine: true,
-      why: 'A server that has promised a newer ballot refuses to vote in an older one. Proposers that retry at once can overtake each other for ever.',
-      suggestions: [{ control: 'random-wait', label: 'Wait at random' }],
-    },
-  )
+  const text = `A duel: ${listOf(able, { max: 3 })} keep overtaking each other’s ballots, so nothing is chosen.`
+  return headlines.stuck(text, claim('duel', able), {
+    isRoutine: true,
+    why: 'A server that has promised a newer ballot refuses to vote in an older one. Proposers that retry at once can overtake each other for ever.',
+    suggestions: [{ control: 'random-wait', label: 'Wait at random' }],
+  })
 }
 
 function inRound(now: Now, { owner, ballot, wanted, value }: BallotView, able: readonly ProcessId[]): Headline {
@@ -121,17 +117,14 @@ function blocked(now: Now, ids: readonly ProcessId[]): Headline | null {
   const all = ids.length === 2 ? `Neither ${first} nor ${ids[1]}` : `None of the ${ids.length} proposers`
   const free = view.servers.findLast(({ id }) => isQuorate(now, id))?.id
   const stopped = view.servers.flatMap(({ id }) => (world.cuts.length === 0 ? id : []))
-  return headlines.stuck(
-    `${ids.length > 1 ? `${all} can reach a quorum` : `${first}’s ballot cannot finish`}: ${shortfall(now, first)}.`,
-    claim('no quorum', ids),
-    {
-      about: ids,
-      suggestions: [
-        ...repairs(world, stopped),
-        free !== undefined && { label: `Let ${free} propose green`, ...acts(free, { type: 'begin', value: 'green' }) },
-      ],
-    },
-  )
+  const text = `${ids.length > 1 ? `${all} can reach a quorum` : `${first}’s ballot cannot finish`}: ${shortfall(now, first)}.`
+  return headlines.stuck(text, claim('no quorum', ids), {
+    about: ids,
+    suggestions: [
+      ...repairs(world, stopped),
+      free !== undefined && { label: `Let ${free} propose green`, ...acts(free, { type: 'begin', value: 'green' }) },
+    ],
+  })
 }
 
 function atRest(now: Now): Headline {
@@ -157,11 +150,10 @@ function atRest(now: Now): Headline {
   const rule = `A value is chosen when ${acceptQuorum} of ${servers.length} vote for it in the same ballot.`
   const [newest] = ballots
   if (newest === undefined) return headlines.calm(`${rule} No ballot has begun.`)
-  if (spread !== null)
-    return headlines.calm(
-      `${capitalize(spread)} is not chosen: its votes are from different ballots.`,
-      claim('spread', [], spread),
-    )
+  if (spread !== null) {
+    const text = `${capitalize(spread)} is not chosen: its votes are from different ballots.`
+    return headlines.calm(text, claim('spread', [], spread))
+  }
   return headlines.calm(
     `Nothing is chosen: ${newest.owner} did not finish its ballot, and no running server proposes.`,
     'No server takes over by itself. The next proposer will hear of the votes in its quorum, and must carry their value on.',

@@ -122,16 +122,14 @@ export const ELECTION_CASES = [
     when: ({ leader, election }) => leader === undefined && election.absence,
     say(facts, absence) {
       const { election, outage } = facts
-      return busy(
+      const text =
         election.former && outage?.away.includes(election.former.id)
           ? joinSentences(
               [`${outage.clause}, with the leader ${who(election.former.id)}.`, `The leader ${absence}.`],
               'The others elect a new one.',
             )
-          : `The leader ${absence}, so no heartbeats come. The others elect a new one.`,
-        electionSubject(facts),
-        { ...election.waits, why: WHY.timers },
-      )
+          : `The leader ${absence}, so no heartbeats come. The others elect a new one.`
+      return busy(text, electionSubject(facts), { ...election.waits, why: WHY.timers })
     },
   }),
   headlineCase('no-leader', {
@@ -139,10 +137,8 @@ export const ELECTION_CASES = [
     say(facts) {
       const { former, waits } = facts.election
       const gone = former && former.status !== 'up' && `The leader ${who(former.id)} is ${former.status}.`
-      return busy(joinSentences(gone, 'The servers need a new leader.', facts.fault), electionSubject(facts), {
-        ...waits,
-        why: WHY.timers,
-      })
+      const text = joinSentences(gone, 'The servers need a new leader.', facts.fault)
+      return busy(text, electionSubject(facts), { ...waits, why: WHY.timers })
     },
   }),
 ]

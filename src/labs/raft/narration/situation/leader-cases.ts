@@ -106,10 +106,8 @@ export const LEADER_CASES = [
         willVote && config.catchUpFirst
           ? `${ids[1] ? 'Each' : 'It'} copies the log before it gets a vote.`
           : 'A majority must store that.'
-      return busy(`${verb(ids, 'joins', 'join')}. ${how}`, ids[1] ? null : subject, {
-        about: ids,
-        why: `${WHY.change} ${WHY.learner}`,
-      })
+      const text = `${verb(ids, 'joins', 'join')}. ${how}`
+      return busy(text, ids[1] ? null : subject, { about: ids, why: `${WHY.change} ${WHY.learner}` })
     },
   }),
   headlineCase('members-change', {
@@ -253,10 +251,8 @@ export const LEADER_CASES = [
         : 'Its heartbeats tell the others that it is alive.'
       const rest = world.workload ? 'It copies the clients’ requests to its followers.' : idle
       const subject = isRepaired ? repairSubject(facts) : subjects.process(leader.id)
-      return calm(`${leads(leader)} ${rest}`, subject, {
-        about: [leader.id],
-        why: isRepaired ? WHY.repair : WHY.timers,
-      })
+      const text = `${leads(leader)} ${rest}`
+      return calm(text, subject, { about: [leader.id], why: isRepaired ? WHY.repair : WHY.timers })
     },
   }),
   headlineCase('leads', {

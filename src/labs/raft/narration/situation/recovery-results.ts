@@ -105,7 +105,6 @@ function oldServers({ world, view }: Played<Raft>): RunResult | undefined {
     says: `${serversThat(ids, 'still runs', 'still run')} in the old cluster`,
     otherwise: 'no server runs in an old cluster',
     isRepeat: writingLeaders(world).some((id) => ids.includes(id)),
-
     subject: subjects.process(process),
   }
 }
@@ -121,7 +120,6 @@ function onlyVoter({ world, view }: Played<Raft>): RunResult | undefined {
     weight: 30,
     says: `${who(process)} is the only voter of the new cluster, so it must not fail`,
     otherwise: 'the cluster has several voters',
-
     subject: subjects.process(process),
   }
 }

@@ -161,11 +161,10 @@ export const REQUEST_CASES = [
       const waits = until(blocked ? dueAt(world, client, 'retry') : undefined)
       const subject = subjects.request(request)
       const wait = blocked && `${asSentence(blocked)} ${name} waits, and then tries the next server.`
-      if (command.type === 'get')
-        return busy(`${name} reads ${command.key}. ${wait || READ_STEPS[askedMode]}`, subject, {
-          ...waits,
-          why: READS[askedMode][1],
-        })
+      if (command.type === 'get') {
+        const text = `${name} reads ${command.key}. ${wait || READ_STEPS[askedMode]}`
+        return busy(text, subject, { ...waits, why: READS[askedMode][1] })
+      }
       const write = command.type === 'cas' ? `asks for a ${what}` : `writes ${what}`
       const deed = command.type === 'delete' ? `deletes ${command.key}` : write
       const mayCrash = context.last?.type === 'invoke' && electable.length > majority
@@ -183,15 +182,12 @@ export const REQUEST_CASES = [
         })
       const isLeftBehind = mode === null && !answer && logged[0] && leader && !entry
       const blocked = !answer && leader && obstacle(world, client, leader.id)
-      return calm(
-        joinSentences(
-          fate,
-          blocked ? asSentence(blocked) : fault,
-          isLeftBehind && [`The leader ${who(leader.id)} does not have it.`, 'The leader does not have it.'],
-        ),
-        subjects.request({ id }),
-        { tone: 'allowed', why: mode === null ? WHY.unknown : WHY.retry },
+      const text = joinSentences(
+        fate,
+        blocked ? asSentence(blocked) : fault,
+        isLeftBehind && [`The leader ${who(leader.id)} does not have it.`, 'The leader does not have it.'],
       )
+      return calm(text, subjects.request({ id }), { tone: 'allowed', why: mode === null ? WHY.unknown : WHY.retry })
     },
   }),
 ]

@@ -50,12 +50,10 @@ function waits({ status, sessions }: DatabaseView, { world }: SuggestionContext)
     })
   const isIdle = (id: string) => sessions.some((one) => one.id === id && !one.busy)
   const waiter = sessions.find(({ waitsFor }) => waitsFor.some((one) => isIdle(sessionOf(one))))
-  if (waiter)
-    return result.stuck(
-      'lock',
-      `${who(waiter.id)} waits for a lock held by ${few(waiter.waitsFor.map((one) => sessionOf(one)))}`,
-      { subject: subjects.headline('waits', { about: [waiter.id] }) },
-    )
+  if (waiter) {
+    const says = `${who(waiter.id)} waits for a lock held by ${few(waiter.waitsFor.map((one) => sessionOf(one)))}`
+    return result.stuck('lock', says, { subject: subjects.headline('waits', { about: [waiter.id] }) })
+  }
   const absent = sessions.map(({ id }) => obstacle(world, id, 'db')).find((cause) => cause !== null)
   return absent === undefined
     ? result.fine('none', 'every session can run its statements', { weight: 15 })

@@ -44,12 +44,10 @@ function blockedOrders(now: Now): RunResult {
   const { ticket, subject } = blocked
   const name = who(ticket.customer)
   const harm = { weight: 68, subject }
-  if (!isSaga && ticket.cells.some(({ second }) => second === 'due'))
-    return result.stuck(
-      'in doubt',
-      `${name}’s order is blocked, because a service cannot find out whether to commit it`,
-      harm,
-    )
+  if (!isSaga && ticket.cells.some(({ second }) => second === 'due')) {
+    const says = `${name}’s order is blocked, because a service cannot find out whether to commit it`
+    return result.stuck('in doubt', says, harm)
+  }
   if (isSaga && isOwed(ticket))
     return result.stuck('owed', `${name} has paid, but gets neither a drink nor a refund`, harm)
   return result.stuck('waiting', `${name}’s order is blocked`, harm)

@@ -123,21 +123,18 @@ function crashed({ sessions, lines }: DatabaseView, context: SuggestionContext):
     return lost.includes(one) || (last?.verb === 'commit' && last.isLost && last.state !== 'unknown')
   })
   const causes = listOf([...new Set(unsaved.map(({ id }) => causeOfLoss(lines, id, context)))])
-  return headlines.warning(
-    `${listOf(unsaved.map(({ id }) => who(id)))} must start again: ${causes} rolled back what was not committed.`,
-    subjects.headline('rolled back', { about: unsaved.map(({ id }) => id) }),
-    {
-      suggestions: lost.map(({ id, planned, next, status }) => {
-        const sent = programOf(world.config as TransactionsConfig)
-          .flatMap(({ session, statement }) => (session === id ? statement : []))
-          .slice(0, planned - next.length)
-        const verbs = sent.map((statement) => statementFacts(statement).verb)
-        const begin = verbs.findLastIndex((verb) => ['begin', 'commit', 'rollback'].includes(verb))
-        const statements = [{ type: 'rollback' }, ...(verbs[begin] === 'begin' ? sent.slice(begin) : [])]
-        return status === 'up' && { label: `${who(id)} starts again`, ...asks(id, { type: 'run', statements }) }
-      }),
-    },
-  )
+  const text = `${listOf(unsaved.map(({ id }) => who(id)))} must start again: ${causes} rolled back what was not committed.`
+  return headlines.warning(text, subjects.headline('rolled back', { about: unsaved.map(({ id }) => id) }), {
+    suggestions: lost.map(({ id, planned, next, status }) => {
+      const sent = programOf(world.config as TransactionsConfig)
+        .flatMap(({ session, statement }) => (session === id ? statement : []))
+        .slice(0, planned - next.length)
+      const verbs = sent.map((statement) => statementFacts(statement).verb)
+      const begin = verbs.findLastIndex((verb) => ['begin', 'commit', 'rollback'].includes(verb))
+      const statements = [{ type: 'rollback' }, ...(verbs[begin] === 'begin' ? sent.slice(begin) : [])]
+      return status === 'up' && { label: `${who(id)} starts again`, ...asks(id, { type: 'run', statements }) }
+    }),
+  })
 }
 
 const goesNext = (session: SessionView) => ({ label: `${who(session.id)} goes next`, commands: [runNext(session)] })
@@ -176,18 +173,15 @@ function halted({ status, sessions, lines }: DatabaseView, { world }: Suggestion
   if (waiter === undefined) return null
   const idle = holders(waiter).filter(({ busy }) => !busy)
   const names = listOf(idle.map(({ id }) => who(id)))
-  return headlines.stuck(
-    `${who(waiter.id)} waits for a lock that ${names} ${idle.length > 1 ? 'hold' : 'holds'}.`,
-    subjects.headline('waits', { about: [waiter.id] }),
-    {
-      suggestions: idle.flatMap((holder) => {
-        if (holder.status !== 'up') return repairs(world, [holder.id])
-        return holder.next.length > 0
-          ? goesNext(holder)
-          : { label: `Commit ${who(holder.id)}`, ...asks(holder.id, COMMIT) }
-      }),
-    },
-  )
+  const text = `${who(waiter.id)} waits for a lock that ${names} ${idle.length > 1 ? 'hold' : 'holds'}.`
+  return headlines.stuck(text, subjects.headline('waits', { about: [waiter.id] }), {
+    suggestions: idle.flatMap((holder) => {
+      if (holder.status !== 'up') return repairs(world, [holder.id])
+      return holder.next.length > 0
+        ? goesNext(holder)
+        : { label: `Commit ${who(holder.id)}`, ...asks(holder.id, COMMIT) }
+    }),
+  })
 }
 
 const COMMIT = { type: 'commit' }

@@ -71,10 +71,8 @@ function torn(ticket: TicketView | undefined): Headline | null {
   const [committed, aborted] = ['committed', 'undone'].map(
     (end) => ticket.cells.find(({ second }) => second === end)?.service,
   )
-  return headlines.broken(
-    `All or nothing is broken: ${committed} committed ${who(ticket.customer)}’s order, but ${aborted} aborted it.`,
-    claim('torn', ticket.order),
-  )
+  const text = `All or nothing is broken: ${committed} committed ${who(ticket.customer)}’s order, but ${aborted} aborted it.`
+  return headlines.broken(text, claim('torn', ticket.order))
 }
 
 /** A customer whose order neither the desk nor a service is working on. */
@@ -129,21 +127,18 @@ function idle(now: Now, ticket: TicketView | undefined): Headline {
 
 function ended(ticket: TicketView, isSaga: boolean): Headline {
   const name = who(ticket.customer)
-  if (ticket.state === 'writtenOff')
-    return headlines.warning(
-      `${name} has paid, but did not fetch the drink. It is written off.`,
-      claim('written off', ticket.order),
-    )
-  if (ticket.state === 'done' || ticket.hasCommit)
-    return headlines.good(
-      `${name}’s order is committed in all four databases${isSaga ? ', one after the other' : ''}.`,
-      isSaga ? null : claim('decided', ticket.order),
-    )
-  if (!isSaga)
-    return headlines.calm(
-      `${name}’s order is aborted (${ticket.why ?? 'desk logged no commit'}). ${name} paid nothing.`,
-      claim('decided', ticket.order),
-    )
+  if (ticket.state === 'writtenOff') {
+    const text = `${name} has paid, but did not fetch the drink. It is written off.`
+    return headlines.warning(text, claim('written off', ticket.order))
+  }
+  if (ticket.state === 'done' || ticket.hasCommit) {
+    const text = `${name}’s order is committed in all four databases${isSaga ? ', one after the other' : ''}.`
+    return headlines.good(text, isSaga ? null : claim('decided', ticket.order))
+  }
+  if (!isSaga) {
+    const text = `${name}’s order is aborted (${ticket.why ?? 'desk logged no commit'}). ${name} paid nothing.`
+    return headlines.calm(text, claim('decided', ticket.order))
+  }
   const wasPaid = ticket.cells.some(({ service, first }) => service === 'till' && first === 'done')
   return headlines.calm(
     `${name}’s order failed (${failureOf(ticket)}). Its steps are undone, and ${name} ${wasPaid ? 'is refunded' : 'owes nothing'}.`,

@@ -73,11 +73,10 @@ function working(now: Now, ticket: TicketView, id: ProcessId): Headline {
       subject: claim('decided', ticket.order),
     }
   const holder = now.shop.services.find((one) => one.id === id)?.lockedFor
-  if (holder && where(ticket, ({ first }) => first === 'waits').includes(id))
-    return headlines.busy(
-      `${name}’s order waits for the lock of ${id}, which ${who(holder)} holds.`,
-      claim('queued', ticket.order),
-    )
+  if (holder && where(ticket, ({ first }) => first === 'waits').includes(id)) {
+    const text = `${name}’s order waits for the lock of ${id}, which ${who(holder)} holds.`
+    return headlines.busy(text, claim('queued', ticket.order))
+  }
   return atService(now, ticket, id)
 }
 

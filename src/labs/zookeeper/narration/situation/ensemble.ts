@@ -13,6 +13,7 @@ import {
   type Suggestion,
   type SuggestionContext,
   timerOf,
+  verb,
   who,
   whoAll,
 } from '../../../../kit/index.ts'
@@ -23,6 +24,10 @@ import { FACT } from '../facts.ts'
 import { stalled } from './stalled.ts'
 
 export const names = (servers: readonly { id: ProcessId }[]): string => listOf(whoAll(idsOf(servers)), { max: 3 })
+
+/** `n1 waits`, `n1 and n2 wait`. */
+export const they = (some: readonly { id: ProcessId }[], one: string, many: string): string =>
+  verb(idsOf(some), one, many, { max: 3 })
 
 export const isQuorate = ({ servers, quorum }: ZooView, { reaches }: ServerView): boolean =>
   servers.filter(({ id, votes }) => votes && reaches.includes(id)).length >= quorum
@@ -130,7 +135,7 @@ export function leaderless(view: ZooView, context: SuggestionContext): Headline 
   const [first] = patient.toSorted((a, b) => (a.patience?.dueAt ?? 0) - (b.patience?.dueAt ?? 0))
   if (first?.patience && first.leader !== null)
     return headlines.waiting(
-      `${briefObstacle(context.world, first.id, first.leader) ?? barrier(context, first.id, first.leader) ?? ''}, but ${names(patient)} still ${patient.length === 1 ? 'waits' : 'wait'} for this leader.${meanwhile}`,
+      `${briefObstacle(context.world, first.id, first.leader) ?? barrier(context, first.id, first.leader) ?? ''}, but ${they(patient, 'still waits', 'still wait')} for this leader.${meanwhile}`,
       `${silenceRule(context)} Until then nobody votes, and no write commits.\nIf only the leader’s process crashes, its connections close and the election starts at once.`,
       { waitsUntil: first.patience.dueAt, suggestions },
     )
@@ -155,7 +160,7 @@ function electionText(able: readonly ServerView[], quorum: number): string {
   const old = able.find(({ role, phase }) => role === 'leader' && phase === 'broadcast')
   return old && able.filter((one) => one === old || (one.role !== 'looking' && one.leader === old.id)).length < quorum
     ? `${old.id} still acts as the leader, but no quorum follows it`
-    : `${names(able)} ${able.length === 1 ? 'is looking for' : 'are choosing'} a leader`
+    : `${they(able, 'is looking for', 'are choosing')} a leader`
 }
 
 function withoutQuorum(view: ZooView, context: SuggestionContext, meanwhile: string): Headline {
@@ -177,24 +182,21 @@ function withoutQuorum(view: ZooView, context: SuggestionContext, meanwhile: str
   const missing = [
     ...['down', 'paused', 'stalled'].flatMap((status) => {
       const stopped = voters.filter((one) => one.status === status)
-      return stopped.length === 0 ? [] : `${names(stopped)} ${stopped.length === 1 ? 'is' : 'are'} ${status}`
+      return stopped.length === 0 ? [] : `${they(stopped, 'is', 'are')} ${status}`
     }),
     ...(up.length < quorum ? [] : [`no ${quorum} running servers can reach each other`]),
   ]
   const rule = `A write and an election each need ${quorum} of the ${voters.length} voting servers, but ${missing.join(', and ')}.`
   const rest =
     serving.length > 0
-      ? `${silenceRule(context)} Until then, ${names(serving)} still ${serving.length === 1 ? 'answers' : 'answer'} reads.`
+      ? `${silenceRule(context)} Until then, ${they(serving, 'still answers', 'still answer')} reads.`
       : 'A server without a leader closes its connections, and answers no reads either.'
-  return headlines.stuck(
-    `${up.length < quorum ? `${count}, and a quorum is ${quorum}` : `No side has a quorum of ${quorum}`}.${meanwhile || (own ? ` ${own.text}` : effect)}`,
-    `${own?.why ?? ''}\n${rule} ${rest}`.trim(),
-    {
-      isCertain: true,
-      suggestions: [
-        up.length >= quorum && context.world.cuts.length > 0 && repairs(context.world)[0],
-        ...waysOut(context, up.length < quorum ? voters.map(({ id }) => id) : []),
-      ],
-    },
-  )
+  const text = `${up.length < quorum ? `${count}, and a quorum is ${quorum}` : `No side has a quorum of ${quorum}`}.${meanwhile || (own ? ` ${own.text}` : effect)}`
+  return headlines.stuck(text, `${own?.why ?? ''}\n${rule} ${rest}`.trim(), {
+    isCertain: true,
+    suggestions: [
+      up.length >= quorum && context.world.cuts.length > 0 && repairs(context.world)[0],
+      ...waysOut(context, up.length < quorum ? voters.map(({ id }) => id) : []),
+    ],
+  })
 }

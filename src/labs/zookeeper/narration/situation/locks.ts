@@ -16,7 +16,7 @@ import {
 import type { ZooConfig } from '../../protocol/config.ts'
 import type { ServerView, Ticket, ZooView } from '../../view-model/view-types.ts'
 import { FACT } from '../facts.ts'
-import { names, troubleOf, waysOut } from './ensemble.ts'
+import { names, they, troubleOf, waysOut } from './ensemble.ts'
 
 const FENCING =
   'Each write carries a fencing token, a number that grows with each holder. With fencing, the file refuses a token below the highest that it has seen.'
@@ -74,13 +74,12 @@ function expiring(view: ZooView, context: SuggestionContext, leader: ServerView,
   const { tickTime } = context.world.config as ZooConfig
   const timeout =
     owner.session === null || owner.session === 'expired' ? '' : ` of ${formatDuration(owner.session.timeout)}`
-  return headlines.waiting(
+  const text =
     trouble?.isLasting === false && !isOrphan
       ? `${clause}. ${name} must reach another server before the session expires.`
-      : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${isLeft ? 'that' : `${name}’s`} session expires.`,
-    `${name}’s znode is ephemeral: it lasts as long as the session. The leader cannot tell a dead client from a slow one, so it waits for the whole timeout${timeout}. It checks once a tick, which adds up to ${formatDuration(tickTime)}.`,
-    { waitsUntil: ticket.expiresAt ?? context.at },
-  )
+      : `${clause}. ${view.queue.kind === 'register' ? `${name} stays listed` : 'The queue waits'} until ${isLeft ? 'that' : `${name}’s`} session expires.`
+  const why = `${name}’s znode is ephemeral: it lasts as long as the session. The leader cannot tell a dead client from a slow one, so it waits for the whole timeout${timeout}. It checks once a tick, which adds up to ${formatDuration(tickTime)}.`
+  return headlines.waiting(text, why, { waitsUntil: ticket.expiresAt ?? context.at })
 }
 
 export const prizeOf = ({ queue }: ZooView): string => (queue.kind === 'elect' ? 'the lead' : 'the lock')
@@ -104,12 +103,11 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
   if (holder === undefined) return vacant(view, context, leader, live[0])
   const name = who(holder.id)
   const blocked = view.store && obstacle(context.world, holder.id, 'store')
-  if (blocked)
-    return headlines.stuck(
-      `${name} has ${prize}, but cannot write: ${blocked}.`,
-      'The file is no part of ZooKeeper. The session is alive, so nobody else gets a turn.',
-      { suggestions: waysOut(context, ['store']) },
-    )
+  if (blocked) {
+    const text = `${name} has ${prize}, but cannot write: ${blocked}.`
+    const why = 'The file is no part of ZooKeeper. The session is alive, so nobody else gets a turn.'
+    return headlines.stuck(text, why, { suggestions: waysOut(context, ['store']) })
+  }
   const subject = subjects.headline('holder', { about: [holder.id] })
   if (holders.length > 1)
     return headlines.warning(`${names(holders)} each believe that they have ${prize}. Only ${name} does.`, subject, {
@@ -122,7 +120,7 @@ function holding(view: ZooView, context: SuggestionContext, leader: ServerView, 
     ({ activity, status, session }) => activity === 'waiting' && status === 'up' && session !== 'expired',
   )
   return headlines.calm(
-    `${name} has ${prize}, with the lowest number.${waiters.length === 0 ? '' : ` ${names(waiters)} ${waiters.length === 1 ? 'waits' : 'wait'}.`}`,
+    `${name} has ${prize}, with the lowest number.${waiters.length === 0 ? '' : ` ${they(waiters, 'waits', 'wait')}.`}`,
     subject,
     {
       why: `Each worker creates an ephemeral znode with the next number under ${queue.path}. The lowest number has ${prize}, and every other worker watches the znode before its own.`,
@@ -146,11 +144,8 @@ function vacant(view: ZooView, context: SuggestionContext, leader: ServerView, h
   if (willing.length === 0) return headlines.calm(`Nobody has asked for ${prize}.`)
   if (!troubles.every((one) => one?.isLasting))
     return headlines.busy(`Nobody has ${prize}. The workers ask for a number.`)
-  return headlines.stuck(
-    `Nobody has ${prize}: no worker is running and connected.`,
-    troubles.map((one) => `${one?.clause}.`).join(' '),
-    {
-      suggestions: waysOut(context, idsOf(willing)),
-    },
-  )
+  const text = `Nobody has ${prize}: no worker is running and connected.`
+  return headlines.stuck(text, troubles.map((one) => `${one?.clause}.`).join(' '), {
+    suggestions: waysOut(context, idsOf(willing)),
+  })
 }

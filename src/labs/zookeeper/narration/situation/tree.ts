@@ -29,6 +29,7 @@ import {
   isWith,
   names,
   silenceRule,
+  they,
   triedServer,
   troubleOf,
   waysOut,
@@ -87,7 +88,7 @@ export function treeSituation(view: ZooView, context: Context, leader: ServerVie
   )
   const rest =
     out.length > 0
-      ? `${names(out)} ${out.length === 1 ? 'is' : 'are'} ${states.size === 1 ? [...states].join() : 'missing'}, but a quorum of ${quorum} is left.`
+      ? `${they(out, 'is', 'are')} ${states.size === 1 ? [...states].join() : 'missing'}, but a quorum of ${quorum} is left.`
       : view.topic === 'zab'
         ? `A write commits once ${quorum} of ${servers.filter(({ votes }) => votes).length} logs have it.`
         : 'Each server answers reads from its own tree.'

@@ -19,11 +19,8 @@ export const LAST_COPY_REMOVED = headlineCase('last-copy-lost', {
   when: ({ view, removed }) => removed && view.lost.some((key) => copyOf(key, removed)) && removed,
   say({ view, lostWrite: tells }, id) {
     const keys = view.lost.filter((key) => copyOf(key, id))
-    return warning(
-      `${who(id)} was removed, and took the only copy of ${keysText(keys)} with it.`,
-      copiesOfKey(keys[0]),
-      { tells },
-    )
+    const text = `${who(id)} was removed, and took the only copy of ${keysText(keys)} with it.`
+    return warning(text, copiesOfKey(keys[0]), { tells })
   },
 })
 

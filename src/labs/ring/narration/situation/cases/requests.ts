@@ -227,17 +227,15 @@ export const ANSWER_CASES = [
       const unread = clip(values.find((value) => what.type !== 'put' || value !== what.value) ?? 'the same value')
       const [did, made] = what.type === 'put' ? ['wrote', 'new value'] : ['deleted', 'tombstone']
       const key = 'key' in what ? what.key : ''
-      return warning(
+      const text =
         what.type === 'get'
           ? `${name} reads ${values.length} siblings, ${listOf(values.map(clip), { max: 3 })}, and must merge them.`
-          : `${name} ${did} without having read ${unread}, so it stays beside the ${made}, as a sibling.`,
-        subject,
-        {
-          suggestions: mergesOf(values).map(({ label, value }) =>
-            letAsk(context, client, { type: 'put', key, value }, label),
-          ),
-        },
-      )
+          : `${name} ${did} without having read ${unread}, so it stays beside the ${made}, as a sibling.`
+      return warning(text, subject, {
+        suggestions: mergesOf(values).map(({ label, value }) =>
+          letAsk(context, client, { type: 'put', key, value }, label),
+        ),
+      })
     },
   }),
   headlineCase('saved', {
