@@ -27,5 +27,12 @@ export function resultsOf(common: Common) {
     stuck: graded({ kind: 'stuck', grade: 'allowed' }),
     /** A promise is broken. */
     broken: graded({ grade: 'broken' }),
+    /** It has no state, so two runs are compared by its amount alone. */
+    measured: (measure: Required<Pick<RunResult, 'says' | 'amount'>>, more?: Partial<RunResult>): RunResult => ({
+      subject: null,
+      ...common,
+      ...measure,
+      ...more,
+    }),
   }
 }

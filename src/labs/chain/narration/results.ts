@@ -86,12 +86,8 @@ function mining({ view: { nodes } }: Run): RunResult {
 }
 
 function staleBlocks({ view: { stale } }: Run): RunResult {
-  return {
-    id: 'stale blocks',
-    topic: 'how many blocks are stale',
-    says: `${stale || 'no'} mined ${stale > 1 ? 'blocks end' : 'block ends'} up outside the main chain`,
-    amount: { title: 'Stale blocks', value: stale, unit: '', margin: Math.max(2, stale / 2) },
-    weight: 26,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'stale blocks', topic: 'how many blocks are stale', weight: 26 })
+  const says = `${stale || 'no'} mined ${stale > 1 ? 'blocks end' : 'block ends'} up outside the main chain`
+  const amount = { title: 'Stale blocks', value: stale, unit: '', margin: Math.max(2, stale / 2) }
+  return result.measured({ says, amount })
 }

@@ -132,17 +132,10 @@ function worstClock({ view, context }: Run): RunResult | undefined {
   if (worst === undefined) return undefined
   const value = Math.abs(worst.ahead) / MS
   const error = errorText(worst.ahead, view.dial)
-  return {
-    id: 'clock error',
-    topic: 'how wrong the clocks are',
-    says: `${error === 'on time' && view.friends.length > 1 ? 'every' : `${who(worst.id)}’s`} clock is ${error}`,
-    amount: {
-      title: 'Largest clock error',
-      value,
-      unit: 'ms',
-      margin: Math.max(view.dial.isSlow ? 100 : 10, value / 4),
-    },
-    weight: showsNtp(view, context.world) ? 46 : 14,
-    subject: showsNtp(view, context.world) && worst.status === 'up' ? asks('time', [], worst.id) : null,
-  }
+  const isNtp = showsNtp(view, context.world)
+  const result = resultsOf({ id: 'clock error', topic: 'how wrong the clocks are', weight: isNtp ? 46 : 14 })
+  const says = `${error === 'on time' && view.friends.length > 1 ? 'every' : `${who(worst.id)}’s`} clock is ${error}`
+  const margin = Math.max(view.dial.isSlow ? 100 : 10, value / 4)
+  const subject = isNtp && worst.status === 'up' ? asks('time', [], worst.id) : null
+  return result.measured({ says, amount: { title: 'Largest clock error', value, unit: 'ms', margin } }, { subject })
 }

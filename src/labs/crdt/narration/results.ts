@@ -46,14 +46,9 @@ function sharedValue({ view, context }: Played<Crdt>): RunResult | false {
   if (view.agreement !== 'same' || value === undefined || context.world.workload !== null) return false
   const noun = NOUNS[view.data]
   const shown = value === '' ? `an empty ${noun}` : `the ${noun} ${view.data === 'counter' ? value : quote(value, 60)}`
-  return {
-    id: 'value',
-    topic: `which ${noun} the laptops show`,
-    state: value,
-    weight: 35,
-    says: `every laptop shows ${shown}`,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'value', topic: `which ${noun} the laptops show`, weight: 35 })
+  const says = `every laptop shows ${shown}`
+  return result.fine(value, says)
 }
 
 function contact({ view: { devices }, context }: Played<Crdt>): RunResult {

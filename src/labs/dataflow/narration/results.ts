@@ -62,28 +62,16 @@ function jobTime({ view: { job: latest } }: Now, lines: Now['events']): RunResul
   const start = lines.find(({ details, seq }) => details?.type === 'submitted' && seq > (before?.seq ?? 0))
   if (end === undefined || start === undefined) return false
   const time = timeOf('the job takes', 'Time of the job', Math.max(latest.age, end.at - start.at))
-  return {
-    id: 'job time',
-    topic: 'how long the job takes',
-    ...time,
-    weight: 30,
-    at: end.at,
-    isRace: true,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'job time', topic: 'how long the job takes', weight: 30 })
+  return result.measured(time, { at: end.at, isRace: true })
 }
 
 function repeatedWork({ view }: Now): RunResult | false {
   if (view.job === null) return false
   const value = view.tasks.filter(({ runs }) => runs > 1).length
-  return {
-    id: 'repeated tasks',
-    topic: 'how many tasks run twice',
-    says: `${value === 0 ? 'no task runs' : plural(value, 'task runs', 'tasks run')} more than once`,
-    amount: { title: 'Repeated tasks', value, unit: 'tasks', margin: 1 },
-    weight: 25,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'repeated tasks', topic: 'how many tasks run twice', weight: 25 })
+  const says = `${value === 0 ? 'no task runs' : plural(value, 'task runs', 'tasks run')} more than once`
+  return result.measured({ says, amount: { title: 'Repeated tasks', value, unit: 'tasks', margin: 1 } })
 }
 
 function stream(now: Now, ownHeadline: Headline): RunResult {

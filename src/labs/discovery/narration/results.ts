@@ -74,19 +74,11 @@ function timeListed({ view: { toll } }: Run): RunResult | false {
   const { address = '', diedAt = 0, endedAt } = toll.outage ?? {}
   const id = processAt(address)
   if (!endedAt || endedAt <= diedAt || id === address) return false
-  return {
-    id: `listed ${id}`,
-    topic: 'how long a dead address stays listed',
-    ...timeOf(
-      `the address of the dead ${id} stayed listed for`,
-      'Time until a dead address is dropped',
-      endedAt - diedAt,
-    ),
-    isPast: true,
-    weight: 45,
-    at: endedAt,
-    subject: subjects.headline('address', { key: address }),
-  }
+  const result = resultsOf({ id: `listed ${id}`, topic: 'how long a dead address stays listed', weight: 45 })
+  return result.measured(
+    timeOf(`the address of the dead ${id} stayed listed for`, 'Time until a dead address is dropped', endedAt - diedAt),
+    { isPast: true, at: endedAt, subject: subjects.headline('address', { key: address }) },
+  )
 }
 
 /** Requests do not pass through the registry, so its outage is no harm in itself. */

@@ -81,13 +81,8 @@ function cost({ view: { round, algorithm } }: Run, start: string): RunResult | f
   if (!round.isOver || round.isStuck || algorithm === 'token' || round.hops.some(({ fate }) => fate === 'lost'))
     return false
   const amount = { title: 'Messages', value: round.total, unit: 'messages', margin: Math.max(2, round.total / 5) }
-  return {
-    id: 'messages',
-    topic: 'the number of messages',
-    ...amountOf(start, amount),
-    weight: 15,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'messages', topic: 'the number of messages', weight: 15 })
+  return result.measured(amountOf(start, amount))
 }
 
 function lock(run: Run): RunResult {
@@ -120,32 +115,20 @@ function lock(run: Run): RunResult {
 
 function turns({ view: { file } }: Run): RunResult {
   const says = `the servers finish ${file.updates === 0 ? 'no turn' : plural(file.updates, 'turn')} in the critical section`
-  return {
-    id: 'turns',
-    topic: 'how often the lock is used',
-    state: `${file.updates}`,
-    weight: 35,
-    says,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'turns', topic: 'how often the lock is used', weight: 35 })
+  return result.fine(`${file.updates}`, says)
 }
 
 /** Two servers that are inside together read the same count, so one overwrites the other's update. */
 function lostUpdates({ view: { file, blame } }: Run): RunResult | false {
   const lost = file.updates - file.count
-  return (
-    lost > 0 && {
-      id: 'lost updates',
-      topic: 'the shared file',
-      state: 'lost',
-      grade: blame === 'mistake' ? 'broken' : 'allowed',
-      weight: 80,
-      says: `${plural(lost, 'update')} to the shared file ${lost === 1 ? 'was' : 'were'} overwritten`,
-      isPast: true,
-      generally: 'an update to the shared file is overwritten',
-      otherwise: 'the shared file keeps every update',
-      amount: { title: 'Overwritten updates', value: lost, unit: 'updates', margin: 1 },
-      subject: null,
-    }
-  )
+  if (lost <= 0) return false
+  const result = resultsOf({ id: 'lost updates', topic: 'the shared file', weight: 80 })
+  const says = `${plural(lost, 'update')} to the shared file ${lost === 1 ? 'was' : 'were'} overwritten`
+  return (blame === 'mistake' ? result.broken : result.allowed)('lost', says, {
+    isPast: true,
+    generally: 'an update to the shared file is overwritten',
+    otherwise: 'the shared file keeps every update',
+    amount: { title: 'Overwritten updates', value: lost, unit: 'updates', margin: 1 },
+  })
 }

@@ -164,14 +164,11 @@ function latestRequest({ operations, since }: Run): RunResult | false {
   const record = operations.findLast(({ byCommand, call }) => byCommand && call >= since)
   if (record === undefined || record.return === null || (record.outcome as Outcome).type !== 'ok') return false
   const request = `${who(record.client)}’s “${operationText(record.what as StoreOperation)}”`
-  return {
-    id: `success at ${toMs(record.call)} ms`,
-    topic: 'the answers to requests',
-    ...timeOf(`${request} succeeds after`, 'Time until the answer', record.return - record.call),
-    weight: 26,
+  const result = resultsOf({ id: `success at ${toMs(record.call)} ms`, topic: 'the answers to requests', weight: 26 })
+  return result.measured(timeOf(`${request} succeeds after`, 'Time until the answer', record.return - record.call), {
     at: record.return,
     subject: { type: 'operation', id: record.id },
-  }
+  })
 }
 
 function viewChanges({ view }: LogView): RunResult {

@@ -145,20 +145,15 @@ function stillAccused({ view: { falseAlarms }, world }: Played<Gossip>): string[
 function takenForDead(run: Played<Gossip>): RunResult | false {
   const victims = run.view.falseAlarms.step === 'declared' ? stillAccused(run) : []
   const count = victims.length
-  return (
-    count > 0 && {
-      id: 'taken for dead',
-      topic: 'whether live servers are taken for dead',
-      state: 'some',
-      grade: 'allowed',
-      isRepeat: true,
-      weight: 49,
-      says: `${count} live ${count > 1 ? 'servers are' : 'server is'} still taken for dead`,
-      generally: 'a live server is still taken for dead',
-      otherwise: 'in the end, no live server is taken for dead',
-      subject: asks('verdict', victims[0]),
-    }
-  )
+  if (count === 0) return false
+  const result = resultsOf({ id: 'taken for dead', topic: 'whether live servers are taken for dead', weight: 49 })
+  const says = `${count} live ${count > 1 ? 'servers are' : 'server is'} still taken for dead`
+  return result.allowed('some', says, {
+    isRepeat: true,
+    generally: 'a live server is still taken for dead',
+    otherwise: 'in the end, no live server is taken for dead',
+    subject: asks('verdict', victims[0]),
+  })
 }
 
 /** The worst that was done to live servers, and to how many. */

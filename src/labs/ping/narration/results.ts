@@ -27,13 +27,7 @@ function missedPings({ view: { servers } }: Played<Ping>): RunResult | false {
   if (servers.some(({ status }) => status !== 'up')) return false
   const missed = servers.reduce((sum, server) => sum + server.missed, 0)
   const amount = { title: 'Missed pings', value: missed, unit: '', margin: Math.max(3, missed / 2) }
-  return {
-    id: 'missed pings',
-    topic: 'the number of missed pings',
-    says: `${missed || 'no'} ${missed > 1 ? 'pings' : 'ping'} went unanswered`,
-    isPast: true,
-    amount,
-    weight: 20,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'missed pings', topic: 'the number of missed pings', weight: 20 })
+  const says = `${missed || 'no'} ${missed > 1 ? 'pings' : 'ping'} went unanswered`
+  return result.measured({ says, amount }, { isPast: true })
 }

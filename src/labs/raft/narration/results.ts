@@ -108,15 +108,12 @@ function failover(run: Played<Raft>): RunResult | undefined {
     ['crash', 'pause', 'cut', 'mend', 'restart', 'act'].includes(command.type),
   )
   if (won === undefined || fault === undefined) return undefined
-  return {
-    id: `failover at ${fault.at / 1000} ms`,
-    topic: 'how long an election takes',
-    ...timeOf('electing a new leader takes', 'Time until a new leader', won.at - fault.at),
-    weight: 22,
+  const result = resultsOf({ id: `failover at ${fault.at / 1000} ms`, topic: 'how long an election takes', weight: 22 })
+  return result.measured(timeOf('electing a new leader takes', 'Time until a new leader', won.at - fault.at), {
     at: won.at,
     isRace: true,
     subject: subjects.event(won),
-  }
+  })
 }
 
 /** A running server that acts as leader, but cannot commit. */
@@ -174,11 +171,8 @@ function term({ world }: Played<Raft>): RunResult {
   const terms = world.ids('server').map((id) => (serverState(world, id) ?? world.durable(id))?.currentTerm ?? 0)
   const value = Math.max(0, ...terms)
   const amount = { title: 'Highest term', value, unit: '', margin: Math.max(3, 0.6 * value) }
-  return {
-    id: 'term',
-    topic: 'the highest term',
-    ...amountOf('the highest election term is', amount),
-    weight: 18,
+  const result = resultsOf({ id: 'term', topic: 'the highest term', weight: 18 })
+  return result.measured(amountOf('the highest election term is', amount), {
     subject: subjects.process(world.ids('server').find((id) => serverState(world, id)?.currentTerm === value)),
-  }
+  })
 }

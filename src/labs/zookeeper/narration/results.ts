@@ -105,15 +105,9 @@ function queue({ view }: Run): RunResult {
       : `the queue for ${prizeOf(view)} has ${plural(live.length, 'entry', 'entries')}`
   const [first] = stopped
   const rest = stopped.length > 1 ? `${names(stopped)} are not running` : first && `${who(first.id)} is ${first.status}`
-  return {
-    id: 'queue',
-    topic: `which znodes are under ${path}`,
-    state: `${live.length} with ${stopped.length} stopped`,
-    isSetback: first !== undefined,
-    weight: 30,
-    says: rest ? `${size}, although ${rest}` : size,
-    subject: null,
-  }
+  const result = resultsOf({ id: 'queue', topic: `which znodes are under ${path}`, weight: 30 })
+  const says = rest ? `${size}, although ${rest}` : size
+  return result.fine(`${live.length} with ${stopped.length} stopped`, says, { isSetback: first !== undefined })
 }
 
 /** The writes of a worker that has lost the lock to a later one. */

@@ -47,20 +47,15 @@ function splitBrain({ world, view: { recovery }, lines }: Played<Raft>): RunResu
 
 function doomedWrites({ world, view }: Played<Raft>): RunResult | false {
   const { doomed } = view.recovery
-  return (
-    doomed > 0 && {
-      id: 'doomed writes',
-      topic: 'the writes that will be lost',
-      kind: 'loss',
-      grade: 'allowed',
-      state: 'some',
-      weight: 95,
-      says: `${plural(doomed, 'acknowledged write')} will be lost, because only the old cluster has ${doomed > 1 ? 'them' : 'it'}`,
-      otherwise: 'no write goes to an old cluster',
-      amount: { title: 'Writes that will be lost', value: doomed, unit: 'writes', margin: 1 },
-      subject: subjects.headline('forced', { about: view.recovery.former.filter((id) => world.status(id) === 'up') }),
-    }
-  )
+  if (doomed === 0) return false
+  const result = resultsOf({ id: 'doomed writes', topic: 'the writes that will be lost', weight: 95 })
+  const says = `${plural(doomed, 'acknowledged write')} will be lost, because only the old cluster has ${doomed > 1 ? 'them' : 'it'}`
+  return result.allowed('some', says, {
+    kind: 'loss',
+    otherwise: 'no write goes to an old cluster',
+    amount: { title: 'Writes that will be lost', value: doomed, unit: 'writes', margin: 1 },
+    subject: subjects.headline('forced', { about: view.recovery.former.filter((id) => world.status(id) === 'up') }),
+  })
 }
 
 /** The servers that have ended by themselves, for a reason that `counts`, and the line of the last one. */
@@ -96,30 +91,22 @@ function oldServers({ world, view }: Played<Raft>): RunResult | undefined {
   const ids = view.recovery.former.filter((id) => world.status(id) === 'up')
   const [process] = ids
   if (process === undefined) return undefined
-  return {
-    id: 'old servers',
-    topic: 'the old servers',
-    grade: 'allowed',
-    state: 'some',
-    weight: 36,
-    says: `${serversThat(ids, 'still runs', 'still run')} in the old cluster`,
+  const result = resultsOf({ id: 'old servers', topic: 'the old servers', weight: 36 })
+  const says = `${serversThat(ids, 'still runs', 'still run')} in the old cluster`
+  return result.allowed('some', says, {
     otherwise: 'no server runs in an old cluster',
     isRepeat: writingLeaders(world).some((id) => ids.includes(id)),
     subject: subjects.process(process),
-  }
+  })
 }
 
 function onlyVoter({ world, view }: Played<Raft>): RunResult | undefined {
   const [process, another] = view.members?.voters ?? []
   if (process === undefined || another !== undefined || world.status(process) === 'down') return undefined
-  return {
-    id: 'only voter',
-    topic: 'the new cluster’s size',
-    grade: 'allowed',
-    state: 'one',
-    weight: 30,
-    says: `${who(process)} is the only voter of the new cluster, so it must not fail`,
+  const result = resultsOf({ id: 'only voter', topic: 'the new cluster’s size', weight: 30 })
+  const says = `${who(process)} is the only voter of the new cluster, so it must not fail`
+  return result.allowed('one', says, {
     otherwise: 'the cluster has several voters',
     subject: subjects.process(process),
-  }
+  })
 }

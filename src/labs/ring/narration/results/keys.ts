@@ -34,21 +34,15 @@ const keysAmount = (title: string, { length }: readonly KeyView[]) => ({
 export function lostKeys({ lost }: RingLabView, { answers }: SuggestionContext): RunResult | null {
   const [first, second] = lost
   if (first === undefined) return null
-  return {
-    id: 'lost keys',
-    topic: 'whether keys are lost',
-    state: 'lost',
-    // An acknowledged write has its own result. This key may never have had one.
-    kind: 'stuck',
-    grade: 'allowed',
+  const result = resultsOf({ id: 'lost keys', topic: 'whether keys are lost', weight: 55 })
+  const says = `no copy is left of ${second ? `${lost.length} keys` : `the key “${clip(first.key)}”`}`
+  return result.stuck('lost', says, {
     isRepeat: answers.some(({ verdict }) => verdict === 'lost'),
-    weight: 55,
-    says: `no copy is left of ${second ? `${lost.length} keys` : `the key “${clip(first.key)}”`}`,
     generally: 'a key loses its last copy',
     otherwise: 'no key is lost',
     amount: keysAmount('Lost keys', lost),
     subject: copiesOfKey(first),
-  }
+  })
 }
 
 /** What each side of the network can do with a key. */
