@@ -129,10 +129,9 @@ export type {
   NewRun,
 } from '../features/controls/control.ts'
 export type { MenuAction, ProcessMenu } from '../features/controls/menu.ts'
-export type { Fault, FaultKind } from '../features/situation/fault.ts'
+export { type Fault, type FaultKind, faultKindsText } from '../features/situation/fault.ts'
 export { casesOver, chooseHeadline } from '../features/situation/headline-cases.ts'
 export { headlines, type Reason } from '../features/situation/headlines.ts'
-export { faultKindsText } from '../features/situation/fault-kinds.ts'
 export { joinSentences, LONGEST_HEADLINE } from '../features/situation/sentences.ts'
 export { whatHappened } from '../features/situation/what-happened.ts'
 export { asCause, chainOf, eventOf } from '../features/situation/chain.ts'
