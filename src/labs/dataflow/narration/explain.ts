@@ -5,9 +5,9 @@ import type { Flow } from '../types.ts'
 import { observe } from '../view-model/observe.ts'
 import { spoutOf } from '../view-model/states.ts'
 import { failureOf } from './failure.ts'
-import { drawBroken } from './why/draw-broken.ts'
-import { drawAgain } from './why/draw-job.ts'
-import { drawReplay } from './why/draw-replay.ts'
+import { drawBroken } from './cause/draw-broken.ts'
+import { drawAgain } from './cause/draw-job.ts'
+import { drawReplay } from './cause/draw-replay.ts'
 
 export const explainer: Explainer<Flow> = { draw }
 
