@@ -14,8 +14,8 @@ import { type Entry, firstBits, forkOf, workOf } from '../protocol/block.ts'
 import { overtakes } from '../studies/odds.ts'
 import type { Chain } from '../types.ts'
 import { nodeState, receiptsOf } from '../view-model/states.ts'
-import { drawFork } from './draw-fork.ts'
-import { drawTheft } from './draw-theft.ts'
+import { drawFork } from './cause/draw-fork.ts'
+import { drawTheft } from './cause/draw-theft.ts'
 
 export const explainer: Explainer<Chain> = { draw }
 

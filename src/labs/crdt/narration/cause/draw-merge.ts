@@ -8,13 +8,13 @@ import {
   type ProcessId,
   who,
   type World,
-} from '../../../kit/index.ts'
-import { isOversold, keysOf, savedBy, valueOf } from '../checks/values.ts'
-import { hasSeen, isSameId } from '../protocol/ids.ts'
-import type { Message } from '../protocol/messages.ts'
-import type { Crdt } from '../types.ts'
-import { mergeRule, OVERSOLD } from './rules.ts'
-import { idText, opsText, payload, quote, shortText, signed, totalsText } from './words.ts'
+} from '../../../../kit/index.ts'
+import { isOversold, keysOf, savedBy, valueOf } from '../../checks/values.ts'
+import { hasSeen, isSameId } from '../../protocol/ids.ts'
+import type { Message } from '../../protocol/messages.ts'
+import type { Crdt } from '../../types.ts'
+import { mergeRule, OVERSOLD } from '../rules.ts'
+import { idText, opsText, payload, quote, shortText, signed, totalsText } from '../words.ts'
 
 type Updated = Noted<Crdt, 'updated'>
 

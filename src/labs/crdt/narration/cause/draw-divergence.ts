@@ -1,10 +1,10 @@
-import { castName, castOf, type Inquiry, who } from '../../../kit/index.ts'
-import { sameValue } from '../checks/monitors.ts'
-import { sendsState } from '../protocol/config.ts'
-import type { Crdt } from '../types.ts'
+import { castName, castOf, type Inquiry, who } from '../../../../kit/index.ts'
+import { sameValue } from '../../checks/monitors.ts'
+import { sendsState } from '../../protocol/config.ts'
+import type { Crdt } from '../../types.ts'
 import { deedOf, ruleLabel, shownOn } from './draw-merge.ts'
-import { mergeRule } from './rules.ts'
-import { payload } from './words.ts'
+import { mergeRule } from '../rules.ts'
+import { payload } from '../words.ts'
 
 /** The diagram has room for this many updates and merges. */
 const MOST_CHANGES = 8

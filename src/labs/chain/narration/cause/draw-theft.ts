@@ -1,8 +1,8 @@
-import { type Holding, type Inquiry, type Noted, plural, type ProcessId, who, type World } from '../../../kit/index.ts'
-import { coinOf, type Payment } from '../protocol/block.ts'
-import { spendOf } from '../protocol/rules.ts'
-import type { Chain } from '../types.ts'
-import { nodeState } from '../view-model/states.ts'
+import { type Holding, type Inquiry, type Noted, plural, type ProcessId, who, type World } from '../../../../kit/index.ts'
+import { coinOf, type Payment } from '../../protocol/block.ts'
+import { spendOf } from '../../protocol/rules.ts'
+import type { Chain } from '../../types.ts'
+import { nodeState } from '../../view-model/states.ts'
 import { blocksText } from './draw-fork.ts'
 
 const HUES = { paid: 1, stolen: 7 }

@@ -1,7 +1,7 @@
-import { type Inquiry, type Noted, plural, type ProcessId, who } from '../../../kit/index.ts'
-import { ancestor, type Block, type Entry, forkOf } from '../protocol/block.ts'
-import type { Chain } from '../types.ts'
-import { nodeState } from '../view-model/states.ts'
+import { type Inquiry, type Noted, plural, type ProcessId, who } from '../../../../kit/index.ts'
+import { ancestor, type Block, type Entry, forkOf } from '../../protocol/block.ts'
+import type { Chain } from '../../types.ts'
+import { nodeState } from '../../view-model/states.ts'
 
 type Mined = Noted<Chain, 'mined'>
 

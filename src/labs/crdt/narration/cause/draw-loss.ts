@@ -1,5 +1,5 @@
-import { castName, type Inquiry, who } from '../../../kit/index.ts'
-import type { Crdt } from '../types.ts'
+import { castName, type Inquiry, who } from '../../../../kit/index.ts'
+import type { Crdt } from '../../types.ts'
 import { deedOf, shownOn } from './draw-merge.ts'
 
 /** An update that was lost with its author's disk. Returns whether this is the question. */
