@@ -1,5 +1,107 @@
-import type { Explainer } from '../../../kit/index.ts'
+import {
+  type Explainer,
+  hasMistake,
+  type Inquiry,
+  names,
+  type Noted,
+  type ProcessId,
+  type Requested,
+  who,
+} from '../../../kit/index.ts'
 import type { Discovery } from '../types.ts'
-import { draw } from './cause/draw.ts'
+import { drawAddress, drawFailedCall } from './cause/failed-call.ts'
+import { sayDropped, sayFailures, sayHost, sayList } from './cause/sentences.ts'
 
 export const explainer: Explainer<Discovery> = { draw }
+
+/** A planted mistake would be the cause, and the diagrams do not show it. */
+const mayDraw = ({ trace }: Inquiry<Discovery>): boolean => !hasMistake(trace.world.config)
+
+function draw(inquiry: Inquiry<Discovery>): void {
+  const { trace, request, headline, event, process } = inquiry
+  const [holder] = headline?.about ?? []
+  const failures = trace.notes('failed')
+  const isIt = ({ seq }: { seq: number }) => seq === event?.seq
+  if (request?.what.type === 'write') drawStuckWrite(inquiry, request)
+  else if (request !== null) drawCall(inquiry, request)
+  else if (headline?.id === 'failures')
+    drawFailures(
+      inquiry,
+      failures.filter((one) => one.process === holder),
+    )
+  else if (headline?.key !== undefined && mayDraw(inquiry)) drawAddress(inquiry, headline.key, holder)
+  else if (event?.type === 'noted' && event.note.type === 'list') sayDropped(inquiry, event, event.note.dropped)
+  else if (event !== null) sayFailures(inquiry, failures.filter(isIt))
+  else if (process !== null && trace.world.has(process)) drawProcess(inquiry, process)
+}
+
+function drawCall(inquiry: Inquiry<Discovery>, { client, invoked, completed }: Requested<Discovery>): void {
+  const { trace, sketch } = inquiry
+  if (completed === null || completed.outcome.verdict === 'ok') return
+  const isDuring = ({ seq }: { seq: number }) => seq > invoked.seq && seq <= completed.seq
+  drawFailures(
+    inquiry,
+    trace.notes('failed').filter((one) => one.process === client && isDuring(one)),
+  )
+  const tell = `${who(client)} gets: ${completed.outcome.text}.`
+  if (sketch.question !== null) sketch.mark(completed, 'call fails', { verdict: 'allowed', tell })
+}
+
+/** A diagram shows one address, so failures at several are explained in sentences. */
+function drawFailures(inquiry: Inquiry<Discovery>, failures: readonly Noted<Discovery, 'failed'>[]): void {
+  const latest = failures.filter((one) => one === failures.findLast(({ note }) => note.address === one.note.address))
+  const [only, ...others] = latest
+  if (only !== undefined && others.length === 0 && mayDraw(inquiry)) drawFailedCall(inquiry, only)
+  if (inquiry.sketch.question === null) sayFailures(inquiry, latest)
+}
+
+function drawProcess(inquiry: Inquiry<Discovery>, id: ProcessId): void {
+  const { trace, sketch } = inquiry
+  const write = trace.requests().findLast(({ client, what }) => client === id && what.type === 'write')
+  const failure = trace.notes('failed').findLast(({ process }) => process === id)
+  if (write !== undefined) drawStuckWrite(inquiry, write)
+  if (sketch.question === null && failure !== undefined && mayDraw(inquiry)) drawFailedCall(inquiry, failure)
+  if (sketch.question === null) (trace.world.ids('host').includes(id) ? sayHost : sayList)(inquiry, id)
+}
+
+/** A write to a registry that has lost its majority, beside a lookup that it still answers. */
+function drawStuckWrite({ trace, sketch }: Inquiry<Discovery>, request: Requested<Discovery>): void {
+  const { client, invoked, completed } = request
+  const write = trace.trips('Write').find(({ from, sent }) => from === client && sent.seq > invoked.seq)
+  if (write?.fate !== 'arrived' || !write.end || completed?.outcome.verdict === 'ok') return
+  const server = write.to
+  const then = trace.worldAfter(write.end)
+  const all = then.ids('server')
+  const down = all.filter((id) => then.status(id) === 'down')
+  if (2 * down.length < all.length) return
+  const end = completed ?? trace.end
+  const crashes = down.flatMap((id) => trace.event(then.stopOf(id)) ?? [])
+  const last = crashes.toSorted((a, b) => a.seq - b.seq).at(-1)
+  const tries = trace
+    .trips('Append', 'RequestVote')
+    .filter(({ from, sent }) => from === server && sent.seq > write.arrival && sent.seq < end.seq)
+  const answer = trace
+    .trips('Answer')
+    .findLast(
+      ({ from, to, sent, arrival }) =>
+        from === server && to === client && sent.seq > (last?.seq ?? 0) && arrival < end.seq,
+    )
+  const count = `${all.length - down.length} of ${all.length}`
+  sketch.ask(answer ? 'Why do lookups work, but not the write?' : 'Why does the write get no answer?')
+  sketch.show(client, server, ...down)
+  sketch.cast(server, { role: 'registry' })
+  sketch.bars((_world, id) =>
+    id === server ? { label: 'has a copy of the addresses', hue: null, kind: 'holds' } : null,
+  )
+  if (last) sketch.mark(last, `${count} left`, { on: server, tell: `${names(down)} crash, so no majority is left.` })
+  sketch.arrow(write, 'write')
+  for (const trip of tries.slice(0, all.length - 1))
+    sketch.arrow(trip, trip.message.type === 'Append' ? 'copy' : 'vote for me')
+  sketch.mark(write.end, 'needs a majority', { tell: `${who(server)} cannot commit the write without a majority.` })
+  sketch.mark(end, 'write: no answer', { on: client, verdict: 'allowed', tell: 'The write gets no answer.' })
+  if (answer === undefined) return
+  sketch.arrow(trace.broughtBy(answer.sent), 'lookup')
+  sketch.arrow(answer, 'addresses', { verdict: 'fine' })
+  const tell = `A lookup allows stale reads, so ${who(server)} answers it from its own copy.`
+  sketch.mark(answer.sent, 'answers from its copy', { verdict: 'fine', tell })
+}
