@@ -226,7 +226,7 @@ export type { Fallen, Flying, WorldView } from '../features/narration/world-view
 export { roleStudy } from '../features/rules/play-role.ts'
 export type { Cell as RoleCell, Role } from '../features/rules/role-play.ts'
 export type { Traced } from '../kernel/types.ts'
-export type { Algorithm } from '../features/rules/algorithm.ts'
+export { type Algorithm, listing } from '../features/rules/algorithm.ts'
 export type { ProofStep } from '../features/rules/proof.ts'
 export { keptIn, type Procedure, type Rulebook, type Variable } from '../features/rules/rulebook.ts'
 export { joinSiteVerb } from '../features/script/join-site-verb.ts'

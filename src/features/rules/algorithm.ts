@@ -1,3 +1,4 @@
+import { assert } from '../../base/assert.ts'
 import type { LabTypes } from '../../kernel/types.ts'
 import type { ProofStep } from './proof.ts'
 
@@ -35,6 +36,23 @@ export interface CodeBlock {
   readonly title: string
   /** One line of pseudocode in each line of the text, indented with spaces. */
   readonly code: string
+}
+
+/**
+ * Blocks of pseudocode, written as one text. Each begins with `# ` and its title, and an empty line ends it. The text's
+ * own indentation is removed.
+ */
+export function listing(parts: TemplateStringsArray, ...inserted: string[]): CodeBlock[] {
+  const [margin = '\n'] = /\n */.exec(parts.join('')) ?? []
+  const text = String.raw({ raw: parts.map((part) => part.replaceAll(margin, '\n')) }, ...inserted)
+  return text
+    .trim()
+    .split('\n\n')
+    .map((block) => {
+      const [heading = '', ...code] = block.split('\n')
+      assert(heading.startsWith('# '), `a block of pseudocode must begin with “# ” and its title, not “${heading}”`)
+      return { title: heading.slice('# '.length), code: code.join('\n') }
+    })
 }
 
 /** A way to break an assumption or a rule. It names a scenario that shows it, a planted mistake, or both. */

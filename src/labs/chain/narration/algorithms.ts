@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Chain } from '../types.ts'
 
 export const algorithms: readonly Algorithm<Chain>[] = [
@@ -9,65 +9,59 @@ export const algorithms: readonly Algorithm<Chain>[] = [
     scenario: 'intro-forks',
     lessons: ['proof-of-work', 'longest-chain', 'double-spend', 'selfish-mining'],
     isExact: true,
-    blocks: [
-      {
-        title: 'Notation',
-        code: `A block has parent (a hash), payments, time,
-    target and nonce. Its branch leads from
-    the fixed first block to it.
-work(b): the sum of 2²⁵⁶ / (target + 1) over
-    b’s branch
-rule(b): the target of b’s children. It may be
-    a constant. Bitcoin computes it from the
-    times in b’s branch.
-A payment spends a coin, and makes new ones.
-    The first block makes the first coins.
-A payment fits a branch if its coin exists
-    there unspent, the owner has signed, and
-    it pays out no more than the coin.
-Left out: the miner’s reward, and the checks
-    of a block’s time and size.`,
-      },
-      {
-        title: 'At each node',
-        code: `blocks ← the first block;  tip ← that block
-mempool ← no payments`,
-      },
-      {
-        title: 'On a payment not in mempool or tip’s branch',
-        code: 'add it to mempool, and send it to my peers',
-      },
-      {
-        title: 'Mining, again and again',
-        code: `b ← a block with parent hash(tip), target
-    rule(tip), the time, a fresh nonce, and
-    payments of mempool that fit, one by one
-if hash(b) ≤ b.target: handle b as if received`,
-      },
-      {
-        title: 'On a block b that is not in blocks',
-        code: `if its parent is not in blocks: ask the sender
-    for it, and set b aside until it is added
-go on only if b.target = rule(its parent), and
-    hash(b) ≤ b.target
-go on only if its payments fit its parent’s
-    branch, one by one
-add b to blocks, and send it to my peers
-if work(b) > work(tip): follow(b)`,
-      },
-      { title: 'On a request for a block in blocks', code: 'send that block' },
-      {
-        title: 'follow(b)',
-        code: `add the payments of tip’s branch to mempool
-remove those of b’s branch from mempool
-tip ← b`,
-      },
-      {
-        title: 'confirmations(payment)',
-        code: `if it is not in tip’s branch: return 0
-return 1 + the number of blocks after its own`,
-      },
-    ],
+    blocks: listing`
+      # Notation
+      A block has parent (a hash), payments, time,
+          target and nonce. Its branch leads from
+          the fixed first block to it.
+      work(b): the sum of 2²⁵⁶ / (target + 1) over
+          b’s branch
+      rule(b): the target of b’s children. It may be
+          a constant. Bitcoin computes it from the
+          times in b’s branch.
+      A payment spends a coin, and makes new ones.
+          The first block makes the first coins.
+      A payment fits a branch if its coin exists
+          there unspent, the owner has signed, and
+          it pays out no more than the coin.
+      Left out: the miner’s reward, and the checks
+          of a block’s time and size.
+
+      # At each node
+      blocks ← the first block;  tip ← that block
+      mempool ← no payments
+
+      # On a payment not in mempool or tip’s branch
+      add it to mempool, and send it to my peers
+
+      # Mining, again and again
+      b ← a block with parent hash(tip), target
+          rule(tip), the time, a fresh nonce, and
+          payments of mempool that fit, one by one
+      if hash(b) ≤ b.target: handle b as if received
+
+      # On a block b that is not in blocks
+      if its parent is not in blocks: ask the sender
+          for it, and set b aside until it is added
+      go on only if b.target = rule(its parent), and
+          hash(b) ≤ b.target
+      go on only if its payments fit its parent’s
+          branch, one by one
+      add b to blocks, and send it to my peers
+      if work(b) > work(tip): follow(b)
+
+      # On a request for a block in blocks
+      send that block
+
+      # follow(b)
+      add the payments of tip’s branch to mempool
+      remove those of b’s branch from mempool
+      tip ← b
+
+      # confirmations(payment)
+      if it is not in tip’s branch: return 0
+      return 1 + the number of blocks after its own
+    `,
     assumes: {
       faults:
         'Honest miners have more than half of the hash power, with a margin for the work that forks waste. The others may do anything, except break the hash function.',

@@ -1,13 +1,9 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, lines, listing } from '../../../kit/index.ts'
 import { sendsState } from '../protocol/config.ts'
 import type { Crdt } from '../types.ts'
 import { convergenceProof } from './convergence-proof.ts'
 
-const SEND_STATE = {
-  title: 'On a timer, at fixed intervals',
-  code: `peer ← another replica, chosen at random
-send State(a copy of state) to peer`,
-}
+const SEND_STATE = lines('peer ← another replica, chosen at random', 'send State(a copy of state) to peer')
 
 export const algorithms: readonly Algorithm<Crdt>[] = [
   {
@@ -18,16 +14,12 @@ export const algorithms: readonly Algorithm<Crdt>[] = [
     scenario: 'intro-counter',
     lessons: ['counters'],
     rules: ['state.'],
-    blocks: [
-      {
-        title: 'At each replica',
-        code: [
-          'to add or subtract k: raise my own added or subtracted total by k',
-          'value = all added totals − all subtracted totals',
-          'to merge: take the larger of each total',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # At each replica
+      to add or subtract k: raise my own added or subtracted total by k
+      value = all added totals − all subtracted totals
+      to merge: take the larger of each total
+    `,
     assumes: {
       faults: 'Replicas may crash or go offline, and keep their disks. None lies, or uses an id twice.',
       network:
@@ -55,46 +47,41 @@ export const algorithms: readonly Algorithm<Crdt>[] = [
     lessons: ['sets'],
     rules: ['state.'],
     isExact: true,
-    blocks: [
-      {
-        title: 'On disk',
-        code: `me ← a name that no replica has had before
-count ← 0
-state ← (added: ∅, removed: ∅)`,
-      },
-      {
-        title: 'Notation',
-        code: `state.added: a set of pairs (item, tag)
-state.removed: a set of tags, the tombstones
-Tags, pairs and sets are compared by content.
-save: write me, count and state to disk in one step. Nothing else runs until that is done.
-A restart reads them back, and starts the timer again. Without its disk, a replica begins anew, with a new name.`,
-      },
-      {
-        title: 'add(item)',
-        code: `count ← count + 1;  tag ← (count, me)
-put (item, tag) into state.added;  save`,
-      },
-      {
-        title: 'remove(item)',
-        code: `for each (x, tag) in state.added:
-  if x = item: put tag into state.removed
-save`,
-      },
-      {
-        title: 'items()',
-        code: `result ← ∅
-for each (x, tag) in state.added:
-  if tag ∉ state.removed: put x into result
-return result`,
-      },
-      {
-        title: 'merge(a, b)',
-        code: `return (added: a.added ∪ b.added,
-    removed: a.removed ∪ b.removed)`,
-      },
-      SEND_STATE,
-    ],
+    blocks: listing`
+      # On disk
+      me ← a name that no replica has had before
+      count ← 0
+      state ← (added: ∅, removed: ∅)
+
+      # Notation
+      state.added: a set of pairs (item, tag)
+      state.removed: a set of tags, the tombstones
+      Tags, pairs and sets are compared by content.
+      save: write me, count and state to disk in one step. Nothing else runs until that is done.
+      A restart reads them back, and starts the timer again. Without its disk, a replica begins anew, with a new name.
+
+      # add(item)
+      count ← count + 1;  tag ← (count, me)
+      put (item, tag) into state.added;  save
+
+      # remove(item)
+      for each (x, tag) in state.added:
+        if x = item: put tag into state.removed
+      save
+
+      # items()
+      result ← ∅
+      for each (x, tag) in state.added:
+        if tag ∉ state.removed: put x into result
+      return result
+
+      # merge(a, b)
+      return (added: a.added ∪ b.added,
+          removed: a.removed ∪ b.removed)
+
+      # On a timer, at fixed intervals
+      ${SEND_STATE}
+    `,
     assumes: {
       faults: 'Replicas may crash or go offline, and keep their disks. None lies, or uses an id twice.',
       network:
@@ -119,7 +106,13 @@ return result`,
     scenario: 'likes',
     lessons: ['merge-laws'],
     rules: ['state.'],
-    blocks: [{ title: 'On an update', code: 'change state so that it only grows;  save' }, SEND_STATE],
+    blocks: listing`
+      # On an update
+      change state so that it only grows;  save
+
+      # On a timer, at fixed intervals
+      ${SEND_STATE}
+    `,
     assumes: {
       faults: 'Any number of replicas may crash or go offline. They return, with their disks. None lies.',
       network:
@@ -140,15 +133,11 @@ return result`,
     applies: ({ data }) => data === 'map',
     scenario: 'intro-map',
     lessons: ['maps'],
-    blocks: [
-      {
-        title: 'At each replica',
-        code: [
-          'a write replaces the writes to its key that its author had seen',
-          'of the writes that remain, show the one with the greatest id',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # At each replica
+      a write replaces the writes to its key that its author had seen
+      of the writes that remain, show the one with the greatest id
+    `,
     assumes: {
       faults: 'Replicas may crash or go offline, and keep their disks. None lies, or uses an id twice.',
       network:
@@ -173,16 +162,12 @@ return result`,
     applies: ({ data }) => data === 'text',
     scenario: 'intro',
     lessons: ['shared-text'],
-    blocks: [
-      {
-        title: 'At each replica',
-        code: [
-          'a new character gets an id above all that I have seen',
-          'to insert: find the character it was typed after, then skip greater ids',
-          'to delete: keep the character as a tombstone',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # At each replica
+      a new character gets an id above all that I have seen
+      to insert: find the character it was typed after, then skip greater ids
+      to delete: keep the character as a tombstone
+    `,
     assumes: {
       faults: 'Replicas may crash or go offline, and keep their disks. None lies, or uses an id twice.',
       network:

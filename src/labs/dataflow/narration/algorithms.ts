@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Flow } from '../types.ts'
 import { mapReduceCode, mapReduceProof } from './mapreduce.ts'
 
@@ -31,17 +31,13 @@ export const algorithms: readonly Algorithm<Flow>[] = [
     applies: ({ system }) => system === 'rdd',
     scenario: 'intro-spark',
     lessons: ['spark'],
-    blocks: [
-      {
-        title: 'Running a job',
-        code: [
-          'a transformation only records its parents and its function',
-          'an action cuts the lineage into stages at each shuffle, and runs them',
-          'for a partition: use the cache, or else compute it from its parents',
-          'if shuffle files are lost: run the tasks that wrote them again',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Running a job
+      a transformation only records its parents and its function
+      an action cuts the lineage into stages at each shuffle, and runs them
+      for a partition: use the cache, or else compute it from its parents
+      if shuffle files are lost: run the tasks that wrote them again
+    `,
     assumes: {
       faults: 'Workers may crash. The input and the driver survive. Transformations are deterministic.',
       network: 'Messages may be lost. A worker that cannot be reached counts as failed.',
@@ -61,17 +57,13 @@ export const algorithms: readonly Algorithm<Flow>[] = [
     applies: ({ system }) => system === 'stream',
     scenario: 'intro-storm',
     lessons: ['acker', 'streams'],
-    blocks: [
-      {
-        title: 'Spout, bolts and acker',
-        code: [
-          'spout: emit a line with a random id, and tell the acker',
-          'bolt: emit new tuples; then ack with my input’s id XOR their ids',
-          'acker: XOR each ack into the line’s checksum; at 0, the line is done',
-          'spout: if a line is not done in time, emit it again',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Spout, bolts and acker
+      spout: emit a line with a random id, and tell the acker
+      bolt: emit new tuples; then ack with my input’s id XOR their ids
+      acker: XOR each ack into the line’s checksum; at 0, the line is done
+      spout: if a line is not done in time, emit it again
+    `,
     assumes: {
       faults: 'Workers may crash. The source can replay a line, and the store keeps its data.',
       network: 'Tuples and acks may be lost.',
@@ -95,17 +87,13 @@ export const algorithms: readonly Algorithm<Flow>[] = [
     applies: ({ system }) => system === 'lambda',
     scenario: 'intro-lambda',
     lessons: ['lambda'],
-    blocks: [
-      {
-        title: 'The two layers',
-        code: [
-          'append every event to the log',
-          'batch layer: again and again, count the whole log up to its present end',
-          'speed layer: count each new event at once',
-          'answer = batch view + the speed view after the batch’s last offset',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # The two layers
+      append every event to the log
+      batch layer: again and again, count the whole log up to its present end
+      speed layer: count each new event at once
+      answer = batch view + the speed view after the batch’s last offset
+    `,
     assumes: {
       faults: 'Workers may crash, and code may have bugs. The log of events survives, and is only appended to.',
       network: 'Messages may be lost, so the speed layer may count an event twice.',

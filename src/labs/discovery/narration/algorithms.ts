@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Discovery } from '../types.ts'
 
 export const algorithms: readonly Algorithm<Discovery>[] = [
@@ -9,18 +9,14 @@ export const algorithms: readonly Algorithm<Discovery>[] = [
     applies: ({ lookup }) => lookup === 'watch',
     scenario: 'intro-watch',
     lessons: ['where-is-foo'],
-    blocks: [
-      {
-        title: 'Agent, registry and caller',
-        code: [
-          'agent: check my instance regularly, and report each change',
-          'registry: commit the change, and raise the service’s index',
-          'caller: ask for the list, naming the last index that I have seen',
-          'registry: answer when the index is higher, or the wait is over',
-          'caller: if no answer comes, keep my list and ask another server',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Agent, registry and caller
+      agent: check my instance regularly, and report each change
+      registry: commit the change, and raise the service’s index
+      caller: ask for the list, naming the last index that I have seen
+      registry: answer when the index is higher, or the wait is over
+      caller: if no answer comes, keep my list and ask another server
+    `,
     assumes: {
       faults:
         'Instances and machines may crash. A majority of the registry’s servers is up. A health check fails when its instance does.',
@@ -49,15 +45,11 @@ export const algorithms: readonly Algorithm<Discovery>[] = [
     applies: ({ lookup }) => lookup === 'dns',
     scenario: 'intro-dns',
     lessons: ['dns'],
-    blocks: [
-      {
-        title: 'Name server and caller',
-        code: [
-          'DNS: answer with addresses that are not critical, and a TTL',
-          'caller: use the cached answer until its TTL is over; then ask again',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Name server and caller
+      DNS: answer with addresses that are not critical, and a TTL
+      caller: use the cached answer until its TTL is over; then ask again
+    `,
     assumes: {
       faults: 'Instances may crash. Health checks remove them from the answers.',
       network: 'Callers can reach a DNS server that has current data. If none answers, they keep an expired list.',
@@ -77,17 +69,13 @@ export const algorithms: readonly Algorithm<Discovery>[] = [
     applies: ({ lookup }) => lookup === 'balancer',
     scenario: 'intro-balancer',
     lessons: ['load-balancer'],
-    blocks: [
-      {
-        title: 'At the load balancer',
-        code: [
-          'check each instance regularly',
-          'after several failures in a row: mark it down',
-          'after two successes in a row: mark it up',
-          'send each request to an instance that is up',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # At the load balancer
+      check each instance regularly
+      after several failures in a row: mark it down
+      after two successes in a row: mark it up
+      send each request to an instance that is up
+    `,
     assumes: {
       faults: 'Instances may crash, but a load balancer stays up. A health check fails when its instance does.',
       network: 'Callers reach the load balancer at a fixed address.',

@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Election } from '../types.ts'
 
 export const algorithms: readonly Algorithm<Election>[] = [
@@ -95,16 +95,12 @@ export const algorithms: readonly Algorithm<Election>[] = [
     applies: ({ algorithm }) => algorithm === 'ricartAgrawala',
     scenario: 'intro-mutex',
     lessons: ['mutual-exclusion'],
-    blocks: [
-      {
-        title: 'Entering and leaving',
-        code: [
-          'to enter: clock += 1; send Request(clock, id) to all others',
-          'enter when all have replied',
-          'on leaving: send the deferred replies',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Entering and leaving
+      to enter: clock += 1; send Request(clock, id) to all others
+      enter when all have replied
+      on leaving: send the deferred replies
+    `,
     assumes: {
       faults: 'No server fails. A holder leaves in the end.',
       network: 'Every message arrives exactly once, after any delay and in any order.',

@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Generals } from '../types.ts'
 import { failureAlgorithms } from './failure-algorithms.ts'
 import { pbftAlgorithms } from './pbft-algorithms.ts'
@@ -13,38 +13,35 @@ export const algorithms: readonly Algorithm<Generals>[] = [
     scenario: 'intro-byzantine',
     lessons: ['three-generals'],
     isExact: true,
-    blocks: [
-      {
-        title: 'Notation',
-        code: `m: the most traitors. There are m + 1 rounds.
-A path lists different generals, beginning
-    with the commander C. [C, L2] stands for
-    “L2 says that C said”.
-heard[path] is retreat until it is set.`,
-      },
-      { title: 'Commander, as round 1 begins', code: 'send every lieutenant Say([C], my order)' },
-      {
-        title: 'Lieutenant: on Say(path, x) from g, in round k',
-        code: `go on only if path has k generals, ends with
-    g, and does not have me
-unless heard[path] is set: heard[path] ← x`,
-      },
-      {
-        title: 'Lieutenant: when round k ends',
-        code: `if k = m + 1: obey value([C]); stop
-for each path of k generals, without me:
-  send Say(path + me, heard[path]) to every
-      general who is not in path + me`,
-      },
-      {
-        title: 'value(path)',
-        code: `if path has m + 1 generals: return heard[path]
-votes ← heard[path], and value(path + g) for
-    each general g who is not in path + me
-if over half of votes are attack: return attack
-return retreat`,
-      },
-    ],
+    blocks: listing`
+      # Notation
+      m: the most traitors. There are m + 1 rounds.
+      A path lists different generals, beginning
+          with the commander C. [C, L2] stands for
+          “L2 says that C said”.
+      heard[path] is retreat until it is set.
+
+      # Commander, as round 1 begins
+      send every lieutenant Say([C], my order)
+
+      # Lieutenant: on Say(path, x) from g, in round k
+      go on only if path has k generals, ends with
+          g, and does not have me
+      unless heard[path] is set: heard[path] ← x
+
+      # Lieutenant: when round k ends
+      if k = m + 1: obey value([C]); stop
+      for each path of k generals, without me:
+        send Say(path + me, heard[path]) to every
+            general who is not in path + me
+
+      # value(path)
+      if path has m + 1 generals: return heard[path]
+      votes ← heard[path], and value(path + g) for
+          each general g who is not in path + me
+      if over half of votes are attack: return attack
+      return retreat
+    `,
     assumes: {
       faults: 'At most m generals are traitors, who may say anything. There are at least 3m + 1 generals.',
       network: 'Every message arrives within its round, and its receiver knows who sent it.',
@@ -67,18 +64,14 @@ return retreat`,
     keywords: ['Byzantine generals with signatures'],
     applies: ({ problem }) => problem === 'signed',
     scenario: 'three-signatures',
-    blocks: [
-      {
-        title: 'Commander and lieutenants',
-        code: [
-          'the commander signs its order, and sends it to every lieutenant',
-          'ignore an order with k signatures that comes after round k',
-          'on a validly signed order that is new to me: add it to my set',
-          'if fewer than m lieutenants have signed it: sign it, and send it to the rest',
-          'after m + 1 rounds: obey the only order in my set, or else retreat',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Commander and lieutenants
+      the commander signs its order, and sends it to every lieutenant
+      ignore an order with k signatures that comes after round k
+      on a validly signed order that is new to me: add it to my set
+      if fewer than m lieutenants have signed it: sign it, and send it to the rest
+      after m + 1 rounds: obey the only order in my set, or else retreat
+    `,
     assumes: {
       faults:
         'At most m generals are traitors. Nobody can forge a loyal general’s signature, and everybody can check it.',

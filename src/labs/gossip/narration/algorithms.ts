@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Gossip } from '../types.ts'
 
 export const algorithms: readonly Algorithm<Gossip>[] = [
@@ -11,34 +11,32 @@ export const algorithms: readonly Algorithm<Gossip>[] = [
     lessons: ['spreading'],
     rules: ['round.gossip', 'rumour.'],
     isExact: true,
-    blocks: [
-      {
-        title: 'In memory, after each start',
-        code: `known ← {};  queue ← {}
-f ← the fan-out, such as 3
-limit ← 4 × ⌈log₁₀(n + 1)⌉ copies`,
-      },
-      {
-        title: 'gossip(x) and take()',
-        code: `gossip(x): add x to queue;  sent[x] ← 0
-take():
-  items ← as much of queue as fits in a
-      packet, the least sent first
-  for each x in items:
-    sent[x] ← sent[x] + 1
-    if sent[x] = limit: remove x from queue
-  return items`,
-      },
-      {
-        title: 'Anti-entropy, if it is on',
-        code: `at long intervals:
-  send PushPull to a random other member
-on PushPull from s:
-  if it is not a reply: reply with PushPull
-  send Gossip(known) to s`,
-      },
-      { title: 'On Gossip(items)', code: 'for each r in items: act as on a rumour r' },
-    ],
+    blocks: listing`
+      # In memory, after each start
+      known ← {};  queue ← {}
+      f ← the fan-out, such as 3
+      limit ← 4 × ⌈log₁₀(n + 1)⌉ copies
+
+      # gossip(x) and take()
+      gossip(x): add x to queue;  sent[x] ← 0
+      take():
+        items ← as much of queue as fits in a
+            packet, the least sent first
+        for each x in items:
+          sent[x] ← sent[x] + 1
+          if sent[x] = limit: remove x from queue
+        return items
+
+      # Anti-entropy, if it is on
+      at long intervals:
+        send PushPull to a random other member
+      on PushPull from s:
+        if it is not a reply: reply with PushPull
+        send Gossip(known) to s
+
+      # On Gossip(items)
+      for each r in items: act as on a rumour r
+    `,
     assumes: {
       faults:
         'Crash-recovery: a server may crash, and restart with an empty memory. None lies. Each knows the other members.',
@@ -96,18 +94,16 @@ on PushPull from s:
     scenario: 'rumours-of-1987',
     lessons: ['push-and-pull'],
     rules: ['round.push', 'round.pull', 'rumour.'],
-    blocks: [
-      {
-        title: 'The rumours that I still pass on',
-        code: `gossip(r): add r to hot
-a receiver replies whether it knew r
-with push alone: remove r from hot after
-    k receivers that knew it
-with pull: remove it after k rounds in
-    which all receivers knew it; a receiver
-    that did not restarts the count`,
-      },
-    ],
+    blocks: listing`
+      # The rumours that I still pass on
+      gossip(r): add r to hot
+      a receiver replies whether it knew r
+      with push alone: remove r from hot after
+          k receivers that knew it
+      with pull: remove it after k rounds in
+          which all receivers knew it; a receiver
+          that did not restarts the count
+    `,
     assumes: {
       faults:
         'Crash-recovery: a server may crash, and restart with an empty memory. None lies. Each knows the other members.',
@@ -130,38 +126,35 @@ with pull: remove it after k rounds in
     lessons: ['swim'],
     rules: ['probe.', 'ping.', 'alive.', 'suspect.', 'timeout.', 'dead.', 'self.', 'round.gossip'],
     isExact: true,
-    blocks: [
-      {
-        title: 'In memory, after each start',
-        code: `queue ← {};  row[me] ← alive #1
-if I start with the cluster (no restart):
-  for each member m: row[m] ← alive #1
-else:
-  gossip(“me is alive #1”)
-  until a seed replies, at intervals:
-    send PushPull(row) to each seed
-order ← the other members, shuffled
-    (a new member gets a random place)`,
-      },
-      {
-        title: 'Spreading news',
-        code: `gossip, take and f: as for rumours, but in
-    queue, news about m replaces that about m
-Ping, IndirectPing and Ack carry take() too
-after a message’s handler: act on each news
-    that it carries from take()
-at long intervals: send PushPull(row) to a
-    random other alive member
-on PushPull(theirs) from s:
-  if it is not a reply: reply PushPull(row)
-  for each row of theirs: act as on that
-      news, but read “dead” as “suspect”,
-      and “left” as m’s own “m is dead”
-to leave: gossip(“me is dead #i”) with my
-    incarnation i, refute no more,
-    and stop when the queue is empty`,
-      },
-    ],
+    blocks: listing`
+      # In memory, after each start
+      queue ← {};  row[me] ← alive #1
+      if I start with the cluster (no restart):
+        for each member m: row[m] ← alive #1
+      else:
+        gossip(“me is alive #1”)
+        until a seed replies, at intervals:
+          send PushPull(row) to each seed
+      order ← the other members, shuffled
+          (a new member gets a random place)
+
+      # Spreading news
+      gossip, take and f: as for rumours, but in
+          queue, news about m replaces that about m
+      Ping, IndirectPing and Ack carry take() too
+      after a message’s handler: act on each news
+          that it carries from take()
+      at long intervals: send PushPull(row) to a
+          random other alive member
+      on PushPull(theirs) from s:
+        if it is not a reply: reply PushPull(row)
+        for each row of theirs: act as on that
+            news, but read “dead” as “suspect”,
+            and “left” as m’s own “m is dead”
+      to leave: gossip(“me is dead #i”) with my
+          incarnation i, refute no more,
+          and stop when the queue is empty
+    `,
     assumes: {
       faults: 'Crash-recovery: a server may crash, and restart with an empty memory. None lies.',
       network:

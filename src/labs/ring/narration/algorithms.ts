@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Ring } from '../types.ts'
 import { consistencyAlgorithms } from './consistency.ts'
 import { quorumProof } from './quorum-proof.ts'
@@ -13,37 +13,32 @@ export const algorithms: readonly Algorithm<Ring>[] = [
     lessons: ['consistent-hashing'],
     rules: [],
     isExact: true,
-    blocks: [
-      {
-        title: 'On disk',
-        code: 'members ← the names of the first servers',
-      },
-      {
-        title: 'Notation',
-        code: `hash(text): a number from 0 to 2³² − 1
-v: the number of virtual nodes of a server
-N: the number of copies of a key`,
-      },
-      {
-        title: 'At the start, and when members changes',
-        code: `ring ← an empty list
-for each s in members:
-  for each i from 0 to v − 1:
-    add (hash(s + "-" + i), s) to ring
-sort ring by position, and then by name`,
-      },
-      {
-        title: 'owners(key)',
-        code: `j ← the first index of ring whose position
-  is ≥ hash(key), or 0 if there is none
-list ← an empty list
-while |list| < min(N, |members|):
-  s ← the server of ring[j]
-  if s is not in list: add s to list
-  j ← (j + 1) mod |ring|
-return list`,
-      },
-    ],
+    blocks: listing`
+      # On disk
+      members ← the names of the first servers
+
+      # Notation
+      hash(text): a number from 0 to 2³² − 1
+      v: the number of virtual nodes of a server
+      N: the number of copies of a key
+
+      # At the start, and when members changes
+      ring ← an empty list
+      for each s in members:
+        for each i from 0 to v − 1:
+          add (hash(s + "-" + i), s) to ring
+      sort ring by position, and then by name
+
+      # owners(key)
+      j ← the first index of ring whose position
+        is ≥ hash(key), or 0 if there is none
+      list ← an empty list
+      while |list| < min(N, |members|):
+        s ← the server of ring[j]
+        if s is not in list: add s to list
+        j ← (j + 1) mod |ring|
+      return list
+    `,
     assumes: {
       faults: 'Servers join and leave. All use the same hash function, which spreads keys and tokens evenly.',
       network: 'News of a change reaches every server in the end. Until then, two of them may name different owners.',
@@ -68,40 +63,33 @@ return list`,
     scenario: 'intro-copies',
     lessons: ['quorums'],
     isExact: true,
-    blocks: [
-      {
-        title: 'On disk',
-        code: `store[key] ← none, for every key
-  (any copy is newer than none)`,
-      },
-      {
-        title: 'In memory, after each start',
-        code: 'answers ← an empty table;  last ← −∞',
-      },
-      {
-        title: 'For all messages',
-        code: `handle one to myself like any other
-ignore an answer if its id is not open,
-  or its sender is in answers[id] already
-add any other answer to answers[id], first`,
-      },
-      {
-        title: 'owners(key)',
-        code: 'return the key’s N different servers',
-      },
-      {
-        title: 'open(), for a client’s request',
-        code: `id ← one never used, even before a crash
-answers[id] ← empty;  start a timer
-id is open until that timer runs out
-return id`,
-      },
-      {
-        title: 'stamp()',
-        code: `last ← max(my clock, last + 1)
-return last`,
-      },
-    ],
+    blocks: listing`
+      # On disk
+      store[key] ← none, for every key
+        (any copy is newer than none)
+
+      # In memory, after each start
+      answers ← an empty table;  last ← −∞
+
+      # For all messages
+      handle one to myself like any other
+      ignore an answer if its id is not open,
+        or its sender is in answers[id] already
+      add any other answer to answers[id], first
+
+      # owners(key)
+      return the key’s N different servers
+
+      # open(), for a client’s request
+      id ← one never used, even before a crash
+      answers[id] ← empty;  start a timer
+      id is open until that timer runs out
+      return id
+
+      # stamp()
+      last ← max(my clock, last + 1)
+      return last
+    `,
     assumes: {
       faults:
         'Servers may crash and restart, and keep their disks. Each key keeps its N owners, and all servers know them.',

@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../kit/index.ts'
 import type { Zoo } from '../types.ts'
 import { fencedLock } from './fenced-lock.ts'
 
@@ -37,16 +37,12 @@ export const algorithms: readonly Algorithm<Zoo>[] = [
     scenario: 'intro-znodes',
     lessons: ['coordination'],
     rules: ['silence.session'],
-    blocks: [
-      {
-        title: 'Client and servers',
-        code: [
-          'client: send a heartbeat whenever the connection is idle',
-          'on closing a session: delete its ephemeral znodes',
-          'on a change: send an event to each watcher, and remove its watch',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Client and servers
+      client: send a heartbeat whenever the connection is idle
+      on closing a session: delete its ephemeral znodes
+      on a change: send an event to each watcher, and remove its watch
+    `,
     assumes: {
       faults: 'Clients may crash or pause. A majority of the servers is up.',
       network: 'A client may be cut off, and may move to another server.',

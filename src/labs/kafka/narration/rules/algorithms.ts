@@ -1,4 +1,4 @@
-import type { Algorithm } from '../../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../../kit/index.ts'
 import type { Kafka } from '../../types.ts'
 import { replicationBlocks } from './blocks.ts'
 import { replicationProof } from './proof.ts'
@@ -38,18 +38,14 @@ export const algorithms: readonly Algorithm<Kafka>[] = [
     scenario: 'intro-groups',
     lessons: ['readers', 'offsets'],
     rules: [],
-    blocks: [
-      {
-        title: 'Members and coordinator',
-        code: [
-          'member: send heartbeats to the coordinator',
-          'coordinator: if a member joins, leaves or times out, assign partitions anew',
-          'member: release the partitions that I lose',
-          'read each new partition from its committed offset',
-          'process the records, and commit the offset of the next one',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Members and coordinator
+      member: send heartbeats to the coordinator
+      coordinator: if a member joins, leaves or times out, assign partitions anew
+      member: release the partitions that I lose
+      read each new partition from its committed offset
+      process the records, and commit the offset of the next one
+    `,
     assumes: {
       faults: 'Consumers may crash or stall. The coordinator keeps the offsets in a replicated partition.',
       network: 'Messages may be late or lost.',
@@ -74,18 +70,14 @@ export const algorithms: readonly Algorithm<Kafka>[] = [
     scenario: 'intro-transactions',
     lessons: ['transactions', 'exactly-once'],
     rules: [],
-    blocks: [
-      {
-        title: 'Producer, coordinator and consumer',
-        code: [
-          'producer: get a new epoch for my transactional id',
-          'tell the coordinator each partition, and write my records there',
-          'ask the coordinator to commit or abort',
-          'coordinator: log the decision; then write a marker into each partition',
-          'consumer: stop at the first open transaction, and skip aborted ones',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Producer, coordinator and consumer
+      producer: get a new epoch for my transactional id
+      tell the coordinator each partition, and write my records there
+      ask the coordinator to commit or abort
+      coordinator: log the decision; then write a marker into each partition
+      consumer: stop at the first open transaction, and skip aborted ones
+    `,
     assumes: {
       faults:
         'Producers and brokers may crash, but committed records survive. A restarted producer keeps its transactional id.',

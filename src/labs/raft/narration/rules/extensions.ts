@@ -1,4 +1,4 @@
-import { type Algorithm, lines } from '../../../../kit/index.ts'
+import { type Algorithm, listing } from '../../../../kit/index.ts'
 import type { Raft } from '../../types.ts'
 
 const NETWORK = 'Messages may be late, lost, repeated or reordered, but not corrupted.'
@@ -12,16 +12,12 @@ export const extensions: readonly Algorithm<Raft>[] = [
     scenario: 'server-joins',
     lessons: ['membership'],
     rules: ['config.'],
-    blocks: [
-      {
-        title: 'Changing the configuration',
-        code: [
-          'leader: wait until the last change and an entry of my term are committed',
-          'append the new configuration to the log, and replicate it',
-          'the change is complete when that entry is committed',
-        ].join('\n'),
-      },
-    ],
+    blocks: listing`
+      # Changing the configuration
+      leader: wait until the last change and an entry of my term are committed
+      append the new configuration to the log, and replicate it
+      the change is complete when that entry is committed
+    `,
     assumes: {
       faults: 'As for Raft. A server that has lost its disk joins as a new member.',
       network: NETWORK,
@@ -47,17 +43,13 @@ export const extensions: readonly Algorithm<Raft>[] = [
     keywords: ['Raft deduplication', 'serial numbers'],
     scenario: 'applied-twice',
     rules: ['request.serial', 'request.logged'],
-    blocks: [
-      {
-        title: 'When a command is applied',
-        code: lines(
-          'if its serial number is applied:',
-          '  use the saved answer',
-          'else: run it, and save its serial number',
-          '    and its answer in data, for its client',
-        ),
-      },
-    ],
+    blocks: listing`
+      # When a command is applied
+      if its serial number is applied:
+        use the saved answer
+      else: run it, and save its serial number
+          and its answer in data, for its client
+    `,
     assumes: {
       faults: 'As for Raft. A client numbers its commands, sends one at a time, and repeats it under the same number.',
       network: NETWORK,
