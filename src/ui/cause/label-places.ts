@@ -5,7 +5,7 @@ import { inset } from '../stage/scene/layout.ts'
 
 export type Segment = readonly [Point, Point]
 
-/** A text in its place. */
+/** A label that has been placed: its box, and its text broken into lines. */
 export interface Label {
   box: Box
   lines: readonly string[]
