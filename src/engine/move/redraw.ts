@@ -1,7 +1,7 @@
 import { must } from '../../base/assert.ts'
 import type { Micros } from '../../base/units.ts'
 import { type CauseDiagram, MOST_ARROWS, MOST_STEPS } from '../../features/cause/diagram.ts'
-import type { Trip } from '../../features/cause/sketch.ts'
+import type { Trip } from '../../features/cause/trip.ts'
 import { withFullStop } from '../../features/situation/sentences.ts'
 import { EVENT_TYPES } from '../../kernel/event.ts'
 import type { LabTypes, ProcessId } from '../../kernel/types.ts'

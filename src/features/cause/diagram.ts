@@ -1,3 +1,4 @@
+import { who } from '../../base/names.ts'
 import type { Micros } from '../../base/units.ts'
 import type { MessageId, ProcessId } from '../../kernel/types.ts'
 
@@ -82,14 +83,17 @@ export interface CauseArrow {
 /** What a process is or holds. */
 export interface Holding {
   label: string
-  hue: number | null
-  /** `lacks` is drawn hollow. */
-  kind: 'holds' | 'leads' | 'lacks'
+  /** Without one, it is grey. */
+  hue?: number | null
+  /** Defaults to `holds`. `lacks` is drawn hollow. */
+  kind?: 'holds' | 'leads' | 'lacks'
 }
 
-export interface CauseBar extends Interval, Omit<Holding, 'kind'> {
+export interface CauseBar extends Interval {
   lane: number
-  kind: Holding['kind'] | 'stopped' | 'waits'
+  label: string
+  hue: number | null
+  kind: NonNullable<Holding['kind']> | 'stopped' | 'waits'
 }
 
 export interface CauseMark {
@@ -118,14 +122,31 @@ export interface StateCell {
 }
 
 /** A row with a single value. */
-export const valueRow = (name: string, value: string | number, look?: StateCell['look']): StateRow => ({
-  name,
-  cells: [{ text: `${value}`, look }],
-})
+export const valueRow = (
+  name: string,
+  value: string | number,
+  look?: StateCell['look'],
+  hue?: StateCell['hue'],
+): StateRow => ({ name, cells: [{ text: `${value}`, look, hue }] })
 
 /** The limits of a mark's card. Show only the end of a longer list, after a cell with `…`. */
 export const MOST_ROWS = 4
 export const MOST_CELLS = 5
+
+/** A row with a cell for each server. A long one keeps those that have a look, and counts the rest. */
+export function serverRow(
+  name: string,
+  servers: readonly ProcessId[],
+  look?: StateCell['look'] | ((id: ProcessId) => StateCell['look'] | false),
+): StateRow {
+  const cells = servers.map((id) => ({
+    text: who(id),
+    look: typeof look === 'function' ? look(id) || undefined : look,
+  }))
+  if (cells.length <= MOST_CELLS) return { name, cells }
+  const kept = cells.toSorted((a, b) => Number(!a.look) - Number(!b.look)).slice(0, MOST_CELLS - 1)
+  return { name, cells: [...kept, { text: `+${cells.length - kept.length}` }] }
+}
 
 /** A shaded time, such as that with two leaders, or an outline around a quorum. */
 export interface CauseRegion {

@@ -1,11 +1,13 @@
 import type { JudgedAnswer } from '../../check/answers/judged-answer.ts'
 import type { SavedWrite } from '../../check/ledger/store.ts'
 import type { Violation } from '../../check/monitor.ts'
-import type { Event, EventOf, EventType, LossReason } from '../../kernel/event.ts'
+import type { Event, EventOf } from '../../kernel/event.ts'
 import type { LabTypes, OperationId, ProcessId, Traced, World } from '../../kernel/types.ts'
 import type { Sentence } from '../narration/sentence.ts'
 import type { Holding, StateRow, Verdict } from './diagram.ts'
+import type { Search } from './search.ts'
 import type { AskedHeadline } from './subject.ts'
+import type { Trip } from './trip.ts'
 
 /** What a lab gets to draw a cause. If nothing is set but `trace` and `sketch`, the question is about the whole run. */
 export interface Inquiry<T extends LabTypes> {
@@ -48,36 +50,14 @@ export interface Requested<T extends LabTypes> {
   verdict: Verdict | null
 }
 
-type MessageType<T extends LabTypes> = T['message']['type']
-
-/** A message from its sending to its end. */
-export interface Trip<T extends LabTypes, K extends MessageType<T> = MessageType<T>> {
-  from: ProcessId
-  to: ProcessId
-  message: T['message'] & { type: K }
-  sent: Event<T>
-  /** Its delivery or loss. Null while it is in flight. */
-  end: Event<T> | null
-  fate: 'arrived' | 'flying' | LossReason
-  /** The number of its delivery. Infinity if it has not arrived. */
-  arrival: number
-}
-
-export type Noted<T extends LabTypes, K extends T['note']['type']> = EventOf<T, 'noted'> & {
-  process: ProcessId
-  note: T['note'] & { type: K }
-}
-
-/** A bounded stretch of the run, up to the moment on screen. Lists are in the order of time. */
-export interface Trace<T extends LabTypes> {
+/** A bounded stretch of the run, up to the moment on screen. */
+export interface Trace<T extends LabTypes> extends Search<T> {
   /** The last event, and the state after it. */
   readonly end: Event<T>
   readonly world: World<T>
   event(seq: number | null | undefined): Event<T> | null
-  events<K extends EventType>(...types: K[]): readonly (Event<T> & { type: K })[]
-  notes<K extends T['note']['type']>(...types: K[]): readonly Noted<T, K>[]
-  /** Without types, all messages. */
-  trips<K extends MessageType<T>>(...types: K[]): readonly Trip<T, K>[]
+  /** Searches only up to an event. `concerns` also narrows the notes and messages. */
+  upTo(end: Event<T>, concerns?: (content: T['note'] | T['message']) => boolean): Search<T>
   requests(): readonly Requested<T>[]
   /** The first event of the same step, which ran the handler. */
   trigger(event: Event<T>): Event<T>
@@ -86,6 +66,8 @@ export interface Trace<T extends LabTypes> {
   /** The hops by which news first got from one process to another. `carriers` are the messages that contain it. */
   way<One extends Trip<T>>(carriers: readonly One[], from: ProcessId, to: ProcessId): One[]
   isSameStep(a: Event<T> | null | undefined, b: Event<T> | null | undefined): boolean
+  /** The crash, pause or cut that keeps a process from each of these others, for those that have one. */
+  faultsAround(world: World<T>, id: ProcessId, others: readonly ProcessId[]): Event<T>[]
   told(event: Event<T>): Sentence | null
   /** It replays up to a thousand steps, so it is not for loops over events. */
   worldAfter(event: Event<T>): World<T>
@@ -105,16 +87,19 @@ export interface LaneLook {
   role?: string
 }
 
+type Nothing = false | '' | null | undefined
+
 export interface MarkLook {
   /** Defaults to the event's process. */
-  on?: ProcessId
-  verdict?: Verdict | null
+  on?: ProcessId | Nothing
+  /** Defaults to `broken` if the mark has a `mistake`. */
+  verdict?: Verdict | null | undefined
   /** Makes it a numbered step with this sentence. */
-  tell?: string
-  /** The things that were compared here, side by side. */
-  shows?: readonly StateRow[]
+  tell?: string | Nothing
+  /** The things that were compared here, side by side. Rows without cells are left out. */
+  shows?: readonly StateRow[] | Nothing
   /** The name of the planted mistake that acts in this step. */
-  mistake?: string
+  mistake?: string | Nothing
 }
 
 type Some<Thing> = Thing | null | undefined | readonly (Thing | null | undefined)[]
@@ -130,7 +115,7 @@ export interface CauseSketch<T extends LabTypes> {
   ask(question: string): void
   /** Messages with the same ends and the same fate become one arrow with a count. */
   arrow(trips: Some<Trip<T>>, label: string, look?: ArrowLook): void
-  mark(event: Event<T>, label: string, look?: MarkLook): void
+  mark(event: Event<T> | null | undefined, label: string, look?: MarkLook): void
   /**
    * Makes a numbered step of the command behind an event or a lost message, such as “You cut n1 off.”, and adds `tell`
    * to that sentence. Returns false if no command caused it. Several causes share one step, at the earliest command.
@@ -142,7 +127,8 @@ export interface CauseSketch<T extends LabTypes> {
   answer(question: string, sentences: readonly (string | false | null | undefined)[], event?: Event<T> | null): void
   /** Like `fault`, for the stop or cut that keeps two processes apart, by default at present. */
   faultBetween(a: ProcessId, b: ProcessId, world?: World<T>): boolean
-  wait(process: ProcessId, from: Event<T>, to: Event<T>, label: string): void
+  /** The label defaults to `waits 207 ms`. */
+  wait(process: ProcessId, from: Event<T>, to: Event<T>, label?: string): void
   shade(processes: readonly ProcessId[], from: Event<T>, to: Event<T>, label: string, verdict?: Verdict | null): void
   outline(processes: readonly ProcessId[], from: Event<T>, to: Event<T>, label: string): void
   /** Gives a process a lane, even if nothing else is drawn on it. */
@@ -161,6 +147,3 @@ export interface CauseSketch<T extends LabTypes> {
   /** The time between two events, rounded: `207 ms`. */
   between(from: Event<T>, to: Event<T>): string
 }
-
-/** Whether a message has ended without arriving. */
-export const isLostTrip = ({ fate }: Pick<Trip<LabTypes>, 'fate'>): boolean => fate !== 'arrived' && fate !== 'flying'

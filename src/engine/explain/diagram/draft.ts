@@ -1,6 +1,7 @@
 import { formatDuration, MS, SECOND } from '../../../base/units.ts'
-import type { CauseRegion, Holding, Verdict } from '../../../features/cause/diagram.ts'
-import type { ArrowLook, CauseSketch, LaneLook, MarkLook, Trip } from '../../../features/cause/sketch.ts'
+import type { CauseRegion, Holding, StateRow, Verdict } from '../../../features/cause/diagram.ts'
+import type { ArrowLook, CauseSketch, LaneLook, MarkLook } from '../../../features/cause/sketch.ts'
+import type { Trip } from '../../../features/cause/trip.ts'
 import { causeOf } from '../../../features/narration/explain.ts'
 import { names, verb } from '../../../features/narration/list-of.ts'
 import type { LabTypes, MessageId, ProcessId, World } from '../../../kernel/types.ts'
@@ -18,10 +19,14 @@ export interface DraftArrow extends ArrowLook {
   label: string
 }
 
-export interface DraftMark extends MarkLook {
+export interface DraftMark {
   event: AnyEvent
   on: ProcessId
   label: string
+  verdict?: Verdict | null | undefined
+  tell?: string | undefined
+  shows?: readonly StateRow[] | undefined
+  mistake?: string | undefined
 }
 
 interface Stretch {
@@ -79,11 +84,14 @@ export class Draft implements CauseSketch<LabTypes> {
     return this.arrows.some((one) => one.trip.sent === sent && (one.trip.end === end || one.label === label))
   }
 
-  mark(event: AnyEvent, label: string, look: MarkLook = {}): void {
-    const on = look.on ?? ('process' in event ? event.process : null)
-    if (on === null) return
+  mark(event: AnyEvent | null | undefined, label: string, look: MarkLook = {}): void {
+    const on = event && (look.on || ('process' in event && event.process))
+    if (!on) return
+    const mistake = look.mistake || undefined
+    const { verdict = mistake ? 'broken' : null } = look
+    const shows = look.shows ? look.shows.filter(({ cells }) => cells.length > 0) : undefined
     this.show(on)
-    this.marks.push({ ...look, event, on, label })
+    this.marks.push({ event, on, label, verdict, tell: look.tell || undefined, shows, mistake })
   }
 
   fault(causes: Parameters<CauseSketch<LabTypes>['fault']>[0], look: MarkLook = {}): boolean {
@@ -103,7 +111,7 @@ export class Draft implements CauseSketch<LabTypes> {
     const [first] = this.processes
     const { command } = event
     const victim = command.type === 'join' ? command.process.id : 'process' in command ? command.process : undefined
-    const on = look.on ?? victim ?? ('process' in effect ? effect.process : first)
+    const on = look.on || victim || ('process' in effect ? effect.process : first)
     if (on !== undefined) this.mark(event, '', { ...look, on, tell: [deed, look.tell].filter(Boolean).join(' ') })
     return on !== undefined
   }
@@ -114,8 +122,7 @@ export class Draft implements CauseSketch<LabTypes> {
     const behind = this.#commandBehind(this.#recording.event(causeOf(event, 'command') ?? causeOf(event, 'omission')))
     if (event.type !== 'cut' || behind?.command.type !== 'join') return behind
     // A newcomer only takes on a cut that was there.
-    const commands = this.#recording.events('commanded')
-    return commands.findLast(({ command, seq }) => command.type === 'cut' && seq < event.seq) ?? null
+    return this.#recording.lastEvent('commanded', { command: { type: 'cut' }, before: event }) ?? null
   }
 
   say(text: string, event?: AnyEvent | null): void {
@@ -134,7 +141,7 @@ export class Draft implements CauseSketch<LabTypes> {
     return this.fault(this.#recording.event(seq), { on: stopped ?? b })
   }
 
-  wait(process: ProcessId, from: AnyEvent, to: AnyEvent, label: string): void {
+  wait(process: ProcessId, from: AnyEvent, to: AnyEvent, label = `waits ${this.between(from, to)}`): void {
     this.show(process)
     this.waits.push({ process, from, to, label })
   }

@@ -1,10 +1,11 @@
 import { must } from '../../../base/assert.ts'
 import type { Micros } from '../../../base/units.ts'
 import type { Instant } from '../../../features/cause/diagram.ts'
-import type { Noted, Requested, Trace, Trip } from '../../../features/cause/sketch.ts'
+import { type Search, type Searched, searchIn } from '../../../features/cause/search.ts'
+import type { Requested, Trace } from '../../../features/cause/sketch.ts'
+import { bySeq, type Trip } from '../../../features/cause/trip.ts'
 import type { Sentence } from '../../../features/narration/sentence.ts'
 import { originalOf } from '../../../kernel/due.ts'
-import type { Event, EventType } from '../../../kernel/event.ts'
 import type { Simulation } from '../../../kernel/simulation.ts'
 import type { LabTypes, MessageId, ProcessId, Traced, World } from '../../../kernel/types.ts'
 import type { AnyEvent } from '../../messages.ts'
@@ -49,9 +50,32 @@ export class Recording implements Trace<LabTypes> {
   /** For each event, the first event of its step, and the number of that step. */
   readonly #triggers: AnyEvent[] = []
   readonly #steps: number[] = []
-  readonly #byType = new Map<EventType, AnyEvent[]>()
+  readonly #byType = new Map<string, AnyEvent[]>()
   readonly #trips = new Map<MessageId, Trip<LabTypes>>()
   readonly #lists = new Map<string, readonly unknown[]>()
+  readonly #all: Searched = {
+    events: (types) =>
+      this.#list(`events ${types.join()}`, () => types.flatMap((type) => this.#byType.get(type) ?? []).toSorted(bySeq)),
+    notes: (types) =>
+      this.#list(`notes ${types.join()}`, () => this.events('noted').filter(({ note }) => types.includes(note.type))),
+    trips: (types) =>
+      this.#list(`trips ${types.join()}`, () =>
+        [...this.#trips.values()]
+          .filter(({ message }) => types.length === 0 || types.includes(message.type))
+          .toSorted((a, b) => bySeq(a.sent, b.sent)),
+      ),
+    isSameStep: (a, b) => this.isSameStep(a, b),
+  }
+  readonly #search = searchIn(this.#all)
+  readonly events: Search<LabTypes>['events'] = this.#search.events
+  readonly firstEvent: Search<LabTypes>['firstEvent'] = this.#search.firstEvent
+  readonly lastEvent: Search<LabTypes>['lastEvent'] = this.#search.lastEvent
+  readonly notes: Search<LabTypes>['notes'] = this.#search.notes
+  readonly firstNote: Search<LabTypes>['firstNote'] = this.#search.firstNote
+  readonly lastNote: Search<LabTypes>['lastNote'] = this.#search.lastNote
+  readonly trips: Search<LabTypes>['trips'] = this.#search.trips
+  readonly firstTrip: Search<LabTypes>['firstTrip'] = this.#search.firstTrip
+  readonly lastTrip: Search<LabTypes>['lastTrip'] = this.#search.lastTrip
 
   /** Reuses the previous recording if it is the same, as it mostly is for an answer, its list and the next answer. */
   static of(timeline: Timeline, stretch: Steps, until: Micros): Recording {
@@ -130,24 +154,14 @@ export class Recording implements Trace<LabTypes> {
     return this.#lists.get(key) as readonly Item[]
   }
 
-  events<K extends EventType>(...types: K[]): readonly (Event<LabTypes> & { type: K })[] {
-    return this.#list(`events ${types.join()}`, () =>
-      types.flatMap((type) => this.#byType.get(type) ?? []).toSorted((a, b) => a.seq - b.seq),
-    ) as readonly (Event<LabTypes> & { type: K })[]
-  }
-
-  notes<K extends string>(...types: K[]): readonly Noted<LabTypes, K>[] {
-    return this.#list(`notes ${types.join()}`, () =>
-      this.events('noted').filter((event): event is Noted<LabTypes, K> => types.includes(event.note.type as K)),
-    )
-  }
-
-  trips<K extends string>(...types: K[]): readonly Trip<LabTypes, K>[] {
-    return this.#list(`trips ${types.join()}`, () =>
-      [...this.#trips.values()]
-        .filter((trip): trip is Trip<LabTypes, K> => types.length === 0 || types.includes(trip.message.type as K))
-        .toSorted((a, b) => a.sent.seq - b.sent.seq),
-    )
+  upTo(end: AnyEvent, concerns = (_content: { type: string }) => true): Search<LabTypes> {
+    const { events, notes, trips, isSameStep } = this.#all
+    return searchIn({
+      events: (types) => events(types).filter(({ seq }) => seq <= end.seq),
+      notes: (types) => notes(types).filter(({ seq, note }) => seq <= end.seq && concerns(note)),
+      trips: (types) => trips(types).filter(({ sent, message }) => sent.seq <= end.seq && concerns(message)),
+      isSameStep,
+    })
   }
 
   requests(): readonly Requested<LabTypes>[] {
@@ -170,7 +184,7 @@ export class Recording implements Trace<LabTypes> {
   /** The ledger closes a request without an answer when its client crashes. */
   #crashThatEnded({ operation, process, seq }: AnyEvent & { type: 'invoked' }): AnyEvent | null {
     if (this.#timeline.ledger.isOpen(operation)) return null
-    return this.events('crashed').find((crash) => crash.process === process && crash.seq > seq) ?? null
+    return this.firstEvent('crashed', { process, after: seq }) ?? null
   }
 
   trigger(event: AnyEvent): AnyEvent {
@@ -195,6 +209,12 @@ export class Recording implements Trace<LabTypes> {
 
   isSameStep(a: AnyEvent | null | undefined, b: AnyEvent | null | undefined): boolean {
     return a != null && b != null && this.trigger(a) === this.trigger(b)
+  }
+
+  faultsAround(world: World<LabTypes>, id: ProcessId, others: readonly ProcessId[]): AnyEvent[] {
+    return others
+      .filter((other) => other !== id && world.has(other) && world.has(id))
+      .flatMap((other) => this.event(world.stopOf(other) || world.cutOf(id, other) || world.cutOf(other, id)) ?? [])
   }
 
   told(event: AnyEvent): Sentence | null {

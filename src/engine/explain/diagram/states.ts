@@ -33,7 +33,8 @@ export function readStates(recording: Recording, draft: Draft, first: number, la
     if (own === undefined || !sim.has(id)) return
     const status = sim.status(id)
     const label = status === 'down' ? downWord(sim, id) : status
-    const state = status === 'up' ? draft.holding(sim, id) : { label, hue: null, kind: 'stopped' as const }
+    const held = status === 'up' ? draft.holding(sim, id) : { label, kind: 'stopped' as const }
+    const state = held && { hue: null, kind: 'holds' as const, ...held }
     const open = own.at(-1)?.to === null ? own.at(-1) : undefined
     if (open?.label === state?.label && open?.hue === state?.hue) return
     if (open !== undefined) open.to = now

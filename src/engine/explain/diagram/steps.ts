@@ -16,15 +16,13 @@ export function joinMarks(recording: Recording, marks: readonly DraftMark[]): Dr
 }
 
 function joined(first: DraftMark, second: DraftMark): Partial<DraftMark> {
-  const tell = [...new Set([first.tell, second.tell])].filter(Boolean).join(' ')
   const main = second.verdict || first.label === '' ? second : first
-  const mistake = first.mistake ?? second.mistake
   return {
     label: main.label,
-    verdict: main.verdict ?? null,
+    verdict: main.verdict,
     shows: main.shows ?? first.shows ?? second.shows ?? [],
-    ...(tell !== '' && { tell }),
-    ...(mistake !== undefined && { mistake }),
+    tell: [...new Set([first.tell, second.tell])].filter(Boolean).join(' ') || undefined,
+    mistake: first.mistake ?? second.mistake,
   }
 }
 

@@ -4,6 +4,7 @@ import {
   type Event,
   type Explainer,
   type Inquiry,
+  isNote,
   type ProcessId,
 } from '../../../kit/index.ts'
 import { AGREEMENT, CONSISTENT_CUT, EVERYONE, MONEY, SNAPSHOT_ENDS } from '../checks/names.ts'
@@ -38,8 +39,8 @@ function drawHeadline(inquiry: Inquiry<Broadcast>, chat: ChatSketch, { id, key, 
   switch (id as Question) {
     case 'anomaly': {
       const shown = inquiry.trace
-        .notes('shown')
-        .findLast(({ process, note: { post } }) => process === server && `${post.sender}#${post.number}` === key)
+        .notes('shown', { process: server })
+        .findLast(({ note: { post } }) => `${post.sender}#${post.number}` === key)
       return shown && drawAnomaly(chat, shown, other)
     }
     case 'values':
@@ -51,7 +52,7 @@ function drawHeadline(inquiry: Inquiry<Broadcast>, chat: ChatSketch, { id, key, 
     case 'snapshot':
       return drawUnsentMarker(inquiry) || (key && drawSnapshot(inquiry, key))
     case 'delivered': {
-      const last = inquiry.trace.notes('shown').at(-1)
+      const last = inquiry.trace.lastNote('shown')
       return (
         last && drawDelivery(chat, last.note.post, [...new Set([last.process, ...inquiry.trace.world.ids('server')])])
       )
@@ -75,11 +76,7 @@ function drawBrokenRule(inquiry: Inquiry<Broadcast>, chat: ChatSketch, event: Ev
     case MONEY:
       return event.type === 'noted' && 'recording' in event.note && drawSnapshot(inquiry, event.note.recording.snapshot)
     default:
-      return (
-        event.type === 'noted' &&
-        event.note.type === 'shown' &&
-        drawAnomaly(chat, { ...event, note: event.note }, second)
-      )
+      return isNote(event, 'shown') && drawAnomaly(chat, event, second)
   }
 }
 
@@ -117,7 +114,7 @@ function drawServer(inquiry: Inquiry<Broadcast>, chat: ChatSketch, id: ProcessId
     if (debts.some((debt) => drawOwed(chat, { ...debt, type: 'Marker' })))
       return inquiry.sketch.ask('Why is the snapshot not complete?')
     if (drawLacking(chat, id)) return true
-    const recorded = trace.notes('recorded').findLast(({ process }) => process === id)
+    const recorded = trace.lastNote('recorded', { process: id })
     return recorded && drawRecording(inquiry, recorded)
   }
   if (drawHolding(chat, id)) return true

@@ -2,6 +2,7 @@ import {
   type Event,
   type Explainer,
   type Inquiry,
+  isNote,
   type Noted,
   percent,
   plural,
@@ -39,7 +40,7 @@ function drawLoss(inquiry: Inquiry<Chain>, { wrong, client, invoked }: Requested
   const { trace, sketch } = inquiry
   const lost = wrong?.verdict === 'lost' ? trace.event(wrong.seq) : null
   if (lost === null) return
-  const robbed = trace.notes('robbed').find(({ seq, note }) => seq > invoked.seq && note.by === client)
+  const robbed = trace.firstNote('robbed', { after: invoked, note: { by: client } })
   if (robbed !== undefined && robbed.seq >= lost.seq) drawTheft(inquiry, robbed)
   if (sketch.question !== null) return
   const sentences = [
@@ -66,7 +67,7 @@ function drawBranches(inquiry: Inquiry<Chain>): void {
   }
   const [behind, ahead] = pairs.find(([x, y]) => x.tip.work < y.tip.work && world.isCut(y.id, x.id)) ?? []
   if (behind && ahead) return sayApart(inquiry, behind.id, ahead.id)
-  const change = trace.notes('reorganised').at(-1)
+  const change = trace.lastNote('reorganised')
   const { left, tip } = (change && nodeState(trace.worldAfter(change), change.process)) ?? {}
   if (left && tip) drawFork(inquiry, [left, tip])
 }
@@ -87,8 +88,7 @@ function drawNote(inquiry: Inquiry<Chain>, event: Noted<Chain, Chain['note']['ty
   const world = trace.worldAfter(event)
   const { left, tip } = nodeState(world, id) ?? {}
   if (!left || !tip) return
-  const change = trace.notes('reorganised').find(({ seq }) => seq === event.seq)
-  if (change !== undefined) drawFork(inquiry, [left, tip], change)
+  if (isNote(event, 'reorganised')) drawFork(inquiry, [left, tip], event)
   if (sketch.question === null) sketch.answer(`Why does ${id} change branch?`, comparison(world, tip, left), event)
 }
 

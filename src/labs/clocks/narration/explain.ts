@@ -1,4 +1,11 @@
-import { type AskedHeadline, type Event, type Explainer, isLostTrip, type ProcessId } from '../../../kit/index.ts'
+import {
+  type AskedHeadline,
+  type Event,
+  type Explainer,
+  isLostTrip,
+  isNote,
+  type ProcessId,
+} from '../../../kit/index.ts'
 import { versionId } from '../protocol/conflicts.ts'
 import type { Clocks } from '../types.ts'
 import type { Question } from './subjects.ts'
@@ -18,7 +25,7 @@ function draw(asked: Asked): unknown {
   if (trace.world.config.start && violation === null) return undefined
   sketch.people(...trace.world.ids('server'))
   if (headline !== null) return drawHeadline(asked, headline)
-  if (violation !== null && event !== null) return drawBrokenRule(asked, event, violation)
+  if (violation !== null && event !== null) return drawBrokenRule(asked, event)
   const outcome = request?.completed?.outcome
   if (request?.wrong && outcome?.type === 'decided')
     return drawDropped(asked, versionId(outcome.version), request.wrong.seq)
@@ -84,11 +91,10 @@ function drawFriend(asked: Asked, id: ProcessId): unknown {
   const { trace } = asked
   const { config } = trace.world
   if (drawWaiting(asked, id)) return undefined
-  const last = trace.notes('decided', 'told', 'heard').findLast(({ process }) => process === id)
+  const last = trace.lastNote(['decided', 'told', 'heard'], { process: id })
   const number = last?.note.type === 'told' ? last.note.number : null
-  const letter = trace.trips('Note').find(({ from, message }) => from === id && message.number === number)
+  const letter = trace.firstTrip('Note', { from: id, message: { number } })
   if (letter && isLostTrip(letter)) return drawLetter(asked, `${id}#${number}`)
-  if (config.commitWait && last?.note.type === 'decided' && drawCommitOrder(asked, { ...last, note: last.note }))
-    return undefined
+  if (config.commitWait && isNote(last, 'decided') && drawCommitOrder(asked, last)) return undefined
   return drawHeld(asked, id) || (config.sync !== 'none' && trace.world.status(id) === 'up' && drawTime(asked, id))
 }

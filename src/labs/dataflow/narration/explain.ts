@@ -13,12 +13,13 @@ export const explainer: Explainer<Flow> = { draw }
 
 function draw(inquiry: Inquiry<Flow>): void {
   const { trace, sketch, request, headline, event, process, violation } = inquiry
-  const begun = trace.notes('submitted').at(-1)?.seq ?? 0
+  const begun = trace.lastNote('submitted')?.seq ?? 0
   const isAsked = ({ seq }: { seq: number }) => seq === event?.seq
   const lost = trace
     .notes('outputLost')
     .findLast((one) => isAsked(one) || (one.seq > begun && (headline?.id === 'redo' || one.note.worker === process)))
   const replay = trace.notes('replayed').findLast((one) => isAsked(one) || headline?.id === 'replay')
+  sketch.cast(MASTER, { role: 'master' })
   if (request !== null) drawCount(inquiry, request)
   else if (violation !== null && event !== null && isBatch(trace.world.config)) drawBroken(inquiry, event)
   else if (lost !== undefined) drawAgain(inquiry, lost)
@@ -35,9 +36,7 @@ function draw(inquiry: Inquiry<Flow>): void {
 function drawCount(inquiry: Inquiry<Flow>, { client, what, completed, wrong, verdict }: Requested<Flow>): void {
   const { trace, sketch } = inquiry
   if (completed === null || wrong === null || !('word' in what)) return
-  const adds = trace
-    .trips('Add')
-    .filter(({ message, arrival }) => message.word === what.word && arrival < completed.seq)
+  const adds = trace.trips('Add', { message: { word: what.word }, arrivedBefore: completed })
   const replay = trace.notes('replayed').findLast(({ seq, note }) => {
     const own = adds.filter(({ message }) => message.line === note.line)
     return own.some(({ sent }) => sent.seq < seq) && own.some(({ sent }) => sent.seq > seq)

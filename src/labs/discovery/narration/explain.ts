@@ -1,7 +1,9 @@
 import {
+  bySeq,
   type Explainer,
   hasMistake,
   type Inquiry,
+  isNote,
   names,
   type Noted,
   type ProcessId,
@@ -20,29 +22,20 @@ const mayDraw = ({ trace }: Inquiry<Discovery>): boolean => !hasMistake(trace.wo
 function draw(inquiry: Inquiry<Discovery>): void {
   const { trace, request, headline, event, process } = inquiry
   const [holder] = headline?.about ?? []
-  const failures = trace.notes('failed')
-  const isIt = ({ seq }: { seq: number }) => seq === event?.seq
+
   if (request?.what.type === 'write') drawStuckWrite(inquiry, request)
   else if (request !== null) drawCall(inquiry, request)
-  else if (headline?.id === 'failures')
-    drawFailures(
-      inquiry,
-      failures.filter((one) => one.process === holder),
-    )
+  else if (headline?.id === 'failures') drawFailures(inquiry, trace.notes('failed', { process: holder }))
   else if (headline?.key !== undefined && mayDraw(inquiry)) drawAddress(inquiry, headline.key, holder)
-  else if (event?.type === 'noted' && event.note.type === 'list') sayDropped(inquiry, event, event.note.dropped)
-  else if (event !== null) sayFailures(inquiry, failures.filter(isIt))
+  else if (isNote(event, 'list')) sayDropped(inquiry, event, event.note.dropped)
+  else if (isNote(event, 'failed')) sayFailures(inquiry, [event])
   else if (process !== null && trace.world.has(process)) drawProcess(inquiry, process)
 }
 
 function drawCall(inquiry: Inquiry<Discovery>, { client, invoked, completed }: Requested<Discovery>): void {
   const { trace, sketch } = inquiry
   if (completed === null || completed.outcome.verdict === 'ok') return
-  const isDuring = ({ seq }: { seq: number }) => seq > invoked.seq && seq <= completed.seq
-  drawFailures(
-    inquiry,
-    trace.notes('failed').filter((one) => one.process === client && isDuring(one)),
-  )
+  drawFailures(inquiry, trace.notes('failed', { process: client, after: invoked, until: completed }))
   const tell = `${who(client)} gets: ${completed.outcome.text}.`
   if (sketch.question !== null) sketch.mark(completed, 'call fails', { verdict: 'allowed', tell })
 }
@@ -58,7 +51,7 @@ function drawFailures(inquiry: Inquiry<Discovery>, failures: readonly Noted<Disc
 function drawProcess(inquiry: Inquiry<Discovery>, id: ProcessId): void {
   const { trace, sketch } = inquiry
   const write = trace.requests().findLast(({ client, what }) => client === id && what.type === 'write')
-  const failure = trace.notes('failed').findLast(({ process }) => process === id)
+  const failure = trace.lastNote('failed', { process: id })
   if (write !== undefined) drawStuckWrite(inquiry, write)
   if (sketch.question === null && failure !== undefined && mayDraw(inquiry)) drawFailedCall(inquiry, failure)
   if (sketch.question === null) (trace.world.ids('host').includes(id) ? sayHost : sayList)(inquiry, id)
@@ -67,7 +60,7 @@ function drawProcess(inquiry: Inquiry<Discovery>, id: ProcessId): void {
 /** A write to a registry that has lost its majority, beside a lookup that it still answers. */
 function drawStuckWrite({ trace, sketch }: Inquiry<Discovery>, request: Requested<Discovery>): void {
   const { client, invoked, completed } = request
-  const write = trace.trips('Write').find(({ from, sent }) => from === client && sent.seq > invoked.seq)
+  const write = trace.firstTrip('Write', { from: client, sentAfter: invoked })
   if (write?.fate !== 'arrived' || !write.end || completed?.outcome.verdict === 'ok') return
   const server = write.to
   const then = trace.worldAfter(write.end)
@@ -76,24 +69,15 @@ function drawStuckWrite({ trace, sketch }: Inquiry<Discovery>, request: Requeste
   if (2 * down.length < all.length) return
   const end = completed ?? trace.end
   const crashes = down.flatMap((id) => trace.event(then.stopOf(id)) ?? [])
-  const last = crashes.toSorted((a, b) => a.seq - b.seq).at(-1)
-  const tries = trace
-    .trips('Append', 'RequestVote')
-    .filter(({ from, sent }) => from === server && sent.seq > write.arrival && sent.seq < end.seq)
-  const answer = trace
-    .trips('Answer')
-    .findLast(
-      ({ from, to, sent, arrival }) =>
-        from === server && to === client && sent.seq > (last?.seq ?? 0) && arrival < end.seq,
-    )
+  const last = crashes.toSorted(bySeq).at(-1)
+  const tries = trace.trips(['Append', 'RequestVote'], { from: server, sentAfter: write.arrival, sentBefore: end })
+  const answer = trace.lastTrip('Answer', { from: server, to: client, sentAfter: last, arrivedBefore: end })
   const count = `${all.length - down.length} of ${all.length}`
   sketch.ask(answer ? 'Why do lookups work, but not the write?' : 'Why does the write get no answer?')
   sketch.show(client, server, ...down)
   sketch.cast(server, { role: 'registry' })
-  sketch.bars((_world, id) =>
-    id === server ? { label: 'has a copy of the addresses', hue: null, kind: 'holds' } : null,
-  )
-  if (last) sketch.mark(last, `${count} left`, { on: server, tell: `${names(down)} crash, so no majority is left.` })
+  sketch.bars((_world, id) => (id === server ? { label: 'has a copy of the addresses' } : null))
+  sketch.mark(last, `${count} left`, { on: server, tell: `${names(down)} crash, so no majority is left.` })
   sketch.arrow(write, 'write')
   for (const trip of tries.slice(0, all.length - 1))
     sketch.arrow(trip, trip.message.type === 'Append' ? 'copy' : 'vote for me')

@@ -1,4 +1,4 @@
-import { type Explainer, hasMistake, type Inquiry, type Noted, type ProcessId } from '../../../kit/index.ts'
+import { type Explainer, hasMistake, type Inquiry, isNote, type Noted, type ProcessId } from '../../../kit/index.ts'
 import type { Note } from '../protocol/notes.ts'
 import type { Election } from '../types.ts'
 import { electionOf, leaderOf, leadersIn, lockOf, serversThatAre } from '../view-model/states.ts'
@@ -22,8 +22,7 @@ function draw(inquiry: Inquiry<Election>): void {
   else if (process !== null && trace.world.ids('server').includes(process)) drawServer(inquiry, process)
 }
 
-const lastWinOf = ({ trace }: Inquiry<Election>, ids: readonly ProcessId[]) =>
-  trace.notes('won').findLast(({ process }) => ids.includes(process))
+const lastWinOf = ({ trace }: Inquiry<Election>, ids: readonly ProcessId[]) => trace.lastNote('won', { process: ids })
 
 /** Without a diagram, the headline's own words are the answer. */
 function drawHeadline(inquiry: Inquiry<Election>, id: string): void {
@@ -50,8 +49,7 @@ function drawVictory(inquiry: Inquiry<Election>, won: Noted<Election, 'won'>, ha
 function drawNote(inquiry: Inquiry<Election>, event: Noted<Election, Note['type']>): void {
   const { trace, sketch } = inquiry
   const { process, note, seq } = event
-  const won = trace.notes('won').find((one) => one.seq === seq)
-  if (won !== undefined) drawVictory(inquiry, won, leadersIn(trace.worldAfter(won)).length > 1)
+  if (isNote(event, 'won')) drawVictory(inquiry, event, leadersIn(trace.worldAfter(event)).length > 1)
   if (note.type === 'deferred') sayDeferred(inquiry, event, note.to)
   if (note.type !== 'entered') return
   const { algorithm } = trace.world.config
@@ -63,11 +61,11 @@ function drawServer(inquiry: Inquiry<Election>, id: ProcessId): void {
   const { trace, sketch } = inquiry
   const { world } = trace
   if (world.status(id) === 'down') {
-    const isGap = trace.trips('Election', 'Elected', 'Token').at(-1)?.to === id && world.config.algorithm !== 'bully'
+    const isGap = trace.lastTrip(['Election', 'Elected', 'Token'])?.to === id && world.config.algorithm !== 'bully'
     return isGap && mayDraw(inquiry) ? drawBrokenRing(inquiry, undefined) : undefined
   }
   const { phase } = lockOf(world, id)
-  const entered = trace.notes('entered').findLast(({ process }) => process === id)
+  const entered = trace.lastNote('entered', { process: id })
   const won = leaderOf(world, id) === id ? lastWinOf(inquiry, [id]) : undefined
   if (phase === 'waiting' || electionOf(world, id) !== null) {
     if (mayDraw(inquiry)) drawHalt(inquiry, id)

@@ -1,4 +1,12 @@
-import { type Event, type Explainer, type Inquiry, type ProcessId, type Requested, who } from '../../../kit/index.ts'
+import {
+  type Event,
+  type Explainer,
+  type Inquiry,
+  isNote,
+  type ProcessId,
+  type Requested,
+  who,
+} from '../../../kit/index.ts'
 import { operationText, type StoreOperation } from '../protocol/pbft/messages.ts'
 import type { Generals } from '../types.ts'
 import { serverState } from '../view-model/server-state.ts'
@@ -14,34 +22,31 @@ function draw(inquiry: Inquiry<Generals>): void {
   const { trace, request, headline, event, violation, process } = inquiry
   const { problem } = trace.world.config
   const [first = '', second] = headline?.about ?? []
-  const note = event?.type === 'noted' ? event.note.type : null
-  const isIt = ({ seq }: { seq: number }) => seq === event?.seq
-  if (headline?.id === 'dawn' || note === 'dawned') drawDawn(inquiry)
-  else if (violation && event?.type === 'noted' && event.note.type === 'did') drawRepeat(inquiry, event.note.deed)
+
+  if (headline?.id === 'dawn' || isNote(event, 'dawned')) drawDawn(inquiry)
+  else if (violation && isNote(event, 'did')) drawRepeat(inquiry, event.note.deed)
   else if (headline?.id === 'alert') drawAlert(inquiry, alertOf(inquiry, first, second))
-  else if (note === 'alerted') drawAlert(inquiry, trace.notes('alerted').find(isIt))
+  else if (isNote(event, 'alerted')) drawAlert(inquiry, event)
   else if (headline?.id === 'split') drawSplit(inquiry)
   else if (violation && event && problem === 'replicas') drawViolation(inquiry, event)
-  else if (headline?.id === 'decisions' || (violation && note === 'decided')) drawOrders(inquiry, null)
-  else if (event?.type === 'noted' && note === 'decided') drawOrders(inquiry, event.process)
+  else if (headline?.id === 'decisions' || (violation && isNote(event, 'decided'))) drawOrders(inquiry, null)
+  else if (isNote(event, 'decided')) drawOrders(inquiry, event.process)
   else if (headline?.id === 'primary') drawReplacement(inquiry, newPrimaries(inquiry).at(-1))
-  else if (note === 'entered') drawReplacement(inquiry, newPrimaries(inquiry).find(isIt))
+  else if (isNote(event, 'entered') && event.note.leads) drawReplacement(inquiry, event)
   else if (request !== null) drawRequest(inquiry, request)
   else if (process !== null && trace.world.has(process)) drawProcess(inquiry, process)
 }
 
 /** A broken rule of PBFT. */
 function drawViolation(inquiry: Inquiry<Generals>, event: Event<Generals>): void {
-  const { trace, sketch } = inquiry
-  const executed = trace.notes('executed').find(({ seq }) => seq === event.seq)
-  if (executed !== undefined) {
-    drawLostNumber(inquiry, executed)
-    if (sketch.question === null) drawSplit(inquiry)
+  if (isNote(event, 'executed')) {
+    drawLostNumber(inquiry, event)
+    if (inquiry.sketch.question === null) drawSplit(inquiry)
   } else if (event.type === 'sent') drawSecondVote(inquiry, event)
   else if (event.type === 'completed') drawBelievedLie(inquiry, event)
 }
 
-const newPrimaries = ({ trace }: Inquiry<Generals>) => trace.notes('entered').filter(({ note }) => note.leads)
+const newPrimaries = ({ trace }: Inquiry<Generals>) => trace.notes('entered', { note: { leads: true } })
 
 const alertOf = ({ trace }: Inquiry<Generals>, monitor: ProcessId, server?: ProcessId) =>
   trace.notes('alerted').findLast(({ process, note }) => process === monitor && note.about === (server ?? note.about))
@@ -50,10 +55,8 @@ const alertOf = ({ trace }: Inquiry<Generals>, monitor: ProcessId, server?: Proc
 function drawRequest(inquiry: Inquiry<Generals>, { client, what, invoked, completed }: Requested<Generals>): void {
   const { sketch } = inquiry
   if (completed?.outcome.type !== 'ok') return
-  drawReplacement(
-    inquiry,
-    newPrimaries(inquiry).findLast(({ seq }) => seq > invoked.seq && seq < completed.seq),
-  )
+  const entered = newPrimaries(inquiry).findLast(({ seq }) => seq > invoked.seq && seq < completed.seq)
+  drawReplacement(inquiry, entered)
   const result = what.type === 'read' ? `, and answer ${completed.outcome.result}` : ''
   const tell = `In the new view, the replicas execute ${who(client)}’s “${operationText(what as StoreOperation)}”${result}.`
   if (sketch.question !== null) sketch.mark(completed, 'gets the answer', { verdict: 'fine', tell })

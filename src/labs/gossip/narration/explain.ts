@@ -3,7 +3,6 @@ import {
   type Event,
   type Explainer,
   type Inquiry,
-  isLostTrip,
   type ProcessId,
   who,
 } from '../../../kit/index.ts'
@@ -84,12 +83,9 @@ function drawHeadline(asked: Asked, { id, key = '', about: [server, prober] = []
       return spread && drawLost(asked, spread)
     }
     case 'read': {
-      const read = trace
-        .events('acted')
-        .findLast(
-          ({ process, action }) => process === server && action.type === 'read' && (action.client ?? '') === key,
-        )
-      const answer = read && trace.notes('answers').find(({ seq }) => seq > read.seq)
+      const acts = trace.events('acted', { process: server })
+      const read = acts.findLast(({ action }) => action.type === 'read' && (action.client ?? '') === key)
+      const answer = read && trace.firstNote('answers', { after: read })
       return answer && drawRead(endingAt(asked, answer), answer)
     }
     case 'rescue':
@@ -124,21 +120,22 @@ function drawHeadline(asked: Asked, { id, key = '', about: [server, prober] = []
 /** The latest probe that an ack has saved: one of these two servers, or else any whose ping was lost. */
 function drawSaved(asked: Asked, node?: ProcessId, prober?: ProcessId): void {
   const { trace } = asked
-  const pings = ownPings(trace, (ping) => (node ? ping.from === prober && ping.to === node : isLostTrip(ping)))
+  const pings = ownPings(trace, node ? { from: prober, to: node } : { isLost: true })
   for (const ping of pings.slice(-MOST_TRIED).toReversed()) if (drawRescue(asked, probeOf(trace, ping))) return
 }
 
 /** The probe of a server for which `prober` is waiting. */
 function drawProbe(asked: Asked, node: ProcessId, prober: ProcessId | undefined): void {
   const { trace, sketch } = asked
-  const pings = ownPings(trace, ({ from, to }) => from === prober && to === node).toReversed()
-  if (pings[0] === undefined) return drawUnnoticed(asked, node)
-  sketch.ask(`Why has ${who(pings[0].from)} no ack from ${who(node)}?`)
-  drawOpenProbe(asked, probeOf(trace, pings[0]))
+  const ping = ownPings(trace, { from: prober, to: node }).at(-1)
+  if (ping === undefined) return drawUnnoticed(asked, node)
+  sketch.ask(`Why has ${who(ping.from)} no ack from ${who(node)}?`)
+  drawOpenProbe(asked, probeOf(trace, ping))
 }
 
 function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unknown {
   const { note, process } = event
+  const isSwim = asked.world.config.detector === 'swim'
   switch (note.type) {
     case 'answers':
       return drawRead(asked, event)
@@ -149,9 +146,7 @@ function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unkno
     case 'refutes':
       return drawRefutation(asked, { ...event, note })
     case 'believes':
-      return asked.world.config.detector === 'swim'
-        ? drawTurn(asked, event as Parameters<typeof drawTurn>[1])
-        : drawBelief(asked, process, note.node)
+      return isSwim ? drawTurn(asked, { ...event, note }) : drawBelief(asked, process, note.node)
     case 'probeFailed':
       return drawAccuser(asked, { ...event, note })
     case 'suspects':
@@ -159,7 +154,7 @@ function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unkno
     case 'declares':
       return drawDeclared(asked, note.node)
     case 'forgets':
-      return note.nodes[0] && asked.world.config.detector === 'swim' && drawBelief(asked, process, note.nodes[0])
+      return note.nodes[0] && isSwim && drawBelief(asked, process, note.nodes[0])
     case 'gone':
       return drawShutdown(asked, event)
     case 'reconnects':
@@ -175,7 +170,7 @@ function drawNote(asked: Asked, event: Event<Gossip> & { type: 'noted' }): unkno
 function drawExchange(asked: Asked, delivered: Event<Gossip>): void {
   const { trace } = asked
   const about = trace.told(delivered)?.about[1]
-  const turn = trace.notes('believes').find((one) => one.note.node === about && trace.isSameStep(one, delivered))
+  const turn = trace.firstNote('believes', { note: { node: about }, sameStepAs: delivered })
   if (turn) drawTurn(asked, turn)
 }
 
@@ -185,7 +180,7 @@ function drawServer(asked: Asked, id: ProcessId): unknown {
   const rumour = newestRumour(world)
   const isRunning = world.status(id) === 'up'
   const lacksNews = isRunning && rumour !== null && !knows(world, id, rumour)
-  const hadNews = trace.notes('tells', 'hears').some(({ process, note }) => process === id && note.rumour === rumour)
+  const hadNews = trace.firstNote(['tells', 'hears'], { process: id, note: { rumour } }) !== undefined
   if (world.state(id)?.phase === 'joining' && isRunning && !hadNews) return drawJoin(asked, id)
   if (lacksNews) return drawNews(asked, rumour, id)
   const other = liveIn(world).find((one) => one !== id && isGone(world, id, one) && isGone(world, one, id))
@@ -193,11 +188,11 @@ function drawServer(asked: Asked, id: ProcessId): unknown {
   if (drawStanding(asked, id)) return undefined
   const refuted = lastRefutation(trace, id, until)
   const started = lastStart(trace, id, until)
-  const heard = trace.notes('tells', 'hears').findLast(({ process }) => process === id)
+  const heard = trace.lastNote(['tells', 'hears'], { process: id })
   const latest = Math.max(refuted?.seq ?? 0, heard?.seq ?? 0, started?.at ? started.seq : 0)
   if (refuted?.seq === latest) return drawRefutation(asked, refuted)
   if (started?.seq === latest) return drawJoin(asked, id)
-  const own = trace.notes('tells').findLast(({ process }) => process === id)?.note.rumour
-  const isLastWrite = own !== undefined && own === trace.notes('tells').at(-1)?.note.rumour
+  const own = trace.lastNote('tells', { process: id })?.note.rumour
+  const isLastWrite = own !== undefined && own === trace.lastNote('tells')?.note.rumour
   return rumour === null ? drawAnswered(asked, id) : drawNews(asked, isLastWrite ? own : rumour, id)
 }

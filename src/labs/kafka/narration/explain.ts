@@ -3,6 +3,7 @@ import {
   type Explainer,
   hasMistake,
   type Inquiry,
+  isNote,
   type Noted,
   type ProcessId,
   type Requested,
@@ -57,22 +58,14 @@ function drawSend(inquiry: Inquiry<Kafka>, request: Requested<Kafka>): void {
 
 /** The election behind a partition's present leader, or behind its lack of one. */
 function drawLeader(inquiry: Inquiry<Kafka>, partition: string | undefined): void {
-  const elected = inquiry.trace.notes('elected').findLast(({ note }) => note.partition === partition)
+  const elected = inquiry.trace.lastNote('elected', { note: { partition } })
   if (elected !== undefined && mayDraw(inquiry)) drawFailover(inquiry, elected)
 }
 
 function drawNote(inquiry: Inquiry<Kafka>, event: Noted<Kafka, Note['type']>): void {
-  const { trace, sketch } = inquiry
-  const { note } = event
-  if (mayDraw(inquiry)) {
-    const elected = trace
-      .notes('elected')
-      .find((one) => note.type === 'elected' && one.seq === event.seq && /^p\d/.test(note.partition))
-    const began = trace.notes('rebalances').find(({ seq }) => seq === event.seq)
-    if (elected !== undefined) drawFailover(inquiry, elected)
-    if (began !== undefined) drawRebalance(inquiry, began)
-  }
-  if (sketch.question === null) sayDecision(inquiry, event)
+  if (mayDraw(inquiry) && isNote(event, 'elected') && /^p\d/.test(event.note.partition)) drawFailover(inquiry, event)
+  if (mayDraw(inquiry) && isNote(event, 'rebalances')) drawRebalance(inquiry, event)
+  if (inquiry.sketch.question === null) sayDecision(inquiry, event)
 }
 
 function drawBroker(inquiry: Inquiry<Kafka>, id: ProcessId): void {
@@ -94,14 +87,10 @@ function drawProducer(inquiry: Inquiry<Kafka>, id: ProcessId): void {
 function drawConsumer(inquiry: Inquiry<Kafka>, id: ProcessId): void {
   const { trace, sketch } = inquiry
   const fetched = trace.trips('FetchReply').flatMap(({ to, message }) => (to === id ? message.records : []))
-  const mishandled = trace
-    .requests()
-    .findLast(
-      ({ wrong, what }) =>
-        (wrong?.code === 'twice' || wrong?.code === 'skipped') &&
-        what.type === 'send' &&
-        fetched.some(({ value }) => value === what.value),
-    )
+  const mishandled = trace.requests().findLast(({ wrong, what }) => {
+    const isFetched = what.type === 'send' && fetched.some(({ value }) => value === what.value)
+    return isFetched && (wrong?.code === 'twice' || wrong?.code === 'skipped')
+  })
   if (mishandled !== undefined) return drawSend(inquiry, mishandled)
   sayClientWaits(inquiry, id)
   if (sketch.question === null) drawLastRebalance(inquiry, id)
@@ -109,7 +98,7 @@ function drawConsumer(inquiry: Inquiry<Kafka>, id: ProcessId): void {
 
 function drawLastRebalance(inquiry: Inquiry<Kafka>, joiner?: ProcessId): void {
   const { trace } = inquiry
-  const began = trace.notes('rebalances').at(-1)
+  const began = trace.lastNote('rebalances')
   if (began === undefined || !mayDraw(inquiry)) return
   if (joiner === undefined || trace.broughtBy(began)?.from === joiner) drawRebalance(inquiry, began)
 }

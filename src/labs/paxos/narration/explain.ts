@@ -1,4 +1,4 @@
-import type { AskedHeadline, Inquiry, ProcessId } from '../../../kit/index.ts'
+import { type AskedHeadline, type Inquiry, isNote, type ProcessId } from '../../../kit/index.ts'
 import { type Ballot, readBallot } from '../protocol/ballot.ts'
 import type { Paxos } from '../types.ts'
 import { currentLeader, logState, serverState } from '../view-model/servers.ts'
@@ -31,34 +31,30 @@ export function draw(inquiry: Inquiry<Paxos>): void {
   else if (event !== null) drawEvent(scene)
 }
 
-/** The note at which the scene ends, if it has this type. */
-const endsOn = <K extends Paxos['note']['type']>({ notes, end }: Scene, type: K) =>
-  notes(type).filter((one) => one === end)
-
 function drawViolation(scene: Scene, monitor: string): void {
   const leader = currentLeader(scene.world)
   if (monitor === 'A Value Is Chosen') return drawNoProgress(scene)
   if (monitor === 'The Log Moves On')
     return leader === null ? undefined : drawGap(scene, leader, nextSlot(scene, leader))
-  for (const asks of endsOn(scene, 'asks')) drawUnsafeProposal(scene, asks)
-  for (const casts of endsOn(scene, 'casts')) drawBrokenPromise(scene, casts)
-  for (const voted of endsOn(scene, 'voted')) drawTwoValues(scene, voted.note.slot)
-  for (const learned of endsOn(scene, 'learned')) drawFalseChoice(scene, learned)
-  for (const committed of endsOn(scene, 'committed')) drawLateWrite(scene, committed)
+  const { end } = scene
+  if (isNote(end, 'asks')) drawUnsafeProposal(scene, end)
+  if (isNote(end, 'casts')) drawBrokenPromise(scene, end)
+  if (isNote(end, 'voted')) drawTwoValues(scene, end.note.slot)
+  if (isNote(end, 'learned')) drawFalseChoice(scene, end)
+  if (isNote(end, 'committed')) drawLateWrite(scene, end)
 }
 
 function drawEvent(scene: Scene): void {
   const { trace, end } = scene
-  for (const asks of endsOn(scene, 'asks')) drawProposal(scene, asks)
-  for (const learned of endsOn(scene, 'learned')) drawLearning(scene, learned)
-  for (const leads of endsOn(scene, 'leads')) drawElection(scene, leads)
-  for (const finishes of endsOn(scene, 'finishes')) drawFinishing(scene, finishes)
-  for (const { note } of endsOn(scene, 'voted'))
-    for (const choice of choicesIn(scene, note.slot)) if (choice.chosen === end) drawChoice(scene, choice)
+  if (isNote(end, 'asks')) drawProposal(scene, end)
+  if (isNote(end, 'learned')) drawLearning(scene, end)
+  if (isNote(end, 'leads')) drawElection(scene, end)
+  if (isNote(end, 'finishes')) drawFinishing(scene, end)
+  if (isNote(end, 'voted'))
+    for (const choice of choicesIn(scene, end.note.slot)) if (choice.chosen === end) drawChoice(scene, choice)
   // A leader notes that it steps down just before it gives up its ballot.
-  const isYielding = [...endsOn(scene, 'beaten'), ...endsOn(scene, 'stepsDown')].length > 0
-  const beaten = isYielding ? trace.notes('beaten').find(({ seq }) => seq >= end.seq) : undefined
-  if (beaten !== undefined) drawBeaten(scene, beaten)
+  const beaten = isNote(end, 'beaten', 'stepsDown') && trace.notes('beaten').find(({ seq }) => seq >= end.seq)
+  if (beaten) drawBeaten(scene, beaten)
 }
 
 /** The first slot that a server has not executed. Single-decree Paxos has only one. */
@@ -85,7 +81,7 @@ function drawClaim(scene: Scene, { id, about = [], key = '' }: AskedHeadline): v
     gap: () => drawGap(scene, first, nextSlot(scene, first)),
     'two owners': () => drawTwoOwners(scene, key),
     owner() {
-      const saved = scene.notes('committed').findLast(({ note }) => note.key === key)?.note.value
+      const saved = scene.lastNote('committed', { note: { key } })?.note.value
       const write = confirmedWrites(scene, key).find(({ what }) => 'value' in what && what.value === saved)
       if (write !== undefined) drawRequest(scene, write)
     },
@@ -96,14 +92,14 @@ function drawClaim(scene: Scene, { id, about = [], key = '' }: AskedHeadline): v
 
 /** What became of a ballot of single-decree Paxos: it was beaten, had to take another value, or chose its own. */
 function drawBallot(scene: Scene, ballot: Ballot | null): void {
-  const own = <K extends 'began' | 'asks' | 'beaten'>(type: K) =>
-    scene.notes(type).findLast(({ note }) => 'ballot' in note && note.ballot === ballot)
-  const beaten = own('beaten')
-  const asks = own('asks')
+  const own = { note: { ballot } }
+  const beaten = scene.lastNote('beaten', own)
+  const asks = scene.lastNote('asks', own)
   if (beaten !== undefined) return drawBeaten(scene, beaten)
   if (asks === undefined) return
   const { chosen, voters } = pollOf(scene, asks)
-  if (chosen === null || asks.note.value.id !== own('began')?.note.value) drawProposal(sceneAt(scene, asks), asks)
+  if (chosen === null || asks.note.value.id !== scene.lastNote('began', own)?.note.value)
+    drawProposal(sceneAt(scene, asks), asks)
   else drawChoice(scene, { asks, voters, chosen })
 }
 
@@ -121,9 +117,9 @@ function drawProcess(scene: Scene, id: ProcessId): void {
   const leads = state?.kind === 'log' && state.role === 'leader' ? victoryOf(scene, id) : undefined
   if (leads !== undefined) return drawLeader(scene, leads)
   if (state?.kind !== 'value') return
-  const learned = scene.notes('learned').findLast(({ process }) => process === id)
+  const learned = scene.lastNote('learned', { process: id })
   const ballot = state.proposals.at(-1)?.ballot
-  const hasTried = scene.notes('asks', 'beaten').some(({ note }) => note.ballot === ballot)
+  const hasTried = scene.firstNote(['asks', 'beaten'], { note: { ballot } }) !== undefined
   if (hasTried) drawBallot(scene, ballot ?? null)
   else if (state.chosen.length === 0) drawUnaware(scene, id, 1)
   else if (learned !== undefined) drawLearning(scene, learned)

@@ -23,14 +23,14 @@ function sayWait({ trace, sketch }: Inquiry<Ping>, id: ProcessId): void {
 
 function drawMissed({ trace, sketch }: Inquiry<Ping>, missed: Noted<Ping, 'missed'>): void {
   const id = missed.process
-  const ping = trace.trips('Ping').findLast(({ from, sent }) => from === id && sent.seq < missed.seq)
+  const ping = trace.lastTrip('Ping', { from: id, sentBefore: missed })
   if (ping === undefined) return
-  const pong = trace.trips('Pong').find(({ message }) => message.nonce === ping.message.nonce)
+  const pong = trace.firstTrip('Pong', { message: { nonce: ping.message.nonce } })
   const obstacle = sketch.obstacle([ping, pong])
   sketch.ask(`Why does ${who(id)} miss an answer from ${who(ping.to)}?`)
   sketch.arrow(ping, 'ping')
   sketch.arrow(pong, 'pong')
-  sketch.wait(id, ping.sent, missed, `waits ${sketch.between(ping.sent, missed)}`)
+  sketch.wait(id, ping.sent, missed)
   // A pause loses no message.
   if (obstacle === '') sketch.faultBetween(id, ping.to, trace.worldAfter(missed))
   else sketch.fault([ping, pong])
@@ -42,7 +42,7 @@ function drawMissed({ trace, sketch }: Inquiry<Ping>, missed: Noted<Ping, 'misse
 }
 
 function drawDuplicate({ trace, sketch }: Inquiry<Ping>, broken: Event<Ping>): void {
-  const pongs = trace.trips('Pong').filter(({ fate }) => fate === 'arrived')
+  const pongs = trace.trips('Pong', { fate: 'arrived' })
   const second = pongs.find(({ end }) => trace.isSameStep(end, broken))
   const first = pongs.find(
     ({ message, arrival }) => message.nonce === second?.message.nonce && arrival < second.arrival,
@@ -52,7 +52,7 @@ function drawDuplicate({ trace, sketch }: Inquiry<Ping>, broken: Event<Ping>): v
   sketch.ask(`Why does ${who(id)} count two answers to one ping?`)
   sketch.bars((world, process) => {
     const label = `${serverState(world, process)?.answered} answers counted`
-    return process === id ? { label, hue: null, kind: 'holds' } : null
+    return process === id ? { label } : null
   })
   for (const [i, pong] of [first, second].entries()) {
     const isCopy = i > 0 && pong.sent === first.sent
@@ -61,5 +61,5 @@ function drawDuplicate({ trace, sketch }: Inquiry<Ping>, broken: Event<Ping>): v
   }
   sketch.mark(first.end, 'counts it', { tell: `${who(id)} gets the answer to its ping, and counts it.` })
   const tell = `The network has doubled a message, and ${who(id)} counts the same answer again.`
-  sketch.mark(second.end, 'counts it again', { verdict: 'broken', tell, mistake: 'countEveryPong' })
+  sketch.mark(second.end, 'counts it again', { tell, mistake: 'countEveryPong' })
 }

@@ -1,6 +1,15 @@
-import { type AskedHeadline, type Event, type Explainer, type Inquiry, type Noted, who } from '../../../kit/index.ts'
-import type { Note } from '../protocol/notes.ts'
+import {
+  type AskedHeadline,
+  type Event,
+  type Explainer,
+  type Inquiry,
+  isNote,
+  type Noted,
+  who,
+} from '../../../kit/index.ts'
+
 import type { Raft } from '../types.ts'
+import { leading } from './cause/bars.ts'
 import { campaignsIn, campaignWon, failedCampaign } from './cause/elections/campaign.ts'
 import { drawCandidacy, drawOldTerm, drawVote, drawWithdrawal } from './cause/elections/decisions.ts'
 import { drawDeposal, drawElection } from './cause/elections/election.ts'
@@ -29,7 +38,9 @@ export const explainer: Explainer<Raft> = {
 
 /** Draws the subject of a question. It asks nothing if the recording does not explain that subject. */
 function draw(inquiry: Inquiry<Raft>): void {
-  const { trace, event, request, process, item, headline, violation } = inquiry
+  const { trace, sketch, event, request, process, item, headline, violation } = inquiry
+  // A drawing about terms, an entry or a value sets its own bars.
+  sketch.bars(leading)
   if (headline) return drawHeadline(inquiry, headline)
   if (event && violation && !request?.wrong) return drawViolation(inquiry, event, violation)
   if (request) return drawRequest(inquiry, request)
@@ -73,25 +84,18 @@ function drawHeadline(inquiry: Inquiry<Raft>, { id, about = [], key }: AskedHead
       return forced && drawForcing(inquiry, forced, about)
     }
     case 'elections': {
-      const campaign = failedCampaign(
-        trace,
-        campaignsIn(trace).filter(({ candidate }) => about.includes(candidate)),
-      )
+      const own = campaignsIn(trace).filter(({ candidate }) => about.includes(candidate))
+      const campaign = failedCampaign(trace, own)
       if (campaign) drawFailure(inquiry, campaign)
     }
   }
 }
 
-const isNote = <K extends Note['type']>(event: Event<Raft> | null, ...types: K[]): event is Noted<Raft, K> =>
-  event?.type === 'noted' && types.includes(event.note.type as K)
-
 function drawEvent(inquiry: Inquiry<Raft>, event: Event<Raft>): void {
   const { trace } = inquiry
   if (isNote(event, 'becameLeader')) return drawAround(inquiry, event)
   if (isNote(event, 'transferAborted', 'transferGivenUp')) {
-    const begun = trace
-      .notes('transferBegun')
-      .findLast(({ process, seq }) => process === event.process && seq < event.seq)
+    const begun = trace.lastNote('transferBegun', { process: event.process, before: event })
     return begun && drawOpenHandover(inquiry, begun)
   }
   if (isNote(event, 'becameCandidate', 'becamePreCandidate')) return drawCandidacy(inquiry, event)
@@ -107,9 +111,7 @@ function drawEvent(inquiry: Inquiry<Raft>, event: Event<Raft>): void {
   if (isNote(event, 'restored')) return void drawRestart(inquiry, event.process, event)
   if (isNote(event, 'configProposed')) return drawProposal(inquiry, event)
   if (isNote(event, 'configCommitted')) {
-    const change = trace
-      .notes('configProposed')
-      .findLast(({ note, seq }) => note.index === event.note.index && seq <= event.seq)
+    const change = trace.lastNote('configProposed', { note: { index: event.note.index }, until: event })
     return change && drawChange(inquiry, change)
   }
   if (event.type === 'crashed') return drawNoMajority(inquiry, votersIn(trace.worldBefore(event), event.process), event)
@@ -133,12 +135,12 @@ function drawStepDown(inquiry: Inquiry<Raft>, down: Noted<Raft, 'steppedDown'>):
   const { process, note, seq } = down
   if (note.because !== null)
     return note.because === process ? drawLostQuorum(inquiry, down) : drawDeposal(inquiry, down)
-  const removal = trace.notes('configProposed').findLast((one) => one.process === process && one.seq < seq)
+  const removal = trace.lastNote('configProposed', { process, before: seq })
   if (removal) drawChange(inquiry, removal)
 }
 
 /** The whole election to which an event belongs. After a refusal, it also shows who won instead. */
-function drawAround(inquiry: Inquiry<Raft>, event: Event<Raft> & { type: 'noted' }): void {
+function drawAround(inquiry: Inquiry<Raft>, event: Noted<Raft, Raft['note']['type']>): void {
   const { trace, sketch } = inquiry
   if (isNote(event, 'steppedDown') && event.note.was === 'leader') return drawStepDown(inquiry, event)
   const { note, process, seq } = event

@@ -96,7 +96,7 @@ function drawClient(asked: Asked, client: ProcessId): void {
 function drawChangeOf(asked: Asked, server: ProcessId): void {
   const { trace } = asked
   if (trace.world.has(server) && serverState(trace.world, server)?.moving) return drawBlockedChange(asked, server)
-  const ended = trace.notes('joined', 'left', 'moved').findLast(({ process }) => process === server)
+  const ended = trace.lastNote(['joined', 'left', 'moved'], { process: server })
   if (ended) drawChange(asked, ended)
 }
 
@@ -117,9 +117,9 @@ function drawServer(asked: Asked, server: ProcessId): void {
   )
   const [hint] = Object.values(state.disk.hints).flatMap((shelf) => [...items(shelf)])
   const written = trace.notes('wrote').findLast(({ note }) => owned.some(({ key }) => key === note.key))
-  const changed = trace.notes('joined', 'moved').findLast(({ process }) => process === server)
+  const changed = trace.lastNote(['joined', 'moved'], { process: server })
   if (!behind && !hint && changed && changed.seq > (written?.seq ?? 0)) return drawChange(asked, changed)
-  const key = behind?.key ?? hint?.key ?? written?.note.key ?? owned[0]?.key ?? trace.notes('wrote').at(-1)?.note.key
+  const key = behind?.key ?? hint?.key ?? written?.note.key ?? owned[0]?.key ?? trace.lastNote('wrote')?.note.key
   if (key === undefined) return
   const isPlain = !behind && !hint && owned.some((one) => one.key === key && one.owners.length === 1)
   if (isPlain) explainOwners(asked, key, server)

@@ -1,4 +1,4 @@
-import type { Explainer, Inquiry, Noted, ProcessId, Requested } from '../../../kit/index.ts'
+import { type Explainer, type Inquiry, isNote, type Noted, type ProcessId, type Requested } from '../../../kit/index.ts'
 import { lockOf } from '../protocol/client/state.ts'
 import { walk } from '../protocol/data/tree.ts'
 import type { Note, Zoo } from '../types.ts'
@@ -37,7 +37,7 @@ function drawRead(inquiry: Inquiry<Zoo>, request: Requested<Zoo>): void {
 }
 
 function drawLeader(inquiry: Inquiry<Zoo>, id: ProcessId): void {
-  const leading = inquiry.trace.notes('leading').findLast(({ process }) => process === id)
+  const leading = inquiry.trace.lastNote('leading', { process: id })
   if (leading !== undefined) drawElection(inquiry, leading)
 }
 
@@ -60,19 +60,17 @@ function drawLastLateWrite(inquiry: Inquiry<Zoo>): void {
 
 function drawNote(inquiry: Inquiry<Zoo>, event: Noted<Zoo, Note['type']>): void {
   const { trace, sketch } = inquiry
-  const isIt = ({ seq }: { seq: number }) => seq === event.seq
-  const expiry = trace.notes('sessionExpired').find(isIt)
-  const acquired = trace.notes('acquired').find(isIt)
-  const before = expiryBehind(trace, acquired?.note.node)
-  const late = trace.notes('stored').find(isIt)
-  const queued = trace.notes('queued').find(isIt)
-  const leading = trace.notes('leading').find(isIt)
-  if (expiry !== undefined) drawExpiry(inquiry, expiry)
-  if (before !== undefined && successorOf(trace, before) === acquired) drawRivals(inquiry, before)
-  if (late !== undefined) drawLateWrite(inquiry, late)
-  if (late !== undefined) drawForgottenToken(inquiry, late)
-  if (queued !== undefined) drawGhost(inquiry, queued)
-  if (leading !== undefined) drawElection(inquiry, leading)
+  if (isNote(event, 'sessionExpired')) drawExpiry(inquiry, event)
+  if (isNote(event, 'acquired')) {
+    const expiry = expiryBehind(trace, event.note.node)
+    if (expiry !== undefined && successorOf(trace, expiry) === event) drawRivals(inquiry, expiry)
+  }
+  if (isNote(event, 'stored')) {
+    drawLateWrite(inquiry, event)
+    drawForgottenToken(inquiry, event)
+  }
+  if (isNote(event, 'queued')) drawGhost(inquiry, event)
+  if (isNote(event, 'leading')) drawElection(inquiry, event)
   if (sketch.question === null) sayDecision(inquiry, event)
 }
 
@@ -80,10 +78,10 @@ function drawNote(inquiry: Inquiry<Zoo>, event: Noted<Zoo, Note['type']>): void 
 function drawClient(inquiry: Inquiry<Zoo>, id: ProcessId): void {
   const { trace, sketch } = inquiry
   const request = trace.requests().findLast(({ client }) => client === id)
-  const expiry = trace.notes('sessionExpired').findLast(({ note }) => note.client === id)
+  const expiry = trace.lastNote('sessionExpired', { note: { client: id } })
   const late = trace
-    .notes('stored')
-    .find(({ seq, note }) => note.by === id && note.verdict !== 'accepted' && seq > (expiry?.seq ?? Infinity))
+    .notes('stored', { note: { by: id }, after: expiry?.seq ?? Infinity })
+    .find(({ note }) => note.verdict !== 'accepted')
   const attempts = [
     () => request && drawRead(inquiry, request),
     () => holdersOf(trace.world).includes(id) && drawHolder(inquiry, id),

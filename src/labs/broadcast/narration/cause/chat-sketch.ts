@@ -48,7 +48,7 @@ export class ChatSketch {
   /** Without a sentence, it is no numbered step. */
   drawWriting(post: Post, tell: string | null = `${author(post.sender)} writes ${shortQuote(post)}.`): void {
     const posted = this.find('posted', post)
-    if (posted) this.sketch.mark(posted, `${author(post.sender)} writes ${shortQuote(post)}`, tell ? { tell } : {})
+    this.sketch.mark(posted, `${author(post.sender)} writes ${shortQuote(post)}`, { tell })
   }
 
   /** The command that has taken a packet. False if it was not lost, or chance alone took it. */
@@ -71,7 +71,7 @@ export class ChatSketch {
         seq < sent.seq && isOwn && (command.type === 'link' || command.type === 'network') && name in command.settings
       )
     })
-    if (event) this.sketch.mark(event, label, { on: from })
+    this.sketch.mark(event, label, { on: from })
     return this.sketch.fault(event, { on: from })
   }
 

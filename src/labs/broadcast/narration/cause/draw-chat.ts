@@ -1,4 +1,4 @@
-import { castOf, names, type Noted, type ProcessId, type StateRow, who } from '../../../../kit/index.ts'
+import { castOf, names, type Noted, type ProcessId, type StateRow, valueRow, who } from '../../../../kit/index.ts'
 import { chatOf } from '../../checks/states.ts'
 import { applyCommand } from '../../protocol/commands.ts'
 import { SEQUENCER } from '../../protocol/config.ts'
@@ -57,8 +57,7 @@ export function drawAnomaly(chat: ChatSketch, shown: Shown, peer?: ProcessId): u
   return pairs.some((pair) => isSamePost(pair.second, post) && drawOvertaken(chat, pair))
 }
 
-const deliveriesAt = ({ trace }: ChatSketch, at: ProcessId) =>
-  trace.notes('shown').filter(({ process }) => process === at)
+const deliveriesAt = ({ trace }: ChatSketch, at: ProcessId) => trace.notes('shown', { process: at })
 
 /** Whether two commands give another value in the other order. */
 function isOrderFelt(a: Post, b: Post): boolean {
@@ -72,13 +71,7 @@ export const drawValues = (chat: ChatSketch, a: ProcessId, b: ProcessId): unknow
     .some(({ note }) => drawSwap(chat, a, b, note.post, (other) => isOrderFelt(note.post, other)))
 
 /** A message that `at` delivers after another, and `peer` before it. False if there is no such other. */
-function drawSwap(
-  chat: ChatSketch,
-  at: ProcessId,
-  peer: ProcessId,
-  post: Post,
-  counts = (_other: Post) => true,
-): boolean {
+function drawSwap(chat: ChatSketch, at: ProcessId, peer: ProcessId, post: Post, counts = (_other: Post) => true) {
   const { trace, sketch } = chat
   const isSwapped = ({ note, seq }: Shown) =>
     counts(note.post) &&
@@ -95,21 +88,20 @@ function drawSwap(
   drawWritings(chat, { first, second, at }, false)
   for (const one of [first, second]) chat.drawWay(one, peer)
   const hasValues = [first, second].every(({ text }) => applyCommand(text, 0) !== null)
-  if (hasValues) sketch.bars((world, id) => ({ label: `value ${chatOf(world, id)?.value}`, hue: null, kind: 'holds' }))
+  if (hasValues) sketch.bars((world, id) => ({ label: `value ${chatOf(world, id)?.value}` }))
   for (const [id, early, late] of [[at, other, post] as const, [peer, post, other] as const]) {
     const own = chat.find('shown', early, id)
     const end = chat.find('shown', late, id)
     if (isTotal && own && early.sender === id && own.note.post.place === 0) {
       const tell = `${who(id)} should wait for the sequencer’s number, but that rule is off.`
-      sketch.mark(own, 'delivers at once: rule off', { verdict: 'broken', mistake: 'ownAtOnce', tell })
+      sketch.mark(own, 'delivers at once: rule off', { mistake: 'ownAtOnce', tell })
     }
     const order = `${shortQuote(early)}, then ${shortQuote(late)}`
     const value = hasValues && end ? `, and has ${chatOf(trace.worldAfter(end), id)?.value}` : ''
-    if (end)
-      sketch.mark(end, order, {
-        verdict: isTotal ? 'broken' : 'allowed',
-        tell: `${who(id)} delivers ${order}${value}.`,
-      })
+    sketch.mark(end, order, {
+      verdict: isTotal ? 'broken' : 'allowed',
+      tell: `${who(id)} delivers ${order}${value}.`,
+    })
   }
   return true
 }
@@ -120,12 +112,12 @@ function drawTwice(chat: ChatSketch, first: Shown, second: Shown): void {
   const at = second.process
   const [copy, again] = [first, second].map((one) => trace.broughtBy(one))
   const hue = castOf(post.sender).hue
-  const ack = trace
-    .trips('Ack')
-    .find(
-      ({ from, to, message, sent }) =>
-        from === at && to === copy?.from && message.seq === copy.message.seq && sent.seq > first.seq,
-    )
+  const ack = trace.firstTrip('Ack', {
+    from: at,
+    to: copy?.from,
+    message: { seq: copy?.message.seq },
+    sentAfter: first,
+  })
   sketch.ask(`Why does ${who(at)} deliver ${shortQuote(post)} twice?`)
   chat.drawWriting(post)
   sketch.arrow(copy, shortQuote(post), { hue })
@@ -136,7 +128,7 @@ function drawTwice(chat: ChatSketch, first: Shown, second: Shown): void {
   sketch.arrow(again, 'a second copy', { hue })
   sketch.mark(first, 'delivers it', { tell: `${who(at)} delivers it.` })
   const tell = `A second copy arrives. ${who(at)} should ignore it, but that rule is off.`
-  sketch.mark(second, 'delivers it again: rule off', { verdict: 'broken', mistake: 'keepDuplicates', tell })
+  sketch.mark(second, 'delivers it again: rule off', { mistake: 'keepDuplicates', tell })
 }
 
 /** What the delivery rule compares when a message arrives: what it needs, and what the server has delivered. */
@@ -147,14 +139,11 @@ function ruleRows({ trace }: ChatSketch, arrived: Noted<Broadcast, 'arrived' | '
   if (state === null || order === 'none' || (order === 'fifo' && missing.sender !== post.sender)) return []
   const entry = entryOf(missing.sender)
   const needed = missing.sender === post.sender ? post.number - 1 : post.vector[entry]
-  const cells =
+  const [needs = '', has = ''] =
     order === 'total'
       ? [`#${post.place - 1}`, `#${state.place}`]
       : [needed, state.vector[entry] ?? 0].map((count) => `${count} of ${who(missing.sender)}`)
-  return [
-    { name: 'needs', cells: [{ text: cells[0] ?? '', look: 'decides' }] },
-    { name: `${who(arrived.process)} has`, cells: [{ text: cells[1] ?? '' }] },
-  ]
+  return [valueRow('needs', needs, 'decides'), valueRow(`${who(arrived.process)} has`, has)]
 }
 
 /** Whether the second was written after its author had sent or seen the first. */
@@ -238,7 +227,8 @@ function drawOvertaken(chat: ChatSketch, pair: Pair): boolean {
   sketch.mark(early, mistake ? `${label}: rule off` : label, {
     verdict,
     tell: `${who(at)} gets ${quoted} first, and ${rule}.`,
-    ...(mistake && { mistake, shows: ruleRows(chat, early, first) }),
+    mistake,
+    shows: mistake && ruleRows(chat, early, first),
   })
   if (!late) return true
   const then = order === 'total' ? `${shortQuote(first)} gets #${late.note.post.place}` : `shows ${shortQuote(first)}`
@@ -267,7 +257,7 @@ function drawNumbered(chat: ChatSketch, { first, second }: Pair): boolean {
   if (!last || last.seq < chat.when('shown', one, servers[0])) return false
   sketch.ask('Why do the servers deliver in the same order?')
   if ([one, two].every(({ text }) => applyCommand(text, 0) !== null))
-    sketch.bars((world, id) => ({ label: `value ${chatOf(world, id)?.value}`, hue: null, kind: 'holds' }))
+    sketch.bars((world, id) => ({ label: `value ${chatOf(world, id)?.value}` }))
   chat.drawWriting(first)
   chat.drawWriting(second, `${author(second.sender)} has not seen that, and writes ${shortQuote(second)}.`)
   for (const id of servers.slice(0, 3)) for (const post of [one, two]) chat.drawWay(post, id)
@@ -292,16 +282,11 @@ function drawLoss(chat: ChatSketch, post: Post, servers: readonly ProcessId[]): 
   chat.drawWriting(post, `${author(post.sender)} writes ${quoted}, but ${obstacle}.`)
   sketch.bars((world, id) => {
     const isShown = chatOf(world, id)?.lines.some((line) => isSamePost(line.post, post))
-    return isShown ? { label: `shows ${quoted}`, hue: castOf(post.sender).hue, kind: 'holds' } : null
+    return isShown ? { label: `shows ${quoted}`, hue: castOf(post.sender).hue } : null
   })
-  for (const id of [
-    at,
-    ...others.toSorted((a, b) => chat.when('arrived', post, a) - chat.when('arrived', post, b)).slice(0, 1),
-  ])
-    chat.drawWay(post, id)
-  const crash = trace
-    .events('crashed')
-    .find((one) => one.process === post.sender && one.seq > chat.when('posted', post))
+  const nearest = others.toSorted((a, b) => chat.when('arrived', post, a) - chat.when('arrived', post, b))
+  for (const id of [at, ...nearest.slice(0, 1)]) chat.drawWay(post, id)
+  const crash = trace.firstEvent('crashed', { process: post.sender, after: chat.when('posted', post) })
   if (crash && trace.world.status(post.sender) === 'down' && crash.seq < (arrived?.seq ?? Infinity))
     sketch.mark(crash, '', { tell: `${who(post.sender)} crashes, so it cannot send the message again.` })
   if (relay) sketch.mark(relay, 'relays it', { tell: `${who(relay.process)} gets it, and passes it on to all.` })

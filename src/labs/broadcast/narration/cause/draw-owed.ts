@@ -30,16 +30,7 @@ export function drawOwed(chat: ChatSketch, { from, to, type }: Debt, until = cha
   const packet = owed.find((one) => one.type === type) ?? owed[0]
   if (packet === undefined) return false
   const name = nameOf(packet)
-  const tries = trace
-    .trips()
-    .filter(
-      ({ message, sent, ...trip }) =>
-        trip.from === from &&
-        trip.to === to &&
-        sent.seq <= until.seq &&
-        message.type === packet.type &&
-        message.seq === packet.seq,
-    )
+  const tries = trace.trips(packet.type, { from, to, message: { seq: packet.seq }, sentUntil: until })
   sketch.ask(
     packet.type === 'Submit'
       ? `Why can nobody deliver ${name}?`
@@ -87,13 +78,11 @@ function drawOrigin(chat: ChatSketch, { from, to }: Debt, packet: Packet): void 
     return
   }
   const origin = trace
-    .notes('paid', 'recorded')
-    .findLast(
-      ({ process, note }) =>
-        process === from &&
-        (note.type === 'paid'
-          ? note.to === to && note.seq === packet.seq
-          : packet.type === 'Marker' && note.recording.snapshot === packet.snapshot),
+    .notes(['paid', 'recorded'], { process: from })
+    .findLast(({ note }) =>
+      note.type === 'paid'
+        ? note.to === to && note.seq === packet.seq
+        : packet.type === 'Marker' && note.recording.snapshot === packet.snapshot,
     )
   if (origin?.note.type === 'paid')
     sketch.mark(origin, `pays ${origin.note.amount}`, { tell: `${who(from)} pays ${nameOf(packet)} to ${who(to)}.` })
@@ -108,23 +97,20 @@ export function drawBlock({ trace, sketch }: ChatSketch, { from, to }: Debt, wor
     { seq: world.cutOf(from, to), on: to, clause: `the link from ${who(from)} to ${who(to)} is cut` },
     { seq: isFlying ? 0 : world.stopOf(from), on: from, clause: `${who(from)} is ${world.status(from)}` },
   ].filter(({ seq }) => seq > 0)
-  for (const { seq, on } of causes.slice(0, 2)) sketch.fault(trace.event(seq), { on })
-  return causes
-    .slice(0, 2)
-    .map(({ clause }) => clause)
-    .join(', and ')
+  const shown = causes.slice(0, 2)
+  for (const { seq, on } of shown) sketch.fault(trace.event(seq), { on })
+  return shown.map(({ clause }) => clause).join(', and ')
 }
 
 function drawNoResend({ trace, sketch }: ChatSketch, lost: Trip<Broadcast>, until: Event<Broadcast>): void {
-  const timeout = trace
-    .events('expired')
-    .find(
-      ({ process, timer, seq }) =>
-        process === lost.from && timer === `resend ${lost.to}` && seq > lost.sent.seq && seq <= until.seq,
-    )
+  const timeout = trace.firstEvent('expired', {
+    process: lost.from,
+    timer: `resend ${lost.to}`,
+    after: lost.sent,
+    until,
+  })
   sketch.mark(timeout ?? until, 'no resend: rule off', {
     on: lost.from,
-    verdict: 'broken',
     mistake: 'neverResend',
     tell: `No acknowledgement comes. ${who(lost.from)} should send it again, but that rule is off.`,
   })
@@ -137,7 +123,6 @@ function drawNoRelay(chat: ChatSketch, post: Post, until: Event<Broadcast>): boo
   if (!relay || !mistakes.neverRelay || arrived === undefined) return false
   chat.drawWay(post, arrived.process)
   chat.sketch.mark(arrived, 'no relay: rule off', {
-    verdict: 'broken',
     mistake: 'neverRelay',
     tell: `${who(arrived.process)} gets it. It should pass it on to all, but that rule is off.`,
   })
@@ -152,11 +137,9 @@ export function drawLacking(chat: ChatSketch, id: ProcessId, until = chat.trace.
   if (others.some((from) => drawOwed(chat, { from, to: id }, until))) return true
   const own = chatOf(world, id)
   const lost = trace
-    .notes('shown')
-    .findLast(({ process, note: { post } }) => process === id && !hasNumber(own?.received[post.sender], post.number))
-  const wipe = trace
-    .events('wiped', 'crashed')
-    .findLast(({ process, seq }) => process === id && seq > (lost?.seq ?? Infinity))
+    .notes('shown', { process: id })
+    .findLast(({ note: { post } }) => !hasNumber(own?.received[post.sender], post.number))
+  const wipe = trace.lastEvent(['wiped', 'crashed'], { process: id, after: lost?.seq ?? Infinity })
   if (!lost || !wipe) return others.some((from) => drawOwed(chat, { from, to: SEQUENCER, type: 'Submit' }, until))
   const { post } = lost.note
   sketch.ask(`Why does ${who(id)} lack ${shortQuote(post)}?`)

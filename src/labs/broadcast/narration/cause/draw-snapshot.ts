@@ -1,4 +1,4 @@
-import { type Event, type Inquiry, type Noted, valueRow, who } from '../../../../kit/index.ts'
+import { type Event, type Inquiry, type Noted, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
 import { coinsOn } from '../../checks/snapshot-monitors.ts'
 import { bankOf } from '../../checks/states.ts'
 import { OPENING_BALANCE } from '../../protocol/config.ts'
@@ -10,9 +10,7 @@ export function drawRecording({ trace, sketch }: Inquiry<Broadcast>, recorded: N
   const { process, note } = recorded
   const { balance, snapshot } = note.recording
   sketch.ask(`Why does ${who(process)} record ${coins(balance)}?`)
-  const sender = trace
-    .notes('recorded')
-    .findLast((one) => one.process === note.from && one.note.recording.snapshot === snapshot)
+  const sender = trace.lastNote('recorded', { process: note.from, note: { recording: { snapshot } } })
   if (sender)
     sketch.mark(sender, `records ${sender.note.recording.balance}`, {
       tell: `${who(sender.process)} records its balance, and sends markers.`,
@@ -32,12 +30,8 @@ export function drawUnsentMarker({ trace, sketch }: Inquiry<Broadcast>, until = 
   for (const silent of records.filter(({ note }) => note.from !== null).toReversed()) {
     const { snapshot } = silent.note.recording
     const start = records.find(({ note }) => note.recording.snapshot === snapshot)
-    const waits = world.ids('server').flatMap((id) =>
-      (bankOf(world, id)?.recordings.find((one) => one.snapshot === snapshot)?.open ?? []).map((from) => ({
-        id,
-        from,
-      })),
-    )
+    const openAt = (id: ProcessId) => bankOf(world, id)?.recordings.find((one) => one.snapshot === snapshot)?.open ?? []
+    const waits = world.ids('server').flatMap((id) => openAt(id).map((from) => ({ id, from })))
     // On a ring, the waiting server may be several links further on.
     const wait = waits.find(({ from }) => from === silent.process) ?? waits[0]
     if (start === undefined || wait === undefined) continue
@@ -45,7 +39,6 @@ export function drawUnsentMarker({ trace, sketch }: Inquiry<Broadcast>, until = 
     sketch.mark(start, 'records', { tell: `${who(start.process)} records its balance, and sends markers.` })
     sketch.arrow(trace.broughtBy(silent), 'marker', { hue: MARKER_HUE })
     sketch.mark(silent, 'sends no marker: rule off', {
-      verdict: 'broken',
       mistake: 'starterOnly',
       tell: `${who(silent.process)} records. It should send markers too, but that rule is off.`,
     })
@@ -62,11 +55,12 @@ export function drawUnsentMarker({ trace, sketch }: Inquiry<Broadcast>, until = 
 /** What a snapshot has counted, up to its last part or to `asked`, and a payment that crosses its cut. */
 export function drawSnapshot(inquiry: Inquiry<Broadcast>, snapshot: string, asked?: Event<Broadcast>): void {
   const { trace, sketch } = inquiry
-  const notes = trace.notes('recorded', 'caught', 'closed').filter(({ note }) => note.recording.snapshot === snapshot)
+  const notes = trace.notes(['recorded', 'caught', 'closed'], { note: { recording: { snapshot } } })
   const parts = [...new Map(notes.map(({ process, note }) => [process, note.recording])).values()]
   const ids = trace.world.ids('server')
   const last = notes.at(-1)
-  const first = trace.notes('recorded').find(({ note }) => note.recording.snapshot === snapshot)
+  const records = trace.notes('recorded', { note: { recording: { snapshot } } })
+  const [first] = records
   if (!last || !first) return
   const balances = parts.reduce((sum, { balance }) => sum + balance, 0)
   const onLinks = parts.reduce((sum, part) => sum + coinsOn(part), 0)
@@ -78,10 +72,7 @@ export function drawSnapshot(inquiry: Inquiry<Broadcast>, snapshot: string, aske
     if (!isRight) sketch.fault(trace.events('wiped'), { tell: 'A balance starts afresh with its disk.' })
     const tell = `${who(first.process)} records its balance, and sends a marker on every link.`
     sketch.mark(first, `records ${first.note.recording.balance}`, { tell })
-    for (const one of trace
-      .notes('recorded')
-      .filter(({ note }) => note.recording.snapshot === snapshot && note.from)
-      .slice(0, 3)) {
+    for (const one of records.filter(({ note }) => note.from).slice(0, 3)) {
       sketch.arrow(trace.broughtBy(one), 'marker', { hue: MARKER_HUE })
       sketch.mark(one, `records ${one.note.recording.balance}`)
     }
@@ -99,21 +90,16 @@ export function drawSnapshot(inquiry: Inquiry<Broadcast>, snapshot: string, aske
 
 /** A payment that crosses the snapshot's cut: it is recorded on its link, missed, or counted twice. False if none does. */
 function drawCrossing({ trace, sketch }: Inquiry<Broadcast>, snapshot: string, asked?: Event<Broadcast>): boolean {
-  const records = trace.notes('recorded').filter(({ note }) => note.recording.snapshot === snapshot)
+  const records = trace.notes('recorded', { note: { recording: { snapshot } } })
   const crossings = trace.notes('paid').flatMap((paid) => {
     const { to, seq } = paid.note
     const payer = records.findLast(({ process }) => process === paid.process)
     const payee = records.findLast(({ process }) => process === to)
-    const credited = trace
-      .notes('credited')
-      .findLast(
-        (one) => one.process === to && one.note.from === paid.process && one.note.seq === seq && one.seq > paid.seq,
-      )
+    const credited = trace.lastNote('credited', { process: to, note: { from: paid.process, seq }, after: paid })
     if (!payer || !payee) return []
     const isPaid = paid.seq < payer.seq
-    const isCaught = trace
-      .notes('caught')
-      .some((one) => one.note.recording.snapshot === snapshot && trace.isSameStep(one, credited))
+    const isCaught =
+      trace.firstNote('caught', { note: { recording: { snapshot } }, sameStepAs: credited }) !== undefined
     const isCounted = isCaught || (credited?.seq ?? Infinity) < payee.seq
     return isCaught || isPaid !== isCounted
       ? { paid, credited, payer, payee, isPaid, isCaught, isWrong: isPaid !== isCounted }
@@ -130,10 +116,10 @@ function drawCrossing({ trace, sketch }: Inquiry<Broadcast>, snapshot: string, a
   const fate = !isWrong ? `record ${money} on a link` : isPaid ? `miss ${money}` : `count ${money} twice`
   sketch.ask(`Why does the snapshot ${fate}?`)
   // The bars would cover the label of the stretch in which the link is recorded.
-  if (isWrong) sketch.bars((world, id) => ({ label: coins(bankOf(world, id)?.balance ?? 0), hue: null, kind: 'holds' }))
-  const payments = trace.trips('Payment').filter((trip) => trip.from === from && trip.message.seq === seq)
+  if (isWrong) sketch.bars((world, id) => ({ label: coins(bankOf(world, id)?.balance ?? 0) }))
+  const payments = trace.trips('Payment', { from, message: { seq } })
   sketch.arrow(trace.way(payments, from, to)[0] ?? payments.find((trip) => trip.to === to), money, { hue: COIN_HUE })
-  const markers = trace.trips('Marker').filter(({ message }) => message.snapshot === snapshot)
+  const markers = trace.trips('Marker', { message: { snapshot } })
   const behind = markers.filter((trip) => trip.from === from)
   for (const way of [trace.way(markers, to, from).slice(-1), trace.way(behind, from, to)])
     if (way[0]?.from === from || way[0]?.from === to) sketch.arrow(way, 'marker', { hue: MARKER_HUE })
@@ -142,7 +128,7 @@ function drawCrossing({ trace, sketch }: Inquiry<Broadcast>, snapshot: string, a
     const { balance } = record.note.recording
     const isIn = record === payer ? !isPaid : (credited?.seq ?? Infinity) < payee.seq
     const tell = `${who(record.process)} records ${coins(balance)}, ${isIn ? 'including' : 'without'} these ${amount}.`
-    sketch.mark(record, `records ${balance}`, record === payer ? { tell } : {})
+    sketch.mark(record, `records ${balance}`, { tell: record === payer && tell })
   }
   if (!isWrong && credited) {
     const tell = `The coins arrive after ${who(to)} has recorded, and before the marker. So it records them as in flight.`
@@ -172,5 +158,5 @@ function drawMiscount(
     : balancesOnly
       ? 'records no link: rule off'
       : `${amount} in no record`
-  sketch.mark(event, label, { verdict: 'broken', tell, ...(mistake && { mistake }) })
+  sketch.mark(event, label, { verdict: 'broken', tell, mistake })
 }

@@ -17,7 +17,7 @@ export function drawFork(
 ): void {
   const { trace, sketch } = inquiry
   const firsts = [own, other].map((end) => ancestor(end, forkOf(own, other).block.height + 1).block.id)
-  const rivals = trace.notes('mined').filter(({ note }) => firsts.includes(note.block))
+  const rivals = trace.notes('mined', { note: { block: firsts } })
   const [a, b] = rivals
   if (!a || !b || a.process === b.process || a.note.secret || b.note.secret) return
   const { height } = a.note
@@ -30,13 +30,13 @@ export function drawFork(
   const loser = rivals.find((one, i) =>
     asked ? hasDropped(inquiry, asked, one) : sideOf(trace.world, one.process) === 1 - i,
   )
-  const changes = trace.notes('reorganised').filter(({ process, seq }) => process === loser?.process && seq > b.seq)
+  const changes = trace.notes('reorganised', { process: loser?.process, after: b })
   const left = loser && (asked ?? changes.slice(0, MOST_CHANGES).find((change) => hasDropped(inquiry, change, loser)))
   if (asked && trace.broughtBy(asked)?.message.type !== 'block') return
   sketch.bars((world, id) => {
     const side = sideOf(world, id)
     const label = `builds on ${who(rivals[side]?.process)}’s block ${height}`
-    return side < 0 ? null : { label, hue: HUES[side] ?? null, kind: 'holds' }
+    return side < 0 ? null : { label, hue: HUES[side] ?? null }
   })
   const carrying = (block: string) =>
     trace.trips('block').filter(({ message }) => message.blocks.some(({ id }) => id === block))
@@ -54,7 +54,7 @@ export function drawFork(
   if (!loser || !left || brought?.message.type !== 'block') return sketch.ask(`Why are there two blocks ${height}?`)
   const { blocks } = brought.message
   const look = { hue: HUES[loser === a ? 1 : 0] ?? null }
-  const decisive = trace.notes('mined').findLast(({ note }) => note.block === blocks.at(-1)?.id)
+  const decisive = trace.lastNote('mined', { note: { block: blocks.at(-1)?.id } })
   sketch.ask(`Why does ${who(left.process)} give up ${plural(left.note.left, 'block')}?`)
   sketch.arrow(brought, blocksText(blocks), look)
   if (decisive && !rivals.includes(decisive) && decisive.process === brought.from) {

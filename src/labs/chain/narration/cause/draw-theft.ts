@@ -1,4 +1,12 @@
-import { type Holding, type Inquiry, type Noted, plural, type ProcessId, who, type World } from '../../../../kit/index.ts'
+import {
+  type Holding,
+  type Inquiry,
+  type Noted,
+  plural,
+  type ProcessId,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { coinOf, type Payment } from '../../protocol/block.ts'
 import { spendOf } from '../../protocol/rules.ts'
 import type { Chain } from '../../types.ts'
@@ -12,12 +20,12 @@ export function drawTheft({ trace, sketch }: Inquiry<Chain>, robbed: Noted<Chain
   const { payment: id, by: thief } = robbed.note
   const merchant = robbed.process
   const coin = coinOf(id)
-  const shipped = trace.notes('shipped').findLast(({ note }) => note.payment === id)
+  const shipped = trace.lastNote('shipped', { note: { payment: id } })
   const news = trace.broughtBy(robbed)
   const node = news && nodeState(trace.worldAfter(news.sent), news.from)
   const spend = node && spendOf(node, coin, node.tip)
-  const mined = trace.notes('mined').findLast(({ note }) => note.block === spend?.entry.block.id)
-  const payments = (wanted?: string) => trace.trips('tx').filter(({ message }) => message.payment.id === wanted)
+  const mined = trace.lastNote('mined', { note: { block: spend?.entry.block.id } })
+  const payments = (wanted?: string) => trace.trips('tx', { message: { payment: { id: wanted } } })
   const [first] = payments(id)
   if (!shipped || !news || !spend || !mined || !first) return
   const paidTo = ({ to }: Payment) => ({ text: `coin to ${who(to)}`, hue: to === merchant ? HUES.paid : HUES.stolen })
@@ -46,12 +54,8 @@ export function drawTheft({ trace, sketch }: Inquiry<Chain>, robbed: Noted<Chain
   if (again) drawPayment(spend.payment, mined.process)
   const rival = `${who(thief)} spends the same coin again, and ${who(mined.process)} mines that payment.`
   const hidden = `${who(thief)} secretly mines a branch in which it keeps the coin.`
-  if (again) sketch.mark(again.sent, 'spends the same coin again', { tell: rival })
-  sketch.mark(
-    mined,
-    secret ? 'secret block keeps the coin' : 'mines the second payment',
-    secret ? { tell: hidden } : {},
-  )
+  sketch.mark(again?.sent, 'spends the same coin again', { tell: rival })
+  sketch.mark(mined, secret ? 'secret block keeps the coin' : 'mines the second payment', { tell: secret && hidden })
   const blocks = trace.trips('block').filter(({ message }) => message.blocks.some((one) => one.id === mined.note.block))
   for (const trip of trace.way(blocks, mined.process, news.from))
     sketch.arrow(trip, `${secret ? 'publishes ' : ''}${blocksText(trip.message.blocks)}`, { hue: HUES.stolen })

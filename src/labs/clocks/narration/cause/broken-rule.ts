@@ -22,12 +22,9 @@ import { decidedAs, drawOverruled, drawPlan } from './plans.ts'
 import { drawExchange, drawUpdate } from './time.ts'
 
 /** The step at which a planted mistake has broken a rule. */
-export function drawBrokenRule(
-  asked: Asked,
-  event: Event<Clocks>,
-  { monitor, nodes }: NonNullable<Asked['violation']>,
-): unknown {
-  const { trace, sketch } = asked
+export function drawBrokenRule(asked: Asked, event: Event<Clocks>): unknown {
+  const { trace, sketch, violation } = asked
+  const { monitor, nodes = [] } = violation ?? {}
   if (event.type === 'completed' && event.outcome.type === 'decided') {
     const { version } = event.outcome
     const decided = decidedAs(asked, versionId(version))
@@ -53,7 +50,7 @@ export function drawBrokenRule(
   if (monitor === 'Stamps Rise' || nodes.every((id) => id === event.process && monitor === 'Clock Condition'))
     return drawRestart(asked, counted)
   if (monitor === 'Clock Condition') return drawLowNumber(asked, counted)
-  const dropped = trace.notes('overruled').find((one) => trace.isSameStep(one, event))
+  const dropped = trace.firstNote('overruled', { sameStepAs: event })
   return dropped ? drawOverruled(asked, dropped) : drawFalseMerge(asked, counted, nodes[1] ?? '')
 }
 
@@ -61,18 +58,17 @@ export function drawBrokenRule(
 function drawRestart(asked: Asked, event: Counted): void {
   const { trace, sketch } = asked
   const id = event.process
-  const started = trace.events('started').findLast(({ process, seq }) => process === id && seq < event.seq)
-  const crash = trace.events('crashed').findLast(({ process, seq }) => process === id && seq < event.seq)
+  const started = trace.lastEvent('started', { process: id, before: event })
+  const crash = trace.lastEvent('crashed', { process: id, before: event })
   const saved = started && storedBy(trace.worldBefore(started), id)
   const before = saved && countedAs(trace, `${id}#${saved.events}`)
   const now = readingsAt(trace, event)
   if (!started || !saved || !now || !trace.world.config.mistakes.forgottenStamps) return
   sketch.ask(`Why do ${who(id)}’s stamps go back?`)
-  if (before)
-    sketch.mark(before, `number ${saved.lamport}`, { tell: `${who(id)} gives an event the number ${saved.lamport}.` })
+  sketch.mark(before, `number ${saved.lamport}`, { tell: `${who(id)} gives an event the number ${saved.lamport}.` })
   sketch.fault(crash)
   const tell = `${who(id)} should read its clocks from disk, but that rule is off.`
-  sketch.mark(started, 'counts from 0: rule off', { verdict: 'broken', mistake: 'forgottenStamps', tell })
+  sketch.mark(started, 'counts from 0: rule off', { mistake: 'forgottenStamps', tell })
   sketch.arrow(trace.broughtBy(event), event.note.type === 'heard' ? 'letter' : 'request')
   sketch.mark(event, `number ${now.lamport}`, {
     tell: `Its next event gets the number ${now.lamport}${now.lamport > saved.lamport ? ', but a lower hybrid stamp' : ''}.`,
@@ -89,13 +85,11 @@ function drawLowNumber(asked: Asked, event: Counted): void {
   const { lamport, number } = letter.message
   const told = countedAs(trace, `${letter.from}#${number}`)
   sketch.ask(`Why does ${who(event.process)}’s Lamport number not rise above the letter’s?`)
-  if (told)
-    sketch.mark(told, `number ${lamport}`, {
-      tell: `${who(letter.from)} sends a letter with the Lamport number ${lamport}.`,
-    })
+  sketch.mark(told, `number ${lamport}`, {
+    tell: `${who(letter.from)} sends a letter with the Lamport number ${lamport}.`,
+  })
   sketch.arrow(letter, `number ${lamport}`)
   sketch.mark(event, 'ignores it: rule off', {
-    verdict: 'broken',
     mistake: 'hearingOnlyTicks',
     tell: `${who(event.process)} should jump to ${lamport + 1}, but that rule is off. It counts on to ${own}.`,
     shows: [valueRow('sent at', lamport), valueRow('read at', own, 'decides')],
@@ -108,7 +102,7 @@ function drawSharedName({ trace, sketch }: Asked, before: Event<Clocks>): void {
   const own = countedIn(trace).findLast(({ process, seq }) => process === third && seq <= before.seq)
   if (!own || !trace.world.config.mistakes.sharedName) return
   const tell = `${who(own.process)} should count under its own name, but raises ${who(second)}’s entry.`
-  sketch.mark(own, `counts as ${who(second)}`, { verdict: 'broken', mistake: 'sharedName', tell })
+  sketch.mark(own, `counts as ${who(second)}`, { mistake: 'sharedName', tell })
 }
 
 /** Each friend's latest events that the monitor compares. */
@@ -166,7 +160,7 @@ function drawFalseMerge(asked: Asked, event: Counted, writer: ProcessId): void {
   const proposes = `${who(rival.writer)} proposes ${rival.value}, ${isKept(old) ? 'knowing' : 'without knowing'} ${old.value}.`
   if (trace.world.config.mistakes.prunedVectors) {
     const tell = `${proposes} Its vector should record all that it follows, but vectors are cut to two entries.`
-    sketch.mark(second, 'vector cut short', { verdict: 'broken', mistake: 'prunedVectors', tell })
+    sketch.mark(second, 'vector cut short', { mistake: 'prunedVectors', tell })
   } else sketch.mark(second, `proposes ${rival.value}`, { tell: proposes })
   drawSharedName(asked, first.seq > second.seq ? first : second)
   sketch.mark(event, isKept(old) ? 'keeps both' : `drops ${old.value}`, {
@@ -183,24 +177,18 @@ function drawDuration(asked: Asked, event: Noted<Clocks, 'answered'>): void {
   const { trace, sketch } = asked
   const id = event.process
   const answer = trace.broughtBy(event)
-  const told = answer?.message.type === 'Heard' ? countedAs(trace, `${id}#${answer.message.number}`) : undefined
+  const number = answer?.message.type === 'Heard' ? answer.message.number : undefined
+  const told = countedAs(trace, `${id}#${number}`)
   if (!answer || !told) return
   const timeAt = (one: Event<Clocks>) => timeOfDay(one.at + watchAhead(trace.worldAfter(one), id), dialOf(trace.world))
   sketch.ask(`Why does ${who(id)} measure a negative time?`)
   sketch.mark(told, `sends at ${timeAt(told)}`, { tell: `${who(id)} sends a letter, and notes the time of day.` })
-  drawLetters(asked, [
-    trace
-      .trips('Note')
-      .find((trip) => trip.from === id && trip.message.number === (told.note as { number: number }).number),
-  ])
+  drawLetters(asked, [trace.firstTrip('Note', { from: id, message: { number } })])
   sketch.arrow(answer, 'heard')
-  const corrected = trace
-    .notes('corrected')
-    .findLast(({ process, seq }) => process === id && seq > told.seq && seq < event.seq)
+  const corrected = trace.lastNote('corrected', { process: id, after: told, before: event })
   if (!drawClockFault(asked, [id], event, told.seq) && corrected)
     sketch.mark(corrected, 'clock set back', { tell: 'NTP sets the clock back.' })
   sketch.mark(event, `−${formatDuration(roughly(-event.note.took))}: wrong clock`, {
-    verdict: 'broken',
     mistake: 'wallDurations',
     tell: `${who(id)} should measure by a clock that never goes back, but subtracts two times of day.`,
     shows: [valueRow('sent at', timeAt(told)), valueRow('answered at', timeAt(event), 'decides')],

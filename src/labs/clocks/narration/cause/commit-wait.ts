@@ -55,7 +55,7 @@ export function drawCommitOrder(asked: Asked, second: Decided): boolean {
   sketch.mark(first, `${early.value}, stamp ${stamp(early)}`, { tell: latest })
   if (trace.world.config.mistakes.noCommitWait) {
     const tell = `${name} should wait until that time is past, but that rule is off.`
-    sketch.mark(confirmation.sent, 'confirms at once: rule off', { verdict: 'broken', mistake: 'noCommitWait', tell })
+    sketch.mark(confirmation.sent, 'confirms at once: rule off', { mistake: 'noCommitWait', tell })
   } else {
     sketch.toScale()
     const wait = `waits ${sketch.between(first, confirmation.sent)}, until that time is past on every clock`

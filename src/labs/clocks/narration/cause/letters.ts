@@ -12,7 +12,7 @@ export function drawLetter(asked: Asked, id: string): void {
   if (told?.note.type !== 'told') return
   const { to, number } = told.note
   const from = told.process
-  const letter = trace.trips('Note').findLast((trip) => trip.from === from && trip.message.number === number)
+  const letter = trace.lastTrip('Note', { from, message: { number } })
   const refused = trace.notes('refused').find((one) => letter !== undefined && trace.broughtBy(one) === letter)
   if (refused) return drawFarStamp(asked, refused)
   sketch.ask(`Why has ${who(from)}’s letter not reached ${who(to)}?`)
@@ -48,13 +48,7 @@ export function drawUnreached(asked: Asked, id: string, to: ProcessId): void {
   sketch.mark(decided, `proposes ${value}`, {
     tell: `${who(decided.process)} proposes ${value}, and saves it on disk.`,
   })
-  drawLetters(
-    asked,
-    trace
-      .trips('Note')
-      .filter((trip) => trip.to === to && trip.sent.seq > decided.seq && isLostTrip(trip))
-      .slice(-2),
-  )
+  drawLetters(asked, trace.trips('Note', { to, sentAfter: decided, isLost: true }).slice(-2))
   sketch.mark(trace.end, 'no letter gets through', {
     on: to,
     verdict: 'allowed',
@@ -87,6 +81,6 @@ export function drawFarStamp(asked: Asked, event: Event<Clocks> & { process: Pro
     verdict: isBelieved ? 'broken' : 'allowed',
     tell: `${gap} ${isBelieved ? `${reader} should refuse it, but that rule is off.` : `It would drag ${reader}’s hybrid clock along.`}`,
     shows: [valueRow('stamp', timeOfDay(seen.hybrid.l, dial), 'decides'), valueRow('own clock', timeOfDay(own, dial))],
-    ...(isBelieved && { mistake: 'anyStampBelieved' }),
+    mistake: isBelieved && 'anyStampBelieved',
   })
 }

@@ -79,7 +79,7 @@ export function drawLetters({ sketch }: Asked, letters: readonly (Trip<Clocks> |
 export function drawHoldings({ sketch }: Asked, key: string): void {
   sketch.bars((world, id) => {
     const held = versionsOf(storedBy(world, id)?.notes ?? {}, key)
-    return held.length === 0 ? null : { label: held.map(({ value }) => value).join(' and '), hue: null, kind: 'holds' }
+    return held.length === 0 ? null : { label: held.map(({ value }) => value).join(' and ') }
   })
 }
 
@@ -90,9 +90,7 @@ export function drawClockFault(
   before: Event<Clocks>,
   since = 0,
 ): boolean {
-  const set = trace
-    .events('adjusted')
-    .findLast(({ process, seq }) => ids.includes(process) && seq < before.seq && seq > since)
+  const set = trace.lastEvent('adjusted', { process: ids, before, after: since })
   if (set === undefined) return false
   const world = trace.worldAfter(set)
   const error = errorText(hardwareAhead(world, set.process), dialOf(world))

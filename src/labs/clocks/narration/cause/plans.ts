@@ -1,4 +1,13 @@
-import { castOf, type Event, type Noted, type ProcessId, type StateRow, valueRow, who } from '../../../../kit/index.ts'
+import {
+  castOf,
+  type Event,
+  isNote,
+  type Noted,
+  type ProcessId,
+  type StateRow,
+  valueRow,
+  who,
+} from '../../../../kit/index.ts'
 import { isLastWrite } from '../../protocol/config.ts'
 import { type Decision, type Stamps, versionId, versionsOf } from '../../protocol/conflicts.ts'
 import { compareVectors } from '../../protocol/logical-clocks.ts'
@@ -20,7 +29,7 @@ export type Decided = Noted<Clocks, 'decided'>
 
 export function decidedAs({ trace }: Asked, id: string | undefined): Decided | undefined {
   const event = countedAs(trace, id)
-  return event?.note.type === 'decided' ? { ...event, note: event.note } : undefined
+  return isNote(event, 'decided') ? event : undefined
 }
 
 /** Draws the way of a plan to a friend, and returns its writing. */
@@ -72,7 +81,7 @@ export function drawOverruled(asked: Asked, dropped: Noted<Clocks, 'overruled'>)
     verdict: isTrusted ? 'broken' : 'allowed',
     tell: `${who(dropped.process)} ${rule}, and drops ${lost.value}.${isTrusted ? ' It should compare vectors, but that rule is off.' : ''}`,
     shows: [valueRow(by.value, stamp(by), 'decides'), valueRow(lost.value, stamp(lost), 'struck')],
-    ...(isTrusted && { mistake: 'lastWriteIsSafe' }),
+    mistake: isTrusted && 'lastWriteIsSafe',
   })
 }
 
@@ -113,12 +122,8 @@ export function drawPair(asked: Asked, a: Decided, b: Decided): void {
   if (letters === null) return drawConcurrent(asked, first, second, vectors)
   const { config } = trace.world
   const clock = isLastWrite(config) ? config.stamp : 'wall'
-  const stamps = (
-    [
-      [old, one],
-      [latest, two],
-    ] as const
-  ).map(([name, at]) => valueRow(name, stampOf(at, clock, dialOf(trace.world))))
+  const stampAt = (readings: typeof one) => stampOf(readings, clock, dialOf(trace.world))
+  const stamps = [valueRow(old, stampAt(one)), valueRow(latest, stampAt(two))]
   const isReversed = !isLastWrite(config) && one.wall > two.wall
   if (isReversed) drawSkew(asked, [first, second])
   drawLetters(asked, letters)
@@ -139,14 +144,8 @@ function drawConcurrent(asked: Asked, first: Decided, second: Decided, shows: St
   const [old, latest] = plans.map(({ value }) => value)
   sketch.ask(`Why are ${old} and ${latest} concurrent?`)
   const blocked = trace
-    .trips('Note')
-    .find(
-      ({ to, sent, arrival, message }) =>
-        to === second.process &&
-        sent.seq < second.seq &&
-        arrival > second.seq &&
-        message.versions.some((one) => versionId(one) === versionId(first.note.version)),
-    )
+    .trips('Note', { to: second.process, sentBefore: second, arrivedAfter: second })
+    .find(({ message }) => message.versions.some((one) => versionId(one) === versionId(first.note.version)))
   drawLetters(asked, [blocked])
   sketch.fault(blocked?.fate === 'arrived' ? null : blocked)
   sketch.mark(second, `proposes ${latest}`, {
@@ -154,8 +153,8 @@ function drawConcurrent(asked: Asked, first: Decided, second: Decided, shows: St
     shows,
   })
   const met = trace
-    .notes('heard')
-    .find(({ seq, note }) => seq > second.seq && plans.every(({ value }) => note.holds.includes(value)))
+    .notes('heard', { after: second })
+    .find(({ note }) => plans.every(({ value }) => note.holds.includes(value)))
   if (met === undefined) return
   for (const plan of plans) drawPlan(asked, plan, met)
   sketch.mark(met, 'keeps both', {
@@ -168,12 +167,10 @@ function drawConcurrent(asked: Asked, first: Decided, second: Decided, shows: St
 export function drawHeld(asked: Asked, id: ProcessId, until = asked.trace.end): boolean {
   const { trace, sketch } = asked
   const change = trace
-    .notes('decided', 'heard', 'overruled')
+    .notes(['decided', 'heard', 'overruled'], { process: id })
     .findLast(
-      ({ process, note, seq }) =>
-        process === id &&
-        (seq <= until.seq || trace.isSameStep(trace.event(seq), until)) &&
-        (note.type !== 'heard' || note.isNew),
+      ({ note, seq }) =>
+        (seq <= until.seq || trace.isSameStep(trace.event(seq), until)) && (note.type !== 'heard' || note.isNew),
     )
   if (change === undefined) return false
   const { note } = change

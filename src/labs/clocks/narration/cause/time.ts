@@ -1,6 +1,6 @@
 import {
+  bySeq,
   type Event,
-  isLostTrip,
   type Noted,
   type ProcessId,
   SECOND,
@@ -27,10 +27,10 @@ export function drawTime(asked: Asked, id: ProcessId): void {
   const { world, end } = trace
   const name = who(id)
   const isWrong = isOff(watchAhead(world, id), dialOf(world))
-  const update = trace.notes('corrected', 'noMajority').findLast(({ process }) => process === id)
+  const update = trace.lastNote(['corrected', 'noMajority'], { process: id })
   const since = update?.seq ?? 0
   sketch.show(id, ...world.ids('time').slice(-1))
-  const crash = trace.events('crashed').findLast(({ process, seq }) => process === id && seq > since)
+  const crash = trace.lastEvent('crashed', { process: id, after: since })
   const isSet = drawClockFault(asked, [id], end, since)
   if (crash && update) {
     if (!isSet) drawClockFault(asked, [id], end)
@@ -58,8 +58,8 @@ function drawBlockage({ trace, sketch }: Asked, id: ProcessId, since: number): s
   const links = servers.map((server, i) => [isChained(world.config) ? (servers[i + 1] ?? id) : id, server] as const)
   const blocked = links.filter(([a, b]) => world.status(b) !== 'up' || world.isCut(a, b) || world.isCut(b, a))
   const lost = trace
-    .trips('TimeRequest', 'TimeReply')
-    .filter((trip) => trip.sent.seq > since && isLostTrip(trip) && [trip.from, trip.to].includes(id))
+    .trips(['TimeRequest', 'TimeReply'], { sentAfter: since, isLost: true })
+    .filter((trip) => [trip.from, trip.to].includes(id))
   const [link] = isChained(world.config) || blocked.length === links.length ? blocked : []
   sketch.arrow(link || blocked.length === 0 ? lost.slice(-1) : [], lost.at(-1)?.from === id ? 'what time?' : 'the time')
   if (blocked.length === 0) sketch.fault(lost.at(-1))
@@ -85,9 +85,7 @@ export function drawUpdate(asked: Asked, update: Noted<Clocks, 'corrected' | 'no
     .toSorted()
     .flatMap((server) => {
       const used = sources.find((one) => one.server === server)?.ahead
-      const own = trace
-        .notes('sampled')
-        .filter((one) => one.process === id && one.note.server === server && one.seq < update.seq)
+      const own = trace.notes('sampled', { process: id, note: { server }, before: update })
       return own.findLast(({ note }) => note.sample.ahead === used) ?? own.at(-1) ?? []
     })
   const error = hardwareAhead(world, id) + time.correction.to
@@ -112,8 +110,8 @@ export function drawUpdate(asked: Asked, update: Noted<Clocks, 'corrected' | 'no
   sketch.mark(update, isFirstOnly ? 'believes the first: rule off' : `ends ${errorText(error, dial)}`, {
     verdict: isFirstOnly ? 'broken' : isOff(error, dial) ? 'allowed' : 'fine',
     tell: `${who(id)} ${how}. ${result}`,
-    ...(shows[0] && { shows }),
-    ...(isFirstOnly && { mistake: 'firstServerBelieved' }),
+    shows: shows[0] && shows,
+    mistake: isFirstOnly && 'firstServerBelieved',
   })
 }
 
@@ -132,22 +130,22 @@ function replyRows({ trace }: Asked, samples: readonly Sampled[], liars: readonl
 export function drawExchange({ trace, sketch }: Asked, sampled: Sampled): void {
   const { process: id, note } = sampled
   const reply = trace.broughtBy(sampled)
-  const request = trace
-    .trips('TimeRequest')
-    .findLast(
-      ({ from, to, message, arrival }) =>
-        from === id && to === note.server && message.t0 === note.sample.t0 && arrival < sampled.seq,
-    )
+  const request = trace.lastTrip('TimeRequest', {
+    from: id,
+    to: note.server,
+    message: { t0: note.sample.t0 },
+    arrivedBefore: sampled,
+  })
   if (!request?.end || !reply?.end) return
   const { config } = trace.world
   const dial = dialOf(trace.world)
   const took = ({ sent, end }: Trip<Clocks>) => spanText((end?.at ?? 0) - sent.at, dial)
-  const slowed = trace.events('commanded').findLast(({ command, seq }) => {
-    if (command.type !== 'link' || !('latency' in command.settings)) return false
-    return [request, reply].some(
-      ({ from, to, sent }) => seq < sent.seq && command.link.from === from && command.link.to === to,
+  const slowed = [request, reply]
+    .flatMap(({ from, to, sent }) =>
+      trace.events('commanded', { command: { type: 'link', link: { from, to } }, before: sent }),
     )
-  })
+    .toSorted(bySeq)
+    .findLast(({ command }) => command.type === 'link' && 'latency' in command.settings)
   if (slowed && took(request) !== took(reply) && sketch.fault(slowed, { on: id }))
     sketch.mark(slowed, 'link changed', { on: id })
   sketch.arrow(request, `request: ${took(request)}`)
@@ -166,14 +164,13 @@ export function drawExchange({ trace, sketch }: Asked, sampled: Sampled): void {
       ? `${who(id)} should add half of the round trip to the server’s time, but that rule is off.`
       : `It takes the reply for half of that, ${assumed}. The reply took ${took(reply)}.`,
     shows: [valueRow('reply took', took(reply), 'decides'), valueRow('assumed', assumed)],
-    ...(isIgnored && { verdict: 'broken', mistake: 'wayBackIgnored' }),
+    mistake: isIgnored && 'wayBackIgnored',
   })
 }
 
 function drawWrap(sketch: Asked['sketch'], sampled: Event<Clocks>, stamps: readonly number[]): void {
   const seconds = (stamp: number) => `${Math.floor(stamp / SECOND)} s`
   sketch.mark(sampled, 'no wrap-around: rule off', {
-    verdict: 'broken',
     mistake: 'plainSeconds',
     tell: 'The 32 bits of seconds have wrapped around. The difference should wrap too, but that rule is off.',
     shows: [

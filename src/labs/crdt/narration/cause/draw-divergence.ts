@@ -19,10 +19,10 @@ export function drawDivergence({ trace, sketch, event, violation }: Inquiry<Crdt
   const [last, other] = violation.nodes
   if (last === undefined || other === undefined) return false
   const changes = trace
-    .notes('updated', 'merged')
-    .filter(({ seq, process }) => seq <= event.seq && (process === last || process === other))
+    .notes(['updated', 'merged'], { until: event })
+    .filter(({ process }) => process === last || process === other)
     .slice(-MOST_CHANGES)
-  sketch.bars((world, id) => ({ label: shownOn(world, id), hue: null, kind: 'holds' }))
+  sketch.bars((world, id) => ({ label: shownOn(world, id) }))
   sketch.people(last, other)
   for (const update of trace.notes('updated').filter((one) => changes.includes(one))) {
     const deed = deedOf([update], config.tickets > 0)

@@ -12,7 +12,7 @@ export function drawLoss({ trace, sketch, event, lost }: Inquiry<Crdt>): boolean
   const devices = trace.world.ids('server')
   sketch.people(...devices)
   sketch.show(...devices)
-  sketch.bars((world, id) => ({ label: shownOn(world, id), hue: null, kind: 'holds' }))
+  sketch.bars((world, id) => ({ label: shownOn(world, id) }))
   sketch.mark(update, deed, { tell: `${name} ${deed}, and the laptop saves that without asking anyone.` })
   const tell = `${who(update.process)} loses its disk, and no other laptop has the update.`
   sketch.mark(event, 'disk lost', { verdict: 'allowed', tell })

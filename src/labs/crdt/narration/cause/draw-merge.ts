@@ -1,4 +1,5 @@
 import {
+  bySeq,
   castName,
   castOf,
   hasMistake,
@@ -35,7 +36,7 @@ export function drawMerge(inquiry: Inquiry<Crdt>, { key, devices = [] }: Wanted)
   sketch.people(a.process, b.process)
   sketch.bars((world, id) => {
     const label = `${savedBy(world, id).offline ? 'offline: ' : ''}${shownOn(world, id)}`
-    return { label, hue: null, kind: 'holds' }
+    return { label }
   })
   for (const [i, side] of sides.entries()) {
     const last = i === 0 ? a : b
@@ -44,7 +45,7 @@ export function drawMerge(inquiry: Inquiry<Crdt>, { key, devices = [] }: Wanted)
     sketch.mark(side[0] ?? last, deed, { tell })
   }
   const merges = [drawWay(inquiry, a, b.process), drawWay(inquiry, b, a.process)].flatMap((one) => one ?? [])
-  const [early, late] = merges.toSorted((x, y) => x.seq - y.seq)
+  const [early, late] = merges.toSorted(bySeq)
   sketch.shade([a.process, b.process], sides[1]?.[0] ?? b, early ?? trace.end, 'concurrent updates')
   if (!early || !late) {
     const isApart = shownOn(trace.world, a.process) !== shownOn(trace.world, b.process)

@@ -1,5 +1,5 @@
 // Why a job has broken one of its rules.
-import { type Event, type Inquiry, type Trip, who } from '../../../../kit/index.ts'
+import { type Event, type Inquiry, isNote, type Trip, who } from '../../../../kit/index.ts'
 import { resultOf } from '../../protocol/batch/jobs.ts'
 import { fileName } from '../../protocol/batch/tasks.ts'
 import { MASTER } from '../../protocol/config.ts'
@@ -13,7 +13,7 @@ type Report = Trip<Flow, 'Done'>
 /** @param event The one at which a monitor has reported. */
 export function drawBroken(inquiry: Inquiry<Flow>, event: Event<Flow>): void {
   const { trace, violation } = inquiry
-  const begun = trace.notes('submitted').findLast(({ seq }) => seq < event.seq)?.seq ?? 0
+  const begun = trace.lastNote('submitted', { before: event })?.seq ?? 0
   const isOfJob = ({ sent, arrival }: Trip<Flow>) => sent.seq > begun && arrival < event.seq
   const reports = trace.trips('Done').filter((trip) => isOfJob(trip) && !trip.message.failed)
   if (violation?.monitor === 'One Result per Part') drawTwoCommits(inquiry, event, reports)
@@ -36,7 +36,6 @@ function drawTwoCommits(inquiry: Inquiry<Flow>, event: Event<Flow>, reports: rea
   if (!second || !first?.end) return
   const name = taskName(second.message)
   sketch.ask(`Why is the output of ${name} in the result twice?`)
-  sketch.cast(MASTER, { role: 'master' })
   showTask(inquiry, second.message, second.message.job)
   for (const [report, hue] of [[first, HUES.first] as const, [second, HUES.second] as const]) {
     sketch.arrow(attemptOf(inquiry, report.message, report.from, event.seq).run, 'run', { hue })
@@ -53,24 +52,25 @@ function drawTwoCommits(inquiry: Inquiry<Flow>, event: Event<Flow>, reports: rea
 
 function drawWaiting(inquiry: Inquiry<Flow>, event: Event<Flow>, reports: readonly Report[]): void {
   const { trace, sketch } = inquiry
-  if (event.type !== 'noted' || event.note.type !== 'pullFailed') return
+  if (!isNote(event, 'pullFailed')) return
   const { note } = event
   const done = reports.findLast(({ from, message }) => from === note.holder && isSame(message, note))
   const complaint = trace.broughtBy(event)
   if (!done || !complaint) return
   const name = taskName(note)
-  const pulls = trace.trips('Pull').filter(({ from, to }) => from === complaint.from && to === note.holder)
+  const pull = trace.lastTrip('Pull', {
+    from: complaint.from,
+    to: note.holder,
+    message: { source: note.part },
+    sentBefore: complaint.sent,
+  })
   sketch.ask('Why does the job not end?')
-  sketch.cast(MASTER, { role: 'master' })
   sketch.cast(complaint.from, { role: 'reducer' })
   showTask(inquiry, note, done.message.job)
   sketch.arrow(done, `${name} is done`)
   sketch.mark(done.sent, '', { tell: `${who(done.from)} finishes ${name}, and keeps the output only on its own disk.` })
   sketch.faultBetween(complaint.from, note.holder, trace.worldAfter(event))
-  sketch.arrow(
-    pulls.findLast(({ message, sent }) => message.source === note.part && sent.seq < complaint.sent.seq),
-    'fetch',
-  )
+  sketch.arrow(pull, 'fetch')
   sketch.arrow(complaint, 'cannot fetch')
   sketch.mark(event, 'still no output', {
     verdict: 'broken',
@@ -105,7 +105,6 @@ function drawOtherOutput(inquiry: Inquiry<Flow>, event: Event<Flow>, reports: re
     const { word, was, is, rows } = changed
     const name = taskName(second.message)
     sketch.ask('Why is the result wrong?')
-    sketch.cast(MASTER, { role: 'master' })
     showTask(inquiry, second.message, second.message.job)
     sketch.arrow(first, 'done')
     sketch.mark(first.sent, `“${word}” in part ${was}`, {
@@ -134,7 +133,6 @@ function drawSplitKey({ sketch }: Inquiry<Flow>, event: Event<Flow>, parts: read
       seen.set(word, first)
       if (first.message.part === second.message.part) continue
       sketch.ask('Why is the result wrong?')
-      sketch.cast(MASTER, { role: 'master' })
       for (const trip of [first, second]) {
         const tell = `The hash on ${who(trip.from)} has assigned “${word}” to reducer ${trip.message.part}.`
         sketch.arrow(trip, `“${word}”`, { hue: trip === first ? HUES.first : HUES.second })

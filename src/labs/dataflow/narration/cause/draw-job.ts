@@ -17,12 +17,10 @@ export const isSame = (a: TaskId, b: TaskId): boolean => a.stage === b.stage && 
 
 /** The order to a worker and its report, for the attempt that began last before `seq`. */
 export function attemptOf({ trace }: Inquiry<Flow>, task: TaskId, worker: string, seq = Infinity) {
-  const runs = trace
-    .trips('Run')
-    .filter(({ to, message, arrival }) => to === worker && isSame(message, task) && arrival < seq)
+  const runs = trace.trips('Run', { to: worker, arrivedBefore: seq }).filter(({ message }) => isSame(message, task))
   const id = runs.at(-1)?.message.attempt
   const run = runs.find(({ message }) => message.attempt === id)
-  return { run, done: trace.trips('Done').find(({ message, fate }) => message.attempt === id && fate === 'arrived') }
+  return { run, done: trace.firstTrip('Done', { message: { attempt: id }, fate: 'arrived' }) }
 }
 
 export function showTask({ sketch }: Inquiry<Flow>, task: TaskId, job: number): void {
@@ -32,7 +30,7 @@ export function showTask({ sketch }: Inquiry<Flow>, task: TaskId, job: number): 
     if ([...(worker?.attempts.values() ?? [])].some(({ run }) => isSame(run, task)))
       return { label: `runs ${name}`, hue: HUES.first, kind: 'lacks' }
     const hasOutput = worker?.files.has(fileName(world.config, job, task.stage, task.part))
-    return hasOutput ? { label: 'output on its disk', hue: HUES.first, kind: 'holds' } : null
+    return hasOutput ? { label: 'output on its disk', hue: HUES.first } : null
   })
 }
 
@@ -46,11 +44,10 @@ export function drawAgain(inquiry: Inquiry<Flow>, lost: Noted<Flow, 'outputLost'
   if (!task || !first?.end) return
   const name = taskName(task)
   sketch.ask(`Why ${again ? 'does' : 'must'} the finished ${name} run again?`)
-  sketch.cast(MASTER, { role: 'master' })
   showTask(inquiry, task, first.message.job)
   sketch.arrow(first, `${name} is done`)
   sketch.mark(first.sent, '', { tell: `${who(worker)} finishes ${name}, and keeps the output only on its own disk.` })
-  const stop = trace.events('crashed', 'paused').findLast(({ process, seq }) => process === worker && seq < lost.seq)
+  const stop = trace.lastEvent(['crashed', 'paused'], { process: worker, before: lost })
   if (stop && stop.seq > first.sent.seq) sketch.fault(stop, { tell: 'No reducer can fetch that output.' })
   else sketch.faultBetween(MASTER, worker, trace.worldAfter(lost))
   const report = trace.broughtBy(lost)
@@ -58,9 +55,9 @@ export function drawAgain(inquiry: Inquiry<Flow>, lost: Noted<Flow, 'outputLost'
   if (isReported) sketch.cast(report.from, { role: 'reducer' })
   if (isReported) sketch.arrow(report, `cannot fetch from ${who(worker)}`)
   const tell = `The master ${isReported ? 'hears of a failed fetch' : 'misses its heartbeats'}, and writes off ${listOf(tasks.map(taskName), { max: 3 })}.`
-  const isSilent = trace.notes('workerLost').some((one) => trace.isSameStep(one, lost))
+  const isSilent = trace.firstNote('workerLost', { sameStepAs: lost }) !== undefined
   if (report?.message.type === 'Heartbeat') sketch.arrow(report, 'I have restarted')
-  const beat = trace.trips('Heartbeat').findLast(({ from, sent }) => from === worker && sent.seq < lost.seq)
+  const beat = trace.lastTrip('Heartbeat', { from: worker, sentBefore: lost })
   if (beat && beat.fate !== 'arrived' && beat.fate !== 'flying') sketch.arrow(beat, 'heartbeat')
   sketch.mark(lost, `${isSilent ? 'no heartbeats: ' : ''}writes off ${name}`, {
     tell: isSilent || isReported ? tell : `The master writes off ${name}.`,
@@ -70,5 +67,5 @@ export function drawAgain(inquiry: Inquiry<Flow>, lost: Noted<Flow, 'outputLost'
   sketch.arrow(run, `run ${name} again`, { hue: HUES.second })
   sketch.arrow(done, `${name} is done`, { hue: HUES.second })
   const redone = `${who(again.note.worker)} runs ${name} again, from a copy of its input.`
-  if (done) sketch.mark(done.sent, 'done again', { tell: redone })
+  sketch.mark(done?.sent, 'done again', { tell: redone })
 }

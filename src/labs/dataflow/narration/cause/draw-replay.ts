@@ -8,8 +8,8 @@ const HUES = { lost: 1, repeated: 7 }
 /** A line that is replayed for one lost word, and another of its words, which reaches the store twice. */
 export function drawReplay({ trace, sketch }: Inquiry<Flow>, replay: Noted<Flow, 'replayed'>, asked?: string): void {
   const { line } = replay.note
-  const words = trace.trips('Word').filter(({ message }) => message.line === line)
-  const adds = trace.trips('Add').filter(({ message, fate }) => message.line === line && fate === 'arrived')
+  const words = trace.trips('Word', { message: { line } })
+  const adds = trace.trips('Add', { message: { line }, fate: 'arrived' })
   const lost = words.findLast(({ fate, sent }) => sent.seq < replay.seq && fate !== 'arrived' && fate !== 'flying')
   const [once] = adds
     .filter(({ message }) => message.root === lost?.message.root && message.word !== lost.message.word)
@@ -33,7 +33,7 @@ export function drawReplay({ trace, sketch }: Inquiry<Flow>, replay: Noted<Flow,
   sketch.bars((world, id) => {
     const times = id === STORE ? storeOf(world).added.get(line)?.get(word) : undefined
     const label = isSkipped ? `“${word}”: last changed by line ${line + 1}` : `“${word}” +${times}`
-    return times === undefined ? null : { label, hue: HUES.repeated, kind: 'holds' }
+    return times === undefined ? null : { label, hue: HUES.repeated }
   })
   const tupleOf = ({ message }: Trip<Flow, 'Add'>) => words.find((one) => one.message.id.join() === message.id.join())
   sketch.cast(STORE, { role: 'store' })

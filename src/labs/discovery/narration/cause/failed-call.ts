@@ -1,4 +1,5 @@
 import {
+  bySeq,
   type Event,
   type Holding,
   type Inquiry,
@@ -22,8 +23,8 @@ type Call = Trip<Discovery, 'Request'>
 const holdings =
   ({ from, to, message: { address } }: Call) =>
   (world: World<Discovery>, id: ProcessId): Holding | null => {
-    const has = (label: string): Holding => ({ label, hue: hueOf(address), kind: 'holds' })
-    const lacks = (label: string): Holding => ({ label, hue: null, kind: 'lacks' })
+    const has = (label: string): Holding => ({ label, hue: hueOf(address) })
+    const lacks = (label: string): Holding => ({ label, kind: 'lacks' })
     const catalog = stateOfKind(world, id, 'server')?.catalog
     const instance = id === to ? stateOfKind(world, id, 'instance') : null
     if (catalog) {
@@ -54,9 +55,7 @@ export function drawFailedCall(inquiry: Inquiry<Discovery>, failure: Noted<Disco
 /** The calls to one address, by `holder` or else by whoever called it last. */
 export function drawAddress(inquiry: Inquiry<Discovery>, address: string, holder: ProcessId | undefined): void {
   const { trace } = inquiry
-  const call = trace
-    .trips('Request')
-    .findLast(({ from, message }) => message.address === address && from === (holder ?? from))
+  const call = trace.trips('Request', { message: { address } }).findLast(({ from }) => from === (holder ?? from))
   if (call === undefined) return
   if (isStale(trace.worldAfter(call.end ?? trace.end), address)) drawDeadAddress(inquiry, call)
   else drawGreyFailure(inquiry, call)
@@ -65,20 +64,20 @@ export function drawAddress(inquiry: Inquiry<Discovery>, address: string, holder
 function drawDeadAddress(inquiry: Inquiry<Discovery>, call: Call): void {
   const { trace, sketch } = inquiry
   const { from: caller, to: target, message } = call
-  const replies = trace.trips('Reply').filter((one) => one.from === target && one.message.address === message.address)
+  const replies = trace.trips('Reply', { from: target, message: { address: message.address } })
   const lastOk = replies.findLast((one) => one.message.result === 'ok' && one.sent.seq < call.arrival)
   const deaths = [...trace.events('crashed'), ...trace.notes('stopped', 'started')]
     .filter(({ process, seq }) => process === target && seq < (call.end ?? trace.end).seq)
-    .toSorted((a, b) => a.seq - b.seq)
+    .toSorted(bySeq)
   const death = lastOk ? deaths.find(({ seq }) => seq > lastOk.sent.seq) : deaths.at(-1)
   if (death === undefined) return
   const isAfter = ({ seq }: Event<Discovery>) => seq > death.seq
   const dropped = trace
-    .notes('list')
-    .find((one) => one.process === caller && one.seq > call.sent.seq && one.note.dropped.includes(message.address))
+    .notes('list', { process: caller, after: call.sent })
+    .find((one) => one.note.dropped.includes(message.address))
   const failed = trace
-    .trips('Request')
-    .filter((one) => one.from === caller && one.message.address === message.address && isAfter(one.end ?? one.sent))
+    .trips('Request', { from: caller, message: { address: message.address } })
+    .filter((one) => isAfter(one.end ?? one.sent))
     .filter(({ sent }) => sent.seq < (dropped ?? trace.end).seq)
   const last = failed.at(-1) ?? call
   const name = who(target)
@@ -103,8 +102,12 @@ function drawDeadAddress(inquiry: Inquiry<Discovery>, call: Call): void {
   const isTold =
     lookup !== 'hardcoded' && lookup !== 'balancer' && drawDetection(inquiry, call, death, dropped ?? trace.end)
   if (lookup === 'balancer') {
-    const isOwn = (one: Trip<Discovery, 'Check'>) => one.from === caller && one.to === target && isAfter(one.sent)
-    const checks = trace.trips('Check').filter((one) => isOwn(one) && one.sent.seq < (dropped ?? trace.end).seq)
+    const checks = trace.trips('Check', {
+      from: caller,
+      to: target,
+      sentAfter: death,
+      sentBefore: dropped ?? trace.end,
+    })
     sketch.arrow(checks, 'failed check')
   }
   if (dropped !== undefined) {
@@ -153,7 +156,7 @@ function drawDetection(
       stateOfKind(then, id, 'server')?.catalog.rows.some((row) => row.address === address)
     const server = then.ids('server').find((id) => trace.world.status(id) === 'up' && lists(id))
     if (server === undefined) return true
-    const kept = trace.notes('preserving').findLast(({ seq }) => seq > death.seq && seq <= end.seq)
+    const kept = trace.lastNote('preserving', { after: death, until: end })
     if (kept === undefined)
       sketch.mark(end, 'has not noticed yet', { on: server, tell: `The registry still lists ${name}.` })
     else {
@@ -166,27 +169,25 @@ function drawDetection(
   const { process: server, note } = noticed
   const { machine } = note.row
   sketch.cast(machine, { role: `${name}’s agent` })
-  const isBetween = ({ seq }: Event<Discovery>) => seq > death.seq && seq < noticed.seq
+
   const limited = trace
-    .notes('limited')
-    .findLast((one) => one.process === caller && one.seq < end.seq && !trace.isSameStep(one, end))
+    .notes('limited', { process: caller, before: end })
+    .findLast((one) => !trace.isSameStep(one, end))
   if (limited && limited.at + limited.note.wait > noticed.at) sketch.mark(limited, 'rate limit: pauses its watch')
   const delay = sketch.between(death, noticed)
   const mark = (label: string, reason: string) =>
     sketch.mark(noticed, label, { tell: `After ${delay}, the registry takes ${name} out, because ${reason}.` })
-  if (trace.notes('machineLost').some((one) => trace.isSameStep(one, noticed))) {
-    const probes = trace
-      .trips('Probe')
-      .filter(({ from, to, sent }) => from === server && to === machine && isBetween(sent))
+  if (trace.firstNote('machineLost', { sameStepAs: noticed })) {
+    const probes = trace.trips('Probe', { from: server, to: machine, sentAfter: death, sentBefore: noticed })
     sketch.arrow(probes, 'alive?')
     mark(
       `machine ${who(machine)} silent for ${delay}`,
       `its machine ${who(machine)}, with the agent that checks it, is silent`,
     )
   } else if (trace.world.config.registration === 'agent') {
-    const checked = trace.notes('health').find((one) => one.process === machine && isBetween(one))
-    const check = trace.trips('Check').findLast(({ from, sent }) => from === machine && sent.seq < (checked?.seq ?? 0))
-    const report = trace.trips('Write').findLast(({ from, arrival }) => from === machine && arrival < noticed.seq)
+    const checked = trace.firstNote('health', { process: machine, after: death, before: noticed })
+    const check = trace.lastTrip('Check', { from: machine, sentBefore: checked?.seq ?? 0 })
+    const report = trace.lastTrip('Write', { from: machine, arrivedBefore: noticed })
     sketch.arrow(check, 'next health check')
     if (checked) sketch.mark(checked, `check fails after ${sketch.between(death, checked)}`)
     sketch.arrow(report, `${name} is ${checked ? 'critical' : 'gone'}`)
@@ -196,24 +197,12 @@ function drawDetection(
 }
 
 function drawGreyFailure({ trace, sketch }: Inquiry<Discovery>, { to: instance, message: { origin } }: Call): void {
-  const errors = trace
-    .trips('Reply')
-    .filter(
-      ({ from, message, fate }) =>
-        from === instance && message.result === 'error' && message.origin === origin && fate === 'arrived',
-    )
-  const turnOf = (id: ProcessId) => trace.events('acted').findLast(({ process }) => process === id)
-  const check = trace.trips('CheckReply').findLast(({ from, message, sent }) => {
-    const isBroken =
-      stateOfKind(trace.world, from, 'instance')?.behaviour === 'grey' && sent.seq > (turnOf(from)?.seq ?? Infinity)
-    return message.status === 'passing' && isBroken && errors.some((one) => one.from === from)
-  })
-  const error = errors.findLast(({ from }) => from === check?.from)
-  const call = trace
-    .trips('Request')
-    .findLast(({ to, message }) => to === error?.from && message.id === error.message.id && message.origin === origin)
-  const turned = check && turnOf(check.from)
-  if (!check || !error?.end || !call || !turned) return
+  const error = trace.lastTrip('Reply', { from: instance, fate: 'arrived', message: { result: 'error', origin } })
+  const turned = trace.lastEvent('acted', { process: instance })
+  const isGrey = stateOfKind(trace.world, instance, 'instance')?.behaviour === 'grey'
+  const check = trace.lastTrip('CheckReply', { from: instance, message: { status: 'passing' }, sentAfter: turned })
+  const call = trace.lastTrip('Request', { to: instance, message: { id: error?.message.id, origin } })
+  if (!isGrey || !check || !error?.end || !call || !turned) return
   const { from: caller, to: target } = call
   const name = who(target)
   sketch.ask(`Why does ${who(caller)} get errors from the healthy ${name}?`)
@@ -222,12 +211,8 @@ function drawGreyFailure({ trace, sketch }: Inquiry<Discovery>, { to: instance, 
   sketch.arrow(check, 'passing', { verdict: 'fine' })
   sketch.arrow(call, 'call')
   sketch.arrow(error, 'error', { verdict: 'allowed' })
-  sketch.show(
-    ...trace.world
-      .ids('server')
-      .filter((id) => trace.world.status(id) === 'up')
-      .slice(0, 1),
-  )
+  const registries = trace.world.ids('server').filter((id) => trace.world.status(id) === 'up')
+  sketch.show(...registries.slice(0, 1))
   sketch.mark(turned, 'breaks', { tell: `${name} begins to fail every real request.` })
   sketch.mark(check.sent, 'passes the check', { tell: `It still passes its health check, so it stays listed.` })
   sketch.mark(error.end, 'call fails', { verdict: 'allowed', tell: `Only its callers see the errors.` })

@@ -33,7 +33,7 @@ export function sayFailures({ trace, sketch }: Inquiry<Discovery>, all: readonly
     if (address === null) return { text: `A call fails: ${RESULT_TEXT[result]}.`, causes: [] }
     const id = processAt(address)
     const timer = trace.event(causeOf(trace.trigger(failure), 'timer'))
-    const trips = trace.trips('Request', 'Reply').filter(({ message }) => message.origin === caller)
+    const trips = trace.trips(['Request', 'Reply'], { message: { origin: caller } })
     const call = trips.find(({ sent, to }) => to === id && trace.isSameStep(sent, timer))
     const lost = trips.find((trip) => trip.message.id === call?.message.id && sketch.obstacle(trip) !== '')
     const cause = isStale(then, address)

@@ -1,4 +1,5 @@
 import {
+  bySeq,
   causeOf,
   type Holding,
   type Inquiry,
@@ -19,16 +20,15 @@ const leading = (world: World<Election>, id: ProcessId): Holding | null =>
 /** What began an election, the higher servers that did not answer, and, for `rivals`, who leads beside the winner. */
 export function drawWin(inquiry: Inquiry<Election>, won: Noted<Election, 'won'>, what: 'alone' | 'rivals'): void {
   const { trace, sketch } = inquiry
-  const startOf = (id: ProcessId, before: number) =>
-    trace.notes('started').findLast(({ process, seq }) => process === id && seq < before)
+  const startOf = (id: ProcessId, before: number) => trace.lastNote('started', { process: id, before })
   const start = startOf(won.process, won.seq)
   if (start === undefined) return
   const winner = won.process
   const name = who(winner)
-  const own = trace.trips('Election', 'Coordinator').filter(({ from, sent }) => from === winner && sent.seq > start.seq)
+  const own = trace.trips(['Election', 'Coordinator'], { from: winner, sentAfter: start })
   const asks = own.filter(({ sent }) => sent.seq < won.seq)
   const news = own.filter(({ sent }) => sent.seq > won.seq).slice(0, idOf(winner) - 1)
-  const oks = trace.trips('Ok').filter(({ to, sent }) => to === winner && sent.seq > start.seq && sent.seq < won.seq)
+  const oks = trace.trips('Ok', { to: winner, sentAfter: start, sentBefore: won })
   const isUntold = (id: ProcessId) => id !== winner && sketch.obstacle(news.find(({ to }) => to === id)) !== ''
   const rival = leadersIn(trace.worldAfter(won)).findLast((id) => idOf(id) > idOf(winner) || isUntold(id))
   const isBoth = what === 'rivals' && rival !== undefined
@@ -50,10 +50,9 @@ export function drawWin(inquiry: Inquiry<Election>, won: Noted<Election, 'won'>,
   })
   sketch.arrow(news, 'I lead', { hue: hueOf(idOf(winner)) })
   if (!isBoth) return
-  const ends = [...trace.notes('follows', 'started'), ...trace.events('crashed', 'paused')]
-  const [end = trace.end] = ends
-    .filter(({ process, seq }) => seq > won.seq && (process === winner || process === rival))
-    .toSorted((a, b) => a.seq - b.seq)
+  const later = { process: [winner, rival], after: won }
+  const ends = [...trace.notes(['follows', 'started'], later), ...trace.events(['crashed', 'paused'], later)]
+  const [end = trace.end] = ends.toSorted(bySeq)
   sketch.shade([winner, rival], won, end, 'two leaders', 'allowed')
   sketch.mark(end, '', { on: rival, tell: `${who(rival)} leads too, because a winner needs no majority.` })
 }
@@ -69,9 +68,12 @@ function drawStart({ trace, sketch }: Inquiry<Election>, start: Noted<Election, 
   const heard = trace.broughtBy(set)
   const awaited = expired.awaits?.from ?? heard?.from
   const isSilence = note.trigger === 'silence'
-  const missed = trace
-    .trips('Heartbeat', 'Coordinator')
-    .filter(({ from, to, sent }) => from === awaited && to === server && sent.seq > set.seq && sent.seq < start.seq)
+  const missed = trace.trips(['Heartbeat', 'Coordinator'], {
+    from: awaited,
+    to: server,
+    sentAfter: set,
+    sentBefore: start,
+  })
   sketch.arrow(heard, isSilence ? 'heartbeat' : 'ok')
   sketch.arrow(missed, isSilence ? 'heartbeat' : 'I lead')
   sketch.wait(server, set, start, `waits ${sketch.between(set, start)} for ${isSilence ? 'a heartbeat' : 'a winner'}`)
@@ -84,10 +86,10 @@ function drawStart({ trace, sketch }: Inquiry<Election>, start: Noted<Election, 
 /** A saved write that another leader's data has replaced. */
 export function drawLostWrite({ trace, sketch }: Inquiry<Election>, request: Requested<Election>): void {
   const { id, what, completed, wrong, verdict } = request
-  const saved = trace.notes('saved').find(({ note }) => note.operation === id)
+  const saved = trace.firstNote('saved', { note: { operation: id } })
   if (wrong?.verdict !== 'lost' || what.type !== 'write' || !completed || !saved) return
   const has = (world: World<Election>, server: ProcessId) => storeOf(world, server).some((one) => one.operation === id)
-  const copies = trace.notes('copied').filter(({ seq }) => seq > saved.seq && seq <= wrong.seq)
+  const copies = trace.notes('copied', { after: saved, until: wrong })
   const dropped = copies.findLast(({ process }) => process === saved.process) ?? copies.at(-1)
   if (dropped === undefined || has(trace.worldAfter(dropped), dropped.process)) return
   const text = `${what.key} = ${what.value}`
@@ -96,12 +98,10 @@ export function drawLostWrite({ trace, sketch }: Inquiry<Election>, request: Req
   sketch.bars((world, server) => {
     if (server === request.client) return null
     const label = `${leading(world, server) ? 'leads, ' : ''}${has(world, server) ? 'has' : 'lacks'} ${text}`
-    return { hue: null, kind: has(world, server) ? 'holds' : 'lacks', ...leading(world, server), label }
+    return { kind: has(world, server) ? 'holds' : 'lacks', ...leading(world, server), label }
   })
-  const calls = trace.trips('Call').filter(({ message }) => message.operation === id)
-  const unheard = trace
-    .trips('Heartbeat')
-    .findLast(({ from, to, sent }) => from === other && to === saved.process && sent.seq < saved.seq)
+  const calls = trace.trips('Call', { message: { operation: id } })
+  const unheard = trace.lastTrip('Heartbeat', { from: other, to: saved.process, sentBefore: saved })
   if (sketch.obstacle(unheard) !== '') sketch.arrow(unheard, 'heartbeat')
   sketch.arrow(calls, text)
   sketch.arrow(trace.broughtBy(completed), 'saved', { verdict: 'fine' })

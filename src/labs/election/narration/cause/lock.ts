@@ -8,9 +8,9 @@ type Request = Noted<Election, 'requested'>
 /** Why a server waits for the lock, or had to: who was before it, and which message is missing. */
 export function drawWait(inquiry: Inquiry<Election>, server: ProcessId, before = Infinity): void {
   const { trace, sketch } = inquiry
-  const asked = trace.notes('requested').findLast(({ process, seq }) => process === server && seq < before)
+  const asked = trace.lastNote('requested', { process: server, before })
   if (asked === undefined || serversThatAre(trace.world, 'inside').length > 1) return
-  const entered = trace.notes('entered').find((one) => one.process === server && one.seq > asked.seq)
+  const entered = trace.firstNote('entered', { process: server, after: asked })
   const drawReason = trace.world.config.algorithm === 'central' ? drawQueue : drawReplies
   const missing = drawReason(inquiry, asked, entered?.seq ?? Infinity)
   if (missing === null) return
@@ -24,25 +24,22 @@ export function drawWait(inquiry: Inquiry<Election>, server: ProcessId, before =
 
 function holding(world: World<Election>, id: ProcessId): Holding | null {
   const [holder] = queueOf(world, id)
-  if (holder !== undefined) return { label: `lent to ${who(holder)}`, hue: null, kind: 'holds' }
+  if (holder !== undefined) return { label: `lent to ${who(holder)}` }
   const { phase } = lockOf(world, id)
-  if (phase === 'inside') return { label: 'has the lock', hue: 3, kind: 'holds' }
-  return phase === 'waiting' ? { label: 'waits', hue: null, kind: 'lacks' } : null
+  if (phase === 'inside') return { label: 'has the lock', hue: 3 }
+  return phase === 'waiting' ? { label: 'waits', kind: 'lacks' } : null
 }
 
 /** Ricart–Agrawala. Returns what the server has waited for, or null if nothing held it up. */
 function drawReplies({ trace, sketch }: Inquiry<Election>, asked: Request, until: number): string | null {
   const { process: server, note } = asked
-  const own = trace
-    .trips('Request', 'Reply')
-    .filter(({ message, sent }) => message.stamp === note.stamp && sent.seq > asked.seq && sent.seq < until)
+  const own = trace.trips(['Request', 'Reply'], { message: { stamp: note.stamp }, sentAfter: asked, sentBefore: until })
   const requests = own.filter(({ from, message }) => from === server && message.type === 'Request')
   const replies = own.filter(({ to, message }) => to === server && message.type === 'Reply')
   const lost = [...requests, ...replies].findLast((trip) => sketch.obstacle(trip) !== '')
   const replyOf = (id: ProcessId) => replies.find(({ from }) => from === id)?.arrival ?? Number.MAX_SAFE_INTEGER
   const deferred = trace
-    .notes('deferred')
-    .filter((one) => one.note.to === server && one.seq > asked.seq && one.seq < until)
+    .notes('deferred', { note: { to: server }, after: asked, before: until })
     .toSorted((a, b) => replyOf(b.process) - replyOf(a.process))[0]
   const blocker = lost ? (lost.from === server ? lost.to : lost.from) : deferred?.process
   if (blocker === undefined) return null
@@ -54,9 +51,7 @@ function drawReplies({ trace, sketch }: Inquiry<Election>, asked: Request, until
   if (lost?.end) sketch.mark(lost.end, '', { on: blocker, tell: `One reply never comes: ${sketch.obstacle(lost)}.` })
   else if (deferred !== undefined) {
     const { stamp } = lockOf(trace.worldAfter(deferred), blocker)
-    const rival = trace
-      .trips('Request')
-      .findLast(({ from, to, message }) => from === blocker && to === server && message.stamp === stamp)
+    const rival = trace.lastTrip('Request', { from: blocker, to: server, message: { stamp } })
     const order = stamp === note.stamp ? 'equal t, lower id' : `t = ${stamp} is lower`
     const reason = stamp === note.stamp ? 'the timestamps are equal and its id is lower' : 'its timestamp is lower'
     const { isInside } = deferred.note
@@ -75,13 +70,13 @@ function drawReplies({ trace, sketch }: Inquiry<Election>, asked: Request, until
 /** The central lock. Returns what the server has waited for, or null if nothing held it up. */
 function drawQueue({ trace, sketch }: Inquiry<Election>, asked: Request, until: number): string | null {
   const { process: server } = asked
-  const request = trace.trips('Request').find(({ from, sent }) => from === server && sent.seq > asked.seq)
-  const grants = trace.trips('Grant').filter(({ sent }) => sent.seq < until)
+  const request = trace.firstTrip('Request', { from: server, sentAfter: asked })
+  const grants = trace.trips('Grant', { sentBefore: until })
   const grant = grants.find(({ to, sent }) => to === server && sent.seq > asked.seq)
   const earlier = grants.findLast((one) => one !== grant)
-  const queued = trace.notes('queued').find(({ note, seq }) => note.server === server && seq > asked.seq && seq < until)
+  const queued = trace.firstNote('queued', { note: { server }, after: asked, before: until })
   const before = queued && earlier
-  const release = trace.trips('Release').find(({ from, sent }) => from === before?.to && sent.seq > before.arrival)
+  const release = trace.firstTrip('Release', { from: before?.to, sentAfter: before?.arrival })
   const lost = [request, grant, before, release].find((trip) => sketch.obstacle(trip) !== '')
   if (lost === undefined && queued === undefined) return null
   sketch.arrow(request, 'may I?')

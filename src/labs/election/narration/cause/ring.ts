@@ -35,9 +35,9 @@ export function drawBrokenRing({ trace, sketch }: Inquiry<Election>, server: Pro
   sketch.ask(waiter ? `Why does ${who(waiter)} never get the lock?` : 'Why can nobody get the lock?')
   sketch.mark(lost.end, 'the only token is lost', { on: lost.to, tell: 'Only the holder of the token may enter.' })
   sketch.bars((world, id) =>
-    serversThatAre(world, 'waiting').includes(id) ? { label: 'waits for the token', hue: null, kind: 'lacks' } : null,
+    serversThatAre(world, 'waiting').includes(id) ? { label: 'waits for the token', kind: 'lacks' } : null,
   )
-  const asked = trace.notes('requested').findLast(({ process }) => process === waiter)
+  const asked = trace.lastNote('requested', { process: waiter })
   if (asked !== undefined && (path.length < MOST_HOPS + 1 || path.some(({ from }) => from === waiter)))
     sketch.mark(asked, 'wants the lock')
 }

@@ -21,12 +21,8 @@ type OwnEvent = Event<Election> & { process: ProcessId }
 const NEVER_AGAIN = 'A lost message is never sent again.'
 
 /** Names the faults between a server and these others, and returns those that it can reach. */
-const sayFaults = (
-  { sketch }: Inquiry<Election>,
-  id: ProcessId,
-  others: readonly ProcessId[],
-  world?: World<Election>,
-) => others.filter((other) => !sketch.faultBetween(id, other, world))
+const sayFaults = ({ sketch }: Inquiry<Election>, id: ProcessId, others: readonly ProcessId[], at?: World<Election>) =>
+  others.filter((other) => !sketch.faultBetween(id, other, at))
 
 /** Names the faults that stop messages on their way around, and returns whether there are any. */
 const sayGaps = ({ sketch }: Inquiry<Election>, ring: readonly ProcessId[]): boolean =>
@@ -100,23 +96,20 @@ export function sayNoLeader(inquiry: Inquiry<Election>, id: ProcessId): void {
 export function sayEntered({ trace, sketch }: Inquiry<Election>, entered: OwnEvent): void {
   const id = entered.process
   const { algorithm, mistakes, skipLock } = trace.world.config
-  const central = skipLock
-    ? `${id} enters without asking.`
-    : `${id} is first in ${MANAGER}’s queue, and gets the grant.`
-  const sentences =
-    algorithm === 'central'
-      ? [central]
-      : algorithm === 'token'
-        ? [
-            mistakes.newToken && 'n1 makes a new token after a timeout, so there may be several.',
-            `A token reaches ${id} while it waits.`,
-          ]
-        : [
-            mistakes.noTieBreak && 'Without a tie-break, equal timestamps both get a reply.',
-            mistakes.ignoreTimestamps && 'Clocks ignore received timestamps, so a later request can look earlier.',
-            `Every other server has replied to ${id}.`,
-          ]
-  sketch.answer(`Why can ${id} enter?`, sentences, entered)
+  const answer = (...sentences: (string | false)[]) => sketch.answer(`Why can ${id} enter?`, sentences, entered)
+  if (algorithm === 'central')
+    answer(skipLock ? `${id} enters without asking.` : `${id} is first in ${MANAGER}’s queue, and gets the grant.`)
+  else if (algorithm === 'token')
+    answer(
+      mistakes.newToken && 'n1 makes a new token after a timeout, so there may be several.',
+      `A token reaches ${id} while it waits.`,
+    )
+  else
+    answer(
+      mistakes.noTieBreak && 'Without a tie-break, equal timestamps both get a reply.',
+      mistakes.ignoreTimestamps && 'Clocks ignore received timestamps, so a later request can look earlier.',
+      `Every other server has replied to ${id}.`,
+    )
 }
 
 function deferredText(world: World<Election>, id: ProcessId, to: ProcessId): string {

@@ -24,8 +24,8 @@ export function drawDawn({ trace, sketch }: Inquiry<Generals>): void {
     const look = { hue: hue({ type: 'Word', n: number, copy: 1 }) }
     sketch.arrow(number === n ? copies : arrived, `${number}. ${letterText(number)}`, look)
   }
-  const captured = trace.notes('captured').findLast(({ note }) => note.n === n)
-  if (captured) sketch.mark(captured, `captures message ${n}`)
+  const captured = trace.lastNote('captured', { note: { n } })
+  sketch.mark(captured, `captures message ${n}`)
   const last = words.findLast(({ message }) => message.n === n)
   if (last?.fate === 'flying') sketch.faultBetween(last.to, last.to, trace.worldAfter(waiting))
   else sketch.fault(last)
@@ -44,11 +44,9 @@ export function drawDawn({ trace, sketch }: Inquiry<Generals>): void {
 
 /** A payment that the bank has made twice. */
 export function drawRepeat({ trace, sketch }: Inquiry<Generals>, deed: string): void {
-  const [first, second] = trace.notes('did').filter(({ note }) => note.deed === deed)
+  const [first, second] = trace.notes('did', { note: { deed } })
   if (!first || !second) return
-  const trips = trace
-    .trips('Deed', 'Done')
-    .filter(({ message, sent }) => message.deed === deed && sent.seq < second.seq)
+  const trips = trace.trips(['Deed', 'Done'], { message: { deed }, sentBefore: second })
   const answers = trips.filter(({ message }) => message.type === 'Done')
   const requests = trips.filter(({ message }) => message.type === 'Deed')
   const retry = requests.findLast(({ from, sent }) => from === 'A1' && sent.seq > (requests[0]?.sent.seq ?? 0))
@@ -58,9 +56,8 @@ export function drawRepeat({ trace, sketch }: Inquiry<Generals>, deed: string): 
   for (const trip of requests) sketch.arrow(trip, 'charge Ada', { hue: 1 })
   for (const trip of answers) sketch.arrow(trip, 'done', { hue: 2 })
   sketch.mark(first, 'charges', { tell: 'The bank charges Ada, and answers.' })
-  if (retry) sketch.mark(retry.sent, 'timeout', { tell: 'The shop has no answer in time, so it asks again.' })
+  sketch.mark(retry?.sent, 'timeout', { tell: 'The shop has no answer in time, so it asks again.' })
   sketch.mark(second, 'charges again', {
-    verdict: 'broken',
     mistake: 'actOnEveryCopy',
     tell: 'The bank keeps no ids, so it takes this copy for a new purchase.',
   })

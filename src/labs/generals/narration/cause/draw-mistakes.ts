@@ -27,10 +27,10 @@ export function drawSecondVote({ trace, sketch }: Inquiry<Generals>, event: Even
 /** A number that one replica executed in one view, and another fills differently in a later view. */
 export function drawLostNumber({ trace, sketch }: Inquiry<Generals>, later: Noted<Generals, 'executed'>): void {
   const { number, digest, view } = later.note
-  const earlier = trace.notes('executed').find(({ note, process }) => {
-    return note.number === number && note.digest !== digest && note.view < view && !isTraitor(trace.world, process)
-  })
-  const begun = trace.notes('entered').find(({ note }) => note.view === view && note.leads)
+  const earlier = trace
+    .notes('executed', { note: { number } })
+    .find(({ note, process }) => note.digest !== digest && note.view < view && !isTraitor(trace.world, process))
+  const begun = trace.firstNote('entered', { note: { view, leads: true } })
   if (earlier === undefined || begun === undefined) return
   const request = short(earlier.note.digest)
   const primary = begun.process
@@ -39,9 +39,7 @@ export function drawLostNumber({ trace, sketch }: Inquiry<Generals>, later: Note
   sketch.mark(earlier, `executes ${request}`, {
     tell: `In view ${earlier.note.view}, ${who(earlier.process)} executes ${request} at number ${number}.`,
   })
-  const reports = trace.trips('ViewChange').filter(({ to, message, arrival }) => {
-    return to === primary && message.view === view && arrival < begun.seq
-  })
+  const reports = trace.trips('ViewChange', { to: primary, message: { view }, arrivedBefore: begun })
   const hasIt = ({ message }: (typeof reports)[number]) =>
     message.prepared.some((one) => one.number === number && one.digest === earlier.note.digest)
   for (const report of reports.filter((one) => one === reports.findLast(({ from }) => from === one.from))) {

@@ -7,7 +7,7 @@ import { hue } from '../labels.ts'
 export function drawAlert({ trace, sketch }: Inquiry<Generals>, alert: Noted<Generals, 'alerted'> | undefined): void {
   if (alert === undefined || trace.world.config.exchange) return
   const { process: monitor, note } = alert
-  const reports = trace.trips('Report').filter(({ from, sent }) => from === note.about && sent.seq < alert.seq)
+  const reports = trace.trips('Report', { from: note.about, sentBefore: alert })
   const heard = reports.findLast(({ to, arrival }) => to === monitor && arrival < alert.seq)
   if (!heard?.end) return
   const other = trace.world.ids('server').find((id) => isMonitor(id) && id !== monitor)
@@ -20,7 +20,7 @@ export function drawAlert({ trace, sketch }: Inquiry<Generals>, alert: Noted<Gen
   const isSilent = note.status === 'silent'
   const isOtherwise = theirs?.message.status === 'ok' && (!isSilent || since.includes(theirs))
   sketch.ask(`Why does ${who(monitor)} report ${server} as down?`)
-  sketch.bars((_, id) => (id === note.about ? { label: 'running', hue: null, kind: 'holds' } : null))
+  sketch.bars((_, id) => (id === note.about ? { label: 'running' } : null))
   for (const trip of isOtherwise ? [heard, theirs] : [heard])
     sketch.arrow(trip, trip.message.status, { hue: hue(trip.message) })
   if (isOtherwise && theirs.end)

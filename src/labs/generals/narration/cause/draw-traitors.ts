@@ -1,4 +1,13 @@
-import { type Inquiry, names, type Noted, type ProcessId, type Trip, who, type World } from '../../../../kit/index.ts'
+import {
+  firstPerLink,
+  type Inquiry,
+  names,
+  type Noted,
+  type ProcessId,
+  type Trip,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import { guaranteeOf, isTraitor } from '../../checks/guarantee.ts'
 import { roundsOf, signerOf } from '../../protocol/byzantine/general.ts'
 import type { Generals } from '../../types.ts'
@@ -9,7 +18,7 @@ import { hue, requestHue, short } from '../labels.ts'
 const MOST = { generals: 5, rounds: 2 }
 
 function showTraitors({ sketch }: Inquiry<Generals>): void {
-  sketch.bars((world, id) => (isTraitor(world, id) ? { label: 'traitor', hue: 7, kind: 'holds' } : null))
+  sketch.bars((world, id) => (isTraitor(world, id) ? { label: 'traitor', hue: 7 } : null))
 }
 
 /** The orders behind a loyal lieutenant's decision, or without one, behind the outcome. */
@@ -81,8 +90,8 @@ function evidenceOf(world: World<Generals>, id: ProcessId): string {
 /** The latest number that a primary gave to two requests before this view, and its proposals to the loyal replicas. */
 function twoFacedSlot({ trace }: Inquiry<Generals>, before = Infinity) {
   const proposals = trace
-    .trips('PrePrepare')
-    .filter(({ fate, message }) => fate === 'arrived' && message.view < before)
+    .trips('PrePrepare', { fate: 'arrived' })
+    .filter(({ message }) => message.view < before)
     .slice(-120)
   const slotOf = ({ message: { view, number } }: Trip<Generals, 'PrePrepare'>) =>
     proposals.filter(({ message }) => message.view === view && message.number === number)
@@ -93,15 +102,14 @@ function twoFacedSlot({ trace }: Inquiry<Generals>, before = Infinity) {
   // A replica ignores the repetitions.
   const slot = slotOf(first).filter((one, _, all) => isLoyal(one.to) && one === all.find(({ to }) => to === one.to))
   const executed = trace
-    .notes('executed')
-    .filter(({ note, process }) => note.number === first.message.number && isLoyal(process))
+    .notes('executed', { note: { number: first.message.number } })
+    .filter(({ process }) => isLoyal(process))
   return { first, slot, executed, isLoyal }
 }
 
-function drawProposals(
-  inquiry: Inquiry<Generals>,
-  { first, slot }: NonNullable<ReturnType<typeof twoFacedSlot>>,
-): void {
+type Slot = NonNullable<ReturnType<typeof twoFacedSlot>>
+
+function drawProposals(inquiry: Inquiry<Generals>, { first, slot }: Slot): void {
   const { sketch } = inquiry
   const { number } = first.message
   showTraitors(inquiry)
@@ -123,8 +131,8 @@ export function drawReplacement(inquiry: Inquiry<Generals>, entered: Noted<Gener
   if (!found || found.first.message.view !== entered.note.view - 1) return
   const { first, slot, executed, isLoyal } = found
   const suspects = trace
-    .notes('suspects')
-    .find(({ note, process }) => note.view === entered.note.view && isLoyal(process))
+    .notes('suspects', { note: { view: entered.note.view } })
+    .find(({ process }) => isLoyal(process))
   const heard = slot.find(({ to }) => to === suspects?.process)?.end
   if (!suspects || !heard || executed.some(({ seq }) => seq < entered.seq)) return
   const primary = who(first.from)
@@ -134,14 +142,10 @@ export function drawReplacement(inquiry: Inquiry<Generals>, entered: Noted<Gener
   sketch.mark(suspects, 'times out', {
     tell: 'Neither request gets enough votes, so the backups ask for a new primary.',
   })
-  const votes = trace.trips('ViewChange').filter(({ to, from, message }) => {
-    return to === entered.process && message.view === entered.note.view && isLoyal(from)
-  })
-  for (const from of new Set(votes.map((one) => one.from)))
-    sketch.arrow(
-      votes.find((one) => one.from === from && one.fate === 'arrived'),
-      `replace ${primary}`,
-    )
+  const votes = trace
+    .trips('ViewChange', { to: entered.process, message: { view: entered.note.view } })
+    .filter(({ from }) => isLoyal(from))
+  sketch.arrow(firstPerLink(votes.filter(({ fate }) => fate === 'arrived')), `replace ${primary}`)
   const tell = `${who(entered.process)} has enough of these, and leads view ${entered.note.view}.`
   sketch.mark(entered, 'is the new primary', { verdict: 'fine', tell })
 }
@@ -159,17 +163,17 @@ export function drawSplit(inquiry: Inquiry<Generals>): void {
   sketch.ask(`Why do ${names(pair.map(({ process }) => process))} execute different requests?`)
   for (const one of pair) {
     const { digest, number } = one.note
-    const votes = trace.trips('Prepare', 'Commit').filter(({ to, message, arrival }) => {
-      return to === one.process && message.number === number && message.digest === digest && arrival < one.seq
+    const votes = trace.trips(['Prepare', 'Commit'], {
+      to: one.process,
+      message: { number, digest },
+      arrivedBefore: one,
     })
     const lies = votes.filter(({ from }) => isTraitor(trace.world, from))
     const liars = [...new Set(lies.map(({ from }) => from))]
-    for (const liar of liars)
-      sketch.arrow(
-        lies.findLast(({ from }) => from === liar),
-        `votes for ${short(digest)}`,
-        { hue: requestHue(digest) },
-      )
+    for (const liar of liars) {
+      const lie = lies.findLast(({ from }) => from === liar)
+      sketch.arrow(lie, `votes for ${short(digest)}`, { hue: requestHue(digest) })
+    }
     const tell = `With the votes of ${names(liars)}, ${who(one.process)} has a quorum for ${short(digest)}.`
     sketch.mark(one, `executes ${short(digest)}`, { verdict, tell })
   }

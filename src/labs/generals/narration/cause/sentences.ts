@@ -17,7 +17,7 @@ export function sayArmy({ trace, sketch }: Inquiry<Generals>, id: ProcessId): vo
     return sketch.answer(`Why does ${who(id)} not attack yet?`, [
       `${who(id)} decides at dawn, at ${formatDuration(dawnOf(config))}, by the messages that it has then. So far it has ${state.got.length}.`,
     ])
-  if (trace.notes('dawned').filter(({ note }) => note.attacks).length < 2) return
+  if (trace.notes('dawned', { note: { attacks: true } }).length < 2) return
   const [last, next] = words % 2 === 1 ? ['A1', 'A2'] : ['A2', 'A1']
   sketch.answer('Why can neither army be sure of the other?', [
     `${who(last)} sends message ${words}, the last one, and must decide without knowing whether it arrived.`,
@@ -27,7 +27,7 @@ export function sayArmy({ trace, sketch }: Inquiry<Generals>, id: ProcessId): vo
 
 export function sayGeneral({ trace, sketch }: Inquiry<Generals>, id: ProcessId): void {
   const { problem, traitors: m } = trace.world.config
-  const decided = trace.notes('decided').findLast(({ process }) => process === id)
+  const decided = trace.lastNote('decided', { process: id })
   if (decided === undefined) return
   const { value, because } = decided.note
   const rule =

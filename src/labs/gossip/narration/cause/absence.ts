@@ -1,4 +1,4 @@
-import { plural, type ProcessId, type StateRow, valueRow, who } from '../../../../kit/index.ts'
+import { bySeq, isLostTrip, plural, type ProcessId, type StateRow, valueRow, who } from '../../../../kit/index.ts'
 import { beliefOf } from '../../view-model/beliefs.ts'
 import { drawCommand, drawLoss, sets } from './faults.ts'
 import { type Asked, BLUE, drawHops, lastStart } from './parts.ts'
@@ -32,13 +32,8 @@ export function drawAbsence(asked: Asked, spread: Spread, target: ProcessId): vo
   const isCut = world.ids('server').every((id) => !knows(world, id, rumour) || world.isCut(id, target))
   const repairs = world.config.pushPullRumours && world.config.pushPullInterval > 0
   const isLeftOut = isOver && status === 'up' && !isCut
-  if (isLeftOut && !repairs)
-    drawCommand(
-      asked,
-      until,
-      { on: target, label: 'anti-entropy off' },
-      sets(world.config.pushPullRumours ? 'pushPullInterval' : 'pushPullRumours'),
-    )
+  const repair = world.config.pushPullRumours ? 'pushPullInterval' : 'pushPullRumours'
+  if (isLeftOut && !repairs) drawCommand(asked, until, { on: target, label: 'anti-entropy off' }, sets(repair))
   const state =
     status !== 'up'
       ? `${who(target)} is ${status}, and reads no message.`
@@ -62,7 +57,7 @@ export function drawAbsence(asked: Asked, spread: Spread, target: ProcessId): vo
 function copyRows({ copies }: Spread, target: ProcessId): StateRow[] {
   const sent = copies.filter((trip) => !isAntiEntropy(trip))
   const own = sent.filter(({ to }) => to === target)
-  const isLost = own.length > 0 && own.every(({ fate }) => fate !== 'flying' && fate !== 'arrived')
+  const isLost = own.length > 0 && own.every(isLostTrip)
   return [
     valueRow('copies sent', sent.length),
     valueRow(`to ${who(target)}`, isLost ? `${own.length} lost` : own.length, 'decides'),
@@ -77,12 +72,12 @@ function drawEmptyStart(asked: Asked, spread: Spread, target: ProcessId): void {
   drawHops(asked, path, path.slice(-2), hopLabel(spread))
   if (path.length === 0)
     sketch.arrow(missedBy(spread, target, [spread.told.process], until.seq), spread.text, { hue: BLUE })
-  const answer = trace
-    .trips('PushPull')
-    .find(
-      ({ to, message, sent, arrival }) =>
-        to === target && message.reply && sent.seq > (started?.seq ?? 0) && arrival < until.seq,
-    )
+  const answer = trace.firstTrip('PushPull', {
+    to: target,
+    message: { reply: true },
+    sentAfter: started,
+    arrivedBefore: until,
+  })
   if (!answer?.end || asked.world.status(target) === 'down') return
   sketch.arrow(trace.broughtBy(answer.sent), 'may I join?')
   sketch.arrow(answer, 'members, no news')
@@ -94,9 +89,7 @@ function drawMisses(asked: Asked, spread: Spread, target: ProcessId, hindrance: 
   const { trace, sketch, until } = asked
   const { rumour, text, told, copies } = spread
   const missed = missedBy(spread, target, [told.process], until.seq)
-  const waiting = copies.find(
-    ({ to, arrival, fate }) => to === target && arrival > until.seq && /arrived|flying/.test(fate),
-  )
+  const waiting = copies.find((trip) => trip.to === target && trip.arrival > until.seq && !isLostTrip(trip))
   const tried = missed[0] ?? waiting
   if (tried) {
     const path = pathTo(trace, rumour, tried.from, tried.sent.seq)
@@ -116,9 +109,7 @@ function drawMisses(asked: Asked, spread: Spread, target: ProcessId, hindrance: 
   const last = gossip.at(-1)
   if (!last?.end) return
   const path = pathTo(trace, rumour, last.from, last.sent.seq)
-  const isUseful = new Set(
-    trace.notes('hears').flatMap((one) => (one.note.rumour === rumour ? trace.broughtBy(one) : [])),
-  )
+  const isUseful = new Set(trace.notes('hears', { note: { rumour } }).map((one) => trace.broughtBy(one)))
   drawHops(asked, path, path.slice(-1), hopLabel(spread))
   for (const trip of gossip.filter(({ from }) => from === last.from).slice(-2))
     sketch.arrow(trip, isUseful.has(trip) ? text : 'knew it already', isUseful.has(trip) ? { hue: BLUE } : {})
@@ -138,13 +129,11 @@ function drawMisses(asked: Asked, spread: Spread, target: ProcessId, hindrance: 
 export function drawLost(asked: Asked, spread: Spread): void {
   const { trace, sketch, until } = asked
   const { rumour, text, told, copies } = spread
-  const heard = trace.notes('hears').filter(({ note, seq }) => note.rumour === rumour && seq < until.seq)
+  const heard = trace.notes('hears', { note: { rumour }, before: until })
   const holders = [told, ...heard]
   const crashes = holders
-    .flatMap(
-      ({ process, seq }) => trace.events('crashed').find((one) => one.process === process && one.seq > seq) ?? [],
-    )
-    .toSorted((a, b) => a.seq - b.seq)
+    .flatMap(({ process, seq }) => trace.firstEvent('crashed', { process, after: seq }) ?? [])
+    .toSorted(bySeq)
   const last = crashes.at(-1)
   if (last === undefined) return
   sketch.ask(`Why is ${text} lost?`)
@@ -156,13 +145,8 @@ export function drawLost(asked: Asked, spread: Spread): void {
   drawLoss(asked, lost, told.process)
   sketch.arrow(lost, text, { hue: BLUE })
   for (const one of heard.slice(0, 3)) sketch.arrow(trace.broughtBy(one), text, { hue: BLUE })
-  if (!heard[0] && !lost[0])
-    sketch.show(
-      ...asked.world
-        .ids('server')
-        .filter((id) => id !== told.process)
-        .slice(0, 1),
-    )
+  const others = asked.world.ids('server').filter((id) => id !== told.process)
+  if (!heard[0] && !lost[0]) sketch.show(...others.slice(0, 1))
   const tell = heard[0] ? `All ${holders.length} servers that had it are gone.` : 'No other server has heard it.'
   if (!sketch.fault(last, { tell })) sketch.mark(last, '', { tell: `${who(last.process)} shuts down. ${tell}` })
   sketch.mark(last, heard[0] ? 'the last copy is gone' : 'the only copy is gone', { verdict: 'allowed' })

@@ -20,7 +20,7 @@ export function probeThatBegan(trace: Trace<Gossip>, turn: Turn | undefined): Fa
   const { node, standing } = turn.note
   const trip = trace.broughtBy(turn)
   if (trip === null && standing === 'suspect')
-    return trace.notes('probeFailed').findLast(({ process, seq }) => process === turn.process && seq < turn.seq)
+    return trace.lastNote('probeFailed', { process: turn.process, before: turn })
   const earlier = turnsAbout(trace, node, trip?.sent ?? turn).findLast(
     (one) => one !== turn && one.process === (trip?.from ?? turn.process) && /suspect|dead/.test(one.note.standing),
   )
@@ -40,7 +40,7 @@ export function firstVerdict(trace: Trace<Gossip>, last: Declared, counts = (_ju
 }
 
 export const lastVerdict = (trace: Trace<Gossip>, node: ProcessId, before: Event<Gossip>): Declared | undefined =>
-  trace.notes('declares').findLast(({ note, seq }) => note.node === node && seq <= before.seq)
+  trace.lastNote('declares', { note: { node }, until: before })
 
 /** From the fault and the failed probe to a server's verdict. */
 export function drawVerdict(asked: Asked, declared: Declared, detail: Exclude<Detail, 'full'>): void {
@@ -55,7 +55,7 @@ export function drawVerdict(asked: Asked, declared: Declared, detail: Exclude<De
   const isFirst = firstVerdict(trace, declared) === declared
   const verdict = `${who(judge)} ${isFirst ? 'is the first to declare' : 'declares'} ${who(node)} dead`
   const label = `${isFirst ? 'first to say' : 'says'} “${who(node)} is dead”`
-  if (suspected) sketch.wait(judge, suspected, declared, `waits ${sketch.between(suspected, declared)}`)
+  if (suspected) sketch.wait(judge, suspected, declared)
   const heard = suspected && trace.broughtBy(suspected)
   if (heard && heard.from === failed?.process) sketch.arrow(heard, `${who(node)} is suspect`)
   else if (heard && detail === 'brief') sketch.mark(suspected, 'hears the suspicion')
@@ -90,7 +90,7 @@ function drawDefence(asked: Asked, since: Event<Gossip>, declared: Declared): { 
     return lost.find(({ from }) => from === judge || from === node) ?? lost[0]
   }
   if (own > incarnation) {
-    const refuted = trace.notes('refutes').findLast(({ process, seq }) => process === node && seq < declared.seq)
+    const refuted = trace.lastNote('refutes', { process: node, before: declared })
     if (refuted && refuted.seq > since.seq) sketch.mark(refuted, `refutes: inc. ${own}`)
     sketch.arrow(missed('alive', judge), `${who(node)} is alive`)
     return { reason: `${who(node)} refutes, but that does not reach ${who(judge)} in time.`, raised: own }
@@ -112,7 +112,6 @@ export function drawNoRefutation({ sketch }: Asked, trip: Trip<Gossip>): void {
   if (!trip.end || row === undefined) return
   sketch.arrow(trip, `you are ${row.standing}`, { hue: PINK })
   sketch.mark(trip.end, 'keeps silent: rule off', {
-    verdict: 'broken',
     mistake: 'noRefutation',
     tell: `${who(trip.to)} hears it. It should refute with incarnation ${row.incarnation + 1}, but that rule is off.`,
     shows: [rowOf('hears', row), rowOf('should say', { standing: 'alive', incarnation: row.incarnation + 1 }, 'lacks')],
@@ -139,8 +138,8 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
   const timer = world.timers(holder).find((one) => one.timer === `suspect ${node}`)
   if (timer === undefined) {
     const tell = `${who(holder)} should start a timer, but waits for another server to confirm. None does.`
-    sketch.mark(turn, 'starts no timer: rule off', { verdict: 'broken', mistake: 'waitForConfirmation', tell })
-    sketch.wait(holder, turn, until, `waits ${sketch.between(turn, until)}`)
+    sketch.mark(turn, 'starts no timer: rule off', { mistake: 'waitForConfirmation', tell })
+    sketch.wait(holder, turn, until)
     return sketch.mark(until, 'no verdict', {
       on: holder,
       tell: `${who(holder)} has no timer, and has not declared ${who(node)} dead.`,
@@ -148,7 +147,8 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
     })
   }
   // An ack that came too late ends the answer, and keeps it to scale.
-  if (!heard && world.status(node) === 'up' && trace.trips('Ack').some(isAckAfter(holder, node, turn))) return
+  const lateAck = trace.firstTrip('Ack', { from: node, to: holder, fate: 'arrived', arrivedAfter: turn })
+  if (!heard && world.status(node) === 'up' && lateAck) return
   const left = sketch.between(until, { ...until, at: Math.max(until.at, timer.dueAt) })
   sketch.wait(holder, turn, until, 'waits for a refutation')
   sketch.mark(until, `${left} left`, {
@@ -156,6 +156,3 @@ export function drawSuspicion(asked: Asked, turn: Turn): void {
     tell: `No refutation has come, and ${who(holder)}’s timer for ${who(node)} has ${left} left.`,
   })
 }
-
-const isAckAfter = (holder: ProcessId, node: ProcessId, turn: Turn) => (trip: Trip<Gossip>) =>
-  trip.from === node && trip.to === holder && trip.fate === 'arrived' && trip.arrival > turn.seq

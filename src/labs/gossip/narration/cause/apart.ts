@@ -1,4 +1,13 @@
-import { type Holding, names, type ProcessId, type Trip, valueRow, who, type World } from '../../../../kit/index.ts'
+import {
+  bySeq,
+  type Holding,
+  names,
+  type ProcessId,
+  type Trip,
+  valueRow,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
 import { beliefOf, MAX_MATRIX } from '../../view-model/beliefs.ts'
 import { drawDeath, drawLastingDeath } from './death.ts'
@@ -38,21 +47,19 @@ const beliefsOf =
     const [other] = left.includes(id) ? right : left
     const belief = beliefOf(world, id, other)
     const unknown = world.state(id)?.lost.has(other) ? 'forgot' : 'lacks'
-    if (belief === 'unknown') return { label: `${unknown} ${who(other)}`, hue: null, kind: 'lacks' }
-    return belief === 'dead' ? { label: `“${who(other)} dead”`, hue: PINK, kind: 'holds' } : null
+    if (belief === 'unknown') return { label: `${unknown} ${who(other)}`, kind: 'lacks' }
+    return belief === 'dead' ? { label: `“${who(other)} dead”`, hue: PINK } : null
   }
 
 /** Two running servers that are apart: those of the first verdict between such two, or else of the first lost ping. */
-function pairOf({ trace, world }: Asked, among?: ProcessId): [ProcessId, ProcessId] | undefined {
+function pairOf({ trace, world }: Asked, among?: ProcessId): readonly [ProcessId, ProcessId] | undefined {
   const live = liveIn(world)
-  const since = trace.events('cut').at(-1)?.seq ?? 0
-  const pairs: [ProcessId, ProcessId][] = [
-    ...trace.notes('declares').flatMap(({ process, note, seq }) => (seq > since ? [[process, note.node]] : [])),
-    ...trace
-      .trips('Ping')
-      .flatMap(({ from, to, fate, sent }) => (fate === 'cut' && sent.seq > since ? [[from, to]] : [])),
-    ...live.slice(0, MAX_MATRIX).flatMap((a) => live.map((b) => [a, b])),
-  ] as [ProcessId, ProcessId][]
+  const cut = trace.lastEvent('cut')
+  const pairs = [
+    ...trace.notes('declares', { after: cut }).map(({ process, note }) => [process, note.node] as const),
+    ...trace.trips('Ping', { fate: 'cut', sentAfter: cut }).map(({ from, to }) => [from, to] as const),
+    ...live.slice(0, MAX_MATRIX).flatMap((a) => live.map((b) => [a, b] as const)),
+  ]
   const running = new Set(live)
   return pairs.find(
     ([a, b]) => running.has(a) && running.has(b) && [a, b, undefined].includes(among) && areApart(world, a, b),
@@ -75,11 +82,8 @@ export function drawApart(asked: Asked, among?: ProcessId, other?: ProcessId): b
   const both = isWhole ? groups : `${who(a)} and ${who(b)}`
   if (!isCut) sketch.ask(`Why do ${both} stay apart?`)
   else sketch.ask(isDead ? `Why do ${both} believe each other dead?` : `Why does no ping get across the cut?`)
-  const mended = trace.events('mended').findLast(({ seq }) => seq > since)
-  const recent = ownPings(
-    trace,
-    ({ fate, sent }) => fate === 'arrived' && sent.seq > (isCut ? since : (mended?.seq ?? since)),
-  )
+  const mended = trace.lastEvent('mended', { after: since })
+  const recent = ownPings(trace, { fate: 'arrived', sentAfter: isCut ? since : (mended ?? since) })
   for (const side of isWhole ? sides : []) {
     const ping = recent.findLast(({ from, to }) => from === side[0] && side.includes(to))
     sketch.arrow(ping, 'pings its own side')
@@ -108,11 +112,8 @@ function drawLinked(asked: Asked, a: ProcessId, b: ProcessId, since: number): tr
   const { trace, sketch, world, until } = asked
   const goneCount = (id: ProcessId) => liveIn(world).filter((one) => one !== id && isGone(world, one, id)).length
   const [node, holder] = goneCount(a) >= goneCount(b) ? [a, b] : [b, a]
-  const healed = Math.max(since, trace.events('mended').at(-1)?.seq ?? 0)
-  const ping = ownPings(
-    trace,
-    ({ from, sent, arrival }) => from === node && sent.seq > healed && arrival < until.seq,
-  ).at(-1)
+  const healed = Math.max(since, trace.lastEvent('mended')?.seq ?? 0)
+  const ping = ownPings(trace, { from: node, sentAfter: healed, arrivedBefore: until }).at(-1)
   const known = liveIn(world).filter((id) => id !== node && !isGone(world, node, id))
   sketch.ask(`Why have ${who(node)} and ${who(holder)} not taken each other back?`)
   sketch.arrow(ping, 'ping')
@@ -136,19 +137,17 @@ function drawLinked(asked: Asked, a: ProcessId, b: ProcessId, since: number): tr
 function drawParting(asked: Asked, sides: Sides): number {
   const { trace, sketch, until } = asked
   const [[a], [b]] = sides
-  const isOwn = ({ process, seq }: { process: ProcessId; seq: number }) => [a, b].includes(process) && seq <= until.seq
-  const crash = trace.events('crashed').findLast(isOwn)
+  const ends = [a, b]
+  const own = { process: ends, until }
+  const crash = trace.lastEvent('crashed', own)
   const cut = trace
-    .events('cut')
-    .findLast(
-      ({ links, seq }) =>
-        seq <= until.seq && links.some(({ from, to }) => [a, b].includes(from) && [a, b].includes(to)),
-    )
+    .events('cut', { until })
+    .findLast(({ links }) => links.some(({ from, to }) => ends.includes(from) && ends.includes(to)))
   sketch.bars(beliefsOf(sides))
   sketch.show(a, b)
   if (crash && crash.seq > (cut?.seq ?? 0) && !isCutEitherWay(asked.world, a, b)) {
     sketch.fault(crash, { tell: 'It loses its member list.' })
-    const joins = trace.notes('joins').find((one) => isOwn(one) && one.seq > crash.seq)
+    const joins = trace.firstNote('joins', { ...own, after: crash })
     if (joins?.note.seeds.length === 0)
       sketch.mark(joins, 'the only seed: nobody to call', {
         tell: `After a restart, a server calls its seeds. The only seed in ${who(joins.process)}’s settings is itself.`,
@@ -157,21 +156,19 @@ function drawParting(asked: Asked, sides: Sides): number {
   }
   const since = cut?.seq ?? 0
   sketch.fault(cut, { on: a })
-  const lost = trace
-    .trips('Ping')
-    .filter(({ fate, sent }) => fate === 'cut' && sent.seq > since && sent.seq < until.seq)
-  const isFrom = (from: ProcessId, to: ProcessId) => (trip: Trip<Gossip>) => trip.from === from && trip.to === to
-  sketch.arrow([lost.find(isFrom(a, b)), lost.find(isFrom(b, a))], 'ping')
+  const lostPing = (from: ProcessId, to: ProcessId) =>
+    trace.firstTrip('Ping', { from, to, fate: 'cut', sentAfter: since, sentBefore: until })
+  sketch.arrow([lostPing(a, b), lostPing(b, a)], 'ping')
   const deaths = [lastTurn(trace, a, b, until), lastTurn(trace, b, a, until)]
     .filter((turn) => turn !== undefined)
     .filter(({ note, seq }) => seq > since && note.standing === 'dead')
-    .toSorted((x, y) => x.seq - y.seq)
+    .toSorted(bySeq)
   for (const turn of deaths) {
     const verdict = `${who(turn.process)} ${trace.broughtBy(turn) ? 'believes' : 'declares'} ${who(turn.note.node)} dead`
     const tell = `No ack crosses the cut, so ${verdict}.${deaths[1] ? ' The other side does the same.' : ''}`
-    sketch.mark(turn, `“${who(turn.note.node)} is dead”`, turn === deaths[0] ? { tell } : {})
+    sketch.mark(turn, `“${who(turn.note.node)} is dead”`, { tell: turn === deaths[0] && tell })
   }
-  const joined = trace.notes('joined').find((one) => isOwn(one) && one.seq > since)
+  const joined = trace.firstNote('joined', { ...own, after: since })
   if (joined && deaths.length === 0 && ![a, b].includes(joined.note.via))
     sketch.mark(joined, 'has joined: stops looking', {
       tell: `${who(joined.note.via)} answers, so ${who(joined.process)} stops calling its other seeds.`,
@@ -185,20 +182,19 @@ const MOST_CALLS = 6
 /** How servers find each other after the last heal or join: by a refutation, or by a member list that has a forgotten one. */
 export function drawReunion(asked: Asked): void {
   const { trace, sketch, until } = asked
-  const joins = trace.events('acted').filter(({ action }) => action.type === 'join')
-  const mended = trace.events('mended').at(-1)
-  const since = Math.max(mended?.seq ?? 0, joins.at(-1)?.seq ?? 0)
+  const join = trace.lastEvent('acted', { action: { type: 'join' } })
+  const mended = trace.lastEvent('mended')
+  const since = Math.max(mended?.seq ?? 0, join?.seq ?? 0)
   const call = trace
-    .trips('PushPull')
-    .filter(({ message, fate, sent }) => message.join && fate === 'arrived' && sent.seq > since)
+    .trips('PushPull', { message: { join: true }, fate: 'arrived', sentAfter: since })
     .slice(0, MOST_CALLS)
     .find(({ from, to, sent }) => beliefOf(trace.worldAfter(sent), from, to) === 'unknown')
   if (call) return drawCall(asked, call)
-  const cut = trace.events('cut').at(-1)
+  const cut = trace.lastEvent('cut')
   if (drawMostAccused(asked, cut?.seq ?? 0, since) || drawApart(asked)) return
   const back = trace.notes('believes').findLast((turn) => turn.seq > since && forgettingBefore(trace, turn))
   if ((back && drawReadmission(asked, back)) || !cut || !mended) return
-  if (trace.notes('suspects').some(({ seq }) => seq > cut.seq)) return
+  if (trace.firstNote('suspects', { after: cut })) return
   sketch.ask('Why has the cut left no trace?')
   sketch.say(`The cut lasted ${sketch.between(cut, mended)}. No probe has failed, so nobody was suspected.`, until)
 }
@@ -206,12 +202,10 @@ export function drawReunion(asked: Asked): void {
 /** The refutation of the server that most have accused since a cut, or its death if it has not refuted. False if none was. */
 function drawMostAccused(asked: Asked, cut: number, repair: number): boolean {
   const { trace, world } = asked
-  const charges = trace
-    .notes('believes')
-    .filter(({ note, seq }) => seq > cut && seq < repair && /dead|suspect/.test(note.standing))
+  const charges = trace.notes('believes', { note: { standing: ['dead', 'suspect'] }, after: cut, before: repair })
   const counts = new Map<ProcessId, number>()
   for (const { note } of charges) counts.set(note.node, (counts.get(note.node) ?? 0) + 1)
-  const refutations = trace.notes('refutes').filter(({ seq }) => seq > cut)
+  const refutations = trace.notes('refutes', { after: cut })
   const rankOf = (id: ProcessId) => (counts.get(id) ?? 0) * (refutations.some((one) => one.process === id) ? 1.5 : 1)
   const [node] = liveIn(world).toSorted((a, b) => rankOf(b) - rankOf(a))
   const own = refutations.filter(({ process }) => process === node)

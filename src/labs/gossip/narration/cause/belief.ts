@@ -35,10 +35,8 @@ export function drawBelief(asked: Asked, holder: ProcessId, node: ProcessId): vo
   if (turn !== undefined) return drawTurn(asked, turn)
   if (belief === 'alive') return drawAnswered(asked, node, holder)
   if (belief !== 'unknown' || drawApart(asked, holder, node)) return
-  const [newer] = [holder, node].toSorted(
-    (a, b) => (lastStart(trace, b, until)?.seq ?? 0) - (lastStart(trace, a, until)?.seq ?? 0),
-  )
-  if (newer === node) drawJoin(asked, node, holder)
+  const startOf = (id: ProcessId) => lastStart(trace, id, until)?.seq ?? 0
+  if (startOf(node) > startOf(holder)) drawJoin(asked, node, holder)
   else if (isLive(world, node)) drawJoin(asked, holder)
 }
 
@@ -71,7 +69,7 @@ export function drawDeclared(asked: Asked, node: ProcessId): boolean {
   const last = lastVerdict(asked.trace, node, asked.until)
   if (last === undefined) return false
   asked.sketch.ask(`Why is ${who(node)} declared dead?`)
-  asked.sketch.bars((_, id) => (id === node ? { label: 'running', hue: null, kind: 'holds' } : null))
+  asked.sketch.bars((_, id) => (id === node ? { label: 'running' } : null))
   drawVerdict(asked, asked.event === last ? last : firstVerdict(asked.trace, last), 'brief')
   return true
 }
@@ -111,14 +109,15 @@ export function drawUnnoticed(asked: Asked, node: ProcessId, holder?: ProcessId)
   if (stop === null || observer === undefined) return
   const state = world.status(node)
   sketch.ask(`Why does ${holder ? `${who(holder)} not know` : 'nobody know yet'} that ${who(node)} is ${state}?`)
-  const failed = trace.notes('probeFailed').find(({ note, seq }) => note.node === node && seq > stop.seq)
+  const failed = trace.firstNote('probeFailed', { note: { node }, after: stop })
   const isOpen = (id: ProcessId) => id === (holder ?? id) && world.state(id)?.probe?.target === node
-  const pings = ownPings(trace, ({ to, from }) => to === node && isOpen(from))
-  const open = pings.find(({ from, message }) => world.state(from)?.probe?.seq === message.seq)
+  const open = ownPings(trace, { to: node }).find(
+    ({ from, message }) => isOpen(from) && world.state(from)?.probe?.seq === message.seq,
+  )
   if (open !== undefined) return drawOpenProbe(asked, probeOf(trace, open))
   drawStop(asked, node, until)
   if (failed && failed.process !== observer) drawFailedProbe(asked, failed, 'ping')
-  const others = ownPings(trace, ({ from, to, sent }) => from === observer && to !== node && sent.seq > stop.seq)
+  const others = ownPings(trace, { from: observer, sentAfter: stop }).filter(({ to }) => to !== node)
   sketch.arrow(others.slice(-2), 'ping')
   const { probeInterval } = world.configOf(observer)
   const told = failed ? `The suspicion has not reached ${who(observer)}.` : `No probe of ${who(node)} has failed yet.`
@@ -144,7 +143,7 @@ function drawUntried({ sketch, world, until }: Asked, node: ProcessId): void {
 /** Why a server that runs is believed alive: the latest probe that it has answered. */
 export function drawAnswered(asked: Asked, node: ProcessId, holder?: ProcessId): void {
   const { trace, sketch } = asked
-  const pings = ownPings(trace, ({ from, to, fate }) => to === node && from === (holder ?? from) && fate === 'arrived')
+  const pings = ownPings(trace, { to: node, fate: 'arrived' }).filter(({ from }) => from === (holder ?? from))
   const probe = pings
     .slice(-2)
     .map((ping) => probeOf(trace, ping))

@@ -1,4 +1,4 @@
-import { type Event, plural, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
+import { type Event, isNote, plural, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
 import { updateText } from '../../protocol/messages.ts'
 import { valueIn } from '../../protocol/stamps.ts'
 import { retransmitLimit } from '../../protocol/timing.ts'
@@ -12,7 +12,18 @@ import {
   lastVerdict,
   probeThatBegan,
 } from './accusation.ts'
-import { type Asked, beliefsAbout, BLUE, lastTurn, PINK, rowIn, rowOf, type Turn, turnsAbout } from './parts.ts'
+import {
+  type Asked,
+  beliefsAbout,
+  BLUE,
+  lastTurn,
+  PINK,
+  rowIn,
+  rowOf,
+  takenAt,
+  type Turn,
+  turnsAbout,
+} from './parts.ts'
 import { drawFailedProbe, ownPings } from './probe.ts'
 
 /** The step at which a planted mistake has broken a rule. */
@@ -33,9 +44,9 @@ export function drawBrokenRule(
       return trip ? drawNoRefutation(asked, trip) : undefined
     }
     case 'Suspicion only after asking others':
-      if (event.type !== 'noted' || event.note.type !== 'probeFailed') return
+      if (!isNote(event, 'probeFailed')) return
       sketch.ask(`Why does ${who(id)} suspect ${who(node)} after one ping?`)
-      return drawFailedProbe(asked, { ...event, note: event.note }, 'brief')
+      return drawFailedProbe(asked, event, 'brief')
     case 'Own incarnation':
       return void drawRaise(asked, event, id, node)
     case 'Incarnations never go back':
@@ -54,31 +65,21 @@ export function drawBrokenRule(
   }
 }
 
-/** The word “alive” that `holder` took at this event, and the row that it replaced. */
-const takenAt = ({ trace }: Asked, event: Event<Gossip>, node: ProcessId) =>
-  trace.tests(event).flatMap(([rule, , values]) => (rule === 'alive.take' && values.node === node ? [values] : []))
-
 /** A server takes a lower incarnation than it has. False if it does not. */
 export function drawOldNews(asked: Asked, event: Event<Gossip>, holder: ProcessId, node: ProcessId): boolean {
   const { trace, sketch, world } = asked
   if (!world.configOf(holder).mistakes.believeOldNews) return false
-  const old = takenAt(asked, event, node).find(({ incarnation, row }) => row && incarnation < row.incarnation)
+  const old = takenAt(trace, event, node).find(({ incarnation, row }) => row && incarnation < row.incarnation)
   if (!old?.row) return false
   const { incarnation, row } = old
   const trip = trace.broughtBy(event)
-  const newer = trace
-    .trips()
-    .find(
-      ({ to, arrival, message }) =>
-        to === holder && arrival < event.seq && rowIn(message, node)?.incarnation === row.incarnation,
-    )
+  const heard = trace.trips([], { to: holder, arrivedBefore: event })
+  const newer = heard.find(({ message }) => rowIn(message, node)?.incarnation === row.incarnation)
   sketch.ask(`Why does ${who(holder)} go back to incarnation ${incarnation} of ${who(node)}?`)
   sketch.arrow(newer, `${who(node)}: inc. ${row.incarnation}`, { hue: BLUE })
-  if (newer?.end)
-    sketch.mark(newer.end, '', { tell: `${who(holder)} hears of incarnation ${row.incarnation} of ${who(node)}.` })
+  sketch.mark(newer?.end, '', { tell: `${who(holder)} hears of incarnation ${row.incarnation} of ${who(node)}.` })
   sketch.arrow(trip, `${who(node)}: inc. ${incarnation}`, { verdict: 'broken' })
   sketch.mark(event, 'takes the lower: rule off', {
-    verdict: 'broken',
     mistake: 'believeOldNews',
     tell: `Older news arrives. ${who(holder)} should ignore incarnation ${incarnation}, but that rule is off.`,
     shows: [rowOf('had', row, 'struck'), rowOf('takes', { standing: 'alive', incarnation }, 'decides')],
@@ -95,16 +96,13 @@ export function drawRaise(asked: Asked, event: Event<Gossip>, holder: ProcessId,
   if (!world.configOf(holder).mistakes.raiseOthers || !raise || incarnation === undefined) return false
   const own = trace.worldAfter(raise).state(node)?.incarnation ?? 0
   if (own >= incarnation) return false
-  const failed = probeThatBegan(
-    trace,
-    turns.findLast(({ process, seq }) => process === raise.process && seq < raise.seq),
-  )
+  const suspicion = turns.findLast(({ process, seq }) => process === raise.process && seq < raise.seq)
+  const failed = probeThatBegan(trace, suspicion)
   sketch.ask(`Why does ${who(holder)} hold ${who(node)} in incarnation ${incarnation}?`)
   sketch.show(node)
   if (failed) drawFailedProbe(asked, failed, 'ping')
   sketch.arrow(trace.broughtBy(raise), 'ack')
   sketch.mark(raise, 'raises it: rule off', {
-    verdict: 'broken',
     mistake: 'raiseOthers',
     tell: `${who(raise.process)} gets an ack, and raises the suspect’s incarnation. Only ${who(node)} itself may do that.`,
     shows: [
@@ -130,7 +128,6 @@ export function drawPushPullKill(asked: Asked, turn: Turn): boolean {
   if (declared) drawVerdict(asked, firstVerdict(trace, declared), 'ping')
   sketch.arrow(list, `list: ${who(node)} is dead`, { hue: PINK })
   sketch.mark(turn, 'believes it: rule off', {
-    verdict: 'broken',
     mistake: 'pushPullKills',
     tell: `${who(turn.process)} reads that in a member list. It should only suspect ${who(node)}, but that rule is off.`,
     shows: [
@@ -148,19 +145,14 @@ function drawRetelling({ trace, sketch, world, until }: Asked, id: ProcessId): v
   const limit = retransmitLimit(world.configOf(id).retransmitMult, state.members.slots)
   const text = updateText(most.update)
   const word = `“${valueIn(text)}”`
-  const copies = trace
-    .trips()
-    .filter(
-      ({ from, sent, message }) =>
-        from === id && sent.seq <= until.seq && facts(message)?.some((one) => updateText(one) === text),
-    )
+  const sent = trace.trips([], { from: id, sentUntil: until })
+  const copies = sent.filter(({ message }) => facts(message)?.some((one) => updateText(one) === text))
   sketch.ask(`Why does ${who(id)} keep repeating ${word}?`)
   sketch.arrow(copies.at(-most.times), 'copy 1', { hue: BLUE })
   if (most.times > 2) sketch.arrow(copies.at(-2), `copy ${most.times - 1}`, { hue: BLUE })
   sketch.arrow(copies.at(-1), `copy ${most.times}`, { verdict: 'broken' })
   sketch.mark(until, 'goes on: rule off', {
     on: id,
-    verdict: 'broken',
     mistake: 'noRetransmitLimit',
     tell: `${who(id)} should stop after ${plural(limit, 'copy', 'copies')} of ${word}, but that rule is off.`,
     shows: [valueRow('copies sent', most.times, 'decides'), valueRow('limit', limit)],
@@ -170,7 +162,7 @@ function drawRetelling({ trace, sketch, world, until }: Asked, id: ProcessId): v
 /** A server that picks its targets at random passes one over. */
 function drawPassedOver({ trace, sketch, world, until }: Asked, id: ProcessId, node: ProcessId): void {
   if (!world.configOf(id).mistakes.probeAtRandom) return
-  const pings = ownPings(trace, ({ from, sent }) => from === id && sent.seq <= until.seq)
+  const pings = ownPings(trace, { from: id, sentUntil: until })
   const last = pings.findLastIndex(({ to }) => to === node)
   const later = pings.slice(last + 1)
   const byTarget = [...new Set(later.map(({ to }) => to))]
@@ -182,7 +174,6 @@ function drawPassedOver({ trace, sketch, world, until }: Asked, id: ProcessId, n
   for (const [, some] of byTarget.slice(0, 3)) sketch.arrow(some, 'ping')
   sketch.mark(until, 'picks at random: rule off', {
     on: id,
-    verdict: 'broken',
     mistake: 'probeAtRandom',
     tell: `${who(id)} should probe all members in turn, but picks each target at random. Chance keeps passing over ${who(node)}.`,
     shows: [

@@ -36,9 +36,7 @@ export function drawDeath(asked: Asked, turn: Turn): void {
         : `${who(holder)} has suspected it too, and its own timer runs out.`,
     })
   }
-  const forgets = trace
-    .notes('forgets')
-    .find((one) => one.process === holder && one.seq > turn.seq && one.note.nodes.includes(node))
+  const forgets = trace.notes('forgets', { process: holder, after: turn }).find((one) => one.note.nodes.includes(node))
   if (isForgotten && forgets) {
     sketch.mark(forgets, `forgets ${who(node)}`, {
       tell: `${sketch.between(turn, forgets)} later, ${who(holder)} drops it from its list.`,

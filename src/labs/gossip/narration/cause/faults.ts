@@ -12,7 +12,7 @@ export function drawCommand(
   fits: (command: Command<Gossip>) => boolean,
 ): boolean {
   const event = trace.events('commanded').findLast(({ command, seq }) => seq < before.seq && fits(command))
-  if (event) sketch.mark(event, label, { on })
+  sketch.mark(event, label, { on })
   return sketch.fault(event, { on })
 }
 
@@ -34,9 +34,7 @@ export function drawLoss(inquiry: Inquiry<Gossip>, trips: readonly (Trip<Gossip>
     const [mine = 0, theirs = 0] = [lost.from, lost.to].map((id) => cuts.filter(({ from }) => from === id).length)
     return inquiry.sketch.fault(lost, { on: mine > theirs ? lost.from : on })
   }
-  return drawCommand(inquiry, lost.sent, { on, label: 'packet loss begins' }, (command) =>
-    setsLink(command, lost, 'loss'),
-  )
+  return drawCommand(inquiry, lost.sent, { on, label: 'packet loss begins' }, (one) => setsLink(one, lost, 'loss'))
 }
 
 const setsLink = (command: Command<Gossip>, { from, to }: Trip<Gossip>, name: string): boolean =>
@@ -52,17 +50,15 @@ export function drawSilence(
   if (trips.some((trip) => trip && isLostTrip(trip))) return drawLoss(inquiry, trips, node)
   if (drawStop(inquiry, node, timeout) || drawStop(inquiry, waiter, timeout)) return true
   const world = inquiry.trace.worldAfter(timeout)
-  const isSlowed = (command: Command<Gossip>, id: ProcessId) =>
-    (command.type === 'slow' && command.process === id && world.config.handling > 0) ||
-    (command.type === 'clock' &&
+  const slowsLink = (command: Command<Gossip>) => trips.some((trip) => trip && setsLink(command, trip, 'latency'))
+  const slows = (id: ProcessId) => (command: Command<Gossip>) => {
+    if (command.type === 'slow') return command.process === id && world.config.handling > 0
+    return (
+      command.type === 'clock' &&
       command.process === id &&
-      Math.sign(command.driftPpm ?? 0) === (id === waiter ? 1 : -1))
-  return (
-    drawCommand(inquiry, timeout, { on: node, label: 'network slowed' }, (one) =>
-      trips.some((trip) => trip && setsLink(one, trip, 'latency')),
-    ) ||
-    [node, waiter].some((id) =>
-      drawCommand(inquiry, timeout, { on: id, label: 'speed changed' }, (one) => isSlowed(one, id)),
+      Math.sign(command.driftPpm ?? 0) === (id === waiter ? 1 : -1)
     )
-  )
+  }
+  if (drawCommand(inquiry, timeout, { on: node, label: 'network slowed' }, slowsLink)) return true
+  return [node, waiter].some((id) => drawCommand(inquiry, timeout, { on: id, label: 'speed changed' }, slows(id)))
 }

@@ -1,4 +1,13 @@
-import { formatDuration, names, type Noted, type ProcessId, type Trip, valueRow, who } from '../../../../kit/index.ts'
+import {
+  formatDuration,
+  isLostTrip,
+  names,
+  type Noted,
+  type ProcessId,
+  type Trip,
+  valueRow,
+  who,
+} from '../../../../kit/index.ts'
 import { timeoutOf, watchersOf } from '../../protocol/heartbeats.ts'
 import type { Gossip } from '../../types.ts'
 import { beliefOf } from '../../view-model/beliefs.ts'
@@ -10,15 +19,13 @@ type Missed = Noted<Gossip, 'misses'>
 /** Why `watcher`, or else the first watcher that still does, believes a server dead. Without one, who could notice. */
 export function drawMissedHeartbeat(asked: Asked, node: ProcessId, watcher?: ProcessId): void {
   const { trace, sketch, world, until } = asked
-  const all = trace
-    .notes('misses')
-    .filter(({ process, note, seq }) => note.node === node && process === (watcher ?? process) && seq <= until.seq)
+  const all = trace.notes('misses', { note: { node }, until }).filter(({ process }) => process === (watcher ?? process))
   const isLatest = (one: Missed) => all.findLast(({ process }) => process === one.process) === one
   const missed = all.find((one) => isLatest(one) && (watcher || beliefOf(world, one.process, node) !== 'alive'))
   if (missed === undefined) return sayWhoWatches(asked, node)
   const status = trace.worldAfter(missed).status(node)
   sketch.ask(`Why does ${who(missed.process)} believe that ${who(node)} is dead?`)
-  sketch.bars((_, id) => (id === node ? { label: 'running', hue: null, kind: 'holds' } : null))
+  sketch.bars((_, id) => (id === node ? { label: 'running' } : null))
   sketch.show(node)
   const isCounted = world.config.detector === 'gossip'
   const reason = isCounted ? drawCounters(asked, missed) : drawBeats(asked, missed)
@@ -32,23 +39,18 @@ export function drawMissedHeartbeat(asked: Asked, node: ProcessId, watcher?: Pro
 function drawBeats(asked: Asked, missed: Missed): string {
   const { trace, sketch } = asked
   const { process: waiter, note } = missed
-  const beats = trace.trips('Heartbeat').filter(({ from, to }) => from === note.node && to === waiter)
-  const heard = beats.findLast(({ arrival }) => arrival < missed.seq)
-  const later = beats.filter(
-    ({ sent, arrival }) => sent.seq > (heard?.sent.seq ?? 0) && sent.seq < missed.seq && arrival > missed.seq,
-  )
+  const link = { from: note.node, to: waiter }
+  const heard = trace.lastTrip('Heartbeat', { ...link, arrivedBefore: missed })
+  const later = trace.trips('Heartbeat', { ...link, sentAfter: heard?.sent, sentBefore: missed, arrivedAfter: missed })
   const late = later.find(({ fate }) => fate === 'arrived' || fate === 'flying')
   const hasFault = drawSilence(asked, { node: note.node, waiter, timeout: missed }, later)
   const crash = trace.event(trace.worldAfter(missed).stopOf(note.node))
   if (!hasFault || crash) sketch.toScale()
-  sketch.arrow(
-    later.filter(({ fate }) => fate !== 'arrived' && fate !== 'flying'),
-    'heartbeat',
-  )
+  sketch.arrow(later.filter(isLostTrip), 'heartbeat')
   sketch.arrow(late, 'heartbeat')
   if (heard?.end) {
     sketch.arrow(heard, `heartbeat: ${sketch.between(heard.sent, heard.end)}`)
-    sketch.wait(waiter, heard.end, missed, `waits ${sketch.between(heard.end, missed)}`)
+    sketch.wait(waiter, heard.end, missed)
     sketch.mark(heard.end, '', { tell: `A heartbeat arrives, and ${who(waiter)} starts its timer again.` })
   }
   if (crash) sketch.shade([note.node, waiter], crash, missed, `unnoticed for ${sketch.between(crash, missed)}`)
@@ -66,12 +68,10 @@ function drawCounters(asked: Asked, missed: Missed): string {
   const world = trace.worldAfter(missed)
   const count = world.state(waiter)?.counters[note.node]?.count
   const countIn = ({ message }: Trip<Gossip, 'Counters'>) => message.rows.find(({ node }) => node === note.node)?.count
-  const tables = trace.trips('Counters').filter(({ sent }) => sent.seq < missed.seq)
+  const tables = trace.trips('Counters', { sentBefore: missed })
   const same = tables.filter((one) => one.to === waiter && one.arrival < missed.seq && countIn(one) === count)
   const [rise] = same
-  const lost = tables.filter(
-    ({ from, fate, sent }) => from === note.node && fate === 'cut' && sent.seq > (rise?.sent.seq ?? 0),
-  )
+  const lost = trace.trips('Counters', { from: note.node, fate: 'cut', sentAfter: rise?.sent, sentBefore: missed })
   drawSilence(asked, { node: note.node, waiter, timeout: missed }, lost)
   sketch.arrow([rise, same.at(-1)], `${who(note.node)}: ${count}`)
   if (rise?.end) {

@@ -4,11 +4,11 @@ import { beliefOf } from '../../view-model/beliefs.ts'
 import { drawLoss, drawStop } from './faults.ts'
 import {
   type Asked,
-  beliefsAbout,
   BLUE,
   drawHops,
   lastStart,
   liveIn,
+  othersAbout,
   rowIn,
   type Turn,
   turnsAbout,
@@ -24,9 +24,7 @@ export function drawJoin(asked: Asked, id: ProcessId, holder?: ProcessId): void 
   const refuted = lastRefutation(trace, id, until)
   if (refuted && refuted.seq > started.seq && started.restarted && !holder && !asked.event)
     return drawRefutation(asked, refuted)
-  const joined = trace
-    .notes('joined')
-    .find(({ process, seq }) => process === id && seq > started.seq && seq <= until.seq)
+  const joined = trace.firstNote('joined', { process: id, after: started, until })
   sketch.show(id)
   const label = 'knows only its seeds'
   const tell = 'It knows only the addresses of its seeds.'
@@ -49,7 +47,7 @@ export function drawJoin(asked: Asked, id: ProcessId, holder?: ProcessId): void 
   sketch.ask(holder ? `Why does ${who(holder)} know ${who(id)}?` : `Why is ${who(id)} a member?`)
   if (turn === undefined || (!holder && turn.seq < joined.seq)) return
   const path = wayOfWord(trace, turn, started)
-  sketch.bars((now, one) => (one === id ? null : beliefsAbout(id)(now, one)))
+  sketch.bars(othersAbout(id))
   drawHops(asked, path, path.slice(-2), () => `${who(id)} is alive`)
   const last = holder ? '' : ', as the last server'
   sketch.mark(turn, `adds ${who(id)}`, { verdict: 'fine', tell: `${who(turn.process)} hears of ${who(id)}${last}.` })
@@ -58,7 +56,7 @@ export function drawJoin(asked: Asked, id: ProcessId, holder?: ProcessId): void 
 function drawStranger({ trace, sketch, world, until }: Asked, id: ProcessId, stranger: ProcessId): void {
   const isCut = sketch.fault(trace.event(world.cutOf(id, stranger)), { on: stranger })
   sketch.ask(`Why does ${who(stranger)} not know ${who(id)}?`)
-  sketch.bars((now, one) => (one === id ? null : beliefsAbout(id)(now, one)))
+  sketch.bars(othersAbout(id))
   sketch.mark(until, isCut ? 'beyond the cut' : 'has not heard yet', {
     on: stranger,
     tell: `No message about ${who(id)} has reached ${who(stranger)}${world.isCut(id, stranger) ? ' across the cut' : ' yet'}.`,
@@ -68,7 +66,7 @@ function drawStranger({ trace, sketch, world, until }: Asked, id: ProcessId, str
 /** A server whose calls to its seeds have had no answer. */
 function drawUnanswered(asked: Asked, id: ProcessId, since: number): void {
   const { trace, sketch, world, until } = asked
-  const lists = trace.trips('PushPull').filter(({ sent }) => sent.seq > since)
+  const lists = trace.trips('PushPull', { sentAfter: since })
   const calls = lists.filter(({ from, message }) => from === id && message.join)
   const replies = lists.filter(({ to, message }) => to === id && message.reply)
   const latest = [...new Map(calls.map((call) => [call.to, call])).values()].slice(0, 3)
@@ -90,7 +88,7 @@ function drawUnanswered(asked: Asked, id: ProcessId, since: number): void {
 /** How word of a leave reaches a server: by `turn`, or else the last to hear it. */
 export function drawLeave(asked: Asked, id: ProcessId, given?: Turn): void {
   const { trace, sketch, until } = asked
-  const leaves = trace.notes('leaves').findLast(({ process, seq }) => process === id && seq <= until.seq)
+  const leaves = trace.lastNote('leaves', { process: id, until })
   if (leaves === undefined) return
   const turn =
     given ?? turnsAbout(trace, id, until).findLast((one) => one.seq > leaves.seq && one.note.standing === 'left')
@@ -99,8 +97,8 @@ export function drawLeave(asked: Asked, id: ProcessId, given?: Turn): void {
   )
   sketch.mark(leaves, '“I am leaving”', { tell: `${who(id)} gossips that it leaves, and runs on until that is sent.` })
   if (turn === undefined) return
-  const gone = trace.notes('gone').find(({ process, seq }) => process === id && seq > leaves.seq && seq <= until.seq)
-  if (gone) sketch.mark(gone, 'shuts down')
+  const gone = trace.firstNote('gone', { process: id, after: leaves, until })
+  sketch.mark(gone, 'shuts down')
   const path = wayOfWord(trace, turn, leaves)
   drawHops(asked, path, path.slice(-3), () => `${who(id)} has left`)
   sketch.mark(turn, 'no suspicion needed', {
@@ -112,14 +110,10 @@ export function drawLeave(asked: Asked, id: ProcessId, given?: Turn): void {
 /** Why a server that leaves stops when it does. */
 export function drawShutdown({ trace, sketch, world }: Asked, gone: Event<Gossip> & { process: ProcessId }): void {
   const id = gone.process
-  const leaves = trace.notes('leaves').findLast(({ process, seq }) => process === id && seq < gone.seq)
+  const leaves = trace.lastNote('leaves', { process: id, before: gone })
   if (leaves === undefined) return
-  const words = trace
-    .trips()
-    .filter(
-      ({ from, sent, message }) =>
-        from === id && sent.seq > leaves.seq && sent.seq < gone.seq && rowIn(message, id)?.standing === 'left',
-    )
+  const sent = trace.trips([], { from: id, sentAfter: leaves, sentBefore: gone })
+  const words = sent.filter(({ message }) => rowIn(message, id)?.standing === 'left')
   const time = sketch.between(leaves, gone)
   const isLate = gone.at - leaves.at >= world.configOf(id).leaveTimeout
   sketch.ask(`Why does ${who(id)} shut down?`)

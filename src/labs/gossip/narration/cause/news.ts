@@ -47,7 +47,7 @@ export function drawNews(asked: Asked, rumour: string, server?: ProcessId): void
   const lacking = servers.filter((id) => !holders.includes(id))
   const isBlocked = (id: ProcessId) => world.status(id) !== 'up' || holders.every((one) => world.isCut(one, id))
   const isSpreading = liveIn(world).some((id) => spreads(world, id, rumour)) && !lacking.every(isBlocked)
-  const heard = trace.notes('hears').filter(({ note, seq }) => note.rumour === rumour && seq <= asked.until.seq)
+  const heard = trace.notes('hears', { note: { rumour }, until: asked.until })
   const last = heard.findLast(({ process }) => holders.includes(process))?.process
   const missed = lacking.find((id) => !isBlocked(id)) ?? lacking[0]
   const target = server ?? (isSpreading ? (last ?? missed) : (missed ?? last)) ?? spread.told.process
@@ -129,7 +129,7 @@ export function drawRead(asked: Asked, event: Event<Gossip>): void {
   const read = line && readIn(line)
   if (!read) return
   const { server, answer, missing } = read
-  const latest = trace.notes('tells').findLast(({ seq }) => seq < event.seq)?.note.rumour
+  const latest = trace.lastNote('tells', { before: event })?.note.rumour
   const rumour = missing ?? (latest && stampOf(latest) !== null ? latest : (answer ?? latest))
   if (rumour && spreadOf(asked, rumour) === undefined) return
   if (rumour) drawNews(asked, rumour, server)

@@ -4,6 +4,7 @@ import {
   type Inquiry,
   type Noted,
   type ProcessId,
+  type StateCell,
   type StateRow,
   type Trace,
   type Trip,
@@ -34,14 +35,14 @@ export const liveIn = (world: World<Gossip>): ProcessId[] => world.ids('server')
 export const isCutEitherWay = (world: World<Gossip>, a: ProcessId, b: ProcessId): boolean =>
   world.isCut(a, b) || world.isCut(b, a)
 
-export const turnsAbout = (trace: Trace<Gossip>, node: ProcessId, before: Event<Gossip>): Turn[] =>
-  trace.notes('believes').filter(({ note, seq }) => note.node === node && seq <= before.seq)
+export const turnsAbout = (trace: Trace<Gossip>, node: ProcessId, before: Event<Gossip>): readonly Turn[] =>
+  trace.notes('believes', { note: { node }, until: before })
 
 export const lastTurn = (trace: Trace<Gossip>, holder: ProcessId, node: ProcessId, before: Event<Gossip>) =>
   turnsAbout(trace, node, before).findLast(({ process }) => process === holder)
 
 export const lastStart = (trace: Trace<Gossip>, id: ProcessId, before: Event<Gossip>) =>
-  trace.events('started').findLast(({ process, seq }) => process === id && seq <= before.seq)
+  trace.lastEvent('started', { process: id, until: before })
 
 /** What a message says about a server. */
 export function rowIn(message: Message, node: ProcessId): Row | undefined {
@@ -57,30 +58,31 @@ export const softened = ({ message }: Trip<Gossip>, node: ProcessId): string =>
     : ''
 
 /** A row of a member list, for a card. */
-export const rowOf = (
-  name: string,
-  { standing, incarnation }: Row,
-  look?: 'decides' | 'struck' | 'lacks',
-): StateRow => ({
-  name,
-  cells: [
-    { text: standing, hue: standing === 'alive' ? BLUE : null, look: look === 'decides' ? undefined : look },
-    { text: `inc. ${incarnation}`, look },
-  ],
-})
+export function rowOf(name: string, { standing, incarnation }: Row, look?: StateCell['look']): StateRow {
+  const first = { text: standing, hue: standing === 'alive' ? BLUE : null, look: look === 'decides' ? undefined : look }
+  return { name, cells: [first, { text: `inc. ${incarnation}`, look }] }
+}
 
 /** Bars with a server's own incarnation, and with what the others believe about it. */
 export const beliefsAbout =
   (node: ProcessId) =>
   (world: World<Gossip>, id: ProcessId): Holding | null => {
     const state = world.state(id)
-    if (id === node) return { label: `incarnation ${state?.incarnation}`, hue: BLUE, kind: 'holds' }
+    if (id === node) return { label: `incarnation ${state?.incarnation}`, hue: BLUE }
     const standing = state?.members.get(node)?.standing
     if (standing === undefined)
-      return { label: `${state?.lost.has(node) ? 'forgot' : 'lacks'} ${who(node)}`, hue: null, kind: 'lacks' }
+      return { label: `${state?.lost.has(node) ? 'forgot' : 'lacks'} ${who(node)}`, kind: 'lacks' }
     if (standing === 'suspect' || standing === 'alive') return null
-    return { label: `“${who(node)} ${standing}”`, hue: PINK, kind: 'holds' }
+    return { label: `“${who(node)} ${standing}”`, hue: PINK }
   }
+
+/** Like `beliefsAbout`, without a bar on that server itself. */
+export const othersAbout = (node: ProcessId) => (world: World<Gossip>, id: ProcessId) =>
+  id === node ? null : beliefsAbout(node)(world, id)
+
+/** The word “alive” that a server took at this event, and the row that it replaced. */
+export const takenAt = (trace: Trace<Gossip>, event: Event<Gossip>, node: ProcessId) =>
+  trace.tests(event).flatMap(([rule, , values]) => (rule === 'alive.take' && values.node === node ? [values] : []))
 
 /** Draws some hops of a path. A server whose own hop is left out gets a mark instead. */
 export function drawHops(

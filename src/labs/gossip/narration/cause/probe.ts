@@ -6,9 +6,11 @@ import {
   type Noted,
   plural,
   type ProcessId,
+  serverRow,
   type StateRow,
   type Trace,
   type Trip,
+  type TripFilter,
   who,
 } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
@@ -28,26 +30,18 @@ export interface Probe {
 }
 
 /** The pings that servers sent for themselves, and not as helpers. */
-export const ownPings = (trace: Trace<Gossip>, fits: (ping: Ping) => boolean): Ping[] =>
-  trace.trips('Ping').filter((ping) => fits(ping) && trace.broughtBy(ping.sent)?.message.type !== 'IndirectPing')
+export const ownPings = (trace: Trace<Gossip>, filter: TripFilter<Gossip, 'Ping'>): Ping[] =>
+  trace.trips('Ping', filter).filter(({ sent }) => trace.broughtBy(sent)?.message.type !== 'IndirectPing')
 
 const ackTo = (trace: Trace<Gossip>, trip: Trip<Gossip> | undefined, receiver: ProcessId, seq: number | undefined) =>
-  trip &&
-  trace
-    .trips('Ack')
-    .find(
-      (one) => one.from === trip.to && one.to === receiver && one.message.seq === seq && one.sent.seq > trip.arrival,
-    )
+  trip && trace.firstTrip('Ack', { from: trip.to, to: receiver, message: { seq }, sentAfter: trip.arrival })
 
 export function probeOf(trace: Trace<Gossip>, ping: Ping): Probe {
   const ack = ackTo(trace, ping, ping.from, ping.message.seq)
-  const tick = trace
-    .events('expired')
-    .find(({ process, timer, seq }) => process === ping.from && timer === 'probe' && seq > ping.sent.seq)
+  const tick = trace.firstEvent('expired', { process: ping.from, timer: 'probe', after: ping.sent })
   const timeout = tick && tick.seq < (ack?.arrival ?? Infinity) ? tick : undefined
   const detours = trace
-    .trips('IndirectPing')
-    .filter(({ from, message }) => from === ping.from && message.seq === ping.message.seq)
+    .trips('IndirectPing', { from: ping.from, message: { seq: ping.message.seq } })
     .map((asked) => detourOf(trace, asked))
     .toSorted((a, b) => (a[3]?.arrival ?? Infinity) - (b[3]?.arrival ?? Infinity) || b.length - a.length)
   return { ping, ack, timeout, detours }
@@ -56,14 +50,20 @@ export function probeOf(trace: Trace<Gossip>, ping: Ping): Probe {
 function detourOf(trace: Trace<Gossip>, asked: Trip<Gossip, 'IndirectPing'>): Trip<Gossip>[] {
   const { from: prober, to: helper, message } = asked
   const ping = trace
-    .trips('Ping')
-    .find(({ from, to, sent }) => from === helper && to === message.target && trace.broughtBy(sent) === asked)
+    .trips('Ping', { from: helper, to: message.target })
+    .find(({ sent }) => trace.broughtBy(sent) === asked)
   const ack = ackTo(trace, ping, helper, ping?.message.seq)
   return [asked, ping, ack, ackTo(trace, ack, prober, message.seq)].filter((trip) => trip !== undefined)
 }
 
-export function probeBehind(trace: Trace<Gossip>, { process, note, seq }: Failed): Probe | undefined {
-  const ping = ownPings(trace, ({ from, to, sent }) => from === process && to === note.node && sent.seq < seq).at(-1)
+/** The direct ack and the first indirect one, in the order of their arrival. */
+const acksOf = ({ ack, detours }: Probe): Trip<Gossip>[] =>
+  [ack, detours[0]?.[3]]
+    .flatMap((trip) => (trip?.fate === 'arrived' ? trip : []))
+    .toSorted((a, b) => a.arrival - b.arrival)
+
+function probeBehind(trace: Trace<Gossip>, { process, note, seq }: Failed): Probe | undefined {
+  const ping = ownPings(trace, { from: process, to: note.node, sentBefore: seq }).at(-1)
   return ping && probeOf(trace, ping)
 }
 
@@ -84,7 +84,7 @@ function drawAttempts(asked: Asked, probe: Probe, end: Event<Gossip>, detail: De
   sketch.arrow(ping, timed('ping', ping))
   if (ack && (detail !== 'ping' || ping.arrival < end.seq)) sketch.arrow(ack, timed('ack', ack))
   if (detail === 'ping') return hasFault
-  sketch.wait(prober, ping.sent, timeout ?? end, `waits ${sketch.between(ping.sent, timeout ?? end)}`)
+  sketch.wait(prober, ping.sent, timeout ?? end)
   if (timeout === undefined) return hasFault
   const [detour = []] = detours
   const labels = [`ping ${who(node)} for me`, 'ping', 'ack', 'ack']
@@ -96,10 +96,10 @@ function drawAttempts(asked: Asked, probe: Probe, end: Event<Gossip>, detail: De
   const noAck = whyNoAck(asked, probe, timeout)
   if (mistakes.noIndirectProbes) {
     const tell = `${noAck} ${who(prober)} should ask others to try, but that rule is off.`
-    sketch.mark(timeout, 'asks no helper: rule off', { verdict: 'broken', mistake: 'noIndirectProbes', tell })
+    sketch.mark(timeout, 'asks no helper: rule off', { mistake: 'noIndirectProbes', tell })
   } else {
     const helpers = detours[0] ? `${who(prober)} asks ${plural(detours.length, 'other server')} to try.` : ''
-    sketch.mark(timeout, 'no ack', detail === 'full' ? { tell: `${noAck} ${helpers}`.trim() } : {})
+    sketch.mark(timeout, 'no ack', { tell: detail === 'full' && `${noAck} ${helpers}`.trim() })
   }
   return hasFault
 }
@@ -117,11 +117,9 @@ export function drawFailedProbe(asked: Asked, failed: Failed, detail: Detail, is
   const isStalled = world.status(prober) === 'stalled'
   const missed = isStalled ? 'is stalled, and reads no ack' : `gets no ack in time${helpers}`
   sketch.mark(failed, `${note.helpers === 0 ? 'asked no helper: ' : ''}suspects ${who(note.node)}`, {
-    ...(isTold && { tell: `${who(prober)} ${missed}. So it suspects ${who(note.node)}.` }),
+    tell: isTold && `${who(prober)} ${missed}. So it suspects ${who(note.node)}.`,
   })
-  const [late] = [probe?.ack, probe?.detours[0]?.[3]]
-    .filter((trip) => trip?.fate === 'arrived' && trip.arrival > failed.seq)
-    .toSorted((a, b) => (a?.arrival ?? 0) - (b?.arrival ?? 0))
+  const late = probe && acksOf(probe).find(({ arrival }) => arrival > failed.seq)
   if (detail !== 'full' || !late?.end || (asked.event === null && late.arrival > until.seq)) return
   const time = sketch.between(failed, late.end)
   if (!hasFault) sketch.toScale()
@@ -136,16 +134,13 @@ export function drawAccuser(asked: Asked, failed: Failed): void {
   sketch.ask(`Why does ${who(prober)} suspect ${who(note.node)}?`)
   drawFailedProbe(asked, failed, 'full')
   const stop = world.stopOf(note.node)
-  const pings = ownPings(trace, ({ from, sent }) => from !== prober && sent.seq > stop && sent.seq < failed.seq)
-  const first = trace.notes('probeFailed').find((one) => one.note.node === note.node && one.seq > stop)
+  const pings = ownPings(trace, { sentAfter: stop, sentBefore: failed }).filter(({ from }) => from !== prober)
+  const first = trace.firstNote('probeFailed', { note: { node: note.node }, after: stop })
   if (stop === 0 || pings.length === 0 || first?.seq !== failed.seq) return
-  const rowOf = (id: ProcessId): StateRow => ({
-    name: `${who(id)} pinged`,
-    cells: pings
-      .filter(({ from }) => from === id)
-      .slice(-MOST_CELLS)
-      .map(({ to }) => ({ text: who(to), look: to === note.node ? 'decides' : undefined })),
-  })
+  const rowOf = (id: ProcessId): StateRow => {
+    const targets = pings.flatMap(({ from, to }) => (from === id ? to : []))
+    return serverRow(`${who(id)} pinged`, targets.slice(-MOST_CELLS), (to) => to === note.node && 'decides')
+  }
   const later = pings.filter(({ to }) => to === note.node).map(({ from }) => from)
   const pingers = [...new Set([...later, ...pings.map(({ from }) => from)])]
   sketch.mark(failed, '', {
@@ -171,11 +166,8 @@ export function drawOpenProbe(asked: Asked, probe: Probe): void {
 export function drawRescue(asked: Asked, probe: Probe): boolean {
   const { trace, sketch } = asked
   const { from: prober, to: node, message } = probe.ping
-  const overTcp = trace.trips('StreamAck').find((one) => one.to === prober && one.message.seq === message.seq)
-  const [first] = [probe.ack, probe.detours[0]?.[3]]
-    .filter((trip) => trip?.fate === 'arrived')
-    .toSorted((a, b) => (a?.arrival ?? 0) - (b?.arrival ?? 0))
-  const saving = first ?? overTcp
+  const overTcp = trace.firstTrip('StreamAck', { to: prober, message: { seq: message.seq } })
+  const saving = acksOf(probe)[0] ?? overTcp
   if (!saving?.end || saving.fate !== 'arrived' || probe.timeout === undefined) return false
   sketch.ask(`Why does ${who(prober)} not suspect ${who(node)}?`)
   drawAttempts(asked, probe, saving.end, 'full')
@@ -190,7 +182,7 @@ export function drawRescue(asked: Asked, probe: Probe): boolean {
 
 /** It waited for a paused or stalled receiver, so its time is not the network's. */
 const wasAsleep = (trace: Trace<Gossip>, { to, sent, arrival }: Trip<Gossip>): boolean =>
-  trace.events('resumed').some(({ process, seq }) => process === to && seq > sent.seq && seq < arrival)
+  trace.firstEvent('resumed', { process: to, after: sent, before: arrival }) !== undefined
 
 function whyNoAck({ trace, sketch }: Asked, { ping, ack }: Probe, timeout: Event<Gossip>): string {
   const world = trace.worldAfter(timeout)

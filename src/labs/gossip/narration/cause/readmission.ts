@@ -1,14 +1,12 @@
 import { type ProcessId, type Trace, type Trip, who } from '../../../../kit/index.ts'
 import type { Gossip } from '../../types.ts'
-import { type Asked, beliefsAbout, BLUE, drawHops, lastTurn, type Turn } from './parts.ts'
+import { type Asked, BLUE, drawHops, lastTurn, othersAbout, type Turn } from './parts.ts'
 import { callLabel, drawReturn } from './refutation.ts'
 
 /** When its server dropped the member that it adds again with this turn. Undefined if it has not. */
 export function forgettingBefore(trace: Trace<Gossip>, { process, note, seq }: Turn) {
   if (note.before !== 'unknown' || note.standing !== 'alive') return undefined
-  return trace
-    .notes('forgets')
-    .findLast((one) => one.process === process && one.seq < seq && one.note.nodes.includes(note.node))
+  return trace.notes('forgets', { process, before: seq }).findLast((one) => one.note.nodes.includes(note.node))
 }
 
 /** The turns by which a forgotten member came back to this server's list, from the first. */
@@ -34,7 +32,7 @@ export function drawReadmission(asked: Asked, turn: Turn): boolean {
   const trip = trace.broughtBy(first)
   if (!forgets || !trip) return false
   sketch.ask(`Why does ${who(turn.process)} believe ${who(node)} alive again?`)
-  sketch.bars((world, id) => (id === node ? null : beliefsAbout(node)(world, id)))
+  sketch.bars(othersAbout(node))
   sketch.show(node, first.process, turn.process)
   sketch.mark(forgets, `forgets ${who(node)}`, {
     tell: `${who(first.process)} believes ${who(node)} dead, and drops it from its list.`,

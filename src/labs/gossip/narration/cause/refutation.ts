@@ -11,6 +11,7 @@ import {
   PINK,
   rowOf,
   softened,
+  takenAt,
   type Turn,
   turnsAbout,
   wayOfWord,
@@ -20,7 +21,7 @@ import { drawFailedProbe } from './probe.ts'
 export type Refuted = Noted<Gossip, 'refutes'>
 
 export const lastRefutation = (trace: Trace<Gossip>, node: ProcessId, before: Event<Gossip>): Refuted | undefined =>
-  trace.notes('refutes').findLast(({ process, seq }) => process === node && seq <= before.seq)
+  trace.lastNote('refutes', { process: node, until: before })
 
 /**
  * From the fault and the accusation to the refutation, and on to a server that takes the accusation back. That is
@@ -55,9 +56,7 @@ export function drawRefutation(asked: Asked, refuted: Refuted, back?: Turn): voi
 /** A server compares word of a higher incarnation with its row. */
 export function drawReturn({ trace, sketch }: Asked, turn: Turn): void {
   const { node, incarnation } = turn.note
-  const [row] = trace
-    .tests(turn)
-    .flatMap(([rule, , values]) => (rule === 'alive.take' && values.node === node ? [values.row] : []))
+  const row = takenAt(trace, turn, node)[0]?.row
   const holder = who(turn.process)
   if (row === undefined)
     return sketch.mark(turn, `adds ${who(node)}`, { verdict: 'fine', tell: `${holder} adds ${who(node)} to its list.` })
@@ -112,6 +111,6 @@ function drawAnswer(asked: Asked, refuted: Refuted): void {
 
 /** Why a server sent its member list. */
 export function callLabel(trace: Trace<Gossip>, { sent, message }: Trip<Gossip>) {
-  if (trace.notes('reconnects').some((note) => trace.isSameStep(note, sent))) return 'reconnect'
+  if (trace.firstNote('reconnects', { sameStepAs: sent })) return 'reconnect'
   return message.type === 'PushPull' && message.join ? 'may I join?' : 'my list'
 }

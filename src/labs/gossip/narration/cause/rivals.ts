@@ -1,4 +1,4 @@
-import { formatInstant, type ProcessId, type StateRow, type Trace, who } from '../../../../kit/index.ts'
+import { type Command, formatInstant, type ProcessId, type StateRow, type Trace, who } from '../../../../kit/index.ts'
 import { newerWrite, stampOf } from '../../protocol/stamps.ts'
 import type { Gossip } from '../../types.ts'
 import { drawCommand } from './faults.ts'
@@ -21,9 +21,8 @@ export const stampRows = (trace: Trace<Gossip>, winner: string, loser: string): 
 /** Two writes, their timestamps, and where they meet: at `server`, or else where the loser was written. */
 export function drawRivals(asked: Asked, lost: string, server?: ProcessId): void {
   const { trace, sketch, world, until } = asked
-  const held = (server === undefined ? world.ids('server') : [server]).flatMap(
-    (id) => world.state(id)?.newestWrite ?? [],
-  )
+  const holders = server === undefined ? world.ids('server') : [server]
+  const held = holders.flatMap((id) => world.state(id)?.newestWrite ?? [])
   const winner = spreadOf(asked, held.reduce<string | null>(newerWrite, lost) ?? lost)
   const loser = spreadOf(asked, lost)
   if (!winner || !loser || winner.rumour === lost) return
@@ -61,9 +60,7 @@ export function drawRivals(asked: Asked, lost: string, server?: ProcessId): void
 
 /** When a server first knew both: `wanted` if it has, or else the first. */
 function meetingOf({ trace, until }: Asked, winner: Spread, loser: Spread, wanted: ProcessId) {
-  const all = trace
-    .notes('tells', 'hears')
-    .filter(({ note, seq }) => seq <= until.seq && [winner.rumour, loser.rumour].includes(note.rumour))
+  const all = trace.notes(['tells', 'hears'], { until, note: { rumour: [winner.rumour, loser.rumour] } })
   const firsts = new Map(all.toReversed().map((one) => [one.process, one.note.rumour]))
   const meetings = all.filter(({ process, note }) => note.type === 'hears' && firsts.get(process) !== note.rumour)
   return meetings.find(({ process }) => process === wanted) ?? meetings[0]
@@ -78,14 +75,8 @@ function drawWrites(asked: Asked, winner: Spread, loser: Spread): void {
   const isBlind = !knows(world, second.told.process, first.rumour)
   const errorOf = ({ rumour, told }: Spread) => Math.abs((stampOf(rumour) ?? 0) - told.at)
   const { told: skewed } = errorOf(winner) > errorOf(loser) ? winner : loser
-  const isSkewed =
-    isLater &&
-    drawCommand(
-      asked,
-      skewed,
-      { on: skewed.process, label: 'clock changed' },
-      (one) => one.type === 'clock' && one.process === skewed.process,
-    )
+  const setsClock = (one: Command<Gossip>) => one.type === 'clock' && one.process === skewed.process
+  const isSkewed = isLater && drawCommand(asked, skewed, { on: skewed.process, label: 'clock changed' }, setsClock)
   const cut = trace.event(world.cutOf(first.told.process, second.told.process))
   const isCut = isBlind && sketch.fault(cut, { on: second.told.process })
   // Of four steps, the first write can best do without one.
@@ -95,6 +86,6 @@ function drawWrites(asked: Asked, winner: Spread, loser: Spread): void {
     const isSecond = one === second
     const blind = isSecond && isBlind ? `, which has not heard ${other.text}` : ''
     const tell = `${isSecond && second.told.at > first.told.at ? 'Later, ' : ''}${startText(trace, one)}${blind}. It gets the timestamp ${stamp}.`
-    sketch.mark(one.told, `${one.text} stamped ${stamp}`, isSecond || !isFull ? { tell } : {})
+    sketch.mark(one.told, `${one.text} stamped ${stamp}`, { tell: (isSecond || !isFull) && tell })
   }
 }

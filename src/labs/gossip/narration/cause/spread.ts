@@ -37,18 +37,13 @@ export function spreads(world: World<Gossip>, id: ProcessId, rumour: string): bo
 
 export function textOf(trace: Trace<Gossip>, rumour: string): string {
   const same = trace.notes('tells').filter(({ note }) => valueIn(note.rumour) === valueIn(rumour))
-  return `“${numbered(
-    valueIn(rumour),
-    Math.max(
-      0,
-      same.findIndex(({ note }) => note.rumour === rumour),
-    ),
-  )}”`
+  const place = same.findIndex(({ note }) => note.rumour === rumour)
+  return `“${numbered(valueIn(rumour), Math.max(0, place))}”`
 }
 
 /** Undefined if the news began before the recording. */
 export function spreadOf({ trace, until }: Asked, rumour: string): Spread | undefined {
-  const told = trace.notes('tells').find(({ note }) => note.rumour === rumour)
+  const told = trace.firstNote('tells', { note: { rumour } })
   const copies = trace.trips().filter(({ message, sent }) => sent.seq < until.seq && carries(message, rumour))
   return told && { rumour, text: textOf(trace, rumour), told, copies }
 }
@@ -65,20 +60,17 @@ export const valuesOf =
   (trace: Trace<Gossip>, { rumour, text }: Spread, target?: ProcessId) =>
   (world: World<Gossip>, id: ProcessId): Holding | null => {
     const held = stampOf(rumour) === null ? null : world.state(id)?.newestWrite
-    if (held && held !== rumour) return { label: `has ${textOf(trace, held)}`, hue: PINK, kind: 'holds' }
-    if (!knows(world, id, rumour)) return id === target ? { label: `lacks ${text}`, hue: null, kind: 'lacks' } : null
-    if (target === undefined || id === target) return { label: `has ${text}`, hue: BLUE, kind: 'holds' }
-    return spreads(world, id, rumour)
-      ? { label: `spreads ${text}`, hue: BLUE, kind: 'holds' }
-      : { label: 'has stopped telling', hue: null, kind: 'holds' }
+    if (held && held !== rumour) return { label: `has ${textOf(trace, held)}`, hue: PINK }
+    if (!knows(world, id, rumour)) return id === target ? { label: `lacks ${text}`, kind: 'lacks' } : null
+    if (target === undefined || id === target) return { label: `has ${text}`, hue: BLUE }
+    return spreads(world, id, rumour) ? { label: `spreads ${text}`, hue: BLUE } : { label: 'has stopped telling' }
   }
 
 /** The messages by which a server heard the news before an event, from the first. */
 export function pathTo(trace: Trace<Gossip>, rumour: string, server: ProcessId, before: number): Trip<Gossip>[] {
   const path: Trip<Gossip>[] = []
-  const heard = trace.notes('hears').filter(({ note }) => note.rumour === rumour)
   const hopTo = (id: ProcessId, seq: number) => {
-    const note = heard.findLast((one) => one.process === id && one.seq < seq)
+    const note = trace.lastNote('hears', { process: id, note: { rumour }, before: seq })
     return note === undefined ? null : trace.broughtBy(note)
   }
   for (let hop = hopTo(server, before); hop !== null; hop = hopTo(hop.from, hop.sent.seq)) path.unshift(hop)
@@ -99,13 +91,12 @@ export type Hindrance = 'crashed' | 'paused' | 'stalled' | 'new' | 'cut'
 export function drawHindrance(asked: Asked, spread: Spread, target: ProcessId, end: Event<Gossip>): Hindrance | null {
   const { trace, sketch } = asked
   const { rumour, told } = spread
-  const isOwn = ({ process, seq }: { process: ProcessId; seq: number }) => process === target && seq < end.seq
-  const stop = trace.events('crashed', 'paused', 'stalled').findLast(isOwn)
-  const start = trace.events('started', 'resumed').findLast(isOwn)
+  const stop = trace.lastEvent(['crashed', 'paused', 'stalled'], { process: target, before: end })
+  const start = trace.lastEvent(['started', 'resumed'], { process: target, before: end })
   const isStopped = stop && (!start || start.seq < stop.seq || start.seq > told.seq)
   if (isStopped) {
     const hadIt = stop.type === 'crashed' && knows(trace.worldBefore(stop), target, rumour)
-    sketch.fault(stop, hadIt ? { tell: `It kept ${spread.text} only in memory.` } : {})
+    sketch.fault(stop, { tell: hadIt && `It kept ${spread.text} only in memory.` })
     if (hadIt) sketch.mark(stop, 'only in memory: forgets it')
     return stop.type
   }
@@ -125,8 +116,8 @@ export function drawHindrance(asked: Asked, spread: Spread, target: ProcessId, e
 /** The last cut between the news and a server, and the state when both the cut and the news were there. */
 export function cutBefore(trace: Trace<Gossip>, { told }: Spread, target: ProcessId, end: Event<Gossip>) {
   const cut = trace
-    .events('cut')
-    .findLast(({ links, seq }) => seq < end.seq && links.some(({ from, to }) => from === told.process && to === target))
+    .events('cut', { before: end })
+    .findLast(({ links }) => links.some(({ from, to }) => from === told.process && to === target))
   return { cut, world: trace.worldAfter(cut && cut.seq > told.seq ? cut : told) }
 }
 

@@ -1,19 +1,23 @@
-import { type Inquiry, names, type ProcessId, type Requested, who, type World } from '../../../../kit/index.ts'
+import {
+  type Inquiry,
+  isLostTrip,
+  names,
+  type ProcessId,
+  type Requested,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import type { ProducerRecord } from '../../protocol/record.ts'
 import type { Kafka } from '../../types.ts'
 import { wordOf } from '../../view-model/names.ts'
 import { replicaOf } from '../../view-model/world.ts'
 
 /** A record that was sent once: its copies, and whether the acknowledgement waited for them. */
-export function drawCopies(
-  { trace, sketch }: Inquiry<Kafka>,
-  { what, client, invoked, completed }: Requested<Kafka>,
-): void {
+export function drawCopies({ trace, sketch }: Inquiry<Kafka>, request: Requested<Kafka>): void {
+  const { what, client, invoked, completed } = request
   if (what.type !== 'send' || trace.world.config.transactions) return
   const isIt = ({ producer, value }: ProducerRecord) => producer === client && value === what.value
-  const attempts = trace
-    .trips('Produce')
-    .filter((trip) => trip.sent.seq > invoked.seq && trip.message.records.some(isIt))
+  const attempts = trace.trips('Produce', { sentAfter: invoked }).filter((trip) => trip.message.records.some(isIt))
   const [sent, ...retries] = attempts.filter(({ fate }) => fate === 'arrived')
   const reply = completed && trace.broughtBy(completed)
   if (!sent?.end || retries.length > 0) return
@@ -27,13 +31,11 @@ export function drawCopies(
   const followers = then.ids('server').filter((id) => id !== leader && replicaOf(then, id, partition) !== null)
   const text = `“${wordOf(what.value)}”`
   const end = reply?.sent ?? trace.end
-  const fetches = trace
-    .trips('Fetch', 'FetchReply')
-    .filter((trip) => trip.message.partition === partition && trip.sent.seq > sent.arrival)
+  const fetches = trace.trips(['Fetch', 'FetchReply'], { message: { partition }, sentAfter: sent.arrival })
   if (acks !== 'all' && (followers.length === 0 || followers.some((id) => has(trace.world, id)))) return
   sketch.bars((world, id) => {
-    if (has(world, id)) return { label: `has ${text}`, hue: 1, kind: 'holds' }
-    return followers.includes(id) ? { label: `lacks ${text}`, hue: null, kind: 'lacks' } : null
+    if (has(world, id)) return { label: `has ${text}`, hue: 1 }
+    return followers.includes(id) ? { label: `lacks ${text}`, kind: 'lacks' } : null
   })
   sketch.arrow(sent, `${text}, acks=${acks}`, { hue: 1 })
   sketch.arrow(reply, 'ok', { verdict: 'fine' })
@@ -43,14 +45,10 @@ export function drawCopies(
     const copy = own.find(({ message }) => message.type === 'FetchReply' && message.records.some(isIt))
     const next = own.find((trip) => trip.from === id && trip.sent.seq > (copy?.arrival ?? Infinity))
     if (copy) sketch.arrow(copy, 'copy', { hue: 1 })
-    else
-      sketch.arrow(
-        own.find((trip) => sketch.obstacle(trip) !== ''),
-        'fetch',
-      )
+    else sketch.arrow(own.find(isLostTrip), 'fetch')
     if (acks === 'all' && next && next.sent.seq < end.seq) sketch.arrow(next, 'I have it')
   }
-  if (completed) sketch.mark(completed, '', { tell: `The producer counts ${text} as written.` })
+  sketch.mark(completed, '', { tell: `The producer counts ${text} as written.` })
   if (acks === 'all') {
     const last = trace.worldAfter(end)
     const lacking = followers.filter((id) => !has(last, id))

@@ -8,11 +8,11 @@ import { logName } from '../situation/words.ts'
 export function drawFailover({ trace, sketch, headline }: Inquiry<Kafka>, elected: Noted<Kafka, 'elected'>): void {
   const { partition, leader, epoch, how } = elected.note
   const before = metadataOf(trace.worldBefore(elected)).partitions.find(({ id }) => id === partition)?.leader
-  const fenced = trace.notes('fenced').find((one) => trace.isSameStep(one, elected) && one.note.broker === before)
+  const fenced = trace.firstNote('fenced', { sameStepAs: elected, note: { broker: before } })
   if (fenced === undefined || fenced.note.why === 'shutdown') return
   const controller = fenced.process
   const old = fenced.note.broker
-  const beats = trace.trips('Heartbeat').filter(({ from, sent }) => from === old && sent.seq < fenced.seq)
+  const beats = trace.trips('Heartbeat', { from: old, sentBefore: fenced })
   const heard = beats.findLast(({ arrival }) => arrival < fenced.seq)
   // The controller may wait for other brokers than the one that fell silent.
   if (!heard?.end || headline?.about?.some((id) => id !== old)) return
@@ -36,7 +36,7 @@ export function drawFailover({ trace, sketch, headline }: Inquiry<Kafka>, electe
   }
   const state = how === 'isr' ? 'is in sync' : how === 'elr' ? 'has all committed records' : 'may lack records'
   sketch.mark(fenced, `picks ${who(leader)}, which ${state}`, { tell: `${silence} It picks another replica.` })
-  const leads = trace.notes('leads').find((one) => one.note.partition === partition && one.note.epoch === epoch)
+  const leads = trace.firstNote('leads', { note: { partition, epoch } })
   if (leads === undefined) return
   sketch.arrow(trace.broughtBy(leads), 'you lead', { hue: epochHue(epoch) })
   sketch.mark(leads, '', { tell: `${who(leader)} leads ${topic} in epoch ${epoch}.` })

@@ -25,14 +25,11 @@ export function drawLoss({ trace, sketch }: Inquiry<Kafka>, request: Requested<K
   const has = (world: World<Kafka>, id: ProcessId) => [...(replicaOf(world, id, partition)?.log ?? [])].some(isIt)
   const reply = trace.broughtBy(completed)
   const sent = trace
-    .trips('Produce')
-    .findLast(({ to, message, arrival }) => to === reply?.from && arrival < completed.seq && message.records.some(isIt))
+    .trips('Produce', { to: reply?.from, arrivedBefore: completed })
+    .findLast(({ message }) => message.records.some(isIt))
   const led = trace
-    .notes('leads')
-    .find(
-      (one) =>
-        one.seq > request.invoked.seq && one.note.partition === partition && !has(trace.worldAfter(one), one.process),
-    )
+    .notes('leads', { after: request.invoked, note: { partition } })
+    .find((one) => !has(trace.worldAfter(one), one.process))
   if (!reply || !sent?.end || led === undefined) return
   const text = `“${value}”`
   const leader = led.process
@@ -41,8 +38,8 @@ export function drawLoss({ trace, sketch }: Inquiry<Kafka>, request: Requested<K
   sketch.ask(`Why is the acknowledged ${text} lost?`)
   sketch.people(request.client)
   sketch.bars((world, id): Holding | null => {
-    if (has(world, id)) return { label: `has ${text}`, hue: HUES.record, kind: 'holds' }
-    return id === leader ? { label: `has no ${text}`, hue: null, kind: 'lacks' } : null
+    if (has(world, id)) return { label: `has ${text}`, hue: HUES.record }
+    return id === leader ? { label: `has no ${text}`, kind: 'lacks' } : null
   })
   sketch.arrow(sent, `${text}, acks=${sent.message.acks}`, { hue: HUES.record })
   sketch.arrow(reply, 'ok', { verdict: 'fine' })
@@ -57,14 +54,12 @@ export function drawLoss({ trace, sketch }: Inquiry<Kafka>, request: Requested<K
     tell: `With acks=${sent.message.acks}, ${who(reply.from)} acknowledges ${text}.${only}`,
   })
   if (sent.message.acks === 'all') drawFalseTrust({ trace, sketch }, request, reply.from, led)
-  const crash = trace
-    .events('crashed')
-    .findLast(({ process, seq }) => holders.includes(process) && seq > sent.arrival && seq < led.seq)
+  const crash = trace.lastEvent('crashed', { process: holders, after: sent.arrival, before: led })
   if (crash !== undefined) {
     const disk = crash.process === leader ? ` before ${text} is on its disk` : ''
     sketch.mark(crash, '', { tell: `${who(crash.process)} crashes${disk}.` })
   } else {
-    const fenced = trace.notes('fenced').findLast(({ seq, note }) => seq < led.seq && note.broker === reply.from)
+    const fenced = trace.lastNote('fenced', { before: led, note: { broker: reply.from } })
     if (fenced) sketch.faultBetween(fenced.process, reply.from, trace.worldAfter(fenced))
   }
   sketch.mark(led, 'becomes the leader', { tell: `${who(leader)} becomes the leader, without ${text}.` })
@@ -92,16 +87,13 @@ function drawFalseTrust(
   const { process: leader } = led
   const { partition, offset } = completed.outcome
   const text = `“${what.value}”`
-  const isBetween = ({ seq, note }: Noted<Kafka, 'cut' | 'proposes'>) =>
-    seq > invoked.seq && seq < led.seq && note.partition === partition
+  const between = { note: { partition }, after: invoked, before: led }
   const cut = trace
-    .notes('cut')
-    .find(
-      (one) => isBetween(one) && one.process === leader && one.note.records.some(({ value }) => value === what.value),
-    )
+    .notes('cut', { ...between, process: leader })
+    .find(({ note }) => note.records.some(({ value }) => value === what.value))
   if (cut !== undefined)
     return sketch.mark(cut, `drops ${text}`, { tell: `${who(leader)} cuts its log too far, and drops ${text}.` })
-  const proposal = trace.notes('proposes').findLast(isBetween)
+  const proposal = trace.lastNote('proposes', between)
   if (proposal?.note.joins === leader)
     return sketch.mark(proposal, `adds ${who(leader)}`, {
       tell: `${who(proposal.process)} adds ${who(leader)} to the ISR, although it lacks ${text}.`,
@@ -110,12 +102,12 @@ function drawFalseTrust(
     return sketch.mark(proposal, 'stops waiting', {
       tell: `${who(proposal.process)} stops waiting for ${who(leader)} before the controller has agreed.`,
     })
-  const fetch = trace
-    .trips('Fetch')
-    .findLast(
-      ({ from, to, message, arrival }) =>
-        from === leader && to === oldLeader && message.partition === partition && arrival < completed.seq,
-    )
+  const fetch = trace.lastTrip('Fetch', {
+    from: leader,
+    to: oldLeader,
+    message: { partition },
+    arrivedBefore: completed,
+  })
   if (fetch === undefined || offset === null || fetch.message.offset <= offset) return
   const held = replicaOf(trace.worldAfter(fetch.sent), leader, partition)?.log.at(offset)
   if (held !== undefined && held.value !== what.value) sketch.arrow(fetch, `“${held.value}” counts as ${text}`)

@@ -1,7 +1,6 @@
 import {
   castOf,
   causeOf,
-  type Event,
   type Inquiry,
   listOf,
   type Noted,
@@ -45,30 +44,28 @@ function drawOffsets({ trace, sketch }: Inquiry<Kafka>, partition: PartitionId):
     const offset = saved && offsetIn(saved, partition)
     if (offset === undefined) return null
     return offset === 0
-      ? { label: 'no offset committed', hue: null, kind: 'lacks' }
-      : { label: `offset ${offset} committed`, hue: 7, kind: 'holds' }
+      ? { label: 'no offset committed', kind: 'lacks' }
+      : { label: `offset ${offset} committed`, hue: 7 }
   })
 }
 
 /** A record that was processed again, because its first reader had not committed the offset. */
 export function drawRepeat(inquiry: Inquiry<Kafka>, { wrong, verdict }: Requested<Kafka>): void {
   const { trace, sketch } = inquiry
-  const blamed = trace.notes('read').find(({ seq }) => seq === wrong?.seq)
+  const blamed = trace.firstNote('read', { seq: wrong?.seq })
   if (blamed === undefined) return
   const { partition } = blamed.note
-  const start = trace
-    .trips('OffsetFetchReply')
-    .findLast(({ to, arrival }) => to === blamed.process && arrival < blamed.seq)
-  const reads = trace.notes('read').filter(({ note }) => note.partition === partition)
+  const start = trace.lastTrip('OffsetFetchReply', { to: blamed.process, arrivedBefore: blamed })
+  const reads = trace.notes('read', { note: { partition } })
   const again = reads.find(({ process, seq }) => process === blamed.process && seq > (start?.arrival ?? Infinity))
   const first = again && reads.findLast(({ seq, note }) => seq < again.seq && note.offset === again.note.offset)
   if (start === undefined || again === undefined || first === undefined || again.seq > blamed.seq) return
   const reader = first.process
   const name = who(reader)
-  const isBetween = ({ seq }: Event<Kafka>) => seq > first.seq && seq < again.seq
-  const crash = trace.events('crashed').find((one) => one.process === reader && isBetween(one))
-  const left = trace.notes('pollTimedOut').find((one) => one.process === reader && isBetween(one))
-  const expelled = trace.notes('expelled').find((one) => processOf(one.note.member) === reader && isBetween(one))
+  const between = { after: first, before: again }
+  const crash = trace.firstEvent('crashed', { ...between, process: reader })
+  const left = trace.firstNote('pollTimedOut', { ...between, process: reader })
+  const expelled = trace.notes('expelled', between).find(({ note }) => processOf(note.member) === reader)
   const until = (crash ?? left ?? start.sent).seq
   const done = reads.filter(({ process, seq }) => process === reader && seq >= first.seq && seq < until)
   const repeats = valuesOf(
@@ -92,7 +89,7 @@ export function drawRepeat(inquiry: Inquiry<Kafka>, { wrong, verdict }: Requeste
   if (crash) sketch.mark(crash, 'crashes before committing', { tell: `${name} crashes.` })
   else if (left) drawSlowPoll(inquiry, left)
   else if (expelled) sketch.mark(expelled, `expels ${name}`, { tell: `The coordinator expels the silent ${name}.` })
-  const commit = trace.trips('OffsetCommit').findLast(({ from, sent }) => from === reader && isBetween(sent))
+  const commit = trace.lastTrip('OffsetCommit', { from: reader, sentAfter: first, sentBefore: again })
   if (commit && offsetIn(commit.message.positions, partition) > first.note.offset)
     sketch.arrow(commit, commit.fate === 'arrived' ? 'commit, too late' : 'commit')
   sketch.arrow(start, `start at offset ${again.note.offset}`, { hue: 7 })
@@ -104,10 +101,7 @@ function drawSlowPoll({ trace, sketch }: Inquiry<Kafka>, left: Noted<Kafka, 'pol
   const { process: reader, note } = left
   const polled = trace.event(causeOf(trace.trigger(left), 'timer'))
   if (polled) sketch.wait(reader, polled, left, `works for ${sketch.between(polled, left)} without a poll`)
-  sketch.arrow(
-    trace.trips('LeaveGroup').find(({ from, sent }) => from === reader && sent.seq > left.seq),
-    'I leave',
-  )
+  sketch.arrow(trace.firstTrip('LeaveGroup', { from: reader, sentAfter: left }), 'I leave')
   const tell = `${who(reader)} misses max.poll.interval.ms with ${plural(note.unprocessed, 'record')} to go, and leaves the group.`
   sketch.mark(left, 'poll interval exceeded', { tell })
 }
@@ -119,16 +113,11 @@ export function drawSkip(inquiry: Inquiry<Kafka>, { completed, wrong, verdict }:
   const { partition, offset } = completed.outcome
   const saved = trace.notes('saved').find(({ note }) => offsetIn(note.positions, partition) > offset)
   const reader = processOf(saved?.note.member ?? '')
-  const crash = trace.events('crashed').findLast(({ process, seq }) => process === reader && seq <= wrong.seq)
+  const crash = trace.lastEvent('crashed', { process: reader, until: wrong })
   const fetched = crash && fetchOf(trace, reader, partition, offset, crash.seq)
   if (saved === undefined || crash === undefined || fetched === undefined) return
   const position = offsetIn(saved.note.positions, partition)
-  const done = trace
-    .notes('read')
-    .filter(
-      ({ process, note, seq }) =>
-        process === reader && note.partition === partition && seq > fetched.arrival && seq < crash.seq,
-    )
+  const done = trace.notes('read', { process: reader, note: { partition }, after: fetched.arrival, before: crash })
   const { records, offset: from } = fetched.message
   const values = records.map(({ value }) => value)
   const skipped = values.slice(Math.max(0, (done.at(-1)?.note.offset ?? -1) + 1 - from), position - from)
@@ -140,10 +129,10 @@ export function drawSkip(inquiry: Inquiry<Kafka>, { completed, wrong, verdict }:
   sketch.arrow(trace.broughtBy(saved), `commit offset ${position}`, { hue: 7 })
   sketch.mark(saved, 'committed before the work', { tell: `${name} commits offset ${position} before doing the work.` })
   const last = done.at(-1)
-  if (last) sketch.mark(last, `has processed ${rangeOf(valuesOf(done))}`)
-  const start = trace.trips('OffsetFetchReply').find(({ end, message, fate }) => {
-    return fate === 'arrived' && (end?.seq ?? 0) > crash.seq && offsetIn(message.positions, partition) >= position
-  })
+  sketch.mark(last, `has processed ${rangeOf(valuesOf(done))}`)
+  const start = trace
+    .trips('OffsetFetchReply', { fate: 'arrived', arrivedAfter: crash })
+    .find(({ message }) => offsetIn(message.positions, partition) >= position)
   const loss = `skips ${rangeOf(skipped)}`
   const tell = `${name} crashes before processing ${rangeOf(skipped)}.`
   sketch.mark(crash, start ? '' : loss, { verdict: start ? null : verdict, tell })

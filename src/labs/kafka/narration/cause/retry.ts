@@ -4,12 +4,10 @@ import type { Kafka } from '../../types.ts'
 import { replicaOf } from '../../view-model/world.ts'
 
 /** A record that reached a leader twice, because its producer got no acknowledgement for the first attempt. */
-export function drawRetry(
-  { trace, sketch }: Inquiry<Kafka>,
-  { what, client, invoked, completed }: Requested<Kafka>,
-): void {
+export function drawRetry({ trace, sketch }: Inquiry<Kafka>, request: Requested<Kafka>): void {
+  const { what, client, invoked, completed } = request
   if (what.type !== 'send') return
-  const attempts = trace.trips('Produce').filter(({ from, sent }) => from === client && sent.seq > invoked.seq)
+  const attempts = trace.trips('Produce', { from: client, sentAfter: invoked })
   const record = attempts.flatMap(({ message }) => message.records).find(({ value }) => value === what.value)
   const isIt = (one: ProducerRecord) => one.producer === client && one.line === record?.line && one.value === what.value
   const [first, second] = attempts.filter(({ message, fate }) => fate === 'arrived' && message.records.some(isIt))
@@ -18,11 +16,9 @@ export function drawRetry(
   const copies = (world: World<Kafka>, id: ProcessId) =>
     [...(replicaOf(world, id, partition)?.log ?? [])].filter(isIt).length
   const isTwice = copies(trace.worldAfter(second.end), second.to) > 1
-  if (!isTwice && !trace.notes('repeated').some((one) => trace.isSameStep(one, second.end))) return
+  if (!isTwice && !trace.firstNote('repeated', { sameStepAs: second.end })) return
   const replyTo = ({ message }: typeof first) =>
-    trace
-      .trips('ProduceReply')
-      .find((one) => one.to === client && one.sent.seq > invoked.seq && one.message.request === message.request)
+    trace.firstTrip('ProduceReply', { to: client, sentAfter: invoked, message: { request: message.request } })
   const text = `“${what.value}”`
   const isNumbered = record?.sequence !== -1 && !trace.world.config.mistakes.noSequences
   const label = `${text}, ${isNumbered ? `number ${record?.sequence}` : 'no sequence number'}`
@@ -31,7 +27,7 @@ export function drawRetry(
   sketch.ask(`Why is ${text} stored ${isTwice ? 'twice' : 'only once'}?`)
   sketch.bars((world, id) => {
     const count = copies(world, id)
-    return count === 0 ? null : { label: `has ${text}${count > 1 ? ' twice' : ''}`, hue: count, kind: 'holds' }
+    return count === 0 ? null : { label: `has ${text}${count > 1 ? ' twice' : ''}`, hue: count }
   })
   sketch.arrow(first, label, { hue: 1 })
   sketch.arrow(reply, reply?.message.refusal ? 'error' : 'ok')

@@ -1,6 +1,5 @@
 import type { Event, ProcessId, Trip } from '../../../../kit/index.ts'
 import type { Vote } from '../../protocol/acceptor.ts'
-import type { Ballot } from '../../protocol/ballot.ts'
 import { givenState } from '../../protocol/given-state.ts'
 import type { Slot } from '../../protocol/messages.ts'
 import type { Value } from '../../protocol/value.ts'
@@ -10,21 +9,13 @@ import type { Note, Scene } from './scene.ts'
 
 /* Finds the parts of a ballot in a run. */
 
-type Phase = 'Prepare' | 'Promise' | 'Accept' | 'Accepted'
-
-export const tripsOf = <K extends Phase>(scene: Scene, type: K, ballot: Ballot): Trip<Paxos, K>[] =>
-  scene.trips(type).filter(({ message }) => 'ballot' in message && message.ballot === ballot)
-
-export const acceptsOf = (scene: Scene, { note }: Note<'asks'>): Trip<Paxos, 'Accept'>[] =>
-  tripsOf(scene, 'Accept', note.ballot).filter(
-    ({ message }) => message.slot === note.slot && message.value.id === note.value.id,
-  )
+export const acceptsOf = (scene: Scene, { note: { ballot, slot, value } }: Note<'asks'>) =>
+  scene.trips('Accept', { message: { ballot, slot, value: { id: value.id } } })
 
 export const beginningOf = (scene: Scene, { seq, note }: Note<'asks' | 'leads' | 'beaten'>) =>
-  scene.notes('began').findLast((one) => one.seq < seq && one.note.ballot === note.ballot)
+  scene.lastNote('began', { before: seq, note: { ballot: note.ballot } })
 
-export const proposalsIn = (scene: Scene, slot: Slot): Note<'asks'>[] =>
-  scene.notes('asks').filter(({ note }) => note.slot === slot)
+export const proposalsIn = (scene: Scene, slot: Slot) => scene.notes('asks', { note: { slot } })
 
 /** The proposal that a vote is for. */
 export const proposalOf = (scene: Scene, slot: Slot, { ballot, value }: Vote<Value>): Note<'asks'> | undefined =>
@@ -78,14 +69,10 @@ export function reportsOf(scene: Scene, quorum: Note<'asks' | 'leads'>, slot: Sl
   const began = beginningOf(scene, quorum)
   const attempt = serverState(scene.trace.worldAfter(quorum), proposer)?.attempt
   if (attempt?.ballot !== note.ballot) return []
-  const promises = tripsOf(scene, 'Promise', note.ballot).filter(
-    ({ arrival }) => arrival > (began?.seq ?? 0) && arrival < quorum.seq,
-  )
+  const message = { ballot: note.ballot }
   return attempt.promises.map(({ from, votes }) => {
-    const promise = promises.find((one) => one.from === from)
-    const prepare = tripsOf(scene, 'Prepare', note.ballot).findLast(
-      ({ to, arrival }) => to === from && arrival < (promise?.sent.seq ?? 0),
-    )
+    const promise = scene.firstTrip('Promise', { from, message, arrivedAfter: began, arrivedBefore: quorum })
+    const prepare = promise && scene.lastTrip('Prepare', { to: from, message, arrivedBefore: promise.sent })
     const vote = votes.find((one) => one.slot === slot)?.vote ?? null
     return { from, vote, prepare, promise, made: from === proposer ? began : (prepare?.end ?? undefined) }
   })

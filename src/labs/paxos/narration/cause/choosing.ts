@@ -38,10 +38,14 @@ export const reportCard = (reports: readonly Report[], taken?: Note<'asks'>['not
       return voteRow(from, vote, isTaken ? 'decides' : undefined)
     })
 
-export function drawPromises({ sketch }: Scene, ballot: number, reports: readonly Report[]): void {
+/** A message in which an acceptor reports its last vote. */
+export const drawReport = ({ sketch }: Scene, trip: Trip<Paxos> | undefined, vote: Report['vote']): void =>
+  sketch.arrow(trip, vote ? `I voted ${valueText(vote.value)}` : 'no vote', { hue: vote && hueOf(vote.value.id) })
+
+export function drawPromises(scene: Scene, ballot: number, reports: readonly Report[]): void {
   for (const { prepare, promise, vote } of reports) {
-    sketch.arrow(prepare, `prepare ${ballotText(ballot)}`)
-    sketch.arrow(promise, vote ? `I voted ${valueText(vote.value)}` : 'no vote', { hue: vote && hueOf(vote.value.id) })
+    scene.sketch.arrow(prepare, `prepare ${ballotText(ballot)}`)
+    drawReport(scene, promise, vote)
   }
 }
 
@@ -95,7 +99,7 @@ export function drawProposal(scene: Scene, asks: Note<'asks'>): void {
   if (reports.length === 0) return
   const earlier =
     bound === null
-      ? scene.notes('asks').findLast((one) => one.seq < asks.seq && one.note.slot === slot)
+      ? scene.lastNote('asks', { before: asks, note: { slot } })
       : proposalOf(scene, slot, { ballot: bound, value })
   const instead = wanted === value.id ? inSlot(scene, slot) : ` instead of ${wanted}`
   scene.sketch.ask(`Why does ${who(asks.process)} propose ${valueText(value)}${instead}?`)
@@ -132,9 +136,12 @@ export function drawLearning(scene: Scene, learned: Note<'learned'>): void {
   const news = trace.broughtBy(learned)
   drawChoice(scene, choice)
   sketch.ask(`Why does ${who(process)} know that ${value} is chosen?`)
-  const isCounted = ({ to, arrival, message }: Trip<Paxos, 'Accepted'>) =>
-    to === process && arrival < learned.seq && message.slot === note.slot && message.ballot === choice.asks.note.ballot
-  if (note.votes !== null) sketch.arrow(onePerLink(scene.trips('Accepted').filter(isCounted)), 'vote', look)
+  const votes = scene.trips('Accepted', {
+    to: process,
+    message: { slot: note.slot, ballot: choice.asks.note.ballot },
+    arrivedBefore: learned,
+  })
+  if (note.votes !== null) sketch.arrow(onePerLink(votes), 'vote', look)
   if (news?.message.type !== 'Accepted') sketch.arrow(news, note.votes === null ? 'chosen' : 'vote', look)
   const source =
     note.votes === null ? `hears from ${who(news?.from ?? process)}` : `counts ${note.votes} votes, and knows`
@@ -147,11 +154,11 @@ export function drawUnaware(scene: Scene, id: ProcessId, slot: Slot): void {
   const [choice] = choicesIn(scene, slot)
   if (choice === undefined) return
   const value = valueText(choice.asks.note.value)
-  const learned = scene.notes('learned').findLast((one) => one.process === id && one.note.slot === slot)
-  const crash = learned && trace.events('crashed').find((one) => one.process === id && one.seq > learned.seq)
+  const learned = scene.lastNote('learned', { process: id, note: { slot } })
+  const crash = learned && trace.firstEvent('crashed', { process: id, after: learned })
   const news = scene
-    .trips('Chosen', 'Accepted')
-    .filter(({ to, message }) => to === id && (message.type === 'Chosen' ? message.from : message.slot) === slot)
+    .trips(['Chosen', 'Accepted'], { to: id })
+    .filter(({ message }) => (message.type === 'Chosen' ? message.from : message.slot) === slot)
   sketch.show(id)
   const obstacle = crash ? '' : drawHindrances(scene, onePerLink(news))
   if (!crash && obstacle === '') return

@@ -1,7 +1,6 @@
 import { who } from '../../../../kit/index.ts'
 import { ballotText } from '../../protocol/ballot.ts'
 import {
-  BROKEN,
   commitsOf,
   drawCommit,
   drawPlainWrite,
@@ -17,7 +16,7 @@ import {
 } from './keys.ts'
 import { forgetting, smallQuorum } from './lapses.ts'
 import { askerOf, talkOf } from './reach.ts'
-import { drawSteps, type Note, type Scene, type Step } from './scene.ts'
+import { BROKEN, drawSteps, type Note, type Scene, type Step } from './scene.ts'
 
 /* Why the answers for a key contradict each other. */
 
@@ -25,46 +24,42 @@ import { drawSteps, type Note, type Scene, type Step } from './scene.ts'
 const MOST_SEARCHED = 12
 
 /** The step at which a reading came to miss an earlier write. */
-function missOf(scene: Scene, { request, server, event, rows, isSkipped }: Reading, missed: Note<'committed'>): Step[] {
+function missOf(
+  scene: Scene,
+  { request, server, event, readers, isSkipped }: Reading,
+  missed: Note<'committed'>,
+): Step[] {
   const key = keyOf(request)
   const text = rowText(key, missed.note)
   const tell = `It should read again after the promises, and would then find ${text}. That rule is off.`
   if (isSkipped) return [{ event, on: server, label: 'skips the read', mistake: 'readWithPromises', tell, ...BROKEN }]
-  const holders = scene
-    .notes('committed', 'keyVote')
-    .filter(({ note }) => note.key === key && note.ballot === missed.note.ballot)
-  const losses = rows.flatMap(({ from }) => {
-    const held = holders.findLast(({ process, seq }) => process === from && seq < event.seq)
-    return held === undefined ? [] : forgetting(scene, from, held, event.seq, `row ${text}`)
+  const losses = readers.flatMap((id) => {
+    const held = scene.lastNote(['committed', 'keyVote'], {
+      process: id,
+      note: { key, ballot: missed.note.ballot },
+      before: event,
+    })
+    return held === undefined ? [] : forgetting(scene, id, held, event.seq, `row ${text}`)
   })
-  return losses.length > 0
-    ? losses
-    : smallQuorum(
-        scene,
-        event,
-        rows.map(({ from }) => from),
-      )
+  return losses.length > 0 ? losses : smallQuorum(scene, event, readers)
 }
 
 /** A write appears after an answer that had excluded it. Returns whether it has found the reason. */
 export function drawLateWrite(scene: Scene, committed: Note<'committed'>): boolean {
   const { sketch } = scene
   const { key, value } = committed.note
-  const finishings = scene.notes('finishes').filter(({ note }) => note.key === key && note.value === value)
+  const finishings = scene.notes('finishes', { note: { key, value } })
   const origin = finishings.reduceRight(
     (ballot, { note }) => (note.ballot === ballot ? note.from : ballot),
     committed.note.ballot,
   )
-  const vote = scene.notes('keyVote').find(({ note }) => note.key === key && note.ballot === origin)
+  const vote = scene.firstNote('keyVote', { note: { key, ballot: origin } })
+  const proposesNothing = (one: Request) =>
+    lastPhase(scene, one, 'KeyPropose').some(({ message }) => message.proposal.value === null)
   const reading = requestsFor(scene, key)
-    .filter(
-      (one) =>
-        one.invoked.seq < committed.seq &&
-        !lastPhase(scene, one, 'KeyPropose').some(({ message }) => message.proposal.value === null),
-    )
-    .flatMap((one) =>
-      one.what.type === 'serialRead' || one.completed?.outcome.type !== 'applied' ? (readingOf(scene, one) ?? []) : [],
-    )
+    .filter((one) => one.invoked.seq < committed.seq && !proposesNothing(one))
+    .filter(({ what, completed }) => what.type === 'serialRead' || completed?.outcome.type !== 'applied')
+    .flatMap((one) => readingOf(scene, one) ?? [])
     .find(({ ballot, newest, event }) => ballot > origin && newest.ballot < origin && event.seq < committed.seq)
   if (vote === undefined || reading === undefined || !scene.world.config.mistakes.readsDoNotPropose) return false
   const text = rowText(key, committed.note)
@@ -74,11 +69,7 @@ export function drawLateWrite(scene: Scene, committed: Note<'committed'>): boole
     tell: `${who(vote.process)} votes for ${text} in ballot ${ballotText(origin)}, but no quorum has yet.`,
   })
   drawReading(scene, reading, ' It should propose an empty update, which would outrank that vote. That rule is off.')
-  sketch.mark(reading.event, 'answers without proposing', {
-    on: reading.server,
-    mistake: 'readsDoNotPropose',
-    ...BROKEN,
-  })
+  sketch.mark(reading.event, 'answers without proposing', { on: reading.server, mistake: 'readsDoNotPropose' })
   const finishes = finishings.findLast(({ note }) => note.ballot === committed.note.ballot)
   if (finishes) {
     sketch.arrow(scene.trace.broughtBy(finishes), 'promise')
@@ -130,17 +121,14 @@ export function drawContradiction(scene: Scene, request: Request): boolean {
     )
     const steps = missed === undefined ? [] : missOf(scene, reading, missed)
     if (missed === undefined || steps.length === 0) continue
-    drawCommit(
-      scene,
-      key,
-      missed.note.ballot,
-      reading.rows.map(({ from }) => from),
-    )
+    drawCommit(scene, key, missed.note.ballot, reading.readers)
     drawReading(scene, reading)
     drawSteps(scene, steps)
     return true
   }
-  const late = commits.findLast(({ note }) => scene.notes('finishes').some((one) => one.note.ballot === note.ballot))
+  const late = commits.findLast(
+    ({ note }) => scene.firstNote('finishes', { note: { ballot: note.ballot } }) !== undefined,
+  )
   if (late !== undefined && drawLateWrite(scene, late)) return true
   return request.wrong?.verdict === 'lost' && drawLostRow(scene, request)
 }

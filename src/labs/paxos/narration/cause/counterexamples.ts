@@ -3,7 +3,7 @@ import { ballotText } from '../../protocol/ballot.ts'
 import { givenState } from '../../protocol/given-state.ts'
 import type { Slot } from '../../protocol/messages.ts'
 import { atSlot } from '../../protocol/state.ts'
-import { hueOf, plainValue, type Value, valueText } from '../../protocol/value.ts'
+import { plainValue, type Value, valueText } from '../../protocol/value.ts'
 import type { Paxos } from '../../types.ts'
 import { diskOf, serverState } from '../../view-model/servers.ts'
 import {
@@ -18,9 +18,10 @@ import {
   type Report,
   reportsOf,
 } from './ballots.ts'
-import { drawPoll, drawPromises, reportCard } from './choosing.ts'
+import { drawPoll, drawPromises, drawReport, reportCard } from './choosing.ts'
 import { forgetting, lapseOf, lowVote } from './lapses.ts'
 import {
+  BROKEN,
   drawSteps,
   inSlot,
   mistakesAt,
@@ -35,8 +36,6 @@ import {
 } from './scene.ts'
 
 /* Runs that break a rule of safety. Each is drawn only if the step that went wrong is found. */
-
-const BROKEN = { verdict: 'broken' } as const
 
 export function drawBrokenPromise(scene: Scene, casts: Note<'casts'>): void {
   const steps = lowVote(scene, casts)
@@ -61,7 +60,7 @@ function twinOf(scene: Scene, { seq, note }: Note<'asks'>): { value: Value; asks
 function drawReuse(scene: Scene, second: Note<'asks'>): boolean {
   const { process: id, note } = second
   const first = twinOf(scene, second)
-  const starts = scene.trace.events('started').filter(({ process, seq }) => process === id && seq < second.seq)
+  const starts = scene.trace.events('started', { process: id, before: second })
   const used = first?.asks ?? starts[0]
   if (first === undefined || used === undefined) return false
   const ballot = ballotText(note.ballot)
@@ -119,7 +118,7 @@ function drawPassedOver(scene: Scene, later: Note<'asks' | 'leads'>, slot: Slot,
   const deed = origin ? `proposes ${valueText(origin.note.value)}` : 'leads without it'
   const tell = `The promises for ballot ${ballotText(ballot)} report ${heard}${inSlot(scene, slot)}, so ${who(quorum.process)} ${deed}.`
   drawPromises(scene, ballot, reports)
-  scene.sketch.mark(quorum, deed, { shows: reportCard(reports, origin?.note), ...(hasNumber && { tell }) })
+  scene.sketch.mark(quorum, deed, { shows: reportCard(reports, origin?.note), tell: hasNumber && tell })
   drawLapse(scene, steps, lower)
   return true
 }
@@ -179,9 +178,7 @@ function drawAgainstGiven(scene: Scene, choice: Choice): boolean {
   const given = Object.values(givenState(scene.world.config)?.accepted ?? {}).find(
     (one) => one.ballot > ballot && one.value !== value.id,
   )
-  const casts = scene
-    .notes('casts')
-    .filter(({ process, note }) => note.ballot === ballot && choice.voters.includes(process))
+  const casts = scene.notes('casts', { note: { ballot }, process: choice.voters })
   const steps = casts.map((one) => lowVote(scene, one)).find((found) => found.length > 0)
   if (given === undefined || steps === undefined) return false
   scene.sketch.ask(`Why are both ${given.value} and ${value.id} chosen?`)
@@ -216,16 +213,13 @@ export function drawFalseChoice(scene: Scene, learned: Note<'learned'>): boolean
   const asks = proposalsIn(scene, note.slot).find((one) => one.note.value.id === note.value.id)
   if (asks === undefined) return false
   sketch.bars(votesIn(note.slot))
-  if (
-    asks.note.bound === null &&
-    beginningOf(scene, asks)?.note.value !== value &&
-    mistakesAt(scene, asks).noVoteIsAValue
-  ) {
+  const isUnwanted = asks.note.bound === null && beginningOf(scene, asks)?.note.value !== value
+  if (isUnwanted && mistakesAt(scene, asks).noVoteIsAValue) {
     const reports = reportsOf(scene, asks, note.slot)
     const tell = `No promise reports a vote, so ${who(asks.process)} should propose its own value. It copies the missing one: ${value}.`
     sketch.ask(`Why is ${value} chosen, which nobody wanted?`)
     drawPromises(scene, asks.note.ballot, reports)
-    sketch.mark(asks, `proposes ${value}`, { tell, shows: reportCard(reports), mistake: 'noVoteIsAValue', ...BROKEN })
+    sketch.mark(asks, `proposes ${value}`, { tell, shows: reportCard(reports), mistake: 'noVoteIsAValue' })
     for (const choice of choicesIn(scene, note.slot).slice(0, 1)) drawPoll(scene, choice)
     sketch.arrow(trace.broughtBy(learned), note.votes === null ? 'chosen' : 'vote')
     sketch.mark(learned, `learns ${value}`, {
@@ -237,28 +231,23 @@ export function drawFalseChoice(scene: Scene, learned: Note<'learned'>): boolean
   if (!mistakesAt(scene, learned).countEqualValues || !drawLook(scene, learned)) return false
   const tell = `${who(id)} counts ${note.votes} votes for ${value} together, although they are from different ballots. It takes ${value} for chosen.`
   sketch.ask(`Why does ${who(id)} believe that ${value} is chosen?`)
-  sketch.mark(learned, 'counts them together', { tell, mistake: 'countEqualValues', ...BROKEN })
+  sketch.mark(learned, 'counts them together', { tell, mistake: 'countEqualValues' })
   return true
 }
 
 /** The last votes that a server has collected for a look when it ends at `event`, and the proposals behind them. */
 export function drawLook(scene: Scene, event: Scene['end'] & { process: string }): boolean {
   const { sketch, trace } = scene
-  const last = scene.trips('LastVote').findLast(({ to, arrival }) => to === event.process && arrival < event.seq)
+  const last = scene.lastTrip('LastVote', { to: event.process, arrivedBefore: event })
   const state = serverState(trace.worldBefore(event), event.process)
   const look =
     state?.kind === 'value' ? (state.looks.find(({ id }) => id === last?.message.look) ?? state.looks[0]) : undefined
   if (look === undefined) return false
-  const trips = scene
-    .trips('LastVote')
-    .filter(({ message, arrival }) => message.look === look.id && arrival < event.seq)
+  const trips = scene.trips('LastVote', { message: { look: look.id }, arrivedBefore: event })
   const own = look.votes.filter(({ from }) => from === event.process)
   const votes = [...own, ...onePerLink(trips).map(({ from, message }) => ({ from, vote: message.vote }))]
   drawLastVotes(scene, votes)
-  for (const trip of onePerLink(trips)) {
-    const { vote } = trip.message
-    sketch.arrow(trip, vote ? `I voted ${valueText(vote.value)}` : 'no vote', { hue: vote && hueOf(vote.value.id) })
-  }
+  for (const trip of onePerLink(trips)) drawReport(scene, trip, trip.message.vote)
   sketch.mark(event, '', { shows: votes.slice(0, MOST_ROWS).map(({ from, vote }) => voteRow(from, vote, 'decides')) })
   return true
 }
@@ -295,7 +284,7 @@ export function drawSpread(scene: Scene, value: string): void {
 export function drawUndone(scene: Scene, { id, wrong }: Requested<Paxos>): boolean {
   const operation = wrong?.verdict === 'lost' ? id : wrong?.against
   const isLog = scene.world.config.mode === 'log'
-  const slot = isLog ? scene.notes('asks').findLast(({ note }) => note.value.id === operation)?.note.slot : 1
+  const slot = isLog ? scene.lastNote('asks', { note: { value: { id: operation } } })?.note.slot : 1
   const [choice] = slot === undefined ? [] : choicesIn(scene, slot)
   if (slot === undefined || choice === undefined) return false
   if (drawTwoValues(scene, slot)) return true

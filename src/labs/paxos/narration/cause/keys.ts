@@ -1,13 +1,15 @@
 import {
-  MOST_ROWS,
   type Event,
+  MOST_ROWS,
   names,
   type ProcessId,
   type Requested,
+  type StateCell,
   type StateRow,
   type Trip,
-  type World,
+  valueRow,
   who,
+  type World,
 } from '../../../../kit/index.ts'
 import { type Ballot, ballotText } from '../../protocol/ballot.ts'
 import type { KeyMessage, Row } from '../../protocol/keys/messages.ts'
@@ -22,22 +24,15 @@ import { mistakesAt, type Note, onePerLink, type Scene } from './scene.ts'
 
 export type Request = Requested<Paxos>
 
-export const BROKEN = { verdict: 'broken' } as const
-
 export const keyOf = ({ what }: Request): string => ('key' in what ? what.key : '')
 export const rowText = (key: string, { value }: Row): string =>
   value === null ? `no value for ${key}` : `${key} = ${value}`
 
-const rowOf = (name: string, { ballot, value }: Row, isNewest = false): StateRow => ({
-  name,
-  cells:
-    value === null
-      ? [{ text: 'empty', look: 'lacks' }]
-      : [
-          { text: ballotText(ballot), look: isNewest ? 'decides' : undefined },
-          { text: value, hue: hueOf(value) },
-        ],
-})
+function rowOf(name: string, { ballot, value }: Row, isNewest = false): StateRow {
+  if (value === null) return valueRow(name, 'empty', 'lacks')
+  const first: StateCell = { text: ballotText(ballot), look: isNewest ? 'decides' : undefined }
+  return { name, cells: [first, { text: value, hue: hueOf(value) }] }
+}
 
 /** The messages of one type in a request's last phase that used this type. */
 export function lastPhase<K extends KeyMessage['type']>(scene: Scene, { id }: Request, type: K): Trip<Paxos, K>[] {
@@ -61,6 +56,8 @@ export interface Reading {
   ballot: Ballot
   event: Event<Paxos>
   rows: { from: ProcessId; row: Row }[]
+  /** The senders of these rows. */
+  readers: ProcessId[]
   newest: Row
   /** The other replicas' answers: rows, or promises if the read was skipped. */
   answers: Trip<Paxos>[]
@@ -75,9 +72,7 @@ export function readingOf(scene: Scene, request: Request): Reading | null {
   const answers: Trip<Paxos, 'KeyRow' | 'KeyPromise'>[] = read
     ? quorumOf(lastPhase(scene, request, 'KeyRow'), scene.needs.votes)
     : quorumOf(lastPhase(scene, request, 'KeyPromise'), scene.needs.promises)
-  const ownVote = scene
-    .notes('keyVote')
-    .find(({ process, note }) => process === server && note.key === message.key && note.ballot === message.ballot)
+  const ownVote = scene.firstNote('keyVote', { process: server, note: { key: message.key, ballot: message.ballot } })
   const event = answers.at(-1)?.end ?? ownVote ?? (read ?? prepare).sent
   if (read === undefined && !mistakesAt(scene, event).readWithPromises) return null
   const roundIn = (world: World<Paxos>) => {
@@ -94,30 +89,39 @@ export function readingOf(scene: Scene, request: Request): Reading | null {
   const alone = answers.length === 0 ? roundIn(scene.trace.worldAfter(event))?.row : null
   const rows = alone ? [{ from: server, row: alone }] : heard
   if (rows.length === 0) return null
+  const readers = rows.map(({ from }) => from)
   const newest = rows.toSorted((a, b) => b.row.ballot - a.row.ballot)[0]?.row ?? { ballot: 0, value: null }
-  return { request, server, ballot: message.ballot, event, rows, newest, answers, isSkipped: read === undefined }
+  return {
+    request,
+    server,
+    ballot: message.ballot,
+    event,
+    rows,
+    readers,
+    newest,
+    answers,
+    isSkipped: read === undefined,
+  }
 }
 
 function drawExchange(scene: Scene, requests: readonly Trip<Paxos>[], answers: readonly Trip<Paxos>[], label: string) {
   for (const answer of answers) {
-    scene.sketch.arrow(
-      requests.find(({ to }) => to === answer.from),
-      label,
-    )
+    const request = requests.find(({ to }) => to === answer.from)
+    scene.sketch.arrow(request, label)
     scene.sketch.arrow(answer, labelOf(answer))
   }
 }
 
 export function drawReading(scene: Scene, reading: Reading, more = ''): void {
-  const { request, server, ballot, event, rows, newest, answers, isSkipped } = reading
+  const { request, server, ballot, event, rows, readers, newest, answers, isSkipped } = reading
   const key = keyOf(request)
   const asked = isSkipped ? lastPhase(scene, request, 'KeyPrepare') : lastPhase(scene, request, 'KeyRead')
   drawExchange(scene, asked, answers, isSkipped ? `prepare ${ballotText(ballot)}` : 'read')
-  const readers = names(rows.map(({ from }) => from).toSorted())
+
   scene.sketch.mark(event, `finds ${newest.value ?? 'nothing'}`, {
     on: server,
     shows: rows.slice(0, MOST_ROWS).map(({ from, row }) => rowOf(who(from), row, row.ballot === newest.ballot)),
-    tell: `In ballot ${ballotText(ballot)}, ${who(server)} gets the ${rows.length > 1 ? 'rows' : 'row'} of ${readers}, and finds ${rowText(key, newest)}.${more}`,
+    tell: `In ballot ${ballotText(ballot)}, ${who(server)} gets the ${rows.length > 1 ? 'rows' : 'row'} of ${names(readers.toSorted())}, and finds ${rowText(key, newest)}.${more}`,
   })
 }
 
@@ -127,24 +131,18 @@ export function drawRows({ sketch }: Scene, key: string): void {
     if (accepted?.value && accepted.ballot > committed.ballot)
       return { label: `voted ${accepted.value}`, hue: hueOf(accepted.value), kind: 'lacks' }
     if (committed.value === null) return null
-    return { label: rowText(key, committed), hue: hueOf(committed.value), kind: 'holds' }
+    return { label: rowText(key, committed), hue: hueOf(committed.value) }
   })
 }
 
-export const commitsOf = (scene: Scene, key: string): Note<'committed'>[] =>
-  scene.notes('committed').filter(({ note }) => note.key === key)
+export const commitsOf = (scene: Scene, key: string) => scene.notes('committed', { note: { key } })
 
 /** The first replica to save a row, and its messages to these others. */
 export function drawCommit(scene: Scene, key: string, ballot: Ballot, others: readonly ProcessId[]): void {
   const first = commitsOf(scene, key).find(({ note }) => note.ballot === ballot)
   if (first === undefined) return
   const text = rowText(key, first.note)
-  const commits = scene
-    .trips('KeyCommit')
-    .filter(
-      ({ from, to, message }) =>
-        from === first.process && others.includes(to) && message.key === key && message.row.ballot === ballot,
-    )
+  const commits = scene.trips('KeyCommit', { from: first.process, to: others, message: { key, row: { ballot } } })
   scene.sketch.arrow(onePerLink(commits), 'commit', { hue: hueOf(first.note.value ?? '') })
   scene.sketch.mark(first, `saves ${text}`, {
     tell: `${who(first.process)} commits ${text} in ballot ${ballotText(ballot)}.`,
@@ -157,20 +155,15 @@ export function drawFinishing(scene: Scene, finishes: Note<'finishes'>): void {
   const { process: server, note } = finishes
   const text = rowText(note.key, note)
   const promise = scene
-    .trips('KeyPromise')
-    .findLast(
-      ({ to, arrival, message }) => to === server && arrival < finishes.seq && message.accepted?.ballot === note.from,
-    )
+    .trips('KeyPromise', { to: server, arrivedBefore: finishes })
+    .findLast(({ message }) => message.accepted?.ballot === note.from)
   const voter = promise?.from ?? server
-  const vote = scene
-    .notes('keyVote')
-    .find((one) => one.process === voter && one.note.key === note.key && one.note.ballot === note.from)
+  const vote = scene.firstNote('keyVote', { process: voter, note: { key: note.key, ballot: note.from } })
   sketch.ask(`Why does ${who(server)} finish the write ${text}?`)
   drawRows(scene, note.key)
-  if (vote)
-    sketch.mark(vote, `votes for ${note.value}`, {
-      tell: `${who(voter)} votes for ${text} in ballot ${ballotText(note.from)}.`,
-    })
+  sketch.mark(vote, `votes for ${note.value}`, {
+    tell: `${who(voter)} votes for ${text} in ballot ${ballotText(note.from)}.`,
+  })
   sketch.arrow(promise, `I voted ${note.value}`, { hue: hueOf(note.value) })
   const tell = `${who(server)} hears of that vote, but of no commit. It may be chosen already, so ${who(server)} finishes the write.`
   sketch.mark(finishes, 'finishes it', { tell })
@@ -203,7 +196,6 @@ export function drawPlainWrite(scene: Scene, request: Request): void {
       rowOf('new', row, row.ballot > (rival?.ballot ?? 0)),
     ],
     tell: `${who(first.from)} writes ${rowText(key, row)} without Paxos, with its own timestamp ${ballotText(row.ballot)}.${fate}`,
-    ...BROKEN,
   })
 }
 
@@ -217,19 +209,11 @@ export function drawRound(scene: Scene, request: Request): boolean {
   }
   const reading = readingOf(scene, request)
   if (reading === null) return false
-  const { server, newest, rows, ballot } = reading
-  const finishes = scene
-    .notes('finishes')
-    .find(({ process, note }) => process === server && note.key === key && note.ballot === newest.ballot)
+  const { server, newest, readers, ballot } = reading
+  const finishes = scene.firstNote('finishes', { process: server, note: { key, ballot: newest.ballot } })
   const outcome = request.completed?.outcome.type
   if (outcome !== 'applied' && outcome !== 'written') {
-    if (finishes === undefined)
-      drawCommit(
-        scene,
-        key,
-        newest.ballot,
-        rows.map(({ from }) => from),
-      )
+    if (finishes === undefined) drawCommit(scene, key, newest.ballot, readers)
     else drawFinishing(scene, finishes)
     drawReading(scene, reading, newest.value === null ? ' Any committed write would be on one of them.' : '')
     return true

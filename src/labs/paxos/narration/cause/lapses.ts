@@ -1,56 +1,35 @@
-import { diskLies, type Event, MOST_CELLS, names, type ProcessId, who } from '../../../../kit/index.ts'
+import { diskLies, type Event, names, type ProcessId, serverRow, valueRow, who } from '../../../../kit/index.ts'
 import { type Ballot, ballotText } from '../../protocol/ballot.ts'
 import type { Slot } from '../../protocol/messages.ts'
 import { valueText } from '../../protocol/value.ts'
 import type { Paxos } from '../../types.ts'
 import { diskOf } from '../../view-model/servers.ts'
-import { type Report, tripsOf } from './ballots.ts'
-import { comparison, mistakesAt, type Note, type Scene, type Step, voteRow } from './scene.ts'
+import type { Report } from './ballots.ts'
+import { BROKEN, comparison, mistakesAt, type Note, type Scene, type Step, voteRow } from './scene.ts'
 
 /*
  * The proof of Paxos takes an acceptor that has both voted in a lower ballot and promised a higher one. A lapse is the
  * step at which one of its premises fails. Each function returns the steps of one, or none if its premise holds.
  */
 
-const BROKEN = { verdict: 'broken' } as const
-
 /** An acceptor loses what it did at `made`, such as its `promise 2.3`, before the event `until`. */
 export function forgetting(scene: Scene, id: ProcessId, made: Event<Paxos>, until: number, what: string): Step[] {
   const name = who(id)
-  const shows = [{ name, cells: [{ text: what.replace(/^\w+ (for )?/, ''), look: 'struck' as const }] }]
-  const since = scene.trace
-    .events('wiped', 'started', 'crashed')
-    .filter(({ process, seq }) => process === id && seq > made.seq && seq <= until)
-  for (const event of since) {
-    const step = { event, shows, ...BROKEN }
+  const shows = [valueRow(name, what.replace(/^\w+ (for )?/, ''), 'struck')]
+  for (const event of scene.trace.events(['wiped', 'started', 'crashed'], { process: id, after: made, until })) {
+    const step = (label: string, tell: string, mistake?: string): Step[] => [
+      { event, label, tell, shows, mistake, ...BROKEN },
+    ]
     const { emptyDisk, answerBeforeSync } = mistakesAt(scene, event)
     if (event.type === 'wiped')
-      return [
-        {
-          ...step,
-          label: 'disk wiped',
-          tell: `${name}’s disk is wiped, and with it its ${what}. Paxos assumes that disks last.`,
-        },
-      ]
+      return step('disk wiped', `${name}’s disk is wiped, and with it its ${what}. Paxos assumes that disks last.`)
     if (event.type === 'started' && emptyDisk)
-      return [
-        {
-          ...step,
-          label: 'restarts empty',
-          mistake: 'emptyDisk',
-          tell: `${name} restarts without reading its disk, and forgets its ${what}.`,
-        },
-      ]
+      return step('restarts empty', `${name} restarts without reading its disk, and forgets its ${what}.`, 'emptyDisk')
     if (event.type !== 'crashed' || event.unsynced === 0) continue
     if (diskLies(scene.trace.worldBefore(event), id))
-      return [
-        { ...step, label: 'the disk lied', tell: `${name} crashes. Its disk had only pretended to save its ${what}.` },
-      ]
+      return step('the disk lied', `${name} crashes. Its disk had only pretended to save its ${what}.`)
     if (answerBeforeSync)
-      return [
-        earlyAnswer(id, made, what),
-        { ...step, label: 'forgets', tell: `${name} crashes, and its ${what} is lost.` },
-      ]
+      return [earlyAnswer(id, made, what), ...step('forgets', `${name} crashes, and its ${what} is lost.`)]
   }
   return []
 }
@@ -64,19 +43,17 @@ const earlyAnswer = (id: ProcessId, event: Event<Paxos>, what: string): Step => 
 })
 
 /** An acceptor's latest promise or vote above a ballot, before an event. */
-function higherWord(
-  scene: Scene,
-  { process: id, seq, note }: Note<'casts'>,
-): { ballot: Ballot; step: Step } | undefined {
-  const promises = scene.trips('Promise').filter(({ from, sent }) => from === id && sent.seq < seq)
+function higherWord(scene: Scene, casts: Note<'casts'>): { ballot: Ballot; step: Step } | undefined {
+  const { process: id, seq, note } = casts
+  const promises = scene.trips('Promise', { from: id, sentBefore: seq })
   const promise = promises.findLast(({ message }) => message.ballot > note.ballot)
   const own = scene
-    .notes('began', 'casts')
-    .findLast((one) => one.process === id && one.seq < seq && one.note.ballot > note.ballot)
+    .notes(['began', 'casts'], { process: id, before: seq })
+    .findLast((one) => one.note.ballot > note.ballot)
   const ballot = promise?.message.ballot ?? own?.note.ballot
   if (ballot === undefined) return undefined
   const text = ballotText(ballot)
-  const prepare = promise && tripsOf(scene, 'Prepare', ballot).find(({ to, arrival }) => to === id && arrival < seq)
+  const prepare = promise && scene.firstTrip('Prepare', { to: id, message: { ballot }, arrivedBefore: seq })
   const event = prepare?.end ?? promise?.sent ?? own
   if (event === undefined) return undefined
   if (promise === undefined && own?.note.type === 'casts')
@@ -108,25 +85,15 @@ export function lowVote(scene: Scene, casts: Note<'casts'>): Step[] {
     ...BROKEN,
   }
   const { voteBelowPromise, ballotsAsText, keepLowPromise } = mistakesAt(scene, casts)
-  if (voteBelowPromise && compared.promised > note.ballot)
-    return [
-      ...promised,
-      {
-        ...vote,
-        label: 'should refuse, but votes',
-        mistake: 'voteBelowPromise',
-        tell: `${name} has promised ${high}, and should refuse the lower ballot ${low}. That rule is off, so it votes.`,
-      },
-    ]
+  if (voteBelowPromise && compared.promised > note.ballot) {
+    const tell = `${name} has promised ${high}, and should refuse the lower ballot ${low}. That rule is off, so it votes.`
+    return [...promised, { ...vote, label: 'should refuse, but votes', mistake: 'voteBelowPromise', tell }]
+  }
   if (word === undefined) return []
   const higher = word.step
   const forgot = forgetting(scene, id, higher.event, casts.seq, `promise ${high}`)
-  if (forgot.length > 0)
-    return [
-      higher,
-      ...forgot,
-      { ...vote, tell: `${name} knows nothing of its promise, and votes in the lower ballot ${low}.` },
-    ]
+  const unaware = `${name} knows nothing of its promise, and votes in the lower ballot ${low}.`
+  if (forgot.length > 0) return [higher, ...forgot, { ...vote, tell: unaware }]
   if (keepLowPromise) {
     const tell = `${name} votes in ballot ${high}, but does not raise its promise: that rule is off.`
     return [
@@ -150,25 +117,15 @@ export interface Overlap {
 /** A promise leaves out a vote that its sender has cast. */
 function missingVote(scene: Scene, { slot, lower = Infinity }: Overlap, { from, vote, made }: Report): Step[] {
   if (made === undefined || (vote?.ballot ?? 0) >= lower) return []
-  const own = scene.notes('casts').filter(({ process, seq }) => process === from && seq < made.seq)
-  const voted = scene
-    .notes('voted')
-    .find(({ process, note }) => process === from && note.slot === slot && note.ballot === lower)
+  const own = scene.notes('casts', { process: from, before: made })
+  const voted = scene.firstNote('voted', { process: from, note: { slot, ballot: lower } })
   const cast = voted && own.findLast(({ seq, note }) => seq < voted.seq && note.ballot === lower)
   if (voted === undefined || cast === undefined) return []
   const what = `vote for ${valueText(voted.note.value)}`
   if (mistakesAt(scene, made).promiseWithoutVote) {
     const tell = `${who(from)} promises, but does not report its ${what}: that rule is off.`
-    return [
-      {
-        event: made,
-        label: 'hides its vote',
-        mistake: 'promiseWithoutVote',
-        tell,
-        shows: [voteRow(from, voted.note, 'decides')],
-        ...BROKEN,
-      },
-    ]
+    const shows = [voteRow(from, voted.note, 'decides')]
+    return [{ event: made, label: 'hides its vote', mistake: 'promiseWithoutVote', tell, shows, ...BROKEN }]
   }
   const replaced = own.find(({ seq, note }) => seq > cast.seq && note.ballot === vote?.ballot)
   const forgot = forgetting(scene, from, cast, made.seq, what)
@@ -177,9 +134,7 @@ function missingVote(scene: Scene, { slot, lower = Infinity }: Overlap, { from, 
 
 /** An acceptor votes in the lower ballot after its promise. */
 function lateVote(scene: Scene, { lower }: Overlap, { from, made }: Report): Step[] {
-  const casts = scene
-    .notes('casts')
-    .find(({ process, seq, note }) => process === from && seq > (made?.seq ?? Infinity) && note.ballot === lower)
+  const casts = scene.firstNote('casts', { process: from, after: made?.seq ?? Infinity, note: { ballot: lower } })
   return casts === undefined ? [] : lowVote(scene, casts)
 }
 
@@ -200,10 +155,7 @@ export function smallQuorum(scene: Scene, event: Event<Paxos>, members: readonly
   const count = `${members.length} of ${scene.acceptors.length}`
   const tell = `Only ${names(members.toSorted())} answered, but ${count} count as a quorum. Two such quorums need not share a server.`
   const others = scene.acceptors.filter((id) => !members.includes(id))
-  const shows = [
-    { name: 'quorum', cells: members.slice(0, MOST_CELLS).map((id) => ({ text: who(id) })) },
-    { name: 'missed', cells: others.slice(0, MOST_CELLS).map((id) => ({ text: who(id), look: 'lacks' as const })) },
-  ]
+  const shows = [serverRow('quorum', members), serverRow('missed', others, 'lacks')]
   return [{ event, label: `only ${count}`, shows, mistake: 'smallQuorums', tell, ...BROKEN }]
 }
 
@@ -219,16 +171,12 @@ function wrongPick(scene: Scene, event: Note<'asks' | 'leads'>, { reports }: Ove
 /** The first premise that fails for a quorum of promises. */
 export function lapseOf(scene: Scene, quorum: Note<'asks' | 'leads'>, overlap: Overlap): Step[] {
   const ofAny = (find: typeof lateVote) => overlap.reports.map((report) => () => find(scene, overlap, report))
+  const promisers = overlap.reports.map(({ from }) => from)
   const searches = [
     () => wrongPick(scene, quorum, overlap),
     ...ofAny(missingVote),
     ...ofAny(lateVote),
-    () =>
-      smallQuorum(
-        scene,
-        quorum,
-        overlap.reports.map(({ from }) => from),
-      ),
+    () => smallQuorum(scene, quorum, promisers),
     ...ofAny(unsavedPromise),
   ]
   for (const search of searches) {

@@ -11,20 +11,18 @@ import { mistakesAt, type Note, promisesOnDisk, type Scene, sceneAt, votesIn } f
 /* The leaders of Multi-Paxos. */
 
 export const victoryOf = (scene: Scene, id: ProcessId): Note<'leads'> | undefined =>
-  scene.notes('leads').findLast(({ process }) => process === id)
+  scene.lastNote('leads', { process: id })
 
 /** Why a server hears nothing from a leader, as a clause. Empty if nothing is in the way. */
 function drawSilence(scene: Scene, leader: ProcessId, id: ProcessId): string {
   const { sketch, trace, world, end } = scene
-  const beats = scene.trips('Heartbeat').filter(({ from, to }) => from === leader && to === id)
+  const beats = scene.trips('Heartbeat', { from: leader, to: id })
   const heard = beats.findLast(({ arrival }) => arrival < end.seq)
   sketch.show(leader, id)
   sketch.arrow(heard, 'last heartbeat')
   const obstacle = drawHindrances(scene, beats.filter(({ sent }) => sent.seq > (heard?.sent.seq ?? 0)).slice(0, 1))
   if (obstacle !== '') return obstacle
-  const stop = trace
-    .events('crashed', 'paused')
-    .findLast(({ process, seq }) => process === leader && seq > (heard?.sent.seq ?? 0) && seq <= end.seq)
+  const stop = trace.lastEvent(['crashed', 'paused'], { process: leader, after: heard?.sent, until: end })
   if (sketch.fault(stop)) return `${who(leader)} ${stop?.type === 'crashed' ? 'has crashed' : 'is paused'}`
   return sketch.fault(trace.event(world.cutOf(leader, id))) ? `it is cut off from ${who(leader)}` : ''
 }
@@ -36,7 +34,7 @@ export function drawElection(scene: Scene, leads: Note<'leads'>): void {
   const began = beginningOf(scene, leads)
   if (began === undefined) return
   const ballot = ballotText(note.ballot)
-  const old = scene.notes('leads').findLast(({ seq }) => seq < began.seq)?.process
+  const old = scene.lastNote('leads', { before: began })?.process
   const timeout = trace.trigger(began).type === 'expired'
   const silence = old !== undefined && old !== id && timeout ? drawSilence(sceneAt(scene, began), old, id) : ''
   const cause = timeout ? `hears no leader${silence && `, because ${silence}`}. It begins` : 'is told to begin'
@@ -45,7 +43,7 @@ export function drawElection(scene: Scene, leads: Note<'leads'>): void {
   sketch.bars((world, one) => {
     const state = logState(world, one)
     const label = `leads ${ballotText(state?.attempt?.ballot ?? 0)}`
-    return state?.role === 'leader' ? { label, hue: null, kind: 'leads' } : promisesOnDisk(world, one)
+    return state?.role === 'leader' ? { label, kind: 'leads' } : promisesOnDisk(world, one)
   })
   sketch.mark(began, timeout ? 'times out' : 'begins', { tell: `${who(id)} ${cause} ballot ${ballot}.` })
   for (const { prepare, promise } of reports) {
@@ -60,7 +58,7 @@ export function drawElection(scene: Scene, leads: Note<'leads'>): void {
 
 /** A leader's own question: the first gap that it filled or vote that it carried on, or else its election. */
 export function drawLeader(scene: Scene, leads: Note<'leads'>): void {
-  const filled = scene.trace.notes('asks').filter((one) => scene.trace.isSameStep(one, leads))
+  const filled = scene.trace.notes('asks', { sameStepAs: leads })
   const asks = filled.find(({ note }) => note.value.id === NO_OP.id) ?? filled.find(({ note }) => note.bound !== null)
   if (asks === undefined) drawElection(scene, leads)
   else drawProposal(sceneAt(scene, asks), asks)
@@ -106,7 +104,6 @@ export function drawGap(scene: Scene, id: ProcessId, slot: Slot): void {
   if (earlier !== undefined) drawPoll(scene, pollOf(scene, earlier))
   drawPromises(scene, leads.note.ballot, reports)
   sketch.mark(leads, `leaves slot ${slot} empty`, {
-    verdict: 'broken',
     mistake: 'leaveGaps',
     shows: reportCard(reports),
     tell: `No promise reports a vote in slot ${slot}. The new leader ${who(id)} should propose a no-op, but that rule is off.`,

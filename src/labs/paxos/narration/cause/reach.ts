@@ -1,10 +1,11 @@
 import {
-  MOST_CELLS,
   clientName,
   type Event,
   isLostTrip,
+  MOST_CELLS,
   type ProcessId,
   type Requested,
+  serverRow,
   type StateRow,
   type Trip,
   verb,
@@ -60,13 +61,6 @@ const reachOf = (scene: Scene, id: ProcessId): ProcessId[] =>
 export const hasQuorum = (scene: Scene, id: ProcessId): boolean =>
   reachOf(scene, id).length >= Math.max(scene.needs.promises, scene.needs.votes)
 
-/** The acceptors that can answer, and hollow those that cannot. */
-function reachCard({ acceptors }: Scene, reached: readonly ProcessId[]): StateRow[] {
-  if (acceptors.length > MOST_CELLS) return []
-  const cells = acceptors.map((id) => ({ text: who(id), look: reached.includes(id) ? undefined : ('lacks' as const) }))
-  return [{ name: 'reaches', cells }]
-}
-
 /** The latest message between a server and each absent one that did not get through. */
 const lastAttempts = (scene: Scene, id: ProcessId, absent: readonly ProcessId[]): Trip<Paxos>[] =>
   absent.flatMap((other) => {
@@ -85,14 +79,16 @@ function drawAbsent(scene: Scene, id: ProcessId): { tell: string; shows: StateRo
   const absent = acceptors.filter((other) => !reached.includes(other))
   const stateOf = (other: ProcessId) => (world.stopOf(other) === 0 ? 'out of reach' : world.status(other))
   sketch.show(id, ...absent, ...reached)
-  sketch.fault(absent.map((other) => trace.event(faultBetween(scene, id, other))))
+  sketch.fault(trace.faultsAround(world, id, absent))
   for (const trip of lastAttempts(scene, id, absent)) sketch.arrow(trip, labelOf(trip))
   const reasons = [...new Set(absent.map(stateOf))].map((state) => {
     const ids = absent.filter((other) => stateOf(other) === state)
     return `${verb(ids, 'is', 'are')} ${state}`
   })
+  const shows =
+    acceptors.length > MOST_CELLS ? [] : [serverRow('reaches', acceptors, (one) => absent.includes(one) && 'lacks')]
   const count = `${reached.length} of ${acceptors.length} servers, and needs ${Math.max(needs.promises, needs.votes)}`
-  return { tell: `${reasons.join(', and ')}. So ${who(id)} reaches only ${count}.`, shows: reachCard(scene, reached) }
+  return { tell: `${reasons.join(', and ')}. So ${who(id)} reaches only ${count}.`, shows }
 }
 
 export function drawNoQuorum(scene: Scene, id: ProcessId): void {
@@ -110,20 +106,19 @@ export function drawNoQuorum(scene: Scene, id: ProcessId): void {
 /** The messages between a client and the servers that belong to one request. */
 export function talkOf(scene: Scene, { id, client }: Requested<Paxos>) {
   const [, serial] = operationOf(id)
-  const own = <K extends 'Request' | 'Answer' | 'NotLeader'>(type: K) =>
-    scene
-      .trips(type)
-      .filter(
-        ({ from, to, message }) =>
-          (from === client || to === client) && 'serial' in message && message.serial === serial,
-      )
-  const requests = own('Request')
-  const redirects = own('NotLeader')
+  const own = { message: { serial } }
+  const requests = scene.trips('Request', { ...own, from: client })
+  const redirects = scene.trips('NotLeader', { ...own, to: client })
   const isRedirected = ({ to, arrival }: Trip<Paxos>) =>
     redirects.some(({ from, sent }) => from === to && sent.seq > arrival)
   const taken = requests.filter((trip) => trip.arrival <= scene.end.seq && !isRedirected(trip))
   /** `taken` is the first request to reach the last server that worked on it. */
-  return { requests, redirects, answers: own('Answer'), taken: taken.find(({ to }) => to === taken.at(-1)?.to) }
+  return {
+    requests,
+    redirects,
+    answers: scene.trips('Answer', { ...own, to: client }),
+    taken: taken.find(({ to }) => to === taken.at(-1)?.to),
+  }
 }
 
 /** The name on the stage: the person who claims a key, or else the client. */
@@ -140,7 +135,7 @@ export function drawAsking({ sketch }: Scene, request: Requested<Paxos>, trip: T
 /** A replica refuses a coordinator, because a rival's higher ballot has reached it first. */
 function drawOvertaking(scene: Scene, refusal: Trip<Paxos, 'KeyReject'>): string {
   const { from, sent, message } = refusal
-  const arrived = scene.trips('KeyPrepare', 'KeyPropose').filter(({ to, arrival }) => to === from && arrival < sent.seq)
+  const arrived = scene.trips(['KeyPrepare', 'KeyPropose'], { to: from, arrivedBefore: sent })
   const ballotOf = ({ message: one }: (typeof arrived)[number]) => ('ballot' in one ? one.ballot : one.proposal.ballot)
   const refused = arrived.findLast((trip) => trip.message.step === message.step)
   const rival = arrived.find((trip) => ballotOf(trip) === message.promised)
@@ -156,25 +151,14 @@ function drawOvertaking(scene: Scene, refusal: Trip<Paxos, 'KeyReject'>): string
 }
 
 /** What kept the server that took a request from answering, as a sentence. Empty if nothing did. */
-function drawHoldUp(
-  scene: Scene,
-  request: Requested<Paxos>,
-  taken: Trip<Paxos>,
-  answers: readonly Trip<Paxos>[],
-): string {
+function drawHoldUp(scene: Scene, request: Requested<Paxos>, taken: Trip<Paxos>, answers: readonly Trip<Paxos>[]) {
   const { sketch, trace, acceptors, needs, end } = scene
   const server = taken.to
   const lostAnswer = drawHindrances(scene, answers.slice(-1))
   if (lostAnswer !== '') return `The answer of ${who(server)} does not arrive, because ${lostAnswer}.`
   const stop = trace
-    .events('crashed', 'paused')
-    .findLast(
-      ({ process, seq, type }) =>
-        process === server &&
-        seq > taken.arrival &&
-        seq < end.seq &&
-        (type === 'crashed' || scene.world.stopOf(server) === seq),
-    )
+    .events(['crashed', 'paused'], { process: server, after: taken.arrival, before: end })
+    .findLast(({ seq, type }) => type === 'crashed' || scene.world.stopOf(server) === seq)
   if (stop !== undefined && answers.length === 0) {
     sketch.fault(stop)
     return `${who(server)} ${stop.type === 'crashed' ? 'crashes' : 'is paused'} before it answers.`
@@ -185,8 +169,8 @@ function drawHoldUp(
   const own = since.filter(({ from, to }) => (from === server && isPeer(to)) || (to === server && isPeer(from)))
   const failed = own.filter((trip) => hindranceOf(scene, trip) !== null)
   const refusals = scene
-    .trips('KeyReject')
-    .filter(({ arrival, message }) => arrival < end.seq && message.step.startsWith(`${request.id}/`))
+    .trips('KeyReject', { arrivedBefore: end })
+    .filter(({ message }) => message.step.startsWith(`${request.id}/`))
   const silent = new Set(failed.map(({ from, to }) => (from === server ? to : from)))
   const refusal = refusals.at(-1)
   if (!refusal && acceptors.length - silent.size >= Math.max(needs.promises, needs.votes)) return ''
@@ -203,10 +187,8 @@ function drawTries(scene: Scene, { requests, redirects }: ReturnType<typeof talk
   const lonely = refusals.find(({ from }) => scene.world.stopOf(from) === 0 && !hasQuorum(scene, from))?.from
   const obstacle = lonely ? '' : drawHindrances(scene, [...tries, ...refusals])
   for (const trip of refusals) {
-    scene.sketch.arrow(
-      requests.findLast(({ to, arrival }) => to === trip.from && arrival < trip.sent.seq),
-      'request',
-    )
+    const request = requests.findLast(({ to, arrival }) => to === trip.from && arrival < trip.sent.seq)
+    scene.sketch.arrow(request, 'request')
     scene.sketch.arrow(trip, labelOf(trip))
   }
   if (lonely) return `${who(lonely)} does not lead, and cannot. ${drawAbsent(scene, lonely).tell}`
@@ -228,10 +210,8 @@ export function drawUnanswered(scene: Scene, request: Requested<Paxos>): void {
   sketch.ask(`Why does ${name} ${completed ? 'get no result' : 'still wait'} for “${operationText(what)}”?`)
   sketch.mark(invoked, '', { tell: `${name} asks ${who(talk.requests[0]?.to ?? client)}: ${operationText(what)}.` })
   if (completed === null) return sketch.mark(scene.end, 'waits', { on: client, tell: reason })
-  sketch.arrow(
-    talk.answers.find(({ arrival }) => arrival < completed.seq),
-    'unknown',
-  )
+  const answer = talk.answers.find(({ arrival }) => arrival < completed.seq)
+  sketch.arrow(answer, 'unknown')
   const tell = `${reason} ${name} cannot know whether the request takes effect.`
   sketch.mark(completed, 'outcome unknown', { verdict: 'allowed', tell })
 }

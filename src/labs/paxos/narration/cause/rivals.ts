@@ -1,16 +1,18 @@
 import { names, type Trip, who } from '../../../../kit/index.ts'
 import { ballotText } from '../../protocol/ballot.ts'
 import type { Paxos } from '../../types.ts'
-import { beginningOf, tripsOf } from './ballots.ts'
+import { beginningOf } from './ballots.ts'
 import { comparison, mistakesAt, type Note, promisesOnDisk, type Scene } from './scene.ts'
 
 /* Ballots that are refused. */
 
 /** The request that a `Reject` answers. */
 const refusedBy = (scene: Scene, { from, sent, message }: Trip<Paxos, 'Reject'>) =>
-  scene
-    .trips('Prepare', 'Accept', 'Heartbeat')
-    .findLast((one) => one.to === from && one.arrival < sent.seq && one.message.ballot === message.ballot)
+  scene.lastTrip(['Prepare', 'Accept', 'Heartbeat'], {
+    to: from,
+    arrivedBefore: sent,
+    message: { ballot: message.ballot },
+  })
 
 /** A refusal with the two ballots that the acceptor compared. */
 function drawRefusal(scene: Scene, reject: Trip<Paxos, 'Reject'>, tell: string, mistake?: string): void {
@@ -18,8 +20,7 @@ function drawRefusal(scene: Scene, reject: Trip<Paxos, 'Reject'>, tell: string, 
   const request = refusedBy(scene, reject)
   scene.sketch.arrow(request, `${request?.message.type.toLowerCase()} ${ballotText(ballot)}`)
   scene.sketch.arrow(reject, 'no')
-  const look = { tell, shows: comparison(promised, ballot), ...(mistake && { mistake, verdict: 'broken' as const }) }
-  scene.sketch.mark(request?.end ?? reject.sent, 'refuses', look)
+  scene.sketch.mark(request?.end ?? reject.sent, 'refuses', { tell, shows: comparison(promised, ballot), mistake })
 }
 
 /** Why a proposer gives up its ballot: an acceptor, which may be its own, has promised a higher one. */
@@ -28,7 +29,7 @@ export function drawBeaten(scene: Scene, beaten: Note<'beaten'>): void {
   const { process: proposer, note } = beaten
   const news = trace.broughtBy(beaten)
   const began = beginningOf(scene, beaten)
-  const rival = scene.notes('began').findLast((one) => one.note.ballot === note.by && one.seq < beaten.seq)
+  const rival = scene.lastNote('began', { note: { ballot: note.by }, before: beaten })
   if (rival === undefined) return
   const low = ballotText(note.ballot)
   const high = ballotText(note.by)
@@ -43,9 +44,11 @@ export function drawBeaten(scene: Scene, beaten: Note<'beaten'>): void {
     const tell = `${who(proposer)} hears of ballot ${high}, which is higher, and gives up ${low}.`
     return sketch.mark(beaten, `gives up ${low}`, { tell })
   }
-  const prepare = tripsOf(scene, 'Prepare', note.by).find(
-    ({ to, arrival }) => to === reject.from && arrival < reject.sent.seq,
-  )
+  const prepare = scene.firstTrip('Prepare', {
+    to: reject.from,
+    message: { ballot: note.by },
+    arrivedBefore: reject.sent,
+  })
   sketch.arrow(prepare, `prepare ${high}`)
   drawRefusal(scene, reject, `${who(reject.from)} has promised ${high}, so it refuses the lower ballot ${low}.`)
   sketch.mark(beaten, `gives up ${low}`, { tell: `${who(proposer)} gets the refusal, and gives up ${low}.` })
@@ -56,9 +59,9 @@ const DUEL_TURNS = 3
 /** Why no ballot succeeds although a quorum can talk. */
 export function drawNoProgress(scene: Scene): void {
   const { sketch, trace, end } = scene
-  const misread = scene.trips('Reject').findLast(({ message, arrival }) => {
-    return message.ballot > message.promised && arrival <= end.seq
-  })
+  const misread = scene
+    .trips('Reject', { arrivedUntil: end })
+    .findLast(({ message }) => message.ballot > message.promised)
   const turns = scene.notes('beaten').slice(-DUEL_TURNS)
   if (misread === undefined && turns.length < 2) return
   sketch.ask('Why is no value chosen?')
@@ -74,15 +77,14 @@ export function drawNoProgress(scene: Scene): void {
   for (const beaten of turns) {
     const { process, note } = beaten
     const news = trace.broughtBy(beaten)
-    const next = trace.notes('began').find((one) => one.process === process && trace.isSameStep(one, beaten))
+    const next = trace.firstNote('began', { process, sameStepAs: beaten })
     const retry = next ? `, and at once begins ${ballotText(next.note.ballot)}` : ''
-    sketch.arrow(
-      news,
-      news?.message.type === 'Reject' ? 'no' : `${news?.message.type.toLowerCase()} ${ballotText(note.by)}`,
-    )
+    const type = news?.message.type
+    sketch.arrow(news, type === 'Reject' ? 'no' : `${type?.toLowerCase()} ${ballotText(note.by)}`)
     sketch.mark(beaten, next ? `retries at once` : `gives up ${ballotText(note.ballot)}`, {
       tell: `${who(process)} gives up ballot ${ballotText(note.ballot)} for the higher ${ballotText(note.by)}${retry}.`,
-      ...(isHasty && next && { mistake: 'retryAtOnce' }),
+      mistake: isHasty && next && 'retryAtOnce',
+      verdict: null,
     })
   }
   const proposers = [...new Set(turns.map(({ process }) => process))].toSorted()

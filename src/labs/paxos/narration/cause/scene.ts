@@ -5,9 +5,11 @@ import {
   type MarkLook,
   type Noted,
   type ProcessId,
+  type Search,
   type StateCell,
   type StateRow,
   type Trip,
+  valueRow,
   who,
   type World,
 } from '../../../../kit/index.ts'
@@ -23,18 +25,15 @@ import type { Paxos } from '../../types.ts'
 import { syncedBy } from '../../view-model/servers.ts'
 
 export type Note<K extends Paxos['note']['type']> = Noted<Paxos, K>
-type MessageType = Paxos['message']['type']
 
 /** The run up to the event that is explained. */
-export interface Scene extends Pick<Inquiry<Paxos>, 'trace' | 'sketch'> {
+export interface Scene extends Pick<Inquiry<Paxos>, 'trace' | 'sketch'>, Search<Paxos> {
   end: Event<Paxos>
   /** The state after `end`. */
   world: World<Paxos>
   acceptors: readonly ProcessId[]
   /** The sizes of the two quorums. */
   needs: { promises: number; votes: number }
-  notes: <K extends Paxos['note']['type']>(...types: K[]) => Note<K>[]
-  trips: <K extends MessageType>(...types: K[]) => Trip<Paxos, K>[]
 }
 
 export function sceneAt({ trace, sketch }: Pick<Scene, 'trace' | 'sketch'>, end: Event<Paxos>): Scene {
@@ -47,8 +46,7 @@ export function sceneAt({ trace, sketch }: Pick<Scene, 'trace' | 'sketch'>, end:
     world,
     acceptors: acceptorsAmong(servers, world.config),
     needs: { promises: prepareQuorum(world, servers.length), votes: acceptQuorum(world, servers.length) },
-    notes: (...types) => trace.notes(...types).filter(({ seq }) => seq <= end.seq),
-    trips: (...types) => trace.trips(...types).filter(({ sent }) => sent.seq <= end.seq),
+    ...trace.upTo(end),
   }
 }
 
@@ -70,6 +68,8 @@ export function drawSteps({ sketch }: Scene, steps: readonly Step[]): void {
 export const mistakesAt = ({ trace }: Scene, event: Event<Paxos>): PaxosConfig['mistakes'] =>
   trace.worldAfter(event).config.mistakes
 
+export const BROKEN = { verdict: 'broken' } as const
+
 /** The first of these messages between each two processes. An arrival is preferred to a loss. */
 export function onePerLink<One extends Trip<Paxos>>(trips: readonly One[], before = Infinity): One[] {
   const ranked = [...trips.filter(({ arrival }) => arrival < before), ...trips]
@@ -89,8 +89,8 @@ export const voteRow = (id: ProcessId, vote: Vote<Value> | null | undefined, loo
 
 /** The two ballots that an acceptor compares. */
 export const comparison = (promised: Ballot, asked: Ballot): StateRow[] => [
-  { name: 'promised', cells: [{ text: ballotText(promised), look: promised === NO_BALLOT ? 'lacks' : 'decides' }] },
-  { name: 'request', cells: [{ text: ballotText(asked) }] },
+  valueRow('promised', ballotText(promised), promised === NO_BALLOT ? 'lacks' : 'decides'),
+  valueRow('request', ballotText(asked)),
 ]
 
 /** Bars for the votes on disk. */
@@ -101,11 +101,11 @@ export const votesIn =
     const vote = synced && atSlot(synced.votes, slot)
     if (!vote) return null
     const where = world.config.mode === 'log' ? `slot ${slot}:` : 'voted'
-    return { label: `${where} ${valueText(vote.value)}`, hue: hueOf(vote.value.id), kind: 'holds' }
+    return { label: `${where} ${valueText(vote.value)}`, hue: hueOf(vote.value.id) }
   }
 
 /** Bars for the promises on disk. */
 export function promisesOnDisk(world: World<Paxos>, id: ProcessId): Holding | null {
   const promised = syncedBy(world, id)?.promised ?? NO_BALLOT
-  return promised === NO_BALLOT ? null : { label: `promised ${ballotText(promised)}`, hue: null, kind: 'holds' }
+  return promised === NO_BALLOT ? null : { label: `promised ${ballotText(promised)}` }
 }

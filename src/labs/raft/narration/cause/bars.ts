@@ -22,7 +22,7 @@ export const terms =
     const above = Math.min(...named.filter((one) => one >= term))
     const isShared = Number.isFinite(above - below) && above - below > (below === Math.min(...named) ? 3 : 2)
     const label = isShared ? `terms ${below + 1} to ${above - 1}` : `term ${term}`
-    return leading(world, id) ?? { label, hue: isShared ? null : termHue(term), kind: 'holds' }
+    return leading(world, id) ?? { label, hue: isShared ? null : termHue(term) }
   }
 
 /** Who leads, and whose log has the entry. */
@@ -31,7 +31,7 @@ export function holders(trace: Trace<Raft>, entry: Entry): Bars {
   return (world, id) => {
     const role = leading(world, id)
     if (role !== null || stateIn(world, id) === null || !has(world, id, entry)) return role
-    return { label, hue: termHue(entry.term), kind: 'holds' }
+    return { label, hue: termHue(entry.term) }
   }
 }
 
@@ -47,5 +47,5 @@ export const values =
     const state = stateIn(world, id)
     if (state === null) return null
     const kind = state.store.values.has(key) ? 'holds' : 'lacks'
-    return leading(world, id) ?? { label: valueWords(world, id, key), hue: null, kind }
+    return leading(world, id) ?? { label: valueWords(world, id, key), kind }
   }

@@ -1,7 +1,16 @@
-import { MOST_CELLS, MOST_ROWS, type ProcessId, type StateCell, type StateRow, who } from '../../../../kit/index.ts'
+import {
+  MOST_ROWS,
+  type ProcessId,
+  serverRow,
+  type StateCell,
+  type StateRow,
+  who,
+  type World,
+} from '../../../../kit/index.ts'
 import type { EntryLog } from '../../protocol/log/entry.ts'
+import type { Raft } from '../../types.ts'
 import { termHue } from '../../view-model/term-hue.ts'
-import { clipped, commandWords } from './lookups.ts'
+import { clipped, commandWords, logIn } from './lookups.ts'
 
 /* The state that decided, as rows of cells. */
 
@@ -17,6 +26,9 @@ export interface ShownLog {
   /** The index of the entry that decides. */
   decides?: number
 }
+
+/** A server's log in this state. */
+export const shownLog = (world: World<Raft>, id: ProcessId): ShownLog => ({ id, log: logIn(world, id) })
 
 /** Logs below each other, up to the index `last`. The entry at `named` shows its command too. */
 export function logsCard(logs: readonly ShownLog[], last: number, named = 0): StateRow[] {
@@ -39,6 +51,10 @@ function entryCell({ log, struckFrom = Infinity, decides }: ShownLog, index: num
       : `t${term}`
   return { text, hue: termHue(term), look: index >= struckFrom ? 'struck' : index === decides ? 'decides' : undefined }
 }
+
+/** The same logs, each with a ring around its entry at this index. */
+export const ringedAt = (index: number, ...logs: ShownLog[]): ShownLog[] =>
+  logs.map((one) => ({ ...one, decides: index }))
 
 /** The ends of two logs, as a voter compares them (§5.4.1). */
 export function endsCard(logs: readonly ShownLog[], named = 0): StateRow[] {
@@ -68,11 +84,10 @@ export const serversCard = (...groups: Group[]): StateRow[] =>
   groups
     .filter(([, ids]) => ids.length > 0)
     .slice(0, MOST_ROWS)
-    .map(([name, ids, look]) => {
-      const all = ids.map((id) => who(id)).toSorted()
-      const texts = all.length > MOST_CELLS ? [...all.slice(0, MOST_CELLS - 1), `+${all.length - MOST_CELLS + 1}`] : all
-      return { name, cells: texts.map((text) => ({ text, ...look })) }
-    })
+    .map(([name, ids, look]) => ({
+      name,
+      cells: serverRow(name, ids.toSorted()).cells.map((cell) => ({ ...cell, ...look })),
+    }))
 
 export const DECIDES = { look: 'decides' } as const
 export const MISSING = { look: 'lacks' } as const

@@ -48,18 +48,14 @@ export const opening = (clause: string): string =>
 /** The last command of this type that was aimed at a server before an event. */
 export const commandOn = (trace: Trace<Raft>, type: 'clock' | 'disk' | 'slow', id: ProcessId, before: Event<Raft>) =>
   trace
-    .events('commanded')
-    .findLast(({ command, seq }) => command.type === type && (command.process ?? id) === id && seq < before.seq)
+    .events('commanded', { before })
+    .findLast(({ command }) => command.type === type && (command.process ?? id) === id)
 
 /** The event that has stopped a server. For a clean shutdown, it is the request to stop. */
 export function stopOf(trace: Trace<Raft>, world: World<Raft>, id: ProcessId): MaybeEvent {
   const stop = trace.event(world.stopOf(id))
   if (stop?.type !== 'crashed' || !stop.isShutdown) return stop
-  return (
-    trace
-      .events('acted')
-      .findLast(({ process, action, seq }) => process === id && action.type === 'stop' && seq < stop.seq) ?? stop
-  )
+  return trace.lastEvent('acted', { process: id, action: { type: 'stop' }, before: stop }) ?? stop
 }
 
 /** The stops and cuts that keep a server from these others. */

@@ -14,12 +14,11 @@ const MOST_STOPS = 24
 export function forgettingOf(
   trace: Trace<Raft>,
   id: ProcessId,
-  between: { from: number; to: number },
+  between: { after?: Event<Raft> | undefined; before?: Event<Raft> },
   keeps: (world: World<Raft>) => boolean,
 ): Forgetting | undefined {
   const event = trace
-    .events('crashed', 'wiped', 'started')
-    .filter(({ process, seq }) => process === id && seq > between.from && seq < between.to)
+    .events(['crashed', 'wiped', 'started'], { process: id, ...between })
     .slice(-MOST_STOPS)
     .findLast((one) => keeps(trace.worldBefore(one)) && !keeps(trace.worldAfter(one)))
   if (event === undefined) return undefined
@@ -43,10 +42,7 @@ export function drawForgetting({ sketch }: Inquiry<Raft>, all: readonly Forgetti
   if (last === undefined) return
   const labelOf = ({ how }: Forgetting) => `${LABELS[how]}: forgets ${what}`
   for (const one of all) sketch.mark(one.event, labelOf(one))
-  const ids = all
-    .filter(({ how }) => how === last.how)
-    .map(({ event }) => event.process)
-    .toSorted()
+  const ids = all.flatMap(({ how, event }) => (how === last.how ? event.process : [])).toSorted()
   const tell = {
     wiped: `The ${ids.length > 1 ? 'disks' : 'disk'} of ${names(ids)} ${ids.length > 1 ? 'are' : 'is'} wiped, and ${what} with ${ids.length > 1 ? 'them' : 'it'}. Raft assumes that disks keep their data.`,
     emptyDisk: `${verb(ids, 'restarts', 'restart')} with an empty disk, without ${what}, but still ${ids.length > 1 ? 'count' : 'counts'} as the same member.`,
@@ -54,8 +50,5 @@ export function drawForgetting({ sketch }: Inquiry<Raft>, all: readonly Forgetti
     lying: `${verb(ids, 'crashes', 'crash')}. The disk had confirmed ${what}, but had not stored it.`,
     damaged: `${verb(ids, 'crashes', 'crash')}, and the damaged disk lacks ${what}.`,
   }[last.how]
-  sketch.mark(last.event, labelOf(last), {
-    tell,
-    ...(last.how === 'emptyDisk' && { mistake: 'emptyDisk', verdict: 'broken' }),
-  })
+  sketch.mark(last.event, labelOf(last), { tell, mistake: last.how === 'emptyDisk' && 'emptyDisk' })
 }

@@ -1,4 +1,12 @@
-import type { Event, Inquiry, ProcessId, Requested, Trace, World } from '../../../../kit/index.ts'
+import {
+  bySeq,
+  type Event,
+  type Inquiry,
+  type ProcessId,
+  type Requested,
+  type Trace,
+  type World,
+} from '../../../../kit/index.ts'
 import { keptBy } from '../../checks/monitors/memory.ts'
 import type { Entry, EntryLog } from '../../protocol/log/entry.ts'
 import { emptyDisk, type ServerState } from '../../protocol/state.ts'
@@ -17,6 +25,12 @@ export const latest = (first: Event<Raft>, ...others: MaybeEvent[]): Event<Raft>
 
 export const earliest = (first: Event<Raft>, ...others: MaybeEvent[]): Event<Raft> =>
   others.reduce<Event<Raft>>((a, b) => (b && b.seq < a.seq ? b : a), first)
+
+/** The first time after an event that a server steps down or crashes. */
+export function endOfLead(trace: Trace<Raft>, process: ProcessId, after: Event<Raft>): Event<Raft> | undefined {
+  const ends = [...trace.notes('steppedDown', { process, after }), ...trace.events('crashed', { process, after })]
+  return ends.toSorted(bySeq)[0]
+}
 
 /** Whether the question is about this very event, so that nothing after it belongs to the answer. */
 export const isAsked = ({ headline, event }: Inquiry<Raft>, one: Event<Raft>): boolean =>
@@ -54,6 +68,12 @@ export function firstLacking(log: EntryLog, other: EntryLog): number {
   if (log.length < other.first) return log.length + 1
   return other.slice().find((entry) => !holds(log, entry))?.index ?? other.length + 1
 }
+
+/** The messages that carry this entry to a server. */
+export const copiesTo = (trace: Trace<Raft>, id: ProcessId, entry: Entry) =>
+  trace
+    .trips('AppendEntries', { to: id })
+    .filter(({ message }) => message.entries.some(({ digest }) => digest === entry.digest))
 
 export const has = (world: World<Raft>, id: ProcessId, entry: Entry): boolean => holds(logIn(world, id), entry)
 
@@ -97,4 +117,4 @@ export const requestOf = (trace: Trace<Raft>, { client, serial }: Pick<Entry, 'c
 
 /** The first event that was recorded. It stands for whatever a given state had from the start. */
 export const beginningOf = (trace: Trace<Raft>, id: ProcessId): Event<Raft> | undefined =>
-  trace.events('started').find(({ process, restarted }) => process === id && !restarted)
+  trace.firstEvent('started', { process: id, restarted: false })

@@ -1,11 +1,10 @@
-import { type Inquiry, isLostTrip, type ProcessId, who } from '../../../../kit/index.ts'
+import { type Event, type Inquiry, isLostTrip, type ProcessId, who } from '../../../../kit/index.ts'
 import { clusterAt, newestCluster } from '../../checks/monitors/memory.ts'
 import { majorityOf } from '../../protocol/quorum.ts'
 import type { ServerState } from '../../protocol/state.ts'
 import { votersOf } from '../../protocol/voters.ts'
 import type { Raft } from '../../types.ts'
 import { termHue } from '../../view-model/term-hue.ts'
-import { leading } from './bars.ts'
 import { type Campaign, campaignsIn, campaignWon, failedCampaign } from './elections/campaign.ts'
 import { drawDeposal, drawElection } from './elections/election.ts'
 import { drawFailure } from './elections/failure.ts'
@@ -15,13 +14,10 @@ import { drawErasure } from './logs/entry.ts'
 import { drawChange, drawNonVoter } from './logs/membership.ts'
 import { drawExit, drawForcing, lastForcing } from './logs/recovery.ts'
 import { drawRestart } from './logs/restart.ts'
-import { leadersIn, type MaybeEvent, stateIn } from './lookups.ts'
+import { leadersIn, stateIn } from './lookups.ts'
 
 const winOf = ({ trace }: Inquiry<Raft>, id: ProcessId) =>
-  campaignWon(
-    trace,
-    trace.notes('becameLeader').findLast(({ process }) => process === id),
-  )
+  campaignWon(trace, trace.lastNote('becameLeader', { process: id }))
 
 /** A server's own *Why?*: how it came to its role, or what sets it apart from the others. */
 export function drawServer(inquiry: Inquiry<Raft>, id: ProcessId): void {
@@ -29,9 +25,7 @@ export function drawServer(inquiry: Inquiry<Raft>, id: ProcessId): void {
   const { world } = trace
   const state = stateIn(world, id)
   if (state === null || world.status(id) !== 'up') {
-    const exit = trace
-      .notes('expelled', 'exitedEmpty')
-      .findLast((one) => trace.isSameStep(one, trace.event(world.stopOf(id))))
+    const exit = trace.lastNote(['expelled', 'exitedEmpty'], { sameStepAs: trace.event(world.stopOf(id)) })
     const [leader] = leadersIn(world)
     if (exit) drawExit(inquiry, exit)
     else if (leader && leader !== id) drawCatchUp(inquiry, id, leader)
@@ -42,10 +36,8 @@ export function drawServer(inquiry: Inquiry<Raft>, id: ProcessId): void {
   if (forced && votersOf(state).join() === id) return drawForcing(inquiry, forced, [])
   if (state.role === 'leader') return drawLeader(inquiry, id, state)
   if (state.role === 'follower') return drawFollower(inquiry, id, state)
-  const campaign = failedCampaign(
-    trace,
-    campaignsIn(trace).filter(({ candidate }) => candidate === id),
-  )
+  const own = campaignsIn(trace).filter(({ candidate }) => candidate === id)
+  const campaign = failedCampaign(trace, own)
   if (campaign) drawFailure(inquiry, campaign)
 }
 
@@ -54,9 +46,7 @@ function drawLeader(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState): 
   const [newest] = leadersIn(trace.world)
   if (newest && (stateIn(trace.world, newest)?.currentTerm ?? 0) > state.currentTerm)
     return drawStaleLeader(inquiry, id, newest)
-  const change = trace
-    .notes('configProposed')
-    .findLast(({ process, note }) => process === id && note.term === state.currentTerm)
+  const change = trace.lastNote('configProposed', { process: id, note: { term: state.currentTerm } })
   if (change && change.note.index > state.commitIndex) return drawChange(inquiry, change)
   if (reachedIn(trace.world, id).length < majorityOf(votersOf(state).length)) return drawReach(inquiry, id)
   const own = winOf(inquiry, id)
@@ -72,11 +62,8 @@ export function drawStaleLeader(inquiry: Inquiry<Raft>, old: ProcessId, successo
   const { trace, sketch } = inquiry
   const term = stateIn(trace.world, successor)?.currentTerm ?? 0
   const campaign = winOf(inquiry, successor)
-  const news = trace
-    .trips('AppendEntries')
-    .filter(({ from, to, message }) => from === successor && to === old && message.term === term)
+  const news = trace.trips('AppendEntries', { from: successor, to: old, message: { term } })
   const shown = campaign ? news[0] : (news.findLast(isLostTrip) ?? news.at(-1))
-  sketch.bars(leading)
   sketch.show(old, successor)
   if (campaign) drawElection(inquiry, campaign)
   else if (shown) {
@@ -99,8 +86,8 @@ function drawReturn(inquiry: Inquiry<Raft>, failed: Campaign, { leaderId, curren
   const id = failed.candidate
   const count = drawFailure(inquiry, failed)
   const beat = trace
-    .trips('AppendEntries')
-    .find(({ from, to, fate, arrival }) => from === leaderId && to === id && fate === 'arrived' && arrival >= count.seq)
+    .trips('AppendEntries', { from: leaderId, to: id, fate: 'arrived' })
+    .find(({ arrival }) => arrival >= count.seq)
   if (!failed.isPre || !beat?.end) return
   sketch.arrow(beat, 'heartbeat', { hue: termHue(currentTerm) })
   sketch.mark(beat.end, `still term ${currentTerm}: follows`, {
@@ -117,8 +104,8 @@ function drawFollower(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState)
   if (drawNonVoter(inquiry, id)) return
   const change = trace.notes('configProposed').findLast(({ note }) => note.changes.some((one) => one.id === id))
   if (change && !votersOf(state).includes(id)) return drawChange(inquiry, change)
-  const down = trace.notes('steppedDown').findLast(({ process, note }) => process === id && note.was === 'leader')
-  const restored = trace.notes('restored').findLast(({ process }) => process === id)
+  const down = trace.lastNote('steppedDown', { process: id, note: { was: 'leader' } })
+  const restored = trace.lastNote('restored', { process: id })
   const isLastDeed = down?.note.term === state.currentTerm && down.seq > (restored?.seq ?? 0) && !state.leaderId
   if (isLastDeed && down.note.because === id) return drawLostQuorum(inquiry, down)
   if (leader && state.log.length < (stateIn(world, leader)?.commitIndex ?? 0)) return drawCatchUp(inquiry, id, leader)
@@ -126,23 +113,17 @@ function drawFollower(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState)
   if (leaderId && (world.status(leaderId) !== 'up' || world.isCut(leaderId, id)))
     return drawWaiting(inquiry, leaderId, id)
   const erasure = trace
-    .notes('truncated')
-    .findLast(
-      ({ process, note }) => process === id && note.term === term && note.entries.some(({ client }) => client !== ''),
-    )
+    .notes('truncated', { process: id, note: { term } })
+    .findLast(({ note }) => note.entries.some(({ client }) => client !== ''))
   const campaigns = campaignsIn(trace)
   const campaign = campaigns.findLast(
     (one) => one.term === term && !one.isPre && one.candidate === (leaderId ?? state.votedFor),
   )
-  const failed = failedCampaign(
-    trace,
-    campaigns.filter(({ candidate, begun }) => candidate === id && begun.seq > (campaign?.begun.seq ?? 0)),
-  )
+  const tries = campaigns.filter(({ candidate, begun }) => candidate === id && begun.seq > (campaign?.begun.seq ?? 0))
+  const failed = failedCampaign(trace, tries)
   const level = leader ? lastCatchUp(inquiry, id, leader) : undefined
-  const isNews = (event: MaybeEvent) =>
-    event &&
-    event.seq >
-      Math.max(failed?.begun.seq ?? 0, trace.events('crashed').findLast(({ process }) => process === id)?.seq ?? 0)
+  const crash = trace.lastEvent('crashed', { process: id })
+  const isNews = ({ seq }: Event<Raft>) => seq > Math.max(failed?.begun.seq ?? 0, crash?.seq ?? 0)
   if (erasure && isNews(erasure)) return drawErasure(inquiry, erasure)
   if (down && isNews(down) && down.note.term >= term - 1 && down.note.because !== null)
     return down.note.because === id ? drawLostQuorum(inquiry, down) : drawDeposal(inquiry, down)
@@ -157,9 +138,7 @@ function drawFollower(inquiry: Inquiry<Raft>, id: ProcessId, state: ServerState)
     drawFailure(inquiry, campaign)
     return sketch.show(id)
   }
-  const first = trace
-    .trips('AppendEntries')
-    .find(({ from, to, fate, sent }) => from === candidate && to === id && fate === 'arrived' && sent.seq > won.seq)
+  const first = trace.firstTrip('AppendEntries', { from: candidate, to: id, fate: 'arrived', sentAfter: won })
   sketch.show(candidate, id)
   drawElection(inquiry, campaign)
   if (!first?.end) return

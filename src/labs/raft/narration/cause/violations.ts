@@ -1,5 +1,6 @@
 import { type Event, type Inquiry, type ProcessId, who } from '../../../../kit/index.ts'
 import type { Entry } from '../../protocol/log/entry.ts'
+import type { ServerState } from '../../protocol/state.ts'
 import type { Raft } from '../../types.ts'
 import { termHue } from '../../view-model/term-hue.ts'
 import { holders, terms, values, valueWords } from './bars.ts'
@@ -11,12 +12,12 @@ import { drawFailure } from './elections/failure.ts'
 import { drawSilence, silenceOf } from './elections/silence.ts'
 import { drawVotes } from './elections/votes.ts'
 import { drawForgetting, forgettingOf } from './forgetting.ts'
-import { drawCommit } from './logs/commit.ts'
+import { drawCommit, markLogging } from './logs/commit.ts'
 import { originOf } from './logs/copies.ts'
 import { drawDivergence, drawLostCommit } from './logs/divergence.ts'
 import { drawLoss } from './logs/loss.ts'
 import { drawOverlap } from './logs/membership.ts'
-import { entryWords, has, isWriteEntry, logIn, requestOf, stateIn } from './lookups.ts'
+import { copiesTo, entryWords, has, isWriteEntry, logIn, requestOf, stateIn } from './lookups.ts'
 import { loggedFor } from './requests/logged.ts'
 import { drawRequest } from './requests/request.ts'
 import { drawTwice } from './requests/retry.ts'
@@ -28,15 +29,14 @@ const termOf = ({ trace }: Inquiry<Raft>, event: Event<Raft>): number =>
 
 const drawDurableCommit: Draw = (inquiry, event, [leader]) => {
   const { trace, sketch } = inquiry
-  const commit = trace.notes('committed').findLast((one) => trace.isSameStep(one, event))
+  const commit = trace.lastNote('committed', { sameStepAs: event })
   const entry = commit && logIn(trace.worldBefore(commit), leader).at(commit.note.index - 1)
   if (!commit || !entry) return
   const logged = originOf(trace, entry) ?? { entry, leader, term: entry.term, event: commit }
   const text = entryWords(trace, entry)
   sketch.ask(`Why is ${text} committed, but on too few disks?`)
-  sketch.bars(holders(trace, entry))
-  sketch.mark(logged.event, `logs ${text}`, { tell: `${who(logged.leader)} logs ${text}, and sends copies.` })
-  const between = { from: logged.event.seq, to: commit.seq }
+  markLogging(inquiry, logged)
+  const between = { after: logged.event, before: commit }
   const lapses = trace.world
     .ids('server')
     .flatMap((id) => forgettingOf(trace, id, between, (world) => has(world, id, entry)) ?? [])
@@ -52,12 +52,7 @@ const drawOverwrite: Draw = (inquiry, event, [leader]) => {
   const entry = dropped.find(isWriteEntry) ?? dropped[0]
   if (!campaign?.won || !before || !entry) return
   const text = entryWords(trace, entry)
-  const copy = trace
-    .trips('AppendEntries')
-    .find(
-      ({ to, fate, message }) =>
-        to === leader && fate === 'arrived' && message.entries.some(({ digest }) => digest === entry.digest),
-    )
+  const copy = copiesTo(trace, leader, entry).find(({ fate }) => fate === 'arrived')
   const logs = [{ id: leader, log: before.log, struckFrom: before.commitIndex + 1 }]
   sketch.ask(`Why does the leader ${who(leader)} drop ${text}?`)
   sketch.bars(holders(trace, entry))
@@ -70,7 +65,6 @@ const drawOverwrite: Draw = (inquiry, event, [leader]) => {
     tell: `${who(leader)} wins, and clears its log after entry ${before.commitIndex}. A leader should only append, but that rule is off.`,
     shows: logsCard(logs, Math.min(before.log.length, entry.index + 1), entry.index),
     mistake: 'leaderOverwrites',
-    verdict: 'broken',
   })
 }
 
@@ -81,17 +75,13 @@ const drawStepBack: Draw = ({ trace, sketch }, event, [id]) => {
   const after = stateIn(trace.worldAfter(event), id)
   if (!old || !before || !after) return
   const isTerm = after.currentTerm < before.currentTerm
-  const [own, sent] = [before, after].map((one) =>
-    isTerm ? `term ${one.currentTerm}` : `entry ${one.lastApplied}`,
-  ) as [string, string]
-  const newer = isTerm
-    ? trace
-        .notes('becameCandidate', 'voted')
-        .findLast(({ process, seq, note }) => process === id && seq < event.seq && note.term === before.currentTerm)
-    : undefined
-  const news = trace
-    .trips('AppendEntries', 'InstallSnapshot')
-    .findLast(({ to, arrival }) => to === id && arrival < event.seq)
+  const wordsOf = (state: ServerState) => (isTerm ? `term ${state.currentTerm}` : `entry ${state.lastApplied}`)
+  const own = wordsOf(before)
+  const sent = wordsOf(after)
+  const newer =
+    isTerm &&
+    trace.lastNote(['becameCandidate', 'voted'], { process: id, before: event, note: { term: before.currentTerm } })
+  const news = trace.lastTrip(['AppendEntries', 'InstallSnapshot'], { to: id, arrivedBefore: event })
   sketch.ask(`Why does ${who(id)} go back from ${own} to ${sent}?`)
   sketch.bars(terms(after.currentTerm, before.currentTerm))
   sketch.arrow(old, isTerm ? sent : `snapshot up to ${sent}`, { hue: termHue(after.currentTerm) })
@@ -108,16 +98,14 @@ const drawStepBack: Draw = ({ trace, sketch }, event, [id]) => {
     tell: `${who(id)} should ignore what is older than its own state, but that rule is off. It goes back to ${sent}.`,
     shows: valuesCard([who(id), own, { look: 'struck' }], ['the message', sent, DECIDES]),
     mistake,
-    verdict: 'broken',
   })
 }
 
 const drawRepeat: Draw = (inquiry, event, [id, client]) => {
   const { trace } = inquiry
   const state = stateIn(trace.worldBefore(event), id)
-  const own = [...(state?.log.slice() ?? []), ...logIn(trace.worldAfter(event), id).slice()].filter(
-    (one) => one.client === client,
-  )
+  const entries = [...(state?.log.slice() ?? []), ...logIn(trace.worldAfter(event), id).slice()]
+  const own = entries.filter((one) => one.client === client)
   const isRepeat = (entry: Entry) =>
     entry.index > (state?.lastApplied ?? 0) && entry.serial <= (state?.store.sessions.get(entry.client)?.serial ?? 0)
   const entry =
@@ -151,16 +139,13 @@ const drawUnequalStores: Draw = (inquiry, event, nodes) => {
     tell: `${who(id)} applies the same entry later. The result should depend only on the log, but that rule is off.`,
     shows: valuesCard([who(commit.process), theirs], [who(id), own, DECIDES]),
     mistake: 'readLocalClock',
-    verdict: 'broken',
   })
 }
 
 const drawNoLeader: Draw = (inquiry, event) => {
   const { trace, sketch } = inquiry
-  const campaign = failedCampaign(
-    trace,
-    campaignsIn(trace).filter(({ over }) => over !== null && over.seq < event.seq),
-  )
+  const ended = campaignsIn(trace).filter(({ over }) => over !== null && over.seq < event.seq)
+  const campaign = failedCampaign(trace, ended)
   if (campaign === undefined) return
   drawFailure(inquiry, campaign, true)
   sketch.ask('Why is no leader elected?')
@@ -176,8 +161,8 @@ const drawDisturbance: Draw = (inquiry, event, [id, leader]) => {
   const campaign = campaignsIn(trace).find(({ begun, isPre }) => !isPre && trace.isSameStep(begun, event))
   if (!campaign || !leader) return
   const down = trace
-    .notes('steppedDown')
-    .find(({ process, seq, note }) => process === leader && seq > event.seq && note.term >= campaign.term)
+    .notes('steppedDown', { process: leader, after: event })
+    .find(({ note }) => note.term >= campaign.term)
   const isOwn = down?.note.because === id
   if (down && isOwn) return drawDeposal(inquiry, down)
   const silence = silenceOf(trace, campaign)

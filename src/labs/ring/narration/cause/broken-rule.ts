@@ -1,4 +1,4 @@
-import { diskLies, type Event, type ProcessId, who } from '../../../../kit/index.ts'
+import { diskLies, type Event, type ProcessId, serverRow, valueRow, who } from '../../../../kit/index.ts'
 import { onEnoughDisks, survives } from '../../checks/monitors/acknowledged.ts'
 import { replicasConverge } from '../../checks/monitors/convergence.ts'
 import { deletedStayDeleted } from '../../checks/monitors/reads.ts'
@@ -11,7 +11,7 @@ import { viewKeys } from '../../view-model/key-view.ts'
 import { drawCopies } from './copies.ts'
 import { exchangeOf, isWrite, versionOf, type Write, writeOf } from './exchange.ts'
 import { drawLateCopy } from './late-copy.ts'
-import { type Asked, castServers, HUES, rowOf, valueText, writeText } from './looks.ts'
+import { type Asked, castServers, HUES, valueText, writeText } from './looks.ts'
 import { drawLoss } from './loss.ts'
 import { lieOf } from './spread.ts'
 import { drawSavedWrite, drawWrite } from './write.ts'
@@ -23,7 +23,7 @@ export function drawBrokenRule(
   end: Event<Ring>,
 ): boolean {
   const { trace } = asked
-  const writes = trace.notes('wrote').filter(({ seq }) => seq <= end.seq)
+  const writes = trace.notes('wrote', { until: end })
   switch (monitor) {
     case survives.name: {
       const lost = writes.findLast(({ note: { key, version } }) => `${key} ${dotText(version.dot)}` === item)
@@ -57,31 +57,31 @@ function drawTooFewDisks(asked: Asked, end: Event<Ring>): void {
   const write = request && exchangeOf(trace, request)
   if (!isWrite(write) || drawLateCopy(asked, write, end)) return
   drawSavedWrite(asked, write, end)
-  const copies = durableCopies(trace.worldAfter(end), write.key).filter(({ versions }) =>
-    covers(versions.clock, versionOf(write).dot),
+  const copies = durableCopies(trace.worldAfter(end), write.key)
+  const disks = distinct(
+    copies.flatMap(({ server, versions }) => (covers(versions.clock, versionOf(write).dot) ? server : [])),
   )
-  const disks = distinct(copies.map(({ server }) => server))
   const lying = write.quorum.filter((id) => diskLies(trace.worldAfter(end), id))
-  sketch.fault(
-    lying.map((id) => lieOf(trace, id, end)),
-    { on: lying[0] ?? write.wrote.process, tell: 'A lying disk confirms a write before it has stored it.' },
-  )
+  const lies = lying.map((id) => lieOf(trace, id, end))
+  sketch.fault(lies, {
+    on: lying[0] ?? write.wrote.process,
+    tell: 'A lying disk confirms a write before it has stored it.',
+  })
   const early = write.sent.find(({ to }) => write.quorum.includes(to) && !disks.includes(to))
   if (write.config.mistakes.confirmBeforeDisk && early?.end)
     sketch.mark(early.end, 'confirms at once', {
       mistake: 'confirmBeforeDisk',
+      verdict: null,
       tell: `With this mistake, ${who(early.to)} confirms the copy while it is only in memory.`,
     })
   sketch.ask(`Why is ${writeText(write)} confirmed with too few copies on disk?`)
-  sketch.mark(end, lying[0] ? 'saved, but the disks lie' : 'saved on too few disks', {
-    verdict: 'broken',
-    shows: [
-      rowOf('on disk', distinct([...write.quorum, ...disks]), (id) =>
-        lying.includes(id) || !disks.includes(id) ? 'lacks' : undefined,
-      ),
-    ],
-    tell: 'But too few disks have it.',
-  })
+  const row = serverRow(
+    'on disk',
+    distinct([...write.quorum, ...disks]),
+    (id) => (lying.includes(id) || !disks.includes(id)) && 'lacks',
+  )
+  const label = lying[0] ? 'saved, but the disks lie' : 'saved on too few disks'
+  sketch.mark(end, label, { verdict: 'broken', shows: [row], tell: 'But too few disks have it.' })
 }
 
 /** A server holds a version that a confirmed delete had seen: the old one, or a new one that has its dot. */
@@ -99,8 +99,8 @@ function drawReturn(asked: Asked, deletion: Write, server: ProcessId, end: Event
   sketch.ask(`Why does ${writeText(later)} count as a deleted version?`)
   sketch.mark(later.wrote, 'uses an old number again', {
     shows: [
-      { name: 'deleted', cells: [{ text: `up to ${wrote.note.context[by]}` }] },
-      { name: valueText(version), cells: [{ text: `number ${n}`, hue: HUES.rival, look: 'decides' }] },
+      valueRow('deleted', `up to ${wrote.note.context[by]}`),
+      valueRow(valueText(version), `number ${n}`, 'decides', HUES.rival),
     ],
     tell: `The count of writes was erased with the key, so ${who(later.wrote.process)} gives ${writeText(later)} the number ${n} again.`,
   })

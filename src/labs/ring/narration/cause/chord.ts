@@ -1,11 +1,15 @@
 import {
+  bySeq,
   type Event,
+  type EventOf,
   isLostTrip,
+  isNote,
   MOST_CELLS,
   names,
   type Noted,
   plural,
   type ProcessId,
+  serverRow,
   type Trip,
   type World,
 } from '../../../../kit/index.ts'
@@ -15,8 +19,7 @@ import { distinct } from '../../protocol/quorum.ts'
 import type { Ring } from '../../types.ts'
 import { liveIds, nodeState, viewNodes } from '../../view-model/chord/observe.ts'
 import type { NodeView } from '../../view-model/chord/view-types.ts'
-import { type Asked, HUES, rowOf } from './looks.ts'
-import { obstaclesOf } from './spread.ts'
+import { type Asked, HUES } from './looks.ts'
 
 type Fault = Event<Ring> | Trip<Ring>
 
@@ -25,8 +28,7 @@ const MOST_NODES = 3
 /** Explains a lookup, or a node's pointers. */
 export function drawChord(asked: Asked): void {
   const { trace, event, headline, process } = asked
-  if (event?.type === 'noted' && event.note.type === 'lookedUp')
-    return drawLookup(asked, event.process, event.note.query.id, event)
+  if (isNote(event, 'lookedUp')) return drawLookup(asked, event.process, event.note.query.id, event)
   const nodes = headline?.about ?? (process === null ? [] : [process])
   if (headline?.id === 'lookup') drawLookup(asked, nodes[0] ?? '', Number(headline.key), trace.end)
   else drawPointers(asked, nodes)
@@ -34,34 +36,25 @@ export function drawChord(asked: Asked): void {
 
 function drawLookup(asked: Asked, asker: ProcessId, key: number, until: Event<Ring>): void {
   const { trace, sketch } = asked
-  const begun = trace
-    .events('acted')
-    .findLast(
-      ({ process, action, seq }) =>
-        process === asker && action.type === 'lookup' && action.id === key && seq <= until.seq,
-    )
+  const begun = trace.lastEvent('acted', { process: asker, action: { type: 'lookup', id: key }, until })
   if (begun === undefined) return
   const isIt = ({ purpose, id, path }: Query) => purpose === 'lookup' && id === key && nameOf(path[0] ?? -1) === asker
   const answer = trace.notes('lookedUp').find(({ seq, note }) => seq > begun.seq && isIt(note.query))
   const end = answer ?? trace.end
   const trips = trace
-    .trips('FindSuccessor', 'FoundSuccessor')
-    .filter(({ sent, message }) => sent.seq > begun.seq && sent.seq < end.seq && isIt(message.query))
+    .trips(['FindSuccessor', 'FoundSuccessor'], { sentAfter: begun, sentBefore: end })
+    .filter(({ message }) => isIt(message.query))
   sketch.show(asker)
   for (const trip of trips)
     if (trip.message.type === 'FindSuccessor') sketch.arrow(trip, `who has ${key}?`, { hue: HUES.write })
     else sketch.arrow(trip, `${nameOf(trip.message.successor)} has it`)
   const unread = trips.filter(({ arrival }) => arrival > end.seq)
   const faults = unread.flatMap((trip): Fault[] =>
-    isLostTrip(trip) ? [trip] : obstaclesOf(trace, trace.worldAfter(trip.sent), trip.from, [trip.to]),
+    isLostTrip(trip) ? [trip] : trace.faultsAround(trace.worldAfter(trip.sent), trip.from, [trip.to]),
   )
-  const drop = trace
-    .notes('forgot')
-    .find(
-      ({ seq, process, note }) =>
-        seq < end.seq &&
-        trips.some(({ from, to, sent }) => from === process && to === nameOf(note.node) && sent.seq < seq),
-    )
+  const wasAsked = ({ seq, process, note }: Noted<Ring, 'forgot'>) =>
+    trips.some(({ from, to, sent }) => from === process && to === nameOf(note.node) && sent.seq < seq)
+  const drop = trace.notes('forgot', { before: end }).find(wasAsked)
   if (drop) markDrop(asked, drop)
   else markFirstHop(asked, begun, key, trips[0]?.to)
   if (answer) return markAnswer(asked, answer, faults)
@@ -86,19 +79,14 @@ function markAnswer(asked: Asked, answer: Noted<Ring, 'lookedUp'>, faults: reado
   const giver = nameOf(path.at(-1) ?? 0)
   const found = nameOf(answer.note.successor)
   const owner = nameOf(successorOf(key, liveIds(world)))
-  const usual = nameOf(
-    successorOf(
-      key,
-      viewNodes(world).map(({ id }) => id),
-    ),
-  )
+  const allIds = viewNodes(world).map(({ id }) => id)
+  const usual = nameOf(successorOf(key, allIds))
   const decided = trace.broughtBy(answer)?.sent ?? answer
   const isWrong = found !== owner
   const stale = isWrong
     ? causeOfPointer(asked, world, { node: giver, found, right: owner }, decided)
     : trace.event(world.stopOf(usual))
-  const drop = trace.notes('forgot').find((one) => one === stale)
-  if (drop) markDrop(asked, drop)
+  if (isNote(stale, 'forgot')) markDrop(asked, stale)
   sketch.fault([...faults, stale && trace.trigger(stale)])
   const cells = [{ text: giver }, { text: `key ${key}`, hue: HUES.write }]
   sketch.mark(decided, isWrong ? 'outdated successor' : 'my successor has it', {
@@ -125,12 +113,7 @@ function markAnswer(asked: Asked, answer: Noted<Ring, 'lookedUp'>, faults: reado
   })
 }
 
-function markFirstHop(
-  { trace, sketch }: Asked,
-  begun: Event<Ring> & { process: ProcessId },
-  key: number,
-  to?: ProcessId,
-): void {
+function markFirstHop({ trace, sketch }: Asked, begun: EventOf<Ring, 'acted'>, key: number, to?: ProcessId): void {
   const world = trace.worldBefore(begun)
   const asker = begun.process
   if (to === undefined) return
@@ -141,7 +124,7 @@ function markFirstHop(
   const fingers = distinct((nodeState(world, asker)?.fingers ?? []).flatMap((id) => (id === null ? [] : nameOf(id))))
   const from = Math.max(0, fingers.indexOf(to) + 2 - MOST_CELLS)
   sketch.mark(begun, `last finger before ${key}`, {
-    shows: [rowOf('fingers', fingers.slice(from, from + MOST_CELLS), (id) => (id === to ? 'decides' : undefined))],
+    shows: [serverRow('fingers', fingers.slice(from, from + MOST_CELLS), (id) => id === to && 'decides')],
     tell: `${asker} asks ${to}, the last node before ${key} that it knows. Each node on the way does the same.`,
   })
 }
@@ -161,10 +144,10 @@ function causeOfPointer(
   until: Event<Ring>,
 ): Event<Ring> | null {
   if (world.has(found) && world.status(found) === 'down') return trace.event(world.stopOf(found))
-  const drops = trace.notes('forgot').filter(({ process, note }) => process === node && note.node === idOf(right))
+  const drops = trace.notes('forgot', { process: node, note: { node: idOf(right) } })
   const starts = trace.events('started').filter(({ process, at }) => [node, right].includes(process) && at > 0)
-  const latest = [...drops, ...starts].toSorted((a, b) => a.seq - b.seq).findLast(({ seq }) => seq < until.seq)
-  return latest ?? obstaclesOf(trace, world, node, [right])[0] ?? null
+  const latest = [...drops, ...starts].toSorted(bySeq).findLast(({ seq }) => seq < until.seq)
+  return latest ?? trace.faultsAround(world, node, [right])[0] ?? null
 }
 
 /** The first of a node's successor, predecessor and fingers that is outdated. */
@@ -199,23 +182,15 @@ function drawPointers(asked: Asked, ids: readonly ProcessId[]): void {
   const isOff = world.config.stabilizeInterval === 0
   sketch.ask(`Why ${wrong[1] ? 'do' : 'does'} ${names(wrong.map((one) => one.node))} have outdated pointers?`)
   sketch.show(...wrong.map((one) => one.node))
-  sketch.fault(
-    wrong.flatMap((one) => causeOfPointer(asked, world, one, end) ?? []).map((cause) => trace.trigger(cause)),
-  )
+  const causes = wrong.flatMap((one) => causeOfPointer(asked, world, one, end) ?? [])
+  sketch.fault(causes.map((cause) => trace.trigger(cause)))
   for (const one of wrong) {
     const isLast = one === wrong.at(-1)
     const rule = ` A node finds out only by stabilising, ${isOff ? 'which is off' : 'one round after another'}.`
+    const cells = [{ text: one.found, look: 'struck' } as const, { text: one.right, look: 'lacks' } as const]
     sketch.mark(end, isLast ? (isOff ? 'stabilisation is off' : 'not stabilised yet') : '', {
       on: one.node,
-      shows: [
-        {
-          name: one.what,
-          cells: [
-            { text: one.found, look: 'struck' },
-            { text: one.right, look: 'lacks' },
-          ],
-        },
-      ],
+      shows: [{ name: one.what, cells }],
       tell: `${one.node}’s ${one.what} is ${one.found}, but should be ${one.right}.${isLast ? rule : ''}`,
     })
   }

@@ -6,6 +6,7 @@ import {
   MOST_ROWS,
   type ProcessId,
   type StateRow,
+  valueRow,
   who,
 } from '../../../../kit/index.ts'
 import { distinct } from '../../protocol/quorum.ts'
@@ -13,7 +14,7 @@ import { covers, type Version } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { type Exchange, isSame, placementIn, versionOf, type Write, writeOf } from './exchange.ts'
 import { type Asked, castServers, hasRoom, HUES, requestText, valueText, whoseWrite, writeText } from './looks.ts'
-import { type Arrival, arrivalsOf, firstAt, obstaclesOf } from './spread.ts'
+import { type Arrival, arrivalsOf, firstAt } from './spread.ts'
 import { drawEnds, drawWay } from './write.ts'
 
 type Pair = readonly [Write, Write]
@@ -69,16 +70,13 @@ function drawPair(asked: Asked, writes: Pair, sequel: Sequel, hasClockStep = fal
     drawEnds(asked, isTold ? write : { ...write, reply: null }, { hasClient, hue })
     sketch.mark(wrote, hasClient ? '' : `${who(request.client)}: ${requestText(write)}`)
     const copies = sent.filter((trip) => servers.includes(trip.to) && (isLostTrip(trip) || trip.arrival <= end.seq))
-    sketch.arrow(
-      copies.filter(({ message }) => !('hintFor' in message && message.hintFor)),
-      'copy',
-      { hue },
-    )
+    const direct = copies.filter(({ message }) => !('hintFor' in message && message.hintFor))
+    sketch.arrow(direct, 'copy', { hue })
   }
   for (const one of [meeting, onward]) if (one) drawWay(asked, one.arrivals, one.arrival, one.hue)
   const [earlier, later] = first.wrote.seq < second.wrote.seq ? [first, second] : [second, first]
   const lost = earlier.sent.filter((trip) => isLostTrip(trip) && trip.to === later.wrote.process)
-  const apart = obstaclesOf(trace, trace.worldAfter(earlier.wrote), earlier.wrote.process, [later.wrote.process])
+  const apart = trace.faultsAround(trace.worldAfter(earlier.wrote), earlier.wrote.process, [later.wrote.process])
   if (!hasClockStep && !trace.isSameStep(meeting?.arrival.event, later.wrote)) sketch.fault(lost[0] ? lost : apart)
   if (onward)
     sketch.mark(onward.arrival.event, 'gets the result', {
@@ -90,8 +88,8 @@ function drawPair(asked: Asked, writes: Pair, sequel: Sequel, hasClockStep = fal
 /** The latest value that a write's client had read or written. */
 function seenBy({ trace }: Asked, { key, wrote }: Write): string {
   const seen = trace
-    .notes('wrote')
-    .findLast(({ seq, note }) => seq < wrote.seq && note.key === key && covers(wrote.note.context, note.version.dot))
+    .notes('wrote', { before: wrote, note: { key } })
+    .findLast(({ note }) => covers(wrote.note.context, note.version.dot))
   if (seen) return valueText(seen.note.version)
   return Object.keys(wrote.note.context).length > 0 ? 'an older value' : 'nothing'
 }
@@ -156,11 +154,7 @@ export function drawOverruled(asked: Asked, loser: Write, winner: Write, sequel:
   const lost = versionOf(loser)
   const won = versionOf(winner)
   const stampers = [loser, winner].map(stamperOf)
-  const clocks = trace
-    .events('commanded')
-    .filter(
-      ({ command, seq }) => command.type === 'clock' && stampers.includes(command.process) && seq < loser.wrote.seq,
-    )
+  const clocks = trace.events('commanded', { command: { type: 'clock', process: stampers }, before: loser.wrote })
   const isSkewed = loser.wrote.seq > winner.wrote.seq && clocks.length > 0
   const meeting = drawPair(asked, [loser, winner], sequel, isSkewed)
   if (isSkewed) sketch.fault(clocks)
@@ -174,10 +168,8 @@ export function drawOverruled(asked: Asked, loser: Write, winner: Write, sequel:
   const rule = areApart
     ? `No server has had both, so none has compared their timestamps.`
     : `Last write wins keeps only ${writeText(winner)}, ${why}.`
-  const rowFor = (version: Version, hue: number, look: 'struck' | 'decides'): StateRow => ({
-    name: valueText(version),
-    cells: [{ text: formatInstant(version.stamp), hue, look: areApart ? undefined : look }],
-  })
+  const rowFor = (version: Version, hue: number, look: 'struck' | 'decides') =>
+    valueRow(valueText(version), formatInstant(version.stamp), areApart ? undefined : look, hue)
   const on = meeting?.server ?? loser.wrote.process
   const event = meeting?.event ?? sequel.end
   sketch.mark(event, areApart ? 'they have not met' : 'the later timestamp wins', {
@@ -185,7 +177,7 @@ export function drawOverruled(asked: Asked, loser: Write, winner: Write, sequel:
     verdict: loser.request.verdict ?? 'allowed',
     shows: [rowFor(lost, HUES.write, 'struck'), rowFor(won, HUES.rival, 'decides')],
     tell: isMistake && !areApart ? `${rule} The mistake takes that for safe.` : rule,
-    ...(isMistake && { mistake: 'lastWriteIsSafe' }),
+    mistake: isMistake && 'lastWriteIsSafe',
   })
   if (sequel.read || sequel.server || asked.headline || event.at >= sequel.end.at) return
   const { request } = loser
@@ -201,12 +193,11 @@ export function drawOverwritten(asked: Asked, loser: Write, sequel: Sequel): boo
   const { trace, sketch } = asked
   const { key, wrote, config } = loser
   const lost = versionOf(loser)
-  const next = trace
-    .notes('wrote')
-    .find(
-      ({ seq, note }) =>
-        seq > wrote.seq && seq <= sequel.end.seq && note.key === key && note.version.dot.by === lost.dot.by,
-    )
+  const next = trace.firstNote('wrote', {
+    after: wrote,
+    until: sequel.end,
+    note: { key, version: { dot: { by: lost.dot.by } } },
+  })
   const winner = config.mistakes.clocksPerServer ? writeOf(trace, key, next?.note.version) : undefined
   if (!winner || isSame(versionOf(winner), lost) || covers(winner.wrote.note.context, lost.dot)) return false
   drawPair(asked, [loser, winner], sequel, true)
@@ -214,7 +205,6 @@ export function drawOverwritten(asked: Asked, loser: Write, sequel: Sequel): boo
   sketch.ask(`Why is ${writeText(loser)} lost?`)
   sketch.mark(wrote, '', { tell: `${server} counts ${whoseWrite(loser)} as its write ${lost.dot.n}.` })
   sketch.mark(winner.wrote, 'higher count: overwrites it', {
-    verdict: 'broken',
     mistake: 'clocksPerServer',
     shows: [seenRow(asked, loser, HUES.write, 'struck'), seenRow(asked, winner, HUES.rival)],
     tell: `${who(winner.request.client)} has not seen it. But plain vector clocks count only per server, so ${writeText(winner)} seems to follow it.`,

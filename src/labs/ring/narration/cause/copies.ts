@@ -10,12 +10,12 @@ import { drawHintFate } from './hints.ts'
 import { type Asked, heldText, valueText, writeText } from './looks.ts'
 import { drawLoss, loserTo } from './loss.ts'
 import { placementSteps } from './place.ts'
-import { arrivalsOf, diskLossOf, firstAt, heldBy, includes, obstaclesOf } from './spread.ts'
+import { arrivalsOf, copiesOf, diskLossOf, firstAt, hasWrite, includes } from './spread.ts'
 import { drawMissedWrite, drawSavedWrite, drawWay } from './write.ts'
 
 /** The versions that a key will have once all its copies and hints have met. */
 export function newestOf({ trace: { world } }: Asked, key: string): readonly Version[] {
-  const all = world.ids('server').flatMap((id) => heldBy(world, id, key))
+  const all = copiesOf(world, key)
   return all.reduce((a, b) => (isLastWrite(world.config) ? mergeLast(a, b, world) : merge(a, b)), NOTHING).siblings
 }
 
@@ -25,7 +25,7 @@ export function drawCopies(asked: Asked, key: string, server?: ProcessId): void 
   const { world, end } = trace
   const { owners, coming } = placementIn(world, key)
   const newest = newestOf(asked, key)
-  const writes = trace.notes('wrote').filter(({ note }) => note.key === key)
+  const writes = trace.notes('wrote', { note: { key } })
   const latest = writeOf(trace, key, writes.at(-1)?.note.version)
   if (server && !owners.includes(server) && !coming?.includes(server)) return drawNonOwner(asked, key, server)
   // The last write may have lost to a timestamp, to a wiped disk or to a value that came back.
@@ -53,10 +53,7 @@ export function drawCopies(asked: Asked, key: string, server?: ProcessId): void 
 function rivalOf({ trace }: Asked, newest: Write, servers: readonly ProcessId[]): Write | undefined {
   const { world } = trace
   const { key } = newest
-  const winners = world
-    .ids('server')
-    .flatMap((id) => heldBy(world, id, key))
-    .filter((one) => includes(one, versionOf(newest)))
+  const winners = copiesOf(world, key).filter((one) => includes(one, versionOf(newest)))
   const version = servers
     .flatMap((id) => copyOn(world, id, key)?.siblings ?? [])
     .find(({ dot }) => isLastWrite(world.config) && winners.every(({ clock }) => !covers(clock, dot)))
@@ -87,61 +84,44 @@ function drawBehind(asked: Asked, write: Write, behind: readonly ProcessId[]): v
   const has = copy === null ? `no ${key}` : heldText(copy)
   const lack = version.value === null && copy ? `still have the deleted ${key}` : `not have ${writeText(write)}`
   sketch.ask(`Why ${behind[1] ? 'do' : 'does'} ${names(behind)} ${lack}?`)
-  const { label, tell, mistake } = delayOf(asked, write, first)
+  const [label, reason, mistake] = delayOf(asked, write, first)
   sketch.mark(end, label, {
     on: first,
     verdict: mistake ? 'broken' : 'allowed',
-    tell: `${who(first)} has ${has}. ${tell}`,
-    ...(mistake && { mistake }),
+    tell: `${who(first)} has ${has}. ${reason}`,
+    mistake,
   })
 }
 
 /** Why a write has not been brought to an owner yet. */
-function delayOf({ trace }: Asked, write: Write, server: ProcessId): { label: string; tell: string; mistake?: string } {
+function delayOf({ trace }: Asked, write: Write, server: ProcessId): [label: string, tell: string, mistake?: string] {
   const { world } = trace
   const { key, sent } = write
   const version = versionOf(write)
   const status = world.status(server)
-  const holders = world.ids('server').filter((id) => heldBy(world, id, key).some((one) => includes(one, version)))
-  const keeper = hintsOf(world, key).find(
-    ({ owner, versions }) => owner === server && includes(versions, version),
-  )?.keeper
+  const holders = world.ids('server').filter((id) => hasWrite(world, id, write))
+  const keeper = hintsOf(world, key).find((hint) => hint.owner === server && includes(hint.versions, version))?.keeper
   const waits = keeper ? ` ${who(keeper)} keeps a hint for it.` : ''
   if (holders.length === 0)
-    return {
-      label: 'nothing tells it of the delete',
-      tell: 'Without a tombstone, nothing tells it of the delete.',
-    }
-  if (status !== 'up')
-    return { label: `still ${status}`, tell: `It is ${status}, so no repair has reached it.${waits}` }
+    return ['nothing tells it of the delete', 'Without a tombstone, nothing tells it of the delete.']
+  if (status !== 'up') return [`still ${status}`, `It is ${status}, so no repair has reached it.${waits}`]
   if (sent.some(({ to, fate }) => to === server && fate === 'flying'))
-    return { label: 'the copy is on its way', tell: 'Its copy is still on its way.' }
-  if (obstaclesOf(trace, world, server, holders).length === holders.length)
-    return {
-      label: 'out of reach of repairs',
-      tell: `It cannot reach ${names(holders)}, so no repair has brought the write.${waits}`,
-    }
+    return ['the copy is on its way', 'Its copy is still on its way.']
+  if (trace.faultsAround(world, server, holders).length === holders.length)
+    return ['out of reach of repairs', `It cannot reach ${names(holders)}, so no repair has brought the write.${waits}`]
   if (keeper)
-    return {
-      label: `${who(keeper)} has a hint for it`,
-      tell: `${who(keeper)} keeps a hint for it, and has not handed it over yet.`,
-    }
-  if (world.config.mistakes.noHealing)
-    return {
-      label: 'all repair is off',
-      tell: 'The mistake turns off read repair and anti-entropy, so nothing has brought the write.',
-      mistake: 'noHealing',
-    }
-  if (world.config.layout !== 'ring' || world.config.antiEntropyInterval > 0)
-    return {
-      label: 'not repaired yet',
-      tell: 'A coordinator sends no message twice, and anti-entropy has not brought the write yet.',
-    }
-  const read = world.config.readRepair ? 'no read or repair' : 'no repair'
-  return {
-    label: 'no hint, anti-entropy is off',
-    tell: `Nobody has a hint for it, anti-entropy is off, and ${read} has brought the write.`,
+    return [`${who(keeper)} has a hint for it`, `${who(keeper)} keeps a hint for it, and has not handed it over yet.`]
+  if (world.config.mistakes.noHealing) {
+    const tell = 'The mistake turns off read repair and anti-entropy, so nothing has brought the write.'
+    return ['all repair is off', tell, 'noHealing']
   }
+  if (world.config.layout !== 'ring' || world.config.antiEntropyInterval > 0)
+    return ['not repaired yet', 'A coordinator sends no message twice, and anti-entropy has not brought the write yet.']
+  const read = world.config.readRepair ? 'no read or repair' : 'no repair'
+  return [
+    'no hint, anti-entropy is off',
+    `Nobody has a hint for it, anti-entropy is off, and ${read} has brought the write.`,
+  ]
 }
 
 /** How a write came to these servers, which all have it. */

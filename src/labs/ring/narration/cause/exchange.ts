@@ -57,9 +57,9 @@ export function openAt(world: World<Ring>, server: ProcessId | null, { id }: Req
 /** @param made The version in question, if two owners have coordinated the same write. */
 export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>, made?: Noted<Ring, 'wrote'>): Exchange {
   const key = keyOf(request) ?? ''
-  const isOwn = ({ message }: { message: { operation: string } }) => message.operation === request.id
-  const asked = trace.trips('Get', 'Put').filter(isOwn)
-  const firstReply = trace.trips('GetReply', 'PutReply', 'Refusal').find(isOwn)
+  const own = { message: { operation: request.id } }
+  const asked = trace.trips(['Get', 'Put'], own)
+  const firstReply = trace.firstTrip(['GetReply', 'PutReply', 'Refusal'], own)
   const reply = (request.completed && trace.broughtBy(request.completed)) ?? firstReply ?? null
   const wrote = made ?? wroteFor(trace, request) ?? null
   const last = asked.findLast(({ fate, to }) => fate === 'arrived' && to === (reply?.from ?? to))
@@ -68,9 +68,7 @@ export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>, made?: 
   const world = trace.worldAfter(begun ?? request.invoked)
   const [id] = openAt(world, coordinator, request) ?? []
   const isRead = request.what.type === 'get'
-  const sent = trace
-    .trips(isRead ? 'ReadReplica' : 'WriteReplica')
-    .filter(({ from, message }) => from === coordinator && message.request === id)
+  const sent = trace.trips(isRead ? 'ReadReplica' : 'WriteReplica', { from: coordinator, message: { request: id } })
   const outcome = request.completed?.outcome
   const quorum = outcome?.type === 'written' ? outcome.acks : outcome?.type === 'read' ? outcome.from : []
   const { owners, coming } = placementIn(world, key, coordinator)
@@ -89,16 +87,14 @@ export function exchangeOf(trace: Trace<Ring>, request: Requested<Ring>, made?: 
     quorum,
     owners,
     coming,
-    answers: trace
-      .trips(isRead ? 'ReplicaValue' : 'ReplicaStored')
-      .filter(({ to, message }) => to === coordinator && message.request === id),
+    answers: trace.trips(isRead ? 'ReplicaValue' : 'ReplicaStored', { to: coordinator, message: { request: id } }),
     standIns: distinct(others).filter((server) => !owners.includes(server) && !coming?.includes(server)),
   }
 }
 
 function wroteFor(trace: Trace<Ring>, request: Requested<Ring>): Noted<Ring, 'wrote'> | undefined {
   const outcome = request.completed?.outcome
-  const later = trace.notes('wrote').filter(({ seq, note }) => seq > request.invoked.seq && note.key === keyOf(request))
+  const later = trace.notes('wrote', { after: request.invoked, note: { key: keyOf(request) } })
   if (outcome?.type === 'written') return later.find(({ note }) => sameDot(note.version.dot, outcome.dot))
   return request.what.type === 'get' ? undefined : later.find((wrote) => operationOf(trace, wrote) === request.id)
 }
@@ -108,9 +104,8 @@ function operationOf(trace: Trace<Ring>, wrote: Noted<Ring, 'wrote'>): string | 
   const message = trace.broughtBy(wrote)?.message
   if (message?.type === 'Put') return message.operation
   const { key, version } = wrote.note
-  const isIt = ({ to, arrival, message: put }: Trip<Ring, 'Put'>) =>
-    to === wrote.process && arrival < wrote.seq && put.key === key && put.value === version.value
-  return trace.trips('Put').findLast(isIt)?.message.operation
+  return trace.lastTrip('Put', { to: wrote.process, message: { key, value: version.value }, arrivedBefore: wrote })
+    ?.message.operation
 }
 
 /** The write that made this version. Undefined if it is not recorded. */

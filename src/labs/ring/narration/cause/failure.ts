@@ -5,6 +5,7 @@ import {
   plural,
   type ProcessId,
   type Requested,
+  serverRow,
   siteOf,
   type StateRow,
   type Trip,
@@ -18,8 +19,7 @@ import type { Ring } from '../../types.ts'
 import { serverState } from '../../view-model/cluster.ts'
 import { inSite } from '../level-words.ts'
 import { type Exchange, openAt } from './exchange.ts'
-import { type Asked, castServers, HUES, inBrackets, quorumText, rowOf } from './looks.ts'
-import { obstaclesOf } from './spread.ts'
+import { type Asked, castServers, HUES, inBrackets, quorumText } from './looks.ts'
 import { drawEnds } from './write.ts'
 
 /** A request without a quorum: whom it needed, and why they did not answer. */
@@ -28,9 +28,7 @@ export function drawFailure(asked: Asked, exchange: Exchange): void {
   const { request, key, owners, reply, coordinator, wrote } = exchange
   const isRead = request.what.type === 'get'
   const [id] = openAt(trace.worldAfter(exchange.begun ?? request.invoked), coordinator, request) ?? []
-  const timeout = trace
-    .events('expired')
-    .find(({ timer, process }) => timer === `request ${id}` && process === coordinator)
+  const timeout = trace.firstEvent('expired', { timer: `request ${id}`, process: coordinator })
   const end = request.completed ?? trace.end
   const until = timeout && timeout.seq < end.seq ? timeout : end
   const world = until === trace.end && !request.completed ? trace.world : trace.worldBefore(until)
@@ -72,40 +70,30 @@ function wordsOf({ request: { client, what, completed }, wrote, key }: Exchange)
 }
 
 /** The owners, of which the silent ones are hollow, and the running servers that cannot help. */
-function ownersCard(
-  { owners, coming, standIns, config }: Exchange,
-  world: World<Ring>,
-  silent: readonly ProcessId[],
-): StateRow[] {
+function ownersCard(exchange: Exchange, world: World<Ring>, silent: readonly ProcessId[]): StateRow[] {
+  const { owners, coming, standIns, config } = exchange
   const all = distinct([...owners, ...(coming ?? [])])
   const idle = world.ids('server').filter((id) => world.status(id) === 'up' && ![...all, ...standIns].includes(id))
-  const lookOf = (id: ProcessId) => (silent.includes(id) ? 'struck' : undefined)
+  const lookOf = (id: ProcessId) => silent.includes(id) && 'struck'
   if (config.layout === 'replicas') return []
   return [
-    rowOf(owners[1] ? 'owners' : 'owner', distinct(owners), lookOf),
-    rowOf('next', all.length > distinct(owners).length ? (coming ?? []) : [], lookOf),
-    rowOf('stand-ins', standIns, lookOf),
-    rowOf('up, not owners', idle, () => 'lacks'),
+    serverRow(owners[1] ? 'owners' : 'owner', distinct(owners), lookOf),
+    serverRow('next', all.length > distinct(owners).length ? (coming ?? []) : [], lookOf),
+    serverRow('stand-ins', standIns, lookOf),
+    serverRow('up, not owners', idle, 'lacks'),
   ].filter(({ cells }) => cells.length > 0)
 }
 
+const TIMEOUTS = ['clientTimeout', 'requestTimeout', 'readTimeout']
+
 const timeoutChange = (trace: Asked['trace'], before: number) =>
   trace
-    .events('commanded')
-    .findLast(
-      ({ command, seq }) =>
-        seq < before &&
-        command.type === 'configure' &&
-        ['clientTimeout', 'requestTimeout', 'readTimeout'].some((name) => name in command.config),
-    )
+    .events('commanded', { before })
+    .findLast(({ command }) => command.type === 'configure' && TIMEOUTS.some((name) => name in command.config))
 
 /** Why these messages have not arrived, as a clause. Makes the step of the faults behind it. */
-function blame(
-  { trace, sketch }: Asked,
-  trips: readonly Trip<Ring>[],
-  world: World<Ring>,
-  more: readonly Event<Ring>[] = [],
-): string {
+function blame(asked: Asked, trips: readonly Trip<Ring>[], world: World<Ring>, more: Event<Ring>[] = []): string {
+  const { trace, sketch } = asked
   const receivers = distinct(trips.map(({ to }) => to))
   const asleep = receivers.filter((id) => world.has(id) && /paused|stalled/.test(world.status(id)))
   sketch.fault([...trips.filter(isLostTrip), ...asleep.map((id) => trace.event(world.stopOf(id))), ...more])
@@ -119,7 +107,7 @@ function blame(
 const wipesOfJoiners = (trace: Asked['trace'], { owners, coming }: Exchange, begun: Event<Ring>) =>
   distinct(coming ?? [])
     .filter((id) => !owners.includes(id))
-    .flatMap((id) => trace.events('wiped').findLast(({ process, seq }) => process === id && seq < begun.seq) ?? [])
+    .flatMap((id) => trace.lastEvent('wiped', { process: id, before: begun }) ?? [])
 
 /** The coordinator has asked the replicas, and too few have answered. */
 function markShortfall(asked: Asked, exchange: Exchange, world: World<Ring>, until: Event<Ring>): void {
@@ -130,9 +118,7 @@ function markShortfall(asked: Asked, exchange: Exchange, world: World<Ring>, unt
   if (!open || !begun || on === null) return
   const isRead = open.type === 'get'
   const repair = isRead ? open.repair : null
-  const repairs = trace
-    .trips('WriteReplica')
-    .filter(({ from, message }) => repair && from === on && message.request === id)
+  const repairs = repair && trace.trips('WriteReplica', { from: on, message: { request: id } })
   const heard = repair?.holders ?? heardBy(open)
   const counted = isRead
     ? { ...open, answers: new Map([...open.answers].filter(([one]) => heard.includes(one))) }
@@ -152,12 +138,14 @@ function markShortfall(asked: Asked, exchange: Exchange, world: World<Ring>, unt
   for (const trip of sent) sketch.arrow(trip, isRead ? 'read' : 'copy', { hue: isRead ? null : HUES.write })
   for (const trip of answers) sketch.arrow(trip, isRead ? 'my value' : 'stored')
   sketch.arrow(repairs, 'read repair')
-  const stuck = [...sent, ...repairs, ...answers].filter(({ from, to }) => silent.includes(from) || silent.includes(to))
+  const stuck = [...sent, ...(repairs ?? []), ...answers].filter(
+    ({ from, to }) => silent.includes(from) || silent.includes(to),
+  )
   const unexplained = silent.filter(
     (one) => !stuck.some((trip) => isLostTrip(trip) && [trip.from, trip.to].includes(one)),
   )
   const wipes = isRead && owners.length < short.need ? wipesOfJoiners(trace, exchange, begun) : []
-  const reason = blame(asked, stuck, world, [...obstaclesOf(trace, world, on, unexplained), ...wipes])
+  const reason = blame(asked, stuck, world, [...trace.faultsAround(world, on, unexplained), ...wipes])
   const slow = request.completed ? 'the answers take too long' : 'the answers are still on their way'
   const asks = repair
     ? `The answers differ, so ${who(on)} must first repair ${names(repair.sentTo)}`
@@ -188,7 +176,7 @@ function markShortfall(asked: Asked, exchange: Exchange, world: World<Ring>, unt
 
 /** A server that has just started with an empty disk knows no members, and so no owners. */
 function markEmptyRing({ trace, sketch }: Asked, server: ProcessId, begun: Event<Ring>): void {
-  sketch.fault(trace.events('wiped').findLast(({ process, seq }) => process === server && seq < begun.seq))
+  sketch.fault(trace.lastEvent('wiped', { process: server, before: begun }))
   sketch.mark(begun, 'knows no owner', {
     on: server,
     tell: `${who(server)} has started with an empty disk and knows no full member yet, so it has nobody to ask.`,
@@ -204,12 +192,9 @@ function markUnavailable({ trace, sketch }: Asked, exchange: Exchange, refused: 
   const needed = within(unavailable, distinct([...owners, ...(coming ?? [])]), (id) => siteOf(world, id))
   const down = needed.filter((id) => serverState(world, reply.from)?.suspects.has(id))
   const suspicions = down.flatMap(
-    (id) =>
-      trace
-        .notes('suspects')
-        .findLast(({ process, note, seq }) => process === reply.from && note.server === id && seq < refused.seq) ?? [],
+    (server) => trace.lastNote('suspects', { process: reply.from, note: { server }, before: refused }) ?? [],
   )
-  const obstacles = obstaclesOf(trace, world, reply.from, down)
+  const obstacles = trace.faultsAround(world, reply.from, down)
   sketch.show(...down)
   sketch.fault(obstacles[0] ? obstacles : suspicions.map((one) => trace.trigger(one)), { on: down[0] ?? reply.from })
   const { level, need, alive } = unavailable
@@ -218,7 +203,7 @@ function markUnavailable({ trace, sketch }: Asked, exchange: Exchange, refused: 
     ? `${who(reply.from)} has not heard from ${names(down)}, and counts ${down[1] ? 'them' : 'it'} as down. `
     : ''
   sketch.mark(refused, `${level} needs ${need}${site}, ${alive} up`, {
-    shows: [rowOf(`owners${site}`, needed, (id) => (down.includes(id) ? 'struck' : undefined))],
+    shows: [serverRow(`owners${site}`, needed, (id) => down.includes(id) && 'struck')],
     tell: `${counts}${level} needs ${plural(need, 'owner')}${site}, and ${alive} ${alive === 1 ? 'seems' : 'seem'} up, so it asks nobody.`,
   })
 }
@@ -228,9 +213,7 @@ function markSilence(asked: Asked, exchange: Exchange, world: World<Ring>, until
   const { trace, sketch } = asked
   const { request, reply, begun, coordinator, key, config } = exchange
   const client = who(request.client)
-  const crash = trace
-    .events('crashed')
-    .find(({ process, seq }) => process === coordinator && !reply && begun && seq > begun.seq && seq < until.seq)
+  const crash = !reply && begun && trace.firstEvent('crashed', { process: coordinator, after: begun, before: until })
   const trips = reply ? [reply] : exchange.asked
   const reason = blame(asked, trips, world, crash ? [crash] : [])
   const [first, ...passed] = exchange.asked
@@ -259,7 +242,7 @@ function markSilence(asked: Asked, exchange: Exchange, world: World<Ring>, until
 /** A search by value waits for every server. */
 export function drawSearch(asked: Asked, { id, client, invoked, completed }: Requested<Ring>): void {
   const { trace, sketch } = asked
-  const trips = trace.trips('Find', 'Found').filter(({ message }) => message.operation === id)
+  const trips = trace.trips(['Find', 'Found'], { message: { operation: id } })
   const end = completed ?? trace.end
   const isFound = completed?.outcome.type === 'found'
   for (const trip of trips) sketch.arrow(trip, trip.from === client ? 'search' : 'my matches')

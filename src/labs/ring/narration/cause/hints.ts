@@ -8,9 +8,7 @@ import { includes } from './spread.ts'
 /** Marks the hint of a write that a server has kept for an owner, and the fault that has lost it or holds it up. */
 export function drawHintFate({ trace, sketch }: Asked, write: Write, owner: ProcessId, until: Event<Ring>): void {
   const { key, wrote } = write
-  const kept = trace
-    .notes('keepsHint')
-    .find(({ note, seq }) => note.key === key && note.server === owner && seq > wrote.seq && seq < until.seq)
+  const kept = trace.firstNote('keepsHint', { note: { key, server: owner }, after: wrote, before: until })
   if (kept === undefined) return
   const keeper = kept.process
   const hasHint = (world: World<Ring>) =>
@@ -20,8 +18,7 @@ export function drawHintFate({ trace, sketch }: Asked, write: Write, owner: Proc
   if (!hasHint(trace.worldAfter(kept))) return
   sketch.mark(kept, `keeps a hint for ${who(owner)}`)
   const loss = trace
-    .events('wiped', 'crashed')
-    .filter(({ process, seq }) => process === keeper && seq > kept.seq && seq <= until.seq)
+    .events(['wiped', 'crashed'], { process: keeper, after: kept, until })
     .find((one) => hasHint(trace.worldBefore(one)) && !hasHint(trace.worldAfter(one)))
   const world = trace.worldAfter(until)
   const event = loss ?? (hasHint(world) ? trace.event(world.stopOf(keeper)) : null)

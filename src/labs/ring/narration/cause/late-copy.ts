@@ -12,9 +12,8 @@ function overwritesOf({ trace }: Asked, write: Write, end: Event<Ring>) {
   const arrivals = arrivalsOf(trace, write).filter(({ event, isHint }) => !isHint && event.seq <= end.seq)
   const { dot } = versionOf(write)
   const copies = trace
-    .trips('WriteReplica')
-    .filter(({ message, fate }) => fate === 'arrived' && message.key === write.key && message.hintFor === null)
-    .filter(({ message, arrival }) => arrival <= end.seq && !covers(message.versions.clock, dot))
+    .trips('WriteReplica', { message: { key: write.key, hintFor: null }, arrivedUntil: end })
+    .filter(({ message }) => !covers(message.versions.clock, dot))
     .toSorted((a, b) => a.arrival - b.arrival)
   const firsts = arrivals.map(({ server, event }) =>
     copies.find(({ to, arrival }) => to === server && arrival > event.seq),
@@ -41,7 +40,6 @@ export function drawLateCopy(asked: Asked, write: Write, end: Event<Ring>): bool
   sketch.mark(last.sent, '', { tell: `${who(last.from)} sends copies of ${what}.` })
   sketch.ask(`Why is ${writeText(write)} overwritten?`)
   sketch.mark(last.end, 'overwrites it', {
-    verdict: 'broken',
     mistake: 'lastArrivalWins',
     tell: `The ${valueText(version)} arrives last at ${names(holders)}. With this mistake, nobody compares the versions.`,
   })

@@ -1,13 +1,4 @@
-import {
-  type Holding,
-  type Inquiry,
-  MOST_CELLS,
-  MOST_LANES,
-  type ProcessId,
-  type StateCell,
-  type StateRow,
-  who,
-} from '../../../../kit/index.ts'
+import { type Holding, type Inquiry, MOST_LANES, type ProcessId, who } from '../../../../kit/index.ts'
 import { acksNeeded, answersNeeded } from '../../protocol/config.ts'
 import { levelOf } from '../../protocol/levels.ts'
 import { descends, type Version, type Versions } from '../../protocol/store/versions.ts'
@@ -54,18 +45,6 @@ export const hasRoom = (exchanges: readonly Exchange[], servers: readonly Proces
   new Set([...servers, ...exchanges.flatMap(({ request, asked }) => [request.client, ...asked.map(({ to }) => to)])])
     .size <= MOST_LANES
 
-/** A row of a card with one cell for each server. A long one keeps those that have a look. */
-export function rowOf(
-  name: string,
-  servers: readonly ProcessId[],
-  look: (id: ProcessId) => StateCell['look'] = () => undefined,
-): StateRow {
-  const cells = servers.map((id) => ({ text: who(id), look: look(id) }))
-  if (cells.length <= MOST_CELLS) return { name, cells }
-  const kept = cells.toSorted((a, b) => Number(!a.look) - Number(!b.look)).slice(0, MOST_CELLS - 1)
-  return { name, cells: [...kept, { text: `+${cells.length - kept.length}` }] }
-}
-
 interface Cast {
   key: string
   /** The owners at the end of the diagram. */
@@ -95,8 +74,8 @@ export function castServers({ trace, sketch }: Asked, { key, owners, exchanges, 
     const copy = copyOn(world, id, key)
     const hint = hintsOf(world, key).find(({ keeper }) => keeper === id)
     if (hint && !(copy && descends(copy.clock, hint.versions.clock)))
-      return { label: `hint: ${heldText(hint.versions)}`, hue: hueOf(hint.versions), kind: 'holds' }
-    if (copy !== null) return { label: heldText(copy), hue: hueOf(copy), kind: 'holds' }
-    return roleOf(id) === 'not an owner' ? null : { label: `no ${clip(key)}`, hue: null, kind: 'lacks' }
+      return { label: `hint: ${heldText(hint.versions)}`, hue: hueOf(hint.versions) }
+    if (copy !== null) return { label: heldText(copy), hue: hueOf(copy) }
+    return roleOf(id) === 'not an owner' ? null : { label: `no ${clip(key)}`, kind: 'lacks' }
   })
 }

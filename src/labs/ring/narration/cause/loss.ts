@@ -1,4 +1,4 @@
-import { type Event, names, type ProcessId, verb, who } from '../../../../kit/index.ts'
+import { type Event, names, type ProcessId, serverRow, valueRow, verb, who } from '../../../../kit/index.ts'
 import { isLastWrite } from '../../protocol/config.ts'
 import { distinct } from '../../protocol/quorum.ts'
 import { covers, isLater } from '../../protocol/store/versions.ts'
@@ -9,8 +9,18 @@ import { keysText } from '../situation/words.ts'
 import { drawOverruled, drawOverwritten, type Sequel } from './conflict.ts'
 import { isSame, placementIn, versionOf, type Write, writeOf } from './exchange.ts'
 import { drawLateCopy } from './late-copy.ts'
-import { type Asked, castServers, hasRoom, HUES, rowOf, valueText, writeText } from './looks.ts'
-import { type Arrival, arrivalsOf, changeOfOwners, diskLossOf, firstAt, heldBy, includes, lieOf } from './spread.ts'
+import { type Asked, castServers, hasRoom, HUES, valueText, writeText } from './looks.ts'
+import {
+  type Arrival,
+  arrivalsOf,
+  changeOfOwners,
+  copiesOf,
+  diskLossOf,
+  firstAt,
+  hasWrite,
+  heldBy,
+  lieOf,
+} from './spread.ts'
 import { drawWay, drawWrite, markGaps, serversOf } from './write.ts'
 
 /** Why no read can find a write any more. False if nothing in the trace has taken it away. */
@@ -26,8 +36,8 @@ export function drawLoss(asked: Asked, write: Write, sequel: Sequel): boolean {
 /** The latest write that has lost to this one by its timestamp alone. */
 export function loserTo({ trace }: Asked, winner: Write, end: Event<Ring>): Write | undefined {
   const beaten = trace
-    .notes('overruled')
-    .findLast(({ note, seq }) => seq <= end.seq && note.key === winner.key && isSame(note.by, versionOf(winner)))
+    .notes('overruled', { until: end, note: { key: winner.key } })
+    .findLast(({ note }) => isSame(note.by, versionOf(winner)))
   return writeOf(trace, winner.key, beaten?.note.lost)
 }
 
@@ -36,13 +46,8 @@ function winnerOver({ trace }: Asked, write: Write, end: Event<Ring>): Write | u
   const world = trace.worldAfter(end)
   const lost = versionOf(write)
   if (!isLastWrite(world.config)) return undefined
-  const noted = trace
-    .notes('overruled')
-    .find(({ seq, note }) => seq <= end.seq && note.key === write.key && note.lost.stamp === lost.stamp)
-  const held = world
-    .ids('server')
-    .flatMap((id) => heldBy(world, id, write.key))
-    .flatMap(({ clock, siblings }) => (covers(clock, lost.dot) ? siblings : []))
+  const noted = trace.firstNote('overruled', { until: end, note: { key: write.key, lost: { stamp: lost.stamp } } })
+  const held = copiesOf(world, write.key).flatMap(({ clock, siblings }) => (covers(clock, lost.dot) ? siblings : []))
   return writeOf(trace, write.key, noted?.note.by ?? held.find((version) => isLater(version, lost, world)))
 }
 
@@ -56,24 +61,14 @@ interface Fate {
 function fateOf({ trace }: Asked, write: Write, arrival: Arrival, end: Event<Ring>): Fate[] {
   const { server } = arrival
   const loss = diskLossOf(trace, write, arrival, end)
-  const removal = trace
-    .notes('removed')
-    .find(({ note, seq }) => note.server === server && seq <= end.seq && seq > write.wrote.seq)
+  const removal = trace.firstNote('removed', { note: { server }, until: end, after: write.wrote })
   if (removal && removal.seq < (loss?.seq ?? Infinity))
     return [{ server, event: trace.trigger(removal), label: 'removed' }]
-  if (loss)
-    return [
-      {
-        server,
-        event: loss,
-        label: loss.type === 'wiped' ? 'disk wiped' : lieOf(trace, server, loss) ? 'its disk lied' : 'not on disk yet',
-      },
-    ]
+  if (loss?.type === 'wiped') return [{ server, event: loss, label: 'disk wiped' }]
+  if (loss) return [{ server, event: loss, label: lieOf(trace, server, loss) ? 'its disk lied' : 'not on disk yet' }]
   const world = trace.worldAfter(end)
   const isStranded =
-    !arrival.isHint &&
-    !placementIn(world, write.key).owners.includes(server) &&
-    heldBy(world, server, write.key).some((one) => includes(one, versionOf(write)))
+    !arrival.isHint && !placementIn(world, write.key).owners.includes(server) && hasWrite(world, server, write)
   const change = isStranded && changeOfOwners(trace, write.key, server, end)
   return change ? [{ server, event: change, label: 'stops being an owner' }] : []
 }
@@ -97,25 +92,20 @@ function drawLostCopies(asked: Asked, write: Write, { end, read }: Sequel): bool
   sketch.fault([...lies, ...markGaps(asked, write, missing, write.wrote)])
   for (const one of firsts) if (holders.includes(one.server)) drawWay(asked, arrivals, one)
   for (const { server, event, label } of fates) sketch.mark(event, label, { on: server })
-  for (const { process, note, seq } of trace.notes('droppedCopies'))
-    if (note.keys.includes(key) && seq > write.wrote.seq && seq < last.event.seq && servers.includes(process))
-      sketch.mark(trace.event(seq) ?? end, 'drops its copy')
-  const earlier = fates.slice(0, -1)
-  sketch.fault(
-    earlier.map(({ event }) => event),
-    { on: earlier[0]?.server ?? last.server },
-  )
+  for (const drop of trace.notes('droppedCopies', { process: servers, after: write.wrote, before: last.event }))
+    if (drop.note.keys.includes(key)) sketch.mark(drop, 'drops its copy')
+  const earlier = fates.slice(0, -1).map(({ event }) => event)
+  sketch.fault(earlier, { on: holders[0] })
   const lie = last.event.type === 'crashed' ? 'The write was not on its disk yet. ' : ''
   const others = holders[1]
     ? `Only ${names(holders)} had ${writeText(write)}.`
     : `${verb(holders, 'had', 'had')} the only copy of ${writeText(write)}.`
   const tell = `${lie}${others}${read ? '' : alsoLost(asked, key, last)}`
   if (!sketch.fault(last.event, { on: last.server, tell })) sketch.mark(last.event, '', { on: last.server, tell })
-  sketch.ask(
-    `Why is ${write.quorum.length > 0 && request.what.type === 'put' ? 'the saved ' : ''}${writeText(write)} lost?`,
-  )
+  const saved = write.quorum.length > 0 && request.what.type === 'put' ? 'the saved ' : ''
+  sketch.ask(`Why is ${saved}${writeText(write)} lost?`)
   const verdict = request.verdict ?? 'allowed'
-  const shows = [rowOf('copies', holders, () => 'struck')]
+  const shows = [serverRow('copies', holders, 'struck')]
   sketch.mark(last.event, `${last.label}: ${holders[1] ? 'last' : 'only'} copy`, { on: last.server, verdict, shows })
   if (!read && asked.headline === null && end.at > last.event.at)
     sketch.mark(end, 'lost', { on: last.server, tell: 'No owner has it any more.' })
@@ -164,22 +154,16 @@ function drawComeback(asked: Asked, deletion: Write, { end, read, server }: Sequ
   const isHint = back.trip.message.type === 'HandOff' && back.trip.message.why === 'hint'
   sketch.mark(wrote, isHint ? `its hint keeps ${value}` : `misses it, keeps ${value}`, {
     on: source,
-    ...(isHint && { tell: `${who(source)} keeps ${value} as a hint, which no delete erases.` }),
+    tell: isHint && `${who(source)} keeps ${value} as a hint, which no delete erases.`,
   })
   for (const { trip, how } of returns) sketch.arrow(trip, `${value}, by ${how}`, { hue: HUES.rival })
-  const {
-    event,
-    server: taker,
-    trip,
-  } = returns.find((one) => one.server === server) ?? (read ? back : (returns.at(-1) ?? back))
+  const shown = returns.find((one) => one.server === server) ?? (read ? back : (returns.at(-1) ?? back))
+  const { event, server: taker, trip } = shown
   const from = trip?.from ?? source
   sketch.ask(`Why is the deleted ${key} back?`)
   sketch.mark(event, 'looks like a missed write', {
     verdict: deletion.request.verdict ?? 'broken',
-    shows: [
-      { name: who(taker), cells: [{ text: 'no record', look: 'lacks' }] },
-      { name: who(from), cells: [{ text: value, hue: HUES.rival, look: 'decides' }] },
-    ],
+    shows: [valueRow(who(taker), 'no record', 'lacks'), valueRow(who(from), value, 'decides', HUES.rival)],
     tell: `${who(taker)} cannot tell a delete from a write that it missed, so it takes ${key} = ${versionOf(old).value} from ${who(from)}.`,
   })
   if (!read && !server && asked.headline === null && end.at > event.at)

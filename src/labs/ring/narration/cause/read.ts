@@ -1,4 +1,13 @@
-import { type Event, isLostTrip, MOST_CELLS, names, type StateRow, verb, who } from '../../../../kit/index.ts'
+import {
+  type Event,
+  isLostTrip,
+  MOST_CELLS,
+  names,
+  serverRow,
+  type StateRow,
+  verb,
+  who,
+} from '../../../../kit/index.ts'
 import { isLastWrite } from '../../protocol/config.ts'
 import { distinct } from '../../protocol/quorum.ts'
 import { covers, valuesOf, type Version, type Versions } from '../../protocol/store/versions.ts'
@@ -10,6 +19,7 @@ import {
   confirmedWrites,
   type Exchange,
   exchangeOf,
+  isSame,
   isWrite,
   keyOf,
   versionOf,
@@ -17,9 +27,9 @@ import {
   writeOf,
 } from './exchange.ts'
 import { drawFailure } from './failure.ts'
-import { type Asked, castServers, hasRoom, heldText, HUES, inBrackets, quorumText, rowOf, writeText } from './looks.ts'
+import { type Asked, castServers, hasRoom, heldText, HUES, inBrackets, quorumText, writeText } from './looks.ts'
 import { drawLoss, loserTo } from './loss.ts'
-import { arrivalsOf, firstAt, heldBy, includes, obstaclesOf } from './spread.ts'
+import { arrivalsOf, firstAt, hasWrite, includes } from './spread.ts'
 import { drawEnds, drawWay, drawWrite, markGaps } from './write.ts'
 
 /** A read that has been answered. */
@@ -57,11 +67,8 @@ export function drawAnsweredRead(asked: Asked, read: Read): void {
     }
     return sketch.ask(`Why does ${reader} read ${gotText(read)}, after ${writeText(failed)} was not confirmed?`)
   }
-  if (
-    versions.siblings.length > 1 &&
-    valuesOf(versions).length > 0 &&
-    drawSiblings(asked, key, versions.siblings, { end, read })
-  ) {
+  const hasSiblings = versions.siblings.length > 1 && valuesOf(versions).length > 0
+  if (hasSiblings && drawSiblings(asked, key, versions.siblings, { end, read })) {
     if (valuesOf(versions).length < 2)
       sketch.ask(`Why does ${reader} read ${gotText(read)}, although ${key} was deleted?`)
     return drawRead(asked, read, { hasClient: false, isBrief: true })
@@ -82,7 +89,7 @@ export function drawAnsweredRead(asked: Asked, read: Read): void {
 }
 
 const lastVersion = ({ trace }: Asked, { key, request }: Read): Version | undefined =>
-  trace.notes('wrote').findLast(({ note, seq }) => note.key === key && seq < request.invoked.seq)?.note.version
+  trace.lastNote('wrote', { note: { key }, before: request.invoked })?.note.version
 
 /** The last write before a read, if it has ended without a confirmation and the read has not found it. */
 function failedBefore({ trace }: Asked, { request, key, versions, end }: Read): Exchange | undefined {
@@ -103,9 +110,7 @@ function failedBefore({ trace }: Asked, { request, key, versions, end }: Read): 
 /** The write that was confirmed, or that another read had returned, before this read began without finding it. */
 function missedBy({ trace }: Asked, { request, key, versions, config }: Read): { missed?: Write; earlier?: Read } {
   const madeAt = (version: Version) =>
-    trace
-      .notes('wrote')
-      .find(({ note }) => note.key === key && includes({ clock: {}, siblings: [note.version] }, version))?.seq ?? 0
+    trace.notes('wrote', { note: { key } }).find(({ note }) => isSame(note.version, version))?.seq ?? 0
   const isMissed = (write: Exchange | undefined): write is Write => {
     if (!isWrite(write) || includes(versions, versionOf(write))) return false
     if (versions.siblings.length === 0) return versionOf(write).value !== null
@@ -131,11 +136,11 @@ function missedBy({ trace }: Asked, { request, key, versions, config }: Read): {
 }
 
 /** Whether the read would have missed the write wherever it had asked. */
-function isGone({ trace }: Asked, write: Write, { end, key, versions }: Read): boolean {
+function isGone({ trace }: Asked, write: Write, { end, versions }: Read): boolean {
   const world = trace.worldAfter(end)
   const { wrong } = write.request
   if ((wrong?.verdict === 'lost' && wrong.seq <= end.seq) || covers(versions.clock, versionOf(write).dot)) return true
-  return !world.ids('server').some((id) => heldBy(world, id, key).some((one) => includes(one, versionOf(write))))
+  return !world.ids('server').some((id) => hasWrite(world, id, write))
 }
 
 /** The owners side by side, with those that confirmed the write and those that answered the read. */
@@ -145,8 +150,8 @@ function overlapOf(write: Write, read: Read): StateRow[] {
   const rowFor = (name: string, { quorum }: Exchange) => {
     const lookOf = (id: string) => (isBoth(id) ? 'decides' : quorum.includes(id) ? undefined : 'lacks')
     const all = distinct([...owners, ...write.quorum, ...read.quorum])
-    if (all.length > MOST_CELLS) return rowOf(name, quorum, lookOf)
-    const { cells } = rowOf(name, all, lookOf)
+    if (all.length > MOST_CELLS) return serverRow(name, quorum, lookOf)
+    const { cells } = serverRow(name, all, lookOf)
     const hue = name === 'write' ? HUES.write : HUES.rival
     return { name, cells: cells.map((cell) => (cell.look === 'lacks' ? { ...cell, text: '–' } : { ...cell, hue })) }
   }
@@ -161,20 +166,14 @@ function drawMiss(asked: Asked, read: Read, write: Write, earlier: Read | undefi
   const hasClient = !earlier && hasRoom(exchanges, servers)
   castServers(asked, { key, owners: read.owners, exchanges, write: versionOf(write) })
   drawWrite(asked, write, { hasClient, servers, end })
-  const faults = markGaps(
-    asked,
-    write,
-    quorum.filter((id) => !standIns.includes(id)),
-    read.begun ?? end,
-  )
+  const owners = quorum.filter((id) => !standIns.includes(id))
+  const faults = markGaps(asked, write, owners, read.begun ?? end)
   const counted = standIns.filter((id) => quorum.includes(id))
   const unasked = counted[0] ? read.owners.filter((id) => !quorum.includes(id)) : []
   sketch.show(...unasked)
-  sketch.arrow(
-    read.sent.filter((trip) => unasked.includes(trip.to) && isLostTrip(trip)),
-    'read',
-  )
-  sketch.fault([...faults, ...obstaclesOf(trace, trace.worldAfter(read.begun ?? end), read.coordinator ?? '', unasked)])
+  const lost = read.sent.filter((trip) => unasked.includes(trip.to) && isLostTrip(trip))
+  sketch.arrow(lost, 'read')
+  sketch.fault([...faults, ...trace.faultsAround(trace.worldAfter(read.begun ?? end), read.coordinator ?? '', unasked)])
   for (const { to, end: arrival, fate } of write.sent)
     if (quorum.includes(to) && fate === 'arrived' && arrival && arrival.seq > (read.begun ?? end).seq)
       sketch.mark(arrival, 'arrives too late')
@@ -187,16 +186,13 @@ function drawMiss(asked: Asked, read: Read, write: Write, earlier: Read | undefi
   const isSaved = write.quorum.length > 0
   const isApart =
     isSaved && !earlier && read.config.layout === 'ring' && !quorum.some((id) => write.quorum.includes(id))
-  drawRead(asked, read, {
-    hasClient,
-    write,
-    isOld: isSaved || earlier !== undefined,
-    shows: isApart ? overlapOf(write, read) : [],
-  })
+  const shows = isApart ? overlapOf(write, read) : []
+  drawRead(asked, read, { hasClient, write, isOld: isSaved || earlier !== undefined, shows })
   if (earlier && read.config.mistakes.quorumIsLinearizable)
     sketch.mark(end, '', {
       on: read.coordinator ?? read.request.client,
       mistake: 'quorumIsLinearizable',
+      verdict: null,
       tell: 'The mistake takes R + W > N for linearizable, but it covers only confirmed writes.',
     })
 }
@@ -255,10 +251,6 @@ function drawRead(asked: Asked, read: Read, { hasClient, write, isOld, isBrief, 
   const result = isDeleted ? `It finds the tombstone of ${read.key}` : `It returns ${got}`
   const tell = `${reader}’s read hears ${lacks && 'only '}from ${names(quorum)}${rule}.${lacks} ${result}.`
   const label = `${hasClient ? '' : `${reader} `}reads ${isOld && got !== 'nothing' ? 'the old ' : ''}${valuesOf(versions).map(clip).join(' | ') || got}`
-  sketch.mark(end, isOld && shows[0] ? `no overlap: ${label}` : label, {
-    on,
-    verdict: request.verdict ?? (isOld ? 'allowed' : 'fine'),
-    tell,
-    shows,
-  })
+  const verdict = request.verdict ?? (isOld ? 'allowed' : 'fine')
+  sketch.mark(end, isOld && shows[0] ? `no overlap: ${label}` : label, { on, verdict, tell, shows })
 }

@@ -1,9 +1,9 @@
-import { type Event, MOST_ROWS, names, type Noted, type ProcessId, who } from '../../../../kit/index.ts'
+import { type Event, MOST_ROWS, names, type Noted, type ProcessId, valueRow, who } from '../../../../kit/index.ts'
 import { NOTHING, type Version, type Versions } from '../../protocol/store/versions.ts'
 import type { Ring } from '../../types.ts'
 import { copyOn } from '../../view-model/cluster.ts'
 import { hintsOf } from '../stand-ins.ts'
-import { type Write, writeOf } from './exchange.ts'
+import { writeOf } from './exchange.ts'
 import { drawHintFate } from './hints.ts'
 import { type Asked, heldText, HUES, writeText } from './looks.ts'
 import { includes } from './spread.ts'
@@ -12,15 +12,8 @@ import { drawMissedWrite } from './write.ts'
 /* The steps by which a write reaches an owner that has missed it. Each drawing ends with that step. */
 
 /** The latest recorded write of a key before an event whose version fits. */
-function writeWhere(
-  { trace }: Asked,
-  key: string,
-  before: Event<Ring>,
-  fits: (version: Version) => boolean,
-): Write | undefined {
-  const wrote = trace
-    .notes('wrote')
-    .findLast(({ note, seq }) => note.key === key && seq < before.seq && fits(note.version))
+function writeWhere({ trace }: Asked, key: string, before: Event<Ring>, fits: (version: Version) => boolean) {
+  const wrote = trace.notes('wrote', { note: { key }, before }).findLast(({ note }) => fits(note.version))
   return writeOf(trace, key, wrote?.note.version)
 }
 
@@ -28,15 +21,11 @@ export function drawReadRepair(asked: Asked, repair: Noted<Ring, 'repaired'>): v
   const { trace, sketch } = asked
   const { process: coordinator, note } = repair
   const { key, servers: stale } = note
-  const heard = trace
-    .trips('ReplicaValue')
-    .filter(({ to, message, arrival }) => to === coordinator && message.key === key && arrival < repair.seq)
+  const heard = trace.trips('ReplicaValue', { to: coordinator, message: { key }, arrivedBefore: repair })
   const sent = trace.trips('WriteReplica').filter((trip) => trip.message.repair && trace.isSameStep(trip.sent, repair))
   const request = (sent[0] ?? heard.at(-1))?.message.request
   const answers = heard.filter(({ message }) => message.request === request)
-  const asks = trace
-    .trips('ReadReplica')
-    .filter(({ from, message }) => from === coordinator && message.request === request)
+  const asks = trace.trips('ReadReplica', { from: coordinator, message: { request } })
   const own = copyOn(asks[0] ? trace.worldAfter(asks[0].sent) : trace.worldBefore(repair), coordinator, key)
   const held = new Map<ProcessId, Versions>(answers.map(({ from, message }) => [from, message.versions]))
   if (own !== null || stale.includes(coordinator)) held.set(coordinator, own ?? NOTHING)
@@ -47,23 +36,18 @@ export function drawReadRepair(asked: Asked, repair: Noted<Ring, 'repaired'>): v
   sketch.ask(`Why does ${who(coordinator)} repair ${key} on ${names(stale)}?`)
   sketch.show(coordinator, ...stale)
   if (write) drawMissedWrite(asked, write, stale, repair, [coordinator])
-  sketch.arrow(
-    asks.filter(({ to }) => stale.includes(to)),
-    'read',
-  )
+  const reads = asks.filter(({ to }) => stale.includes(to))
+  sketch.arrow(reads, 'read')
   const isDrawn = ({ from }: { from: ProcessId }) => stale.includes(from) || stale.includes(coordinator)
   for (const trip of answers.filter(isDrawn)) sketch.arrow(trip, heldText(trip.message.versions))
   for (const trip of sent) sketch.arrow(trip, `repair: ${heldText(trip.message.versions)}`, { hue: HUES.write })
   const old = stale.map((id) => `${who(id)} has answered ${heldText(held.get(id) ?? NOTHING)}`).join(', and ')
+  const rowOf = ([id, versions]: [ProcessId, Versions]) =>
+    stale.includes(id)
+      ? valueRow(who(id), heldText(versions), 'struck')
+      : valueRow(who(id), heldText(versions), 'decides', HUES.write)
   sketch.mark(repair, 'read repair', {
-    shows: [...held].slice(-MOST_ROWS).map(([id, versions]) => ({
-      name: who(id),
-      cells: [
-        stale.includes(id)
-          ? { text: heldText(versions), look: 'struck' }
-          : { text: heldText(versions), hue: HUES.write, look: 'decides' },
-      ],
-    })),
+    shows: [...held].slice(-MOST_ROWS).map(rowOf),
     tell: `In a read, ${old}. ${write ? `That lacks ${writeText(write)}` : 'That lacks a version'}, so ${who(coordinator)} repairs ${stale[1] ? 'these copies' : 'that copy'}.`,
   })
 }
@@ -104,9 +88,7 @@ export function drawHintStep(asked: Asked, step: Noted<Ring, 'keepsHint' | 'hand
       tell: `${who(owner)} owns ${key}, and has not confirmed the write. So ${who(keeper)} keeps it as a hint.`,
     })
   const stored = trace.broughtBy(step)
-  const parcel = trace
-    .trips('HandOff')
-    .findLast(({ from, to, arrival }) => from === keeper && to === owner && arrival < (stored?.sent.seq ?? 0))
+  const parcel = trace.lastTrip('HandOff', { from: keeper, to: owner, arrivedBefore: stored?.sent.seq ?? 0 })
   if (write) drawHintFate(asked, write, owner, parcel?.sent ?? step)
   sketch.arrow(parcel, 'hinted handoff', { hue: HUES.write })
   sketch.arrow(stored, 'stored')

@@ -14,6 +14,13 @@ export const heldBy = (world: World<Ring>, server: ProcessId, key: string): Vers
   ...hintsOf(world, key).flatMap(({ keeper, versions }) => (keeper === server ? versions : [])),
 ]
 
+/** All copies of a key, and all hints of it. */
+export const copiesOf = (world: World<Ring>, key: string): Versions[] =>
+  world.ids('server').flatMap((id) => heldBy(world, id, key))
+
+export const hasWrite = (world: World<Ring>, server: ProcessId, write: Write): boolean =>
+  heldBy(world, server, write.key).some((one) => includes(one, versionOf(write)))
+
 /** A version reaches a server. */
 export interface Arrival {
   server: ProcessId
@@ -43,8 +50,8 @@ export function arrivalsOf(trace: Trace<Ring>, write: Write): Arrival[] {
     const { process: server, note, seq } = event
     if (note.key !== key || !note.servers.includes(server)) return []
     const trip = trace
-      .trips('ReplicaValue')
-      .findLast(({ to, arrival, message }) => to === server && arrival < seq && includes(message.versions, version))
+      .trips('ReplicaValue', { to: server, arrivedBefore: seq })
+      .findLast(({ message }) => includes(message.versions, version))
     return trip?.message.key === key ? [{ server, event, trip, how: 'read repair', isHint: false }] : []
   })
   const isHint = standIns.includes(wrote.process)
@@ -65,30 +72,20 @@ export const firstAt = (arrivals: readonly Arrival[], server: ProcessId, since =
 
 /** The wipe or crash with which a server lost a write that it had received. */
 export function diskLossOf(trace: Trace<Ring>, write: Write, { server, event }: Arrival, until: Event<Ring>) {
-  const has = (world: World<Ring>) => heldBy(world, server, write.key).some((one) => includes(one, versionOf(write)))
+  const has = (world: World<Ring>) => hasWrite(world, server, write)
   return trace
-    .events('wiped', 'crashed')
-    .filter(({ process, seq }) => process === server && seq > event.seq && seq <= until.seq)
+    .events(['wiped', 'crashed'], { process: server, after: event, until })
     .find((loss) => has(trace.worldBefore(loss)) && !has(trace.worldAfter(loss)))
 }
 
-/** The events that keep messages between these servers from arriving: a crash, a pause or a cut. */
-export function obstaclesOf(trace: Trace<Ring>, world: World<Ring>, from: ProcessId, to: readonly ProcessId[]) {
-  return to
-    .filter((id) => id !== from && world.has(id) && world.has(from))
-    .flatMap((id) => trace.event(world.stopOf(id) || world.cutOf(from, id) || world.cutOf(id, from)) ?? [])
-}
-
 /** The command since which a server's disk confirms writes that it has not stored. */
-export const lieOf = (trace: Trace<Ring>, server: ProcessId, until: Event<Ring>) =>
-  diskLies(trace.worldBefore(until), server)
-    ? trace
-        .events('commanded')
-        .findLast(
-          ({ command, seq }) =>
-            seq < until.seq && command.type === 'disk' && command.lying && (command.process ?? server) === server,
-        )
-    : undefined
+export function lieOf(trace: Trace<Ring>, server: ProcessId, until: Event<Ring>) {
+  if (!diskLies(trace.worldBefore(until), server)) return undefined
+  return trace.lastEvent('commanded', {
+    command: { type: 'disk', lying: true, process: [server, undefined] },
+    before: until,
+  })
+}
 
 /** Whether a server is an owner of a key, or one of its next owners. */
 export function ownsIn(world: World<Ring>, key: string, server: ProcessId): boolean {
@@ -103,9 +100,8 @@ const MOST_CHANGES = 8
 export function changeOfOwners(trace: Trace<Ring>, key: string, server: ProcessId, until: Event<Ring>) {
   const isOwner = ownsIn(trace.worldAfter(until), key, server)
   return trace
-    .events('commanded')
-    .filter(({ command, seq }) => {
-      if (seq > until.seq) return false
+    .events('commanded', { until })
+    .filter(({ command }) => {
       if (command.type === 'configure') return PLACING.some((name) => name in command.config)
       if (command.type === 'act') return ['remove', 'leave', 'moveToken'].includes(command.action.type)
       return command.type === 'join'

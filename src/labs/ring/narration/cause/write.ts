@@ -1,4 +1,14 @@
-import { type Event, hasSites, isLostTrip, names, type ProcessId, type Trip, verb, who } from '../../../../kit/index.ts'
+import {
+  type Event,
+  hasSites,
+  isLostTrip,
+  names,
+  type ProcessId,
+  serverRow,
+  type Trip,
+  verb,
+  who,
+} from '../../../../kit/index.ts'
 import { distinct } from '../../protocol/quorum.ts'
 import type { Ring } from '../../types.ts'
 import { type Exchange, placementIn, versionOf, type Write } from './exchange.ts'
@@ -11,11 +21,10 @@ import {
   inBrackets,
   quorumText,
   requestText,
-  rowOf,
   whoseWrite,
   writeText,
 } from './looks.ts'
-import { type Arrival, arrivalsOf, changeOfOwners, diskLossOf, firstAt, obstaclesOf, ownsIn } from './spread.ts'
+import { type Arrival, arrivalsOf, changeOfOwners, diskLossOf, firstAt, ownsIn } from './spread.ts'
 
 /** How much of a request is drawn. */
 export interface Detail {
@@ -32,7 +41,7 @@ export function drawEnds({ trace, sketch }: Asked, exchange: Exchange, { hasClie
   for (const trip of asked)
     sketch.arrow(trip, trip.from === request.client ? requestText(exchange) : 'passes it on', { hue: hue ?? null })
   if (hasSites(trace.world) && request.completed && exchange.quorum.length > 0 && reply)
-    sketch.wait(request.client, request.invoked, event, `waits ${sketch.between(request.invoked, event)}`)
+    sketch.wait(request.client, request.invoked, event)
   const message = reply?.message
   if (message?.type === 'Refusal')
     sketch.arrow(reply, message.unavailable ? 'unavailable' : exchange.sent.length > 0 ? 'timed out' : 'refused')
@@ -74,14 +83,12 @@ export function drawWrite(asked: Asked, write: Write, detail: WriteDetail): void
   sketch.outline(quorum, wrote, reply.sent, `confirmed${rule}`)
   markStandIn(asked, write)
   const tell = `${whoseWrite(write)} is saved once ${verb(quorum, 'confirms', 'confirm')} it${rule}.`
+  const mistake = config.mistakes.weakQuorum && 'weakQuorum'
   sketch.mark(request.completed === detail.end ? event : saved, detail.hasClient ? 'saved' : `${does}, saved`, {
     on,
     verdict: 'fine',
-    tell,
-    ...(config.mistakes.weakQuorum && {
-      tell: `${tell} By mistake, each write and each read waits for only one server.`,
-      mistake: 'weakQuorum',
-    }),
+    tell: mistake ? `${tell} By mistake, each write and each read waits for only one server.` : tell,
+    mistake,
   })
 }
 
@@ -92,14 +99,12 @@ function markMistakes({ sketch }: Asked, { wrote, owners, config, key, request }
   const twice = owners.find((id, i) => owners.indexOf(id) < i)
   if (twice !== undefined)
     sketch.mark(wrote, `${who(twice)} counts twice`, {
-      verdict: 'broken',
       mistake: 'tokensNotServers',
-      shows: [rowOf('owners', owners, (id) => (id === twice ? 'decides' : undefined))],
+      shows: [serverRow('owners', owners, (id) => id === twice && 'decides')],
       tell: `The mistake counts positions on the ring, not servers. Several of the next positions are ${who(twice)}’s, so its one disk counts for each.`,
     })
   if (config.mistakes.noTombstones && request.what.type === 'delete')
     sketch.mark(wrote, 'erases it, no tombstone', {
-      verdict: 'broken',
       mistake: 'noTombstones',
       tell: `Tombstones are off, so ${who(wrote.process)} erases ${key} and keeps no record of the delete.`,
     })
@@ -115,7 +120,6 @@ function markStandIn({ sketch }: Asked, { standIns, quorum, sent, wrote, key, co
   const tell = `${stands}${owners[0] ? ` for ${names(owners)}` : ''} (a sloppy quorum).`
   if (!hint?.end || !config.mistakes.dropHints) return sketch.mark(hint?.end ?? wrote, 'only stands in', { tell })
   sketch.mark(hint.end, 'confirms, but drops the hint', {
-    verdict: 'broken',
     mistake: 'dropHints',
     tell: `${tell} With this mistake, ${who(hint.to)} confirms the hint and stores nothing.`,
   })
@@ -146,7 +150,7 @@ export function markGaps(asked: Asked, write: Write, servers: readonly ProcessId
       sketch.mark(change, isOwner ? 'becomes an owner' : 'stops being an owner', { on: server })
     } else if (trip && isLostTrip(trip)) faults.push(trip)
     else if (trip || owners.includes(server))
-      faults.push(...obstaclesOf(trace, trace.worldAfter(trip?.sent ?? wrote), wrote.process, [server]))
+      faults.push(...trace.faultsAround(trace.worldAfter(trip?.sent ?? wrote), wrote.process, [server]))
   }
   sketch.fault(losses, { tell: `${losses[1] ? 'The copies are' : 'Its copy is'} gone.` })
   for (const loss of losses) if (loss.type === 'crashed') sketch.mark(loss, 'it was not on disk')

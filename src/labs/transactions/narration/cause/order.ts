@@ -6,6 +6,7 @@ import {
   type MarkLook,
   type Noted,
   type ProcessId,
+  type Search,
   type Trip,
   who,
   type World,
@@ -14,8 +15,10 @@ import type { Shop } from '../../types.ts'
 
 export type Note<K extends Shop['note']['type']> = Noted<Shop, K>
 
+export type Loss = Event<Shop> & { process: ProcessId }
+
 /** One order's part of the run, up to the event that is explained. */
-export interface Order extends Pick<Inquiry<Shop>, 'trace' | 'sketch'> {
+export interface Order extends Pick<Inquiry<Shop>, 'trace' | 'sketch'>, Search<Shop> {
   id: string
   customer: ProcessId
   /** `Ada’s order`. */
@@ -23,8 +26,6 @@ export interface Order extends Pick<Inquiry<Shop>, 'trace' | 'sketch'> {
   end: Event<Shop>
   /** The state after `end`. */
   world: World<Shop>
-  notes: <K extends Shop['note']['type']>(...types: K[]) => Note<K>[]
-  trips: <K extends Shop['message']['type']>(...types: K[]) => Trip<Shop, K>[]
 }
 
 export function orderAt({ trace, sketch }: Pick<Order, 'trace' | 'sketch'>, id: string, end: Event<Shop>): Order {
@@ -37,37 +38,25 @@ export function orderAt({ trace, sketch }: Pick<Order, 'trace' | 'sketch'>, id: 
     name: `${who(customer)}’s order`,
     end,
     world: end === trace.end ? trace.world : trace.worldAfter(end),
-    notes: (...types) => trace.notes(...types).filter((one) => one.seq <= end.seq && orderOf(one.note) === id),
-    trips: (...types) => trace.trips(...types).filter((one) => one.sent.seq <= end.seq && orderOf(one.message) === id),
+    ...trace.upTo(end, (content) => 'order' in content && content.order === id),
   }
 }
-
-const orderOf = (carrier: Shop['note'] | Shop['message']): string | null => ('order' in carrier ? carrier.order : null)
 
 export const BROKEN = { verdict: 'broken' } as const
 
 /** `the till`, `the till and the bar`, `Ada`. */
 export const the = (...ids: ProcessId[]): string => listOf(ids.map((id) => (who(id) === id ? `the ${id}` : who(id))))
 
-/** The first of these messages on each link. */
-export const firstOfEach = <One extends Trip<Shop>>(trips: readonly One[]): One[] =>
-  trips.filter((trip) => trip === trips.find(({ from, to }) => from === trip.from && to === trip.to))
-
 /** The crashes and wipes of a process after an event. */
-export const lossesOf = ({ trace, end }: Order, id: ProcessId, after: { seq: number }) =>
-  trace.events('crashed', 'wiped').filter(({ process, seq }) => process === id && seq > after.seq && seq <= end.seq)
+export const lossesOf = (order: Order, id: ProcessId, after: { seq: number }) =>
+  order.events(['crashed', 'wiped'], { process: id, after })
 
 /** A crash as a step. It names the command, unless the process was set to crash by itself. */
-export function drawCrash(
-  { sketch }: Order,
-  crash: Event<Shop> & { process: ProcessId },
-  label: string,
-  look: MarkLook,
-) {
+export function drawCrash({ sketch }: Order, crash: Loss, label: string, look: MarkLook): void {
   const { tell = '', ...rest } = look
   const isCommanded = sketch.fault(crash, { on: crash.process, tell })
   const own = `${capitalized(crash.process)} crashes. ${tell}`
-  sketch.mark(crash, label, { ...rest, ...(!isCommanded && { tell: own }) })
+  sketch.mark(crash, label, { ...rest, tell: !isCommanded && own })
 }
 
 /** `the`, at the start of a sentence. */

@@ -1,19 +1,9 @@
-import { type Holding, isLostTrip, type ProcessId, type StateRow, valueRow, type World } from '../../../../kit/index.ts'
+import { firstPerLink, type Holding, isLostTrip, type ProcessId, valueRow, type World } from '../../../../kit/index.ts'
 import { PRICE, type Service } from '../../protocol/shop/config.ts'
 import type { Shop } from '../../types.ts'
 import { booksOf, rowOf, serviceOf } from '../../view-model/shop/states.ts'
 import { answerAt } from '../../view-model/shop/tickets-view.ts'
-import {
-  BROKEN,
-  capitalized,
-  drawCrash,
-  drawFaults,
-  firstOfEach,
-  lossesOf,
-  type Note,
-  type Order,
-  the,
-} from './order.ts'
+import { BROKEN, capitalized, drawCrash, drawFaults, lossesOf, type Note, type Order, the } from './order.ts'
 
 const WORDS = {
   till: { order: 'charge', done: 'paid', undo: 'refund', undone: 'refunded' },
@@ -32,14 +22,14 @@ export function drawSteps({ sketch, id: order }: Order): void {
     if (words === null || self === null) return null
     const answer = answerAt(world, id as Service, order)?.answer
     if (self.unsent.some((row) => row.order === order))
-      return { label: 'message for the bar, in memory', hue: null, kind: 'lacks' }
-    if (answer === 'done') return { label: words.done, hue: 1, kind: 'holds' }
-    return answer === 'undone' ? { label: words.undone, hue: null, kind: 'lacks' } : null
+      return { label: 'message for the bar, in memory', kind: 'lacks' }
+    if (answer === 'done') return { label: words.done, hue: 1 }
+    return answer === 'undone' ? { label: words.undone, kind: 'lacks' } : null
   })
 }
 
 const commandsOf = (order: Order, id: ProcessId, isUndo: boolean) =>
-  order.trips('Command').filter(({ to, message }) => to === id && message.undo === isUndo)
+  order.trips('Command', { to: id, message: { undo: isUndo } })
 
 /** Each service's command, or all its tries if the first did not arrive. */
 export function drawCommands(order: Order, isUndo: boolean, ids: readonly ProcessId[] = Object.keys(WORDS)): void {
@@ -52,13 +42,11 @@ export function drawCommands(order: Order, isUndo: boolean, ids: readonly Proces
 /** Why the desk has turned back. Returns false if it has not. */
 export function drawUndone(order: Order): boolean {
   const { sketch, name } = order
-  const undo = order.trips('Command').find(({ message }) => message.undo)?.sent
-  const turn = undo ?? order.notes('ended').find(({ note }) => !note.well)
+  const undo = order.firstTrip('Command', { message: { undo: true } })?.sent
+  const turn = undo ?? order.firstNote('ended', { note: { well: false } })
   if (turn === undefined) return false
-  const refusal = order
-    .trips('Event')
-    .find(({ message, arrival }) => message.answer === 'refused' && arrival < turn.seq)
-  const before = order.trips('Command', 'Event').filter(({ sent }) => sent.seq < turn.seq)
+  const refusal = order.firstTrip('Event', { message: { answer: 'refused' }, arrivedBefore: turn })
+  const before = order.trips(['Command', 'Event'], { sentBefore: turn })
   const silent = before.findLast(({ message }) => message.type === 'Command')?.to ?? ''
   const failures = order.notes('broke', 'gone')
   const last = failures.at(-1)
@@ -66,12 +54,8 @@ export function drawUndone(order: Order): boolean {
   drawSteps(order)
   drawCommands(order, false)
   sketch.arrow(refusal, refusal?.message.why ?? 'refused', { verdict: 'allowed' })
-  if (refusal === undefined)
-    drawFaults(
-      order,
-      before.filter(({ from, to }) => from === silent || to === silent),
-      turn,
-    )
+  const unanswered = before.filter(({ from, to }) => from === silent || to === silent)
+  if (refusal === undefined) drawFaults(order, unanswered, turn)
   else if (last !== undefined) {
     const tries = failures.length > 1 ? `${failures.length} tries fail` : 'its try fails'
     drawFaults(order, order.trips('Make', 'Made'))
@@ -85,7 +69,7 @@ export function drawUndone(order: Order): boolean {
     : 'No step has committed, so there is nothing to undo.'
   sketch.mark(turn, refusal ? 'turns back' : 'no answer: turns back', { tell: `${fault}. ${remedy}` })
   drawCommands(order, true)
-  const undone = order.notes('stepUndone').at(-1)
+  const undone = order.lastNote('stepUndone')
   if (undone !== undefined) {
     const deed = undone.note.step === 'pay' ? 'gives the money back' : 'undoes its step'
     sketch.mark(undone, '', { tell: `${capitalized(undone.process)} ${deed}.` })
@@ -112,7 +96,7 @@ export function drawLostCup(order: Order): boolean {
   if (isSkipped) drawSkippedRow(order, posted, read)
   else {
     const tell = 'The stock commits. Its message to the bar is in no outbox, so it is sent at most once.'
-    sketch.mark(posted, 'commits without an outbox', { tell, mistake: 'sendAfterCommit', ...BROKEN })
+    sketch.mark(posted, 'commits without an outbox', { tell, mistake: 'sendAfterCommit' })
     sketch.arrow(lost, 'a cup to make')
     if (lost !== undefined) sketch.fault(lost)
     else if (crash !== undefined)
@@ -126,22 +110,19 @@ export function drawLostCup(order: Order): boolean {
 function drawSkippedRow(order: Order, posted: Note<'posted'>, read: number): void {
   const { sketch, trace } = order
   const { number } = posted.note
-  const other = trace.trips('Cup').find(({ message }) => message.number === read)
+  const other = trace.firstTrip('Cup', { message: { number: read } })
   const numbered = commandsOf(order, 'stock', false).find(({ fate }) => fate === 'arrived')?.end
-  if (numbered)
-    sketch.mark(numbered, `row ${number}, not committed`, {
-      tell: `The stock gives the cup outbox row ${number}, but has not committed yet.`,
-    })
+  sketch.mark(numbered, `row ${number}, not committed`, {
+    tell: `The stock gives the cup outbox row ${number}, but has not committed yet.`,
+  })
   sketch.arrow(other, `row ${read}`)
-  if (other)
-    sketch.mark(other.sent, `relay reads row ${read}`, {
-      tell: `Another order commits row ${read} first, and the relay sends it.`,
-    })
+  sketch.mark(other?.sent, `relay reads row ${read}`, {
+    tell: `Another order commits row ${read} first, and the relay sends it.`,
+  })
   sketch.mark(posted, `skips row ${number}`, {
     mistake: 'relayByNumber',
     shows: [valueRow('last read', read), valueRow('this row', number)],
     tell: `Row ${number} commits. The relay should send every row, but asks only for numbers above ${read}.`,
-    ...BROKEN,
   })
 }
 
@@ -151,7 +132,7 @@ export function drawDoneTwice(order: Order, result: Note<'stepDone' | 'fetched'>
   const id = result.process
   const words = wordsOf(id)
   const commands = commandsOf(order, id, false)
-  const done = order.notes('stepDone').find(({ process }) => process === id)
+  const done = order.firstNote('stepDone', { process: id })
   const arrived = commands.filter(({ fate }) => fate === 'arrived').toSorted((a, b) => a.arrival - b.arrival)
   const [first] = arrived
   const isRepeat = ({ end }: (typeof arrived)[number]) =>
@@ -159,7 +140,7 @@ export function drawDoneTwice(order: Order, result: Note<'stepDone' | 'fetched'>
     (id === 'shelf' || serviceOf(trace.worldBefore(end), id)?.tasks.every((task) => task.order !== order.id))
   const repeat = arrived.slice(1).find((trip) => isRepeat(trip))
   if (!words || !first?.end || !repeat?.end || !trace.worldAfter(repeat.end).config.mistakes.noKeys) return false
-  const answers = firstOfEach(order.trips('Event').filter(({ from, sent }) => from === id && sent.seq < repeat.arrival))
+  const answers = firstPerLink(order.trips('Event', { from: id, sentBefore: repeat.arrival }))
   const isPayment = result.note.type === 'stepDone'
   sketch.ask(isPayment ? `Why is ${name} paid for twice?` : `Why does ${name} yield two drinks?`)
   drawSteps(order)
@@ -168,12 +149,11 @@ export function drawDoneTwice(order: Order, result: Note<'stepDone' | 'fetched'>
   sketch.arrow(repeat, `${words.order} again`)
   sketch.mark(done ?? first.end, '', { tell: `${capitalized(id)} carries out the command “${words.order}”.` })
   drawFaults(order, answers)
-  const keyRow = (row: string): StateRow => ({ name: row, cells: [{ text: repeat.message.key, look: 'decides' }] })
+  const keyRow = (row: string) => valueRow(row, repeat.message.key, 'decides')
   sketch.mark(repeat.end, 'ignores the key', {
     mistake: 'noKeys',
     shows: [keyRow('done'), keyRow('command')],
     tell: `The command arrives again. ${capitalized(id)} should recognise its key, but that rule is off.`,
-    ...BROKEN,
   })
   const harm = isPayment ? 'charges a second time' : 'hands over a second drink'
   sketch.mark(result, harm, { tell: `${capitalized(id)} ${harm}.`, ...BROKEN })
@@ -187,14 +167,8 @@ export function drawLateCommand(order: Order): boolean {
     const id = done.process
     const undo = commandsOf(order, id, true).find(({ arrival }) => arrival < done.seq)
     const late = order
-      .trips('Command', 'Cup')
-      .find(
-        ({ to, arrival, message }) =>
-          to === id &&
-          arrival > (undo?.arrival ?? Infinity) &&
-          arrival < done.seq &&
-          (message.type === 'Cup' ? id === 'bar' : !message.undo && id !== 'bar'),
-      )
+      .trips(['Command', 'Cup'], { to: id, arrivedAfter: undo?.arrival ?? Infinity, arrivedBefore: done })
+      .find(({ message }) => (message.type === 'Cup' ? id === 'bar' : !message.undo && id !== 'bar'))
     if (!undo?.end || !late?.end || !trace.worldAfter(undo.end).config.mistakes.forgetUndo) continue
     sketch.ask(`Why does ${the(id)} do its part of ${name} after the undo?`)
     drawSteps(order)
@@ -206,7 +180,6 @@ export function drawLateCommand(order: Order): boolean {
     sketch.mark(undo.end, 'forgets the undo', {
       mistake: 'forgetUndo',
       tell: `The undo overtakes the command. ${capitalized(id)} has nothing to undo, and should remember that. That rule is off.`,
-      ...BROKEN,
     })
     sketch.mark(done, 'does it all the same', {
       tell: 'The late command takes effect, and nobody undoes it again.',
@@ -222,19 +195,15 @@ export function drawLateCommand(order: Order): boolean {
 /** A refund that puts an old balance back, and so erases what other orders did in between. */
 export function drawOldBalance(order: Order, refund: Note<'stepUndone'>): void {
   const { sketch, trace, name } = order
-  const paid = order.notes('stepDone').findLast(({ note }) => note.step === 'pay')
+  const paid = order.lastNote('stepDone', { note: { step: 'pay' } })
   const undo = commandsOf(order, 'till', true).find(({ arrival }) => arrival < refund.seq)
   if (paid === undefined || !undo?.end || !trace.worldAfter(undo.end).config.mistakes.restoreBalance) return
-  const other = trace
-    .notes('stepDone', 'stepUndone')
-    .findLast(({ seq, note }) => note.step === 'pay' && seq > paid.seq && seq < refund.seq)
+  const other = trace.lastNote(['stepDone', 'stepUndone'], { note: { step: 'pay' }, after: paid, before: refund })
   const drawerAfter = (event: Note<'stepDone' | 'stepUndone'>) => rowOf(trace.worldAfter(event), 'till', 'drawer')
   const before = rowOf(trace.worldBefore(refund), 'till', 'drawer')
   const after = drawerAfter(refund)
   sketch.ask(`Why do the coins not add up after the refund of ${name}?`)
-  sketch.bars((world, id) =>
-    id === 'till' ? { label: `drawer: ${rowOf(world, id, 'drawer')}`, hue: 1, kind: 'holds' } : null,
-  )
+  sketch.bars((world, id) => (id === 'till' ? { label: `drawer: ${rowOf(world, id, 'drawer')}`, hue: 1 } : null))
   drawCommands(order, false, ['till'])
   sketch.arrow(undo, 'refund')
   sketch.mark(paid, 'pays', { tell: `${name} is paid. Before that, the drawer held ${after} coins.` })
@@ -243,6 +212,5 @@ export function drawOldBalance(order: Order, refund: Note<'stepUndone'>): void {
     mistake: 'restoreBalance',
     shows: [valueRow('should be', before - PRICE), valueRow('is', after)],
     tell: `The refund should take ${PRICE} from the drawer’s ${before}. It resets the drawer to ${after}, which erases the other change.`,
-    ...BROKEN,
   })
 }

@@ -1,26 +1,14 @@
-import { diskLies, type Event, type ProcessId, type Trip } from '../../../../kit/index.ts'
+import { diskLies, type Event, firstPerLink, type ProcessId, type Trip, valueRow } from '../../../../kit/index.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import { lookUp } from '../../protocol/shop/ledger.ts'
 import type { Shop } from '../../types.ts'
-import {
-  BROKEN,
-  capitalized,
-  drawCrash,
-  drawFaults,
-  firstOfEach,
-  lossesOf,
-  type Note,
-  type Order,
-  the,
-} from './order.ts'
+import { BROKEN, capitalized, drawCrash, drawFaults, type Loss, lossesOf, type Note, type Order, the } from './order.ts'
 import { decisionOf, drawCast, drawDecisions, drawVoting, logRow } from './two-phase.ts'
 
 /*
  * Two-phase commit is atomic if a yes and a commit are on disk before they are sent, and a service that has voted yes
  * waits for the desk. These functions draw the step at which one of the three fails.
  */
-
-type Loss = Event<Shop> & { process: ProcessId }
 
 /** The crash or wipe after which the sender of a message has no record of it on disk. */
 function lossAfter(order: Order, { from, sent }: Trip<Shop>): Loss | undefined {
@@ -42,13 +30,10 @@ function drawLoss(order: Order, word: Trip<Shop>, loss: Loss): void {
   const before = trace.worldBefore(loss)
   const isEarly = loss.type === 'crashed' && trace.worldAfter(word.sent).config.mistakes[mistake]
   const sender = capitalized(word.from)
-  const shows = [
-    { name: 'sent', cells: [{ text: what, look: 'decides' as const }] },
-    isDesk ? logRow(false) : { name: 'on disk', cells: [{ text: 'no vote', look: 'lacks' as const }] },
-  ]
+  const shows = [valueRow('sent', what, 'decides'), isDesk ? logRow(false) : valueRow('on disk', 'no vote', 'lacks')]
   if (isEarly) {
     const tell = `${sender} should wait until its ${what} is on disk. That rule is off, so it sends it at once.`
-    sketch.mark(word.sent, 'sends before saving', { tell, mistake, ...BROKEN })
+    sketch.mark(word.sent, 'sends before saving', { tell, mistake })
   } else sketch.mark(word.sent, '', { tell: `${sender} sends “${what}”, and must remember that.` })
   const gone = diskLies(before, word.from) ? `Its disk had only pretended to save the ${what}.` : `The ${what} is gone.`
   drawCrash(order, loss, `forgets its ${what}`, { tell: gone, shows, ...BROKEN })
@@ -56,7 +41,7 @@ function drawLoss(order: Order, word: Trip<Shop>, loss: Loss): void {
 
 /** Returns whether the desk has forgotten a commit that it announced, and has done so at the event `at`, if one is given. */
 export function drawLostCommit(order: Order, at?: Event<Shop>): boolean {
-  const commits = firstOfEach(order.trips('Decision').filter(({ from, message }) => from === 'desk' && message.commit))
+  const commits = firstPerLink(order.trips('Decision', { from: 'desk', message: { commit: true } }))
   const [first] = commits
   const loss = first && lossAfter(order, first)
   if (first === undefined || loss === undefined || loss !== (at ?? loss)) return false
@@ -69,7 +54,7 @@ export function drawLostCommit(order: Order, at?: Event<Shop>): boolean {
 
 /** The same for a service and its yes. */
 export function drawLostVote(order: Order, id: ProcessId, at?: Event<Shop>): boolean {
-  const vote = order.trips('Vote').find(({ from, message }) => from === id && message.yes)
+  const vote = order.firstTrip('Vote', { from: id, message: { yes: true } })
   const loss = vote && lossAfter(order, vote)
   if (vote === undefined || loss === undefined || loss !== (at ?? loss)) return false
   order.sketch.ask(`Why has ${the(id)} forgotten its yes to ${order.name}?`)
@@ -83,16 +68,12 @@ export function drawLostVote(order: Order, id: ProcessId, at?: Event<Shop>): boo
 function drawGivingUp(order: Order, aborted: Note<'finished'>): boolean {
   const { sketch, trace, id } = order
   const { process } = aborted
-  const hasVoted = order.notes('prepared').some((one) => one.process === process)
-  const timeout = trace
-    .events('expired')
-    .findLast((one) => one.process === process && one.timer === `doubt ${id}` && one.seq < aborted.seq)
+  const hasVoted = order.firstNote('prepared', { process }) !== undefined
+  const timeout = trace.lastEvent('expired', { process, timer: `doubt ${id}`, before: aborted })
   if (!aborted.note.alone || !hasVoted || timeout === undefined) return false
   const { giveUpWaiting, secondCoordinator } = trace.worldAfter(timeout).config.mistakes
   if (!giveUpWaiting && !secondCoordinator) return false
-  const missed = firstOfEach(
-    order.trips('Decision').filter(({ from, to, sent }) => from === 'desk' && to === process && sent.seq < timeout.seq),
-  )
+  const missed = firstPerLink(order.trips('Decision', { from: 'desk', to: process, sentBefore: timeout }))
   drawVoting(order, [process])
   drawDecisions(order, missed)
   if (!drawFaults(order, missed, timeout)) sketch.faultBetween(process, 'desk', trace.worldAfter(timeout))
@@ -100,11 +81,10 @@ function drawGivingUp(order: Order, aborted: Note<'finished'>): boolean {
   sketch.mark(timeout, giveUpWaiting ? 'gives up waiting' : 'decides for the desk', {
     mistake: giveUpWaiting ? 'giveUpWaiting' : 'secondCoordinator',
     shows: [
-      { name: 'its vote', cells: [{ text: 'yes', look: 'decides' }] },
-      logRow(order.notes('decided').some(({ seq, note }) => note.commit && seq < timeout.seq)),
+      valueRow('its vote', 'yes', 'decides'),
+      logRow(order.firstNote('decided', { note: { commit: true }, before: timeout }) !== undefined),
     ],
     tell: `${capitalized(process)} has voted yes, so it should wait for the decision. It ${deed}.`,
-    ...BROKEN,
   })
   return true
 }
@@ -112,16 +92,18 @@ function drawGivingUp(order: Order, aborted: Note<'finished'>): boolean {
 /** Follows an abort back to the step that should not have happened. Returns whether it has found one. */
 function drawWrongAbort(order: Order, aborted: Note<'finished'>): boolean {
   if (drawLostVote(order, aborted.process) || drawGivingUp(order, aborted)) return true
-  const decision = order
-    .trips('Decision')
-    .find(({ to, arrival, message }) => to === aborted.process && arrival < aborted.seq && !message.commit)
+  const decision = order.firstTrip('Decision', {
+    to: aborted.process,
+    arrivedBefore: aborted,
+    message: { commit: false },
+  })
   if (decision === undefined) return false
   drawDecisions(order, [decision])
   if (decision.from === 'desk') {
     order.sketch.mark(decision.sent, 'presumes abort')
     return drawLostCommit(order)
   }
-  const source = order.notes('finished').find(({ process, note }) => process === decision.from && !note.commit)
+  const source = order.firstNote('finished', { process: decision.from, note: { commit: false } })
   return source !== undefined && source.seq < aborted.seq && drawWrongAbort(order, source)
 }
 
@@ -140,10 +122,8 @@ export function drawTorn(order: Order): boolean {
   sketch.ask(`Why is ${name} both committed and aborted?`)
   drawCast(order)
   drawDecisions(order, [decisionOf(order, committed)])
-  if (!aborted.note.alone)
-    drawDecisions(order, [
-      order.trips('Decision').findLast(({ to, arrival }) => to === aborted.process && arrival < aborted.seq),
-    ])
+  const abort = order.lastTrip('Decision', { to: aborted.process, arrivedBefore: aborted })
+  if (!aborted.note.alone) drawDecisions(order, [abort])
   const [earlier, later] = committed.seq < aborted.seq ? [committed, aborted] : [aborted, committed]
   const verb = ({ note }: Note<'finished'>) => (note.commit ? 'commit' : 'abort')
   sketch.mark(earlier, '')

@@ -1,27 +1,18 @@
 import {
+  firstPerLink,
   type Holding,
   isLostTrip,
   type ProcessId,
-  type StateCell,
   type StateRow,
   type Trip,
+  valueRow,
   type World,
 } from '../../../../kit/index.ts'
 import { SERVICES } from '../../protocol/shop/config.ts'
 import { lookUp } from '../../protocol/shop/ledger.ts'
 import type { Shop } from '../../types.ts'
 import { booksInMemory, booksOf, deskOf, openTickets, preparedAt } from '../../view-model/shop/states.ts'
-import {
-  capitalized,
-  drawCrash,
-  drawFaults,
-  firstOfEach,
-  lossesOf,
-  type Note,
-  obstacleBetween,
-  type Order,
-  the,
-} from './order.ts'
+import { capitalized, drawCrash, drawFaults, lossesOf, type Note, obstacleBetween, type Order, the } from './order.ts'
 
 /* Correct two-phase commit: why an order commits, aborts or is blocked. */
 
@@ -36,16 +27,16 @@ const holdings =
   (order: string) =>
   (world: World<Shop>, id: ProcessId): Holding | null => {
     if (id === 'desk') {
-      if (isLogged(world, order)) return { label: 'commit on disk', hue: COMMIT_HUE, kind: 'holds' }
+      if (isLogged(world, order)) return { label: 'commit on disk', hue: COMMIT_HUE }
       const isInMemory = deskOf(world)?.tickets[order]?.course === 'committed'
-      return isInMemory ? { label: 'saving commit', hue: null, kind: 'lacks' } : null
+      return isInMemory ? { label: 'saving commit', kind: 'lacks' } : null
     }
     const books = booksOf(world, id)
     const ended = books && lookUp(books.ended, order)
-    if (ended) return { label: ended, hue: ended === 'committed' ? COMMIT_HUE : null, kind: 'holds' }
-    if (preparedAt(world, id).includes(order)) return { label: 'yes on disk: locked', hue: YES_HUE, kind: 'holds' }
+    if (ended) return { label: ended, hue: ended === 'committed' ? COMMIT_HUE : null }
+    if (preparedAt(world, id).includes(order)) return { label: 'yes on disk: locked', hue: YES_HUE }
     const isSaving = preparedAt(world, id, booksInMemory).includes(order)
-    return isSaving ? { label: 'saving yes', hue: null, kind: 'lacks' } : null
+    return isSaving ? { label: 'saving yes', kind: 'lacks' } : null
   }
 
 export function drawCast({ sketch, id }: Order): void {
@@ -55,28 +46,20 @@ export function drawCast({ sketch, id }: Order): void {
 }
 
 /** The desk's log as a row of a card. */
-export const logRow = (hasCommit: boolean): StateRow => ({
-  name: 'desk’s log',
-  cells: [hasCommit ? { text: 'commit', hue: COMMIT_HUE, look: 'decides' } : { text: 'no commit', look: 'lacks' }],
-})
+export const logRow = (hasCommit: boolean): StateRow =>
+  hasCommit ? valueRow('desk’s log', 'commit', 'decides', COMMIT_HUE) : valueRow('desk’s log', 'no commit', 'lacks')
 
 /** The votes that had reached the desk at an event. */
-function votesCard(order: Order, before: number): StateRow[] {
-  const cellOf = (id: ProcessId): StateCell => {
-    const vote = order.trips('Vote').find(({ from, arrival }) => from === id && arrival < before)
-    if (vote === undefined) return { text: 'missing', look: 'lacks' }
-    return vote.message.yes ? { text: 'yes', hue: YES_HUE } : { text: 'no', look: 'decides' }
-  }
-  return SERVICES.map((id) => ({ name: id, cells: [cellOf(id)] }))
-}
+const votesCard = (order: Order, before: number): StateRow[] =>
+  SERVICES.map((id) => {
+    const vote = order.firstTrip('Vote', { from: id, arrivedBefore: before })
+    if (vote === undefined) return valueRow(id, 'missing', 'lacks')
+    return vote.message.yes ? { name: id, cells: [{ text: 'yes', hue: YES_HUE }] } : valueRow(id, 'no', 'decides')
+  })
 
 export function drawVoting({ sketch, trips }: Order, voters: readonly ProcessId[] = SERVICES): void {
-  sketch.arrow(
-    firstOfEach(trips('Prepare')).filter(({ to }) => voters.includes(to)),
-    'prepare',
-  )
-  for (const vote of firstOfEach(trips('Vote')))
-    if (voters.includes(vote.from)) sketch.arrow(vote, vote.message.yes ? 'yes' : 'no')
+  sketch.arrow(firstPerLink(trips('Prepare', { to: voters })), 'prepare')
+  for (const vote of firstPerLink(trips('Vote', { from: voters }))) sketch.arrow(vote, vote.message.yes ? 'yes' : 'no')
 }
 
 export function drawDecisions({ sketch }: Order, decisions: readonly (Trip<Shop, 'Decision'> | undefined)[]): void {
@@ -86,20 +69,17 @@ export function drawDecisions({ sketch }: Order, decisions: readonly (Trip<Shop,
 
 /** The decision on which a service ended its part. */
 export const decisionOf = (order: Order, { process, seq }: Note<'finished'>) =>
-  order.trips('Decision').find(({ to, arrival }) => to === process && arrival < seq)
+  order.firstTrip('Decision', { to: process, arrivedBefore: seq })
 
 /** The last service to follow the decision. */
 function drawEnding(order: Order, after: number): void {
-  const endings = order.notes('finished').filter(({ seq, note }) => seq > after && !note.alone)
+  const endings = order.notes('finished', { after, note: { alone: false } })
   const last = endings.at(-1)
   if (last === undefined) return
   const ids = endings.map(({ process }) => process)
   const verb = `${last.note.commit ? 'commit' : 'abort'}${ids.length > 1 ? '' : 's'}`
   const subject = ids.length === SERVICES.length ? 'All four services' : capitalized(...ids)
-  drawDecisions(
-    order,
-    endings.map((one) => decisionOf(order, one)),
-  )
+  for (const one of endings) drawDecisions(order, [decisionOf(order, one)])
   order.sketch.mark(last, '', {
     tell: `${subject} ${verb}, and no longer hold${ids.length > 1 ? '' : 's'} a lock for it.`,
   })
@@ -111,10 +91,9 @@ export function drawCommit(order: Order, decided: Note<'decided'>): void {
   sketch.ask(`Why does ${name} commit?`)
   drawCast(order)
   drawVoting(order)
-  if (asked)
-    sketch.mark(asked, 'asks for votes', {
-      tell: 'The desk asks for votes. A service saves its yes on disk before it sends it.',
-    })
+  sketch.mark(asked, 'asks for votes', {
+    tell: 'The desk asks for votes. A service saves its yes on disk before it sends it.',
+  })
   sketch.mark(decided, 'logs commit', {
     verdict: 'fine',
     shows: votesCard(order, decided.seq + 1),
@@ -125,10 +104,10 @@ export function drawCommit(order: Order, decided: Note<'decided'>): void {
 
 /** Why a service votes no: it had given its work up, or lost it in a crash. */
 function drawNoVote(order: Order, { from, sent }: Trip<Shop, 'Vote'>): void {
-  const done = order.trips('Done').find((trip) => trip.from === from)?.sent
+  const done = order.firstTrip('Done', { from })?.sent
   const crash = done && lossesOf(order, from, done).find(({ seq, type }) => type === 'crashed' && seq < sent.seq)
-  const asked = order.trips('Prepare').find(({ to }) => to === from)
-  const gaveUp = order.notes('finished').find(({ process, seq }) => process === from && seq < (asked?.arrival ?? 0))
+  const asked = order.firstTrip('Prepare', { to: from })
+  const gaveUp = order.firstNote('finished', { process: from, before: asked?.arrival ?? 0 })
   if (crash && crash.seq < (gaveUp?.seq ?? Infinity))
     return drawCrash(order, crash, 'loses its work', { tell: 'It had not voted, so its work was only in memory.' })
   if (gaveUp === undefined) return
@@ -145,28 +124,19 @@ function drawAbortDecision(order: Order, decided: Note<'decided'>): void {
   const no = order.trips('Vote').find((trip) => trip === cause)
   if (refusal !== undefined) {
     const why = refusal.message.refused ?? ''
-    sketch.arrow(
-      order.trips('Do').findLast(({ to, arrival }) => to === refusal.from && arrival < refusal.sent.seq),
-      'do your part',
-    )
+    sketch.arrow(order.lastTrip('Do', { to: refusal.from, arrivedBefore: refusal.sent }), 'do your part')
     sketch.arrow(refusal, why, { verdict: 'allowed' })
     sketch.mark(refusal.sent, 'refuses', { tell: `${capitalized(refusal.from)} cannot do its part: ${why}.` })
     return sketch.mark(decided, 'aborts', {
       tell: 'A commit needs all four services, so the desk aborts without a vote.',
     })
   }
-  const silent = SERVICES.filter(
-    (id) => !order.trips('Vote').some(({ from, arrival }) => from === id && arrival < decided.seq),
-  )
+  const silent = SERVICES.filter((id) => !order.firstTrip('Vote', { from: id, arrivedBefore: decided }))
   drawVoting(order, no ? [no.from] : silent)
   if (no) drawNoVote(order, no)
   else {
-    const isSilent = ({ from, to }: Trip<Shop>) => silent.some((id) => id === from || id === to)
-    const isBlocked = drawFaults(
-      order,
-      order.trips('Prepare', 'Vote').filter((trip) => isSilent(trip)),
-      decided,
-    )
+    const stuck = order.trips('Prepare', 'Vote').filter(({ from, to }) => silent.some((id) => id === from || id === to))
+    const isBlocked = drawFaults(order, stuck, decided)
     const asked = order.trips('Prepare')[0]?.sent ?? decided
     if (!isBlocked) sketch.fault(silent.flatMap((id) => lossesOf(order, id, asked)))
   }
@@ -187,9 +157,9 @@ const crashBeforeCommit = (order: Order) => {
 /** Returns false if nothing has aborted the order. */
 export function drawAbort(order: Order): boolean {
   const { sketch, name } = order
-  const decided = order.notes('decided').find(({ note }) => !note.commit)
+  const decided = order.firstNote('decided', { note: { commit: false } })
   const crash = crashBeforeCommit(order)
-  const first = order.notes('finished').find(({ note }) => !note.commit)
+  const first = order.firstNote('finished', { note: { commit: false } })
   const cause = decided ?? first
   if (cause === undefined) return false
   sketch.ask(`Why is ${name} aborted?`)
@@ -214,9 +184,7 @@ function drawFirstAbort(order: Order, first: Note<'finished'>): void {
     const tell = `${capitalized(first.process)} has not voted yes, so it may abort alone. Without its yes, nobody can commit.`
     return sketch.mark(first, 'aborts alone', { tell })
   }
-  const inquiry = order
-    .trips('Inquire')
-    .findLast(({ from, to, arrival }) => from === answer.to && to === answer.from && arrival < answer.sent.seq)
+  const inquiry = order.lastTrip('Inquire', { from: answer.to, to: answer.from, arrivedBefore: answer.sent })
   drawVoting(order, [first.process])
   sketch.arrow(inquiry, 'commit or abort?')
   drawDecisions(order, [answer])
@@ -228,19 +196,19 @@ function drawFirstAbort(order: Order, first: Note<'finished'>): void {
 /** Why services that have voted yes keep their locks. Returns false if none does, or nothing is in their way. */
 export function drawBlocked(order: Order): boolean {
   const { sketch, trace, world, id, name } = order
-  const prepared = SERVICES.filter((one) => preparedAt(world, one).includes(id))
-  const yes = order.notes('prepared').filter(({ process }) => prepared.some((one) => one === process))
+  const prepared: ProcessId[] = SERVICES.filter((one) => preparedAt(world, one).includes(id))
+  const yes = order.notes('prepared', { process: prepared })
   const parted = prepared.filter((one) => obstacleBetween(order, one, 'desk') !== '')
-  const decisions = firstOfEach(order.trips('Decision').filter(({ to }) => prepared.some((one) => one === to)))
+  const decisions = firstPerLink(order.trips('Decision', { to: prepared }))
   const crash = crashBeforeCommit(order)
   const waiter =
-    yes.findLast(({ process }) => parted.some((one) => one === process && world.stopOf(one) === 0)) ??
-    yes.findLast(({ process }) => parted.length === 0 || parted.some((one) => one === process))
+    yes.findLast(({ process }) => parted.includes(process) && world.stopOf(process) === 0) ??
+    yes.findLast(({ process }) => parted.length === 0 || parted.includes(process))
   if (waiter === undefined) return false
-  const stop = crash ?? trace.events('crashed').find(({ seq }) => seq === world.stopOf('desk'))
+  const stop = crash ?? trace.firstEvent('crashed', { seq: world.stopOf('desk') })
   if (stop === undefined && parted.length === 0 && !decisions.some((trip) => isLostTrip(trip))) return false
   drawCast(order)
-  const hasCommit = isLogged(world, id) || order.notes('finished').some(({ note }) => note.commit)
+  const hasCommit = isLogged(world, id) || order.firstNote('finished', { note: { commit: true } }) !== undefined
   if (stop !== undefined) {
     const logged = isLogged(trace.worldAfter(stop), id)
     const tell = logged
@@ -261,10 +229,7 @@ export function drawBlocked(order: Order): boolean {
   drawVoting(order, prepared)
   drawDecisions(order, decisions)
   drawUnsaved(order, prepared)
-  sketch.arrow(
-    order.trips('Inquire').find(({ from, to }) => from === waiter.process && to === 'desk'),
-    'commit or abort?',
-  )
+  sketch.arrow(order.firstTrip('Inquire', { from: waiter.process, to: 'desk' }), 'commit or abort?')
   sketch.mark(yes.at(-1) ?? waiter, '', {
     tell: `${holders} ${isOne ? 'has' : 'have'} a yes on disk: a promise to do as the desk decides.`,
   })
@@ -272,7 +237,7 @@ export function drawBlocked(order: Order): boolean {
   sketch.mark(order.end, 'blocked', {
     on: waiter.process,
     verdict: 'allowed',
-    shows: [{ name: 'its vote', cells: [{ text: 'yes', hue: YES_HUE, look: 'decides' }] }, logRow(hasCommit)],
+    shows: [valueRow('its vote', 'yes', 'decides', YES_HUE), logRow(hasCommit)],
     tell: `${capitalized(waiter.process)} has not heard the decision${obstacle && `: ${obstacle}`}. It may be commit or abort, so neither is safe alone.`,
   })
   return true
@@ -280,12 +245,12 @@ export function drawBlocked(order: Order): boolean {
 
 /** A service that was asked to vote, and crashed before its yes was on disk. */
 function drawUnsaved(order: Order, prepared: readonly ProcessId[]): void {
-  for (const prepare of firstOfEach(order.trips('Prepare'))) {
+  for (const prepare of firstPerLink(order.trips('Prepare'))) {
     const { to, end, fate } = prepare
     const [crash] = end !== null && fate === 'arrived' ? lossesOf(order, to, end) : []
     const hasVoted =
       prepared.includes(to) ||
-      order.notes('prepared', 'finished').some(({ process, seq }) => process === to && seq < (crash?.seq ?? 0))
+      order.firstNote(['prepared', 'finished'], { process: to, before: crash?.seq ?? 0 }) !== undefined
     if (crash === undefined || hasVoted) continue
     order.sketch.arrow(prepare, 'prepare')
     order.sketch.mark(crash, 'crashes before its yes is saved')

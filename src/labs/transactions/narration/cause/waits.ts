@@ -45,15 +45,14 @@ export function drawWait(order: Order, waiter: ProcessId, awaited: ProcessId): b
     const last = quitters.at(-1)
     const names = capitalized(...quitters.map(({ process }) => process))
     drawCast(order)
-    if (last)
-      sketch.mark(last, 'aborts alone', {
-        tell: `${names} ${quitters.length > 1 ? 'abort' : 'aborts'} alone before the vote, so the order cannot commit.`,
-      })
+    sketch.mark(last, 'aborts alone', {
+      tell: `${names} ${quitters.length > 1 ? 'abort' : 'aborts'} alone before the vote, so the order cannot commit.`,
+    })
   } else {
-    const paid = order.notes('stepDone').find(({ note }) => note.step === 'pay')
+    const paid = order.firstNote('stepDone', { note: { step: 'pay' } })
     drawSteps(order)
     if (paid) drawCommands(order, false, ['till'])
-    if (paid) sketch.mark(paid, '', { tell: `${who(customer)} pays. The till commits that at once, on its own.` })
+    sketch.mark(paid, '', { tell: `${who(customer)} pays. The till commits that at once, on its own.` })
   }
   if (obstacle === '') drawFaults(order, stuck ? [stuck] : [])
   else if (ends.some((id) => world.stopOf(id) !== 0))
@@ -88,7 +87,7 @@ export function drawUnanswered(order: Order): boolean {
   if (drawWait(order, customer, server)) return true
   const [received] = order.notes('received')
   const [crash] = received === undefined ? [] : lossesOf(order, 'desk', received)
-  const hasCommit = order.notes('decided').some(({ note }) => note.commit)
+  const hasCommit = order.firstNote('decided', { note: { commit: true } }) !== undefined
   if (crash === undefined || hasCommit || order.world.config.commit === 'saga') return false
   if (!drawAbort(order)) {
     drawCast(order)
@@ -109,14 +108,8 @@ export function drawWrittenOff(order: Order): boolean {
   if (writtenOff === undefined || first === undefined) return false
   const asked = order.trips('Order')[0]?.sent.seq ?? 0
   const left = trace
-    .events('acted', 'expired', 'crashed')
-    .find(
-      (one) =>
-        one.process === customer &&
-        one.seq > asked &&
-        one.seq < writtenOff.seq &&
-        (one.type !== 'expired' || one.timer === 'patience'),
-    )
+    .events(['acted', 'expired', 'crashed'], { process: customer, after: asked, before: writtenOff })
+    .find((one) => one.type !== 'expired' || one.timer === 'patience')
   sketch.ask(`Why is the drink of ${name} written off?`)
   sketch.show('shelf', customer)
   sketch.arrow(calls, 'ready')

@@ -42,7 +42,7 @@ function drawSession(inquiry: Asked, id: ProcessId, end: Event<Database>, isAbor
   const { current, lines = [] } = sessionState(world, id) ?? {}
   const transaction = lines.at(-1)?.transaction
   const isWaiting = databaseState(world)?.store.waits.some(({ by }) => by === transaction)
-  const abort = trace.notes('aborts').find(({ seq, note }) => note.by === transaction && seq <= end.seq)
+  const abort = trace.firstNote('aborts', { note: { by: transaction }, until: end })
   const isLost = lines.some(
     ({ transaction: one, outcome }) => one === transaction && outcome?.type === 'aborted' && outcome.why === 'lost',
   )
@@ -115,16 +115,12 @@ function drawRollback({ trace, sketch }: Asked, ids: readonly ProcessId[], end: 
   sketch.ask(`Why must ${names} start again?`)
   sketch.show(...ids, 'db')
   for (const id of ids) {
-    const queries = trace.trips('Query').filter(({ from, sent }) => from === id && sent.seq <= end.seq)
+    const queries = trace.trips('Query', { from: id, sentUntil: end })
     const own = queries.filter(({ message }) => message.transaction === queries.at(-1)?.message.transaction)
     const [begin] = own
     const cause = trace
-      .events('crashed', 'broke')
-      .find(
-        (one) =>
-          one.seq > (begin?.sent.seq ?? 0) &&
-          (one.type === 'crashed' ? one.process === 'db' : [one.process, one.peer].includes(id)),
-      )
+      .events(['crashed', 'broke'], { after: begin?.sent })
+      .find((one) => (one.type === 'crashed' ? one.process === 'db' : [one.process, one.peer].includes(id)))
     for (const query of new Set([begin, own.find((trip) => isLostTrip(trip))]))
       if (query) sketch.arrow(query, shownText(query.message.statement).split(' ')[0] ?? '')
     if (cause?.type === 'crashed') sketch.fault(cause, { tell: 'Open transactions were only in its memory.' })
@@ -149,11 +145,7 @@ function drawDependency({ trace, sketch }: Asked, edge: Dependency, end: Event<D
     const notes = trace.notes('did').filter(({ seq, note }) => seq <= end.seq && note.deeds.some((deed) => isOwn(deed)))
     const ofRow = notes.filter(({ note }) => note.deeds.some((deed) => isOwn(deed) && isOfRow(deed)))
     const did = (kind === 'wr' && type === 'read' ? ofRow.at(-1) : ofRow[0]) ?? notes[0]
-    if (did)
-      sketch.mark(did, `${type === 'read' ? 'reads' : 'writes'} ${rowText(row)}`, {
-        on: sessionOf(by),
-        ...(tell && { tell }),
-      })
+    sketch.mark(did, `${type === 'read' ? 'reads' : 'writes'} ${rowText(row)}`, { on: sessionOf(by), tell })
     return did
   }
   mark(from, kind === 'rw' ? 'read' : 'wrote')
@@ -178,12 +170,7 @@ function drawAnomaly(inquiry: Asked, end: Event<Database>): void {
     const second = drawDependency(inquiry, edge, end)
     const tell = `The row has changed since the snapshot of ${who(edge.to)}, so the database should abort it. That rule is off.`
     if (second && isOverwritten && edge.kind === 'ww')
-      sketch.mark(second, 'should abort', {
-        on: sessionOf(edge.to),
-        verdict: 'broken',
-        mistake: 'retryWritesOnly',
-        tell,
-      })
+      sketch.mark(second, 'should abort', { on: sessionOf(edge.to), mistake: 'retryWritesOnly', tell })
   }
   const isUntracked = snapshotForSerializable && hasSnapshot && last?.level === 'serializable' && !isOverwritten
   const cure = excludedFrom === null ? '' : ` The weakest level that prevents it is ${excludedFrom}.`
@@ -196,6 +183,6 @@ function drawAnomaly(inquiry: Asked, end: Event<Database>): void {
     on: sessionOf(last?.id ?? ''),
     verdict: isUntracked || isOverwritten ? 'broken' : 'allowed',
     tell: `No order of turns gives this result.${verdict}`,
-    ...(isUntracked && { mistake: 'snapshotForSerializable' }),
+    mistake: isUntracked && 'snapshotForSerializable',
   })
 }

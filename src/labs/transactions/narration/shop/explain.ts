@@ -2,6 +2,7 @@ import {
   type AskedHeadline,
   type Event,
   type Inquiry,
+  isNote,
   type ProcessId,
   type Requested,
   who,
@@ -25,19 +26,14 @@ export function draw(inquiry: Inquiry<Shop>): void {
   if (event?.type === 'noted' && violation === null) return drawNote(orderAt(inquiry, event.note.order, event))
   if (process === null || !trace.world.has(process)) return
   const [locking] = preparedAt(trace.world, process)
-  const own = trace.trips('Order').findLast(({ from }) => from === process)?.message.order
+  const own = trace.lastTrip('Order', { from: process })?.message.order
   if (locking !== undefined) drawBlocked(orderAt(inquiry, locking, trace.end))
   else if (own !== undefined) drawOrder(orderAt(inquiry, own, trace.end))
 }
 
 /** The orders of the latest messages of a type from a process, newest first. */
-const recentOrders = (
-  { trace }: Inquiry<Shop>,
-  type: 'Vote' | 'Decision' | 'Event',
-  id: ProcessId,
-  before: Event<Shop>,
-) => {
-  const sent = trace.trips(type).filter(({ from, sent: { seq } }) => from === id && seq < before.seq)
+function recentOrders({ trace }: Inquiry<Shop>, type: 'Vote' | 'Decision', id: ProcessId, before: Event<Shop>) {
+  const sent = trace.trips(type, { from: id, sentBefore: before })
   return [...new Set(sent.map(({ message }) => message.order))].slice(-MOST_RECENT).toReversed()
 }
 
@@ -48,7 +44,7 @@ function drawViolation(inquiry: Inquiry<Shop>, event: Event<Shop>, monitor: stri
   const { trace } = inquiry
   const at = (id: string) => orderAt(inquiry, id, event)
   if (monitor === 'Money Is Neither Made Nor Lost') {
-    const refund = trace.notes('stepUndone').find((one) => trace.isSameStep(one, event))
+    const refund = trace.firstNote('stepUndone', { sameStepAs: event })
     if (refund !== undefined) drawOldBalance(orderAt(inquiry, refund.note.order, refund), refund)
     return refund !== undefined
   }
@@ -58,16 +54,15 @@ function drawViolation(inquiry: Inquiry<Shop>, event: Event<Shop>, monitor: stri
     return recentOrders(inquiry, 'Decision', 'desk', event).some((id) => drawLostCommit(at(id), event))
   if (event.type === 'lost') return 'order' in event.message && drawLostCup(at(event.message.order))
   if (event.type === 'crashed' && monitor === 'Told After All') {
-    const restart = trace.events('started').findLast(({ process, seq }) => process === 'stock' && seq < event.seq)
-    const posted = trace.notes('posted').filter(({ seq }) => seq < event.seq && seq > (restart?.seq ?? 0))
+    const restart = trace.lastEvent('started', { process: 'stock', before: event })
+    const posted = trace.notes('posted', { before: event, after: restart })
     return posted
       .slice(-MOST_RECENT)
       .some(({ note }) => !at(note.order).trips('Cup').length && drawLostCup(at(note.order)))
   }
   if (event.type !== 'noted') return false
   const order = at(event.note.order)
-  const twice = order.notes('stepDone', 'fetched').find((one) => one === event)
-  if (monitor === 'Charged Once') return twice !== undefined && drawDoneTwice(order, twice)
+  if (monitor === 'Charged Once') return isNote(event, 'stepDone', 'fetched') && drawDoneTwice(order, event)
   if (monitor === 'Nothing Left Over') return drawLateCommand(order)
   return monitor === 'Told After All' ? drawLostCup(order) : drawTorn(order)
 }
@@ -89,7 +84,7 @@ function drawNote(order: Order): void {
 }
 
 function drawDecision(order: Order): boolean {
-  const commit = order.notes('decided').find(({ note }) => note.commit)
+  const commit = order.firstNote('decided', { note: { commit: true } })
   if (commit === undefined) return drawAbort(order)
   drawCommit(order, commit)
   return true
@@ -147,8 +142,7 @@ function drawOrder(order: Order): boolean {
 function drawRequest(inquiry: Inquiry<Shop>, { id, client, invoked, completed, wrong }: Requested<Shop>): void {
   const { trace, sketch } = inquiry
   const placed = trace
-    .trips('Order')
-    .filter(({ from, sent }) => from === client && sent.seq > invoked.seq && sent.seq < (completed?.seq ?? Infinity))
+    .trips('Order', { from: client, sentAfter: invoked, sentBefore: completed })
     .findLast(({ sent }) => customerOf(trace.worldAfter(sent), client)?.current?.id === id)
   if (placed === undefined) return
   const order = orderAt(inquiry, placed.message.order, trace.event(wrong?.seq) ?? completed ?? trace.end)
@@ -168,7 +162,7 @@ function drawRequest(inquiry: Inquiry<Shop>, { id, client, invoked, completed, w
 function drawLoss(order: Order, verdict: string): void {
   const { sketch, end, name, customer } = order
   const loss = order.trace.events('wiped', 'crashed').find((one) => one === end)
-  const saved = order.notes('stepDone', 'finished').find(({ process }) => process === loss?.process)
+  const saved = order.firstNote(['stepDone', 'finished'], { process: loss?.process })
   if (loss !== undefined && saved !== undefined) {
     sketch.mark(saved, 'commits', {
       tell: `${capitalized(saved.process)} commits its part of ${name}, on its disk only.`,

@@ -9,15 +9,13 @@ import { holding } from './expiry.ts'
 export function drawForgottenToken({ trace, sketch }: Inquiry<Zoo>, write: Noted<Zoo, 'stored'>): void {
   const { by, lock, token, number, verdict } = write.note
   const other = trace
-    .notes('stored')
-    .findLast(({ seq, note }) => seq < write.seq && note.lock === lock && note.by !== by && note.token >= token)
+    .notes('stored', { before: write, note: { lock } })
+    .findLast(({ note }) => note.by !== by && note.token >= token)
   if (verdict !== 'accepted' || other === undefined) return
   const isShared = other.note.token === token
   const wipes = trace
-    .events('commanded')
-    .filter(
-      ({ seq, command }) => seq < write.seq && command.type === 'wipe' && isShared !== (command.process === 'store'),
-    )
+    .events('commanded', { before: write })
+    .filter(({ command }) => command.type === 'wipe' && isShared !== (command.process === 'store'))
   if (wipes.length === 0) return
   const rival = who(other.note.by)
   sketch.ask(
@@ -49,19 +47,22 @@ export function drawGhost({ trace, sketch }: Inquiry<Zoo>, queued: Noted<Zoo, 'q
   })
   const ghost = creates.find(({ path }) => path.endsWith(`/${note.behind}`))
   const second = creates.at(-1)
-  const left = trace.notes('disconnected').findLast(({ process, seq }) => process === id && seq < queued.seq)
+  const left = trace.lastNote('disconnected', { process: id, before: queued })
   if (ghost === undefined || second === undefined || left === undefined) return
   const name = who(id)
   sketch.ask(`Why does ${name} not get the lock?`)
   sketch.show(id)
   for (const { commit, path } of [ghost, second]) {
-    const request = trace
-      .trips('Request')
-      .findLast(({ from, sent, message }) => from === id && sent.seq < commit.seq && message.request.type === 'create')
+    const request = trace.lastTrip('Request', {
+      from: id,
+      sentBefore: commit,
+      message: { request: { type: 'create' } },
+    })
     const tell = `${name}’s ${commit === ghost.commit ? 'first' : 'second'} create makes znode ${sequenceOf(path)}.`
-    const forwarded = trace
-      .trips('REQUEST')
-      .findLast(({ sent, message }) => sent.seq < commit.seq && message.origin.call === commit.note.txn.call)
+    const forwarded = trace.lastTrip('REQUEST', {
+      sentBefore: commit,
+      message: { origin: { call: commit.note.txn.call } },
+    })
     sketch.arrow(request, commit === ghost.commit ? 'create' : 'create again')
     sketch.arrow(forwarded, commit === ghost.commit ? 'forwards it' : 'forwards that')
     sketch.cast(commit.process, { role: 'leader' })

@@ -8,15 +8,14 @@ import { serverState } from '../../view-model/states.ts'
 /** The loss of the old leader, and the comparison of histories that the new one won. */
 export function drawElection({ trace, sketch }: Inquiry<Zoo>, leading: Noted<Zoo, 'leading'>): void {
   const winner = leading.process
-  const isOwn = ({ process, seq }: Noted<Zoo, 'elected' | 'looking'>) => process === winner && seq < leading.seq
-  const elected = trace.notes('elected').findLast(isOwn)
-  const looking = trace.notes('looking').findLast(isOwn)
+  const elected = trace.lastNote('elected', { process: winner, before: leading })
+  const looking = trace.lastNote('looking', { process: winner, before: leading })
   if (elected === undefined || looking === undefined) return
   // With a planted mistake, the votes need not follow the histories.
   if (hasMistake(trace.world.config)) return
   const { vote, voters } = elected.note
   const then = trace.worldAfter(elected)
-  const votes = trace.trips('Notification').filter(({ arrival }) => arrival > looking.seq && arrival < elected.seq)
+  const votes = trace.trips('Notification', { arrivedAfter: looking, arrivedBefore: elected })
   const rivals: Vote[] = []
   for (const voter of voters.filter((id) => id !== winner)) {
     const yes = votes.find(({ from, to, message }) => from === voter && to === winner && message.leader === winner)
@@ -34,7 +33,7 @@ export function drawElection({ trace, sketch }: Inquiry<Zoo>, leading: Noted<Zoo
     if (self === null) return null
     if (self.role.type === 'leader' && isServing(self)) return { label: 'leads', hue: self.currentEpoch, kind: 'leads' }
     const kind = lastZxid(self) < vote.zxid ? 'lacks' : 'holds'
-    return { label: `last zxid ${zxidText(lastZxid(self))}`, hue: null, kind }
+    return { label: `last zxid ${zxidText(lastZxid(self))}`, kind }
   })
   const old = looking.note.leader
   if (looking.note.reason !== 'started' && old !== winner) sketch.faultBetween(winner, old, trace.worldAfter(looking))

@@ -3,6 +3,7 @@ import {
   type Event,
   type Holding,
   type Inquiry,
+  isNote,
   type Noted,
   type ProcessId,
   type Trace,
@@ -21,20 +22,19 @@ export function holding(world: World<Zoo>, id: ProcessId): Holding | null {
   const self = clientState(world, id)
   const lock = self && lockOf(self)
   if (!lock?.node) return null
-  if (lock.step !== 'holding') return { label: 'waits', hue: null, kind: 'lacks' }
+  if (lock.step !== 'holding') return { label: 'waits', kind: 'lacks' }
   const label = lock.purpose === 'lock' ? `has the lock, token ${sequenceOf(lock.node)}` : 'leads'
-  return { label, hue: castOf(id).hue, kind: 'holds' }
+  return { label, hue: castOf(id).hue }
 }
 
 const wakeUpAfter = (trace: Trace<Zoo>, { seq, note }: Expiry) =>
-  trace.notes('notified').find((one) => one.seq > seq && one.note.wakes && note.paths.includes(one.note.path))
+  trace.firstNote('notified', { after: seq, note: { wakes: true, path: note.paths } })
 
 /** The client that got the lock because this session ended. */
 export function successorOf(trace: Trace<Zoo>, expiry: Expiry): Noted<Zoo, 'acquired'> | undefined {
   const woken = wakeUpAfter(trace, expiry)
-  const next =
-    woken && trace.notes('acquired', 'queued').find((one) => one.process === woken.process && one.seq > woken.seq)
-  return trace.notes('acquired').find((one) => one === next)
+  const next = woken && trace.firstNote(['acquired', 'queued'], { process: woken.process, after: woken })
+  return isNote(next, 'acquired') ? next : undefined
 }
 
 /** The expired session that let the owner of this znode get the lock. */
@@ -45,9 +45,9 @@ export const expiryBehind = (trace: Trace<Zoo>, node: string | null | undefined)
 function drawGivingUp({ trace, sketch }: Inquiry<Zoo>, { seq, note }: Expiry): string | undefined {
   const { client, paths } = note
   const gaveUp = trace
-    .notes('expired')
-    .find((one) => one.seq < seq && paths.some((path) => one.note.held && path.endsWith(one.note.held)))
-  const left = gaveUp && trace.notes('disconnected').findLast((one) => one.process === client && one.seq < gaveUp.seq)
+    .notes('expired', { before: seq })
+    .find((one) => paths.some((path) => one.note.held && path.endsWith(one.note.held)))
+  const left = gaveUp && trace.lastNote('disconnected', { process: client, before: gaveUp })
   if (!gaveUp || !left?.note.silent) return undefined
   sketch.faultBetween(client, left.note.server, trace.worldAfter(left))
   sketch.mark(gaveUp, `${who(left.note.server)} is silent: gives up`)
@@ -82,9 +82,7 @@ export function drawExpiry(inquiry: Inquiry<Zoo>, expiry: Expiry): boolean {
   const { process: leader, note } = expiry
   const { client, paths } = note
   const name = who(client)
-  const heard = trace
-    .events('delivered')
-    .findLast((one) => one.process === leader && one.at <= expiry.at - note.silentFor)
+  const heard = trace.events('delivered', { process: leader }).findLast((one) => one.at <= expiry.at - note.silentFor)
   if (heard === undefined || !drawSilence(inquiry, expiry, heard)) return false
   sketch.ask(`Why does ${name}’s session expire?`)
   sketch.bars(holding)
@@ -98,8 +96,8 @@ export function drawExpiry(inquiry: Inquiry<Zoo>, expiry: Expiry): boolean {
     const reason = drawGivingUp(inquiry, one)
     return ` ${who(one.note.client)}’s session expires too${reason ? `: ${reason}` : ''}.`
   })
-  const isNew = trace.notes('leading').some((one) => one.process === leader && trace.isSameStep(one, heard))
-  const looking = trace.notes('looking').findLast((one) => one.process === leader && one.seq < heard.seq)
+  const isNew = trace.firstNote('leading', { process: leader, sameStepAs: heard }) !== undefined
+  const looking = trace.lastNote('looking', { process: leader, before: heard })
   // A new leader starts every session's timeout again.
   if (isNew && looking) sketch.faultBetween(leader, looking.note.leader, trace.worldAfter(looking))
   sketch.mark(expiry, `${name}’s session expires`, {
@@ -116,9 +114,7 @@ export function drawHandover(inquiry: Inquiry<Zoo>, expiry: Expiry): Noted<Zoo, 
   const next = who(acquired.process)
   const woken = wakeUpAfter(trace, expiry)
   const event = woken && trace.broughtBy(woken)
-  const commit = trace
-    .trips('COMMIT')
-    .find(({ to, message }) => to === event?.from && message.zxid === woken?.note.zxid)
+  const commit = trace.firstTrip('COMMIT', { to: event?.from, message: { zxid: woken?.note.zxid } })
   const isLock = acquired.note.purpose === 'lock'
   sketch.ask(`Why does ${next} ${isLock ? 'get the lock' : 'take over'} only now?`)
   sketch.arrow(commit, 'deleted')
@@ -135,8 +131,8 @@ export function drawRivals(inquiry: Inquiry<Zoo>, expiry: Expiry): void {
   const acquired = drawHandover(inquiry, expiry)
   if (!acquired || !holdersOf(trace.worldAfter(acquired), acquired.note.path).includes(client)) return
   const isLock = acquired.note.purpose === 'lock'
-  const isLater = ({ process, seq }: { process: ProcessId; seq: number }) => process === client && seq > acquired.seq
-  const learns = trace.notes('suspended', 'expired', 'released').find(isLater) ?? trace.events('crashed').find(isLater)
+  const later = { process: client, after: acquired }
+  const learns = trace.firstNote(['suspended', 'expired', 'released'], later) ?? trace.firstEvent('crashed', later)
   const label = isLock ? 'both believe they hold it' : 'two leaders'
   sketch.ask(`Why do both ${who(client)} and ${who(acquired.process)} ${isLock ? 'hold the lock' : 'lead'}?`)
   sketch.mark(acquired, '', { tell: `${who(client)} does not know.` })
@@ -148,9 +144,9 @@ export function drawLateWrite(inquiry: Inquiry<Zoo>, late: Noted<Zoo, 'stored'>)
   const { trace, sketch } = inquiry
   const { by, verdict, number, newest } = late.note
   const expiry = trace
-    .notes('sessionExpired')
-    .findLast(({ seq, note }) => seq < late.seq && note.paths.some((path) => sequenceOf(path) === number))
-  const newer = trace.notes('stored').find(({ note }) => note.by === newest.by && note.number === newest.number)
+    .notes('sessionExpired', { before: late })
+    .findLast(({ note }) => note.paths.some((path) => sequenceOf(path) === number))
+  const newer = trace.firstNote('stored', { note: { by: newest.by, number: newest.number } })
   if (verdict === 'accepted' || !expiry || !newer || successorOf(trace, expiry)?.process !== newest.by) return
   drawRivals(inquiry, expiry)
   if (sketch.question === null) return

@@ -22,22 +22,18 @@ const changesOf = (trace: Trace<Zoo>, path: string): Commit[] =>
 function copyOf(world: World<Zoo>, id: ProcessId, path: string): Holding | null {
   const self = serverState(world, id)
   const node = self && find(self.db.root, path)
-  if (!node) return self && { label: `no ${shortPath(path)}`, hue: null, kind: 'lacks' }
-  return { label: `${shortPath(path)} = ${shorten(node.data || 'no data', 12)}`, hue: node.version + 1, kind: 'holds' }
+  if (!node) return self && { label: `no ${shortPath(path)}`, kind: 'lacks' }
+  return { label: `${shortPath(path)} = ${shorten(node.data || 'no data', 12)}`, hue: node.version + 1 }
 }
 
 /** A write on its way to the leader, and its commit on the way to `servers`. */
 function drawWrite({ trace, sketch }: Inquiry<Zoo>, commit: Commit, servers: readonly ProcessId[]): void {
   const { txn } = commit.note
-  const asked = trace.trips('Request').findLast(({ from, arrival }) => from === txn.client && arrival < commit.seq)
-  const passed = trace
-    .trips('REQUEST')
-    .findLast(
-      ({ message: { origin }, arrival }) =>
-        origin.client === txn.client && origin.call === txn.call && arrival < commit.seq,
-    )
+  const asked = trace.lastTrip('Request', { from: txn.client, arrivedBefore: commit })
+  const origin = { client: txn.client, call: txn.call }
+  const passed = trace.lastTrip('REQUEST', { message: { origin }, arrivedBefore: commit })
   sketch.arrow([asked, passed], changeBrief(txn), { hue: castOf(txn.client).hue })
-  const commits = trace.trips('COMMIT').filter(({ to, message }) => message.zxid === txn.zxid && servers.includes(to))
+  const commits = trace.trips('COMMIT', { message: { zxid: txn.zxid }, to: servers })
   sketch.arrow(commits, 'commit')
 }
 
@@ -52,10 +48,8 @@ export function drawStaleRead(inquiry: Inquiry<Zoo>, { what, client, completed, 
   const { txn, acks } = commit.note
   const server = reply.from
   const value = resultText(completed.outcome)
-  const isIt = ({ to, message }: (typeof news)[number]) =>
-    to === server && ('txn' in message ? message.txn : message).zxid === txn.zxid
-  const news = trace.trips('PROPOSAL', 'COMMIT', 'INFORM')
-  const missed = news.filter(isIt).find(({ arrival }) => arrival > reply.sent.seq)
+  const news = trace.trips(['PROPOSAL', 'COMMIT', 'INFORM'], { to: server, arrivedAfter: reply.sent })
+  const missed = news.find(({ message }) => ('txn' in message ? message.txn : message).zxid === txn.zxid)
   sketch.ask(`Why does ${who(client)} read an old value?`)
   sketch.bars((world, id) => copyOf(world, id, what.path))
   sketch.show(commit.process, server)
@@ -66,7 +60,7 @@ export function drawStaleRead(inquiry: Inquiry<Zoo>, { what, client, completed, 
     verdict: 'fine',
     tell: `The leader ${who(commit.process)} commits ${changeBrief(txn)}. It needs only a quorum, not ${who(server)}.`,
   })
-  const asked = trace.trips('Request').findLast(({ from, arrival }) => from === client && arrival < reply.sent.seq)
+  const asked = trace.lastTrip('Request', { from: client, arrivedBefore: reply.sent })
   const obstacle = sketch.obstacle(missed)
   sketch.arrow(asked, `get ${shortPath(what.path)}`)
   sketch.arrow(reply, value, { verdict: verdict ?? 'allowed' })
@@ -83,7 +77,7 @@ export function drawMissedChange(inquiry: Inquiry<Zoo>, { what, client, invoked,
   const { trace, sketch } = inquiry
   if (what.type !== 'getData') return false
   const { path } = what
-  const fired = trace.notes('notified').findLast((one) => one.process === client && one.note.path === path)
+  const fired = trace.lastNote('notified', { process: client, note: { path } })
   const event = fired && trace.broughtBy(fired)
   const [set, next] = trace
     .requests()
@@ -94,22 +88,20 @@ export function drawMissedChange(inquiry: Inquiry<Zoo>, { what, client, invoked,
   const [first, second] = changes
   if (first === undefined || second === undefined || fired.seq < first.seq || fired.seq > invoked.seq) return false
   const server = event.from
-  const asked = trace.trips('Request').find(({ from, sent }) => from === client && sent.seq > set.invoked.seq)
+  const asked = trace.firstTrip('Request', { from: client, sentAfter: set.invoked })
   sketch.ask(`Why does ${who(client)} get only one event?`)
   sketch.bars((world, id) => {
     if (id !== server) return id === first.process ? copyOf(world, id, path) : null
     const isSet = serverState(world, id)
       ?.clients.get(client)
       ?.watches.some((watch) => watch.path === path)
-    return { label: isSet ? `${who(client)}’s watch is set` : 'no watch', hue: null, kind: isSet ? 'holds' : 'lacks' }
+    return { label: isSet ? `${who(client)}’s watch is set` : 'no watch', kind: isSet ? 'holds' : 'lacks' }
   })
   sketch.arrow(asked, `get ${shortPath(path)}, watch`)
   for (const commit of [first, second]) drawWrite(inquiry, commit, [server])
   sketch.arrow(event, 'changed (no data)')
   sketch.mark(event.sent, 'fires once', { tell: `The first change fires the watch, and ${who(server)} removes it.` })
-  const applied = trace
-    .trips('COMMIT')
-    .find(({ to, message }) => to === server && message.zxid === second.note.txn.zxid)
+  const applied = trace.firstTrip('COMMIT', { to: server, message: { zxid: second.note.txn.zxid } })
   const tell = `No watch is left for the second change, ${changeBrief(second.note.txn)}.`
   sketch.mark(applied?.end ?? second, 'no event', { on: server, verdict: 'allowed', tell })
   if (completed?.outcome.type === 'ok')

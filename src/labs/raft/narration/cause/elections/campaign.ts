@@ -1,4 +1,13 @@
-import { type Event, isLostTrip, type Noted, type ProcessId, type Trace, type Trip } from '../../../../../kit/index.ts'
+import {
+  type Event,
+  firstPerLink,
+  isLostTrip,
+  isNote,
+  type Noted,
+  type ProcessId,
+  type Trace,
+  type Trip,
+} from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { isAsleep } from '../faults.ts'
 
@@ -65,33 +74,24 @@ export const campaignWon = (trace: Trace<Raft>, won: Event<Raft> | undefined): C
 
 /** Its candidate has given up waiting, and begun again. */
 export const isTimedOut = (campaign: Campaign): boolean =>
-  campaign.over?.type === 'noted' && /Candidate/.test(campaign.over.note.type) && !isPassed(campaign)
+  isNote(campaign.over, 'becameCandidate', 'becamePreCandidate') && !isPassed(campaign)
 
 /** A pre-vote that has led to an election. */
-const isPassed = ({ isPre, over }: Campaign): boolean =>
-  isPre && over?.type === 'noted' && over.note.type === 'becameCandidate'
+const isPassed = ({ isPre, over }: Campaign): boolean => isPre && isNote(over, 'becameCandidate')
 
 export function ballotsOf(trace: Trace<Raft>, { candidate, term, isPre, begun }: Campaign): Ballot[] {
-  const asked = isPre
-    ? trace.trips('PreVote').filter(({ message }) => message.nextTerm === term)
-    : trace.trips('RequestVote').filter(({ message }) => message.term === term)
-  const firsts = new Map<ProcessId, Trip<Raft>>()
-  for (const trip of asked)
-    if (trip.from === candidate && trip.sent.seq > trace.trigger(begun).seq && !firsts.has(trip.to))
-      firsts.set(trip.to, trip)
-  const replies = trace.trips(isPre ? 'PreVoteReply' : 'RequestVoteReply')
-  return [...firsts.values()].map((request) => {
-    const refusal = trace
-      .notes('refusedVote')
-      .find(
-        (one) => one.process === request.to && one.note.candidate === candidate && trace.isSameStep(one, request.end),
-      )
-    const reply = replies.find(
-      ({ from, to, sent }) => from === request.to && to === candidate && sent.seq > request.arrival,
-    )
-    const next = asked.find(
-      ({ from, to, sent }) => from === candidate && to === request.to && sent.seq > request.sent.seq,
-    )
+  const asked: readonly Trip<Raft>[] = isPre
+    ? trace.trips('PreVote', { from: candidate, message: { nextTerm: term } })
+    : trace.trips('RequestVote', { from: candidate, message: { term } })
+  return firstPerLink(asked.filter(({ sent }) => sent.seq > trace.trigger(begun).seq)).map((request) => {
+    const { to: voter, sent, end, arrival } = request
+    const refusal = trace.firstNote('refusedVote', { process: voter, note: { candidate }, sameStepAs: end })
+    const reply = trace.firstTrip(isPre ? 'PreVoteReply' : 'RequestVoteReply', {
+      from: voter,
+      to: candidate,
+      sentAfter: arrival,
+    })
+    const next = asked.find((one) => one.to === voter && one.sent.seq > sent.seq)
     const isOwn =
       reply !== undefined &&
       reply.sent.seq < (next?.arrival ?? Infinity) &&

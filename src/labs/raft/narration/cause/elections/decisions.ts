@@ -2,19 +2,18 @@ import { type Inquiry, type Noted, type Trip, who } from '../../../../../kit/ind
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { terms } from '../bars.ts'
-import { DECIDES, endsCard, valuesCard } from '../cards.ts'
-import { logIn, stateIn } from '../lookups.ts'
+import { DECIDES, endsCard, shownLog, valuesCard } from '../cards.ts'
+import { stateIn } from '../lookups.ts'
 import { ballotsOf, type Campaign, campaignsIn } from './campaign.ts'
 import { drawComparison, drawRivals } from './failure.ts'
-import { drawSilence, silenceOf } from './silence.ts'
+import { drawSilence, silenceOf, termsSince } from './silence.ts'
 import { comparisonWords, drawBallot, drawVotes, markWin } from './votes.ts'
 
 /* One server's decision in an election. Each drawing ends with that decision, whatever has come of the election. */
 
 function drawStart(inquiry: Inquiry<Raft>, campaign: Campaign): void {
-  const { term } = campaign
   const silence = silenceOf(inquiry.trace, campaign)
-  inquiry.sketch.bars(terms(Math.min(silence.first.note.term - 1, silence.heard?.message.term ?? term), term))
+  inquiry.sketch.bars(termsSince(silence, campaign.term))
   drawSilence(inquiry, silence)
 }
 
@@ -47,16 +46,12 @@ export function drawVote(inquiry: Inquiry<Raft>, vote: Noted<Raft, 'voted' | 're
   drawStart(inquiry, campaign)
   drawBallot(inquiry, campaign, { request, reply: undefined, refusal: undefined })
   if (note.type === 'voted') {
-    const theirs = logIn(trace.worldAfter(begun), candidate)
-    const own = logIn(trace.worldAfter(vote), id)
-    const logs = [
-      { id: candidate, log: theirs },
-      { id, log: own },
-    ]
+    const theirs = shownLog(trace.worldAfter(begun), candidate)
+    const own = shownLog(trace.worldAfter(vote), id)
     sketch.ask(`Why does ${who(id)} vote for ${who(candidate)}?`)
     return sketch.mark(vote, `votes for ${who(candidate)}`, {
-      shows: endsCard(logs),
-      tell: `${who(id)} compares ${who(candidate)}’s log with its own (${comparisonWords(theirs, own)}), and gives it its vote of term ${term}.`,
+      shows: endsCard([theirs, own]),
+      tell: `${who(id)} compares ${who(candidate)}’s log with its own (${comparisonWords(theirs.log, own.log)}), and gives it its vote of term ${term}.`,
     })
   }
   const refusal = { ...vote, note }
@@ -64,7 +59,7 @@ export function drawVote(inquiry: Inquiry<Raft>, vote: Noted<Raft, 'voted' | 're
   sketch.ask(`Why does ${who(id)} refuse ${who(candidate)} its ${isPre ? 'pre-vote' : 'vote'}?`)
   if (note.why === 'notUpToDate') return drawComparison(inquiry, campaign, ballot)
   if (note.why === 'alreadyVoted') drawRivals(inquiry, campaign, [ballot])
-  const beat = trace.trips('AppendEntries').findLast(({ to, arrival }) => to === id && arrival < vote.seq)
+  const beat = trace.lastTrip('AppendEntries', { to: id, arrivedBefore: vote })
   if (note.why === 'leaderCurrent') sketch.arrow(beat, 'heartbeat', { hue: termHue(note.term) })
   const chosen = note.votedFor === id ? 'itself' : who(note.votedFor ?? 'another')
   const reason = {

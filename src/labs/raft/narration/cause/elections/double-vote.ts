@@ -1,9 +1,17 @@
-import { type Event, type Inquiry, type ProcessId, verb, who, type World } from '../../../../../kit/index.ts'
+import {
+  bySeq,
+  type Event,
+  type Inquiry,
+  type ProcessId,
+  type StateCell,
+  verb,
+  who,
+  type World,
+} from '../../../../../kit/index.ts'
 import { keptBy } from '../../../checks/monitors/memory.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { leading } from '../bars.ts'
-import { DECIDES, serversCard, valuesCard } from '../cards.ts'
+import { DECIDES, type Group, serversCard, valuesCard } from '../cards.ts'
 import { faultsAround } from '../faults.ts'
 import { drawForgetting, forgettingOf } from '../forgetting.ts'
 import { drawHastyChange, votersCard } from '../logs/membership.ts'
@@ -24,13 +32,9 @@ export function drawDoubleVote(
 ): void {
   const { trace, sketch } = inquiry
   const all = campaignsIn(trace).filter((one) => one.term === term && !one.isPre && one.begun.seq <= at.seq)
+  const ownOf = (id: ProcessId) => all.filter(({ candidate }) => candidate === id)
   const [first, second] = ids
-    .flatMap(
-      (id) =>
-        all.findLast(({ candidate, won }) => candidate === id && won) ??
-        all.findLast(({ candidate }) => candidate === id) ??
-        [],
-    )
+    .flatMap((id) => ownOf(id).findLast(({ won }) => won) ?? ownOf(id).at(-1) ?? [])
     .toSorted((a, b) => (a.won?.seq ?? Infinity) - (b.won?.seq ?? Infinity) || a.begun.seq - b.begun.seq)
   if (first === undefined || second === undefined) return
   const world = trace.worldAfter(at)
@@ -43,21 +47,17 @@ export function drawDoubleVote(
   sketch.ask(
     hasTwo ? `Why do two servers lead term ${term}?` : `Why does ${who(shared[0] ?? '')} vote twice in term ${term}?`,
   )
-  sketch.bars(leading)
   sketch.show(first.candidate, second.candidate, ...shared)
   for (const one of [first, second])
     drawVotes(inquiry, one, shared.length > 0 && (one === first || one.won === null) ? shared : counted(one))
   if (first.won) markWin(inquiry, first.won)
   const isLong = drawSecondVotes(inquiry, [first, second], shared)
   if (!isLong) drawCut(inquiry, first, second)
-  const votes = serversCard(
-    ...[first, second].map((one) => [`for ${who(one.candidate)}`, counted(one), { hue: termHue(term) }] as const),
-  ).map((row) => ({
-    ...row,
-    cells: row.cells.map((cell) =>
-      shared.some((id) => who(id) === cell.text) ? { ...cell, look: 'decides' as const } : cell,
-    ),
-  }))
+  const rows = serversCard(
+    ...[first, second].map((one): Group => [`for ${who(one.candidate)}`, counted(one), { hue: termHue(term) }]),
+  )
+  const ringed = (cell: StateCell) => (shared.some((id) => who(id) === cell.text) ? { ...cell, ...DECIDES } : cell)
+  const votes = rows.map(({ name, cells }) => ({ name, cells: cells.map(ringed) }))
   const again = shared.length > 0 ? `${verb(shared, 'has', 'have')} voted twice in term ${term}. ` : ''
   if (second.won === null)
     return sketch.mark(at, 'two candidates hold one vote', {
@@ -70,16 +70,13 @@ export function drawDoubleVote(
   const lists = shared.length > 0 || isHalf ? null : votersCard(inquiry, first.won ?? first.begun, second.won)
   if (lists) drawHastyChange(inquiry, second.won)
   const isOff = shared.length === 0 && !lists && world.config.mistakes.halfQuorum
-  const reason = isOff
-    ? 'Half should not be enough, but that rule is off. '
-    : lists
-      ? 'The two count different voters. '
-      : again
+  const recount = lists ? 'The two count different voters. ' : again
+  const reason = isOff ? 'Half should not be enough, but that rule is off. ' : recount
   sketch.mark(second.won, isOff ? `half is enough: also wins` : `also wins term ${term}`, {
     verdict: 'broken',
     tell: `${reason}${who(second.candidate)} has ${tallyOf(inquiry, second.won)}, and leads term ${term} too.`,
     shows: lists ?? votes,
-    ...(isOff && { mistake: 'halfQuorum' }),
+    mistake: isOff && 'halfQuorum',
   })
 }
 
@@ -98,12 +95,10 @@ function drawCut({ trace, sketch }: Inquiry<Raft>, first: Campaign, second: Camp
 function drawSecondVotes(inquiry: Inquiry<Raft>, both: readonly Campaign[], voters: readonly ProcessId[]): boolean {
   const { trace, sketch } = inquiry
   const pairs = voters.flatMap((id) => {
-    const [one, other] = both
-      .flatMap((campaign) => voteOf(inquiry, campaign, id) ?? [])
-      .toSorted((a, b) => a.seq - b.seq)
+    const [one, other] = both.flatMap((campaign) => voteOf(inquiry, campaign, id) ?? []).toSorted(bySeq)
     if (!one || !other) return []
     const choice = one.note.type === 'voted' ? one.note.candidate : id
-    const between = { from: one.seq, to: other.seq }
+    const between = { after: one, before: other }
     const termIn = (world: World<Raft>) => keptBy(world, id)?.currentTerm ?? 0
     const hasVote = (world: World<Raft>) => termIn(world) === one.note.term && keptBy(world, id)?.votedFor === choice
     // A server in a later term has no vote of this one, but would refuse all the same.
@@ -116,11 +111,8 @@ function drawSecondVotes(inquiry: Inquiry<Raft>, both: readonly Campaign[], vote
     sketch.mark(one, `votes for ${choice === one.process ? 'itself' : who(choice)}`)
     sketch.mark(other, 'votes again')
   }
-  drawForgetting(
-    inquiry,
-    pairs.flatMap(({ lapse }) => lapse ?? []),
-    'the vote',
-  )
+  const lapses = pairs.flatMap(({ lapse }) => lapse ?? [])
+  drawForgetting(inquiry, lapses, 'the vote')
   const [pair] = pairs
   if (pair === undefined) return false
   const { one, other, choice, lapse } = pair
@@ -130,7 +122,6 @@ function drawSecondVotes(inquiry: Inquiry<Raft>, both: readonly Campaign[], vote
       tell: `${who(one.process)} should save its vote before it answers, but that rule is off.`,
       shows: valuesCard(['in memory', `vote: ${who(choice)}`, DECIDES], ['on disk', 'no vote', { look: 'lacks' }]),
       mistake: 'voteBeforeSync',
-      verdict: 'broken',
     })
     return true
   }
@@ -138,7 +129,6 @@ function drawSecondVotes(inquiry: Inquiry<Raft>, both: readonly Campaign[], vote
     sketch.mark(other, 'should refuse, but the rule is off', {
       tell: `${who(other.process)} has voted for ${who(choice)} in this term. It should refuse, but that rule is off.`,
       mistake: 'voteTwice',
-      verdict: 'broken',
     })
   return false
 }

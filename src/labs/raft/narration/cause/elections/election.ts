@@ -1,11 +1,11 @@
-import { type Event, type Inquiry, isLostTrip, type Noted, type ProcessId, who } from '../../../../../kit/index.ts'
+import { type Event, type Inquiry, isNote, type Noted, type ProcessId, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { terms } from '../bars.ts'
-import { valuesCard } from '../cards.ts'
-import { earliest, isAsked, stateIn } from '../lookups.ts'
+import { DECIDES, valuesCard } from '../cards.ts'
+import { endOfLead, isAsked, stateIn } from '../lookups.ts'
 import { ballotsOf, type Campaign, campaignsIn, campaignWon } from './campaign.ts'
-import { drawSilence, type Silence, silenceOf } from './silence.ts'
+import { drawSilence, type Silence, silenceOf, termsSince } from './silence.ts'
 import { drawVotes, markWin } from './votes.ts'
 
 export type StepDown = Noted<Raft, 'steppedDown'>
@@ -32,7 +32,7 @@ export function drawElection(inquiry: Inquiry<Raft>, campaign: Campaign): void {
     drawDisruption(inquiry, down, source, term)
     sketch.mark(campaign.begun, 'times out')
   } else {
-    sketch.bars(terms(Math.min(silence.first.note.term - 1, silence.heard?.message.term ?? term), term))
+    sketch.bars(termsSince(silence, term))
     drawSilence(inquiry, silence)
     drawLostTries(inquiry, silence, campaign)
     if (silence.leader !== null) drawOldLeader(inquiry, campaign, silence.leader)
@@ -60,7 +60,7 @@ export function drawDeposal(inquiry: Inquiry<Raft>, down: StepDown): void {
   const isReplaced = source.won !== null && source.won.seq < down.seq
   if (isReplaced) drawElection(inquiry, source)
   const isLast = isReplaced || isAsked(inquiry, down)
-  const next = isLast ? undefined : trace.notes('becameLeader').find(({ seq }) => seq > down.seq)
+  const next = isLast ? undefined : trace.firstNote('becameLeader', { after: down })
   if (isReplaced) markStepDown(inquiry, down)
   else drawDisruption(inquiry, down, source, next?.note.term ?? source.term)
   const winner = campaignWon(trace, next)
@@ -97,9 +97,8 @@ function drawDisruption(inquiry: Inquiry<Raft>, down: StepDown, source: Campaign
 /** The earlier requests for votes that never reached the leader. */
 export function drawLostTries({ trace, sketch }: Inquiry<Raft>, { id, first, leader }: Silence, last: Campaign): void {
   const lost = trace
-    .trips('RequestVote')
-    .filter((trip) => trip.from === id && trip.to === leader && trip.fate === 'cut' && isLostTrip(trip))
-    .filter(({ sent, message }) => sent.seq > first.seq && message.term < last.term)
+    .trips('RequestVote', { from: id, to: leader, fate: 'cut', sentAfter: first })
+    .filter(({ message }) => message.term < last.term)
   for (const trip of lost.slice(0, MOST_LOST_TRIES))
     sketch.arrow(trip, `term ${trip.message.term}: vote?`, { hue: termHue(trip.message.term) })
 }
@@ -112,22 +111,18 @@ function markStepDown({ trace, sketch }: Inquiry<Raft>, down: StepDown): void {
   const hue = termHue(note.term)
   const isRequest = news.message.type === 'RequestVote'
   sketch.arrow(news, isRequest ? 'vote for me?' : `it is term ${note.term}`, { hue })
-  const isHealed = trace
+  const heals = trace
     .events('mended')
-    .some(
-      ({ links, at }) =>
-        at <= down.at &&
-        down.at - at < 2 * trace.world.config.electionTimeoutMax &&
-        links.some(({ from, to }) => from === news.from && to === old),
-    )
+    .filter(({ at }) => at <= down.at && down.at - at < 2 * trace.world.config.electionTimeoutMax)
+  const isHealed = heals.some(({ links }) => links.some(({ from, to }) => from === news.from && to === old))
   sketch.mark(down, `${note.term} > ${own}: steps down`, {
     tell: `${isHealed ? 'After the heal, ' : ''}${who(old)} hears of term ${note.term} from ${who(news.from)}, and steps down.`,
-    ...(note.term > own + 1 && {
-      shows: valuesCard(
-        [who(news.from), `term ${note.term}`, { hue, look: 'decides' }],
+    shows:
+      note.term > own + 1 &&
+      valuesCard(
+        [who(news.from), `term ${note.term}`, { hue, ...DECIDES }],
         [who(old), `term ${own}`, { hue: termHue(own) }],
       ),
-    }),
   })
 }
 
@@ -135,23 +130,14 @@ function markStepDown({ trace, sketch }: Inquiry<Raft>, down: StepDown): void {
 function drawOldLeader(inquiry: Inquiry<Raft>, { candidate, term, won, begun }: Campaign, old: ProcessId): void {
   const { trace, sketch } = inquiry
   if (won === null || stateIn(trace.worldAfter(begun), old)?.role !== 'leader') return
-  const endOf = (id: ProcessId, after: Event<Raft>) => {
-    const isNext = ({ process, seq }: { process: ProcessId; seq: number }) => process === id && seq > after.seq
-    return earliest(trace.end, trace.notes('steppedDown').find(isNext), trace.events('crashed').find(isNext))
-  }
+  const endOf = (process: ProcessId, after: Event<Raft>) => endOfLead(trace, process, after) ?? trace.end
   const end = endOf(old, begun)
   if (end.seq < won.seq) {
-    if (end.type === 'noted' && end.note.type === 'steppedDown' && end.note.term === term)
-      markStepDown(inquiry, { ...end, note: end.note })
+    if (isNote(end, 'steppedDown') && end.note.term === term) markStepDown(inquiry, end)
     return
   }
-  if (
-    isAsked(inquiry, won) ||
-    end !== trace.end ||
-    endOf(candidate, won) !== trace.end ||
-    trace.world.status(old) !== 'up'
-  )
-    return
+  const doBothLead = end === trace.end && endOf(candidate, won) === trace.end && trace.world.status(old) === 'up'
+  if (isAsked(inquiry, won) || !doBothLead) return
   sketch.shade([old, candidate], won, end, 'two leaders')
   sketch.mark(end, `has not heard of term ${term}`, {
     on: old,

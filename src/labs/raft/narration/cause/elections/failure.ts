@@ -11,14 +11,13 @@ import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
 import { mistakes } from '../../../checks/mistakes.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { terms } from '../bars.ts'
-import { DECIDES, endsCard, type Group, MISSING, serversCard, valuesCard } from '../cards.ts'
+import { DECIDES, endsCard, type Group, MISSING, serversCard, shownLog, valuesCard } from '../cards.ts'
 import { commandOn, isAsleep, obstacleOf, opening } from '../faults.ts'
 import { drawMissed } from '../logs/missed.ts'
-import { earliest, firstLacking, latest, logIn, unique, votersIn } from '../lookups.ts'
+import { earliest, firstLacking, latest, unique, votersIn } from '../lookups.ts'
 import { type Ballot, ballotsOf, type Campaign, isTimedOut } from './campaign.ts'
 import { drawLostTries } from './election.ts'
-import { drawSilence, silenceOf } from './silence.ts'
+import { drawSilence, silenceOf, termsSince } from './silence.ts'
 import { comparisonWords, drawBallot } from './votes.ts'
 
 const REFUSED = {
@@ -44,14 +43,11 @@ export function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, isBrief 
   const late = open.filter((one) => !blocked.includes(one))
   const behind = answered.find(({ refusal }) => refusal?.note.why === 'notUpToDate')
   const silence = silenceOf(trace, campaign)
-  sketch.bars(terms(Math.min(silence.first.note.term - 1, silence.heard?.message.term ?? term), term))
+  sketch.bars(termsSince(silence, term))
   sketch.show(candidate)
   if (behind) drawComparison(inquiry, campaign, behind)
-  const obstacle = obstacleOf(
-    inquiry,
-    blocked.map(({ request, reply }) => reply ?? request),
-    world,
-  )
+  const stuck = blocked.map(({ request, reply }) => reply ?? request)
+  const obstacle = obstacleOf(inquiry, stuck, world)
   const isMistimed = drawTiming(inquiry, campaign, late.length > 0)
   drawSilence(inquiry, silence, !isBrief && !behind && !isMistimed)
   if (!behind) sketch.fault(obstacle.causes)
@@ -61,7 +57,7 @@ export function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, isBrief 
     drawBallot(inquiry, campaign, ballot, over !== null)
   drawRivals(inquiry, campaign, answered)
   const ends = ballots.map(({ request, reply }) => (reply ?? request).end)
-  const saved = trace.events('synced').find(({ process, seq }) => process === candidate && seq > begun.seq)
+  const saved = trace.firstEvent('synced', { process: candidate, after: begun })
   const isWaiting = late.length > 0 || ballots.length === 0
   const last = isWaiting ? until : earliest(until, latest(begun, isPre ? null : saved, ...ends))
   if (isWaiting && isTimedOut(campaign)) drawTimeout(inquiry, campaign, late, last)
@@ -79,7 +75,7 @@ export function drawFailure(inquiry: Inquiry<Raft>, campaign: Campaign, isBrief 
   sketch.mark(last, isShort && !isOpen ? `only ${count}, needs ${majorityOf(size)}` : count, {
     on: candidate,
     tell,
-    ...(!behind && { shows: ballotCard(campaign, answered, open) }),
+    shows: !behind && ballotCard(campaign, answered, open),
   })
   const question = isPre
     ? `Why can ${who(candidate)} not start an election?`
@@ -98,11 +94,8 @@ function drawTimeout(
   const isSaving = late.every(({ request }) => request.sent.seq > end.seq)
   const time = sketch.between(begun, end)
   sketch.wait(candidate, begun, end, isSaving ? `still saves its own vote after ${time}` : `times out after ${time}`)
-  sketch.fault(
-    [candidate, ...(isSaving ? [] : late.map(({ request }) => request.to))].map((id) =>
-      commandOn(trace, 'disk', id, end),
-    ),
-  )
+  const savers = [candidate, ...(isSaving ? [] : late.map(({ request }) => request.to))]
+  sketch.fault(savers.map((id) => commandOn(trace, 'disk', id, end)))
   const slow = late.find(({ request }) => request.arrival < end.seq && trace.world.ownDisk(request.to) !== null)
   if (slow?.request.end) sketch.wait(slow.request.to, slow.request.end, slow.reply?.sent ?? end, 'saves its vote')
 }
@@ -138,20 +131,14 @@ function ballotCard(
 export function drawComparison(inquiry: Inquiry<Raft>, { candidate, begun }: Campaign, { refusal }: Ballot): void {
   const { trace, sketch } = inquiry
   if (refusal === undefined) return
-  const own = logIn(trace.worldAfter(begun), candidate)
-  const theirs = logIn(trace.worldAfter(refusal), refusal.process)
-  const index = firstLacking(own, theirs)
-  const comparison = comparisonWords(own, theirs)
+  const own = shownLog(trace.worldAfter(begun), candidate)
+  const theirs = shownLog(trace.worldAfter(refusal), refusal.process)
+  const index = firstLacking(own.log, theirs.log)
+  const comparison = comparisonWords(own.log, theirs.log)
   drawMissed(inquiry, candidate, index, begun)
   sketch.mark(refusal, comparison, {
     tell: `${who(refusal.process)} refuses, because ${who(candidate)}’s log is behind its own (${comparison}).`,
-    shows: endsCard(
-      [
-        { id: candidate, log: own },
-        { id: refusal.process, log: theirs },
-      ],
-      index,
-    ),
+    shows: endsCard([own, theirs], index),
   })
 }
 
@@ -162,16 +149,15 @@ export function drawRivals(
   answered: readonly Ballot[],
 ): void {
   const taken = answered.flatMap(({ refusal }) => (refusal?.note.why === 'alreadyVoted' ? refusal : []))
-  const rival = trace
-    .notes('becameCandidate')
-    .find(({ process, note }) => note.term === term && taken.some((one) => one.note.votedFor === process))
+  const rival = trace.firstNote('becameCandidate', {
+    process: taken.flatMap(({ note }) => note.votedFor ?? []),
+    note: { term },
+  })
   if (rival === undefined) return
   sketch.mark(rival, rival.at === begun.at ? 'times out at the same moment' : 'times out too')
   const won = taken.filter(({ process, note }) => note.votedFor === rival.process && process !== rival.process)
   const receivers = won.length > 0 ? won.map(({ process }) => process) : [candidate]
-  const asked = trace
-    .trips('RequestVote')
-    .filter(({ from, to, message }) => from === rival.process && message.term === term && receivers.includes(to))
+  const asked = trace.trips('RequestVote', { from: rival.process, message: { term }, to: receivers })
   sketch.arrow(asked, 'vote for me?', { hue: termHue(term) })
 }
 
@@ -185,7 +171,6 @@ function drawTiming({ trace, sketch }: Inquiry<Raft>, campaign: Campaign, isLate
     sketch.mark(begun, `every timeout is ${min}`, {
       tell: `Timeouts should be random, but that rule is off. Every server waits exactly ${min}.`,
       mistake: 'identicalTimeouts',
-      verdict: 'broken',
     })
     return true
   }

@@ -35,12 +35,8 @@ function drawRound(
   voters: readonly ProcessId[],
   since: number,
 ): Trip<Raft>[] {
-  const asked = trace
-    .trips('AppendEntries', 'RequestVote', 'PreVote')
-    .filter(({ from, to, sent }) => from === id && voters.includes(to) && sent.seq > since)
-  const replies = trace
-    .trips('AppendEntriesReply', 'RequestVoteReply', 'PreVoteReply')
-    .filter(({ to, sent }) => to === id && sent.seq > since)
+  const asked = trace.trips(['AppendEntries', 'RequestVote', 'PreVote'], { from: id, to: voters, sentAfter: since })
+  const replies = trace.trips(['AppendEntriesReply', 'RequestVoteReply', 'PreVoteReply'], { to: id, sentAfter: since })
   const everyone = unique(asked.map(({ to }) => to)).length
   const replyTo = ({ to, arrival }: Trip<Raft>) => replies.find(({ from, sent }) => from === to && sent.seq > arrival)
   const isOver = (trip: Trip<Raft>) =>
@@ -74,7 +70,6 @@ export function drawReach(inquiry: Inquiry<Raft>, leader: ProcessId): void {
   sketch.ask(
     isEnough ? `Why can ${who(leader)} go on without ${names(away)}?` : `Why can ${who(leader)} commit nothing?`,
   )
-  sketch.bars(leading)
   sketch.show(leader, ...away, ...reached)
   sketch.fault(faults)
   const round = drawRound(inquiry, leader, voters, lastFault(faults))
@@ -110,7 +105,6 @@ export function drawNoMajority(inquiry: Inquiry<Raft>, voters: readonly ProcessI
   const stops = stopped.map((id) => stopOf(trace, world, id))
   const faults = up.length < needed ? stops : [...stops, ...up.flatMap((id) => faultsAround(trace, world, id, up))]
   sketch.ask('Why is there no majority?')
-  sketch.bars(leading)
   sketch.show(on, ...known)
   sketch.fault(faults)
   if (at === trace.end) drawRound(inquiry, on, voters, lastFault(faults))
@@ -135,21 +129,20 @@ export function drawNoMajority(inquiry: Inquiry<Raft>, voters: readonly ProcessI
 /** The leader has stopped or is cut off, and this follower has not timed out yet. */
 export function drawWaiting({ trace, sketch }: Inquiry<Raft>, leader: ProcessId, follower: ProcessId): void {
   const { world, end } = trace
-  const beats = trace.trips('AppendEntries').filter(({ from, to }) => from === leader && to === follower)
+  const beats = trace.trips('AppendEntries', { from: leader, to: follower })
   const heard = beats.findLast(({ fate }) => fate === 'arrived')
   // A follower may never have heard this leader.
   const lost = beats.filter((trip) => trip.sent.seq > (heard?.sent.seq ?? 0) && isLostTrip(trip))
   const first = heard ?? lost[0]
   if (first === undefined || stateIn(world, follower)?.role !== 'follower') return
   const look = { hue: termHue(first.message.term) }
-  sketch.bars(leading)
   sketch.show(leader, follower)
-  const stop = trace.events('crashed').findLast(({ process, seq }) => process === leader && seq > first.sent.seq)
+  const stop = trace.lastEvent('crashed', { process: leader, after: first.sent })
   if (!sketch.fault([stop, ...faultsAround(trace, world, follower, [leader])])) return
   sketch.ask('Why is there no election yet?')
   sketch.arrow(heard, 'last heartbeat', look)
   sketch.arrow(lost, 'heartbeat', look)
-  const restart = trace.events('started', 'resumed').findLast(({ process }) => process === follower)
+  const restart = trace.lastEvent(['started', 'resumed'], { process: follower })
   sketch.wait(follower, latest(heard?.end ?? first.sent, restart), end, 'waits for a heartbeat')
   sketch.mark(end, 'has not timed out yet', {
     on: follower,
@@ -163,29 +156,20 @@ export function drawLostQuorum(inquiry: Inquiry<Raft>, down: StepDown): void {
   const leader = down.process
   const world = trace.worldAfter(down)
   const isRecent = ({ sent }: Trip<Raft>) => sent.at >= down.at - world.config.electionTimeoutMin && sent.seq < down.seq
-  const beats = trace.trips('AppendEntries').filter((trip) => trip.from === leader && isRecent(trip))
-  const acks = trace.trips('AppendEntriesReply').filter((trip) => trip.to === leader && isRecent(trip))
+  const beats = trace.trips('AppendEntries', { from: leader }).filter(isRecent)
+  const acks = trace.trips('AppendEntriesReply', { to: leader }).filter(isRecent)
   const { causes, clause } = obstacleOf(inquiry, [...beats, ...acks], world)
   const voters = votersIn(world, leader)
   const heard = voters.filter(
     (id) => id === leader || acks.some(({ from, arrival }) => from === id && arrival < down.seq),
   )
   sketch.ask(`Why does ${who(leader)} step down?`)
-  sketch.bars(leading)
   sketch.show(leader)
-  sketch.fault([
-    ...causes,
-    trace.events('paused').findLast(({ process, seq }) => process === leader && seq < down.seq && beats.length === 0),
-  ])
+  sketch.fault([...causes, beats[0] ? null : trace.lastEvent('paused', { process: leader, before: down })])
   sketch.arrow(beats, 'heartbeat', { hue: termHue(down.note.term) })
   sketch.arrow(acks, 'ok')
   const lastAcks = voters
-    .flatMap(
-      (id) =>
-        trace
-          .trips('AppendEntriesReply')
-          .findLast((one) => one.from === id && one.to === leader && one.arrival < down.seq)?.end ?? [],
-    )
+    .flatMap((id) => trace.lastTrip('AppendEntriesReply', { from: id, to: leader, arrivedBefore: down })?.end ?? [])
     .toSorted((a, b) => b.seq - a.seq)
   const lastMajority = lastAcks[majorityOf(voters.length) - 2]
   if (lastMajority)
@@ -196,8 +180,8 @@ export function drawLostQuorum(inquiry: Inquiry<Raft>, down: StepDown): void {
     })
   sketch.mark(down, 'no majority: steps down', {
     tell: `No majority has answered in time, so ${who(leader)} steps down (check-quorum).`,
-    ...(heard.length < majorityOf(voters.length) && {
-      shows: serversCard(['answer', heard], ['silent', voters.filter((id) => !heard.includes(id)), MISSING]),
-    }),
+    shows:
+      heard.length < majorityOf(voters.length) &&
+      serversCard(['answer', heard], ['silent', voters.filter((id) => !heard.includes(id)), MISSING]),
   })
 }

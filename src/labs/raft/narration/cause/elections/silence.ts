@@ -4,6 +4,7 @@ import {
   formatDuration,
   type Inquiry,
   isLostTrip,
+  isNote,
   type Noted,
   type ProcessId,
   type StateRow,
@@ -14,6 +15,7 @@ import {
 import { membersOf } from '../../../protocol/membership/config-entry.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
+import { terms } from '../bars.ts'
 import { valuesCard } from '../cards.ts'
 import { commandOn, faultsAround, type Obstacle } from '../faults.ts'
 import { leadersIn, votersIn } from '../lookups.ts'
@@ -35,18 +37,17 @@ export interface Silence {
 }
 
 export function silenceOf(trace: Trace<Raft>, { candidate: id, begun }: Campaign): Silence {
-  const isOwn = ({ process, seq }: { process: ProcessId; seq: number }) => process === id && seq <= begun.seq
-  const turns = trace.notes('becameCandidate', 'voted', 'refusedVote', 'steppedDown').filter(isOwn)
-  const start = trace.events('started').findLast(isOwn)
+  const own = { process: id, until: begun }
+  const turns = trace.notes(['becameCandidate', 'voted', 'refusedVote', 'steppedDown'], own)
+  const start = trace.lastEvent('started', own)
   const termAt = (seq: number) => turns.findLast((one) => one.seq < seq)?.note.term ?? 0
   const beat = trace
-    .trips('AppendEntries')
-    .findLast(({ to, arrival, message }) => to === id && arrival < begun.seq && message.term >= termAt(arrival))
+    .trips('AppendEntries', { to: id, arrivedBefore: begun })
+    .findLast(({ arrival, message }) => message.term >= termAt(arrival))
   const led = turns.findLast(({ note }) => note.type === 'steppedDown' && note.was === 'leader')
   const [since] = [beat?.end, led, start].filter((one) => one != null).toSorted((a, b) => b.seq - a.seq)
   const all = trace
-    .notes('becameCandidate', 'becamePreCandidate')
-    .filter((one) => isOwn(one) && one.seq > (since?.seq ?? 0))
+    .notes(['becameCandidate', 'becamePreCandidate'], { ...own, after: since })
     .filter(({ note }) => note.type === 'becamePreCandidate' || note.after !== 'preVotes')
   const last = all.at(-1) ?? begun
   const tries = all.length === 0 || isOrdered(trace, last) ? [last] : all
@@ -55,6 +56,10 @@ export function silenceOf(trace: Trace<Raft>, { candidate: id, begun }: Campaign
   const leader = heard?.from ?? leadersIn(trace.worldAfter(first)).find((one) => one !== id) ?? null
   return { id, heard, since, first, tries, leader }
 }
+
+/** Bars with the terms from before a silence up to this one. */
+export const termsSince = ({ first, heard }: Silence, term: number) =>
+  terms(Math.min(first.note.term - 1, heard?.message.term ?? term), term)
 
 /** Whether a command or a handover has begun this campaign, and no timer. */
 function isOrdered(trace: Trace<Raft>, timeout: Timeout): boolean {
@@ -74,13 +79,11 @@ export function drawSilence(inquiry: Inquiry<Raft>, silence: Silence, isTold = t
   if (since === undefined) trace.event(1)
   sketch.arrow(heard, 'heartbeat', { hue: termHue(heard?.message.term ?? 0) })
   if (since) sketch.wait(id, since, first, `hears no leader for ${sketch.between(since, first)}`)
-  if (since?.type === 'noted' && since.note.type === 'steppedDown')
-    sketch.mark(since, `${stepDownWords(id, since.note.because)}: steps down`)
+  if (isNote(since, 'steppedDown')) sketch.mark(since, `${stepDownWords(id, since.note.because)}: steps down`)
   const { causes, clause, shows } = drawReason(inquiry, silence)
   const count = tries.length > 2 ? ` ${tries.length} times` : tries.length > 1 ? ' twice' : ''
   const times = since === undefined && count !== '' ? ' again and again' : count
-  const victim = causes.some((one) => one && 'fate' in one && one.fate === 'cut') ? { on: id } : {}
-  sketch.fault(causes, victim)
+  sketch.fault(causes, { on: causes.some((one) => one && 'fate' in one && one.fate === 'cut') && id })
   const isPre = first.note.type === 'becamePreCandidate'
   const isSkipped = trace.worldAfter(first).config.preVote && !isPre
   const tell = [
@@ -90,9 +93,9 @@ export function drawSilence(inquiry: Inquiry<Raft>, silence: Silence, isTold = t
   ]
   const label = `times out${times}${isPre || times === '' ? '' : ', +1 term each'}`
   sketch.mark(first, isSkipped ? `${label}; skips the pre-vote` : label, {
-    ...((isTold || isSkipped) && { tell: tell.filter(Boolean).join(' ') }),
-    ...(isSkipped && { mistake: 'skipPreVote', verdict: 'broken' }),
-    ...(shows && { shows }),
+    tell: (isTold || isSkipped) && tell.filter(Boolean).join(' '),
+    mistake: isSkipped && 'skipPreVote',
+    shows,
   })
 }
 
@@ -101,23 +104,18 @@ function drawOrder({ trace, sketch }: Inquiry<Raft>, { id, first }: Silence, isT
   if (order?.message.type !== 'TimeoutNow') {
     const isSkipped = trace.worldAfter(first).config.preVote && first.note.type === 'becameCandidate'
     const tell = `${who(id)} is made to time out, and asks for votes.`
-    if (!isSkipped) return sketch.mark(first, 'made to time out', isTold ? { tell } : {})
+    if (!isSkipped) return sketch.mark(first, 'made to time out', { tell: isTold && tell })
     return sketch.mark(first, 'skips the pre-vote', {
       tell: `${tell} It should ask first (pre-vote), but that rule is off.`,
       mistake: 'skipPreVote',
-      verdict: 'broken',
     })
   }
-  const begun = trace.notes('transferBegun').findLast(({ process, seq }) => process === order.from && seq < first.seq)
-  const entries = trace
-    .trips('AppendEntries')
-    .filter(({ to, sent, arrival }) => to === id && sent.seq > (begun?.seq ?? Infinity) && arrival < order.sent.seq)
-  sketch.arrow(
-    entries.findLast(({ message }) => message.entries.length > 0),
-    'missing entries',
-  )
+  const begun = trace.lastNote('transferBegun', { process: order.from, before: first })
+  const beats = trace.trips('AppendEntries', { to: id, sentAfter: begun ?? Infinity, arrivedBefore: order.sent })
+  const entries = beats.findLast(({ message }) => message.entries.length > 0)
+  sketch.arrow(entries, 'missing entries')
   sketch.arrow(order, 'take over')
-  if (begun) sketch.mark(begun, 'hands over', { tell: `${who(order.from)} hands its leadership over to ${who(id)}.` })
+  sketch.mark(begun, 'hands over', { tell: `${who(order.from)} hands its leadership over to ${who(id)}.` })
   sketch.mark(first, 'campaigns at once', { tell: `${who(id)} has the whole log, and asks for votes at once.` })
 }
 
@@ -128,26 +126,21 @@ function drawReason(inquiry: Inquiry<Raft>, silence: Silence): Obstacle & { show
   const removal = drawRemoval(inquiry, silence)
   if (removal) return removal
   if (leader === null) {
-    const last = trace.notes('becameLeader').findLast(({ seq }) => seq < first.seq)
-    const crash = trace
-      .events('crashed')
-      .find(({ process, seq }) => process === last?.process && seq > last.seq && seq < first.seq)
+    const last = trace.lastNote('becameLeader', { before: first })
+    const crash = last && trace.firstEvent('crashed', { process: last.process, after: last, before: first })
     return {
       causes: [crash],
       clause: crash ? `A crash has ended ${who(crash.process)}’s leadership` : 'No server leads',
     }
   }
-  const isBetween = ({ seq }: Event<Raft>) => seq > (since?.seq ?? 0) && seq < first.seq
+
   const missed = trace
-    .trips('AppendEntries')
-    .filter(
-      ({ from, to, sent, arrival }) => from === leader && to === id && sent.seq < first.seq && arrival > first.seq,
-    )
+    .trips('AppendEntries', { from: leader, to: id, sentBefore: first, arrivedAfter: first })
     .filter(({ end }) => (end?.seq ?? Infinity) > (since?.seq ?? 0))
   const lost = missed.filter((trip) => isLostTrip(trip) && trip.fate !== 'down')
   const look = { hue: termHue(missed[0]?.message.term ?? 0) }
   sketch.arrow(lost, 'heartbeat', look)
-  const pause = trace.events('paused', 'stalled').findLast((one) => one.process === id && isBetween(one))
+  const pause = trace.lastEvent(['paused', 'stalled'], { process: id, after: since, before: first })
   if (pause && lost.length === 0) return { causes: [pause], clause: `${who(id)} reads no heartbeat while it is paused` }
   const stop = (missed.length === 0 && drawDiskWait(inquiry, silence, leader)) || leaderStop(inquiry, silence, leader)
   if (lost.length > 0)
@@ -181,35 +174,31 @@ const stepDownWords = (id: ProcessId, because: ProcessId | null): string =>
 /** The leader has stopped, or has stepped down. */
 function leaderStop(inquiry: Inquiry<Raft>, { id, heard, first }: Silence, leader: ProcessId): Obstacle | undefined {
   const { trace, sketch } = inquiry
-  const isSince = ({ process, seq }: { process: ProcessId; seq: number }) =>
-    process === leader && seq > (heard?.sent.seq ?? 0) && seq < first.seq
-  const world = trace.worldAfter(first)
-  const stop = heard ? trace.events('crashed', 'paused').findLast(isSince) : trace.event(world.stopOf(leader))
-  const down = heard && trace.notes('steppedDown').find((one) => isSince(one) && one.note.was === 'leader')
+  const since = { process: leader, after: heard?.sent, before: first }
+  const stop = heard
+    ? trace.lastEvent(['crashed', 'paused'], since)
+    : trace.event(trace.worldAfter(first).stopOf(leader))
+  const down = heard && trace.firstNote('steppedDown', { ...since, note: { was: 'leader' } })
   if (down) {
     const { because } = down.note
     const label = stepDownWords(leader, because)
     sketch.mark(down, `${label}: steps down`)
     const then = trace.worldAfter(down)
-    const unheard = trace
-      .trips('AppendEntriesReply')
-      .findLast(({ from, to, sent }) => from === id && to === leader && sent.seq < down.seq)
+    const unheard = trace.lastTrip('AppendEntriesReply', { from: id, to: leader, sentBefore: down })
     if (because === leader && unheard && isLostTrip(unheard)) sketch.arrow(unheard, 'ok')
     const causes = because === leader ? faultsAround(trace, then, leader, votersIn(then, leader)) : []
     return { causes, clause: `${who(leader)} ${label} and steps down` }
   }
-  if (stop) {
-    const deed = stop.type !== 'crashed' ? 'is paused' : stop.isShutdown ? 'has shut down' : 'has crashed'
-    return { causes: [stop], clause: `${who(leader)} ${deed} and sends no heartbeats` }
-  }
-  return undefined
+  if (!stop) return undefined
+  const deed = stop.type !== 'crashed' ? 'is paused' : stop.isShutdown ? 'has shut down' : 'has crashed'
+  return { causes: [stop], clause: `${who(leader)} ${deed} and sends no heartbeats` }
 }
 
 /** The server has been removed, and does not know it. */
 function drawRemoval({ trace, sketch }: Inquiry<Raft>, { id, tries, first }: Silence): Obstacle | undefined {
   const change = trace
-    .notes('configProposed')
-    .findLast(({ seq, note }) => seq < (tries.at(-1) ?? first).seq && note.changes.some((one) => one.id === id))
+    .notes('configProposed', { before: tries.at(-1) ?? first })
+    .findLast(({ note }) => note.changes.some((one) => one.id === id))
   if (change === undefined || membersOf(change.note.config).includes(id)) return undefined
   sketch.mark(change, `removes ${who(id)}, which does not hear of it`, {
     tell: `${who(change.process)} removes ${who(id)}, which does not hear of it.`,
@@ -225,11 +214,11 @@ function drawDiskWait(
 ): Obstacle | undefined {
   const world = trace.worldAfter(first)
   if (world.status(leader) !== 'up' || world.unsynced(leader) === 0) return undefined
-  const own = trace.events('wrote', 'synced').filter(({ process }) => process === leader)
-  const synced = own.findLast(({ type, seq }) => type === 'synced' && seq < first.seq)
-  const wrote = own.find(({ type, seq, write }) => type === 'wrote' && seq < first.seq && write > (synced?.write ?? -1))
+  const own = { process: leader, before: first }
+  const synced = trace.lastEvent('synced', own)
+  const wrote = trace.events('wrote', own).find(({ write }) => write > (synced?.write ?? -1))
   if (wrote === undefined || wrote.at > (since?.at ?? 0) + world.config.heartbeatInterval) return undefined
-  const end = own.find(({ type, write }) => type === 'synced' && write === wrote.write) ?? trace.end
+  const end = trace.firstEvent('synced', { process: leader, write: wrote.write }) ?? trace.end
   sketch.wait(leader, wrote, end, 'waits for its disk, and sends no heartbeats')
   const clause = `${who(leader)} sends no heartbeats while it waits for its disk`
   return { causes: [commandOn(trace, 'disk', leader, first)], clause }

@@ -59,11 +59,4 @@ export function comparisonWords(candidate: EntryLog, voter: EntryLog): string {
 
 /** The step in which a server gave its vote to this campaign. A candidate gives itself its own. */
 export const voteOf = ({ trace }: Inquiry<Raft>, { candidate, term, begun }: Campaign, voter: ProcessId) =>
-  voter === candidate
-    ? begun
-    : trace
-        .notes('voted')
-        .find(
-          ({ process, seq, note }) =>
-            process === voter && seq > begun.seq && note.term === term && note.candidate === candidate,
-        )
+  voter === candidate ? begun : trace.firstNote('voted', { process: voter, after: begun, note: { term, candidate } })

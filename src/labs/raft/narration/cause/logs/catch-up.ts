@@ -10,8 +10,7 @@ import {
 } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { leading } from '../bars.ts'
-import { endsCard, logsCard } from '../cards.ts'
+import { endsCard, logsCard, shownLog } from '../cards.ts'
 import { drawForgetting, forgettingOf } from '../forgetting.ts'
 import { firstLacking, latest, logIn, stateIn } from '../lookups.ts'
 import { drawMissed } from './missed.ts'
@@ -22,10 +21,8 @@ import { drawRestart } from './restart.ts'
 export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: ProcessId, level?: Event<Raft>): void {
   const { trace, sketch } = inquiry
   const end = level ?? trace.end
-  const sent = trace.trips('AppendEntries', 'InstallSnapshot').filter((trip) => trip.from === leader && trip.to === id)
-  const stop = trace
-    .events('started', 'paused', 'stalled')
-    .findLast(({ process, seq }) => process === id && seq < end.seq)
+  const sent = trace.trips(['AppendEntries', 'InstallSnapshot'], { from: leader, to: id })
+  const stop = trace.lastEvent(['started', 'paused', 'stalled'], { process: id, before: end })
   const gap = sent.findLast((trip) => isLostTrip(trip) && trip.fate !== 'loss' && trip.sent.seq < end.seq)?.end
   const loss = sent.findLast((trip) => isLostTrip(trip) && trip.sent.seq < end.seq && !isEmpty(trip))?.end
   const isNew = stop?.type === 'started' && stop.at === 0
@@ -35,25 +32,18 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
   if (!level && isAppend(last) && isRejected(trace, last)) return drawRejection(inquiry, last, end)
   const first = later[0]?.end ?? end
   const world = later[0] ? trace.worldBefore(first) : trace.worldAfter(first)
-  const own = logIn(world, id)
-  const theirs = logIn(world, leader)
-  const index = firstLacking(own, theirs)
-  if (index > theirs.length) return void drawRestart(inquiry, id, end)
+  const own = shownLog(world, id)
+  const theirs = shownLog(world, leader)
+  const index = firstLacking(own.log, theirs.log)
+  if (index > theirs.log.length) return void drawRestart(inquiry, id, end)
   sketch.ask(level ? `Why does ${who(id)} catch up?` : `Why is ${who(id)}’s log behind?`)
-  sketch.bars(leading)
   sketch.show(leader, id)
   drawMissed(inquiry, id, index, first)
-  const lacks = plural(theirs.length - index + 1, 'entry', 'entries')
+  const lacks = plural(theirs.log.length - index + 1, 'entry', 'entries')
   sketch.mark(first, `lacks ${lacks}`, {
     on: id,
     tell: `${who(id)} lacks ${lacks} of the leader ${who(leader)}.`,
-    shows: endsCard(
-      [
-        { id: leader, log: theirs },
-        { id, log: own },
-      ],
-      index,
-    ),
+    shows: endsCard([theirs, own], index),
   })
   drawRepair(inquiry, later)
   if (level === undefined) {
@@ -61,13 +51,12 @@ export function drawCatchUp(inquiry: Inquiry<Raft>, id: ProcessId, leader: Proce
     if (!trace.isSameStep(first, end)) sketch.mark(end, 'not level yet', { on: id, tell })
     return
   }
-  const after = trace.worldAfter(level)
-  const log = logIn(after, id)
+  const log = logIn(trace.worldAfter(level), id)
   sketch.mark(level, 'catches up', {
     on: id,
     verdict: 'fine',
     tell: `${who(id)} has the entries up to ${log.length}.`,
-    ...(!trace.isSameStep(first, level) && log.first < index && { shows: logsCard([{ id, log }], log.length, index) }),
+    shows: !trace.isSameStep(first, level) && log.first < index && logsCard([{ id, log }], log.length, index),
   })
 }
 
@@ -99,37 +88,31 @@ export function drawLostEntries(inquiry: Inquiry<Raft>, found: Noted<Raft, 'forg
   const { trace, sketch } = inquiry
   const { server: id, upTo } = found.note
   const refusal = trace.broughtBy(found)
-  const lapse = forgettingOf(trace, id, { from: 0, to: found.seq }, (world) => logIn(world, id).length >= upTo)
+  const lapse = forgettingOf(trace, id, { before: found }, (world) => logIn(world, id).length >= upTo)
   if (!refusal || !lapse) return
   const world = trace.worldAfter(refusal.sent)
   sketch.ask(`Why has ${who(id)} forgotten entries?`)
-  sketch.bars(leading)
   drawForgetting(inquiry, [lapse], 'the log')
   sketch.arrow(trace.broughtBy(refusal.sent), 'heartbeat', { hue: termHue(found.note.term) })
   sketch.arrow(refusal, 'my log is shorter')
   sketch.mark(found, `${who(id)} had confirmed entry ${upTo}`, {
     verdict: 'allowed',
     tell: `${who(id)} was counted up to entry ${upTo}, and now answers that its log is shorter.`,
-    shows: endsCard([found.process, id].map((one) => ({ id: one, log: logIn(world, one) }))),
+    shows: endsCard([found.process, id].map((one) => shownLog(world, one))),
   })
 }
 
 /** The step in which a follower got the last of the entries that it had missed. */
 export function lastCatchUp({ trace }: Inquiry<Raft>, id: ProcessId, leader: ProcessId): Event<Raft> | undefined {
-  const sent = trace.trips('AppendEntries', 'InstallSnapshot').filter(({ from, to }) => from === leader && to === id)
+  const sent = trace.trips(['AppendEntries', 'InstallSnapshot'], { from: leader, to: id })
   const missed = sent.findLast((trip) => isLostTrip(trip) && (trip.fate !== 'loss' || !isEmpty(trip)))?.end
-  const wipe = trace.events('wiped').findLast(({ process }) => process === id)
+  const wipe = trace.lastEvent('wiped', { process: id })
   const gap = missed ? latest(missed, wipe) : wipe
   if (gap === undefined) return undefined
   const { length } = logIn(trace.worldAfter(gap), leader)
   const ack = trace
-    .trips('AppendEntriesReply', 'InstallSnapshotReply')
-    .find(
-      ({ from, to, sent: event, message }) =>
-        from === id && to === leader && event.seq > gap.seq && message.matchIndex >= length,
-    )
-  return (
-    sent.findLast((trip) => !isEmpty(trip) && trip.arrival > gap.seq && trip.arrival < (ack?.sent.seq ?? 0))?.end ??
-    undefined
-  )
+    .trips(['AppendEntriesReply', 'InstallSnapshotReply'], { from: id, to: leader, sentAfter: gap })
+    .find(({ message }) => message.matchIndex >= length)
+  const last = sent.findLast((trip) => !isEmpty(trip) && trip.arrival > gap.seq && trip.arrival < (ack?.sent.seq ?? 0))
+  return last?.end ?? undefined
 }

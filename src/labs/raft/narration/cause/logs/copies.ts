@@ -33,18 +33,15 @@ export const carries = ({ message }: Trip<Raft>, index: number): boolean =>
 export function originOf(trace: Trace<Raft>, entry: Entry): Logged | undefined {
   const { index, term, client, serial, command } = entry
   const first = trace
-    .trips('AppendEntries')
-    .find(({ message }) => message.term === term && message.entries.some(({ digest }) => digest === entry.digest))
-  const wins = trace.notes('becameLeader').filter(({ note }) => note.term === term)
+    .trips('AppendEntries', { message: { term } })
+    .find(({ message }) => message.entries.some(({ digest }) => digest === entry.digest))
+  const wins = trace.notes('becameLeader', { note: { term } })
   const isLeader = (id: ProcessId, seq: number) =>
     wins.length === 0 || wins.some((won) => won.process === id && won.seq <= seq)
   const arrivals = trace
-    .trips('ClientRequest')
-    .filter(
-      ({ message, to, arrival }) => message.client === client && message.serial === serial && isLeader(to, arrival),
-    )
-    .flatMap(({ end }) => (end?.type === 'delivered' ? end : []))
-  const changes = trace.notes('configProposed').filter(({ note }) => note.index === index && note.term === term)
+    .trips('ClientRequest', { message: { client, serial } })
+    .flatMap(({ to, arrival, end }) => (end?.type === 'delivered' && isLeader(to, arrival) ? end : []))
+  const changes = trace.notes('configProposed', { note: { index, term } })
   const event = (command.type === 'config' ? changes : client === '' ? wins : arrivals)
     .slice(0, MOST_LOOKS)
     .find((one) => {
@@ -84,12 +81,11 @@ export function copiesOf(
   until: number,
   index = entry.index,
 ): Copy[] {
-  const isInTerm = ({ message, sent }: Trip<Raft, 'AppendEntries' | 'AppendEntriesReply'>) =>
-    message.term === term && sent.seq >= event.seq && sent.seq < until
-  const all = trace.trips('AppendEntries').filter((trip) => trip.from === leader && isInTerm(trip))
+  const inTerm = { message: { term }, sentAfter: event.seq - 1, sentBefore: until }
+  const all = trace.trips('AppendEntries', { from: leader, ...inTerm })
   const acks = trace
-    .trips('AppendEntriesReply')
-    .filter((trip) => trip.to === leader && isInTerm(trip) && trip.message.success && trip.message.matchIndex >= index)
+    .trips('AppendEntriesReply', { to: leader, ...inTerm })
+    .filter(({ message }) => message.success && message.matchIndex >= index)
   return [...new Set(all.map(({ to }) => to))].map((follower) => {
     const own = all.filter(({ to }) => to === follower)
     const carrying = own.filter((trip) => carries(trip, entry.index))

@@ -1,11 +1,22 @@
-import { type Event, type Inquiry, type ProcessId, type Trip, who } from '../../../../../kit/index.ts'
-import type { Entry, EntryLog } from '../../../protocol/log/entry.ts'
+import { type Event, type Inquiry, type ProcessId, who } from '../../../../../kit/index.ts'
+import type { Entry } from '../../../protocol/log/entry.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { holders, leading } from '../bars.ts'
-import { DECIDES, logsCard, valuesCard } from '../cards.ts'
+import { holders } from '../bars.ts'
+import { DECIDES, logsCard, ringedAt, shownLog, valuesCard } from '../cards.ts'
 import { drawDoubleVote } from '../elections/double-vote.ts'
-import { beginningOf, entryWords, firstLacking, has, holds, isWriteEntry, logIn, stateIn, unique } from '../lookups.ts'
+import {
+  beginningOf,
+  copiesTo,
+  entryWords,
+  firstLacking,
+  has,
+  holds,
+  isWriteEntry,
+  logIn,
+  stateIn,
+  unique,
+} from '../lookups.ts'
 import { erasedIn, erasuresOf, MOST_LOOKS, originOf } from './copies.ts'
 import { drawLoss } from './loss.ts'
 
@@ -19,9 +30,8 @@ export function drawLostCommit(
   const { trace } = inquiry
   const log = logIn(trace.worldAfter(event), id)
   const commits = trace.notes('committed').filter((one) => one.seq < event.seq || trace.isSameStep(one, event))
-  const lasts = [...new Map(commits.map((one) => [`${one.process} ${one.note.term}`, one])).values()].slice(
-    -2 * MOST_LOOKS,
-  )
+  const lastInTerm = new Map(commits.map((one) => [`${one.process} ${one.note.term}`, one]))
+  const lasts = [...lastInTerm.values()].slice(-2 * MOST_LOOKS)
   const given =
     trace.world.config.start === '' ? [] : trace.world.ids('server').flatMap((one) => beginningOf(trace, one) ?? [])
   for (const step of [...lasts.toReversed(), ...given]) {
@@ -52,9 +62,7 @@ export function drawDivergence(
   const theirs = logIn(world, other)
   const index = firstLacking(own, theirs)
   const term = own.termOf(index)
-  const leaders = unique(
-    trace.notes('becameLeader').flatMap(({ process, note }) => (note.term === term ? process : [])),
-  )
+  const leaders = unique(trace.notes('becameLeader', { note: { term } }).map(({ process }) => process))
   const isTwin = term !== null && term === theirs.termOf(index) && leaders.length > 1
   if (isTwin) drawDoubleVote(inquiry, term, leaders.slice(0, 2), event)
   const lost = isTwin
@@ -69,22 +77,14 @@ export function drawDivergence(
     on: server,
     verdict: 'broken',
     tell: `${isErased ? `The leader’s log wins, so ${entryWords(trace, lost)} is erased. ` : ''}${who(server)} takes another entry ${place} for committed.`,
-    ...(isClash && { shows: pairCard([id, own], [other, theirs], place) }),
+    shows: isClash && logsCard(ringedAt(place, shownLog(world, id), shownLog(world, other)), place, place),
   })
 }
-
-const pairCard = (one: [ProcessId, EntryLog], other: [ProcessId, EntryLog], index: number) =>
-  logsCard(
-    [one, other].map(([id, log]) => ({ id, log, decides: index })),
-    index,
-    index,
-  )
 
 /** A follower has taken entries after one that differs from the leader's. */
 function drawSkippedCheck({ trace, sketch }: Inquiry<Raft>, event: Event<Raft>, ids: readonly ProcessId[]): boolean {
   const trip = trace
-    .trips('AppendEntries')
-    .filter(({ to, arrival }) => ids.includes(to) && arrival <= event.seq)
+    .trips('AppendEntries', { to: ids, arrivedUntil: event })
     .slice(-5 * MOST_LOOKS)
     .findLast(({ to, end, message }) => {
       const state = end && stateIn(trace.worldBefore(end), to)
@@ -95,11 +95,10 @@ function drawSkippedCheck({ trace, sketch }: Inquiry<Raft>, event: Event<Raft>, 
   const { from: leader, to: id, message } = trip
   const index = message.prevLogIndex
   const own = logIn(trace.worldAfter(trip.end), id)
-  const theirs = logIn(trace.worldAfter(trip.sent), leader)
+  const logs = ringedAt(index, shownLog(trace.worldAfter(trip.sent), leader), { id, log: own })
   const entry = own.at(index - 1)
   const logged = entry && originOf(trace, entry)
   sketch.ask(`Why do the logs of ${who(id)} and ${who(leader)} differ at entry ${index}?`)
-  sketch.bars(leading)
   if (logged)
     sketch.mark(logged.event, `logs entry ${index}`, {
       tell: `${who(logged.leader)} logs an entry ${index} in term ${logged.term}, which ${who(leader)} does not get.`,
@@ -110,16 +109,8 @@ function drawSkippedCheck({ trace, sketch }: Inquiry<Raft>, event: Event<Raft>, 
   sketch.arrow(trip, `after entry ${index} of term ${message.prevLogTerm}`, { hue: termHue(message.term) })
   sketch.mark(trip.end, 'should refuse, but the rule is off', {
     tell: `${who(id)}’s entry ${index} is of term ${own.termOf(index)}. It should refuse, but the consistency check is off.`,
-    shows: logsCard(
-      [
-        { id: leader, log: theirs, decides: index },
-        { id, log: own, decides: index },
-      ],
-      Math.min(own.length, index + 1),
-      index,
-    ),
+    shows: logsCard(logs, Math.min(own.length, index + 1), index),
     mistake: 'skipConsistencyCheck',
-    verdict: 'broken',
   })
   if (!trace.isSameStep(trip.end, event))
     sketch.mark(event, 'the difference stays', { tell: 'The leader has not repaired that entry.' })
@@ -131,30 +122,21 @@ function drawEarlyApply(inquiry: Inquiry<Raft>, event: Event<Raft>, id: ProcessI
   const { trace, sketch } = inquiry
   const world = trace.worldAfter(event)
   const from = event.type === 'started' ? 0 : (stateIn(trace.worldBefore(event), id)?.lastApplied ?? 0)
-  const applied = logIn(world, id)
-    .slice()
-    .filter(({ index }) => index > from)
-  const erased = trace
-    .notes('truncated')
-    .filter(({ process, seq }) => process === other && seq < event.seq)
-    .slice(-MOST_LOOKS)
+  const applied = logIn(world, id).slice(from)
+  const erased = trace.notes('truncated', { process: other, before: event }).slice(-MOST_LOOKS)
   const known = [...logIn(world, other).slice(), ...erased.flatMap((one) => erasedIn(trace, one))]
   const rival = known.find((one) => applied.some(({ index, digest }) => index === one.index && digest !== one.digest))
   const own = applied.find(({ index }) => index === rival?.index)
   if (!rival || !own) return false
   const [early, holder] = own.term < rival.term ? [own, id] : [rival, other]
-  const isIt = (trip: Trip<Raft>) =>
-    trip.message.type === 'AppendEntries' && trip.message.entries.some(({ digest }) => digest === early.digest)
-  const copy = trace.trips('AppendEntries').find((trip) => trip.to === holder && trip.fate === 'arrived' && isIt(trip))
+  const copy = copiesTo(trace, holder, early).find(({ fate }) => fate === 'arrived')
   const logged = originOf(trace, early)
-  const commit = trace
-    .notes('committed')
-    .find(({ process, seq }) => process === holder && seq > (logged?.event.seq ?? Infinity))
+  const commit = trace.firstNote('committed', { process: holder, after: logged?.event.seq ?? Infinity })
   const step = holder === id ? event : (copy?.end ?? commit)
   if (!step) return false
   const text = entryWords(trace, early)
   const later = early === own ? rival : own
-  const won = trace.notes('becameLeader').find(({ note }) => note.term === later.term)
+  const won = trace.firstNote('becameLeader', { note: { term: later.term } })
   const committed = stateIn(trace.worldAfter(step), holder)?.commitIndex ?? 0
   sketch.ask(`Why are two different entries applied as entry ${own.index}?`)
   sketch.bars(holders(trace, early))
@@ -163,7 +145,6 @@ function drawEarlyApply(inquiry: Inquiry<Raft>, event: Event<Raft>, id: ProcessI
     tell: `${who(holder)} applies ${text}. It should wait for the commit, but that rule is off.`,
     shows: valuesCard(['applies', `entry ${early.index}`, DECIDES], ['committed', `up to ${committed}`]),
     mistake: 'applyUncommitted',
-    verdict: 'broken',
   })
   if (won)
     sketch.mark(won, `wins without ${text}`, {

@@ -1,10 +1,10 @@
-import { type Inquiry, type ProcessId, who } from '../../../../../kit/index.ts'
+import { type Inquiry, isNote, type ProcessId, who } from '../../../../../kit/index.ts'
 import type { Entry } from '../../../protocol/log/entry.ts'
 import type { Raft } from '../../../types.ts'
 import { holders } from '../bars.ts'
 import { entryWords, isWriteEntry, logIn, requestOf } from '../lookups.ts'
 import { drawRequest } from '../requests/request.ts'
-import { drawCommit, drawShortfall } from './commit.ts'
+import { drawCommit, drawShortfall, markLogging } from './commit.ts'
 import { commitOf, erasedIn, originOf } from './copies.ts'
 import { drawLoss, type Erasure } from './loss.ts'
 import { drawRisk } from './risk.ts'
@@ -27,8 +27,8 @@ export function drawItem(inquiry: Inquiry<Raft>, id: ProcessId, item: string): v
   const index = Number(item.replace('erased ', ''))
   if (item.startsWith('erased')) {
     const erasure = trace
-      .notes('truncated')
-      .findLast(({ process, note }) => process === id && note.entries.some((one) => one.index === index))
+      .notes('truncated', { process: id })
+      .findLast(({ note }) => note.entries.some((one) => one.index === index))
     if (erasure) drawErasure(inquiry, erasure, (entry) => entry.index === index)
     return
   }
@@ -43,22 +43,16 @@ function drawEntry(inquiry: Inquiry<Raft>, entry: Entry, id: ProcessId): void {
   const logged = originOf(trace, entry)
   if (logged === undefined) return
   const { event, leader } = logged
-  if (event.type === 'noted' && event.note.type === 'configProposed')
-    return drawChange(inquiry, { ...event, note: event.note })
+  if (isNote(event, 'configProposed')) return drawChange(inquiry, event)
   const commit = commitOf(trace, entry)
   const isNoop = entry.command.type === 'noop'
-  sketch.ask(
-    isNoop
-      ? `Why is entry ${entry.index} a no-op?`
-      : `Why is ${entryWords(trace, entry)} ${commit ? '' : 'not '}committed?`,
-  )
+  const text = entryWords(trace, entry)
+  sketch.ask(isNoop ? `Why is entry ${entry.index} a no-op?` : `Why is ${text} ${commit ? '' : 'not '}committed?`)
   sketch.bars(holders(trace, entry))
   sketch.show(leader, id)
-  sketch.mark(event, isNoop ? 'new leader: logs a no-op' : `logs ${entryWords(trace, entry)}`, {
-    tell: isNoop
-      ? `${who(leader)} begins term ${entry.term} with an empty entry. A leader commits older entries only with one of its own term.`
-      : `${who(leader)} logs ${entryWords(trace, entry)}, and sends copies.`,
-  })
+  const tell = `${who(leader)} begins term ${entry.term} with an empty entry. A leader commits older entries only with one of its own term.`
+  if (isNoop) sketch.mark(event, 'new leader: logs a no-op', { tell })
+  else markLogging(inquiry, logged)
   if (commit) drawCommit(inquiry, logged, commit)
   else drawShortfall(inquiry, logged, trace.end)
 }

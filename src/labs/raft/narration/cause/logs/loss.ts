@@ -1,7 +1,7 @@
 import {
+  bySeq,
   type Event,
   type Inquiry,
-  isLostTrip,
   type Noted,
   type ProcessId,
   type Requested,
@@ -16,7 +16,7 @@ import { isUpToDate } from '../../../protocol/log/log-matching.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { holders } from '../bars.ts'
-import { endsCard, logsCard, serversCard } from '../cards.ts'
+import { endsCard, logsCard, ringedAt, serversCard, shownLog } from '../cards.ts'
 import { ballotsOf, type Campaign, campaignWon } from '../elections/campaign.ts'
 import { comparisonWords, drawVotes, tallyOf, voteOf, type Won } from '../elections/votes.ts'
 import { drawForgetting, forgettingOf } from '../forgetting.ts'
@@ -110,7 +110,7 @@ function drawPromise(inquiry: Inquiry<Raft>, { entry, logged, commit, won }: Los
     return drawCommit(inquiry, logged ?? { entry, leader: note.process, term: entry.term, event: note }, note, true)
   const world = trace.worldAfter(commit)
   const owners = world.ids('server').filter((id) => has(world, id, entry))
-  const logs = [...owners.slice(0, 3), won.process].map((id) => ({ id, log: logIn(world, id) }))
+  const logs = [...owners.slice(0, 3), won.process].map((id) => shownLog(world, id))
   sketch.mark(commit, 'committed', {
     tell: `${verb(owners, 'has', 'have')} ${entryWords(trace, entry)}, and it is committed. ${who(won.process)} lacks it.`,
     shows: logsCard(logs, Math.min(entry.index + 1, logIn(world, commit.process).length), entry.index),
@@ -127,7 +127,6 @@ export function drawAnswer({ trace, sketch }: Inquiry<Raft>, { client, completed
     sketch.mark(reply.sent, 'answers before the commit', {
       tell: `${who(reply.from)} answers ${who(client)} at once. It should wait for a majority, but that rule is off.`,
       mistake,
-      verdict: 'broken',
     })
 }
 
@@ -161,8 +160,8 @@ function drawWinner(inquiry: Inquiry<Raft>, loss: Loss, isPromised: boolean): vo
   sketch.mark(won, `wins ${isDropped ? 'and drops' : 'without'} ${text}`, {
     tell,
     verdict: isPromised ? 'broken' : null,
-    ...(lists && { shows: lists.shows }),
-    ...(isDropped && { mistake: 'leaderOverwrites' }),
+    shows: lists && lists.shows,
+    mistake: isDropped && 'leaderOverwrites',
   })
 }
 
@@ -170,7 +169,7 @@ function drawWinner(inquiry: Inquiry<Raft>, loss: Loss, isPromised: boolean): vo
 function drawBreach(inquiry: Inquiry<Raft>, loss: Loss, commit: NonNullable<Loss['commit']>) {
   const { trace, sketch } = inquiry
   const { entry, won, campaign, logged, isErased } = loss
-  const between = { from: logged?.event.seq ?? 0, to: won.seq }
+  const between = { after: logged?.event, before: won }
   const lapses = won.note.votes.flatMap(
     (id) => forgettingOf(trace, id, between, (world) => has(world, id, entry)) ?? [],
   )
@@ -206,35 +205,20 @@ function drawVoteDespite(inquiry: Inquiry<Raft>, entry: Entry, campaign: Campaig
     .find((one) => has(trace.worldAfter(one), one.process, entry))
   if (vote === undefined) return false
   const { process: voter } = vote
-  const theirs = logIn(trace.worldAfter(begun), candidate)
-  const own = logIn(trace.worldAfter(vote), voter)
-  const comparison = comparisonWords(theirs, own)
-  const shows = endsCard(
-    [
-      { id: voter, log: own },
-      { id: candidate, log: theirs },
-    ],
-    entry.index,
-  )
-  const missed = trace
-    .trips('AppendEntries')
-    .find(
-      (trip) =>
-        trip.to === candidate && isLostTrip(trip) && carries(trip, entry.index) && trip.message.term === entry.term,
-    )
-  if (!isUpToDate(own, theirs.length, lastTerm(theirs))) sketch.arrow(missed, 'copy', { hue: termHue(entry.term) })
-  if (isUpToDate(own, theirs.length, lastTerm(theirs)))
-    sketch.mark(vote, comparison, {
-      tell: `${who(voter)} has ${entryWords(trace, entry)}, but rightly votes for ${who(candidate)} (${comparison}).`,
-      shows,
-    })
-  else
-    sketch.mark(vote, 'should refuse, but the rule is off', {
-      tell: `${who(candidate)}’s log is behind (${comparison}). ${who(voter)} should refuse its vote, but that rule is off.`,
-      shows,
-      mistake: 'ignoreUpToDate',
-      verdict: 'broken',
-    })
+  const theirs = shownLog(trace.worldAfter(begun), candidate)
+  const own = shownLog(trace.worldAfter(vote), voter)
+  const comparison = comparisonWords(theirs.log, own.log)
+  const shows = endsCard([own, theirs], entry.index)
+  if (isUpToDate(own.log, theirs.log.length, lastTerm(theirs.log))) {
+    const tell = `${who(voter)} has ${entryWords(trace, entry)}, but rightly votes for ${who(candidate)} (${comparison}).`
+    sketch.mark(vote, comparison, { tell, shows })
+    return true
+  }
+  const lost = trace.trips('AppendEntries', { to: candidate, isLost: true, message: { term: entry.term } })
+  const missed = lost.find((trip) => carries(trip, entry.index))
+  const tell = `${who(candidate)}’s log is behind (${comparison}). ${who(voter)} should refuse its vote, but that rule is off.`
+  sketch.arrow(missed, 'copy', { hue: termHue(entry.term) })
+  sketch.mark(vote, 'should refuse, but the rule is off', { tell, shows, mistake: 'ignoreUpToDate' })
   return true
 }
 
@@ -244,7 +228,7 @@ function drawErasures(
   erasures: readonly Erasure[],
   isTold: boolean,
 ): void {
-  const last = erasures.toSorted((a, b) => a.seq - b.seq).at(-1)
+  const last = erasures.toSorted(bySeq).at(-1)
   if (last === undefined) return
   const text = entryWords(trace, entry)
   const verdict = commit ? 'broken' : (requestOf(trace, entry)?.verdict ?? 'allowed')
@@ -254,20 +238,14 @@ function drawErasures(
   }
   const { process, note } = last
   const own = logIn(trace.worldBefore(last), process)
-  const logs = [
-    { id: process, log: own, struckFrom: note.from },
-    {
-      id: note.leader,
-      log: logIn(trace.worldAfter(trace.broughtBy(last)?.sent ?? last), note.leader),
-      decides: note.from,
-    },
-  ]
+  const theirs = shownLog(trace.worldAfter(trace.broughtBy(last)?.sent ?? last), note.leader)
+  const logs = [{ id: process, log: own, struckFrom: note.from }, ...ringedAt(note.from, theirs)]
   const ids = erasures.map((one) => one.process).toSorted()
   sketch.mark(last, `erases ${text}`, {
     verdict,
-    ...(isTold && {
-      tell: `The leader’s log has another entry ${note.from}, so ${verb(ids, 'erases', 'erase')} ${entry.command.type === 'noop' ? 'its own' : text}.${commit ? '' : ' It was never committed.'}`,
-    }),
+    tell:
+      isTold &&
+      `The leader’s log has another entry ${note.from}, so ${verb(ids, 'erases', 'erase')} ${entry.command.type === 'noop' ? 'its own' : text}.${commit ? '' : ' It was never committed.'}`,
     shows: logsCard(logs, Math.min(own.length, entry.index + 1), entry.index),
   })
 }

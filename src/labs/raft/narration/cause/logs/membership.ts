@@ -1,6 +1,7 @@
 import {
   type Event,
   type Inquiry,
+  isNote,
   type Noted,
   plural,
   type ProcessId,
@@ -10,10 +11,10 @@ import {
 import type { Entry } from '../../../protocol/log/entry.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
-import { holders, leading } from '../bars.ts'
+import { holders } from '../bars.ts'
 import { DECIDES, serversCard, valuesCard } from '../cards.ts'
 import { entryWords, leadersIn, logIn, stateIn, votersIn } from '../lookups.ts'
-import { drawCommit, drawShortfall } from './commit.ts'
+import { drawCommit, drawShortfall, markLogging } from './commit.ts'
 import { commitOf } from './copies.ts'
 import { drawCheck, isRejected } from './rejection.ts'
 
@@ -70,7 +71,7 @@ export function drawNonVoter(inquiry: Inquiry<Raft>, id: ProcessId): boolean {
   const { world, end } = trace
   const [leader] = leadersIn(world)
   if (leader === undefined || votersIn(world, leader).includes(id)) return false
-  const asked = trace.notes('asksToJoin').findLast(({ process }) => process === id)
+  const asked = trace.lastNote('asksToJoin', { process: id })
   const change = trace.notes('configProposed').findLast(({ note }) => note.changes.some((one) => one.id === id))
   const isLearner = change?.note.config.learners.includes(id) === true
   if (!isLearner && (!asked || asked.seq < (change?.seq ?? 0))) return false
@@ -78,15 +79,14 @@ export function drawNonVoter(inquiry: Inquiry<Raft>, id: ProcessId): boolean {
   sketch.show(leader, id)
   if (asked) sketch.mark(asked, 'asks to join', { tell: `${who(id)} asks to join as a ${asked.note.as}.` })
   if (!change || !isLearner) {
-    const request = trace.trips('JoinRequest').findLast(({ from }) => from === id)
-    sketch.bars(leading)
+    const request = trace.lastTrip('JoinRequest', { from: id })
     sketch.arrow(request, 'may I join?')
     sketch.fault(request)
     sketch.mark(end, 'no member yet', { on: id, tell: `No leader has logged ${who(id)} as a member.` })
     return true
   }
   drawLogging(inquiry, change)
-  const copies = trace.trips('AppendEntries').filter(({ to, sent }) => to === id && sent.seq > change.seq)
+  const copies = trace.trips('AppendEntries', { to: id, sentAfter: change })
   const copy = copies.findLast(({ message }) => message.entries.length > 0) ?? copies.at(-1)
   if (copy && isRejected(trace, copy)) drawCheck(inquiry, copy)
   else sketch.arrow(copy, copy?.message.entries[0] ? 'entries' : 'heartbeat')
@@ -109,8 +109,8 @@ export function drawChange(inquiry: Inquiry<Raft>, change: Change): void {
   const logged = { entry, leader, term: note.term, event: change }
   if (commit) drawCommit(inquiry, logged, commit)
   else drawShortfall(inquiry, logged, trace.end)
-  const endsAtCommit = inquiry.event?.type === 'noted' && inquiry.event.note.type === 'configCommitted'
-  const down = trace.notes('steppedDown').find((one) => one.process === leader && one.seq > change.seq)
+  const endsAtCommit = isNote(inquiry.event, 'configCommitted')
+  const down = trace.firstNote('steppedDown', { process: leader, after: change })
   if (endsAtCommit || !commit) return
   if (down?.note.because === null && down.at - commit.at < trace.world.config.electionTimeoutMax)
     sketch.mark(down, 'no voter: steps down', { tell: `${who(leader)} is no voter any more, and steps down.` })
@@ -148,7 +148,6 @@ export function drawHastyChange({ trace, sketch }: Inquiry<Raft>, before: Event<
         ['committed', `up to entry ${state.commitIndex}`],
       ),
       mistake: isOverlap ? 'overlappingChanges' : 'changeBeforeOwnTerm',
-      verdict: 'broken',
     })
     return change
   }
@@ -159,19 +158,12 @@ export function drawHastyChange({ trace, sketch }: Inquiry<Raft>, before: Event<
 export function drawOverlap(inquiry: Inquiry<Raft>, at: Event<Raft>): void {
   const { trace, sketch } = inquiry
   const second = drawHastyChange(inquiry, at)
-  const first = trace
-    .notes('configProposed')
-    .findLast(({ seq, note }) => seq < (second?.seq ?? 0) && note.index < (second?.note.index ?? 0))
   if (second === undefined) return
+  const first = trace.notes('configProposed', { before: second }).findLast(({ note }) => note.index < second.note.index)
   sketch.ask('Why are two changes of the members open at once?')
   const entry = first && logIn(trace.worldAfter(first), first.process).at(first.note.index - 1)
   if (!first || !entry) return
-  sketch.bars(holders(trace, entry))
-  sketch.mark(first, `logs ${entryWords(trace, entry)}`, {
-    tell: `${who(first.process)} logs ${entryWords(trace, entry)}, and sends copies.`,
-  })
-  const copies = trace
-    .trips('AppendEntries')
-    .filter(({ from, sent }) => from === first.process && sent.seq > first.seq && sent.seq < second.seq)
+  markLogging(inquiry, { entry, leader: first.process, event: first })
+  const copies = trace.trips('AppendEntries', { from: first.process, sentAfter: first, sentBefore: second })
   sketch.arrow(copies, 'copy')
 }

@@ -1,7 +1,7 @@
 import { type Event, type Inquiry, type Noted, plural, type ProcessId, who } from '../../../../../kit/index.ts'
 import type { Entry } from '../../../protocol/log/entry.ts'
 import type { Raft } from '../../../types.ts'
-import { holders, leading } from '../bars.ts'
+import { holders } from '../bars.ts'
 import { logsCard, serversCard } from '../cards.ts'
 import { faultsAround } from '../faults.ts'
 import { entryWords, has, leadersIn, logIn, requestOf, votersIn } from '../lookups.ts'
@@ -70,13 +70,12 @@ export function drawForcing(inquiry: Inquiry<Raft>, forced: Forced, former: read
   const { process: founder } = forced
   const before = trace.worldBefore(forced)
   const old = leadersIn(trace.world).find((id) => former.includes(id)) ?? former[0]
-  const won = trace.notes('becameLeader').find(({ process, seq }) => process === founder && seq > forced.seq)
+  const won = trace.firstNote('becameLeader', { process: founder, after: forced })
   sketch.ask(old ? `Why is ${who(old)} still in the old cluster?` : `Why is ${who(founder)} a cluster of its own?`)
-  sketch.bars(leading)
   sketch.show(founder, ...former, ...votersIn(before, founder))
   sketch.fault(faultsAround(trace, before, founder, votersIn(before, founder)))
   markForcing(inquiry, forced)
-  if (won) sketch.mark(won, '1 of 1 votes', { tell: `${who(founder)} is its own majority, and leads.` })
+  sketch.mark(won, '1 of 1 votes', { tell: `${who(founder)} is its own majority, and leads.` })
   if (old === undefined) return
   sketch.mark(trace.end, 'has not heard of it', {
     on: old,
@@ -92,9 +91,8 @@ export function drawExit(inquiry: Inquiry<Raft>, exit: Noted<Raft, 'expelled' | 
   const refusal = trace.broughtBy(exit)
   const forced = note.type === 'expelled' ? lastForcing(inquiry, exit) : undefined
   sketch.ask(`Why does ${who(id)} exit?`)
-  sketch.bars(leading)
   if (forced) markForcing(inquiry, forced)
-  else sketch.fault(trace.events('wiped').findLast(({ process, seq }) => process === id && seq < exit.seq))
+  else sketch.fault(trace.lastEvent('wiped', { process: id, before: exit }))
   const asked = refusal && trace.broughtBy(refusal.sent)
   sketch.arrow(asked, forced ? 'from the old cluster' : 'my disk is empty')
   sketch.arrow(refusal, forced ? 'you were removed' : 'you have run before')

@@ -1,8 +1,7 @@
 import { type Event, type Inquiry, type Trace, type Trip, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { leading } from '../bars.ts'
-import { indexCard } from '../cards.ts'
+import { indexCard, ringedAt } from '../cards.ts'
 import { firstLacking, logIn } from '../lookups.ts'
 import { drawMissed } from './missed.ts'
 
@@ -17,15 +16,8 @@ export const isAppend = (trip: Trip<Raft> | null | undefined): trip is Append =>
 /** A rejected message, and the reply if there is one. Returns the reply. */
 export function drawCheck({ trace, sketch }: Inquiry<Raft>, trip: Append): Trip<Raft> | undefined {
   const { from, to, arrival, message } = trip
-  const reply = trace
-    .trips('AppendEntriesReply')
-    .find(
-      (one) =>
-        one.from === to &&
-        one.to === from &&
-        one.sent.seq > arrival &&
-        one.message.conflict?.rejected === message.prevLogIndex,
-    )
+  const conflict = { rejected: message.prevLogIndex }
+  const reply = trace.firstTrip('AppendEntriesReply', { from: to, to: from, sentAfter: arrival, message: { conflict } })
   sketch.arrow(trip, `do you have entry ${message.prevLogIndex}?`, { hue: termHue(message.term) })
   sketch.arrow(reply, 'no')
   return reply
@@ -41,7 +33,6 @@ export function drawRejection(inquiry: Inquiry<Raft>, trip: Append, until: Event
   const theirs = logIn(trace.worldAfter(trip.sent), leader)
   const found = index > own.length ? null : own.termOf(index)
   sketch.ask(`Why does ${who(id)} reject ${who(leader)}’s entries?`)
-  sketch.bars(leading)
   sketch.show(leader, id)
   drawMissed(inquiry, id, firstLacking(own, theirs), end)
   const reply = drawCheck(inquiry, trip)
@@ -51,13 +42,10 @@ export function drawRejection(inquiry: Inquiry<Raft>, trip: Append, until: Event
   const lack = found === null ? `${who(id)} has no entry ${index}` : `${who(id)}’s entry ${index} is of term ${found}`
   sketch.mark(end, `${found === null ? 'no' : 'another'} entry ${index}: rejects`, {
     tell: `${lack}, so it rejects the message and stores nothing.`,
-    shows: indexCard(
-      [
-        { id: leader, log: theirs, decides: index },
-        { id, log: own, decides: index },
-      ],
-      [Math.min(own.length, index - 1), index],
-    ),
+    shows: indexCard(ringedAt(index, { id: leader, log: theirs }, { id, log: own }), [
+      Math.min(own.length, index - 1),
+      index,
+    ]),
   })
   if (!reply?.end || reply.arrival > until.seq) return
   const decided = trace.worldAfter(reply.end).decision(leader)?.mark
@@ -75,16 +63,13 @@ export function drawStepBack(inquiry: Inquiry<Raft>, delivered: Event<Raft>): vo
   const { from: id, to: leader, sent } = reply
   const { term, conflict } = reply.message
   const trip = trace
-    .trips('AppendEntries')
-    .find(
-      (one) =>
-        one.from === leader &&
-        one.to === id &&
-        one.message.term === term &&
-        one.message.prevLogIndex === conflict?.rejected &&
-        one.arrival < sent.seq &&
-        isRejected(trace, one),
-    )
+    .trips('AppendEntries', {
+      from: leader,
+      to: id,
+      message: { term, prevLogIndex: conflict?.rejected },
+      arrivedBefore: sent,
+    })
+    .find((one) => isRejected(trace, one))
   if (trip === undefined) return
   drawRejection(inquiry, trip, delivered)
   sketch.ask(`Why does ${who(leader)} send ${who(id)} older entries?`)

@@ -14,19 +14,14 @@ function dataWords({ store: { values } }: ServerState): string {
   return values.size > 1 ? plural(values.size, 'key') : clipped(`${only[0]} = ${only[1]}`)
 }
 
-const storageCard = (before: ServerState, after: ServerState): StateRow[] => [
-  {
-    name: 'on disk',
-    cells: [`term ${after.currentTerm}`, plural(after.log.length, 'entry', 'entries')].map((text) => ({
-      text,
-      hue: termHue(after.currentTerm),
-    })),
-  },
-  {
-    name: 'in memory',
-    cells: [dataWords(before), `${before.commitIndex} committed`].map((text) => ({ text, look: 'struck' })),
-  },
-]
+function storageCard(before: ServerState, after: ServerState): StateRow[] {
+  const kept = [`term ${after.currentTerm}`, plural(after.log.length, 'entry', 'entries')]
+  const lost = [dataWords(before), `${before.commitIndex} committed`]
+  return [
+    { name: 'on disk', cells: kept.map((text) => ({ text, hue: termHue(after.currentTerm) })) },
+    { name: 'in memory', cells: lost.map((text) => ({ text, look: 'struck' })) },
+  ]
+}
 
 /**
  * What a server's last restart has kept and lost, and how its data has come back by the event `until`. False if it
@@ -34,9 +29,8 @@ const storageCard = (before: ServerState, after: ServerState): StateRow[] => [
  */
 export function drawRestart(inquiry: Inquiry<Raft>, id: ProcessId, until: Event<Raft>): boolean {
   const { trace, sketch } = inquiry
-  const isOwn = ({ process, seq }: { process: ProcessId; seq: number }) => process === id && seq <= until.seq
-  const crash = trace.events('crashed').findLast(isOwn)
-  const restored = trace.notes('restored').findLast(isOwn)
+  const crash = trace.lastEvent('crashed', { process: id, until })
+  const restored = trace.lastNote('restored', { process: id, until })
   if (!crash || !restored || restored.seq < crash.seq) return false
   const before = stateIn(trace.worldBefore(crash), id)
   const after = stateIn(trace.worldAfter(restored), id)
@@ -48,7 +42,7 @@ export function drawRestart(inquiry: Inquiry<Raft>, id: ProcessId, until: Event<
   sketch.bars((then, one) => {
     const state = one === id ? stateIn(then, id) : null
     if (state === null) return leading(then, one)
-    return { label: dataWords(state), hue: null, kind: state.store.values.size > 0 ? 'holds' : 'lacks' }
+    return { label: dataWords(state), kind: state.store.values.size > 0 ? 'holds' : 'lacks' }
   })
   const leaders = leadersIn(world).slice(0, 1)
   sketch.show(...leaders, id, ...(leaders.some((one) => one !== id) ? [] : leadersIn(trace.worldBefore(crash))))
@@ -60,8 +54,8 @@ export function drawRestart(inquiry: Inquiry<Raft>, id: ProcessId, until: Event<
   })
   const hadData = before.store.values.size > 0
   const beats = trace
-    .trips('AppendEntries')
-    .filter(({ to, sent, end }) => to === id && sent.seq < until.seq && (end?.seq ?? Infinity) > restored.seq)
+    .trips('AppendEntries', { to: id, sentBefore: until })
+    .filter(({ end }) => (end?.seq ?? Infinity) > restored.seq)
   if (now.lastApplied >= before.lastApplied) {
     const news = beats
       .filter(({ arrival, message }) => arrival <= until.seq && message.leaderCommit >= before.lastApplied)

@@ -20,17 +20,14 @@ export function drawRisk(inquiry: Inquiry<Raft>, entry: Entry): boolean {
   const voters = votersIn(stateIn(world, commit.process) ? world : trace.worldAfter(commit), commit.process)
   const lacking = voters.filter((id) => !has(world, id, entry))
   if (lacking.length < majorityOf(voters.length)) return false
-  const between = { from: logged.event.seq, to: Infinity }
+  const between = { after: logged.event }
   const lapses = lacking.flatMap((id) => forgettingOf(trace, id, between, (then) => has(then, id, entry)) ?? [])
   const last = lapses.at(-1)
   if (last === undefined) return false
   const text = entryWords(trace, entry)
   const isGone = !world.ids('server').some((id) => has(world, id, entry))
-  sketch.ask(
-    isGone
-      ? `Why is ${entryWords(trace, entry, 'saved')} lost?`
-      : `Why does a majority lack ${entryWords(trace, entry, 'committed')}?`,
-  )
+  const described = entryWords(trace, entry, isGone ? 'saved' : 'committed')
+  sketch.ask(isGone ? `Why is ${described} lost?` : `Why does a majority lack ${described}?`)
   sketch.bars(holders(trace, entry))
   drawCommit(inquiry, logged, commit, true)
   drawForgetting(inquiry, lapses, text)

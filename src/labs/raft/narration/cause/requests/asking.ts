@@ -4,16 +4,20 @@ import { obstacleOf } from '../faults.ts'
 import { commandWords } from '../lookups.ts'
 
 export const requestsOf = (trace: Trace<Raft>, { id }: Requested<Raft>) =>
-  trace.trips('ClientRequest').filter(({ message }) => message.operation === id)
+  trace.trips('ClientRequest', { message: { operation: id } })
+
+/** The try that a server had got last by an event. */
+export const lastTryAt = (trace: Trace<Raft>, { id }: Requested<Raft>, server: ProcessId, until: Event<Raft>) =>
+  trace.lastTrip('ClientRequest', { to: server, message: { operation: id }, arrivedUntil: until })
 
 /** The answers and redirects that its client got, or that were sent to it. */
 export function repliesTo(trace: Trace<Raft>, request: Requested<Raft>) {
   const serial = requestsOf(trace, request)[0]?.message.serial
-  return trace
-    .trips('ClientReply', 'NotLeader')
-    .filter(
-      ({ to, message, sent }) => to === request.client && message.serial === serial && sent.seq > request.invoked.seq,
-    )
+  return trace.trips(['ClientReply', 'NotLeader'], {
+    to: request.client,
+    message: { serial },
+    sentAfter: request.invoked,
+  })
 }
 
 /** Draws the request's way to the server that took it at `event`. If the first try failed, it draws that too. Without `isTold`, a plain first try gets no number. */
@@ -28,7 +32,7 @@ export function drawAsking(
   const { client, invoked } = request
   const text = commandWords(request.what.command)
   const asked = requestsOf(trace, request)
-  const last = asked.findLast(({ to, arrival }) => to === leader && arrival <= event.seq)
+  const last = lastTryAt(trace, request, leader, event)
   const own =
     last?.from === client
       ? last
@@ -37,9 +41,7 @@ export function drawAsking(
   sketch.show(client, leader)
   sketch.arrow(own, text, { hue })
   if (last !== own) sketch.arrow(last, 'passes it on', { hue })
-  const won = trace
-    .notes('becameLeader')
-    .findLast(({ process, seq }) => process === leader && seq > invoked.seq && seq <= event.seq)
+  const won = trace.lastNote('becameLeader', { process: leader, after: invoked, until: event })
   if (won !== undefined) sketch.mark(won, `wins term ${won.note.term}`)
   if (first === undefined || own === undefined) return
   if (first === own) {

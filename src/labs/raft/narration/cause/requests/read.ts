@@ -1,11 +1,18 @@
-import { type Event, type Inquiry, type ProcessId, type Requested, type Trip, who } from '../../../../../kit/index.ts'
+import {
+  type Event,
+  type Inquiry,
+  type ProcessId,
+  type Requested,
+  type Trip,
+  valueRow,
+  who,
+} from '../../../../../kit/index.ts'
 import type { ReadMode } from '../../../protocol/messages.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { resultText, withOwner } from '../../labels.ts'
-import { leading } from '../bars.ts'
-import { MISSING, serversCard, valuesCard } from '../cards.ts'
+import { MISSING, serversCard } from '../cards.ts'
 import { obstacleOf, opening } from '../faults.ts'
 import { MOST_LOOKS } from '../logs/copies.ts'
 import {
@@ -21,7 +28,7 @@ import {
   stateIn,
   votersIn,
 } from '../lookups.ts'
-import { drawAsking, markNoAnswer, requestsOf, whyNoResult } from './asking.ts'
+import { drawAsking, lastTryAt, markNoAnswer, requestsOf, whyNoResult } from './asking.ts'
 
 export const HOW: Record<ReadMode, readonly [label: string, sentence: string]> = {
   dirty: ['does not check', 'answers from its own copy, without asking anybody'],
@@ -41,24 +48,16 @@ export function drawRead(inquiry: Inquiry<Raft>, request: Requested<Raft>): bool
   const arrivals = requestsOf(trace, request).filter(({ fate }) => fate === 'arrived')
   const isHeld = ({ to, end, message }: Trip<Raft, 'ClientRequest'>) => {
     const state = end && stateIn(trace.worldAfter(end), to)
-    return [...(state?.reads ?? []), ...(state?.parked ?? [])].some(
-      (one) => one.client === client && one.serial === message.serial,
-    )
+    const held = [...(state?.reads ?? []), ...(state?.parked ?? [])]
+    return held.some((one) => one.client === client && one.serial === message.serial)
   }
-  const taken = reply
-    ? arrivals.findLast(({ to, arrival }) => to === reply.from && arrival < reply.sent.seq)
-    : arrivals.slice(0, MOST_LOOKS).find(isHeld)
+  const taken = reply ? lastTryAt(trace, request, reply.from, reply.sent) : arrivals.slice(0, MOST_LOOKS).find(isHeld)
   if (!taken?.end) return false
   const until = reply?.sent ?? completed ?? trace.end
-  sketch.bars(leading)
   drawAsking(inquiry, request, { leader: taken.to, event: taken.end }, null)
-  const isOwn = ({ message, sent }: Trip<Raft, 'ReadIndex' | 'ReadIndexReply'>) =>
-    message.client === client &&
-    message.serial === taken.message.serial &&
-    sent.seq > taken.arrival &&
-    sent.seq < until.seq
-  const question = trace.trips('ReadIndex').find(isOwn)
-  const index = trace.trips('ReadIndexReply').find(isOwn)
+  const own = { message: { client, serial: taken.message.serial }, sentAfter: taken.arrival, sentBefore: until }
+  const question = trace.firstTrip('ReadIndex', own)
+  const index = trace.firstTrip('ReadIndexReply', own)
   sketch.arrow(question, 'what is committed?')
   sketch.arrow(index, `entry ${index?.message.index}`)
   const asked = question ?? taken
@@ -81,14 +80,10 @@ export function drawRead(inquiry: Inquiry<Raft>, request: Requested<Raft>): bool
 function drawCheck(inquiry: Inquiry<Raft>, leader: ProcessId, asked: Event<Raft>, until: Event<Raft>): boolean {
   const { trace, sketch } = inquiry
   const state = stateIn(trace.worldAfter(asked), leader)
-  const beats = trace
-    .trips('AppendEntries')
-    .filter(({ from, sent }) => from === leader && sent.seq > asked.seq && sent.seq < until.seq)
+  const beats = trace.trips('AppendEntries', { from: leader, sentAfter: asked, sentBefore: until })
   const round = beats.filter((trip, i) => i < 20 && beats.findIndex(({ to }) => to === trip.to) === i)
   if (round.length === 0 || state?.role !== 'leader') return false
-  const replies = trace
-    .trips('AppendEntriesReply')
-    .filter(({ to, sent }) => to === leader && sent.seq > asked.seq && sent.seq < until.seq)
+  const replies = trace.trips('AppendEntriesReply', { to: leader, sentAfter: asked, sentBefore: until })
   const acks = round.map(({ to, message }) => {
     const own = replies.filter((ack) => ack.from === to && ack.message.round >= message.round)
     return own.find(({ arrival }) => arrival < until.seq) ?? own[0]
@@ -104,19 +99,15 @@ function drawCheck(inquiry: Inquiry<Raft>, leader: ProcessId, asked: Event<Raft>
     sketch.arrow(acks[i], acks[i]?.message.term === state.currentTerm ? 'yes' : 'no')
   }
   const count = `${yes.length} of ${voters.length}`
-  const last = earliest(
-    until,
-    latest(asked, ...round.map((beat, i) => (isEnough && !isYes(acks[i]) ? null : (acks[i] ?? beat).end))),
-  )
+  const ends = round.map((beat, i) => (isEnough && !isYes(acks[i]) ? null : (acks[i] ?? beat).end))
+  const last = earliest(until, latest(asked, ...ends))
   const obstacle = obstacleOf(inquiry, isEnough ? [] : [...round, ...acks], trace.worldAfter(last))
-  const isNew =
-    state.commitIndex < state.noopIndex && !trace.world.config.mistakes.readIndexTooEarly
-      ? ' It must also commit an entry of its own term first.'
-      : ''
+  const mustCommit = state.commitIndex < state.noopIndex && !trace.world.config.mistakes.readIndexTooEarly
+  const proviso = mustCommit ? ' It must also commit an entry of its own term first.' : ''
   sketch.fault(obstacle.causes)
   sketch.mark(last, isEnough ? `${count}: still leads` : `only ${count}, needs ${majorityOf(voters.length)}`, {
     on: leader,
-    tell: `${opening(obstacle.clause)}${who(leader)} may answer only when a majority confirms that it still leads, and ${count} do.${isNew}`,
+    tell: `${opening(obstacle.clause)}${who(leader)} may answer only when a majority confirms that it still leads, and ${count} do.${proviso}`,
     shows: serversCard(['confirm', yes, { hue }], ['do not', voters.filter((id) => !yes.includes(id)), MISSING]),
   })
   return true
@@ -135,28 +126,22 @@ export function markValue({ trace, sketch }: Inquiry<Raft>, request: Requested<R
     .slice(log.first, served.index)
     .findLast((one) => isWriteEntry(one) && 'key' in one.command && one.command.key === key)
   const isUnwritten = write === undefined && log.first === 0
+  const none = isUnwritten ? ` No entry before it writes ${key}.` : ''
   const source = write
     ? ` The last write before it is ${withOwner(write.client, requestWords(write.command))}, entry ${write.index}.`
-    : isUnwritten
-      ? ` No entry before it writes ${key}.`
-      : ''
+    : none
   if (write && trace.world.config.mistakes.readLocalClock)
     sketch.mark(reply.sent, 'has added its own clock', {
       tell: `${who(reply.from)} has applied ${entryWords(trace, write)} with the time on its own clock. The result should depend only on the log.`,
       mistake: 'readLocalClock',
-      verdict: 'broken',
     })
   sketch.ask(`Why does ${who(client)} read ${value}?`)
   sketch.arrow(reply, value, { verdict: verdict ?? 'fine' })
   sketch.mark(completed, `reads ${value}`, {
     verdict: verdict ?? 'fine',
     tell: `${who(client)} reads ${value === 'nothing' ? `no value for ${key}` : `${key} = ${value}`}.${source}`,
-    ...((write ?? isUnwritten) && {
-      shows: valuesCard([
-        `last write`,
-        write ? commandWords(write.command) : 'none',
-        write ? { hue: termHue(write.term), look: 'decides' } : MISSING,
-      ]),
-    }),
+    shows: write
+      ? [valueRow('last write', commandWords(write.command), 'decides', termHue(write.term))]
+      : isUnwritten && [valueRow('last write', 'none', 'lacks')],
   })
 }

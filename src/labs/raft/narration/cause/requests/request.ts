@@ -3,10 +3,10 @@ import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
 import { holders } from '../bars.ts'
 import { obstacleOf, opening } from '../faults.ts'
-import { drawCommit, drawShortfall } from '../logs/commit.ts'
+import { drawCommit, drawShortfall, markLogging } from '../logs/commit.ts'
 import { type Commit, commitOf, erasuresOf, type Logged, originOf } from '../logs/copies.ts'
 import { drawAnswer, drawLoss } from '../logs/loss.ts'
-import { commandWords, entryWords, has, keyOf, logIn } from '../lookups.ts'
+import { commandWords, copiesTo, entryWords, has, keyOf, logIn } from '../lookups.ts'
 import { drawAsking, markNoAnswer, repliesTo, requestsOf, whyNoResult } from './asking.ts'
 import { drawLostWrite, loggedFor } from './logged.ts'
 import { drawRead, markValue } from './read.ts'
@@ -76,12 +76,7 @@ function drawReadAfter(inquiry: Inquiry<Raft>, read: Requested<Raft>, write: Req
 }
 
 /** A write, or a read that goes through the log like one. */
-function drawLogged(
-  inquiry: Inquiry<Raft>,
-  request: Requested<Raft>,
-  logged: Logged,
-  commit: Commit | undefined,
-): void {
+function drawLogged(inquiry: Inquiry<Raft>, request: Requested<Raft>, logged: Logged, commit?: Commit): void {
   const { trace, sketch } = inquiry
   const { client, completed } = request
   const { entry, event } = logged
@@ -118,17 +113,13 @@ function drawLogged(
   markNoAnswer(inquiry, request, obstacle && opening(`The answer is lost, because ${obstacle}`))
   if (isRead) return sketch.ask(whyNoResult(request))
   if (commit === undefined) return sketch.ask(`Why is ${text} not ${completed ? 'confirmed' : 'saved yet'}?`)
-  const isLate = completed !== null && commit.seq > completed.seq
-  sketch.ask(
-    isLate
-      ? `Why is ${text} committed after ${who(client)} gave up?`
-      : `Why does ${who(client)} not hear that ${text} is saved?`,
-  )
+  if (completed && commit.seq > completed.seq) sketch.ask(`Why is ${text} committed after ${who(client)} gave up?`)
+  else sketch.ask(`Why does ${who(client)} not hear that ${text} is saved?`)
 }
 
 /** A later leader that has inherited an open entry, before the event `until`. */
 function drawSuccessor({ trace, sketch }: Inquiry<Raft>, { entry, event }: Logged, until: Event<Raft>): void {
-  const won = trace.notes('becameLeader').findLast(({ seq }) => seq > event.seq && seq < until.seq)
+  const won = trace.lastNote('becameLeader', { after: event, before: until })
   if (won === undefined || !has(trace.worldAfter(won), won.process, entry)) return
   sketch.mark(won, 'wins, and needs an entry of its own', {
     tell: `${who(won.process)} wins with ${entryWords(trace, entry)}. Copies of an entry from an earlier term do not commit it (Figure 8), and no entry of term ${won.note.term} is committed yet.`,
@@ -139,18 +130,9 @@ function drawSuccessor({ trace, sketch }: Inquiry<Raft>, { entry, event }: Logge
 function drawCommitted(inquiry: Inquiry<Raft>, logged: Logged, commit: Commit, answer: Event<Raft> | undefined): void {
   const { trace, sketch } = inquiry
   const { entry, leader, event } = logged
-  const won = trace
-    .notes('becameLeader')
-    .findLast(({ process, seq }) => process === commit.process && seq > event.seq && seq < commit.seq)
+  const won = trace.lastNote('becameLeader', { process: commit.process, after: event, before: commit })
   if (won) {
-    const copy = trace
-      .trips('AppendEntries')
-      .find(
-        (trip) =>
-          trip.to === won.process &&
-          trip.arrival < won.seq &&
-          trip.message.entries.some(({ digest }) => digest === entry.digest),
-      )
+    const copy = copiesTo(trace, won.process, entry).find(({ arrival }) => arrival < won.seq)
     sketch.arrow(copy, 'copy', { hue: termHue(entry.term) })
     sketch.faultBetween(won.process, leader, trace.worldAfter(won))
     sketch.mark(won, `wins with ${entryWords(trace, entry)} in its log`, {
@@ -171,10 +153,8 @@ export function drawCommitStep(inquiry: Inquiry<Raft>, commit: Commit): void {
     .findLast(({ client }) => client !== '')
   const logged = entry && originOf(trace, entry)
   if (!logged) return
-  const text = entryWords(trace, entry)
-  sketch.ask(`Why is ${text} committed?`)
-  sketch.bars(holders(trace, entry))
-  sketch.mark(logged.event, `logs ${text}`, { tell: `${who(logged.leader)} logs ${text}, and sends copies.` })
+  sketch.ask(`Why is ${entryWords(trace, entry)} committed?`)
+  markLogging(inquiry, logged)
   drawCommitted(inquiry, logged, commit, undefined)
 }
 

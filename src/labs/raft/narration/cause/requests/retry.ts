@@ -1,12 +1,12 @@
 import { type Event, type Inquiry, type Noted, type Requested, type Trip, who } from '../../../../../kit/index.ts'
 import type { Raft } from '../../../types.ts'
 import { termHue } from '../../../view-model/term-hue.ts'
-import { leading, values, valueWords } from '../bars.ts'
+import { values, valueWords } from '../bars.ts'
 import { DECIDES, valuesCard } from '../cards.ts'
 import { obstacleOf, opening } from '../faults.ts'
 import { commitOf, type Logged } from '../logs/copies.ts'
 import { commandWords, keyOf } from '../lookups.ts'
-import { repliesTo, requestsOf } from './asking.ts'
+import { lastTryAt, repliesTo, requestsOf } from './asking.ts'
 
 /** A request that its client sent again, although the first one counted. False if it went otherwise. */
 export function drawRetry(inquiry: Inquiry<Raft>, request: Requested<Raft>, logged: readonly Logged[]): boolean {
@@ -74,7 +74,6 @@ export function drawNextTry(inquiry: Inquiry<Raft>, event: Noted<Raft, 'askedAga
   if (!request || !last) return
   const text = commandWords(request.what.command)
   const server = who(note.from)
-  sketch.bars(leading)
   sketch.arrow(last, text)
   const redirect = note.type === 'redirected' ? trace.broughtBy(event) : null
   if (redirect) {
@@ -87,9 +86,7 @@ export function drawNextTry(inquiry: Inquiry<Raft>, event: Noted<Raft, 'askedAga
   const replies = repliesTo(trace, request).filter(({ sent }) => sent.seq > last.arrival && sent.seq < event.seq)
   const reply = replies.find(({ from }) => from === note.from)
   const { causes, clause } = obstacleOf(inquiry, [last, reply], trace.worldAfter(event))
-  const crash = trace
-    .events('crashed')
-    .find(({ process, seq }) => process === note.from && seq > last.arrival && seq < (reply?.sent ?? event).seq)
+  const crash = trace.firstEvent('crashed', { process: note.from, after: last.arrival, before: reply?.sent ?? event })
   const time = sketch.between(last.sent, event)
   sketch.ask(`Why does ${who(client)} send “${text}” again?`)
   sketch.arrow(reply, reply?.message.type === 'NotLeader' ? 'not the leader' : 'answer')
@@ -115,8 +112,7 @@ export function drawTwice(
   const { client, completed } = request
   const text = commandWords(request.what.command)
   const key = keyOf(request)
-  const askedOf = ({ leader, event }: Logged) =>
-    requestsOf(trace, request).findLast(({ to, arrival }) => to === leader && arrival <= event.seq)
+  const askedOf = ({ leader, event }: Logged) => lastTryAt(trace, request, leader, event)
   const lost = repliesTo(trace, request).find(
     ({ message, sent }) => message.type === 'ClientReply' && sent.seq < second.event.seq,
   )
@@ -142,7 +138,6 @@ export function drawTwice(
     tell: `${who(server)} should know the retry by its serial number, but that rule is off. It applies entry ${second.entry.index} too.`,
     shows: valuesCard(cell(first), cell(second)),
     mistake: 'noDeduplication',
-    verdict: 'broken',
   })
   if (completed && !at && completed.seq > end.seq && completed.outcome.type === 'ok') {
     sketch.arrow(trace.broughtBy(completed), 'saved')

@@ -8,7 +8,7 @@ import { DECIDES, valuesCard } from '../cards.ts'
 import { commandOn, faultsAround, obstacleOf } from '../faults.ts'
 import { drawAnswer, earlyAnswer } from '../logs/loss.ts'
 import { clipped, commandWords, keyOf, stateIn } from '../lookups.ts'
-import { requestsOf } from './asking.ts'
+import { lastTryAt } from './asking.ts'
 import { HOW } from './read.ts'
 import { drawLostWrite } from './logged.ts'
 
@@ -20,24 +20,15 @@ export function drawStaleRead(inquiry: Inquiry<Raft>, request: Requested<Raft>):
   const other = newerThan(trace, request)
   const done = other?.completed
   const reply = completed && trace.broughtBy(completed)
-  if (
-    other === undefined ||
-    done?.outcome.type !== 'ok' ||
-    completed?.outcome.type !== 'ok' ||
-    !reply ||
-    request.what.command.type !== 'get'
-  )
-    return false
+  if (!other || done?.outcome.type !== 'ok' || request.what.command.type !== 'get') return false
+  if (completed?.outcome.type !== 'ok' || !reply) return false
   const server = reply.from
   const key = keyOf(request)
   const value = clipped(resultText(completed.outcome.result))
   const isLost = other.wrong?.verdict === 'lost' && drawLostWrite(inquiry, other)
   if (!isLost) drawNewer(inquiry, other, reply, completed.outcome.served.mode)
   sketch.ask(`Why does ${who(client)} read ${value === 'nothing' ? value : `the old ${value}`}?`)
-  sketch.arrow(
-    requestsOf(trace, request).findLast(({ to, arrival }) => to === server && arrival < reply.sent.seq),
-    `read ${key}`,
-  )
+  sketch.arrow(lastTryAt(trace, request, server, reply.sent), `read ${key}`)
   sketch.arrow(reply, value, { verdict })
   sketch.mark(completed, value === 'nothing' ? 'no value' : 'old value', {
     verdict,
@@ -71,37 +62,30 @@ function drawNewer(inquiry: Inquiry<Raft>, other: Requested<Raft>, reply: Trip<R
   const newer = isWrite ? commandWords(other.what.command) : clipped(resultText(done.outcome.result))
   const hue = termHue(done.outcome.served.term)
   const world = trace.worldAfter(reply.sent)
-  const asked = requestsOf(trace, other).findLast(({ to, arrival }) => to === leader && arrival < done.seq)
-  const news = trace
-    .trips('AppendEntries')
-    .find(
-      ({ from, to, sent, arrival }) =>
-        from === leader &&
-        to === server &&
-        sent.seq > (asked?.arrival ?? 0) &&
-        sent.seq < reply.sent.seq &&
-        arrival > reply.sent.seq,
-    )
+  const asked = lastTryAt(trace, other, leader, done)
+  const news = trace.firstTrip('AppendEntries', {
+    from: leader,
+    to: server,
+    sentAfter: asked?.arrival,
+    sentBefore: reply.sent,
+    arrivedAfter: reply.sent,
+  })
   const obstacle = obstacleOf(inquiry, [news], trace.worldAfter(done))
-  const restart = trace
-    .events('crashed')
-    .findLast(({ process, seq }) => process === server && seq > answer.sent.seq && seq < reply.sent.seq)
+  const meanwhile = { process: server, after: answer.sent, before: reply.sent }
+  const restart = trace.lastEvent('crashed', meanwhile)
   const clock = mode === 'lease' ? commandOn(trace, 'clock', server, reply.sent) : undefined
   sketch.bars(values(key))
   sketch.show(other.client, leader, server)
-  sketch.fault([...obstacle.causes, ...faultsAround(trace, trace.worldAfter(done), leader, [server]), restart, clock], {
-    on: server,
-  })
+  const apart = faultsAround(trace, trace.worldAfter(done), leader, [server])
+  sketch.fault([...obstacle.causes, ...apart, restart, clock], { on: server })
   sketch.arrow(asked, isWrite ? newer : `read ${key}`, { hue })
   sketch.arrow(answer, isWrite ? 'saved' : newer, { verdict: 'fine' })
   sketch.arrow(news, news?.fate === 'arrived' ? 'the news, too late' : 'the news', { hue })
-  const won = trace.notes('becameLeader').findLast(({ process, seq }) => process === leader && seq < done.seq)
+  const won = trace.lastNote('becameLeader', { process: leader, before: done })
   const isReplaced =
     won !== undefined && leading(world, server) !== null && (stateIn(world, server)?.currentTerm ?? 0) < won.note.term
-  const unaware =
-    server === leader || restart
-      ? ''
-      : ` ${who(server)} does not know${obstacle.clause && `, because ${obstacle.clause}`}.`
+  const isKnown = server === leader || restart !== undefined
+  const unaware = isKnown ? '' : ` ${who(server)} does not know${obstacle.clause && `, because ${obstacle.clause}`}.`
   sketch.mark(answer.sent, isWrite ? `saves ${newer}` : `answers ${newer}`, {
     verdict: 'fine',
     tell: `${who(leader)} ${isReplaced ? `wins term ${won.note.term}, and ` : ''}${isWrite ? `saves ${newer} for` : `answers ${newer} to`} ${who(other.client)}.${unaware}`,
@@ -111,35 +95,18 @@ function drawNewer(inquiry: Inquiry<Raft>, other: Requested<Raft>, reply: Trip<R
     sketch.mark(won, 'wins the election')
     sketch.shade([server, leader], won, reply.sent, 'two leaders')
   }
-  markAmnesia(inquiry, answer, reply)
-  const { label, ...look } = shortcutOf(inquiry, reply, mode)
-  sketch.mark(reply.sent, label, {
-    ...look,
-    shows: valuesCard(
-      [
-        `${who(leader)}${server === leader ? ' before' : ''}`,
-        isWrite ? newer : valueWords(trace.worldAfter(answer.sent), leader, key),
-        { hue },
-      ],
-      [who(server), valueWords(world, server, key), DECIDES],
-    ),
+  sketch.mark(trace.lastEvent('started', meanwhile), 'restarts: data not rebuilt yet')
+  const next = trace.lastNote('becameLeader', meanwhile)
+  sketch.mark(next, 'wins; has not heard of the commit', {
+    tell: next && `${who(server)} wins term ${next.note.term}, but does not know yet what is committed.`,
   })
-}
-
-/** The server that gives the old value has restarted, or has become the leader, after the newer answer. */
-function markAmnesia({ trace, sketch }: Inquiry<Raft>, answer: Trip<Raft>, reply: Trip<Raft>): void {
-  const server = reply.from
-  const start = trace
-    .events('started')
-    .findLast(({ process, seq }) => process === server && seq > answer.sent.seq && seq < reply.sent.seq)
-  if (start) sketch.mark(start, 'restarts: data not rebuilt yet')
-  const next = trace
-    .notes('becameLeader')
-    .findLast(({ process, seq }) => process === server && seq > answer.sent.seq && seq < reply.sent.seq)
-  if (next)
-    sketch.mark(next, 'wins; has not heard of the commit', {
-      tell: `${who(server)} wins term ${next.note.term}, but does not know yet what is committed.`,
-    })
+  const { label, ...look } = shortcutOf(inquiry, reply, mode)
+  const theirs = isWrite ? newer : valueWords(trace.worldAfter(answer.sent), leader, key)
+  const shows = valuesCard(
+    [`${who(leader)}${server === leader ? ' before' : ''}`, theirs, { hue }],
+    [who(server), valueWords(world, server, key), DECIDES],
+  )
+  sketch.mark(reply.sent, label, { ...look, shows })
 }
 
 /** The check that the answering server left out. */
@@ -147,11 +114,10 @@ function shortcutOf({ trace }: Inquiry<Raft>, reply: Trip<Raft>, mode: ReadMode)
   const { mistakes } = trace.worldAfter(reply.sent).config
   const [label, sentence] = HOW[mode]
   const tell = `${who(reply.from)} ${sentence}.`
-  if (mode === 'dirty') return { label, tell, mistake: 'dirtyReads' }
+  if (mode === 'dirty') return { label, tell, mistake: 'dirtyReads', verdict: null }
   if (mode === 'lease' && mistakes.leaseIgnoresDrift)
     return {
       label: `${label}, without a margin for drift`,
-      verdict: 'broken',
       tell: `${tell} The lease should allow for clock drift, but that rule is off.`,
       mistake: 'leaseIgnoresDrift',
     }
@@ -161,6 +127,5 @@ function shortcutOf({ trace }: Inquiry<Raft>, reply: Trip<Raft>, mode: ReadMode)
     label: 'answers before its first commit',
     tell: `${tell} A new leader should first commit an entry of its own term, but that rule is off.`,
     mistake: 'readIndexTooEarly',
-    verdict: 'broken',
   }
 }

@@ -1,7 +1,6 @@
-import { type Inquiry, isLostTrip, type Requested, who } from '../../../../../kit/index.ts'
+import { firstPerLink, type Inquiry, isLostTrip, type Requested, who } from '../../../../../kit/index.ts'
 import { majorityOf } from '../../../protocol/quorum.ts'
 import type { Raft } from '../../../types.ts'
-import { leading } from '../bars.ts'
 import { campaignsIn, failedCampaign } from '../elections/campaign.ts'
 import { drawFailure } from '../elections/failure.ts'
 import { reachedIn } from '../elections/majority.ts'
@@ -23,12 +22,11 @@ export function drawUnserved(inquiry: Inquiry<Raft>, request: Requested<Raft>): 
   const [first] = asked
   if (first === undefined || completed?.outcome.type === 'ok') return
   const world = trace.worldAfter(end)
-  const tries = asked.filter((trip, i) => asked.findIndex(({ from, to }) => from === trip.from && to === trip.to) === i)
+  const tries = firstPerLink(asked)
   const reached = tries.findLast(({ arrival }) => arrival < end.seq)
   const obstacle = obstacleOf(inquiry, tries, world)
   const hint = repliesTo(trace, request).find(({ from, sent }) => from === reached?.to && sent.seq < end.seq)
   const server = reached && stateIn(world, reached.to)
-  sketch.bars(leading)
   sketch.show(client)
   const voters = reached ? votersIn(world, reached.to) : []
   const near = reached ? reachedIn(world, reached.to) : []
