@@ -51,7 +51,7 @@ const headingOf = ({ title, parts }: Question, place: number): string => `${plac
 /** The parts that are answered below the picture. */
 const askedBelow = ({ figure, parts }: Question): Part[] => parts.filter(({ id }) => !blanksIn(figure).includes(id))
 
-/** `a) `, if several parts are asked below the picture. */
+/** The letter before a part that is answered below the picture, such as `a) `. If it is the only one, it has none. */
 const bulletOf = (part: Part, below: readonly Part[]): string =>
   below.length > 1 && below.includes(part) ? `${letterOf(below.indexOf(part)).toLowerCase()}) ` : ''
 
