@@ -1,6 +1,8 @@
 import { useEffect, useMemo } from 'react'
 import type { Facts } from '../../../calculators/facts.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
+import { copyText } from '../../frame/controls/clipboard.ts'
 import { queryFor } from './calculator-address.ts'
 import { editField, setTexts, takenTexts, tryIt, useCalculators, useTried } from './calculator-state.ts'
 import { FieldRow } from './FieldRow.tsx'
@@ -31,7 +33,7 @@ export function Calculator({ tool, facts, isLesson }: { tool: Tool; facts: Facts
       <p className="calc-note">
         {taken !== null && Object.keys(taken).length === 0 ? tool.needs : values && tool.note(values, facts)}
       </p>
-      <div className="calc-fields">
+      <div className="row calc-fields">
         {Object.keys(tool.fields).map((name) => name !== tool.main && row(name))}
         {!isLesson && <Buttons {...{ tool, values }} query={queryFor(tool.id, texts)} isTaking={taken !== null} />}
       </div>
@@ -70,41 +72,32 @@ function Measurement({ tool, facts }: { tool: Tool; facts: Facts | null }) {
   )
 }
 
-function copyLink(query: string): void {
+async function copyLink(query: string): Promise<void> {
   const link = `${location.origin}${location.pathname}?${query}`
-  const copy = async () => await navigator.clipboard.writeText(link)
-  copy().then(
-    () => actions.say({ text: 'The link to these numbers is copied.', tone: 'plain' }),
-    () => actions.say({ text: `The browser does not allow copying. The link is ${link}`, tone: 'bad' }),
-  )
+  if (await copyText(link)) actions.say({ text: 'The link to these numbers is copied.', tone: 'plain' })
+  else actions.say({ text: `The browser does not allow copying. The link is ${link}`, tone: 'bad' })
 }
 
 function Buttons(props: { tool: Tool; values: Values | null; query: string; isTaking: boolean }) {
   const { tool, values, query, isTaking } = props
   return (
     <div className="calc-buttons">
-      <button type="button" className="button quiet" onClick={() => copyLink(query)}>
-        Copy link
-      </button>
-      <button
-        type="button"
-        className="button quiet"
+      <QuietButton onClick={() => void copyLink(query)}>Copy link</QuietButton>
+      <QuietButton
         title="Fills in the numbers of the lab’s run that is open behind this page"
         aria-pressed={isTaking}
         onClick={() => useCalculators.setState({ taking: isTaking ? null : [] })}
       >
         Take from this run
-      </button>
+      </QuietButton>
       {tool.trial !== undefined && (
-        <button
-          type="button"
-          className="button"
+        <Button
           title="Opens a run with these numbers, and measures it"
           disabled={values === null}
           onClick={() => values !== null && willOpen(tryIt(tool, values))}
         >
           Try it in a run
-        </button>
+        </Button>
       )}
     </div>
   )

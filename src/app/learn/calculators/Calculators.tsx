@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { PageState } from '../../core/state.ts'
 import { useStore } from '../../core/store.ts'
@@ -62,11 +63,7 @@ function Beside({ tool, isLesson }: { tool: Tool; isLesson: boolean }) {
     >
       <header>
         <h2>{tool.question}</h2>
-        {!isLesson && (
-          <button type="button" className="button quiet" onClick={() => chooseTool(tool.id)}>
-            All calculators
-          </button>
-        )}
+        {!isLesson && <QuietButton onClick={() => chooseTool(tool.id)}>All calculators</QuietButton>}
         <CloseButton />
       </header>
       <Calculator tool={tool} facts={useFacts()} isLesson={isLesson} />

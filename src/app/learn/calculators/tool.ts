@@ -21,6 +21,12 @@ export interface NumberField {
   stops: readonly number[]
 }
 
+/** The limits that most fields of a kind have. */
+export const SHARE = { kind: 'share', min: 0, max: 1 } as const
+export const COUNT = { kind: 'count', min: 1, whole: true } as const
+export const TIME = { kind: 'time', min: 0, max: 60 } as const
+export const RATE = { kind: 'rate', min: 0.001, max: 1e9 } as const
+
 /** A text that starts empty is optional. */
 export type Field = NumberField | { label: string; kind: 'text'; initial: string }
 

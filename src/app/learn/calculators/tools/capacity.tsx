@@ -2,43 +2,29 @@ import { range, scaleLinear, sum } from 'd3'
 import { flowOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { DAY, YEAR } from '../../../../calculators/quantity.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, roundStops, tool } from '../tool.ts'
+import { COUNT, type PictureProps, RATE, roundStops, SHARE, TIME, tool } from '../tool.ts'
 import { amount, counted, duration, percent, size } from '../words.ts'
 import { capacitySentence } from './capacity-sentence.ts'
-import { cellsIn, Curve, halves } from './parts.tsx'
+import { cellsIn, Curve, halves, Robot } from './parts.tsx'
 import { QUESTIONS } from '../questions.ts'
 
 type V = { rate: number; work: number; load: number; bytes: number; copies: number }
 
 const { machines, responseTime, storage } = calculators
 const MAX_DRAWN = 300
+const LOADS = range(1, 20).map((i) => i / 20)
 
 export const capacity = tool<V>({
   id: 'capacity',
   ...QUESTIONS.capacity,
   main: 'rate',
   fields: {
-    rate: {
-      label: 'Requests a second',
-      kind: 'rate',
-      initial: '10k',
-      min: 0.001,
-      max: 1e9,
-      stops: roundStops(10, 1e6),
-    },
-    work: { label: 'Work for each', kind: 'time', initial: '5 ms', min: 1e-9, max: DAY, stops: roundStops(0.0001, 1) },
-    load: {
-      label: 'Load limit',
-      kind: 'share',
-      initial: '70 %',
-      min: 0.01,
-      max: 0.999,
-      stops: range(1, 20).map((i) => i / 20),
-    },
+    rate: { ...RATE, label: 'Requests a second', initial: '10k', stops: roundStops(10, 1e6) },
+    work: { ...TIME, label: 'Work for each', initial: '5 ms', min: 1e-9, max: DAY, stops: roundStops(0.0001, 1) },
+    load: { ...SHARE, label: 'Load limit', initial: '70 %', min: 0.01, max: 0.999, stops: LOADS },
     bytes: { label: 'Stored for each', kind: 'bytes', initial: '1 kB', min: 0, max: 1e12, stops: roundStops(10, 1e6) },
-    copies: { label: 'Copies', kind: 'count', initial: '3', min: 1, max: 1e4, whole: true, stops: range(1, 8) },
+    copies: { ...COUNT, label: 'Copies', initial: '3', max: 1e4, stops: range(1, 8) },
   },
   Picture,
   sentence: capacitySentence,
@@ -72,15 +58,7 @@ function Picture({ values: { rate, work, load }, width, height, set }: PicturePr
       {range(drawn).map((i) => (
         <g key={i} transform={`translate(${(i % columns) * cell},${46 + Math.floor(i / columns) * cell})`}>
           {cell >= 34 && (
-            <g transform={`translate(${side / 2},${side * 0.46})`}>
-              <Machine
-                size={side * 0.72}
-                color="var(--blue)"
-                text=""
-                face={busy > 0.8 ? 'worried' : 'calm'}
-                status="up"
-              />
-            </g>
+            <Robot x={side / 2} y={side * 0.46} size={side * 0.72} face={busy > 0.8 ? 'worried' : 'calm'} />
           )}
           <rect y={side - bar} width={side} height={bar} rx={3} fill="var(--orange-soft)" />
           <rect y={side - bar} width={side * busy} height={bar} rx={3} fill="var(--orange)" />

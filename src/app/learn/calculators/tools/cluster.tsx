@@ -3,17 +3,18 @@ import { isAnswered } from '../../../../calculators/facts.ts'
 import { calculators, choose, MAX_SERVERS } from '../../../../calculators/formulas.ts'
 import { YEAR } from '../../../../calculators/quantity.ts'
 import { clusterTrial } from '../../../../calculators/trials.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { actions } from '../../../core/actions.ts'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, tool } from '../tool.ts'
+import { COUNT, type PictureProps, SHARE, tool } from '../tool.ts'
 import { amount, counted, percent } from '../words.ts'
-import { Cross, Drag } from './parts.tsx'
+import { Cross, Drag, Note, Robot, Text } from './parts.tsx'
 import { QUESTIONS } from '../questions.ts'
 
 type V = { servers: number; up: number; shared: number }
 
 const { downtime, quorum, tolerated } = calculators
+const UP_STOPS = [0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999]
+
 const shareDown = (servers: number, up: number, shared: number): number => shared + (1 - shared) * downtime(servers, up)
 const minutes = (servers: number, up: number, shared: number): number => (shareDown(servers, up, shared) * YEAR) / 60
 const barText = (m: number): string =>
@@ -30,31 +31,9 @@ export const cluster = tool<V>({
   ...QUESTIONS.cluster,
   main: 'servers',
   fields: {
-    servers: {
-      label: 'Servers',
-      kind: 'count',
-      initial: '4',
-      min: 1,
-      max: MAX_SERVERS,
-      whole: true,
-      stops: range(1, 10),
-    },
-    up: {
-      label: 'Each server is up',
-      kind: 'share',
-      initial: '99 %',
-      min: 0,
-      max: 1,
-      stops: [0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9, 0.95, 0.98, 0.99, 0.995, 0.999, 0.9999],
-    },
-    shared: {
-      label: 'Shared power is off',
-      kind: 'share',
-      initial: '0 %',
-      min: 0,
-      max: 1,
-      stops: [0, 0.00001, 0.0001, 0.001, 0.01],
-    },
+    servers: { ...COUNT, label: 'Servers', initial: '4', max: MAX_SERVERS, stops: range(1, 10) },
+    up: { ...SHARE, label: 'Each server is up', initial: '99 %', stops: UP_STOPS },
+    shared: { ...SHARE, label: 'Shared power is off', initial: '0 %', stops: [0, 0.00001, 0.0001, 0.001, 0.01] },
   },
   Picture,
   sentence({ servers, up, shared }) {
@@ -118,24 +97,14 @@ function Robots({ servers, height, isDark }: { servers: number; isDark: boolean;
       {range(drawn).map((i) => {
         const row = Math.floor(i / columns)
         const x = 8 + width / 2 + ((i % columns) - (Math.min(columns, drawn - row * columns) - 1) / 2) * cell
-        return (
-          <g key={i} transform={`translate(${x},${(height - 56) / 2 + (row - (rows - 1) / 2) * cell})`}>
-            <Machine
-              size={cell * 0.72}
-              color="var(--blue)"
-              text={`n${i + 1}`}
-              face="happy"
-              status={i < quorum(servers) && !isDark ? 'up' : 'down'}
-            />
-          </g>
-        )
+        const y = (height - 56) / 2 + (row - (rows - 1) / 2) * cell
+        const status = i < quorum(servers) && !isDark ? 'up' : 'down'
+        return <Robot key={i} {...{ x, y, status }} size={cell * 0.72} text={`n${i + 1}`} face="happy" />
       })}
       <text className="name mid" x={8 + width / 2} y={height - 40}>
         {isDark ? 'A power cut stops all' : `${tolerated(servers) || 'None'} of ${servers} may fail`}
       </text>
-      <text className="note mid" x={8 + width / 2} y={height - 17}>
-        A majority is {quorum(servers)}.
-      </text>
+      <Note text={`A majority is ${quorum(servers)}.`} x={8 + width / 2} y={height - 22} anchor="middle" />
     </>
   )
 }
@@ -296,17 +265,11 @@ function Reason({ servers, x, y, height }: { servers: number; x: number; y: numb
       <text className="name" x={28} y={22} style={{ fill: 'var(--violet)', fontSize: 20 }}>
         Twice as many ways to fail
       </text>
-      <text x={28} y={47}>
-        Any {counted(servers / 2, 'failure')} can stop either.
-      </text>
-      <text x={28} y={68}>
-        That is {ways(servers)} ways, not {ways(servers - 1)}.
-      </text>
+      <Text text={`Any ${counted(servers / 2, 'failure')} can stop either.`} x={28} y={42} />
+      <Text text={`That is ${ways(servers)} ways, not ${ways(servers - 1)}.`} x={28} y={63} />
       <Key x={28} y={88} />
       <circle cx={156} cy={88} r={6.5} fill="var(--violet)" />
-      <text className="note" x={168} y={93}>
-        the extra server
-      </text>
+      <Note text="the extra server" x={168} y={88} />
     </g>
   )
 }
@@ -316,12 +279,8 @@ function Key({ x, y }: { x: number; y: number }) {
     <g transform={`translate(${x},${y})`}>
       <circle cx={7} r={6.5} fill="var(--blue)" />
       <Cross x={60} y={0} r={4.5} />
-      <text className="note" x={19} y={5}>
-        up
-      </text>
-      <text className="note" x={71} y={5}>
-        down
-      </text>
+      <Note text="up" x={19} />
+      <Note text="down" x={71} />
     </g>
   )
 }
@@ -339,12 +298,8 @@ function Sizes({ sizes, servers, was, x, y }: SizesProps) {
   return (
     <g transform={`translate(0,${y})`} pointerEvents="none">
       <circle className="calc-glide" r={17} fill="var(--accent)" style={{ transform: `translateX(${x(servers)}px)` }} />
-      <text className="note" y={5}>
-        servers
-      </text>
-      <text className="note" y={35}>
-        may fail
-      </text>
+      <Note text="servers" />
+      <Note text="may fail" y={30} />
       {sizes.map((n) => (
         <g key={n} transform={`translate(${x(n)},0)`}>
           <text className="title mid" y={6} style={n === servers ? { fill: 'var(--accent-ink)' } : {}}>

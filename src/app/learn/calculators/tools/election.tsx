@@ -4,13 +4,13 @@ import { leadershipOf, meanOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { DAY, YEAR } from '../../../../calculators/quantity.ts'
 import { electionTrial } from '../../../../calculators/trials.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { Crown } from '../../../../ui/stage/scene/shapes.tsx'
 import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, roundStops, tool } from '../tool.ts'
+import { type PictureProps, roundStops, TIME, tool } from '../tool.ts'
 import { amount, duration, percent } from '../words.ts'
 import { QUESTIONS } from '../questions.ts'
+import { Robot } from './parts.tsx'
 
 type V = { trip: number; timeout: number; failures: number }
 
@@ -32,18 +32,17 @@ export const election = tool<V>({
   ...QUESTIONS.election,
   main: 'timeout',
   fields: {
-    trip: { label: 'Round trip', kind: 'time', initial: '10 ms', min: 1e-6, max: 60, stops: roundStops(0.0005, 1) },
+    trip: { ...TIME, label: 'Round trip', initial: '10 ms', min: 1e-6, stops: roundStops(0.0005, 1) },
     timeout: {
+      ...TIME,
       label: 'Shortest election timeout',
-      kind: 'time',
       initial: '150 ms',
       min: 0.001,
-      max: 60,
       stops: roundStops(0.005, 10),
     },
     failures: {
+      ...TIME,
       label: 'The leader fails every',
-      kind: 'time',
       initial: '1 month',
       min: 0.01,
       max: 100 * YEAR,
@@ -123,9 +122,7 @@ function Picture({ values: { trip, timeout }, width, height }: PictureProps<V>) 
         {...{ ...words, y: bottom + 18, color: 'var(--blue)' }}
       />
       {[top, bottom].map((y, i) => (
-        <g key={y} transform={`translate(${size / 2 + 4},${y})`}>
-          <Machine size={size} color="var(--blue)" text={`n${i + 1}`} face={i === 0 ? face : 'calm'} status="up" />
-        </g>
+        <Robot key={y} x={size / 2 + 4} {...{ y, size }} text={`n${i + 1}`} face={i === 0 ? face : 'calm'} />
       ))}
     </>
   )

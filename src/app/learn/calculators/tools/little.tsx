@@ -3,10 +3,12 @@ import { flowOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { DAY } from '../../../../calculators/quantity.ts'
 import { littleTrial } from '../../../../calculators/trials.ts'
+import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, roundStops, tool } from '../tool.ts'
+import { type PictureProps, RATE, roundStops, TIME, tool } from '../tool.ts'
 import { amount, counted, duration } from '../words.ts'
 import { QUESTIONS } from '../questions.ts'
+import { Note } from './parts.tsx'
 
 type V = { rate: number; time: number }
 
@@ -15,15 +17,8 @@ export const little = tool<V>({
   ...QUESTIONS.little,
   main: 'time',
   fields: {
-    rate: {
-      label: 'Requests a second',
-      kind: 'rate',
-      initial: '50/s',
-      min: 0.001,
-      max: 1e9,
-      stops: roundStops(1, 1e4),
-    },
-    time: { label: 'Each takes', kind: 'time', initial: '100 ms', min: 0, max: DAY, stops: roundStops(0.001, 5) },
+    rate: { ...RATE, label: 'Requests a second', initial: '50/s', stops: roundStops(1, 1e4) },
+    time: { ...TIME, label: 'Each takes', initial: '100 ms', max: DAY, stops: roundStops(0.001, 5) },
   },
   Picture,
   sentence: ({ rate, time }) =>
@@ -88,23 +83,17 @@ function Picture({ values: { rate, time }, width, height }: PictureProps<V>) {
       <text className="big mid" x={now} y={28} style={{ fill: 'var(--blue)' }}>
         {amount(total)} in progress
       </text>
-      <text className="end" x={width} y={top + 40}>
-        Each bar is {counted(each, 'request')}
-      </text>
-      <text className="note end" x={width} y={top + 60}>
-        and lasts {duration(time)}
-      </text>
+      <Label text={`Each bar is ${counted(each, 'request')}`} x={width} y={top + 35} anchor="end" />
+      <Note text={`and lasts ${duration(time)}`} x={width} y={top + 55} anchor="end" />
       <text y={base - 44}>A new bar starts</text>
-      <text className="note" y={base - 24}>
-        every {duration(each / rate)}
-      </text>
+      <Note text={`every ${duration(each / rate)}`} y={base - 29} />
       <path d={`M0,${base}H${width}l-7,-4m7,4l-7,4`} fill="none" stroke="var(--field)" />
-      <text className="mid" x={now} y={base + 21}>
-        {isNarrow(width) ? 'any instant' : 'any instant: the line crosses the requests in progress'}
-      </text>
-      <text className="note end" x={width} y={base + 21}>
-        time
-      </text>
+      <Label
+        text={isNarrow(width) ? 'any instant' : 'any instant: the line crosses the requests in progress'}
+        x={now}
+        y={base + 16}
+      />
+      <Note text="time" x={width} y={base + 16} anchor="end" />
     </>
   )
 }

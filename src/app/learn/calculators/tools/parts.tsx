@@ -1,13 +1,24 @@
 import { range } from 'd3'
-import type { PointerEvent } from 'react'
+import type { ComponentProps, PointerEvent } from 'react'
+import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
+import type { Box } from '../../../../ui/stage/geometry.ts'
+import { Label, type LabelProps } from '../../../../ui/stage/text/Label.tsx'
 import { Chart, type Scale } from '../../../../ui/stage/charts/Chart.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
 
-export interface Box {
-  x: number
-  y: number
-  width: number
-  height: number
+/** Text starts at `x`, unless `anchor` says otherwise. */
+export const Text = (props: LabelProps) => <Label anchor="start" {...props} />
+export const Note = (props: LabelProps) => <Text size={14} color="var(--dim)" {...props} />
+
+type RobotProps = Partial<ComponentProps<typeof Machine>> & { x: number; y?: number; size: number }
+
+/** A server whose middle is at this point. */
+export function Robot({ x, y = 0, ...props }: RobotProps) {
+  return (
+    <g transform={`translate(${x},${y})`}>
+      <Machine color="var(--blue)" text="" face="calm" status="up" {...props} />
+    </g>
+  )
 }
 
 /** Two boxes side by side. */
@@ -77,9 +88,7 @@ export function Curve({ box, title, axis, ticks, of, at, label, ceiling, onDrag,
       <text className={box.width < 260 ? 'note' : 'title'} x={box.x} y={box.y + 18}>
         {title}
       </text>
-      <text className="note mid" x={(left + right) / 2} y={base + 39}>
-        {axis}
-      </text>
+      <Note text={axis} x={(left + right) / 2} y={base + 34} anchor="middle" />
       <Chart
         box={{ x: left, y: top, width: right - left, height: box.height - 112 }}
         label={`${title}: ${label}`}
@@ -96,9 +105,7 @@ export function Curve({ box, title, axis, ticks, of, at, label, ceiling, onDrag,
                 <path d={`M${left},${top}H${right}`} stroke="var(--field)" strokeDasharray="3 6" />
               )}
               {ceiling !== undefined && (x(at) > left + 180 || y(of(at)) > top + 50) && (
-                <text className="note" x={left} y={top - 7}>
-                  {ceiling}
-                </text>
+                <Note text={ceiling} x={left} y={top - 12} />
               )}
               <path d={graph} fill="none" stroke="var(--orange)" strokeWidth={3} />
               <path d={`M${x(at)},${base}V${y(of(at))}`} stroke="var(--field)" />

@@ -2,11 +2,10 @@ import { linkVertical, range } from 'd3'
 import { triesOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { retriesTrial } from '../../../../calculators/trials.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, tool } from '../tool.ts'
+import { COUNT, type PictureProps, tool } from '../tool.ts'
 import { amount, counted } from '../words.ts'
-import { Cross } from './parts.tsx'
+import { Cross, Note, Robot } from './parts.tsx'
 import { QUESTIONS } from '../questions.ts'
 
 type V = { tries: number; layers: number }
@@ -17,15 +16,7 @@ export const retries = tool<V>({
   main: 'layers',
   fields: {
     tries: { label: 'Tries in each layer', kind: 'count', initial: '3', min: 1, max: 100, stops: range(1, 7) },
-    layers: {
-      label: 'Layers that retry',
-      kind: 'count',
-      initial: '3',
-      min: 1,
-      max: 8,
-      whole: true,
-      stops: range(1, 7),
-    },
+    layers: { ...COUNT, label: 'Layers that retry', initial: '3', max: 8, stops: range(1, 7) },
   },
   Picture,
   sentence: ({ tries, layers }) =>
@@ -85,17 +76,13 @@ function Picture({ values: { tries, layers }, width, height }: PictureProps<V>) 
           ),
         )}
         {robot > 0 && (
-          <g transform={`translate(${robot / 2},${y(k) + 5})`}>
-            <Machine size={robot} color="var(--blue)" text="" face="worried" status={k === layers ? 'down' : 'up'} />
-          </g>
+          <Robot x={robot / 2} y={y(k) + 5} size={robot} face="worried" status={k === layers ? 'down' : 'up'} />
         )}
         <text className={`halo ${k === layers ? 'big' : 'name'}`} x={words} y={y(k) + 5}>
           {amount(calculators.retries(tries, k))}
         </text>
         {height / layers > 48 && (
-          <text className="note" x={words} y={y(k) + 23}>
-            {k === layers ? 'all fail' : `to layer ${k + 1}`}
-          </text>
+          <Note text={k === layers ? 'all fail' : `to layer ${k + 1}`} x={words} y={y(k) + 18} />
         )}
       </g>
     )

@@ -5,7 +5,7 @@ import { rolloutTrial } from '../../../../calculators/trials.ts'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
 import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, tool } from '../tool.ts'
+import { type PictureProps, SHARE, tool } from '../tool.ts'
 import { percent } from '../words.ts'
 import { Drag } from './parts.tsx'
 import { QUESTIONS } from '../questions.ts'
@@ -25,14 +25,7 @@ export const rollout = tool<V>({
   ...QUESTIONS.rollout,
   main: 'share',
   fields: {
-    share: {
-      label: 'Rolled out to',
-      kind: 'share',
-      initial: '25 %',
-      min: 0,
-      max: 1,
-      stops: range(101).map((i) => i / 100),
-    },
+    share: { ...SHARE, label: 'Rolled out to', initial: '25 %', stops: range(101).map((i) => i / 100) },
     group: { label: 'Feature', kind: 'text', initial: 'search' },
     other: { label: 'Second feature', kind: 'text', initial: '' },
     user: { label: 'User', kind: 'text', initial: '122' },

@@ -3,12 +3,13 @@ import { SECOND } from '../../../../base/units.ts'
 import { meanOf } from '../../../../calculators/facts.ts'
 import { calculators } from '../../../../calculators/formulas.ts'
 import { syncTrial } from '../../../../calculators/trials.ts'
-import { Machine } from '../../../../ui/stage/figures/Machine.tsx'
 import { Person } from '../../../../ui/stage/figures/Person.tsx'
+import { Label } from '../../../../ui/stage/text/Label.tsx'
 import { isNarrow } from '../../../frame/tools/Drawing.tsx'
-import { type PictureProps, roundStops, tool } from '../tool.ts'
+import { COUNT, type PictureProps, roundStops, TIME, tool } from '../tool.ts'
 import { amount, duration } from '../words.ts'
 import { QUESTIONS } from '../questions.ts'
+import { Robot, Text } from './parts.tsx'
 
 type V = { latency: number; sync: number; batch: number }
 
@@ -19,31 +20,9 @@ export const sync = tool<V>({
   ...QUESTIONS.sync,
   main: 'sync',
   fields: {
-    latency: {
-      label: 'Network, one way',
-      kind: 'time',
-      initial: '1 ms',
-      min: 1e-6,
-      max: 60,
-      stops: roundStops(0.0001, 0.1),
-    },
-    sync: {
-      label: 'One sync to disk',
-      kind: 'time',
-      initial: '10 ms',
-      min: 0,
-      max: 60,
-      stops: [0, ...roundStops(0.00005, 0.1)],
-    },
-    batch: {
-      label: 'Writes in one sync',
-      kind: 'count',
-      initial: '1',
-      min: 1,
-      max: 1e6,
-      whole: true,
-      stops: [1, 2, 5, 10, 20, 50, 100, 1000],
-    },
+    latency: { ...TIME, label: 'Network, one way', initial: '1 ms', min: 1e-6, stops: roundStops(0.0001, 0.1) },
+    sync: { ...TIME, label: 'One sync to disk', initial: '10 ms', stops: [0, ...roundStops(0.00005, 0.1)] },
+    batch: { ...COUNT, label: 'Writes in one sync', initial: '1', max: 1e6, stops: [1, 2, 5, 10, 20, 50, 100, 1000] },
   },
   Picture,
   sentence: (v) =>
@@ -64,11 +43,7 @@ export const sync = tool<V>({
 
 function Actor({ lane, size }: { lane: number; size: number }) {
   if (lane === 0) return <Person who="Ada" x={116} y={size * 0.6} size={size * 1.2} facing="right" />
-  return (
-    <g transform="translate(116,0)">
-      <Machine size={size} color="var(--blue)" text={`n${lane}`} face="calm" status="up" crowned={lane === 1} />
-    </g>
-  )
+  return <Robot x={116} size={size} text={`n${lane}`} crowned={lane === 1} />
 }
 
 /** The path of one write through client, leader and follower, to scale. */
@@ -121,12 +96,8 @@ function Picture({ values: { latency: l, sync: d }, width, height }: PictureProp
       <g transform={`translate(0,${height - 38})`}>
         <rect x={x(0)} width={x(total) - x(0)} height={10} rx={5} fill="var(--blue)" />
         <rect x={x(2 * l)} width={disk} height={10} fill="var(--orange)" />
-        <text x={x(0)} y={30} style={{ fill: 'var(--blue)', fontWeight: 620 }}>
-          network 4 × {duration(l)}
-        </text>
-        <text className="end" x={x(total)} y={30} style={{ fill: 'var(--orange)', fontWeight: 620 }}>
-          disk {duration(d)}
-        </text>
+        <Text text={`network 4 × ${duration(l)}`} x={x(0)} y={25} color="var(--blue)" weight={620} />
+        <Label text={`disk ${duration(d)}`} x={x(total)} y={25} anchor="end" color="var(--orange)" weight={620} />
       </g>
     </>
   )

@@ -4,9 +4,10 @@ import { SECOND } from '../../../../base/units.ts'
 import { latenciesOf, slowestFrom, slowPages } from '../../../../calculators/facts.ts'
 import { calculators, MAX_SERVERS } from '../../../../calculators/formulas.ts'
 import { tailTrial } from '../../../../calculators/trials.ts'
-import { type PictureProps, roundStops, tool } from '../tool.ts'
+import type { Box } from '../../../../ui/stage/geometry.ts'
+import { COUNT, type PictureProps, roundStops, SHARE, tool } from '../tool.ts'
 import { amount, counted, duration, percent } from '../words.ts'
-import { type Box, cellsIn, Curve, halves } from './parts.tsx'
+import { cellsIn, Curve, halves, Note } from './parts.tsx'
 import { QUESTIONS } from '../questions.ts'
 
 type V = { share: number; requests: number; needed: number }
@@ -15,6 +16,8 @@ type V = { share: number; requests: number; needed: number }
 const MIN_SAMPLES = 20
 const MAX_DOTS = 2000
 const BINS = 25
+const REQUEST_STOPS = roundStops(1, 2000).filter(Number.isInteger)
+const NEEDED_STOPS = [1, 2, 3, 4, 5, 10, 20, 50, 90, 95, 99, Number.POSITIVE_INFINITY]
 
 const waitsFor = ({ needed, requests }: V): number => Math.min(needed, requests)
 const chance = (v: V): number => calculators.quorumTail(v.share, v.requests, waitsFor(v))
@@ -24,26 +27,9 @@ export const tail = tool<V>({
   ...QUESTIONS.tail,
   main: 'requests',
   fields: {
-    share: { label: 'Slow requests', kind: 'share', initial: '1 %', min: 0, max: 1, stops: roundStops(0.0001, 0.5) },
-    requests: {
-      label: 'Requests for one page',
-      kind: 'count',
-      initial: '100',
-      min: 1,
-      max: 1e6,
-      whole: true,
-      stops: roundStops(1, 2000).filter(Number.isInteger),
-    },
-    needed: {
-      label: 'Answers it waits for',
-      kind: 'count',
-      initial: 'all',
-      min: 1,
-      max: 1e6,
-      whole: true,
-      all: true,
-      stops: [1, 2, 3, 4, 5, 10, 20, 50, 90, 95, 99, Number.POSITIVE_INFINITY],
-    },
+    share: { ...SHARE, label: 'Slow requests', initial: '1 %', stops: roundStops(0.0001, 0.5) },
+    requests: { ...COUNT, label: 'Requests for one page', initial: '100', max: 1e6, stops: REQUEST_STOPS },
+    needed: { ...COUNT, label: 'Answers it waits for', initial: 'all', max: 1e6, all: true, stops: NEEDED_STOPS },
   },
   conflicts({ needed, requests }) {
     if (!Number.isFinite(needed) || needed === requests) return {}
@@ -190,9 +176,7 @@ function Grid({ box, thrown, limit, awaited, isSmall }: DotsProps) {
         <tspan style={{ fill: 'var(--blue)', fontWeight: 620 }}>{amount(thrown.length - slow)} fast, </tspan>
         <tspan style={{ fill: 'var(--orange)', fontWeight: 620 }}>{amount(slow)} slow</tspan>
       </text>
-      <text className="note" y={box.height - 7}>
-        {isSmall ? 'It waits for the ring.' : 'The page waits for the one with a ring.'}
-      </text>
+      <Note text={isSmall ? 'It waits for the ring.' : 'The page waits for the one with a ring.'} y={box.height - 12} />
     </>
   )
 }
@@ -228,15 +212,21 @@ function Histogram({ box, thrown, limit, awaited, isSmall, samples }: DotsProps 
         />
       ))}
       <path d={`M0,${base}H${box.width}`} stroke="var(--field)" />
-      <text className="note" y={base + 19}>
-        fast
-      </text>
-      <text className="note end" x={box.width} y={base + 19} style={{ fill: 'var(--orange)', fontWeight: 620 }}>
-        slow: over {duration(limit)}
-      </text>
-      <text className="note mid" x={box.width / 2} y={base + 39}>
-        {isSmall ? 'grey: this run' : 'latency; the grey bars are this run’s answers'}
-      </text>
+      <Note text="fast" y={base + 14} />
+      <Note
+        text={`slow: over ${duration(limit)}`}
+        x={box.width}
+        y={base + 14}
+        anchor="end"
+        color="var(--orange)"
+        weight={620}
+      />
+      <Note
+        text={isSmall ? 'grey: this run' : 'latency; the grey bars are this run’s answers'}
+        x={box.width / 2}
+        y={base + 34}
+        anchor="middle"
+      />
     </>
   )
 }
