@@ -2,6 +2,7 @@ import { type ComponentType, type ReactNode, useEffect, useMemo, useState } from
 import { flushSync } from 'react-dom'
 import { MotionRoot } from '../../ui/motion/MotionRoot.tsx'
 import { loads, measures } from '../../ui/unsettled.ts'
+import { useWindowEvent } from '../frame/controls/use-window-event.ts'
 import type { Chapter } from './chapter.ts'
 import { type Labs, LabsContext } from './figures/labs.ts'
 import { loadLabs, pictures } from './figures/pictures.tsx'
@@ -33,11 +34,8 @@ export function Reader({ chapter, onComplete, ShareDialog, children }: Props) {
         .then(onComplete)
   }, [labs, onComplete])
   useEffect(layOutForPaper, [])
-  useEffect(() => {
-    goToAnchor()
-    addEventListener('hashchange', goToAnchor)
-    return () => removeEventListener('hashchange', goToAnchor)
-  }, [])
+  useEffect(goToAnchor, [])
+  useWindowEvent('hashchange', goToAnchor)
   const live = useMemo(
     () => ({ section, isComplete, print: printWhenLoaded, share, pictures: labs === NO_LABS ? null : pictures }),
     [section, isComplete, labs],
@@ -93,12 +91,10 @@ function layOutForPaper(): () => void {
     delete dataset['printing']
     measures.forEach((measure) => measure())
   }
-  addEventListener('beforeprint', before)
-  addEventListener('afterprint', after)
-  return () => {
-    removeEventListener('beforeprint', before)
-    removeEventListener('afterprint', after)
-  }
+  const stop = new AbortController()
+  addEventListener('beforeprint', before, stop)
+  addEventListener('afterprint', after, stop)
+  return () => stop.abort()
 }
 
 /** The last section whose heading is above the middle of the window. */

@@ -1,8 +1,8 @@
 import { type ReactNode, use, useEffect, useMemo, useRef, useState } from 'react'
 import { useStore } from 'zustand'
 import { formatDuration, formatInstant, MS } from '../../../base/units.ts'
+import { IconButton, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
-import { Icon } from '../../../ui/icons.tsx'
 import { startStudy } from '../../core/worker/study-controller.ts'
 import { ReadOnlyStage } from '../../frame/stage/ReadOnlyStage.tsx'
 import type { Clip, StageFigure } from './figure.ts'
@@ -46,11 +46,7 @@ export function Stage({ figure: { clips, label }, choice, click = Infinity, onCh
           onChange={choose}
         />
       )}
-      {action && (
-        <button type="button" className="button primary" onClick={() => void player.act()}>
-          {action.label}
-        </button>
-      )}
+      {action && <PrimaryButton onClick={() => void player.act()}>{action.label}</PrimaryButton>}
     </Playable>
   )
 }
@@ -110,15 +106,7 @@ function Playable({ player, children }: { player: ClipPlayer; children?: ReactNo
         <div className="clip-own">{children}</div>
         {until > clip.from && <Time {...{ player, isPlaying, until }} from={clip.from} />}
         {clip.action && (
-          <button
-            type="button"
-            className="icon-button quiet"
-            aria-label="Start again"
-            title="Start again"
-            onClick={() => player.restart()}
-          >
-            <Icon name="undo" />
-          </button>
+          <IconButton icon="undo" className="quiet" label="Start again" onClick={() => player.restart()} />
         )}
         <OpenInLab
           lab={lab.engine}
@@ -135,17 +123,8 @@ function Playable({ player, children }: { player: ClipPlayer; children?: ReactNo
 
 const STEPS = 200
 
-function Time({
-  player,
-  isPlaying,
-  from,
-  until,
-}: {
-  player: ClipPlayer
-  isPlaying: boolean
-  from: number
-  until: number
-}) {
+function Time(props: { player: ClipPlayer; isPlaying: boolean; from: number; until: number }) {
+  const { player, isPlaying, from, until } = props
   const slider = useRef<HTMLInputElement>(null)
   const time = useRef<HTMLElement>(null)
   // The thumb follows the cursor without a render.
@@ -161,14 +140,11 @@ function Time({
   )
   return (
     <>
-      <button
-        type="button"
-        className="icon-button"
-        aria-label={isPlaying ? 'Pause' : 'Play'}
+      <IconButton
+        icon={isPlaying ? 'pause' : 'play'}
+        label={isPlaying ? 'Pause' : 'Play'}
         onClick={isPlaying ? player.pause : player.play}
-      >
-        <Icon name={isPlaying ? 'pause' : 'play'} />
-      </button>
+      />
       <span className="clip-time" aria-hidden="true">
         Time <b ref={time} />
       </span>

@@ -3,6 +3,7 @@ import { loadStart, readStart, serverIds, writeStart } from '../../../features/s
 import type { StartFile } from '../../../features/start/start-model.ts'
 import { startOf } from '../../../features/start/start-of.ts'
 import { serverCount } from '../../../features/definition/setup.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { distance, type Point } from '../../../ui/stage/geometry.ts'
 import { usePrinting } from '../text/use-printing.ts'
 import type { DrawingFigure } from './figure.ts'
@@ -33,9 +34,7 @@ export function Drawing({ figure: { clip } }: { figure: DrawingFigure }) {
         )}
       </div>
       <div className="clip-controls">
-        <button type="button" className="button" onClick={restore}>
-          Start again
-        </button>
+        <Button onClick={restore}>Start again</Button>
       </div>
     </div>
   )

@@ -1,4 +1,5 @@
 import { use } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { chapterAddress } from '../../frame/catalogue/chapters.ts'
 import type { Block } from '../blocks.ts'
 import { type Chapter, exercisesOf, type Handout, summaryOf } from '../chapter.ts'
@@ -19,9 +20,7 @@ export function HandoutPage({ chapter, handout }: { chapter: Chapter; handout: H
         <nav aria-label="Breadcrumb">
           <a href={chapterAddress(chapter.name)}>{chapter.title}</a> / {handout === 'summary' ? 'Summary' : 'Slides'}
         </nav>
-        <button type="button" className="button" onClick={live?.print}>
-          Print
-        </button>
+        <Button onClick={live?.print}>Print</Button>
       </header>
       <main aria-busy={live?.isComplete !== true} data-theme="paper">
         {handout === 'summary' ? <Summary chapter={chapter} /> : <Slides chapter={chapter} />}

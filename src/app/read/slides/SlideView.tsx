@@ -131,7 +131,7 @@ const Without = ({ rule }: { rule: SlideRule }) => (
 
 function Choices({ choices, right, isRevealed }: Extract<SlideBlock, { type: 'choices' }> & { isRevealed: boolean }) {
   return (
-    <ol className="slide-choices">
+    <ol className="plain-list slide-choices">
       {choices.map(({ html }, i) => (
         <li key={html} data-right={isRevealed ? i === right : undefined}>
           <b>{letterOf(i)}</b>

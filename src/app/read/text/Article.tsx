@@ -1,6 +1,7 @@
 // The build renders this to HTML too, so it imports no styles and nothing that needs a browser.
 import { use } from 'react'
 import { BOOK } from '../../../files/scenario/contents.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { chapterAddress, lectureAddress } from '../../frame/catalogue/chapters.ts'
 import { type Chapter, handoutAddress, handoutsOf } from '../chapter.ts'
 import { Appendices } from './Aside.tsx'
@@ -21,9 +22,7 @@ export function Article({ chapter, onAsk }: { chapter: Chapter; onAsk?: () => vo
           <BookMenu current={name} />
           <span> / {title}</span>
         </nav>
-        <button type="button" className="link-button" onClick={onAsk}>
-          Ask
-        </button>
+        <LinkButton onClick={onAsk}>Ask</LinkButton>
         {hasLecture && <a href={lectureAddress(name)}>Lecture</a>}
         <PrintMenu chapter={chapter} />
         <a href={`?lab=${lab}&sandbox`}>Open the lab</a>
@@ -66,9 +65,7 @@ function PrintMenu({ chapter }: { chapter: Chapter }) {
   const live = use(LiveContext)
   return (
     <>
-      <button type="button" className="link-button" popoverTarget="chapter-print">
-        Print{chapter.hasLecture && <span> or save</span>}
-      </button>
+      <LinkButton popoverTarget="chapter-print">Print{chapter.hasLecture && <span> or save</span>}</LinkButton>
       <div id="chapter-print" className="chapter-menu" popover="auto">
         <button type="button" popoverTarget="chapter-print" popoverTargetAction="hide" onClick={live?.print}>
           The chapter
@@ -96,9 +93,7 @@ function PrintMenu({ chapter }: { chapter: Chapter }) {
 /** The chapters, and the way to everything else. */
 const BookMenu = ({ current }: { current: string }) => (
   <>
-    <button type="button" className="link-button" popoverTarget="chapter-book">
-      Contents
-    </button>
+    <LinkButton popoverTarget="chapter-book">Contents</LinkButton>
     <div id="chapter-book" className="chapter-menu" popover="auto">
       {BOOK.map(({ name, number, title }) => (
         <a key={name} href={chapterAddress(name)} aria-current={name === current ? 'page' : undefined}>

@@ -1,4 +1,5 @@
 import { type ReactNode, use, useState } from 'react'
+import { Button, LinkButton } from '../../../ui/controls/buttons.tsx'
 import type { Size } from '../../../ui/use-size.ts'
 import { alternativesOf, type Figure, type Numbered, WIDTHS, type WhyFigure } from '../figures/figure.ts'
 import { Html } from './Html.tsx'
@@ -80,14 +81,13 @@ function Caption({ figure, chosen }: { figure: Figure & Numbered; chosen: number
           <b>Figure {figure.number}. </b>
           {label && <i>{label}: </i>}
           <Html html={caption} />{' '}
-          <button
-            type="button"
-            className="link-button on-screen"
+          <LinkButton
+            className="on-screen"
             aria-label={`Embed figure ${figure.number}`}
             onClick={() => live?.share({ picture: { figure, choices: [] } })}
           >
             Embed
-          </button>
+          </LinkButton>
         </div>
       ))}
     </figcaption>
@@ -182,25 +182,14 @@ export function Cause({ figure, runs }: CauseProps) {
           {pictures && <pictures.Replay key={played} clip={clip} />}
         </Room>
       )}
-      <div className="chapter-tools">
-        <button
-          type="button"
-          className="button"
-          data-steps={!clip}
-          onClick={() => (clip ? setPlayed(null) : setSteps(next))}
-        >
+      <div className="row chapter-tools">
+        <Button data-steps={!clip} onClick={() => (clip ? setPlayed(null) : setSteps(next))}>
           {clip ? 'Back to the diagram' : steps === null ? 'Step by step' : next === null ? 'Done' : 'Next step'}
-        </button>
+        </Button>
         {runs.map(({ label }) => (
-          <button
-            key={label}
-            type="button"
-            className="button"
-            aria-pressed={label === played}
-            onClick={() => setPlayed(label)}
-          >
+          <Button key={label} aria-pressed={label === played} onClick={() => setPlayed(label)}>
             {label}
-          </button>
+          </Button>
         ))}
       </div>
     </div>

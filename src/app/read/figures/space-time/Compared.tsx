@@ -25,16 +25,14 @@ export function PathMarks({ comparison: { events, pair }, layout }: { comparison
   )
 }
 
-/** A button over each event. It takes the place of the one that was chosen first. */
-export function EventButtons({
-  comparison: { events, pair },
-  layout,
-  onPick,
-}: {
+interface EventButtonsProps {
   comparison: Comparison
   layout: Layout
   onPick(pair: readonly string[]): void
-}) {
+}
+
+/** A button over each event. It takes the place of the one that was chosen first. */
+export function EventButtons({ comparison: { events, pair }, layout, onPick }: EventButtonsProps) {
   return events.map(({ name, mark }) => {
     const drawn = layout.sheet.diagram.marks[mark]
     const other = pair.findLast((one) => one !== name) ?? name
