@@ -1,43 +1,76 @@
-import type { ReactNode } from 'react'
+import { type ComponentProps, type ReactNode, useEffect } from 'react'
 import type { Task } from '../../../assignments/assignment.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
-import { useWholeWindow } from '../controls/use-whole-window.ts'
+import { Logo } from '../controls/Logo.tsx'
+import { useModal } from '../controls/use-modal.ts'
 import { plainText } from './entries.ts'
 import { pictureOf } from './pictures.ts'
 import { Thumbnail } from './Thumbnail.tsx'
 import { PageTitle } from '../controls/PageTitle.tsx'
 import { StorageAlert } from '../storage/StorageAlert.tsx'
+import '../controls/whole-window.css'
 import './sheet.css'
 
 const close = () => actions.openDialog(null)
 
-/** A page that fills the window. `tools` stand in its header. */
-export function Sheet({ title, tools, children }: { title: string; tools: ReactNode; children: ReactNode }) {
-  const dialog = useWholeWindow()
+interface SheetProps extends ComponentProps<'dialog'> {
+  title: string
+  /** Names the browser's tab. Defaults to the title. */
+  pageTitle?: string | undefined
+  /** They stand in the header. */
+  tools: ReactNode
+  /** The label of the closing button. */
+  exit?: string
+}
+
+/** The sheet that is open, for scrolling it. */
+export const sheetElement = () => document.querySelector<HTMLElement>('.sheet')
+
+/** A page that fills the window. It takes the focus, so that keys scroll it. */
+export function Sheet(props: SheetProps) {
+  const { title, pageTitle = title, tools, exit = 'Close', className = '', children, ...rest } = props
+  const dialog = useModal()
+  useEffect(() => {
+    dialog.current?.focus()
+    document.documentElement.toggleAttribute('data-whole-window', true)
+    return () => document.documentElement.removeAttribute('data-whole-window')
+  }, [dialog])
   return (
     <dialog
       ref={dialog}
-      className="whole-window sheet"
+      className={`whole-window sheet ${className}`}
       aria-label={title}
       tabIndex={-1}
       // A file field also fires `cancel`.
       onCancel={({ target, currentTarget }) => target === currentTarget && close()}
+      {...rest}
     >
-      <PageTitle name={title} />
+      <PageTitle name={pageTitle} />
       <div className="sheet-header">
         <b>
-          <span>Netsplit</span> {title}
+          <span>
+            <Logo />
+          </span>{' '}
+          {title}
         </b>
         {tools}
-        <button type="button" className="button" title="Back to the lab (Esc)" onClick={close}>
-          Close
-        </button>
+        <Button title="Close (Esc)" onClick={close}>
+          {exit}
+        </Button>
       </div>
       {children}
       <StorageAlert />
     </dialog>
   )
 }
+
+/** A progress bar, filled to a `share` of 1. The text beside it has the numbers. */
+export const Meter = ({ share, ...props }: { share: number } & ComponentProps<'span'>) => (
+  <span className="sheet-meter" {...props}>
+    <span style={{ width: `${100 * share}%` }} />
+  </span>
+)
 
 /** The picture of a challenge's topic, or else a sign: by default that for a program. */
 export function TaskPicture({ id, sign = '{ }' }: { id: string; sign?: string }) {
@@ -57,7 +90,7 @@ interface FileButtonProps {
   className?: string
   accept?: string
   isFolder?: boolean
-  onFiles(files: File[]): void
+  onFiles(files: File[]): unknown
   children: ReactNode
 }
 
@@ -84,5 +117,9 @@ export function FileButton({ className = 'button', accept, isFolder = false, onF
 }
 
 export function Problem({ text }: { text: string | null }) {
-  return <div role="alert">{text !== null && <p className="sheet-problem">{text.replace(/(?<!\?)$/, '.')}</p>}</div>
+  return (
+    <div role="alert">
+      {text !== null && <p className="sheet-note sheet-problem">{text.replace(/(?<!\?)$/, '.')}</p>}
+    </div>
+  )
 }

@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { type AskList, closeAsk, useAsk } from '../../core/pages/open-ask.ts'
 import { useBackdropClick } from '../../frame/controls/Modal.tsx'
@@ -52,9 +53,7 @@ export function AskDialog({ text: typed, list }: { text: string; list: AskList }
             setEntered(true)
           }}
         />
-        <button type="button" className="icon-button" aria-label="Close" title="Close (Esc)" onClick={closeAsk}>
-          <Icon name="close" />
-        </button>
+        <IconButton icon="close" label="Close" title="Close (Esc)" onClick={closeAsk} />
       </div>
       <div ref={body} className="ask-body" tabIndex={-1}>
         {text !== typed && (

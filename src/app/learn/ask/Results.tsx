@@ -18,7 +18,7 @@ interface ResultsProps {
 /** A list of links. */
 export function Results({ label, ideas, isBrief = false, onOpen }: ResultsProps) {
   return (
-    <ul className="ask-results" aria-label={label} data-brief={isBrief || undefined}>
+    <ul className="plain-list ask-results" aria-label={label} data-brief={isBrief || undefined}>
       {ideas.map(({ item, also }) => (
         <li key={`${item.kind} ${item.id}`}>
           <a href={destinationOf(item).href} onClick={onPlainClick(() => onOpen(item))}>

@@ -3,10 +3,10 @@ import { MAX_NAME } from '../../../assignments/hand-in.ts'
 import { plainId, type PracticeTask, variantsOf } from '../../../assignments/practice-task.ts'
 import { readResponse, type Responses } from '../../../practice/answer.ts'
 import { questionOf, variantText } from '../../../practice/question.ts'
+import { Button, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { TextField } from '../../../ui/controls/TextField.tsx'
 import { useLate } from '../../../ui/later.ts'
-import { Tool } from '../../../ui/Tool.tsx'
-import { Footer, QuestionForm, useHeading } from '../practice/QuestionForm.tsx'
+import { Footer, Heading, QuestionForm } from '../practice/QuestionForm.tsx'
 import { changeWork, closeQuestions, openTask, record, useWork } from './work.ts'
 import { willOpen } from '../../core/open/pending.ts'
 
@@ -26,9 +26,7 @@ function AskForId() {
         changeWork({ id })
       }}
     >
-      <h1 ref={useHeading()} tabIndex={-1}>
-        Your own questions
-      </h1>
+      <Heading>Your own questions</Heading>
       <TextField
         required
         label="Student ID"
@@ -37,9 +35,7 @@ function AskForId() {
         value={id}
         onChange={setId}
       />
-      <Tool submits className="button primary">
-        Show my questions
-      </Tool>
+      <PrimaryButton type="submit">Show my questions</PrimaryButton>
     </form>
   )
 }
@@ -81,15 +77,9 @@ function Questions({ task, id }: { task: PracticeTask; id: string }) {
       }
     >
       <Footer>
-        <Tool submits className="button primary">
-          {!isLast ? 'Next question' : next ? 'Next exercise' : 'Done'}
-        </Tool>
-        {place > 0 && <Tool onClick={() => setPlace(place - 1)}>Previous</Tool>}
-        {!kept[key]?.isComplete && (
-          <Tool className="button quiet" onClick={goOn}>
-            Skip
-          </Tool>
-        )}
+        <PrimaryButton type="submit">{!isLast ? 'Next question' : next ? 'Next exercise' : 'Done'}</PrimaryButton>
+        {place > 0 && <Button onClick={() => setPlace(place - 1)}>Previous</Button>}
+        {!kept[key]?.isComplete && <QuietButton onClick={goOn}>Skip</QuietButton>}
       </Footer>
       <small>Your teacher marks the answers. You can change them until you hand in.</small>
     </QuestionForm>

@@ -9,7 +9,7 @@ import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { useOwnCourse } from '../own-course/current.ts'
-import { Problem, Sheet, summaryOf, TaskPicture } from '../../frame/catalogue/Sheet.tsx'
+import { Meter, Problem, Sheet, summaryOf, TaskPicture } from '../../frame/catalogue/Sheet.tsx'
 import { allWork, begunParts, isForOtherId, isUntested, markOf, type Work } from './kept-work.ts'
 import { changeWork, closeQuestions, leaveAssignment, type OpenedTask, openTask, saveHandIn, useWork } from './work.ts'
 import { EarlierAnswers } from './EarlierAnswers.tsx'
@@ -74,12 +74,10 @@ export function StudentPage() {
           <Problem text={file.secret !== undefined || hasModelAnswer(file) ? TEACHERS_COPY : null} />
           <div className="student-meter" aria-hidden="true">
             {tasks.map((task) => (
-              <span key={task.key} className="sheet-meter" style={{ flex: weightOf(task) || 1 }}>
-                <span style={{ width: `${(100 * markOf(task, work)) / task.points}%` }} />
-              </span>
+              <Meter key={task.key} share={markOf(task, work) / task.points} style={{ flex: weightOf(task) || 1 }} />
             ))}
           </div>
-          <ol className="student-tasks">
+          <ol className="stack plain-list student-tasks">
             {tasks.map((task) =>
               task.type === 'written' ? (
                 <WrittenRow key={task.key} task={task} />
@@ -154,7 +152,7 @@ function HandIn({ assignment: { file, tasks }, open }: { assignment: Assignment;
   const isCurrent = saved?.name === name && saved.id === id && same(saved.tasks, answers)
   return (
     <form
-      className="sheet-card student-hand-in"
+      className="sheet-card sheet-panel student-hand-in"
       aria-label="Hand in"
       onSubmit={(event) => {
         event.preventDefault()
@@ -165,7 +163,7 @@ function HandIn({ assignment: { file, tasks }, open }: { assignment: Assignment;
       <h2>Hand in</h2>
       <p>Save one file with all your answers, and give it to your teacher. This page sends nothing.</p>
       {file.note.trim() !== '' && (
-        <blockquote>
+        <blockquote className="sheet-note">
           <small>From your teacher</small>
           {file.note}
         </blockquote>
@@ -178,7 +176,7 @@ function HandIn({ assignment: { file, tasks }, open }: { assignment: Assignment;
       </Tool>
       <div role="status">
         {saved !== null && (
-          <p className="student-saved" data-current={isCurrent || undefined}>
+          <p className="sheet-note student-saved" data-current={isCurrent || undefined}>
             {isCurrent
               ? `Saved ${saved.file}. Upload or send it, unchanged.`
               : 'You have changed something. Save again.'}

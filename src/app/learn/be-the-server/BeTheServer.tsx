@@ -42,7 +42,7 @@ function Game() {
   const shown = [...marks.entries()].slice(...(now ? [first, first + MARKS_IN_VIEW] : []))
   return (
     <section className="role-play" data-role={role.value} data-over={now === undefined || undefined}>
-      <nav aria-label="Messages">
+      <nav className="row" aria-label="Messages">
         {shown.map(([i, mark]) => (
           <button
             key={i}

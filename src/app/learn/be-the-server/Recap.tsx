@@ -1,5 +1,6 @@
 import { useEffect } from 'react'
 import type { RolePlay } from '../../../features/rules/role-play.ts'
+import { Button, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { Robot } from './Board.tsx'
 import { focus, missedRule, openRole, showTurn, useGame } from './roles.ts'
 import { recordScore } from './scores.ts'
@@ -24,30 +25,22 @@ export function Recap({ play: { turns, you } }: { play: RolePlay }) {
           <h2 ref={focus} tabIndex={-1}>
             You decided {right} of {turns.length} messages as the protocol does.
           </h2>
-          <button type="button" className="button primary" onClick={() => openRole(role.value)}>
-            Play another run
-          </button>
-          {!isWhole && (
-            <button type="button" className="button" onClick={() => openRole(`${role.value}.${seed}.all`)}>
-              Play this whole run
-            </button>
-          )}
+          <PrimaryButton onClick={() => openRole(role.value)}>Play another run</PrimaryButton>
+          {!isWhole && <Button onClick={() => openRole(`${role.value}.${seed}.all`)}>Play this whole run</Button>}
         </div>
       </header>
       {missed.length > 0 && <h3>Rules that you missed</h3>}
-      <ul aria-label="Missed rules" className="role-missed">
+      <ul aria-label="Missed rules" className="plain-list role-missed">
         {missed.map((turn) => (
           <li key={turn.rule}>
             <b>✕ {turn.rule}</b>
             <p>{turn.why}</p>
-            <button type="button" className="button quiet" onClick={() => showTurn(turn.index)}>
-              See message {turn.index + 1}
-            </button>
+            <QuietButton onClick={() => showTurn(turn.index)}>See message {turn.index + 1}</QuietButton>
           </li>
         ))}
       </ul>
       {kept.length > 0 && <h3>Rules that you kept</h3>}
-      <ul aria-label="Kept rules" className="role-kept">
+      <ul aria-label="Kept rules" className="plain-list role-kept">
         {kept.map((rule) => (
           <li key={rule}>✓ {rule}</li>
         ))}

@@ -1,5 +1,6 @@
 import { formatDuration, ms, toMs } from '../../../base/units.ts'
 import type { Cell, Frame, RolePlay, Sequel } from '../../../features/rules/role-play.ts'
+import { Button, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { colorOf, columnsStyle, Headings, Robot, Row, sentence } from './Board.tsx'
 import { focus, showTurn, useGame } from './roles.ts'
 import { watchHarm, watchRun } from './watch.ts'
@@ -33,25 +34,15 @@ export function SequelView({ play, sequel, frame }: { play: RolePlay; sequel: Se
           </p>
         </div>
         <div>
-          <button
-            type="button"
-            className="button primary"
-            onClick={() => (isLast ? showTurn(turn + 1) : go(index + 1))}
-          >
+          <PrimaryButton onClick={() => (isLast ? showTurn(turn + 1) : go(index + 1))}>
             {!isLast ? 'What happens next?' : turn === play.turns.length - 1 ? 'See your result' : 'Next message'}
-          </button>
+          </PrimaryButton>
           {isLast && !isHarmful && (
-            <button type="button" className="button" onClick={() => willOpen(watchHarm(run, scenario))}>
-              See a run where it does harm
-            </button>
+            <Button onClick={() => willOpen(watchHarm(run, scenario))}>See a run where it does harm</Button>
           )}
           <div>
-            <button type="button" className="button quiet" onClick={() => go(index - 1)}>
-              Back
-            </button>
-            <button type="button" className="button quiet" onClick={() => willOpen(watchRun(run, now, play.you))}>
-              Open in the lab
-            </button>
+            <QuietButton onClick={() => go(index - 1)}>Back</QuietButton>
+            <QuietButton onClick={() => willOpen(watchRun(run, now, play.you))}>Open in the lab</QuietButton>
           </div>
         </div>
       </div>

@@ -1,6 +1,7 @@
 import { type FormEvent, useState } from 'react'
 import type { RolePlay, Standing, Turn } from '../../../features/rules/role-play.ts'
 import { plural } from '../../../kit/text.ts'
+import { Button, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { colorOf, columnsStyle, Facts, Headings, Robot, Row, sentence } from './Board.tsx'
 import { focus, missedRule, showTurn, useGame } from './roles.ts'
 import { watchRun } from './watch.ts'
@@ -43,21 +44,17 @@ function Choices({ turn }: Pick<Props, 'turn'>) {
             ✓ “{choices[right]?.label}”. What is your {followUp?.fact} afterwards?{' '}
             <input ref={focus} className="input" name="value" type="number" min={0} max={999} required />
           </label>
-          <button type="submit" className="button primary">
-            Check
-          </button>
+          <PrimaryButton type="submit">Check</PrimaryButton>
         </form>
       ) : (
         <div className="role-choices" role="group" aria-label="Your decision">
           {choices.map(({ label }, i) => (
-            <button
+            <Button
               key={label}
-              type="button"
-              className="button"
               onClick={() => (followUp && i === right ? setAsked(true) : useGame.setState({ chosen: [...chosen, i] }))}
             >
               {label}
-            </button>
+            </Button>
           ))}
         </div>
       )}
@@ -100,7 +97,7 @@ function Stage({ play: { you }, turn, mine }: Props & { mine: number | undefined
         <figcaption>You</figcaption>
       </figure>
       <div className="role-card role-own">
-        <header>
+        <header className="row">
           <h3>{isOpen ? 'All that you know' : 'After the right decision'}</h3>
           <Facts facts={own.facts} before={before.facts} />
         </header>
@@ -112,7 +109,7 @@ function Stage({ play: { you }, turn, mine }: Props & { mine: number | undefined
       {after.filter(({ id }) => id === from).map(peer)}
       <div className="role-card role-message">
         {cells.length > 0 && <Row label="message" {...{ cells, columns, axis, lit }} />}
-        <header>
+        <header className="row">
           <h3>
             {type} <span>from {from}</span>
           </h3>
@@ -169,16 +166,12 @@ function Verdict({ play, turn, mine }: Props & { mine: number }) {
       </div>
       <div>
         {hasSequel && (
-          <button type="button" className="button primary" onClick={() => useGame.setState({ frame: 0 })}>
-            Go on with my decision
-          </button>
+          <PrimaryButton onClick={() => useGame.setState({ frame: 0 })}>Go on with my decision</PrimaryButton>
         )}
         <button type="button" className={hasSequel ? 'button' : 'button primary'} onClick={() => showTurn(index + 1)}>
           {index === play.turns.length - 1 ? 'See your result' : 'Next message'}
         </button>
-        <button type="button" className="button quiet" onClick={() => willOpen(watchRun(play.run, turn, play.you))}>
-          Open in the lab
-        </button>
+        <QuietButton onClick={() => willOpen(watchRun(play.run, turn, play.you))}>Open in the lab</QuietButton>
       </div>
     </div>
   )

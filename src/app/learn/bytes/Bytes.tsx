@@ -1,6 +1,8 @@
 import { useRef, useState } from 'react'
+import { PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import { useStore } from '../../core/store.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 import { CloseButton, ToolPage } from '../../frame/tools/ToolPage.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
 import { encodedOf } from './layout.ts'
@@ -80,7 +82,7 @@ function RunMessage({ isStep }: { isStep?: boolean }) {
   const types = lab?.messageTypes as readonly string[] | undefined
   return (
     <>
-      <div className="bytes-head">
+      <div className="row bytes-head">
         <h2>
           {flight === null ? lab?.about.title : String(flight.message['type'])}{' '}
           <span>{flight === null ? 'has no message in flight' : `from ${flight.from} to ${flight.to}`}</span>
@@ -88,22 +90,15 @@ function RunMessage({ isStep }: { isStep?: boolean }) {
         {isStep ? (
           <CloseButton />
         ) : (
-          <button type="button" className="button primary" onClick={() => void showNext(flight?.id)}>
-            Next message
-          </button>
+          <PrimaryButton onClick={() => void showNext(flight?.id)}>Next message</PrimaryButton>
         )}
         {!isStep && types !== undefined && (
-          <select
-            className="select"
-            aria-label="Go to the next message of a type"
-            value=""
-            onChange={(event) => void showNextOf(event.target.value)}
-          >
-            <option value="">Of type…</option>
-            {types.map((type) => (
-              <option key={type}>{type}</option>
-            ))}
-          </select>
+          <Select
+            label="Go to the next message of a type"
+            prompt="Of type…"
+            options={types}
+            onChange={(type) => void showNextOf(type)}
+          />
         )}
       </div>
       {flight !== null && <MessageView encoded={encodedOf(flight)} flight={flight} />}

@@ -25,7 +25,7 @@ export function BytesStage({ words: [type = '', how = '', ...rest] }: { words: r
   if (how === 'parts') return <FieldParts encoded={encoded} name={field} />
   return (
     <>
-      <div className="bytes-fields">
+      <div className="row bytes-fields">
         <h2>
           {who(flight.from)}’s {type}
         </h2>
@@ -41,15 +41,8 @@ export function BytesStage({ words: [type = '', how = '', ...rest] }: { words: r
 }
 
 /** The fields with these names, as the sender writes them and as the receiver reads them. */
-function Versions({
-  flight,
-  names,
-  isPending,
-}: {
-  flight: MessageBytes
-  names: readonly string[]
-  isPending: boolean
-}) {
+function Versions(props: { flight: MessageBytes; names: readonly string[]; isPending: boolean }) {
+  const { flight, names, isPending } = props
   const { from, to, message, transit } = flight
   if (transit === null) return <p>All servers of this run have the same schema.</p>
   const { format, versions, reading } = transit

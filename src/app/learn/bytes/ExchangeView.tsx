@@ -60,7 +60,10 @@ function sentValue({ type, value }: Filled, format: Exchange['format']): unknown
   return value < 0 ? -2 * value - 1 : 2 * value
 }
 
-function Picture({ exchange, writer, reader, isPending, editor, layout }: ExchangeViewProps & { layout: Layout }) {
+type PictureProps = ExchangeViewProps & { layout: Layout }
+
+function Picture(props: PictureProps) {
+  const { exchange, writer, reader, isPending, editor, layout } = props
   const { format, written, slots, error } = exchange
   const { width, card } = layout
   const names = written.map(({ name }) => name)
@@ -83,7 +86,7 @@ function Picture({ exchange, writer, reader, isPending, editor, layout }: Exchan
         face={isPending ? 'calm' : wrong ? 'worried' : 'happy'}
         layout={layout}
       />
-      <Middle {...{ format, error, layout, isPending }} hasFallen={fallen.length > 0} />
+      <Middle {...props} hasFallen={fallen.length > 0} />
       {[...written.entries()].map(([i, field]) => (
         <g key={i} style={hueAt(i)}>
           {field.isSent && (
@@ -121,13 +124,8 @@ function Picture({ exchange, writer, reader, isPending, editor, layout }: Exchan
 const TITLE = { size: 22, weight: 700 }
 
 /** The format's name above the wires, and the floor below them. */
-function Middle({
-  format,
-  error,
-  hasFallen,
-  isPending,
-  layout,
-}: Pick<Exchange, 'format' | 'error'> & { hasFallen: boolean; isPending: boolean | undefined; layout: Layout }) {
+function Middle({ exchange, isPending, hasFallen, layout }: PictureProps & { hasFallen: boolean }) {
+  const { format, error } = exchange
   const { width, card, narrow, floor } = layout
   const key = format === 'json' ? 'name' : 'number'
   return (

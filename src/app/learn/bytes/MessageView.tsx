@@ -16,7 +16,7 @@ export function MessageView({ encoded, flight }: { encoded: Encoded; flight?: Me
   if (encoded.strips.length === 0) return <p className="bytes-note">{note}</p>
   return (
     <>
-      <div className="bytes-fields" role="group" aria-label="Fields">
+      <div className="row bytes-fields" role="group" aria-label="Fields">
         {names.map((name) => (
           <button
             key={name}
@@ -54,12 +54,12 @@ function Reading({ to, versions, format, reading }: Transit & { to: string }) {
   const who = `${to} runs version ${versions.to}, the sender version ${versions.from}. In ${FORMAT_NAMES[format]}`
   if (typeof reading === 'string')
     return (
-      <p className="bytes-reading">
+      <p className="row bytes-reading">
         {who} <span data-fate="misread">it cannot read the message: {reading}</span>
       </p>
     )
   return (
-    <p className="bytes-reading">
+    <p className="row bytes-reading">
       {who} it reads:
       {reading.map(({ name, meant, read, fate }) => (
         <span key={name} data-fate={fate}>

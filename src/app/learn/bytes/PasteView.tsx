@@ -1,4 +1,5 @@
 import { useCallback, useDeferredValue, useMemo, useState } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import {
   DecodeError,
   type Format,
@@ -43,8 +44,9 @@ export function PasteView({ text, onText }: { text: string; onText(text: string)
   const result = useMemo(() => decode(schema, settled, spelling, format), [schema, settled, spelling, format])
   return (
     <div className="tool-card">
-      <div className="bytes-paste">
+      <div className="row bytes-paste">
         <textarea
+          className="input"
           aria-label="JSON, or bytes in hex or base64"
           placeholder="Paste JSON, hex, base64, a hex dump or a list of bytes, such as 08 96 01, CJYB or [8 150 1]"
           spellCheck={false}
@@ -60,10 +62,10 @@ export function PasteView({ text, onText }: { text: string; onText(text: string)
         <div className="bytes-examples" role="group" aria-label="Examples">
           <p>Paste a message above to see its fields, or try one of these.</p>
           {Object.entries(EXAMPLES).map(([name, example]) => (
-            <button key={name} type="button" className="button" onClick={() => onText(example)}>
+            <Button key={name} onClick={() => onText(example)}>
               {name}
               <code>{example}</code>
-            </button>
+            </Button>
           ))}
         </div>
       )}

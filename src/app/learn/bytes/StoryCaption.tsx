@@ -11,18 +11,11 @@ export interface StoryBeat {
   /** The button does a task for the reader, so it is quiet. */
   isTask?: boolean
   onNext(): void
+  onBack?: (() => void) | undefined
 }
 
 /** A beat of the tool's own story, between *Back* and the next step. The arrow keys and a clicker press those. */
-export function StoryCaption({
-  text,
-  hint,
-  tone,
-  next,
-  isTask = false,
-  onNext,
-  onBack,
-}: StoryBeat & { onBack?: (() => void) | undefined }) {
+export function StoryCaption({ text, hint, tone, next, isTask = false, onNext, onBack }: StoryBeat) {
   // The keys work wherever the focus is, except in a field or a menu.
   useLayoutEffect(() => {
     const onKey = ({ key, target, altKey, metaKey }: KeyboardEvent) => {

@@ -39,10 +39,10 @@ export function Strips(props: StripsProps) {
     <>
       <Drawing label="The message in each format">{(room) => <Rows {...props} room={room} />}</Drawing>
       {shown > 1 && encoded.strips[1]?.pieces.some(({ field }) => field?.type === 'sint64') && (
-        <p className="bytes-schema">Signed numbers are zigzag-coded: 0, −1, 1, −2 travel as 0, 1, 2, 3.</p>
+        <p className="row bytes-schema">Signed numbers are zigzag-coded: 0, −1, 1, −2 travel as 0, 1, 2, 3.</p>
       )}
       {chosen === undefined && (
-        <p className="bytes-schema" style={{ visibility: shown > 1 ? undefined : 'hidden' }}>
+        <p className="row bytes-schema" style={{ visibility: shown > 1 ? undefined : 'hidden' }}>
           Schema
           {encoded.numbered.slice(0, MOST_NUMBERED).map(({ name, number }) => (
             <span key={name} className="bytes-chip" style={hueOf(encoded.fields, [name])}>
@@ -153,17 +153,9 @@ function Awaited({ format, layout: { left, head, line }, width }: { format: Form
   )
 }
 
-function Heading({
-  strip: { format, length },
-  isShown,
-  isAbove,
-  isHex,
-}: {
-  strip: Strip
-  isShown: boolean
-  isAbove: boolean
-  isHex: boolean | undefined
-}) {
+function Heading(props: { strip: Strip; isShown: boolean; isAbove: boolean; isHex: boolean | undefined }) {
+  const { strip, isShown, isAbove, isHex } = props
+  const { format, length } = strip
   return (
     <g style={{ opacity: isShown ? 1 : 0.7 }}>
       <text className="title" y={isAbove ? 18 : 13}>

@@ -2,6 +2,7 @@ import { nameIds } from '../../../base/names.ts'
 import { formatInstant } from '../../../base/units.ts'
 import type { Challenge as Task, Judged } from '../../../files/scenario/challenge.ts'
 import { useAssigned } from '../../../ui/assigned.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { onDemand } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -65,9 +66,7 @@ function Attempt({ scenario, task, judged }: Props & { judged: Judged }) {
             <Icon name="undo" />
             Undo
           </Tool>
-          <button type="button" className="button" onClick={() => startAgain(scenario)}>
-            Start again
-          </button>
+          <Button onClick={() => startAgain(scenario)}>Start again</Button>
         </footer>
       </div>
     </>
@@ -99,7 +98,7 @@ function Moves({ judged: { uses } }: { judged: Judged }) {
   const counted = uses.filter(({ most }) => most !== null)
   const free = uses.filter(({ most }) => most === null).map(({ tool }) => TOOL_WORDS[tool].name.toLowerCase())
   return (
-    <ul className="challenge-moves" aria-label="Allowed moves" ref={scrollable}>
+    <ul className="plain-list challenge-moves" aria-label="Allowed moves" ref={scrollable}>
       {counted.map(({ tool, used, most }) => (
         <li key={tool} data-over={used > (most ?? 0) || undefined}>
           {TOOL_WORDS[tool].name} <b>{most === 0 ? 'not allowed' : `${used} of ${most}`}</b>
@@ -130,12 +129,8 @@ function Solved({ scenario, task }: Props) {
       <div className="challenge-side">
         {!isAssigned && <HandInForm handIn={handIn} />}
         <footer>
-          <button type="button" className="button quiet" onClick={() => actions.seek(at)}>
-            Show {formatInstant(at)}
-          </button>
-          <button type="button" className="button" onClick={() => startAgain(scenario)}>
-            Start again
-          </button>
+          <QuietButton onClick={() => actions.seek(at)}>Show {formatInstant(at)}</QuietButton>
+          <Button onClick={() => startAgain(scenario)}>Start again</Button>
           {isAssigned ? <KeepAnswer id={scenario.id} /> : <NextChallenge after={scenario.id} />}
         </footer>
       </div>

@@ -1,10 +1,10 @@
 import scenarios from 'virtual:scenarios'
 import { useEffect, useState } from 'react'
-import { Tool } from '../../../ui/Tool.tsx'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
 import { openBuiltIn } from '../../core/open/open-actions.ts'
 import { rememberSolved } from '../lesson/progress.ts'
-import { useOwnCourse } from '../own-course/current.ts'
+import { useFollowedCourse } from '../own-course/current.ts'
 
 /** Asks for the student's name. `handIn` saves the file and returns its name, or null if it could not. */
 export function HandInForm({ handIn }: { handIn(student: string): Promise<string | null> }) {
@@ -30,7 +30,7 @@ export function HandInForm({ handIn }: { handIn(student: string): Promise<string
         value={name}
         onChange={({ target }) => setName(target.value)}
       />
-      <Tool submits>Save to hand in</Tool>
+      <Button type="submit">Save to hand in</Button>
     </form>
   )
 }
@@ -43,19 +43,14 @@ export function useSolved({ id, title }: { id: string; title: string }): void {
 }
 
 export function NextChallenge({ after }: { after: string }) {
-  const isInCourse = useOwnCourse(({ course, isAside }) => course !== null && !isAside)
-  if (isInCourse)
-    return (
-      <button type="button" className="button primary" onClick={() => actions.openDialog('course')}>
-        Back to the course
-      </button>
-    )
+  const isInCourse = useFollowedCourse() !== null
+  if (isInCourse) return <PrimaryButton onClick={() => actions.openDialog('course')}>Back to the course</PrimaryButton>
   const challenges = scenarios.filter(({ kind }) => kind === 'challenge')
   const next = challenges[(challenges.findIndex(({ id }) => id === after) + 1) % challenges.length]
   if (next === undefined) return null
   return (
-    <button type="button" className="button primary" title={next.title} onClick={() => openBuiltIn(next.id)}>
+    <PrimaryButton title={next.title} onClick={() => openBuiltIn(next.id)}>
       Next exercise
-    </button>
+    </PrimaryButton>
   )
 }

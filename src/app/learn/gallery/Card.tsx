@@ -1,6 +1,8 @@
 import type { ReactNode } from 'react'
 import { DIFFICULTIES, type Difficulty } from '../../../files/scenario/course.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
+import { Meter } from '../../frame/catalogue/Sheet.tsx'
 import { isRead, type Reached, useProgress } from '../lesson/progress.ts'
 import { type Entry, labTitle, plainText } from '../../frame/catalogue/entries.ts'
 import { nextLesson, openEntry } from './open-entry.ts'
@@ -41,12 +43,18 @@ interface CardViewProps {
 
 export function CardView({ kind, title, line, picture, isNext, onOpen, children }: CardViewProps) {
   return (
-    <button type="button" className="course-card" data-kind={kind} data-next={isNext || undefined} onClick={onOpen}>
+    <button
+      type="button"
+      className="sheet-choice course-card"
+      data-kind={kind}
+      data-chosen={isNext || undefined}
+      onClick={onOpen}
+    >
       <span className="course-picture">{picture}</span>
       <span className="course-card-text">
         <strong>{title}</strong>
         <span className="course-card-line">{line}</span>
-        <span className="course-card-facts">{children}</span>
+        <span className="row course-card-facts">{children}</span>
       </span>
     </button>
   )
@@ -82,15 +90,16 @@ export function Level({ difficulty }: { difficulty: Difficulty }) {
   )
 }
 
+export const Done = ({ label }: { label: string }) => (
+  <b className="course-done">
+    <Icon name="check" />
+    {label}
+  </b>
+)
+
 /** `label` replaces “Step 2 of 9”. */
 export function State({ reached, label }: { reached: Reached; label?: string | undefined }) {
-  if (isRead(reached))
-    return (
-      <b className="course-done">
-        <Icon name="check" />
-        Done
-      </b>
-    )
+  if (isRead(reached)) return <Done label="Done" />
   const step = reached.left ?? reached.step
   return (
     <>
@@ -100,19 +109,10 @@ export function State({ reached, label }: { reached: Reached; label?: string | u
   )
 }
 
-/** A progress bar. The text beside it has the numbers. */
-export function Meter({ share }: { share: number }) {
-  return (
-    <span className="course-meter">
-      <span style={{ width: `${100 * share}%` }} />
-    </span>
-  )
-}
-
 export function LessonLink({ lesson, prefix }: { lesson: Entry; prefix: string }) {
   return (
-    <button type="button" className="link-button" onClick={() => willOpen(openEntry(lesson))}>
+    <LinkButton onClick={() => willOpen(openEntry(lesson))}>
       {prefix} {lesson.number}: {lesson.title}
-    </button>
+    </LinkButton>
   )
 }

@@ -1,12 +1,13 @@
 import { type KeyboardEvent, useDeferredValue, useMemo, useState } from 'react'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
-import { Icon } from '../../../ui/icons.tsx'
 import { onDemand } from '../../../ui/later.ts'
-import { useWholeWindow } from '../../frame/controls/use-whole-window.ts'
 import { actions } from '../../core/actions.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { useStore } from '../../core/store.ts'
-import { useOwnCourse } from '../own-course/current.ts'
+import { sheetElement } from '../../frame/catalogue/Sheet.tsx'
+import { SearchField } from '../../frame/fields/SearchField.tsx'
+import { useFollowedCourse, useOwnCourse } from '../own-course/current.ts'
 import { ReturnButton } from '../own-course/ReturnButton.tsx'
 import { CourseFrame } from './CourseFrame.tsx'
 import { Definition, Glossary } from './Definitions.tsx'
@@ -25,49 +26,42 @@ import { SectionList } from './SectionList.tsx'
 import { resultSections, useResultSections } from './search.ts'
 import { chapterSections, type List, listOf, LISTS, type Section } from './sections.ts'
 import { isTurnedOff } from '../../frame/controls/taken-keys.ts'
-import { PageTitle } from '../../frame/controls/PageTitle.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 
 const OwnCoursePage = onDemand(async () => (await import('../own-course/OwnCoursePage.tsx')).OwnCoursePage)
 
 /** A teacher's course if one is open, or else ours. It fills the window. */
 export function CoursePage() {
-  const own = useOwnCourse(({ course, isAside }) => (isAside ? null : course))
+  const own = useFollowedCourse()
   const isExercises = useStore((s) => s.dialog === 'exercises')
   return own === null || isExercises ? <WholeCourse /> : <OwnCoursePage course={own} />
 }
 
 /** Our lessons, labs and exercises. */
 function WholeCourse() {
-  const page = useWholeWindow()
   const { search, setSearch, text, browsed, view, choose, showGlossary, results, sections, openBest } = useListing()
   const name = LISTS.find(({ value }) => value === browsed)?.label ?? 'Glossary'
   const onGlossary = () => {
     showGlossary()
-    page.current?.scrollTo(0, 0)
+    sheetElement()?.scrollTo(0, 0)
   }
   return (
-    <CourseFrame name={name} page={page} tools={<Tools onGlossary={onGlossary} />} onKeyDown={focusSearch}>
-      <PageTitle name={name} />
+    <CourseFrame title={name} tools={<Tools onGlossary={onGlossary} />} onKeyDown={focusSearch}>
       <div className="course-side">
         <ReturnButton />
         {browsed === 'exercise' ? <ExercisesOverview /> : <Overview />}
-        <Contents sections={sections} summary={(section) => <SectionSummary {...section} />} page={page} />
+        <Contents sections={sections} summary={(section) => <SectionSummary {...section} />} />
       </div>
       <div>
-        <div className="course-find">
-          <label>
-            <Icon name="search" />
-            <input
-              type="search"
-              aria-label="Search lessons, labs and exercises"
-              aria-keyshortcuts="/"
-              placeholder="Search: 2PC, vector clock, acks=1"
-              value={search}
-              onChange={(event) => setSearch(event.target.value)}
-              onKeyDown={openBest}
-            />
-          </label>
+        <div className="row course-find">
+          <SearchField
+            label="Search lessons, labs and exercises"
+            examples="2PC, vector clock, acks=1"
+            aria-keyshortcuts="/"
+            value={search}
+            onChange={setSearch}
+            onKeyDown={openBest}
+          />
           <Segments label="Show" options={LISTS} value={view === 'glossary' ? null : view} onChange={choose} />
         </div>
         <Answer text={text} results={results} sections={sections} />
@@ -139,12 +133,10 @@ function focusSearch(event: KeyboardEvent<HTMLElement>): void {
 function Tools({ onGlossary }: { onGlossary(): void }) {
   return (
     <>
-      <button type="button" className="button quiet" onClick={() => openAssignments('course')}>
-        For teachers
-      </button>
-      <button type="button" className="button quiet course-wide" onClick={onGlossary}>
+      <QuietButton onClick={() => openAssignments('course')}>For teachers</QuietButton>
+      <QuietButton className="sheet-wide" onClick={onGlossary}>
         Glossary
-      </button>
+      </QuietButton>
     </>
   )
 }

@@ -1,7 +1,7 @@
 import type { Chapter } from '../../../files/scenario/course.ts'
 import { plural } from '../../../kit/text.ts'
-import { Icon } from '../../../ui/icons.tsx'
 import { keptPrograms } from '../../../storage/programs.ts'
+import { LinkButton, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 import { openPractice } from '../../core/pages/open-practice.ts'
 import { Thumbnail } from '../../frame/catalogue/Thumbnail.tsx'
@@ -11,7 +11,7 @@ import { KindPicture } from '../practice/KindPicture.tsx'
 import { kindById, kinds, taughtBy } from '../practice/kinds.ts'
 import { practised } from '../practice/progress.ts'
 import { missedOf } from '../practice/session.ts'
-import { CardView, Level, lineOf } from './Card.tsx'
+import { CardView, Done, Level, lineOf } from './Card.tsx'
 import { type Exercise, exercises, FORMS } from './exercises.ts'
 import { openEntry } from './open-entry.ts'
 import { hasPassed } from './solved.ts'
@@ -26,19 +26,12 @@ export function ExerciseCard({ exercise }: { exercise: Exercise }) {
   const score = scores.use(({ value }) => (kind === 'role' ? value[id] : undefined))
   const isSolved = isMet || isPassed
   const stage = <Thumbnail id={kind === 'challenge' ? id : (lessons[0] ?? '')} />
+  const picture = kind === 'program' ? <code aria-hidden="true">{'{ }'}</code> : stage
   return (
     <CardView
       {...{ kind, title }}
       line={question ? exercise.about : lineOf(exercise)}
-      picture={
-        question ? (
-          <KindPicture kind={question} />
-        ) : kind === 'program' ? (
-          <code aria-hidden="true">{'{ }'}</code>
-        ) : (
-          stage
-        )
-      }
+      picture={question ? <KindPicture kind={question} /> : picture}
       isNext={false}
       onOpen={() => willOpen(openEntry(exercise))}
     >
@@ -46,12 +39,7 @@ export function ExerciseCard({ exercise }: { exercise: Exercise }) {
       {answers && <b>{`${answers.right} of ${answers.tried} right`}</b>}
       {score && !isSolved && <b>{`${score.right} of ${score.of} right`}</b>}
       {difficulty && !isSolved && <Level difficulty={difficulty} />}
-      {isSolved && (
-        <b className="course-done">
-          <Icon name="check" />
-          Solved
-        </b>
-      )}
+      {isSolved && <Done label="Solved" />}
     </CardView>
   )
 }
@@ -63,18 +51,14 @@ export function ExercisesOverview() {
     <>
       <h1>Test what you know</h1>
       <p>{exercises.length} exercises, in the order of the lessons. Your progress stays in this browser.</p>
-      <button type="button" className="button primary" onClick={() => openPractice('review')}>
+      <PrimaryButton onClick={() => openPractice('review')}>
         {missed === 0 ? 'Mixed review' : `Review: ${plural(missed, 'question')} missed`}
-      </button>
+      </PrimaryButton>
     </>
   )
 }
 
 export function ReviewLink({ chapter }: { chapter: Chapter<unknown> }) {
   if (taughtBy(chapter.name).own.length === 0) return null
-  return (
-    <button type="button" className="link-button" onClick={() => openPractice(`review.${chapter.name}`)}>
-      Review up to “{chapter.title}”
-    </button>
-  )
+  return <LinkButton onClick={() => openPractice(`review.${chapter.name}`)}>Review up to “{chapter.title}”</LinkButton>
 }

@@ -1,6 +1,7 @@
-import { Fragment, type ReactNode, type RefObject, useEffect, useRef, useState } from 'react'
+import { Fragment, type ReactNode, useEffect, useRef, useState } from 'react'
+import { LinkButton, PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import { Meter, sheetElement } from '../../frame/catalogue/Sheet.tsx'
 import { isRead, useProgress } from '../lesson/progress.ts'
-import { Meter } from './Card.tsx'
 import { course } from '../../frame/catalogue/lessons.ts'
 import { nextLesson, openEntry } from './open-entry.ts'
 import type { Section } from './sections.ts'
@@ -28,9 +29,9 @@ export function Overview() {
         {done} of {course.length} done{next && ` · about ${time} left`}
       </p>
       {next && (
-        <button type="button" className="button primary" onClick={() => willOpen(openEntry(next))}>
+        <PrimaryButton onClick={() => willOpen(openEntry(next))}>
           {hasBegun ? 'Continue' : 'Start'}: {next.title}
-        </button>
+        </PrimaryButton>
       )}
       <ShortPath />
     </>
@@ -47,58 +48,54 @@ function ShortPath() {
     <p className="course-motto">
       Little time? Take the lessons marked ★ first: {minutes} minutes{left.length < shortPath.length && ' left'}.{' '}
       {next.id !== nextLesson(progress)?.id && (
-        <button type="button" className="link-button" onClick={() => willOpen(openEntry(next))}>
-          Next on the short path: {next.title}
-        </button>
+        <LinkButton onClick={() => willOpen(openEntry(next))}>Next on the short path: {next.title}</LinkButton>
       )}
     </p>
   )
+}
+
+interface Titled {
+  title: string
+  number?: number | string | undefined
+  part?: string
 }
 
 interface ContentsProps<S> {
   sections: readonly S[]
   /** What stands behind a section's title. */
   summary(section: S): ReactNode
-  /** The element that scrolls. */
-  page: RefObject<HTMLElement | null>
 }
 
-const headingsIn = (page: HTMLElement | null) => [
-  ...(page?.querySelectorAll<HTMLElement>('.course-section > h2') ?? []),
-]
+const headings = () => [...document.querySelectorAll<HTMLElement>('.course-section > h2')]
 
 /** The index of the section that is being read. */
 function sectionInView(page: HTMLElement): number {
-  const tops = headingsIn(page).map((heading) => heading.getBoundingClientRect().top)
+  const tops = headings().map((heading) => heading.getBoundingClientRect().top)
   if (page.scrollTop === 0) return 0
   if (page.scrollTop + page.clientHeight >= page.scrollHeight - 1) return tops.length - 1
-  // Short sections share a row; the first one stands for it.
-  return Math.max(0, tops.indexOf(tops.findLast((top) => top < page.clientHeight / 4) ?? Number.NaN))
+  const passed = tops.findLastIndex((top) => top < page.clientHeight / 4)
+  return Math.max(0, passed)
 }
 
 /** The list of sections, which follows the scroll. */
-export function Contents<S extends { title: string; number?: number | string | undefined; part?: string }>({
-  sections,
-  summary,
-  page,
-}: ContentsProps<S>) {
+export function Contents<S extends Titled>({ sections, summary }: ContentsProps<S>) {
   const [current, setCurrent] = useState(0)
   /** Where a click scrolled to. Its section stays marked, even if it cannot reach the top. */
   const jumpedTo = useRef<number>(undefined)
   useEffect(() => {
-    const element = page.current
+    const element = sheetElement()
     if (element === null || sections.length === 0) return
     const follow = () => element.scrollTop !== jumpedTo.current && setCurrent(sectionInView(element))
     jumpedTo.current = undefined
     follow()
     element.addEventListener('scroll', follow, { passive: true })
     return () => element.removeEventListener('scroll', follow)
-  }, [page, sections])
+  }, [sections])
   const jump = (index: number) => {
-    const heading = headingsIn(page.current)[index]
+    const heading = headings()[index]
     heading?.scrollIntoView()
     heading?.focus({ preventScroll: true })
-    jumpedTo.current = page.current?.scrollTop
+    jumpedTo.current = sheetElement()?.scrollTop
     setCurrent(index)
   }
   if (sections.length === 0) return null

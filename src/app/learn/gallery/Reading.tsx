@@ -14,7 +14,7 @@ interface ReadingProps {
 export function Reading({ chapter, isUnderTitle, children }: ReadingProps) {
   const { name, title, question, hasLecture } = chapter
   return (
-    <p className="course-reading">
+    <p className="row course-reading">
       <span>{question}</span>
       <ChapterLink name={name} label={`Read: ${title}`}>
         {isUnderTitle ? 'Read' : `Read: ${title}`}

@@ -10,6 +10,7 @@ import {
   type TextbookHistory,
 } from '../../../check/textbook/textbook-history.ts'
 import { firstValuesText, MODEL_WORDS, verdictLines } from '../../../check/textbook/verdict-words.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { TextField } from '../../../ui/controls/TextField.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -69,13 +70,13 @@ export function HistoryEditor() {
             onChange={(typed) => useHistoryText.setState({ text: typed })}
           />
           {read.ok && notes.length > 0 && <p role="note">Note: {notes.join('; ')}.</p>}
-          <div className="textbook-tools" role="group" aria-label="Examples">
+          <div className="row textbook-tools" role="group" aria-label="Examples">
             {Object.entries(EXAMPLES).map(([label, example]) => (
-              <Tool key={label} className="button" onClick={() => replace(example)}>
+              <Button key={label} onClick={() => replace(example)}>
                 {label}
-              </Tool>
+              </Button>
             ))}
-            <Tool className="button" disabled={earlier.length === 0 ? 'nothing was replaced' : null} onClick={undo}>
+            <Tool disabled={earlier.length === 0 ? 'nothing was replaced' : null} onClick={undo}>
               Undo
             </Tool>
           </div>
@@ -97,13 +98,8 @@ export function HistoryEditor() {
 }
 
 /** While the text is unreadable, the last history stays in its place, faded. */
-function Judged({
-  history: read,
-  onChange,
-}: {
-  history: TextbookHistory | null
-  onChange(history: TextbookHistory): void
-}) {
+function Judged(props: { history: TextbookHistory | null; onChange(history: TextbookHistory): void }) {
+  const { history: read, onChange } = props
   const [history, keep] = useState<TextbookHistory>(read ?? { operations: [], initial: {} })
   if (read !== null && read !== history) keep(read)
   const [chosen, choose] = useState<ConsistencyModel | null>(null)
@@ -118,17 +114,11 @@ function Judged({
       <Canvas {...{ history, model, onChange }} />
       {history.operations.length > 0 && found && (
         <>
-          <div className="textbook-models" role="group" aria-label="Verdicts" aria-live="polite">
+          <div className="row textbook-models" role="group" aria-label="Verdicts" aria-live="polite">
             {judged.map((one) => (
-              <button
-                key={one.model}
-                type="button"
-                className="button"
-                aria-pressed={one.model === model}
-                onClick={() => choose(one.model)}
-              >
+              <Button key={one.model} aria-pressed={one.model === model} onClick={() => choose(one.model)}>
                 <VerdictName {...one} />
-              </button>
+              </Button>
             ))}
           </div>
           <section aria-label="Reason">
@@ -159,11 +149,9 @@ function Canvas(props: {
   const isTimed = hasTimes(history)
   return (
     <div className="tool-card">
-      <div className="textbook-tools">
+      <div className="row textbook-tools">
         <Segments<Pen> label="Draw" options={PENS} value={pen} onChange={setPen} />
-        <Tool className="button" onClick={() => onChange(withTimes(history, !isTimed))}>
-          {isTimed ? 'Remove times' : 'Add times'}
-        </Tool>
+        <Button onClick={() => onChange(withTimes(history, !isTimed))}>{isTimed ? 'Remove times' : 'Add times'}</Button>
         <p className="dim">
           {isTimed ? 'Drag on a line to draw a bar. Drag a bar or its ends.' : 'Press a line to add an operation.'}{' '}
           Press a read to change its answer.

@@ -53,15 +53,8 @@ function Judged({ history: given, model, mode }: HistoryBeat) {
 }
 
 /** An order that explains the reads, in the colours of the bars. */
-function Order({
-  history,
-  process,
-  order,
-}: {
-  history: TextbookHistory
-  process: string | null
-  order: readonly number[]
-}) {
+function Order(props: { history: TextbookHistory; process: string | null; order: readonly number[] }) {
+  const { history, process, order } = props
   return (
     <p>
       {process === null ? 'One order:' : `${process} sees`}

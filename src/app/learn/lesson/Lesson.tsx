@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react'
 import { useShallow } from 'zustand/react/shallow'
 import type { Step } from '../../../files/scenario/steps.ts'
+import { Button, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { useInputs } from '../../../ui/controls/row/inputs.ts'
 import { useIsEdited } from './editing.ts'
 import { actions } from '../../core/actions.ts'
@@ -119,16 +120,11 @@ function tryYourself(): void {
 function Aside() {
   const say = useLabels()
   const isPreview = useStore((s) => makingOf(s) === 'preview')
-  if (isPreview)
-    return (
-      <button type="button" className="button" onClick={backToEditor}>
-        Edit
-      </button>
-    )
+  if (isPreview) return <Button onClick={backToEditor}>Edit</Button>
   return (
-    <button type="button" className="button quiet lesson-try" onClick={tryYourself}>
+    <QuietButton className="lesson-try" onClick={tryYourself}>
       {say('tryYourself')}
-    </button>
+    </QuietButton>
   )
 }
 

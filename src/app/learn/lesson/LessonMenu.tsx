@@ -14,7 +14,7 @@ import { chapterOf, course, lessonById } from '../../frame/catalogue/lessons.ts'
 import { goToExperiment, useTopics } from '../../frame/catalogue/topics.ts'
 import { useStore } from '../../core/store.ts'
 import { openEntry } from '../gallery/open-entry.ts'
-import { useOwnCourse } from '../own-course/current.ts'
+import { useFollowedCourse } from '../own-course/current.ts'
 import { isRead, progressKey, useProgress } from './progress.ts'
 import { textOfLesson } from './chapter-of.ts'
 import './lesson-menu.css'
@@ -83,7 +83,7 @@ interface Neighbour {
 
 /** The lesson's week in a teacher's course, or else its chapter with the lessons just before and after it. */
 function useNeighbours(key: string): { title: string; items: readonly Neighbour[] } | undefined {
-  const own = useOwnCourse(({ course: theirs, isAside }) => (isAside ? null : theirs))
+  const own = useFollowedCourse()
   const week = own?.weeks.find(({ items }) => items.some((item) => item.key === key))
   if (week !== undefined) {
     const opening = () => import('../own-course/open-item.ts')

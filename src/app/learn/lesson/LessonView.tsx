@@ -97,14 +97,12 @@ function useFocusOnWords(occasion: string | null, from: string): void {
   }, [occasion, from])
 }
 
-function PageCaption({
-  lesson,
-  glossary,
-  meanwhile,
-  tools,
-  onWhy,
-  paged,
-}: LessonViewProps & { lesson: PlayedLesson; paged: Paged }) {
+interface PageProps {
+  lesson: PlayedLesson
+  paged: Paged
+}
+
+function PageCaption({ lesson, glossary, meanwhile, tools, onWhy, paged }: LessonViewProps & PageProps) {
   const { attempt } = lesson
   const { page, step, reading, found, isPending, drawing, choose } = paged
   const say = useLabels()
@@ -157,13 +155,7 @@ function PageCaption({
 }
 
 /** *Back* and the one next step. A story's task names its control there, because the dock has no room below the words. */
-function Ways({
-  lesson: { playback, playing, onward, arrival, attempt },
-  paged,
-}: {
-  lesson: PlayedLesson
-  paged: Paged
-}) {
+function Ways({ lesson: { playback, playing, onward, arrival, attempt }, paged }: PageProps) {
   const { step, page, next, back } = paged
   const say = useLabels()
   const { isStory = false } = playback
@@ -204,14 +196,8 @@ function Ways({
 }
 
 /** Names the next action. A screen reader hears “Next” before it. */
-function NextLabel({
-  page,
-  step,
-  following,
-  drawing,
-  isSkip,
-  attempt,
-}: Paged & { isSkip: boolean; attempt: Attempt | undefined }) {
+function NextLabel(props: Paged & { isSkip: boolean; attempt: Attempt | undefined }) {
+  const { page, step, following, drawing, isSkip, attempt } = props
   const say = useLabels()
   if (following?.kind === 'recap') return say('finish')
   if (isSkip || drawing !== undefined) return say('skip')

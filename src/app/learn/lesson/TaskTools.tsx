@@ -1,5 +1,6 @@
 import { nameIds } from '../../../base/names.ts'
 import { useRef } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { Task, WrongMove } from '../../../files/scenario/steps.ts'
 import { actions } from '../../core/actions.ts'
@@ -37,11 +38,11 @@ function Moves({ label, wrong }: { label: string; wrong: readonly WrongMove[] })
   const group = useRef<HTMLDivElement>(null)
   useMark(group, 'data-moves')
   return (
-    <div ref={group} className="beat-moves" role="group" aria-label="Moves">
+    <div ref={group} className="row beat-moves" role="group" aria-label="Moves">
       {moves.map(({ name, make }) => (
-        <button key={name} type="button" className="button" onClick={make}>
+        <Button key={name} onClick={make}>
           {nameIds(name)}
-        </button>
+        </Button>
       ))}
     </div>
   )

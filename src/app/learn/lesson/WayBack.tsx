@@ -1,4 +1,5 @@
 import { nameIds } from '../../../base/names.ts'
+import { PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { useLabels } from '../../frame/caption/language.ts'
 import { useStore } from '../../core/store.ts'
@@ -16,20 +17,20 @@ export function WayBack() {
     return (
       <div className="way-back">
         {cameFrom.about !== undefined && <p role="status">{nameIds(cameFrom.about)}</p>}
-        <button type="button" className="button primary" onClick={() => cameFrom.open()}>
+        <PrimaryButton onClick={() => cameFrom.open()}>
           <Icon name="undo" />
           {cameFrom.label}
-        </button>
+        </PrimaryButton>
       </div>
     )
   }
   return (
     <aside className="way-back" aria-label="Lesson paused">
       <p role="status">{isPresenting ? `${say('step')} ${step + 1}` : say('onYourOwn')}</p>
-      <button type="button" className="button primary" title={`${say('step')} ${step + 1}`} onClick={backToLesson}>
+      <PrimaryButton title={`${say('step')} ${step + 1}`} onClick={backToLesson}>
         <Icon name="undo" />
         {say(isPresenting ? 'back' : 'backToLesson')}
-      </button>
+      </PrimaryButton>
     </aside>
   )
 }

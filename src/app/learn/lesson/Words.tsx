@@ -4,6 +4,7 @@ import { lexer, type Token, type Tokens } from 'marked'
 import { createElement, Fragment, type ReactNode, useMemo } from 'react'
 import { type Glossary, piecesOf } from '../../../features/definition/glossary.ts'
 import { forPointer } from '../../frame/caption/CaptionView.tsx'
+import { onPlainClick } from '../../frame/catalogue/plain-click.ts'
 import { TermNote } from './TermNote.tsx'
 import './words.css'
 import { FORMER_TITLES } from '../gallery/former-names.ts'
@@ -125,14 +126,7 @@ function titled(text: string, { onOpen }: Reading): ReactNode {
   const found = scenarios.find(({ id, title }) => title === name || FORMER_TITLES[id] === name)
   if (onOpen === undefined || found === undefined) return null
   return (
-    <a
-      href={`?scenario=${found.id}`}
-      onClick={(event) => {
-        if (event.ctrlKey || event.metaKey || event.shiftKey) return
-        event.preventDefault()
-        onOpen(found.id)
-      }}
-    >
+    <a href={`?scenario=${found.id}`} onClick={onPlainClick(() => onOpen(found.id))}>
       <em>{text}</em>
     </a>
   )

@@ -1,20 +1,18 @@
 import { type MouseEvent, useEffect, useMemo, useState } from 'react'
 import { Icon } from '../../../ui/icons.tsx'
-import { actions } from '../../core/actions.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
-import { useWholeWindow } from '../../frame/controls/use-whole-window.ts'
 import { useManual } from '../../core/pages/open-manual.ts'
+import { Sheet, sheetElement } from '../../frame/catalogue/Sheet.tsx'
+import { SearchField } from '../../frame/fields/SearchField.tsx'
 import { CONTENTS, locate, type Page } from './pages.ts'
 import { addressOf, htmlOf } from './render.ts'
 import { searchManual } from './search.ts'
 import { useAddress } from '../../frame/tools/use-address.ts'
-import { PageTitle } from '../../frame/controls/PageTitle.tsx'
 import './manual.css'
 
-const close = () => actions.openDialog(null)
-
 /** Moves the focus and the view to a heading, or else to the top. */
-function goToHeading(dialog: HTMLElement | null, anchor: string): void {
+function goToHeading(anchor: string): void {
+  const dialog = sheetElement()
   const headings = [...(dialog?.querySelectorAll<HTMLElement>('[data-anchor]') ?? [])]
   const heading = headings.find(({ dataset }) => dataset['anchor'] === anchor) ?? headings[0]
   heading?.focus({ preventScroll: true })
@@ -24,14 +22,12 @@ function goToHeading(dialog: HTMLElement | null, anchor: string): void {
 
 /** The manual, rendered from the files in `docs` and the labs' READMEs. It fills the window. */
 export function ManualPage() {
-  const dialog = useWholeWindow()
   const place = useManual()
   useAddress(`manual=${encodeURIComponent(place.page)}#${place.anchor}`, place.page)
   const [query, setQuery] = useState('')
   const found = useMemo(() => locate(place.page, place.anchor), [place])
   const { page } = found
-  // This must come after `useWholeWindow`, because a closed dialog cannot scroll.
-  useEffect(() => goToHeading(dialog.current, found.anchor), [dialog, found])
+  useEffect(() => goToHeading(found.anchor), [found])
   const followLink = (event: MouseEvent) => {
     const href = (event.target as Element).closest('a')?.getAttribute('href') ?? ''
     const [, id, anchor = ''] = /^\?manual=([^#]+)(?:#(.*))?$/.exec(href) ?? []
@@ -40,32 +36,17 @@ export function ManualPage() {
     setQuery('')
     useManual.setState({ page: id, anchor })
   }
+  const search = (
+    <SearchField label="Search the manual" examples="embed, grade, seed" value={query} onChange={setQuery} />
+  )
   return (
-    <dialog
-      ref={dialog}
-      className="whole-window manual"
-      tabIndex={-1}
-      aria-label="Manual"
-      onCancel={close}
+    <Sheet
+      className="manual"
+      title="Manual"
+      pageTitle={page && `${page.title} · Manual`}
+      tools={search}
       onClick={followLink}
     >
-      <PageTitle name={page ? `${page.title} · Manual` : 'Manual'} />
-      <div className="manual-header">
-        <b>Manual</b>
-        <label>
-          <Icon name="search" />
-          <input
-            type="search"
-            aria-label="Search the manual"
-            placeholder="Search: embed, grade, seed"
-            value={query}
-            onChange={(event) => setQuery(event.target.value)}
-          />
-        </label>
-        <button type="button" className="button" title="Close the manual (Esc)" onClick={close}>
-          Close
-        </button>
-      </div>
       <div className="manual-columns">
         {query.trim() !== '' && <Results query={query} />}
         {query.trim() === '' && page !== undefined && (
@@ -79,28 +60,26 @@ export function ManualPage() {
         )}
         <Contents current={page} />
       </div>
-    </dialog>
+    </Sheet>
   )
 }
 
-function TeacherTools() {
-  return (
-    <div className="manual-tools">
-      <button type="button" onClick={() => openAssignments('course')}>
-        <b>Build a course</b> Arrange weeks of lessons and assignments
+const TEACHER_TOOLS = [
+  { tab: 'course', title: 'Build a course', about: 'Arrange weeks of lessons and assignments' },
+  { tab: 'set', title: 'Set an assignment', about: 'Pick tasks and get a link for your students' },
+  { tab: 'mark', title: 'Mark hand-ins', about: 'Drop a folder or a zip and get a table of marks' },
+] as const
+
+const TeacherTools = () => (
+  <div className="manual-tools">
+    {TEACHER_TOOLS.map(({ tab, title, about }) => (
+      <button key={tab} type="button" onClick={() => openAssignments(tab)}>
+        <b>{title}</b> {about}
         <Icon name="arrow" />
       </button>
-      <button type="button" onClick={() => openAssignments('set')}>
-        <b>Set an assignment</b> Pick tasks and get a link for your students
-        <Icon name="arrow" />
-      </button>
-      <button type="button" onClick={() => openAssignments('mark')}>
-        <b>Mark hand-ins</b> Drop a folder or a zip and get a table of marks
-        <Icon name="arrow" />
-      </button>
-    </div>
-  )
-}
+    ))}
+  </div>
+)
 
 function Article({ page }: { page: Page }) {
   const html = useMemo(() => ({ __html: htmlOf(page) }), [page])

@@ -7,14 +7,8 @@ const NONE_DONE = [false, false, false]
 const WIDTHS = [46, 34, 40]
 
 /** The stage of a lesson or challenge. An assignment is a sheet with a line for each of its first tasks. */
-export function ItemPicture({
-  item: { kind, picture },
-  done = NONE_DONE,
-}: {
-  item: Item
-  done?: readonly boolean[] | undefined
-}) {
-  if (kind !== 'assignment') return <Thumbnail id={picture} />
+export function ItemPicture({ item, done = NONE_DONE }: { item: Item; done?: readonly boolean[] | undefined }) {
+  if (item.kind !== 'assignment') return <Thumbnail id={item.picture} />
   return (
     <svg className="assignment-picture" viewBox="0 0 160 110" aria-hidden="true">
       <rect x={32} y={10} width={96} height={90} rx={9} />

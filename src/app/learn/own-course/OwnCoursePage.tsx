@@ -1,6 +1,7 @@
-import { useWholeWindow } from '../../frame/controls/use-whole-window.ts'
+import { LinkButton, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
+import { Meter } from '../../frame/catalogue/Sheet.tsx'
 import { keptWork, markOf } from '../assignment/kept-work.ts'
-import { CardView, Level, Meter, State } from '../gallery/Card.tsx'
+import { CardView, Level, State } from '../gallery/Card.tsx'
 import { CourseFrame } from '../gallery/CourseFrame.tsx'
 import { Contents, Dots } from '../gallery/Overview.tsx'
 import { Reading } from '../gallery/Reading.tsx'
@@ -13,7 +14,6 @@ import { ItemPicture } from './ItemPicture.tsx'
 import { factsOf } from './items.ts'
 import { forgetCourse } from './open-course.ts'
 import { openItem } from './open-item.ts'
-import { PageTitle } from '../../frame/controls/PageTitle.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 import './own-course.css'
 
@@ -48,36 +48,24 @@ function standingIn(course: OwnCourse, progress: Progress): Standing {
   const items = itemsOf(course)
   const reached = new Map(items.map((item) => [item, reachedIn(item, progress)]))
   const last = Object.keys(progress).findLast((key) => items.some((item) => item.key === key))
-  const from = Math.max(
-    0,
-    items.findIndex(({ key }) => key === last),
-  )
+  const from = last === undefined ? 0 : items.findIndex(({ key }) => key === last)
   return { reached, next: [...items.slice(from), ...items].find((item) => !isRead(reached.get(item))) }
 }
 
 /** The Course page with a teacher's title and weeks. */
 export function OwnCoursePage({ course }: { course: OwnCourse }) {
-  const page = useWholeWindow()
-  const standing = standingIn(
-    course,
-    useProgress((s) => s.progress),
-  )
+  const progress = useProgress((s) => s.progress)
+  const standing = standingIn(course, progress)
   const stateOf = (item: Item) =>
     isRead(standing.reached.get(item)) ? 'done' : item === standing.next ? 'next' : undefined
-  const tools = (
-    <button type="button" className="button quiet" onClick={() => useOwnCourse.setState({ isAside: true })}>
-      All lessons
-    </button>
-  )
+  const tools = <QuietButton onClick={() => useOwnCourse.setState({ isAside: true })}>All lessons</QuietButton>
   return (
-    <CourseFrame name="Your course" page={page} tools={tools} exit="Close">
-      <PageTitle name={course.title} />
+    <CourseFrame title="Your course" pageTitle={course.title} tools={tools} exit="Close">
       <div className="course-side own-course">
         <Overview course={course} {...standing} />
         <Contents
           sections={course.weeks}
           summary={({ items }) => items.length > 0 && <Dots states={items.map(stateOf)} />}
-          page={page}
         />
       </div>
       <div className="own-course">
@@ -86,22 +74,15 @@ export function OwnCoursePage({ course }: { course: OwnCourse }) {
             {warning}.
           </p>
         ))}
-        <div className="course-sections">
-          {[...course.weeks.entries()].map(([i, week]) => (
-            <WeekSection key={i} week={week} {...standing} />
-          ))}
-        </div>
+        {[...course.weeks.entries()].map(([i, week]) => (
+          <WeekSection key={i} week={week} {...standing} />
+        ))}
         <p className="own-course-foot">
           Your progress stays in this browser. Your teacher sees only what you hand in.{' '}
           {siteCourse() === undefined && (
-            <button
-              type="button"
-              className="link-button"
-              title="Its link brings it back, with your progress"
-              onClick={forgetCourse}
-            >
+            <LinkButton title="Its link brings it back, with your progress" onClick={forgetCourse}>
               Leave this course
-            </button>
+            </LinkButton>
           )}
         </p>
       </div>
@@ -124,9 +105,9 @@ function Overview({ course: { title, about }, reached, next }: Standing & { cour
         {done} of {reached.size} done
       </p>
       {next && (
-        <button type="button" className="button primary" onClick={() => willOpen(openItem(next))}>
+        <PrimaryButton onClick={() => willOpen(openItem(next))}>
           {[...reached.values()].some(Boolean) ? 'Continue' : 'Start'}: {next.title}
-        </button>
+        </PrimaryButton>
       )}
     </>
   )
@@ -149,7 +130,7 @@ function WeekSection({ week: { title, number, note, reading, items }, reached, n
         <Reading key={chapter.name} chapter={chapter} />
       ))}
       {items.length > 0 && (
-        <ul>
+        <ul className="plain-list">
           {items.map((item) => (
             <li key={item.key}>
               <ItemCard item={item} reached={reached.get(item)} isNext={item === next} />

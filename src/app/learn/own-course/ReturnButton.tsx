@@ -1,3 +1,4 @@
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { recall } from '../../core/preferences.ts'
 import { useOwnCourse } from './current.ts'
@@ -23,9 +24,9 @@ export function ReturnButton() {
     else useOwnCourse.setState({ isAside: false })
   }
   return (
-    <button type="button" className="button course-return" onClick={() => willOpen(open())}>
+    <Button className="course-return" onClick={() => willOpen(open())}>
       <Icon name="chevronLeft" />
       <span>Your course{title && `: ${title}`}</span>
-    </button>
+    </Button>
   )
 }

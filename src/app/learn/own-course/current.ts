@@ -53,6 +53,10 @@ export const useOwnCourse = create<{ course: OwnCourse | null; isAside: boolean 
   isAside: false,
 }))
 
+/** The teacher's course, unless the reader has set it aside. */
+export const useFollowedCourse = (): OwnCourse | null =>
+  useOwnCourse(({ course, isAside }) => (isAside ? null : course))
+
 export const itemsOf = ({ weeks }: OwnCourse): CountedItem[] => weeks.flatMap(({ items }) => items)
 
 /** Undefined after the last item, and for something that is not part of the course. */

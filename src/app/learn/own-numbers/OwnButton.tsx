@@ -1,5 +1,5 @@
 import { givenStateOf, type Question, solverPlaceOf } from '../../../practice/question.ts'
-import { Tool } from '../../../ui/Tool.tsx'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
 import { openScenario } from '../../core/open/open-scenario.ts'
 import { kindById } from '../practice/kinds.ts'
@@ -29,11 +29,5 @@ export function OwnButton({ question }: { question: Question }) {
     setUp: () => willOpen(openSetUp(question)),
     history: () => willOpen(watch(question)),
   }
-  return (
-    place && (
-      <Tool className="button quiet" onClick={open[place]}>
-        My own numbers
-      </Tool>
-    )
-  )
+  return place && <QuietButton onClick={open[place]}>My own numbers</QuietButton>
 }

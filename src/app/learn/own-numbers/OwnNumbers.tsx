@@ -11,7 +11,7 @@ import { Tool } from '../../../ui/Tool.tsx'
 import { TypedQuestion } from '../../play/start/TypedQuestion.tsx'
 import { FigureSvg } from '../practice/FigureSvg.tsx'
 import { kindById } from '../practice/kinds.ts'
-import { useHeading } from '../practice/QuestionForm.tsx'
+import { Heading } from '../practice/QuestionForm.tsx'
 import { useSession } from '../practice/session.ts'
 import './own-numbers.css'
 
@@ -23,10 +23,8 @@ const useEdits = create<Record<string, Record<string, string> | undefined>>()(()
 /** The worked answer for whatever is typed. The fields start with an example, or after the key with the question's data. */
 export function OwnNumbers({ question }: { question: Question }) {
   const { kind } = question.variant
-  const solver = useLate(
-    useCallback(() => must(kindById(kind)?.own, 'a kind with own numbers')(), [kind]),
-    true,
-  )
+  const load = useCallback(() => must(kindById(kind)?.own, 'a kind with own numbers')(), [kind])
+  const solver = useLate(load, true)
   return solver && <Solved {...{ question, solver }} />
 }
 
@@ -41,10 +39,8 @@ function Solved({ question, solver }: { question: Question; solver: Solver }) {
   const { figure = [], findings } = answer.result ?? {}
   return (
     <div className="own-numbers">
-      <header>
-        <h1 ref={useHeading()} tabIndex={-1}>
-          {label}
-        </h1>
+      <header className="row">
+        <Heading>{label}</Heading>
         <Tool onClick={() => useSession.setState({ isOwn: false })}>Back to the question</Tool>
       </header>
       <TypedQuestion
@@ -52,7 +48,7 @@ function Solved({ question, solver }: { question: Question; solver: Solver }) {
         onChange={(name, text) => useEdits.setState({ [label]: { ...texts, [name]: text } })}
       >
         <p className="dim">Type your own numbers. {limits}</p>
-        <div className="start-buttons">
+        <div className="start-buttons row">
           <Tool onClick={() => useEdits.setState({ [label]: undefined })}>
             {typed ? 'Use the question’s numbers' : 'Use the example'}
           </Tool>

@@ -1,5 +1,6 @@
 import type { Task } from '../../../assignments/assignment.ts'
 import { listOf, plural } from '../../../kit/text.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
 import { orderAssignment } from './export-order.ts'
 import { KindPicture } from './KindPicture.tsx'
@@ -7,30 +8,26 @@ import { KindPicture } from './KindPicture.tsx'
 /** The tasks of an assignment that go into the export, and those that cannot. */
 export function AssignedTasks({ tasks }: { tasks: readonly Task[] }) {
   const leftOut = tasks.filter(({ type }) => type === 'exercise' || type === 'challenge')
+  const questions = tasks.filter((task) => task.type === 'practice')
+  const written = tasks.filter((task) => task.type === 'written')
   return (
     <>
-      <ol aria-label="Exported exercises">
-        {tasks.map(
-          (task) =>
-            task.type === 'practice' && (
-              <li key={task.key} className="sheet-card">
-                <KindPicture kind={task.kind} />
-                <span>
-                  {task.title} <small>{plural(task.points, 'question')}</small>
-                </span>
-              </li>
-            ),
-        )}
-        {tasks.map(
-          (task) =>
-            task.type === 'written' && (
-              <li key={task.key} className="sheet-card">
-                <span>
-                  {task.title} <small>Written question, {plural(task.points, 'point')}</small>
-                </span>
-              </li>
-            ),
-        )}
+      <ol className="sheet-grid plain-list" aria-label="Exported exercises">
+        {questions.map((task) => (
+          <li key={task.key} className="sheet-card">
+            <KindPicture kind={task.kind} />
+            <span>
+              {task.title} <small>{plural(task.points, 'question')}</small>
+            </span>
+          </li>
+        ))}
+        {written.map((task) => (
+          <li key={task.key} className="sheet-card">
+            <span>
+              {task.title} <small>Written question, {plural(task.points, 'point')}</small>
+            </span>
+          </li>
+        ))}
       </ol>
       {leftOut.length > 0 && (
         <p className="sheet-lead">
@@ -39,14 +36,8 @@ export function AssignedTasks({ tasks }: { tasks: readonly Task[] }) {
         </p>
       )}
       <p className="sheet-lead">
-        <button type="button" className="link-button" onClick={() => openAssignments('set')}>
-          Change the assignment
-        </button>
-        , or{' '}
-        <button type="button" className="link-button" onClick={() => orderAssignment(null)}>
-          export other questions
-        </button>
-        .
+        <LinkButton onClick={() => openAssignments('set')}>Change the assignment</LinkButton>, or{' '}
+        <LinkButton onClick={() => orderAssignment(null)}>export other questions</LinkButton>.
       </p>
     </>
   )

@@ -13,6 +13,7 @@ import {
 import { FORMATS } from '../../../practice/export/formats.ts'
 import { drawLetters } from '../../../practice/export/lettering.ts'
 import { SEEDS } from '../../../practice/question.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { TextField } from '../../../ui/controls/TextField.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -23,7 +24,7 @@ import { AssignedTasks } from './AssignedTasks.tsx'
 import { useOrder } from './export-order.ts'
 import { KindPicture } from './KindPicture.tsx'
 import { kinds, LEVELS } from './kinds.ts'
-import { useHeading } from './QuestionForm.tsx'
+import { Heading } from './QuestionForm.tsx'
 
 const set = useOrder.setState
 
@@ -33,9 +34,7 @@ export function ExportView() {
   return (
     <div className="sheet-columns practice-export">
       <div>
-        <h1 ref={useHeading()} tabIndex={-1}>
-          {tasks === null ? 'Export questions' : 'Export your assignment'}
-        </h1>
+        <Heading>{tasks === null ? 'Export questions' : 'Export your assignment'}</Heading>
         <p className="sheet-lead">
           Each variant has its picture, alternative text and worked answer. They suit homework, not exams: this page can
           compute every answer.
@@ -43,10 +42,7 @@ export function ExportView() {
             <>
               {' '}
               Without Moodle or Canvas,{' '}
-              <button type="button" className="link-button" onClick={() => openAssignments('set')}>
-                set an assignment
-              </button>{' '}
-              instead.
+              <LinkButton onClick={() => openAssignments('set')}>set an assignment</LinkButton> instead.
             </>
           )}
         </p>
@@ -60,7 +56,7 @@ export function ExportView() {
 function Kinds() {
   const { ids } = useOrder()
   return (
-    <div role="group" aria-label="Kinds">
+    <div className="sheet-grid" role="group" aria-label="Kinds">
       {kinds.map((kind) => (
         <label key={kind.id} className="sheet-card">
           <KindPicture kind={kind} />
@@ -109,7 +105,7 @@ function OrderForm() {
   const badSeed =
     /^\s*\d+\s*$/.test(seed) && Number(seed) < SEEDS ? null : `expected a whole number from 0 to ${SEEDS - 1}`
   return (
-    <div className="sheet-card practice-answer">
+    <div className="sheet-card sheet-panel practice-answer">
       <TextField
         label="Title"
         placeholder="Netsplit practice"

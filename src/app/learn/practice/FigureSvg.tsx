@@ -3,15 +3,16 @@ import { type Paint, ROBOT, type Shape } from '../../../practice/picture/shapes.
 import { hueColor, hueSoft } from '../../../ui/hue.ts'
 import { Machine } from '../../../ui/stage/figures/Machine.tsx'
 import { Person } from '../../../ui/stage/figures/Person.tsx'
+import { Plate } from '../../../ui/stage/figures/Plate.tsx'
 import { Label } from '../../../ui/stage/text/Label.tsx'
 
+interface FigureSvgProps extends ReturnType<typeof drawFigure> {
+  width: number
+  label?: string
+}
+
 /** A question's picture, with the stage's robots and colours. Without a label it is decoration. */
-export function FigureSvg({
-  width,
-  height,
-  panels,
-  label,
-}: ReturnType<typeof drawFigure> & { width: number; label?: string }) {
+export function FigureSvg({ width, height, panels, label }: FigureSvgProps) {
   return (
     <svg
       className="drawing"
@@ -33,11 +34,8 @@ export function FigureSvg({
 
 function colorOf(paint: Paint | undefined): string {
   if (paint === undefined) return 'none'
-  return typeof paint === 'string'
-    ? `var(--${paint})`
-    : typeof paint === 'number'
-      ? hueColor(paint)
-      : hueSoft(paint.soft)
+  if (typeof paint === 'string') return `var(--${paint})`
+  return typeof paint === 'number' ? hueColor(paint) : hueSoft(paint.soft)
 }
 
 function Drawn({ shape }: { shape: Shape }) {
@@ -73,17 +71,7 @@ function Drawn({ shape }: { shape: Shape }) {
     case 'person':
       return <Person {...shape} y={shape.y + shape.size / 2} />
     case 'blank':
-      return (
-        <rect
-          x={shape.x - shape.width / 2}
-          y={shape.y - shape.height / 2}
-          width={shape.width}
-          height={shape.height}
-          rx={6}
-          fill="var(--panel)"
-          stroke="var(--line)"
-        />
-      )
+      return <Plate {...shape} rx={6} stroke="var(--line)" strokeWidth={1} />
     case 'target':
       return null
   }

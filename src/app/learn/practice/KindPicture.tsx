@@ -7,10 +7,8 @@ import { FigureSvg } from './FigureSvg.tsx'
 
 /** The picture of an easy question, for a kind's card. */
 export function KindPicture({ kind }: { kind: Kind }) {
-  const sample = useLate(
-    useCallback(() => questionOf(kind, { difficulty: 'easy', questionVersion: 1, seed: 2 }), [kind]),
-    true,
-  )
+  const load = useCallback(() => questionOf(kind, { difficulty: 'easy', questionVersion: 1, seed: 2 }), [kind])
+  const sample = useLate(load, true)
   const panels = sample?.figure.slice(0, 1) ?? []
   const width = panels[0]?.type === 'diagram' ? WIDE : 400
   return <FigureSvg {...drawFigure(panels, width)} width={width} />

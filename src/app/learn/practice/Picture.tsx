@@ -103,12 +103,12 @@ const fits = (part: Part, { group, value, row }: Target): boolean =>
   (row === undefined ? part.picks === group : part.type === 'choice' && part.id === row) &&
   ('options' in part ? part.options.includes(value) : /^\d+$/.test(value))
 
-function MarkButton({
-  part,
-  target: { group, value, row },
-  answering,
-  onPicked,
-}: Pick<PictureProps, 'answering' | 'onPicked'> & { part: Part; target: Target }) {
+interface MarkButtonProps extends Pick<PictureProps, 'answering' | 'onPicked'> {
+  part: Part
+  target: Target
+}
+
+function MarkButton({ part, target: { group, value, row }, answering, onPicked }: MarkButtonProps) {
   return (
     <button
       type="button"

@@ -1,9 +1,9 @@
 import { useMemo, useState } from 'react'
 import { markQuestion, missedIn } from '../../../practice/answer.ts'
 import { type Question, variantText } from '../../../practice/question.ts'
+import { Button, LinkButton, PrimaryButton, QuietButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { onDemand } from '../../../ui/later.ts'
-import { Tool } from '../../../ui/Tool.tsx'
 import { actions } from '../../core/actions.ts'
 import { Problem, Sheet } from '../../frame/catalogue/Sheet.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
@@ -12,7 +12,7 @@ import { Feedback } from './Feedback.tsx'
 import { kindById, LEVELS } from './kinds.ts'
 import { openPractice } from '../../core/pages/open-practice.ts'
 import { Badge } from './Picture.tsx'
-import { Footer, QuestionForm, useHeading } from './QuestionForm.tsx'
+import { Footer, Heading, QuestionForm } from './QuestionForm.tsx'
 import { Replay } from './Replay.tsx'
 import { check, next, type Review, useSession } from './session.ts'
 import { watch } from './watch.ts'
@@ -29,11 +29,7 @@ export function PracticePage() {
   const place =
     review?.address ?? (question ? variantText(question.variant) + (isOwn ? '.own' : '') : isExport ? 'export' : '')
   useAddress(student === null && place !== '' ? `practice=${place}` : null, 'question')
-  const tool = (
-    <Tool className="button quiet" onClick={() => actions.openDialog('exercises')}>
-      All exercises
-    </Tool>
-  )
+  const tool = <QuietButton onClick={() => actions.openDialog('exercises')}>All exercises</QuietButton>
   return (
     <Sheet title="Exercises" tools={tool}>
       {question && isOwn ? (
@@ -80,18 +76,12 @@ function Asked({ question }: { question: Question }) {
           {marked && <Feedback {...{ question, responses }} {...marked} isSecondTry={firstTry !== null} />}
           {/* The second click of a double click must not skip the feedback. */}
           <Footer onClickCapture={(event) => event.detail > 1 && (event.preventDefault(), event.stopPropagation())}>
-            <Tool submits className="button primary">
-              {marked ? onward.label : firstTry ? 'Check again' : 'Check'}
-            </Tool>
-            {!marked && (
-              <Tool className="button quiet" onClick={() => check({ givesUp: true })}>
-                Show the answer
-              </Tool>
-            )}
+            <PrimaryButton type="submit">{marked ? onward.label : firstTry ? 'Check again' : 'Check'}</PrimaryButton>
+            {!marked && <QuietButton onClick={() => check({ givesUp: true })}>Show the answer</QuietButton>}
             {marked && (question.story ?? question.history) && (
-              <Tool onClick={() => (replay.length > 0 ? setStep(0) : willOpen(watch(question, missed)))}>
+              <Button onClick={() => (replay.length > 0 ? setStep(0) : willOpen(watch(question, missed)))}>
                 {question.story ? 'Watch it run' : 'See it judged'}
-              </Tool>
+              </Button>
             )}
             {student === null && <OwnButton question={question} />}
           </Footer>
@@ -131,24 +121,20 @@ function ReviewEnd({ address, title, variants, results }: Review) {
   const right = results.filter(Boolean).length
   return (
     <div className="practice-column">
-      <h1 ref={useHeading()} tabIndex={-1}>
+      <Heading>
         {right} of {results.length} right
-      </h1>
+      </Heading>
       <p className="sheet-lead">
         {title}. {right < results.length && 'The next review brings back what you missed.'}
       </p>
       {[...variants.entries()].map(([i, { kind }]) => (
         <p key={i}>
           <Badge verdict={results[i] ? 'right' : 'wrong'} />{' '}
-          <button type="button" className="link-button" onClick={() => openPractice(kind)}>
-            {kindById(kind)?.title}
-          </button>
+          <LinkButton onClick={() => openPractice(kind)}>{kindById(kind)?.title}</LinkButton>
         </p>
       ))}
       <p>
-        <Tool className="button primary" onClick={() => openPractice(address)}>
-          Review again
-        </Tool>
+        <PrimaryButton onClick={() => openPractice(address)}>Review again</PrimaryButton>
       </p>
     </div>
   )

@@ -5,6 +5,7 @@ import { faultOf, instructionOf, isComplete, readResponse, type Responses } from
 import { plural } from '../../../kit/text.ts'
 import { blanksIn } from '../../../practice/picture/draw.ts'
 import type { Question } from '../../../practice/question.ts'
+import { sheetElement } from '../../frame/catalogue/Sheet.tsx'
 import { kindById } from './kinds.ts'
 import { type Answering, chosenIn, inputOf, pick, verdictOf } from './answering.ts'
 import { Badge, Picture } from './Picture.tsx'
@@ -32,7 +33,6 @@ export function QuestionForm(props: QuestionFormProps) {
   const { title, text, parts } = question
   const [hasTried, setTried] = useState(false)
   const [active, setActive] = useState<Part | undefined>(parts.find(({ picks }) => picks))
-  const heading = useHeading()
   const answering: Answering = {
     responses,
     marks,
@@ -58,17 +58,15 @@ export function QuestionForm(props: QuestionFormProps) {
   }
   return (
     <form className="practice-question" aria-label={title} onSubmit={submit}>
-      <header>
-        <h1 ref={heading} tabIndex={-1}>
-          {title}
-        </h1>
+      <header className="row">
+        <Heading>{title}</Heading>
         {aside}
       </header>
       <div>
         <p>{text}</p>
         <Picture {...{ question, answering, sketch, active, onPicked }} />
       </div>
-      <div className="sheet-card practice-answer">
+      <div className="sheet-card sheet-panel practice-answer">
         {marks === null && <Fields {...{ question, answering, active, setActive }} />}
         {hasTried && isUnchanged && <p role="alert">This is your first answer again. Change it, or show the answer.</p>}
         {children}
@@ -78,13 +76,17 @@ export function QuestionForm(props: QuestionFormProps) {
 }
 
 /** A view begins at its heading, because the button that led here is gone. */
-export function useHeading() {
+export function Heading({ children }: { children: ReactNode }) {
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     heading.current?.focus()
-    heading.current?.closest('dialog')?.scrollTo(0, 0)
+    sheetElement()?.scrollTo(0, 0)
   }, [])
-  return heading
+  return (
+    <h1 ref={heading} tabIndex={-1}>
+      {children}
+    </h1>
+  )
 }
 
 /** It takes the focus, so that it is spoken, and brings the first wrong part into view. */
@@ -115,7 +117,7 @@ export function Footer({ children, ...props }: ComponentProps<'footer'>) {
     if (footer.current) observer.observe(footer.current)
     return () => observer.disconnect()
   }, [])
-  const scroll = () => footer.current?.closest('dialog')?.scrollBy(0, innerHeight / 2)
+  const scroll = () => sheetElement()?.scrollBy(0, innerHeight / 2)
   return (
     <footer ref={footer} {...props}>
       {isStuck && (
@@ -186,19 +188,15 @@ function Fields({ question, answering, active, setActive }: FieldsProps) {
   )
 }
 
-function Field({
-  part,
-  answering,
-  isActive,
-  onEnter,
-  children,
-}: {
+interface FieldProps {
   part: Part
   answering: Answering
   isActive: boolean
   onEnter(): void
   children: ReactNode
-}) {
+}
+
+function Field({ part, answering, isActive, onEnter, children }: FieldProps) {
   const problem = answering.problemOf(part)
   const chosen = chosenIn(part, answering)
   return (

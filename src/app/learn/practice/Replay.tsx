@@ -1,4 +1,4 @@
-import { Tool } from '../../../ui/Tool.tsx'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 
 interface ReplayProps {
   tells: readonly string[]
@@ -19,11 +19,11 @@ export function Replay({ tells, step, onStep }: ReplayProps) {
         <p className="practice-tell">{tells[step]}</p>
       </section>
       <footer>
-        <Tool onClick={() => onStep(step > 0 ? step - 1 : null)}>Back</Tool>
+        <Button onClick={() => onStep(step > 0 ? step - 1 : null)}>Back</Button>
         {/* The button that led here is gone. */}
-        <button ref={focus} type="button" className="button primary" onClick={() => onStep(isLast ? null : step + 1)}>
+        <PrimaryButton ref={focus} onClick={() => onStep(isLast ? null : step + 1)}>
           {isLast ? 'Back to the answer' : 'Next'}
-        </button>
+        </PrimaryButton>
       </footer>
     </>
   )

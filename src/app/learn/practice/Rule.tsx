@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import type { PartMark } from '../../../practice/answer.ts'
 import { type Question, stepOf } from '../../../practice/question.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { lessonById } from '../../frame/catalogue/lessons.ts'
 import { kindById } from './kinds.ts'
 import { study } from './watch.ts'
@@ -21,12 +22,10 @@ export function Rule({ question, mark: { part }, marks, children }: RuleProps) {
     return null
   const [lesson, words] = stepOf(kind, part.id)
   return (
-    <blockquote className="practice-rule">
+    <blockquote className="sheet-note stack practice-rule">
       <p>{part.rule}</p>
       {children}
-      <button type="button" className="link-button" onClick={() => willOpen(study(lesson, words))}>
-        Lesson: {lessonById(lesson)?.title}
-      </button>
+      <LinkButton onClick={() => willOpen(study(lesson, words))}>Lesson: {lessonById(lesson)?.title}</LinkButton>
     </blockquote>
   )
 }

@@ -1,4 +1,5 @@
 import { useRef } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { useMark } from '../../../ui/use-mark.ts'
 import type { PageState } from '../../core/state.ts'
@@ -21,9 +22,9 @@ export function NextStep() {
   useMark(button, 'data-waiting', isShown)
   if (!isShown) return null
   return (
-    <button ref={button} type="button" className="button small next-step" onClick={() => void stepBy(1)}>
+    <Button ref={button} className="small next-step" onClick={() => void stepBy(1)}>
       Next step
       <Icon name="chevronRight" />
-    </button>
+    </Button>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { Tool } from '../../../ui/Tool.tsx'
 import { remember } from '../../core/preferences.ts'
+import { Checkbox } from '../../frame/fields/Checkbox.tsx'
 import { readHostedAddress } from '../slides/hosted-address.ts'
 import type { useExport } from './use-export.ts'
 import '../sharing/share-dialog.css'
@@ -21,10 +22,11 @@ interface Props extends DeckChoices {
 /** The choices that every saved deck has. */
 export function LinksAndNotes({ url, notes, onChange, children }: Props) {
   return (
-    <div className="share-video exports-choices">
+    <div className="row share-video exports-choices">
       <label className="share-address">
         Slides open live at
         <input
+          className="input"
           inputMode="url"
           placeholder="https://… (empty for no links)"
           value={url}
@@ -32,10 +34,9 @@ export function LinksAndNotes({ url, notes, onChange, children }: Props) {
           onBlur={() => rememberAddress(url)}
         />
       </label>
-      <label className="share-notes">
-        <input type="checkbox" checked={notes} onChange={({ target }) => onChange({ notes: target.checked })} />
+      <Checkbox checked={notes} onChange={(next) => onChange({ notes: next })}>
         With the speaker’s notes
-      </label>
+      </Checkbox>
       {children}
     </div>
   )
@@ -47,9 +48,16 @@ function rememberAddress(typed: string): void {
   if (read.ok) remember('hosted', read.value)
 }
 
-export const Progress = ({ progress, cancel }: Pick<ReturnType<typeof useExport>, 'progress' | 'cancel'>) => (
+interface ProgressProps extends Pick<ReturnType<typeof useExport>, 'progress' | 'cancel'> {
+  label?: string
+  /** A preview. */
+  children?: ReactNode
+}
+
+export const Progress = ({ progress, cancel, label = 'Making the file', children }: ProgressProps) => (
   <div className="share-filming" hidden={progress === null}>
-    <progress aria-label="Making the file" {...progress} />
+    {children}
+    <progress aria-label={label} {...progress} />
     <Tool onClick={cancel}>Cancel</Tool>
   </div>
 )

@@ -4,6 +4,7 @@ import type { ScenarioFile } from '../../../files/scenario/scenario-schema.ts'
 import { Tool } from '../../../ui/Tool.tsx'
 import { recall } from '../../core/preferences.ts'
 import { fileName } from '../../frame/controls/save.ts'
+import { Checkbox } from '../../frame/fields/Checkbox.tsx'
 import { hostedAddress } from '../slides/hosted-address.ts'
 import { isPlayed, isPlayedAtSites, type SlideSubject } from '../slides/subject.ts'
 import { LinksAndNotes, Progress } from './DeckFields.tsx'
@@ -70,7 +71,7 @@ export function Exports(props: ExportsProps) {
     <section className="exports" aria-labelledby={id}>
       <h3 id={id}>{heading}</h3>
       {children}
-      <div className="exports-buttons">
+      <div className="row">
         {first}
         {button('HTML file', 'The live lab, which follows your clicker', htmlMaker(html), MAKING_HTML)}
         {button('Script for decks', 'Shows the HTML file in a deck of reveal.js, Quarto or Marp', makeScript, '')}
@@ -103,16 +104,14 @@ function SlideChoices({ url, notes, table, cause, deck, onChange }: SlideChoices
   return (
     <LinksAndNotes {...{ url, notes, onChange }}>
       {deck.source && isPlayedAtSites(deck.source) && (
-        <label className="share-notes">
-          <input type="checkbox" checked={table} onChange={({ target }) => onChange({ table: target.checked })} />
+        <Checkbox checked={table} onChange={(next) => onChange({ table: next })}>
           With the slide “If a site fails”
-        </label>
+        </Checkbox>
       )}
       {deck.source && isPlayed(deck.source) && (
-        <label className="share-notes">
-          <input type="checkbox" checked={cause} onChange={({ target }) => onChange({ cause: target.checked })} />
+        <Checkbox checked={cause} onChange={(next) => onChange({ cause: next })}>
           End on “Why?”
-        </label>
+        </Checkbox>
       )}
     </LinksAndNotes>
   )

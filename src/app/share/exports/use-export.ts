@@ -32,5 +32,5 @@ export function useExport() {
     }
     setProgress(null)
   }
-  return { progress, said, saved, start, cancel: () => running.current?.abort() }
+  return { progress, said, setSaid, saved, start, cancel: () => running.current?.abort() }
 }

@@ -1,4 +1,4 @@
-import type { Box } from './box-shape.ts'
+import type { Box } from '../../../ui/stage/geometry.ts'
 import { paintOf } from './color.ts'
 import { gradientFill } from './gradient.ts'
 import { tag } from './markup.ts'

@@ -1,6 +1,6 @@
 import { fontLoaded } from '../../../ui/stage/text/measure.ts'
 import { drawBox, radiusOf } from './box.ts'
-import type { Box } from './box-shape.ts'
+import type { Box } from '../../../ui/stage/geometry.ts'
 import { paintOf } from './color.ts'
 import { fontFaces } from './fonts.ts'
 import { escaped, num, tag } from './markup.ts'

@@ -1,4 +1,4 @@
-import type { Box } from './box-shape.ts'
+import type { Box } from '../../../ui/stage/geometry.ts'
 import { paintOf } from './color.ts'
 import { num, tag } from './markup.ts'
 import type { Sheet } from './sheet.ts'

@@ -1,5 +1,7 @@
 import { useId, useState } from 'react'
 import { formatInstant, type Micros } from '../../../base/units.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
+import { Select } from '../../frame/fields/Select.tsx'
 import type { ExportedImage } from '../image-export/draw.ts'
 import { fileOf } from '../image-export/png.ts'
 import { CAUSE, findSubject, type ImageSubject } from '../image-export/subjects.ts'
@@ -34,25 +36,15 @@ export function ImagePart({ subjects, title, at, name }: ImagePartProps) {
     <section aria-labelledby={heading}>
       <h3 id={heading}>Picture</h3>
       <div className="share-picture">
-        <select
-          className="select"
+        <Select
+          label="Picture of"
           hidden={subjects.length < 2}
-          aria-label="Picture of"
+          options={subjects.map((one) => ({ value: one.id, label: one.title }))}
           value={id}
-          onChange={({ target }) => setId(target.value)}
-        >
-          {subjects.map((one) => (
-            <option key={one.id} value={one.id}>
-              {one.title}
-            </option>
-          ))}
-        </select>
-        <button type="button" className="button" onClick={() => void draw('svg')}>
-          SVG
-        </button>
-        <button type="button" className="button" onClick={() => void draw('png')}>
-          PNG
-        </button>
+          onChange={(next) => setId(next)}
+        />
+        <Button onClick={() => void draw('svg')}>SVG</Button>
+        <Button onClick={() => void draw('png')}>PNG</Button>
         <fieldset disabled={id !== 'stage'}>
           <CaptionChoice label="Caption of the picture" onChange={setCaption} />
         </fieldset>

@@ -1,5 +1,6 @@
 import { formatInstant } from '../../../base/units.ts'
 import { useTrouble } from '../../../storage/trouble.ts'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { Modal } from '../../frame/controls/Modal.tsx'
 import { saveBackup } from '../../frame/storage/save-backup.ts'
 import { forgetRun, inOrder, type KeptRun, storedRuns } from '../../core/keep/kept-runs.ts'
@@ -30,9 +31,7 @@ export function RunsDialog() {
       )}
       <footer>
         <span className="dim">One file holds your runs, programs, answers and progress.</span>
-        <button type="button" className="button" onClick={saveBackup}>
-          Save a backup
-        </button>
+        <Button onClick={saveBackup}>Save a backup</Button>
       </footer>
     </Modal>
   )
@@ -49,17 +48,12 @@ function Row({ run, onForget }: { run: KeptRun; onForget(): void }) {
         At {formatInstant(at)}, {commands === 1 ? 'one thing' : `${commands} things`} done. {summary}
       </p>
       <span className="branches-tools">
-        <button
-          type="button"
-          className="button primary small"
-          aria-label={`Open ${name}, of ${when}`}
-          onClick={() => willOpen(openKept(id))}
-        >
+        <PrimaryButton className="small" aria-label={`Open ${name}, of ${when}`} onClick={() => willOpen(openKept(id))}>
           Open
-        </button>
-        <button type="button" className="button small" aria-label={`Forget ${name}, of ${when}`} onClick={onForget}>
+        </PrimaryButton>
+        <Button className="small" aria-label={`Forget ${name}, of ${when}`} onClick={onForget}>
           Forget
-        </button>
+        </Button>
       </span>
       <small className="dim">{when}</small>
     </li>

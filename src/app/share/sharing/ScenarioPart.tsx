@@ -2,6 +2,7 @@ import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
 import type { AnyLab } from '../../../features/definition/definition.ts'
 import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { useStore } from '../../core/store.ts'
 import { save } from '../../frame/controls/save.ts'
 import { isAtAnswer } from '../../core/time/cues.ts'
@@ -40,14 +41,9 @@ export function ScenarioPart({ lab, shared, name }: ScenarioPartProps) {
   const reach = isWithin ? 'includes the remaining events of this instant' : 'plays up to this moment'
   return (
     <>
-      <button
-        type="button"
-        className="button"
-        title={`An editable script for this page or the command line. It ${reach}`}
-        onClick={() => void write()}
-      >
+      <Button title={`An editable script for this page or the command line. It ${reach}`} onClick={() => void write()}>
         Scenario
-      </button>
+      </Button>
       {problem !== null && <p role="alert">{problem}</p>}
     </>
   )

@@ -8,6 +8,7 @@ import { traceHead, traceLine } from '../../../files/trace/ndjson.ts'
 import { shiviz } from '../../../files/trace/shiviz.ts'
 import type { AnyEvent } from '../../../engine/messages.ts'
 import type { SharedRun } from '../../../files/saved-runs/shared-run.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { useStore } from '../../core/store.ts'
 import { save } from '../../frame/controls/save.ts'
 import { damageNow } from '../../frame/stage/damage-now.ts'
@@ -45,9 +46,9 @@ export function TracePart({ lab, shared, name }: TracePartProps) {
   return (
     <>
       {FORMATS.map((one) => (
-        <button key={one.format} type="button" className="button" title={one.says} onClick={() => void write(one)}>
+        <Button key={one.format} title={one.says} onClick={() => void write(one)}>
           {one.label}
-        </button>
+        </Button>
       ))}
       <p role="status" className="dim">
         {said}

@@ -7,7 +7,7 @@ import { useStore } from '../../core/store.ts'
 
 /** Simulated time per request, kept short so that the engine stays responsive. */
 const STRETCH: Micros = SECOND
-/** As many as fit into memory and into a file without trouble. */
+
 /** Replays the events between two instants, inclusive. Null if there are more than MAX_TRACE_EVENTS. */
 export async function traceOf(from: Micros, to: Micros): Promise<readonly AnyEvent[] | null> {
   const events: AnyEvent[] = []

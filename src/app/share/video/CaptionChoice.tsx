@@ -1,5 +1,6 @@
 import { useState } from 'react'
 import { MOST_CAPTION } from '../../../features/run/clip.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 import './video-part.css'
 
 interface CaptionChoiceProps {
@@ -17,17 +18,12 @@ export function CaptionChoice({ label, onChange }: CaptionChoiceProps) {
     onChange(next.kind === 'run' ? undefined : next.kind === 'own' ? next.text : '')
   }
   return (
-    <div className="share-caption">
-      <select
-        className="select"
-        aria-label={label}
-        value={choice.kind}
-        onChange={({ target }) => change({ ...choice, kind: target.value })}
-      >
+    <div className="row share-caption">
+      <Select label={label} value={choice.kind} onChange={(kind) => change({ ...choice, kind })}>
         <option value="run">The run’s caption</option>
         <option value="own">My own caption</option>
         <option value="none">No caption</option>
-      </select>
+      </Select>
       {choice.kind === 'own' && (
         <input
           className="input"

@@ -1,12 +1,14 @@
-import { useEffect, useId, useState } from 'react'
+import { useEffect, useId, useRef, useState } from 'react'
 import { parseInstant, readFactor } from '../../../base/typed/amounts.ts'
 import { fail, ok, type Result } from '../../../base/result.ts'
 import { formatInstant, type Micros, SECOND } from '../../../base/units.ts'
 import { type Clip, type ClipFormat, clipProblem, secondsOf, usualSpeed } from '../../../features/run/clip.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { useStore } from '../../core/store.ts'
+import { Progress } from '../exports/DeckFields.tsx'
 import { CaptionChoice } from './CaptionChoice.tsx'
 import { videoFormat, whyNoEncoder } from './codecs.ts'
-import { useRecording } from './use-recording.ts'
+import { type MakeFile, useExport } from '../exports/use-export.ts'
 import './video-part.css'
 
 const FIELDS = { from: 'From', to: 'To', speed: 'Speed' } as const
@@ -26,29 +28,36 @@ export function VideoPart({ at, until = Infinity, name }: VideoPartProps) {
   const [typed, setTyped] = useState(() => firstChoice(at, until))
   const [caption, setCaption] = useState<string>()
   const video = useVideoFormat()
-  const { canvas, progress, said, setSaid, start, cancel } = useRecording(name)
+  const canvas = useRef<HTMLCanvasElement>(null)
+  const { progress, said, setSaid, start, cancel } = useExport()
+  const record = async (clip: Clip, watcher: Parameters<MakeFile>[0]) => {
+    const file = await (await import('./record.ts')).recordClip(clip, { canvas: canvas.current, ...watcher })
+    return { name: name(clip.format), file, says: ` (${(file.size / 1e6).toFixed(1)} MB).` }
+  }
   const make = (format: ClipFormat) => {
     const clip = readClip(typed, format)
-    if (clip.ok) void start({ ...clip.value, caption })
+    if (clip.ok) void start((watcher) => record({ ...clip.value, caption }, watcher), '')
     else setSaid(`${clip.error}.`)
   }
   const planned = readClip(typed, 'webm')
   return (
     <section aria-labelledby={heading}>
       <h3 id={heading}>Video of a stretch</h3>
-      <fieldset className="share-video" disabled={progress !== null}>
+      <fieldset className="row share-video" disabled={progress !== null}>
         {(['from', 'to', 'speed'] as const).map((key) => (
           <label key={key}>
             {FIELDS[key]}
-            <input value={typed[key]} onChange={({ target }) => setTyped({ ...typed, [key]: target.value })} />
+            <input
+              className="input"
+              value={typed[key]}
+              onChange={({ target }) => setTyped({ ...typed, [key]: target.value })}
+            />
           </label>
         ))}
-        <button type="button" className="button" disabled={!video} onClick={() => video && make(video)}>
+        <Button disabled={!video} onClick={() => video && make(video)}>
           {video === 'webm' ? 'WebM' : 'MP4'}
-        </button>
-        <button type="button" className="button" onClick={() => make('gif')}>
-          GIF
-        </button>
+        </Button>
+        <Button onClick={() => make('gif')}>GIF</Button>
         <CaptionChoice label="Caption of the video" onChange={setCaption} />
       </fieldset>
       <p className="dim share-says">
@@ -57,13 +66,9 @@ export function VideoPart({ at, until = Infinity, name }: VideoPartProps) {
         {video === 'webm' && ` ${whyNoEncoder('mp4')} It makes WebM instead.`}
         {video === null && ` ${whyNoEncoder('mp4')} A GIF still works.`}
       </p>
-      <div className="share-filming" hidden={progress === null}>
+      <Progress label="Frames made" {...{ progress, cancel }}>
         <canvas ref={canvas} aria-hidden="true" />
-        <progress aria-label="Frames made" value={progress?.done} max={progress?.frames} />
-        <button type="button" className="button" onClick={cancel}>
-          Cancel
-        </button>
-      </div>
+      </Progress>
       <p role="status">{said}</p>
     </section>
   )

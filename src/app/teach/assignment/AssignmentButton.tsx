@@ -1,4 +1,5 @@
 import { useAssigned } from '../../../ui/assigned.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
@@ -10,23 +11,18 @@ export function AssignmentButton() {
   const cameFrom = useStore((s) => (narratorOf(s) === 'steps' ? s.cameFrom : null))
   if (hasMarks || cameFrom)
     return (
-      <button
-        type="button"
-        className="button top-assignment"
-        onClick={() => (cameFrom ? cameFrom.open() : openAssignments('mark'))}
-      >
+      <Button className="top-assignment" onClick={() => (cameFrom ? cameFrom.open() : openAssignments('mark'))}>
         {cameFrom ? 'Question' : 'Marks'}
-      </button>
+      </Button>
     )
   if (tasks.length === 0) return null
   return (
-    <button
-      type="button"
-      className="button top-assignment"
+    <Button
+      className="top-assignment"
       aria-label={`Assignment: ${done} of ${tasks.length} done`}
       onClick={() => actions.openDialog('assignment')}
     >
       <span>Assignment</span> {done}/{tasks.length}
-    </button>
+    </Button>
   )
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react'
 import { type AssignmentFile, blankQuestions } from '../../../assignments/assignment.ts'
 import { listOf } from '../../../kit/text.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 
 const CAUTIONS = {
   'earlier-format': 'Without a secret, students can get the answers by marking their own hand-in.',
@@ -17,49 +18,37 @@ export const quotedList = (titles: readonly string[]): string =>
   )
 
 interface CautionProps {
-  why: keyof typeof CAUTIONS
   files: readonly AssignmentFile[]
   isCourse: boolean
-  onRenew(files: readonly AssignmentFile[]): void
   children?: ReactNode
 }
 
-/** Says what the teacher must know about the secrets of these assignments, and offers a new secret for them. */
-export function Caution({ why, files, isCourse, onRenew, children }: CautionProps) {
+/** A caution about these assignments, if there are any. In a course, it names them. */
+export function Caution({ files, isCourse, text, children }: CautionProps & { text: string }) {
   if (files.length === 0) return null
   return (
     <div className="set-caution">
       <p>
         {isCourse && `${quotedList(files.map(({ title }) => title))}: `}
-        {CAUTIONS[why]} With a new secret, students get other questions and must begin again.
+        {text}
       </p>
-      <button type="button" className="link-button" onClick={() => onRenew(files)}>
-        Save my copy with a new secret
-      </button>
       {children}
     </div>
   )
 }
 
-interface AnswersInFileProps extends Pick<CautionProps, 'files' | 'isCourse'> {
-  onSkip(): void
+interface SecretCautionProps extends CautionProps {
+  why: keyof typeof CAUTIONS
+  onRenew(files: readonly AssignmentFile[]): void
 }
 
-/** Says that a new copy of these assignments needs the model answers from the last one. */
-export function AnswersInFile({ files, isCourse, onSkip }: AnswersInFileProps) {
-  if (files.length === 0) return null
-  return (
-    <div className="set-caution">
-      <p>
-        {isCourse && `${quotedList(files.map(({ title }) => title))}: `}
-        This browser does not store your model answers. Choose your last copy, and the page saves the new one with them.
-      </p>
-      <button type="button" className="link-button" onClick={onSkip}>
-        I have lost that file: save my copy without them
-      </button>
-    </div>
-  )
-}
+/** Says what the teacher must know about the secrets of these assignments, and offers a new secret for them. */
+export const SecretCaution = ({ why, onRenew, children, ...props }: SecretCautionProps) => (
+  <Caution {...props} text={`${CAUTIONS[why]} With a new secret, students get other questions and must begin again.`}>
+    <LinkButton onClick={() => onRenew(props.files)}>Save my copy with a new secret</LinkButton>
+    {children}
+  </Caution>
+)
 
 export const hasBlankQuestion = (file: AssignmentFile): boolean => blankQuestions(file).length > 0
 

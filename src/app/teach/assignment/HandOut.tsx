@@ -1,9 +1,10 @@
 import { type ReactNode, useRef, useState } from 'react'
 import { type AssignmentFile, type Protection, protectionOf } from '../../../assignments/assignment.ts'
 import type { Secrets } from '../../../assignments/secret.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import { FileButton, Problem } from '../../frame/catalogue/Sheet.tsx'
-import { AnswersInFile, BlankQuestions, Caution, hasBlankQuestion } from './Caution.tsx'
+import { BlankQuestions, Caution, hasBlankQuestion, SecretCaution } from './Caution.tsx'
 import { hasOwnSecret } from './secrets.ts'
 import { useTeachersCopy } from './use-teachers-copy.ts'
 
@@ -19,6 +20,8 @@ interface HandOutProps {
   children?: ReactNode
 }
 
+const ANSWERS_IN_FILE =
+  'This browser does not store your model answers. Choose your last copy, and the page saves the new one with them.'
 const STEPS = {
   save: 'Save your copy to get the link. Only that file has the secret that marks the questions.',
   'save-again': 'Save your copy to get the link. The page has seen no file with your latest changes.',
@@ -47,32 +50,28 @@ export function HandOut({ assignments, link, onSaveForStudents, onSaveCopy, chil
   return (
     <>
       <BlankQuestions assignments={assignments} />
-      <Caution why="earlier-format" files={unprotected} {...common}>
-        <button
-          type="button"
-          className="link-button"
-          onClick={() => (setBegun(having('earlier-format').map(({ title }) => title)), keepFocus())}
-        >
+      <SecretCaution why="earlier-format" files={unprotected} {...common}>
+        <LinkButton onClick={() => (setBegun(having('earlier-format').map(({ title }) => title)), keepFocus())}>
           Students have begun: keep the questions
-        </button>
-      </Caution>
-      <Caution why="student-copy" files={foreign} {...common} />
-      {step === 'save' && <Caution why="saved-before" files={copy.savedBefore} {...common} />}
+        </LinkButton>
+      </SecretCaution>
+      <SecretCaution why="student-copy" files={foreign} {...common} />
+      {step === 'save' && <SecretCaution why="saved-before" files={copy.savedBefore} {...common} />}
       <div role="status" className={step === 'done' || step === 'choose' ? 'visually-hidden' : 'set-caution'}>
         {step === 'done' ? isReady && 'The link is ready' : STEPS[step]}
       </div>
       {isReady && link}
-      <div className="set-steps">
-        <Caution why="only-in-file" files={copy.missing} {...common} />
+      <div className="stack set-steps">
+        <SecretCaution why="only-in-file" files={copy.missing} {...common} />
         {copy.missing.length === 0 && (
-          <AnswersInFile
-            files={copy.unanswered}
-            isCourse={common.isCourse}
-            onSkip={() => (copy.saveWithoutAnswers(), keepFocus())}
-          />
+          <Caution files={copy.unanswered} isCourse={common.isCourse} text={ANSWERS_IN_FILE}>
+            <LinkButton onClick={() => (copy.saveWithoutAnswers(), keepFocus())}>
+              I have lost that file: save my copy without them
+            </LinkButton>
+          </Caution>
         )}
         {needsFile && <Problem text={copy.problem} />}
-        <div className="set-pair" ref={buttons}>
+        <div className="row set-pair" ref={buttons}>
           <Tool className={copy.mustSave && !needsFile ? 'button primary' : 'button'} onClick={copy.save}>
             Save my copy
           </Tool>

@@ -14,7 +14,7 @@ export function MissingAnswer({ written, children }: { written: WrittenQuestion;
     setProblem(modelAnswerOf(written) === null ? NOT_FOUND : null)
   }
   return (
-    <div className="set-caution set-missing">
+    <div className="row set-caution set-missing">
       <p>The model answer is only in your copy. This browser does not store it.</p>
       <FileButton accept=".json,.yaml,.yml" onFiles={(files) => void take(files)}>
         Show it from my copy

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { FileButton, Problem } from '../../frame/catalogue/Sheet.tsx'
 import { quotedList } from './Caution.tsx'
 import { saveAssignment } from './save-assignment.ts'
@@ -24,9 +25,9 @@ export function StoredSecrets() {
       <details>
         <summary>I have lost a copy</summary>
         {stored.map(([key, file]) => (
-          <button key={key} type="button" className="link-button" onClick={() => saveAssignment(file, 'teacher-copy')}>
+          <LinkButton key={key} onClick={() => saveAssignment(file, 'teacher-copy')}>
             Save “{file.title}”
-          </button>
+          </LinkButton>
         ))}
       </details>
       <Problem text={problem} />

@@ -1,7 +1,8 @@
 import { useMemo, useRef, useState } from 'react'
 import { MAX_LINK, SAFE_LINK } from '../../../files/saved-runs/link.ts'
+import { PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { MODIFIER } from '../../../ui/controls/modifier-key.ts'
-import { Tool } from '../../../ui/Tool.tsx'
+import { copyText } from '../../frame/controls/clipboard.ts'
 
 interface StudentLinkProps<F> {
   kind: 'assignment' | 'course'
@@ -17,12 +18,7 @@ export function StudentLink<F>({ kind, file, write }: StudentLinkProps<F>) {
   const [copied, setCopied] = useState<{ address: string; text: string } | null>(null)
   const copy = async () => {
     field.current?.select()
-    try {
-      await navigator.clipboard.writeText(address)
-      setCopied({ address, text: 'Copied.' })
-    } catch {
-      setCopied({ address, text: `The link is selected: press ${MODIFIER} C.` })
-    }
+    setCopied({ address, text: (await copyText(address)) ? 'Copied.' : `The link is selected: press ${MODIFIER} C.` })
   }
   return (
     <>
@@ -30,9 +26,7 @@ export function StudentLink<F>({ kind, file, write }: StudentLinkProps<F>) {
         <>
           <div className="set-link">
             <input ref={field} className="input mono" readOnly aria-label="Link for the students" value={address} />
-            <Tool className="button primary" onClick={() => void copy()}>
-              Copy link
-            </Tool>
+            <PrimaryButton onClick={() => void copy()}>Copy link</PrimaryButton>
           </div>
           <p>
             <span role="status">{copied?.address === address && copied.text}</span>{' '}

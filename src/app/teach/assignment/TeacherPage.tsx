@@ -1,3 +1,4 @@
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { openManual } from '../../core/pages/open-manual.ts'
 import { CourseView } from '../course/CourseView.tsx'
@@ -5,7 +6,7 @@ import { MarkView } from './mark/MarkView.tsx'
 import { type TeacherTab, useTeacherTab } from '../../core/pages/open-assignments.ts'
 import { SetView } from './set/SetView.tsx'
 import { StoredSecrets } from './StoredSecrets.tsx'
-import { Sheet } from '../../frame/catalogue/Sheet.tsx'
+import { Sheet, sheetElement } from '../../frame/catalogue/Sheet.tsx'
 import { useAddress } from '../../frame/tools/use-address.ts'
 
 const TABS: readonly { value: TeacherTab; label: string }[] = [
@@ -15,7 +16,7 @@ const TABS: readonly { value: TeacherTab; label: string }[] = [
 ]
 
 // The three tabs share one scrolling sheet, and each begins at its top.
-useTeacherTab.subscribe(() => document.querySelector('.sheet')?.scrollTo(0, 0))
+useTeacherTab.subscribe(() => sheetElement()?.scrollTo(0, 0))
 
 /** Where a teacher builds a course, sets an assignment and marks the hand-ins. */
 export function TeacherPage() {
@@ -24,13 +25,12 @@ export function TeacherPage() {
   const tools = (
     <>
       <Segments label="Step" options={TABS} value={tab} onChange={(next) => useTeacherTab.setState({ tab: next })} />
-      <button
-        type="button"
-        className="button quiet sheet-wide"
+      <QuietButton
+        className="sheet-wide"
         onClick={() => openManual('TEACHING', tab === 'course' ? 'your-own-course' : 'assignments')}
       >
         Manual
-      </button>
+      </QuietButton>
     </>
   )
   return (

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { MAX_TITLE } from '../../../assignments/assignment.ts'
 import { MAX_NOTE, type WeekFile } from '../../../assignments/course/course-file.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { useLate } from '../../../ui/later.ts'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -35,14 +36,14 @@ export function CourseView() {
         {[...file.weeks.entries()].map(([i, week]) => (
           <WeekCard key={i} index={i} week={week} isPicking={isPicking && i === chosen} onPicking={setPicking} />
         ))}
-        <Tool className="set-choice set-own build-more" onClick={addWeek}>
+        <Tool className="set-own build-more" onClick={addWeek}>
           <Icon name="plus" />
           Add a week
         </Tool>
       </div>
-      <section className="sheet-card set-summary" aria-label="Your course">
+      <section className="sheet-card sheet-panel set-summary" aria-label="Your course">
         <input
-          className="set-title"
+          className="sheet-title set-title"
           aria-label="Title of the course"
           placeholder="Untitled course"
           maxLength={MAX_TITLE}
@@ -78,9 +79,9 @@ function Weeks({ weeks }: { weeks: readonly WeekFile[] }) {
   return (
     <nav className="build-weeks" aria-label="Weeks">
       {[...weeks.entries()].map(([i, { title }]) => (
-        <button key={i} type="button" className="link-button" onClick={() => goToWeek(i)}>
+        <LinkButton key={i} onClick={() => goToWeek(i)}>
           <small>{i + 1}</small> {title.trim() || `Week ${i + 1}`}
-        </button>
+        </LinkButton>
       ))}
     </nav>
   )
@@ -96,9 +97,7 @@ function News() {
         {done !== null && problem === null && (
           <p className="sheet-card">
             <span>{done.text}.</span>
-            <button type="button" className="link-button" onClick={undo}>
-              Undo
-            </button>
+            <LinkButton onClick={undo}>Undo</LinkButton>
           </p>
         )}
       </div>

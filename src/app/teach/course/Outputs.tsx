@@ -4,6 +4,7 @@ import { writeCourseLink } from '../../../assignments/course/course-link.ts'
 import { assignmentsOf } from '../../../assignments/course/course-secrets.ts'
 import { readScenarioText } from '../../../files/scenario/scenario-text.ts'
 import { plural } from '../../../kit/text.ts'
+import { LinkButton } from '../../../ui/controls/buttons.tsx'
 import { EarlierVersions } from '../../../ui/EarlierVersions.tsx'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { willOpen } from '../../core/open/pending.ts'
@@ -32,9 +33,9 @@ export function Outputs({ file }: { file: CourseFile }) {
   return (
     <>
       {items === 0 ? (
-        <p className="set-empty">Add a lesson, and the link for your students appears here.</p>
+        <p className="sheet-note set-empty">Add a lesson, and the link for your students appears here.</p>
       ) : (
-        <div className="set-outputs">
+        <div className="stack set-outputs">
           <b>
             {plural(file.weeks.length, 'week')}, {plural(items, 'item')}
           </b>
@@ -47,27 +48,18 @@ export function Outputs({ file }: { file: CourseFile }) {
           <p>
             Only your copy has your speaker notes and model answers, and marks the questions. After a change, send the
             new link: students keep their progress. For one address all semester,{' '}
-            <button type="button" className="link-button" onClick={() => openManual('TEACHING', 'host-the-page')}>
-              host it yourself
-            </button>
-            .
+            <LinkButton onClick={() => openManual('TEACHING', 'host-the-page')}>host it yourself</LinkButton>.
           </p>
         </div>
       )}
-      <p className="set-more">
+      <p className="row set-more">
         <FileButton className="link-button" accept=".json,.yaml,.yml" onFiles={(files) => void addFiles(files)}>
           Open a course file
         </FileButton>
-        <button
-          type="button"
-          className="link-button"
-          onClick={items > 0 ? startNew : () => willOpen(startFromSample())}
-        >
+        <LinkButton onClick={items > 0 ? startNew : () => willOpen(startFromSample())}>
           {items > 0 ? 'Start an empty course' : 'Open the sample semester'}
-        </button>
-        <button type="button" className="link-button" onClick={saveBackup}>
-          Save a backup
-        </button>
+        </LinkButton>
+        <LinkButton onClick={saveBackup}>Save a backup</LinkButton>
       </p>
       <EarlierVersions<CourseFile>
         kept={keptCourse}

@@ -4,12 +4,14 @@ import { type ItemFile, keyOfItem } from '../../../assignments/course/course-fil
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
+import { SearchField } from '../../frame/fields/SearchField.tsx'
 import { isExercise } from '../../learn/gallery/exercises.ts'
 import { useResultSections } from '../../learn/gallery/search.ts'
 import { chapterSections, listOf } from '../../learn/gallery/sections.ts'
 import { ItemPicture } from '../../learn/own-course/ItemPicture.tsx'
 import { factsOf, fileOfExercise, itemOf } from '../../learn/own-course/items.ts'
 import { openAssignments } from '../../core/pages/open-assignments.ts'
+import { ChoiceCard } from '../assignment/set/ChoiceCard.tsx'
 import { replaceDraft } from '../assignment/set/draft.ts'
 import { FileButton } from '../../frame/catalogue/Sheet.tsx'
 import { finishedLessons, keptDrafts } from '../maker/kept-drafts.ts'
@@ -30,18 +32,9 @@ export function Picker({ week }: { week: number }) {
   const isSearched = kind === 'lesson' || kind === 'exercise'
   return (
     <div className="build-picker">
-      <div className="build-find">
+      <div className="row build-find">
         <Segments label="Add" options={KINDS} value={kind} onChange={(next) => setKind(next)} />
-        {isSearched && (
-          <input
-            type="search"
-            className="input"
-            aria-label="Search"
-            placeholder="Search: Raft, 2PC, quorum"
-            value={search}
-            onChange={({ target }) => setSearch(target.value)}
-          />
-        )}
+        {isSearched && <SearchField examples="Raft, 2PC, quorum" value={search} onChange={setSearch} />}
         <Tool onClick={setAssignment}>
           <Icon name="plus" />
           New assignment
@@ -66,11 +59,11 @@ function BuiltIn({ week, kind, search }: { week: number; kind: 'lesson' | 'exerc
     // A challenge that cannot be solved would never count as done.
     .map(({ title, entries }) => ({ title, entries: entries.filter((one) => listOf(one) === kind && !one.impossible) }))
     .filter(({ entries }) => entries.length > 0)
-  if (sections.length === 0) return <p className="set-empty">Nothing is listed for these words.</p>
+  if (sections.length === 0) return <p className="sheet-note set-empty">Nothing is listed for these words.</p>
   return sections.map(({ title, entries }) => (
     <div key={title} role="group" aria-label={title}>
       <h2>{title}</h2>
-      <div className="set-choices" data-pictures="">
+      <div className="sheet-grid">
         {entries
           .map((entry) => (isExercise(entry) ? fileOfExercise(entry) : { lesson: entry.id }))
           .map((file) => (
@@ -85,7 +78,7 @@ function Chapters({ week }: { week: number }) {
   return (
     <>
       <p>A chapter is a text to read, revise from or print. Students find its link at the head of the week.</p>
-      <div className="set-choices" data-pictures="">
+      <div className="sheet-grid">
         {book.map(({ name }) => (
           <Choice key={name} week={week} file={{ chapter: name }} />
         ))}
@@ -101,11 +94,11 @@ function Own({ week }: { week: number }) {
       <p>
         To make a lesson, act it out in a lab and choose <i>Share</i>, <i>Make a lesson</i>. Your drafts appear here.
       </p>
-      <div className="set-choices" data-pictures="">
+      <div className="sheet-grid">
         {lessons.map((lesson) => (
           <Choice key={lesson.title} week={week} file={{ lesson }} />
         ))}
-        <FileButton className="set-choice set-own" accept=".yaml,.yml,.json" onFiles={(files) => void addFiles(files)}>
+        <FileButton className="set-own" accept=".yaml,.yml,.json" onFiles={(files) => void addFiles(files)}>
           <Icon name="plus" />
           Add a lesson, exercise or assignment file
         </FileButton>
@@ -122,26 +115,17 @@ function Choice({ week, file }: { week: number; file: ItemFile }) {
   const elsewhere = places.filter((place) => place !== week).map((place) => place + 1)
   const add = () => (item.file === undefined ? addBuiltIn(week, file) : void addOwn(file))
   return (
-    <label className="set-choice" data-picked={isPicked || undefined}>
-      <span className="task-picture" aria-hidden="true">
-        <ItemPicture item={item} />
-      </span>
-      <span className="set-words">
-        <strong>{item.title}</strong>
-        <span>{item.line}</span>
-        <small>
-          {[factsOf(item), item.difficulty, elsewhere.length > 0 && `in week ${elsewhere.join(', ')}`]
-            .filter(Boolean)
-            .join(' · ')}
-        </small>
-      </span>
-      <input
-        type="checkbox"
-        aria-label={item.title}
-        aria-description={item.line}
-        checked={isPicked}
-        onChange={isPicked ? () => removeItem(week, file) : add}
-      />
-    </label>
+    <ChoiceCard
+      picture={
+        <span className="task-picture" aria-hidden="true">
+          <ItemPicture item={item} />
+        </span>
+      }
+      title={item.title}
+      line={item.line}
+      facts={[factsOf(item), item.difficulty, elsewhere.length > 0 && `in week ${elsewhere.join(', ')}`]}
+      isPicked={isPicked}
+      onPick={isPicked ? () => removeItem(week, file) : add}
+    />
   )
 }

@@ -2,7 +2,7 @@ import { flushSync } from 'react-dom'
 import { MAX_TITLE } from '../../../assignments/assignment.ts'
 import { type ItemFile, keyOfItem, MAX_NOTE, type WeekFile } from '../../../assignments/course/course-file.ts'
 import { same } from '../../../check/plain.ts'
-import { Icon } from '../../../ui/icons.tsx'
+import { Icon, type IconName } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
 import type { Item } from '../../learn/own-course/current.ts'
 import { ItemPicture } from '../../learn/own-course/ItemPicture.tsx'
@@ -62,7 +62,7 @@ export function WeekCard({ index, week: { title, note, items }, isPicking, onPic
         value={note}
         onChange={({ target }) => changeWeek(index, { note: target.value })}
       />
-      <ol className="build-items">
+      <ol className="plain-list build-items">
         {items.map((file, place) => (
           <ItemRow key={keyOfItem(file)} week={index} {...{ file, place }} />
         ))}
@@ -163,36 +163,16 @@ interface ArrangeProps {
 }
 
 function Arrange({ name, isFirst, isLast, onMove, onRemove }: ArrangeProps) {
-  const className = 'icon-button quiet'
+  const button = (icon: IconName, label: string, title: string, disabled: string | null, onClick: () => void) => (
+    <Tool className="icon-button quiet" {...{ label, title, disabled, onClick }}>
+      <Icon name={icon} />
+    </Tool>
+  )
   return (
     <span className="build-arrange">
-      <Tool
-        className={className}
-        label={moveLabel(name, -1)}
-        title="Move up"
-        disabled={isFirst ? 'It is the first' : null}
-        onClick={() => onMove(-1)}
-      >
-        <Icon name="chevronUp" />
-      </Tool>
-      <Tool
-        className={className}
-        label={moveLabel(name, 1)}
-        title="Move down"
-        disabled={isLast ? 'It is the last' : null}
-        onClick={() => onMove(1)}
-      >
-        <Icon name="chevronDown" />
-      </Tool>
-      <Tool
-        className={className}
-        label={`Remove ${name}`}
-        title="Remove"
-        disabled={onRemove ? null : 'A course needs a week'}
-        onClick={() => onRemove?.()}
-      >
-        <Icon name="close" />
-      </Tool>
+      {button('chevronUp', moveLabel(name, -1), 'Move up', isFirst ? 'It is the first' : null, () => onMove(-1))}
+      {button('chevronDown', moveLabel(name, 1), 'Move down', isLast ? 'It is the last' : null, () => onMove(1))}
+      {button('close', `Remove ${name}`, 'Remove', onRemove ? null : 'A course needs a week', () => onRemove?.())}
     </span>
   )
 }

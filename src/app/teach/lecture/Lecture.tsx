@@ -1,5 +1,6 @@
-import { use, useEffect, useEffectEvent, useLayoutEffect, useMemo, useState } from 'react'
+import { use, useEffect, useLayoutEffect, useMemo, useState } from 'react'
 import { ok } from '../../../base/result.ts'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { actions } from '../../core/actions.ts'
 import { replaceAddress } from '../../core/address/entries.ts'
 import { stopIndex } from '../../core/stops/list.ts'
@@ -8,6 +9,7 @@ import { useStore } from '../../core/store.ts'
 import { useStopPlayer } from '../../frame/caption/use-stop-player.ts'
 import { chapterAddress, lectureAddress } from '../../frame/catalogue/chapters.ts'
 import { isTakenBy, watchClicks } from '../../frame/controls/taken-keys.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import type { Chapter } from '../../read/chapter.ts'
 import type { Slide } from '../../read/slides/slide.ts'
 import { SlideView } from '../../read/slides/SlideView.tsx'
@@ -56,9 +58,9 @@ export function Lecture({ chapter }: { chapter: Chapter }) {
       <Presenter {...{ talk, link, tools }} onProblem={setProblem} onHelp={explainHosting}>
         <Ways player={player} place={`${step + 1} of ${slides.length}`} onOverview={() => setOverview(true)} />
         {problem && (
-          <button type="button" className="button lecture-problem" onClick={() => setProblem('')}>
+          <Button className="lecture-problem" onClick={() => setProblem('')}>
             <span role="alert">{problem}</span> ✕
-          </button>
+          </Button>
         )}
       </Presenter>
       {hasOverview && <Overview {...{ chapter, step }} onChoose={player.goTo} onClose={() => setOverview(false)} />}
@@ -80,15 +82,13 @@ interface WaysProps {
 const Ways = ({ player: { back, next }, place, onOverview }: WaysProps) => (
   <nav className="lecture-ways" aria-label="Slides">
     <span aria-hidden="true">{place}</span>
-    <button type="button" className="button" aria-disabled={!back} onClick={back}>
+    <Button aria-disabled={!back} onClick={back}>
       Back
-    </button>
-    <button type="button" className="button" onClick={onOverview}>
-      All slides
-    </button>
-    <button type="button" className="button" aria-disabled={!next} onClick={next}>
+    </Button>
+    <Button onClick={onOverview}>All slides</Button>
+    <Button aria-disabled={!next} onClick={next}>
       Next
-    </button>
+    </Button>
   </nav>
 )
 
@@ -113,7 +113,8 @@ function useSlideInAddress(step: number): void {
 
 /** The player has the arrow keys, and the presenter the clicker's. */
 function useKeys({ next, goTo }: StopPlayer, showOverview: () => void, save: () => void): void {
-  const onKey = useEffectEvent((event: KeyboardEvent) => {
+  useEffect(watchClicks, [])
+  useWindowEvent('keydown', (event) => {
     const keys: Partial<Record<string, () => unknown>> = {
       ' ': () => next?.(),
       home: () => goTo(0),
@@ -127,10 +128,4 @@ function useKeys({ next, goTo }: StopPlayer, showOverview: () => void, save: () 
     event.preventDefault()
     meaning()
   })
-  useEffect(() => {
-    const listener = (event: KeyboardEvent) => onKey(event)
-    watchClicks()
-    addEventListener('keydown', listener)
-    return () => removeEventListener('keydown', listener)
-  }, [])
 }

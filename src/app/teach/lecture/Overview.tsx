@@ -1,8 +1,11 @@
 import { type KeyboardEvent, useDeferredValue } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { useModal } from '../../frame/controls/use-modal.ts'
 import type { Chapter } from '../../read/chapter.ts'
 import { printedOf } from '../../read/slides/slide.ts'
 import { SlideView } from '../../read/slides/SlideView.tsx'
+
+import '../../frame/controls/whole-window.css'
 
 interface Props {
   chapter: Chapter
@@ -22,11 +25,9 @@ export function Overview({ chapter, step, onChoose, onClose }: Props) {
     onClose()
   }
   return (
-    <dialog ref={dialog} className="lecture-overview" aria-label="All slides" onCancel={onClose}>
-      <button type="button" className="button" onClick={onClose}>
-        Close
-      </button>
-      <ol>
+    <dialog ref={dialog} className="whole-window lecture-overview" aria-label="All slides" onCancel={onClose}>
+      <Button onClick={onClose}>Close</Button>
+      <ol className="plain-list">
         {chapter.slides.map((slide, index) => (
           // oxlint-disable-next-line react/no-array-index-key -- the slides never change, and two may share a heading
           <li key={index}>

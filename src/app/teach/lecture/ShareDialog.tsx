@@ -68,7 +68,7 @@ function SaveLecture({ chapter }: { chapter: Chapter }) {
   const disabled = progress ? 'A file is being made' : live?.pictures ? null : 'The figures are still loading'
   return (
     <div className="exports">
-      <div className="exports-buttons">
+      <div className="row">
         {Object.entries(FORMATS).map(([format, [label, about]]) => (
           <Tool
             key={format}

@@ -19,17 +19,8 @@ interface FieldProps {
 }
 
 /** A text field that looks like the text that a reader will see. */
-export function Field({
-  label,
-  placeholder = label,
-  className = '',
-  lines,
-  wraps = false,
-  isFirst,
-  caption,
-  value,
-  onChange,
-}: FieldProps) {
+export function Field(props: FieldProps) {
+  const { label, placeholder = label, className = '', lines, wraps, isFirst, caption, value, onChange } = props
   const [ref] = useState(() => (isFirst === true && value === '' ? focus : undefined))
   const common = {
     ref,

@@ -1,6 +1,7 @@
 import { useState } from 'react'
 import { hasNotes, type LessonFile } from '../../../files/saved-runs/lesson-link.ts'
 import { LinkField } from '../../frame/controls/LinkField.tsx'
+import { Checkbox } from '../../frame/fields/Checkbox.tsx'
 import { AddToCourse } from '../course/AddToCourse.tsx'
 import { embedCodeOf, HAS_ANSWERS, hasQuestions, useLessonLinks } from './use-lesson-link.ts'
 import './make-part.css'
@@ -9,7 +10,6 @@ import './make-part.css'
 export function LessonLink({ file, kind = 'page' }: { file: LessonFile; kind?: 'page' | 'present' | 'embed' }) {
   const links = useLessonLinks(file)
   const [withNotes, setWithNotes] = useState(false)
-  if (links === null) return null
   const link = withNotes ? links.teacher : links.student
   const address = `${location.origin}${location.pathname}${kind === 'present' ? '?present' : ''}#${link}`
   const caution = withNotes
@@ -25,12 +25,11 @@ export function LessonLink({ file, kind = 'page' }: { file: LessonFile; kind?: '
         says="Opens this lesson at its first step, with its words and questions."
         caution={caution && <p className="share-caution">{caution}</p>}
       />
-      <div className="make-link-more">
+      <div className="row make-link-more">
         {hasNotes(file) && (
-          <label>
-            <input type="checkbox" checked={withNotes} onChange={({ target }) => setWithNotes(target.checked)} />
+          <Checkbox checked={withNotes} onChange={setWithNotes}>
             Include my speaker notes
-          </label>
+          </Checkbox>
         )}
         <AddToCourse item={{ lesson: file }} className="link-button" />
       </div>

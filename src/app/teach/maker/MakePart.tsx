@@ -1,5 +1,7 @@
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { EarlierVersions } from '../../../ui/EarlierVersions.tsx'
 import { useStore } from '../../core/store.ts'
+import { Select } from '../../frame/fields/Select.tsx'
 import { type Draft, hasWords, titleOf } from './draft.ts'
 import { drafts as kept, isDraft } from './kept-drafts.ts'
 import { makingOf } from '../../core/mode.ts'
@@ -22,41 +24,27 @@ export function MakePart() {
     else await (making === 'edit' ? maker.finish() : maker.makeLesson())
   }
   return (
-    <section aria-label="Lesson">
-      <ul className="share-files">
-        <li>
-          <button type="button" className="button" onClick={() => willOpen(start())}>
-            {making === 'edit' ? 'Finish the lesson' : label}
-          </button>
-          <span className="dim">
-            {isLesson
-              ? 'Change the words, steps and questions of this lesson.'
-              : 'Add your own words and questions to this run.'}
-            {drafts.length > 0 && (
-              <select
-                className="select make-drafts"
-                aria-label="Continue a draft"
-                value=""
-                onChange={({ target: { value } }) => willOpen(controller().then((maker) => maker.continueDraft(value)))}
-              >
-                <option value="" disabled>
-                  Continue a draft…
-                </option>
-                {drafts.map((draft) => (
-                  <option key={draft.id} value={draft.id}>
-                    {titleOf(draft)}
-                  </option>
-                ))}
-              </select>
-            )}{' '}
-            <EarlierVersions<Draft>
-              kept={kept}
-              titleOf={({ value }) => (isDraft(value) ? titleOf(value) : null)}
-              onRestore={({ value }) => willOpen(controller().then((maker) => maker.restoreDraft(value)))}
-            />
-          </span>
-        </li>
-      </ul>
+    <section className="row make-part" aria-label="Lesson">
+      <Button onClick={() => willOpen(start())}>{making === 'edit' ? 'Finish the lesson' : label}</Button>
+      <span className="dim">
+        {isLesson
+          ? 'Change the words, steps and questions of this lesson.'
+          : 'Add your own words and questions to this run.'}
+        {drafts.length > 0 && (
+          <Select
+            className="make-drafts"
+            label="Continue a draft"
+            prompt="Continue a draft…"
+            options={drafts.map((draft) => ({ value: draft.id, label: titleOf(draft) }))}
+            onChange={(id) => willOpen(controller().then((maker) => maker.continueDraft(id)))}
+          />
+        )}{' '}
+        <EarlierVersions<Draft>
+          kept={kept}
+          titleOf={({ value }) => (isDraft(value) ? titleOf(value) : null)}
+          onRestore={({ value }) => willOpen(controller().then((maker) => maker.restoreDraft(value)))}
+        />
+      </span>
     </section>
   )
 }

@@ -1,6 +1,7 @@
 import { nameIds } from '../../../base/names.ts'
 import { useState } from 'react'
 import { formatInstant } from '../../../base/units.ts'
+import { Button, IconButton, LinkButton, PrimaryButton } from '../../../ui/controls/buttons.tsx'
 import { Segments } from '../../../ui/controls/Segments.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { Tool } from '../../../ui/Tool.tsx'
@@ -27,21 +28,15 @@ export function Maker() {
         <Steps draft={draft} />
         <Status draft={draft} step={step} />
         <div className="maker-row">
-          <button type="button" className="button" onClick={() => willOpen(maker.preview(false))}>
-            Preview
-          </button>
-          <button type="button" className="button primary" onClick={() => void maker.finish()}>
-            Finish
-          </button>
-          <button
-            type="button"
-            className="icon-button quiet"
-            aria-label="Close the editor"
+          <Button onClick={() => willOpen(maker.preview(false))}>Preview</Button>
+          <PrimaryButton onClick={() => void maker.finish()}>Finish</PrimaryButton>
+          <IconButton
+            icon="close"
+            className="quiet"
+            label="Close the editor"
             title="Close the editor; the draft is kept"
             onClick={maker.closeEditor}
-          >
-            <Icon name="close" />
-          </button>
+          />
         </div>
       </footer>
       {isFinishing && <FinishDialog draft={draft} />}
@@ -137,7 +132,7 @@ const useTimeText = (): string | null =>
 function Steps({ draft: { steps, open } }: { draft: Draft }) {
   return (
     <div className="maker-row">
-      <ol className="maker-steps" aria-label="Steps">
+      <ol className="plain-list maker-steps" aria-label="Steps">
         {steps.map(({ title, at }, i) => (
           // oxlint-disable-next-line react/no-array-index-key
           <li key={i}>
@@ -181,32 +176,25 @@ function Status({ draft, step }: { draft: Draft; step: DraftStep }) {
   if (deleted !== null)
     return (
       <p className="maker-status">
-        Step deleted <Link label="Undo" onClick={() => maker.restoreStep(deleted)} />
+        Step deleted <LinkButton onClick={() => maker.restoreStep(deleted)}>Undo</LinkButton>
         {deleted.outcome?.action && (
-          <Link label="Remove its action too" onClick={() => willOpen(maker.removeAction(draft, deleted))} />
+          <LinkButton onClick={() => willOpen(maker.removeAction(draft, deleted))}>Remove its action too</LinkButton>
         )}
       </p>
     )
   if (withAction !== null)
     return (
       <p className="maker-status">
-        Action removed, the rest replayed <Link label="Undo" onClick={() => willOpen(maker.openDraft(withAction))} />
+        Action removed, the rest replayed{' '}
+        <LinkButton onClick={() => willOpen(maker.openDraft(withAction))}>Undo</LinkButton>
       </p>
     )
   return (
     <p className="maker-status">
       Step {draft.open + 1} is at {at}
-      {now !== null && now !== at && <Link label={`Move to ${now}`} onClick={maker.moveStep} />}
-      {draft.steps.length > 1 && <Link label="Delete step" onClick={maker.deleteStep} />}
+      {now !== null && now !== at && <LinkButton onClick={maker.moveStep}>Move to {now}</LinkButton>}
+      {draft.steps.length > 1 && <LinkButton onClick={maker.deleteStep}>Delete step</LinkButton>}
       {draft.steps.length === 1 && now === at && <span>Play to the next moment, then add a step.</span>}
     </p>
-  )
-}
-
-function Link({ label, onClick }: { label: string; onClick(): void }) {
-  return (
-    <button type="button" className="link-button" onClick={onClick}>
-      {label}
-    </button>
   )
 }

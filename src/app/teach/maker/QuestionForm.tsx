@@ -1,5 +1,5 @@
 import { useId } from 'react'
-import { Icon } from '../../../ui/icons.tsx'
+import { IconButton } from '../../../ui/controls/buttons.tsx'
 import { type DraftQuestion, MOST_CHOICES } from './draft.ts'
 import { Field } from './Field.tsx'
 
@@ -20,15 +20,7 @@ export function QuestionForm({ question, onChange }: QuestionFormProps) {
     <div className="maker-question">
       <div className="maker-row">
         <Field label="Question" className="maker-ask" value={ask} isFirst onChange={(text) => edit({ ask: text })} />
-        <button
-          type="button"
-          className="icon-button quiet"
-          aria-label="Remove the question"
-          title="Remove the question"
-          onClick={() => onChange(null)}
-        >
-          <Icon name="close" />
-        </button>
+        <IconButton icon="close" className="quiet" label="Remove the question" onClick={() => onChange(null)} />
       </div>
       <div className="maker-choices">
         {shown.map((choice, i) => (

@@ -3,6 +3,7 @@ import { stringify } from 'yaml'
 import { hasNotes, labOf } from '../../../files/saved-runs/lesson-link.ts'
 import { MAX_LINK, SAFE_LINK } from '../../../files/saved-runs/link.ts'
 import { Tool } from '../../../ui/Tool.tsx'
+import { copyText } from '../../frame/controls/clipboard.ts'
 import { fileName, save } from '../../frame/controls/save.ts'
 import { AddToCourse } from '../course/AddToCourse.tsx'
 import type { EditedFile } from '../../learn/lesson/editing.ts'
@@ -15,12 +16,8 @@ export function Ways({ file, onPresent }: { file: EditedFile; onPresent(): void 
   const page = location.origin + location.pathname
   const copy = async (text: string, done: string) => {
     const caution = text.length > SAFE_LINK ? ' It is long, and some programs cut long links; a file is safer.' : ''
-    try {
-      await navigator.clipboard.writeText(text)
-      setSaid({ text: done + caution })
-    } catch {
-      setSaid({ text: 'The browser does not let the page copy. Copy this by hand:', byHand: text })
-    }
+    if (await copyText(text)) setSaid({ text: done + caution })
+    else setSaid({ text: 'The browser does not let the page copy. Copy this by hand:', byHand: text })
   }
   const saveFile = () => {
     const name = fileName([labOf(file), file.title], 'yaml')
@@ -36,7 +33,7 @@ export function Ways({ file, onPresent }: { file: EditedFile; onPresent(): void 
   const copyOwn = () => copy(`${page}#${links.teacher}`, 'Link copied, with your speaker notes. Keep it to yourself.')
   return (
     <>
-      <div className="maker-ways">
+      <div className="row maker-ways">
         <Tool className="button primary" disabled={whyNot(links.student)} onClick={() => void copyLink()}>
           Copy link
         </Tool>

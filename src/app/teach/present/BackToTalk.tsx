@@ -1,33 +1,29 @@
-import { useEffect, useRef } from 'react'
+import { useRef } from 'react'
+import { Button } from '../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../ui/icons.tsx'
 import { willOpen } from '../../core/open/pending.ts'
 import { useAsk } from '../../core/pages/open-ask.ts'
 import { isTakenBy } from '../../frame/controls/taken-keys.ts'
 import { useMark } from '../../../ui/use-mark.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 
 /** Leads from the answer to the hall's question back to the step at which it was asked. */
 export function BackToTalk() {
   const back = useAsk((s) => s.backToTalk)
   const button = useRef<HTMLButtonElement>(null)
   useMark(button, 'data-answering', back !== null)
-  useEffect(() => {
-    if (back === null) return
-    const press = (event: KeyboardEvent) => event.key === 'Backspace' && !isTakenBy(event) && willOpen(back())
-    addEventListener('keydown', press)
-    return () => removeEventListener('keydown', press)
-  }, [back])
+  useWindowEvent('keydown', (event) => back && event.key === 'Backspace' && !isTakenBy(event) && willOpen(back()))
   if (back === null) return null
   return (
-    <button
+    <Button
       ref={button}
-      type="button"
-      className="button present-back"
+      className="present-back"
       aria-label="Back to the talk"
       title="Back to the talk (Backspace)"
       onClick={() => willOpen(back())}
     >
       <Icon name="undo" size={20} />
       Talk
-    </button>
+    </Button>
   )
 }

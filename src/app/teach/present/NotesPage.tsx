@@ -1,4 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { Button, PrimaryButton } from '../../../ui/controls/buttons.tsx'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import { Words } from '../../learn/lesson/Words.tsx'
 import { openChannel, type Shown, type ToNotes, type ToPresenter } from './channel.ts'
 import { STEP_KEYS } from '../../frame/caption/step-keys.ts'
@@ -9,15 +11,11 @@ import './notes.css'
 /** The speaker's window: notes, next step and elapsed time. It follows the presentation. */
 export function NotesPage() {
   const [shown, send] = usePresentation()
-  useLayoutEffect(() => {
-    document.title = 'Notes · Netsplit'
-    const onKey = (event: KeyboardEvent) => {
-      const meaning = STEP_KEYS[event.key]
-      if (meaning !== undefined && !isTurnedOff(event)) send(meaning)
-    }
-    addEventListener('keydown', onKey)
-    return () => removeEventListener('keydown', onKey)
-  }, [send])
+  useLayoutEffect(() => void (document.title = 'Notes · Netsplit'), [])
+  useWindowEvent('keydown', (event) => {
+    const meaning = STEP_KEYS[event.key]
+    if (meaning !== undefined && !isTurnedOff(event)) send(meaning)
+  })
   return (
     <main className="notes">
       <header>
@@ -30,15 +28,13 @@ export function NotesPage() {
         <Notes shown={shown} />
       )}
       <footer>
-        <button type="button" className="button" onClick={() => send('goBack')}>
-          Back
-        </button>
-        <button type="button" className="button" aria-pressed={shown?.blank ?? false} onClick={() => send('blank')}>
+        <Button onClick={() => send('goBack')}>Back</Button>
+        <Button aria-pressed={shown?.blank ?? false} onClick={() => send('blank')}>
           Dark
-        </button>
-        <button type="button" className="button primary" onClick={() => send('goOn')}>
+        </Button>
+        <PrimaryButton onClick={() => send('goOn')}>
           {shown?.playing === true && shown.count > 0 ? 'Skip ahead' : 'Next'}
-        </button>
+        </PrimaryButton>
       </footer>
     </main>
   )
@@ -77,7 +73,7 @@ function Happened({ stories }: { stories: Shown['happened'] }) {
   return (
     <>
       <h3>What happened</h3>
-      <ol className="notes-happened">
+      <ol className="plain-list notes-happened">
         {stories.map(({ at, text }) => (
           <li key={at + text}>
             <span className="dim">{at}</span> {text}
@@ -92,7 +88,7 @@ function ToTry({ what }: { what: readonly string[] }) {
   return (
     <>
       <h3>Next steps</h3>
-      <ul className="notes-try">
+      <ul className="plain-list notes-try">
         {what.map((text) => (
           <li key={text}>{text}</li>
         ))}

@@ -1,10 +1,12 @@
-import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react'
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react'
+import { QuietButton } from '../../../ui/controls/buttons.tsx'
 import { onDemand, WhenMissing } from '../../../ui/later.ts'
 import { useMark } from '../../../ui/use-mark.ts'
 import { actions } from '../../core/actions.ts'
 import { useStore } from '../../core/store.ts'
 import { useLead } from '../../frame/caption/beat.ts'
 import { CLICKER_KEYS } from '../../frame/caption/step-keys.ts'
+import { useWindowEvent } from '../../frame/controls/use-window-event.ts'
 import { isAnythingOpen, keepFullScreen } from './full-screen.ts'
 import { followWithNotes, openNotes } from './notes-window.ts'
 import { onResize, presentingScale } from '../../frame/controls/present-scale.ts'
@@ -51,7 +53,7 @@ export function Presenter({ talk, link, onHelp, onProblem, hasOwnEnd, tools, chi
     useLead.setState({ talk })
     return () => useLead.setState({ talk: null })
   }, [talk])
-  useSpeakerKeys(showNotes)
+  useWindowEvent('keydown', (event) => takeSpeakerKey(event, showNotes), { capture: true })
   // The trail is drawn every frame, bypassing React.
   useEffect(() => {
     if (canvas.current === null) return
@@ -102,9 +104,9 @@ function DarkScreen({ talk }: { talk: Talk }) {
 
 export function Key({ label, name, title, onClick }: { label: string; name: string; title: string; onClick(): void }) {
   return (
-    <button type="button" className="button quiet" title={title} onClick={onClick}>
+    <QuietButton title={title} onClick={onClick}>
       {label} <kbd aria-hidden="true">{name}</kbd>
-    </button>
+    </QuietButton>
   )
 }
 
@@ -129,18 +131,12 @@ function useAwake(): boolean {
 }
 
 /** The speaker's keys other than *Next* and *Back*, before anything else on the page can take them. */
-function useSpeakerKeys(showNotes: () => void): void {
-  const onKey = useEffectEvent((event: KeyboardEvent) => pressed(event, showNotes))
-  useLayoutEffect(() => {
-    const press = (event: KeyboardEvent) => {
-      const inDialog = event.target instanceof Element && event.target.closest('dialog, textarea, select') !== null
-      if (inDialog || isTurnedOff(event) || event.ctrlKey || event.metaKey || event.altKey || !onKey(event)) return
-      event.preventDefault()
-      event.stopImmediatePropagation()
-    }
-    addEventListener('keydown', press, true)
-    return () => removeEventListener('keydown', press, true)
-  }, [])
+function takeSpeakerKey(event: KeyboardEvent, showNotes: () => void): void {
+  const inDialog = event.target instanceof Element && event.target.closest('dialog, textarea, select') !== null
+  const hasModifier = event.ctrlKey || event.metaKey || event.altKey
+  if (inDialog || isTurnedOff(event) || hasModifier || !pressed(event, showNotes)) return
+  event.preventDefault()
+  event.stopImmediatePropagation()
 }
 
 function pressed(event: KeyboardEvent, showNotes: () => void): boolean {

@@ -1,5 +1,6 @@
 import { type ReactNode, useEffect, useRef } from 'react'
 import type { Glossary } from '../../../../features/definition/glossary.ts'
+import { Button, PrimaryButton } from '../../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
 import { actions } from '../../../core/actions.ts'
 import { onDemand } from '../../../../ui/later.ts'
@@ -40,17 +41,8 @@ interface RecapProps extends Pick<Paged, 'next' | 'back'> {
 }
 
 /** The card that ends a lesson: what to remember, and where to go next. */
-export function Recap({
-  id,
-  title,
-  items,
-  asked,
-  reading: { guessed, found },
-  glossary,
-  aside,
-  next,
-  back,
-}: RecapProps) {
+export function Recap({ id, title, items, asked, reading, glossary, aside, next, back }: RecapProps) {
+  const { guessed, found } = reading
   const say = useLabels()
   const tried = asked.filter(({ key, answer }) => guessed[key] !== undefined && (found[key] ?? answer) !== null)
   const right = tried.filter(({ key, answer }) => (found[key] ?? [answer]).includes(guessed[key] ?? '')).length
@@ -91,9 +83,7 @@ export function Recap({
       )}
       <footer>
         <div>
-          <button type="button" className="button" onClick={back}>
-            {say('back')}
-          </button>
+          <Button onClick={back}>{say('back')}</Button>
           {aside}
         </div>
         {hasTask && chapter && <ChapterLink name={chapter.name}>Read the chapter: {chapter.title}</ChapterLink>}
@@ -118,7 +108,7 @@ function Onward({ id, title, next }: Pick<RecapProps, 'id' | 'title' | 'next'>) 
   const onPath = useNextOnShortPath(id)
   const open = lesson?.open ?? (() => actions.openDialog('course'))
   return (
-    <button type="button" className="button primary" onClick={({ timeStamp }) => (next ?? open)(timeStamp)}>
+    <PrimaryButton onClick={({ timeStamp }) => (next ?? open)(timeStamp)}>
       {next !== undefined ? (
         say('more')
       ) : lesson === undefined ? (
@@ -129,6 +119,6 @@ function Onward({ id, title, next }: Pick<RecapProps, 'id' | 'title' | 'next'>) 
           <span className="lesson-offer">: {lesson.title}</span>
         </span>
       )}
-    </button>
+    </PrimaryButton>
   )
 }

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react'
+import { Button, LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { willOpen } from '../../../core/open/pending.ts'
 import { lessonAfter } from '../../../frame/catalogue/lessons.ts'
 import { exerciseAfter, FORMS } from '../../gallery/exercises.ts'
@@ -13,9 +14,9 @@ export function Task({ lesson, children }: { lesson: string; children: ReactNode
       {exercise === undefined ? (
         children
       ) : (
-        <button type="button" className="button lesson-exercise" onClick={() => willOpen(openEntry(exercise))}>
+        <Button className="lesson-exercise" onClick={() => willOpen(openEntry(exercise))}>
           Exercise: {exercise.title} <small>{FORMS[exercise.kind]}</small>
-        </button>
+        </Button>
       )}
       <ShortPathLink lesson={lesson} />
     </>
@@ -27,8 +28,8 @@ function ShortPathLink({ lesson }: { lesson: string }) {
   const next = useNextOnShortPath(lesson)
   if (next === undefined || next === lessonAfter(lesson)) return null
   return (
-    <button type="button" className="link-button lesson-short-path" onClick={() => willOpen(openEntry(next))}>
+    <LinkButton className="lesson-short-path" onClick={() => willOpen(openEntry(next))}>
       {NEXT_ON_SHORT_PATH}: {next.title}
-    </button>
+    </LinkButton>
   )
 }

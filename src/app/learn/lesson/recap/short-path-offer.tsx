@@ -1,11 +1,11 @@
 import { isOnShortPath, nextOnShortPath } from '../../gallery/short-path.ts'
-import { useOwnCourse } from '../../own-course/current.ts'
+import { useFollowedCourse } from '../../own-course/current.ts'
 import { useProgress } from '../progress.ts'
 
 /** The lesson after this one on the short path. A teacher's course has its own order. */
 export function useNextOnShortPath(lesson: string) {
   const next = useProgress((s) => nextOnShortPath(s.progress, lesson))
-  const isInOwnCourse = useOwnCourse(({ course, isAside }) => course !== null && !isAside)
+  const isInOwnCourse = useFollowedCourse() !== null
   return isOnShortPath(lesson) && !isInOwnCourse ? next : undefined
 }
 

@@ -15,7 +15,9 @@ import {
   warningsOf,
   weightOf,
 } from '../../../../assignments/marks.ts'
+import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
+import { Meter } from '../../../frame/catalogue/Sheet.tsx'
 import { useMarking } from './mark-state.ts'
 import { MarkedQuestion } from './ModelAnswer.tsx'
 import { openRun } from './open-run.ts'
@@ -82,9 +84,7 @@ function Averages({ plan: { tasks }, rows }: { plan: MarkPlan; rows: readonly Ro
     return (
       <td key={key} className="mark-sum">
         {average !== null && `${average} of ${of}`}
-        <span className="sheet-meter">
-          <span style={{ width: `${(100 * (average ?? 0)) / (of || 1)}%` }} />
-        </span>
+        <Meter share={(average ?? 0) / (of || 1)} />
       </td>
     )
   }
@@ -123,14 +123,9 @@ const StudentRow = memo(function StudentRow(props: { plan: MarkPlan; place: numb
             <Points {...{ plan, row, open }} />
             <td>
               {row && (
-                <button
-                  type="button"
-                  className="link-button"
-                  aria-label={`Feedback for ${name}`}
-                  onClick={() => void saveFeedback(place)}
-                >
+                <LinkButton aria-label={`Feedback for ${name}`} onClick={() => void saveFeedback(place)}>
                   Feedback
-                </button>
+                </LinkButton>
               )}
             </td>
           </>
@@ -230,9 +225,7 @@ function Remarks({ row, plan, open, columns }: { row: Row; plan: MarkPlan; open:
           {warnings.length > 0 && <p className="mark-note">{warnings.join('. ')}</p>}
           {first !== undefined && failed === undefined && <p>{title + first.problem}</p>}
           {first !== undefined && failed !== undefined && (
-            <button type="button" className="link-button" onClick={() => open(first.task, failed)}>
-              {title + failed.why}
-            </button>
+            <LinkButton onClick={() => open(first.task, failed)}>{title + failed.why}</LinkButton>
           )}
         </div>
       </td>

@@ -8,6 +8,7 @@ import { seedsText } from '../../../../assignments/marks.ts'
 import { EarlierVersions } from '../../../../ui/EarlierVersions.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { useLate } from '../../../../ui/later.ts'
+import { Select } from '../../../frame/fields/Select.tsx'
 import { builtInExercises, catalogue } from '../../../learn/assignment/catalogue.ts'
 import { saveBackup } from '../../../frame/storage/save-backup.ts'
 import { savedCopies } from '../secrets.ts'
@@ -32,7 +33,7 @@ export function MarkView() {
   const needsSecret = plan !== null && plan.withheld.length > 0
   const hasTable = plan !== null && (plan.tasks.length > 0 || !needsSecret)
   const buttons = (
-    <div className="mark-buttons">
+    <div className="row">
       <FileButton className={plan === null ? 'button primary' : 'button'} onFiles={take}>
         Choose a zip or files
       </FileButton>
@@ -49,7 +50,7 @@ export function MarkView() {
       onDragLeave={() => setOver(false)}
       onDrop={() => setOver(false)}
     >
-      <div className="mark-heading">
+      <div className="row mark-heading">
         <h1>{plan === null ? 'Mark hand-ins' : title || 'Marks'}</h1>
         {plan !== null && buttons}
       </div>
@@ -109,18 +110,18 @@ function Choices() {
   const hasTests = (plan ?? assignment)?.tasks.some(({ type }) => type === 'exercise') ?? true
   const chosen = seeds === null ? '' : seedsText(seeds)
   return (
-    <div className="mark-choices">
-      <label className="sheet-field">
+    <div className="row mark-choices">
+      <label className="sheet-field" htmlFor="mark-source">
         Assignment
-        <select
-          className="select"
+        <Select<MarkChoices['source']>
+          id="mark-source"
           value={assignment === null ? 'named' : source}
-          onChange={({ target }) => void markAgain({ source: target.value as MarkChoices['source'], exercise: '' })}
+          onChange={(next) => void markAgain({ source: next, exercise: '' })}
         >
           {opened && <option value="file">{nameOf(opened.file)}</option>}
           {draft && <option value="draft">Under Assign: {nameOf(draft.file)}</option>}
           <option value="named">The exercises that the hand-ins name</option>
-        </select>
+        </Select>
       </label>
       <FileButton accept=".json,.yaml,.yml" onFiles={take}>
         Open an assignment file
@@ -128,18 +129,14 @@ function Choices() {
       {hasPrograms && exercises.length > 1 && (
         <label className="sheet-field">
           Plain .js files are for
-          <select
-            className="select"
+          <Select
             value={exercise}
-            onChange={({ target }) => void markAgain({ exercise: target.value })}
-          >
-            <option value="">{assignment === null ? 'Choose an exercise' : 'The exercise in their name'}</option>
-            {exercises.map(({ key, title }) => (
-              <option key={key} value={key}>
-                {title}
-              </option>
-            ))}
-          </select>
+            options={[
+              { value: '', label: assignment === null ? 'Choose an exercise' : 'The exercise in their name' },
+              ...exercises.map(({ key, title }) => ({ value: key, label: title })),
+            ]}
+            onChange={(next) => void markAgain({ exercise: next })}
+          />
         </label>
       )}
       {hasTests && <SeedsField key={chosen} seeds={chosen} />}

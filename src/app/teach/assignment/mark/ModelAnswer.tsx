@@ -32,7 +32,7 @@ export function ModelAnswer({ task }: { task: string }) {
   const text = written && modelAnswerOf(written)
   if (!text?.trim()) return null
   return (
-    <div className="mark-model">
+    <div className="set-preview">
       <small>Model answer</small>
       <Markdown text={text} />
     </div>

@@ -4,6 +4,7 @@ import { plural } from '../../../../kit/text.ts'
 import type { MarkPlan } from '../../../../assignments/marking.ts'
 import { hasWeights, isFinal, totalWeight, unmarkedIn } from '../../../../assignments/marks.ts'
 import { Tool } from '../../../../ui/Tool.tsx'
+import { Meter } from '../../../frame/catalogue/Sheet.tsx'
 import { useMarking } from './mark-state.ts'
 import { markTheRest, stopMarking } from './marking.ts'
 import { saveCsv, saveFeedback } from './save-marks.ts'
@@ -16,7 +17,7 @@ export function Overview({ plan: { students, tasks, withheld } }: { plan: MarkPl
   const unreadable = students.filter(({ isUnreadable }) => isUnreadable).length
   const left = students.length - rows.size
   return (
-    <section className="sheet-card mark-overview" aria-label="Overview">
+    <section className="sheet-card row mark-overview" aria-label="Overview">
       <Progress students={students.length} unreadable={unreadable} isPartial={withheld.length > 0} />
       <p>
         <b>{mean(marks)?.toFixed(1) ?? '–'}</b>
@@ -66,15 +67,13 @@ function Progress({ students, unreadable, isPartial }: { students: number; unrea
       <span className="visually-hidden" role="status">
         {left === 0 && ending}
       </span>
-      <span
-        className="sheet-meter"
+      <Meter
+        share={done / students}
         role="progressbar"
         aria-label="Students marked"
         aria-valuenow={done}
         aria-valuemax={students}
-      >
-        <span style={{ width: `${(100 * done) / students}%` }} />
-      </span>
+      />
       {left === 0 && unmarked > 0 ? (
         <span className="mark-note" aria-hidden="true">
           {ending}
@@ -93,7 +92,7 @@ function SaveButtons() {
     void saveFeedback().finally(() => setBusy(false))
   }
   return (
-    <div className="mark-buttons">
+    <div className="row">
       <Tool
         title="A zip with a page for each student: the marks and the worked answers"
         disabled={isBusy ? 'Writing the pages…' : null}

@@ -55,10 +55,10 @@ export function WrittenAnswer({ title, row, mark: { task, mark, of, problem }, w
     if (read.ok) focusNextAnswer(currentTarget)
   }
   return (
-    <div className="mark-written">
+    <div className="row mark-written">
       <b>{title}</b>
       <div className="mark-answers">
-        <blockquote id={`${id}-answer`} dir="auto">
+        <blockquote className="sheet-note" id={`${id}-answer`} dir="auto">
           {written.answer}
         </blockquote>
         <ModelAnswer task={task} />

@@ -1,4 +1,5 @@
 import { MAX_DESCRIPTION, type WrittenFigure } from '../../../../assignments/written-task.ts'
+import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { TextField } from '../../../../ui/controls/TextField.tsx'
 import { FileButton, Problem } from '../../../frame/catalogue/Sheet.tsx'
 
@@ -13,21 +14,19 @@ interface FigureFieldProps {
 export function FigureField({ figure, problem, onFile, onChange }: FigureFieldProps) {
   return (
     <div className="set-figure">
-      <p>
+      <p className="row">
         <FileButton accept="image/*" onFiles={([file]) => file && onFile(file)}>
           {figure ? 'Replace the figure' : 'Add a figure'}
         </FileButton>
         {figure ? (
-          <button
-            type="button"
-            className="link-button"
+          <LinkButton
             onClick={({ currentTarget }) => {
               currentTarget.parentElement?.querySelector('input')?.focus()
               onChange(undefined)
             }}
           >
             Remove the figure
-          </button>
+          </LinkButton>
         ) : (
           <small>Or paste an image into the question, such as a screenshot of a chapter’s figure.</small>
         )}

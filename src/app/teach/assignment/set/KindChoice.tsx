@@ -1,7 +1,7 @@
 import { MAX_QUESTIONS, type PracticeFile } from '../../../../assignments/practice-task.ts'
-import type { Difficulty } from '../../../../features/practice/kind.ts'
 import type { Kind } from '../../../../practice/question.ts'
 import { Stepper } from '../../../../ui/controls/Stepper.tsx'
+import { Select } from '../../../frame/fields/Select.tsx'
 import { KindPicture } from '../../../learn/practice/KindPicture.tsx'
 import { LEVELS } from '../../../learn/practice/kinds.ts'
 import { FORMS } from '../../../learn/gallery/exercises.ts'
@@ -14,12 +14,18 @@ export function KindChoice({ kind }: { kind: Kind }) {
   const own = tasks.filter((task) => 'practice' in task).filter(({ practice }) => practice === id)
   const edit = (task: PracticeFile, part: Partial<PracticeFile>) =>
     change({ tasks: tasks.map((one) => (one === task ? { ...one, ...part } : one)) })
+  const others = (task: PracticeFile) => own.filter((one) => one !== task).map((one) => one.difficulty ?? 'medium')
   const toggle = () =>
     own.length === 0
       ? pick({ practice: id, difficulty: 'medium', count: 1, questionVersion: versions.length }, true)
       : own.forEach((task) => pick(task, false))
   return (
-    <div className="set-choice set-kind" role="group" aria-label={title} data-picked={own.length > 0 || undefined}>
+    <div
+      className="sheet-choice set-choice set-kind"
+      role="group"
+      aria-label={title}
+      data-chosen={own.length > 0 || undefined}
+    >
       <label>
         <KindPicture kind={kind} />
         <strong>{title}</strong>
@@ -40,22 +46,12 @@ export function KindChoice({ kind }: { kind: Kind }) {
             max={MAX_QUESTIONS}
             onChange={(count) => edit(task, { count })}
           />
-          <select
-            className="select"
-            aria-label="Difficulty"
+          <Select
+            label="Difficulty"
+            options={LEVELS.map((level) => ({ ...level, disabled: others(task).includes(level.value) }))}
             value={task.difficulty ?? 'medium'}
-            onChange={({ target }) => edit(task, { difficulty: target.value as Difficulty })}
-          >
-            {LEVELS.map(({ value, label }) => (
-              <option
-                key={value}
-                value={value}
-                disabled={own.some((one) => one !== task && (one.difficulty ?? 'medium') === value)}
-              >
-                {label}
-              </option>
-            ))}
-          </select>
+            onChange={(difficulty) => edit(task, { difficulty })}
+          />
         </div>
       ))}
     </div>

@@ -7,6 +7,7 @@ import {
   writtenKey,
   type WrittenQuestion,
 } from '../../../../assignments/written-task.ts'
+import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
 import { TextField } from '../../../../ui/controls/TextField.tsx'
 import { Markdown, WrittenText } from '../../../learn/assignment/WrittenText.tsx'
@@ -80,9 +81,7 @@ export function ModelAnswerField({ written }: { written: WrittenQuestion }) {
   if (text === null)
     return (
       <MissingAnswer written={written}>
-        <button type="button" className="link-button" onClick={() => (setDraftAside(), setReplaced(true), write(''))}>
-          Write another one
-        </button>
+        <LinkButton onClick={() => (setDraftAside(), setReplaced(true), write(''))}>Write another one</LinkButton>
       </MissingAnswer>
     )
   return (

@@ -2,11 +2,13 @@ import { memo, useRef, useState } from 'react'
 import { plural } from '../../../../kit/text.ts'
 import type { TaskFile } from '../../../../assignments/assignment.ts'
 import { exerciseIn } from '../../../../files/exercise/exercise.ts'
+import { LinkButton, PrimaryButton } from '../../../../ui/controls/buttons.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
 import { EarlierVersions } from '../../../../ui/EarlierVersions.tsx'
 import { useLate } from '../../../../ui/later.ts'
 import { willOpen } from '../../../core/open/pending.ts'
 import { openPractice } from '../../../core/pages/open-practice.ts'
+import { SearchField } from '../../../frame/fields/SearchField.tsx'
 import { type Exercise, FORMS, isExercise } from '../../../learn/gallery/exercises.ts'
 import { useResultSections } from '../../../learn/gallery/search.ts'
 import { orderAssignment } from '../../../learn/practice/export-order.ts'
@@ -19,6 +21,7 @@ import { keepOwn, keptOwn, keyOf, withOwn } from './kept-draft.ts'
 import { Summary } from './Summary.tsx'
 import { KindChoice } from './KindChoice.tsx'
 import { WrittenQuestions } from './WrittenQuestions.tsx'
+import { ChoiceCard, type ChoiceCardProps } from './ChoiceCard.tsx'
 import './set.css'
 
 async function openExport(): Promise<void> {
@@ -39,9 +42,7 @@ export function SetView() {
         <p className="set-about">
           Only exercises that the page can mark are listed. Those done by hand differ for each student. Their marks and
           answers need a secret that only you have. They suit homework, not exams.{' '}
-          <button type="button" className="link-button" onClick={() => willOpen(openExport())}>
-            Export for Moodle, Canvas or paper
-          </button>
+          <LinkButton onClick={() => willOpen(openExport())}>Export for Moodle, Canvas or paper</LinkButton>
         </p>
         <WrittenQuestions />
         <BuiltIn />
@@ -49,13 +50,9 @@ export function SetView() {
       </div>
       <Summary />
       {count > 0 && (
-        <button
-          type="button"
-          className="button primary set-jump"
-          onClick={() => document.querySelector('.set-summary')?.scrollIntoView()}
-        >
+        <PrimaryButton className="set-jump" onClick={() => document.querySelector('.set-summary')?.scrollIntoView()}>
           {plural(count, 'exercise')}: get the link
-        </button>
+        </PrimaryButton>
       )}
     </div>
   )
@@ -74,28 +71,19 @@ const BuiltIn = memo(function BuiltIn() {
   const choice = ({ kind, id, title, about, goal, difficulty }: Exercise) => {
     if (kind === 'question') return kinds.map((one) => one.id === id && <KindChoice key={id} kind={one} />)
     const tests = programs?.find(({ key }) => key === id)?.points
-    const facts = [FORMS[kind], difficulty, tests && plural(tests, 'test')].filter(Boolean).join(' · ')
+    const facts = [FORMS[kind], difficulty, tests && plural(tests, 'test')]
     const task =
       kind === 'program' ? { file: { exercise: id }, line: about } : { file: { challenge: id }, line: `${goal}.` }
     return <Choice key={id} title={title} facts={facts} {...task} />
   }
   return (
     <>
-      <input
-        type="search"
-        className="input set-search"
-        aria-label="Search"
-        placeholder="Search: Paxos, 2PC, quorum"
-        value={search}
-        onChange={({ target }) => setSearch(target.value)}
-      />
-      {sections.length === 0 && <p className="set-empty">Nothing is listed for these words.</p>}
+      <SearchField examples="Paxos, 2PC, quorum" value={search} onChange={setSearch} />
+      {sections.length === 0 && <p className="sheet-note set-empty">Nothing is listed for these words.</p>}
       {sections.map(({ title, entries }) => (
         <section key={title} aria-label={title}>
           <h2>{title}</h2>
-          <div className="set-choices" data-pictures="">
-            {entries.map(choice)}
-          </div>
+          <div className="sheet-grid set-exercises">{entries.map(choice)}</div>
         </section>
       ))}
     </>
@@ -119,7 +107,7 @@ const Own = memo(function Own() {
   return (
     <section ref={section} aria-label="Your own">
       <h2>Your own</h2>
-      <div className="set-choices">
+      <div className="sheet-grid set-own-files">
         {own.map((file) => {
           const read = exerciseIn(file)
           if (!read.ok) return null
@@ -129,21 +117,16 @@ const Own = memo(function Own() {
           const line = firstSentence(summaryOf({ type: 'exercise', exercise, key, title, points: tests.length }))
           return (
             <div key={key} className="set-own-file">
-              <Choice file={{ exercise: file }} title={title} line={line} facts={plural(tests.length, 'test')} />
+              <Choice file={{ exercise: file }} title={title} line={line} facts={[plural(tests.length, 'test')]} />
               {tasks.every((task) => keyOf(task) !== key) && (
-                <button
-                  type="button"
-                  className="link-button"
-                  aria-label={`Delete ${title}`}
-                  onClick={() => remove(file)}
-                >
+                <LinkButton aria-label={`Delete ${title}`} onClick={() => remove(file)}>
                   Delete
-                </button>
+                </LinkButton>
               )}
             </div>
           )
         })}
-        <FileButton className="set-choice set-own" accept=".yaml,.yml,.json" onFiles={(files) => void addFiles(files)}>
+        <FileButton className="set-own" accept=".yaml,.yml,.json" onFiles={(files) => void addFiles(files)}>
           <Icon name="plus" />
           Add your own exercise file
         </FileButton>
@@ -161,24 +144,9 @@ const Own = memo(function Own() {
   )
 })
 
-function Choice({ file, title, line, facts }: { file: TaskFile; title: string; line: string; facts: string }) {
+function Choice({ file, ...words }: { file: TaskFile } & Pick<ChoiceCardProps, 'title' | 'line' | 'facts'>) {
   const key = keyOf(file)
   const isPicked = useDraft((s) => s.file.tasks.some((task) => keyOf(task) === key))
-  return (
-    <label className="set-choice" data-picked={isPicked || undefined} title={line}>
-      {'challenge' in file && <TaskPicture id={key} />}
-      <span className="set-words">
-        <strong>{title}</strong>
-        <span>{line}</span>
-        <small>{facts}</small>
-      </span>
-      <input
-        type="checkbox"
-        aria-label={title}
-        aria-description={line}
-        checked={isPicked}
-        onChange={({ target }) => pick(file, target.checked)}
-      />
-    </label>
-  )
+  const picture = 'challenge' in file && <TaskPicture id={key} />
+  return <ChoiceCard {...{ ...words, picture, isPicked }} onPick={(next) => pick(file, next)} />
 }

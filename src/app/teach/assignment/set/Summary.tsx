@@ -12,6 +12,7 @@ import { writeAssignmentLink } from '../../../../assignments/assignment-link.ts'
 import { totalWeight, weightOf } from '../../../../assignments/marks.ts'
 import { hasModelAnswer, studentsCopy } from '../../../../assignments/model-answers.ts'
 import type { Secrets } from '../../../../assignments/secret.ts'
+import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { NumberInput, useNumberDraft } from '../../../../ui/controls/NumberInput.tsx'
 import { Switch } from '../../../../ui/controls/Switch.tsx'
 import { Icon } from '../../../../ui/icons.tsx'
@@ -45,9 +46,9 @@ const MAX_NOTE = 2_000
 export function Summary() {
   const { file, loaded } = useDraft()
   return (
-    <section className="sheet-card set-summary" aria-label="Your assignment">
+    <section className="sheet-card sheet-panel set-summary" aria-label="Your assignment">
       <input
-        className="set-title"
+        className="sheet-title set-title"
         aria-label="Title"
         placeholder="Give it a title"
         maxLength={MAX_TITLE}
@@ -55,7 +56,11 @@ export function Summary() {
         onChange={({ target }) => change({ title: target.value })}
       />
       <HomeworkPlace />
-      {loaded === null ? <p className="set-empty">The exercises that you tick appear here.</p> : <Tasks {...loaded} />}
+      {loaded === null ? (
+        <p className="sheet-note set-empty">The exercises that you tick appear here.</p>
+      ) : (
+        <Tasks {...loaded} />
+      )}
       <Rules file={file} />
       <label className="sheet-field">
         Note to the students
@@ -69,18 +74,12 @@ export function Summary() {
         />
       </label>
       {file.tasks.length > 0 && <Outputs file={file} />}
-      <p className="set-more">
+      <p className="row set-more">
         <FileButton className="link-button" accept=".json,.yaml,.yml" onFiles={(files) => void addFiles(files)}>
           Open an assignment file
         </FileButton>
-        {file.tasks.length > 0 && (
-          <button type="button" className="link-button" onClick={() => replaceDraft()}>
-            Start a new one
-          </button>
-        )}
-        <button type="button" className="link-button" onClick={saveBackup}>
-          Save a backup
-        </button>
+        {file.tasks.length > 0 && <LinkButton onClick={() => replaceDraft()}>Start a new one</LinkButton>}
+        <LinkButton onClick={saveBackup}>Save a backup</LinkButton>
       </p>
       <EarlierVersions<AssignmentFile>
         kept={keptDraft}
@@ -175,7 +174,7 @@ function Outputs({ file }: { file: AssignmentFile }) {
     saveAssignment(revealed(secret === undefined ? file : setSecret(secret)), 'teacher-copy')
   }
   return (
-    <div className="set-outputs">
+    <div className="stack set-outputs">
       {needsOwnCopy(file) ? (
         <HandOut
           assignments={[file]}
@@ -188,7 +187,7 @@ function Outputs({ file }: { file: AssignmentFile }) {
       ) : (
         <>
           {hasBlankQuestion(file) ? <BlankQuestions assignments={[file]} /> : link}
-          <div className="set-pair">
+          <div className="row set-pair">
             <Tool
               disabled={hasBlankQuestion(file) ? 'A written question has no text yet' : null}
               onClick={() => saveAssignment(studentsCopy(file), 'assignment')}

@@ -41,11 +41,11 @@ export function WrittenQuestions() {
   const file = useDraft((s) => s.file)
   const questions = file.tasks.flatMap((task) => ('written' in task ? task.written : []))
   return (
-    <section className="set-written" aria-label="Written questions">
+    <section className="stack set-written" aria-label="Written questions">
       {[...questions.entries()].map(([i, written]) => (
         <QuestionCard key={i} written={written} />
       ))}
-      <p>
+      <p className="row">
         <Tool disabled={protectionOf(file) === 'earlier-format' ? EARLIER_FORMAT : null} onClick={addQuestion}>
           <Icon name="plus" />
           Add a written question
@@ -71,7 +71,7 @@ function QuestionCard({ written }: { written: WrittenQuestion }) {
     if (why === null) edit({ title: text })
   }
   return (
-    <div className="sheet-card" role="group" aria-label={title}>
+    <div className="sheet-card stack" role="group" aria-label={title}>
       <QuestionText written={written} />
       <TextField
         label="Heading"
@@ -81,7 +81,7 @@ function QuestionCard({ written }: { written: WrittenQuestion }) {
         value={shown?.text ?? title}
         onChange={rename}
       />
-      <p>
+      <p className="row">
         <NumberInput draft={draft} name="Points" describedBy={problemId} />
         <small>{LIMIT}</small>
         <small id={problemId} role="alert">

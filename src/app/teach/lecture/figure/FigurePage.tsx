@@ -1,4 +1,5 @@
 import { use, useState } from 'react'
+import { Button, LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { useStopPlayer } from '../../../frame/caption/use-stop-player.ts'
 import { chapterAddress } from '../../../frame/catalogue/chapters.ts'
 import type { Chapter } from '../../../read/chapter.ts'
@@ -23,25 +24,23 @@ export function FigurePage({ chapter, figure, choices, stops, first }: AskedFigu
           <a href={chapterAddress(chapter.name, isInText ? `figure-${figure.id}` : '')}>{chapter.title}</a> /{' '}
           <h1>{isInText ? `Figure ${figure.number}` : 'A figure of the lecture'}</h1>
         </nav>
-        <button type="button" className="link-button" onClick={() => live?.share({ picture: { figure, choices } })}>
-          Embed
-        </button>
+        <LinkButton onClick={() => live?.share({ picture: { figure, choices } })}>Embed</LinkButton>
       </header>
       <main aria-busy={live?.isComplete !== true}>
         <FittedFigure {...{ figure, stop }} />
       </main>
       {stops.length > 1 && (
         <nav aria-label="Steps">
-          <button type="button" className="button" aria-disabled={!back} onClick={back}>
+          <Button aria-disabled={!back} onClick={back}>
             Back
-          </button>
+          </Button>
           <span role="status">
             Step {index + 1} of {stops.length}
             {label && `: ${label}`}
           </span>
-          <button type="button" className="button" aria-disabled={!next} onClick={next}>
+          <Button aria-disabled={!next} onClick={next}>
             Next
-          </button>
+          </Button>
         </nav>
       )}
     </div>

@@ -1,4 +1,5 @@
 import { useState } from 'react'
+import { LinkButton } from '../../../../ui/controls/buttons.tsx'
 import { Tool } from '../../../../ui/Tool.tsx'
 import { Field } from '../Field.tsx'
 import { Ways } from '../Ways.tsx'
@@ -32,7 +33,7 @@ export function BeatEditor() {
       )}
       <footer>
         <div className="maker-row">
-          <ol className="maker-steps" aria-label="Steps">
+          <ol className="plain-list maker-steps" aria-label="Steps">
             {[...indices.keys()].map((i) => (
               <li key={i}>
                 <button
@@ -80,9 +81,9 @@ function Changes({ beats, index, indices }: { beats: readonly Entry[]; index: nu
   return Object.entries(changes).map(
     ([label, change]) =>
       change && (
-        <button key={label} type="button" className="link-button" onClick={change}>
+        <LinkButton key={label} onClick={change}>
           {label}
-        </button>
+        </LinkButton>
       ),
   )
 }

@@ -39,17 +39,8 @@ export function ActionList({ draft }: { draft: Draft }) {
   )
 }
 
-function Row({
-  draft,
-  step,
-  number,
-  isReplaying,
-}: {
-  draft: Draft
-  step: DraftStep
-  number: number
-  isReplaying: boolean
-}) {
+function Row(props: { draft: Draft; step: DraftStep; number: number; isReplaying: boolean }) {
+  const { draft, step, number, isReplaying } = props
   const { action, headline } = step.outcome ?? {}
   const index = draft.steps.indexOf(step)
   const isRemoved = index < 0

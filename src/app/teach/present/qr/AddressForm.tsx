@@ -1,4 +1,5 @@
 import { useId, useState } from 'react'
+import { Button, PrimaryButton } from '../../../../ui/controls/buttons.tsx'
 import { EXAMPLE_ADDRESS, readHostedAddress } from '../../../share/slides/hosted-address.ts'
 
 interface AddressFormProps {
@@ -40,13 +41,9 @@ export function AddressForm({ address, onDone, onHelp }: AddressFormProps) {
       <p id={alert} role="alert">
         {problem}
       </p>
-      <div className="qr-buttons">
-        <button type="submit" className="button primary">
-          Show the code
-        </button>
-        <button type="button" className="button" onClick={onHelp}>
-          How to host the page
-        </button>
+      <div className="row">
+        <PrimaryButton type="submit">Show the code</PrimaryButton>
+        <Button onClick={onHelp}>How to host the page</Button>
       </div>
     </form>
   )

@@ -1,15 +1,17 @@
-import { Fragment, useEffect, useState } from 'react'
+import { Fragment, useState } from 'react'
 import { encode } from 'uqr'
-import { Icon } from '../../../../ui/icons.tsx'
+import { Button, IconButton } from '../../../../ui/controls/buttons.tsx'
 import { actions } from '../../../core/actions.ts'
 import { recall, remember } from '../../../core/preferences.ts'
 import { useStore } from '../../../core/store.ts'
 import { useModal } from '../../../frame/controls/use-modal.ts'
 import { usePacked } from '../../../frame/controls/use-packed.ts'
+import { useWindowEvent } from '../../../frame/controls/use-window-event.ts'
 import { hostedAddress, isPrivateAddress } from '../../../share/slides/hosted-address.ts'
 import { STEP_KEYS } from '../../../frame/caption/step-keys.ts'
 import { AddressForm } from './AddressForm.tsx'
 import type { Result } from '../../../../base/result.ts'
+import '../../../frame/controls/whole-window.css'
 import './qr.css'
 
 /** The capacity of a code of 125 × 125 modules. A camera that sees it 400 px high gets 3 px for each. */
@@ -32,10 +34,7 @@ export function QrDialog({ link: makeLink, onHelp }: QrProps) {
   const link = usePacked(makeLink)
   const [address, setAddress] = useState(() => hostedAddress(location, recall('hosted')))
   const [isAsking, setAsking] = useState(address === '')
-  useEffect(() => {
-    addEventListener('keydown', closeOnKey, true)
-    return () => removeEventListener('keydown', closeOnKey, true)
-  }, [])
+  useWindowEvent('keydown', closeOnKey, { capture: true })
   const keep = (hosted: string): void => {
     remember('hosted', hosted)
     setAddress(hosted)
@@ -47,10 +46,8 @@ export function QrDialog({ link: makeLink, onHelp }: QrProps) {
     onHelp()
   }
   return (
-    <dialog ref={dialog} className="qr" aria-label="QR code" onCancel={close}>
-      <button type="button" className="icon-button quiet" aria-label="Close" title="Close (Esc)" onClick={close}>
-        <Icon name="close" size={24} />
-      </button>
+    <dialog ref={dialog} className="whole-window qr" aria-label="QR code" onCancel={close}>
+      <IconButton icon="close" size={24} className="quiet" label="Close" title="Close (Esc)" onClick={close} />
       {isAsking ? (
         <AddressForm address={address} onDone={keep} onHelp={explainHosting} />
       ) : link === null ? null : link === 'failed' ? (
@@ -76,9 +73,7 @@ function Invitation({ address, link, onChange }: { address: string; link: string
           {text.length > MOST_PRINTED ? new URL(address).host : <Printed text={text} />}
         </a>
         {isPrivateAddress(address) && <p>Only phones on the same network can open this address.</p>}
-        <button type="button" className="button" onClick={onChange}>
-          Change address
-        </button>
+        <Button onClick={onChange}>Change address</Button>
       </div>
     </>
   )
@@ -104,9 +99,7 @@ function NoCode({ why }: { why: string }) {
     <div className="qr-words">
       <h2>No QR code for this run</h2>
       <p role="alert">{why}</p>
-      <button type="button" className="button" onClick={isChart ? close : share}>
-        {isChart ? 'Back to the chart' : 'Share'}
-      </button>
+      <Button onClick={isChart ? close : share}>{isChart ? 'Back to the chart' : 'Share'}</Button>
     </div>
   )
 }
