@@ -1,4 +1,4 @@
-import { type ProcessId, type SavedWrite, store, type World } from '../../../kit/index.ts'
+import { type ProcessId, type SavedWrite, stateOfKind, store, type World } from '../../../kit/index.ts'
 import { apply, type Catalog, type Change } from '../protocol/registry/catalog.ts'
 import type { Discovery } from '../types.ts'
 
@@ -9,10 +9,7 @@ type Place = Pick<Catalog, 'index' | 'restores'>
 export const savedKeys = store<Discovery, Place>({
   confirms({ world }, answer) {
     if (answer?.what.type !== 'write' || answer.outcome.verdict !== 'ok') return null
-    const catalogs = world.ids('server').flatMap((id) => {
-      const state = world.state(id)
-      return state?.kind === 'server' ? state.catalog : []
-    })
+    const catalogs = world.ids('server').flatMap((id) => stateOfKind(world, id, 'server')?.catalog ?? [])
     const { index = 0, restores = 0 } = catalogs.toSorted((a, b) => b.index - a.index)[0] ?? {}
     return answer.what.changes.flatMap((change) =>
       // A lease or another writer may rightly take a key away, or keep it.

@@ -7,14 +7,13 @@ import {
   SECOND,
   type SetupChange,
   simulate,
+  stateOfKind,
   stream,
-  type World,
 } from '../../../kit/index.ts'
 import { lab } from '../lab.ts'
 import type { GeneralsConfig } from '../protocol/config.ts'
 import { PLANS } from '../protocol/state.ts'
 import type { Generals } from '../types.ts'
-import { serverState } from '../view-model/server-state.ts'
 import { decisions } from './decisions.ts'
 
 /** A run whose disks take no time. */
@@ -29,13 +28,10 @@ function dawn(seed: number, words: number, copies: number): [number, number] {
   const config = { words, copies, capture: 'network' } as const
   const { simulation } = begin(seed, { servers: 2, config, network: { loss: 0.2 } })
   simulation.advanceTo(SECOND)
-  const attacking = simulation.ids('server').filter((id) => attacks(simulation, id)).length
+  const attacking = simulation
+    .ids('server')
+    .filter((id) => stateOfKind(simulation, id, 'army')?.decided === 'attack').length
   return [attacking === 2 ? 1 : 0, attacking === 1 ? 1 : 0]
-}
-
-function attacks(world: World<Generals>, id: string): boolean {
-  const state = serverState(world, id)
-  return state?.kind === 'army' && state.decided === 'attack'
 }
 
 /** Messages of one order, if nobody lies. */

@@ -1,4 +1,4 @@
-import { type ProcessId, seconds, type Situation, type World } from '../../../kit/index.ts'
+import { type ProcessId, seconds, type Situation, stateOfKind, type World } from '../../../kit/index.ts'
 import { canTalk, type SituationCheck } from '../../../kit/testing/situation-check.ts'
 import { verdict } from '../protocol/monitoring.ts'
 import { quorumOf } from '../protocol/pbft/quorum.ts'
@@ -45,10 +45,7 @@ const council: Judge = ({ state, text, tone }, world) => {
 }
 
 const armies: Judge = ({ text }, world) => {
-  const attackers = ['A1', 'A2'].filter((id) => {
-    const self = serverState(world, id)
-    return self?.kind === 'army' && self.decided === 'attack'
-  })
+  const attackers = ['A1', 'A2'].filter((id) => stateOfKind(world, id, 'army')?.decided === 'attack')
   const claimed = ['nobody attacks', 'attacks alone', 'Both armies attack'].findIndex((words) => text.includes(words))
   return claimed < 0 || claimed === attackers.length ? null : `${attackers.length} armies attack`
 }

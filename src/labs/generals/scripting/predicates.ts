@@ -1,4 +1,4 @@
-import { byPattern, type Predicate, shownBy, type World } from '../../../kit/index.ts'
+import { byPattern, type Predicate, shownBy, stateOfKind, type World } from '../../../kit/index.ts'
 import { decisions } from '../checks/decisions.ts'
 import { divergenceOf } from '../checks/divergence.ts'
 import { guaranteeOf, isLoyal, isTraitor } from '../checks/guarantee.ts'
@@ -6,15 +6,12 @@ import { oneRequestPerNumber } from '../checks/monitors/replicas.ts'
 import { short } from '../narration/labels.ts'
 import { verdict } from '../protocol/monitoring.ts'
 import { slotAt } from '../protocol/pbft/slots.ts'
-import type { ArmyState } from '../protocol/state.ts'
 import type { Generals } from '../types.ts'
 import { differ } from '../view-model/observe-monitors.ts'
 import { serverState } from '../view-model/server-state.ts'
 
-function armies(world: World<Generals>): ArmyState[] {
-  const states = world.ids('server').map((id) => serverState(world, id))
-  return states.filter((state): state is ArmyState => state?.kind === 'army')
-}
+const storedIn = (world: World<Generals>, id: string) => stateOfKind(world, id, 'replica')?.stored
+const armies = (world: World<Generals>) => world.ids('server').flatMap((id) => stateOfKind(world, id, 'army') ?? [])
 const attacking = (world: World<Generals>): number | null => {
   const decided = armies(world).map((state) => state.decided)
   return decided.includes(null) || decided.length < 2 ? null : decided.filter((one) => one === 'attack').length
@@ -31,10 +28,7 @@ export const armyPredicates: readonly Predicate<Generals>[] = byPattern({
   },
   'PROCESS attacks alone': {
     says: 'Dawn has come, and only this army attacks.',
-    holds: (world, [id]) => {
-      const state = serverState(world, id)
-      return attacking(world) === 1 && state?.kind === 'army' && state.decided === 'attack'
-    },
+    holds: (world, [id]) => attacking(world) === 1 && stateOfKind(world, id, 'army')?.decided === 'attack',
   },
   'no messenger is under way': {
     says: 'No message travels between the armies.',
@@ -99,18 +93,17 @@ export const replicaPredicates: readonly Predicate<Generals>[] = byPattern({
   'request VALUE has number NUMBER on PROCESS': {
     says: 'A replica has executed this request, such as "x = 1", at this number, and still has it in its log.',
     holds(world, [request, number, id]) {
-      const state = serverState(world, id)
-      if (state?.kind !== 'replica' || Number(number) > state.stored.executed) return false
-      return slotAt(state.stored, Number(number))?.digest.replace(/^\S+ /, '') === request
+      const stored = storedIn(world, id)
+      if (stored === undefined || Number(number) > stored.executed) return false
+      return slotAt(stored, Number(number))?.digest.replace(/^\S+ /, '') === request
     },
   },
   'PROCESS has a certificate for VALUE': {
     says: 'This request, such as "x = 1", has prepared on the replica, and its log still has the votes.',
-    holds(world, [id, request]) {
-      const state = serverState(world, id)
-      if (state?.kind !== 'replica') return false
-      return state.stored.slots.some(({ certificate }) => certificate !== null && short(certificate.digest) === request)
-    },
+    holds: (world, [id, request]) =>
+      storedIn(world, id)?.slots.some(
+        ({ certificate }) => certificate !== null && short(certificate.digest) === request,
+      ) === true,
   },
   'two loyal replicas differ': {
     says: 'They have executed different requests at the same number.',
@@ -121,24 +114,18 @@ export const replicaPredicates: readonly Predicate<Generals>[] = byPattern({
   },
   'PROCESS has executed NUMBER requests': {
     says: 'A replica has executed at least this many numbers.',
-    holds(world, [id, number]) {
-      const state = serverState(world, id)
-      return state?.kind === 'replica' && state.stored.executed >= Number(number)
-    },
+    holds: (world, [id, number]) => (storedIn(world, id)?.executed ?? -1) >= Number(number),
   },
   'PROCESS is in view NUMBER': {
     says: 'A replica takes part in this view.',
     holds(world, [id, view]) {
-      const state = serverState(world, id)
-      return state?.kind === 'replica' && state.stored.active && state.stored.view === Number(view)
+      const stored = storedIn(world, id)
+      return stored?.active === true && stored.view === Number(view)
     },
   },
   'checkpoint NUMBER is stable on PROCESS': {
     says: 'A quorum had the same state there, and the log before it is gone.',
-    holds(world, [number, id]) {
-      const state = serverState(world, id)
-      return state?.kind === 'replica' && Number(number) > 0 && state.stored.stable.number >= Number(number)
-    },
+    holds: (world, [number, id]) => Number(number) > 0 && (storedIn(world, id)?.stable.number ?? 0) >= Number(number),
   },
 })
 

@@ -7,6 +7,7 @@ import {
   Random,
   seconds,
   type Setup,
+  stateOfKind,
   stream,
   uniform,
   type World,
@@ -228,8 +229,7 @@ function heal({ simulation }: FaultRun<Kafka>): void {
 }
 
 function replaceFencedProducer(simulation: FaultRun<Kafka>['simulation']): void {
-  const state = simulation.state('w1')
-  if (state?.kind !== 'producer' || state.transactor?.isFenced !== true) return
+  if (stateOfKind(simulation, 'w1', 'producer')?.transactor?.isFenced !== true) return
   simulation.apply({ type: 'crash', process: 'w1' })
   simulation.apply({ type: 'restart', process: 'w1' })
 }

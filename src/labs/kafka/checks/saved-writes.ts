@@ -4,6 +4,7 @@ import {
   type Loss,
   type ProcessId,
   shownBy,
+  stateOfKind,
   store,
   UNACKNOWLEDGED,
   type World,
@@ -77,8 +78,7 @@ function confirms({ event, world }: Instant<Kafka>): Write<Acknowledged> | Write
     const { message, process } = event
     // A transaction's requests have negative numbers.
     if (message.type !== 'ProduceReply' || message.refusal !== null || message.request < 0) return null
-    const self = world.state(process)
-    const lines = self?.kind === 'producer' ? self.answered : undefined
+    const lines = stateOfKind(world, process, 'producer')?.answered
     return lines?.map((line, i) => writeOf(line, process, (message.offset ?? 0) + i)) ?? null
   }
   if (event.type === 'completed' && event.outcome.type === 'ok' && event.outcome.offset === null) {
