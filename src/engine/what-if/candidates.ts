@@ -29,7 +29,7 @@ export function candidatesOf(
   const ownAt = (by: Micros) =>
     valid(
       by,
-      (model?.variations(setupAt(lab, run, by), actions) ?? []).filter((one) => one !== false),
+      (model?.variations?.(setupAt(lab, run, by), actions) ?? []).filter((one) => one !== false),
     )
   // A setting that was changed after the last action is tried both ways: in time for that action, and changed back.
   const own = [...ownAt(lastActionAt(run)), ...ownAt(Infinity)]

@@ -49,8 +49,9 @@ function isLive(
   { lab, model }: Omit<ModelledLab, 'parts'>,
   { config = {}, servers, setup, omits }: Variation,
 ): boolean {
+  const slow = model === undefined ? 'all' : (model.slowSettings ?? [])
   const isQuick = (key: string) =>
-    model !== undefined && !model.slowSettings?.includes(key) && lab.settings.some((one) => one.key === key && one.live)
+    slow !== 'all' && !slow.includes(key) && lab.settings.some((one) => one.key === key && one.live)
   return (servers ?? setup ?? omits) === undefined && Object.keys(config).every(isQuick)
 }
 

@@ -37,17 +37,15 @@ export async function beginWhatIf(newest: AnyLab, job: WhatIfJob): Promise<Repor
 
 export const unscripted = (value: Run<LabTypes>): ComparedSide => ({ value, script: [], fired: [] })
 
-/** Other settings may only delay a loss, so the run of a lab without a model goes on for this long. */
+/** Other settings may only delay a loss, so by default a run goes on for this long. */
 const AFTERMATH = 5 * SECOND
 
 /** The instant up to which both runs are played, if the user has seen theirs up to `at`. */
 export function horizonOf({ lab, model }: Omit<ModelledLab, 'parts'>, run: Run<LabTypes>, at: Micros): Micros {
   if (model === undefined) return at + AFTERMATH
   const actions = actionsIn(run)
-  const wait = model.settlesIn(
-    setupAt(lab, run).config,
-    actions.map(({ command }) => command),
-  )
+  const commands = actions.map(({ command }) => command)
+  const wait = model.settlesIn?.(setupAt(lab, run).config, commands) ?? AFTERMATH
   return Math.max(at, (actions.at(-1)?.at ?? at) + Math.round(wait))
 }
 

@@ -25,7 +25,7 @@ export interface Variation<T extends LabTypes = LabTypes> {
 /** What a lab adds to *What if…*. Without it, cures, faults and the user's own changes of settings are tried. */
 export interface WhatIfModel<T extends LabTypes> {
   /** The changes to try, the most telling first. */
-  variations(setup: Setup<T>, actions: readonly Command<T>[]): readonly (Variation<T> | false)[]
+  variations?(setup: Setup<T>, actions: readonly Command<T>[]): readonly (Variation<T> | false)[]
   /** Names an action that is an operator's decision, so that a twin can leave it out: `forcing a new cluster on n4`. */
   decision?(action: T['action'], process: ProcessId): string | null
   /** Names an action that is a fault, so that a twin can leave it out: `the lies of r0`. */
@@ -34,14 +34,14 @@ export interface WhatIfModel<T extends LabTypes> {
   isRepair?(action: T['action']): boolean
   /** A sentence if another mechanism can hide the effect of this change, or if the change needs another setting. */
   remark?(played: Setup<T>, twin: Setup<T>): string | null
-  /** How long the effects of the last action may take. */
-  settlesIn(config: T['config'], actions: readonly Command<T>[]): Micros
+  /** How long the effects of the last action may take. Defaults to 5 s. */
+  settlesIn?(config: T['config'], actions: readonly Command<T>[]): Micros
   /** How long after an event the stage has come to rest. */
   restsIn?(config: T['config']): Micros
   /** The role of a running server that an action hits: `the leader`. If omitted, only a bold lane tells roles apart. */
   roleOf?(world: World<T>, server: ProcessId): string
   /** Settings that can change during a run, but need time to take effect. */
-  readonly slowSettings?: readonly string[]
+  readonly slowSettings?: readonly string[] | 'all'
   /** Fits a command to changed settings. Null leaves it out. */
   adapt?(command: Command<T>, change: Partial<T['config']>): Command<T> | null
   /** The picks with which both stages open. */

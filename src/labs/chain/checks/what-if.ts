@@ -1,9 +1,7 @@
 import { seconds, type WhatIfModel } from '../../../kit/index.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import type { Chain } from '../types.ts'
 
 export const whatIf: WhatIfModel<Chain> = {
-  variations: () => [],
   fault(action, process) {
     if (action.type === 'forge') return `${process}’s invalid block`
     if (action.type === 'edit') return `changing block ${action.height}`
@@ -12,5 +10,5 @@ export const whatIf: WhatIfModel<Chain> = {
   isRepair: (action) => action.type === 'strategy' && action.strategy === 'honest',
   // A node announces its tip every 30 s, and a payment then needs a few blocks.
   settlesIn: () => seconds(90),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }

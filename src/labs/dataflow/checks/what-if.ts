@@ -1,9 +1,7 @@
 import { seconds, type WhatIfModel } from '../../../kit/index.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import type { Flow } from '../types.ts'
 
 export const whatIf: WhatIfModel<Flow> = {
-  variations: () => [],
   fault(action, process) {
     if (action.type === 'killWorker') return `the crash of the worker process on ${process}`
     if (action.type === 'failTuple') return `the failed tuple on ${process}`
@@ -12,5 +10,5 @@ export const whatIf: WhatIfModel<Flow> = {
   isRepair: (action) => action.type === 'throttle' && action.factor <= 1,
   // The master gives a worker up, and then a whole job or a replay has to run.
   settlesIn: ({ lostAfter, tupleTimeout }) => lostAfter + Math.max(seconds(15), 2 * tupleTimeout),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }

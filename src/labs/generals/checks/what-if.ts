@@ -1,5 +1,4 @@
-import { seconds, type WhatIfModel, who } from '../../../kit/index.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
+import { type WhatIfModel, who } from '../../../kit/index.ts'
 import type { Generals } from '../types.ts'
 
 export const whatIf: WhatIfModel<Generals> = {
@@ -21,6 +20,5 @@ export const whatIf: WhatIfModel<Generals> = {
     return action.plan === 'honest' ? null : `the lies of ${who(process)}`
   },
   isRepair: (action) => action.type === 'traitor' && action.plan === 'honest',
-  settlesIn: () => seconds(5),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }

@@ -1,14 +1,11 @@
-import { seconds, type WhatIfModel, who } from '../../../kit/index.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
+import { type WhatIfModel, who } from '../../../kit/index.ts'
 import type { Kafka } from '../types.ts'
 
 export const whatIf: WhatIfModel<Kafka> = {
-  variations: () => [],
   decision(action, process) {
     if (action.type === 'stop') return `shutting ${who(process)} down`
     if (action.type === 'hand') return `moving the leadership to ${who(action.to)}`
     return action.type === 'elect' ? `the ${action.election} election` : null
   },
-  settlesIn: () => seconds(5),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }

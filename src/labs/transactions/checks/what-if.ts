@@ -1,9 +1,7 @@
-import { castName, seconds, type WhatIfModel } from '../../../kit/index.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
+import { castName, type WhatIfModel } from '../../../kit/index.ts'
 import type { Transactions } from '../types.ts'
 
 export const whatIf: WhatIfModel<Transactions> = {
-  variations: () => [],
   fault(action, process) {
     if (action.type === 'crashAfterVotes') return 'the crash of the desk after the votes'
     if (action.type === 'leave') return `${castName(process)} leaving`
@@ -12,6 +10,5 @@ export const whatIf: WhatIfModel<Transactions> = {
     return action.both ? 'breaking both machines' : `breaking machine ${process[1]}`
   },
   isRepair: (action) => action.type === 'frother' && action.works,
-  settlesIn: () => seconds(5),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }

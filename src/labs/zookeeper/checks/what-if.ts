@@ -1,12 +1,10 @@
 import type { WhatIfModel } from '../../../kit/index.ts'
 import { lane } from '../narration/words.ts'
-import { DEFAULT_CONFIG } from '../protocol/config.ts'
 import type { Zoo } from '../types.ts'
 
 export const whatIf: WhatIfModel<Zoo> = {
-  variations: () => [],
   // A silent leader is noticed first, and then the sessions of its clients may expire.
   settlesIn: ({ tickTime, syncLimit, sessionTimeout }) => tickTime * (syncLimit + 2) + sessionTimeout,
   roleOf: (world, id) => (lane(world, id).weight === 'bold' ? 'the leader' : 'a follower'),
-  slowSettings: Object.keys(DEFAULT_CONFIG),
+  slowSettings: 'all',
 }
