@@ -66,8 +66,9 @@ export interface Meaning<T extends LabTypes, Args = readonly string[]>
 }
 
 /** Lists the predicates of a table. The arguments of each get their type from its pattern. */
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- it is inferred from the table's keys
 export function byPattern<T extends LabTypes, Patterns extends string>(
   table: { [Pattern in Patterns]: Meaning<NoInfer<T>, Arguments<Pattern>> },
 ): Predicate<T>[] {
-  return Object.entries<Meaning<T, never>>(table).map(([pattern, meaning]) => ({ pattern, ...meaning }) as Predicate<T>)
+  return Object.entries<Meaning<T, never>>(table).map(([pattern, meaning]) => ({ pattern, ...meaning }))
 }

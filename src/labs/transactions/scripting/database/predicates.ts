@@ -31,7 +31,7 @@ export const predicates: readonly Predicate<Database>[] = byPattern({
   'KEY + KEY is below VALUE': {
     says: 'The sum of two committed values.',
     holds(world, [one, other, value]) {
-      const values = [one, other].map((row) => committed(world, row as string))
+      const values = [one, other].map((row) => committed(world, row))
       return (
         values.every((each) => typeof each === 'number') &&
         (values[0] as number) + (values[1] as number) < Number(value)
