@@ -5,7 +5,14 @@ import { items } from '../../../../labs/ring/protocol/store/shelf.ts'
 import { covers, valuesOf } from '../../../../labs/ring/protocol/store/versions.ts'
 import { isChanging } from '../../../../labs/ring/protocol/store/view.ts'
 import type { Ring } from '../../../../labs/ring/types.ts'
-import { allKnowOneRing, commonView, copyOn, diskOf, serverState } from '../../../../labs/ring/view-model/cluster.ts'
+import {
+  allKnowOneRing,
+  commonView,
+  copyOn,
+  diskOf,
+  serverState,
+  syncedDiskOf,
+} from '../../../../labs/ring/view-model/cluster.ts'
 import { followedOf, isChangeNews } from '../../../../labs/ring/view-model/focus.ts'
 import { viewKey } from '../../../../labs/ring/view-model/key-view.ts'
 import { countedBy, legsOnStage } from '../../../../labs/ring/view-model/sides.ts'
@@ -147,7 +154,7 @@ function lossFindings(player: Player, { view, context }: Now) {
 
 function markFindings(world: World<Ring>, { view: { route, servers, repairs }, context }: Now) {
   const crosses = route ? legsOnStage(route, context.world).filter(({ blocker }) => blocker) : []
-  const hintsOn = (id: ProcessId) => Object.keys(diskOf(world, id)?.hints ?? {}).join()
+  const hintsOn = (id: ProcessId) => Object.keys(syncedDiskOf(world, id)?.hints ?? {}).join()
   return [
     ...crosses.map(({ from, to }) => !world.isCut(from, to) && world.status(to) !== 'down' && `nothing blocks ${to}`),
     ...servers.map(({ id, hints }) => hints.map((hint) => hint.for).join() !== hintsOn(id) && `${id} has other hints`),
