@@ -37,7 +37,7 @@ function trusted(situation: Situation, context: SuggestionContext): Situation {
   if (state === 'broken' || tells !== undefined) return { ...situation, why: undefined }
   const headline = whatHappened(context, situation.served, situation.servedSubject)
   const pace = isUnderWay(situation) && { state, waitsUntil }
-  return { ...headline, ...pace, isRoutine: isRoutine ?? headline.isRoutine, phases, causes, suggestions }
+  return { ...headline, ...pace, isRoutine, phases, causes, suggestions }
 }
 
 /**
@@ -115,14 +115,15 @@ interface Outcome {
 
 /** The most telling first. */
 function outcomesOf(context: SuggestionContext, served?: string, about: Subject | null = null): Outcome[] {
-  const { request, last, actedAt, firstActedAt = 0, answers, events } = context
+  const { request, last, actedAt, firstActedAt = 0, answers, events, world } = context
   const since = answers.filter(({ at }) => at >= actedAt)
   const right = since.filter((one) => one.verdict === 'right').length
   const wrong = answers.find((one) => one.operation === request?.id && isWrong(one))
   const told = request === undefined ? [] : requestWords(request, wrong?.verdict)
   const answeredAt = request?.answeredAt ?? Infinity
   const isLatest = last?.type === 'invoke' || answeredAt >= actedAt
-  const event = latestOutcome(events)
+  // Under a workload, the latest outcome would change with every answer.
+  const event = world.workload === null ? latestOutcome(events) : undefined
   const lead =
     event === undefined || event.at >= actedAt ? '' : event.at < firstActedAt ? 'Before you began: ' : 'Last result: '
   const news = event ? [event.text, event.brief ?? event.text].map((text) => lead + asSentence(text)) : []

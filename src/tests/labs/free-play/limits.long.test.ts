@@ -112,6 +112,18 @@ describe('under a fault that a lab does not account for', () => {
     )
   })
 
+  it('the single answers of a workload do not take turns as the headline', async () => {
+    const { play, player } = await open()
+    play({ type: 'workload', workload: { rate: 20, readShare: 0.5, keys: 3, distribution: 'uniform' } }, seconds(1))
+    play(loss(0.01), 0)
+    for (let i = 0; i < 50; i++) {
+      expect(player.look().situation.text).toMatch(
+        /^(Of the last \d+ requests, \d+ succeeded\. )?Packet loss is 1 %\.$/,
+      )
+      player.wait(ms(20))
+    }
+  })
+
   it('a link that loses everything breaks no promise of progress', async () => {
     const { play } = await open(paxos, 'value')
     play({ type: 'crash', process: 'n3' })

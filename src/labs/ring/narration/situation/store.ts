@@ -24,7 +24,7 @@ import { NO_SERVER, OUTAGE_CASES } from './cases/outages.ts'
 import { ANSWER_CASES, FAILURE_CASES, OPEN_REQUEST_CASES } from './cases/requests.ts'
 import { EARLIER_WRITE, REPLAY_CASES, replayCauses, RESTING_CASES } from './cases/settings.ts'
 import { LOAD_CASES, SHARD_OUTAGE_CASES } from './cases/shards.ts'
-import { isAnswerShown, storeFacts } from './store-facts.ts'
+import { isAnswerShown, type StoreFacts, storeFacts } from './store-facts.ts'
 import { forRing, forShards } from './suggestions.ts'
 import { deedsText, type StoreContext } from './words.ts'
 import { LEVELS_SET, SITES_IN_REACH, UNAVAILABLE } from './cases/levels.ts'
@@ -57,7 +57,7 @@ export const situateStore: Situate<RingLabView> = (view, given) => {
   const now: StoreContext = { ...given, view, key, config: given.world.config as RingConfig }
   const facts = storeFacts(now)
   const chosen = chooseHeadline(STORE_CASES, facts, now)
-  const told = chosen ?? whatHappened({ ...sinceLastAction(now), faults: facts.faults })
+  const told = chosen ?? withoutCase(facts)
   const causes = replayCauses(facts)
   const ways = chosen?.state === 'calm' || chosen?.state === 'busy' ? [] : repairs(now.world, told.about)
   const tour = facts.shards ? forShards(now) : forRing(now)
@@ -76,6 +76,12 @@ function withChanges(told: Headline, { events, actedAt }: StoreContext): Headlin
     told.phases || told.id === 'caught-up' ? [] : linesOf(events, 'joined', 'left').filter(({ at }) => at > actedAt)
   const deeds = deedsText(ends.map(({ about, details }) => ({ server: about[0] ?? '', did: details.type })))
   return { ...told, text: joinSentences(told.text, ends[0] && [`${deeds}.`, '']) }
+}
+
+/** In a rush this counts the answers as they come, which is routine like the headlines of the load. */
+function withoutCase({ context, faults, isRush }: StoreFacts): Headline {
+  const told = whatHappened({ ...sinceLastAction(context), faults })
+  return isRush && told.state === 'calm' ? { ...told, isRoutine: true } : told
 }
 
 /** An earlier result may be that of a write which the page has prepared, and the present faults did not cause it. */
