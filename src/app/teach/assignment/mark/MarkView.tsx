@@ -127,9 +127,10 @@ function Choices() {
         Open an assignment file
       </FileButton>
       {hasPrograms && exercises.length > 1 && (
-        <label className="sheet-field">
+        <label className="sheet-field" htmlFor="mark-exercise">
           Plain .js files are for
           <Select
+            id="mark-exercise"
             value={exercise}
             options={[
               { value: '', label: assignment === null ? 'Choose an exercise' : 'The exercise in their name' },
